@@ -17,16 +17,12 @@ use tsunagu_tests::fix_search;
 
 /// The cases whose outcome depends on something that `kubectl` does not print. Each entry pairs a
 /// prefix of the case's label (`STORY STEP FORMAT`) with the information that is missing.
-const UNOBSERVABLE: [(&str, &str); 7] = [
+const UNOBSERVABLE: [(&str, &str); 6] = [
     (
         "R22-no-schedule-effect 5 text",
         "a taint, which the node table does not show",
     ),
     ("R18-node-returns", "that a machine is rebooting"),
-    (
-        "scheduler-event-missed 6 ",
-        "that the scheduler will miss an event",
-    ),
     (
         "force-detach-disabled 3 ",
         "the flags of the controller manager",

@@ -11,12 +11,7 @@ struct Benchmark {
 }
 
 /// All benchmarks. Those that need no browser or control plane come first.
-const BENCHMARKS: [Benchmark; 10] = [
-    Benchmark {
-        name: "volume",
-        description: "Commands of the volume simulator with a million volumes",
-        run: || run("cargo bench --package tsunagu-model --bench volume"),
-    },
+const BENCHMARKS: [Benchmark; 9] = [
     Benchmark {
         name: "cluster",
         description: "One simulated day of a cluster with 1,000 pods",

@@ -101,10 +101,6 @@ fn fill_names(world: &World, refs: &ObjectRefs, template: &str) -> String {
     let claim = refs.claim.and_then(|id| world.claim(id));
     let class = claim.and_then(|claim| claim.spec.class.as_ref());
     let claim = claim.map(|claim| &claim.spec.name);
-    let snapshot = refs
-        .snapshot
-        .and_then(|id| world.snapshot(id))
-        .map(|snapshot| &snapshot.spec.name);
     let workload = refs
         .workload
         .and_then(|id| world.workload(id))
@@ -120,7 +116,6 @@ fn fill_names(world: &World, refs: &ObjectRefs, template: &str) -> String {
             ("volume", &text(volume)),
             ("claim", &text(claim)),
             ("class", &text(class)),
-            ("snapshot", &text(snapshot)),
             ("workload", &text(workload)),
             ("name", &text(refs.name.as_ref())),
             ("count", &refs.count.to_string()),

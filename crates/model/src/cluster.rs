@@ -28,7 +28,7 @@
 //! ```
 //!
 //! The model follows Kubernetes v1.36. Each controller's module documentation lists what it does
-//! not model.
+//! not model. VolumeSnapshots are not modeled.
 
 mod analysis;
 mod api;
@@ -46,7 +46,7 @@ pub use analysis::impact::{Disruption, Impact, PodImpact};
 pub use api::access_modes::AccessModes;
 pub use api::command::{Actor, Command, ControllerAction};
 pub use api::event::{Event, EventKind, ObjectRefs};
-pub use api::id::{ClaimId, ClassId, PodId, SnapshotId, VolumeId, WorkloadId};
+pub use api::id::{ClaimId, ClassId, PodId, VolumeId, WorkloadId};
 pub use api::object::{
     Claim, DriverCall, Node, Owner, Pod, PodPhase, ReplicaSet, ResizeCondition, TaintEffect,
     Volume, VolumeAttachment, VolumePhase, Workload, WriteSession,
@@ -64,11 +64,10 @@ pub use api::scheduling::{
     Toleration,
 };
 pub use api::selector::{NodeSelectorTerm, Operator, Requirement, terms_for_any_label};
-pub use api::snapshot::{Snapshot, SnapshotClass, SnapshotContent, SnapshotSpec};
 pub use api::spec::{
-    ClaimRef, ClaimSpec, CsiDriver, DataSource, ExpansionSupport, HOSTNAME, Label,
-    MultiNodeSupport, NoExecuteToleration, NodeSpec, PodSpec, StatefulSetPolicy, StorageClass,
-    VolumeLimit, VolumeSpec, WorkloadKind, WorkloadSpec, ZONE,
+    ClaimRef, ClaimSpec, CsiDriver, ExpansionSupport, HOSTNAME, Label, MultiNodeSupport,
+    NoExecuteToleration, NodeSpec, PodSpec, StatefulSetPolicy, StorageClass, VolumeLimit,
+    VolumeSpec, WorkloadKind, WorkloadSpec, ZONE,
 };
 pub use api::timings::{EVENT_TTL, Timings};
 pub use controllers::csi;

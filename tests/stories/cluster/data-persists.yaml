@@ -1,10 +1,9 @@
-title: Data survives a move and appears in snapshots and clones
+title: Data survives a move and appears in clones
 model: cluster
 because: data on a volume outlives its pods
 given:
   drivers: [{name: block}]
   classes: [{name: disk, provisioner: block}, {name: kept, provisioner: block, reclaimPolicy: Retain}]
-  snapshotClasses: [{name: snap, driver: block, default: true}]
   nodes: [{name: node-a}, {name: node-b}]
   claims: [{name: data, storageClassName: disk, storage: 10Gi, accessModes: [ReadWriteOnce]}]
   pods: [{name: web, claims: [data], nodeSelector: [{key: kubernetes.io/hostname, value: node-a}]}]
@@ -18,28 +17,24 @@ steps:
     expect: {outcome: unknown-claim}
   - write: {pod: web, claim: data, record: one}
     expect: {pods: {web: {contents: {data: [one]}}}, volumes: {pv-1: {contents: []}}}
-  # A snapshot of a volume in use contains only what has reached the disk.
-  - create-snapshot: {name: at-once, claim: data}
   - write: {pod: web, claim: data, record: two, sync: true}
   - advance: {by: 900ms}
     expect: {volumes: {pv-1: {contents: [two]}}}
   - advance: {by: 10m}
     expect:
       volumes: {pv-1: {contents: [two, one]}}
-      snapshots: {at-once: {readyToUse: true, contents: [two]}}
   - write: {pod: web, claim: data, record: three}
   - delete-pod: {pod: web}
   - advance: {by: 5m}
     expect: {volumes: {pv-1: {contents: [two, one, three]}}}
   - create-pod: {name: web, claims: [data], nodeSelector: [{key: kubernetes.io/hostname, value: node-b}]}
-  - create-claim: {name: restored, storageClassName: disk, storage: 10Gi, accessModes: [ReadWriteOnce], dataSource: {snapshot: at-once}}
   - create-claim: {name: cloned, storageClassName: kept, storage: 10Gi, accessModes: [ReadWriteOnce], dataSource: {claim: data}}
-  - create-pod: {name: reader, claims: [restored, cloned], readOnly: [cloned]}
+  - create-pod: {name: reader, claims: [cloned], readOnly: [cloned]}
   - advance: {by: 10m}
     expect:
       pods:
         web: {node: node-b, contents: {data: [two, one, three]}}
-        reader: {contents: {restored: [two], cloned: [two, one, three]}}
+        reader: {contents: {cloned: [two, one, three]}}
   - write: {pod: reader, claim: cloned, record: four}
     expect: {outcome: read-only}
     because: read-only
@@ -52,4 +47,4 @@ steps:
   - delete-claim: {claim: cloned}
   - advance: {by: 10m}
 expect:
-  volumes: {pv-1: absent, pv-2: {contents: [two]}, pv-3: {phase: Released, contents: [two, one, three]}}
+  volumes: {pv-1: absent, pv-2: {phase: Released, contents: [two, one, three]}}

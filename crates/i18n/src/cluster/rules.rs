@@ -17,7 +17,6 @@ texts! {
         WorkloadNotFound:
             "その Deployment または StatefulSet は存在しない。",
             "The workload does not exist.";
-        SnapshotNotFound: "そのスナップショットは存在しない。", "The snapshot does not exist.";
         AttachmentNotFound:
             "{node} の {volume} には、VolumeAttachment も実行中の呼び出しもない。",
             "There is no attachment or pending call for {volume} on {node}.";
@@ -91,9 +90,6 @@ texts! {
         VolumeZoneConflict:
             "PV のゾーン外のノード: {count} 台。",
             "Nodes outside the PV's zone: {count}.";
-        SchedulerEventMissed:
-            "{pod} はスケジュール可能だが、スケジューラーがイベントを取りこぼした。",
-            "{pod} is now schedulable, but the scheduler missed the event.";
         VolumesPending:
             "PV がまだプロビジョニングされていない。",
             "The volumes are not provisioned yet.";
@@ -158,15 +154,6 @@ texts! {
         SourceTopologyMismatch:
             "ドライバーが拒否した。PVC {claim} はデータソースと別のゾーンには作成できない。",
             "The driver cannot provision {claim} outside the zone of its data source.";
-        NoSnapshotClass:
-            "スナップショット {snapshot} の VolumeSnapshotClass が決まらない。",
-            "There is no VolumeSnapshotClass for {snapshot}, or more than one default.";
-        SnapshotUnsupported:
-            "ドライバーが対応していないため、スナップショット {snapshot} は取得できない。",
-            "{snapshot} cannot be taken: the driver does not support snapshots.";
-        SnapshotInProgress:
-            "スナップショット {snapshot} は取得中。",
-            "Snapshot {snapshot} is being taken.";
         MultiNodeUnsupported:
             "PVC {claim} は複数ノードからのアクセスを要求しているが、ドライバーが対応していない。",
             "PVC {claim} requests multi-node access, which the driver does not support.";
@@ -248,15 +235,9 @@ texts! {
         StillAttached:
             "{volume} の VolumeAttachment が残っている。",
             "{volume} still has a VolumeAttachment.";
-        HasSnapshots:
-            "{volume} にはスナップショットがあるため、ドライバーが削除を拒否した。",
-            "The driver cannot delete {volume} while it has snapshots.";
-        SnapshotInUse:
-            "スナップショット {snapshot} から PVC {claim} を復元中。",
-            "{claim} is still being restored from snapshot {snapshot}.";
         ClaimIsSource:
-            "PVC {claim} はクローンまたはスナップショットのソースとして使用中。",
-            "PVC {claim} is being cloned or snapshotted.";
+            "PVC {claim} はクローンのソースとして使用中。",
+            "PVC {claim} is being cloned.";
         NodeMissing:
             "{volume} をクリーンアップできるノードがもう存在しない。",
             "The only node that could clean up {volume} no longer exists.";
@@ -310,9 +291,6 @@ texts! {
             "シミュレートできるのは既知のドライバーだけ。実際のクラスターは受け付けるが、何も起きない。",
             "The simulator supports only known drivers. A real cluster accepts the object, and nothing happens.";
         WorkloadNotFound: "対象のワークロードが存在する必要がある。", "The workload must exist.";
-        SnapshotNotFound:
-            "対象のスナップショットが存在する必要がある。",
-            "The snapshot must exist.";
         AttachmentNotFound:
             "対象の VolumeAttachment または呼び出しが存在する必要がある。",
             "The VolumeAttachment or call must exist.";
@@ -392,9 +370,6 @@ texts! {
         VolumeZoneConflict:
             "ゾーンのラベルがある PV は、同じゾーンのノードでしか使えない。",
             "A PV with a zone label can be used only in that zone.";
-        SchedulerEventMissed:
-            "スケジュールできなかった Pod はイベントを待つ。取りこぼしても、5 分から 5 分半後に再試行される。",
-            "An unschedulable pod waits for a cluster event. If the event is missed, the pod is retried after 5 to 5.5 minutes.";
         VolumesPending:
             "Pod のノードが確定するのは、プロビジョニングの完了後。",
             "A pod is bound to its node only after its volumes are provisioned.";
@@ -438,35 +413,26 @@ texts! {
             "WaitForFirstConsumer では、ノードを選ぶのはスケジューラーだけ。nodeName はスケジューラーを経由しない。",
             "With WaitForFirstConsumer, only the scheduler selects the node, and nodeName bypasses it.";
         SourceUnsupported:
-            "スナップショットからの復元やクローンができるかは、ドライバーの機能による。",
-            "Restoring snapshots and cloning PVCs are optional driver capabilities.";
+            "クローンができるかは、ドライバーの機能による。",
+            "Cloning PVCs is an optional driver capability.";
         SourceMissing:
             "データソースは PVC と同じ名前空間から検索される。",
             "The data source is looked up in the PVC's namespace.";
         SourceNotReady:
-            "データソースにできるのは、バインド済みの PVC か readyToUse のスナップショットだけ。それまで再試行される。",
-            "The source must be a bound PVC or a readyToUse snapshot. Provisioning is retried until it is.";
+            "データソースにできるのは、バインド済みの PVC だけ。それまで再試行される。",
+            "The source must be a bound PVC. Provisioning is retried until it is.";
         SourceDriverMismatch:
             "データを読めるのは、作成したドライバーだけ。StorageClass は違ってもよい。",
             "Only the driver that created the source can read it. The StorageClass may differ.";
         SourceTooLarge:
-            "スナップショットなら restoreSize 以上、クローンなら元の PVC の要求サイズ以上が必要。",
-            "The request must be at least the snapshot's restoreSize, or the request of the PVC being cloned.";
+            "クローン元の PVC の要求サイズ以上が必要。",
+            "The request must be at least the request of the PVC being cloned.";
         SourceVolumeModeMismatch:
             "コピーしても、ファイルシステムと raw ブロックは相互に変換されない。",
             "Copying does not convert between a filesystem and a block device.";
         SourceTopologyMismatch:
             "コピーを作成できる場所はデータソースで決まる。スケジューラーはそれを考慮せずにノードを選ぶ。",
             "The data source determines where a copy can be provisioned, but the scheduler ignores it.";
-        NoSnapshotClass:
-            "指定した VolumeSnapshotClass か、そのドライバーのデフォルトがちょうど 1 つ必要。",
-            "The specified VolumeSnapshotClass must exist. If none is set, the driver needs exactly one default.";
-        SnapshotUnsupported:
-            "すべてのドライバーがスナップショットに対応しているわけではない。",
-            "Not every driver supports snapshots.";
-        SnapshotInProgress:
-            "内容は取得時点で確定するが、使えるのはコピーの完了後。",
-            "A snapshot's contents are fixed when it is taken, but it is usable only once they are copied.";
         MultiNodeUnsupported:
             "この StorageClass が作るのはブロックディスクで、ReadWriteMany にはできない。",
             "The StorageClass provisions block devices, which cannot be ReadWriteMany.";
@@ -560,15 +526,9 @@ texts! {
         StillAttached:
             "アタッチ中のボリュームは削除されない。",
             "An attached volume is not deleted.";
-        HasSnapshots:
-            "スナップショットが元のディスクに依存するドライバーがある。",
-            "With some drivers, a snapshot depends on its source volume.";
-        SnapshotInUse:
-            "復元元のスナップショットは、完了まで削除されない。",
-            "A snapshot is not deleted while it is being restored.";
         ClaimIsSource:
-            "クローンやスナップショットのソースの PVC は、完了まで削除されない。完了後は、PVC を削除してもコピーは残る。",
-            "A PVC is not deleted while it is being cloned or snapshotted. Afterwards, the copy outlives it.";
+            "クローンのソースの PVC は、完了まで削除されない。完了後は、PVC を削除してもコピーは残る。",
+            "A PVC is not deleted while it is being cloned. Afterwards, the copy outlives it.";
         NodeMissing:
             "ローカルボリュームは、そのノードでしかクリーンアップできない。",
             "A local volume can be cleaned up only on its own node.";

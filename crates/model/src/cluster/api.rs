@@ -17,6 +17,5 @@ pub(crate) mod resources;
 pub(crate) mod rule;
 pub(crate) mod scheduling;
 pub(crate) mod selector;
-pub(crate) mod snapshot;
 pub(crate) mod spec;
 pub(crate) mod timings;

@@ -5,8 +5,8 @@ use super::names::{Names, WORKLOAD_LABEL};
 use crate::api::Kind;
 use serde_json::{Value, json};
 use tsunagu_model::cluster::{
-    AccessModes, ClaimSpec, CsiDriver, DataSource, HOSTNAME, Label, NoExecuteToleration,
-    NodeSelectorTerm, PodSpec, Requirement, StorageClass, VolumeSpec, WorkloadKind, WorkloadSpec,
+    AccessModes, ClaimSpec, CsiDriver, HOSTNAME, Label, NoExecuteToleration, NodeSelectorTerm,
+    PodSpec, Requirement, StorageClass, VolumeSpec, WorkloadKind, WorkloadSpec,
 };
 use tsunagu_model::names::Name;
 
@@ -79,12 +79,10 @@ pub(super) fn volume(names: &Names, volume: &VolumeSpec) -> Value {
 
 pub(super) fn claim(names: &Names, claim: &ClaimSpec) -> Value {
     let class = claim.class.as_ref().map(|class| names.cluster_name(class));
-    let source = match &claim.data_source {
-        Some(DataSource::Claim(name)) => {
-            json!({"kind": "PersistentVolumeClaim", "name": name.as_str()})
-        }
-        _ => Value::Null,
-    };
+    let source = claim
+        .data_source
+        .as_ref()
+        .map(|name| json!({"kind": "PersistentVolumeClaim", "name": name.as_str()}));
     let volume_name = claim
         .volume_name
         .as_ref()

@@ -6,7 +6,7 @@ use super::recording::{Trace, field};
 use crate::control_plane::Flags;
 use std::fmt;
 use std::time::Duration;
-use tsunagu_model::cluster::{Command, DataSource, World};
+use tsunagu_model::cluster::{Command, World};
 use tsunagu_model::time::{Millis, TimingCase};
 use tsunagu_model::{Model, Timeline};
 use tsunagu_story::{Story, cluster};
@@ -160,18 +160,7 @@ fn required_isolation(timeline: &Timeline<World>, flags: Flags) -> Isolation {
 
 /// Returns why the lab cannot perform a command, if it cannot.
 fn unsupported_reason(command: &Command) -> Option<&'static str> {
-    const SNAPSHOTS: &str =
-        "snapshots need the snapshot controller, which is not part of the control plane";
     match command {
-        Command::CreateSnapshot(_) => Some(SNAPSHOTS),
-        Command::CreateClaim(claim)
-            if matches!(claim.data_source, Some(DataSource::Snapshot(_))) =>
-        {
-            Some(SNAPSHOTS)
-        }
-        Command::DropSchedulerEvent(_) => {
-            Some("a race inside the scheduler cannot be triggered on demand")
-        }
         Command::DropCallResponse(..) | Command::FailCall(..) => {
             Some("the fake driver cannot fail a single call that is in flight")
         }

@@ -13,7 +13,7 @@ use input::{Action, FinalPhase, Given, TaintEffectInput};
 use objects::{Namespace, workload_kind};
 use tsunagu_model::cluster::{
     self as model, ClaimId, ClassId, Command, Event, EventKind, InvalidInitialState, PodId, Rule,
-    SnapshotId, TaintEffect, VolumeId, WorkloadId, World,
+    TaintEffect, VolumeId, WorkloadId, World,
 };
 use tsunagu_model::names::NodeId;
 use tsunagu_model::time::{Millis, TimingCase};
@@ -66,16 +66,11 @@ impl ModelAdapter for Adapter {
         let classes = given.classes.iter().map(objects::StorageClass::to_model);
         let nodes = given.nodes.iter().map(objects::Node::to_model);
         let volumes = given.volumes.iter().map(objects::Volume::to_model);
-        let snapshot_classes = given
-            .snapshot_classes
-            .iter()
-            .map(objects::SnapshotClass::to_model);
         let world = World::new(model::InitialState {
             drivers: drivers.collect(),
             classes: classes.collect(),
             nodes: nodes.collect(),
             volumes: volumes.collect(),
-            snapshot_classes: snapshot_classes.collect(),
             timing_case: TIMING_CASES[variant],
             disable_force_detach: given.disable_force_detach_on_timeout,
             ..model::InitialState::default()
@@ -129,11 +124,6 @@ impl ModelAdapter for Adapter {
                 resolve_class(context, class)?,
                 allow_volume_expansion.unwrap_or(true),
             ),
-            Action::CreateSnapshot(snapshot) => Command::CreateSnapshot(snapshot.to_model()),
-            Action::DeleteSnapshot {
-                namespace,
-                snapshot,
-            } => Command::DeleteSnapshot(resolve_snapshot(context, namespace, snapshot)?),
             Action::CreateClass(class) => Command::CreateStorageClass(class.to_model()),
             Action::CreateVolume(volume) => Command::CreateVolume(volume.to_model()),
             Action::DeleteVolume { volume } => Command::DeleteVolume(volume_id(volume)?),
@@ -235,9 +225,6 @@ impl ModelAdapter for Adapter {
             Action::RemoveAttachment { volume, node } => {
                 Command::RemoveAttachment(volume_id(volume)?, node_id(node)?)
             }
-            Action::DropSchedulerEvent { namespace, pod } => {
-                Command::DropSchedulerEvent(pod_id(namespace, pod)?)
-            }
             Action::DropCallResponse { volume, node } => {
                 Command::DropCallResponse(volume_id(volume)?, node_id(node)?)
             }
@@ -301,19 +288,6 @@ fn resolve_claim(context: &Context<'_>, namespace: &Namespace, name: &NameRef) -
         .filter(|(_, claim)| claim.spec.namespace == namespace)
         .map(|(id, claim)| (id, claim.spec.name.as_str()));
     context.resolve_latest("claim", name, found, claims, ClaimId::UNKNOWN)
-}
-
-fn resolve_snapshot(
-    context: &Context<'_>,
-    namespace: &Namespace,
-    name: &NameRef,
-) -> Result<SnapshotId> {
-    let found = context.world.snapshot_named(&namespace.get(), &name.get());
-    let names = context
-        .world
-        .snapshots()
-        .map(|(_, snapshot)| snapshot.spec.name.as_str());
-    context.resolve("snapshot", name, found, names, SnapshotId::UNKNOWN)
 }
 
 fn resolve_workload(

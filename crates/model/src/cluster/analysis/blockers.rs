@@ -287,13 +287,6 @@ impl World {
             return;
         }
         let fits = || self.find_node(id, &SchedulerCache::default()).is_ok();
-        if let Some(since) = pod.missed_event_at
-            && fits()
-        {
-            let resolution = Resolution::after(since, self.timings.scheduler_flush);
-            chain.push_with_resolution(Rule::SchedulerEventMissed, ObjectRefs::pod(id), resolution);
-            return;
-        }
         let operation = Operation::Schedule(id);
         if self.stalls.iter().any(|stall| stall.operation == operation) && fits() {
             let is_stalled = self.explain_stall(operation, None, chain);

@@ -1,11 +1,10 @@
 //! The commands of the cluster model, and the actors that issue them.
 
 use super::call::AttachOperation;
-use super::id::{ClaimId, ClassId, PodId, SnapshotId, VolumeId, WorkloadId};
+use super::id::{ClaimId, ClassId, PodId, VolumeId, WorkloadId};
 use super::object::TaintEffect;
 use super::operation::Operation;
 use super::quantity::Quantity;
-use super::snapshot::SnapshotSpec;
 use super::spec::{
     ClaimRef, ClaimSpec, NodeSpec, PodSpec, StorageClass, VolumeSpec, WorkloadKind, WorkloadSpec,
 };
@@ -29,10 +28,6 @@ pub enum Command {
     ResizeClaimTemplate(WorkloadId, Quantity),
     /// Sets `allowVolumeExpansion` on a StorageClass.
     SetAllowVolumeExpansion(ClassId, bool),
-    /// Creates a VolumeSnapshot.
-    CreateSnapshot(SnapshotSpec),
-    /// Deletes a VolumeSnapshot.
-    DeleteSnapshot(SnapshotId),
     /// Creates a StorageClass.
     CreateStorageClass(StorageClass),
     /// Creates a statically provisioned PV.
@@ -134,8 +129,6 @@ pub enum Command {
     /// Detaches the backing volume manually, and removes its VolumeAttachment including the
     /// finalizers.
     RemoveAttachment(VolumeId, NodeId),
-    /// The scheduler misses the current or next event that would make this pod schedulable.
-    DropSchedulerEvent(PodId),
     /// The call in flight for this volume and node takes effect, but its response is lost.
     DropCallResponse(VolumeId, NodeId),
     /// The call in flight for this volume and node fails without any effect.
@@ -167,8 +160,6 @@ pub enum ControllerAction {
     ControllerExpand(ClaimId),
     /// Expands the filesystem of a PVC on the node.
     NodeExpand(ClaimId),
-    /// Takes, completes or deletes a snapshot.
-    SyncSnapshot(SnapshotId),
     /// Deletes a Released or Terminating PV, or reports why it cannot be deleted.
     Reclaim(VolumeId),
     /// Selects a node for a pod.
@@ -220,8 +211,6 @@ pub enum Actor {
     Provisioner,
     /// The external-resizer and its driver.
     Resizer,
-    /// The snapshot-controller, and the csi-snapshotter and its driver.
-    Snapshotter,
     /// The scheduler.
     Scheduler,
     /// The attach/detach controller.
@@ -251,7 +240,6 @@ impl Command {
             | Command::FailCall(..)
             | Command::Stall(_)
             | Command::Repair(_)
-            | Command::DropSchedulerEvent(_)
             | Command::FinishPod { .. }
             | Command::Write { .. }
             | Command::RestartControllers
@@ -278,7 +266,6 @@ impl ControllerAction {
             ControllerAction::SyncClaim(_) => Actor::PvController,
             ControllerAction::Provision(_) | ControllerAction::Reclaim(_) => Actor::Provisioner,
             ControllerAction::ControllerExpand(_) => Actor::Resizer,
-            ControllerAction::SyncSnapshot(_) => Actor::Snapshotter,
             ControllerAction::Schedule(_) => Actor::Scheduler,
             ControllerAction::ReconcileAttachments => Actor::AttachDetachController,
             ControllerAction::CompleteCall(_) => Actor::Attacher,

@@ -1,7 +1,7 @@
 //! The events of the cluster model, and the objects that they refer to.
 
 use super::command::Actor;
-use super::id::{ClaimId, PodId, SnapshotId, VolumeId, WorkloadId};
+use super::id::{ClaimId, PodId, VolumeId, WorkloadId};
 use super::operation::Operation;
 use super::rule::Rule;
 use crate::names::{Name, NodeId};
@@ -37,8 +37,6 @@ pub struct ObjectRefs {
     pub volume: Option<VolumeId>,
     /// The PVC.
     pub claim: Option<ClaimId>,
-    /// The VolumeSnapshot.
-    pub snapshot: Option<SnapshotId>,
     /// The workload.
     pub workload: Option<WorkloadId>,
     /// The reason, if there is one.
@@ -77,13 +75,6 @@ impl ObjectRefs {
     pub(crate) fn claim(claim: ClaimId) -> ObjectRefs {
         ObjectRefs {
             claim: Some(claim),
-            ..ObjectRefs::default()
-        }
-    }
-
-    pub(crate) fn snapshot(snapshot: SnapshotId) -> ObjectRefs {
-        ObjectRefs {
-            snapshot: Some(snapshot),
             ..ObjectRefs::default()
         }
     }
@@ -191,30 +182,10 @@ pub enum EventKind {
     VolumeResizeFailed,
     /// The filesystem was expanded to the size of its volume.
     FileSystemResized,
-    /// A VolumeSnapshot was created.
-    SnapshotCreated,
-    /// A snapshot cannot be taken yet. Reported once for each reason.
-    SnapshotPending,
-    /// The driver was asked to take a snapshot.
-    CreatingSnapshot,
-    /// The snapshot was cut. It does not contain later writes.
-    SnapshotTaken,
-    /// The snapshot is ready to use as a data source.
-    SnapshotReady,
-    /// A VolumeSnapshot was marked for deletion.
-    SnapshotTerminating,
-    /// A VolumeSnapshot was deleted, along with the snapshot in the storage backend.
-    SnapshotContentDeleted,
-    /// A VolumeSnapshot was deleted, but the snapshot in the storage backend was retained.
-    SnapshotContentRetained,
-    /// A VolumeSnapshot was deleted before it was taken.
-    SnapshotDeleted,
     /// The scheduler found no suitable node. Reported whenever the reasons change.
     Unschedulable,
     /// The scheduler selected a node, and is waiting for the pod's volumes to be provisioned there.
     NodeSelected,
-    /// The scheduler missed an event that would have made a pod schedulable.
-    SchedulerEventDropped,
     /// A pod was bound to a node.
     Scheduled,
     /// A lower-priority pod was preempted.

@@ -12,8 +12,6 @@ ids! {
     PodId;
     /// The ID of a StorageClass.
     ClassId;
-    /// The ID of a VolumeSnapshot.
-    SnapshotId;
     /// The ID of a Deployment or a StatefulSet.
     WorkloadId;
 }

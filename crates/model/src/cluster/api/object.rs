@@ -125,8 +125,6 @@ pub struct Pod {
     pub multi_attach_events: u32,
     /// When the last Multi-Attach event was reported.
     pub last_multi_attach_at: Option<Millis>,
-    /// When the scheduler missed an event that would have made the pod schedulable.
-    pub missed_event_at: Option<Millis>,
     /// The value of `World::generation` at the last scheduling attempt. That counter increases with
     /// every change that may make a pod schedulable, which triggers another attempt.
     pub(crate) last_attempt_generation: u64,

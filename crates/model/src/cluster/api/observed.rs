@@ -53,7 +53,6 @@ use super::object::{DriverCall, PodPhase, ReplicaSet, TaintEffect, VolumePhase};
 use super::quantity::Quantity;
 use super::quota::ResourceQuota;
 use super::rule::Rule;
-use super::snapshot::{Snapshot, SnapshotClass};
 use super::spec::{
     ClaimRef, ClaimSpec, CsiDriver, NodeSpec, PodSpec, StorageClass, VolumeSpec, WorkloadSpec,
 };
@@ -73,8 +72,6 @@ pub struct ClusterSnapshot {
     pub drivers: Vec<CsiDriver>,
     /// The StorageClasses.
     pub classes: Vec<StorageClass>,
-    /// The VolumeSnapshotClasses.
-    pub snapshot_classes: Vec<SnapshotClass>,
     /// The nodes. Must include every node that a pod or VolumeAttachment refers to.
     pub nodes: Vec<Node>,
     /// The PVs. Must include every PV that a Bound PVC or a VolumeAttachment refers to.
@@ -91,9 +88,6 @@ pub struct ClusterSnapshot {
     pub quotas: Vec<ResourceQuota>,
     /// The VolumeAttachments.
     pub attachments: Vec<Attachment>,
-    /// The VolumeSnapshots. A [`SnapshotContent`](crate::cluster::SnapshotContent) refers to its
-    /// source volume by index in `volumes`.
-    pub snapshots: Vec<Snapshot>,
     /// Whether the simulation uses early, typical or late timing.
     pub timing_case: TimingCase,
     /// The durations of operations.
@@ -373,9 +367,6 @@ pub struct Pod {
     pub multi_attach_events: u32,
     /// When the last Multi-Attach event was reported.
     pub last_multi_attach_at: Option<Millis>,
-    /// Since when the pod has been schedulable but not scheduled, because the scheduler missed the
-    /// change that made it schedulable ([`Rule::SchedulerEventMissed`]).
-    pub missed_event_at: Option<Millis>,
     /// When the pod's volumes were mounted, if known. Otherwise it is inferred from the phase.
     pub mounted_at: Option<Millis>,
     /// Whether the Pod object was force deleted. Its process may still be running.
@@ -400,7 +391,6 @@ impl Pod {
             deletion_requested_at: None,
             multi_attach_events: 0,
             last_multi_attach_at: None,
-            missed_event_at: None,
             mounted_at: None,
             removed: false,
             process_running: None,

@@ -35,8 +35,6 @@ rules! {
     DriverNotFound "unknown-driver" "kubernetes" "CSIDriver";
     /// The workload does not exist.
     WorkloadNotFound "unknown-workload" "kubernetes API conventions" "404 NotFound";
-    /// The VolumeSnapshot does not exist.
-    SnapshotNotFound "unknown-snapshot" "kubernetes API conventions" "404 NotFound";
     /// The volume has no VolumeAttachment on the node, or there is no attach or detach call in
     /// flight into which to inject a fault.
     AttachmentNotFound "unknown-attachment" "kubernetes API conventions" "404 NotFound";
@@ -95,8 +93,6 @@ rules! {
     NoVolumeToBind "no-volume-to-bind" "kubernetes" "pkg/scheduler/framework/plugins/volumebinding/binder.go";
     /// The PV's zone label does not match the node's.
     VolumeZoneConflict "volume-zone-conflict" "kubernetes" "pkg/scheduler/framework/plugins/volumezone";
-    /// The pod is schedulable, but the scheduler missed the event that would have requeued it.
-    SchedulerEventMissed "scheduler-event-missed" "kubernetes" "pkg/scheduler/backend/queue/scheduling_queue.go, flushUnschedulableEntitiesLeftover";
     /// The pod's volumes have not been provisioned yet.
     VolumesPending "volumes-pending" "kubernetes" "pkg/scheduler/framework/plugins/volumebinding, PreBind";
 
@@ -126,27 +122,20 @@ rules! {
     SelectorUnsupported "selector-unsupported" "external-provisioner" "pkg/controller/controller.go, Provision";
     /// No pod that uses the PVC has been scheduled yet.
     WaitForFirstConsumer "waits-for-first-consumer" "kubernetes" "StorageClass volumeBindingMode";
-    /// The driver does not support restoring a snapshot, or cloning a PVC.
+    /// The driver does not support cloning a PVC.
     SourceUnsupported "source-unsupported" "external-provisioner" "pkg/controller/controller.go, checkDriverCapabilities";
     /// The data source does not exist in the PVC's namespace.
-    SourceMissing "source-missing" "external-provisioner and external-snapshotter" "getPVCSource, getSnapshotSource, getClaimFromVolumeSnapshot";
-    /// The source PVC is not bound, the source snapshot is not `readyToUse`, or the source is being
-    /// deleted.
-    SourceNotReady "source-not-ready" "external-provisioner and external-snapshotter" "getPVCSource, getSnapshotSource, getVolumeFromVolumeSnapshot";
+    SourceMissing "source-missing" "external-provisioner" "getPVCSource";
+    /// The source PVC is not bound, or is being deleted.
+    SourceNotReady "source-not-ready" "external-provisioner" "getPVCSource";
     /// The data source belongs to a different driver.
-    SourceDriverMismatch "source-driver-mismatch" "external-provisioner and external-snapshotter" "getPVCSource, getSnapshotSource, SetDefaultSnapshotClass";
+    SourceDriverMismatch "source-driver-mismatch" "external-provisioner" "getPVCSource";
     /// The data source is larger than the requested size.
-    SourceTooLarge "source-too-large" "external-provisioner" "pkg/controller/controller.go, getPVCSource, getSnapshotSource";
+    SourceTooLarge "source-too-large" "external-provisioner" "pkg/controller/controller.go, getPVCSource";
     /// The data source has a different `volumeMode`.
     SourceVolumeModeMismatch "source-volume-mode-mismatch" "external-provisioner" "pkg/controller/controller.go, getPVCSource; --prevent-volume-mode-conversion";
     /// The data source cannot be copied to the requested topology.
     SourceTopologyMismatch "source-topology-mismatch" "CSI" "CreateVolume, RESOURCE_EXHAUSTED: not possible in accessible_topology";
-    /// The snapshot has no VolumeSnapshotClass, or there are multiple defaults.
-    NoSnapshotClass "no-snapshot-class" "external-snapshotter" "pkg/common-controller/snapshot_controller.go, SetDefaultSnapshotClass";
-    /// The driver does not support snapshots.
-    SnapshotUnsupported "snapshot-unsupported" "CSI" "CreateSnapshot, UNIMPLEMENTED";
-    /// The snapshot is still being cut or uploaded.
-    SnapshotInProgress "snapshot-in-progress" "external-snapshotter" "VolumeSnapshot status.readyToUse";
     /// The driver does not support multi-node access for this kind of volume.
     MultiNodeUnsupported "multi-node-unsupported" "CSI" "CreateVolume, INVALID_ARGUMENT";
     /// The driver does not provision a read-only volume without a data source.
@@ -217,12 +206,8 @@ rules! {
 
     /// The volume still has a VolumeAttachment.
     StillAttached "still-attached" "sig-storage-lib-external-provisioner" "controller/controller.go, shouldDelete";
-    /// The driver does not delete a volume that has snapshots.
-    HasSnapshots "has-snapshots" "CSI" "DeleteVolume, FAILED_PRECONDITION";
-    /// A PVC is being restored from the snapshot.
-    SnapshotInUse "snapshot-in-use" "external-snapshotter" "pkg/common-controller, isVolumeBeingCreatedFromSnapshot";
-    /// The PVC is being cloned or snapshotted.
-    ClaimIsSource "claim-is-source" "external-snapshotter and external-provisioner" "finalizers pvc-as-source-protection and cloning-protection";
+    /// The PVC is being cloned.
+    ClaimIsSource "claim-is-source" "external-provisioner" "finalizer cloning-protection";
     /// A local volume can be cleaned up only on its own node, which no longer exists.
     NodeMissing "node-missing" "local volume provisioners" "cleanup runs on the volume's node";
     /// The PV is bound to a PVC.

@@ -80,12 +80,6 @@ pub struct CsiDriver {
     pub node_expand: bool,
     /// The maximum size of a volume.
     pub max_size: Option<Quantity>,
-    /// CREATE_DELETE_SNAPSHOT: the driver can take and restore snapshots.
-    pub supports_snapshots: bool,
-    /// Whether a snapshot can be restored outside the topology of its source volume.
-    pub cross_zone_restore: bool,
-    /// Whether a volume cannot be deleted while it has snapshots.
-    pub snapshots_block_delete: bool,
     /// CLONE_VOLUME: the driver can clone volumes.
     pub supports_cloning: bool,
     /// STAGE_UNSTAGE_VOLUME: volumes are staged on a node before they are published to pods.
@@ -140,9 +134,6 @@ impl CsiDriver {
             controller_expand: true,
             node_expand: true,
             max_size: None,
-            supports_snapshots: true,
-            cross_zone_restore: true,
-            snapshots_block_delete: false,
             supports_cloning: true,
             stage_unstage: true,
             multi_writer: false,
@@ -196,7 +187,6 @@ impl CsiDriver {
             attach_required: false,
             topology_key: Some(HOSTNAME.into()),
             expansion: ExpansionSupport::Never,
-            supports_snapshots: false,
             supports_cloning: false,
             stage_unstage: false,
             ..CsiDriver::disk(name)
@@ -330,8 +320,8 @@ pub struct ClaimSpec {
     pub access_modes: AccessModes,
     /// `volumeMode: Block`
     pub block: bool,
-    /// `dataSource`: the snapshot or PVC to copy.
-    pub data_source: Option<DataSource>,
+    /// `dataSource`: the PVC to clone, in the same namespace.
+    pub data_source: Option<Name>,
     /// `volumeAttributesClassName`
     pub attributes_class: Option<Name>,
     /// `selector`: the labels that the PV must have.
@@ -493,13 +483,4 @@ pub enum WorkloadKind {
     Recreate,
     /// A StatefulSet, which has one pod per ordinal and by default handles them in order.
     StatefulSet,
-}
-
-/// The `dataSource` of a PVC, in the same namespace.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum DataSource {
-    /// A VolumeSnapshot.
-    Snapshot(Name),
-    /// A PVC to clone.
-    Claim(Name),
 }

@@ -51,10 +51,6 @@ pub struct Timings {
     /// Until unsynced writes are flushed: Linux's `dirty_expire_centisecs`, plus one run of the
     /// flusher.
     pub write_back: Timing,
-    /// `CreateSnapshot`.
-    pub snapshot: Timing,
-    /// From cutting a snapshot until it is `readyToUse`.
-    pub snapshot_ready: Timing,
     /// `ControllerExpandVolume`.
     pub controller_expand: Timing,
     /// Until the kubelet notices that a mounted volume was expanded and `NodeExpandVolume`
@@ -70,10 +66,6 @@ pub struct Timings {
     /// resync. Observed on v1.33 and v1.34. Source:
     /// `pkg/controller/volume/persistentvolume/pv_controller.go`, `bind` and `syncVolume`.
     pub bind_conflict: Timing,
-    /// Until the scheduler retries an unschedulable pod that no cluster event has requeued. Every
-    /// 30 s, it requeues the pods that have waited for 5 minutes.
-    /// Source: `pkg/scheduler/backend/queue`, `flushUnschedulableEntitiesLeftover`.
-    pub scheduler_flush: Timing,
 }
 
 impl Default for Timings {
@@ -95,14 +87,11 @@ impl Default for Timings {
             unmount: Timing::secs(0, 1, 20),
             boot: Timing::secs(10, 40, 120),
             write_back: Timing::secs(1, 30, 35),
-            snapshot: Timing::secs(1, 3, 10),
-            snapshot_ready: Timing::secs(0, 30, 300),
             controller_expand: Timing::secs(1, 3, 10),
             node_expand: Timing::secs(1, 45, 90),
             initial_retry: Timing::exact(Millis::secs(1)),
             pv_controller_sync: Timing::secs(0, 7, 15),
             bind_conflict: Timing::secs(0, 0, 15),
-            scheduler_flush: Timing::secs(300, 315, 330),
         }
     }
 }

@@ -6,7 +6,7 @@
 //!
 //! Not modeled: errors that Kubernetes callers never trigger, such as missing fields
 //! (INVALID_ARGUMENT) or a name reused with other parameters (ALREADY_EXISTS); concurrent calls for
-//! one volume (ABORTED); listing, capacity and probes.
+//! one volume (ABORTED); snapshots, listing, capacity and probes.
 
 pub(crate) mod access_mode;
 
@@ -44,10 +44,6 @@ pub enum Rpc {
     ControllerExpandVolume,
     /// Expands the filesystem on the volume.
     NodeExpandVolume,
-    /// Takes a snapshot of a volume.
-    CreateSnapshot,
-    /// Deletes a snapshot.
-    DeleteSnapshot,
 }
 
 /// The gRPC status code of a call.
@@ -74,9 +70,6 @@ pub enum Code {
     /// The requested size is not supported.
     #[strum(serialize = "OUT_OF_RANGE")]
     OutOfRange = 11,
-    /// The driver does not implement the RPC.
-    #[strum(serialize = "UNIMPLEMENTED")]
-    Unimplemented = 12,
 }
 
 /// The lifecycle state of a volume on a node, as named in the figures of the CSI specification.
@@ -113,7 +106,7 @@ pub struct RpcCall {
 
 impl Rpc {
     /// All RPCs.
-    pub const ALL: [Rpc; 12] = variants();
+    pub const ALL: [Rpc; 10] = variants();
 
     /// Returns the name used in the CSI specification.
     #[must_use]
@@ -132,9 +125,7 @@ impl Rpc {
             Rpc::CreateVolume
             | Rpc::DeleteVolume
             | Rpc::ControllerExpandVolume
-            | Rpc::NodeExpandVolume
-            | Rpc::CreateSnapshot
-            | Rpc::DeleteSnapshot => None,
+            | Rpc::NodeExpandVolume => None,
             Rpc::ControllerPublishVolume => Some((VolumeState::Created, VolumeState::NodeReady)),
             Rpc::ControllerUnpublishVolume => Some((VolumeState::NodeReady, VolumeState::Created)),
             Rpc::NodeStageVolume => Some((VolumeState::NodeReady, VolumeState::VolReady)),
@@ -170,9 +161,7 @@ impl Rpc {
             ],
             Rpc::NodeExpandVolume => &[(Rule::OfflineExpansionOnly, Code::FailedPrecondition)],
             Rpc::NodePublishVolume => &[(Rule::SecondTargetPath, Code::FailedPrecondition)],
-            Rpc::CreateSnapshot => &[(Rule::SnapshotUnsupported, Code::Unimplemented)],
-            Rpc::DeleteVolume => &[(Rule::HasSnapshots, Code::FailedPrecondition)],
-            Rpc::DeleteSnapshot | Rpc::NodeUnstageVolume | Rpc::NodeUnpublishVolume => &[],
+            Rpc::DeleteVolume | Rpc::NodeUnstageVolume | Rpc::NodeUnpublishVolume => &[],
         }
     }
 }
@@ -265,7 +254,6 @@ impl World {
             | EventKind::DetachFailed
             | EventKind::ProvisioningFailed
             | EventKind::VolumeResizeFailed
-            | EventKind::SnapshotPending
             | EventKind::VolumeNotDeleted => rule.and_then(Rule::code),
             _ => Some(Code::Ok),
         };
@@ -306,8 +294,6 @@ impl EventKind {
         Some(match self {
             EventKind::Provisioned | EventKind::ProvisioningFailed => Rpc::CreateVolume,
             EventKind::VolumeDeleted | EventKind::VolumeNotDeleted => Rpc::DeleteVolume,
-            EventKind::SnapshotTaken | EventKind::SnapshotPending => Rpc::CreateSnapshot,
-            EventKind::SnapshotContentDeleted => Rpc::DeleteSnapshot,
             EventKind::Attached | EventKind::AttachFailed => Rpc::ControllerPublishVolume,
             EventKind::Detached | EventKind::DetachFailed => Rpc::ControllerUnpublishVolume,
             EventKind::VolumeResized | EventKind::VolumeResizeFailed => Rpc::ControllerExpandVolume,

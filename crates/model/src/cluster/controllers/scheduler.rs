@@ -3,13 +3,9 @@
 //! Source: Kubernetes v1.36 `pkg/scheduler/framework/plugins`. Each node is excluded by the first
 //! filter that rejects it, in the order of the default plugins.
 //!
-//! A pending pod can miss the event that would make it schedulable, if the event races with its
-//! scheduling attempt. This was observed on a real control plane. Here it happens only when
-//! injected with [`Command::DropSchedulerEvent`](crate::cluster::Command::DropSchedulerEvent).
-//!
 //! Not modeled: exact scores (see `World::rank`); the backoff queue, so a pod is retried as soon as
 //! anything changes; CSIStorageCapacity; the 600 s timeout after which a pod whose volumes are not
-//! provisioned is requeued.
+//! provisioned is requeued; a pending pod that misses the event that would make it schedulable.
 
 pub(crate) mod cache;
 pub(crate) mod node_fit;
@@ -140,9 +136,6 @@ impl World {
         if pod.node.is_some() || !pod.is_active() || pod.spec.node_name.is_some() {
             return None;
         }
-        if let Some(since) = pod.missed_event_at {
-            return Some(since + self.duration_of(|timings| timings.scheduler_flush));
-        }
         let due = match pod.selected_node {
             // Retry only if the cluster has changed since the last attempt.
             None => pod.last_attempt_generation != self.generation,
@@ -171,7 +164,6 @@ impl World {
         let attempt = self.attempt(id, cache);
         let pod = &mut self.pods[id.index()];
         pod.last_attempt_generation = self.generation;
-        pod.missed_event_at = None;
         match attempt {
             Attempt::Fits(node, bindings) => self.reserve_node(id, node, bindings, log),
             Attempt::Fails {

@@ -1,4 +1,4 @@
-//! The controllers and CSI sidecars that manage PVs, PVCs and VolumeSnapshots.
+//! The controllers and CSI sidecars that manage PVs and PVCs.
 
 pub(crate) mod data_source;
 pub(crate) mod default_class;
@@ -6,4 +6,3 @@ pub(crate) mod expand;
 pub(crate) mod matching;
 pub(crate) mod persistent_volume;
 pub(crate) mod protection;
-pub(crate) mod snapshot;

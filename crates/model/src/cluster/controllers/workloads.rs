@@ -519,7 +519,6 @@ impl World {
             unschedulable: Vec::new(),
             multi_attach_events: 0,
             last_multi_attach_at: None,
-            missed_event_at: None,
             last_attempt_generation: 0,
         });
 

@@ -30,8 +30,6 @@ impl World {
             Command::SetAllowVolumeExpansion(id, allow) => {
                 self.set_allow_volume_expansion(*id, *allow, log)
             }
-            Command::CreateSnapshot(spec) => self.create_snapshot(spec, log),
-            Command::DeleteSnapshot(id) => self.delete_snapshot(*id, log),
             Command::CreateStorageClass(class) => self.create_storage_class(class, log),
             Command::CreateVolume(spec) => self.create_volume(spec, log),
             Command::DeleteVolume(id) => self.delete_volume(*id, log),
@@ -97,7 +95,6 @@ impl World {
                 Ok(())
             }
             Command::RemoveAttachment(volume, node) => self.remove_attachment(*volume, *node, log),
-            Command::DropSchedulerEvent(id) => self.drop_scheduler_event(*id, log),
             Command::DropCallResponse(volume, node) => {
                 self.inject_call_fault(*volume, *node, CallFault::ResponseLost, log)
             }
@@ -581,25 +578,6 @@ impl World {
         self.record_event(log, Actor::User, EventKind::AttachmentRemoved, refs);
         self.request_reconcile();
         self.bump_generation();
-        Ok(())
-    }
-
-    /// Makes the scheduler miss the cluster event that would requeue an unschedulable pod.
-    fn drop_scheduler_event(&mut self, id: PodId, log: &mut EventLog) -> ApiResult {
-        self.require_pod(id)?;
-        let now = self.now;
-        let pod = &mut self.pods[id.index()];
-        if pod.unschedulable.is_empty() || pod.missed_event_at.is_some() {
-            return self.record_no_op(log, ObjectRefs::pod(id));
-        }
-        pod.missed_event_at = Some(now);
-        let refs = ObjectRefs::pod(id);
-        self.record_event(
-            log,
-            Actor::Environment,
-            EventKind::SchedulerEventDropped,
-            refs,
-        );
         Ok(())
     }
 

@@ -14,14 +14,13 @@ use alloc::vec::Vec;
 type Enqueue = fn(&World, &mut WorkQueue);
 
 /// The controllers, in the order in which [`World::due_actions`] lists their actions.
-const CONTROLLERS: [Enqueue; 10] = [
+const CONTROLLERS: [Enqueue; 9] = [
     World::enqueue_leader_election,
     World::enqueue_node_lifecycle,
     World::enqueue_taint_eviction,
     World::enqueue_pod_gc,
     World::enqueue_workloads,
     World::enqueue_volumes,
-    World::enqueue_snapshots,
     World::enqueue_scheduler,
     World::enqueue_attach_detach,
     World::enqueue_kubelets,
@@ -144,7 +143,6 @@ impl World {
             ControllerAction::Provision(id) => self.provision_at(id),
             ControllerAction::ControllerExpand(id) => self.controller_expand_at(id),
             ControllerAction::NodeExpand(id) => self.node_expand_at(id),
-            ControllerAction::SyncSnapshot(id) => self.snapshot_sync_at(id),
             ControllerAction::Reclaim(id) => self.reclaim_at(id),
             ControllerAction::Schedule(id) => self.schedule_at(id),
             ControllerAction::ReconcileAttachments => self.next_reconcile_at(),
@@ -187,7 +185,6 @@ impl World {
             ControllerAction::Provision(id) => self.provision(id, log),
             ControllerAction::ControllerExpand(id) => self.controller_expand(id, log),
             ControllerAction::NodeExpand(id) => self.node_expand(id, log),
-            ControllerAction::SyncSnapshot(id) => self.sync_snapshot(id, log),
             ControllerAction::Reclaim(id) => self.reclaim(id, log),
             ControllerAction::Schedule(id) => self.schedule(id, &mut work_set.scheduler, log),
             ControllerAction::ReconcileAttachments => self.reconcile_attachments(log),

@@ -1,7 +1,7 @@
 //! Exports the state of the simulation as a [`ClusterSnapshot`].
 //!
 //! Deleted objects are omitted, except for pods whose process is not known to have stopped, nodes
-//! that other objects still refer to, and VolumeSnapshots whose content has not been deleted.
+//! that other objects still refer to.
 
 use crate::cluster::api::call::OperationKind;
 use crate::cluster::api::id::{ClaimId, VolumeId};
@@ -10,7 +10,6 @@ use crate::cluster::api::observed::{
     Attachment, CallError, Claim, ClaimOwner, ClaimPhase, ClusterSnapshot, Node, Owner, Pod,
     Volume, Workload,
 };
-use crate::cluster::api::snapshot::{Snapshot, SnapshotContent};
 use crate::cluster::api::spec::{ClaimRef, ClaimSpec, PodSpec, VolumeSpec, WorkloadSpec};
 use crate::cluster::state::world::World;
 use crate::names::{Name, NodeId};
@@ -21,28 +20,20 @@ impl World {
     /// continue.
     #[must_use]
     pub fn to_snapshot(&self) -> ClusterSnapshot {
-        let mut volume_ids = Vec::new();
-        let mut volumes = Vec::new();
-        for (id, volume) in self.volumes().filter(|(_, volume)| volume.exists()) {
-            volume_ids.push(id);
-            volumes.push(self.observe_volume(volume));
-        }
-
+        let volumes = self.volumes().filter(|(_, volume)| volume.exists());
         let nodes = self
             .nodes()
             .filter(|&(id, node)| node.removed_at.is_none() || self.is_node_referenced(id));
         let claims = self.claims().filter(|(_, claim)| !claim.removed);
         let workloads = self.workloads().filter(|(_, workload)| !workload.removed);
-        let snapshots = self
-            .snapshots()
-            .filter(|(_, snapshot)| !snapshot.removed || !snapshot.content_deleted);
         ClusterSnapshot {
             now: self.now,
             drivers: self.drivers.clone(),
             classes: self.classes.clone(),
-            snapshot_classes: self.snapshot_classes.clone(),
             nodes: nodes.map(|(_, node)| self.observe_node(node)).collect(),
-            volumes,
+            volumes: volumes
+                .map(|(_, volume)| self.observe_volume(volume))
+                .collect(),
             claims: claims.map(|(_, claim)| self.observe_claim(claim)).collect(),
             workloads: workloads
                 .map(|(_, workload)| observe_workload(workload))
@@ -56,9 +47,6 @@ impl World {
                 .attachments
                 .iter()
                 .map(|attachment| self.observe_attachment(attachment))
-                .collect(),
-            snapshots: snapshots
-                .map(|(_, snapshot)| observe_snapshot(snapshot, &volume_ids))
                 .collect(),
             quotas: self.quotas.iter().map(|quota| quota.spec.clone()).collect(),
             timing_case: self.timing_case,
@@ -186,7 +174,6 @@ impl World {
             deletion_requested_at: pod.deletion_requested_at,
             multi_attach_events: pod.multi_attach_events,
             last_multi_attach_at: pod.last_multi_attach_at,
-            missed_event_at: pod.missed_event_at,
             mounted_at: pod.mounted_at,
             removed: pod.removed,
             process_running: Some(pod.process_running),
@@ -246,20 +233,5 @@ fn observe_workload(workload: &object::Workload) -> Workload {
         replica_sets: Some(workload.replica_sets.clone()),
         old_templates: workload.old_templates.clone(),
         pods_created: workload.pods_created,
-    }
-}
-
-/// Exports a VolumeSnapshot. Its source volume is renumbered by its index in `volume_ids`, or
-/// becomes [`VolumeId::UNKNOWN`] if it has been deleted.
-fn observe_snapshot(snapshot: &Snapshot, volume_ids: &[VolumeId]) -> Snapshot {
-    let content = snapshot.content.clone().map(|content| {
-        let volume = volume_ids
-            .binary_search(&content.volume)
-            .map_or(VolumeId::UNKNOWN, |index| VolumeId(index as u32));
-        SnapshotContent { volume, ..content }
-    });
-    Snapshot {
-        content,
-        ..snapshot.clone()
     }
 }

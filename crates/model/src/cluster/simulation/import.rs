@@ -77,8 +77,6 @@ impl World {
             now: observed.now,
             drivers: observed.drivers,
             classes: observed.classes,
-            snapshot_classes: observed.snapshot_classes,
-            snapshots: observed.snapshots,
             quotas: observed.quotas.into_iter().map(TrackedQuota::new).collect(),
             leader_since: observed.leader_since,
             next_leader_at: (observed.leader_since > observed.now).then_some(observed.leader_since),
@@ -362,7 +360,6 @@ impl World {
             unschedulable: Vec::new(),
             multi_attach_events: observed.multi_attach_events,
             last_multi_attach_at: observed.last_multi_attach_at,
-            missed_event_at: observed.missed_event_at,
             last_attempt_generation: 0,
         });
         if let Some(owner) = owner.filter(|_| !observed.removed) {
@@ -661,9 +658,6 @@ impl ClusterSnapshot {
     fn validate_unique_names(&self) -> RestoreResult {
         require_unique("csidriver", &self.drivers, |driver| (None, &driver.name))?;
         require_unique("storageclass", &self.classes, |class| (None, &class.name))?;
-        require_unique("volumesnapshotclass", &self.snapshot_classes, |class| {
-            (None, &class.name)
-        })?;
         require_unique("node", &self.nodes, |node| (None, &node.spec.name))?;
         require_unique("pv", &self.volumes, |volume| (None, &volume.spec.name))?;
 

@@ -2,7 +2,6 @@
 
 use crate::cluster::api::id::ClaimId;
 use crate::cluster::api::object::{Node, Volume, VolumePhase};
-use crate::cluster::api::snapshot::SnapshotClass;
 use crate::cluster::api::spec::{ClaimSpec, CsiDriver, NodeSpec, StorageClass, VolumeSpec};
 use crate::cluster::api::timings::Timings;
 use crate::cluster::sorted_set::insert_sorted;
@@ -25,8 +24,6 @@ pub struct InitialState {
     /// The PVCs. A PVC with a `volumeName` is bound to that PV from the start, without the matching
     /// checks that apply to PVCs created later.
     pub claims: Vec<ClaimSpec>,
-    /// The VolumeSnapshotClasses.
-    pub snapshot_classes: Vec<SnapshotClass>,
     /// The volumes that are attached to a node although no pod needs them there, as PV and node
     /// names.
     pub attached: Vec<(Name, Name)>,
@@ -67,14 +64,12 @@ impl World {
     pub fn new(initial: InitialState) -> Result<World, InvalidInitialState> {
         check_unique(initial.drivers.iter().map(|driver| &driver.name))?;
         check_unique(initial.classes.iter().map(|class| &class.name))?;
-        check_unique(initial.snapshot_classes.iter().map(|class| &class.name))?;
         check_unique(initial.nodes.iter().map(|node| &node.name))?;
         check_unique(initial.volumes.iter().map(|volume| &volume.name))?;
 
         let mut world = World {
             drivers: initial.drivers,
             classes: initial.classes,
-            snapshot_classes: initial.snapshot_classes,
             ..World::empty(
                 initial.timing_case,
                 initial.timings,
@@ -82,9 +77,6 @@ impl World {
             )
         };
         for class in &world.classes {
-            world.check_driver(&class.driver)?;
-        }
-        for class in &world.snapshot_classes {
             world.check_driver(&class.driver)?;
         }
 

@@ -10,11 +10,10 @@ use crate::cluster::api::access_modes::AccessModes;
 use crate::cluster::api::call::AttachOperation;
 use crate::cluster::api::command::Actor;
 use crate::cluster::api::event::{Event, EventKind, ObjectRefs};
-use crate::cluster::api::id::{ClaimId, ClassId, PodId, SnapshotId, VolumeId, WorkloadId};
+use crate::cluster::api::id::{ClaimId, ClassId, PodId, VolumeId, WorkloadId};
 use crate::cluster::api::object::{Claim, Node, Pod, Volume, VolumeAttachment, Workload};
 use crate::cluster::api::placement::Placement;
 use crate::cluster::api::rule::{Rejection, Rule};
-use crate::cluster::api::snapshot::{Snapshot, SnapshotClass};
 use crate::cluster::api::spec::{ClaimSpec, CsiDriver, StorageClass};
 use crate::cluster::api::timings::Timings;
 use crate::names::{Name, NodeId};
@@ -38,8 +37,6 @@ pub struct World {
     pub(crate) volumes: Vec<Volume>,
     /// Sorted by volume and then node.
     pub(crate) attachments: Vec<VolumeAttachment>,
-    pub(crate) snapshot_classes: Vec<SnapshotClass>,
-    pub(crate) snapshots: Vec<Snapshot>,
     pub(crate) workloads: Vec<Workload>,
     /// Lookup tables for nodes, pods, PVCs, PVs and workloads. To keep the tables complete, add
     /// these objects only with [`World::put_node`], [`World::push_pod`] and the other methods in
@@ -115,8 +112,6 @@ impl World {
             claims: Vec::new(),
             volumes: Vec::new(),
             attachments: Vec::new(),
-            snapshot_classes: Vec::new(),
-            snapshots: Vec::new(),
             workloads: Vec::new(),
             index: Index::default(),
             disks: Vec::new(),
@@ -184,11 +179,6 @@ impl World {
         (0..).map(VolumeId).zip(&self.volumes)
     }
 
-    /// Returns all VolumeSnapshots, including deleted ones.
-    pub fn snapshots(&self) -> impl Iterator<Item = (SnapshotId, &Snapshot)> {
-        (0..).map(SnapshotId).zip(&self.snapshots)
-    }
-
     /// Returns all workloads, including deleted ones.
     pub fn workloads(&self) -> impl Iterator<Item = (WorkloadId, &Workload)> {
         (0..).map(WorkloadId).zip(&self.workloads)
@@ -242,12 +232,6 @@ impl World {
         self.volumes.get(id.index())
     }
 
-    /// Returns the VolumeSnapshot with this ID.
-    #[must_use]
-    pub fn snapshot(&self, id: SnapshotId) -> Option<&Snapshot> {
-        self.snapshots.get(id.index())
-    }
-
     /// Returns the workload with this ID.
     #[must_use]
     pub fn workload(&self, id: WorkloadId) -> Option<&Workload> {
@@ -282,19 +266,6 @@ impl World {
         candidates
             .map(ClaimId)
             .find(|id| is_match(&self.claims[id.index()]))
-    }
-
-    /// Returns the existing VolumeSnapshot with this name.
-    #[must_use]
-    pub fn snapshot_named(&self, namespace: &Name, name: &Name) -> Option<SnapshotId> {
-        let is_match = |snapshot: &Snapshot| {
-            !snapshot.removed
-                && snapshot.spec.name == *name
-                && snapshot.spec.namespace == *namespace
-        };
-        self.snapshots()
-            .find(|(_, snapshot)| is_match(snapshot))
-            .map(|(id, _)| id)
     }
 
     /// Returns the existing PV with this name.

@@ -1,5 +1,5 @@
 //! Checks that data that has reached the disk is kept for as long as its volume exists. The search
-//! covers every ordering of writes, expansion, snapshots, clones, deletions and power failures, up
+//! covers every ordering of writes, expansion, clones, deletions and power failures, up
 //! to a bounded number of actions.
 //!
 //! The search starts with a statically provisioned PV, a PVC bound to it, and a pod that uses it.
@@ -7,9 +7,8 @@
 use super::explorer::{Counts, Search, assert_counts, explore};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
-    AccessModes, Claim, ClaimId, ClaimSpec, Command, CsiDriver, DataSource, EventKind,
-    InitialState, NodeSpec, PodId, PodSpec, Quantity, SnapshotClass, SnapshotId, SnapshotSpec,
-    StorageClass, VolumePhase, VolumeSpec, World,
+    AccessModes, ClaimId, ClaimSpec, Command, CsiDriver, EventKind, InitialState, NodeSpec, PodId,
+    PodSpec, Quantity, StorageClass, VolumePhase, VolumeSpec, World,
 };
 use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::time::Millis;
@@ -17,14 +16,13 @@ use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
 
 const NODE_A: NodeId = NodeId::from_index(0);
 const DATA: ClaimId = ClaimId::from_index(0);
-const SNAP: SnapshotId = SnapshotId::from_index(0);
 const WEB: PodId = PodId::from_index(0);
 
 fn name(text: &str) -> Name {
     Name::new(text).unwrap()
 }
 
-fn claim(claim_name: &str, data_source: Option<DataSource>) -> ClaimSpec {
+fn claim(claim_name: &str, data_source: Option<Name>) -> ClaimSpec {
     ClaimSpec {
         namespace: name("default"),
         name: name(claim_name),
@@ -72,18 +70,11 @@ fn initial_world() -> World {
         read_only: false,
     };
 
-    let snapshot_class = SnapshotClass {
-        name: name("disk-snapshots"),
-        driver: name("disk"),
-        deletion_policy: ReclaimPolicy::Delete,
-        is_default: true,
-    };
     let mut world = World::new(InitialState {
         drivers: vec![CsiDriver::disk(name("disk"))],
         classes: vec![class],
         nodes: vec![node],
         volumes: vec![volume],
-        snapshot_classes: vec![snapshot_class],
         ..InitialState::default()
     })
     .unwrap();
@@ -98,7 +89,7 @@ fn initial_world() -> World {
     world
 }
 
-/// Returns the actions that expand, write, snapshot, clone and delete.
+/// Returns the actions that expand, write, clone and delete.
 fn storage_actions(world: &World) -> Vec<Command> {
     let find_claim = |claim_name: &str| world.claim_named(&name("default"), &name(claim_name));
     let write = |sync| Command::Write {
@@ -111,29 +102,16 @@ fn storage_actions(world: &World) -> Vec<Command> {
         Command::ResizeClaim(DATA, Quantity::from_gib(3)),
         Command::DeleteClaim(DATA),
         Command::DeletePod(WEB),
-        Command::DeleteSnapshot(SNAP),
     ];
     for sync in [false, true] {
         actions.push(write(sync));
     }
-    if world.snapshots().next().is_none() {
-        actions.push(Command::CreateSnapshot(SnapshotSpec {
-            namespace: name("default"),
-            name: name("snap"),
-            claim: name("data"),
-            class: None,
-        }));
-    }
 
-    if find_claim("restored").is_none() {
-        let source = DataSource::Snapshot(name("snap"));
-        actions.push(Command::CreateClaim(claim("restored", Some(source))));
-    }
     if find_claim("cloned").is_none() {
-        let source = DataSource::Claim(name("data"));
+        let source = name("data");
         actions.push(Command::CreateClaim(claim("cloned", Some(source))));
     }
-    actions.extend(find_claim("restored").map(Command::DeleteClaim));
+    actions.extend(find_claim("cloned").map(Command::DeleteClaim));
 
     let node = world.node(NODE_A).unwrap();
     actions.push(if node.powered {
@@ -172,58 +150,11 @@ fn check_invariants(before: &World, after: &World) {
                 old.capacity.as_ref() <= Some(capacity),
                 "the capacity of a PVC decreased"
             ),
-            None => check_new_binding(before, claim),
+            None => assert!(
+                *capacity >= claim.spec.size,
+                "a PVC got less than it requested"
+            ),
         }
-    }
-
-    for (id, snapshot) in before.snapshots() {
-        let new = after.snapshot(id).unwrap();
-        let in_progress = snapshot.driver_call.is_some() && !snapshot.ready;
-        let source =
-            |world: &World| world.claim_named(&snapshot.spec.namespace, &snapshot.spec.claim);
-        assert!(
-            !in_progress || source(after) == source(before),
-            "a PVC was deleted while a snapshot of it was in progress"
-        );
-        assert!(
-            snapshot.content.is_none() || snapshot.content == new.content,
-            "a snapshot changed"
-        );
-        if new.removed && !snapshot.removed {
-            assert!(
-                snapshot.deletion_requested_at.is_some()
-                    && new.content_deleted == snapshot.content.is_some(),
-                "a snapshot was removed without a deletion request, or without its content"
-            );
-            let data_source = Some(DataSource::Snapshot(snapshot.spec.name.clone()));
-            let is_restoring =
-                |claim: &Claim| claim.spec.data_source == data_source && !claim.bound;
-            assert!(
-                !after
-                    .claims()
-                    .any(|(_, claim)| !claim.removed && is_restoring(claim)),
-                "a snapshot was deleted while a PVC was restoring from it"
-            );
-        }
-    }
-}
-
-/// Checks that a newly bound PVC has at least the requested size and, if it was restored from a
-/// snapshot, at least the size of that snapshot.
-fn check_new_binding(before: &World, claim: &Claim) {
-    assert!(
-        claim.capacity.as_ref() >= Some(&claim.spec.size),
-        "a PVC got less than it requested"
-    );
-    if let Some(DataSource::Snapshot(source)) = &claim.spec.data_source {
-        let snapshot = before
-            .snapshot_named(&claim.spec.namespace, source)
-            .unwrap();
-        let content = before.snapshot(snapshot).unwrap().content.as_ref().unwrap();
-        assert!(
-            claim.capacity.as_ref() >= Some(&content.size),
-            "a restored PVC is smaller than its source"
-        );
     }
 }
 
@@ -257,9 +188,6 @@ fn stored_data_survives_every_interleaving() {
     assert_counts("storage", &result, &expected);
     for kind in [
         EventKind::FileSystemResized,
-        EventKind::SnapshotReady,
-        EventKind::SnapshotContentDeleted,
-        EventKind::SnapshotDeleted,
         EventKind::Provisioned,
         EventKind::VolumeDeleted,
         EventKind::WritesFlushed,

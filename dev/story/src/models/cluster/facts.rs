@@ -1,7 +1,7 @@
 //! The facts of the `cluster` model: the values that a story (a YAML test scenario) can assert in
 //! `expect`.
 //!
-//! Pods, PVCs, snapshots and workloads share four facts that explain why they are blocked:
+//! Pods, PVCs and workloads share four facts that explain why they are blocked:
 //! - `why`: the chain of rules from the symptom to the root cause.
 //! - `blockedBy`: the root cause.
 //! - `code`: the gRPC status code of the driver's error.
@@ -17,8 +17,8 @@ use crate::unit::Unit;
 use serde::Deserialize;
 use tsunagu_model::cluster::csi::VolumeState;
 use tsunagu_model::cluster::{
-    Blocker, Claim, ClaimId, EVENT_TTL, Node, Pod, PodId, PodPhase, Resolution, Rule, Snapshot,
-    SnapshotId, Volume, VolumeId, VolumePhase, Workload, WorkloadId, World,
+    Blocker, Claim, ClaimId, EVENT_TTL, Node, Pod, PodId, PodPhase, Resolution, Rule, Volume,
+    VolumeId, VolumePhase, Workload, WorkloadId, World,
 };
 use tsunagu_model::names::NodeId;
 
@@ -40,7 +40,6 @@ facts! {
         claims: Map<Name, ClaimFacts>,
         /// PVs by name. Dynamically provisioned PVs are named `pv-1`, `pv-2` and so on.
         volumes: Map<Name, VolumeFacts>,
-        snapshots: Map<Name, SnapshotFacts>,
         /// Deployments and StatefulSets.
         workloads: Map<Name, WorkloadFacts>,
     }
@@ -136,20 +135,6 @@ facts! {
         damage: Literal<Damage>,
     }
 
-    struct SnapshotFacts {
-        ready_to_use: bool,
-        terminating: bool,
-        /// The source PV.
-        volume: Name,
-        /// The records in the snapshot.
-        contents: List<Name>,
-        /// The minimum size of a volume that is restored from the snapshot.
-        restore_size: Quantity,
-        blocked_by: RuleSlug,
-        why: List<RuleSlug>,
-        code: Literal<GrpcCode>,
-        recovers_in: Time,
-    }
 
     struct WorkloadFacts {
         /// The number of active pods.
@@ -205,7 +190,6 @@ enum GrpcCode {
     ResourceExhausted,
     FailedPrecondition,
     OutOfRange,
-    Unimplemented,
 }
 
 #[derive(Deserialize)]
@@ -253,10 +237,6 @@ pub(super) fn observe(world: &World, aliases: &Aliases<PodId>) -> Fact {
     let volumes = world
         .volumes()
         .map(|(id, volume)| (volume.spec.name.as_str(), observe_volume(world, id, volume)));
-    let snapshots = world.snapshots().map(|(id, snapshot)| {
-        let facts = observe_snapshot(world, id, snapshot);
-        (snapshot.spec.name.as_str(), facts)
-    });
     let workloads = world.workloads().map(|(id, workload)| {
         let facts = observe_workload(world, id, workload);
         (workload.name().as_str(), facts)
@@ -268,7 +248,6 @@ pub(super) fn observe(world: &World, aliases: &Aliases<PodId>) -> Fact {
         ("pods", Fact::by_name(pods)),
         ("claims", Fact::by_name(claims)),
         ("volumes", Fact::by_name(volumes)),
-        ("snapshots", Fact::by_name(snapshots)),
         ("workloads", Fact::by_name(workloads)),
     ])
 }
@@ -460,29 +439,6 @@ fn observe_volume(world: &World, id: VolumeId, volume: &Volume) -> Fact {
         ),
         ("damage", Fact::text(damage)),
     ])
-}
-
-fn observe_snapshot(world: &World, id: SnapshotId, snapshot: &Snapshot) -> Fact {
-    if snapshot.removed {
-        return Fact::Absent;
-    }
-    let content = snapshot.content.as_ref();
-    let source = content
-        .and_then(|content| world.volume(content.volume))
-        .map(|volume| &volume.spec.name);
-    let records = content.map_or(&[][..], |content| &content.records);
-    let restore_size = content.map(|content| &content.size);
-    let terminating = snapshot.deletion_requested_at.is_some();
-
-    let fields = [
-        ("readyToUse", Fact::Bool(snapshot.ready)),
-        ("terminating", Fact::Bool(terminating)),
-        ("volume", Fact::optional(source)),
-        ("contents", Fact::texts(records)),
-        ("restoreSize", Fact::optional(restore_size)),
-    ];
-    let blockers = observe_blockers(world, &world.snapshot_blockers(id));
-    Fact::record(fields.into_iter().chain(blockers))
 }
 
 fn observe_workload(world: &World, id: WorkloadId, workload: &Workload) -> Fact {

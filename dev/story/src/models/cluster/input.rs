@@ -1,8 +1,7 @@
 //! The `given` block and the actions of the `cluster` model.
 
 use super::objects::{
-    Claim, CsiDriver, Deployment, Namespace, Node, Pod, Snapshot, SnapshotClass, StatefulSet,
-    StorageClass, Strategy, Volume,
+    Claim, CsiDriver, Deployment, Namespace, Node, Pod, StatefulSet, StorageClass, Strategy, Volume,
 };
 use crate::format::{Duration, Keyword, Name, NameRef, Quantity};
 use crate::yaml::Spanned;
@@ -20,8 +19,6 @@ pub(crate) struct Given {
     /// Statically provisioned PVs.
     #[serde(default)]
     pub(super) volumes: Vec<Volume>,
-    #[serde(default)]
-    pub(super) snapshot_classes: Vec<SnapshotClass>,
     /// The kube-controller-manager flag `--disable-force-detach-on-timeout`.
     #[serde(default)]
     pub(super) disable_force_detach_on_timeout: bool,
@@ -73,14 +70,6 @@ pub(crate) enum Action {
         class: NameRef,
         /// Defaults to `true`.
         allow_volume_expansion: Option<bool>,
-    },
-    /// Creates a VolumeSnapshot.
-    CreateSnapshot(Snapshot),
-    /// Deletes a VolumeSnapshot.
-    DeleteSnapshot {
-        #[serde(default)]
-        namespace: Namespace,
-        snapshot: NameRef,
     },
     /// Creates a StorageClass.
     CreateClass(StorageClass),
@@ -211,12 +200,6 @@ pub(crate) enum Action {
     EndApiOutage {},
     /// Detaches a volume manually and deletes its VolumeAttachment, including the finalizers.
     RemoveAttachment { volume: NameRef, node: NameRef },
-    /// The scheduler misses the event that would make a pod schedulable.
-    DropSchedulerEvent {
-        #[serde(default)]
-        namespace: Namespace,
-        pod: NameRef,
-    },
     /// The CSI call in progress succeeds, but its response is lost.
     DropCallResponse { volume: NameRef, node: NameRef },
     /// The CSI call in progress fails without any effect.

@@ -97,14 +97,6 @@ pub(crate) struct CsiDriver {
     expands_node: Option<bool>,
     /// The maximum volume size. Unlimited by default.
     max_size: Option<Quantity>,
-    /// Whether snapshots are supported. Defaults to `true`, except for `local` drivers.
-    snapshots: Option<bool>,
-    /// Whether a snapshot can only be restored in the topology of its source volume.
-    #[serde(default)]
-    restores_in_source_topology: bool,
-    /// Whether a volume cannot be deleted while it has snapshots.
-    #[serde(default)]
-    snapshots_block_delete: bool,
     /// Whether cloning is supported. Defaults to `true`, except for `local` drivers.
     clones: Option<bool>,
     /// Whether the driver uses `NodeStageVolume`. Defaults to `true` for `disk` drivers.
@@ -171,10 +163,7 @@ impl CsiDriver {
         };
         driver.controller_expand = self.expands_controller.unwrap_or(driver.controller_expand);
         driver.node_expand = self.expands_node.unwrap_or(driver.node_expand);
-        driver.supports_snapshots = self.snapshots.unwrap_or(driver.supports_snapshots);
         driver.supports_cloning = self.clones.unwrap_or(driver.supports_cloning);
-        driver.cross_zone_restore = !self.restores_in_source_topology;
-        driver.snapshots_block_delete = self.snapshots_block_delete;
         driver.stage_unstage = self.stages.unwrap_or(driver.stage_unstage);
         driver.multi_writer = self.single_node_multi_writer;
         driver.strict_single_writer = self.strict_single_writer;
@@ -381,21 +370,12 @@ pub(crate) struct Claim {
 #[derive(Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct DataSource {
-    /// The VolumeSnapshot to restore.
-    snapshot: Option<Name>,
-    /// The PVC to clone, as an alternative to `snapshot`.
-    claim: Option<Name>,
+    /// The PVC to clone.
+    claim: Name,
 }
 
 impl Claim {
     pub(super) fn to_model(&self) -> model::ClaimSpec {
-        let data_source = |data_source: &DataSource| match &data_source.snapshot {
-            Some(snapshot) => Some(model::DataSource::Snapshot(snapshot.get())),
-            None => data_source
-                .claim
-                .as_ref()
-                .map(|claim| model::DataSource::Claim(claim.get())),
-        };
         model::ClaimSpec {
             namespace: self.namespace.get(),
             name: self.name.get(),
@@ -404,56 +384,10 @@ impl Claim {
             size: self.storage.get(),
             access_modes: access_modes(&self.access_modes),
             block: matches!(self.volume_mode, Some(VolumeMode::Block)),
-            data_source: self.data_source.as_ref().and_then(data_source),
+            data_source: self.data_source.as_ref().map(|source| source.claim.get()),
             attributes_class: self.volume_attributes_class_name.as_ref().map(Name::get),
             selector: self.selector.iter().map(Requirement::to_model).collect(),
             volume_name: self.volume_name.as_ref().map(Name::get),
-        }
-    }
-}
-
-#[derive(Deserialize)]
-#[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub(crate) struct SnapshotClass {
-    name: Name,
-    driver: Name,
-    /// Defaults to `Delete`.
-    deletion_policy: Option<Keyword<ReclaimPolicy>>,
-    /// Whether this is the driver's default VolumeSnapshotClass.
-    #[serde(default)]
-    default: bool,
-}
-
-impl SnapshotClass {
-    pub(super) fn to_model(&self) -> model::SnapshotClass {
-        model::SnapshotClass {
-            name: self.name.get(),
-            driver: self.driver.get(),
-            deletion_policy: Keyword::or(self.deletion_policy, ReclaimPolicy::Delete),
-            is_default: self.default,
-        }
-    }
-}
-
-#[derive(Deserialize)]
-#[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub(crate) struct Snapshot {
-    #[serde(default)]
-    namespace: Namespace,
-    name: Name,
-    /// The source PVC.
-    claim: Name,
-    /// Defaults to the driver's default VolumeSnapshotClass.
-    volume_snapshot_class_name: Option<Name>,
-}
-
-impl Snapshot {
-    pub(super) fn to_model(&self) -> model::SnapshotSpec {
-        model::SnapshotSpec {
-            namespace: self.namespace.get(),
-            name: self.name.get(),
-            claim: self.claim.get(),
-            class: self.volume_snapshot_class_name.as_ref().map(Name::get),
         }
     }
 }

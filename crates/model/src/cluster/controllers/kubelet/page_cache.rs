@@ -13,7 +13,6 @@ use crate::cluster::api::command::Actor;
 use crate::cluster::api::event::{EventKind, ObjectRefs};
 use crate::cluster::api::id::{ClaimId, PodId, VolumeId};
 use crate::cluster::api::rule::{Rejection, Rule};
-use crate::cluster::api::spec::DataSource;
 use crate::cluster::state::disk::{CachedWrite, DiskContents};
 use crate::cluster::state::world::{EventLog, World, reject};
 use crate::names::{Name, NodeId};
@@ -241,23 +240,12 @@ impl World {
     /// Populates a new volume from its PVC's data source.
     pub(crate) fn copy_data_source(&mut self, id: ClaimId, target: VolumeId) {
         let spec = &self.claims[id.index()].spec;
-        let records = match &spec.data_source {
-            None => return,
-            Some(DataSource::Snapshot(name)) => {
-                let source = self
-                    .snapshot_named(&spec.namespace, name)
-                    .and_then(|id| self.snapshot(id));
-                source
-                    .and_then(|snapshot| snapshot.content.as_ref())
-                    .map(|content| content.records.clone())
-            }
-            Some(DataSource::Claim(name)) => {
-                let source = self.claim_named(&spec.namespace, name);
-                source
-                    .and_then(|id| self.claims[id.index()].volume)
-                    .map(|source| self.contents(source).to_vec())
-            }
-        };
+        let records = spec
+            .data_source
+            .as_ref()
+            .and_then(|name| self.claim_named(&spec.namespace, name))
+            .and_then(|id| self.claims[id.index()].volume)
+            .map(|source| self.contents(source).to_vec());
         if let Some(records) = records.filter(|records| !records.is_empty()) {
             self.disk_contents_mut(target).records = records;
         }

@@ -56,7 +56,7 @@ impl World {
 
     /// Returns when a PVC is next synced. Returns `None` if a sync would change nothing.
     ///
-    /// A Terminating PVC needs a sync once no pod, clone or snapshot uses it. An unbound PVC needs
+    /// A Terminating PVC needs a sync once no pod or clone uses it. An unbound PVC needs
     /// one if a PV matches, if it can be assigned the default StorageClass, or if the reason why it
     /// is Pending has not been reported yet. A bound PVC needs one only if its PV no longer refers
     /// back to it.

@@ -94,14 +94,6 @@ impl World {
         if self.attachments_of(id).next().is_some() {
             return Some(Rule::StillAttached);
         }
-        if volume.should_delete_backing_volume()
-            && self
-                .driver_of(id)
-                .is_some_and(|driver| driver.snapshots_block_delete)
-            && self.has_snapshots(id)
-        {
-            return Some(Rule::HasSnapshots);
-        }
 
         // A local volume can be cleaned up only on its own node, so that node must still exist.
         let is_local = volume
