@@ -53,10 +53,6 @@ pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
             (RejectionText::UnknownMemberName, args.with_name(name))
         }
         Rejection::UnknownMember { name: None } => (RejectionText::UnknownMemberId, args),
-        Rejection::MemberExists { member } => {
-            (RejectionText::MemberExists, args.with_member(*member))
-        }
-        Rejection::TooManyMembers => (RejectionText::TooManyMembers, args),
         Rejection::MemberDown { member } => (RejectionText::MemberDown, args.with_member(*member)),
         Rejection::LearnerOnlyReads { member } => {
             (RejectionText::LearnerOnlyReads, args.with_member(*member))
@@ -70,26 +66,7 @@ pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
             RejectionText::LeaderUnreachable,
             args.with_member(*member).with_leader(*leader),
         ),
-        Rejection::NotALearner { member } => {
-            (RejectionText::NotALearner, args.with_member(*member))
-        }
         Rejection::NotAVoter { member } => (RejectionText::NotAVoter, args.with_member(*member)),
-        Rejection::TooManyLearners { learner } => {
-            (RejectionText::TooManyLearners, args.with_member(*learner))
-        }
-        Rejection::LearnerNotReady { member } => {
-            (RejectionText::LearnerNotReady, args.with_member(*member))
-        }
-        Rejection::NotEnoughStartedMembers { started, quorum } => (
-            RejectionText::NotEnoughStarted,
-            args.with_count(u32::from(*started))
-                .with_needed(usize::from(*quorum)),
-        ),
-        Rejection::UnhealthyCluster { unreachable } => (
-            RejectionText::UnhealthyCluster,
-            args.with_members(*unreachable),
-        ),
-        Rejection::NoSnapshot => (RejectionText::NoSnapshot, args),
     };
 
     args.fill(template.text(lang), world, lang)
@@ -101,19 +78,11 @@ pub fn rule(rule: Rule, lang: Lang) -> &'static str {
     let reason = match rule {
         Rule::UnknownDomain => Reason::UnknownDomain,
         Rule::UnknownMember => Reason::UnknownMember,
-        Rule::MemberExists => Reason::MemberExists,
-        Rule::TooManyMembers => Reason::TooManyMembers,
         Rule::MemberDown => Reason::MemberDown,
         Rule::LearnerOnlyReads => Reason::LearnerOnlyReads,
         Rule::NoLeader => Reason::NoLeader,
         Rule::LeaderUnreachable => Reason::LeaderUnreachable,
-        Rule::NotALearner => Reason::NotALearner,
         Rule::NotAVoter => Reason::NotAVoter,
-        Rule::TooManyLearners => Reason::TooManyLearners,
-        Rule::LearnerNotReady => Reason::LearnerNotReady,
-        Rule::NotEnoughStartedMembers => Reason::NotEnoughStarted,
-        Rule::UnhealthyCluster => Reason::UnhealthyCluster,
-        Rule::NoSnapshot => Reason::NoSnapshot,
     };
     reason.text(lang)
 }

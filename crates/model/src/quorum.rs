@@ -32,11 +32,10 @@
 //!
 //! Not modeled: one-way link failures; the network between a client and a member; disks that are
 //! slow or do not honor `fsync`; authentication; downgrades; learner lag (a reachable learner is
-//! always up to date).
+//! always up to date); membership changes; disaster recovery.
 //!
-//! Membership changes go to the leader and take effect immediately. If several members are
-//! electable, the first one wins. In etcd this depends on randomized timeouts, so use
-//! [`Command::MoveLeader`] to explore the other outcomes.
+//! If several members are electable, the first one wins. In etcd this depends on randomized
+//! timeouts, so use [`Command::MoveLeader`] to explore the other outcomes.
 
 mod advice;
 #[cfg(feature = "testing")]

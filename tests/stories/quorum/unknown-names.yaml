@@ -13,9 +13,7 @@ given:
 steps:
   - fail: {domains: [hall-9]}
     expect: {outcome: unknown-domain}
-  - remove-member: {member: m9}
+  - move-leader: {member: m9}
     expect: {outcome: unknown-member}
-  - add-member: {name: m1, needs: [[host-1]]}
-    expect: {outcome: member-exists}
   - move-leader: {member: m1}
     expect: {outcome: ok, leader: m1}

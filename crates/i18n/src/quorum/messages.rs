@@ -11,10 +11,6 @@ texts! {
         UnknownDomainId: "その障害ドメインは存在しない。", "The failure domain does not exist.";
         UnknownMemberName: "メンバー {name} は存在しない。", "Member {name} does not exist.";
         UnknownMemberId: "そのメンバーは存在しない。", "The member does not exist.";
-        MemberExists: "メンバー {member} はすでに存在する。", "Member {member} already exists.";
-        TooManyMembers:
-            "このモデルで扱えるメンバーは 64 台まで。",
-            "The model supports at most 64 members.";
         MemberDown:
             "{member} は停止しており、応答しない。",
             "{member} is down and does not respond.";
@@ -27,21 +23,7 @@ texts! {
         LeaderUnreachable:
             "{member} はリーダー {leader} と通信できない。Raft はメッセージを中継しない。",
             "{member} cannot reach the leader, {leader}, and Raft does not relay messages.";
-        NotALearner: "{member} はラーナーではない。", "{member} is not a learner.";
         NotAVoter: "{member} は投票メンバーではない。", "{member} is not a voting member.";
-        TooManyLearners:
-            "すでにラーナー {member} がいる。",
-            "The cluster already has a learner: {member}.";
-        LearnerNotReady:
-            "{member} はまだリーダーのログに追いついていない。",
-            "{member} has not caught up with the leader yet.";
-        NotEnoughStarted:
-            "変更後は起動済みの投票メンバーが {count} 台になり、クォーラムの {needed} 台に足りない。",
-            "The change would leave too few started voting members: {count}, with a quorum of {needed}.";
-        UnhealthyCluster:
-            "{members} が応答しないため、いまメンバーを変更するとクォーラムを失うおそれがある。",
-            "{members} cannot be reached, so a membership change could break quorum.";
-        NoSnapshot: "スナップショットがない。", "There is no snapshot.";
     }
 }
 
@@ -54,12 +36,6 @@ texts! {
         UnknownMember:
             "削除したメンバーは復帰しない。同じ名前で追加しても別のメンバーになる。",
             "A removed member cannot rejoin. Reusing its name creates a different member.";
-        MemberExists:
-            "取り違えを防ぐため、メンバー名は一意にする。",
-            "Member names are unique to avoid ambiguity.";
-        TooManyMembers:
-            "etcd の推奨は 7 台以下。増やすほど書き込みが遅くなる。",
-            "etcd recommends at most seven members, because each additional member slows writes.";
         MemberDown:
             "停止中のメンバーはリクエストに応答しない。",
             "A stopped member cannot serve any request.";
@@ -72,25 +48,9 @@ texts! {
         LeaderUnreachable:
             "書き込みを受け付けるのは、リーダーと直接通信できるメンバーだけ。",
             "A member accepts writes only while it can reach the leader directly.";
-        NotALearner: "昇格できるのはラーナーだけ。", "Only a learner can be promoted.";
         NotAVoter:
             "リーダーや単独のクラスターになれるのは、投票メンバーだけ。",
             "Only a voting member can become the leader or form a new cluster.";
-        TooManyLearners:
-            "ラーナーはリーダーの負荷を増やす。デフォルトの上限は 1 台。",
-            "Learners add load to the leader, so the default limit is one.";
-        LearnerNotReady:
-            "追いつく前に昇格させると、そのメンバーの応答待ちでコミットが遅れる。",
-            "Promoting a learner before it catches up would make commits wait for it.";
-        NotEnoughStarted:
-            "未起動のメンバーもクォーラムの計算に入る。起動済みが足りないと、変更の取り消しもできなくなる。",
-            "Members count toward the quorum size before they start. If too few have started, the change cannot even be reverted.";
-        UnhealthyCluster:
-            "応答しないメンバーは、先に削除してから追加する。逆の順序では必要な台数が増えることがある。",
-            "Remove an unresponsive member before adding a new one. Adding first can raise the quorum size.";
-        NoSnapshot:
-            "復元には、保存済みのスナップショットが必要。",
-            "A restore needs a saved snapshot.";
     }
 }
 
@@ -114,9 +74,6 @@ texts! {
         StaleLogs:
             "書き込めない。過半数と通信できるメンバーのログが古い。",
             "Writes stop: members that reach a quorum have stale logs.";
-        SplitBrain:
-            "スプリットブレイン。両側が別々に書き込む。",
-            "Split brain: two clusters are accepting writes.";
         ToleratesNone: "1 台でも失うと止まる。", "Lose any member, and writes stop.";
         ToleratesOne: "どの 1 台が止まってもよい。", "Any one member can fail.";
         ToleratesMany: "どの {count} 台が止まってもよい。", "Any {count} members can fail.";

@@ -26,14 +26,6 @@ pub fn verdict(world: &World, lang: Lang) -> Verdict {
     let render =
         |status: StatusText, members: Members| render_with_count(status, members, members.len());
 
-    if !world.split_brain_leaders().is_empty() {
-        return Verdict {
-            tone: Tone::Danger,
-            summary: render(StatusText::SplitBrain, voters),
-            reason: String::new(),
-        };
-    }
-
     let connected = votes.connected.len();
     if world.leader().is_some() {
         let (margin, spare) = failure_margin(votes);

@@ -8,7 +8,7 @@ use tsunagu_i18n::{Lang, Tone};
 use tsunagu_lessons::quorum::Preset;
 use tsunagu_model::Model;
 use tsunagu_model::quorum::{
-    ClusterFunction, Command, DomainKind, Domains, Members, PlacementChange, Rejection, Rule, World,
+    ClusterFunction, Command, DomainKind, Domains, PlacementChange, Rejection, Rule, World,
 };
 use tsunagu_tests::placements::member;
 
@@ -23,8 +23,6 @@ fn rejections() -> Vec<Rejection> {
             name: Some("m9".into()),
         },
         Rejection::UnknownMember { name: None },
-        Rejection::MemberExists { member: m1 },
-        Rejection::TooManyMembers,
         Rejection::MemberDown { member: m1 },
         Rejection::LearnerOnlyReads { member: m1 },
         Rejection::NoLeader { up: 1, voters: 3 },
@@ -32,18 +30,7 @@ fn rejections() -> Vec<Rejection> {
             member: m1,
             leader: member(3),
         },
-        Rejection::NotALearner { member: m1 },
         Rejection::NotAVoter { member: m1 },
-        Rejection::TooManyLearners { learner: m1 },
-        Rejection::LearnerNotReady { member: m1 },
-        Rejection::NotEnoughStartedMembers {
-            started: 1,
-            quorum: 2,
-        },
-        Rejection::UnhealthyCluster {
-            unreachable: Members::first_n(2),
-        },
-        Rejection::NoSnapshot,
     ]
 }
 

@@ -226,16 +226,9 @@ mod tests {
         let plan =
             Plan::new(placement, settings, Some(MemberId::numbered(0))).expect("a valid leader");
 
-        let add = |learner| Command::AddMember {
-            name: "m.3".into(),
-            dependencies: Dependencies::all([site, host]),
-            learner,
-            links: [(MemberId::numbered(1), Dependencies::all([host]), Millis(5))].into(),
-        };
         let commands = [
             Command::Fail(group),
             Command::Repair(Domains::singleton(host)),
-            Command::LoseDisk(MemberId::numbered(1)),
             Command::Write {
                 via: MemberId::numbered(0),
                 replicate_to: None,
@@ -248,15 +241,7 @@ mod tests {
                 via: MemberId::numbered(0),
                 replicate_to: Some(Members::first_n(2)),
             },
-            add(true),
-            add(false),
-            Command::StartMember(MemberId::numbered(2)),
-            Command::PromoteMember(MemberId::numbered(2)),
-            Command::RemoveMember(MemberId::numbered(2)),
             Command::MoveLeader(MemberId::numbered(0)),
-            Command::SaveSnapshot(MemberId::numbered(0)),
-            Command::ForceNewCluster(MemberId::numbered(0)),
-            Command::RestoreSnapshot,
         ];
 
         let link = plan.permalink(&commands);
@@ -314,7 +299,7 @@ mod tests {
         assert_eq!(read(plan, &[]), invalid, "unknown domain");
 
         assert_eq!(
-            read(valid(), &[Command::StartMember(MemberId::numbered(64))]),
+            read(valid(), &[Command::MoveLeader(MemberId::numbered(64))]),
             invalid,
             "ID out of range"
         );

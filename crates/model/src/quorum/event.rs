@@ -1,10 +1,7 @@
 //! The events of the quorum model.
 
 use super::election::WritePause;
-use super::placement::{Dependencies, DomainId, MemberId, Members};
-use crate::time::Millis;
-use alloc::sync::Arc;
-use alloc::vec::Vec;
+use super::placement::{DomainId, MemberId, Members};
 
 /// Something that happened in the etcd cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -21,8 +18,6 @@ pub enum Event {
     MemberDown(MemberId),
     /// A member came back up.
     MemberUp(MemberId),
-    /// A member lost its data.
-    DiskLost(MemberId),
     /// The leader went down.
     LeaderDown(MemberId),
     /// The leader is running but cannot reach a quorum. It steps down after
@@ -77,58 +72,8 @@ pub enum Event {
         /// The members that have the entry.
         replicas: Members,
     },
-    /// A member was added. Unless it is a learner, it is included in the quorum calculation from
-    /// now on, even before it has started.
-    MemberAdded {
-        /// The new member.
-        member: MemberId,
-        /// The member's name.
-        name: Arc<str>,
-        /// The failure domains that the member depends on.
-        dependencies: Dependencies,
-        /// Whether the member is a non-voting learner.
-        learner: bool,
-        /// The member's direct links to other members, each as the peer, the failure domains that
-        /// the link passes through, and the round-trip time.
-        links: Vec<(MemberId, Dependencies, Millis)>,
-    },
-    /// A newly added member started.
-    MemberStarted(MemberId),
-    /// The member had already started, so nothing changed.
-    AlreadyStarted(MemberId),
-    /// A learner became a voting member.
-    MemberPromoted(MemberId),
-    /// A member was removed.
-    MemberRemoved(MemberId),
     /// Leadership was transferred to this member.
     LeaderTransferred(MemberId),
     /// The member was already the leader, so nothing changed.
     AlreadyLeader(MemberId),
-    /// A snapshot was taken.
-    SnapshotTaken {
-        /// The member whose data was saved.
-        member: MemberId,
-        /// The number of acknowledged writes in the snapshot.
-        writes: u32,
-    },
-    /// A member was restarted as a single-member cluster.
-    NewClusterForced {
-        /// The surviving member.
-        survivor: MemberId,
-        /// The number of acknowledged writes that were lost.
-        lost_writes: u32,
-    },
-    /// A new cluster was restored from the snapshot.
-    SnapshotRestored {
-        /// The members of the new cluster.
-        members: Members,
-        /// The number of acknowledged writes that were lost.
-        lost_writes: u32,
-    },
-    /// A new cluster was created, but the remaining members of the old one can still form a quorum.
-    /// There are now two diverging clusters with the same clients and certificates.
-    SplitBrain {
-        /// The members that could lead the old cluster.
-        leaders: Members,
-    },
 }

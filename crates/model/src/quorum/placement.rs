@@ -164,7 +164,7 @@ impl Dependencies {
     }
 
     /// Returns `true` if no group is empty and all domains are among `known`.
-    pub(super) fn is_valid(&self, known: Domains) -> bool {
+    fn is_valid(&self, known: Domains) -> bool {
         self.0
             .iter()
             .all(|group| !group.is_empty() && group.is_subset(known))
@@ -178,8 +178,6 @@ pub enum Role {
     Voter,
     /// A non-voting member that replicates the log.
     Learner,
-    /// The member has been removed from the cluster.
-    Removed,
 }
 
 /// The state of a member's process, apart from its dependencies.
@@ -189,8 +187,6 @@ pub enum ProcessState {
     Unstarted,
     /// The member runs whenever its dependencies are up.
     Started,
-    /// The member has lost its data. etcd does not let it rejoin under its old ID.
-    DiskLost,
 }
 
 /// A member of the cluster.
@@ -200,9 +196,9 @@ pub struct Member {
     pub name: Arc<str>,
     /// The failure domains that the member depends on.
     pub dependencies: Dependencies,
-    /// Whether the member is a voting member, a learner or removed.
+    /// Whether the member is a voting member or a learner.
     pub role: Role,
-    /// Whether the member was ever started and still has its data.
+    /// Whether the member was ever started.
     pub process: ProcessState,
 }
 
@@ -331,8 +327,7 @@ impl Placement {
     }
 
     /// Expands every link into pairs of members.
-    pub(super) fn resolve_member_links(&mut self) {
-        self.member_links.clear();
+    fn resolve_member_links(&mut self) {
         let requires =
             |member: MemberId, domain| self.members[member.index()].dependencies.requires(domain);
         for (index, Link { ends, .. }) in self.links.iter().enumerate() {
@@ -390,7 +385,7 @@ impl Placement {
             .find(|id| &*self.domains[id.index()].name == name)
     }
 
-    /// Returns the current member with this name.
+    /// Returns the member with this name.
     #[must_use]
     pub fn member_named(&self, name: &str) -> Option<MemberId> {
         self.current_members()

@@ -1,6 +1,6 @@
 //! Determines which members are up, which can reach each other, and which can become leader.
 
-use super::placement::{Domains, MemberId, Members, Placement, ProcessState, Role};
+use super::placement::{Domains, MemberId, Members, Placement, ProcessState};
 use super::tally::quorum;
 use super::world::World;
 
@@ -18,13 +18,12 @@ pub struct Reachability {
 }
 
 impl Placement {
-    /// Returns the members that are up: they have been started, have their data, and their
-    /// dependencies are satisfied.
+    /// Returns the members that are up: they have been started, and their dependencies are satisfied.
     #[must_use]
     pub fn up(&self, failed: Domains) -> Members {
         let is_up = |id: &MemberId| {
             let member = &self.members[id.index()];
-            let running = member.process == ProcessState::Started && member.role != Role::Removed;
+            let running = member.process == ProcessState::Started;
             running && member.dependencies.is_satisfied(failed)
         };
         Members::first_n(self.members.len())

@@ -1,7 +1,7 @@
 //! Which requests each member and API server can serve, and which Kubernetes functions keep
 //! working.
 
-use super::placement::{Dependencies, MemberId, Role};
+use super::placement::{Dependencies, MemberId};
 use super::world::World;
 use crate::time::Timing;
 use crate::variants::variants;
@@ -95,18 +95,14 @@ impl World {
     #[must_use]
     pub fn endpoint(&self, id: MemberId) -> EndpointStatus {
         let reach = self.reachability();
-        let role = self
-            .placement
-            .member(id)
-            .map_or(Role::Removed, |member| member.role);
-        if !reach.up.contains(id) || role == Role::Removed {
+        if !reach.up.contains(id) {
             return EndpointStatus::default();
         }
         let reaches_leader = self
             .leader
             .is_some_and(|leader| reach.reachable_from(id).contains(leader));
         // A learner serves only serializable reads.
-        let is_voter = role == Role::Voter;
+        let is_voter = self.placement.voters().contains(id);
         EndpointStatus {
             up: true,
             writes: reaches_leader && is_voter,

@@ -3,7 +3,7 @@
 use super::decide::Draft;
 use super::election::{self, WritePause};
 use super::event::Event;
-use super::placement::{MemberId, Members, Role};
+use super::placement::{MemberId, Members};
 use super::reach::Reachability;
 use super::tally::quorum;
 use super::world::{World, common_prefix};
@@ -15,8 +15,7 @@ impl Draft {
     pub(super) fn settle(&mut self, before: &World) {
         let previous = before.reachability();
         let reach = self.world.reachability();
-        let members = self.world.placement.current_members();
-        let went_down = previous.up.difference(reach.up).intersection(members);
+        let went_down = previous.up.difference(reach.up);
         for id in went_down.iter() {
             self.emit(Event::MemberDown(id));
         }
@@ -33,13 +32,6 @@ impl Draft {
                 let electable = self.world.electable(&reach);
                 self.elect(&reach, electable, Some(WritePause::QuorumRestored));
             }
-        }
-
-        let leaders = self.world.split_brain_leaders();
-        let is_split = self.world.old_cluster.is_some() && !leaders.is_empty();
-        let was_split = !before.split_brain_leaders().is_empty();
-        if is_split && !was_split {
-            self.emit(Event::SplitBrain { leaders });
         }
     }
 
@@ -76,13 +68,9 @@ impl Draft {
         }
     }
 
-    /// Handles a leader that is removed, down or without a quorum, and holds an election.
+    /// Handles a leader that is down or without a quorum, and holds an election.
     fn lose_leader(&mut self, reach: &Reachability, leader: MemberId) {
-        let removed = self.world.placement.members[leader.index()].role == Role::Removed;
-        if removed {
-            // The leader's removal has already been reported.
-            self.world.leader = None;
-        } else if !reach.up.contains(leader) {
+        if !reach.up.contains(leader) {
             self.emit(Event::LeaderDown(leader));
         } else {
             self.emit(Event::LeaderPartitioned(leader));

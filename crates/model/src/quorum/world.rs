@@ -18,14 +18,10 @@ use serde::{Deserialize, Serialize};
 /// The configuration of the members.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Settings {
-    /// `--strict-reconfig-check`, on by default.
-    pub strict_reconfig: bool,
     /// `--pre-vote`, on by default since etcd 3.5.
     pub pre_vote: bool,
     /// Whether clients write continuously, so that a partitioned leader keeps appending entries.
     pub continuous_writes: bool,
-    /// `--max-learners`, 1 by default.
-    pub max_learners: u8,
     /// The heartbeat interval and election timeout.
     pub timers: Timers,
 }
@@ -33,10 +29,8 @@ pub struct Settings {
 impl Default for Settings {
     fn default() -> Settings {
         Settings {
-            strict_reconfig: true,
             pre_vote: true,
             continuous_writes: false,
-            max_learners: 1,
             timers: Timers::default(),
         }
     }
@@ -75,10 +69,6 @@ pub struct World {
     pub(super) logs: Vec<Vec<LogEntry>>,
     /// The entries that a quorum has stored.
     pub(super) committed: Vec<LogEntry>,
-    pub(super) snapshot: Option<Vec<LogEntry>>,
-    /// The previous cluster, after `--force-new-cluster` or a restore has created a new one. Its
-    /// remaining members keep their data and can still elect a leader.
-    pub(super) old_cluster: Option<Placement>,
     /// The write pause caused by the last command.
     pub(super) write_pause: WritePause,
 }
@@ -141,8 +131,6 @@ impl World {
             term: 1,
             logs,
             committed: vec![first_entry],
-            snapshot: None,
-            old_cluster: None,
             write_pause: WritePause::LeaderKept,
         }
     }
@@ -221,13 +209,6 @@ impl World {
             .map_or(0, |log| count_writes(common_prefix(log, &self.committed)))
     }
 
-    /// Returns the number of acknowledged writes in the snapshot, or `None` if there is no
-    /// snapshot.
-    #[must_use]
-    pub fn snapshot_writes(&self) -> Option<u32> {
-        self.snapshot.as_ref().map(|log| count_writes(log))
-    }
-
     /// Returns `true` if these members are guaranteed to have every committed write, because they
     /// include the leader or the other members are too few for a quorum. Otherwise they may lag
     /// behind, without any bound on a slow link.
@@ -237,17 +218,6 @@ impl World {
         let others = voters.difference(survivors).len();
         self.leader.is_some_and(|leader| survivors.contains(leader))
             || others < quorum(voters.len())
-    }
-
-    /// Returns the members that could lead the previous cluster after `--force-new-cluster` or a
-    /// restore. If there are any, two clusters can accept writes at once.
-    #[must_use]
-    pub fn split_brain_leaders(&self) -> Members {
-        self.old_cluster
-            .as_ref()
-            .map_or(Members::EMPTY, |old_cluster| {
-                old_cluster.possible_leaders(self.failed)
-            })
     }
 
     /// Returns the failure domain with the given name.
@@ -300,7 +270,7 @@ impl World {
             .iter()
             .any(has_unexpected_log)
         {
-            return Some("a member without data has a log");
+            return Some("a member that was never started has a log");
         }
         None
     }
@@ -320,7 +290,7 @@ fn stacked_api_servers(placement: &Placement) -> Vec<ApiServer> {
 }
 
 /// Returns the number of client writes in a log.
-pub(super) fn count_writes(log: &[LogEntry]) -> u32 {
+fn count_writes(log: &[LogEntry]) -> u32 {
     log.iter().filter(|entry| entry.is_client_write).count() as u32
 }
 

@@ -7,12 +7,12 @@ use super::topology::{find_id, id_from_index, placement_error, resolve_domains, 
 use crate::error::Result;
 use crate::expect::Fact;
 use crate::format::{NameRef, Names};
-use crate::runner::{self, AliasedAction, Aliases, ModelAdapter};
+use crate::runner::{self, Aliases, ModelAdapter};
 use crate::yaml::Spanned;
 use input::{Action, Given};
 use tsunagu_model::quorum::{
-    ApiServer, Command, Dependencies, Event, Link, LinkEnds, Member, MemberId, Members, Placement,
-    Rule, Settings, Timers, World,
+    ApiServer, Command, Dependencies, Link, LinkEnds, Member, MemberId, Members, Placement, Rule,
+    Settings, Timers, World,
 };
 use tsunagu_model::time::Millis;
 
@@ -25,28 +25,19 @@ impl ModelAdapter for Adapter {
     type Given = Given;
     type Action = Action;
     type Facts = facts::Facts;
-    type AliasId = MemberId;
+    type AliasId = ();
 
     const NAME: &'static str = "quorum";
-    const ALIASED_ACTION: Option<AliasedAction> = Some(AliasedAction {
-        action: "add-member",
-        kind: "member",
-    });
 
     fn rules() -> Vec<&'static str> {
         Rule::ALL.iter().map(|rule| rule.as_str()).collect()
     }
 
-    fn declare_names(given: &Given, actions: &[&Action], names: &mut Names) -> Result<()> {
+    fn declare_names(given: &Given, _: &[&Action], names: &mut Names) -> Result<()> {
         names.declare_unique("domain", given.domains.iter().map(|domain| &domain.name))?;
         names.declare_unique("member", given.members.iter().map(|member| &member.name))?;
         let api_servers = given.api_servers.iter().flatten();
         names.declare_unique("API server", api_servers.map(|server| &server.name))?;
-        for action in actions {
-            if let Action::AddMember(member) = action {
-                names.declare("member", &member.name);
-            }
-        }
         Ok(())
     }
 
@@ -128,7 +119,6 @@ impl ModelAdapter for Adapter {
             Action::Repair { domains } => {
                 Command::Repair(resolve_domains(context, domains, all_domains)?)
             }
-            Action::LoseDisk { member } => Command::LoseDisk(member_id(member)?),
             Action::Write { via, replicate_to } => {
                 let replicate_to = replicate_to
                     .as_ref()
@@ -138,35 +128,12 @@ impl ModelAdapter for Adapter {
                     replicate_to: replicate_to.transpose()?,
                 }
             }
-            Action::AddMember(member) => {
-                let domain_names: Vec<&str> =
-                    all_domains.iter().map(|domain| &*domain.name).collect();
-                Command::AddMember {
-                    name: member.name.as_str().into(),
-                    dependencies: resolve_needs(&member.needs, &domain_names)?,
-                    learner: member.learner,
-                    links: Vec::new(),
-                }
-            }
-            Action::Start { member } => Command::StartMember(member_id(member)?),
-            Action::Promote { member } => Command::PromoteMember(member_id(member)?),
-            Action::RemoveMember { member } => Command::RemoveMember(member_id(member)?),
             Action::MoveLeader { member } => Command::MoveLeader(member_id(member)?),
-            Action::Snapshot { member } => Command::SaveSnapshot(member_id(member)?),
-            Action::ForceNewCluster { member } => Command::ForceNewCluster(member_id(member)?),
-            Action::Restore {} => Command::RestoreSnapshot,
         })
     }
 
-    fn created_id(events: &[Event]) -> Option<MemberId> {
-        events.iter().find_map(|event| match event {
-            Event::MemberAdded { member, .. } => Some(*member),
-            _ => None,
-        })
-    }
-
-    fn observe(world: &World, aliases: &Aliases<MemberId>) -> Fact {
-        facts::observe(world, aliases)
+    fn observe(world: &World, _: &Aliases<()>) -> Fact {
+        facts::observe(world)
     }
 }
 
@@ -214,27 +181,19 @@ fn resolve_settings(input: &Spanned<input::Settings>) -> Result<Settings> {
         )
     })?;
     Ok(Settings {
-        strict_reconfig: input
-            .strict_reconfig_check
-            .unwrap_or(defaults.strict_reconfig),
         pre_vote: input.pre_vote.unwrap_or(defaults.pre_vote),
         continuous_writes: input
             .continuous_writes
             .unwrap_or(defaults.continuous_writes),
         timers,
-        ..defaults
     })
 }
 
-/// Looks up a member by alias or by name. The name may be that of a member that has been removed.
 fn resolve_member(context: &Context<'_>, name: &NameRef) -> Result<MemberId> {
     let world = context.world;
-    let found = context
-        .alias(name)
-        .or_else(|| world.member_named(name.as_str()).ok());
     let members = world.placement().members().iter().enumerate();
     let members = members.map(|(index, member)| (id_from_index(index), &*member.name));
     // An ID that no member has, which makes the model reject the command.
     let nonexistent = id_from_index(usize::MAX);
-    context.resolve_latest("member", name, found, members, nonexistent)
+    context.resolve_latest("member", name, None, members, nonexistent)
 }

@@ -2,7 +2,6 @@
 
 use crate::expect::{Count, DomainName, Fact, List, Literal, Map, MemberName, Time, facts};
 use crate::format::{Keyword, Name, Set, vocabulary};
-use crate::runner::Aliases;
 use serde::Deserialize;
 use tsunagu_model::quorum::{
     ClusterFunction, DomainKind, Domains, MemberId, Members, Role, World, quorum,
@@ -27,10 +26,6 @@ facts! {
         fatal_pairs: List<Set<DomainName>>,
         /// The number of writes that were acknowledged to clients.
         acknowledged_writes: Count,
-        /// The number of acknowledged writes in the snapshot, or `absent` without a snapshot.
-        snapshot_writes: Count,
-        /// The members that could lead the old cluster in a split brain.
-        split_brain_leaders: Set<MemberName>,
         /// The network latency of a write at the leader, or `never` without a leader.
         commit_latency: Time,
         /// The Kubernetes functions that keep working.
@@ -38,7 +33,6 @@ facts! {
         /// The smallest change that lets the cluster survive the loss of any one site, or `absent`
         /// if it already does.
         site_change: SiteChangeFacts,
-        /// Members by name or alias. A removed member is `absent`.
         members: Map<MemberName, MemberFacts>,
         domains: Map<DomainName, DomainFacts>,
         api_servers: Map<Name, ApiServerFacts>,
@@ -118,7 +112,7 @@ vocabulary! {
     ClusterFunction,
 }
 
-pub(super) fn observe(world: &World, aliases: &Aliases<MemberId>) -> Fact {
+pub(super) fn observe(world: &World) -> Fact {
     let placement = world.placement();
     let reachability = world.reachability();
     let leader = world.leader();
@@ -143,11 +137,7 @@ pub(super) fn observe(world: &World, aliases: &Aliases<MemberId>) -> Fact {
     let leader_name = leader.map(|id| member_name(world, id));
     let pause = leader.map(|_| world.write_pause().as_str());
     let possible_leaders = member_names(world, reachability.possible_leaders());
-    let split_brain_leaders = member_names(world, world.split_brain_leaders());
     let committed_writes = world.committed_writes() as usize;
-    let snapshot_writes = world
-        .snapshot_writes()
-        .map_or(Fact::Absent, |writes| Fact::count(writes as usize));
 
     Fact::record([
         ("leader", Fact::optional(leader_name)),
@@ -161,12 +151,10 @@ pub(super) fn observe(world: &World, aliases: &Aliases<MemberId>) -> Fact {
         ("singlePointsOfFailure", domain_names(world, single_points)),
         ("fatalPairs", Fact::List(fatal_pairs.collect())),
         ("acknowledgedWrites", Fact::count(committed_writes)),
-        ("snapshotWrites", snapshot_writes),
-        ("splitBrainLeaders", split_brain_leaders),
         ("commitLatency", Fact::time(latency)),
         ("availableFunctions", Fact::texts(available_functions)),
         ("siteChange", observe_site_change(world)),
-        ("members", observe_members(world, aliases)),
+        ("members", observe_members(world)),
         ("domains", observe_domains(world)),
         ("apiServers", observe_api_servers(world)),
     ])
@@ -198,14 +186,9 @@ fn observe_site_change(world: &World) -> Fact {
     ])
 }
 
-fn observe_members(world: &World, aliases: &Aliases<MemberId>) -> Fact {
-    let by_name = Members::first_n(world.placement().members().len())
-        .iter()
-        .map(|id| (member_name(world, id), id));
-    let by_alias = aliases.iter().map(|(alias, id)| (alias.as_str(), *id));
-    let members = by_name
-        .chain(by_alias)
-        .map(|(name, id)| (name, observe_member(world, id)));
+fn observe_members(world: &World) -> Fact {
+    let ids = world.placement().current_members().iter();
+    let members = ids.map(|id| (member_name(world, id), observe_member(world, id)));
     Fact::by_name(members)
 }
 
@@ -213,7 +196,7 @@ fn observe_member(world: &World, id: MemberId) -> Fact {
     let role = match world.placement().member(id).map(|member| member.role) {
         Some(Role::Voter) => "voter",
         Some(Role::Learner) => "learner",
-        Some(Role::Removed) | None => return Fact::Absent,
+        None => return Fact::Absent,
     };
     let endpoint = world.endpoint(id);
     let writes = world.committed_writes_on(id) as usize;

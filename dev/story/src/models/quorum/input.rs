@@ -53,8 +53,6 @@ pub(crate) struct Link {
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub(crate) struct Settings {
-    /// `--strict-reconfig-check`. Defaults to `true`.
-    pub(super) strict_reconfig_check: Option<bool>,
     /// `--pre-vote`. Defaults to `true`.
     pub(super) pre_vote: Option<bool>,
     /// Whether clients write continuously. Defaults to `false`.
@@ -84,10 +82,8 @@ pub(crate) struct ApiServer {
 pub(crate) enum Action {
     /// The domains fail simultaneously.
     Fail { domains: Set<Name> },
-    /// The domains recover, with their data intact.
+    /// The domains recover.
     Repair { domains: Set<Name> },
-    /// A member permanently loses its data.
-    LoseDisk { member: NameRef },
     /// A client writes a key.
     Write {
         /// The member that receives the request.
@@ -96,21 +92,6 @@ pub(crate) enum Action {
         /// the leader can reach.
         replicate_to: Option<Set<Name>>,
     },
-    /// Runs `etcdctl member add`. A voting member counts toward the quorum even before it starts.
-    /// The step can give the member an alias with `as`.
-    AddMember(Member),
-    /// Starts a member that was added.
-    Start { member: NameRef },
-    /// Runs `etcdctl member promote`, which makes a learner a voting member.
-    Promote { member: NameRef },
-    /// Runs `etcdctl member remove`.
-    RemoveMember { member: NameRef },
     /// Runs `etcdctl move-leader`.
     MoveLeader { member: NameRef },
-    /// Runs `etcdctl snapshot save` against a member.
-    Snapshot { member: NameRef },
-    /// Runs `etcd --force-new-cluster`, which starts a one-member cluster from the member's data.
-    ForceNewCluster { member: NameRef },
-    /// Runs `etcdutl snapshot restore` on every voting member that can run.
-    Restore {},
 }

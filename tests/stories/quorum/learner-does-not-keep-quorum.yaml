@@ -1,5 +1,5 @@
 # Case T15: a 2+1 layout with a learner at a third site. The site with two voting members is lost.
-title: Without a quorum a learner cannot be promoted
+title: A learner at a third site does not keep the quorum
 model: quorum
 given:
   domains:
@@ -14,7 +14,5 @@ given:
 steps:
   - fail: {domains: [a]}
     expect: {leader: absent}
-  - promote: {member: m4}
-    expect: {outcome: no-leader}
 expect:
   members: {m3: {serializable: true, writes: false}, m4: {role: learner, serializable: true, writes: false}}
