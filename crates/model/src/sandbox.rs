@@ -46,9 +46,9 @@
 //! [`World::writers`] returns the pods that can really write.
 //!
 //! Not modeled:
-//! - Time. Timeouts are triggered by commands instead: a pool replaces an unready member after five
-//!   minutes, and a claim waits two seconds for a starting member. The `late-binding` lesson shows
-//!   the latency of each step.
+//! - Time and timeouts. The `late-binding` lesson shows the latency of each step.
+//! - Changes to the template or the pool, `volumeClaimTemplates`, and resuming a suspended sandbox.
+//! - Failures of the daemon.
 //! - Taint-based eviction from an unreachable node, because warm pods tolerate those taints.
 //! - Snapshots, quotas on a shared volume, multiple namespaces, Services and network policies.
 //! - The daemon's own authentication, and a daemon that recreates a pod directory that the kubelet
@@ -72,8 +72,8 @@ pub use api::object::{
 pub use api::rule::{ObjectRefs, Rejection, Rule};
 pub use api::spec::{
     Cascade, ClaimId, ClaimSpec, FileOwner, MountMethod, MountMode, MountPropagation, MountTarget,
-    PodId, ReadyLocation, Runtime, SandboxId, ShutdownPolicy, TamperAction, Template,
-    UpdateStrategy, VolumeId, VolumeSpec,
+    PodId, ReadyLocation, Runtime, SandboxId, ShutdownPolicy, TamperAction, Template, VolumeId,
+    VolumeSpec,
 };
 pub use state::violation::{VIOLATION_SLUGS, Violation};
 pub use state::visibility::MountView;

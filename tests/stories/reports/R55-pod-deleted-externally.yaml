@@ -1,12 +1,9 @@
-# Report R55: the pod is deleted externally. The controller recreates it with the same name, and the
-# sandbox keeps its volume. This model has no zones; the `volume` model covers how a zonal volume
-# restricts the node.
-title: An externally deleted pod is recreated with the same name and volume
+# Report R55: the pod is deleted externally. The controller recreates it with the same name.
+title: An externally deleted pod is recreated with the same name
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]
   pool: {name: sb, replicas: 1}
-  template: {volumeClaimTemplate: Delete}
 steps:
   - create-claim: {name: claim-1}
   - settle: {}
@@ -16,5 +13,4 @@ steps:
 expect:
   claims: {claim-1: {phase: Assigned, sandbox: sb-1}}
   pods: {sb-1: {timesCreated: 2, node: node-b, containers: running, terminating: false}}
-  volumes: {data-sb-1: {phase: Bound, sandbox: sb-1}}
 because: kubernetes-sigs/agent-sandbox#611, #275, PR 521

@@ -1,11 +1,10 @@
 # Report R59: the sandbox was looked up under the claim's name and leaked, because it had been
 # adopted from a pool.
-title: An expired claim remains, but its adopted sandbox and volume are deleted
+title: An expired claim remains, but its adopted sandbox is deleted
 model: sandbox
 given:
   nodes: [{name: node-a}]
   pool: {name: sb, replicas: 1}
-  template: {volumeClaimTemplate: Delete}
   bypassedGuards: [claim-finalizer]
 steps:
   - create-claim: {name: claim-1, shutdownPolicy: Retain, finalizer: false}
@@ -17,5 +16,4 @@ expect:
   claims: {claim-1: {phase: Expired, sandbox: sb-1}}
   sandboxes: {sb-1: absent}
   pods: {sb-1: absent}
-  volumes: {data-sb-1: absent}
 because: kubernetes-sigs/agent-sandbox#587, PR 645, #1306

@@ -5,7 +5,6 @@ model: sandbox
 given:
   nodes: [{name: node-a}]
   pool: {name: sb, replicas: 1}
-  template: {volumeClaimTemplate: Delete}
   bypassedGuards: [claim-finalizer]
 steps:
   - create-claim: {name: claim-1, shutdownPolicy: Delete, finalizer: false}
@@ -17,5 +16,4 @@ expect:
   claims: {claim-1: absent}
   sandboxes: {sb-1: absent}
   pods: {sb-1: absent}
-  volumes: {data-sb-1: absent}
 because: kubernetes-sigs/agent-sandbox#587, PR 645, #1306

@@ -14,8 +14,8 @@ steps:
   - settle: {}
   - write: {pod: warm-1}
 
-  - verify-mount: {pod: warm-1}
-    expect: {outcome: ok}
+  - settle: {}
+    expect: {pods: {warm-1: {visibleVolume: data}}}
 expect:
   claims: {session-1: {phase: Assigned, sandbox: warm-1, volume: data, finalizer: true}}
   sandboxes: {warm-1: {claim: session-1, launchType: warm, operatingMode: Running}}

@@ -19,8 +19,8 @@ steps:
   - settle: {}
   - write: {pod: warm-1}
     expect: {outcome: permission-denied}
-  - verify-mount: {pod: warm-1}
-    expect: {outcome: not-visible}
+  - settle: {}
+    expect: {pods: {warm-1: {visibleVolume: absent}}}
 expect:
   pods: {warm-1: {mounts: [data], visibleVolume: absent, ready: true, agent: working, workingVolume: absent}}
   volumes: {data: {writtenBy: []}}

@@ -15,8 +15,8 @@ steps:
   - signal-ready: {pod: warm-1}
   - wake-agent: {pod: warm-1}
     expect: {outcome: not-due}
-  - verify-mount: {pod: warm-1}
-    expect: {outcome: not-visible}
+  - settle: {}
+    expect: {pods: {warm-1: {visibleVolume: absent}}}
 expect:
   pods: {warm-1: {mounts: [data], visibleVolume: absent, ready: true, agent: waiting}}
   harms: [ready-not-visible]

@@ -11,16 +11,16 @@ steps:
   - add-finalizer: {pod: warm-1}
   - bypass-guard: {guard: mount-on-root}
   - bind-mount: {pod: warm-1, volume: data, target: root}
-  - verify-mount: {pod: warm-1}
-    expect: {outcome: not-visible}
+  - settle: {}
+    expect: {pods: {warm-1: {visibleVolume: absent}}}
   - stop-agent: {pod: warm-1}
   - unmount: {pod: warm-1}
   - enforce-guard: {guard: mount-on-root}
   - bind-mount: {pod: warm-1, volume: data, target: root}
     expect: {outcome: mount-on-root}
   - bind-mount: {pod: warm-1, volume: data}
-  - verify-mount: {pod: warm-1}
-    expect: {outcome: ok}
+  - settle: {}
+    expect: {pods: {warm-1: {visibleVolume: data}}}
 expect:
   pods: {warm-1: {mounts: [data], visibleVolume: data}}
   harms: []

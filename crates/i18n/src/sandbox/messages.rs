@@ -18,16 +18,7 @@ texts! {
         NodeNotFound: "そのノードは存在しない。", "The node does not exist.";
         ClaimExists: "SandboxClaim {claim} はすでに存在する。", "SandboxClaim {claim} already exists.";
         VolumeExists: "{volume} はすでに存在する。", "{volume} already exists.";
-        BidirectionalUnsupported:
-            "gVisor のサンドボックスで Bidirectional は使えない。",
-            "gVisor sandboxes do not support Bidirectional mounts.";
-        PoolNotFound:
-            "{claim} が指定したプール {pool} が存在しない。",
-            "Pool {pool}, specified by {claim}, does not exist.";
         NotDue: "現時点では実行する必要がない。", "There is nothing to reconcile yet.";
-        PoolNotProgressing:
-            "{sandbox} はスケジュールできるノードを待っている。再作成しても変わらない。",
-            "{sandbox} is unschedulable, and a replacement would be too.";
         PodTerminating:
             "{pod} は削除中のため、finalizer を追加できない。",
             "{pod} is being deleted, so no finalizer can be added.";
@@ -36,7 +27,6 @@ texts! {
             "{volume} is not bound yet, so its server address is unknown.";
         NodeUnreachable: "{node} が応答しない。", "{node} is unreachable.";
         NodeStillReachable: "{node} は応答している。", "{node} is reachable.";
-        NoDaemonOnNode: "{node} でデーモンが動いていない。", "No daemon is running on {node}.";
         NotScheduled: "{pod} はまだスケジュールされていない。", "{pod} is not scheduled yet.";
         StorageUnreachable:
             "ファイルサーバーが応答しないため、{volume} を操作できない。",
@@ -57,10 +47,6 @@ texts! {
         Busy:
             "{volume} は使用中のため、アンマウントできない。",
             "{volume} cannot be unmounted: it is busy.";
-        VolumeNotVisible: "{pod} の中から {volume} は見えない。", "{volume} is not visible inside {pod}.";
-        NoVolumeVisible:
-            "{pod} の中からボリュームは見えない。",
-            "No volume is visible inside {pod}.";
         CreateWithoutFinalizer:
             "{name} に finalizer が指定されていない。",
             "{name} does not specify the finalizer.";
@@ -126,18 +112,9 @@ texts! {
         UnknownNode: "対象のノードが存在する必要がある。", "The node must exist.";
         ClaimExists: "SandboxClaim の名前は一意。", "SandboxClaim names are unique.";
         VolumeExists: "ボリュームの名前は一意。", "Volume names are unique.";
-        BidirectionalUnsupported:
-            "サンドボックス内のマウントは外に伝播しない。そのためデーモンはノード側で動く。",
-            "Mounts do not propagate out of a gVisor sandbox, which is why the daemon runs on the node.";
-        PoolNotFound:
-            "SandboxClaim はプールを名前で指定し、存在しなければ作成されるまで待つ。",
-            "A SandboxClaim waits until the pool that it references exists.";
         NotDue:
             "コントローラーは観測した状態に応じて動く。差分がなければ何もしない。",
             "A controller acts on observed state, and here there is nothing to reconcile.";
-        PoolNotProgressing:
-            "スケジュールできない Pod を再作成しても同じ結果になるため、プールは待つ。",
-            "A replacement for an unschedulable pod would also be unschedulable, so the pool waits.";
         PodTerminating:
             "削除が始まったオブジェクトには、finalizer を追加できない。",
             "Finalizers cannot be added to an object that is being deleted.";
@@ -150,9 +127,6 @@ texts! {
         NodeStillReachable:
             "フェンシングするのは応答しないノードだけ。応答するノードには停止を指示できる。",
             "Only an unreachable node is fenced. On a reachable node, pods can be stopped normally.";
-        NoDaemonOnNode:
-            "デーモンはノードごとに必要。停止中は復帰を待ち、finalizer を強制的に外してはいけない。",
-            "Every node needs its daemon. While it is down, wait, and never remove the finalizers by force.";
         StorageUnreachable:
             "NFS のハードマウントは、サーバーが応答するまで待ち続ける。",
             "A hard NFS mount blocks until the server responds.";
@@ -171,9 +145,6 @@ texts! {
         Busy:
             "使用中のマウントは解除できない。コンテナ内の作業ディレクトリも、ノードからは使用中と見なされる。",
             "A busy mount cannot be unmounted. A working directory inside the container also keeps it busy on the node.";
-        NotVisible:
-            ".ready が見えても、ボリュームが見えるとは限らない。中身で確認する。",
-            ".ready can be visible when the volume is not, so check for the volume's contents.";
         ClaimFinalizer:
             "SandboxClaim が残っている限り、サンドボックスも Pod も GC されない。finalizer がないと、削除と同時にクリーンアップが始まり、kubelet がファイルを削除する。",
             "While the SandboxClaim exists, its sandbox and pod are not garbage collected. Without the finalizer, deletion starts the cleanup, and the kubelet deletes the files.";

@@ -13,10 +13,9 @@ use tsunagu_model::names::Name;
 use tsunagu_model::sandbox::{
     ClaimId, ClaimSpec, Command, Event, FileOwner, MountMethod, MountMode, MountPropagation,
     MountTarget, ObjectRefs, PodId, ReadyLocation, Rejection, Rule, SandboxId, TamperAction,
-    Template, UpdateStrategy, VolumeId, VolumeSpec, World, presets,
+    Template, VolumeId, VolumeSpec, World, presets,
 };
 use tsunagu_model::testing::Explorable;
-use tsunagu_model::volume::VolumeBindingMode;
 
 fn name(text: &str) -> Name {
     Name::new(text).unwrap()
@@ -143,30 +142,7 @@ fn scenario(rule: Rule) -> (Fixture, Command) {
         }
         Rule::ClaimExists => (Fixture::after(&[presets::claim(1)]), presets::claim(1)),
         Rule::VolumeExists => (Fixture::after(&[presets::volume(1)]), presets::volume(1)),
-        Rule::BidirectionalUnsupported => {
-            let template = Template {
-                propagation: MountPropagation::Bidirectional,
-                ..Template::LATE_BINDING
-            };
-            (Fixture::after(&[]), Command::EditTemplate { template })
-        }
-        Rule::PoolNotFound => {
-            let fixture = Fixture::after(&[Command::DeletePool, presets::claim(1)]);
-            (
-                fixture,
-                Command::PickSandbox {
-                    claim: CLAIM,
-                    waited: false,
-                },
-            )
-        }
         Rule::NotDue => (Fixture::after(&[]), Command::StopContainers { pod: POD }),
-        Rule::PoolNotProgressing => {
-            let mut setup = presets::setup();
-            setup.nodes.clear();
-            let fixture = Fixture::with_world(World::new(setup), &[Command::Settle]);
-            (fixture, Command::ReplacePoolMember { sandbox: SANDBOX })
-        }
         Rule::PodTerminating => {
             let fixture = Fixture::after(&[Command::DeletePod {
                 pod: POD,
@@ -174,26 +150,21 @@ fn scenario(rule: Rule) -> (Fixture, Command) {
             }]);
             (fixture, Command::AddFinalizer { pod: POD })
         }
-        Rule::PvcNotBound => {
-            let binding = VolumeBindingMode::WaitForFirstConsumer;
-            let spec = VolumeSpec {
-                binding,
-                ..VolumeSpec::new(name("data-1"))
-            };
-            let mut commands = protected_session();
-            // Replace the command that creates the volume.
-            commands[1] = Command::CreateVolume { spec };
-            (Fixture::after(&commands), bind_mount())
-        }
+        Rule::PvcNotBound => (Fixture::after(&[presets::volume(1)]), bind_mount()),
         Rule::NodeUnreachable => (
             after_session(protected_session(), &[Command::Disconnect { node }]),
             bind_mount(),
         ),
         Rule::NodeStillReachable => (Fixture::after(&[]), Command::Fence { node }),
-        Rule::NoDaemonOnNode => (
-            after_session(protected_session(), &[Command::StopDaemon { node }]),
-            bind_mount(),
-        ),
+        Rule::PodNotScheduled => {
+            // Without nodes, the pod is never scheduled.
+            let mut setup = presets::setup();
+            setup.nodes.clear();
+            (
+                Fixture::with_world(World::new(setup), &[Command::Settle]),
+                signal_ready(),
+            )
+        }
         Rule::StorageUnreachable => (
             after_session(protected_session(), &[Command::StorageDown]),
             bind_mount(),
@@ -244,10 +215,6 @@ fn scenario(rule: Rule) -> (Fixture, Command) {
                 },
             )
         }
-        Rule::NotVisible => (
-            Fixture::after(&protected_session()),
-            Command::VerifyMount { pod: POD },
-        ),
         Rule::ClaimFinalizer => {
             let spec = ClaimSpec {
                 finalizer: false,
@@ -425,7 +392,6 @@ fn bind_mount_is_rejected_in_order_of_precedence() {
             bypass: false,
         },
         Command::Settle,
-        Command::StopDaemon { node },
         Command::StorageDown,
         Command::Disconnect { node },
         Command::Tamper {
@@ -455,7 +421,6 @@ fn bind_mount_is_rejected_in_order_of_precedence() {
             vec![Command::BindVolume { volume: VOLUME }],
         ),
         (Rule::NodeUnreachable, vec![Command::RestoreNode { node }]),
-        (Rule::NoDaemonOnNode, vec![Command::StartDaemon { node }]),
         (Rule::StorageUnreachable, vec![Command::StorageUp]),
         (Rule::ClaimFinalizer, vec![bypass(Rule::ClaimFinalizer)]),
         (
@@ -527,8 +492,6 @@ fn walk(mut observe: impl FnMut(&World, Result<&[Event], &Rejection>)) {
             MountPropagation::HostToContainer
         };
         setup.template.privileged = round % 4 == 3;
-        setup.template.disk =
-            (round % 7 == 6).then_some(tsunagu_model::volume::ReclaimPolicy::Delete);
         let mut world = World::new(setup);
         world.run_until_stable();
         if round % 4 > 0 {
@@ -584,58 +547,26 @@ fn is_disruption(command: &Command) -> bool {
 
 /// Returns additional candidate commands, with arguments that vary with `step`.
 fn parameterized_commands(world: &World, step: usize) -> Vec<Command> {
-    let current = *world.template();
     let mut commands = vec![
         presets::claim(1 + step % 3),
         presets::volume(1 + step % 3),
-        Command::EditTemplate {
-            template: Template {
-                sticky: !current.sticky,
-                ..current
-            },
-        },
-        Command::EditTemplate {
-            template: Template {
-                force_shared: !current.force_shared,
-                ..current
-            },
-        },
-        Command::EditPool {
-            replicas: 1 + step as u32 % 3,
-            strategy: UpdateStrategy::Recreate,
-        },
         Command::BypassGuard {
             guard: Rule::GUARDS[step % Rule::GUARDS.len()],
             bypass: !step.is_multiple_of(3),
         },
     ];
-    let binding = VolumeBindingMode::WaitForFirstConsumer;
-    let spec = VolumeSpec {
-        binding,
-        ..VolumeSpec::new(name("waits"))
-    };
-    commands.push(Command::CreateVolume { spec });
     let spec = VolumeSpec {
         files: 9,
         nested: false,
         owner: FileOwner::Agent,
-        reclaim: tsunagu_model::volume::ReclaimPolicy::Retain,
         ..VolumeSpec::new(name("flat"))
     };
     commands.push(Command::CreateVolume { spec });
-    // Delete the pool only near the end of a round, because no session can start without it.
-    if step == 74 {
-        commands.push(Command::DeletePool);
-    }
     for claim in world.claim_ids() {
-        commands.push(Command::PickSandbox {
-            claim,
-            waited: !step.is_multiple_of(2),
-        });
+        commands.push(Command::PickSandbox { claim });
     }
     for pod in world.pod_ids() {
         commands.extend([
-            Command::VerifyMount { pod },
             Command::RemovePodFinalizer { pod },
             Command::RemoveFiles { pod },
             Command::UnmountInside { pod },

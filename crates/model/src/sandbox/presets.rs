@@ -6,7 +6,7 @@ use super::api::command::Command;
 use super::api::object::{Agent, ContainerState, FileServer, Node, Pool, VolumePhase};
 use super::api::spec::{
     Cascade, ClaimId, ClaimSpec, MountMethod, MountMode, MountTarget, PodId, ReadyLocation,
-    SandboxId, Template, UpdateStrategy, VolumeId, VolumeSpec,
+    SandboxId, Template, VolumeId, VolumeSpec,
 };
 use super::state::world::{Setup, World};
 use crate::Model;
@@ -34,8 +34,6 @@ pub fn setup() -> Setup {
         pool: Pool {
             name: Name::new_unchecked("warm"),
             replicas: 2,
-            strategy: UpdateStrategy::OnReplenish,
-            exists: true,
         },
         storage: FileServer {
             up: true,

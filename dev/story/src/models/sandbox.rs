@@ -14,7 +14,7 @@ use tsunagu_model::names::NodeId;
 use tsunagu_model::sandbox::{
     Cascade, ClaimId, ClaimSpec, Command, FileServer, MountMethod, MountMode, MountPropagation,
     MountTarget, Node, PodId, Pool, ReadyLocation, Rule, Runtime, SandboxId, Setup, ShutdownPolicy,
-    Template, UpdateStrategy, VolumeId, VolumeSpec, World,
+    Template, VolumeId, VolumeSpec, World,
 };
 
 /// The maximum number of replicas in a pool, and of files on a volume.
@@ -59,7 +59,6 @@ impl ModelAdapter for Adapter {
         }
 
         let nodes = given.nodes.iter().map(|node| Node {
-            daemon_running: node.daemon.unwrap_or(true),
             shared_mounts: node.shared_mounts.unwrap_or(true),
             ..Node::new(node.name.get())
         });
@@ -69,8 +68,6 @@ impl ModelAdapter for Adapter {
             pool: Pool {
                 name: given.pool.name.get(),
                 replicas: bounded_count(given.pool.replicas.as_ref(), 1)?,
-                strategy: Keyword::or(given.pool.update_strategy, UpdateStrategy::OnReplenish),
-                exists: true,
             },
             storage: FileServer {
                 up: true,
@@ -91,7 +88,6 @@ impl ModelAdapter for Adapter {
     }
 
     fn command(action: &Action, context: &Context<'_>) -> Result<Command> {
-        let world = context.world;
         let claim_id = |name| resolve_claim(context, name);
         let node_id = |name| resolve_node(context, name);
         let pod_id = |name| resolve_pod(context, name);
@@ -107,17 +103,6 @@ impl ModelAdapter for Adapter {
                 bypass: false,
             },
             Action::Settle {} => Command::Settle,
-            Action::EditTemplate(changes) => Command::EditTemplate {
-                template: edit_template(*world.template(), changes),
-            },
-            Action::EditPool {
-                replicas,
-                update_strategy,
-            } => Command::EditPool {
-                replicas: bounded_count(replicas.as_ref(), world.pool().replicas)?,
-                strategy: Keyword::or(*update_strategy, world.pool().strategy),
-            },
-            Action::DeletePool {} => Command::DeletePool,
             Action::CreateClaim(claim) => Command::CreateClaim {
                 spec: claim_spec(claim),
             },
@@ -144,7 +129,6 @@ impl ModelAdapter for Adapter {
                 pod: pod_id(pod)?,
                 location: Keyword::or(*location, ReadyLocation::Directory),
             },
-            Action::VerifyMount { pod } => Command::VerifyMount { pod: pod_id(pod)? },
             Action::DeleteClaim { claim, cascade } => Command::DeleteClaim {
                 claim: claim_id(claim)?,
                 cascade: Keyword::or(*cascade, Cascade::Background),
@@ -169,9 +153,6 @@ impl ModelAdapter for Adapter {
             },
             Action::UnmountInside { pod } => Command::UnmountInside { pod: pod_id(pod)? },
             Action::Suspend { sandbox } => Command::Suspend {
-                sandbox: sandbox_id(sandbox)?,
-            },
-            Action::Resume { sandbox } => Command::Resume {
                 sandbox: sandbox_id(sandbox)?,
             },
             Action::ExpireSandbox { sandbox } => Command::ExpireSandbox {
@@ -204,31 +185,18 @@ impl ModelAdapter for Adapter {
             Action::Fence { node } => Command::Fence {
                 node: node_id(node)?,
             },
-            Action::StopDaemon { node } => Command::StopDaemon {
-                node: node_id(node)?,
-            },
-            Action::StartDaemon { node } => Command::StartDaemon {
-                node: node_id(node)?,
-            },
             Action::StorageDown {} => Command::StorageDown,
             Action::StorageUp {} => Command::StorageUp,
             Action::BindClaim { volume } => Command::BindVolume {
                 volume: volume_id(volume)?,
             },
-            Action::PickSandbox { claim, waited } => Command::PickSandbox {
+            Action::PickSandbox { claim } => Command::PickSandbox {
                 claim: claim_id(claim)?,
-                waited: *waited,
             },
             Action::AdoptSandbox { claim } => Command::AdoptSandbox {
                 claim: claim_id(claim)?,
             },
             Action::RefillPool {} => Command::RefillPool,
-            Action::DeletePoolMember { sandbox } => Command::DeletePoolMember {
-                sandbox: sandbox_id(sandbox)?,
-            },
-            Action::ReplacePoolMember { sandbox } => Command::ReplacePoolMember {
-                sandbox: sandbox_id(sandbox)?,
-            },
             Action::CreatePod { sandbox } => Command::CreatePod {
                 sandbox: sandbox_id(sandbox)?,
             },
@@ -279,10 +247,6 @@ fn edit_template(base: Template, changes: &input::Template) -> Template {
         gvisor_mount_hint: changes.gvisor_mount_hint.unwrap_or(base.gvisor_mount_hint),
         privileged: changes.privileged.unwrap_or(base.privileged),
         sticky: changes.sticky.unwrap_or(base.sticky),
-        disk: changes
-            .volume_claim_template
-            .map(|policy| policy.0)
-            .or(base.disk),
     }
 }
 
@@ -290,7 +254,6 @@ fn claim_spec(claim: &input::SandboxClaim) -> ClaimSpec {
     ClaimSpec {
         name: claim.name.get(),
         finalizer: claim.finalizer.unwrap_or(true),
-        has_overrides: claim.env,
         shutdown: Keyword::or(claim.shutdown_policy, ShutdownPolicy::Retain),
     }
 }
@@ -298,8 +261,6 @@ fn claim_spec(claim: &input::SandboxClaim) -> ClaimSpec {
 fn volume_spec(volume: &input::Volume) -> Result<VolumeSpec> {
     let defaults = VolumeSpec::new(volume.name.get());
     Ok(VolumeSpec {
-        binding: Keyword::or(volume.volume_binding_mode, defaults.binding),
-        reclaim: Keyword::or(volume.reclaim_policy, defaults.reclaim),
         owner: Keyword::or(volume.files_owner, defaults.owner),
         files: bounded_count(volume.files.as_ref(), defaults.files)?,
         nested: volume.nested.unwrap_or(defaults.nested),

@@ -8,7 +8,7 @@
 use super::rule::Rule;
 use super::spec::{
     Cascade, ClaimId, ClaimSpec, MountMode, MountTarget, PodId, ReadyLocation, SandboxId,
-    TamperAction, Template, UpdateStrategy, VolumeId, VolumeSpec,
+    TamperAction, VolumeId, VolumeSpec,
 };
 use crate::names::NodeId;
 use strum::IntoStaticStr;
@@ -28,18 +28,6 @@ pub enum Command {
     #[strum(serialize = "settle")]
     Settle,
 
-    /// Changes the template. Existing sandboxes keep the template that they were created from.
-    #[strum(serialize = "edit-template")]
-    EditTemplate { template: Template },
-    /// Changes the size and update strategy of the pool.
-    #[strum(serialize = "edit-pool")]
-    EditPool {
-        replicas: u32,
-        strategy: UpdateStrategy,
-    },
-    /// Deletes the pool.
-    #[strum(serialize = "delete-pool")]
-    DeletePool,
     /// Creates a SandboxClaim.
     #[strum(serialize = "create-claim")]
     CreateClaim { spec: ClaimSpec },
@@ -63,9 +51,6 @@ pub enum Command {
     /// The daemon writes the `.ready` file, which signals the agent to start working.
     #[strum(serialize = "signal-ready")]
     SignalReady { pod: PodId, location: ReadyLocation },
-    /// Checks from inside the sandbox that the volume itself is visible, not just `.ready`.
-    #[strum(serialize = "verify-mount")]
-    VerifyMount { pod: PodId },
     /// Deletes the claim, which pauses or ends the session.
     #[strum(serialize = "delete-claim")]
     DeleteClaim { claim: ClaimId, cascade: Cascade },
@@ -101,9 +86,6 @@ pub enum Command {
     /// Sets `operatingMode: Suspended`.
     #[strum(serialize = "suspend")]
     Suspend { sandbox: SandboxId },
-    /// Sets `operatingMode: Running`.
-    #[strum(serialize = "resume")]
-    Resume { sandbox: SandboxId },
     /// The sandbox's `shutdownTime` passes.
     #[strum(serialize = "expire-sandbox")]
     ExpireSandbox { sandbox: SandboxId },
@@ -137,12 +119,6 @@ pub enum Command {
     /// Powers off an unreachable node and adds the `node.kubernetes.io/out-of-service` taint.
     #[strum(serialize = "fence")]
     Fence { node: NodeId },
-    /// The node's daemon stops.
-    #[strum(serialize = "stop-daemon")]
-    StopDaemon { node: NodeId },
-    /// The node's daemon starts again.
-    #[strum(serialize = "start-daemon")]
-    StartDaemon { node: NodeId },
     /// The file server stops responding.
     #[strum(serialize = "storage-down")]
     StorageDown,
@@ -153,22 +129,15 @@ pub enum Command {
     /// Provisions and binds a Pending volume.
     #[strum(serialize = "bind-claim")]
     BindVolume { volume: VolumeId },
-    /// Picks a sandbox for the claim and records the choice. The controller waits up to two seconds
-    /// for a pool member to get an IP address. `waited` is `true` if that timeout has expired.
+    /// Picks a sandbox for the claim and records the choice.
     #[strum(serialize = "pick-sandbox")]
-    PickSandbox { claim: ClaimId, waited: bool },
+    PickSandbox { claim: ClaimId },
     /// Adopts the sandbox that was picked.
     #[strum(serialize = "adopt-sandbox")]
     AdoptSandbox { claim: ClaimId },
     /// Creates a pool member.
     #[strum(serialize = "refill-pool")]
     RefillPool,
-    /// Deletes a pool member that is surplus or stale.
-    #[strum(serialize = "delete-pool-member")]
-    DeletePoolMember { sandbox: SandboxId },
-    /// Replaces a pool member that has not become ready within five minutes.
-    #[strum(serialize = "replace-pool-member")]
-    ReplacePoolMember { sandbox: SandboxId },
     /// Creates a pod for the sandbox.
     #[strum(serialize = "create-pod")]
     CreatePod { sandbox: SandboxId },

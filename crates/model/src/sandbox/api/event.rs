@@ -9,8 +9,8 @@
 use super::object::{Cwd, Mount, VolumeWrite};
 use super::rule::Rule;
 use super::spec::{
-    Cascade, ClaimId, ClaimSpec, PodId, ReadyLocation, SandboxId, TamperAction, Template,
-    UpdateStrategy, VolumeId, VolumeSpec,
+    Cascade, ClaimId, ClaimSpec, PodId, ReadyLocation, SandboxId, TamperAction, VolumeId,
+    VolumeSpec,
 };
 use crate::names::NodeId;
 
@@ -28,33 +28,11 @@ pub enum Event {
     /// The command had no effect, because the state was already as requested.
     NothingToDo,
 
-    /// The template was changed. `makes_stale` is `true` if pool members created from the old one
-    /// are now stale.
-    TemplateEdited {
-        template: Template,
-        makes_stale: bool,
-    },
-    /// The size or update strategy of the pool was changed.
-    PoolEdited {
-        replicas: u32,
-        strategy: UpdateStrategy,
-    },
-    /// The pool was deleted. Its unclaimed members will be deleted too.
-    PoolDeleted,
     /// The pool created a member.
     PoolMemberCreated { sandbox: SandboxId },
-    /// A dedicated disk was created for the sandbox from its template.
-    DiskCreated {
-        volume: VolumeId,
-        sandbox: SandboxId,
-    },
-    /// A pool member was deleted.
-    PoolMemberDeleted { sandbox: SandboxId },
 
     /// A claim was created.
     ClaimCreated { claim: ClaimId, spec: ClaimSpec },
-    /// No pool member has an IP address yet, so the controller waits for up to two seconds.
-    WaitingForPoolMember { claim: ClaimId },
     /// The controller recorded which pool member it will adopt.
     SandboxPicked { claim: ClaimId, sandbox: SandboxId },
     /// The claim adopted the pool member.
@@ -75,15 +53,10 @@ pub enum Event {
 
     /// A PVC was created.
     VolumeRequested { volume: VolumeId, spec: VolumeSpec },
-    /// The PVC uses `WaitForFirstConsumer` and will never be provisioned, because no pod refers to
-    /// it.
-    WaitForFirstConsumer { volume: VolumeId },
     /// The volume was provisioned and bound.
     VolumeBound { volume: VolumeId },
     /// The orchestrator selected the volume for a claim.
     VolumeSelected { claim: ClaimId, volume: VolumeId },
-    /// The PVC was deleted, and the volume was retained.
-    VolumeReleased { volume: VolumeId },
     /// The volume was deleted, along with its data. `mounted` is `true` if a pod still used it.
     VolumeDeleted { volume: VolumeId, mounted: bool },
 
@@ -135,8 +108,6 @@ pub enum Event {
         cwd: Cwd,
         delayed_by_cache: bool,
     },
-    /// The volume is visible inside the sandbox.
-    MountVerified { pod: PodId, volume: VolumeId },
     /// The agent exited.
     AgentExited { pod: PodId },
     /// The topmost mount was removed, leaving `remaining` mounts. `still_in_use` is `true` if the
@@ -169,8 +140,6 @@ pub enum Event {
 
     /// The sandbox was suspended, so it should have no pod.
     Suspended { sandbox: SandboxId },
-    /// The sandbox was resumed, so it should have a pod again.
-    Resumed { sandbox: SandboxId },
     /// The sandbox expired.
     SandboxExpired { sandbox: SandboxId },
     /// The sandbox was removed.
@@ -203,10 +172,6 @@ pub enum Event {
     NodeFenced { node: NodeId },
     /// The node was cordoned.
     NodeCordoned { node: NodeId },
-    /// The node's daemon stopped.
-    DaemonStopped { node: NodeId },
-    /// The node's daemon started.
-    DaemonStarted { node: NodeId },
     /// The file server stopped responding.
     StorageFailed,
     /// The file server is responding again.

@@ -7,7 +7,7 @@
 
 use super::spec::{
     Cascade, ClaimId, ClaimSpec, FileOwner, MountMethod, MountMode, MountTarget, PodId, SandboxId,
-    Template, UpdateStrategy, VolumeId, VolumeSpec,
+    Template, VolumeId, VolumeSpec,
 };
 use crate::names::{Name, NodeId};
 use alloc::vec::Vec;
@@ -30,8 +30,6 @@ pub struct Node {
     pub name: Name,
     /// Whether the node is reachable, and if not, why.
     pub health: NodeHealth,
-    /// Whether the storage daemon is running on the node.
-    pub daemon_running: bool,
     /// Whether the node's mounts are shared, as systemd configures them. With a private mount tree,
     /// no mounts propagate to containers.
     pub shared_mounts: bool,
@@ -46,7 +44,6 @@ impl Node {
         Node {
             name,
             health: NodeHealth::Up,
-            daemon_running: true,
             shared_mounts: true,
             cordoned: false,
         }
@@ -71,10 +68,6 @@ pub struct Pool {
     pub name: Name,
     /// The desired number of members.
     pub replicas: u32,
-    /// How the pool replaces members that were created from an older template.
-    pub strategy: UpdateStrategy,
-    /// Whether the pool exists.
-    pub exists: bool,
 }
 
 /// The owner of a sandbox.
@@ -91,7 +84,7 @@ pub enum SandboxOwner {
 pub enum SandboxPhase {
     /// The sandbox should have a pod.
     Running,
-    /// The sandbox has no pod, but it and its disk are kept (`operatingMode: Suspended`).
+    /// The sandbox has no pod, but is kept (`operatingMode: Suspended`).
     Suspended,
     /// The sandbox will not get another pod (`SandboxExpired`).
     Expired,
@@ -112,8 +105,6 @@ pub struct Sandbox {
     pub phase: SandboxPhase,
     /// The template that the sandbox was created from.
     pub template: Template,
-    /// Whether the pool's template has changed since then, ignoring annotations.
-    pub stale: bool,
     /// The sandbox's most recent pod.
     pub pod: Option<PodId>,
 }
@@ -289,8 +280,6 @@ pub enum VolumePhase {
     Pending,
     /// The volume is provisioned and bound.
     Bound,
-    /// The PVC has been deleted, and the volume is retained.
-    Released,
     /// The volume has been deleted, along with its data.
     Deleted,
 }
@@ -311,9 +300,6 @@ pub enum WipeExtent {
 pub struct Volume {
     /// The volume's spec.
     pub spec: VolumeSpec,
-    /// The sandbox that owns the volume, if the volume was created from that sandbox's template. A
-    /// session's volume has no owner, so it outlives every sandbox.
-    pub owner: Option<SandboxId>,
     /// The volume's phase.
     pub phase: VolumePhase,
     /// The owner of the files.

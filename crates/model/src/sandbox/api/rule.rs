@@ -35,14 +35,8 @@ rules! {
     ClaimExists "claim-exists" "kubernetes" "API: 409 AlreadyExists";
     /// A volume with this name already exists.
     VolumeExists "volume-exists" "kubernetes" "API: 409 AlreadyExists";
-    /// gVisor does not support Bidirectional mount propagation.
-    BidirectionalUnsupported "bidirectional-unsupported" "gvisor" "issue 9324; openkruise/agents issue 698";
-    /// The claim's pool does not exist.
-    PoolNotFound "pool-not-found" "agent-sandbox" "sandboxclaim_controller.go, WarmPoolNotFound";
     /// The command is a controller's action, and the condition that triggers it is not met.
     NotDue "not-due" "agent-sandbox" "controllers act only on observed state";
-    /// The pool does not replace a member whose pod is unschedulable.
-    PoolNotProgressing "pool-not-progressing" "agent-sandbox" "sandboxwarmpool_controller.go, WarmPoolNotProgressing";
     /// No finalizer can be added to an object that is being deleted.
     PodTerminating "pod-terminating" "kubernetes" "API validation: no new finalizers on an object that is being deleted";
     /// The PersistentVolumeClaim is Pending, so there is no volume to mount yet.
@@ -51,8 +45,8 @@ rules! {
     NodeUnreachable "node-unreachable" "kubernetes" "Nodes, node status: Ready is Unknown";
     /// Only an unreachable node can be fenced.
     NodeStillReachable "node-still-reachable" "kubernetes" "Node Shutdowns, non-graceful node shutdown";
-    /// No daemon is running on the pod's node.
-    NoDaemonOnNode "no-daemon-on-node" "agent-sandbox" "examples/latebind-storage-gke-sandbox: a daemon on every node";
+    /// The pod has not been scheduled, so no daemon is responsible for it.
+    PodNotScheduled "pod-not-scheduled" "agent-sandbox" "examples/latebind-storage-gke-sandbox: a daemon on every node";
     /// The file server is not responding.
     StorageUnreachable "storage-unreachable" "Linux" "nfs(5), hard mounts; confirmed by our experiments";
     /// The agent is not running, or is still waiting for the `.ready` file, which signals that the
@@ -66,8 +60,6 @@ rules! {
     PermissionDenied "permission-denied" "Linux" "path_resolution(7); confirmed by our experiments";
     /// The mount is in use (`EBUSY`).
     Busy "busy" "Linux" "umount2(2), EBUSY; confirmed by our experiments";
-    /// The volume is not visible inside the sandbox.
-    NotVisible "not-visible" "Linux" "mount_namespaces(7); confirmed by our experiments";
     /// A claim must be created with its finalizer, rather than have it added later.
     ClaimFinalizer "claim-finalizer" "GKE, agent-sandbox-latebind" "step 2; kubernetes, Finalizers: dependents are kept while their owner exists";
     /// Mount only after the claim owns the sandbox, and only the claim's own volume.

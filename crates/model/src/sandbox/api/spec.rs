@@ -7,7 +7,6 @@
 use crate::id::ids;
 use crate::names::Name;
 use crate::variants::variants;
-use crate::volume::{ReclaimPolicy, VolumeBindingMode};
 use strum::{VariantArray, VariantNames};
 
 ids! {
@@ -69,16 +68,14 @@ impl Runtime {
     }
 }
 
-/// The settings of a SandboxTemplate that affect the workspace, which is an emptyDir. Each sandbox
-/// keeps the template that it was created from.
+/// The settings of a SandboxTemplate that affect the workspace, which is an emptyDir.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Template {
     /// The container runtime.
     pub runtime: Runtime,
     /// `mountPropagation`.
     pub propagation: MountPropagation,
-    /// The `dev.gvisor.empty-dir.<volume>.force-shared` annotation. Changing an annotation does not
-    /// make pool members stale.
+    /// The `dev.gvisor.empty-dir.<volume>.force-shared` annotation.
     pub force_shared: bool,
     /// Whether gVisor gets a hint about the volume's type, as GKE's webhook provides. Without
     /// `force_shared`, gVisor then backs the emptyDir with a filesystem inside the sandbox.
@@ -87,8 +84,6 @@ pub struct Template {
     pub privileged: bool,
     /// Whether the emptyDir has the sticky bit, so that only the owner of an entry may remove it.
     pub sticky: bool,
-    /// `volumeClaimTemplates`: if set, each sandbox owns a dedicated disk with this reclaim policy.
-    pub disk: Option<ReclaimPolicy>,
 }
 
 impl Template {
@@ -100,46 +95,12 @@ impl Template {
         gvisor_mount_hint: true,
         privileged: false,
         sticky: false,
-        disk: None,
     };
 
     /// Returns `true` if the container's workspace is backed by the emptyDir on the node.
     #[must_use]
     pub const fn shares_empty_dir(&self) -> bool {
         matches!(self.runtime, Runtime::Runc) || self.force_shared || !self.gvisor_mount_hint
-    }
-
-    /// Returns `true` if switching between the two templates makes pool members stale. Annotations
-    /// are ignored.
-    #[must_use]
-    pub fn makes_stale(&self, other: &Template) -> bool {
-        let same_annotations = Template {
-            force_shared: other.force_shared,
-            ..*self
-        };
-        same_annotations != *other
-    }
-}
-
-/// The `updateStrategy` of a SandboxWarmPool.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
-pub enum UpdateStrategy {
-    /// Stale members remain and can be adopted. Only new members use the new template.
-    #[strum(serialize = "OnReplenish")]
-    OnReplenish,
-    /// Stale members are replaced and cannot be adopted.
-    #[strum(serialize = "Recreate")]
-    Recreate,
-}
-
-impl UpdateStrategy {
-    /// All strategies.
-    pub const ALL: [UpdateStrategy; 2] = variants();
-
-    /// Returns the name used in stories.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        <Self as VariantNames>::VARIANTS[self as usize]
     }
 }
 
@@ -176,8 +137,6 @@ pub struct ClaimSpec {
     /// Whether the claim is created with the orchestrator's `agent.sandbox/storage-cleanup`
     /// finalizer.
     pub finalizer: bool,
-    /// Whether the claim sets `env` or `volumeClaimTemplates`, which rules out warm sandboxes.
-    pub has_overrides: bool,
     /// What happens to the claim when it expires.
     pub shutdown: ShutdownPolicy,
 }
@@ -189,7 +148,6 @@ impl ClaimSpec {
         ClaimSpec {
             name,
             finalizer: true,
-            has_overrides: false,
             shutdown: ShutdownPolicy::Retain,
         }
     }
@@ -222,10 +180,6 @@ impl FileOwner {
 pub struct VolumeSpec {
     /// The PVC's name.
     pub name: Name,
-    /// The binding mode of the StorageClass.
-    pub binding: VolumeBindingMode,
-    /// The reclaim policy of the StorageClass.
-    pub reclaim: ReclaimPolicy,
     /// The owner of the files before the first session.
     pub owner: FileOwner,
     /// The number of files before the first session.
@@ -240,8 +194,6 @@ impl VolumeSpec {
     pub const fn new(name: Name) -> VolumeSpec {
         VolumeSpec {
             name,
-            binding: VolumeBindingMode::Immediate,
-            reclaim: ReclaimPolicy::Delete,
             owner: FileOwner::Root,
             files: 0,
             nested: true,
@@ -255,9 +207,6 @@ pub enum MountMode {
     /// Read-write and exclusive to this session.
     #[strum(serialize = "rw")]
     ReadWrite,
-    /// Read-write, shared with other sessions that also use `Shared`.
-    #[strum(serialize = "shared")]
-    Shared,
     /// Read-only, by mounting and then remounting with the flag, as mount(8) does.
     #[strum(serialize = "ro")]
     ReadOnly,
@@ -269,7 +218,7 @@ pub enum MountMode {
 
 impl MountMode {
     /// All modes.
-    pub const ALL: [MountMode; 4] = variants();
+    pub const ALL: [MountMode; 3] = variants();
 
     /// Returns the name used in stories.
     #[must_use]
@@ -288,9 +237,7 @@ impl MountMode {
     pub const fn is_compatible_with(self, other: MountMode) -> bool {
         matches!(
             (self, other),
-            (MountMode::ReadOnly, _)
-                | (_, MountMode::ReadOnly)
-                | (MountMode::Shared, MountMode::Shared)
+            (MountMode::ReadOnly, _) | (_, MountMode::ReadOnly)
         )
     }
 }

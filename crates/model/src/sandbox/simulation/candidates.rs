@@ -2,7 +2,7 @@
 
 use crate::sandbox::api::command::Command;
 use crate::sandbox::api::object::{
-    Agent, Claim, NodeHealth, Pod, SandboxOwner, SandboxPhase, Volume, VolumePhase,
+    Agent, Claim, NodeHealth, Pod, SandboxOwner, SandboxPhase, VolumePhase,
 };
 use crate::sandbox::api::spec::{Cascade, ClaimId, MountMode, MountTarget, PodId, ReadyLocation};
 use crate::sandbox::state::world::World;
@@ -11,7 +11,7 @@ use alloc::vec::Vec;
 
 impl Explorable for World {
     /// Returns the commands for each claim, pod, sandbox, volume and node, followed by the actions
-    /// that are due. Commands that need input, such as a name or template, are left to the caller.
+    /// that are due. Commands that need input, such as a name, are left to the caller.
     fn candidate_commands(&self) -> Vec<Command> {
         let mut commands = Vec::new();
         for (id, claim) in self.claim_ids().zip(&self.claims) {
@@ -25,16 +25,15 @@ impl Explorable for World {
         for (sandbox, object) in self.sandbox_ids().zip(&self.sandboxes) {
             match object.phase {
                 SandboxPhase::Deleted => continue,
-                SandboxPhase::Suspended => commands.push(Command::Resume { sandbox }),
                 SandboxPhase::Running if object.owner != SandboxOwner::Pool => {
                     commands.push(Command::Suspend { sandbox })
                 }
-                SandboxPhase::Running | SandboxPhase::Expired => {}
+                SandboxPhase::Running | SandboxPhase::Suspended | SandboxPhase::Expired => {}
             }
             commands.push(Command::DeleteSandbox { sandbox });
         }
         for (volume, object) in self.volume_ids().zip(&self.volumes) {
-            if is_session_volume(object) {
+            if object.phase != VolumePhase::Deleted {
                 commands.push(Command::DeleteVolume { volume });
             }
         }
@@ -51,11 +50,6 @@ impl Explorable for World {
                     commands.extend([Command::RestoreNode { node }, Command::Fence { node }]);
                 }
             }
-            commands.push(if object.daemon_running {
-                Command::StopDaemon { node }
-            } else {
-                Command::StartDaemon { node }
-            });
         }
         commands.push(if self.storage.up {
             Command::StorageDown
@@ -67,15 +61,10 @@ impl Explorable for World {
     }
 }
 
-/// Returns `true` if the volume's PVC exists and no sandbox owns it.
-fn is_session_volume(volume: &Volume) -> bool {
-    matches!(volume.phase, VolumePhase::Pending | VolumePhase::Bound) && volume.owner.is_none()
-}
-
 impl World {
     fn push_claim_commands(&self, id: ClaimId, claim: &Claim, commands: &mut Vec<Command>) {
         for volume in self.volume_ids() {
-            if is_session_volume(self.volume(volume)) && claim.volume != Some(volume) {
+            if self.volume(volume).phase != VolumePhase::Deleted && claim.volume != Some(volume) {
                 commands.push(Command::SelectVolume { claim: id, volume });
             }
         }
@@ -88,7 +77,8 @@ impl World {
 
     fn push_pod_commands(&self, id: PodId, pod: &Pod, commands: &mut Vec<Command>) {
         if !pod.removed
-            && let Some(volume) = self.volume_for(id)
+            && let Some(claim) = self.claim_of(id)
+            && let Some(volume) = self.claims[claim.index()].volume
         {
             if !pod.finalizer {
                 commands.push(Command::AddFinalizer { pod: id });

@@ -11,9 +11,8 @@ use crate::sandbox::api::object::{
     Claim, ContainerState, NodeHealth, Pod, Sandbox, SandboxOwner, SandboxPhase, VolumePhase,
 };
 use crate::sandbox::api::rule::{ObjectRefs, Rejection, Rule};
-use crate::sandbox::api::spec::{Cascade, ClaimId, PodId, SandboxId, UpdateStrategy, VolumeId};
+use crate::sandbox::api::spec::{Cascade, ClaimId, PodId, SandboxId, VolumeId};
 use crate::sandbox::state::world::World;
-use crate::volume::VolumeBindingMode;
 use alloc::vec::Vec;
 
 impl World {
@@ -31,15 +30,11 @@ impl World {
                 }
                 events.emit(Event::VolumeBound { volume });
             }
-            Command::PickSandbox { claim, waited } => {
-                let object = self.require_claim(claim)?;
-                if !self.needs_sandbox(object) {
+            Command::PickSandbox { claim } => {
+                if !self.can_pick(self.require_claim(claim)?) {
                     return not_due(ObjectRefs::for_claim(claim));
                 }
-                if !self.pool.exists && object.sandbox.is_none() {
-                    return reject(Rule::PoolNotFound, ObjectRefs::for_claim(claim));
-                }
-                self.pick_sandbox(claim, object, waited, events);
+                self.pick_sandbox(claim, events);
             }
             Command::AdoptSandbox { claim } => {
                 let Some(sandbox) = self.require_claim(claim)?.picked else {
@@ -57,25 +52,6 @@ impl World {
                 }
                 let sandbox = SandboxId(self.sandboxes.len() as u32);
                 events.emit(Event::PoolMemberCreated { sandbox });
-                self.emit_disk_created(sandbox, events);
-            }
-            Command::DeletePoolMember { sandbox } => {
-                if self.surplus_member() != Some(sandbox) {
-                    return not_due(ObjectRefs::for_sandbox(sandbox));
-                }
-                self.delete_pool_member(sandbox, events);
-            }
-            Command::ReplacePoolMember { sandbox } => {
-                let object = self.require_sandbox(sandbox)?;
-                if object.owner != SandboxOwner::Pool || self.is_sandbox_ready(object) {
-                    return not_due(ObjectRefs::for_sandbox(sandbox));
-                }
-                if let Some(pod) = object.pod
-                    && self.pod(pod).containers == ContainerState::Unscheduled
-                {
-                    return reject(Rule::PoolNotProgressing, ObjectRefs::for_sandbox(sandbox));
-                }
-                self.delete_pool_member(sandbox, events);
             }
             Command::CreatePod { sandbox } => {
                 if !self.needs_pod(self.require_sandbox(sandbox)?) {
@@ -169,13 +145,8 @@ impl World {
             }
         }
         for (claim, object) in self.claim_ids().zip(&self.claims) {
-            let can_pick =
-                self.needs_sandbox(object) && (self.pool.exists || object.sandbox.is_some());
-            if can_pick && !self.should_wait_for_member(object) {
-                due.push(Command::PickSandbox {
-                    claim,
-                    waited: false,
-                });
+            if self.can_pick(object) {
+                due.push(Command::PickSandbox { claim });
             }
             if object.picked.is_some() && !object.removed {
                 due.push(Command::AdoptSandbox { claim });
@@ -194,9 +165,6 @@ impl World {
         }
         for pod in self.pod_ids() {
             self.push_due_pod_actions(pod, &mut due);
-        }
-        if let Some(sandbox) = self.surplus_member() {
-            due.push(Command::DeletePoolMember { sandbox });
         }
         if self.needs_pool_member() {
             due.push(Command::RefillPool);
@@ -234,10 +202,9 @@ impl World {
     }
 
     fn should_provision(&self, id: VolumeId) -> bool {
-        self.volumes.get(id.index()).is_some_and(|volume| {
-            volume.phase == VolumePhase::Pending
-                && volume.spec.binding == VolumeBindingMode::Immediate
-        })
+        self.volumes
+            .get(id.index())
+            .is_some_and(|volume| volume.phase == VolumePhase::Pending)
     }
 
     /// Returns `true` if the claim controller is looking for a sandbox. It ignores claims that are
@@ -255,10 +222,7 @@ impl World {
 
     /// Returns `true` if the sandbox is a pool member that a claim may take.
     fn is_candidate(&self, sandbox: &Sandbox) -> bool {
-        let will_be_kept = !sandbox.stale || self.pool.strategy == UpdateStrategy::OnReplenish;
-        let is_member =
-            sandbox.owner == SandboxOwner::Pool && sandbox.phase == SandboxPhase::Running;
-        is_member && will_be_kept
+        sandbox.owner == SandboxOwner::Pool && sandbox.phase == SandboxPhase::Running
     }
 
     /// Returns `true` if the sandbox's pod is running and not Terminating.
@@ -272,24 +236,22 @@ impl World {
         })
     }
 
-    /// Returns `true` if the claim waits because all members that it may take are still starting.
-    fn should_wait_for_member(&self, claim: &Claim) -> bool {
+    /// Returns `true` if the claim needs a sandbox, and is not waiting for members that are all
+    /// still starting.
+    fn can_pick(&self, claim: &Claim) -> bool {
         let mut members = self
             .sandboxes
             .iter()
             .filter(|sandbox| self.is_candidate(sandbox))
             .peekable();
-        !claim.spec.has_overrides
-            && members.peek().is_some()
-            && !members.any(|member| self.is_sandbox_ready(member))
+        self.needs_sandbox(claim)
+            && (members.peek().is_none() || members.any(|member| self.is_sandbox_ready(member)))
     }
 
     /// Picks the oldest available pool member on the node with the most available members.
     ///
-    /// If none is available, the claim waits for a member that is still starting, unless it has
-    /// already `waited`. Otherwise a new sandbox is created (a cold start). A claim that overrides
-    /// the template always gets a new sandbox.
-    fn pick_sandbox(&self, claim: ClaimId, object: &Claim, waited: bool, events: &mut Events) {
+    /// If none is available, a new sandbox is created (a cold start).
+    fn pick_sandbox(&self, claim: ClaimId, events: &mut Events) {
         let node_of = |sandbox: &Sandbox| sandbox.pod.and_then(|pod| self.pod(pod).node);
         let is_available = |id: &SandboxId| {
             let sandbox = self.sandbox(*id);
@@ -309,27 +271,11 @@ impl World {
             }
         }
         match best {
-            Some(sandbox) if !object.spec.has_overrides => {
-                events.emit(Event::SandboxPicked { claim, sandbox })
-            }
-            _ if self.should_wait_for_member(object) && !waited => {
-                events.emit(Event::WaitingForPoolMember { claim })
-            }
-            _ => {
+            Some(sandbox) => events.emit(Event::SandboxPicked { claim, sandbox }),
+            None => {
                 let sandbox = SandboxId(self.sandboxes.len() as u32);
                 events.emit(Event::ColdStarted { claim, sandbox });
-                self.emit_disk_created(sandbox, events);
             }
-        }
-    }
-
-    /// Creates a new sandbox's dedicated disk, if the template has one.
-    fn emit_disk_created(&self, sandbox: SandboxId, events: &mut Events) {
-        if self.template.disk.is_some() {
-            events.emit(Event::DiskCreated {
-                volume: VolumeId(self.volumes.len() as u32),
-                sandbox,
-            });
         }
     }
 
@@ -344,38 +290,7 @@ impl World {
     }
 
     fn needs_pool_member(&self) -> bool {
-        self.pool.exists && self.pool_member_count() < self.pool.replicas as usize
-    }
-
-    /// Returns the next pool member to delete. With the `Recreate` strategy, stale members come
-    /// first. If the pool is too large, unready members are deleted next, then the newest ones.
-    pub(crate) fn surplus_member(&self) -> Option<SandboxId> {
-        if !self.pool.exists {
-            return None;
-        }
-        let members = || {
-            self.sandbox_ids().filter(|&id| {
-                let sandbox = self.sandbox(id);
-                sandbox.owner == SandboxOwner::Pool && sandbox.phase != SandboxPhase::Deleted
-            })
-        };
-
-        if self.pool.strategy == UpdateStrategy::Recreate
-            && let Some(stale) = members().find(|&id| self.sandbox(id).stale)
-        {
-            return Some(stale);
-        }
-        if members().count() <= self.pool.replicas as usize {
-            return None;
-        }
-        let unready = members().filter(|&id| !self.is_sandbox_ready(self.sandbox(id)));
-        unready.last().or_else(|| members().last())
-    }
-
-    fn delete_pool_member(&self, id: SandboxId, events: &mut Events) {
-        events.emit(Event::PoolMemberDeleted { sandbox: id });
-        self.emit_volume_reclaim(id, events);
-        self.emit_pod_deletion(id, events);
+        self.pool_member_count() < self.pool.replicas as usize
     }
 
     /// Returns `true` if the sandbox needs a new pod. A Terminating or failed pod is not replaced
@@ -405,7 +320,7 @@ impl World {
     /// Returns `true` if the sandbox's owner is gone or in foreground deletion.
     fn is_collectable(&self, sandbox: &Sandbox) -> bool {
         let owner_deleted = match sandbox.owner {
-            SandboxOwner::Pool => !self.pool.exists,
+            SandboxOwner::Pool => false,
             SandboxOwner::Claim(claim) => {
                 let claim = &self.claims[claim.index()];
                 claim.removed || claim.deletion == Some(Cascade::Foreground)

@@ -69,22 +69,6 @@ impl World {
         match command {
             Command::BypassGuard { guard, bypass } => self.bypass_guard(*guard, *bypass, events),
             Command::Settle => self.settle(events),
-            Command::EditTemplate { template } => self.edit_template(template, events),
-            Command::EditPool { replicas, strategy } => {
-                events.emit(Event::PoolEdited {
-                    replicas: *replicas,
-                    strategy: *strategy,
-                });
-                Ok(())
-            }
-            Command::DeletePool => {
-                events.emit(if self.pool.exists {
-                    Event::PoolDeleted
-                } else {
-                    Event::NothingToDo
-                });
-                Ok(())
-            }
             Command::CreateClaim { spec } => self.create_claim(spec, events),
             Command::CreateVolume { spec } => self.create_volume(spec, events),
             Command::SelectVolume { claim, volume } => self.select_volume(*claim, *volume, events),
@@ -96,7 +80,6 @@ impl World {
                 target,
             } => self.bind_mount(*pod, *volume, *mode, *target, events),
             Command::SignalReady { pod, location } => self.signal_ready(*pod, *location, events),
-            Command::VerifyMount { pod } => self.verify_mount(*pod, events),
             Command::DeleteClaim { claim, cascade } => self.delete_claim(*claim, *cascade, events),
             Command::StopAgent { pod } => self.stop_agent(*pod, events),
             Command::Unmount { pod, lazy } => self.unmount(*pod, *lazy, events),
@@ -111,7 +94,6 @@ impl World {
             Command::Tamper { pod, action } => self.tamper(*pod, *action, events),
             Command::UnmountInside { pod } => self.unmount_inside(*pod, events),
             Command::Suspend { sandbox } => self.suspend(*sandbox, events),
-            Command::Resume { sandbox } => self.resume(*sandbox, events),
             Command::ExpireSandbox { sandbox } => self.expire_sandbox(*sandbox, events),
             Command::ExpireClaim { claim } => self.expire_claim(*claim, events),
             Command::DeleteSandbox { sandbox } => self.delete_sandbox(*sandbox, events),
@@ -123,8 +105,6 @@ impl World {
             Command::Disconnect { node } => self.fail_node(*node, NodeHealth::Partitioned, events),
             Command::RestoreNode { node } => self.restore_node(*node, events),
             Command::Fence { node } => self.fence(*node, events),
-            Command::StopDaemon { node } => self.set_daemon_running(*node, false, events),
-            Command::StartDaemon { node } => self.set_daemon_running(*node, true, events),
             Command::StorageDown => self.set_storage_up(false, events),
             Command::StorageUp => self.set_storage_up(true, events),
             _ => self.run_controller_action(command, events),
@@ -194,15 +174,11 @@ impl World {
         Ok(pod)
     }
 
-    /// Returns the pod if its node is reachable and runs the daemon that mounts volumes into pods.
+    /// Returns the pod if it is on a reachable node, whose daemon can mount volumes into it.
     pub(super) fn require_daemon(&self, id: PodId) -> Result<&Pod, Rejection> {
         let pod = self.require_reachable_pod(id)?;
-        let has_daemon = pod
-            .node
-            .is_some_and(|node| self.nodes[node.index()].daemon_running);
-        if !has_daemon {
-            let refs = ObjectRefs::for_pod(id).with_node(pod.node);
-            return reject(Rule::NoDaemonOnNode, refs);
+        if pod.node.is_none() {
+            return reject(Rule::PodNotScheduled, ObjectRefs::for_pod(id));
         }
         Ok(pod)
     }

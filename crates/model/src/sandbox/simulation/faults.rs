@@ -1,4 +1,4 @@
-//! Failures of pods, nodes, the mount daemon on each node, and the file server.
+//! Failures of pods, nodes and the file server.
 
 use super::decide::{CheckResult, Events, reject};
 use crate::names::NodeId;
@@ -76,23 +76,6 @@ impl World {
             return reject(Rule::NodeStillReachable, ObjectRefs::for_node(id));
         }
         events.emit(Event::NodeFenced { node: id });
-        Ok(())
-    }
-
-    pub(super) fn set_daemon_running(
-        &self,
-        id: NodeId,
-        running: bool,
-        events: &mut Events,
-    ) -> CheckResult {
-        let node = self.require_node(id)?;
-        if node.daemon_running == running {
-            events.emit(Event::NothingToDo);
-        } else if running {
-            events.emit(Event::DaemonStarted { node: id });
-        } else {
-            events.emit(Event::DaemonStopped { node: id });
-        }
         Ok(())
     }
 

@@ -1,35 +1,15 @@
-//! Handles the lifecycle commands: editing the template, suspending, resuming, expiring or deleting
-//! a sandbox, expiring a claim, deleting a pod, and draining a node.
+//! Handles the lifecycle commands: suspending, expiring or deleting a sandbox, expiring a claim,
+//! deleting a pod, and draining a node.
 
-use super::decide::{CheckResult, Events, reject};
+use super::decide::{CheckResult, Events};
 use crate::names::NodeId;
 use crate::sandbox::api::event::Event;
 use crate::sandbox::api::object::{ContainerState, NodeHealth, SandboxPhase};
 use crate::sandbox::api::rule::{ObjectRefs, Rule};
-use crate::sandbox::api::spec::{
-    Cascade, ClaimId, MountPropagation, PodId, Runtime, SandboxId, ShutdownPolicy, Template,
-};
+use crate::sandbox::api::spec::{Cascade, ClaimId, PodId, SandboxId, ShutdownPolicy};
 use crate::sandbox::state::world::World;
-use crate::volume::ReclaimPolicy;
 
 impl World {
-    pub(super) fn edit_template(&self, template: &Template, events: &mut Events) -> CheckResult {
-        if template.runtime == Runtime::Gvisor
-            && template.propagation == MountPropagation::Bidirectional
-        {
-            return reject(Rule::BidirectionalUnsupported, ObjectRefs::default());
-        }
-        if self.template == *template {
-            events.emit(Event::NothingToDo);
-        } else {
-            events.emit(Event::TemplateEdited {
-                template: *template,
-                makes_stale: self.template.makes_stale(template),
-            });
-        }
-        Ok(())
-    }
-
     /// Checks that no volume is mounted for the sandbox's pod. When a pod terminates, the kubelet
     /// removes its emptyDir recursively, which also deletes the files of a volume mounted in it.
     fn require_unmounted(&self, sandbox: SandboxId, events: &mut Events) -> CheckResult {
@@ -56,16 +36,6 @@ impl World {
         Ok(())
     }
 
-    pub(super) fn resume(&self, id: SandboxId, events: &mut Events) -> CheckResult {
-        let suspended = self.require_sandbox(id)?.phase == SandboxPhase::Suspended;
-        events.emit(if suspended {
-            Event::Resumed { sandbox: id }
-        } else {
-            Event::NothingToDo
-        });
-        Ok(())
-    }
-
     pub(super) fn expire_sandbox(&self, id: SandboxId, events: &mut Events) -> CheckResult {
         if self.require_sandbox(id)?.phase == SandboxPhase::Expired {
             events.emit(Event::NothingToDo);
@@ -84,31 +54,13 @@ impl World {
         Ok(())
     }
 
-    /// Deletes a sandbox, along with its pod and the volumes that it owns.
+    /// Deletes a sandbox, along with its pod.
     pub(super) fn emit_sandbox_deletion(&self, id: SandboxId, events: &mut Events) {
         events.emit(Event::SandboxDeleted { sandbox: id });
-        self.emit_volume_reclaim(id, events);
         self.emit_pod_deletion(id, events);
     }
 
-    /// Deletes or releases the volumes that were created from the sandbox's template, according to
-    /// their reclaim policy. A session's volume is not owned by the sandbox and is kept.
-    pub(super) fn emit_volume_reclaim(&self, id: SandboxId, events: &mut Events) {
-        for (volume_id, volume) in self.volume_ids().zip(&self.volumes) {
-            if volume.owner != Some(id) {
-                continue;
-            }
-            events.emit(match volume.spec.reclaim {
-                ReclaimPolicy::Delete => Event::VolumeDeleted {
-                    volume: volume_id,
-                    mounted: false,
-                },
-                ReclaimPolicy::Retain => Event::VolumeReleased { volume: volume_id },
-            });
-        }
-    }
-
-    pub(super) fn emit_pod_deletion(&self, id: SandboxId, events: &mut Events) {
+    fn emit_pod_deletion(&self, id: SandboxId, events: &mut Events) {
         if let Some(pod) = self.sandbox(id).pod
             && !self.pod(pod).removed
             && !self.pod(pod).terminating

@@ -16,9 +16,7 @@ use crate::sandbox::api::spec::{
     Cascade, ClaimId, ClaimSpec, FileOwner, MountMethod, MountMode, MountTarget, PodId,
     ReadyLocation, VolumeId, VolumeSpec,
 };
-use crate::sandbox::state::visibility::MountView;
 use crate::sandbox::state::world::World;
-use crate::volume::{ReclaimPolicy, VolumeBindingMode};
 
 impl World {
     pub(super) fn create_claim(&self, spec: &ClaimSpec, events: &mut Events) -> CheckResult {
@@ -47,9 +45,6 @@ impl World {
             volume,
             spec: spec.clone(),
         });
-        if spec.binding == VolumeBindingMode::WaitForFirstConsumer {
-            events.emit(Event::WaitForFirstConsumer { volume });
-        }
         Ok(())
     }
 
@@ -272,35 +267,6 @@ impl World {
         Ok(())
     }
 
-    pub(super) fn verify_mount(&self, id: PodId, events: &mut Events) -> CheckResult {
-        let pod = self.require_pod(id)?;
-        let expected = self.volume_for(id);
-        let refs = ObjectRefs {
-            volume: expected,
-            ..ObjectRefs::for_pod(id)
-        };
-        if self.node_health(pod) != NodeHealth::Up {
-            return reject(Rule::NodeUnreachable, refs.with_node(pod.node));
-        }
-        match self.mount_view(pod) {
-            MountView::Volume(mount) if expected.is_none_or(|volume| volume == mount.volume) => {
-                events.emit(Event::MountVerified {
-                    pod: id,
-                    volume: mount.volume,
-                });
-                Ok(())
-            }
-            MountView::Volume(_) | MountView::Directory | MountView::Internal => {
-                reject(Rule::NotVisible, refs)
-            }
-        }
-    }
-
-    /// Returns the volume that was selected for the pod's claim.
-    pub(super) fn volume_for(&self, pod: PodId) -> Option<VolumeId> {
-        self.claims[self.claim_of(pod)?.index()].volume
-    }
-
     pub(super) fn stop_agent(&self, id: PodId, events: &mut Events) -> CheckResult {
         let pod = self.require_reachable_pod(id)?;
         // If `.ready` was written after the agent exited, emit the event again to reset `signaled`.
@@ -444,7 +410,7 @@ impl World {
     }
 
     pub(super) fn delete_volume(&self, id: VolumeId, events: &mut Events) -> CheckResult {
-        let volume = self.require_volume(id)?;
+        self.require_volume(id)?;
         let uses_volume = |&pod: &PodId| {
             let pod = self.pod(pod);
             !pod.removed
@@ -456,12 +422,9 @@ impl World {
             ..ObjectRefs::for_volume(id)
         };
         self.check_guard(Rule::VolumeInUse, other_pod.is_some(), refs, events)?;
-        events.emit(match volume.spec.reclaim {
-            ReclaimPolicy::Delete => Event::VolumeDeleted {
-                volume: id,
-                mounted: other_pod.is_some(),
-            },
-            ReclaimPolicy::Retain => Event::VolumeReleased { volume: id },
+        events.emit(Event::VolumeDeleted {
+            volume: id,
+            mounted: other_pod.is_some(),
         });
         Ok(())
     }

@@ -12,7 +12,6 @@ use crate::sandbox::api::spec::{
     ClaimId, FileOwner, MountTarget, PodId, ReadyLocation, SandboxId, TamperAction, VolumeId,
     VolumeSpec,
 };
-use crate::volume::ReclaimPolicy;
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -21,36 +20,12 @@ impl World {
     pub(crate) fn evolve(&mut self, event: &Event) {
         match event {
             Event::GuardBypassChanged { guard, bypass } => self.set_guard_bypassed(*guard, *bypass),
-            Event::TemplateEdited {
-                template,
-                makes_stale,
-            } => {
-                self.template = *template;
-                for sandbox in &mut self.sandboxes {
-                    sandbox.stale |= *makes_stale && sandbox.owner == SandboxOwner::Pool;
-                }
-            }
-            Event::PoolEdited { replicas, strategy } => {
-                self.pool.replicas = *replicas;
-                self.pool.strategy = *strategy;
-            }
-            Event::PoolDeleted => self.pool.exists = false,
             Event::PoolMemberCreated { .. } => {
                 let prefix = String::from(self.pool.name.as_str()) + "-";
                 let name = Name::numbered(&prefix, self.sandboxes.len() + 1);
                 self.add_sandbox(name, SandboxOwner::Pool);
             }
-            Event::DiskCreated { sandbox, .. } => {
-                let owner = self.sandbox(*sandbox);
-                let name = String::from("data-") + owner.name.as_str();
-                let spec = VolumeSpec {
-                    reclaim: owner.template.disk.unwrap_or(ReclaimPolicy::Delete),
-                    owner: FileOwner::Agent,
-                    ..VolumeSpec::new(Name::new_unchecked(&name))
-                };
-                self.add_volume(spec, Some(*sandbox), VolumePhase::Bound);
-            }
-            Event::PoolMemberDeleted { sandbox } | Event::SandboxDeleted { sandbox } => {
+            Event::SandboxDeleted { sandbox } => {
                 self.sandbox_mut(*sandbox).phase = SandboxPhase::Deleted;
             }
             Event::ClaimCreated { spec, .. } => {
@@ -92,14 +67,11 @@ impl World {
             Event::ClaimDeleted { claim } => self.claim_mut(*claim).removed = true,
             Event::ClaimExpired { claim } => self.claim_mut(*claim).expired = true,
             Event::VolumeRequested { spec, .. } => {
-                self.add_volume(spec.clone(), None, VolumePhase::Pending);
+                self.add_volume(spec.clone());
             }
             Event::VolumeBound { volume } => self.volume_mut(*volume).phase = VolumePhase::Bound,
             Event::VolumeSelected { claim, volume } => {
                 self.claim_mut(*claim).volume = Some(*volume)
-            }
-            Event::VolumeReleased { volume } => {
-                self.volume_mut(*volume).phase = VolumePhase::Released
             }
             Event::VolumeDeleted { volume, mounted } => {
                 let volume = self.volume_mut(*volume);
@@ -211,7 +183,6 @@ impl World {
             Event::Suspended { sandbox } => {
                 self.sandbox_mut(*sandbox).phase = SandboxPhase::Suspended
             }
-            Event::Resumed { sandbox } => self.sandbox_mut(*sandbox).phase = SandboxPhase::Running,
             Event::SandboxExpired { sandbox } => {
                 self.sandbox_mut(*sandbox).phase = SandboxPhase::Expired
             }
@@ -244,17 +215,12 @@ impl World {
             Event::NodeRestored { node } => self.apply_node_restored(*node),
             Event::NodeFenced { node } => self.apply_node_fenced(*node),
             Event::NodeCordoned { node } => self.node_mut(*node).cordoned = true,
-            Event::DaemonStopped { node } => self.node_mut(*node).daemon_running = false,
-            Event::DaemonStarted { node } => self.node_mut(*node).daemon_running = true,
             Event::StorageFailed => self.storage.up = false,
             Event::StorageRecovered => self.storage.up = true,
             Event::GuardBypassed { .. }
             | Event::NothingToDo
-            | Event::WaitingForPoolMember { .. }
-            | Event::WaitForFirstConsumer { .. }
             | Event::AlreadyMounted { .. }
             | Event::ChownDenied { .. }
-            | Event::MountVerified { .. }
             | Event::NothingMounted { .. }
             | Event::VolumeNotWiped { .. } => {}
         }
@@ -276,18 +242,16 @@ impl World {
             warm: None,
             phase: SandboxPhase::Running,
             template: self.template,
-            stale: false,
             pod: None,
         });
     }
 
-    fn add_volume(&mut self, spec: VolumeSpec, owner: Option<SandboxId>, phase: VolumePhase) {
+    fn add_volume(&mut self, spec: VolumeSpec) {
         self.volumes.push(Volume {
             files_owner: spec.owner,
             initial_files: spec.files,
             spec,
-            owner,
-            phase,
+            phase: VolumePhase::Pending,
             written_by: Vec::new(),
             has_ready_file: false,
             wiped: WipeExtent::None,

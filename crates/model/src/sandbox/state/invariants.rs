@@ -5,9 +5,7 @@
 //! in this module is a SandboxClaim, not a PVC.
 
 use super::world::World;
-use crate::sandbox::api::object::{
-    EmptyDirRemoval, MountPoint, SandboxOwner, SandboxPhase, Volume, VolumePhase,
-};
+use crate::sandbox::api::object::{EmptyDirRemoval, MountPoint, SandboxOwner, SandboxPhase};
 
 /// Returns the first invariant that is violated.
 pub(crate) fn check_invariants(world: &World) -> Option<&'static str> {
@@ -40,15 +38,6 @@ pub(crate) fn check_invariants(world: &World) -> Option<&'static str> {
         if pod.removed && pod.finalizer {
             return Some("a pod was removed despite its finalizer");
         }
-    }
-    let has_outlived_owner = |volume: &Volume| {
-        volume
-            .owner
-            .is_some_and(|id| world.sandbox(id).phase == SandboxPhase::Deleted)
-            && volume.phase == VolumePhase::Bound
-    };
-    if world.volumes.iter().any(has_outlived_owner) {
-        return Some("a disk outlived the sandbox that owns it");
     }
     None
 }

@@ -66,7 +66,7 @@ impl World {
         &self.nodes
     }
 
-    /// Returns the current template.
+    /// Returns the template.
     #[must_use]
     pub fn template(&self) -> &Template {
         &self.template
@@ -273,7 +273,7 @@ impl World {
         let refs = match self.volumes.get(id.index()) {
             Some(volume) => match volume.phase {
                 VolumePhase::Pending | VolumePhase::Bound => return Ok(volume),
-                VolumePhase::Released | VolumePhase::Deleted => ObjectRefs::for_volume(id),
+                VolumePhase::Deleted => ObjectRefs::for_volume(id),
             },
             None => ObjectRefs::default(),
         };

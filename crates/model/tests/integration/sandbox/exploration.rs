@@ -106,7 +106,6 @@ fn faults(world: &World, eviction: Eviction, sessions: Sessions) -> Vec<Command>
         faults.extend([
             Command::PowerOff { node },
             Command::Disconnect { node },
-            Command::StopDaemon { node },
         ]);
         if sessions == Sessions::One {
             faults.push(Command::Drain { node });
@@ -150,9 +149,6 @@ fn repairs(world: &World) -> Vec<Command> {
     for (node, state) in world.node_ids().zip(world.nodes()) {
         if state.health != NodeHealth::Up {
             repairs.extend([Command::RestoreNode { node }, Command::Fence { node }]);
-        }
-        if !state.daemon_running {
-            repairs.push(Command::StartDaemon { node });
         }
     }
     if !world.storage().up {
@@ -261,7 +257,7 @@ fn agent_commands(world: &World) -> Vec<Command> {
 fn due_commands(world: &World, sessions: Sessions) -> Vec<Command> {
     // A history may add one pod and one sandbox to the two warm ones.
     let is_in_bounds = |command: &Command| match command {
-        Command::RefillPool | Command::DeletePoolMember { .. } => false,
+        Command::RefillPool => false,
         Command::CreatePod { .. } => sessions == Sessions::One && world.pods().len() < 3,
         Command::PickSandbox { .. } => world.sandboxes().len() < 3,
         _ => true,
@@ -413,7 +409,6 @@ fn prepare_new_claim(world: &mut World) -> bool {
 
     let pick = Command::PickSandbox {
         claim,
-        waited: false,
     };
     world.apply(&pick).is_ok() && world.apply(&Command::AdoptSandbox { claim }).is_ok()
 }

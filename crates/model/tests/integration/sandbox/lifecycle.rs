@@ -5,17 +5,12 @@
 //! `tsunagu_model::sandbox` for an overview.
 
 use tsunagu_model::Model;
-use tsunagu_model::names::Name;
 use tsunagu_model::sandbox::{
-    Cascade, ClaimId, ClaimSpec, Command, ContainerState, Event, PodId, ReadyLocation, Rule,
-    Sandbox, SandboxOwner, SandboxPhase, ShutdownPolicy, Template, UpdateStrategy, VolumeId,
+    Cascade, ClaimId, Command, Event, PodId, ReadyLocation, Rule,
+    SandboxOwner, SandboxPhase, VolumeId,
     VolumePhase, WipeExtent, World, presets,
 };
-use tsunagu_model::volume::ReclaimPolicy;
 
-fn name(text: &str) -> Name {
-    Name::new(text).unwrap()
-}
 
 fn apply_ok(world: &mut World, command: Command) -> Vec<Event> {
     let events = world
@@ -36,10 +31,6 @@ fn assert_rejected(world: &mut World, command: Command, rule: Rule) {
     assert_eq!(*world, before, "a rejected command changed the state");
 }
 
-fn running_sandboxes(world: &World) -> impl Iterator<Item = &Sandbox> {
-    let sandboxes = world.sandboxes().iter();
-    sandboxes.filter(|sandbox| sandbox.phase == SandboxPhase::Running)
-}
 
 /// Runs the orchestrator's steps that start a session, and returns their names. The cluster settles
 /// before each step.
@@ -91,7 +82,6 @@ fn running_session() -> Session {
         ]
     );
     let pod = world.pod_of(claim).unwrap();
-    apply_ok(&mut world, Command::VerifyMount { pod });
     apply_ok(&mut world, Command::Write { pod });
     Session {
         world,
@@ -133,12 +123,9 @@ fn paused_session_resumes_in_another_pod_with_its_files() {
 
 #[test]
 fn claim_that_loses_the_last_pool_member_starts_cold() {
-    let mut world = presets::warm_world();
-    let command = Command::EditPool {
-        replicas: 1,
-        strategy: UpdateStrategy::OnReplenish,
-    };
-    apply_ok(&mut world, command);
+    let mut setup = presets::setup();
+    setup.pool.replicas = 1;
+    let mut world = World::new(setup);
     world.run_until_stable();
     apply_ok(&mut world, presets::claim(1));
     apply_ok(&mut world, presets::claim(2));
@@ -146,7 +133,6 @@ fn claim_that_loses_the_last_pool_member_starts_cold() {
     let [first, second] = [0, 1].map(|index| world.claim_ids().nth(index).unwrap());
     let pick = |claim| Command::PickSandbox {
         claim,
-        waited: false,
     };
     apply_ok(&mut world, pick(first));
     apply_ok(&mut world, pick(second));
@@ -167,7 +153,7 @@ fn claim_that_loses_the_last_pool_member_starts_cold() {
 }
 
 #[test]
-fn claim_waits_for_a_starting_member_until_the_timeout() {
+fn claim_waits_for_a_starting_member() {
     let mut world = World::new(presets::setup());
     apply_ok(&mut world, Command::RefillPool);
     apply_ok(&mut world, presets::claim(1));
@@ -175,124 +161,22 @@ fn claim_waits_for_a_starting_member_until_the_timeout() {
     assert!(
         !world.due_actions().contains(&Command::PickSandbox {
             claim,
-            waited: false
-        }),
         "the pick is not due yet"
     );
-
-    let waiting = apply_ok(
-        &mut world,
-        Command::PickSandbox {
-            claim,
-            waited: false,
-        },
-    );
-    assert_eq!(waiting, [Event::WaitingForPoolMember { claim }]);
-
-    let cold = apply_ok(
-        &mut world,
-        Command::PickSandbox {
-            claim,
-            waited: true,
-        },
-    );
-    assert!(matches!(cold[..], [Event::ColdStarted { .. }]));
+    assert_rejected(&mut world, Command::PickSandbox { claim }, Rule::NotDue);
 }
 
-#[test]
-fn claim_with_overrides_starts_cold() {
-    let mut world = presets::warm_world();
-    let spec = ClaimSpec {
-        has_overrides: true,
-        ..ClaimSpec::new(name("session-1"))
-    };
-    apply_ok(&mut world, Command::CreateClaim { spec });
-    world.run_until_stable();
-    assert_eq!(world.sandboxes().last().unwrap().warm, Some(false));
-}
+
+
+
 
 #[test]
-fn only_non_annotation_changes_make_members_stale() {
-    let mut world = presets::warm_world();
-    let original = *world.template();
-    // `force_shared` is an annotation, whereas `sticky` is part of the pod spec.
-    let template = Template {
-        force_shared: false,
-        ..original
-    };
-    apply_ok(&mut world, Command::EditTemplate { template });
-    assert!(world.sandboxes().iter().all(|sandbox| !sandbox.stale));
-
-    let template = Template {
-        sticky: true,
-        ..original
-    };
-    apply_ok(&mut world, Command::EditTemplate { template });
-    assert!(world.sandboxes().iter().all(|sandbox| sandbox.stale));
-
-    // OnReplenish keeps stale members, and a claim may adopt one. Recreate replaces them.
-    assert_eq!(world.due_actions(), []);
-    let command = Command::EditPool {
-        replicas: 2,
-        strategy: UpdateStrategy::Recreate,
-    };
-    apply_ok(&mut world, command);
-    world.run_until_stable();
-    assert_eq!(running_sandboxes(&world).count(), 2);
-    assert!(running_sandboxes(&world).all(|sandbox| sandbox.template.sticky));
-}
-
-#[test]
-fn pool_replaces_unready_members_but_not_unschedulable_ones() {
-    let mut world = World::new(presets::setup());
-    apply_ok(&mut world, Command::RefillPool);
-    let sandbox = world.sandbox_ids().next().unwrap();
-    apply_ok(&mut world, Command::CreatePod { sandbox });
-    assert_rejected(
-        &mut world,
-        Command::ReplacePoolMember { sandbox },
-        Rule::PoolNotProgressing,
-    );
-    let pod = world.pod_ids().next().unwrap();
-    let node = world.node_ids().next().unwrap();
-    apply_ok(&mut world, Command::SchedulePod { pod, node });
-    apply_ok(&mut world, Command::ReplacePoolMember { sandbox });
-    world.run_until_stable();
-    assert_eq!(running_sandboxes(&world).count(), 2);
-}
-
-#[test]
-fn deleting_the_pool_blocks_new_claims_and_keeps_claimed_sandboxes() {
+fn sandbox_is_suspended_only_after_the_unmount() {
     let Session {
         mut world,
         claim,
-        pod,
-        ..
-    } = running_session();
-    apply_ok(&mut world, Command::DeletePool);
-    world.run_until_stable();
-    assert_eq!(
-        world.pods()[pod.index()].containers,
-        ContainerState::Running
-    );
-    assert_eq!(running_sandboxes(&world).count(), 1);
-    apply_ok(&mut world, presets::claim(2));
-    let other = world.claim_ids().last().unwrap();
-    assert_ne!(claim, other);
-    let command = Command::PickSandbox {
-        claim: other,
-        waited: false,
-    };
-    assert_rejected(&mut world, command, Rule::PoolNotFound);
-}
-
-#[test]
-fn resumed_sandbox_gets_a_new_pod_and_needs_a_new_mount() {
-    let Session {
-        mut world,
-        claim,
-        volume,
         pod: first,
+ ..
     } = running_session();
     let sandbox = world.claims()[claim.index()].sandbox.unwrap();
     assert_rejected(&mut world, Command::Suspend { sandbox }, Rule::UnmountFirst);
@@ -309,50 +193,30 @@ fn resumed_sandbox_gets_a_new_pod_and_needs_a_new_mount() {
         "the finalizer keeps the Pod object from being removed"
     );
     apply_ok(&mut world, Command::RemovePodFinalizer { pod: first });
-    apply_ok(&mut world, Command::Resume { sandbox });
     world.run_until_stable();
-
-    let second = world.pod_of(claim).unwrap();
-    assert_ne!(first, second);
-    assert_eq!(
-        world.pod_name(first),
-        world.pod_name(second),
-        "the new pod has the same name but a new UID"
-    );
-    assert_eq!(
-        start_session(&mut world, claim, volume),
-        ["add-finalizer", "bind-mount", "signal-ready"]
-    );
+    assert!(world.pods()[first.index()].removed);
 }
 
 #[test]
-fn failed_pod_is_replaced_only_after_suspend_and_resume() {
+fn failed_pod_is_not_replaced() {
     let mut world = presets::warm_world();
     apply_ok(&mut world, presets::claim(1));
     world.run_until_stable();
     let claim = world.claim_ids().next().unwrap();
-    let sandbox = world.claims()[0].sandbox.unwrap();
     let pod = world.pod_of(claim).unwrap();
     apply_ok(&mut world, Command::Evict { pod });
     world.run_until_stable();
     assert_eq!(world.pod_of(claim), Some(pod));
-    apply_ok(&mut world, Command::Suspend { sandbox });
-    world.run_until_stable();
-    apply_ok(&mut world, Command::Resume { sandbox });
-    world.run_until_stable();
-    assert_ne!(world.pod_of(claim), Some(pod));
 }
 
 #[test]
-fn expired_sandbox_stays_expired_after_suspend_and_resume() {
+fn expired_sandbox_stays_expired_after_suspend() {
     let mut world = presets::warm_world();
     apply_ok(&mut world, presets::claim(1));
     world.run_until_stable();
     let sandbox = world.claims()[0].sandbox.unwrap();
     apply_ok(&mut world, Command::ExpireSandbox { sandbox });
-    for command in [Command::Suspend { sandbox }, Command::Resume { sandbox }] {
-        assert_eq!(apply_ok(&mut world, command), [Event::NothingToDo]);
-    }
+    assert_eq!(apply_ok(&mut world, Command::Suspend { sandbox }), [Event::NothingToDo]);
     assert_eq!(
         world.sandboxes()[sandbox.index()].phase,
         SandboxPhase::Expired
@@ -396,49 +260,6 @@ fn ready_file_on_a_volume_is_removed_with_the_other_files() {
     }
 }
 
-#[test]
-fn template_disk_is_reclaimed_with_its_sandbox_but_session_volume_is_not() {
-    for (reclaim, expected_phase) in [
-        (ReclaimPolicy::Delete, VolumePhase::Deleted),
-        (ReclaimPolicy::Retain, VolumePhase::Released),
-    ] {
-        let mut setup = presets::setup();
-        setup.template.disk = Some(reclaim);
-        let mut world = World::new(setup);
-        world.run_until_stable();
-        assert_eq!(
-            world.volumes().len(),
-            2,
-            "each member has a disk, claimed or not"
-        );
-
-        let spec = ClaimSpec {
-            shutdown: ShutdownPolicy::Retain,
-            ..ClaimSpec::new(name("session-1"))
-        };
-        apply_ok(&mut world, Command::CreateClaim { spec });
-        apply_ok(&mut world, presets::volume(1));
-        world.run_until_stable();
-
-        let claim = world.claim_ids().next().unwrap();
-        let sandbox = world.claims()[0].sandbox.unwrap();
-        let disk = world
-            .volumes()
-            .iter()
-            .position(|volume| volume.owner == Some(sandbox))
-            .unwrap();
-
-        // When the claim expires, its controller deletes the adopted sandbox.
-        apply_ok(&mut world, Command::ExpireClaim { claim });
-        assert_eq!(world.volumes()[disk].phase, expected_phase);
-        assert!(world.claims()[0].expired && !world.claims()[0].removed);
-        let session_volume = world.volume_named(&name("data-1")).unwrap();
-        assert_eq!(
-            world.volumes()[session_volume.index()].phase,
-            VolumePhase::Bound
-        );
-    }
-}
 
 #[test]
 fn session_on_a_failed_node_moves_only_after_fencing() {

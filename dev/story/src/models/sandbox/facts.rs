@@ -18,7 +18,6 @@ facts! {
         claims: Map<ClaimName, ClaimFacts>,
         sandboxes: Map<Name, SandboxFacts>,
         pods: Map<Name, PodFacts>,
-        /// Volumes by name. A volume from `volumeClaimTemplate` is named `data-SANDBOX`.
         volumes: Map<Name, VolumeFacts>,
         /// The number of unclaimed sandboxes in the pool.
         members: Count,
@@ -42,8 +41,6 @@ facts! {
         /// Whether the claim took the sandbox from the pool or started a new one.
         launch_type: Literal<LaunchType>,
         operating_mode: Literal<OperatingMode>,
-        /// Whether the template changed, ignoring annotations, while the sandbox was in the pool.
-        stale: bool,
     }
 
     struct PodFacts {
@@ -73,8 +70,6 @@ facts! {
 
     struct VolumeFacts {
         phase: Literal<Phase>,
-        /// The sandbox that owns the volume.
-        sandbox: Name,
         /// The number of pre-existing files that remain.
         files: Count,
         /// The owner of the files.
@@ -142,7 +137,6 @@ enum EmptyDirState {
 enum Phase {
     Pending,
     Bound,
-    Released,
 }
 
 #[derive(Deserialize)]
@@ -239,7 +233,6 @@ fn observe_sandbox(world: &World, sandbox: &Sandbox) -> Fact {
         ("claim", Fact::optional(claim)),
         ("launchType", Fact::optional(launch_type)),
         ("operatingMode", Fact::text(mode)),
-        ("stale", Fact::Bool(sandbox.stale)),
     ])
 }
 
@@ -304,7 +297,6 @@ fn observe_volume(world: &World, id: VolumeId, volume: &Volume) -> Fact {
     let phase = match volume.phase {
         VolumePhase::Pending => "Pending",
         VolumePhase::Bound => "Bound",
-        VolumePhase::Released => "Released",
         VolumePhase::Deleted => return Fact::Absent,
     };
     let wiped = match volume.wiped {
@@ -312,11 +304,9 @@ fn observe_volume(world: &World, id: VolumeId, volume: &Volume) -> Fact {
         WipeExtent::Partial => "partial",
         WipeExtent::Full => "all",
     };
-    let sandbox = volume.owner.map(|id| &world.sandboxes()[id.index()].name);
     let written_by = volume.written_by.iter().copied();
     Fact::record([
         ("phase", Fact::text(phase)),
-        ("sandbox", Fact::optional(sandbox)),
         ("files", Fact::count(volume.initial_files as usize)),
         ("filesOwner", Fact::text(volume.files_owner.as_str())),
         ("writtenBy", unique_pod_names(world, written_by)),

@@ -9,9 +9,8 @@ use crate::yaml::Spanned;
 use serde::Deserialize;
 use tsunagu_model::sandbox::{
     Cascade, FileOwner, MountMethod, MountMode, MountPropagation, MountTarget, ReadyLocation, Rule,
-    Runtime, ShutdownPolicy, TamperAction, UpdateStrategy,
+    Runtime, ShutdownPolicy, TamperAction,
 };
-use tsunagu_model::volume::{ReclaimPolicy, VolumeBindingMode};
 
 vocabulary! {
     Cascade,
@@ -24,7 +23,6 @@ vocabulary! {
     Runtime,
     ShutdownPolicy,
     TamperAction,
-    UpdateStrategy,
 }
 
 /// A story can disable only the safety checks in [`Rule::GUARDS`], so other rules have no keyword.
@@ -57,8 +55,6 @@ pub(crate) struct Given {
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub(crate) struct Node {
     pub(super) name: NameRef,
-    /// Whether the storage daemon runs on the node. Defaults to `true`.
-    pub(super) daemon: Option<bool>,
     /// Whether the node's mounts have shared propagation. Defaults to `true`.
     pub(super) shared_mounts: Option<bool>,
 }
@@ -70,8 +66,6 @@ pub(crate) struct Pool {
     pub(super) name: Name,
     /// Defaults to 1.
     pub(super) replicas: Option<Spanned<u32>>,
-    /// When sandboxes with an outdated template are replaced. Defaults to `OnReplenish`.
-    pub(super) update_strategy: Option<Keyword<UpdateStrategy>>,
 }
 
 #[derive(Deserialize)]
@@ -89,8 +83,6 @@ pub(crate) struct Template {
     pub(super) privileged: Option<bool>,
     /// Whether the emptyDir has the sticky bit. Defaults to `false`.
     pub(super) sticky: Option<bool>,
-    /// If set, each sandbox gets its own volume with this reclaim policy.
-    pub(super) volume_claim_template: Option<Keyword<ReclaimPolicy>>,
 }
 
 #[derive(Default, Deserialize)]
@@ -109,9 +101,6 @@ pub(crate) struct SandboxClaim {
     pub(super) name: NameRef,
     /// Whether the claim has the orchestrator's finalizer. Defaults to `true`.
     pub(super) finalizer: Option<bool>,
-    /// Whether the claim sets `env` or `volumeClaimTemplates`.
-    #[serde(default)]
-    pub(super) env: bool,
     /// What happens when the claim expires. Defaults to `Retain`.
     pub(super) shutdown_policy: Option<Keyword<ShutdownPolicy>>,
 }
@@ -120,10 +109,6 @@ pub(crate) struct SandboxClaim {
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub(crate) struct Volume {
     pub(super) name: Name,
-    /// Defaults to `Immediate`.
-    pub(super) volume_binding_mode: Option<Keyword<VolumeBindingMode>>,
-    /// Defaults to `Delete`.
-    pub(super) reclaim_policy: Option<Keyword<ReclaimPolicy>>,
     /// The number of existing files. Defaults to 0.
     pub(super) files: Option<Spanned<u32>>,
     /// The owner of the existing files. Defaults to `root`.
@@ -145,15 +130,6 @@ pub(crate) enum Action {
     EnforceGuard { guard: Keyword<Rule> },
     /// Runs the controllers until they have nothing left to do.
     Settle {},
-    /// Updates the template. Omitted fields keep their values.
-    EditTemplate(Template),
-    /// Updates the warm pool. Omitted fields keep their values.
-    EditPool {
-        replicas: Option<Spanned<u32>>,
-        update_strategy: Option<Keyword<UpdateStrategy>>,
-    },
-    /// Deletes the warm pool.
-    DeletePool {},
 
     /// The orchestrator creates a SandboxClaim.
     CreateClaim(SandboxClaim),
@@ -178,8 +154,6 @@ pub(crate) enum Action {
         /// Defaults to `directory`.
         location: Option<Keyword<ReadyLocation>>,
     },
-    /// The orchestrator checks from inside the container that the volume is mounted.
-    VerifyMount { pod: NameRef },
     /// Deletes a SandboxClaim, to pause or end the session.
     DeleteClaim {
         claim: NameRef,
@@ -216,8 +190,6 @@ pub(crate) enum Action {
 
     /// Sets `operatingMode: Suspended`.
     Suspend { sandbox: NameRef },
-    /// Sets `operatingMode: Running`.
-    Resume { sandbox: NameRef },
     /// A sandbox expires.
     ExpireSandbox { sandbox: NameRef },
     /// Deletes a sandbox.
@@ -245,10 +217,6 @@ pub(crate) enum Action {
     RestoreNode { node: NameRef },
     /// Fences an unreachable node by powering it off.
     Fence { node: NameRef },
-    /// The storage daemon on a node stops.
-    StopDaemon { node: NameRef },
-    /// The storage daemon on a node starts again.
-    StartDaemon { node: NameRef },
     /// The file server becomes unreachable.
     StorageDown {},
     /// The file server recovers.
@@ -257,20 +225,11 @@ pub(crate) enum Action {
     /// The provisioner provisions a volume and binds its PVC.
     BindClaim { volume: NameRef },
     /// The claim controller chooses a sandbox for a claim.
-    PickSandbox {
-        claim: NameRef,
-        /// Whether its two-second wait for a warm sandbox has elapsed.
-        #[serde(default)]
-        waited: bool,
-    },
+    PickSandbox { claim: NameRef },
     /// The claim controller adopts the sandbox that it chose.
     AdoptSandbox { claim: NameRef },
     /// The pool controller creates a sandbox.
     RefillPool {},
-    /// The pool controller deletes a sandbox.
-    DeletePoolMember { sandbox: NameRef },
-    /// The pool controller replaces a sandbox that has not been ready for five minutes.
-    ReplacePoolMember { sandbox: NameRef },
     /// The sandbox controller creates the pod of a sandbox.
     CreatePod { sandbox: NameRef },
     /// The scheduler assigns a pod to a node.
