@@ -8,7 +8,6 @@ use super::observe;
 use super::recording::{ABSENT, Recording, Trace, field};
 use super::script::{Script, advance, wait_duration};
 use anyhow::{Result, ensure};
-use serde::Serialize;
 use std::collections::BTreeSet;
 use std::ops::Range;
 use tsunagu_model::cluster::World;
@@ -21,7 +20,7 @@ const TOLERANCE_MS: u64 = 3000;
 const TIMED_FIELDS: [&str; 5] = ["status", "phase", "unreachable", "attachments", "condition"];
 
 /// The result of comparing a recording with the model.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Comparison {
     /// The number of outcomes and facts compared. After each wait, this covers every fact that is
     /// visible through the API server and on which all timings of the model agree.
@@ -33,7 +32,7 @@ pub struct Comparison {
 }
 
 /// A difference between the cluster and the model.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Discrepancy {
     /// The 1-based step after which it was observed, or 0 for the story's `given` section.
     pub step: usize,
@@ -46,7 +45,7 @@ pub struct Discrepancy {
 }
 
 /// When a fact changed, in milliseconds since the preceding action.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Timing {
     /// The 1-based step in which it changed.
     pub step: usize,

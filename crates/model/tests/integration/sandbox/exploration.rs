@@ -103,10 +103,7 @@ fn faults(world: &World, eviction: Eviction, sessions: Sessions) -> Vec<Command>
         if !pods.any(|pod| node_of(pod) == Some(node)) {
             continue;
         }
-        faults.extend([
-            Command::PowerOff { node },
-            Command::Disconnect { node },
-        ]);
+        faults.extend([Command::PowerOff { node }, Command::Disconnect { node }]);
         if sessions == Sessions::One {
             faults.push(Command::Drain { node });
         }
@@ -407,9 +404,7 @@ fn prepare_new_claim(world: &mut World) -> bool {
         return true;
     }
 
-    let pick = Command::PickSandbox {
-        claim,
-    };
+    let pick = Command::PickSandbox { claim };
     world.apply(&pick).is_ok() && world.apply(&Command::AdoptSandbox { claim }).is_ok()
 }
 

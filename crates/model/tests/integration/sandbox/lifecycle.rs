@@ -6,11 +6,9 @@
 
 use tsunagu_model::Model;
 use tsunagu_model::sandbox::{
-    Cascade, ClaimId, Command, Event, PodId, ReadyLocation, Rule,
-    SandboxOwner, SandboxPhase, VolumeId,
-    VolumePhase, WipeExtent, World, presets,
+    Cascade, ClaimId, Command, Event, PodId, ReadyLocation, Rule, SandboxOwner, SandboxPhase,
+    VolumeId, VolumePhase, WipeExtent, World, presets,
 };
-
 
 fn apply_ok(world: &mut World, command: Command) -> Vec<Event> {
     let events = world
@@ -30,7 +28,6 @@ fn assert_rejected(world: &mut World, command: Command, rule: Rule) {
     );
     assert_eq!(*world, before, "a rejected command changed the state");
 }
-
 
 /// Runs the orchestrator's steps that start a session, and returns their names. The cluster settles
 /// before each step.
@@ -131,9 +128,7 @@ fn claim_that_loses_the_last_pool_member_starts_cold() {
     apply_ok(&mut world, presets::claim(2));
 
     let [first, second] = [0, 1].map(|index| world.claim_ids().nth(index).unwrap());
-    let pick = |claim| Command::PickSandbox {
-        claim,
-    };
+    let pick = |claim| Command::PickSandbox { claim };
     apply_ok(&mut world, pick(first));
     apply_ok(&mut world, pick(second));
     assert!(matches!(
@@ -159,16 +154,13 @@ fn claim_waits_for_a_starting_member() {
     apply_ok(&mut world, presets::claim(1));
     let claim = world.claim_ids().next().unwrap();
     assert!(
-        !world.due_actions().contains(&Command::PickSandbox {
-            claim,
+        !world
+            .due_actions()
+            .contains(&Command::PickSandbox { claim }),
         "the pick is not due yet"
     );
     assert_rejected(&mut world, Command::PickSandbox { claim }, Rule::NotDue);
 }
-
-
-
-
 
 #[test]
 fn sandbox_is_suspended_only_after_the_unmount() {
@@ -176,7 +168,7 @@ fn sandbox_is_suspended_only_after_the_unmount() {
         mut world,
         claim,
         pod: first,
- ..
+        ..
     } = running_session();
     let sandbox = world.claims()[claim.index()].sandbox.unwrap();
     assert_rejected(&mut world, Command::Suspend { sandbox }, Rule::UnmountFirst);
@@ -216,7 +208,10 @@ fn expired_sandbox_stays_expired_after_suspend() {
     world.run_until_stable();
     let sandbox = world.claims()[0].sandbox.unwrap();
     apply_ok(&mut world, Command::ExpireSandbox { sandbox });
-    assert_eq!(apply_ok(&mut world, Command::Suspend { sandbox }), [Event::NothingToDo]);
+    assert_eq!(
+        apply_ok(&mut world, Command::Suspend { sandbox }),
+        [Event::NothingToDo]
+    );
     assert_eq!(
         world.sandboxes()[sandbox.index()].phase,
         SandboxPhase::Expired
@@ -259,7 +254,6 @@ fn ready_file_on_a_volume_is_removed_with_the_other_files() {
         );
     }
 }
-
 
 #[test]
 fn session_on_a_failed_node_moves_only_after_fencing() {
