@@ -32,7 +32,7 @@
 //!
 //! Not modeled: one-way link failures; the network between a client and a member; disks that are
 //! slow or do not honor `fsync`; authentication; downgrades; learner lag (a reachable learner is
-//! always up to date); membership changes; disaster recovery.
+//! always up to date); membership changes; disaster recovery; external etcd.
 //!
 //! If several members are electable, the first one wins. In etcd this depends on randomized
 //! timeouts, so use [`Command::MoveLeader`] to explore the other outcomes.
@@ -57,7 +57,7 @@ mod world;
 
 pub use advice::PlacementChange;
 pub use command::Command;
-pub use election::{InvalidTimers, LatencyMargin, Timers, WritePause};
+pub use election::{InvalidTimers, Timers, WritePause};
 pub use event::Event;
 pub use placement::{
     Dependencies, Domain, DomainId, DomainKind, Domains, InvalidPlacement, Link, LinkEnds, Member,
@@ -70,4 +70,4 @@ pub use set::{BitSet, Numbered};
 pub use tally::{
     VoteResult, blocking_failures, fault_tolerance, joint_vote_result, quorum, vote_result,
 };
-pub use world::{ApiServer, Settings, World};
+pub use world::{Settings, World};

@@ -6,8 +6,7 @@ use tsunagu_lessons::permalink;
 use tsunagu_lessons::quorum::{Plan, Preset, SLUG};
 use tsunagu_model::Model;
 use tsunagu_model::quorum::{
-    ClusterFunction, Command, Dependencies, DomainKind, Domains, Event, MemberId, Members, Rule,
-    Settings, World,
+    ClusterFunction, Command, DomainKind, Domains, Event, MemberId, Members, Rule, Settings, World,
 };
 use tsunagu_model::testing::Explorable;
 use tsunagu_model::time::Millis;
@@ -199,10 +198,9 @@ fn rejoining_member_drops_uncommitted_entries() {
     assert_eq!(fixture.leader(), Some(2), "pre-vote prevents a disruption");
 }
 
-/// With stacked etcd, an API server depends on its local member. With external etcd, it uses all
-/// members.
+/// With stacked etcd, an API server depends on its local member.
 #[test]
-fn api_server_is_available_if_one_of_its_endpoints_is() {
+fn api_server_is_available_if_its_member_is() {
     let mut fixture = Fixture::new(3, 0);
     fixture.fail(&["1-2"]);
     let serving = |world: &World| {
@@ -212,17 +210,6 @@ fn api_server_is_available_if_one_of_its_endpoints_is() {
     };
     assert_eq!(serving(&fixture.world), [true, false, true]);
 
-    let mut external = fixture.world.api_servers().to_vec();
-    for server in &mut external {
-        server.dependencies = Dependencies::default();
-        server.etcd_endpoints = (1..=3)
-            .map(|number| (member(number), Dependencies::default()))
-            .collect();
-    }
-    assert_eq!(
-        serving(&fixture.world.clone().with_api_servers(external)),
-        [true; 3]
-    );
     fixture.fail(&["m3"]);
     assert_eq!(serving(&fixture.world), [false; 3]);
     let available: Vec<ClusterFunction> = ClusterFunction::ALL

@@ -15,9 +15,6 @@ const MIN_HEARTBEATS_PER_ELECTION: u64 = 5;
 /// The longest election timeout that etcd accepts.
 const MAX_ELECTION_TIMEOUT: Millis = Millis::secs(50);
 
-/// etcd recommends an election timeout of at least this many round trips.
-const RECOMMENDED_ROUND_TRIPS: u64 = 10;
-
 /// etcd's heartbeat interval and election timeout, which are the same on every member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Timers {
@@ -49,17 +46,6 @@ pub enum InvalidTimers {
     ElectionTimeoutTooLong,
 }
 
-/// The margin between the round-trip time and the election timeout.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum LatencyMargin {
-    /// The timeout is at least ten round trips, as etcd recommends.
-    Recommended,
-    /// Leadership is stable only without jitter, packet loss or slow disks.
-    Thin,
-    /// Votes take longer than the election timeout, so no leader is elected.
-    Insufficient,
-}
-
 impl Timers {
     /// Validates the timers as etcd does. Source: etcd `server/embed/config.go`, `Validate`.
     ///
@@ -74,18 +60,6 @@ impl Timers {
             Err(InvalidTimers::ElectionTimeoutTooLong)
         } else {
             Ok(self)
-        }
-    }
-
-    /// Returns the margin at this round-trip time between members.
-    #[must_use]
-    pub const fn margin(self, round_trip: Millis) -> LatencyMargin {
-        if round_trip.0 >= self.election.0 {
-            LatencyMargin::Insufficient
-        } else if round_trip.0.saturating_mul(RECOMMENDED_ROUND_TRIPS) > self.election.0 {
-            LatencyMargin::Thin
-        } else {
-            LatencyMargin::Recommended
         }
     }
 

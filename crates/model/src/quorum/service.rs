@@ -1,7 +1,7 @@
 //! Which requests each member and API server can serve, and which Kubernetes functions keep
 //! working.
 
-use super::placement::{Dependencies, MemberId};
+use super::placement::MemberId;
 use super::world::World;
 use crate::time::Timing;
 use crate::variants::variants;
@@ -112,19 +112,17 @@ impl World {
         }
     }
 
-    /// Returns the status of the API server with this index in [`World::api_servers`].
+    /// Returns the status of the API server on the node of the voting member with this index among
+    /// the voters. As in kubeadm's stacked topology, it uses only that member.
     #[must_use]
     pub fn api_server_status(&self, index: usize) -> ApiServerStatus {
-        let Some(server) = self.api_servers.get(index) else {
+        let Some(id) = self.placement.voters().iter().nth(index) else {
             return ApiServerStatus::default();
         };
-        let up = server.dependencies.is_satisfied(self.failed);
-        let is_writable = |(id, path): &(MemberId, Dependencies)| {
-            path.is_satisfied(self.failed) && self.endpoint(*id).writes
-        };
+        let dependencies = &self.placement.members[id.index()].dependencies;
         ApiServerStatus {
-            up,
-            serving: up && server.etcd_endpoints.iter().any(is_writable),
+            up: dependencies.is_satisfied(self.failed),
+            serving: self.endpoint(id).writes,
         }
     }
 
@@ -133,6 +131,10 @@ impl World {
     #[must_use]
     pub fn is_available(&self, function: ClusterFunction) -> bool {
         function.works_without_writes()
-            || (0..self.api_servers.len()).any(|index| self.api_server_status(index).serving)
+            || self
+                .placement
+                .voters()
+                .iter()
+                .any(|id| self.endpoint(id).writes)
     }
 }

@@ -3,14 +3,11 @@
 use super::command::Command;
 use super::election::{Timers, WritePause};
 use super::event::Event;
-use super::placement::{
-    Dependencies, DomainId, Domains, MemberId, Members, Placement, ProcessState, Role,
-};
+use super::placement::{DomainId, Domains, MemberId, Members, Placement, ProcessState, Role};
 use super::reach::Reachability;
 use super::rule::Rejection;
 use super::tally::quorum;
 use crate::Model;
-use alloc::sync::Arc;
 use alloc::vec;
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
@@ -44,24 +41,11 @@ pub(super) struct LogEntry {
     pub(super) is_client_write: bool,
 }
 
-/// A Kubernetes API server.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct ApiServer {
-    /// The API server's name.
-    pub name: Arc<str>,
-    /// The failure domains that the API server depends on.
-    pub dependencies: Dependencies,
-    /// The etcd members that it uses, each with the dependencies of the network path. In a stacked
-    /// topology, this is only the member on the same node.
-    pub etcd_endpoints: Vec<(MemberId, Dependencies)>,
-}
-
 /// The state of an etcd cluster at one instant.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct World {
     pub(super) placement: Placement,
     pub(super) settings: Settings,
-    pub(super) api_servers: Vec<ApiServer>,
     pub(super) failed: Domains,
     pub(super) leader: Option<MemberId>,
     pub(super) term: u32,
@@ -75,8 +59,7 @@ pub struct World {
 
 impl World {
     /// Creates a cluster with no failures, led by `leader` or else by the first member that can
-    /// lead. The API servers use kubeadm's stacked topology, with one on the node of each voting
-    /// member.
+    /// lead.
     ///
     /// # Errors
     /// Fails if the requested leader does not exist or cannot lead.
@@ -121,11 +104,9 @@ impl World {
             .iter()
             .map(initial_log)
             .collect();
-        let api_servers = stacked_api_servers(&placement);
         World {
             placement,
             settings,
-            api_servers,
             failed: Domains::EMPTY,
             leader,
             term: 1,
@@ -133,13 +114,6 @@ impl World {
             committed: vec![first_entry],
             write_pause: WritePause::LeaderKept,
         }
-    }
-
-    /// Replaces the API servers, for example with separate machines that use an external etcd.
-    #[must_use]
-    pub fn with_api_servers(mut self, api_servers: Vec<ApiServer>) -> World {
-        self.api_servers = api_servers;
-        self
     }
 
     /// Returns the members and their dependencies.
@@ -152,12 +126,6 @@ impl World {
     #[must_use]
     pub fn settings(&self) -> Settings {
         self.settings
-    }
-
-    /// Returns the API servers in order.
-    #[must_use]
-    pub fn api_servers(&self) -> &[ApiServer] {
-        &self.api_servers
     }
 
     /// Returns the domains that have failed.
@@ -274,19 +242,6 @@ impl World {
         }
         None
     }
-}
-
-/// Returns an API server for the node of each voting member. Each uses only its local member.
-fn stacked_api_servers(placement: &Placement) -> Vec<ApiServer> {
-    let api_server_for = |id: MemberId| {
-        let member = &placement.members[id.index()];
-        ApiServer {
-            name: member.name.clone(),
-            dependencies: member.dependencies.clone(),
-            etcd_endpoints: vec![(id, Dependencies::default())],
-        }
-    };
-    placement.voters().iter().map(api_server_for).collect()
 }
 
 /// Returns the number of client writes in a log.

@@ -11,8 +11,7 @@ use crate::runner::{self, Aliases, ModelAdapter};
 use crate::yaml::Spanned;
 use input::{Action, Given};
 use tsunagu_model::quorum::{
-    ApiServer, Command, Dependencies, Link, LinkEnds, Member, MemberId, Members, Placement, Rule,
-    Settings, Timers, World,
+    Command, Link, LinkEnds, Member, MemberId, Members, Placement, Rule, Settings, Timers, World,
 };
 use tsunagu_model::time::Millis;
 
@@ -36,8 +35,6 @@ impl ModelAdapter for Adapter {
     fn declare_names(given: &Given, _: &[&Action], names: &mut Names) -> Result<()> {
         names.declare_unique("domain", given.domains.iter().map(|domain| &domain.name))?;
         names.declare_unique("member", given.members.iter().map(|member| &member.name))?;
-        let api_servers = given.api_servers.iter().flatten();
-        names.declare_unique("API server", api_servers.map(|server| &server.name))?;
         Ok(())
     }
 
@@ -83,30 +80,13 @@ impl ModelAdapter for Adapter {
             Some(name) => Some(find_id("member", name, &member_names)?),
             None => None,
         };
-        let world = World::new(placement, settings, leader).map_err(|_| {
+        World::new(placement, settings, leader).map_err(|_| {
             let location = given
                 .leader
                 .as_ref()
                 .map_or(given.location, |name| name.location);
             location.error("the leader must be a voting member that can reach a quorum")
-        })?;
-
-        let Some(api_servers) = &given.api_servers else {
-            return Ok(world);
-        };
-        let mut servers = Vec::new();
-        for server in api_servers {
-            let endpoints = server.etcd_servers.iter().map(|name| {
-                let member = find_id("member", name, &member_names)?;
-                Ok((member, Dependencies::default()))
-            });
-            servers.push(ApiServer {
-                name: server.name.as_str().into(),
-                dependencies: resolve_needs(&server.needs, &domain_names)?,
-                etcd_endpoints: endpoints.collect::<Result<_>>()?,
-            });
-        }
-        Ok(world.with_api_servers(servers))
+        })
     }
 
     fn command(action: &Action, context: &Context<'_>) -> Result<Command> {

@@ -244,7 +244,6 @@ fn edit_template(base: Template, changes: &input::Template) -> Template {
         runtime: Keyword::or(changes.runtime, base.runtime),
         propagation: Keyword::or(changes.mount_propagation, base.propagation),
         force_shared: changes.force_shared.unwrap_or(base.force_shared),
-        gvisor_mount_hint: changes.gvisor_mount_hint.unwrap_or(base.gvisor_mount_hint),
         privileged: changes.privileged.unwrap_or(base.privileged),
         sticky: changes.sticky.unwrap_or(base.sticky),
     }

@@ -75,11 +75,9 @@ pub struct Template {
     pub runtime: Runtime,
     /// `mountPropagation`.
     pub propagation: MountPropagation,
-    /// The `dev.gvisor.empty-dir.<volume>.force-shared` annotation.
+    /// The `dev.gvisor.empty-dir.<volume>.force-shared` annotation. Without it, gVisor on GKE backs
+    /// the emptyDir with a filesystem inside the sandbox.
     pub force_shared: bool,
-    /// Whether gVisor gets a hint about the volume's type, as GKE's webhook provides. Without
-    /// `force_shared`, gVisor then backs the emptyDir with a filesystem inside the sandbox.
-    pub gvisor_mount_hint: bool,
     /// Whether the agent may mount and unmount.
     pub privileged: bool,
     /// Whether the emptyDir has the sticky bit, so that only the owner of an entry may remove it.
@@ -92,7 +90,6 @@ impl Template {
         runtime: Runtime::Gvisor,
         propagation: MountPropagation::HostToContainer,
         force_shared: true,
-        gvisor_mount_hint: true,
         privileged: false,
         sticky: false,
     };
@@ -100,7 +97,7 @@ impl Template {
     /// Returns `true` if the container's workspace is backed by the emptyDir on the node.
     #[must_use]
     pub const fn shares_empty_dir(&self) -> bool {
-        matches!(self.runtime, Runtime::Runc) || self.force_shared || !self.gvisor_mount_hint
+        matches!(self.runtime, Runtime::Runc) || self.force_shared
     }
 }
 

@@ -35,6 +35,7 @@ facts! {
         site_change: SiteChangeFacts,
         members: Map<MemberName, MemberFacts>,
         domains: Map<DomainName, DomainFacts>,
+        /// The API servers, each with the name of the voting member on its node.
         api_servers: Map<Name, ApiServerFacts>,
     }
 
@@ -224,14 +225,14 @@ fn observe_domains(world: &World) -> Fact {
 }
 
 fn observe_api_servers(world: &World) -> Fact {
-    let servers = world.api_servers().iter().enumerate();
-    Fact::record(servers.map(|(index, server)| {
+    let servers = world.placement().voters().iter().enumerate();
+    Fact::record(servers.map(|(index, id)| {
         let status = world.api_server_status(index);
         let facts = Fact::record([
             ("up", Fact::Bool(status.up)),
             ("serving", Fact::Bool(status.serving)),
         ]);
-        (&*server.name, facts)
+        (member_name(world, id), facts)
     }))
 }
 

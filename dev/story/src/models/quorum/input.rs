@@ -18,9 +18,6 @@ pub(crate) struct Given {
     /// The initial leader. Defaults to the first member that can be elected.
     pub(super) leader: Option<NameRef>,
     pub(super) settings: Option<Spanned<Settings>>,
-    /// The API servers of an external etcd topology. The default is a stacked topology: each voting
-    /// member has an API server with the same name, which uses only that member.
-    pub(super) api_servers: Option<Vec<ApiServer>>,
 }
 
 #[derive(Deserialize)]
@@ -61,16 +58,6 @@ pub(crate) struct Settings {
     pub(super) heartbeat_interval: Option<Duration>,
     /// `--election-timeout`. Defaults to `1s`.
     pub(super) election_timeout: Option<Duration>,
-}
-
-#[derive(Deserialize)]
-#[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub(crate) struct ApiServer {
-    pub(super) name: NameRef,
-    /// The groups of domains that the API server depends on, as for a member.
-    pub(super) needs: DomainGroups,
-    /// The members in its `--etcd-servers`.
-    pub(super) etcd_servers: Set<Name>,
 }
 
 #[derive(Deserialize)]

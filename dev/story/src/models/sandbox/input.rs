@@ -77,8 +77,6 @@ pub(crate) struct Template {
     pub(super) mount_propagation: Option<Keyword<MountPropagation>>,
     /// Whether the gVisor annotation that forces a shared mount is set. Defaults to `true`.
     pub(super) force_shared: Option<bool>,
-    /// Whether gVisor gets a mount hint for the volume. Defaults to `true`.
-    pub(super) gvisor_mount_hint: Option<bool>,
     /// Whether the agent is allowed to unmount. Defaults to `false`.
     pub(super) privileged: Option<bool>,
     /// Whether the emptyDir has the sticky bit. Defaults to `false`.
