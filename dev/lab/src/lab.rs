@@ -22,7 +22,7 @@ use tsunagu_model::names::{Name, Zone};
 
 /// The timeout for all waits. It is far longer than any of them should take, even on a busy
 /// machine.
-const WAIT_TIMEOUT: Duration = Duration::from_secs(240);
+pub(crate) const WAIT_TIMEOUT: Duration = Duration::from_secs(240);
 
 /// A running cluster. Its processes and files are removed when it is dropped or when this process
 /// exits for any reason, so it can be kept in a `static`.

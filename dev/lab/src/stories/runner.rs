@@ -15,16 +15,18 @@ use crate::api::{JsonExt, Kind};
 use crate::cache::Cache;
 use crate::control_plane::CONTROLLER_MANAGER;
 use crate::fake::attacher_finalizer;
-use crate::lab::{Lab, parse_name};
-use anyhow::Result;
+use crate::lab::{Lab, WAIT_TIMEOUT, parse_name};
+use anyhow::{Context, Result};
 use kube::api::DeleteParams;
 use serde_json::json;
 use std::time::{Duration, Instant};
 use tokio::time::{sleep, timeout};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{Command, CsiDriver, HOSTNAME, Label, NodeSpec, Rule, World};
+use tsunagu_model::names::Name;
 use tsunagu_model::time::Millis;
 
+const POLL_INTERVAL: Duration = Duration::from_millis(20);
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
 /// The timeout while etcd is suspended, when every write is expected to hang.
 const OUTAGE_REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
@@ -149,9 +151,31 @@ impl Runner<'_> {
             }
         }
 
-        // Give the PVs time to become Available and the controllers time to sync their caches.
+        timeout(WAIT_TIMEOUT, self.wait_for_nodes_and_volumes())
+            .await
+            .context("the nodes and PVs did not become available")?;
+        // Nothing shows when the scheduler and the controllers have synced their caches.
         sleep(Duration::from_secs(2)).await;
         Ok(())
+    }
+
+    /// Waits until the initial nodes have lost the taint of a new node, and no PV is Pending.
+    async fn wait_for_nodes_and_volumes(&self) {
+        let get = |kind, name: &Name| self.cache.get(&self.names.global_key(kind, name));
+        for (_, node) in self.world.nodes() {
+            while get(Kind::Node, &node.spec.name)
+                .is_none_or(|node| node.spec["taints"].items().len() > 0)
+            {
+                sleep(POLL_INTERVAL).await;
+            }
+        }
+        for (_, volume) in self.world.volumes() {
+            while get(Kind::Volume, &volume.spec.name)
+                .is_none_or(|volume| volume.status["phase"] == "Pending")
+            {
+                sleep(POLL_INTERVAL).await;
+            }
+        }
     }
 
     async fn run_steps(mut self) -> Result<Recording> {
@@ -284,7 +308,7 @@ impl Runner<'_> {
                 // Wait as kubectl does: the name stays taken until the garbage collector has
                 // orphaned the pods.
                 while params == DeleteParams::orphan() && self.cache.get(&key).is_some() {
-                    sleep(Duration::from_millis(20)).await;
+                    sleep(POLL_INTERVAL).await;
                 }
             }
             Action::AddNode(spec) => {
