@@ -117,11 +117,23 @@ impl State {
         let count = self
             .workload(name)
             .and_then(|workload| match workload.key.kind {
-                Kind::DaemonSet => workload.status["desiredNumberScheduled"].as_u64(),
+                Kind::DaemonSet => self.desired_daemon_pods(workload),
                 Kind::Job => workload.spec["parallelism"].as_u64(),
                 _ => workload.spec["replicas"].as_u64(),
             });
         count.unwrap_or(1) as usize
+    }
+
+    /// Returns the number of pods that a DaemonSet should have on the nodes that are up: those that
+    /// it has there, and one for each node that lacks its pod.
+    ///
+    /// `desiredNumberScheduled` alone may still count a node that is down. The `NoSchedule` taint
+    /// excludes that node, but does not make the controller sync.
+    fn desired_daemon_pods(&self, daemon_set: &Object) -> Option<u64> {
+        let count = |field: &str| daemon_set.status[field].as_u64();
+        let missing =
+            count("desiredNumberScheduled")?.saturating_sub(count("currentNumberScheduled")?);
+        Some(self.pods(daemon_set.name()).count() as u64 + missing)
     }
 
     fn ready_count(&self, name: &str) -> usize {
@@ -420,6 +432,49 @@ mod tests {
         assert!(!is_degraded(deployment(2, "AB"), deployment(1, "A")));
         assert!(!is_degraded(deployment(2, "Ab"), deployment(2, "Cb")));
         assert!(!is_degraded(deployment(2, "ab"), deployment(1, "a")));
+    }
+
+    /// A DaemonSet with these counts in its status, and one node with a pod per character of
+    /// `nodes`; uppercase means that both are Ready.
+    fn daemon_set(desired: u32, current: u32, nodes: &str) -> State {
+        let status = json!({"desiredNumberScheduled": desired, "currentNumberScheduled": current});
+        let mut objects = vec![object(Kind::DaemonSet, "web", json!({}), status)];
+        for node in nodes.chars() {
+            let name = node.to_lowercase().to_string();
+            let ready = if node.is_uppercase() { "True" } else { "False" };
+            let status = json!({"conditions": [{"type": "Ready", "status": ready}]});
+            objects.push(object(Kind::Node, &name, json!({}), status.clone()));
+            let mut pod = object(
+                Kind::Pod,
+                &format!("web-{name}"),
+                json!({"nodeName": name}),
+                status,
+            );
+            let owner = json!({"apiVersion": "apps/v1", "kind": "DaemonSet", "name": "web", "uid": "web", "controller": true});
+            let metadata = &mut Arc::get_mut(&mut pod).expect("a new object").metadata;
+            metadata.owner_references = serde_json::from_value(json!([owner])).expect("an owner");
+            objects.push(pod);
+        }
+        State(objects)
+    }
+
+    #[test]
+    fn daemon_set_pod_of_a_lost_node_is_not_missing() {
+        let before = daemon_set(3, 3, "ABC");
+        // The controller may or may not have synced since the node was tainted.
+        for after in [daemon_set(3, 3, "ABc"), daemon_set(2, 2, "ABc")] {
+            assert!(!after.degraded_since(&before, "web"));
+            assert!(after.is_healthy());
+        }
+        // The pod of a node that is up was deleted, and cannot be recreated.
+        for after in [
+            daemon_set(3, 2, "AB"),
+            daemon_set(3, 2, "Ac"),
+            daemon_set(2, 1, "Ac"),
+        ] {
+            assert!(after.degraded_since(&before, "web"));
+            assert!(!after.is_healthy());
+        }
     }
 
     #[test]
