@@ -1,10 +1,8 @@
 # Chapter: ① 要求と実体, code for AccessMode, ReadWriteMany. 対照と実例, table of modes, column
 # ReadWriteMany, rows 1 and 2. In the chapter's code and demo, the second node takes over the volume
 # and its pods. The model follows the chapter's table and Kubernetes, which allow several nodes (see
-# DESIGN.md).
-title:
-  ja: ReadWriteMany は複数のノードにアタッチでき、各ノードの Pod がマウントできる
-  en: ReadWriteMany allows many nodes, each with its own pods
+# docs/deviations.md).
+title: ReadWriteMany allows many nodes, each with its own pods
 model: volume
 given:
   classes:

@@ -1,6 +1,4 @@
-title:
-  ja: マウント伝播がないと、マウントはノードにだけ見え、サンドボックスには見えない
-  en: Without mount propagation, the mount is visible on the node but not in the sandbox
+title: Without mount propagation, the mount is visible on the node but not in the sandbox
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]
@@ -21,8 +19,8 @@ steps:
   - settle: {}
   - write: {pod: warm-1}
     expect: {outcome: permission-denied}
-  - verify-mount: {pod: warm-1}
-    expect: {outcome: not-visible}
+  - settle: {}
+    expect: {pods: {warm-1: {visibleVolume: absent}}}
 expect:
   pods: {warm-1: {mounts: [data], visibleVolume: absent, ready: true, agent: working, workingVolume: absent}}
   volumes: {data: {writtenBy: []}}

@@ -1,6 +1,4 @@
-title:
-  ja: force-shared がないと、エージェントにボリュームの準備完了が伝わらない
-  en: Without force-shared, the agent is never notified that its volume is ready
+title: Without force-shared, the agent is never notified that its volume is ready
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]
@@ -17,8 +15,8 @@ steps:
   - signal-ready: {pod: warm-1}
   - wake-agent: {pod: warm-1}
     expect: {outcome: not-due}
-  - verify-mount: {pod: warm-1}
-    expect: {outcome: not-visible}
+  - settle: {}
+    expect: {pods: {warm-1: {visibleVolume: absent}}}
 expect:
   pods: {warm-1: {mounts: [data], visibleVolume: absent, ready: true, agent: waiting}}
   harms: [ready-not-visible]

@@ -3,14 +3,11 @@
 use super::command::Command;
 use super::election::{Timers, WritePause};
 use super::event::Event;
-use super::placement::{
-    Dependencies, DomainId, Domains, MemberId, Members, Placement, ProcessState, Role,
-};
+use super::placement::{DomainId, Domains, MemberId, Members, Placement, ProcessState, Role};
 use super::reach::Reachability;
 use super::rule::Rejection;
 use super::tally::quorum;
 use crate::Model;
-use alloc::sync::Arc;
 use alloc::vec;
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
@@ -18,14 +15,10 @@ use serde::{Deserialize, Serialize};
 /// The configuration of the members.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Settings {
-    /// `--strict-reconfig-check`, on by default.
-    pub strict_reconfig: bool,
     /// `--pre-vote`, on by default since etcd 3.5.
     pub pre_vote: bool,
     /// Whether clients write continuously, so that a partitioned leader keeps appending entries.
     pub continuous_writes: bool,
-    /// `--max-learners`, 1 by default.
-    pub max_learners: u8,
     /// The heartbeat interval and election timeout.
     pub timers: Timers,
 }
@@ -33,10 +26,8 @@ pub struct Settings {
 impl Default for Settings {
     fn default() -> Settings {
         Settings {
-            strict_reconfig: true,
             pre_vote: true,
             continuous_writes: false,
-            max_learners: 1,
             timers: Timers::default(),
         }
     }
@@ -50,24 +41,11 @@ pub(super) struct LogEntry {
     pub(super) is_client_write: bool,
 }
 
-/// A Kubernetes API server.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct ApiServer {
-    /// The API server's name.
-    pub name: Arc<str>,
-    /// The failure domains that the API server depends on.
-    pub dependencies: Dependencies,
-    /// The etcd members that it uses, each with the dependencies of the network path. In a stacked
-    /// topology, this is only the member on the same node.
-    pub etcd_endpoints: Vec<(MemberId, Dependencies)>,
-}
-
 /// The state of an etcd cluster at one instant.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct World {
     pub(super) placement: Placement,
     pub(super) settings: Settings,
-    pub(super) api_servers: Vec<ApiServer>,
     pub(super) failed: Domains,
     pub(super) leader: Option<MemberId>,
     pub(super) term: u32,
@@ -75,18 +53,13 @@ pub struct World {
     pub(super) logs: Vec<Vec<LogEntry>>,
     /// The entries that a quorum has stored.
     pub(super) committed: Vec<LogEntry>,
-    pub(super) snapshot: Option<Vec<LogEntry>>,
-    /// The previous cluster, after `--force-new-cluster` or a restore has created a new one. Its
-    /// remaining members keep their data and can still elect a leader.
-    pub(super) old_cluster: Option<Placement>,
     /// The write pause caused by the last command.
     pub(super) write_pause: WritePause,
 }
 
 impl World {
     /// Creates a cluster with no failures, led by `leader` or else by the first member that can
-    /// lead. The API servers use kubeadm's stacked topology, with one on the node of each voting
-    /// member.
+    /// lead.
     ///
     /// # Errors
     /// Fails if the requested leader does not exist or cannot lead.
@@ -131,27 +104,16 @@ impl World {
             .iter()
             .map(initial_log)
             .collect();
-        let api_servers = stacked_api_servers(&placement);
         World {
             placement,
             settings,
-            api_servers,
             failed: Domains::EMPTY,
             leader,
             term: 1,
             logs,
             committed: vec![first_entry],
-            snapshot: None,
-            old_cluster: None,
             write_pause: WritePause::LeaderKept,
         }
-    }
-
-    /// Replaces the API servers, for example with separate machines that use an external etcd.
-    #[must_use]
-    pub fn with_api_servers(mut self, api_servers: Vec<ApiServer>) -> World {
-        self.api_servers = api_servers;
-        self
     }
 
     /// Returns the members and their dependencies.
@@ -164,12 +126,6 @@ impl World {
     #[must_use]
     pub fn settings(&self) -> Settings {
         self.settings
-    }
-
-    /// Returns the API servers in order.
-    #[must_use]
-    pub fn api_servers(&self) -> &[ApiServer] {
-        &self.api_servers
     }
 
     /// Returns the domains that have failed.
@@ -221,13 +177,6 @@ impl World {
             .map_or(0, |log| count_writes(common_prefix(log, &self.committed)))
     }
 
-    /// Returns the number of acknowledged writes in the snapshot, or `None` if there is no
-    /// snapshot.
-    #[must_use]
-    pub fn snapshot_writes(&self) -> Option<u32> {
-        self.snapshot.as_ref().map(|log| count_writes(log))
-    }
-
     /// Returns `true` if these members are guaranteed to have every committed write, because they
     /// include the leader or the other members are too few for a quorum. Otherwise they may lag
     /// behind, without any bound on a slow link.
@@ -237,17 +186,6 @@ impl World {
         let others = voters.difference(survivors).len();
         self.leader.is_some_and(|leader| survivors.contains(leader))
             || others < quorum(voters.len())
-    }
-
-    /// Returns the members that could lead the previous cluster after `--force-new-cluster` or a
-    /// restore. If there are any, two clusters can accept writes at once.
-    #[must_use]
-    pub fn split_brain_leaders(&self) -> Members {
-        self.old_cluster
-            .as_ref()
-            .map_or(Members::EMPTY, |old_cluster| {
-                old_cluster.possible_leaders(self.failed)
-            })
     }
 
     /// Returns the failure domain with the given name.
@@ -300,27 +238,14 @@ impl World {
             .iter()
             .any(has_unexpected_log)
         {
-            return Some("a member without data has a log");
+            return Some("a member that was never started has a log");
         }
         None
     }
 }
 
-/// Returns an API server for the node of each voting member. Each uses only its local member.
-fn stacked_api_servers(placement: &Placement) -> Vec<ApiServer> {
-    let api_server_for = |id: MemberId| {
-        let member = &placement.members[id.index()];
-        ApiServer {
-            name: member.name.clone(),
-            dependencies: member.dependencies.clone(),
-            etcd_endpoints: vec![(id, Dependencies::default())],
-        }
-    };
-    placement.voters().iter().map(api_server_for).collect()
-}
-
 /// Returns the number of client writes in a log.
-pub(super) fn count_writes(log: &[LogEntry]) -> u32 {
+fn count_writes(log: &[LogEntry]) -> u32 {
     log.iter().filter(|entry| entry.is_client_write).count() as u32
 }
 

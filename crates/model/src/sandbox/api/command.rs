@@ -1,4 +1,4 @@
-//! The commands of the sandbox model, and the actors that issue them.
+//! The commands of the sandbox model.
 //!
 //! In this module, a *claim* is a SandboxClaim, the *pool* is the SandboxWarmPool, and the *daemon*
 //! is the process on each node that mounts volumes into running pods. The *agent* is the process in
@@ -8,7 +8,7 @@
 use super::rule::Rule;
 use super::spec::{
     Cascade, ClaimId, ClaimSpec, MountMode, MountTarget, PodId, ReadyLocation, SandboxId,
-    TamperAction, Template, UpdateStrategy, VolumeId, VolumeSpec,
+    TamperAction, VolumeId, VolumeSpec,
 };
 use crate::names::NodeId;
 use strum::IntoStaticStr;
@@ -28,18 +28,6 @@ pub enum Command {
     #[strum(serialize = "settle")]
     Settle,
 
-    /// Changes the template. Existing sandboxes keep the template that they were created from.
-    #[strum(serialize = "edit-template")]
-    EditTemplate { template: Template },
-    /// Changes the size and update strategy of the pool.
-    #[strum(serialize = "edit-pool")]
-    EditPool {
-        replicas: u32,
-        strategy: UpdateStrategy,
-    },
-    /// Deletes the pool.
-    #[strum(serialize = "delete-pool")]
-    DeletePool,
     /// Creates a SandboxClaim.
     #[strum(serialize = "create-claim")]
     CreateClaim { spec: ClaimSpec },
@@ -63,9 +51,6 @@ pub enum Command {
     /// The daemon writes the `.ready` file, which signals the agent to start working.
     #[strum(serialize = "signal-ready")]
     SignalReady { pod: PodId, location: ReadyLocation },
-    /// Checks from inside the sandbox that the volume itself is visible, not just `.ready`.
-    #[strum(serialize = "verify-mount")]
-    VerifyMount { pod: PodId },
     /// Deletes the claim, which pauses or ends the session.
     #[strum(serialize = "delete-claim")]
     DeleteClaim { claim: ClaimId, cascade: Cascade },
@@ -101,9 +86,6 @@ pub enum Command {
     /// Sets `operatingMode: Suspended`.
     #[strum(serialize = "suspend")]
     Suspend { sandbox: SandboxId },
-    /// Sets `operatingMode: Running`.
-    #[strum(serialize = "resume")]
-    Resume { sandbox: SandboxId },
     /// The sandbox's `shutdownTime` passes.
     #[strum(serialize = "expire-sandbox")]
     ExpireSandbox { sandbox: SandboxId },
@@ -137,12 +119,6 @@ pub enum Command {
     /// Powers off an unreachable node and adds the `node.kubernetes.io/out-of-service` taint.
     #[strum(serialize = "fence")]
     Fence { node: NodeId },
-    /// The node's daemon stops.
-    #[strum(serialize = "stop-daemon")]
-    StopDaemon { node: NodeId },
-    /// The node's daemon starts again.
-    #[strum(serialize = "start-daemon")]
-    StartDaemon { node: NodeId },
     /// The file server stops responding.
     #[strum(serialize = "storage-down")]
     StorageDown,
@@ -153,22 +129,15 @@ pub enum Command {
     /// Provisions and binds a Pending volume.
     #[strum(serialize = "bind-claim")]
     BindVolume { volume: VolumeId },
-    /// Picks a sandbox for the claim and records the choice. The controller waits up to two seconds
-    /// for a pool member to get an IP address. `waited` is `true` if that timeout has expired.
+    /// Picks a sandbox for the claim and records the choice.
     #[strum(serialize = "pick-sandbox")]
-    PickSandbox { claim: ClaimId, waited: bool },
+    PickSandbox { claim: ClaimId },
     /// Adopts the sandbox that was picked.
     #[strum(serialize = "adopt-sandbox")]
     AdoptSandbox { claim: ClaimId },
     /// Creates a pool member.
     #[strum(serialize = "refill-pool")]
     RefillPool,
-    /// Deletes a pool member that is surplus or stale.
-    #[strum(serialize = "delete-pool-member")]
-    DeletePoolMember { sandbox: SandboxId },
-    /// Replaces a pool member that has not become ready within five minutes.
-    #[strum(serialize = "replace-pool-member")]
-    ReplacePoolMember { sandbox: SandboxId },
     /// Creates a pod for the sandbox.
     #[strum(serialize = "create-pod")]
     CreatePod { sandbox: SandboxId },
@@ -201,102 +170,10 @@ pub enum Command {
     RemovePod { pod: PodId },
 }
 
-/// The user or component that performs a command.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Actor {
-    /// No particular component. This is the actor of [`Command::Settle`], which runs all of them.
-    Any,
-    /// A user with `kubectl`.
-    User,
-    /// The application that manages sessions. It mounts, signals, unmounts and manages the
-    /// finalizers.
-    Orchestrator,
-    /// The process in the sandbox.
-    Agent,
-    /// Hardware and the network.
-    Environment,
-    /// The provisioner.
-    Provisioner,
-    /// The SandboxClaim controller.
-    ClaimController,
-    /// The SandboxWarmPool controller.
-    PoolController,
-    /// The Sandbox controller.
-    SandboxController,
-    /// The scheduler.
-    Scheduler,
-    /// The node's kubelet.
-    Kubelet,
-    /// The garbage collector.
-    GarbageCollector,
-}
-
 impl Command {
     /// Returns the command's name in stories.
     #[must_use]
     pub fn as_str(&self) -> &'static str {
         self.into()
-    }
-
-    /// Returns who performs this command.
-    #[must_use]
-    pub const fn actor(&self) -> Actor {
-        match self {
-            Command::Settle => Actor::Any,
-            Command::BypassGuard { .. }
-            | Command::EditTemplate { .. }
-            | Command::EditPool { .. }
-            | Command::DeletePool
-            | Command::Suspend { .. }
-            | Command::Resume { .. }
-            | Command::DeleteSandbox { .. }
-            | Command::DeletePod { .. }
-            | Command::Drain { .. }
-            | Command::Fence { .. } => Actor::User,
-            Command::CreateClaim { .. }
-            | Command::CreateVolume { .. }
-            | Command::SelectVolume { .. }
-            | Command::AddFinalizer { .. }
-            | Command::BindMount { .. }
-            | Command::SignalReady { .. }
-            | Command::VerifyMount { .. }
-            | Command::DeleteClaim { .. }
-            | Command::StopAgent { .. }
-            | Command::Unmount { .. }
-            | Command::RemoveFinalizers { .. }
-            | Command::RemovePodFinalizer { .. }
-            | Command::DeleteVolume { .. } => Actor::Orchestrator,
-            Command::Write { .. }
-            | Command::RemoveFiles { .. }
-            | Command::Tamper { .. }
-            | Command::UnmountInside { .. }
-            | Command::WakeAgent { .. } => Actor::Agent,
-            Command::RestartContainer { .. }
-            | Command::PowerOff { .. }
-            | Command::Disconnect { .. }
-            | Command::RestoreNode { .. }
-            | Command::StopDaemon { .. }
-            | Command::StartDaemon { .. }
-            | Command::StorageDown
-            | Command::StorageUp => Actor::Environment,
-            Command::BindVolume { .. } => Actor::Provisioner,
-            Command::ExpireClaim { .. }
-            | Command::PickSandbox { .. }
-            | Command::AdoptSandbox { .. } => Actor::ClaimController,
-            Command::RefillPool
-            | Command::DeletePoolMember { .. }
-            | Command::ReplacePoolMember { .. } => Actor::PoolController,
-            Command::ExpireSandbox { .. } | Command::CreatePod { .. } => Actor::SandboxController,
-            Command::SchedulePod { .. } => Actor::Scheduler,
-            Command::StartContainers { .. }
-            | Command::Evict { .. }
-            | Command::StopContainers { .. }
-            | Command::BeginEmptyDirRemoval { .. }
-            | Command::FinishEmptyDirRemoval { .. }
-            | Command::RemovePod { .. } => Actor::Kubelet,
-            Command::CollectSandbox { .. } | Command::FinishClaimDeletion { .. } => {
-                Actor::GarbageCollector
-            }
-        }
     }
 }

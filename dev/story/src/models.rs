@@ -1,0 +1,36 @@
+//! The adapters of all simulators. To add one, implement `ModelAdapter` and list it in [`MODELS`].
+
+mod blackout;
+pub(crate) mod cluster;
+mod quorum;
+mod sandbox;
+mod topology;
+mod volume;
+
+use crate::error::Result;
+use crate::runner::{ModelAdapter, Runnable, Scenario};
+
+/// The models that stories can run on.
+pub(crate) static MODELS: &[ModelInfo] = &[
+    ModelInfo::of::<volume::Adapter>(),
+    ModelInfo::of::<quorum::Adapter>(),
+    ModelInfo::of::<cluster::Adapter>(),
+    ModelInfo::of::<sandbox::Adapter>(),
+    ModelInfo::of::<blackout::Adapter>(),
+];
+
+/// A model that stories can run on.
+pub(crate) struct ModelInfo {
+    /// The value of a story's `model` field.
+    pub(crate) name: &'static str,
+    pub(crate) parse: fn(&[u8]) -> Result<Box<dyn Runnable>>,
+}
+
+impl ModelInfo {
+    const fn of<M: ModelAdapter>() -> ModelInfo {
+        ModelInfo {
+            name: M::NAME,
+            parse: |bytes| Ok(Box::new(Scenario::<M>::parse(bytes)?)),
+        }
+    }
+}
