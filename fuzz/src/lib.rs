@@ -3,12 +3,11 @@
 //! on any toolchain.
 
 use tsunagu_i18n::Lang;
-use tsunagu_lessons::permalink::{self, LinkError};
+use tsunagu_lessons::permalink;
 use tsunagu_lessons::quorum::Plan;
-use tsunagu_lessons::volumes::script::Script;
 use tsunagu_lessons::volumes::{SLUG, Settings, UserAction};
-use tsunagu_model::{Model, Timeline};
-use tsunagu_story::{Story, volume};
+use tsunagu_model::Model;
+use tsunagu_story::Story;
 
 /// Checks the input both as a complete permalink and as the body of a permalink with a valid
 /// checksum.
@@ -23,7 +22,6 @@ pub fn permalink(bytes: &[u8]) {
             "a link has only one encoding"
         );
         check_demo(body);
-        check_script(body);
         check_quorum(body);
     }
     let link = permalink::encode(SLUG, text);
@@ -32,7 +30,6 @@ pub fn permalink(bytes: &[u8]) {
         Err(error) => assert!(link.len() > permalink::MAX_LEN, "{error:?} for {link}"),
     }
     check_demo(text);
-    check_script(text);
     check_quorum(text);
 }
 
@@ -55,20 +52,6 @@ fn check_demo(body: &str) {
     assert_eq!(timeline.now().violated_invariant(), None, "{link}");
 }
 
-/// Treats `body` as an encoded story. If it parses, it must round-trip and replay without violating
-/// an invariant.
-fn check_script(body: &str) {
-    let Ok(script) = Script::parse_permalink(body) else {
-        return;
-    };
-    assert_round_trip(&script);
-    let mut timeline = Timeline::from_start(script.initial_state);
-    for command in script.steps {
-        timeline.apply(command);
-    }
-    assert_eq!(timeline.now().violated_invariant(), None, "{body}");
-}
-
 /// Treats `body` as the state of the `quorum` lesson. If it parses, it must replay without
 /// violating an invariant.
 fn check_quorum(body: &str) {
@@ -77,16 +60,6 @@ fn check_quorum(body: &str) {
     };
     let timeline = plan.replay(commands);
     assert_eq!(timeline.now().violated_invariant(), None, "{body}");
-}
-
-fn assert_round_trip(script: &Script) {
-    let link = script.permalink();
-    match permalink::decode(&link).and_then(|(_, body)| Script::parse_permalink(body)) {
-        Ok(decoded) => assert_eq!(&decoded, script, "{link}"),
-        Err(LinkError::TooLong) => assert!(link.len() > permalink::MAX_LEN),
-        // The story has more nodes or StorageClasses than the page can show.
-        Err(error) => assert_eq!(error, LinkError::InvalidState, "{link}"),
-    }
 }
 
 /// Treats the input as a story file. It must either be rejected with a position inside the file, or
@@ -113,9 +86,6 @@ pub fn story(bytes: &[u8]) {
                 "the results depend on the language"
             );
             assert_eq!(en.failures().count() == 0, en.passed());
-            if let Some(script) = volume::script(&story) {
-                assert_round_trip(&script.expect("a story that runs can be encoded"));
-            }
         }
         (Err(en), Err(ja)) => assert_eq!(en, ja),
         (en, ja) => panic!("{en:?}, but {ja:?}"),

@@ -1,6 +1,6 @@
-//! Tests of the server-rendered HTML of the lessons.
+//! Tests of the server-rendered HTML of the lessons, and of their terminal output.
 
 mod html;
 mod lessons;
 mod quorum;
-mod stories;
+mod terminal;

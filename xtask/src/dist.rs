@@ -196,7 +196,8 @@ fn npm() -> Result<()> {
 
 fn site() -> Result<()> {
     crate::build()?;
-    let stage = stage(&format!("tsunagu-site-{VERSION}"), "web")?;
+    // The diagnosis page depends on every crate that the lessons depend on.
+    let stage = stage(&format!("tsunagu-site-{VERSION}"), "web/why")?;
     run_command(command("cp -R dist/page/.").arg(&stage))?;
     archive(&stage)
 }

@@ -21,11 +21,10 @@ const HELP: &str = "\
 Usage: cargo xtask COMMAND
 
 Commands:
-  serve                   Serve the browser demo, with Trunk if that is installed already
-  serve --trunk           Serve an optimized build with Trunk, and rebuild it after each change
-  serve --no-trunk        Serve an unoptimized build, which is quicker to compile the first time
-  build                   Build the site into dist/page/
-  embed                   Build the embeddable component into dist/embed/
+  serve                   Serve an unoptimized build of the site, starting with the lessons
+  serve --trunk           Serve an optimized build of the lessons, and rebuild it after each change
+  build [--preview]       Build the site into dist/page/; --preview skips optimization
+  embed [--preview]       Build the embeddable component into dist/embed/; likewise
   dist [PART…]            Build the release files into dist/release/ (see --help)
   package                 Check that the library crates can be packaged; publishes nothing
   test [--full] [CHECK…]  Run all checks or the named ones; --full adds the long-running tests
@@ -43,11 +42,12 @@ const MIN_WASM_OPT_VERSION: u32 = 121;
 fn main() -> Result<ExitCode> {
     let args: Vec<String> = env::args().skip(1).collect();
     match args.iter().map(String::as_str).collect::<Vec<_>>()[..] {
-        ["serve"] => serve(tools::has_trunk())?,
-        ["serve", "--trunk"] => serve(true)?,
-        ["serve", "--no-trunk"] => serve(false)?,
+        ["serve"] => preview::serve(listen()?)?,
+        ["serve", "--trunk"] => serve_with_trunk()?,
         ["build"] => build()?,
+        ["build", "--preview"] => build_preview()?,
         ["embed"] => embed()?,
+        ["embed", "--preview"] => build_embed("preview")?,
         ["dist", ref args @ ..] => dist::run(args)?,
         ["package"] => dist::package_libraries()?,
         ["test", ref args @ ..] => return checks::run(args),
@@ -60,12 +60,7 @@ fn main() -> Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// Serves the site, and prints its address once it is built.
-fn serve(with_trunk: bool) -> Result<()> {
-    if !with_trunk {
-        let site = preview::build()?;
-        return preview::serve(&site, listen()?);
-    }
+fn serve_with_trunk() -> Result<()> {
     Requirement::install_all(&[Requirement::Trunk])?;
     let port = listen()?.local_addr()?.port();
     run(&format!("trunk serve --skip-version-check --port {port}"))
@@ -81,23 +76,41 @@ fn listen() -> Result<TcpListener> {
 fn build() -> Result<()> {
     Requirement::install_all(&[Requirement::Trunk])?;
     run("trunk build --skip-version-check")?;
+    run("trunk build --skip-version-check --config web/why")?;
+    run("cp -R dist/why/. dist/page")?;
+    run("cargo run --example prerender-why dist/page")?;
     optimize_wasm(&workspace_root().join("dist/page"))
 }
 
+/// Builds the same site as [`build`], but unoptimized and without Trunk.
+fn build_preview() -> Result<()> {
+    let site = preview::build_lessons("dist/page")?;
+    // Without `--package`, Cargo selects the same features as for `cargo test --workspace`, so the
+    // two share their build.
+    run("cargo run --example prerender-site dist/page")?;
+    preview::build_diagnosis(&site)?;
+    run("cargo run --example prerender-why dist/page")
+}
+
 fn embed() -> Result<()> {
+    build_embed("web")?;
+    optimize_wasm(&workspace_root().join("dist/embed"))
+}
+
+/// Builds `dist/embed/` with a Cargo profile.
+fn build_embed(profile: &str) -> Result<()> {
     Requirement::install_all(&[Requirement::WasmPack])?;
     let out = empty_dir("dist/embed")?;
     for bundle in ["chapter", "cluster", "sandbox-quorum"] {
         run(&format!(
-            "wasm-pack build web/embed --profile web --target web --no-typescript --no-pack \
+            "wasm-pack build web/embed --profile {profile} --target web --no-typescript --no-pack \
              --mode no-install --out-dir ../../dist/embed --out-name {bundle} \
              --no-default-features --features {bundle}"
         ))?;
     }
-    optimize_wasm(&out)?;
     // wasm-pack's .gitignore ignores everything, so users could not commit a copy of the directory.
     fs::remove_file(out.join(".gitignore")).context("cannot remove wasm-pack's .gitignore")?;
-    run("cargo run --example prerender dist/embed")?;
+    run("cargo run --example prerender-embed dist/embed")?;
     let sources = [
         "tsunagu.js",
         "tsunagu.d.ts",

@@ -1,111 +1,200 @@
-//! Builds and serves the site without Trunk.
+//! Builds and serves the site without Trunk, on the unoptimized `preview` profile.
 //!
-//! Compiling Trunk and optimizing the page would more than double the first build time. This module
-//! builds the same site, but unoptimized, and does not rebuild it when a file changes.
+//! Compiling Trunk and optimizing the pages would take several times as long. This module builds
+//! the same site, but does not rebuild it when a file changes.
 
 use crate::files::{copy_into, empty_dir, read, write};
 use crate::process::{command, run, run_command};
-use crate::tools::Requirement;
+use crate::tools::{self, Requirement};
 use anyhow::{Context, Result, anyhow, bail};
 use std::fs::File;
 use std::net::TcpListener;
 use std::path::{Component, Path, PathBuf};
+use std::sync::{Arc, OnceLock};
 use std::thread;
-use tiny_http::{Header, Response, Server};
-
-/// The binaries of `tsunagu-web`, and the kind of JavaScript module that each needs.
-const MODULES: [(&str, &str); 2] = [("tsunagu-web", "web"), ("why-worker", "no-modules")];
+use tiny_http::{Header, Response, ResponseBox, Server};
 
 /// The options for every Cargo command. `--target-dir` overrides the user's configuration, so that
 /// the `.wasm` files are at a known path.
-const CARGO_OPTIONS: &str = "--profile preview --package tsunagu-web --target-dir target";
+const CARGO_OPTIONS: &str = "--profile preview --target-dir target";
 
-/// Builds the site and returns its directory.
-pub(crate) fn build() -> Result<PathBuf> {
+/// The Cargo options for `xtask/bindgen`. Cargo locks a target directory, so it needs its own to be
+/// compiled at the same time as a page.
+const BINDGEN_OPTIONS: &str =
+    "--profile preview --target-dir target/bindgen --package xtask-bindgen --features enabled";
+
+/// An HTML page with its WebAssembly modules.
+struct Page {
+    package: &'static str,
+    /// The HTML file that Trunk would read, relative to the workspace root.
+    template: &'static str,
+    /// The name of the HTML file in the site.
+    output: &'static str,
+    /// The binaries of the package, and the kind of JavaScript module that each needs.
+    modules: &'static [(&'static str, &'static str)],
+}
+
+const LESSONS: Page = Page {
+    package: "tsunagu-site",
+    template: "index.html",
+    output: "index.html",
+    modules: &[("tsunagu-site", "web")],
+};
+
+const DIAGNOSIS: Page = Page {
+    package: "tsunagu-why-page",
+    template: "web/why/index.html",
+    output: "why.html",
+    modules: &[("why-page", "web"), ("why-worker", "no-modules")],
+};
+
+/// Builds the lessons into a new directory without prerendering them, and returns its path.
+pub(crate) fn build_lessons(directory: &str) -> Result<PathBuf> {
     Requirement::install_all(&[Requirement::WasmTarget])?;
-    let site = empty_dir("dist/preview")?;
-    write(
-        site.join("index.html"),
-        &expand_assets(&read("index.html")?)?,
-    )?;
+    let site = empty_dir(directory)?;
     copy_into(&site, &["web/embed/early-clicks.js"])?;
-
-    // Our crates depend on each other and compile one at a time, which leaves a core free to
-    // install wasm-bindgen.
-    thread::scope(|scope| {
-        let install = scope.spawn(|| Requirement::install_all(&[Requirement::WasmBindgen]));
-        run(&format!(
-            "cargo build {CARGO_OPTIONS} --bins --target wasm32-unknown-unknown"
-        ))?;
-        let bindings = scope.spawn(|| {
-            install.join().expect("the installation panicked")?;
-            generate_bindings(&site)
-        });
-        let mut prerender = command(&format!("cargo run {CARGO_OPTIONS} --example prerender"));
-        run_command(prerender.env("TRUNK_STAGING_DIR", &site))?;
-        bindings.join().expect("wasm-bindgen panicked")
-    })?;
+    LESSONS.build(&site)?;
     Ok(site)
 }
 
-fn generate_bindings(site: &Path) -> Result<()> {
-    MODULES.into_iter().try_for_each(|(name, target)| {
-        let mut bindgen = command(&format!(
-            "wasm-bindgen --no-typescript --target {target} \
-             target/wasm32-unknown-unknown/preview/{name}.wasm --out-dir"
-        ));
-        run_command(bindgen.arg(site))
-    })
+/// Adds the diagnosis page to a site, without prerendering it.
+pub(crate) fn build_diagnosis(site: &Path) -> Result<()> {
+    DIAGNOSIS.build(site)
 }
 
-/// Replaces the `data-trunk` elements of `index.html`, one per line, as Trunk would.
-fn expand_assets(html: &str) -> Result<String> {
-    let mut expanded = String::new();
-    for line in html.lines() {
-        // `build` writes these files to the site, and their elements produce no markup.
-        let is_file_only = line.contains("early-clicks.js") || line.contains("why-worker");
-        if !line.contains("data-trunk") {
-            expanded += line;
-        } else if line.contains(r#"src="web/preferences.js""#) {
-            expanded += &format!("<script>{}</script>", read("web/preferences.js")?);
-        } else if line.contains(r#"data-bin="tsunagu-web""#) {
-            expanded += "<script type=\"module\">import init from './tsunagu-web.js'; await init(); \
-                         dispatchEvent(new CustomEvent('TrunkApplicationStarted'));</script>";
-        } else if !is_file_only {
-            bail!("unsupported asset in index.html; add it to xtask/src/preview.rs:\n{line}");
+impl Page {
+    /// Writes the HTML file last, so that the page works as soon as that file exists.
+    fn build(&self, site: &Path) -> Result<()> {
+        let compile = format!(
+            "cargo build {CARGO_OPTIONS} --package {} --bins --target wasm32-unknown-unknown",
+            self.package
+        );
+        let bindgen = if tools::has_wasm_bindgen() {
+            run(&compile)?;
+            "wasm-bindgen".to_owned()
+        } else {
+            thread::scope(|scope| {
+                // With one job, it leaves most of the CPU to the page, which takes longer.
+                let bindgen = format!("cargo build --quiet --jobs 1 {BINDGEN_OPTIONS}");
+                let bindgen = scope.spawn(move || run(&bindgen));
+                run(&compile)?;
+                bindgen.join().expect("the build panicked")
+            })?;
+            format!("cargo run --quiet {BINDGEN_OPTIONS} --")
+        };
+        for (name, target) in self.modules {
+            let mut bindgen = command(&format!(
+                "{bindgen} --no-typescript --target {target} \
+                 target/wasm32-unknown-unknown/preview/{name}.wasm --out-dir"
+            ));
+            run_command(bindgen.arg(site))?;
         }
-        expanded.push('\n');
+        write(
+            site.join(self.output),
+            &self.expand_assets(&read(self.template)?)?,
+        )
     }
-    Ok(expanded)
+
+    /// Replaces the `data-trunk` elements of the template, one per line, as Trunk would.
+    fn expand_assets(&self, html: &str) -> Result<String> {
+        let (main, _) = self.modules[0];
+        let mut expanded = String::new();
+        for line in html.lines() {
+            // These files are written to the site, and their elements produce no markup.
+            let is_file_only = line.contains("early-clicks.js") || line.contains("why-worker");
+            if !line.contains("data-trunk") {
+                expanded += line;
+            } else if line.contains("site/preferences.js") {
+                expanded += &format!("<script>{}</script>", read("web/site/preferences.js")?);
+            } else if line.contains(&format!(r#"data-bin="{main}""#)) {
+                expanded += &format!(
+                    "<script type=\"module\">import init from './{main}.js'; await init(); \
+                     dispatchEvent(new CustomEvent('TrunkApplicationStarted'));</script>"
+                );
+            } else if !is_file_only {
+                let template = self.template;
+                bail!("unsupported asset in {template}; add it to xtask/src/preview.rs:\n{line}");
+            }
+            expanded.push('\n');
+        }
+        Ok(expanded)
+    }
 }
 
-/// Serves the files in a directory until the process is stopped.
-pub(crate) fn serve(site: &Path, listener: TcpListener) -> Result<()> {
+/// Serves the lessons until the process is stopped. The diagnosis page and the error reference are
+/// built in the background, and a placeholder is served for them in the meantime.
+pub(crate) fn serve(listener: TcpListener) -> Result<()> {
+    let site = build_lessons("dist/preview")?;
+    let placeholder = read("web/site/placeholder.html")?;
     let address = listener.local_addr()?;
     let server = Server::from_listener(listener, None)
         .map_err(|error| anyhow!(error))
         .context("cannot start the server")?;
     println!(
         "\nThe demo is at http://{address}/ (press Ctrl-C to stop).\n\
-         This build is not optimized. For an optimized build that is updated on each change, run\n\
-         `cargo xtask serve --trunk`."
+         The diagnosis page and the error reference are still being built.\n\
+         This build is not optimized. For an optimized build of the lessons that is updated on\n\
+         each change, run `cargo xtask serve --trunk`.\n"
     );
+
+    let succeeded = Arc::new(OnceLock::new());
+    thread::spawn({
+        let (site, succeeded) = (site.clone(), succeeded.clone());
+        move || {
+            let result = build_diagnosis(&site).and_then(|()| build_reference(&site));
+            succeeded.get_or_init(|| result.is_ok());
+            match result {
+                Ok(()) => println!("\nThe whole site is ready at http://{address}/"),
+                Err(error) => eprintln!("\nError: {error:#}. The lessons are still being served."),
+            }
+        }
+    });
     for request in server.incoming_requests() {
-        let response = relative_path(request.url()).and_then(|path| {
-            let header = Header::from_bytes("Content-Type", content_type(&path)?).ok()?;
-            let file = File::open(site.join(path)).ok()?;
-            Some(Response::from_file(file).with_header(header).boxed())
-        });
-        let not_found = || {
-            Response::from_string("Not found")
-                .with_status_code(404)
-                .boxed()
-        };
-        let response = response.unwrap_or_else(not_found);
+        let response = respond(&site, request.url(), &placeholder, succeeded.get().copied())
+            .unwrap_or_else(|| {
+                Response::from_string("Not found")
+                    .with_status_code(404)
+                    .boxed()
+            });
         // Respond on another thread and ignore errors: the browser may pause or cancel a download.
         thread::spawn(|| request.respond(response));
     }
     Ok(())
+}
+
+fn build_reference(site: &Path) -> Result<()> {
+    let mut prerender = command(&format!(
+        "cargo run {CARGO_OPTIONS} --package {} --example prerender-why",
+        DIAGNOSIS.package
+    ));
+    run_command(prerender.arg(site))
+}
+
+/// Returns the file at `url`, or the placeholder for a page that has not been built. `succeeded` is
+/// the result of the background build, or `None` while it is running.
+fn respond(
+    site: &Path,
+    url: &str,
+    placeholder: &str,
+    succeeded: Option<bool>,
+) -> Option<ResponseBox> {
+    let path = relative_path(url)?;
+    let header = Header::from_bytes("Content-Type", content_type(&path)?).ok()?;
+    if let Ok(file) = File::open(site.join(&path)) {
+        return Some(Response::from_file(file).with_header(header).boxed());
+    }
+    let is_built_later = path == Path::new(DIAGNOSIS.output) || path.starts_with("errors");
+    let status = match succeeded {
+        None if is_built_later => "building",
+        Some(false) if is_built_later => "failed",
+        _ => return None,
+    };
+    let html = placeholder.replace(
+        r#"data-status="omitted""#,
+        &format!(r#"data-status="{status}""#),
+    );
+    let response = Response::from_data(html).with_header(header);
+    Some(response.with_status_code(503).boxed())
 }
 
 /// Returns the file that a request asks for, unless it could be outside the site.
@@ -136,9 +225,30 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_asset_of_the_page_is_known() -> Result<()> {
-        assert!(expand_assets(&read("index.html")?)?.contains("tsunagu-web.js"));
-        assert!(expand_assets(r#"<link data-trunk rel="css" href="new.css">"#).is_err());
+    fn every_asset_of_the_pages_is_known() -> Result<()> {
+        for (page, script) in [(LESSONS, "tsunagu-site.js"), (DIAGNOSIS, "why-page.js")] {
+            assert!(page.expand_assets(&read(page.template)?)?.contains(script));
+            let unknown = r#"<link data-trunk rel="css" href="new.css">"#;
+            assert!(page.expand_assets(unknown).is_err());
+        }
+        Ok(())
+    }
+
+    #[test]
+    fn a_page_that_is_not_built_shows_the_status_of_the_build() -> Result<()> {
+        let placeholder = read("web/site/placeholder.html")?;
+        let body = |url, succeeded| {
+            let response = respond(Path::new("missing"), url, &placeholder, succeeded)?;
+            std::io::read_to_string(response.into_reader()).ok()
+        };
+        for url in ["/why.html?lang=en", "/errors/ja/"] {
+            for (succeeded, status) in [(None, "building"), (Some(false), "failed")] {
+                let attribute = format!(r#"data-status="{status}""#);
+                assert!(body(url, succeeded).is_some_and(|html| html.contains(&attribute)));
+            }
+            assert_eq!(body(url, Some(true)), None);
+        }
+        assert_eq!(body("/other.html", None), None);
         Ok(())
     }
 

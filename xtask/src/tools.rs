@@ -16,7 +16,6 @@ pub(crate) enum Requirement {
     Trunk,
     /// wasm-pack, with wasm-bindgen and the wasm target.
     WasmPack,
-    WasmBindgen,
     MdBook,
     CargoDeny,
     BundleLicenses,
@@ -44,7 +43,6 @@ impl Requirement {
             Requirement::BareMetalTarget => install_target("thumbv7em-none-eabi"),
             Requirement::Trunk => install_wasm_tool(&TRUNK),
             Requirement::WasmPack => install_wasm_tool(&WASM_PACK),
-            Requirement::WasmBindgen => WASM_BINDGEN.install(),
             Requirement::MdBook => MDBOOK.install(),
             Requirement::CargoDeny => CARGO_DENY.install(),
             Requirement::BundleLicenses => BUNDLE_LICENSES.install(),
@@ -255,9 +253,9 @@ pub(crate) fn environment() -> Vec<(&'static str, OsString)> {
     browsers.chain([("PATH", path)]).collect()
 }
 
-/// Returns whether the pinned version of Trunk is in the cache.
-pub(crate) fn has_trunk() -> bool {
-    TRUNK.is_installed()
+/// Returns whether the pinned version of the wasm-bindgen CLI is in the cache.
+pub(crate) fn has_wasm_bindgen() -> bool {
+    WASM_BINDGEN.is_installed()
 }
 
 fn install_wasm_tool(tool: &CargoTool) -> Result<()> {

@@ -17,6 +17,10 @@ texts! {
         Log: "ログ", "Log";
         Try: "試す", "Try";
         Takeaway: "まとめ", "Takeaway";
+        Pods: "見えている Pod", "Pods using it";
+        Unconfirmed: "未確認", "unconfirmed";
+        Waits: "待機中", "waiting";
+        NoDisk: "未接続", "no volume";
     }
 }
 
@@ -32,6 +36,19 @@ texts! {
             "Kubernetes がボリュームをアタッチしてマウントするまでと、その途中で起こりうる問題を見てみよう。",
             "See how Kubernetes attaches and mounts a volume, and what can go wrong.";
         Lessons: "レッスン", "Lessons";
+        DiagnosisLink: "診断", "Diagnose";
+        DiagnosisTitle: "Pod が動かないとき", "Is your pod stuck?";
+        DiagnosisLead:
+            "kubectl の出力を貼ると、原因と対処が分かる。入力はブラウザの外に送信されない。",
+            "Paste kubectl output to find the cause and a fix. Your input never leaves the browser.";
+        ReferenceLink: "エラー", "Errors";
+        Loading: "読み込んでいます…", "Loading…";
+        LoadFailed:
+            "ページを読み込めませんでした。再読み込みしてください。",
+            "The page could not be loaded. Reload it to try again.";
+        NoScript:
+            "レッスンの実行と、貼り付けた出力の解析には JavaScript が必要です。",
+            "This page needs JavaScript to run the lessons and analyze what you paste.";
         Language: "日本語", "English";
         ThemeAuto: "テーマ: 自動", "Theme: auto";
         ThemeLight: "テーマ: ライト", "Theme: light";

@@ -10,7 +10,6 @@ texts! {
     /// A fixed label.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
-        NavLink: "エラー", "Errors";
         Title: "Kubernetes ストレージのエラー一覧", "Kubernetes storage errors";
         Lead:
             "CSI ドライバー、クラウド、ファイルシステム、etcd の既知のエラーについて、原因、確認方法、対処をまとめています。",

@@ -7,7 +7,7 @@ mod template_args;
 
 use crate::template::{Punctuation, fill, join_events};
 use crate::{Lang, Tone, Verdict};
-pub use label::{Hint, Label, StoryLabel};
+pub use label::{Hint, Label};
 use messages::{
     ActorName, CommandText, ComparisonText, EventText, Reason, RejectionText, StepText,
 };

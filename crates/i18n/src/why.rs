@@ -7,8 +7,6 @@ texts! {
     /// A label that contains no names from the user's input.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
-        Title: "Pod が動かないとき", "Is your pod stuck?";
-        NavLink: "診断", "Diagnose";
         Field: "コマンドの出力やマニフェスト", "Output or manifests";
         Hint:
             "kubectl や etcdctl の出力、イベント、ログ、適用前のマニフェスト。そのまま貼るか、ファイルをドロップしてください。",
@@ -18,13 +16,6 @@ texts! {
             "Your input never leaves the browser.";
         Clear: "クリア", "Clear";
         Examples: "例で試す：", "Examples:";
-        Loading: "読み込んでいます…", "Loading…";
-        LoadFailed:
-            "デモを読み込めませんでした。ページを再読み込みしてください。",
-            "The demo could not be loaded. Reload the page to try again.";
-        NoScript:
-            "レッスンの実行と、貼り付けた出力の解析には JavaScript が必要です。",
-            "This page needs JavaScript to run the lessons and analyze what you paste.";
         Analyzing: "解析中…", "Analyzing…";
         NoDiagnosis:
             "入力の中に、止まっているオブジェクトが見つかりません。`kubectl describe pod` の出力を、Events まで貼ってください。",
@@ -76,18 +67,6 @@ texts! {
             "Run it and paste the output here to add it to your input.";
         Copied: "コピー済み", "Copied";
         CopyMarkdown: "Markdown でコピー", "Copy as Markdown";
-        Link: "リンク", "Link";
-        CopyLink: "リンクをコピー", "Copy link";
-        ReplaceNames: "名前を置き換える", "Replace names";
-        NoLink:
-            "名前と状態だけでは同じ診断にならないため、リンクは作れません。Markdown でコピーしてください。",
-            "A link cannot be created because names and states alone do not reproduce this diagnosis. Copy it as Markdown instead.";
-        InvalidLink:
-            "リンクが途中で切れたか書き換えられているため、開けません。リンク全体を送り直してもらうか、出力を下に貼ってください。",
-            "This link is truncated or corrupted, so its diagnosis cannot be shown. Ask for the full link, or paste the output below.";
-        LinkContents:
-            "リンクに含まれるのは下の要約だけです。入力のそれ以外の部分は含まれません。",
-            "The link contains only the summary below, and nothing else from your input.";
         Caution: "注意", "Caution";
         Note: "補足", "Note";
         Option: "方法", "Option";

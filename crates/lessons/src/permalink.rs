@@ -107,8 +107,7 @@ pub fn decode(link: &str) -> Result<(&str, &str), LinkError> {
 }
 
 /// Returns the CRC-24 of `text` as six hexadecimal digits.
-#[must_use]
-pub fn checksum(text: &str) -> String {
+fn checksum(text: &str) -> String {
     let crc = Crc::<u32, NoTable>::new(&CRC_24_OPENPGP);
     format!("{:06x}", crc.checksum(text.as_bytes()))
 }

@@ -2,8 +2,7 @@
 
 mod demo;
 mod link;
-pub mod script;
 pub mod to_cluster;
 
 pub use demo::{NODE_A, NODE_B, Settings, UserAction, latest_claim};
-pub use link::{LinkState, SLUG};
+pub use link::SLUG;

@@ -53,7 +53,6 @@ mod models;
 mod runner;
 mod story;
 mod unit;
-pub mod volume;
 mod yaml;
 
 pub use error::{Error, Location};

@@ -3,9 +3,9 @@
 use std::pin::pin;
 use std::sync::LazyLock;
 use std::task::{Context, Poll, Waker};
+use tsunagu_figures::figure::{Figure, FigureView, FigureViewProps};
 use tsunagu_i18n::Lang;
-use tsunagu_web::figure::{Figure, FigureView, FigureViewProps};
-use tsunagu_web::lessons::figures;
+use tsunagu_site::lessons::figures;
 use yew::{BaseComponent, Callback, LocalServerRenderer};
 
 static FIGURES: LazyLock<Vec<Figure>> = LazyLock::new(|| figures().copied().collect());

@@ -1,12 +1,14 @@
 //! Renders every lesson to HTML on the host, without a browser.
 
 use super::html::{count, figure_html, figure_html_with_chapter_controls, html};
+use tsunagu_figures::BUNDLES;
+use tsunagu_figures::style::stylesheet;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink;
+use tsunagu_site::layout::Theme;
+use tsunagu_site::lessons::{LESSONS, figures};
+use tsunagu_site::page::{Page, PageProps, Route};
 use tsunagu_ui::style::PAGE_STYLE;
-use tsunagu_web::lessons::{BUNDLES, LESSONS, figures};
-use tsunagu_web::page::{Page, PageProps, Route, Theme};
-use tsunagu_web::style::stylesheet;
 
 #[test]
 fn every_figure_shows_its_title_in_both_languages() {
@@ -207,7 +209,7 @@ fn articles_have_one_placeholder_for_each_figure_and_table() {
 }
 
 #[test]
-fn in_page_links_lead_to_a_figure_or_the_diagnosis() {
+fn in_page_links_lead_to_a_figure() {
     for entry in LESSONS {
         for lang in Lang::ALL {
             let html = lesson_page(entry.slug, lang);
@@ -234,7 +236,7 @@ fn every_figure_is_in_exactly_one_bundle() {
 /// An undefined property yields no color: a box turns black and a badge loses its background.
 #[test]
 fn every_used_css_custom_property_is_defined() {
-    let sheet = stylesheet() + PAGE_STYLE;
+    let sheet = stylesheet() + PAGE_STYLE + tsunagu_diagnosis_view::STYLE;
     for kind in ["default", "tsunagu"] {
         let uses: Vec<&str> = sheet.split(&format!("var(--{kind}-")).skip(1).collect();
         assert!(uses.len() > 10, "{kind}");

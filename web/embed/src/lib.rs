@@ -4,9 +4,8 @@ use gloo::utils::window;
 use js_sys::Function;
 use serde::Deserialize;
 use std::sync::{LazyLock, Once};
+use tsunagu_figures::figure::{Figure, FigureEvent, FigureView, FigureViewProps};
 use tsunagu_i18n::Lang;
-use tsunagu_web::figure::{Figure, FigureEvent, FigureView, FigureViewProps};
-use tsunagu_web::lessons;
 use wasm_bindgen::prelude::*;
 use web_sys::{CustomEvent, CustomEventInit, Element};
 use yew::{AppHandle, Renderer, prelude::*};
@@ -15,11 +14,11 @@ use yew::{AppHandle, Renderer, prelude::*};
 static FIGURES: LazyLock<Vec<Figure>> = LazyLock::new(|| {
     [
         #[cfg(feature = "chapter")]
-        lessons::CHAPTER.figures,
+        tsunagu_figures::CHAPTER.figures,
         #[cfg(feature = "cluster")]
-        lessons::CLUSTER.figures,
+        tsunagu_figures::CLUSTER.figures,
         #[cfg(feature = "sandbox-quorum")]
-        lessons::SANDBOX_QUORUM.figures,
+        tsunagu_figures::SANDBOX_QUORUM.figures,
     ]
     .concat()
 });

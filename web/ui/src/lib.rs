@@ -3,5 +3,9 @@
 
 pub mod clipboard;
 pub mod components;
-pub mod diagnosis;
+mod history;
 pub mod style;
+mod text;
+
+pub use history::replace_url;
+pub use text::inline_code;

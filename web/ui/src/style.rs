@@ -7,8 +7,5 @@ pub const BASE_STYLE: &str = concat!(
     include_str!("style/components.css")
 );
 
-/// The layout of a full page and of a [diagnosis](crate::diagnosis). Must follow [`BASE_STYLE`].
-pub const PAGE_STYLE: &str = concat!(
-    include_str!("style/page.css"),
-    include_str!("style/why.css")
-);
+/// The layout of a full page. Must follow [`BASE_STYLE`].
+pub const PAGE_STYLE: &str = include_str!("style/page.css");

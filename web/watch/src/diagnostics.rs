@@ -2,12 +2,12 @@
 
 use crate::page::{View, ViewProps};
 use tsunagu_diagnose::{LocalizedDiagnostic, LocalizedFix, Pictures, Resolution};
+use tsunagu_diagnosis_view::{
+    TimelineView, background, confirmation, headline, instructions, resolution_icon, rule_id, slug,
+};
 use tsunagu_i18n::watch::{self as messages, Label};
 use tsunagu_i18n::{Lang, why};
 use tsunagu_ui::components::{Icon, Shape};
-use tsunagu_ui::diagnosis::{
-    TimelineView, background, confirmation, headline, instructions, resolution_icon, rule_id, slug,
-};
 use yew::prelude::*;
 
 /// The number of objects listed per page.

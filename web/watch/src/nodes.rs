@@ -9,10 +9,10 @@ use std::collections::BTreeMap;
 use tsunagu_diagnose::{
     Action, NodeOverview, NodeState, PodOutcome, Resolution, RunOutcome, VolumeOverview,
 };
+use tsunagu_diagnosis_view::{pod_picture, slug};
 use tsunagu_i18n::watch::{self as messages, Label};
 use tsunagu_i18n::{Lang, why};
 use tsunagu_ui::components::{Disk, Icon, Pods, Shape};
-use tsunagu_ui::diagnosis::slug;
 use yew::prelude::*;
 
 /// Every node is drawn if the cluster has at most this many.
@@ -203,7 +203,7 @@ fn disk_slot(disk: &VolumeOverview, lang: Lang) -> Html {
                     <span>{ messages::held_by(holder, lang) }</span>
                 </p>
             }
-            <Pods {lang} pods={disk.pods.clone()} attached={disk.attached_here} />
+            <Pods {lang} pods={Vec::from_iter(disk.pods.iter().map(pod_picture))} attached={disk.attached_here} />
         </div>
     }
 }

@@ -70,7 +70,13 @@ impl Server {
     /// Returns an error if the listener fails.
     pub async fn serve(self, session: Arc<Session>) -> io::Result<()> {
         let content_type = |kind| [(header::CONTENT_TYPE, kind)];
-        let style = [BASE_STYLE, PAGE_STYLE, include_str!("watch.css")].concat();
+        let style = [
+            BASE_STYLE,
+            PAGE_STYLE,
+            tsunagu_diagnosis_view::STYLE,
+            include_str!("watch.css"),
+        ]
+        .concat();
         let routes = Router::new()
             .route("/{token}/", get(page))
             .route("/{token}/recording.jsonl", get(recording))

@@ -28,12 +28,8 @@ texts! {
         UnmountAll: "すべて見えなくする", "Unmount all";
         Detach: "ノードから外す", "Detach";
         ForceDetach: "応答を待たずに外す", "Force detach";
-        Pods: "見えている Pod", "Pods using it";
-        Unconfirmed: "未確認", "unconfirmed";
-        Waits: "待機中", "waiting";
         Claim: "要求（PVC）", "PVC";
         NoVolume: "実体なし", "no PV";
-        NoDisk: "未接続", "no volume";
     }
 }
 
@@ -87,16 +83,5 @@ texts! {
         Takeaway:
             "実体は区画に作り、ノードに繋ぎ、Pod に見せる。「Once」はノード 1 台のこと。",
             "Provision in a zone, attach per node, mount per pod. “Once” means one node.";
-    }
-}
-
-texts! {
-    /// Labels for the expected results of a story (a scripted scenario), shown only when the page
-    /// is opened from a link that contains one.
-    #[allow(missing_docs, reason = "the texts document the variants")]
-    pub enum StoryLabel {
-        Expected: "期待する結果", "Expected";
-        Passed: "一致", "passed";
-        Failed: "不一致", "failed";
     }
 }

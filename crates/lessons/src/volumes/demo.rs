@@ -142,20 +142,14 @@ impl UserAction {
         UserAction::ClearClaimRef,
     ];
 
-    /// Returns the command for this action in the current state.
+    /// Returns the command for this action in the current state. If there is no PVC,
+    /// `RecreateClaim` has no spec to copy and returns a command that the model rejects.
     #[must_use]
     pub fn command(self, world: &World) -> Command {
         let claim = match self {
             UserAction::Detach | UserAction::ForceDetach => claim_to_detach(world),
             _ => latest_claim(world),
         };
-        self.command_for(claim, world)
-    }
-
-    /// Returns the command for this action on a specific PVC. If the PVC is unknown,
-    /// `RecreateClaim` has no spec to copy and returns a command that the model rejects.
-    #[must_use]
-    pub fn command_for(self, claim: ClaimId, world: &World) -> Command {
         match self {
             UserAction::Attach(node) => Command::Attach { claim, node },
             UserAction::Mount(node) => world.next_mount(claim, node),

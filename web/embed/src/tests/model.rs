@@ -7,7 +7,7 @@ use tsunagu_model::Model;
 use wasm_bindgen_test::wasm_bindgen_test;
 
 /// The same link is pinned for the host in `crates/lessons/tests/integration/permalinks.rs`.
-const LINK: &str = "v1.volumes.AAAAAAACAAABAA.280c0b";
+const LINK: &str = "v1.volumes.AAAAAAIAAAEA.c1d34d";
 
 #[wasm_bindgen_test]
 fn a_thousand_actions_replay_to_the_same_state_and_undo_to_the_start() {

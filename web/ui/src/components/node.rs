@@ -1,10 +1,8 @@
 //! The card for a node.
 
 use super::disk::Disk;
-use super::pods::Pods;
-use tsunagu_diagnose::PodPicture;
-use tsunagu_i18n::Lang;
-use tsunagu_i18n::volume::Label;
+use super::pods::{PodPicture, Pods};
+use tsunagu_i18n::{Label, Lang};
 use yew::prelude::*;
 
 /// Properties for [`NodeCard`].

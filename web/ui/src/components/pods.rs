@@ -1,13 +1,31 @@
 //! The list of pods that use a disk.
 
 use super::icon::{Icon, Shape};
-use tsunagu_diagnose::{PodPicture, PodState};
-use tsunagu_i18n::Lang;
-use tsunagu_i18n::volume::Label;
+use tsunagu_i18n::{Label, Lang};
 use yew::prelude::*;
 
 /// The number of pods that fit without making the node's card taller.
 const MAX_VISIBLE_PODS: usize = 2;
+
+/// A pod in the list.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PodPicture {
+    /// The name of the pod.
+    pub name: String,
+    /// How the pod relates to the disk.
+    pub state: PodState,
+}
+
+/// How a pod relates to a disk.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PodState {
+    /// The pod is using the disk.
+    Using,
+    /// The pod is waiting for the disk.
+    Waiting,
+    /// The pod may still be using the disk.
+    Unconfirmed,
+}
 
 /// Properties for [`Pods`].
 #[derive(Clone, PartialEq, Properties)]

@@ -1,7 +1,7 @@
 //! The toolbar of a lesson.
 
 use super::icon::{Icon, Shape};
-use crate::clipboard;
+use crate::{clipboard, replace_url};
 use tsunagu_i18n::{Label, Lang};
 use yew::platform::spawn_local;
 use yew::prelude::*;
@@ -26,9 +26,9 @@ pub struct ToolbarProps {
     pub onreset: Callback<()>,
 }
 
-/// A context provided by sites that include the diagnosis page (`#why`). Given a permalink code,
-/// the callback returns whether that page can show the lesson's state as terminal output.
-pub type HasTerminalView = Callback<AttrValue, bool>;
+/// A context provided by sites that include the diagnosis page. Given a permalink code, the
+/// callback returns the URL at which that page shows the state as terminal output, if it can.
+pub type TerminalViewUrl = Callback<AttrValue, Option<AttrValue>>;
 
 /// The result of copying the link.
 #[derive(Clone, PartialEq)]
@@ -52,12 +52,16 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
         onreset,
     } = props.clone();
     let copied = use_state(|| None);
-    let terminal = use_context::<HasTerminalView>();
-    let has_terminal_view = use_memo((terminal, code.clone()), |(terminal, code)| {
-        terminal
-            .as_ref()
-            .is_some_and(|terminal| terminal.emit(code.clone()))
+    let terminal = use_context::<TerminalViewUrl>();
+    let terminal_url = use_memo((terminal, code.clone()), |(terminal, code)| {
+        terminal.as_ref()?.emit(code.clone())
     });
+    // The terminal view is another document. Making this history entry a permalink lets the back
+    // button restore the figure, even if the browser has discarded this document by then.
+    let onleave = {
+        let code = code.clone();
+        move |_: MouseEvent| replace_url(&format!("#{code}"))
+    };
 
     let oncopy = {
         let (copied, code) = (copied.clone(), code.clone());
@@ -112,12 +116,13 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
             if full {
                 { tool("copy-link", copy_label, copy_shape, oncopy) }
             }
-            if *has_terminal_view {
+            if let Some(url) = &*terminal_url {
                 <a
-                    href={format!("#why.{code}")}
+                    href={url}
                     data-action="terminal"
                     title={Label::Terminal.text(lang)}
                     aria-label={Label::Terminal.text(lang)}
+                    onclick={onleave}
                 >
                     <Icon shape={Shape::Prompt} />
                 </a>

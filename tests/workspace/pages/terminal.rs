@@ -1,0 +1,256 @@
+//! Tests that the diagnosis of a figure's terminal output agrees with the figure.
+
+use tsunagu_diagnose::Cause;
+use tsunagu_figures::terminal::output;
+use tsunagu_figures::{self as figures, TourStep};
+use tsunagu_lessons::late_binding::Scenario as _;
+use tsunagu_lessons::late_binding::steps::{Deviation, GuideRun, GuideStep};
+use tsunagu_lessons::quorum::{Plan, Preset};
+use tsunagu_lessons::rollout::{LessonState, Scenario, Setup, Target};
+use tsunagu_lessons::rule_book::static_provisioning::Field;
+use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings, UserAction};
+use tsunagu_lessons::{blackout, permalink, reclaim, rule_book};
+use tsunagu_model::quorum::Command;
+use tsunagu_model::time::TimingCase;
+use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
+
+/// Returns the diagnosed cause for the state in a permalink code.
+fn cause(code: &str) -> Option<Cause> {
+    let state = tsunagu_kubectl::read(&output(code).expect("the permalink should be valid")?);
+    let diagnostics = tsunagu_diagnose::diagnose_all(&state, tsunagu_i18n::Lang::En);
+    assert_eq!(diagnostics.unparsed_lines, [], "{code}");
+    diagnostics.items.first().map(|diagnostic| diagnostic.cause)
+}
+
+fn body(code: &str) -> &str {
+    permalink::decode(code).unwrap().1
+}
+
+fn expect_output(code: &str) -> String {
+    output(code)
+        .expect("the permalink should be valid")
+        .expect("there should be output")
+}
+
+#[test]
+fn states_outside_the_guided_tour_are_diagnosed() {
+    use UserAction::{Attach, DeleteClaim, Mount, UnmountAll};
+    let single_pod = Settings {
+        mode: AccessMode::ReadWriteOncePod,
+        ..Settings::default()
+    };
+    assert_eq!(
+        cause(&single_pod.permalink([Attach(NODE_A), Mount(NODE_A), Mount(NODE_A)])),
+        Some(Cause::ReadWriteOncePodInUse)
+    );
+    let delayed = Settings {
+        binding: VolumeBindingMode::WaitForFirstConsumer,
+        ..Settings::default()
+    };
+    assert_eq!(
+        cause(&delayed.permalink([])),
+        Some(Cause::WaitsForFirstConsumer)
+    );
+    let volumes =
+        |actions: &[UserAction]| cause(&Settings::default().permalink(actions.iter().copied()));
+    assert_eq!(
+        volumes(&[Attach(NODE_A), Mount(NODE_A), DeleteClaim]),
+        Some(Cause::InUseProtection)
+    );
+    assert_eq!(
+        volumes(&[DeleteClaim, Attach(NODE_A)]),
+        Some(Cause::ClaimMissing)
+    );
+    // These resolve with time: the volume has yet to be attached, or to be detached from the
+    // other node.
+    assert_eq!(volumes(&[Mount(NODE_A)]), Some(Cause::SlowButNormal));
+    assert_eq!(
+        volumes(&[Attach(NODE_A), Mount(NODE_A), UnmountAll, Attach(NODE_B)]),
+        Some(Cause::SlowButNormal)
+    );
+    // In order, these indexes select the StorageClass `manual`, the binding mode
+    // `WaitForFirstConsumer`, and no StorageClass.
+    for (field, option) in [(Field::Class, 0), (Field::Binding, 1), (Field::Class, 2)] {
+        let actions = [
+            rule_book::UserAction::SetSize("60Gi".into()),
+            rule_book::UserAction::SelectOption(field, option),
+        ];
+        assert_eq!(
+            cause(&rule_book::permalink(&actions)),
+            Some(Cause::NoMatchingVolume),
+            "{actions:?}"
+        );
+    }
+    let actions = [
+        reclaim::UserAction::ToggleClaim,
+        reclaim::UserAction::TogglePod,
+        reclaim::UserAction::TogglePod,
+    ];
+    assert_eq!(
+        cause(&reclaim::permalink(ReclaimPolicy::Delete, &actions)),
+        Some(Cause::ClaimMissing)
+    );
+}
+
+#[test]
+fn outage_and_sandbox_diagnoses_match_their_lessons() {
+    let outage = |example, domain| {
+        let actions = vec![blackout::state::UserAction::ToggleFailure(domain)];
+        let state = blackout::state::LessonState { example, actions };
+        cause(&state.permalink(1))
+    };
+    assert_eq!(
+        outage(blackout::Example::TwoSites, "hv-a"),
+        Some(Cause::QuorumLost)
+    );
+    assert_eq!(
+        outage(blackout::Example::ThreeSites, "site-a"),
+        Some(Cause::NodeUnreachable)
+    );
+    for deviation in Deviation::all() {
+        let code = GuideRun::permalink(&[deviation]);
+        // `kubectl get` does not show why a pod is terminating, so the cause may be unknown.
+        let is_terminating = expect_output(&code).contains("Terminating");
+        assert!(
+            cause(&code).is_some_and(|cause| cause != Cause::Unknown || is_terminating),
+            "{deviation:?}"
+        );
+    }
+    let skipped = GuideRun::permalink(&[Deviation::Skip(GuideStep::Unmount)]);
+    assert!(expect_output(&skipped).contains("Terminating"));
+    assert_eq!(cause(&GuideRun::permalink(&[])), Some(Cause::Healthy));
+}
+
+#[test]
+fn fix_for_a_bare_pod_deletes_it_instead_of_scaling_down() {
+    let code = Settings::default().permalink([
+        UserAction::Attach(NODE_A),
+        UserAction::Mount(NODE_A),
+        UserAction::Attach(NODE_B),
+    ]);
+    let state = tsunagu_kubectl::read(&expect_output(&code));
+    let diagnostics = tsunagu_diagnose::diagnose_all(&state, tsunagu_i18n::Lang::En);
+    assert!(diagnostics.items[0].fixes[1].commands[0].contains("kubectl delete pod web-1 "));
+}
+
+#[test]
+fn volumes_tour_is_diagnosed_at_every_step() {
+    for TourStep { code, outcome } in figures::volumes::tour_steps() {
+        let expected = match outcome {
+            "attached-elsewhere" => Cause::HeldByRunningPod,
+            "single-pod-only" => Cause::ReadWriteOncePodInUse,
+            "zone-mismatch" => Cause::ZoneConflict,
+            _ => Cause::Healthy,
+        };
+        assert_eq!(cause(&code), Some(expected), "{code}");
+    }
+}
+
+#[test]
+fn only_the_rollout_deadlock_is_diagnosed_as_held_by_a_running_pod() {
+    for TourStep { code, .. } in figures::rollout::tour_steps() {
+        let state = LessonState::parse_permalink(body(&code)).unwrap();
+        let run = state.scenario.simulate(TimingCase::Typical);
+        let cause = cause(&code);
+        assert_eq!(
+            cause == Some(Cause::HeldByRunningPod),
+            run.frames()[state.frame].is_deadlocked,
+            "{cause:?} for {state:?}"
+        );
+    }
+}
+
+#[test]
+fn attach_after_the_old_pod_has_gone_is_not_diagnosed_as_a_conflict() {
+    for setup in [Setup::Recreate, Setup::NoSurge] {
+        let target = Some(Target::OtherNode);
+        let scenario = Scenario { setup, target };
+        let frames = scenario.simulate(TimingCase::Typical).frames().len();
+        for frame in 0..frames {
+            let cause = cause(&LessonState { scenario, frame }.permalink());
+            assert!(
+                !matches!(
+                    cause,
+                    Some(Cause::HeldByRunningPod | Cause::ForceDetachWait)
+                ),
+                "{setup:?}, frame {frame}: {cause:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn node_death_tour_is_diagnosed_as_an_unreachable_node() {
+    for TourStep { code, .. } in figures::node_death::tour_steps() {
+        assert_eq!(cause(&code), Some(Cause::NodeUnreachable), "{code}");
+    }
+}
+
+#[test]
+fn reclaim_tour_is_diagnosed_while_it_has_a_pvc_or_a_pod() {
+    for TourStep { code, outcome } in figures::reclaim::tour_steps() {
+        let (policy, clicks) = reclaim::parse_permalink(body(&code)).unwrap();
+        let mut world = reclaim::world(policy);
+        for click in clicks {
+            click.apply(&mut world);
+        }
+        let has_objects =
+            reclaim::current_claim(&world).is_some() || reclaim::current_pod(&world).is_some();
+        let expected = match outcome {
+            "claim-in-use" => Cause::InUseProtection,
+            _ => Cause::Healthy,
+        };
+        assert_eq!(cause(&code), has_objects.then_some(expected), "{code}");
+    }
+}
+
+#[test]
+fn quorum_tours_are_diagnosed_as_lost_quorum_exactly_when_there_is_no_leader() {
+    let mut steps = figures::quorum::tour_steps("");
+    for preset in Preset::ALL {
+        let fail_all = Command::Fail(preset.placement().domain_ids());
+        for failure in [None, Some(&fail_all)] {
+            let start = Plan::from_preset(preset).permalink(failure);
+            steps.extend(figures::quorum::tour_steps(body(&start)));
+        }
+    }
+    for TourStep { code, .. } in steps {
+        let (plan, commands) = Plan::parse_permalink(body(&code)).unwrap();
+        assert_eq!(
+            cause(&code) == Some(Cause::QuorumLost),
+            plan.replay(commands).now().leader().is_none(),
+            "{code}"
+        );
+    }
+}
+
+#[test]
+fn rule_book_diagnoses_agree_with_the_figure() {
+    use rule_book::UserAction::{CheckVolume, SelectOption, SetAccessMode, SetSize};
+    let mode = |mode: AccessMode| SetAccessMode(mode as usize);
+    let select = |field: Field, value| {
+        let index = field.options().iter().position(|&option| option == value);
+        SelectOption(field, index.expect("the option should exist"))
+    };
+    let mut clicks = Vec::new();
+    for (click, expected) in [
+        (CheckVolume(0), Cause::Healthy),
+        (SetSize("10G".into()), Cause::Healthy),
+        (mode(AccessMode::ReadWriteMany), Cause::Healthy),
+        (select(Field::Class, ""), Cause::ProvisioningFailed),
+        (mode(AccessMode::ReadWriteOnce), Cause::Healthy),
+        (select(Field::Class, "manual"), Cause::Healthy),
+        (select(Field::Node, "node-b"), Cause::ZoneConflict),
+        (
+            select(Field::Binding, "WaitForFirstConsumer"),
+            Cause::Healthy,
+        ),
+    ] {
+        clicks.push(click);
+        assert_eq!(
+            cause(&rule_book::permalink(&clicks)),
+            Some(expected),
+            "{clicks:?}"
+        );
+    }
+}

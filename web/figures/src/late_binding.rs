@@ -1,0 +1,10 @@
+//! The `late-binding` lesson: why a volume is mounted into a running pod, how that works, and what
+//! can go wrong.
+
+pub mod cold_start;
+pub mod steps;
+pub mod tables;
+pub mod warm_pool;
+
+mod demo;
+mod volume;

@@ -1,0 +1,76 @@
+//! The article's reference tables.
+
+use super::cold_start::basis_link;
+use tsunagu_i18n::late_binding::TableText;
+use tsunagu_i18n::late_binding::cold_start::duration;
+use tsunagu_i18n::{Lang, sandbox};
+use tsunagu_lessons::late_binding::latency::{PhaseLatency, cold_start, warm_start};
+use tsunagu_lessons::late_binding::matrix::TerminationPath;
+use yew::prelude::*;
+
+/// Renders the typical duration and the range of each phase of a sandbox's startup, with the source
+/// of those numbers.
+pub fn latency(lang: Lang) -> Html {
+    let row = |latency: PhaseLatency| {
+        let timing = latency.duration;
+        let [earliest, typical, latest] =
+            [timing.earliest, timing.typical, timing.latest].map(duration);
+        html! {
+            <tr>
+                <td>{ sandbox::phase_name(latency.phase, lang) }</td>
+                <td>{ format!("{typical} ({earliest} – {latest})") }</td>
+                <td>{ basis_link(&latency, lang) }</td>
+            </tr>
+        }
+    };
+    let files_to_chown = 0;
+    let warm = warm_start(files_to_chown);
+    let columns = [TableText::Phase, TableText::Duration, TableText::Basis];
+    table(
+        &columns,
+        cold_start().into_iter().chain(warm).map(row),
+        lang,
+    )
+}
+
+/// Renders what each finalizer achieves, for each way in which a pod can terminate.
+pub fn termination(lang: Lang) -> Html {
+    let cell = |column: TableText, text: &'static str| {
+        html! { <td data-label={column.text(lang)}>{ text }</td> }
+    };
+    let row = |path: TerminationPath| {
+        let row = path.row();
+        let files = if row.wiped_unmounted {
+            TableText::AlwaysLost
+        } else if row.wiped {
+            TableText::LostUnlessUnmounted
+        } else {
+            TableText::Kept
+        };
+        html! {
+            <tr>
+                <td>{ sandbox::termination_path(path, lang) }</td>
+                { cell(TableText::ClaimFinalizer, sandbox::finalizer_effect(row.claim, lang)) }
+                { cell(TableText::PodFinalizer, sandbox::finalizer_effect(row.pod, lang)) }
+                { cell(TableText::Files, files.text(lang)) }
+            </tr>
+        }
+    };
+    let columns = [
+        TableText::Cause,
+        TableText::ClaimFinalizer,
+        TableText::PodFinalizer,
+        TableText::Files,
+    ];
+    table(&columns, TerminationPath::ALL.into_iter().map(row), lang)
+}
+
+fn table(columns: &[TableText], rows: impl Iterator<Item = Html>, lang: Lang) -> Html {
+    let heading = |column: &TableText| html! { <th>{ column.text(lang) }</th> };
+    html! {
+        <table>
+            <thead><tr>{ for columns.iter().map(heading) }</tr></thead>
+            <tbody>{ for rows }</tbody>
+        </table>
+    }
+}

@@ -1,0 +1,74 @@
+//! The interactive figures of the lessons.
+//!
+//! A [`figure`] is a Yew component built from the shared components of `tsunagu-ui`. Each lesson
+//! has a module with its figures, and with the tables of its article that a simulator computes.
+
+pub mod blackout;
+pub mod figure;
+pub mod late_binding;
+pub mod node_death;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod prerender;
+pub mod quorum;
+pub mod reclaim;
+pub mod rollout;
+pub mod rule_book;
+pub mod style;
+pub mod terminal;
+pub mod volumes;
+
+use figure::Figure;
+
+/// Figures that the custom element downloads together, as one WebAssembly module.
+pub struct Bundle {
+    /// The file name of the module without its extension, and the Cargo feature of `tsunagu-embed`
+    /// that selects it.
+    pub name: &'static str,
+    /// The figures.
+    pub figures: &'static [Figure],
+}
+
+/// The `volumes` figure, which reproduces the demo in the "CSI and volumes" chapter of the book
+/// *sharin*. It is embedded most often, so it has a bundle of its own.
+pub const CHAPTER: Bundle = Bundle {
+    name: "chapter",
+    figures: &[volumes::FIGURE],
+};
+
+/// The figures that run the `cluster` simulator.
+pub const CLUSTER: Bundle = Bundle {
+    name: "cluster",
+    figures: &[
+        rollout::FIGURE,
+        node_death::FIGURE,
+        rule_book::FIGURE,
+        reclaim::FIGURE,
+        blackout::request_path::FIGURE,
+        blackout::FIGURE,
+    ],
+};
+
+/// The figures that run only the `sandbox` or the `quorum` simulator.
+pub const SANDBOX_QUORUM: Bundle = Bundle {
+    name: "sandbox-quorum",
+    figures: &[
+        late_binding::cold_start::FIGURE,
+        late_binding::warm_pool::FIGURE,
+        late_binding::steps::FIGURE,
+        quorum::FIGURE,
+        quorum::partition::FIGURE,
+        quorum::placement::FIGURE,
+    ],
+};
+
+/// All bundles. Each figure is in exactly one.
+pub const BUNDLES: [Bundle; 3] = [CHAPTER, CLUSTER, SANDBOX_QUORUM];
+
+/// The state of a figure after one step of its guided tour, for tests in other crates.
+#[cfg(feature = "testing")]
+pub struct TourStep {
+    /// The permalink code of the state.
+    pub code: String,
+    /// The `data-outcome` of the figure.
+    pub outcome: &'static str,
+}

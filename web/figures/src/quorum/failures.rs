@@ -1,0 +1,136 @@
+//! A diagram of the cluster with an on/off switch for every failure domain.
+
+use super::diagram::{ClickTarget, Group, MemberSlot};
+use super::picture::{Badge, DomainSwitch, Picture, domain_name, member_name};
+use super::votes::VoteBar;
+use std::rc::Rc;
+use tsunagu_i18n::Lang;
+use tsunagu_lessons::quorum::MemberStatus;
+use tsunagu_model::quorum::{DomainId, World};
+use yew::prelude::*;
+
+/// Properties for [`FailurePicture`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct FailurePictureProps {
+    /// The display language.
+    pub lang: Lang,
+    /// The state of the etcd cluster.
+    pub world: Rc<World>,
+    /// Whether to mark the leader. `etcdctl` output does not always identify it.
+    #[prop_or(true)]
+    pub mark_leader: bool,
+    /// The domain to highlight as the suggested click.
+    #[prop_or_default]
+    pub next: Option<DomainId>,
+    /// Called with the clicked domain.
+    pub onclick: Callback<ClickTarget>,
+}
+
+/// The sites with their members, hosts and links, and the remaining votes.
+///
+/// Clicking anywhere on a site's card toggles the site, so the switches for its hosts are below the
+/// card. If a member has no site, as in `etcdctl` output, clicking the member toggles its host.
+#[component]
+pub fn FailurePicture(props: &FailurePictureProps) -> Html {
+    let picture = Picture {
+        world: &props.world,
+        site: &|group| props.site(group),
+        link: Some(&|target| props.switch(target, Html::default())),
+    };
+    html! { <>{ picture.render() }<VoteBar lang={props.lang} votes={props.world.votes()} /></> }
+}
+
+impl FailurePictureProps {
+    fn site(&self, group: &Group) -> Html {
+        // Shared equipment gets a row of its own, which spans all members that use it.
+        let shared = group.shared.iter().map(|target| self.switch_row([target]));
+        let Some(site) = &group.site else {
+            let members = group.slots.iter().map(|slot| self.member_switch(slot));
+            return html! {
+                <>
+                    <div class="site unnamed"><div class="voters">{ for members }</div></div>
+                    { for shared }
+                </>
+            };
+        };
+        let members = group.slots.iter().map(|slot| self.member(slot));
+        let hosts = group.slots.iter().filter_map(|slot| slot.machine.as_ref());
+        html! {
+            <>
+                <div class="site">
+                    { self.switch(site, html! { <i class="switch" /> }) }
+                    <div class="voters">{ for members }</div>
+                </div>
+                { self.switch_row(hosts) }
+                { for shared }
+            </>
+        }
+    }
+
+    fn member(&self, slot: &MemberSlot) -> Html {
+        let name = member_name(&self.world, slot.member);
+        let badge = self.badge(slot);
+        html! {
+            <div class="voter" data-member={&name} data-state={badge.state}>
+                { badge.labeled(&name, self.lang) }
+            </div>
+        }
+    }
+
+    fn member_switch(&self, slot: &MemberSlot) -> Html {
+        let Some(host) = slot.machine.clone() else {
+            return self.member(slot);
+        };
+        let name = member_name(&self.world, slot.member);
+        let badge = self.badge(slot);
+        html! {
+            <button
+                type="button"
+                class="voter"
+                role="switch"
+                aria-checked={self.is_up(&host).to_string()}
+                data-action="toggle-failure"
+                data-member={&name}
+                data-state={badge.state}
+                data-domain={domain_name(&self.world, host.domain)}
+                onclick={self.onclick.reform(move |_: MouseEvent| host.clone())}
+            >
+                { badge.labeled(&name, self.lang) }
+            </button>
+        }
+    }
+
+    fn switch_row<'a>(&self, targets: impl IntoIterator<Item = &'a ClickTarget>) -> Html {
+        let switches = targets
+            .into_iter()
+            .map(|target| self.switch(target, Html::default()));
+        html! { <div class="equipment">{ for switches }</div> }
+    }
+
+    fn switch(&self, target: &ClickTarget, children: Html) -> Html {
+        let clicked = target.clone();
+        html! {
+            <DomainSwitch
+                name={domain_name(&self.world, target.domain)}
+                is_up={self.is_up(target)}
+                suggested={self.next == Some(target.domain)}
+                onclick={self.onclick.reform(move |()| clicked.clone())}
+            >
+                { children }
+            </DomainSwitch>
+        }
+    }
+
+    fn badge(&self, slot: &MemberSlot) -> Badge {
+        let status = MemberStatus::of(&self.world, slot.member);
+        if self.mark_leader {
+            Badge::new(status)
+        } else {
+            Badge::without_leader(status)
+        }
+    }
+
+    fn is_up(&self, target: &ClickTarget) -> bool {
+        target.dependencies.is_satisfied(self.world.failed())
+    }
+}

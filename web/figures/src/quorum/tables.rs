@@ -1,0 +1,86 @@
+//! The article's reference tables, which are computed by the simulator.
+
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::quorum::{self as messages, Label};
+use tsunagu_lessons::quorum::{Plan, Preset};
+use tsunagu_model::Model;
+use tsunagu_model::quorum::{ClusterFunction, Command, DomainKind, Domains};
+use yew::prelude::*;
+
+/// Compares the example placements. Each name links to that placement in the first figure.
+pub fn placements(lang: Lang) -> Html {
+    let row = |preset: Preset| {
+        let world = preset.world();
+        let tolerated = world
+            .placement()
+            .tolerated_domains(Domains::EMPTY, DomainKind::Site);
+        let votes = world.votes();
+        html! {
+            <tr key={preset.as_str()}>
+                <td>
+                    <a href={format!("#{}", Plan::from_preset(preset).permalink([]))}>
+                        { messages::placement_name(preset, lang) }
+                    </a>
+                </td>
+                <td data-label={Label::Quorum.text(lang)}>
+                    { format!("{} / {}", votes.needed, votes.total) }
+                </td>
+                <td data-label={Label::SmallestCut.text(lang)}>
+                    { messages::smallest_cut_label(&world, lang) }
+                </td>
+                <td data-label={Label::ToleratedSites.text(lang)}>
+                    { messages::domains(&world, tolerated, lang) }
+                </td>
+            </tr>
+        }
+    };
+    html! {
+        <table>
+            <thead>
+                <tr>
+                    <th>{ Label::Placement.text(lang) }</th>
+                    <th>{ Label::Quorum.text(lang) }</th>
+                    <th>{ Label::SmallestCut.text(lang) }</th>
+                    <th>{ Label::ToleratedSites.text(lang) }</th>
+                </tr>
+            </thead>
+            <tbody>{ for Preset::ALL.map(row) }</tbody>
+        </table>
+    }
+}
+
+/// Answers the article's four questions about power, site and link failures for the two-site
+/// placement, and renders the runbook for that placement below the answers.
+pub fn answers(lang: Lang) -> Html {
+    let world = Preset::TwoSites.world();
+    let answer = |lines: Vec<String>| {
+        html! { <li>{ for lines.into_iter().map(|line| html! { <div>{ line }</div> }) }</li> }
+    };
+    html! {
+        <>
+            <ol>{ for messages::answers(&world, lang).map(answer) }</ol>
+            <details>
+                <summary>{ Label::Runbook.text(lang) }</summary>
+                <pre>{ messages::runbook(&world, lang) }</pre>
+            </details>
+        </>
+    }
+}
+
+/// Lists which Kubernetes functions keep working without quorum.
+pub fn functions(lang: Lang) -> Html {
+    let mut world = Preset::TwoSites.world();
+    // Fail every domain, so that etcd has no quorum.
+    world
+        .apply(&Command::Fail(world.placement().domain_ids()))
+        .expect("the placement's own domains can fail");
+    let item = |function| {
+        let mark = if world.is_available(function) {
+            "✓ "
+        } else {
+            "✕ "
+        };
+        html! { <li>{ mark }{ messages::cluster_function(function, lang) }</li> }
+    };
+    html! { <ul class="bulleted">{ for ClusterFunction::ALL.map(item) }</ul> }
+}

@@ -1,0 +1,198 @@
+//! The lessons of the site.
+
+use crate::lesson::{Lesson, RuleRow, Table};
+use tsunagu_figures::blackout::{self, Runbook};
+use tsunagu_figures::figure::Figure;
+use tsunagu_figures::node_death::{self, Combinations};
+use tsunagu_figures::{late_binding, quorum, reclaim, rollout, rule_book, volumes};
+use tsunagu_i18n::{Lang, SiteText};
+use tsunagu_lessons::node_death::trace::WAIT_RULES;
+use tsunagu_lessons::rule_book::static_provisioning::{Preference, RULES};
+use tsunagu_model::cluster::Rule;
+use yew::html;
+
+/// Includes the HTML of `articles/NAME.ja.md` and `NAME.en.md`, for [`Lesson::article`].
+macro_rules! article {
+    ($name:literal) => {
+        |lang| match lang {
+            Lang::Ja => {
+                include_str!(concat!(env!("OUT_DIR"), "/", $name, ".ja.html"))
+            }
+            Lang::En => {
+                include_str!(concat!(env!("OUT_DIR"), "/", $name, ".en.html"))
+            }
+        }
+    };
+}
+
+/// Builds the table rows from rules that have `as_str` and `source`, and a function that returns
+/// their rationale.
+macro_rules! rules {
+    ($all:expr, $rationale:path) => {
+        |lang| {
+            let mut rows = Vec::new();
+            for &rule in $all {
+                rows.push(RuleRow {
+                    slug: rule.as_str(),
+                    rationale: $rationale(rule, lang),
+                    source: rule.source(),
+                });
+            }
+            rows
+        }
+    };
+}
+
+/// All lessons, in reading order.
+pub const LESSONS: &[Lesson] = &[
+    Lesson {
+        slug: volumes::FIGURE.slug,
+        article: article!("volumes"),
+        figures: &[volumes::FIGURE],
+        thumbnail: include_str!("../thumbnails/volumes.svg"),
+        question: SiteText::VolumesQuestion,
+        rules: rules!(tsunagu_model::volume::Rule::ALL, tsunagu_i18n::volume::rule),
+        tables: &[],
+    },
+    Lesson {
+        slug: rollout::FIGURE.slug,
+        article: article!("rollout"),
+        figures: &[rollout::FIGURE],
+        thumbnail: include_str!("../thumbnails/rollout.svg"),
+        question: SiteText::RolloutQuestion,
+        rules: rules!(
+            &[
+                Rule::AttachedElsewhere,
+                Rule::StillDesired,
+                Rule::RolloutWaiting
+            ],
+            tsunagu_i18n::cluster::rule
+        ),
+        tables: &[Table {
+            name: "comparison",
+            view: rollout::comparison::view,
+        }],
+    },
+    Lesson {
+        slug: node_death::FIGURE.slug,
+        article: article!("node-death"),
+        figures: &[node_death::FIGURE],
+        thumbnail: include_str!("../thumbnails/node-death.svg"),
+        question: SiteText::NodeDeathQuestion,
+        rules: rules!(&WAIT_RULES, tsunagu_i18n::cluster::rule),
+        tables: &[Table {
+            name: "combinations",
+            view: |lang| html! { <Combinations {lang} /> },
+        }],
+    },
+    Lesson {
+        slug: rule_book::FIGURE.slug,
+        article: article!("rule-book"),
+        figures: &[rule_book::FIGURE],
+        thumbnail: include_str!("../thumbnails/rule-book.svg"),
+        question: SiteText::RuleBookQuestion,
+        rules: rule_book_rules,
+        tables: &[],
+    },
+    Lesson {
+        slug: reclaim::FIGURE.slug,
+        article: article!("reclaim"),
+        figures: &[reclaim::FIGURE],
+        thumbnail: include_str!("../thumbnails/reclaim.svg"),
+        question: SiteText::ReclaimQuestion,
+        rules: rules!(
+            &[
+                Rule::ClaimInUse,
+                Rule::VolumeBound,
+                Rule::VolumeAlreadyBound
+            ],
+            tsunagu_i18n::cluster::rule
+        ),
+        tables: &[],
+    },
+    Lesson {
+        slug: late_binding::steps::FIGURE.slug,
+        article: article!("late-binding"),
+        figures: &[
+            late_binding::cold_start::FIGURE,
+            late_binding::warm_pool::FIGURE,
+            late_binding::steps::FIGURE,
+        ],
+        thumbnail: include_str!("../thumbnails/late-binding.svg"),
+        question: SiteText::LateBindingQuestion,
+        rules: rules!(
+            tsunagu_model::sandbox::Rule::ALL,
+            tsunagu_i18n::sandbox::rule
+        ),
+        tables: &[
+            Table {
+                name: "latency",
+                view: late_binding::tables::latency,
+            },
+            Table {
+                name: "termination",
+                view: late_binding::tables::termination,
+            },
+        ],
+    },
+    Lesson {
+        slug: quorum::FIGURE.slug,
+        article: article!("quorum"),
+        figures: &[
+            quorum::FIGURE,
+            quorum::partition::FIGURE,
+            quorum::placement::FIGURE,
+        ],
+        thumbnail: include_str!("../thumbnails/quorum.svg"),
+        question: SiteText::QuorumQuestion,
+        rules: rules!(tsunagu_model::quorum::Rule::ALL, tsunagu_i18n::quorum::rule),
+        tables: &[
+            Table {
+                name: "placements",
+                view: quorum::tables::placements,
+            },
+            Table {
+                name: "answers",
+                view: quorum::tables::answers,
+            },
+            Table {
+                name: "functions",
+                view: quorum::tables::functions,
+            },
+        ],
+    },
+    Lesson {
+        slug: blackout::FIGURE.slug,
+        article: article!("blackout"),
+        figures: &[blackout::request_path::FIGURE, blackout::FIGURE],
+        thumbnail: include_str!("../thumbnails/blackout.svg"),
+        question: SiteText::BlackoutQuestion,
+        rules: rules!(
+            tsunagu_lessons::blackout::Rule::ALL,
+            tsunagu_i18n::blackout::rule
+        ),
+        tables: &[Table {
+            name: "runbook",
+            view: |lang| html! { <Runbook {lang} /> },
+        }],
+    },
+];
+
+/// Returns all figures, in reading order.
+pub fn figures() -> impl Iterator<Item = &'static Figure> {
+    LESSONS.iter().flat_map(|lesson| lesson.figures)
+}
+
+fn rule_book_rules(lang: Lang) -> Vec<RuleRow> {
+    let rules = RULES.iter().map(|&rule| RuleRow {
+        slug: rule.as_str(),
+        rationale: tsunagu_i18n::cluster::rule(rule, lang),
+        source: rule.source(),
+    });
+    let preferences = Preference::ALL.iter().map(|&preference| RuleRow {
+        slug: preference.as_str(),
+        rationale: tsunagu_i18n::rule_book::preference(preference, lang),
+        source: preference.source(),
+    });
+    rules.chain(preferences).collect()
+}

@@ -1,0 +1,9 @@
+//! Access to the browser's session history.
+
+use js_sys::wasm_bindgen::JsValue;
+
+/// Replaces the URL of the current history entry, without navigating. `url` may be relative. Does
+/// nothing if the browser refuses, as it does in a sandboxed frame.
+pub fn replace_url(url: &str) {
+    let _ = gloo::utils::history().replace_state_with_url(&JsValue::NULL, "", Some(url));
+}

@@ -1,0 +1,273 @@
+//! The view of one diagnosis, with its causes, fixes and next steps.
+
+use super::{deadlock, markdown};
+use tsunagu_diagnose::{
+    LocalizedDiagnostic, LocalizedFix, LocalizedNextStep, LocalizedReason, Pictures, Resolution,
+};
+use tsunagu_diagnosis_view::{
+    TimelineView, assumptions, background, confirmation, finding_rule, headline, instructions,
+    rule_id, slug,
+};
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::why::Label;
+use tsunagu_site::layout::reference_path;
+use tsunagu_ui::clipboard;
+use tsunagu_ui::components::{Command, Icon, Shape};
+use yew::platform::spawn_local;
+use yew::prelude::*;
+
+/// Properties for [`DiagnosisView`].
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct DiagnosisViewProps {
+    /// The display language.
+    pub(super) lang: Lang,
+    /// The diagnosis to show.
+    pub(super) diagnostic: LocalizedDiagnostic,
+    /// The diagrams of the diagnosis, if it can be drawn.
+    #[prop_or_default]
+    pub(super) pictures: Option<Pictures>,
+    /// An additional figure, such as the diagram of the etcd members.
+    #[prop_or_default]
+    pub(super) figure: Option<Html>,
+    /// The missing information, each with the command that would provide it.
+    #[prop_or_default]
+    pub(super) next_steps: Vec<LocalizedNextStep>,
+    /// The index of the highlighted cause.
+    #[prop_or_default]
+    pub(super) highlighted: Option<usize>,
+    /// Called when the highlighted cause changes.
+    #[prop_or_default]
+    pub(super) onhighlight: Callback<Option<usize>>,
+}
+
+/// A diagnosis: what is stuck, whether it will recover, why, and the fixes.
+#[component]
+pub(super) fn DiagnosisView(props: &DiagnosisViewProps) -> Html {
+    let DiagnosisViewProps {
+        lang,
+        diagnostic,
+        pictures,
+        figure,
+        next_steps,
+        highlighted,
+        onhighlight,
+    } = props;
+    let lang = *lang;
+    let span = pictures.as_ref().map_or(0, longest_timeline);
+    let finding = diagnostic.finding.as_ref();
+
+    html! {
+        <article
+            class="diagnosis"
+            data-object={diagnostic.object.clone()}
+            data-resolution={slug(diagnostic.resolution)}
+            data-cause={slug(diagnostic.cause)}
+            data-certainty={finding.map(|finding| slug(finding.certainty))}
+        >
+            { headline(diagnostic) }
+            if let Some(id) = &diagnostic.rule {
+                { rule_id(id, Some(reference_path(id, lang)), lang) }
+            }
+            { finding.map(|finding| finding_rule(finding, lang)) }
+            { cause_list(diagnostic, *highlighted, onhighlight) }
+            if let Some(pictures) = pictures {
+                <TimelineView
+                    {lang}
+                    now={pictures.now.clone()}
+                    frames={pictures.without_action.clone()}
+                    never_recovers={diagnostic.resolution == Resolution::Never}
+                    {span}
+                />
+            }
+            { figure.clone() }
+            { background(diagnostic, lang) }
+            { confirmation(diagnostic, lang) }
+            if !diagnostic.fixes.is_empty() {
+                <h3>{ fixes_label(diagnostic).text(lang) }</h3>
+                { fix_list(&diagnostic.fixes, pictures.as_ref(), span, lang) }
+            }
+            { assumptions(diagnostic) }
+            { finding.map(|finding| deadlock::view(finding, lang)) }
+            if !next_steps.is_empty() {
+                { next_step_list(next_steps, lang) }
+            }
+            <div class="share">
+                <CopyMarkdown {lang} text={markdown::render(diagnostic, next_steps, lang)} />
+            </div>
+        </article>
+    }
+}
+
+/// Returns the length of the longest timeline in seconds. All timelines are drawn on this scale.
+fn longest_timeline(pictures: &Pictures) -> u64 {
+    let frames = pictures
+        .fixes
+        .iter()
+        .flatten()
+        .chain(&pictures.without_action);
+    frames.map(|frame| frame.at).max().unwrap_or(0)
+}
+
+/// Renders the chain of causes. Pointing at a cause, or focusing it, highlights it.
+fn cause_list(
+    diagnostic: &LocalizedDiagnostic,
+    highlighted: Option<usize>,
+    onhighlight: &Callback<Option<usize>>,
+) -> Html {
+    let cause = |(index, reason): (usize, &LocalizedReason)| {
+        html! {
+            <li key={index}>
+                <button
+                    type="button"
+                    class={classes!((highlighted == Some(index)).then_some("highlighted"))}
+                    onclick={onhighlight.reform(move |_: MouseEvent| Some(index))}
+                    onpointerenter={onhighlight.reform(move |_: PointerEvent| Some(index))}
+                    onfocus={onhighlight.reform(move |_: FocusEvent| Some(index))}
+                >
+                    <span class="number">{ index + 1 }</span><span>{ &reason.message }</span>
+                </button>
+            </li>
+        }
+    };
+    html! { <ol class="causes">{ for diagnostic.evidence().enumerate().map(cause) }</ol> }
+}
+
+/// Renders the fixes, each with a preview if `pictures` has one. `span` is the number of seconds
+/// that the time axis of each preview covers.
+fn fix_list(fixes: &[LocalizedFix], pictures: Option<&Pictures>, span: u64, lang: Lang) -> Html {
+    let fix = |(index, fix): (usize, &LocalizedFix)| {
+        let preview = pictures.and_then(|pictures| {
+            let frames = pictures
+                .fixes
+                .get(index)
+                .filter(|frames| !frames.is_empty())?
+                .clone();
+            Some(html! {
+                <TimelineView {lang} now={pictures.now.clone()} {frames} {span} play=true />
+            })
+        });
+        html! {
+            <FixItem key={format!("{index} {}", fix.description)} {lang} fix={fix.clone()} {preview} />
+        }
+    };
+    html! { <ul class="fixes">{ for fixes.iter().enumerate().map(fix) }</ul> }
+}
+
+/// Renders the commands whose output would complete the diagnosis.
+fn next_step_list(steps: &[LocalizedNextStep], lang: Lang) -> Html {
+    let next_step = |step: &LocalizedNextStep| {
+        html! {
+            <li key={step.command.clone()}>
+                { step.instruction(lang) }
+                <Command {lang} line={step.command.clone()} />
+            </li>
+        }
+    };
+    html! {
+        <>
+            <h3>{ Label::NextStep.text(lang) }</h3>
+            <ul class="next-steps">{ for steps.iter().map(next_step) }</ul>
+            <p>{ Label::PasteNext.text(lang) }</p>
+        </>
+    }
+}
+
+/// Returns the heading above the fixes. Fixes are normally listed safest first. The fixes for a
+/// problem in an unapplied manifest (a `finding`) are not, so they get a different heading.
+pub(super) fn fixes_label(diagnostic: &LocalizedDiagnostic) -> Label {
+    match diagnostic.finding {
+        Some(_) => Label::ManifestFixes,
+        None => diagnostic.fixes_label(),
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct FixItemProps {
+    lang: Lang,
+    fix: LocalizedFix,
+    /// An animation of the fix's effect.
+    preview: Option<Html>,
+}
+
+/// A fix, with a button that previews its effect.
+#[component]
+fn FixItem(FixItemProps { lang, fix, preview }: &FixItemProps) -> Html {
+    let lang = *lang;
+    let open = use_state(|| false);
+    let onclick = {
+        let open = open.clone();
+        Callback::from(move |_: MouseEvent| open.set(!*open))
+    };
+    html! {
+        <li>
+            { instructions(fix, lang) }
+            if let Some(preview) = preview {
+                <button
+                    type="button"
+                    class="preview-toggle"
+                    data-action="preview"
+                    aria-expanded={open.to_string()}
+                    {onclick}
+                >
+                    <Icon shape={Shape::Play} />{ Label::Simulate.text(lang) }
+                </button>
+                if *open {
+                    { preview.clone() }
+                }
+            }
+        </li>
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct CopyMarkdownProps {
+    lang: Lang,
+    text: AttrValue,
+}
+
+/// An attempt to write to the clipboard.
+struct CopyAttempt {
+    text: AttrValue,
+    succeeded: bool,
+}
+
+/// A button that copies text and confirms it. If the clipboard is unavailable, it shows the text
+/// instead.
+#[component]
+fn CopyMarkdown(CopyMarkdownProps { lang, text }: &CopyMarkdownProps) -> Html {
+    let last_attempt = use_state(|| None::<CopyAttempt>);
+    let copied = last_attempt
+        .as_ref()
+        .filter(|attempt| attempt.text == *text)
+        .map(|attempt| attempt.succeeded);
+    let onclick = {
+        let text = text.clone();
+        Callback::from(move |_: MouseEvent| {
+            let (last_attempt, text) = (last_attempt.clone(), text.clone());
+            spawn_local(async move {
+                let succeeded = clipboard::write(&text).await;
+                last_attempt.set(Some(CopyAttempt { text, succeeded }));
+            });
+        })
+    };
+    let (shape, label) = if copied == Some(true) {
+        (Shape::Check, Label::Copied)
+    } else {
+        (Shape::Copy, Label::CopyMarkdown)
+    };
+    html! {
+        <>
+            <button type="button" data-action="copy-markdown" {onclick}>
+                <Icon {shape} />
+                { label.text(*lang) }
+            </button>
+            if copied == Some(false) {
+                <textarea
+                    readonly=true
+                    value={text}
+                    aria-label={tsunagu_i18n::Label::CopyManually.text(*lang)}
+                />
+            }
+        </>
+    }
+}

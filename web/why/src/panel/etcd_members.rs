@@ -1,0 +1,67 @@
+//! The diagram of the etcd members in the input.
+
+use gloo::utils::window;
+use std::rc::Rc;
+use tsunagu_diagnose::Resolution;
+use tsunagu_figures::quorum::{ClickTarget, FailurePicture};
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::why::Label;
+use tsunagu_lessons::permalink;
+use tsunagu_lessons::quorum::Plan;
+use tsunagu_site::layout::lessons_url;
+use yew::prelude::*;
+
+/// Properties for [`Members`].
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct MembersProps {
+    /// The display language.
+    pub(super) lang: Lang,
+    /// The etcd cluster to draw, encoded as a permalink to the `quorum` lesson.
+    pub(super) code: AttrValue,
+    /// Whether the diagnosed problem resolves on its own. If that is unknown, the diagram has a
+    /// caption stating that it assumes that every started member responds.
+    pub(super) resolution: Resolution,
+}
+
+/// Draws the etcd members with the diagram of the `quorum` lesson. Clicking a failure domain opens
+/// the lesson with that domain toggled. The lesson opens in a new tab, because leaving the page
+/// would discard the reader's input.
+#[component]
+pub(super) fn Members(props: &MembersProps) -> Html {
+    let MembersProps {
+        lang,
+        code,
+        resolution,
+    } = props;
+    let lang = *lang;
+    let Ok((plan, commands)) =
+        permalink::decode(code).and_then(|(_, body)| Plan::parse_permalink(body))
+    else {
+        return Html::default();
+    };
+    let world = Rc::new(plan.clone().replay(commands.clone()).now().clone());
+    let failed = world.failed();
+    let mark_leader = plan.leader().is_some();
+    let onclick = move |target: ClickTarget| {
+        let command = target.toggle(failed);
+        let code = plan.permalink(commands.iter().chain([&command]));
+        let _ = window().open_with_url_and_target_and_features(
+            &lessons_url(&code, lang),
+            "_blank",
+            "noopener",
+        );
+    };
+    html! {
+        <div class="lesson-container members">
+            <div class="lesson quorum">
+                if *resolution == Resolution::Unknown {
+                    <p>{ Label::IfAllMembersRespond.text(lang) }</p>
+                }
+                <FailurePicture {lang} {world} {mark_leader} {onclick} />
+                <a href={lessons_url(code, lang)} target="_blank" data-action="lesson">
+                    { Label::OpenInLesson.text(lang) }
+                </a>
+            </div>
+        </div>
+    }
+}

@@ -1,0 +1,214 @@
+//! The error reference: a static page for each rule of the catalog, and an index, in each language.
+//!
+//! The pages are rendered at build time and load no WebAssembly. They are all in `errors/LANG/`,
+//! and their links are relative, so that the site works under any path.
+
+mod index;
+mod rule;
+
+use tsunagu_catalog::{Rule, catalog};
+use tsunagu_i18n::reference::Label;
+use tsunagu_i18n::{Lang, SiteText};
+use tsunagu_site::layout::{Theme, diagnosis_url, lessons_url, reference_path};
+use tsunagu_ui::components::Brand;
+use tsunagu_ui::style::{BASE_STYLE, PAGE_STYLE};
+use yew::prelude::*;
+
+const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; \
+    img-src data:; form-action 'none'; base-uri 'none'";
+
+/// The same icon as in `index.html`.
+const ICON: &str = "data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg' \
+    viewBox='0 0 32 32'%3E%3Cpath d='M8 8v16M24 8v16M8 16h16' fill='none' \
+    stroke='%233a5fcd' stroke-width='4' stroke-linecap='round'/%3E%3C/svg%3E";
+
+/// Returns the path and the contents of each file that the pages share.
+#[must_use]
+pub fn assets() -> [(&'static str, String); 3] {
+    let style = include_str!("reference/reference.css");
+    [
+        (
+            "errors/reference.css",
+            [BASE_STYLE, PAGE_STYLE, tsunagu_diagnosis_view::STYLE, style].concat(),
+        ),
+        (
+            "errors/reference.js",
+            include_str!("reference/reference.js").into(),
+        ),
+        (
+            "errors/preferences.js",
+            include_str!("../../site/preferences.js").into(),
+        ),
+    ]
+}
+
+/// Returns every page of the reference.
+pub fn pages() -> impl Iterator<Item = ReferencePageProps> {
+    Lang::ALL.into_iter().flat_map(|lang| {
+        let rules = catalog().rules().iter().map(Some);
+        rules
+            .chain([None])
+            .map(move |rule| ReferencePageProps { lang, rule })
+    })
+}
+
+/// Properties for [`ReferencePage`].
+#[derive(Clone, Copy, Properties)]
+pub struct ReferencePageProps {
+    /// The display language.
+    pub lang: Lang,
+    /// The rule to show, or `None` for the index.
+    pub rule: Option<&'static Rule>,
+}
+
+impl PartialEq for ReferencePageProps {
+    fn eq(&self, other: &ReferencePageProps) -> bool {
+        self.path() == other.path()
+    }
+}
+
+impl ReferencePageProps {
+    /// Returns the path of the file, relative to the root of the site.
+    #[must_use]
+    pub fn path(&self) -> String {
+        let name = self.rule.map_or("index", |rule| &rule.id);
+        reference_path(name, self.lang)
+    }
+
+    /// Returns the URL of this page in `lang`.
+    fn url_in(self, lang: Lang) -> String {
+        site_url(&ReferencePageProps { lang, ..self }.path())
+    }
+}
+
+/// A whole page of the reference, without the doctype.
+#[component]
+pub fn ReferencePage(page: &ReferencePageProps) -> Html {
+    let lang = page.lang;
+    let (title, description, content) = match page.rule {
+        Some(rule) => (
+            rule.summary.get(lang),
+            rule.explanation.get(lang),
+            rule::view(rule, lang),
+        ),
+        None => (
+            Label::Title.text(lang),
+            Label::Lead.text(lang),
+            index::view(lang),
+        ),
+    };
+    html! {
+        <html lang={lang.tag()} data-fixed-lang="">
+            <head>
+                <meta charset="utf-8" />
+                <meta http-equiv="Content-Security-Policy" content={CONTENT_SECURITY_POLICY} />
+                <meta name="viewport" content="width=device-width, initial-scale=1" />
+                <meta name="color-scheme" content="light dark" />
+                <meta name="description" content={description} />
+                <title>{ format!("{title} — Tsunagu") }</title>
+                <link rel="icon" href={ICON} />
+                <link rel="stylesheet" href="../reference.css" />
+                <script src="../preferences.js" />
+                <script type="module" src="../reference.js" />
+            </head>
+            <body data-copied={tsunagu_i18n::Label::Copied.text(lang)}>
+                <div class="page">
+                    { banner(page) }
+                    <main>{ content }</main>
+                </div>
+            </body>
+        </html>
+    }
+}
+
+/// Renders the same header as [`Layout`](tsunagu_site::layout::Layout). `reference.js` handles its
+/// controls.
+fn banner(page: &ReferencePageProps) -> Html {
+    let lang = page.lang;
+    let other_lang = lang.other();
+    html! {
+        <header class="banner">
+            <Brand href={site_url(&lessons_url("", lang))} />
+            <a href={site_url(&diagnosis_url("", lang))}>{ SiteText::DiagnosisLink.text(lang) }</a>
+            <a href="index.html" aria-current={page.rule.is_none().then_some("page")}>
+                { SiteText::ReferenceLink.text(lang) }
+            </a>
+            <button
+                type="button"
+                data-control="theme"
+                data-auto={Theme::Auto.label().text(lang)}
+                data-light={Theme::Light.label().text(lang)}
+                data-dark={Theme::Dark.label().text(lang)}
+            >
+                { Theme::Auto.label().text(lang) }
+            </button>
+            <a
+                href={page.url_in(other_lang)}
+                data-control="lang"
+                lang={other_lang.tag()}
+                hreflang={other_lang.tag()}
+            >
+                { SiteText::Language.text(other_lang) }
+            </a>
+        </header>
+    }
+}
+
+/// Converts a URL that is relative to the root of the site into one for a page of the reference.
+fn site_url(url: &str) -> String {
+    format!("../../{url}")
+}
+
+/// Renders a link to the diagnosis page.
+fn diagnosis_link(lang: Lang) -> Html {
+    html! { <a href={site_url(&diagnosis_url("", lang))}>{ Label::Diagnose.text(lang) }</a> }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use futures::executor::block_on;
+    use std::collections::BTreeSet;
+    use tsunagu_i18n::reference::operation;
+    use yew::ServerRenderer;
+
+    #[test]
+    fn every_lesson_of_a_rule_exists() {
+        for rule in catalog().rules() {
+            let lesson = rule::lesson(rule).map(|lesson| lesson.slug);
+            assert_eq!(lesson, rule.lesson.as_deref(), "{}", rule.id);
+        }
+    }
+
+    #[test]
+    fn every_operation_has_a_display_name() {
+        for rule in catalog().rules() {
+            let name = rule.operation.into();
+            assert_ne!(operation(name, Lang::En), name);
+        }
+    }
+
+    #[test]
+    fn every_page_has_its_own_path() {
+        let paths: BTreeSet<String> = pages().map(|page| page.path()).collect();
+        assert_eq!(paths.len(), pages().count());
+    }
+
+    #[test]
+    fn every_rule_page_shows_its_risk_before_its_fix_and_links_to_its_lesson() {
+        for page in pages() {
+            let Some(rule) = page.rule else { continue };
+            let renderer = ServerRenderer::<ReferencePage>::with_props(move || page);
+            let html = block_on(renderer.hydratable(false).render());
+            let has_risk = html.contains(r#"class="risk""#);
+            assert_eq!(has_risk, rule.risk.is_some(), "{}", rule.id);
+            let heading = Label::Fix.text(page.lang);
+            let starts_with_risk = html.contains(&format!(r#"{heading}</h2><p class="risk">"#));
+            assert_eq!(starts_with_risk, has_risk, "{}", rule.id);
+            if let Some(lesson) = &rule.lesson {
+                let url = site_url(&lessons_url(lesson, page.lang));
+                assert!(html.contains(&url), "{}", rule.id);
+            }
+        }
+    }
+}
