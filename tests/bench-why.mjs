@@ -10,7 +10,7 @@ const page = await browser.newPage({
   viewport: { width: 1240, height: 900 },
   permissions: ['clipboard-read', 'clipboard-write'],
 });
-await page.goto(`${site.url}/page/?lang=en#why`);
+await page.goto(`${site.url}/page/why.html?lang=en`);
 await page.locator('#why-field:focus').waitFor();
 // Diagnose arbitrary text first, so that the worker's startup is not measured.
 await page.evaluate(readDiagnosis, 'nothing');

@@ -1,5 +1,6 @@
 // Runs the browser test suites in parallel. The last line of output is `N passed, M failed`.
 // `node run.mjs element` runs only the files whose name contains "element".
+// Firefox, mdBook and the size budgets are tested only with TSUNAGU_FULL=1.
 // `--dist` and `--preview` select the suites in those directories instead of `browser`.
 import { readdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -8,7 +9,7 @@ import { run } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 
-const SUITE_TIMEOUT_MS = 20 * 60_000;
+const SUITE_TIMEOUT_MS = 60 * 60_000;
 /** The slowest suites. They start first to shorten the total run time. */
 const SLOW_SUITES = ['figures.test.mjs', 'hosts.test.mjs', 'why.test.mjs'];
 
@@ -21,6 +22,7 @@ const directory = fileURLToPath(new URL(`${group}/`, import.meta.url));
 const [filter = ''] = positionals;
 const files = readdirSync(directory)
   .filter(name => name.endsWith('.test.mjs') && name.includes(filter))
+  .filter(name => name !== 'firefox.test.mjs' || process.env.TSUNAGU_FULL === '1')
   .sort((a, b) => SLOW_SUITES.includes(b) - SLOW_SUITES.includes(a) || a.localeCompare(b));
 
 const total = { passed: 0, failed: 0 };

@@ -3,7 +3,8 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, readdirSync } from 'node:fs';
 import { repoPath, cliPath } from './setup.mjs';
 
-export const example = name => readFileSync(repoPath(`web/src/why/examples/${name}.txt`), 'utf8');
+export const example = name =>
+  readFileSync(repoPath(`web/why/src/panel/examples/${name}.txt`), 'utf8');
 
 /** A single log line that matches the rule `nfs-client-missing`. */
 export const knownError =
@@ -75,21 +76,15 @@ export function diagnoseWithCli(input, lang) {
   };
 }
 
-/** Runs in the page. Enters `text`, if given, and returns the diagnosis once it is stable. */
+/** Runs in the page. Enters `text`, if given, and returns the diagnosis once it is complete. */
 export const readDiagnosis = async text => {
   if (text) {
     const field = document.querySelector('#why-field');
     field.value = text;
     field.dispatchEvent(new InputEvent('input', { bubbles: true }));
   }
-  // On a busy machine Yew defers work to a timer, so the old diagnosis can remain for a few ticks
-  // before it is marked as stale.
-  for (let stableTicks = 0; stableTicks < 8;) {
-    await new Promise(resolve => setTimeout(resolve));
-    stableTicks = document.querySelector('.why:not(.empty) [aria-busy="false"]')
-      ? stableTicks + 1
-      : 0;
-  }
+  do await new Promise(resolve => setTimeout(resolve, 5));
+  while (!document.querySelector('.why:not(.empty) [aria-busy="false"]'));
   const all = selector =>
     [...document.querySelectorAll(`.why :is(${selector})`)].map(item => item.textContent);
   const diagnosis = document.querySelector('.diagnosis');
@@ -146,7 +141,7 @@ export const longInput = lines =>
 
 /** The options of a test that opens the diagnosis page on a desktop. */
 export const why = {
-  url: '/page/#why',
+  url: '/page/why.html',
   locale: 'en',
   viewport: { width: 1240, height: 900 },
   permissions: ['clipboard-read', 'clipboard-write'],

@@ -97,9 +97,11 @@ test(
     await volumes.clickAction('reset');
     await page.evaluate(link => (location.hash = link), link);
     await volumes.find(`[data-permalink="${link}"]`).waitFor();
-    await page.evaluate(() => (location.hash = 'heading'));
+    await page.evaluate(async () => {
+      location.hash = 'heading';
+      await new Promise(resolve => addEventListener('hashchange', resolve));
+    });
     await setAttribute(page, 'lang', 'en');
-    await page.evaluate(() => window.rendered());
     assert.equal(await volumes.outcome(), 'attached-elsewhere');
   },
 );

@@ -20,14 +20,14 @@ export const maxHeights = {
 /** The figures to test. `TSUNAGU_FIGURES=a,b` selects some. */
 export const selectedFigures = process.env.TSUNAGU_FIGURES?.split(',') ?? Object.keys(maxHeights);
 
-/** Opens a figure in its initial state, by navigating to the diagnosis page and back. */
+/** Opens a figure in its initial state, by navigating to the front page and back. */
 export const openFigure = (page, slug) =>
   page.evaluate(async slug => {
-    for (const fragment of ['why', slug]) {
-      if (location.hash === `#${fragment}`) continue;
+    for (const fragment of ['', slug]) {
+      if (location.hash.slice(1) === fragment) continue;
       location.hash = fragment;
       await new Promise(resolve => addEventListener('hashchange', resolve, { once: true }));
-      await window.rendered();
+      await new Promise(resolve => setTimeout(resolve));
     }
   }, slug);
 
@@ -131,9 +131,7 @@ export const layoutProblems = root => {
 };
 
 /** Returns the states of the etcd members in a figure, separated by spaces. */
-export const memberStates = async (page, figure) => {
-  await page.evaluate(() => window.rendered());
-  return figure
+export const memberStates = figure =>
+  figure
     .locator('[data-member]')
     .evaluateAll(members => members.map(member => member.dataset.state).join(' '));
-};

@@ -33,8 +33,7 @@ const defineInspect = ({ slug, controls, maxHeight, screenHeight, seed }) => {
   const random = () => (seed = (seed * 48271) % 2147483647) / 2147483647;
   window.states = new Map();
   let clicked;
-  window.inspect = async mode => {
-    await window.rendered();
+  window.inspect = mode => {
     const root = document.querySelector(`[data-lesson="${slug}"]`);
     const { top, height } = root.getBoundingClientRect();
     if (top < 0 || top + height > innerHeight) root.scrollIntoView();
@@ -90,7 +89,6 @@ async function assertPicturesMatchModel(page) {
 async function inspect(devTools, mode) {
   const { result, exceptionDetails } = await devTools.send('Runtime.evaluate', {
     expression: `inspect('${mode}')`,
-    awaitPromise: true,
     returnByValue: true,
   });
   assert.ifError(exceptionDetails?.exception.description);
@@ -138,10 +136,9 @@ for (const lang of ['ja', 'en']) {
     test(
       `${lang}, ${width} px: figures work without console errors`,
       {
-        url: `/page/?lang=${lang}#why`,
+        url: `/page/?lang=${lang}`,
         viewport: { width, height: 1000 },
         reducedMotion: 'reduce',
-        timeout: 900_000,
       },
       async ({ page, context, t }) => {
         // Painting has no effect on layout or hit testing, so skip it.

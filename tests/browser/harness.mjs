@@ -1,15 +1,17 @@
 // The browser test harness: one Chromium per file, a fresh context per test, and no ignored errors.
 import assert from 'node:assert/strict';
 import { after, before, test as nodeTest } from 'node:test';
-import { launch, mounts, ready } from './setup.mjs';
+import {
+  ACTION_TIMEOUT_MS,
+  TEST_TIMEOUT_MS,
+  launch,
+  mounts,
+  ready,
+  renderWithoutYielding,
+} from './setup.mjs';
 import { serve } from './server.mjs';
 
 export * from './setup.mjs';
-
-// These limits only end a test that hangs. They are generous, because CI runs other checks on the
-// same cores.
-const ACTION_TIMEOUT_MS = 60_000;
-const TEST_TIMEOUT_MS = 240_000;
 
 let browser;
 let server;
@@ -25,28 +27,6 @@ after(async () => {
   await browser?.close();
   await server?.close();
 });
-
-/**
- * Runs in the page. Defines `window.rendered()`, which resolves when Yew has no work left.
- *
- * Yew renders in a microtask. If that takes more than 16 ms, as on a busy machine, it continues in
- * a chain of zero-delay timers, so waiting for a single tick is not enough.
- */
-const defineRendered = () => {
-  const setTimeout = window.setTimeout.bind(window);
-  let yields = 0;
-  window.setTimeout = (handler, delay, ...args) => {
-    if (delay === 0) yields += 1;
-    return setTimeout(handler, delay, ...args);
-  };
-  window.rendered = async () => {
-    let yieldsBefore;
-    do {
-      yieldsBefore = yields;
-      await new Promise(resolve => setTimeout(resolve));
-    } while (yields !== yieldsBefore);
-  };
-};
 
 /**
  * Defines a browser test. `body` receives a page in a fresh context. If `url` is given, the page is
@@ -87,7 +67,7 @@ export function test(
     page.on('response', response => {
       if (response.status() >= 400) recordError(`${response.status()}: ${response.url()}`);
     });
-    await page.addInitScript(defineRendered);
+    await context.addInitScript(renderWithoutYielding);
     await setup?.({ page });
     try {
       if (url) await page.goto(server.url + url);

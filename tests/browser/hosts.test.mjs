@@ -9,11 +9,13 @@ import { build } from '../hosts/build.mjs';
 import { assertFitsViewport } from './accessibility.mjs';
 import {
   delayRequests,
+  isFullRun,
   repoPath,
   lesson,
   mounts,
   ready,
   site,
+  takeLayoutShifts,
   test,
   recordLayoutShifts,
 } from './harness.mjs';
@@ -29,7 +31,6 @@ const plainHtml = read('tests/hosts/plain/index.html').replace(
 
 mounts.unshift(
   { at: '/book/', from: build('vitepress') },
-  { at: '/mdbook/', from: build('mdbook') },
   { at: '/plain/tsunagu/', from: embed },
   {
     at: '/plain/',
@@ -41,15 +42,13 @@ mounts.unshift(
   { at: '/tsunagu/', from: embed, headers: { 'access-control-allow-origin': '*' } },
 );
 
-/** Asserts that there was no layout shift, ignoring mdBook's own late-loading icons. */
-const assertNoLayoutShift = async page => {
-  const moved = await page.evaluate(() => window.shifts);
-  assert.deepEqual(
-    moved.filter(markup => !markup.includes('Font Awesome')),
-    [],
-    'no layout shift',
+/** Runs in the page. Returns whether the HTML, its style sheets and its fonts have loaded. */
+const isParsedAndStyled = () =>
+  document.readyState !== 'loading' &&
+  document.fonts.status === 'loaded' &&
+  [document, document.querySelector('tsunagu-demo').shadowRoot].every(root =>
+    [...root.querySelectorAll('link[rel~="stylesheet"]:not([disabled])')].every(link => link.sheet),
   );
-};
 
 /** Returns the sum of the RGB channels of the text color, from 0 (black) to 765 (white). */
 const brightness = locator =>
@@ -62,16 +61,32 @@ const brightness = locator =>
 
 const hosts = {
   VitePress: '/book/parts/volumes',
-  mdBook: '/mdbook/volumes.html',
   'plain HTML with a strict CSP': '/plain/',
 };
+if (isFullRun) {
+  mounts.unshift({ at: '/mdbook/', from: build('mdbook') });
+  hosts.mdBook = '/mdbook/volumes.html';
+}
 for (const [name, url] of Object.entries(hosts)) {
   for (const width of [1280, 360]) {
     test(
       `${name}, ${width} px: the lesson becomes interactive without a layout shift`,
-      { url, viewport: { width, height: 900 }, setup: recordLayoutShifts },
+      { viewport: { width, height: 900 }, setup: recordLayoutShifts },
       async ({ page }) => {
-        await assertNoLayoutShift(page);
+        // A busy browser paints the host before it is complete, so start counting after that.
+        const release = await delayRequests(page, /\/tsunagu(\.[\w-]+)?\.js$/);
+        await page.goto(site().url + url, { waitUntil: 'commit' });
+        await page.waitForFunction(isParsedAndStyled);
+        await takeLayoutShifts(page);
+        release();
+        await ready(page);
+        const moved = await takeLayoutShifts(page);
+        // mdBook's own icons load late.
+        assert.deepEqual(
+          moved.filter(markup => !markup.includes('Font Awesome')),
+          [],
+        );
+
         const demo = lesson(page, 'tsunagu-demo');
         await demo.clickAction('reset');
         await demo.clickOnNode('node-a', 'attach');
@@ -141,17 +156,15 @@ test(
   },
 );
 
-test('works in the VitePress dev server', { allowedErrors: /\b404\b/ }, async ({ page }) => {
+test('works in the VitePress dev server', { allowedErrors: /\b404\b/ }, async ({ page, t }) => {
   const server = await createServer(repoPath('tests/hosts/vitepress/docs'), { port: 0 });
-  try {
-    await server.listen();
-    await page.goto(`${server.resolvedUrls.local[0]}parts/volumes`);
-    await ready(page);
-    await lesson(page).clickOnNode('node-b', 'attach');
-    assert.equal(await lesson(page).outcome(), 'attached-elsewhere');
-  } finally {
-    await server.close();
-  }
+  // The server must outlive the page, whose attempts to reconnect would count as errors.
+  t.after(() => server.close());
+  await server.listen();
+  await page.goto(`${server.resolvedUrls.local[0]}parts/volumes`);
+  await ready(page);
+  await lesson(page).clickOnNode('node-b', 'attach');
+  assert.equal(await lesson(page).outcome(), 'attached-elsewhere');
 });
 
 for (const [resource, pattern] of [
@@ -215,7 +228,8 @@ for (const [lang, theme] of [
   );
 }
 
-nodeTest('a figure downloads at most 350 kB with Brotli', () => {
+// Only a full run has optimized modules.
+nodeTest('a figure downloads at most 350 kB with Brotli', { skip: !isFullRun }, () => {
   const BUDGET = 350_000;
   for (const bundle of new Set(bundleOf.values())) {
     const files = [

@@ -5,13 +5,7 @@ import { lesson, test } from './harness.mjs';
 
 const figureNamed = (page, slug) => page.locator(`[data-lesson="${slug}"]`);
 const outcome = figure => figure.getAttribute('data-outcome');
-
-/** Presses a key, and waits until Yew has rendered the result. */
-async function press(page, key) {
-  await page.keyboard.press(key);
-  await page.evaluate(() => window.rendered());
-}
-
+const press = (page, key) => page.keyboard.press(key);
 const hasFocus = control =>
   control.evaluateAll(elements => elements.includes(document.activeElement));
 
@@ -146,9 +140,9 @@ test(
     const site = quorum.locator('[data-domain="site-a"]');
     await tabTo(site);
     await press(page, 'Space');
-    assert.equal(await memberStates(page, quorum), 'down writes writes');
+    assert.equal(await memberStates(quorum), 'down writes writes');
     await press(page, 'Enter');
-    assert.equal(await memberStates(page, quorum), 'writes writes writes');
+    assert.equal(await memberStates(quorum), 'writes writes writes');
     assert.ok(await hasFocus(site), 'the focus is kept');
 
     await tabTo(figureNamed(page, 'partition').locator('[data-member="m3"]'));

@@ -20,7 +20,7 @@ const problemsWhileFollowingHints = async () => {
       const { left, top, width, height } = suggested.getBoundingClientRect();
       const hit = document.elementFromPoint(left + width / 2, top + height / 2);
       hit.closest('button, input, label').click();
-      await window.rendered();
+      await new Promise(resolve => setTimeout(resolve));
     }
   }
   for (const cell of document.querySelectorAll('.article td'))
@@ -136,12 +136,15 @@ test(
 test(
   'nothing is animated before a click, and animations end within 500 ms',
   { url: '/page/?lang=ja' },
-  async ({ page }) => {
+  async ({ page, context }) => {
     const animationEndTimes = () =>
       page.evaluate(() =>
         document.getAnimations().map(animation => animation.effect.getComputedTiming().endTime),
       );
     assert.deepEqual(await animationEndTimes(), []);
+    // Pause the animations, so that none can end before it is measured.
+    const devTools = await context.newCDPSession(page);
+    await devTools.send('Animation.setPlaybackRate', { playbackRate: 0 });
     await runActions(lesson(page), 'unmount-all, detach');
     const times = await animationEndTimes();
     assert.ok(times.length > 0, 'the volume is animated');
@@ -202,7 +205,7 @@ test(
         // The states of the three etcd members after failing the site, and after restoring it.
         for (const expected of ['down down stale', 'writes writes writes']) {
           await site.click({ position: { x: x * width, y: y * height } });
-          assert.equal(await memberStates(page, figure), expected, `at ${x}, ${y}`);
+          assert.equal(await memberStates(figure), expected, `at ${x}, ${y}`);
         }
       }
 

@@ -33,7 +33,7 @@ async function startLineInSpec(page) {
 
 async function assertNoFinding(page) {
   assert.equal((await page.evaluate(readDiagnosis)).object, 'manifests');
-  assert.equal(await page.locator('.deadlock, .fixes, [data-action="link"]').count(), 0);
+  assert.equal(await page.locator('.deadlock, .fixes').count(), 0);
   assert.match(await page.locator('.assumptions').innerText(), /No cluster was specified/);
 }
 
@@ -49,7 +49,7 @@ test('a finding shows its rule, lines and fix, and can be copied', why, async ({
   const fixes = await page.locator('.fixes > li').allInnerTexts();
   assert.equal(fixes.length, 2);
   assert.match(fixes[0], /Cost: .*downtime[^]*type: Recreate/);
-  const unsupported = '.playback, .diagnosis a, [data-action="link"], [data-action="copy-link"]';
+  const unsupported = '.playback, .diagnosis a, [data-action="copy-link"]';
   assert.equal(await page.locator(unsupported).count(), 0);
 
   await page.locator('.fixes [data-action="copy-command"]').first().click();
@@ -70,7 +70,6 @@ test('the figure shows the deadlock with the pasted names', why, async ({ page }
   const requestCount = site().requests.length;
   await paste(page, manifests);
   const expectState = async (outcome, pods) => {
-    await page.evaluate(() => window.rendered());
     assert.equal(await figure(page).getAttribute('data-outcome'), outcome);
     assert.deepEqual(await figure(page).locator('[data-pod] b').allInnerTexts(), pods);
     assert.equal(await figure(page).locator('.disk').getAttribute('aria-label'), 'uploads');

@@ -1,7 +1,15 @@
 // The standalone page: prerendered HTML, languages, themes and URLs.
 import assert from 'node:assert/strict';
 import { assertFitsViewport } from './accessibility.mjs';
-import { delayRequests, lesson, ready, site, test, recordLayoutShifts } from './harness.mjs';
+import {
+  delayRequests,
+  lesson,
+  ready,
+  site,
+  takeLayoutShifts,
+  test,
+  recordLayoutShifts,
+} from './harness.mjs';
 
 const japanesePage = { url: '/page/?lang=ja&theme=light' };
 const japanese = /[ぁ-ん]/;
@@ -15,7 +23,7 @@ for (const [locale, width] of [
     { url: '/page/', locale, viewport: { width, height: 900 }, setup: recordLayoutShifts },
     async ({ page }) => {
       assert.equal(japanese.test(await lesson(page).verdict()), locale === 'ja-JP');
-      assert.deepEqual(await page.evaluate(() => window.shifts), []);
+      assert.deepEqual(await takeLayoutShifts(page), []);
       await assertFitsViewport(page);
     },
   );
@@ -37,27 +45,29 @@ test(
   },
 );
 
-test(
-  'a route that needs the wasm shows a loading message',
-  {
-    url: '/page/?lang=en#why',
-    wait: false,
-    setup: ({ page }) =>
-      page.addInitScript(() => {
-        WebAssembly.instantiateStreaming = () => new Promise(() => {});
-      }),
-  },
-  async ({ page }) => {
-    assert.match(await page.locator('body').innerText(), /^Tsunagu\s+Loading…$/);
-  },
-);
+for (const url of ['/page/?lang=en#quorum', '/page/why.html?lang=en']) {
+  test(
+    `${url} shows a loading message until the wasm has loaded`,
+    {
+      url,
+      wait: false,
+      setup: ({ page }) =>
+        page.addInitScript(() => {
+          WebAssembly.instantiateStreaming = () => new Promise(() => {});
+        }),
+    },
+    async ({ page }) => {
+      assert.match(await page.locator('body').innerText(), /^Tsunagu\s+Loading…$/);
+    },
+  );
+}
 
 for (const [tag, lang] of [
   ['en-US', 'en'],
   ['fr', 'ja'],
 ]) {
   test(`?lang=${tag} shows only one language before the wasm has loaded`, {}, async ({ page }) => {
-    const release = await delayRequests(page, /tsunagu-web.*\.wasm$/);
+    const release = await delayRequests(page, /tsunagu-site.*\.wasm$/);
     await page.goto(`${site().url}/page/?lang=${tag}`, { waitUntil: 'commit' });
     const verdicts = page.locator('[data-role="verdict"]');
     await verdicts.nth(1).waitFor({ state: 'attached' });
@@ -71,8 +81,8 @@ test(
   'clicks before the wasm has loaded are marked and then replayed in order',
   {},
   async ({ page }) => {
-    const release = await delayRequests(page, /tsunagu-web.*\.wasm$/);
-    await page.goto(`${site().url}/page/?lang=en`, { waitUntil: 'commit' });
+    const release = await delayRequests(page, /tsunagu-site.*\.wasm$/);
+    await page.goto(`${site().url}/page/?lang=en`, { waitUntil: 'domcontentloaded' });
     const demo = lesson(page, '[lang="en"]:not(html)');
     await demo.choose('mode', 'ReadWriteMany');
     await demo.clickOnNode('node-b', 'attach');
@@ -106,7 +116,7 @@ test(
         // A link is either `#<name>` or a permalink of the form `#<version>.<slug>.<body>`.
         const [name, slug] = href.slice(1).split('.');
         if (!slug) {
-          await page.locator(name === 'why' ? '#why-field' : `[data-lesson="${name}"]`).waitFor();
+          await page.locator(`[data-lesson="${name}"]`).waitFor();
           continue;
         }
         const restored = page.locator(`[data-permalink="${href.slice(1)}"]`);
@@ -130,7 +140,7 @@ test(
 
 test(
   'switching the language keeps the lesson state and is remembered',
-  { url: '/page/' },
+  { url: '/page/?lang=ja' },
   async ({ page }) => {
     const demo = lesson(page);
     await demo.clickOnNode('node-b', 'attach');
@@ -238,14 +248,13 @@ test('makes no third-party requests', japanesePage, async ({ page }) => {
 });
 
 test(
-  'a lesson links to its kubectl output and the diagnosis',
+  'a lesson links to its kubectl output and the diagnosis, and the back button restores its state',
   { url: '/page/?lang=en', locale: 'en' },
   async ({ page }) => {
     const demo = lesson(page);
     await demo.clickOnNode('node-b', 'attach');
     assert.equal(await demo.outcome(), 'attached-elsewhere');
     await demo.clickAction('terminal');
-    await demo.root.waitFor({ state: 'hidden' });
     assert.match(
       await page.locator('#why-field').inputValue(),
       /Multi-Attach error for volume "pv-1"/,
@@ -255,8 +264,21 @@ test(
       /web-2 is waiting for a volume that is in use by Pod web-1 on node-a/,
     );
     await page.goBack();
+    const navigation = () => performance.getEntriesByType('navigation')[0].type;
+    assert.equal(await page.evaluate(navigation), 'back_forward', 'the page was loaded again');
     await page.locator('[data-lesson="volumes"][data-outcome="attached-elsewhere"]').waitFor();
     assert.match(await demo.find('[data-role="hint"]').innerText(), /second pod/);
+  },
+);
+
+test(
+  'the lessons work offline once loaded',
+  { url: '/page/?lang=en' },
+  async ({ page, context }) => {
+    await context.setOffline(true);
+    await page.locator('.lessons a[href="#blackout"]').click();
+    await page.locator('[data-domain="hv-a"]').click();
+    await page.locator('[data-lesson="blackout"]:not([data-outcome="ok"])').waitFor();
   },
 );
 
@@ -275,16 +297,18 @@ test(
   },
 );
 
-test(
-  'a notice appears if the wasm cannot be downloaded',
-  {
-    url: '/page/?lang=en',
-    wait: false,
-    allowedErrors: /wasm|fetch|ERR_FAILED/i,
-    setup: ({ page }) => page.route(/\.wasm$/, route => route.abort()),
-  },
-  ({ page }) => page.getByRole('alert').getByText('could not be loaded').waitFor(),
-);
+for (const url of ['/page/?lang=en', '/page/why.html?lang=en']) {
+  test(
+    `${url} shows a notice if the wasm cannot be downloaded`,
+    {
+      url,
+      wait: false,
+      allowedErrors: /wasm|fetch|ERR_FAILED/i,
+      setup: ({ page }) => page.route(/\.wasm$/, route => route.abort()),
+    },
+    ({ page }) => page.getByRole('alert').getByText('could not be loaded').waitFor(),
+  );
+}
 
 test('a figure opts out of automatic page translation', japanesePage, async ({ page }) => {
   assert.equal(

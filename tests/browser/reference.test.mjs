@@ -6,7 +6,7 @@ import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import nodeTest from 'node:test';
 import { assertAccessible, assertFitsViewport } from './accessibility.mjs';
 import { knownError, paste, why } from './diagnosis.mjs';
-import { cliPath, ready, repoPath, site, test } from './harness.mjs';
+import { cliPath, repoPath, site, test } from './harness.mjs';
 
 const rules = JSON.parse(
   execFileSync(cliPath, ['explain', '--json', '--lang', 'en'], { maxBuffer: Infinity }),
@@ -52,18 +52,6 @@ test('a pasted error leads to its rule, and from there to the index', why, async
   await tab.getByText('Errors shown: 1', { exact: true }).waitFor();
 });
 
-test('a link reproduces the diagnosis of a single log line', why, async ({ page }) => {
-  await paste(page, knownError);
-  await page.locator('[data-action="link"]').click();
-  await page.locator('[data-action="copy-link"]').click();
-  await page.locator('[data-action="copy-link"]').getByText('Copied').waitFor();
-  const link = await page.evaluate(() => navigator.clipboard.readText());
-  assert.doesNotMatch(link, /fileserver/);
-  const tab = await page.context().newPage();
-  await tab.goto(link);
-  assert.equal(await tab.locator('.rule-id code').innerText(), nfs.rule);
-});
-
 test(
   'the language and the theme carry over between the site and the reference',
   { url: '/page/', locale: 'en' },
@@ -76,7 +64,6 @@ test(
     await page.getByRole('link', { name: '日本語' }).click();
     await page.waitForURL(`**/page/errors/ja/${nfs.rule}.html`);
     await page.getByRole('link', { name: '診断', exact: true }).click();
-    await ready(page);
     await page.locator('#why-field').waitFor();
     assert.equal(await root.getAttribute('lang'), 'ja');
     assert.equal(await root.getAttribute('data-theme'), 'dark');

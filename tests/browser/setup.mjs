@@ -16,6 +16,11 @@ export const isFullRun = process.env.TSUNAGU_FULL === '1';
 export const sample = (cases, stride) =>
   cases.filter((_, index) => isFullRun || index % stride === 0);
 
+// These limits only end a test that hangs. They are generous, because the modules may be
+// unoptimized and CI runs other checks on the same cores.
+export const ACTION_TIMEOUT_MS = 3 * 60_000;
+export const TEST_TIMEOUT_MS = 15 * 60_000;
+
 export const cliPath = binaryPath('tsunagu');
 
 const flags =
@@ -59,6 +64,18 @@ export const mounts = [
   { at: '/', from: pages },
 ];
 
+/**
+ * Runs in the page. Makes the result of every event visible to the next command of a test.
+ *
+ * Yew renders in a microtask. Once `Date.now()` has advanced by 16 ms, as on a busy machine, it
+ * postpones the rest of its work, including that of later events, to a timer. This clock is too slow
+ * for that. It still advances, because Vue ignores events that are not newer than their listener.
+ */
+export const renderWithoutYielding = () => {
+  let now = Date.now();
+  Date.now = () => (now += 0.001);
+};
+
 /** Waits until Yew has replaced the identical-looking prerendered markup. */
 export const ready = scope =>
   scope
@@ -91,4 +108,11 @@ export const recordLayoutShifts = ({ page }) =>
       );
       window.shifts.push(...ours.map(node => node.outerHTML?.slice(0, 80) ?? node.textContent));
     }).observe({ type: 'layout-shift', buffered: true });
+  });
+
+/** Waits until the current layout has been painted, then returns and clears the recorded shifts. */
+export const takeLayoutShifts = page =>
+  page.evaluate(async () => {
+    for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
+    return window.shifts.splice(0);
   });

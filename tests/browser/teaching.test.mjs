@@ -28,7 +28,7 @@ function control(figure, path) {
 
 test(
   'docs/teaching.md',
-  { url: '/page/?lang=en#why', reducedMotion: 'reduce', timeout: 600_000 },
+  { url: '/page/?lang=en', reducedMotion: 'reduce' },
   async ({ page, t }) => {
     for (const slug of selectedFigures) {
       await t.test(`${slug} shows the ideas that docs/teaching.md lists`, async () => {
@@ -38,7 +38,6 @@ test(
         for (const { idea, clicks, texts } of ideas) {
           await openFigure(page, slug);
           for (const path of clicks) await control(figure, path).click();
-          await page.evaluate(() => window.rendered());
           const shown = (await figure.innerText()).replace(/\s+/g, ' ');
           assert.ok(texts.length > 0, `${idea}: the row has no result`);
           for (const text of texts)

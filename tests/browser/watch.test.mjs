@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { assertAccessible } from './accessibility.mjs';
 import { knownError } from './diagnosis.mjs';
-import { repoPath, launch, cliPath } from './setup.mjs';
+import { ACTION_TIMEOUT_MS, cliPath, isFullRun, launch, repoPath } from './setup.mjs';
 
 const browser = await launch();
 after(() => browser.close());
@@ -23,6 +23,7 @@ async function open(t, lang = 'en', context = {}, recording = shop) {
   const address = String(await once(server.stdout, 'data')).trim();
   const page = await browser.newPage({ reducedMotion: 'reduce', ...context });
   t.after(() => page.close());
+  page.setDefaultTimeout(ACTION_TIMEOUT_MS);
   await page.goto(address);
   return { server, address, page };
 }
@@ -95,7 +96,8 @@ test('the slider rewinds, the recording downloads unchanged, and a stopped serve
   await page.locator('#stopped').waitFor();
 });
 
-test('a suspended server is reported until it resumes', async t => {
+// This waits for a real timeout of the page.
+test('a suspended server is reported until it resumes', { skip: !isFullRun }, async t => {
   const { page, server } = await open(t);
   t.after(() => server.kill('SIGKILL'));
   const status = page.locator('[data-action="live"]');

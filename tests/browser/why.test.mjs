@@ -22,16 +22,19 @@ const copied = async (page, name) => {
   return page.evaluate(() => navigator.clipboard.readText());
 };
 
-test(
-  'every fixture gets the same diagnosis as in the CLI',
-  { ...why, timeout: 400_000 },
-  async ({ page }) => {
-    const all = cases();
-    assert.ok(all.length > 200);
-    for (const { name, text } of sample(all, 3))
-      assert.deepEqual(await page.evaluate(readDiagnosis, text), diagnoseWithCli(text, 'en'), name);
-  },
-);
+/** Clicks an element, and returns the tab that this opens. */
+const openTab = async element => {
+  const context = element.page().context();
+  const [tab] = await Promise.all([context.waitForEvent('page'), element.click()]);
+  return tab;
+};
+
+test('every fixture gets the same diagnosis as in the CLI', why, async ({ page }) => {
+  const all = cases();
+  assert.ok(all.length > 200);
+  for (const { name, text } of sample(all, 3))
+    assert.deepEqual(await page.evaluate(readDiagnosis, text), diagnoseWithCli(text, 'en'), name);
+});
 
 test(
   'pastes accumulate wherever the focus is, and the diagnosis updates while typing',
@@ -150,52 +153,20 @@ test(
   },
 );
 
-test(
-  'a diagnosis can be copied as Markdown or as a link, optionally anonymized',
-  why,
-  async ({ page, context }) => {
-    const diagnosis = await paste(page, `${nodeNotReady}\npassword: hunter2\n`);
-    assert.match(
-      await copied(page, 'copy-markdown'),
-      /^\*\*Pod web-.*\n\n1\. [^]*```sh\n  storage=[^`]*\n  kubectl taint nodes node-d /,
-    );
-    await action(page, 'link').click();
-    const named = await copied(page, 'copy-link');
-    await page.getByLabel('Replace names').check();
-    const replaced = await copied(page, 'copy-link');
-    assert.doesNotMatch(named, /hunter2|10\.244/);
-    assert.doesNotMatch(replaced, /hunter2|web|shop|node-d|bcd557559|961c3324/);
-    const follow = async link => {
-      const other = await context.newPage();
-      await other.goto(link);
-      return other.evaluate(readDiagnosis);
-    };
-    assert.deepEqual(await follow(named), diagnosis);
-    const other = await follow(replaced);
-    assert.deepEqual(
-      [other.cause, other.resolution, other.fixes.length],
-      [diagnosis.cause, diagnosis.resolution, diagnosis.fixes.length],
-    );
-  },
-);
+test('a diagnosis can be copied as Markdown', why, async ({ page }) => {
+  await paste(page, nodeNotReady);
+  assert.match(
+    await copied(page, 'copy-markdown'),
+    /^\*\*Pod web-.*\n\n1\. [^]*```sh\n  storage=[^`]*\n  kubectl taint nodes node-d /,
+  );
+});
 
 test(
-  'a truncated or modified link shows an error and no diagnosis',
-  why,
-  async ({ page, context }) => {
-    await paste(page, nodeNotReady);
-    await action(page, 'link').click();
-    const link = await copied(page, 'copy-link');
-    for (const damaged of [
-      link.slice(0, -1),
-      link.slice(0, link.length / 2),
-      link.replace('node-d', 'node-e'),
-    ]) {
-      const other = await context.newPage();
-      await other.goto(damaged);
-      assert.match(await other.getByRole('alert').innerText(), /truncated or corrupted/);
-      assert.equal(await field(other).inputValue(), '');
-    }
+  'a corrupted link from a figure shows an error and no diagnosis',
+  { ...why, url: `${why.url}#v1.volumes.zzzz.000000` },
+  async ({ page }) => {
+    assert.match(await page.getByRole('alert').innerText(), /truncated or corrupted/);
+    assert.equal(await field(page).inputValue(), '');
   },
 );
 
@@ -234,14 +205,13 @@ test(
 );
 
 test(
-  'an example focuses its diagnosis, and is restored on returning from its lesson',
+  'an example focuses its diagnosis, and stays open when its lesson is opened',
   why,
   async ({ page }) => {
     await page.getByRole('button', { name: 'etcd has no leader' }).press('Enter');
     await page.locator('.diagnoses:focus .diagnosis').waitFor();
-    await action(page, 'lesson').click();
-    await page.locator('[data-lesson="quorum"]').waitFor();
-    await page.goBack();
+    const lesson = await openTab(action(page, 'lesson'));
+    await lesson.locator('[data-lesson="quorum"]').waitFor();
     await page.locator('[data-cause="quorum-lost"]').waitFor();
     assert.equal(await field(page).inputValue(), example('etcd-no-leader'));
   },
@@ -257,16 +227,16 @@ test(
       )
       .join('');
     await paste(page, list);
-    await action(page, 'lesson').click();
-    await page.locator('[data-lesson="quorum"]').waitFor();
-    await page.goBack();
+    const lesson = await openTab(action(page, 'lesson'));
+    await lesson.locator('[data-lesson="quorum"]').waitFor();
     await page.locator('.members [data-member="cp-1"]').waitFor();
     assert.equal(await page.locator('.members .crown').count(), 0, 'the list reports no leader');
-    await page.locator('.members [data-member="cp-1"]').click();
-    await page.locator('[data-lesson="quorum"][data-writes="all"] [data-member="cp-2"]').click();
-    await action(page, 'terminal').click();
-    assert.equal((await page.evaluate(readDiagnosis)).cause, 'quorum-lost');
-    assert.deepEqual(await page.locator('.members [data-state="down"] b').allInnerTexts(), [
+    const tab = await openTab(page.locator('.members [data-member="cp-1"]'));
+    await tab.locator('[data-lesson="quorum"][data-writes="all"] [data-member="cp-2"]').click();
+    await action(tab, 'terminal').click();
+    await field(tab).waitFor();
+    assert.equal((await tab.evaluate(readDiagnosis)).cause, 'quorum-lost');
+    assert.deepEqual(await tab.locator('.members [data-state="down"] b').allInnerTexts(), [
       'cp-1',
       'cp-2',
     ]);
@@ -280,8 +250,7 @@ test(
     await paste(page, 'first');
     const before = site().requests.length;
     await paste(page, nodeNotReady);
-    await action(page, 'link').click();
-    await copied(page, 'copy-link');
+    await copied(page, 'copy-markdown');
     for (const scope of [page, page.workers()[0]])
       await scope.evaluate(trySend, `${site().url}/leak`);
     assert.deepEqual(site().requests.slice(before), []);
@@ -293,16 +262,21 @@ test(
 );
 
 test(
-  'works offline once loaded, even when starting from a lesson',
+  'the terminal view of a site outage is diagnosed as lost quorum',
   { ...why, url: '/page/#blackout' },
-  async ({ page, context }) => {
-    await page.waitForLoadState('networkidle');
-    await context.setOffline(true);
+  async ({ page }) => {
     await page.locator('[data-domain="hv-a"]').click();
     await action(page, 'terminal').click();
-    assert.equal((await page.evaluate(readDiagnosis)).cause, 'quorum-lost');
+    await page.locator('[data-cause="quorum-lost"]').waitFor();
   },
 );
+
+test('works offline once loaded', why, async ({ page, context }) => {
+  // The worker is started after the last download.
+  if (!page.workers().length) await page.waitForEvent('worker');
+  await context.setOffline(true);
+  assert.equal((await paste(page, example('etcd-no-leader'))).cause, 'quorum-lost');
+});
 
 test(
   'shows an error if the worker fails to load',
@@ -343,7 +317,6 @@ for (const [locale, colorScheme, width] of [
         await page
           .locator('[aria-expanded="false"]')
           .evaluateAll(all => all.forEach(element => element.click()));
-        await page.locator('.link pre').waitFor();
         await checkPage();
       }
     },
