@@ -6,7 +6,8 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 use std::sync::Arc;
-use tsunagu_i18n::{Lang, cluster as messages};
+use tsunagu_cluster_text as messages;
+use tsunagu_i18n::Lang;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::examples::{self, Failure, Fix, Outage, Workload};
 use tsunagu_model::cluster::{

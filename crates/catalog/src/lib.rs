@@ -13,6 +13,7 @@ mod pattern;
 mod rule;
 #[cfg(test)]
 mod tests;
+pub mod text;
 #[cfg(test)]
 mod validate;
 

@@ -25,6 +25,7 @@ mod report;
 mod run;
 mod scenario;
 mod symptoms;
+pub mod text;
 
 pub use report::{
     Certainty, CheckReport, CheckRule, Edit, Finding, IGNORE_ANNOTATION, Location, NotChecked,

@@ -9,11 +9,12 @@ use crate::wrap;
 use console::Term;
 use serde::Serialize;
 use std::fmt::Write;
+use tsunagu_catalog::text::{self as reference, Label};
 use tsunagu_catalog::{Confidence, Operation, Persistence, Rule, catalog};
 use tsunagu_check::CheckRule;
-use tsunagu_i18n::reference::{self, Label};
-use tsunagu_i18n::{Lang, why};
+use tsunagu_i18n::Lang;
 use tsunagu_why::LocalizedConfirmation;
+use tsunagu_why::text as why;
 
 /// A rule in one language. This is also the format of `--json`.
 #[derive(Serialize)]
@@ -111,8 +112,8 @@ fn unknown_rule(id: &str) -> InputError {
 fn render_entry(entry: &Entry, lang: Lang) -> String {
     let Entry { rule, summary, .. } = entry;
     let mut text = format!("{BOLD}{summary}{BOLD:#}  {DIM}[{rule}]{DIM:#}\n");
-    let operation = reference::operation(entry.operation.into(), lang);
-    let persistence = reference::persistence(entry.persistence.into(), lang);
+    let operation = reference::operation(entry.operation, lang);
+    let persistence = reference::persistence(entry.persistence, lang);
     for (label, value) in [
         (Label::Driver, entry.driver_name),
         (Label::Operation, operation),

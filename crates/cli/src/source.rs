@@ -7,8 +7,9 @@ use crate::suggest::{similar_name, with_hint};
 use std::fmt::Display;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
-use tsunagu_i18n::{Lang, watch as messages};
+use tsunagu_i18n::Lang;
 use tsunagu_kubectl::ObservedState;
+use tsunagu_live::text as messages;
 use tsunagu_live::{Cluster, Reading, Recording, Source};
 
 /// The progress message while objects are requested.

@@ -16,8 +16,9 @@ use tokio::sync::{Mutex, oneshot};
 use tokio::task::spawn_blocking;
 use tokio::time::{Instant, sleep, timeout};
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::watch::{self as messages, Label};
+use tsunagu_live::text as messages;
 use tsunagu_live::{Cluster, Connection, Recording, Session, Transition, TransitionKind};
+use tsunagu_watch::text::Label;
 use tsunagu_watch::{Server, format_time};
 
 /// How often `--save` writes the recording.

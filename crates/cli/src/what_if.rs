@@ -8,9 +8,9 @@ use crate::suggest::{did_you_mean, reference, similar_name, with_hint};
 use crate::{progress, source, wrap};
 use std::fmt::Write;
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::watch::{Label, more_pods, namespaces_in_input};
 use tsunagu_kubectl::ObservedState;
 use tsunagu_kubectl::observed::Kind;
+use tsunagu_what_if::text::{Label, more_pods, namespaces_in_input};
 use tsunagu_what_if::{Action, DrainOptions, PodOutcome, RunOutcome, Verdict};
 
 /// The maximum number of pods listed per outcome in the text output. The loss of a zone can affect

@@ -114,7 +114,7 @@ async fn diagnose_cluster(
     }
 
     if diagnoses.items.is_empty() {
-        let _ = writeln!(stderr, "{}", tsunagu_i18n::watch::empty(namespace, lang));
+        let _ = writeln!(stderr, "{}", tsunagu_live::text::empty(namespace, lang));
     }
     let stdout = if diagnoses.items.is_empty() && !args.output.is_json() {
         String::new()

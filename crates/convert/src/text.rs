@@ -215,7 +215,7 @@ pub fn describe_blocker(world: &World, blocker: &Blocker) -> Text {
         resolution: Resolution::WithNext,
         ..blocker.clone()
     };
-    let describe = |lang| tsunagu_i18n::cluster::blocker(world, &untimed, lang);
+    let describe = |lang| tsunagu_cluster_text::blocker(world, &untimed, lang);
     Text::new(describe(Lang::Ja), describe(Lang::En))
 }
 

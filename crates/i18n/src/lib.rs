@@ -1,52 +1,30 @@
-//! Japanese and English messages for every event, rejection, rule, status and label.
+//! The display languages, and the means to write a text in both.
 //!
-//! Each message is defined in both languages side by side, and every event, rejection and rule is
-//! mapped to a message, so a missing translation is a compile error.
+//! The texts themselves are in the crates whose code they describe. [`texts!`] defines each in both
+//! languages side by side, so that a missing translation is a compile error.
 //!
 //! ```
-//! use tsunagu_i18n::{Lang, volume};
-//! use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings, UserAction};
+//! use tsunagu_i18n::{Lang, template, texts};
 //!
-//! let actions = [UserAction::Attach(NODE_A), UserAction::Attach(NODE_B)];
-//! let timeline = UserAction::replay(Settings::default(), actions);
-//! let step = timeline.last().expect("two steps were applied");
-//! let rejection = step.rejection().expect("the volume is attached to node-a");
-//! assert_eq!(
-//!     volume::rejection(timeline.now(), rejection, Lang::En),
-//!     "pv-1 cannot be attached to node-b: it is attached to node-a, and ReadWriteOnce allows only one node."
-//! );
+//! texts! {
+//!     enum Text {
+//!         Attached: "{node} にアタッチした", "Attached to {node}";
+//!     }
+//! }
+//! let text = template::fill(Text::Attached.text(Lang::En), &[("node", "node-a")]);
+//! assert_eq!(text, "Attached to node-a");
 //! ```
+#![no_std]
 
-use strum::{IntoStaticStr, VariantArray};
-use tsunagu_model::variants;
+extern crate alloc;
 
-pub mod blackout;
-pub mod check;
-pub mod cluster;
-pub mod label;
-pub mod late_binding;
-pub mod node_death;
-pub mod quorum;
-pub mod reclaim;
-pub mod reference;
-pub mod rollout;
-pub mod rule_book;
-pub mod sandbox;
-pub mod volume;
-pub mod watch;
-pub mod why;
-
-mod link;
-mod template;
+pub mod template;
 mod texts;
-mod verdict;
 
-pub use label::{Label, SiteText};
-pub use link::{invalid_link, unknown_lesson};
-pub use verdict::Verdict;
+use strum::IntoStaticStr;
 
 /// A display language.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
 pub enum Lang {
     /// Japanese.
     #[strum(serialize = "ja")]
@@ -58,7 +36,7 @@ pub enum Lang {
 
 impl Lang {
     /// All supported languages.
-    pub const ALL: [Lang; 2] = variants();
+    pub const ALL: [Lang; 2] = [Lang::Ja, Lang::En];
 
     /// Parses a BCP 47 tag such as `en-GB`. Any primary subtag other than `en` selects Japanese.
     #[must_use]

@@ -3,12 +3,12 @@
 //! Messages are runtime templates rather than `format!` calls, so that a language adds only string
 //! data and no code. This reduces the download size of the first lesson by 3 kB.
 
-use crate::Lang;
-use crate::texts::texts;
+use crate::{Lang, texts};
+use alloc::string::{String, ToString};
 
 texts! {
     /// The text between the parts of a composed message.
-    pub(crate) enum Punctuation {
+    pub enum Punctuation {
         /// Separates two sentences.
         Space: "", " ";
         /// Separates two events on one line.
@@ -22,7 +22,7 @@ texts! {
 
 /// Replaces each `{name}` in the template with its value. A placeholder without a value is replaced
 /// by its name.
-pub(crate) fn fill(template: &str, values: &[(&str, &str)]) -> String {
+pub fn fill(template: &str, values: &[(&str, &str)]) -> String {
     let mut text = String::new();
     for (index, piece) in split(template, |ch| matches!(ch, '{' | '}')).enumerate() {
         // The pieces alternate between literal text and placeholder names.
@@ -47,8 +47,8 @@ pub(crate) fn split(text: &str, is_separator: fn(char) -> bool) -> impl Iterator
 const MAX_LISTED_EVENTS: usize = 6;
 
 /// Joins `count` events into one line. `describe` returns the text of the event at an index. Events
-/// beyond [`MAX_LISTED_EVENTS`] are summarized as a count, using the template `more`.
-pub(crate) fn join_events(
+/// beyond `MAX_LISTED_EVENTS` are summarized as a count, using the template `more`.
+pub fn join_events(
     count: usize,
     more: &str,
     lang: Lang,
@@ -69,7 +69,7 @@ pub(crate) fn join_events(
 }
 
 /// Joins names into a list such as `a, b and c`. In Japanese, the conjunction joins only a pair.
-pub(crate) fn list(names: &[&str], lang: Lang) -> String {
+pub fn list(names: &[&str], lang: Lang) -> String {
     let comma = Punctuation::Comma.text(lang);
     match names {
         [] | [_] => names.concat(),

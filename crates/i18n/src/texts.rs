@@ -4,6 +4,7 @@
 use crate::Lang;
 
 /// Defines an enum whose variants are texts: `Name: "日本語", "English";`.
+#[macro_export]
 macro_rules! texts {
     (
         $(#[$enum_attr:meta])*
@@ -33,7 +34,6 @@ macro_rules! texts {
         }
     };
 }
-pub(crate) use texts;
 
 const _: () = assert!(
     Lang::Ja as usize == 0 && Lang::En as usize == 1,

@@ -53,6 +53,7 @@ mod service;
 mod sessions;
 mod simulation;
 pub mod state;
+pub mod text;
 mod world;
 
 pub use advice::RunbookStep;

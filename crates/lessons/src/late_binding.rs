@@ -9,6 +9,7 @@ pub mod cold_start;
 pub mod latency;
 pub mod matrix;
 pub mod steps;
+pub mod text;
 pub mod warm_pool;
 
 use crate::permalink::{self, LinkError};

@@ -1,16 +1,21 @@
 //! The scenarios of the interactive lessons, built on the simulators in [`tsunagu_model`].
 //!
 //! Each module is named after a lesson. It defines the starting state, the actions that a reader
-//! can take, and how both are stored in a [`permalink`]. Text lives in `tsunagu-i18n` and
-//! rendering in `web`.
+//! can take, and how both are stored in a [`permalink`]. Its `text` module has the messages in
+//! both languages, and `web/figures` renders it.
 //!
 //! ```
-//! use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings, UserAction};
+//! use tsunagu_i18n::Lang;
+//! use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings, UserAction, text};
 //!
-//! // A ReadWriteOnce volume cannot be attached to a second node.
 //! let actions = [UserAction::Attach(NODE_A), UserAction::Attach(NODE_B)];
 //! let timeline = UserAction::replay(Settings::default(), actions);
-//! assert_eq!(timeline.last().map(|step| step.slug()), Some("attached-elsewhere"));
+//! let step = timeline.last().expect("two steps were applied");
+//! let rejection = step.rejection().expect("the volume is attached to node-a");
+//! assert_eq!(
+//!     text::rejection(timeline.now(), rejection, Lang::En),
+//!     "pv-1 cannot be attached to node-b: it is attached to node-a, and ReadWriteOnce allows only one node."
+//! );
 //! ```
 #![no_std]
 
@@ -25,3 +30,7 @@ pub mod reclaim;
 pub mod rollout;
 pub mod rule_book;
 pub mod volumes;
+
+mod verdict;
+
+pub use verdict::Verdict;

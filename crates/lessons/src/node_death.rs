@@ -1,6 +1,7 @@
 //! The `node-death` lesson: a node fails, and the reader guesses the downtime and compares fixes.
 
 pub mod simulation;
+pub mod text;
 pub mod trace;
 
 use crate::permalink::{self, LinkError};

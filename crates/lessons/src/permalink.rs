@@ -8,6 +8,8 @@
 //! Postcard identifies fields and enum variants by position. Renaming them or appending a variant
 //! keeps existing links valid. Any other change to a serialized type needs a new [`VERSION`].
 
+pub mod text;
+
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;

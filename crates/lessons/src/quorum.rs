@@ -9,6 +9,7 @@ pub mod partition;
 pub mod placement;
 mod plan;
 mod status;
+pub mod text;
 
 pub use examples::Preset;
 pub use plan::{Plan, SLUG};

@@ -1,6 +1,8 @@
 //! The scenario of the `reclaim` lesson: what happens to the data when a PVC is deleted and
 //! recreated.
 
+pub mod text;
+
 use crate::permalink::{self, LinkError};
 use alloc::string::String;
 use alloc::vec::Vec;

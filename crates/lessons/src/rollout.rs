@@ -10,6 +10,7 @@
 //! ```
 
 mod run;
+pub mod text;
 
 pub use run::{DEADLOCK_WAIT, Frame, Health, PodStatus, PodView, Run};
 pub use tsunagu_model::cluster::examples::ObjectNames;

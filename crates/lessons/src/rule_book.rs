@@ -1,6 +1,7 @@
 //! The `rule-book` lesson: the reader edits a PVC and sees which PersistentVolume it binds to.
 
 pub mod static_provisioning;
+pub mod text;
 
 use crate::permalink::{self, LinkError};
 use alloc::string::String;

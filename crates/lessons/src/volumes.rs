@@ -2,6 +2,7 @@
 
 mod demo;
 mod link;
+pub mod text;
 pub mod to_cluster;
 
 pub use demo::{NODE_A, NODE_B, Settings, UserAction, latest_claim};

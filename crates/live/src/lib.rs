@@ -15,6 +15,7 @@ mod object;
 mod recording;
 mod scope;
 mod session;
+pub mod text;
 mod transitions;
 mod watch;
 

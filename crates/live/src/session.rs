@@ -4,6 +4,7 @@ use crate::Time;
 use crate::cluster::Cluster;
 use crate::recording::Recording;
 use crate::scope::withhold_node_wide_fixes;
+use crate::text as messages;
 use crate::transitions::{Tracker, Transition, object_key};
 use crate::watch::{Update, Watch};
 use futures::future::join_all;
@@ -13,7 +14,7 @@ use std::time::Duration;
 use tokio::sync::{Notify, watch};
 use tokio::task::spawn_blocking;
 use tokio::time::{sleep, timeout};
-use tsunagu_i18n::{Lang, watch as messages};
+use tsunagu_i18n::Lang;
 use tsunagu_kubectl::ObservedState;
 use tsunagu_why::{LocalizedDiagnostic, NodeOverview};
 

@@ -7,7 +7,9 @@ mod gaps;
 mod report;
 mod simulation;
 mod target;
+pub mod text;
 
+use crate::text::Label;
 use report::Report;
 use serde::Serialize;
 use simulation::Simulation;
@@ -17,7 +19,6 @@ use tsunagu_convert::Index;
 use tsunagu_convert::coverage::Gap;
 use tsunagu_convert::text::{Text, localized};
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::watch::Label;
 use tsunagu_kubectl::observed::{Kind, ObservedState};
 
 /// An operation on a cluster, or a failure in it.
@@ -190,7 +191,7 @@ impl PodOutcome {
     #[must_use]
     pub fn timing_label(&self, lang: Lang) -> String {
         let label = match (self.run_outcome, self.within) {
-            (RunOutcome::Yes, Some([_, latest])) => return tsunagu_i18n::why::within(latest, lang),
+            (RunOutcome::Yes, Some([_, latest])) => return tsunagu_why::text::within(latest, lang),
             (RunOutcome::Yes, None) => Label::RunsEventually,
             (RunOutcome::Unknown, _) => Label::OutcomeUnknown,
             (RunOutcome::Maybe, _) => Label::RunsMaybe,

@@ -6,13 +6,13 @@ pub(crate) mod known_error;
 
 use crate::evidence::KnownError;
 use crate::simulation::Resolution;
+use crate::text::Label;
 use action::Action;
 use serde::{Deserialize, Serialize};
 use tsunagu_check::Finding;
 use tsunagu_convert::shell::{cluster_warning, is_safe};
 use tsunagu_convert::text::{Text, join_lines, localized};
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::why::Label;
 use tsunagu_kubectl::{Lines, ObservedState, placeholder};
 
 /// The `object` of a diagnostic about unapplied manifests as a whole.

@@ -22,6 +22,7 @@ mod quote;
 mod report;
 mod selection;
 mod simulation;
+pub mod text;
 mod triage;
 
 pub use diagnostic::{

@@ -1,6 +1,5 @@
 //! Tests that the diagnosis of a figure's terminal output agrees with the figure.
 
-use tsunagu_diagnose::Cause;
 use tsunagu_figures::terminal::output;
 use tsunagu_figures::{self as figures, TourStep};
 use tsunagu_lessons::late_binding::Scenario as _;
@@ -13,11 +12,12 @@ use tsunagu_lessons::{blackout, permalink, reclaim, rule_book};
 use tsunagu_model::quorum::Command;
 use tsunagu_model::time::TimingCase;
 use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
+use tsunagu_why::Cause;
 
 /// Returns the diagnosed cause for the state in a permalink code.
 fn cause(code: &str) -> Option<Cause> {
     let state = tsunagu_kubectl::read(&output(code).expect("the permalink should be valid")?);
-    let diagnostics = tsunagu_diagnose::diagnose_all(&state, tsunagu_i18n::Lang::En);
+    let diagnostics = tsunagu_why::diagnose_all(&state, tsunagu_i18n::Lang::En);
     assert_eq!(diagnostics.unparsed_lines, [], "{code}");
     diagnostics.items.first().map(|diagnostic| diagnostic.cause)
 }
@@ -129,7 +129,7 @@ fn fix_for_a_bare_pod_deletes_it_instead_of_scaling_down() {
         UserAction::Attach(NODE_B),
     ]);
     let state = tsunagu_kubectl::read(&expect_output(&code));
-    let diagnostics = tsunagu_diagnose::diagnose_all(&state, tsunagu_i18n::Lang::En);
+    let diagnostics = tsunagu_why::diagnose_all(&state, tsunagu_i18n::Lang::En);
     assert!(diagnostics.items[0].fixes[1].commands[0].contains("kubectl delete pod web-1 "));
 }
 

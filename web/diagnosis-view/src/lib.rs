@@ -4,10 +4,12 @@ mod playback;
 
 pub use playback::{TimelineView, pod_picture};
 
-use tsunagu_diagnose::{Certainty, Finding, LocalizedDiagnostic, LocalizedFix, Resolution};
-use tsunagu_i18n::why::{Label, within};
-use tsunagu_i18n::{Lang, reference};
+use tsunagu_catalog::text as reference;
+use tsunagu_check::{Certainty, Finding};
+use tsunagu_i18n::Lang;
 use tsunagu_ui::components::{Command, Icon, Shape};
+use tsunagu_why::text::{Label, within};
+use tsunagu_why::{LocalizedDiagnostic, LocalizedFix, Resolution};
 use yew::prelude::*;
 
 /// The CSS of a diagnosis and its input. Must follow [`tsunagu_ui::style::PAGE_STYLE`].

@@ -13,10 +13,10 @@ pub use runbook::Runbook;
 use crate::figure::{Figure, FigureProps, Frame, verdict_view};
 use diagram::Diagram;
 use reducer::{Action, Demo};
-use tsunagu_i18n::blackout::{self as messages, Hint, Label};
 use tsunagu_i18n::{Lang, Tone};
 use tsunagu_lessons::blackout::Example;
 use tsunagu_lessons::blackout::state::{self, LessonState, OutageDuration, Scenario, UserAction};
+use tsunagu_lessons::blackout::text::{self as messages, Hint, Label};
 use tsunagu_ui::components::{Choice, ChoiceOption, Guide};
 use yew::prelude::*;
 

@@ -17,7 +17,8 @@ pub(crate) use replay::{Replay, ReplayDemo};
 pub(crate) use settings::{SettingChoices, SettingOption};
 
 use serde::Serialize;
-use tsunagu_i18n::{Lang, invalid_link, unknown_lesson};
+use tsunagu_i18n::Lang;
+use tsunagu_lessons::permalink::text::{invalid_link, unknown_lesson};
 use tsunagu_lessons::permalink::{self, LinkError};
 use yew::prelude::*;
 

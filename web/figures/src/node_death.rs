@@ -20,7 +20,7 @@ use picture::Picture;
 use quiz::Quiz;
 use reducer::{Action, Demo};
 use settings::{DelaySlider, SettingsPanel};
-use tsunagu_i18n::node_death::{self as messages, Hint, Label};
+use tsunagu_lessons::node_death::text::{self as messages, Hint, Label};
 use tsunagu_lessons::node_death::{self, LessonState};
 use tsunagu_ui::components::{Command, Guide};
 use yew::prelude::*;

@@ -12,9 +12,9 @@ pub use tour::testing::tour_steps;
 use crate::figure::{Figure, FigureProps, Frame, verdict_view};
 use reducer::{Action, Demo};
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::rollout::{self as messages, Hint, Label};
-use tsunagu_kubectl::print::multi_attach_message;
+use tsunagu_lessons::rollout::text::{self as messages, Hint, Label};
 use tsunagu_lessons::rollout::{self, LessonState, ObjectNames, Setup};
+use tsunagu_printer::multi_attach_message;
 use tsunagu_ui::components::{Choice, ChoiceOption, Guide};
 use yew::prelude::*;
 

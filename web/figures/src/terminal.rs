@@ -4,7 +4,6 @@
 //! it.
 
 use std::fmt::Write;
-use tsunagu_kubectl::print::Kubectl;
 use tsunagu_lessons::late_binding::Scenario;
 use tsunagu_lessons::late_binding::steps::GuideRun;
 use tsunagu_lessons::permalink::{self, LinkError};
@@ -17,6 +16,7 @@ use tsunagu_model::cluster::{Command, Event, World};
 use tsunagu_model::names::Name;
 use tsunagu_model::sandbox::{self, ContainerState};
 use tsunagu_model::time::{Millis, TimingCase};
+use tsunagu_printer::Kubectl;
 
 /// Returns the terminal output for the state in a permalink code.
 ///

@@ -15,8 +15,8 @@ use log::use_log;
 use picture::Picture;
 use reducer::{Action, Demo};
 use settings::SettingsPanel;
-use tsunagu_i18n::volume::{Hint, Label};
 use tsunagu_lessons::volumes;
+use tsunagu_lessons::volumes::text::{Hint, Label};
 use tsunagu_ui::components::{Guide, Log, Toolbar};
 use yew::prelude::*;
 

@@ -1,7 +1,8 @@
 //! What the lessons and the diagnosis page share: the header, the language and the theme.
 
+use crate::SiteText;
 use gloo::utils::{document, document_element, head, window};
-use tsunagu_i18n::{Lang, SiteText};
+use tsunagu_i18n::Lang;
 use tsunagu_ui::components::Brand;
 use tsunagu_ui::replace_url;
 use web_sys::Url;

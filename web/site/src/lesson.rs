@@ -10,8 +10,9 @@
 //! | `<!-- next -->` | The link to the next lesson. The reference material follows it |
 //! | `<!-- rules -->` | The table of [`Lesson::rules`] |
 
+use crate::SiteText;
 use tsunagu_figures::figure::{Figure, FigureView};
-use tsunagu_i18n::{Lang, SiteText};
+use tsunagu_i18n::Lang;
 use tsunagu_model::Source;
 use yew::prelude::*;
 

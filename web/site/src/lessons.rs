@@ -1,11 +1,12 @@
 //! The lessons of the site.
 
+use crate::SiteText;
 use crate::lesson::{Lesson, RuleRow, Table};
 use tsunagu_figures::blackout::{self, Runbook};
 use tsunagu_figures::figure::Figure;
 use tsunagu_figures::node_death::{self, Combinations};
 use tsunagu_figures::{late_binding, quorum, reclaim, rollout, rule_book, volumes};
-use tsunagu_i18n::{Lang, SiteText};
+use tsunagu_i18n::Lang;
 use tsunagu_lessons::node_death::trace::WAIT_RULES;
 use tsunagu_lessons::rule_book::static_provisioning::{Preference, RULES};
 use tsunagu_model::cluster::Rule;
@@ -51,7 +52,10 @@ pub const LESSONS: &[Lesson] = &[
         figures: &[volumes::FIGURE],
         thumbnail: include_str!("../thumbnails/volumes.svg"),
         question: SiteText::VolumesQuestion,
-        rules: rules!(tsunagu_model::volume::Rule::ALL, tsunagu_i18n::volume::rule),
+        rules: rules!(
+            tsunagu_model::volume::Rule::ALL,
+            tsunagu_lessons::volumes::text::rule
+        ),
         tables: &[],
     },
     Lesson {
@@ -66,7 +70,7 @@ pub const LESSONS: &[Lesson] = &[
                 Rule::StillDesired,
                 Rule::RolloutWaiting
             ],
-            tsunagu_i18n::cluster::rule
+            tsunagu_cluster_text::rule
         ),
         tables: &[Table {
             name: "comparison",
@@ -79,7 +83,7 @@ pub const LESSONS: &[Lesson] = &[
         figures: &[node_death::FIGURE],
         thumbnail: include_str!("../thumbnails/node-death.svg"),
         question: SiteText::NodeDeathQuestion,
-        rules: rules!(&WAIT_RULES, tsunagu_i18n::cluster::rule),
+        rules: rules!(&WAIT_RULES, tsunagu_cluster_text::rule),
         tables: &[Table {
             name: "combinations",
             view: |lang| html! { <Combinations {lang} /> },
@@ -106,7 +110,7 @@ pub const LESSONS: &[Lesson] = &[
                 Rule::VolumeBound,
                 Rule::VolumeAlreadyBound
             ],
-            tsunagu_i18n::cluster::rule
+            tsunagu_cluster_text::rule
         ),
         tables: &[],
     },
@@ -122,7 +126,7 @@ pub const LESSONS: &[Lesson] = &[
         question: SiteText::LateBindingQuestion,
         rules: rules!(
             tsunagu_model::sandbox::Rule::ALL,
-            tsunagu_i18n::sandbox::rule
+            tsunagu_lessons::late_binding::text::sandbox::rule
         ),
         tables: &[
             Table {
@@ -145,7 +149,10 @@ pub const LESSONS: &[Lesson] = &[
         ],
         thumbnail: include_str!("../thumbnails/quorum.svg"),
         question: SiteText::QuorumQuestion,
-        rules: rules!(tsunagu_model::quorum::Rule::ALL, tsunagu_i18n::quorum::rule),
+        rules: rules!(
+            tsunagu_model::quorum::Rule::ALL,
+            tsunagu_lessons::quorum::text::rule
+        ),
         tables: &[
             Table {
                 name: "placements",
@@ -169,7 +176,7 @@ pub const LESSONS: &[Lesson] = &[
         question: SiteText::BlackoutQuestion,
         rules: rules!(
             tsunagu_lessons::blackout::Rule::ALL,
-            tsunagu_i18n::blackout::rule
+            tsunagu_lessons::blackout::text::rule
         ),
         tables: &[Table {
             name: "runbook",
@@ -186,12 +193,12 @@ pub fn figures() -> impl Iterator<Item = &'static Figure> {
 fn rule_book_rules(lang: Lang) -> Vec<RuleRow> {
     let rules = RULES.iter().map(|&rule| RuleRow {
         slug: rule.as_str(),
-        rationale: tsunagu_i18n::cluster::rule(rule, lang),
+        rationale: tsunagu_cluster_text::rule(rule, lang),
         source: rule.source(),
     });
     let preferences = Preference::ALL.iter().map(|&preference| RuleRow {
         slug: preference.as_str(),
-        rationale: tsunagu_i18n::rule_book::preference(preference, lang),
+        rationale: tsunagu_lessons::rule_book::text::preference(preference, lang),
         source: preference.source(),
     });
     rules.chain(preferences).collect()

@@ -10,3 +10,6 @@ pub mod lessons;
 pub mod page;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod prerender;
+mod text;
+
+pub use text::SiteText;

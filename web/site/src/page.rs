@@ -2,6 +2,7 @@
 
 mod navigation;
 
+use crate::SiteText;
 use crate::layout::{Layout, Theme, diagnosis_url};
 use crate::lesson::{Lesson, Target};
 use crate::lessons::LESSONS;
@@ -10,7 +11,7 @@ use navigation::use_navigation;
 use tsunagu_figures::figure::FigureView;
 use tsunagu_figures::style::stylesheet;
 use tsunagu_figures::{CHAPTER, terminal, volumes};
-use tsunagu_i18n::{Lang, SiteText};
+use tsunagu_i18n::Lang;
 use tsunagu_ui::components::TerminalViewUrl;
 use tsunagu_ui::style::PAGE_STYLE;
 use yew::prelude::*;

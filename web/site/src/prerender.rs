@@ -1,10 +1,11 @@
 //! Inserts the initial view of a page into its HTML file at build time, so that it is shown before
 //! any script runs.
 
+use crate::SiteText;
 use std::error::Error;
 use std::fs;
 use std::path::Path;
-use tsunagu_i18n::{Lang, SiteText};
+use tsunagu_i18n::Lang;
 
 /// Rewrites the HTML file at `path` with `style`, and with the HTML that `view` returns for each
 /// language. The style sheet shows one of the languages.

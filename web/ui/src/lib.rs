@@ -4,8 +4,11 @@
 pub mod clipboard;
 pub mod components;
 mod history;
+mod label;
 pub mod style;
 mod text;
 
 pub use history::replace_url;
 pub use text::inline_code;
+
+pub use label::Label;

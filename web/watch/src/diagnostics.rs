@@ -1,13 +1,14 @@
 //! The list of waiting objects, next to the full diagnosis of the selected one.
 
 use crate::page::{View, ViewProps};
-use tsunagu_diagnose::{LocalizedDiagnostic, LocalizedFix, Pictures, Resolution};
+use crate::text::{self as messages, Label};
 use tsunagu_diagnosis_view::{
     TimelineView, background, confirmation, headline, instructions, resolution_icon, rule_id, slug,
 };
-use tsunagu_i18n::watch::{self as messages, Label};
-use tsunagu_i18n::{Lang, why};
+use tsunagu_i18n::Lang;
 use tsunagu_ui::components::{Icon, Shape};
+use tsunagu_why::text as why;
+use tsunagu_why::{LocalizedDiagnostic, LocalizedFix, Pictures, Resolution};
 use yew::prelude::*;
 
 /// The number of objects listed per page.
@@ -93,7 +94,7 @@ fn countdown(diagnostic: &LocalizedDiagnostic, lang: Lang) -> Html {
 
 fn diagnosis(view: &View, diagnostic: &LocalizedDiagnostic) -> Html {
     let lang = view.lang;
-    let pictures = tsunagu_diagnose::pictures(&view.snapshot.state, diagnostic);
+    let pictures = tsunagu_why::pictures(&view.snapshot.state, diagnostic);
     let causes = diagnostic
         .evidence()
         .map(|reason| html! { <li>{ &reason.message }</li> });

@@ -12,6 +12,7 @@ mod nodes;
 mod page;
 mod route;
 mod server;
+pub mod text;
 mod timeline;
 
 pub use server::Server;

@@ -5,14 +5,15 @@
 
 use crate::page::{View, ViewProps};
 use crate::route::WhatIfAction;
+use crate::text::{self as messages, Label};
 use std::collections::BTreeMap;
-use tsunagu_diagnose::{
-    Action, NodeOverview, NodeState, PodOutcome, Resolution, RunOutcome, VolumeOverview,
-};
 use tsunagu_diagnosis_view::{pod_picture, slug};
-use tsunagu_i18n::watch::{self as messages, Label};
-use tsunagu_i18n::{Lang, why};
+use tsunagu_i18n::Lang;
 use tsunagu_ui::components::{Disk, Icon, Pods, Shape};
+use tsunagu_what_if::text::Label as WhatIfLabel;
+use tsunagu_what_if::{Action, PodOutcome, RunOutcome};
+use tsunagu_why::text as why;
+use tsunagu_why::{NodeOverview, NodeState, Resolution, VolumeOverview};
 use yew::prelude::*;
 
 /// Every node is drawn if the cluster has at most this many.
@@ -216,7 +217,7 @@ fn what_if(view: &View, node: &NodeOverview, kind: WhatIfAction) -> Html {
         WhatIfAction::Lose => Action::LoseNode(node.name.clone()),
         WhatIfAction::LoseZone => Action::LoseZone(node.zone.clone().unwrap_or_default()),
     };
-    let report = match tsunagu_diagnose::what_if(&view.snapshot.state, &action, lang) {
+    let report = match tsunagu_what_if::what_if(&view.snapshot.state, &action, lang) {
         Ok(report) => report,
         Err(error) => return html! { <p class="notice">{ error }</p> },
     };
@@ -259,13 +260,13 @@ fn what_if(view: &View, node: &NodeOverview, kind: WhatIfAction) -> Html {
                 { finding(Resolution::Never, Label::DataLoss, &report.data_loss) }
                 { finding(Resolution::Never, Label::Blocked, &report.blockers) }
                 { for report.pods.iter().take(MAX_LISTED_ITEMS).map(row) }
-                { finding(Resolution::Unknown, Label::OutcomeUnknown, &report.unknown) }
+                { finding(Resolution::Unknown, WhatIfLabel::OutcomeUnknown, &report.unknown) }
             </ul>
             if report.pods.len() > MAX_LISTED_ITEMS {
                 <p>{ messages::more(report.pods.len() - MAX_LISTED_ITEMS, lang) }</p>
             }
             if !report.retain_commands.is_empty() {
-                <p>{ Label::KeepData.text(lang) }</p>
+                <p>{ WhatIfLabel::KeepData.text(lang) }</p>
                 <pre>{ report.retain_commands.join("\n") }</pre>
             }
             if let Some(rebind) = &report.rebind_hint {

@@ -3,11 +3,12 @@
 use crate::diagnostics::WaitingObjects;
 use crate::nodes::Nodes;
 use crate::route::Route;
+use crate::text::Label;
 use crate::timeline::{History, Slider, format_time};
 use std::rc::Rc;
 use std::sync::Arc;
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::watch::{self as messages, Label};
+use tsunagu_live::text as messages;
 use tsunagu_live::{Connection, Session, Snapshot, Source, Status, Time, Transition};
 use tsunagu_ui::components::Brand;
 use yew::LocalServerRenderer;
@@ -106,7 +107,7 @@ fn Page(ViewProps { view }: &ViewProps) -> Html {
                     data-follows={view.route.follows_cluster().to_string()}
                     data-live={view.is_live().to_string()}
                     data-offline={Label::Offline.text(lang)}
-                    data-copied={tsunagu_i18n::Label::Copied.text(lang)}
+                    data-copied={tsunagu_ui::Label::Copied.text(lang)}
                 >
                     <header class="banner">
                         <Brand href="?" />

@@ -2,9 +2,9 @@
 
 use crate::page::ViewProps;
 use crate::route::Route;
+use crate::text::Label;
 use jiff::{Timestamp, ZonedDateTime, tz::TimeZone};
 use std::collections::BTreeSet;
-use tsunagu_i18n::watch::Label;
 use tsunagu_live::{Connection, Time, Transition, TransitionKind};
 use tsunagu_ui::components::{Icon, Shape};
 use yew::prelude::*;

@@ -7,5 +7,6 @@ pub mod page;
 mod panel;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod reference;
+mod text;
 
 pub use panel::respond;

@@ -2,13 +2,15 @@
 //! prefilled with the terminal output for that state.
 
 use crate::panel::DiagnosisPanel;
+use crate::text::PageText;
 use gloo::events::EventListener;
 use gloo::utils::window;
 use tsunagu_figures::terminal;
-use tsunagu_i18n::why::Label;
-use tsunagu_i18n::{Lang, SiteText, invalid_link};
+use tsunagu_i18n::Lang;
+use tsunagu_lessons::permalink::text::invalid_link;
 use tsunagu_lessons::volumes::{self, Settings, UserAction};
 use tsunagu_lessons::{late_binding, permalink};
+use tsunagu_site::SiteText;
 use tsunagu_site::layout::{Layout, Theme, lessons_url};
 use yew::prelude::*;
 
@@ -74,9 +76,9 @@ fn fragment() -> String {
 }
 
 /// Returns the caveat to show with the output for a permalink code, if any.
-fn caveat(code: &str) -> Option<Label> {
+fn caveat(code: &str) -> Option<PageText> {
     match permalink::decode(code).ok()? {
-        (late_binding::SLUG, _) => Some(Label::OutsideKubernetes),
+        (late_binding::SLUG, _) => Some(PageText::OutsideKubernetes),
         (volumes::SLUG, body) => {
             let (settings, actions) = Settings::parse_permalink(body).ok()?;
             let timeline = UserAction::replay(settings, actions);
@@ -85,7 +87,7 @@ fn caveat(code: &str) -> Option<Label> {
                 .now()
                 .volumes()
                 .any(|volume| !volume.unconfirmed.is_empty());
-            has_unconfirmed_pods.then_some(Label::ForceDetached)
+            has_unconfirmed_pods.then_some(PageText::ForceDetached)
         }
         _ => None,
     }
@@ -108,7 +110,7 @@ mod tests {
         ];
         let after = |count| caveat(&Settings::default().permalink(actions.into_iter().take(count)));
         assert_eq!(after(2), None);
-        assert_eq!(after(3), Some(Label::ForceDetached));
-        assert_eq!(after(5), Some(Label::ForceDetached));
+        assert_eq!(after(3), Some(PageText::ForceDetached));
+        assert_eq!(after(5), Some(PageText::ForceDetached));
     }
 }

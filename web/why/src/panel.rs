@@ -17,6 +17,7 @@ mod worker;
 
 pub use query::respond;
 
+use crate::text::PageText;
 use diagnosis::DiagnosisView;
 use etcd_members::Members;
 use evidence::Evidence;
@@ -25,10 +26,11 @@ use field::Field;
 use input::Input;
 use query::{Analysis, WorkerRequest};
 use std::rc::Rc;
-use tsunagu_diagnose::LocalizedDiagnostic;
-use tsunagu_i18n::why::Label;
-use tsunagu_i18n::{Lang, SiteText};
+use tsunagu_i18n::Lang;
+use tsunagu_site::SiteText;
 use tsunagu_ui::inline_code;
+use tsunagu_why::LocalizedDiagnostic;
+use tsunagu_why::text::Label;
 use web_sys::HtmlElement;
 use yew::platform::spawn_local;
 use yew::prelude::*;
@@ -119,9 +121,11 @@ pub(crate) fn DiagnosisPanel(
             &onhighlight,
         ),
         (_, Reply::Failed) => {
-            html! { <p class="notice" role="alert">{ inline_code(Label::Failed.text(lang)) }</p> }
+            html! { <p class="notice" role="alert">{ inline_code(PageText::Failed.text(lang)) }</p> }
         }
-        (_, Reply::Pending) => html! { <p class="empty-state">{ Label::Analyzing.text(lang) }</p> },
+        (_, Reply::Pending) => {
+            html! { <p class="empty-state">{ PageText::Analyzing.text(lang) }</p> }
+        }
     };
     let announcement = diagnostic.map(|item| format!("{} {}", item.headline, item.outlook));
 
@@ -172,7 +176,7 @@ fn render_analysis(
     onhighlight: &Callback<Option<usize>>,
 ) -> Html {
     let Some(diagnostic) = analysis.diagnostic() else {
-        return html! { <p class="empty-state">{ inline_code(Label::NoDiagnosis.text(lang)) }</p> };
+        return html! { <p class="empty-state">{ inline_code(PageText::NoDiagnosis.text(lang)) }</p> };
     };
     let diagnostics = &analysis.diagnostics;
     let figure = analysis
@@ -197,7 +201,7 @@ fn render_analysis(
         }
     };
     let objects_label = match diagnostic.finding {
-        Some(_) => Label::Findings,
+        Some(_) => PageText::Findings,
         None => Label::Objects,
     };
     html! {

@@ -6,9 +6,10 @@
 mod index;
 mod rule;
 
+use tsunagu_catalog::text::Label;
 use tsunagu_catalog::{Rule, catalog};
-use tsunagu_i18n::reference::Label;
-use tsunagu_i18n::{Lang, SiteText};
+use tsunagu_i18n::Lang;
+use tsunagu_site::SiteText;
 use tsunagu_site::layout::{Theme, diagnosis_url, lessons_url, reference_path};
 use tsunagu_ui::components::Brand;
 use tsunagu_ui::style::{BASE_STYLE, PAGE_STYLE};
@@ -111,7 +112,7 @@ pub fn ReferencePage(page: &ReferencePageProps) -> Html {
                 <script src="../preferences.js" />
                 <script type="module" src="../reference.js" />
             </head>
-            <body data-copied={tsunagu_i18n::Label::Copied.text(lang)}>
+            <body data-copied={tsunagu_ui::Label::Copied.text(lang)}>
                 <div class="page">
                     { banner(page) }
                     <main>{ content }</main>
@@ -169,7 +170,6 @@ mod tests {
     use super::*;
     use futures::executor::block_on;
     use std::collections::BTreeSet;
-    use tsunagu_i18n::reference::operation;
     use yew::ServerRenderer;
 
     #[test]
@@ -177,14 +177,6 @@ mod tests {
         for rule in catalog().rules() {
             let lesson = rule::lesson(rule).map(|lesson| lesson.slug);
             assert_eq!(lesson, rule.lesson.as_deref(), "{}", rule.id);
-        }
-    }
-
-    #[test]
-    fn every_operation_has_a_display_name() {
-        for rule in catalog().rules() {
-            let name = rule.operation.into();
-            assert_ne!(operation(name, Lang::En), name);
         }
     }
 

@@ -3,9 +3,9 @@
 
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::{Value, json};
+use tsunagu_check::text::Label;
 use tsunagu_check::{Certainty, CheckReport, CheckRule, Finding, Location};
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::check::Label;
 
 /// The characters to escape in the path of a URI.
 const URI_PATH: &AsciiSet = &NON_ALPHANUMERIC

@@ -7,9 +7,9 @@ use annotate_snippets::{Annotation, AnnotationKind, Group, Level, Renderer, Snip
 use console::Term;
 use std::fmt::Write;
 use std::ops::Range;
+use tsunagu_check::text::{self as messages, Label};
 use tsunagu_check::{Certainty, CheckReport, Finding, Location, NotChecked};
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::check::{self as messages, Label};
 
 /// The maximum number of unchecked objects listed under each reason.
 const MAX_LISTED_OBJECTS: usize = 5;

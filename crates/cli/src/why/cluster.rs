@@ -4,9 +4,10 @@ use crate::args::ClusterArgs;
 use crate::files::InputError;
 use crate::progress;
 use crate::source::{self, to_input_error};
-use tsunagu_i18n::{Lang, watch as messages};
+use tsunagu_i18n::Lang;
 use tsunagu_kubectl::ObservedState;
 use tsunagu_kubectl::observed::Kind;
+use tsunagu_live::text as messages;
 use tsunagu_live::{Cluster, LogReport, Reading};
 use tsunagu_why::{ResourceType, Target};
 

@@ -7,10 +7,10 @@ use crate::style::{BAD, BOLD, DIM, GOOD, VERBATIM, WARNING};
 use std::collections::{BTreeSet, HashSet};
 use std::fmt::Write;
 use textwrap::indent;
+use tsunagu_catalog::text::explain_hint;
 use tsunagu_convert::shell::cluster_options;
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::reference::explain_hint;
-use tsunagu_i18n::why::{Label, within};
+use tsunagu_why::text::{Label, within};
 use tsunagu_why::{Diagnostics, LocalizedDiagnostic, LocalizedFix, LocalizedReason, Resolution};
 
 fn localize(lang: Lang, ja: &'static str, en: &'static str) -> &'static str {

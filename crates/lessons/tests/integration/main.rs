@@ -8,3 +8,4 @@ mod permalinks;
 mod quorum;
 mod rule_book;
 mod stalled_operations;
+mod text;

@@ -5,10 +5,10 @@ use crate::diagnostic::{
     Cause, Diagnostics, LocalizedDiagnostic, LocalizedFix, LocalizedReason, MANIFESTS, ManualStep,
 };
 use crate::simulation::Resolution;
+use tsunagu_check::text::Label;
 use tsunagu_check::{Certainty, CheckInput, CheckReport, CheckRule, Finding, Suggestion, check};
 use tsunagu_convert::text::localized;
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::check::Label;
 use tsunagu_kubectl::observed::{Fact, ObservedState};
 use tsunagu_kubectl::unapplied::Spec;
 

@@ -2,8 +2,8 @@
 
 use super::reducer::Demo;
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::blackout::Label;
 use tsunagu_lessons::blackout::state::UserAction;
+use tsunagu_lessons::blackout::text::Label;
 use tsunagu_lessons::blackout::{Checkpoint, MachineRole};
 use tsunagu_model::names::NodeId;
 use tsunagu_model::quorum::{DomainId, DomainKind, Domains};

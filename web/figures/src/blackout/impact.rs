@@ -2,7 +2,7 @@
 
 use super::reducer::Demo;
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::blackout::{self as messages, Label};
+use tsunagu_lessons::blackout::text::{self as messages, Label};
 use tsunagu_lessons::blackout::{Availability, Health, ServiceStatus};
 use tsunagu_ui::components::{Icon, Shape};
 use yew::prelude::*;

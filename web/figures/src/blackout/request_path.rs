@@ -2,9 +2,9 @@
 
 use crate::figure::{Figure, FigureAction, FigureProps, Frame, Replay, ReplayDemo, verdict_view};
 use tsunagu_i18n::Tone;
-use tsunagu_i18n::blackout::request_path::{self as messages, Label};
 use tsunagu_lessons::blackout::Availability;
 use tsunagu_lessons::blackout::request_path::{self, Part, Status};
+use tsunagu_lessons::blackout::text::request_path::{self as messages, Label};
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_ui::components::{Guide, Icon, Shape};
 use yew::prelude::*;

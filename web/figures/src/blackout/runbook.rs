@@ -1,9 +1,9 @@
 //! The article's table of single failures and what to do about them.
 
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::blackout::{self as messages, Label};
 use tsunagu_lessons::blackout::Example;
 use tsunagu_lessons::blackout::state::{OutageDuration, Scenario};
+use tsunagu_lessons::blackout::text::{self as messages, Label};
 use tsunagu_ui::inline_code;
 use yew::prelude::*;
 

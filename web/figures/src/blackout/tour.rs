@@ -1,9 +1,9 @@
 //! The guided tour: a sequence of outages, and the suggested click toward the next one.
 
 use super::reducer::Demo;
-use tsunagu_i18n::blackout::Hint;
 use tsunagu_lessons::blackout::Example;
 use tsunagu_lessons::blackout::state::{DomainName, Scenario, UserAction};
+use tsunagu_lessons::blackout::text::Hint;
 
 /// An outage that the tour leads to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -65,7 +65,8 @@ mod tests {
     use super::super::reducer::Action;
     use super::*;
     use std::rc::Rc;
-    use tsunagu_i18n::{Lang, blackout as messages};
+    use tsunagu_i18n::Lang;
+    use tsunagu_lessons::blackout::text as messages;
     use yew::Reducible;
 
     #[test]

@@ -84,8 +84,8 @@ pub(crate) fn Frame(props: &FrameProps) -> Html {
 }
 
 /// Renders a verdict. If `rejected` is true, it is styled as a failure regardless of its tone.
-pub(crate) fn verdict_view(verdict: tsunagu_i18n::Verdict, rejected: bool) -> Html {
-    let tsunagu_i18n::Verdict {
+pub(crate) fn verdict_view(verdict: tsunagu_lessons::Verdict, rejected: bool) -> Html {
+    let tsunagu_lessons::Verdict {
         tone,
         summary,
         reason,

@@ -2,11 +2,12 @@
 
 use super::demo::{layout, on_action, suggest};
 use crate::figure::{Figure, FigureProps, ReplayDemo};
-use tsunagu_i18n::late_binding::cold_start::{self as messages, Label};
-use tsunagu_i18n::{Lang, sandbox};
+use tsunagu_i18n::Lang;
 use tsunagu_lessons::late_binding::Scenario;
 use tsunagu_lessons::late_binding::cold_start::{Conditions, Race};
 use tsunagu_lessons::late_binding::latency::{self, Basis, PhaseLatency};
+use tsunagu_lessons::late_binding::text::cold_start::{self as messages, Label};
+use tsunagu_lessons::late_binding::text::sandbox;
 use tsunagu_model::time::Millis;
 use tsunagu_ui::components::{Button, Choice, ChoiceOption, Icon, Shape};
 use yew::prelude::*;

@@ -3,8 +3,8 @@
 
 use crate::figure::{Figure, FigureAction, FigureProps, Frame, Replay, ReplayDemo, verdict_view};
 use tsunagu_i18n::Tone;
-use tsunagu_i18n::late_binding::Captions;
 use tsunagu_lessons::late_binding::Scenario;
+use tsunagu_lessons::late_binding::text::Captions;
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_ui::components::Guide;
 use yew::prelude::*;

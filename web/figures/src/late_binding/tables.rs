@@ -1,11 +1,12 @@
 //! The article's reference tables.
 
 use super::cold_start::basis_link;
-use tsunagu_i18n::late_binding::TableText;
-use tsunagu_i18n::late_binding::cold_start::duration;
-use tsunagu_i18n::{Lang, sandbox};
+use tsunagu_i18n::Lang;
 use tsunagu_lessons::late_binding::latency::{PhaseLatency, cold_start, warm_start};
 use tsunagu_lessons::late_binding::matrix::TerminationPath;
+use tsunagu_lessons::late_binding::text::TableText;
+use tsunagu_lessons::late_binding::text::cold_start::duration;
+use tsunagu_lessons::late_binding::text::sandbox;
 use yew::prelude::*;
 
 /// Renders the typical duration and the range of each phase of a sandbox's startup, with the source

@@ -1,8 +1,8 @@
 //! The bars of the timeline, derived from the trace of an outage.
 
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::node_death::{self as messages, Label};
 use tsunagu_lessons::node_death::simulation::Simulation;
+use tsunagu_lessons::node_death::text::{self as messages, Label};
 use tsunagu_lessons::node_death::trace::{OutageTrace, TimeSeries, WaitReason, spans, state_at};
 use tsunagu_model::cluster::examples::{Failure, Fix};
 use tsunagu_model::names::NodeId;

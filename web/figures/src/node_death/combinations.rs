@@ -2,8 +2,8 @@
 
 use super::settings::access_mode;
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::node_death::{self as messages, Label};
 use tsunagu_lessons::node_death::simulation::{FixResult, Risk};
+use tsunagu_lessons::node_death::text::{self as messages, Label};
 use tsunagu_lessons::node_death::{QUIZ, outages};
 use tsunagu_model::cluster::examples::{Failure, Fix, Outage};
 use yew::prelude::*;

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::node_death::{self as messages, Label};
 use tsunagu_lessons::node_death::simulation::{FixResult, Risk, Simulation};
+use tsunagu_lessons::node_death::text::{self as messages, Label};
 use tsunagu_model::cluster::examples::Outage;
 use tsunagu_ui::components::{Icon, Shape};
 use yew::prelude::*;

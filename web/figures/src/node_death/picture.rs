@@ -3,8 +3,8 @@
 use super::bars::{self, Bar, BarKind, Caption, MINUTES_BEFORE, minutes};
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::node_death::{self as messages, Label};
 use tsunagu_lessons::node_death::simulation::Simulation;
+use tsunagu_lessons::node_death::text::{self as messages, Label};
 use tsunagu_lessons::node_death::trace::{OutageTrace, spans, state_at};
 use tsunagu_model::cluster::examples::{Fix, Outage};
 use tsunagu_model::time::Millis;

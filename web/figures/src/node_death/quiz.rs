@@ -1,8 +1,8 @@
 //! The quiz that opens the lesson: how long after its node fails does a pod run again?
 
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::node_death::{self as messages, Label};
 use tsunagu_lessons::node_death::Guess;
+use tsunagu_lessons::node_death::text::{self as messages, Label};
 use tsunagu_ui::components::{Icon, Shape};
 use web_sys::HtmlElement;
 use yew::prelude::*;

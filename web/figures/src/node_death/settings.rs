@@ -2,7 +2,7 @@
 
 use crate::figure::{SettingChoices, SettingOption};
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::node_death::{self as messages, Label};
+use tsunagu_lessons::node_death::text::{self as messages, Label};
 use tsunagu_lessons::node_death::{MAX_FIX_DELAY_MINUTES, fix_delay};
 use tsunagu_model::cluster::examples::{Failure, Outage, Workload};
 use tsunagu_model::time::Millis;

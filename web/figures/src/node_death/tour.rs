@@ -2,9 +2,9 @@
 //! for the reader to see, and the tour suggests which setting to change to reach the next one.
 
 use super::reducer::Demo;
-use tsunagu_i18n::node_death::Hint;
 use tsunagu_lessons::node_death::MAX_FIX_DELAY_MINUTES;
 use tsunagu_lessons::node_death::simulation::{FixResult, Risk};
+use tsunagu_lessons::node_death::text::Hint;
 use tsunagu_model::cluster::Damage;
 use tsunagu_model::cluster::examples::{Failure, Fix, Outage, Workload};
 use tsunagu_model::time::Millis;

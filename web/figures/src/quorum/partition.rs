@@ -10,9 +10,9 @@ use crate::figure::{
 use std::rc::Rc;
 use tour::Tour;
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::quorum::partition::{self as messages, Label, Step};
 use tsunagu_lessons::quorum::MemberStatus;
 use tsunagu_lessons::quorum::partition::{self, Click, Outcome, Partition, Side, Stage};
+use tsunagu_lessons::quorum::text::partition::{self as messages, Label, Step};
 use tsunagu_ui::components::{Button, Guide};
 use yew::prelude::*;
 

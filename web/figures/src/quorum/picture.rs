@@ -3,8 +3,8 @@
 
 use super::diagram::{ClickTarget, Diagram, Group};
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::quorum::Label;
 use tsunagu_lessons::quorum::MemberStatus;
+use tsunagu_lessons::quorum::text::Label;
 use tsunagu_model::quorum::{DomainId, MemberId, World};
 use tsunagu_ui::components::{Icon, Shape};
 use yew::prelude::*;

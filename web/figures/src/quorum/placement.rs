@@ -9,9 +9,9 @@ use crate::figure::{ClickHistory, Figure, FigureProps, Frame, HistoryAction, ver
 use std::rc::Rc;
 use tour::Tour;
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::quorum::placement::{self as messages, Label};
 use tsunagu_lessons::quorum::MemberStatus;
 use tsunagu_lessons::quorum::placement::{FourthMember, Host, Layout, SLUG};
+use tsunagu_lessons::quorum::text::placement::{self as messages, Label};
 use tsunagu_model::quorum::{DomainId, Domains, MemberId, Numbered, World};
 use tsunagu_ui::components::{Choice, ChoiceOption, Guide};
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! The article's reference tables, which are computed by the simulator.
 
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::quorum::{self as messages, Label};
+use tsunagu_lessons::quorum::text::{self as messages, Label};
 use tsunagu_lessons::quorum::{Plan, Preset};
 use tsunagu_model::Model;
 use tsunagu_model::quorum::{ClusterFunction, Command, DomainKind, Domains};

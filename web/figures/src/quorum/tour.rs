@@ -3,8 +3,8 @@
 use super::diagram::ClickTarget;
 use super::reducer::Action;
 use crate::figure::HistoryAction;
-use tsunagu_i18n::quorum::Hint;
 use tsunagu_lessons::quorum::Preset;
+use tsunagu_lessons::quorum::text::Hint;
 use tsunagu_model::quorum::{Domains, World};
 
 /// A stop on the tour: a placement of etcd members in which certain failure domains have failed.

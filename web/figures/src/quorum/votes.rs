@@ -1,7 +1,7 @@
 //! The bar that compares the available votes with the quorum size.
 
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::quorum::{self as messages, Label};
+use tsunagu_lessons::quorum::text::{self as messages, Label};
 use tsunagu_model::quorum::VoteCount;
 use tsunagu_ui::components::{Icon, Shape};
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! The picture of the pod, the PVC and the PVs.
 
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::reclaim::{self as messages, Label};
+use tsunagu_lessons::reclaim::text::{self as messages, Label};
 use tsunagu_lessons::reclaim::{self, CLAIM_NAME, ORIGINAL_VOLUME, UserAction};
 use tsunagu_model::cluster::{PodPhase, Volume, VolumeId, VolumePhase, World};
 use tsunagu_ui::components::{Button, Disk, Icon, Shape};

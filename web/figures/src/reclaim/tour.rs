@@ -2,7 +2,7 @@
 
 use super::reducer::{Action, Demo};
 use crate::figure::HistoryAction;
-use tsunagu_i18n::reclaim::Hint;
+use tsunagu_lessons::reclaim::text::Hint;
 use tsunagu_lessons::reclaim::{self, DataLocation, UserAction};
 use tsunagu_model::cluster::World;
 use tsunagu_model::volume::ReclaimPolicy;

@@ -1,7 +1,7 @@
 //! The table in the article that compares the configurations of the Deployment and its PVC.
 
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::rollout::{self as messages, Label};
+use tsunagu_lessons::rollout::text::{self as messages, Label};
 use tsunagu_lessons::rollout::{Health, Scenario, Setup, Target};
 use tsunagu_model::time::TimingCase;
 use yew::prelude::*;

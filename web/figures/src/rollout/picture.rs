@@ -3,7 +3,7 @@
 use super::Controls;
 use super::reducer::{Action, Demo};
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::rollout::Label;
+use tsunagu_lessons::rollout::text::Label;
 use tsunagu_lessons::rollout::{Frame, PodStatus, PodView, Setup, Target};
 use tsunagu_model::cluster::WorkloadKind;
 use tsunagu_model::volume::AccessMode;

@@ -4,9 +4,9 @@
 use super::Controls;
 use super::picture::status_shape;
 use super::reducer::{Action, Demo};
+use tsunagu_cluster_text::format_duration;
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::cluster::format_duration;
-use tsunagu_i18n::rollout::Label;
+use tsunagu_lessons::rollout::text::Label;
 use tsunagu_lessons::rollout::{Frame, Health, PodStatus, PodView};
 use tsunagu_ui::components::{Button, Icon, Shape};
 use yew::prelude::*;

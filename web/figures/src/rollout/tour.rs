@@ -1,7 +1,7 @@
 //! The guided tour: its goals, and the suggested click toward the next goal.
 
 use super::reducer::{Action, Demo};
-use tsunagu_i18n::rollout::Hint;
+use tsunagu_lessons::rollout::text::Hint;
 use tsunagu_lessons::rollout::{Health, Setup, Target};
 
 /// A frame that the tour leads to.

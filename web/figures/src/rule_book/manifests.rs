@@ -1,9 +1,9 @@
 //! The objects that the reader edits: the PVC, its StorageClass and its pod.
 
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::rule_book::Label;
 use tsunagu_lessons::rule_book::UserAction;
 use tsunagu_lessons::rule_book::static_provisioning::{Field, MatchResult, Outcome, Request};
+use tsunagu_lessons::rule_book::text::Label;
 use tsunagu_model::volume::AccessMode;
 use tsunagu_ui::components::{Choice, ChoiceOption, Icon, Shape};
 use yew::prelude::*;

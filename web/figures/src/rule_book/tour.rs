@@ -2,9 +2,9 @@
 
 use super::reducer::{Action, Demo, State};
 use crate::figure::HistoryAction;
-use tsunagu_i18n::rule_book::Hint;
 use tsunagu_lessons::rule_book::UserAction;
 use tsunagu_lessons::rule_book::static_provisioning::{Field, Request};
+use tsunagu_lessons::rule_book::text::Hint;
 use tsunagu_model::volume::AccessMode;
 
 /// The fields that have no control. A permalink can set them, and only a reset restores them.

@@ -1,11 +1,11 @@
 //! The list of PVs that the PVC could bind to.
 
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::rule_book::{self as messages, Label};
 use tsunagu_lessons::rule_book::UserAction;
 use tsunagu_lessons::rule_book::static_provisioning::{
     Field, MatchResult, Outcome, Request, StaticVolume, VOLUMES, VolumeMatch,
 };
+use tsunagu_lessons::rule_book::text::{self as messages, Label};
 use tsunagu_model::cluster::Rule;
 use tsunagu_ui::components::{Icon, Shape};
 use yew::prelude::*;

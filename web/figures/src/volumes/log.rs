@@ -2,7 +2,8 @@
 
 use std::cell::RefCell;
 use std::collections::VecDeque;
-use tsunagu_i18n::{Lang, volume as messages};
+use tsunagu_i18n::Lang;
+use tsunagu_lessons::volumes::text as messages;
 use tsunagu_model::volume::{InitialState, World};
 use tsunagu_model::{Step, Timeline};
 use tsunagu_ui::components::LogLine;

@@ -2,8 +2,8 @@
 //! the pods that mount it.
 
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::volume::{self as messages, Label};
 use tsunagu_lessons::volumes::UserAction;
+use tsunagu_lessons::volumes::text::{self as messages, Label};
 use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::volume::{ClaimId, InitialState, Rejection, Volume, World};
 use tsunagu_model::{Step, Timeline};

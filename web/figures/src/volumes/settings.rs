@@ -2,8 +2,8 @@
 
 use crate::figure::{SettingChoices, SettingOption};
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::volume::Label;
 use tsunagu_lessons::volumes::Settings;
+use tsunagu_lessons::volumes::text::Label;
 use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! The guided tour: its goals, and the suggested click toward the next goal.
 
 use super::reducer::{Action, Demo};
-use tsunagu_i18n::volume::Hint;
+use tsunagu_lessons::volumes::text::Hint;
 use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings, UserAction};
 use tsunagu_model::names::NodeId;
 use tsunagu_model::volume::{AccessMode, Rejection, Rule, Volume, VolumeBindingMode};

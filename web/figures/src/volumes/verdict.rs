@@ -4,7 +4,7 @@ use super::reducer::{Change, Demo, Effect};
 use super::settings::changed_label;
 use crate::figure::verdict_view;
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::volume::{self as messages, Comparison};
+use tsunagu_lessons::volumes::text::{self as messages, Comparison};
 use tsunagu_ui::components::Verdict;
 use yew::prelude::*;
 

@@ -1,8 +1,9 @@
 //! A shell command or YAML fragment that can be copied.
 
 use super::icon::{Icon, Shape};
+use crate::Label;
 use crate::clipboard;
-use tsunagu_i18n::{Label, Lang};
+use tsunagu_i18n::Lang;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 

@@ -1,6 +1,7 @@
 //! The hints and the takeaway of a figure.
 
-use tsunagu_i18n::{Label, Lang};
+use crate::Label;
+use tsunagu_i18n::Lang;
 use yew::prelude::*;
 
 /// Properties for [`Guide`].

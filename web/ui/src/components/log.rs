@@ -1,7 +1,8 @@
 //! The event log of a lesson.
 
 use super::icon::{Icon, Shape};
-use tsunagu_i18n::{Label, Lang};
+use crate::Label;
+use tsunagu_i18n::Lang;
 use yew::prelude::*;
 
 /// One line of a [`Log`].

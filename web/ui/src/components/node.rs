@@ -2,7 +2,8 @@
 
 use super::disk::Disk;
 use super::pods::{PodPicture, Pods};
-use tsunagu_i18n::{Label, Lang};
+use crate::Label;
+use tsunagu_i18n::Lang;
 use yew::prelude::*;
 
 /// Properties for [`NodeCard`].

@@ -1,7 +1,8 @@
 //! The list of pods that use a disk.
 
 use super::icon::{Icon, Shape};
-use tsunagu_i18n::{Label, Lang};
+use crate::Label;
+use tsunagu_i18n::Lang;
 use yew::prelude::*;
 
 /// The number of pods that fit without making the node's card taller.

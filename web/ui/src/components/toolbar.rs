@@ -1,8 +1,9 @@
 //! The toolbar of a lesson.
 
 use super::icon::{Icon, Shape};
+use crate::Label;
 use crate::{clipboard, replace_url};
-use tsunagu_i18n::{Label, Lang};
+use tsunagu_i18n::Lang;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 

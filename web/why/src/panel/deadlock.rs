@@ -1,9 +1,10 @@
 //! Shows a rolling update deadlock from the reader's manifests in the `rollout` figure.
 
-use tsunagu_diagnose::{Certainty, CheckRule, Finding};
+use crate::text::PageText;
+use crate::text::rollout_caption;
+use tsunagu_check::{Certainty, CheckRule, Finding};
 use tsunagu_figures::rollout::Deadlock;
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::why::{Label, rollout_caption};
 use tsunagu_lessons::rollout::ObjectNames;
 use tsunagu_model::names::Name;
 use yew::prelude::*;
@@ -16,7 +17,7 @@ pub(super) fn view(finding: &Finding, lang: Lang) -> Html {
     let (deployment, claim) = (names.workload.as_str(), names.claim.as_str());
     html! {
         <>
-            <h3>{ Label::Simulation.text(lang) }</h3>
+            <h3>{ PageText::Simulation.text(lang) }</h3>
             <p class="caption">{ rollout_caption(deployment, claim, lang) }</p>
             <div class="lesson-container deadlock">
                 <Deadlock key={format!("{deployment} {claim}")} {lang} names={names.clone()} />

@@ -1,18 +1,19 @@
 //! The view of one diagnosis, with its causes, fixes and next steps.
 
 use super::{deadlock, markdown};
-use tsunagu_diagnose::{
-    LocalizedDiagnostic, LocalizedFix, LocalizedNextStep, LocalizedReason, Pictures, Resolution,
-};
+use crate::text::PageText;
 use tsunagu_diagnosis_view::{
     TimelineView, assumptions, background, confirmation, finding_rule, headline, instructions,
     rule_id, slug,
 };
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::why::Label;
 use tsunagu_site::layout::reference_path;
 use tsunagu_ui::clipboard;
 use tsunagu_ui::components::{Command, Icon, Shape};
+use tsunagu_why::text::Label;
+use tsunagu_why::{
+    LocalizedDiagnostic, LocalizedFix, LocalizedNextStep, LocalizedReason, Pictures, Resolution,
+};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -167,7 +168,7 @@ fn next_step_list(steps: &[LocalizedNextStep], lang: Lang) -> Html {
         <>
             <h3>{ Label::NextStep.text(lang) }</h3>
             <ul class="next-steps">{ for steps.iter().map(next_step) }</ul>
-            <p>{ Label::PasteNext.text(lang) }</p>
+            <p>{ PageText::PasteNext.text(lang) }</p>
         </>
     }
 }
@@ -176,7 +177,7 @@ fn next_step_list(steps: &[LocalizedNextStep], lang: Lang) -> Html {
 /// problem in an unapplied manifest (a `finding`) are not, so they get a different heading.
 pub(super) fn fixes_label(diagnostic: &LocalizedDiagnostic) -> Label {
     match diagnostic.finding {
-        Some(_) => Label::ManifestFixes,
+        Some(_) => PageText::ManifestFixes,
         None => diagnostic.fixes_label(),
     }
 }
@@ -251,9 +252,9 @@ fn CopyMarkdown(CopyMarkdownProps { lang, text }: &CopyMarkdownProps) -> Html {
         })
     };
     let (shape, label) = if copied == Some(true) {
-        (Shape::Check, Label::Copied)
+        (Shape::Check, PageText::Copied)
     } else {
-        (Shape::Copy, Label::CopyMarkdown)
+        (Shape::Copy, PageText::CopyMarkdown)
     };
     html! {
         <>
@@ -265,7 +266,7 @@ fn CopyMarkdown(CopyMarkdownProps { lang, text }: &CopyMarkdownProps) -> Html {
                 <textarea
                     readonly=true
                     value={text}
-                    aria-label={tsunagu_i18n::Label::CopyManually.text(*lang)}
+                    aria-label={tsunagu_ui::Label::CopyManually.text(*lang)}
                 />
             }
         </>

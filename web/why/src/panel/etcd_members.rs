@@ -1,14 +1,14 @@
 //! The diagram of the etcd members in the input.
 
+use crate::text::PageText;
 use gloo::utils::window;
 use std::rc::Rc;
-use tsunagu_diagnose::Resolution;
 use tsunagu_figures::quorum::{ClickTarget, FailurePicture};
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::why::Label;
 use tsunagu_lessons::permalink;
 use tsunagu_lessons::quorum::Plan;
 use tsunagu_site::layout::lessons_url;
+use tsunagu_why::Resolution;
 use yew::prelude::*;
 
 /// Properties for [`Members`].
@@ -55,11 +55,11 @@ pub(super) fn Members(props: &MembersProps) -> Html {
         <div class="lesson-container members">
             <div class="lesson quorum">
                 if *resolution == Resolution::Unknown {
-                    <p>{ Label::IfAllMembersRespond.text(lang) }</p>
+                    <p>{ PageText::IfAllMembersRespond.text(lang) }</p>
                 }
                 <FailurePicture {lang} {world} {mark_leader} {onclick} />
                 <a href={lessons_url(code, lang)} target="_blank" data-action="lesson">
-                    { Label::OpenInLesson.text(lang) }
+                    { PageText::OpenInLesson.text(lang) }
                 </a>
             </div>
         </div>

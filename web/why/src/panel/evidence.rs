@@ -1,7 +1,7 @@
 //! The input lines that support a diagnosis.
 
+use crate::text::PageText;
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::why::Label;
 use yew::prelude::*;
 
 /// Properties for [`Evidence`].
@@ -47,7 +47,7 @@ pub(super) fn Evidence(props: &EvidenceProps) -> Html {
     html! {
         if quotes.iter().any(|lines| !lines.is_empty()) {
             <div class="evidence">
-                <h2>{ Label::Evidence.text(*lang) }</h2>
+                <h2>{ PageText::Evidence.text(*lang) }</h2>
                 <ul>
                     { for quoted.map(cause) }
                 </ul>

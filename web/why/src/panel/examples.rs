@@ -1,32 +1,32 @@
 //! Sample manifests and output from real clusters, for trying the page without a cluster.
 
+use crate::text::PageText;
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::why::Label;
 use tsunagu_lessons::blackout::Example;
 use tsunagu_lessons::blackout::state::{LessonState, UserAction};
 use yew::prelude::*;
 
-pub(super) const EXAMPLES: [(Label, &str); 8] = [
+pub(super) const EXAMPLES: [(PageText, &str); 8] = [
     (
-        Label::MultiAttach,
+        PageText::MultiAttach,
         include_str!("examples/multi-attach.txt"),
     ),
     (
-        Label::NodeNotReady,
+        PageText::NodeNotReady,
         include_str!("examples/node-not-ready.txt"),
     ),
     (
-        Label::FirstConsumer,
+        PageText::FirstConsumer,
         include_str!("examples/wait-for-first-consumer.txt"),
     ),
-    (Label::Pending, include_str!("examples/pvc-pending.txt")),
-    (Label::Zone, include_str!("examples/zone-conflict.txt")),
+    (PageText::Pending, include_str!("examples/pvc-pending.txt")),
+    (PageText::Zone, include_str!("examples/zone-conflict.txt")),
     (
-        Label::Terminating,
+        PageText::Terminating,
         include_str!("examples/pvc-terminating.txt"),
     ),
-    (Label::Etcd, include_str!("examples/etcd-no-leader.txt")),
-    (Label::Manifests, include_str!("examples/manifests.txt")),
+    (PageText::Etcd, include_str!("examples/etcd-no-leader.txt")),
+    (PageText::Manifests, include_str!("examples/manifests.txt")),
 ];
 
 /// Properties for [`Examples`].
@@ -43,14 +43,14 @@ pub(super) struct ExamplesProps {
 pub(super) fn Examples(ExamplesProps { lang, onchoose }: &ExamplesProps) -> Html {
     html! {
         <div class="examples">
-            <span>{ Label::Examples.text(*lang) }</span>
+            <span>{ PageText::Examples.text(*lang) }</span>
             { for EXAMPLES.map(|(label, text)| html! {
                 <button type="button" onclick={onchoose.reform(move |_| text.into())}>
                     { label.text(*lang) }
                 </button>
             }) }
             <button type="button" onclick={onchoose.reform(|_| site_outage().into())}>
-                { Label::SiteDown.text(*lang) }
+                { PageText::SiteDown.text(*lang) }
             </button>
         </div>
     }

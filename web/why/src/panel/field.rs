@@ -6,11 +6,11 @@
 use super::highlights::{LINE_HEIGHT, Marks, PADDING, use_scroll};
 use super::input::{Chunk, Editor, Input, Transfer, after_paint, count_lines, insert_indented};
 use super::virtualized_text::VirtualizedText;
+use crate::text::PageText;
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::utils::document;
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::why::Label;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{ClipboardEvent, HtmlTextAreaElement};
@@ -97,17 +97,17 @@ pub(super) fn Field(props: &FieldProps) -> Html {
     });
     let area = editor.area.clone();
     let placeholder = if chunk_lines > 0 {
-        Label::PasteMore
+        PageText::PasteMore
     } else {
-        Label::Hint
+        PageText::Hint
     };
     html! {
         <>
             <div class="field-header">
-                <label for="why-field">{ Label::Field.text(lang) }</label>
+                <label for="why-field">{ PageText::Field.text(lang) }</label>
                 if input.is_some() {
                     <button type="button" data-action="clear" onclick={clear}>
-                        { Label::Clear.text(lang) }
+                        { PageText::Clear.text(lang) }
                     </button>
                 }
             </div>
@@ -137,7 +137,7 @@ pub(super) fn Field(props: &FieldProps) -> Html {
                     {onmousemove}
                 />
             </div>
-            <p class="privacy-note">{ Label::PrivacyNote.text(lang) }</p>
+            <p class="privacy-note">{ PageText::PrivacyNote.text(lang) }</p>
         </>
     }
 }

@@ -1,7 +1,7 @@
 //! Highlights the input lines that are the evidence for a diagnosis. The highlights are an SVG
 //! layer behind the text.
 
-use tsunagu_diagnose::LocalizedDiagnostic;
+use tsunagu_why::LocalizedDiagnostic;
 use web_sys::Element;
 use yew::prelude::*;
 

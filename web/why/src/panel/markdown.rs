@@ -2,10 +2,10 @@
 
 use super::diagnosis::fixes_label;
 use std::fmt::Write;
-use tsunagu_diagnose::{LocalizedDiagnostic, LocalizedNextStep};
 use tsunagu_diagnosis_view::risk_label;
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::why::{Label, within};
+use tsunagu_why::text::{Label, within};
+use tsunagu_why::{LocalizedDiagnostic, LocalizedNextStep};
 
 /// Renders the headline, causes, confirmation, fixes, assumptions and next steps.
 pub(super) fn render(
@@ -87,7 +87,7 @@ mod tests {
     use super::*;
     use crate::panel::query::{Analysis, respond};
     use futures::executor::block_on;
-    use tsunagu_diagnose::{LocalizedFix, diagnose_all};
+    use tsunagu_why::{LocalizedFix, diagnose_all};
     use yew::prelude::*;
 
     #[derive(PartialEq, Properties)]

@@ -2,8 +2,8 @@
 
 use super::quorum::quorum_permalink;
 use serde::{Deserialize, Serialize};
-use tsunagu_diagnose::{Diagnostics, LocalizedDiagnostic, Pictures};
 use tsunagu_i18n::Lang;
+use tsunagu_why::{Diagnostics, LocalizedDiagnostic, Pictures};
 
 /// The maximum number of lines quoted per cause.
 const MAX_QUOTED_LINES: usize = 3;
@@ -51,13 +51,12 @@ impl Analysis {
 pub fn respond(request: &str, text: &str) -> Option<String> {
     let state = tsunagu_kubectl::read(text);
     let WorkerRequest { lang, selected } = serde_json::from_str(request).ok()?;
-    let diagnostics = tsunagu_diagnose::diagnose_all(&state, Lang::from_tag(&lang));
+    let diagnostics = tsunagu_why::diagnose_all(&state, Lang::from_tag(&lang));
     let diagnostic = diagnostics.items.get(selected);
     let about_cluster = diagnostic.filter(|diagnostic| !diagnostic.is_about_manifests());
     let analysis = Analysis {
         selected,
-        pictures: about_cluster
-            .and_then(|diagnostic| tsunagu_diagnose::pictures(&state, diagnostic)),
+        pictures: about_cluster.and_then(|diagnostic| tsunagu_why::pictures(&state, diagnostic)),
         quorum: about_cluster.and_then(|diagnostic| quorum_permalink(&state, diagnostic)),
         quotes: diagnostic
             .map(|diagnostic| quotes(text, diagnostic))

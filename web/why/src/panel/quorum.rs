@@ -1,6 +1,5 @@
 //! Converts the etcd members in the input into a state of the `quorum` lesson.
 
-use tsunagu_diagnose::{Cause, LocalizedDiagnostic, Resolution};
 use tsunagu_kubectl::ObservedState;
 use tsunagu_lessons::quorum::Plan;
 use tsunagu_model::quorum::{
@@ -8,6 +7,7 @@ use tsunagu_model::quorum::{
     Numbered, Placement, ProcessState, Settings,
 };
 use tsunagu_model::time::Millis;
+use tsunagu_why::{Cause, LocalizedDiagnostic, Resolution};
 
 /// Returns the permalink code that shows the user's etcd cluster in the `quorum` lesson.
 ///
@@ -163,9 +163,9 @@ fn broken_links(observed: &ObservedState, members: &[Member], network: DomainId)
 #[cfg(test)]
 mod tests {
     use super::quorum_permalink;
-    use tsunagu_diagnose::diagnose_all;
     use tsunagu_i18n::Lang;
     use tsunagu_kubectl::read;
+    use tsunagu_why::diagnose_all;
 
     #[test]
     fn permalink_is_created_only_if_the_members_reproduce_the_diagnostic() {

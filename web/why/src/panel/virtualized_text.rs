@@ -5,9 +5,10 @@
 
 use super::highlights::{LINE_HEIGHT, Marks, PADDING, use_scroll};
 use super::input::{Chunk, Input, count_lines};
+use crate::text as messages;
 use js_sys::JsString;
 use std::rc::Rc;
-use tsunagu_i18n::{Lang, why as messages};
+use tsunagu_i18n::Lang;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;

@@ -1,9 +1,9 @@
 //! The list of all rules. `reference.js` filters it.
 
 use super::diagnosis_link;
+use tsunagu_catalog::text::Label;
 use tsunagu_catalog::{Driver, Rule, catalog};
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::reference::Label;
 use yew::prelude::*;
 
 /// Renders the filters, and the rules of each driver.

@@ -1,15 +1,15 @@
 //! The reference page for one rule in the catalog of known errors.
 
 use super::{diagnosis_link, site_url};
+use tsunagu_catalog::text::{Label, operation, persistence};
 use tsunagu_catalog::{Rule, catalog};
 use tsunagu_diagnosis_view::risk;
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::reference::{Label, operation, persistence};
-use tsunagu_i18n::why;
 use tsunagu_site::layout::lessons_url;
 use tsunagu_site::lesson::Lesson;
 use tsunagu_site::lessons::LESSONS;
 use tsunagu_ui::components::Command;
+use tsunagu_why::text as why;
 use yew::prelude::*;
 
 /// Renders the entry of a rule.
@@ -73,9 +73,9 @@ fn facts(rule: &Rule, lang: Lang) -> Html {
                 <dd><a href={format!("index.html#{}", driver.id)}>{ driver.display_name(lang) }</a></dd>
             }
             <dt>{ Label::Operation.text(lang) }</dt>
-            <dd>{ operation(rule.operation.into(), lang) }</dd>
+            <dd>{ operation(rule.operation, lang) }</dd>
             <dt>{ Label::Persistence.text(lang) }</dt>
-            <dd>{ persistence(rule.persistence.into(), lang) }</dd>
+            <dd>{ persistence(rule.persistence, lang) }</dd>
         </dl>
     }
 }

@@ -1,7 +1,7 @@
 //! The hints of the `partition` figure.
 
-use tsunagu_i18n::quorum::partition::Hint;
 use tsunagu_lessons::quorum::partition::{Click, Outcome, Partition, Side, Stage};
+use tsunagu_lessons::quorum::text::partition::Hint;
 
 /// A result that the reader should see.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

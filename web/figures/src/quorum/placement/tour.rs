@@ -1,8 +1,8 @@
 //! The hints of the `placement` figure.
 
 use super::Action;
-use tsunagu_i18n::quorum::placement::Hint;
 use tsunagu_lessons::quorum::placement::{Finding, FourthMember, Host, Layout};
+use tsunagu_lessons::quorum::text::placement::Hint;
 use tsunagu_model::quorum::MemberId;
 
 /// A step of the guided tour: a property of etcd member placement that the reader should discover,

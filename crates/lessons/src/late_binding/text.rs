@@ -1,0 +1,38 @@
+//! The text of the `late-binding` lesson, with one module for each figure.
+
+pub mod cold_start;
+pub mod sandbox;
+pub mod steps;
+pub mod warm_pool;
+
+use crate::Verdict;
+use alloc::string::String;
+use tsunagu_i18n::texts;
+
+/// The sentences that every figure of the lesson shows.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Captions {
+    /// The verdict on the current state.
+    pub verdict: Verdict,
+    /// A question that prompts the reader's next action, if one is suggested.
+    pub hint: Option<String>,
+    /// The sentence that sums up the figure.
+    pub takeaway: &'static str,
+}
+
+texts! {
+    /// Headings and cells of the reference tables.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum TableText {
+        Cause: "終了の原因", "Cause";
+        ClaimFinalizer: "SandboxClaim の finalizer", "SandboxClaim finalizer";
+        PodFinalizer: "Pod の finalizer", "Pod finalizer";
+        Files: "ファイル", "Files";
+        Kept: "残る", "kept";
+        LostUnlessUnmounted: "先にアンマウントしないと消える", "lost unless unmounted first";
+        AlwaysLost: "先にアンマウントしても消える", "lost even if unmounted first";
+        Phase: "フェーズ", "Phase";
+        Duration: "代表値（範囲）", "Typical (range)";
+        Basis: "根拠", "Basis";
+    }
+}

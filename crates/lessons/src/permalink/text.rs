@@ -1,0 +1,54 @@
+//! Error messages for invalid permalinks.
+
+use crate::permalink::{LinkError, MAX_LEN};
+use alloc::string::{String, ToString};
+use tsunagu_i18n::template::fill;
+use tsunagu_i18n::{Lang, texts};
+
+texts! {
+    /// The message for each way in which a link can be invalid.
+    pub(crate) enum LinkErrorText {
+        NotALink:
+            "リンクの形式が正しくないため、初期状態から始める。",
+            "This is not a Tsunagu link, so the lesson was reset.";
+        UnsupportedVersion:
+            "リンクはバージョン {number} で、対応しているのは 1 のみ。初期状態から始める。",
+            "The link uses version {number}, but only version 1 is supported, so the lesson was reset.";
+        TooLong:
+            "リンクが {number} バイトを超えているため、初期状態から始める。",
+            "The link is longer than {number} bytes, so the lesson was reset.";
+        ChecksumMismatch:
+            "リンクが途中で切れたか、書き換えられている。初期状態から始める。",
+            "The link is truncated or corrupted, so the lesson was reset.";
+        InvalidState:
+            "リンクに保存された状態が無効なため、初期状態から始める。",
+            "The link contains an invalid state, so the lesson was reset.";
+        UnknownLesson:
+            "レッスン「{name}」は存在しない。最初のレッスンを開いた。",
+            "Lesson “{name}” does not exist. Showing the first lesson instead.";
+    }
+}
+
+/// Explains why a link cannot be opened, and what is shown instead.
+#[must_use]
+pub fn invalid_link(error: &LinkError, lang: Lang) -> String {
+    let template = match error {
+        LinkError::NotALink => LinkErrorText::NotALink,
+        LinkError::UnsupportedVersion { .. } => LinkErrorText::UnsupportedVersion,
+        LinkError::TooLong => LinkErrorText::TooLong,
+        LinkError::ChecksumMismatch => LinkErrorText::ChecksumMismatch,
+        LinkError::InvalidState => LinkErrorText::InvalidState,
+    };
+    let number = match error {
+        LinkError::UnsupportedVersion { version } => usize::from(*version),
+        LinkError::TooLong => MAX_LEN,
+        LinkError::NotALink | LinkError::ChecksumMismatch | LinkError::InvalidState => 0,
+    };
+    fill(template.text(lang), &[("number", &number.to_string())])
+}
+
+/// Reports that no lesson is called `name`.
+#[must_use]
+pub fn unknown_lesson(name: &str, lang: Lang) -> String {
+    fill(LinkErrorText::UnknownLesson.text(lang), &[("name", name)])
+}

@@ -1,0 +1,247 @@
+//! The message tables for the quorum lesson, in Japanese and English.
+
+use tsunagu_i18n::texts;
+
+texts! {
+    /// The message for each rejection.
+    pub(crate) enum RejectionText {
+        UnknownDomainName:
+            "障害ドメイン {name} は存在しない。",
+            "Failure domain {name} does not exist.";
+        UnknownDomainId: "その障害ドメインは存在しない。", "The failure domain does not exist.";
+        UnknownMemberName: "メンバー {name} は存在しない。", "Member {name} does not exist.";
+        UnknownMemberId: "そのメンバーは存在しない。", "The member does not exist.";
+        MemberDown:
+            "{member} は停止しており、応答しない。",
+            "{member} is down and does not respond.";
+        LearnerOnlyReads:
+            "{member} はラーナーなので、serializable な読み取りしか処理しない。",
+            "{member} is a learner and serves only serializable reads.";
+        NoLeader:
+            "リーダーがいない。投票メンバー {total} 台のうち、稼働中は {count} 台。",
+            "There is no leader. Voting members running: {count} of {total}.";
+        LeaderUnreachable:
+            "{member} はリーダー {leader} と通信できない。Raft はメッセージを中継しない。",
+            "{member} cannot reach the leader, {leader}, and Raft does not relay messages.";
+        NotAVoter: "{member} は投票メンバーではない。", "{member} is not a voting member.";
+    }
+}
+
+texts! {
+    /// The rationale for each rule.
+    pub(crate) enum Reason {
+        UnknownDomain:
+            "障害を起こせるのは、配置に定義されたドメインだけ。",
+            "Only a domain defined in the placement can fail.";
+        UnknownMember:
+            "削除したメンバーは復帰しない。同じ名前で追加しても別のメンバーになる。",
+            "A removed member cannot rejoin. Reusing its name creates a different member.";
+        MemberDown:
+            "停止中のメンバーはリクエストに応答しない。",
+            "A stopped member cannot serve any request.";
+        LearnerOnlyReads:
+            "ラーナーはログを複製するだけで、クォーラムに数えられず、書き込みも受け付けない。",
+            "A learner only replicates the log. It does not count toward quorum or accept writes.";
+        NoLeader:
+            "書き込みとメンバー変更には、クォーラムを持つリーダーが必要。クォーラムは登録済みの投票メンバー数で決まり、停止しても減らない。",
+            "Writes and membership changes need a leader with quorum. Stopped voting members still count, so the quorum size does not shrink.";
+        LeaderUnreachable:
+            "書き込みを受け付けるのは、リーダーと直接通信できるメンバーだけ。",
+            "A member accepts writes only while it can reach the leader directly.";
+        NotAVoter:
+            "リーダーや単独のクラスターになれるのは、投票メンバーだけ。",
+            "Only a voting member can become the leader or form a new cluster.";
+    }
+}
+
+texts! {
+    /// Status messages for the cluster.
+    pub(crate) enum StatusText {
+        Healthy:
+            "etcd は {total} 台中 {needed} 台がそろえば書き込める。",
+            "etcd needs {needed} of {total} members to accept writes.";
+        WritesContinue:
+            "書き込める。残り {count} 台、必要 {needed} 台。",
+            "Writes continue: {count} of {total} left, {needed} needed.";
+        WritesStop:
+            "書き込めない。残り {count} 台、必要 {needed} 台。",
+            "Writes stop: {count} of {total} left, {needed} needed.";
+        AllDown: "書き込めない。全メンバーが停止。", "Writes stop: all voters are down.";
+        SomeWritable: "書き込めるのは {members} だけ。", "Only {members} can write.";
+        Partitioned:
+            "書き込めない。{count} 台が動いているが、互いに通信できない。",
+            "Writes stop: {count} running, but too few reach each other.";
+        StaleLogs:
+            "書き込めない。過半数と通信できるメンバーのログが古い。",
+            "Writes stop: members that reach a quorum have stale logs.";
+        ToleratesNone: "1 台でも失うと止まる。", "Lose any member, and writes stop.";
+        ToleratesOne: "どの 1 台が止まってもよい。", "Any one member can fail.";
+        ToleratesMany: "どの {count} 台が止まってもよい。", "Any {count} members can fail.";
+        Margin: "あと {count} 台まで失える。", "You can lose {count} more.";
+        NoMargin: "あと 1 台でも失うと止まる。", "Lose one more, and writes stop.";
+        StaleReads:
+            "{members} では通常の読み取りも失敗する。serializable 指定なら読めるが、値は古いかもしれない。",
+            "Default reads fail on {members} too. Only serializable reads work, and they may be stale.";
+        SharedDependency:
+            "{domains} の障害で、1 台も残らなかった。",
+            "Losing {domains} stopped every member.";
+        ConnectivityCounts:
+            "稼働台数ではなく、相互に通信できる台数で決まる。",
+            "Only connected members count toward quorum.";
+        SingleFailure: "{domains} の障害で停止", "stops without {domains}";
+        MultipleFailures: "{count} か所の障害で停止", "stops after {count} failures";
+        Needed: "必要 {needed} 台", "{needed} needed";
+        SinglePoints: "単一障害点：{domains}。", "Single points of failure: {domains}.";
+        EmptyList: "なし", "none";
+    }
+}
+
+texts! {
+    /// Messages that compare two placements under the same failures. `{name}` is the previous
+    /// placement.
+    pub(crate) enum ComparisonText {
+        Replayed: "{domains} の障害をこの配置で再現した。", "Replayed the failure of {domains}.";
+        PreviouslyStopped:
+            "{name}では止まっていた。",
+            "With {name}, writes stopped.";
+        PreviouslyContinued:
+            "{name}なら書き込めていた。",
+            "With {name}, writes continued.";
+        MoreNeeded:
+            "1 台足すと、クォーラムも {needed_before} から {needed} に増える。",
+            "One more member raises the quorum from {needed_before} to {needed}.";
+    }
+}
+
+texts! {
+    /// Names of kinds of failure domain, example placements and cluster functions.
+    pub(crate) enum Name {
+        Site: "拠点", "site";
+        Sites: "拠点", "sites";
+        Host: "ホスト", "host";
+        Hosts: "ホスト", "hosts";
+        Rack: "ラック", "rack";
+        Racks: "ラック", "racks";
+        Power: "電源", "power source";
+        PowerSources: "電源", "power sources";
+        Switch: "スイッチ", "switch";
+        Switches: "スイッチ", "switches";
+        Storage: "ストレージ", "storage system";
+        StorageSystems: "ストレージ", "storage systems";
+        Link: "回線", "link";
+        Links: "回線", "links";
+        Software: "共通のソフトウェア", "software component";
+        SoftwareComponents: "共通のソフトウェア", "software components";
+        TwoSites: "2 拠点", "two sites";
+        SharedHypervisor: "2 拠点、ホスト共有", "two sites, shared host";
+        OneHypervisor: "1 ホスト", "one host";
+        ThreeSites: "3 拠点", "three sites";
+        HubAndSpoke: "3 拠点、site-a 経由", "three sites via site-a";
+        FourVoters: "3 拠点に 4 台", "four members";
+        RunningPods: "実行中の Pod は動き続ける", "existing pods keep running";
+        ContainerRestarts:
+            "クラッシュしたコンテナは同じノードで再起動する",
+            "crashed containers restart on the same node";
+        ExistingServices:
+            "Service と DNS は最後の状態のまま応答する",
+            "Services and DNS keep serving their last known state";
+        NewPods: "Pod の作成、スケール、ロールアウト", "pods are created, scaled and rolled out";
+        EndpointUpdates:
+            "Pod の増減や障害に応じたエンドポイントの更新",
+            "endpoints are updated as pods start, stop or fail";
+        NodeFailures:
+            "ノード障害の検知と Pod の再作成",
+            "node failures are detected and pods are replaced";
+        VolumeOperations:
+            "ボリュームのプロビジョニング、アタッチ、デタッチ",
+            "volumes are provisioned, attached and detached";
+        CredentialRenewal: "証明書とトークンの更新", "certificates and tokens are renewed";
+    }
+}
+
+texts! {
+    /// Recommendations for changing a placement.
+    pub(crate) enum Advice {
+        Survives:
+            "どの{kind}を 1 つ失っても書き込める。",
+            "Writes survive the loss of any one {kind}.";
+        AtRisk:
+            "{kind}を 1 つ失うだけで、書き込みが止まるおそれがある。",
+            "Losing a single {kind} can stop writes.";
+        AddDomain: "{kind}を 1 つ追加する。", "Add a {kind}.";
+        AddDomains: "{kinds}を {count} つ追加する。", "Add {count} {kinds}.";
+        MoveMember:
+            "投票メンバーを 1 台、別の{kind}に移す。",
+            "Move one voting member to a different {kind}.";
+        MoveMembers:
+            "投票メンバーを {count} 台、別の{kinds}に移す。",
+            "Move {count} voting members to different {kinds}.";
+        AddMember: "投票メンバーを 1 台追加する。", "Add one voting member.";
+        AddMembers: "投票メンバーを {count} 台追加する。", "Add {count} voting members.";
+        RemoveMember: "投票メンバーを 1 台削除する。", "Remove one voting member.";
+        RemoveMembers: "投票メンバーを {count} 台削除する。", "Remove {count} voting members.";
+        BypassTransit:
+            "{domains} を経由しない経路を、ほかのメンバー間に用意する。メンバーは分散しているが、ネットワーク経路が分散していない。",
+            "Connect the others by routes that bypass {domains}: the members are spread out, but the network paths are not.";
+    }
+}
+
+texts! {
+    /// Answers to the four questions in [`answers`](super::answers()), and the runbook entries.
+    pub(crate) enum AnswerText {
+        PowerLoss:
+            "同時に電源を失う投票メンバーは最大 {count} 台（{domain}）。",
+            "Maximum number of voting members that lose power at once: {count} ({domain}).";
+        PowerUnknown:
+            "電源が定義されていないため、同時に電源を失う台数は分からない。",
+            "No power domains are defined, so the number of members that lose power together is unknown.";
+        SitesTolerated:
+            "失ってもクォーラムを維持できる拠点：{domains}。",
+            "Sites that can be lost without losing quorum: {domains}.";
+        SitesFatal:
+            "失うと書き込めなくなる拠点：{domains}。",
+            "Sites whose loss stops all writes: {domains}.";
+        SitesUnknown: "拠点が定義されていない。", "No sites are defined.";
+        LinkKeepsLeader:
+            "{domain} が切れても、リーダーは {leader} のまま。",
+            "If {domain} goes down, {leader} remains the leader.";
+        LinkCausesElection:
+            "{domain} が切れると、リーダー {leader} は {step_down_min}〜{step_down_max} 秒で降格し、書き込みは {earliest}〜{latest} 秒止まる。",
+            "If {domain} goes down, the leader, {leader}, steps down in {step_down_min} to {step_down_max} s, and writes pause for {earliest} to {latest} s.";
+        LinkFatal:
+            "{domain} が切れると、すべての書き込みが止まる。",
+            "If {domain} goes down, all writes stop.";
+        LinksUnknown: "拠点間の回線が定義されていない。", "No links between sites are defined.";
+        SurvivorsServe:
+            "{domain} を失っても、{members} が書き込みを受け付ける。",
+            "Without {domain}, writes go through {members}.";
+        SurvivorsRead:
+            "{domain} を失うと、すべての書き込みが止まる。{members} が応答するのは serializable な読み取りだけで、値は古いかもしれない。実行中の Pod は動き続けるが、新しい Pod は作成されず、障害が起きても置き換えられない。",
+            "Without {domain}, all writes stop, and {members} can serve only serializable reads, which may be stale. Existing pods keep running, but none are created or replaced.";
+        SurvivorsNone:
+            "{domain} を失うと、メンバーが 1 台も残らない。",
+            "Without {domain}, no members remain.";
+        CachedReads:
+            "書き込みが止まってから {earliest}〜{latest} 秒ほどは、API サーバーが watch キャッシュから読み取りに応答する。これに依存してはいけない。",
+            "For {earliest} to {latest} s after writes stop, API servers still serve reads from their watch cache. Do not rely on this.";
+        Heading: "etcd の配置と障害時の対応", "etcd placement and failure response";
+        Wait:
+            "一時的な障害（電源や回線が復旧する）なら、何もしない。復旧後にリーダーが選出され、書き込みが再開する。",
+            "If the failure is temporary (power or a link will return), do nothing. A leader will be elected, and writes will resume.";
+        Fence:
+            "恒久的な障害なら、失った側が二度と起動しないことを確認してから復旧する。両方が動くとスプリットブレインになる。",
+            "If the failure is permanent, first make sure that the lost members can never start again. Running both sides causes a split brain.";
+        Recover:
+            "まずスナップショットからの復元を検討し、残った 1 台で強制的にクラスターを作るのは最後の手段にする。どちらの方法でも、直近の書き込みを失う可能性がある。",
+            "Prefer restoring a snapshot to forcing a new cluster from the surviving member. Either can lose recent writes.";
+        MayLackWrites:
+            "{domain} を失った後に残る {members} には、コミット済みの書き込みが欠けている可能性がある。欠ける量はレプリケーションの遅延で決まり、上限はない。",
+            "Without {domain}, committed writes may be missing from {members}. How many depends on replication lag, which is unbounded.";
+        HasAllWrites:
+            "{domain} を失った後に残る {members} には、コミット済みの書き込みがすべてある。",
+            "Without {domain}, every committed write survives on {members}.";
+        Replace:
+            "メンバーを入れ替えるときは、故障したメンバーを削除してから追加する。順序を逆にしない。",
+            "To replace a member, remove the failed one first and then add the new one, never the reverse.";
+    }
+}

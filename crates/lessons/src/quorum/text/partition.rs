@@ -1,0 +1,257 @@
+//! The texts of the `partition` figure.
+
+use super::{TemplateArgs, format_seconds};
+use crate::Verdict;
+use crate::quorum::partition::{Click, Commit, Failover, Outcome, Partition, Side, Stage};
+use alloc::format;
+use alloc::string::{String, ToString};
+use tsunagu_i18n::template::fill;
+use tsunagu_i18n::{Lang, Tone, texts};
+use tsunagu_model::quorum::Rejection;
+use tsunagu_model::time::Millis;
+
+texts! {
+    /// A label of the figure.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum Label {
+        Title: "VPN が切れたら？", "What if the VPN goes down?";
+        Takeaway:
+            "VPN が足すのは遅延で、票ではない。切れたときに書き込めるのは、過半数のいる側だけ。",
+            "A VPN adds latency, not votes. When it fails, only the side with the majority can write.";
+        Write: "書き込む", "Write here";
+        Wait: "待つ", "Wait";
+        MakeLeader: "リーダーにする", "Make it the leader";
+        Steps: "経過", "Steps";
+        Instructions:
+            "メンバーを押すとリーダーが移り、VPN を押すと回線が切れる。",
+            "Click a member to make it the leader, or the VPN to cut it.";
+    }
+}
+
+texts! {
+    /// A question that prompts the reader's next click.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum Hint {
+        LocalWrite:
+            "site-a からの書き込みは、VPN の往復を待つだろうか。",
+            "Does a write in site-a have to wait for the VPN?";
+        MajorityLeader: "リーダーが site-a にいたら？", "What if the leader is in site-a?";
+        MinorityLeader: "リーダーが site-b にいたら？", "What if the leader is in site-b?";
+        RemoteWrite:
+            "今度は site-a からの書き込みに、どれだけかかるだろうか。",
+            "How long does a write in site-a take now?";
+        Cut: "いま VPN が切れたら、誰が書き込めるだろうか。", "Who can write if the VPN fails now?";
+        Election: "site-a は、いつまで待つだろうか。", "How long does site-a wait for its leader?";
+        StepDown: "m3 は、いつ気づくだろうか。", "When does m3 notice?";
+        MinorityWrite:
+            "site-b は、独立したクラスターとして書き込めるだろうか。",
+            "Can site-b continue as a separate cluster?";
+        Repair: "VPN が戻ると、m3 はどうなるだろうか。", "What does m3 do when the VPN returns?";
+    }
+}
+
+texts! {
+    /// The sentences of the verdict.
+    enum Message {
+        Leads: "リーダーは {leader}。", "{leader} is the leader.";
+        NearbyVote:
+            "コミットには {total} 票中 {needed} 票が要る。2 票目は同じ拠点にある。",
+            "A commit needs {needed} of {total} votes, and the second is in the same site.";
+        RemoteVote:
+            "コミットには {total} 票中 {needed} 票が要る。2 票目は VPN の向こうにしかない。",
+            "A commit needs {needed} of {total} votes, and the second must come over the VPN.";
+        Committed:
+            "コミット完了。VPN の遅延は {count} ミリ秒。",
+            "Committed. The VPN added {count} ms.";
+        NoCrossing:
+            "site-a だけで過半数がそろうので、m3 の応答は待たない。",
+            "The two members in site-a are a majority, so nothing waits for m3.";
+        ForwardingCrosses:
+            "書き込みは必ずリーダーを通るので、VPN を 1 往復する。",
+            "Every write goes through the leader, which takes one round trip.";
+        ReplicationCrosses:
+            "リーダーは 2 票目を得るために、VPN を 1 往復する。",
+            "The leader needs one round trip to get a second vote.";
+        BothCross:
+            "リーダーに届けるのに 1 往復、2 票目を得るのにもう 1 往復かかる。",
+            "It takes one round trip to reach the leader, and another to get a second vote.";
+        WriteFails: "{member} からは書き込めない。", "The write through {member} fails.";
+        CannotLead: "{member} はリーダーになれない。", "{member} cannot become the leader.";
+        NoSecondCluster:
+            "site-b の票は {total} 票中 1 票。リーダーを選べないので、第 2 のクラスターにはならない。",
+            "With 1 of {total} votes, site-b cannot elect a leader, so it never becomes a second cluster.";
+        LeaderKept:
+            "リーダーは {leader} のまま。site-a の書き込みは止まらない。",
+            "{leader} stays the leader, and site-a keeps writing.";
+        NobodyCommits: "どちらの拠点もコミットできない。", "Neither site can commit.";
+        NobodyNoticed:
+            "{member} はまだリーダーのつもりだが、2 票目が届かない。site-a はハートビートを待っている。",
+            "{member} still acts as the leader but gets no second vote. In site-a, the heartbeats have stopped.";
+        Elected:
+            "site-a が {leader} を選び、書き込みが再開した。",
+            "site-a elects {leader}, and writes resume.";
+        TwoLeaders:
+            "リーダーを名乗るメンバーは 2 台になるが、コミットできるのは {leader} だけ。",
+            "Two members now claim to be the leader, but only {leader} can commit.";
+        SteppedDown: "{member} がリーダーを降りた。", "{member} steps down.";
+        NoMajorityHeard:
+            "選挙タイムアウトの間、過半数からの応答がなかったため。",
+            "It has not heard from a majority for a whole election timeout.";
+        Rejoined: "m3 がフォロワーとして復帰した。", "m3 rejoins as a follower.";
+        CaughtUp:
+            "{leader} のログに追いつくだけで、選挙は起きない。",
+            "It catches up with the log of {leader}, without another election.";
+        Unchanged: "待っても何も変わらない。", "Waiting changes nothing.";
+        Heartbeats:
+            "{leader} のハートビートが届く限り、選挙は始まらない。",
+            "No election starts while the heartbeats of {leader} arrive.";
+    }
+}
+
+texts! {
+    /// The steps of a write and of a failover.
+    enum StepText {
+        Forward: "{member} がリーダーに転送", "{member} forwards to the leader";
+        Receive: "リーダーが直接受信", "The leader receives it";
+        Replicate: "{leader} が 2 票目を得る", "{leader} gets a second vote";
+        Commit: "コミット", "Committed";
+        Cut: "VPN が切れる", "The VPN fails";
+        Elected: "{leader} が当選", "{leader} is elected";
+        SteppedDown: "{member} が降格", "{member} steps down";
+        Seconds: "{typical} 秒", "{typical} s";
+        Range: "{earliest}〜{latest} 秒", "{earliest} to {latest} s";
+        RoundTrip: "往復 {time} ms", "{time} ms RTT";
+    }
+}
+
+/// A step of a write or a failover.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Step {
+    /// The typical time.
+    pub time: String,
+    /// The range of the time, if it varies.
+    pub range: Option<String>,
+    /// What happens.
+    pub description: String,
+}
+
+/// Describes the result of the last click.
+#[must_use]
+pub fn verdict(partition: &Partition, lang: Lang) -> Verdict {
+    let world = &partition.world;
+    let mut args = template_args(partition);
+    let second_vote = match Side::of(partition.leader()) {
+        Side::Majority => Message::NearbyVote,
+        Side::Minority => Message::RemoteVote,
+    };
+    let (tone, summary, reason) = match &partition.outcome {
+        Outcome::Initial | Outcome::LeaderMoved => (Tone::Plain, Message::Leads, second_vote),
+        Outcome::Committed(commit) => {
+            args.count = commit.latency().0 as u32;
+            (Tone::Success, Message::Committed, latency_reason(*commit))
+        }
+        Outcome::Rejected(click, Rejection::LeaderUnreachable { member, .. }) => {
+            args.member = Some(*member);
+            let summary = match click {
+                Click::Write(_) => Message::WriteFails,
+                _ => Message::CannotLead,
+            };
+            (Tone::Plain, summary, Message::NoSecondCluster)
+        }
+        Outcome::Rejected(_, rejection) => return super::rejected(world, rejection, lang),
+        Outcome::LeaderKept => (Tone::Success, Message::LeaderKept, Message::NoSecondCluster),
+        Outcome::Failover(Stage::Cut) => {
+            (Tone::Danger, Message::NobodyCommits, Message::NobodyNoticed)
+        }
+        Outcome::Failover(Stage::Elected) => (Tone::Success, Message::Elected, Message::TwoLeaders),
+        Outcome::Failover(Stage::SteppedDown) => {
+            (Tone::Plain, Message::SteppedDown, Message::NoMajorityHeard)
+        }
+        Outcome::Repaired => (Tone::Success, Message::Rejoined, Message::CaughtUp),
+        Outcome::Unchanged if partition.is_cut() => {
+            (Tone::Plain, Message::Unchanged, Message::NoSecondCluster)
+        }
+        Outcome::Unchanged => (Tone::Plain, Message::Unchanged, Message::Heartbeats),
+    };
+    Verdict {
+        tone,
+        summary: args.fill(summary.text(lang), world, lang),
+        reason: args.fill(reason.text(lang), world, lang),
+    }
+}
+
+/// Describes the two round trips of a write, and their sum.
+#[must_use]
+pub fn commit_steps(partition: &Partition, commit: Commit, lang: Lang) -> [Step; 3] {
+    let args = TemplateArgs {
+        member: Some(commit.via),
+        ..template_args(partition)
+    };
+    let arrival = if commit.via == partition.leader() {
+        StepText::Receive
+    } else {
+        StepText::Forward
+    };
+    [
+        ("", commit.forwarding, arrival),
+        ("+ ", commit.replication, StepText::Replicate),
+        ("= ", commit.latency(), StepText::Commit),
+    ]
+    .map(|(sign, time, text)| Step {
+        time: format!("{sign}{} ms", time.0),
+        range: None,
+        description: args.fill(text.text(lang), &partition.world, lang),
+    })
+}
+
+/// Describes a stage of a failover.
+#[must_use]
+pub fn failover_step(partition: &Partition, failover: Failover, stage: Stage, lang: Lang) -> Step {
+    let timing = failover.time_of(stage);
+    let args = TemplateArgs {
+        timing,
+        ..template_args(partition)
+    };
+    let render = |text: StepText| args.fill(text.text(lang), &partition.world, lang);
+    let typical = format_seconds(timing.map_or(Millis::ZERO, |timing| timing.typical));
+    Step {
+        time: fill(StepText::Seconds.text(lang), &[("typical", &typical)]),
+        range: timing.map(|_| render(StepText::Range)),
+        description: render(match stage {
+            Stage::Cut => StepText::Cut,
+            Stage::Elected => StepText::Elected,
+            Stage::SteppedDown => StepText::SteppedDown,
+        }),
+    }
+}
+
+/// Formats the round-trip time of a link.
+#[must_use]
+pub fn round_trip(time: Millis, lang: Lang) -> String {
+    fill(
+        StepText::RoundTrip.text(lang),
+        &[("time", &time.0.to_string())],
+    )
+}
+
+/// Returns the arguments that most messages share. `{member}` is the old leader.
+fn template_args(partition: &Partition) -> TemplateArgs<'static> {
+    let votes = partition.world.votes();
+    TemplateArgs {
+        leader: Some(partition.leader()),
+        member: partition.failover.map(|failover| failover.old_leader),
+        total: votes.total,
+        needed: votes.needed,
+        ..TemplateArgs::default()
+    }
+}
+
+/// Explains which round trips of a write cross the VPN.
+fn latency_reason(commit: Commit) -> Message {
+    match (commit.forwarding, commit.replication) {
+        (Millis::ZERO, Millis::ZERO) => Message::NoCrossing,
+        (_, Millis::ZERO) => Message::ForwardingCrosses,
+        (Millis::ZERO, _) => Message::ReplicationCrosses,
+        _ => Message::BothCross,
+    }
+}

@@ -1,0 +1,146 @@
+//! The texts of the `placement` figure.
+
+use super::TemplateArgs;
+use crate::Verdict;
+use crate::quorum::placement::{Finding, FourthMember, Layout};
+use alloc::borrow::ToOwned;
+use alloc::string::String;
+use alloc::vec;
+use tsunagu_i18n::template::{Punctuation, fill};
+use tsunagu_i18n::{Lang, Tone, texts};
+use tsunagu_model::quorum::Domains;
+
+texts! {
+    /// A label of the figure.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum Label {
+        Title: "メンバーをどこに置く？", "Where should the members run?";
+        Takeaway:
+            "どの拠点の障害にも耐えるには、投票メンバーを 3 拠点に 1 台ずつ置く。ラーナーでは代わりにならない。",
+            "To survive any site failure, use three sites with one voting member each. Learners do not vote.";
+        Fourth: "4 台目（m4）", "Fourth member (m4)";
+        Absent: "なし", "none";
+        Learner: "ラーナー", "learner";
+        Voter: "投票メンバー", "voting member";
+        Instructions:
+            "メンバーを選び、移動先の ＋ を押す。",
+            "Select a member, then click + to move it.";
+        SinglePoint: "SPOF", "SPOF";
+        SinglePointLegend: "失うと書き込みが止まる", "Losing it stops writes";
+    }
+}
+
+texts! {
+    /// A question that prompts the reader's next click.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum Hint {
+        SeparateHosts:
+            "site-a の 2 台を別々のホストに置けば十分だろうか。",
+            "Is it enough to give each member in site-a its own host?";
+        OtherSite:
+            "2 台を site-b の側に置いたら、どうだろうか。",
+            "Does it help to put two members in site-b instead?";
+        Learner:
+            "ラーナーを「証人」として足せば、1 票になるだろうか。",
+            "Does a learner, added as a “witness”, provide a vote?";
+        Voter: "m4 が投票メンバーなら、どうだろうか。", "What if m4 is a voting member?";
+        RemoveFourth: "3 台のままでも解決できるだろうか。", "Can three members be enough?";
+        ThreeSites: "3 拠点に 1 台ずつ置いたら？", "What if each site has one member?";
+    }
+}
+
+texts! {
+    /// The sentences of the verdict, and the labels with placeholders.
+    enum Message {
+        OneSinglePoint: "単一障害点は {domains}。", "Single point of failure: {domains}.";
+        SinglePoints: "単一障害点は {domains}。", "Single points of failure: {domains}.";
+        NoSinglePoint: "どれか 1 つを失っても書き込める。", "No single failure stops writes.";
+        VotesLeft:
+            "{domain} を失うと残りは {total} 票中 {count} 票で、{needed} 票に届かない。",
+            "Losing {domain} leaves {count} of {total} votes, and {needed} are needed.";
+        EnoughVotesLeft:
+            "どの拠点を失っても、{total} 票中 {count} 票が残る。",
+            "Losing any site leaves {count} of {total} votes.";
+        SharedHost:
+            "同じホストの VM は、一緒に止まる。",
+            "VMs on one hypervisor fail together.";
+        MajoritySite:
+            "2 拠点では、どう分けても片方に半数以上が集まる。",
+            "With two sites, one always has at least half the votes.";
+        Learner: "ラーナーの m4 に票はない。", "The learner, m4, has no vote.";
+        FourVoters:
+            "m4 で 1 票増えたが、必要な票も増えた。",
+            "m4 adds a vote, but it also raises the quorum.";
+        VotesWithout: "{site} 停止時", "Without {site}";
+        Move: "{member} を {host} に移す", "Move {member} to {host}";
+    }
+}
+
+/// Returns a verdict that lists the single points of failure, and the votes that remain after the
+/// worst site failure.
+#[must_use]
+pub fn verdict(layout: Layout, lang: Lang) -> Verdict {
+    let world = layout.world();
+    let points = layout.single_points();
+    let (site, votes) = layout.worst_site_failure();
+    let render = |message: Message, domains| {
+        let args = TemplateArgs {
+            domains,
+            count: votes.connected.len() as u32,
+            total: votes.total,
+            needed: votes.needed,
+            ..TemplateArgs::default()
+        };
+        args.fill(message.text(lang), &world, lang)
+    };
+
+    let (tone, summary, votes_left) = match points.len() {
+        0 => (
+            Tone::Success,
+            Message::NoSinglePoint,
+            Message::EnoughVotesLeft,
+        ),
+        1 => (Tone::Danger, Message::OneSinglePoint, Message::VotesLeft),
+        _ => (Tone::Danger, Message::SinglePoints, Message::VotesLeft),
+    };
+    let explanation = match layout.finding() {
+        Finding::SharedHost(_) => Some(Message::SharedHost),
+        Finding::MajoritySite(_) => Some(Message::MajoritySite),
+        Finding::Learner => Some(Message::Learner),
+        Finding::FourVoters => Some(Message::FourVoters),
+        Finding::NoSinglePoint => None,
+    };
+    let mut reason = vec![render(votes_left, Domains::singleton(site))];
+    reason.extend(explanation.map(|message| message.text(lang).to_owned()));
+    Verdict {
+        tone,
+        summary: render(summary, points),
+        reason: reason.join(Punctuation::Space.text(lang)),
+    }
+}
+
+/// Returns the label for the fourth member's role.
+#[must_use]
+pub fn fourth(fourth: FourthMember, lang: Lang) -> &'static str {
+    let label = match fourth {
+        FourthMember::Absent => Label::Absent,
+        FourthMember::Learner => Label::Learner,
+        FourthMember::Voter => Label::Voter,
+    };
+    label.text(lang)
+}
+
+/// Returns the label of the bar that shows the votes left after a site fails.
+#[must_use]
+pub fn votes_label(site: &str, lang: Lang) -> String {
+    fill(Message::VotesWithout.text(lang), &[("site", site)])
+}
+
+/// Returns the accessible name of the button that moves a member to a host.
+#[must_use]
+pub fn move_label(member: &str, host: &str, lang: Lang) -> String {
+    fill(
+        Message::Move.text(lang),
+        &[("member", member), ("host", host)],
+    )
+}

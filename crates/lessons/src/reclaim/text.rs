@@ -1,0 +1,269 @@
+//! Messages for the `reclaim` lesson.
+
+use crate::Verdict;
+use crate::reclaim::{DataLocation, current_claim, current_pod};
+use alloc::borrow::ToOwned;
+use alloc::string::{String, ToString};
+use tsunagu_i18n::template::fill;
+use tsunagu_i18n::{Lang, Tone, texts};
+use tsunagu_model::cluster::World;
+use tsunagu_model::volume::ReclaimPolicy;
+
+texts! {
+    /// A label without placeholders.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum Label {
+        Title: "PVC を消すと、データも消える？", "Delete the PVC: is the data gone?";
+        Volumes: "PV", "PVs";
+        Delete: "削除", "Delete";
+        Recreate: "再作成", "Recreate";
+        ClearClaimRef: "claimRef を削除", "Clear claimRef";
+        Empty: "空", "empty";
+        Deleted: "削除済み", "deleted";
+        Policy: "StorageClass の reclaimPolicy", "StorageClass reclaimPolicy";
+    }
+}
+
+texts! {
+    /// The hint for each step of the guided tour, and its takeaway.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum Hint {
+        DeleteUsedClaim:
+            "web が使っている PVC を削除すると、どうなる？",
+            "What happens if you delete the PVC while web uses it?";
+        DeleteClaim:
+            "PVC を削除すると、pv-1 はどうなる？",
+            "What happens to pv-1 if you delete the PVC?";
+        DeletePod:
+            "Pod がなくなると、削除はどこまで進む？",
+            "What else is deleted once the pod is gone?";
+        RecreatePod:
+            "Pod を再作成すると、同じ PV を使える？",
+            "Does a new pod get the same PV?";
+        ChooseRetain:
+            "最初から Retain だったら、どうなっていた？",
+            "What if the policy had been Retain from the start?";
+        ChooseDelete:
+            "デフォルトの Delete だったら、どうなっていた？",
+            "What if the policy had been Delete, the default?";
+        RecreateClaim:
+            "同じ名前で PVC を再作成すれば、データは戻る？",
+            "Does a new PVC with the same name get the data back?";
+        ClearClaimRef:
+            "古い PVC への参照を pv-1 から消すと？",
+            "What if pv-1 no longer refers to the old PVC?";
+        FreeClaim:
+            "PVC を作り直すには、先に何を削除する？",
+            "What must you delete before replacing the PVC?";
+        DeleteEmptyClaim:
+            "PVC を作り直したい。今の PVC を削除すると？",
+            "To replace the PVC, delete it first. Does pv-1 stay?";
+        BindAgain:
+            "今度の PVC は、どの PV にバインドされる？",
+            "Which PV does a new PVC get this time?";
+        Reset:
+            "リセットして、使用中の PVC を削除してみると？",
+            "Start over: can you delete a PVC that is in use?";
+        Takeaway:
+            "Delete は PVC と一緒にデータを消す。Retain は残すが、つなぎ直すのは手作業だ。",
+            "Delete removes the data with the PVC; Retain keeps it for you to rebind.";
+    }
+}
+
+texts! {
+    /// Messages that describe where the data is.
+    enum Summary {
+        Used: "web のデータは pv-1 にある。", "web keeps its data on pv-1.";
+        Unused:
+            "Pod を削除しても、データは pv-1 にある。",
+            "The pod is gone, and the data is still on pv-1.";
+        Terminating:
+            "PVC はまだ削除されない。web が使用中。",
+            "The PVC is not deleted yet: web uses it.";
+        Deleted:
+            "データは消えた。pv-1 ごと削除された。",
+            "The data is gone: pv-1 was deleted too.";
+        Recreated:
+            "PVC は戻ったが、ボリュームは空。",
+            "The PVC is back, but its volume is empty.";
+        Released:
+            "データは Released の pv-1 に残っている。",
+            "pv-1 is Released and keeps the data.";
+        Available:
+            "pv-1 は、データを残したまま Available になった。",
+            "pv-1 is Available and keeps the data.";
+        Recovered: "新しい PVC で、元のデータを使える。", "The new PVC has the original data.";
+    }
+}
+
+texts! {
+    /// The reason for each state.
+    enum Reason {
+        Used: "PVC uploads が pv-1 にバインドされている。", "PVC uploads is bound to that PV.";
+        Unused:
+            "PV は Pod ではなく PVC にバインドされる。",
+            "A PV is bound to a PVC, not to a pod.";
+        Terminating:
+            "Pod がなくなるまで Terminating のまま。",
+            "It stays Terminating until the pod is gone.";
+        Deleted:
+            "Delete では、PVC がなくなると PV とその中身も削除される。",
+            "With Delete, a PV and its storage are removed once its PVC is gone.";
+        Lost:
+            "同名で再作成しても、データは戻らない。",
+            "Reusing the name does not restore deleted data.";
+        Released:
+            "Retain では、PVC がなくなっても PV は削除されない。",
+            "With Retain, a PV outlives its PVC.";
+        Recreated:
+            "pv-1 は古い PVC を参照したまま。同名でも UID が違えば別の PVC。",
+            "pv-1 still refers to the old PVC. The new one has a different UID.";
+        Available:
+            "条件が合えば、どの PVC にもバインドされる。",
+            "Any matching PVC can now bind to it, in any namespace.";
+        BoundElsewhere:
+            "今の PVC は別の PV にバインド済みで、後から変更できない。",
+            "The current PVC is bound to another PV, and a binding cannot change.";
+        Recovered:
+            "claimRef のない PV は、最初に合う PVC のものになる。",
+            "Without a claimRef, a PV binds to the first matching PVC.";
+        PodPending:
+            "PVC がないので、web は Pending のまま。",
+            "web stays Pending, because its PVC does not exist.";
+        NoUndelete:
+            "実際には、後から Retain にしても消えたデータは戻らない。",
+            "In a real cluster, a later change cannot undelete data.";
+    }
+}
+
+texts! {
+    /// Messages with placeholders.
+    enum Template {
+        Replayed:
+            "最初から {policy} にして、同じ操作をやり直した。",
+            "Your clicks were replayed with {policy} from the start.";
+        Sentences: "{first}{second}", "{first} {second}";
+        OmittedVolumes: "ほかに Released が {count} 個", "+{count} more Released";
+    }
+}
+
+/// Returns the note that counts the PVs omitted from the picture.
+#[must_use]
+pub fn omitted_volumes(count: usize, lang: Lang) -> String {
+    fill(
+        Template::OmittedVolumes.text(lang),
+        &[("count", &count.to_string())],
+    )
+}
+
+/// Returns the verdict on the current state.
+#[must_use]
+pub fn verdict(world: &World, lang: Lang) -> Verdict {
+    let VerdictTexts {
+        tone,
+        summary,
+        reason,
+    } = verdict_texts(world);
+    Verdict {
+        tone,
+        summary: summary.text(lang).to_owned(),
+        reason: reason.text(lang).to_owned(),
+    }
+}
+
+/// Returns the verdict after the reader's clicks were replayed under `policy`. It announces the
+/// replay, so that `Retain` does not seem to restore deleted data.
+#[must_use]
+pub fn replay_verdict(world: &World, policy: ReclaimPolicy, lang: Lang) -> Verdict {
+    let VerdictTexts { tone, summary, .. } = verdict_texts(world);
+    let reason = match policy {
+        ReclaimPolicy::Delete => summary.text(lang).to_owned(),
+        ReclaimPolicy::Retain => fill(
+            Template::Sentences.text(lang),
+            &[
+                ("first", summary.text(lang)),
+                ("second", Reason::NoUndelete.text(lang)),
+            ],
+        ),
+    };
+    Verdict {
+        tone,
+        summary: fill(
+            Template::Replayed.text(lang),
+            &[("policy", policy.as_str())],
+        ),
+        reason,
+    }
+}
+
+/// A verdict before it is localized.
+#[derive(Clone, Copy)]
+struct VerdictTexts {
+    tone: Tone,
+    summary: Summary,
+    reason: Reason,
+}
+
+impl VerdictTexts {
+    const fn success(summary: Summary, reason: Reason) -> VerdictTexts {
+        VerdictTexts {
+            tone: Tone::Success,
+            summary,
+            reason,
+        }
+    }
+
+    const fn plain(summary: Summary, reason: Reason) -> VerdictTexts {
+        VerdictTexts {
+            tone: Tone::Plain,
+            summary,
+            reason,
+        }
+    }
+
+    const fn danger(summary: Summary, reason: Reason) -> VerdictTexts {
+        VerdictTexts {
+            tone: Tone::Danger,
+            summary,
+            reason,
+        }
+    }
+}
+
+fn verdict_texts(world: &World) -> VerdictTexts {
+    let claim = current_claim(world).and_then(|id| world.claim(id));
+    let has_claim = claim.is_some();
+    let has_pod = current_pod(world).is_some();
+    let terminating = VerdictTexts::plain(Summary::Terminating, Reason::Terminating);
+    // `DataLocation` tracks only the original data, so it does not cover a Terminating PVC that was
+    // recreated and is bound to another PV.
+    if claim.is_some_and(|claim| claim.deletion_requested_at.is_some()) {
+        return terminating;
+    }
+
+    let mut texts = match DataLocation::from_world(world) {
+        // Deleted PVCs stay in the world, so a second one means that the PVC was recreated.
+        DataLocation::Claimed if world.claims().count() > 1 => {
+            VerdictTexts::success(Summary::Recovered, Reason::Recovered)
+        }
+        DataLocation::Claimed if has_pod => VerdictTexts::success(Summary::Used, Reason::Used),
+        DataLocation::Claimed => VerdictTexts::success(Summary::Unused, Reason::Unused),
+        DataLocation::Terminating => terminating,
+        DataLocation::Deleted if has_claim => {
+            VerdictTexts::danger(Summary::Recreated, Reason::Lost)
+        }
+        DataLocation::Deleted => VerdictTexts::danger(Summary::Deleted, Reason::Deleted),
+        DataLocation::Released if has_claim => {
+            VerdictTexts::danger(Summary::Recreated, Reason::Recreated)
+        }
+        DataLocation::Released => VerdictTexts::plain(Summary::Released, Reason::Released),
+        DataLocation::Available if has_claim => {
+            VerdictTexts::plain(Summary::Available, Reason::BoundElsewhere)
+        }
+        DataLocation::Available => VerdictTexts::plain(Summary::Available, Reason::Available),
+    };
+    if has_pod && !has_claim {
+        texts.reason = Reason::PodPending;
+    }
+    texts
+}

@@ -1,0 +1,391 @@
+//! Messages for [`tsunagu_model::volume`].
+
+mod label;
+pub(crate) mod messages;
+mod state;
+mod template_args;
+
+use crate::Verdict;
+use alloc::borrow::ToOwned;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+pub use label::{Hint, Label};
+use messages::{CommandText, ComparisonText, EventText, Reason, RejectionText, StepText};
+use state::State;
+use template_args::TemplateArgs;
+use tsunagu_i18n::template::{Punctuation, fill, join_events};
+use tsunagu_i18n::{Lang, Tone};
+use tsunagu_model::Step;
+use tsunagu_model::names::{Name, Zone};
+use tsunagu_model::volume::{ClaimId, Command, Event, Rejection, Rule, World};
+
+/// Describes an event.
+#[must_use]
+pub fn event(world: &World, event: &Event, lang: Lang) -> String {
+    let template = match event {
+        Event::ClaimCreated { .. } => EventText::ClaimCreated,
+        Event::WaitForFirstConsumer { .. } => EventText::WaitForFirstConsumer,
+        Event::Provisioned { zone: Some(_), .. } => EventText::ProvisionedInZone,
+        Event::Provisioned { zone: None, .. } => EventText::Provisioned,
+        Event::Bound { .. } => EventText::Bound,
+        Event::Attached { .. } => EventText::Attached,
+        Event::AlreadyAttached { .. } => EventText::AlreadyAttached,
+        Event::Mounted { other_pods: 0, .. } => EventText::Mounted,
+        Event::Mounted { .. } => EventText::MountedShared,
+        Event::AlreadyMounted { .. } => EventText::AlreadyMounted,
+        Event::ConcurrentWritersPossible { conflicts: 1, .. } => EventText::OneOtherWriter,
+        Event::ConcurrentWritersPossible { .. } => EventText::ManyOtherWriters,
+        Event::PodConfirmed { .. } => EventText::PodConfirmed,
+        Event::Unmounted { .. } => EventText::Unmounted,
+        Event::NothingMounted { .. } => EventText::NothingMounted,
+        Event::Detached { .. } => EventText::Detached,
+        Event::ForceDetached { .. } => EventText::ForceDetached,
+        Event::PodUnconfirmed { .. } => EventText::PodUnconfirmed,
+        Event::NothingAttached { .. } => EventText::NothingAttached,
+        Event::ClaimTerminating { pods: 1, .. } => EventText::TerminatingOnePod,
+        Event::ClaimTerminating { .. } => EventText::TerminatingManyPods,
+        Event::ClaimDeleted { .. } => EventText::ClaimDeleted,
+        Event::Released { .. } => EventText::Released,
+        Event::VolumeDeleted { .. } => EventText::VolumeDeleted,
+        Event::MadeAvailable { .. } => EventText::MadeAvailable,
+    };
+    event_args(event).fill(template.text(lang), world)
+}
+
+/// Collects the names and counts that an event refers to.
+fn event_args(event: &Event) -> TemplateArgs<'_> {
+    let mut args = TemplateArgs::default();
+    match event {
+        Event::ClaimCreated { claim, spec, .. } => {
+            args.claim = Some(*claim);
+            args.count = spec.size_gib;
+            args.mode = spec.mode.as_str();
+        }
+        Event::WaitForFirstConsumer { claim }
+        | Event::NothingMounted { claim }
+        | Event::ClaimDeleted { claim } => args.claim = Some(*claim),
+        Event::ClaimTerminating { claim, pods } => {
+            args.claim = Some(*claim);
+            args.count = *pods;
+        }
+        Event::Provisioned { volume, zone, .. } => {
+            args.volume = Some(*volume);
+            args.zone = zone.as_ref().map_or("", Zone::as_str);
+        }
+        Event::Bound { volume, claim } => {
+            args.volume = Some(*volume);
+            args.claim = Some(*claim);
+        }
+        Event::Attached { volume, node }
+        | Event::AlreadyAttached { volume, node }
+        | Event::Detached { volume, node }
+        | Event::ForceDetached { volume, node } => {
+            args.volume = Some(*volume);
+            args.node = Some(*node);
+        }
+        Event::Mounted {
+            volume,
+            node,
+            pod,
+            other_pods,
+        } => {
+            args.volume = Some(*volume);
+            args.node = Some(*node);
+            args.pod = pod.as_str();
+            args.count = other_pods + 1;
+        }
+        Event::AlreadyMounted { volume, node, pod }
+        | Event::PodConfirmed { volume, node, pod }
+        | Event::Unmounted { volume, node, pod }
+        | Event::PodUnconfirmed { volume, node, pod } => {
+            args.volume = Some(*volume);
+            args.node = Some(*node);
+            args.pod = pod.as_str();
+        }
+        Event::ConcurrentWritersPossible {
+            volume,
+            pod,
+            conflicts,
+        } => {
+            args.volume = Some(*volume);
+            args.pod = pod.as_str();
+            args.count = *conflicts;
+        }
+        Event::NothingAttached { volume }
+        | Event::Released { volume }
+        | Event::VolumeDeleted { volume }
+        | Event::MadeAvailable { volume } => args.volume = Some(*volume),
+    }
+    args
+}
+
+/// Describes the events of one command in a single line.
+#[must_use]
+pub fn events(world: &World, events: &[Event], lang: Lang) -> String {
+    join_events(events.len(), EventText::More.text(lang), lang, &|index| {
+        event(world, &events[index], lang)
+    })
+}
+
+/// Explains why a command was rejected, with the names and counts involved.
+#[must_use]
+pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
+    let template = match rejection {
+        Rejection::UnknownStorageClass { .. } => RejectionText::UnknownStorageClass,
+        Rejection::InvalidSize { .. } => RejectionText::InvalidSize,
+        Rejection::ClaimExists { .. } => RejectionText::ClaimExists,
+        Rejection::UnknownClaim { claim: Some(_) } => RejectionText::ClaimDeleted,
+        Rejection::UnknownClaim { claim: None } => RejectionText::ClaimNotFound,
+        Rejection::UnknownNode { node: Some(_) } => RejectionText::UnknownNodeName,
+        Rejection::UnknownNode { node: None } => RejectionText::UnknownNodeId,
+        Rejection::UnknownVolume { volume: Some(_) } => RejectionText::VolumeDeleted,
+        Rejection::UnknownVolume { volume: None } => RejectionText::VolumeNotFound,
+        Rejection::ClaimTerminating { .. } => RejectionText::ClaimTerminating,
+        Rejection::NotProvisioned { .. } => RejectionText::NotProvisioned,
+        Rejection::ZoneMismatch { .. } => RejectionText::ZoneMismatch,
+        Rejection::AttachedElsewhere { .. } => RejectionText::AttachedElsewhere,
+        Rejection::NotAttachedToNode {
+            attached_node: Some(_),
+            ..
+        } => RejectionText::AttachedToOtherNode,
+        Rejection::NotAttachedToNode {
+            attached_node: None,
+            ..
+        } => RejectionText::NotAttached,
+        Rejection::ReadWriteOncePodConflict { .. } => RejectionText::ReadWriteOncePodConflict,
+        Rejection::StillMounted { pods: 1, .. } => RejectionText::MountedByOne,
+        Rejection::StillMounted { .. } => RejectionText::MountedByMany,
+        Rejection::NotReleased { .. } => RejectionText::NotReleased,
+    };
+    rejection_args(rejection).fill(template.text(lang), world)
+}
+
+/// Collects the names and counts that a rejection refers to.
+fn rejection_args(rejection: &Rejection) -> TemplateArgs<'_> {
+    let mut args = TemplateArgs::default();
+    match rejection {
+        Rejection::UnknownStorageClass { class } => args.other = class.as_str(),
+        Rejection::InvalidSize { claim } => args.other = claim.as_str(),
+        Rejection::UnknownClaim { claim: name }
+        | Rejection::UnknownNode { node: name }
+        | Rejection::UnknownVolume { volume: name } => {
+            args.other = name.as_ref().map_or("", Name::as_str)
+        }
+        Rejection::ClaimExists { claim }
+        | Rejection::ClaimTerminating { claim }
+        | Rejection::NotProvisioned { claim } => args.claim = Some(*claim),
+        Rejection::ZoneMismatch {
+            volume,
+            zone,
+            node,
+            node_zone,
+        } => {
+            args.volume = Some(*volume);
+            args.node = Some(*node);
+            args.zone = zone.as_str();
+            args.other = node_zone.as_str();
+        }
+        Rejection::AttachedElsewhere {
+            volume,
+            attached_node,
+            node,
+        } => {
+            args.volume = Some(*volume);
+            args.node = Some(*node);
+            args.holder = Some(*attached_node);
+        }
+        Rejection::NotAttachedToNode {
+            volume,
+            node,
+            attached_node,
+        } => {
+            args.volume = Some(*volume);
+            args.node = Some(*node);
+            args.holder = *attached_node;
+        }
+        Rejection::ReadWriteOncePodConflict {
+            volume,
+            existing_pod,
+            pod,
+        } => {
+            args.volume = Some(*volume);
+            args.pod = pod.as_str();
+            args.other = existing_pod.as_str();
+        }
+        Rejection::StillMounted { volume, pods } => {
+            args.volume = Some(*volume);
+            args.count = *pods;
+        }
+        Rejection::NotReleased { volume } => args.volume = Some(*volume),
+    }
+    args
+}
+
+/// Returns the rationale for a rule.
+#[must_use]
+pub fn rule(rule: Rule, lang: Lang) -> &'static str {
+    let reason = match rule {
+        Rule::UnknownStorageClass => Reason::UnknownStorageClass,
+        Rule::InvalidSize => Reason::InvalidSize,
+        Rule::ClaimExists => Reason::ClaimExists,
+        Rule::UnknownClaim => Reason::UnknownClaim,
+        Rule::UnknownNode => Reason::UnknownNode,
+        Rule::UnknownVolume => Reason::UnknownVolume,
+        Rule::ClaimTerminating => Reason::ClaimTerminating,
+        Rule::NotProvisioned => Reason::NotProvisioned,
+        Rule::ZoneMismatch => Reason::ZoneMismatch,
+        Rule::AttachedElsewhere => Reason::AttachedElsewhere,
+        Rule::NotAttachedToNode => Reason::NotAttachedToNode,
+        Rule::ReadWriteOncePodConflict => Reason::ReadWriteOncePodConflict,
+        Rule::StillMounted => Reason::StillMounted,
+        Rule::NotReleased => Reason::NotReleased,
+    };
+    reason.text(lang)
+}
+
+/// Returns the verdict on a PVC: a summary of its current status, and the reason for it.
+#[must_use]
+pub fn verdict(world: &World, claim: ClaimId, lang: Lang) -> Verdict {
+    let state = State::new(world, claim);
+    Verdict {
+        tone: state.tone,
+        summary: state.render(state.status, lang),
+        reason: state.reason(lang),
+    }
+}
+
+/// Returns the verdict after a step. If the step was rejected or changed nothing, the verdict
+/// reports that. Otherwise, it describes the status of the PVC.
+#[must_use]
+pub fn step_verdict(
+    world: &World,
+    claim: ClaimId,
+    step: Option<&Step<World>>,
+    lang: Lang,
+) -> Verdict {
+    let status = verdict(world, claim, lang);
+    match step.map(|step| &step.outcome) {
+        Some(Err(error)) => Verdict {
+            tone: Tone::Plain,
+            summary: rejection(world, error, lang),
+            reason: rule(error.rule(), lang).to_owned(),
+        },
+        Some(Ok(events)) if is_noop(events) => Verdict {
+            summary: StepText::NothingToDo.text(lang).to_owned(),
+            reason: status.summary,
+            ..status
+        },
+        _ => status,
+    }
+}
+
+/// Returns the log line for a step. For a rejected step, the line contains only the command and the
+/// rule, because [`step_verdict`] has the explanation.
+#[must_use]
+pub fn log_line(world: &World, step: &Step<World>, lang: Lang) -> String {
+    let template = match &step.outcome {
+        Ok(events) if !is_noop(events) => return abridged_events(world, events, lang),
+        Ok(_) => StepText::Unchanged,
+        Err(_) => StepText::Rejected,
+    };
+    let command = command(world, &step.command, lang);
+    fill(
+        template.text(lang),
+        &[("command", &command), ("rule", step.slug())],
+    )
+}
+
+/// Describes the events of a step in one short line. Omits warnings, which the verdict shows.
+///
+/// If there are more than two events, only the first is described, followed by a count of the rest.
+fn abridged_events(world: &World, step_events: &[Event], lang: Lang) -> String {
+    const MAX_EVENTS: usize = 2;
+    let is_warning = |event: &Event| {
+        matches!(
+            event,
+            Event::PodUnconfirmed { .. } | Event::ConcurrentWritersPossible { .. }
+        )
+    };
+    let mut texts: Vec<String> = step_events
+        .iter()
+        .filter(|item| !is_warning(item))
+        .map(|item| event(world, item, lang))
+        .collect();
+    if texts.len() > MAX_EVENTS {
+        let omitted = texts.drain(1..).count().to_string();
+        texts.push(fill(EventText::More.text(lang), &[("count", &omitted)]));
+    }
+    texts.join(Punctuation::Semicolon.text(lang))
+}
+
+/// Returns whether the events report that an attach, mount, unmount or detach had nothing to do.
+fn is_noop(events: &[Event]) -> bool {
+    events.iter().all(|event| {
+        matches!(
+            event,
+            Event::AlreadyAttached { .. }
+                | Event::AlreadyMounted { .. }
+                | Event::NothingMounted { .. }
+                | Event::NothingAttached { .. }
+        )
+    })
+}
+
+/// Returns a short description of a command, such as "attach to node-b".
+fn command(world: &World, command: &Command, lang: Lang) -> String {
+    let (template, node) = match command {
+        Command::Attach { node, .. } => (CommandText::Attach, Some(*node)),
+        Command::Mount { node, .. } => (CommandText::Mount, Some(*node)),
+        Command::Unmount { .. } | Command::UnmountAll { .. } => (CommandText::Unmount, None),
+        Command::Detach { .. } => (CommandText::Detach, None),
+        Command::ForceDetach { .. } => (CommandText::ForceDetach, None),
+        Command::CreateClaim(_) => (CommandText::CreateClaim, None),
+        Command::DeleteClaim { .. } => (CommandText::DeleteClaim, None),
+        Command::ClearClaimRef { .. } => (CommandText::ClearClaimRef, None),
+    };
+    let args = TemplateArgs {
+        node,
+        ..TemplateArgs::default()
+    };
+    args.fill(template.text(lang), world)
+}
+
+/// The result of replaying the reader's clicks after a setting has changed.
+#[derive(Clone, Copy, Debug)]
+pub enum Comparison<'a> {
+    /// The clicks were discarded, and the demo restarted from the creation of the PVC.
+    Restarted,
+    /// Every step has the same outcome.
+    Same,
+    /// Every step has the same outcome, because both binding modes choose node-a's zone.
+    SameZone,
+    /// This step has a different outcome.
+    Differs(&'a Step<World>),
+}
+
+/// Describes the effect of selecting the option labeled `setting`.
+#[must_use]
+pub fn comparison(world: &World, comparison: &Comparison, setting: &str, lang: Lang) -> String {
+    let (template, step) = match comparison {
+        Comparison::Restarted => (ComparisonText::Restarted, None),
+        Comparison::Same => (ComparisonText::Same, None),
+        Comparison::SameZone => (ComparisonText::SameZone, None),
+        Comparison::Differs(step) if step.outcome.is_ok() => (ComparisonText::Allowed, Some(step)),
+        Comparison::Differs(step) => (ComparisonText::Rejected, Some(step)),
+    };
+    let command = step.map(|step| command(world, &step.command, lang));
+    fill(
+        template.text(lang),
+        &[
+            ("setting", setting),
+            ("command", &command.unwrap_or_default()),
+        ],
+    )
+}
+
+/// Returns a short status badge: the volume and the nodes that it is attached to.
+#[must_use]
+pub fn badge(world: &World, claim: ClaimId, lang: Lang) -> String {
+    let state = State::new(world, claim);
+    state.render(state.badge, lang)
+}

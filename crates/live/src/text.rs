@@ -1,0 +1,88 @@
+//! Messages about the connection to a cluster, and about what could not be read from it.
+
+use tsunagu_i18n::Lang;
+
+/// Formats the number of pods, PVCs and PVs that are waiting.
+#[must_use]
+pub fn waiting(count: usize, lang: Lang) -> String {
+    match (lang, count) {
+        (Lang::Ja, 0) => "ストレージ待ちのオブジェクトはありません".into(),
+        (Lang::Ja, _) => format!("{count} 件が待機中です"),
+        (Lang::En, 0) => "Nothing is waiting for storage".into(),
+        (Lang::En, 1) => "1 object is waiting".into(),
+        (Lang::En, _) => format!("{count} objects are waiting"),
+    }
+}
+
+/// Reports that there is nothing to diagnose in a namespace or in the whole cluster.
+#[must_use]
+pub fn empty(namespace: Option<&str>, lang: Lang) -> String {
+    match (lang, namespace) {
+        (Lang::Ja, Some(name)) => {
+            format!("Namespace {name} には、実行中または待機中のオブジェクトがありません。")
+        }
+        (Lang::En, Some(name)) => format!("Nothing is running or waiting in namespace {name}."),
+        (_, None) => waiting(0, lang),
+    }
+}
+
+/// Reports that the user does not have permission to list these resources.
+#[must_use]
+pub fn forbidden(resources: &[String], lang: Lang) -> String {
+    match lang {
+        Lang::Ja => format!("参照権限がないリソース: {}", resources.join(", ")),
+        Lang::En => format!(
+            "You do not have permission to list: {}",
+            resources.join(", ")
+        ),
+    }
+}
+
+/// Reports that the connection to the cluster has been lost since the given time of day.
+#[must_use]
+pub fn disconnected(since: &str, reason: &str, lang: Lang) -> String {
+    match lang {
+        Lang::Ja => {
+            format!("{since} からクラスターに接続できません（{reason}）。再接続しています。")
+        }
+        Lang::En => format!("No connection to the cluster since {since} ({reason}). Retrying."),
+    }
+}
+
+/// Reports that the cluster is reachable, but the diagnosis was last updated at `since`.
+#[must_use]
+pub fn catching_up(since: &str, lang: Lang) -> String {
+    match lang {
+        Lang::Ja => format!("クラスターと同期しています。最新の診断は {since} のものです。"),
+        Lang::En => format!("Catching up with the cluster. The latest diagnosis is from {since}."),
+    }
+}
+
+/// Reports that the user is not allowed to read the logs of pods in these namespaces.
+#[must_use]
+pub fn logs_forbidden(namespaces: &[String], lang: Lang) -> String {
+    let names = namespaces.join(", ");
+    match lang {
+        Lang::Ja => format!("Pod のログの参照権限がない Namespace: {names}"),
+        Lang::En => format!("You do not have permission to read pod logs in: {names}"),
+    }
+}
+
+/// Reports that a log could not be read for a reason other than permissions.
+#[must_use]
+pub fn logs_unavailable(reason: &str, lang: Lang) -> String {
+    match lang {
+        Lang::Ja => format!("読み取れなかったログがあります（{reason}）。"),
+        Lang::En => format!("Some logs could not be read ({reason})."),
+    }
+}
+
+/// Reports that some logs were skipped because there were too many to read.
+#[must_use]
+pub fn logs_limited(lang: Lang) -> String {
+    match lang {
+        Lang::Ja => "ログが多いため、一部のみ読み取りました。Pod または PVC を指定すると、そのログを読み取ります。",
+        Lang::En => "There are too many logs to read them all. Specify a pod or PVC to read its logs.",
+    }
+    .into()
+}

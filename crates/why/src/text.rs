@@ -1,0 +1,62 @@
+//! The headings and labels of a diagnosis, which the terminal and the web pages share.
+
+use tsunagu_i18n::{Lang, texts};
+
+texts! {
+    /// A label that contains no names from the user's input.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum Label {
+        Objects: "待機中の対象", "Waiting";
+        WillFail: "必ず失敗", "Will fail";
+        CanFail: "配置によっては失敗", "Can fail";
+        Background: "このエラーについて", "About this error";
+        Confirm: "原因の確認", "Confirm";
+        Fix: "対処", "Fix";
+        Fixes: "対処（安全な順）", "Fixes, safest first";
+        OptionalAction: "任意の対処", "Optional action";
+        OptionalActions: "任意の対処（安全な順）", "Optional actions, safest first";
+        Cost: "影響", "Cost";
+        Now: "現在の状態", "Current state";
+        Simulate: "動かして見る", "Simulate";
+        OtherNode: "別のノード", "another node";
+        SomeNode: "ノード", "a node";
+        Unscheduled: "ノードは未定", "unscheduled";
+        Storage: "ストレージ", "storage";
+        Time: "時間", "Time";
+        Running: "起動", "runs";
+        NeverRecovers: "対処しない限り復旧しません", "will not recover without action";
+        Unreachable: "NotReady", "NotReady";
+        Deleted: "削除済み", "deleted";
+        NextStep: "次のステップ", "Next step";
+        Caution: "注意", "Caution";
+        Note: "補足", "Note";
+        Option: "方法", "Option";
+    }
+}
+
+/// Formats an upper bound given in seconds. Above 90 seconds, it is rounded up to whole minutes.
+#[must_use]
+pub fn within(seconds: u64, lang: Lang) -> String {
+    match (lang, seconds) {
+        (Lang::Ja, 0) => "すぐに".into(),
+        (Lang::En, 0) => "immediately".into(),
+        (Lang::Ja, 1..=90) => format!("{seconds} 秒以内"),
+        (Lang::Ja, _) => format!("{} 分以内", seconds.div_ceil(60)),
+        (Lang::En, 1) => "within 1 second".into(),
+        (Lang::En, 2..=90) => format!("within {seconds} seconds"),
+        (Lang::En, _) => format!("within {} minutes", seconds.div_ceil(60)),
+    }
+}
+
+/// Formats a point on a timeline, given in seconds from now.
+#[must_use]
+pub fn time_offset(seconds: u64, lang: Lang) -> String {
+    match (lang, seconds / 60, seconds % 60) {
+        (Lang::Ja, 0, 0) => "現在".into(),
+        (Lang::Ja, 0, seconds) => format!("{seconds} 秒後"),
+        (Lang::Ja, minutes, seconds) => format!("{minutes} 分 {seconds} 秒後"),
+        (Lang::En, 0, 0) => "now".into(),
+        (Lang::En, 0, seconds) => format!("after {seconds} s"),
+        (Lang::En, minutes, seconds) => format!("after {minutes} min {seconds} s"),
+    }
+}

@@ -1,0 +1,67 @@
+//! The text of the site's front page and navigation.
+
+use tsunagu_i18n::texts;
+
+texts! {
+    /// Texts for the front page, the site navigation and the rule tables, and the question that
+    /// introduces each lesson.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum SiteText {
+        Headline:
+            "ReadWriteOnce は「Pod 1 つだけ」ではない。",
+            "ReadWriteOnce does not mean one pod.";
+        Lead:
+            "Kubernetes がボリュームをアタッチしてマウントするまでと、その途中で起こりうる問題を見てみよう。",
+            "See how Kubernetes attaches and mounts a volume, and what can go wrong.";
+        Lessons: "レッスン", "Lessons";
+        DiagnosisLink: "診断", "Diagnose";
+        DiagnosisTitle: "Pod が動かないとき", "Is your pod stuck?";
+        DiagnosisLead:
+            "kubectl の出力を貼ると、原因と対処が分かる。入力はブラウザの外に送信されない。",
+            "Paste kubectl output to find the cause and a fix. Your input never leaves the browser.";
+        ReferenceLink: "エラー", "Errors";
+        Loading: "読み込んでいます…", "Loading…";
+        LoadFailed:
+            "ページを読み込めませんでした。再読み込みしてください。",
+            "The page could not be loaded. Reload it to try again.";
+        NoScript:
+            "レッスンの実行と、貼り付けた出力の解析には JavaScript が必要です。",
+            "This page needs JavaScript to run the lessons and analyze what you paste.";
+        Language: "日本語", "English";
+        ThemeAuto: "テーマ: 自動", "Theme: auto";
+        ThemeLight: "テーマ: ライト", "Theme: light";
+        ThemeDark: "テーマ: ダーク", "Theme: dark";
+        Rules: "ルールと出典", "Rules and their sources";
+        Rule: "ルール", "Rule";
+        Meaning: "意味", "Meaning";
+        Source: "出典", "Source";
+        RulesLead:
+            "上から順に評価し、最初に該当したルールが適用される。",
+            "Rules are checked from top to bottom, and the first match applies.";
+        NextLesson: "次のレッスン", "Next lesson";
+        VolumesQuestion:
+            "同じノードの Pod はボリュームを共有できる。別のノードが拒否されるのはなぜか。",
+            "Pods on one node can share a volume. Why is a second node rejected?";
+        RolloutQuestion:
+            "イメージのタグを変えただけなのに、ローリングアップデートが終わらないのはなぜか。",
+            "You only changed the image tag. Why does the rolling update never finish?";
+        LateBindingQuestion:
+            "起動済みの Pod に後からマウントすれば速い。どんなリスクがあるのか。",
+            "Mounting a volume in a pod that is already running is fast. What are the risks?";
+        QuorumQuestion:
+            "etcd メンバーは 3 台。それでも書き込みを止める単一障害点はどこか。",
+            "etcd has three members. Which single failure still stops all writes?";
+        NodeDeathQuestion:
+            "ノードの電源が落ちた。その Pod は何分後に復旧するか。",
+            "A node lost power. How long until its pod runs again?";
+        BlackoutQuestion:
+            "ノード、ラック、または拠点が停止した。API に書き込めるか。アプリは使えるか。",
+            "A node, a rack or a site fails. Does the API accept writes, and do your apps stay up?";
+        RuleBookQuestion:
+            "10G の PVC と 10Gi の PVC。同じ PV にバインドされるか。",
+            "One PVC requests 10G, another 10Gi. Do they bind to the same PV?";
+        ReclaimQuestion:
+            "kubectl delete pvc を実行した。データは残っているか。同名で再作成すれば戻るか。",
+            "You ran kubectl delete pvc. Is the data still there, and does recreating the PVC bring it back?";
+    }
+}

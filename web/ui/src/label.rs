@@ -1,0 +1,41 @@
+//! The labels of the shared components.
+
+use tsunagu_i18n::texts;
+
+texts! {
+    /// A shared label that does not refer to any simulated object.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum Label {
+        Reset: "リセット", "Reset";
+        Undo: "元に戻す", "Undo";
+        Redo: "やり直す", "Redo";
+        Copy: "コピー", "Copy";
+        CopyLink: "リンクをコピー", "Copy link";
+        Copied: "コピー済み", "Copied";
+        CopyManually: "ここからコピー", "Copy from here";
+        Terminal: "ターミナルでの表示", "Terminal view";
+        Log: "ログ", "Log";
+        Try: "試す", "Try";
+        Takeaway: "まとめ", "Takeaway";
+        Pods: "見えている Pod", "Pods using it";
+        Unconfirmed: "未確認", "unconfirmed";
+        Waits: "待機中", "waiting";
+        NoDisk: "未接続", "no volume";
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Label;
+    use tsunagu_i18n::Lang;
+
+    #[test]
+    fn no_label_is_empty() {
+        for label in Label::ALL {
+            assert!(
+                !label.text(Lang::Ja).is_empty() && !label.text(Lang::En).is_empty(),
+                "{label:?}"
+            );
+        }
+    }
+}
