@@ -16,7 +16,7 @@ export const knownError =
  * sections to concatenate.
  */
 export function cases() {
-  const folder = repoPath('crates/diagnose/tests/fixtures');
+  const folder = repoPath('crates/why/tests/fixtures');
   const forms = [
     ['get', 'describe-pod', 'describe-pvc', 'events'],
     ['describe-pod'],

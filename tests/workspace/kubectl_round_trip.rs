@@ -64,7 +64,7 @@ fn kubectl_outputs(world: &World, history: &[Event]) -> [(&'static str, String);
 }
 
 /// Translates a suggested kubectl command into a model command, independently of the translation in
-/// `tsunagu-diagnose` that it checks.
+/// `tsunagu-why` that it checks.
 fn parse_command(world: &World, namespace: &Name, line: &str) -> Option<Command> {
     let args: Vec<&str> = line.split_whitespace().collect();
     let name = |text: &str| Name::new(text.rsplit('/').next().unwrap()).unwrap();
