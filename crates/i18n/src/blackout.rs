@@ -10,10 +10,9 @@ pub use runbook::runbook;
 pub use verdict::{availability_label, cause_label, initial_verdict, recovery_label, verdict};
 
 use crate::Lang;
-use crate::cluster::format_duration;
-use crate::template::{fill, list};
-use messages::{Fragment, Phrase, Reason};
-use tsunagu_lessons::blackout::{Layout, OutageReport, Recovery, Rule, WorkloadReport};
+use crate::template::list;
+use messages::{Fragment, Reason};
+use tsunagu_lessons::blackout::{Layout, OutageReport, Rule, WorkloadReport};
 use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::quorum::Domains;
 
@@ -25,26 +24,6 @@ pub fn rule(rule: Rule, lang: Lang) -> &'static str {
 
 // There is one text per rule. The test below checks that the order matches.
 const _: () = assert!(Reason::ALL.len() == Rule::ALL.len());
-
-/// Formats the time until something recovers.
-fn recovery_time(recovery: Recovery, lang: Lang) -> String {
-    let render = |fragment: Fragment, from, to| {
-        fill(
-            fragment.text(lang),
-            &[
-                ("from", &format_duration(from, lang)),
-                ("to", &format_duration(to, lang)),
-            ],
-        )
-    };
-    match recovery {
-        Recovery::Unaffected => Fragment::Unaffected.text(lang).to_string(),
-        Recovery::Between(from, to) if from == to => render(Fragment::After, from, to),
-        Recovery::Between(from, to) => render(Fragment::Between, from, to),
-        Recovery::Uncertain(from) => render(Fragment::Uncertain, from, from),
-        Recovery::Never => Fragment::Never.text(lang).to_string(),
-    }
-}
 
 fn machine_name(layout: &Layout, index: usize) -> &str {
     layout

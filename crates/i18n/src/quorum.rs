@@ -14,8 +14,8 @@ pub use label::{Hint, Label};
 use messages::{Advice, Name, Reason, RejectionText, StatusText};
 use tsunagu_lessons::quorum::Preset;
 use tsunagu_model::quorum::{
-    ClusterFunction, DomainId, DomainKind, Domains, MemberId, Members, PlacementChange, Rejection,
-    Rule, World,
+    ClusterFunction, DomainKind, Domains, MemberId, Members, PlacementChange, Rejection, Rule,
+    World,
 };
 use tsunagu_model::time::{Millis, Timing};
 pub use verdict::{quorum_label, rejected, smallest_cut_label, verdict, verdict_after_change};
@@ -231,11 +231,6 @@ pub fn describe_change(
 }
 
 impl<'e> TemplateArgs<'e> {
-    fn with_domain(mut self, domain: DomainId) -> Self {
-        self.domains = Domains::singleton(domain);
-        self
-    }
-
     fn with_member(mut self, member: MemberId) -> Self {
         self.member = Some(member);
         self
@@ -243,11 +238,6 @@ impl<'e> TemplateArgs<'e> {
 
     fn with_leader(mut self, leader: MemberId) -> Self {
         self.leader = Some(leader);
-        self
-    }
-
-    fn with_members(mut self, members: Members) -> Self {
-        self.members = members;
         self
     }
 
@@ -261,18 +251,8 @@ impl<'e> TemplateArgs<'e> {
         self
     }
 
-    fn with_needed(mut self, needed: usize) -> Self {
-        self.needed = needed;
-        self
-    }
-
     fn with_name(mut self, name: &'e str) -> Self {
         self.name = name;
-        self
-    }
-
-    fn with_timing(mut self, timing: Timing) -> Self {
-        self.timing = Some(timing);
         self
     }
 

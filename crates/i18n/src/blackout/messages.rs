@@ -30,27 +30,42 @@ texts! {
 }
 
 texts! {
-    /// The findings of the outage report.
-    pub(super) enum Phrase {
-    }
-}
-
-texts! {
-    /// The availability of a workload through a load balancer.
-    pub(super) enum AvailabilityText {
-    }
-}
-
-texts! {
-    /// The status of a session, which is an agent sandbox together with its volume.
-    pub(super) enum SessionStatusText {
-    }
-}
-
-texts! {
     /// The labels of the `blackout` figure and of its runbook table.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
+        Title: "一緒に止まるのはどれ？", "What fails together?";
+        Examples: "クラスター", "Cluster";
+        TwoSites: "2 拠点", "2 sites";
+        ThreeSites: "3 拠点", "3 sites";
+        Duration: "停止時間", "Down for";
+        OneMinute: "1 分", "1 min";
+        FifteenMinutes: "15 分", "15 min";
+        Permanent: "無期限", "forever";
+        Diagram: "障害ドメイン", "Failure domains";
+        Down: "停止中", "down";
+        Site: "拠点", "site";
+        Rack: "ラック", "rack";
+        Power: "電源系統", "feed";
+        Hypervisor: "仮想化ホスト", "hypervisor";
+        LoadBalancer: "ロードバランサー", "load balancer";
+        Storage: "ストレージ", "storage";
+        Member: "etcd", "etcd";
+        NoQuorum: "書込不可", "no quorum";
+        Writable: "書き込める", "accepts writes";
+        NotWritable: "書き込めない", "no writes";
+        QuorumLost: "過半数がない", "quorum lost";
+        RunningPod: "実行中", "running";
+        StoppedPod: "停止", "stopped";
+        NewPod: "再作成あり", "replacement";
+        Name: "対象", "Name";
+        Running: "稼働", "Running";
+        Status: "状態", "Status";
+        Disruption: "影響時間", "Disruption";
+        Failure: "障害箇所", "Failure";
+        Impact: "影響", "Impact";
+        Steps: "対処", "What to do";
+        NoSteps: "Kubernetes 側の操作は不要。", "No Kubernetes action needed.";
+        Replayed: "同じ障害でやり直した結果。", "Same outage, replayed. ";
     }
 }
 
@@ -187,13 +202,6 @@ texts! {
 texts! {
     /// Fragments for composing messages.
     pub(super) enum Fragment {
-        Unaffected: "中断なし", "without interruption";
-        After: "{from}後", "after {from}";
-        Between: "{from}から {to}後", "after {from} to {to}";
-        Uncertain:
-            "最短で {from}後（復旧しない可能性もある）",
-            "after {from} at the earliest, possibly never";
-        Never: "対処しない限り復旧しない", "This will not recover without action";
         NoNode: "なし", "no node";
     }
 }

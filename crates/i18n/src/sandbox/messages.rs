@@ -47,6 +47,9 @@ texts! {
         Busy:
             "{volume} は使用中のため、アンマウントできない。",
             "{volume} cannot be unmounted: it is busy.";
+        NotVisible:
+            "{pod} の中からボリュームは見えない。",
+            "No volume is visible inside {pod}.";
         CreateWithoutFinalizer:
             "{name} に finalizer が指定されていない。",
             "{name} does not specify the finalizer.";
@@ -127,6 +130,9 @@ texts! {
         NodeStillReachable:
             "フェンシングするのは応答しないノードだけ。応答するノードには停止を指示できる。",
             "Only an unreachable node is fenced. On a reachable node, pods can be stopped normally.";
+        PodNotScheduled:
+            "マウントするのは Pod のノードのデーモンなので、スケジュールされるまで待つ。",
+            "The daemon on the pod's node does the mounting, so wait until the pod is scheduled.";
         StorageUnreachable:
             "NFS のハードマウントは、サーバーが応答するまで待ち続ける。",
             "A hard NFS mount blocks until the server responds.";
@@ -145,6 +151,9 @@ texts! {
         Busy:
             "使用中のマウントは解除できない。コンテナ内の作業ディレクトリも、ノードからは使用中と見なされる。",
             "A busy mount cannot be unmounted. A working directory inside the container also keeps it busy on the node.";
+        NotVisible:
+            ".ready が見えても、ボリュームが見えるとは限らない。中身で確認する。",
+            ".ready can be visible when the volume is not, so check for the volume's contents.";
         ClaimFinalizer:
             "SandboxClaim が残っている限り、サンドボックスも Pod も GC されない。finalizer がないと、削除と同時にクリーンアップが始まり、kubelet がファイルを削除する。",
             "While the SandboxClaim exists, its sandbox and pod are not garbage collected. Without the finalizer, deletion starts the cleanup, and the kubelet deletes the files.";

@@ -215,6 +215,10 @@ fn scenario(rule: Rule) -> (Fixture, Command) {
                 },
             )
         }
+        Rule::NotVisible => (
+            Fixture::after(&protected_session()),
+            Command::RemoveFiles { pod: POD },
+        ),
         Rule::ClaimFinalizer => {
             let spec = ClaimSpec {
                 finalizer: false,

@@ -45,11 +45,11 @@ pub(crate) fn is_expected_unknown(outcome: Option<&str>, kind: &str) -> bool {
 /// The keys are the field names in camelCase, and must match those of the observed `Fact` record.
 macro_rules! facts {
     (
-        pub(crate) struct $block:ident $fields:tt
-        $(struct $name:ident $(<$param:ident>)? $nested_fields:tt)*
+        pub(crate) struct $block:ident { $($fields:tt)* }
+        $(struct $name:ident $(<$param:ident>)? { $($nested:tt)* })*
     ) => {
-        facts!(@record [outcome] pub(crate) struct $block $fields);
-        $(facts!(@record [] struct $name $(<$param>)? $nested_fields);)*
+        facts!(@record [outcome] pub(crate) struct $block { $($fields)* });
+        $(facts!(@record [] struct $name $(<$param>)? { $($nested)* });)*
 
         impl $crate::expect::ExpectBlock for $block {
             fn outcome(&self) -> Option<&$crate::yaml::Spanned<String>> {

@@ -13,7 +13,6 @@ use crate::cluster::api::observed::{
 use crate::cluster::api::spec::{ClaimRef, ClaimSpec, PodSpec, VolumeSpec, WorkloadSpec};
 use crate::cluster::state::world::World;
 use crate::names::{Name, NodeId};
-use alloc::vec::Vec;
 
 impl World {
     /// Returns the observable state of the cluster, from which [`World::from_snapshot`] can

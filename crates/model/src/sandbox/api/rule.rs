@@ -60,6 +60,8 @@ rules! {
     PermissionDenied "permission-denied" "Linux" "path_resolution(7); confirmed by our experiments";
     /// The mount is in use (`EBUSY`).
     Busy "busy" "Linux" "umount2(2), EBUSY; confirmed by our experiments";
+    /// The volume is not visible inside the sandbox.
+    NotVisible "not-visible" "Linux" "mount_namespaces(7); confirmed by our experiments";
     /// A claim must be created with its finalizer, rather than have it added later.
     ClaimFinalizer "claim-finalizer" "GKE, agent-sandbox-latebind" "step 2; kubernetes, Finalizers: dependents are kept while their owner exists";
     /// Mount only after the claim owns the sandbox, and only the claim's own volume.

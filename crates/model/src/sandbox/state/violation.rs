@@ -6,7 +6,7 @@
 use super::visibility::MountView;
 use super::world::World;
 use crate::sandbox::api::object::{Agent, Cwd, EmptyDirRemoval, SandboxOwner, WipeExtent};
-use crate::sandbox::api::spec::{MountMode, MountTarget, PodId, VolumeId};
+use crate::sandbox::api::spec::{MountTarget, PodId, VolumeId};
 use alloc::vec::Vec;
 use strum::{IntoStaticStr, VariantNames};
 
@@ -71,7 +71,7 @@ impl World {
             if volume.deleted_while_mounted {
                 violations.push(Violation::DeletedWhileMounted(id));
             }
-            if self.has_conflicting_writers(id) {
+            if self.writers(id).count() > 1 {
                 violations.push(Violation::ConcurrentWriters(id));
             }
             if volume.has_ready_file {
@@ -82,19 +82,6 @@ impl World {
             self.collect_pod_violations(id, &mut violations);
         }
         violations
-    }
-
-    fn has_conflicting_writers(&self, id: VolumeId) -> bool {
-        if self.writers(id).count() < 2 {
-            return false;
-        }
-        // Multiple writers are allowed if all of them mounted the volume as shared.
-        let is_shared = |pod: PodId| {
-            let pod = self.pod(pod);
-            let mut mounts = pod.mounts.iter().chain(&pod.private_mount);
-            mounts.any(|mount| mount.volume == id && mount.mode == MountMode::Shared)
-        };
-        !self.writers(id).all(is_shared)
     }
 
     fn collect_pod_violations(&self, id: PodId, violations: &mut Vec<Violation>) {
