@@ -12,10 +12,10 @@ import {
   openFigure,
   selectedFigures,
 } from './figures.mjs';
-import { binaryPath, isFullRun, test } from './harness.mjs';
+import { binaryPath, isFullRun, sample, test } from './harness.mjs';
 
 /** The number of random clicks for each combination of figure, language and screen width. */
-const RANDOM_CLICKS = isFullRun ? 200 : 50;
+const RANDOM_CLICKS = isFullRun ? 200 : 30;
 const MAX_HINTS = 40;
 
 /** The viewport widths in pixels. On the wide one, the page's margins leave a 688 px column. */
@@ -131,34 +131,36 @@ async function exercise(page, devTools, settings) {
 }
 
 let seed = Number(process.env.TSUNAGU_SEED ?? 1) * 1000;
-for (const lang of ['ja', 'en']) {
-  for (const [screen, width] of Object.entries(screens)) {
-    test(
-      `${lang}, ${width} px: figures work without console errors`,
-      {
-        url: `/page/?lang=${lang}`,
-        viewport: { width, height: 1000 },
-        reducedMotion: 'reduce',
-      },
-      async ({ page, context, t }) => {
-        // Painting has no effect on layout or hit testing, so skip it.
-        await page.addStyleTag({ content: 'body { opacity: 0 }' });
-        await page.evaluate(`window.layoutProblems = ${layoutProblems}`);
-        const devTools = await context.newCDPSession(page);
-        for (const slug of selectedFigures) {
-          await t.test(
-            `${slug}, ${lang}, ${width} px: hints and ${RANDOM_CLICKS} random clicks`,
-            () =>
-              exercise(page, devTools, {
-                slug,
-                controls: CONTROLS,
-                maxHeight: maxHeights[slug][screen],
-                screenHeight: screen === 'narrow' && PHONE_SCREEN_HEIGHT,
-                seed: ++seed,
-              }),
-          );
-        }
-      },
-    );
-  }
+const combinations = ['ja', 'en'].flatMap(lang =>
+  Object.entries(screens).map(([screen, width]) => ({ lang, screen, width })),
+);
+// The sample covers each language and each screen once.
+for (const { lang, screen, width } of sample(combinations, 3)) {
+  test(
+    `${lang}, ${width} px: figures work without console errors`,
+    {
+      url: `/page/?lang=${lang}`,
+      viewport: { width, height: 1000 },
+      reducedMotion: 'reduce',
+    },
+    async ({ page, context, t }) => {
+      // Painting has no effect on layout or hit testing, so skip it.
+      await page.addStyleTag({ content: 'body { opacity: 0 }' });
+      await page.evaluate(`window.layoutProblems = ${layoutProblems}`);
+      const devTools = await context.newCDPSession(page);
+      for (const slug of selectedFigures) {
+        await t.test(
+          `${slug}, ${lang}, ${width} px: hints and ${RANDOM_CLICKS} random clicks`,
+          () =>
+            exercise(page, devTools, {
+              slug,
+              controls: CONTROLS,
+              maxHeight: maxHeights[slug][screen],
+              screenHeight: screen === 'narrow' && PHONE_SCREEN_HEIGHT,
+              seed: ++seed,
+            }),
+        );
+      }
+    },
+  );
 }

@@ -1,7 +1,7 @@
 // Visual checks: overflow, touch target sizes, forced colors and animation.
 import assert from 'node:assert/strict';
 import { layoutProblems, memberStates } from './figures.mjs';
-import { choose, demo, host, lesson, test } from './harness.mjs';
+import { choose, demo, host, lesson, sample, test } from './harness.mjs';
 import { runActions } from './actions.mjs';
 
 const midLesson = 'attach node-a, mount node-a, mount node-a, attach node-b';
@@ -30,25 +30,24 @@ const problemsWhileFollowingHints = async () => {
 };
 
 // figures.test.mjs covers 360 and 688 px. A 656 px screen leaves a 624 px column.
-for (const width of [320, 656]) {
-  for (const lang of ['ja', 'en']) {
-    test(
-      `every lesson fits a ${width} px screen, ${lang}`,
-      { url: `/page/?lang=${lang}`, viewport: { width, height: 1200 }, reducedMotion: 'reduce' },
-      async ({ page }) => {
-        await page.evaluate(`window.layoutProblems = ${layoutProblems}`);
-        const cards = await page.locator('.lessons a').all();
-        assert.ok(cards.length > 7);
-        const problems = [];
-        for (const card of cards) {
-          await card.click();
-          await card.and(page.locator('[aria-current]')).waitFor();
-          problems.push(...(await page.evaluate(problemsWhileFollowingHints)));
-        }
-        assert.deepEqual(problems, []);
-      },
-    );
-  }
+const combinations = [320, 656].flatMap(width => ['ja', 'en'].map(lang => ({ width, lang })));
+for (const { width, lang } of sample(combinations, 3)) {
+  test(
+    `every lesson fits a ${width} px screen, ${lang}`,
+    { url: `/page/?lang=${lang}`, viewport: { width, height: 1200 }, reducedMotion: 'reduce' },
+    async ({ page }) => {
+      await page.evaluate(`window.layoutProblems = ${layoutProblems}`);
+      const cards = await page.locator('.lessons a').all();
+      assert.ok(cards.length > 7);
+      const problems = [];
+      for (const card of cards) {
+        await card.click();
+        await card.and(page.locator('[aria-current]')).waitFor();
+        problems.push(...(await page.evaluate(problemsWhileFollowingHints)));
+      }
+      assert.deepEqual(problems, []);
+    },
+  );
 }
 
 for (const lang of ['ja', 'en']) {

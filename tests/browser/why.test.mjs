@@ -32,7 +32,7 @@ const openTab = async element => {
 test('every fixture gets the same diagnosis as in the CLI', why, async ({ page }) => {
   const all = cases();
   assert.ok(all.length > 200);
-  for (const { name, text } of sample(all, 3))
+  for (const { name, text } of sample(all, 7))
     assert.deepEqual(await page.evaluate(readDiagnosis, text), diagnoseWithCli(text, 'en'), name);
 });
 
@@ -292,12 +292,13 @@ test(
   },
 );
 
-for (const [locale, colorScheme, width] of [
+const appearances = [
   ['ja', 'dark', 360],
   ['en', 'light', 360],
   ['en', 'dark', 1240],
   ['ja', 'light', 1240],
-]) {
+];
+for (const [locale, colorScheme, width] of sample(appearances, 2)) {
   test(
     `axe reports no violations, and the verdict is on the first screen: ${locale}, ${colorScheme}, ${width} px`,
     { ...why, locale, colorScheme, reducedMotion: 'reduce', viewport: { width, height: 640 } },
