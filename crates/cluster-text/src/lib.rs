@@ -157,6 +157,7 @@ texts! {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use alloc::format;
 
     #[test]
     fn texts_match_variant_order() {

@@ -191,7 +191,9 @@ impl PodOutcome {
     #[must_use]
     pub fn timing_label(&self, lang: Lang) -> String {
         let label = match (self.run_outcome, self.within) {
-            (RunOutcome::Yes, Some([_, latest])) => return tsunagu_why::text::within(latest, lang),
+            (RunOutcome::Yes, Some([_, latest])) => {
+                return tsunagu_convert::text::within(latest, lang);
+            }
             (RunOutcome::Yes, None) => Label::RunsEventually,
             (RunOutcome::Unknown, _) => Label::OutcomeUnknown,
             (RunOutcome::Maybe, _) => Label::RunsMaybe,

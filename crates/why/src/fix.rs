@@ -33,6 +33,7 @@ use tsunagu_convert::data_loss::{Loss, rebind_instructions};
 use tsunagu_convert::text::{
     Text, format_list, format_object, format_pods, join, join_lines, localized,
 };
+use tsunagu_kubectl::observed::{ClaimStatus, Kind, Observation, VolumeStatus, lines};
 use tsunagu_model::cluster::{Command, Eta, Goal, LossKind, PodId};
 
 /// The maximum number of causes that one fix may address.

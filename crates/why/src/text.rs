@@ -34,20 +34,6 @@ texts! {
     }
 }
 
-/// Formats an upper bound given in seconds. Above 90 seconds, it is rounded up to whole minutes.
-#[must_use]
-pub fn within(seconds: u64, lang: Lang) -> String {
-    match (lang, seconds) {
-        (Lang::Ja, 0) => "すぐに".into(),
-        (Lang::En, 0) => "immediately".into(),
-        (Lang::Ja, 1..=90) => format!("{seconds} 秒以内"),
-        (Lang::Ja, _) => format!("{} 分以内", seconds.div_ceil(60)),
-        (Lang::En, 1) => "within 1 second".into(),
-        (Lang::En, 2..=90) => format!("within {seconds} seconds"),
-        (Lang::En, _) => format!("within {} minutes", seconds.div_ceil(60)),
-    }
-}
-
 /// Formats a point on a timeline, given in seconds from now.
 #[must_use]
 pub fn time_offset(seconds: u64, lang: Lang) -> String {

@@ -6,9 +6,10 @@ pub use playback::{TimelineView, pod_picture};
 
 use tsunagu_catalog::text as reference;
 use tsunagu_check::{Certainty, Finding};
+use tsunagu_convert::text::within;
 use tsunagu_i18n::Lang;
 use tsunagu_ui::components::{Command, Icon, Shape};
-use tsunagu_why::text::{Label, within};
+use tsunagu_why::text::Label;
 use tsunagu_why::{LocalizedDiagnostic, LocalizedFix, Resolution};
 use yew::prelude::*;
 

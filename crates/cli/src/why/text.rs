@@ -9,8 +9,9 @@ use std::fmt::Write;
 use textwrap::indent;
 use tsunagu_catalog::text::explain_hint;
 use tsunagu_convert::shell::cluster_options;
+use tsunagu_convert::text::within;
 use tsunagu_i18n::Lang;
-use tsunagu_why::text::{Label, within};
+use tsunagu_why::text::Label;
 use tsunagu_why::{Diagnostics, LocalizedDiagnostic, LocalizedFix, LocalizedReason, Resolution};
 
 fn localize(lang: Lang, ja: &'static str, en: &'static str) -> &'static str {

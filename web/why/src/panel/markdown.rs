@@ -2,9 +2,10 @@
 
 use super::diagnosis::fixes_label;
 use std::fmt::Write;
+use tsunagu_convert::text::within;
 use tsunagu_diagnosis_view::risk_label;
 use tsunagu_i18n::Lang;
-use tsunagu_why::text::{Label, within};
+use tsunagu_why::text::Label;
 use tsunagu_why::{LocalizedDiagnostic, LocalizedNextStep};
 
 /// Renders the headline, causes, confirmation, fixes, assumptions and next steps.

@@ -260,6 +260,7 @@ mod tests {
     use super::*;
     use crate::late_binding::Scenario;
     use GuideStep::{Ready, Release, StopAgent, Unmount};
+    use alloc::vec::Vec;
 
     #[test]
     fn pods_write_at_the_same_time_only_if_both_agents_work() {

@@ -226,6 +226,7 @@ mod tests {
     use super::*;
     use crate::late_binding::Scenario;
     use Step::{Claim, Mount, Pause};
+    use alloc::vec::Vec;
 
     #[test]
     fn pause_mentions_an_unmount_only_after_a_mount() {

@@ -465,13 +465,13 @@ fn bind_mount_is_rejected_in_order_of_precedence() {
     );
 }
 
-/// Like [`crate::assert_well_formed`], but also rejects any `?`, which stands for a missing name.
+/// Like [`super::assert_well_formed`], but also rejects any `?`, which stands for a missing name.
 /// The word "kubelet" is not translated, so a message that contains it needs no Japanese text.
 #[track_caller]
 fn assert_well_formed(text: &str, lang: Lang) {
     assert!(!text.contains('?'), "a name is missing: {text}");
-    let is_untranslated = text.contains("kubelet") && !text.chars().any(crate::is_japanese);
-    crate::assert_well_formed(text, if is_untranslated { Lang::En } else { lang });
+    let is_untranslated = text.contains("kubelet") && !text.chars().any(super::is_japanese);
+    super::assert_well_formed(text, if is_untranslated { Lang::En } else { lang });
 }
 
 /// Applies many sequences of random commands, with guards both bypassed and enforced. After each
