@@ -112,12 +112,6 @@ fn links_open_with_any_placement_and_command() {
         via: MemberId::numbered(2),
         replicate_to: None,
     };
-    let add = Command::AddMember {
-        name: "m4".into(),
-        dependencies: Dependencies::all([domain(1)]),
-        learner: false,
-        links: vec![],
-    };
 
     let domains = vec![
         Domain {
@@ -174,8 +168,8 @@ fn links_open_with_any_placement_and_command() {
         ),
         (
             Plan::from_preset(Preset::TwoSites),
-            vec![add, Command::StartMember(MemberId::numbered(3))],
-            [4, 0, 0],
+            vec![Command::MoveLeader(MemberId::numbered(2))],
+            [3, 0, 0],
         ),
         (
             Plan::from_preset(Preset::TwoSites),
