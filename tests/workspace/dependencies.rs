@@ -12,6 +12,7 @@ const SHARED: &[&str] = &[
     "crates/i18n",
     "crates/cluster-text",
     "crates/printer",
+    "web/gloo",
     "web/ui",
 ];
 const DEMO: &[&str] = &["crates/lessons", "web/figures", "web/site", "web/embed"];

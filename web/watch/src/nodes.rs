@@ -240,7 +240,7 @@ fn what_if(view: &View, node: &NodeOverview, kind: WhatIfAction) -> Html {
             </li>
         }
     };
-    let finding = |resolution: Resolution, label: Label, items: &[String]| {
+    let finding = |resolution: Resolution, label: WhatIfLabel, items: &[String]| {
         html! {
             for item in items.iter().take(MAX_LISTED_ITEMS) {
                 <li data-resolution={slug(resolution)}>
@@ -257,8 +257,8 @@ fn what_if(view: &View, node: &NodeOverview, kind: WhatIfAction) -> Html {
         <div class="outcome" data-role="what-if">
             <h3>{ &report.headline }</h3>
             <ul>
-                { finding(Resolution::Never, Label::DataLoss, &report.data_loss) }
-                { finding(Resolution::Never, Label::Blocked, &report.blockers) }
+                { finding(Resolution::Never, WhatIfLabel::DataLoss, &report.data_loss) }
+                { finding(Resolution::Never, WhatIfLabel::Blocked, &report.blockers) }
                 { for report.pods.iter().take(MAX_LISTED_ITEMS).map(row) }
                 { finding(Resolution::Unknown, WhatIfLabel::OutcomeUnknown, &report.unknown) }
             </ul>

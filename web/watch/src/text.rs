@@ -41,8 +41,6 @@ texts! {
         Changed: "の診断が変化", "has a new diagnosis";
         StoppedWaiting: "の待機が終了", "stopped waiting";
         Before: "直前を表示", "Just before";
-        DataLoss: "データ損失", "data loss";
-        Blocked: "完了しない", "blocked";
     }
 }
 

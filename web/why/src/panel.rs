@@ -201,13 +201,13 @@ fn render_analysis(
         }
     };
     let objects_label = match diagnostic.finding {
-        Some(_) => PageText::Findings,
-        None => Label::Objects,
+        Some(_) => PageText::Findings.text(lang),
+        None => Label::Objects.text(lang),
     };
     html! {
         <>
             if diagnostics.items.len() > 1 {
-                <nav class="objects" aria-label={objects_label.text(lang)}>
+                <nav class="objects" aria-label={objects_label}>
                     { for diagnostics.items.iter().enumerate().map(object_button) }
                 </nav>
             }

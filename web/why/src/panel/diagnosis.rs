@@ -84,7 +84,7 @@ pub(super) fn DiagnosisView(props: &DiagnosisViewProps) -> Html {
             { background(diagnostic, lang) }
             { confirmation(diagnostic, lang) }
             if !diagnostic.fixes.is_empty() {
-                <h3>{ fixes_label(diagnostic).text(lang) }</h3>
+                <h3>{ fixes_label(diagnostic, lang) }</h3>
                 { fix_list(&diagnostic.fixes, pictures.as_ref(), span, lang) }
             }
             { assumptions(diagnostic) }
@@ -175,10 +175,10 @@ fn next_step_list(steps: &[LocalizedNextStep], lang: Lang) -> Html {
 
 /// Returns the heading above the fixes. Fixes are normally listed safest first. The fixes for a
 /// problem in an unapplied manifest (a `finding`) are not, so they get a different heading.
-pub(super) fn fixes_label(diagnostic: &LocalizedDiagnostic) -> Label {
+pub(super) fn fixes_label(diagnostic: &LocalizedDiagnostic, lang: Lang) -> &'static str {
     match diagnostic.finding {
-        Some(_) => PageText::ManifestFixes,
-        None => diagnostic.fixes_label(),
+        Some(_) => PageText::ManifestFixes.text(lang),
+        None => diagnostic.fixes_label().text(lang),
     }
 }
 

@@ -39,7 +39,7 @@ pub(super) fn render(
         let _ = writeln!(text, "\n```sh\n{}\n```", confirm.command);
     }
     if !diagnostic.fixes.is_empty() {
-        let _ = writeln!(text, "\n{}:\n", fixes_label(diagnostic).text(lang));
+        let _ = writeln!(text, "\n{}:\n", fixes_label(diagnostic, lang));
     }
     for fix in &diagnostic.fixes {
         let duration = fix
