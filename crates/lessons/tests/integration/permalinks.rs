@@ -551,7 +551,7 @@ fn lesson_encodings_are_stable() {
         "v1.rule-book.AgEDMjBHAgI.3745b3",
         "v1.reclaim.AQIAAQ.6495ee",
         "v1.late-binding.AQAF.b6a2ee",
-        "v1.quorum.AAABAQABZOgHAAEABA.7e5869",
+        "v1.quorum.AAABAGToBwABAAQ.b922eb",
         "v1.blackout.AQEBBGh2LWE.c37e38",
         "v1.rollout.AgEBAw.259158",
     ];

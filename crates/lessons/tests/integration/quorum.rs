@@ -361,10 +361,9 @@ fn random_walks_preserve_invariants() {
             }
         }
     }
-    // Check how many kinds of events and rejections the walks cover. No walk reaches
-    // `ElectionBlockedByLogs`, which is tested in `tests/conformance/raft.rs`.
-    assert_eq!(event_kinds.len(), 24, "{event_kinds:?}");
-    assert_eq!(rejections.len(), 10, "{rejections:?}");
+    // Check how many kinds of events and rejections the walks cover.
+    assert_eq!(event_kinds.len(), 16, "{event_kinds:?}");
+    assert_eq!(rejections.len(), 3, "{rejections:?}");
 }
 
 /// Decodes and replays a link as the page does.

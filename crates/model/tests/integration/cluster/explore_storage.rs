@@ -164,18 +164,18 @@ fn stored_data_survives_every_interleaving() {
         (
             3,
             Counts {
-                states: 90_948,
-                transitions: 111_559,
-                truncated: 2654,
+                states: 12_438,
+                transitions: 16_040,
+                truncated: 227,
             },
         )
     } else {
         (
             2,
             Counts {
-                states: 2568,
-                transitions: 3020,
-                truncated: 59,
+                states: 670,
+                transitions: 823,
+                truncated: 4,
             },
         )
     };

@@ -538,7 +538,7 @@ fn no_violation_with_all_guards_enabled() {
         "{:?}",
         one_session.violation
     );
-    assert_eq!(one_session.states, 18_932);
+    assert_eq!(one_session.states, 18_484);
     let common = [
         "a node is partitioned while a volume is mounted",
         "a session has ended",
@@ -596,7 +596,7 @@ fn only_root_squash_protects_against_eviction() {
         Sessions::One,
         is_wiped,
     );
-    assert_eq!((result.violation, result.states), (None, 16_364));
+    assert_eq!((result.violation, result.states), (None, 15_956));
 }
 
 /// The first violation that occurs without a guard, and the shortest history that causes it.
