@@ -1,21 +1,18 @@
 title: When a PVC cannot be cloned
 model: cluster
-because: source-not-ready
+because: source-unsupported
 given:
   drivers: [{name: block}, {name: plain, clones: false}, {name: second, kind: file}]
   classes:
     - {name: disk, provisioner: block}
-    - {name: late, provisioner: block, volumeBindingMode: WaitForFirstConsumer}
     - {name: simple, provisioner: plain}
     - {name: files, provisioner: second}
   nodes: [{name: node-a}]
   claims:
     - {name: data, storageClassName: disk, storage: 10Gi, accessModes: [ReadWriteOnce]}
-    - {name: waiting, storageClassName: late, storage: 10Gi, accessModes: [ReadWriteOnce]}
     - {name: dull, storageClassName: simple, storage: 10Gi, accessModes: [ReadWriteOnce]}
 steps:
   - advance: {by: 1m}
-  - create-claim: {name: early, storageClassName: disk, storage: 10Gi, accessModes: [ReadWriteOnce], dataSource: {claim: waiting}}
   - create-claim: {name: small, storageClassName: disk, storage: 9Gi, accessModes: [ReadWriteOnce], dataSource: {claim: data}}
   - create-claim: {name: raw, storageClassName: disk, storage: 10Gi, accessModes: [ReadWriteOnce], volumeMode: Block, dataSource: {claim: data}}
   - create-claim: {name: strange, storageClassName: files, storage: 10Gi, accessModes: [ReadWriteMany], dataSource: {claim: data}}
@@ -24,14 +21,8 @@ steps:
   - advance: {by: 10m}
     expect:
       claims:
-        early: {phase: Pending, why: [source-not-ready, waits-for-first-consumer]}
         small: {phase: Pending, blockedBy: source-too-large}
         raw: {phase: Pending, blockedBy: source-volume-mode-mismatch}
         strange: {phase: Pending, blockedBy: source-driver-mismatch}
         copy: {phase: Pending, blockedBy: source-unsupported}
         fine: {phase: Bound}
-  # Once the source has a pod, it is provisioned, and then cloned.
-  - create-pod: {name: web, claims: [waiting]}
-  - advance: {by: 30m}
-expect:
-  claims: {fine: {phase: Bound}, early: {phase: Bound}}

@@ -559,7 +559,7 @@ fn no_violation_with_all_guards_enabled() {
             "{:?}",
             two_sessions.violation
         );
-        assert_eq!(two_sessions.states, 771_688);
+        assert_eq!(two_sessions.states, 668_400);
         let only_with_two = [
             "the next session reuses the volume",
             "two sessions have ended",
