@@ -48,7 +48,10 @@ steps:
 #[ignore = "needs a control plane: cargo xtask test cluster"]
 fn discrepancy_is_listed_and_exits_with_1() {
     let output = run(UNKNOWN_DRIVER, &[]);
-    let table = "/dev/stdin\n  STEP  FACT     MODEL           CLUSTER\n  2     outcome  unknown-driver  ok\n";
+    let table = "/dev/stdin
+  STEP  FACT     MODEL           CLUSTER
+  2     outcome  unknown-driver  ok
+";
     assert!(output.stdout.starts_with(table), "{output:?}");
     let summary = "2 facts and 0 timings compared, 1 discrepancy\n";
     assert!(output.stdout.ends_with(summary), "{output:?}");

@@ -18,7 +18,8 @@ pub struct Reachability {
 }
 
 impl Placement {
-    /// Returns the members that are up: they have been started, and their dependencies are satisfied.
+    /// Returns the members that are up: they have been started, and their dependencies are
+    /// satisfied.
     #[must_use]
     pub fn up(&self, failed: Domains) -> Members {
         let is_up = |id: &MemberId| {

@@ -450,7 +450,13 @@ mod tests {
                 json!({"nodeName": name}),
                 status,
             );
-            let owner = json!({"apiVersion": "apps/v1", "kind": "DaemonSet", "name": "web", "uid": "web", "controller": true});
+            let owner = json!({
+                "apiVersion": "apps/v1",
+                "kind": "DaemonSet",
+                "name": "web",
+                "uid": "web",
+                "controller": true,
+            });
             let metadata = &mut Arc::get_mut(&mut pod).expect("a new object").metadata;
             metadata.owner_references = serde_json::from_value(json!([owner])).expect("an owner");
             objects.push(pod);
