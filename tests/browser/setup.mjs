@@ -68,12 +68,16 @@ export const mounts = [
  * Runs in the page. Makes the result of every event visible to the next command of a test.
  *
  * Yew renders in a microtask. Once `Date.now()` has advanced by 16 ms, as on a busy machine, it
- * postpones the rest of its work, including that of later events, to a timer. This clock is too slow
- * for that. It still advances, because Vue ignores events that are not newer than their listener.
+ * postpones the rest of its work, including that of later events, to a timer. To prevent that, the
+ * clock stands still until the current microtask has ended.
  */
 export const renderWithoutYielding = () => {
-  let now = Date.now();
-  Date.now = () => (now += 0.001);
+  const realNow = Date.now;
+  let now;
+  Date.now = () => {
+    if (now === undefined) queueMicrotask(() => (now = undefined));
+    return (now ??= realNow());
+  };
 };
 
 /** Waits until Yew has replaced the identical-looking prerendered markup. */
