@@ -114,7 +114,8 @@ fn only_the_diagnosis_page_uses_both_products() {
     assert_only_compiles(&page, false, &[SHARED, DEMO, INPUT, CLI]);
     let products = [SHARED, DEMO, INPUT, CLI, &page].concat();
     for member in WORKSPACE.keys().map(String::as_str) {
-        let is_for_development = member.starts_with("dev/") || matches!(member, "tests" | "xtask");
+        let is_for_development =
+            matches!(member.split('/').next(), Some("dev" | "tests" | "xtask"));
         assert_ne!(products.contains(&member), is_for_development, "{member}");
     }
 }

@@ -59,7 +59,8 @@ fn relative_links_and_images_resolve() {
     for document in &paths {
         let text = fs::read_to_string(document).unwrap();
         for link in links(&text) {
-            if link.contains("://") || link.starts_with('#') {
+            // The articles also link to the pages of the built site.
+            if link.contains("://") || link.starts_with('#') || link.starts_with("why.html") {
                 continue;
             }
             let path = document

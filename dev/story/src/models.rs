@@ -10,8 +10,9 @@ mod volume;
 use crate::error::Result;
 use crate::runner::{ModelAdapter, Runnable, Scenario};
 
-/// The models that stories can run on.
-pub(crate) static MODELS: &[ModelInfo] = &[
+/// The models that stories can run on. As a `static`, this would be compiled into the unit tests
+/// too, together with every deserializer.
+pub(crate) const MODELS: &[ModelInfo] = &[
     ModelInfo::of::<volume::Adapter>(),
     ModelInfo::of::<quorum::Adapter>(),
     ModelInfo::of::<cluster::Adapter>(),

@@ -74,20 +74,3 @@ pub enum Command {
         volume: VolumeId,
     },
 }
-
-impl Command {
-    /// Returns the existing PVC that the command refers to, if any.
-    #[must_use]
-    pub const fn claim(&self) -> Option<ClaimId> {
-        match self {
-            Command::CreateClaim(_) | Command::ClearClaimRef { .. } => None,
-            Command::Attach { claim, .. }
-            | Command::Mount { claim, .. }
-            | Command::Unmount { claim, .. }
-            | Command::UnmountAll { claim }
-            | Command::Detach { claim, .. }
-            | Command::ForceDetach { claim, .. }
-            | Command::DeleteClaim { claim } => Some(*claim),
-        }
-    }
-}
