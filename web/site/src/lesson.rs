@@ -1,7 +1,7 @@
 //! A lesson: an article with interactive figures in it.
 //!
-//! The text is Markdown in `web/site/articles/`, which `build.rs` converts to HTML. A comment on a line
-//! of its own inserts generated content:
+//! The text is Markdown in `web/site/articles/`, which `build.rs` converts to HTML. A comment on a
+//! line of its own inserts generated content:
 //!
 //! | Comment | Content |
 //! |---|---|
