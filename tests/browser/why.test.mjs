@@ -295,8 +295,8 @@ test(
 const appearances = [
   ['ja', 'dark', 360],
   ['en', 'light', 360],
-  ['en', 'dark', 1240],
-  ['ja', 'light', 1240],
+  ['en', 'light', 1240],
+  ['ja', 'dark', 1240],
 ];
 for (const [locale, colorScheme, width] of sample(appearances, 2)) {
   test(

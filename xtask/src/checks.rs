@@ -118,7 +118,7 @@ const BROWSER: Lane = &[Check::tests("browser", "node tests/run.mjs")
     .full_requires(&[Requirement::Firefox, Requirement::MdBook])];
 
 /// The tests on a real control plane. They mostly wait, so they use more threads than cores.
-/// Those named `slow_*` run only with `--full`.
+/// Selected by name, the check skips those named `slow_*` unless `--full` is given too.
 const CLUSTER: Lane = &[Check::tests(
     "cluster",
     "cargo test --workspace --no-fail-fast --test *cluster* -- --ignored --test-threads 16",
@@ -135,9 +135,16 @@ const TIMEOUTS: Lane = &[Check::tests(
 .depends_on(&["compile"])
 .full_only()];
 
-/// CPU-bound checks. They run at low priority, so that no end-to-end test times out.
-const BACKGROUND: Lane = &[
-    Check::tests("test", "nice cargo test --workspace --no-fail-fast").depends_on(&["compile"]),
+/// This and [`LINTS`] are CPU-bound, and run at low priority to keep the end-to-end tests responsive.
+const NATIVE: Lane =
+    &[Check::tests("test", "nice cargo test --workspace --no-fail-fast").depends_on(&["compile"])];
+
+const LINTS: Lane = &[
+    Check::new(
+        "prettier",
+        "nice node tests/node_modules/.bin/prettier --check {tests,web}/**/*.{js,mjs,ts} web/**/*.css",
+    )
+    .requires(&[Requirement::NodePackages]),
     Check::new(
         "clippy",
         "nice cargo clippy --workspace --all-targets -- -D warnings",
@@ -148,11 +155,6 @@ const BACKGROUND: Lane = &[
         "nice cargo check --package tsunagu-lessons --target thumbv7em-none-eabi",
     )
     .requires(&[Requirement::BareMetalTarget]),
-    Check::new(
-        "prettier",
-        "nice node tests/node_modules/.bin/prettier --check {tests,web}/**/*.{js,mjs,ts} web/**/*.css",
-    )
-    .requires(&[Requirement::NodePackages]),
 ];
 
 /// Builds the release files. This replaces `dist/embed`, so it cannot run alongside [`BROWSER`].
@@ -184,7 +186,7 @@ const PREVIEW: Lane = &[Check::tests("preview", "node tests/run.mjs --preview")
 
 const STAGES: [&[Lane]; 4] = [
     &[NATIVE_BUILD, WASM_BUILD],
-    &[BROWSER, CLUSTER, TIMEOUTS, BACKGROUND],
+    &[BROWSER, CLUSTER, TIMEOUTS, NATIVE, LINTS],
     &[RELEASE, PACKAGES, PREVIEW],
     &[DIST],
 ];

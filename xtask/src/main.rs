@@ -85,10 +85,10 @@ fn build() -> Result<()> {
 /// Builds the same site as [`build`], but unoptimized and without Trunk.
 fn build_preview() -> Result<()> {
     let site = preview::build_lessons("dist/page")?;
+    preview::build_diagnosis(&site)?;
     // Without `--package`, Cargo selects the same features as for `cargo test --workspace`, so the
     // two share their build.
     run("cargo run --example prerender-site dist/page")?;
-    preview::build_diagnosis(&site)?;
     run("cargo run --example prerender-why dist/page")
 }
 

@@ -79,7 +79,10 @@ const WASM_BINDGEN: CargoTool = CargoTool {
     options: "--no-default-features --bin wasm-bindgen --bin wasm-bindgen-test-runner",
     prebuilt: false,
 };
-const WASM_PACK: CargoTool = CargoTool::new("wasm-pack", "0.15.1");
+const WASM_PACK: CargoTool = CargoTool {
+    prebuilt: true,
+    ..CargoTool::new("wasm-pack", "0.14.0")
+};
 const MDBOOK: CargoTool = CargoTool::new("mdbook", "0.5.4");
 const CARGO_DENY: CargoTool = CargoTool {
     prebuilt: true,

@@ -4,7 +4,7 @@
 //! data and no code. This reduces the download size of the first lesson by 3 kB.
 
 use crate::{Lang, texts};
-use alloc::string::{String, ToString};
+use alloc::string::String;
 
 texts! {
     /// The text between the parts of a composed message.
@@ -41,31 +41,6 @@ pub fn fill(template: &str, values: &[(&str, &str)]) -> String {
 /// code, and a `char` pattern would pull in a byte search.
 pub(crate) fn split(text: &str, is_separator: fn(char) -> bool) -> impl Iterator<Item = &str> {
     text.split(is_separator)
-}
-
-/// The maximum number of events listed for one command.
-const MAX_LISTED_EVENTS: usize = 6;
-
-/// Joins `count` events into one line. `describe` returns the text of the event at an index. Events
-/// beyond `MAX_LISTED_EVENTS` are summarized as a count, using the template `more`.
-pub fn join_events(
-    count: usize,
-    more: &str,
-    lang: Lang,
-    describe: &dyn Fn(usize) -> String,
-) -> String {
-    let mut line = String::new();
-    for index in 0..count {
-        if index > 0 {
-            line += Punctuation::Semicolon.text(lang);
-        }
-        if index == MAX_LISTED_EVENTS {
-            let omitted = (count - MAX_LISTED_EVENTS).to_string();
-            return line + &fill(more, &[("count", &omitted)]);
-        }
-        line += &describe(index);
-    }
-    line
 }
 
 /// Joins names into a list such as `a, b and c`. In Japanese, the conjunction joins only a pair.

@@ -5,14 +5,12 @@ use alloc::string::{String, ToString};
 use alloc::sync::Arc;
 use core::cmp::Ordering;
 use core::fmt;
-use serde::{Deserialize, Deserializer, Serialize, de};
 
 /// The name of an object: a DNS-1123 subdomain, as Kubernetes requires for PVCs, PVs, nodes and
 /// pods.
 ///
 /// Names sort in natural order, so `pv-2` comes before `pv-10`.
-#[derive(Debug, PartialEq, Eq, Hash, Serialize)]
-#[serde(transparent)]
+#[derive(Debug, PartialEq, Eq, Hash)]
 pub struct Name(Arc<str>);
 
 /// Not inlined, because names are cloned everywhere and each inlined reference count update
@@ -25,8 +23,7 @@ impl Clone for Name {
 }
 
 /// A value of the `topology.kubernetes.io/zone` label.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
-#[serde(transparent)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Zone(Name);
 
 ids! {
@@ -177,20 +174,6 @@ fn natural_sort_key(text: &str) -> impl Iterator<Item = (u8, u64)> {
         }
         Some((b'0', value))
     })
-}
-
-impl<'de> Deserialize<'de> for Name {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Name, D::Error> {
-        let text = String::deserialize(deserializer)?;
-        Name::new(&text).map_err(|_| de::Error::custom("not a valid DNS-1123 subdomain"))
-    }
-}
-
-impl<'de> Deserialize<'de> for Zone {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Zone, D::Error> {
-        let text = String::deserialize(deserializer)?;
-        Zone::new(&text).map_err(|_| de::Error::custom("not a valid label value"))
-    }
 }
 
 impl fmt::Display for Name {

@@ -13,7 +13,7 @@ pub use label::{Hint, Label};
 use messages::{CommandText, ComparisonText, EventText, Reason, RejectionText, StepText};
 use state::State;
 use template_args::TemplateArgs;
-use tsunagu_i18n::template::{Punctuation, fill, join_events};
+use tsunagu_i18n::template::{Punctuation, fill};
 use tsunagu_i18n::{Lang, Tone};
 use tsunagu_model::Step;
 use tsunagu_model::names::{Name, Zone};
@@ -119,12 +119,19 @@ fn event_args(event: &Event) -> TemplateArgs<'_> {
     args
 }
 
-/// Describes the events of one command in a single line.
+/// The maximum number of events listed for one command.
+const MAX_LISTED_EVENTS: usize = 6;
+
+/// Describes the first events of one command in a single line, and counts the rest.
 #[must_use]
 pub fn events(world: &World, events: &[Event], lang: Lang) -> String {
-    join_events(events.len(), EventText::More.text(lang), lang, &|index| {
-        event(world, &events[index], lang)
-    })
+    let listed = events.iter().take(MAX_LISTED_EVENTS);
+    let mut texts: Vec<String> = listed.map(|listed| event(world, listed, lang)).collect();
+    if events.len() > MAX_LISTED_EVENTS {
+        let omitted = (events.len() - MAX_LISTED_EVENTS).to_string();
+        texts.push(fill(EventText::More.text(lang), &[("count", &omitted)]));
+    }
+    texts.join(Punctuation::Semicolon.text(lang))
 }
 
 /// Explains why a command was rejected, with the names and counts involved.

@@ -3,13 +3,12 @@
 use super::persistent::VolumeId;
 use super::spec::{ClaimId, ClaimSpec};
 use crate::names::{Name, NodeId};
-use serde::{Deserialize, Serialize};
 
 /// One step of the volume lifecycle. In this model, the user performs every step.
 ///
 /// A pod is *unconfirmed* if its volume was force-detached before the pod was known to have
 /// stopped.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Command {
     /// Creates a PVC. With an `Immediate` StorageClass, it is bound right away, to a matching
     /// Available PV or else to a newly provisioned one.

@@ -141,7 +141,7 @@ ids! {
 
 /// A StorageClass, which describes how volumes are provisioned. The cluster administrator provides
 /// it.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct StorageClass {
     /// The name of the StorageClass.
     pub name: Name,
@@ -152,7 +152,7 @@ pub struct StorageClass {
 }
 
 /// A node, on which pods run and to which volumes are attached.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Node {
     /// The node's name.
     pub name: Name,
@@ -166,7 +166,7 @@ ids! {
 }
 
 /// The spec of a PersistentVolumeClaim. It describes the required storage, not a specific disk.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ClaimSpec {
     /// The PVC's name.
     pub name: Name,
