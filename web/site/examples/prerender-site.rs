@@ -23,12 +23,15 @@ fn main() -> Result<(), Box<dyn Error>> {
         })
     })?;
 
-    // The header links to these pages. A complete build replaces the placeholders.
+    // The header links to these pages. A complete build has them already, or replaces the
+    // placeholders later.
     let indexes = Lang::ALL.map(|lang| reference_path("index", lang));
     for page in indexes.into_iter().chain(["why.html".to_owned()]) {
         let path = dir.join(page);
-        fs::create_dir_all(path.parent().unwrap_or(&dir))?;
-        fs::write(path, include_str!("../placeholder.html"))?;
+        if !path.exists() {
+            fs::create_dir_all(path.parent().unwrap_or(&dir))?;
+            fs::write(path, include_str!("../placeholder.html"))?;
+        }
     }
     Ok(())
 }
