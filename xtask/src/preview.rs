@@ -141,7 +141,10 @@ pub(crate) fn serve(listener: TcpListener) -> Result<()> {
     thread::spawn({
         let (site, succeeded) = (site.clone(), succeeded.clone());
         move || {
-            let result = build_diagnosis(&site).and_then(|()| build_reference(&site));
+            let result = build_diagnosis(&site).and_then(|()| {
+                println!("\nThe diagnosis page is ready at http://{address}/why.html\n");
+                build_reference(&site)
+            });
             succeeded.get_or_init(|| result.is_ok());
             match result {
                 Ok(()) => println!("\nThe whole site is ready at http://{address}/"),

@@ -7,7 +7,6 @@ use gloo::events::EventListener;
 use gloo::utils::window;
 use tsunagu_figures::terminal;
 use tsunagu_i18n::Lang;
-use tsunagu_lessons::permalink::text::invalid_link;
 use tsunagu_lessons::volumes::{self, Settings, UserAction};
 use tsunagu_lessons::{late_binding, permalink};
 use tsunagu_site::SiteText;
@@ -61,8 +60,8 @@ pub fn Page(props: &PageProps) -> Html {
             if let Some(caveat) = caveat(&code) {
                 <p class="notice">{ caveat.text(lang) }</p>
             }
-            if let Err(error) = &*output {
-                <p class="notice" role="alert">{ invalid_link(error, lang) }</p>
+            if output.is_err() {
+                <p class="notice" role="alert">{ PageText::InvalidLink.text(lang) }</p>
             }
             <DiagnosisPanel key={code.as_str()} {lang} {focus} {text} />
         </Layout>

@@ -22,6 +22,9 @@ texts! {
             "解析できませんでした。ページを再読み込みするか、ターミナルで `tsunagu why` に渡してください。",
             "The input could not be analyzed. Reload the page, or pipe it to `tsunagu why` in a terminal.";
         PasteMore: "続きはここに貼れます。", "Paste more here.";
+        InvalidLink:
+            "リンクが途中で切れたか書き換えられているため、図の状態を読み込めません。",
+            "This link is truncated or corrupted, so the state of its figure cannot be shown.";
         OutsideKubernetes:
             "このボリュームは Kubernetes を経由せずにマウントされています。ファイルが消えても、kubectl で分かるのは Pod が Terminating のまま残ることくらいです。",
             "This volume was mounted outside Kubernetes. If its files are lost, kubectl shows at most a pod stuck in Terminating.";

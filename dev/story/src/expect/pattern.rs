@@ -16,6 +16,9 @@ use std::marker::PhantomData;
 
 /// An expected value, as written in a story.
 pub(crate) trait Pattern: DeserializeOwned {
+    /// Whether the value is written as a list. serde would also fill a struct from one, by position.
+    const IS_LIST: bool = false;
+
     /// Validates the names and ranges in the value, which is at `location`.
     fn compile(&self, location: Location, scope: &Scope<'_>) -> Result<Matcher>;
 }
@@ -128,7 +131,7 @@ pub(crate) enum Expect<T> {
     Present(T),
 }
 
-impl<'de, T: Deserialize<'de>> Deserialize<'de> for Expect<T> {
+impl<'de, T: Pattern> Deserialize<'de> for Expect<T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let value = deserializer.deserialize_any(WordOr("absent", PhantomData))?;
         Ok(value.map_or(Expect::Absent, Expect::Present))
@@ -138,7 +141,7 @@ impl<'de, T: Deserialize<'de>> Deserialize<'de> for Expect<T> {
 /// Visits a reserved word, for which it returns `None`, or else a `T`.
 struct WordOr<T>(&'static str, PhantomData<T>);
 
-impl<'de, T: Deserialize<'de>> Visitor<'de> for WordOr<T> {
+impl<'de, T: Pattern> Visitor<'de> for WordOr<T> {
     type Value = Option<T>;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -162,6 +165,9 @@ impl<'de, T: Deserialize<'de>> Visitor<'de> for WordOr<T> {
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, items: A) -> Result<Option<T>, A::Error> {
+        if !T::IS_LIST {
+            return Err(de::Error::custom("this fact is not a list"));
+        }
         T::deserialize(SeqAccessDeserializer::new(items)).map(Some)
     }
 
@@ -280,9 +286,11 @@ pub(crate) enum Number<T> {
 }
 
 #[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
+#[serde(deny_unknown_fields, bound = "T: Numeric")]
 pub(crate) struct Range<T> {
+    #[serde(default = "Option::default", deserialize_with = "non_null")]
     from: Option<T>,
+    #[serde(default = "Option::default", deserialize_with = "non_null")]
     to: Option<T>,
 }
 
@@ -358,12 +366,16 @@ impl Pattern for Time {
 pub(crate) type List<T> = Vec<Spanned<T>>;
 
 impl<T: Pattern> Pattern for List<T> {
+    const IS_LIST: bool = true;
+
     fn compile(&self, _: Location, scope: &Scope<'_>) -> Result<Matcher> {
         compile_items(self, scope).map(Matcher::List)
     }
 }
 
 impl<T: Pattern> Pattern for Set<T> {
+    const IS_LIST: bool = true;
+
     fn compile(&self, _: Location, scope: &Scope<'_>) -> Result<Matcher> {
         let matchers = compile_items(self, scope)?;
         let mut seen = BTreeSet::new();
@@ -379,13 +391,13 @@ impl<T: Pattern> Pattern for Set<T> {
 /// Expectations about objects, keyed by name. `{}` means that there are no such objects.
 pub(crate) struct Map<K, V>(Vec<(Spanned<K>, Spanned<Expect<V>>)>);
 
-impl<'de, K: Deserialize<'de>, V: Deserialize<'de>> Deserialize<'de> for Map<K, V> {
+impl<'de, K: Deserialize<'de>, V: Pattern> Deserialize<'de> for Map<K, V> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         deserializer.deserialize_map(Map(Vec::new()))
     }
 }
 
-impl<'de, K: Deserialize<'de>, V: Deserialize<'de>> Visitor<'de> for Map<K, V> {
+impl<'de, K: Deserialize<'de>, V: Pattern> Visitor<'de> for Map<K, V> {
     type Value = Self;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -20,7 +20,12 @@ pub(crate) struct Document<Given, Step, Facts> {
     pub(crate) model: Spanned<String>,
     pub(crate) given: Spanned<Given>,
     pub(crate) steps: Spanned<Vec<Spanned<Step>>>,
-    pub(crate) expect: Option<Facts>,
+    #[serde(
+        default = "Option::default",
+        deserialize_with = "crate::expect::non_null"
+    )]
+    #[serde(bound = "Facts: Deserialize<'de>")]
+    pub(crate) expect: Option<Spanned<Facts>>,
     pub(crate) because: Option<Spanned<ShortText>>,
 }
 
@@ -31,7 +36,7 @@ pub(crate) struct Step<Action, Facts> {
     pub(crate) name: String,
     pub(crate) action: Action,
     pub(crate) alias: Option<NameRef>,
-    pub(crate) expect: Option<Facts>,
+    pub(crate) expect: Option<Spanned<Facts>>,
     pub(crate) because: Option<Spanned<ShortText>>,
 }
 

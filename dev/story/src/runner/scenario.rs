@@ -2,7 +2,7 @@
 
 use super::adapter::ModelAdapter;
 use crate::error::{Location, Result, unknown};
-use crate::expect::{ExpectBlock, Matcher, Pattern, Scope};
+use crate::expect::{ExpectBlock, Matcher, Scope};
 use crate::format::{self, Document, Names, ShortText};
 use crate::limits::MAX_STEPS;
 use crate::yaml::{self, Spanned};
@@ -63,7 +63,7 @@ impl<M: ModelAdapter> Scenario<M> {
         let steps = document.steps.value.into_iter();
         let steps = steps.map(|step| Self::validate_step(step, &names));
 
-        if let Some(outcome) = document.expect.as_ref().and_then(ExpectBlock::outcome) {
+        if let Some(outcome) = document.expect.as_ref().and_then(|block| block.outcome()) {
             return Err(outcome
                 .location
                 .error("only a step can expect an `outcome`"));
@@ -78,7 +78,7 @@ impl<M: ModelAdapter> Scenario<M> {
             steps: steps.collect::<Result<_>>()?,
             expect: document
                 .expect
-                .map(|facts| facts.compile(Location::START, &scope))
+                .map(|block| compile_block(&block, &scope))
                 .transpose()?,
             names,
         })
@@ -90,7 +90,7 @@ impl<M: ModelAdapter> Scenario<M> {
             value: step,
         } = step;
         Self::validate_rationale(step.because.as_ref())?;
-        let outcome = step.expect.as_ref().and_then(ExpectBlock::outcome);
+        let outcome = step.expect.as_ref().and_then(|block| block.outcome());
         if let Some(outcome) = outcome {
             let outcomes = [vec!["ok"], M::rules()].concat();
             require_one_of("outcome", outcome, outcome.location, &outcomes)?;
@@ -106,7 +106,7 @@ impl<M: ModelAdapter> Scenario<M> {
             alias: step.alias.map(|alias| alias.as_str().to_owned()),
             outcome: outcome.cloned(),
             facts: facts
-                .map(|facts| facts.compile(location, &scope))
+                .map(|block| compile_block(block, &scope))
                 .transpose()?,
         })
     }
@@ -122,6 +122,16 @@ impl<M: ModelAdapter> Scenario<M> {
             _ => Ok(()),
         }
     }
+}
+
+/// Compiles an `expect` block. An empty one is an error, because it would always pass.
+fn compile_block(block: &Spanned<impl ExpectBlock>, scope: &Scope<'_>) -> Result<Matcher> {
+    let matcher = block.compile(block.location, scope)?;
+    let has_no_facts = matches!(&matcher, Matcher::Record(fields) if fields.is_empty());
+    if has_no_facts && block.outcome().is_none() {
+        return Err(block.location.error("`expect` must not be empty"));
+    }
+    Ok(matcher)
 }
 
 fn require_one_of(kind: &str, value: &str, location: Location, allowed: &[&str]) -> Result<()> {
