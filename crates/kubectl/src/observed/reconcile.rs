@@ -160,10 +160,10 @@ impl ObservedState {
     }
 
     /// Returns the pod that the mount timeouts of Kubernetes 1.15 and earlier name, in the form
-    /// `NAME_NAMESPACE(UID)`, provided that the input identifies no other pod.
+    /// `NAME_NAMESPACE(UID)`, provided that any other pod of the input is in another namespace.
     fn pod_in_mount_timeouts(&self) -> Option<Meta> {
         let names_pod = |event: &Event| event.kind == Kind::Pod && !event.name.is_empty();
-        if !self.pods.is_empty() || self.events.iter().any(names_pod) {
+        if self.events.iter().any(names_pod) {
             return None;
         }
         let mut pods = self
@@ -173,7 +173,11 @@ impl ObservedState {
             .filter_map(|event| event.message.get("pod")?.split('(').next()?.split_once('_'));
         let (name, namespace) = pods.next()?;
         let is_valid = Name::new(name).is_ok() && Name::new(namespace).is_ok();
-        (is_valid && pods.all(|other| other == (name, namespace))).then(|| Meta {
+        let is_elsewhere = |pod: &Pod| !["", namespace].contains(&pod.meta.namespace.as_str());
+        let is_only_pod = self.pods.iter().all(is_elsewhere)
+            && (self.pods.is_empty() || !self.would_list(Kind::Pod, name))
+            && pods.all(|other| other == (name, namespace));
+        (is_valid && is_only_pod).then(|| Meta {
             namespace: namespace.into(),
             name: name.into(),
             ..Meta::default()

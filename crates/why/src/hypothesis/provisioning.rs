@@ -5,7 +5,7 @@ use super::objects::{assume, assumed, observed_or_default};
 use super::question::Question;
 use super::{HypothesisBuilder, MAX_NEIGHBORS, SLOW_CALL_SECS};
 use tsunagu_convert::affinity;
-use tsunagu_kubectl::message::{Fault, MessageKind};
+use tsunagu_kubectl::message::{Fault, FilterReason, MessageKind, reasons};
 use tsunagu_kubectl::observed::{
     AccessModeList, Claim, ClaimStatus, Event, Fact, Kind, NO_PROVISIONER, Observation,
     ObservedTime, Parsed, Size, StorageClass, Volume, VolumeMode, VolumeStatus, fact, non_empty,
@@ -496,7 +496,7 @@ impl HypothesisBuilder<'_> {
         }
 
         // Otherwise provisioning was requested when the PVC was created. If its age is unknown, use
-        // how long the pod that needs it has been unschedulable.
+        // how long the scheduler has reported that the pod is waiting for it.
         let unschedulable_secs = || {
             let name = self.hypothesis.cluster.pods.iter().next()?.name();
             let pod = self
@@ -506,6 +506,10 @@ impl HypothesisBuilder<'_> {
             self.evidence
                 .events_of(pod)
                 .filter(|event| event.message.kind == MessageKind::Unschedulable)
+                .filter(|event| {
+                    let mut reported = reasons(&event.message.text).into_iter();
+                    reported.any(|reason| reason.kind == FilterReason::Unbound)
+                })
                 .filter_map(|event| event.first_seen.min_age_secs)
                 .max()
         };
