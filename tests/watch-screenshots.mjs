@@ -64,7 +64,7 @@ try {
   // `itself` marks a problem that resolves without manual action.
   await page.locator('#diagnostics li[data-resolution="itself"] a').click();
   await page.locator('[data-resolution="itself"] [data-action="try"]').last().click();
-  await capture('This is only a simulation', 'node-death');
+  await capture('This is only a simulation', 'node-failure');
 } finally {
   watch.kill();
   await browser.close();

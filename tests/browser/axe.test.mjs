@@ -63,10 +63,10 @@ for (const [lang, colorScheme] of [
 }
 
 test(
-  'node-death, in every color mode',
-  { url: '/page/?lang=ja&theme=auto#node-death', reducedMotion: 'reduce' },
+  'node-failure, in every color mode',
+  { url: '/page/?lang=ja&theme=auto#node-failure', reducedMotion: 'reduce' },
   async ({ page }) => {
-    const figure = page.locator('[data-lesson="node-death"]');
+    const figure = page.locator('[data-lesson="node-failure"]');
     for (const media of [
       { colorScheme: 'light' },
       { colorScheme: 'dark' },

@@ -4,8 +4,8 @@
 export const maxHeights = {
   volumes: { wide: 600, narrow: 920 },
   rollout: { wide: 640, narrow: 760 },
-  'node-death': { wide: 620, narrow: 880 },
-  'rule-book': { wide: 640, narrow: 920 },
+  'node-failure': { wide: 620, narrow: 880 },
+  'pv-binding': { wide: 640, narrow: 920 },
   reclaim: { wide: 480, narrow: 660 },
   'cold-start': { wide: 640, narrow: 710 },
   'warm-pool': { wide: 640, narrow: 700 },
@@ -14,7 +14,7 @@ export const maxHeights = {
   partition: { wide: 640, narrow: 610 },
   placement: { wide: 640, narrow: 810 },
   'request-path': { wide: 440, narrow: 580 },
-  blackout: { wide: 640, narrow: 900 },
+  outage: { wide: 640, narrow: 900 },
 };
 
 /** The figures to test. `TSUNAGU_FIGURES=a,b` selects some. */

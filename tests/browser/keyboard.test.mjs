@@ -54,10 +54,10 @@ test(
 );
 
 test(
-  'node-death: the guess, the slider, a fix and a setting',
-  { url: '/page/?lang=en#node-death' },
+  'node-failure: the guess, the slider, a fix and a setting',
+  { url: '/page/?lang=en#node-failure' },
   async ({ page }) => {
-    const figure = figureNamed(page, 'node-death');
+    const figure = figureNamed(page, 'node-failure');
     await figure.locator('[data-action="guess"]').first().focus();
     await press(page, 'Space');
     assert.equal(await outcome(figure), 'termination-unconfirmed');
@@ -77,10 +77,10 @@ test(
 );
 
 test(
-  'rule-book: choosing a size and inspecting a PV',
-  { url: '/page/#rule-book', locale: 'en' },
+  'pv-binding: choosing a size and inspecting a PV',
+  { url: '/page/#pv-binding', locale: 'en' },
   async ({ page }) => {
-    const figure = figureNamed(page, 'rule-book');
+    const figure = figureNamed(page, 'pv-binding');
     await figure.locator('[data-control="size"] :checked').focus();
     await press(page, 'ArrowRight');
     assert.equal(await outcome(figure), 'invalid-quantity');
@@ -156,10 +156,10 @@ test(
 );
 
 test(
-  'blackout: failing a site, changing the example, undo and reset',
-  { url: '/page/?lang=ja#blackout' },
+  'outage: failing a site, changing the example, undo and reset',
+  { url: '/page/?lang=ja#outage' },
   async ({ page }) => {
-    const figure = figureNamed(page, 'blackout');
+    const figure = figureNamed(page, 'outage');
     const site = figure.locator('[data-domain="site-a"]');
     await site.focus();
     await press(page, 'Enter');

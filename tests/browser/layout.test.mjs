@@ -174,10 +174,10 @@ const misplacedButtons = (figure, minHeight) =>
   });
 
 test(
-  'blackout: each box encloses exactly its own domains',
-  { url: '/page/?lang=en#blackout' },
+  'outage: each box encloses exactly its own domains',
+  { url: '/page/?lang=en#outage' },
   async ({ page }) => {
-    const figure = page.locator('[data-lesson="blackout"]');
+    const figure = page.locator('[data-lesson="outage"]');
     for (const example of ['two-sites', 'three-sites']) {
       await choose(figure, 'example', example);
       for (const [width, minHeight] of [

@@ -276,9 +276,9 @@ test(
   { url: '/page/?lang=en' },
   async ({ page, context }) => {
     await context.setOffline(true);
-    await page.locator('.lessons a[href="#blackout"]').click();
+    await page.locator('.lessons a[href="#outage"]').click();
     await page.locator('[data-domain="hv-a"]').click();
-    await page.locator('[data-lesson="blackout"]:not([data-outcome="ok"])').waitFor();
+    await page.locator('[data-lesson="outage"]:not([data-outcome="ok"])').waitFor();
   },
 );
 
@@ -290,7 +290,7 @@ test(
     await next.focus();
     const position = await page.evaluate(() => scrollY);
     await next.press('Enter');
-    await page.locator('.article:focus [data-lesson="blackout"]').waitFor();
+    await page.locator('.article:focus [data-lesson="outage"]').waitFor();
     assert.equal(await page.evaluate(() => scrollY), 0);
     await page.goBack();
     await page.waitForFunction(position => scrollY === position, position);

@@ -263,7 +263,7 @@ test(
 
 test(
   'the terminal view of a site outage is diagnosed as lost quorum',
-  { ...why, url: '/page/#blackout' },
+  { ...why, url: '/page/#outage' },
   async ({ page }) => {
     await page.locator('[data-domain="hv-a"]').click();
     await action(page, 'terminal').click();

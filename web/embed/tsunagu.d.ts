@@ -4,8 +4,8 @@
 export type Lesson =
   | 'volumes'
   | 'rollout'
-  | 'node-death'
-  | 'rule-book'
+  | 'node-failure'
+  | 'pv-binding'
   | 'reclaim'
   | 'cold-start'
   | 'warm-pool'
@@ -14,7 +14,7 @@ export type Lesson =
   | 'partition'
   | 'placement'
   | 'request-path'
-  | 'blackout';
+  | 'outage';
 
 /** The attributes of the element, which are also the props of the Vue component. */
 export interface TsunaguAttributes {

@@ -21,14 +21,14 @@
 
 extern crate alloc;
 
-pub mod blackout;
 pub mod late_binding;
-pub mod node_death;
+pub mod node_failure;
+pub mod outage;
 pub mod permalink;
+pub mod pv_binding;
 pub mod quorum;
 pub mod reclaim;
 pub mod rollout;
-pub mod rule_book;
 pub mod volumes;
 
 mod verdict;

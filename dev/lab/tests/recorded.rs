@@ -278,7 +278,7 @@ fn story_row(file: &str, versions: &Comparisons) -> String {
 /// Returns the storage stories that have no recording, grouped by reason.
 fn unrecorded_stories() -> BTreeMap<String, Vec<String>> {
     let mut by_reason: BTreeMap<_, Vec<_>> = BTreeMap::new();
-    for dir in ["cluster", "rule-book", "reports", "chapter"] {
+    for dir in ["cluster", "pv-binding", "reports", "chapter"] {
         let dir = root().join("tests/stories").join(dir);
         for path in tsunagu_story::files(&dir).expect("readable directory") {
             let file = path

@@ -1,7 +1,7 @@
 //! The adapters of all simulators. To add one, implement `ModelAdapter` and list it in [`MODELS`].
 
-mod blackout;
 pub(crate) mod cluster;
+mod outage;
 mod quorum;
 mod sandbox;
 mod topology;
@@ -17,7 +17,7 @@ pub(crate) const MODELS: &[ModelInfo] = &[
     ModelInfo::of::<quorum::Adapter>(),
     ModelInfo::of::<cluster::Adapter>(),
     ModelInfo::of::<sandbox::Adapter>(),
-    ModelInfo::of::<blackout::Adapter>(),
+    ModelInfo::of::<outage::Adapter>(),
 ];
 
 /// A model that stories can run on.

@@ -4,11 +4,11 @@ use tsunagu_figures::terminal::output;
 use tsunagu_figures::{self as figures, TourStep};
 use tsunagu_lessons::late_binding::Scenario as _;
 use tsunagu_lessons::late_binding::steps::{Deviation, GuideRun, GuideStep};
+use tsunagu_lessons::pv_binding::static_provisioning::Field;
 use tsunagu_lessons::quorum::{Plan, Preset};
 use tsunagu_lessons::rollout::{LessonState, Scenario, Setup, Target};
-use tsunagu_lessons::rule_book::static_provisioning::Field;
 use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings, UserAction};
-use tsunagu_lessons::{blackout, permalink, reclaim, rule_book};
+use tsunagu_lessons::{outage, permalink, pv_binding, reclaim};
 use tsunagu_model::quorum::Command;
 use tsunagu_model::time::TimingCase;
 use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
@@ -72,11 +72,11 @@ fn states_outside_the_guided_tour_are_diagnosed() {
     // `WaitForFirstConsumer`, and no StorageClass.
     for (field, option) in [(Field::Class, 0), (Field::Binding, 1), (Field::Class, 2)] {
         let actions = [
-            rule_book::UserAction::SetSize("60Gi".into()),
-            rule_book::UserAction::SelectOption(field, option),
+            pv_binding::UserAction::SetSize("60Gi".into()),
+            pv_binding::UserAction::SelectOption(field, option),
         ];
         assert_eq!(
-            cause(&rule_book::permalink(&actions)),
+            cause(&pv_binding::permalink(&actions)),
             Some(Cause::NoMatchingVolume),
             "{actions:?}"
         );
@@ -95,16 +95,16 @@ fn states_outside_the_guided_tour_are_diagnosed() {
 #[test]
 fn outage_and_sandbox_diagnoses_match_their_lessons() {
     let outage = |example, domain| {
-        let actions = vec![blackout::state::UserAction::ToggleFailure(domain)];
-        let state = blackout::state::LessonState { example, actions };
+        let actions = vec![outage::state::UserAction::ToggleFailure(domain)];
+        let state = outage::state::LessonState { example, actions };
         cause(&state.permalink(1))
     };
     assert_eq!(
-        outage(blackout::Example::TwoSites, "hv-a"),
+        outage(outage::Example::TwoSites, "hv-a"),
         Some(Cause::QuorumLost)
     );
     assert_eq!(
-        outage(blackout::Example::ThreeSites, "site-a"),
+        outage(outage::Example::ThreeSites, "site-a"),
         Some(Cause::NodeUnreachable)
     );
     for deviation in Deviation::all() {
@@ -180,8 +180,8 @@ fn attach_after_the_old_pod_has_gone_is_not_diagnosed_as_a_conflict() {
 }
 
 #[test]
-fn node_death_tour_is_diagnosed_as_an_unreachable_node() {
-    for TourStep { code, .. } in figures::node_death::tour_steps() {
+fn node_failure_tour_is_diagnosed_as_an_unreachable_node() {
+    for TourStep { code, .. } in figures::node_failure::tour_steps() {
         assert_eq!(cause(&code), Some(Cause::NodeUnreachable), "{code}");
     }
 }
@@ -225,8 +225,8 @@ fn quorum_tours_are_diagnosed_as_lost_quorum_exactly_when_there_is_no_leader() {
 }
 
 #[test]
-fn rule_book_diagnoses_agree_with_the_figure() {
-    use rule_book::UserAction::{CheckVolume, SelectOption, SetAccessMode, SetSize};
+fn pv_binding_diagnoses_agree_with_the_figure() {
+    use pv_binding::UserAction::{CheckVolume, SelectOption, SetAccessMode, SetSize};
     let mode = |mode: AccessMode| SetAccessMode(mode as usize);
     let select = |field: Field, value| {
         let index = field.options().iter().position(|&option| option == value);
@@ -248,7 +248,7 @@ fn rule_book_diagnoses_agree_with_the_figure() {
     ] {
         clicks.push(click);
         assert_eq!(
-            cause(&rule_book::permalink(&clicks)),
+            cause(&pv_binding::permalink(&clicks)),
             Some(expected),
             "{clicks:?}"
         );

@@ -3,16 +3,16 @@
 //! A [`figure`] is a Yew component built from the shared components of `tsunagu-ui`. Each lesson
 //! has a module with its figures, and with the tables of its article that a simulator computes.
 
-pub mod blackout;
 pub mod figure;
 pub mod late_binding;
-pub mod node_death;
+pub mod node_failure;
+pub mod outage;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod prerender;
+pub mod pv_binding;
 pub mod quorum;
 pub mod reclaim;
 pub mod rollout;
-pub mod rule_book;
 pub mod style;
 pub mod terminal;
 pub mod volumes;
@@ -40,11 +40,11 @@ pub const CLUSTER: Bundle = Bundle {
     name: "cluster",
     figures: &[
         rollout::FIGURE,
-        node_death::FIGURE,
-        rule_book::FIGURE,
+        node_failure::FIGURE,
+        pv_binding::FIGURE,
         reclaim::FIGURE,
-        blackout::request_path::FIGURE,
-        blackout::FIGURE,
+        outage::request_path::FIGURE,
+        outage::FIGURE,
     ],
 };
 

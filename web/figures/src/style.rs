@@ -9,16 +9,16 @@ pub fn stylesheet() -> String {
         BASE_STYLE,
         include_str!("volumes/volumes.css"),
         include_str!("rollout/rollout.css"),
-        include_str!("blackout/blackout.css"),
-        include_str!("blackout/request_path.css"),
+        include_str!("outage/outage.css"),
+        include_str!("outage/request_path.css"),
         include_str!("quorum/quorum.css"),
-        include_str!("rule_book/rule_book.css"),
+        include_str!("pv_binding/pv_binding.css"),
         include_str!("reclaim/reclaim.css"),
         include_str!("late_binding/late_binding.css"),
         include_str!("late_binding/cold_start.css"),
         include_str!("late_binding/warm_pool.css"),
         include_str!("late_binding/steps.css"),
-        include_str!("node_death/node_death.css"),
+        include_str!("node_failure/node_failure.css"),
     ]
     .concat()
 }

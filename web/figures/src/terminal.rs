@@ -7,9 +7,9 @@ use std::fmt::Write;
 use tsunagu_lessons::late_binding::Scenario;
 use tsunagu_lessons::late_binding::steps::GuideRun;
 use tsunagu_lessons::permalink::{self, LinkError};
-use tsunagu_lessons::rule_book::static_provisioning::Request;
+use tsunagu_lessons::pv_binding::static_provisioning::Request;
 use tsunagu_lessons::volumes::{self, Settings, UserAction, to_cluster};
-use tsunagu_lessons::{blackout, late_binding, node_death, quorum, reclaim, rollout, rule_book};
+use tsunagu_lessons::{late_binding, node_failure, outage, pv_binding, quorum, reclaim, rollout};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::examples::{Fix, Outage};
 use tsunagu_model::cluster::{Command, Event, World};
@@ -30,14 +30,14 @@ pub fn output(code: &str) -> Result<Option<String>, LinkError> {
     match lesson {
         volumes::SLUG => volumes_output(body),
         rollout::SLUG => rollout_output(body),
-        node_death::SLUG => node_death_output(body),
-        rule_book::SLUG => rule_book_output(body),
+        node_failure::SLUG => node_failure_output(body),
+        pv_binding::SLUG => pv_binding_output(body),
         reclaim::SLUG => reclaim_output(body),
         quorum::SLUG => {
             let (plan, commands) = quorum::Plan::parse_permalink(body)?;
             Ok(Some(etcdctl_output(plan.replay(commands).now())))
         }
-        blackout::state::SLUG => blackout_output(body),
+        outage::state::SLUG => outage_output(body),
         late_binding::SLUG => {
             let run = GuideRun::replay(&GuideRun::parse_permalink(body)?);
             Ok(Some(sandbox_output(run.final_state())))
@@ -51,7 +51,7 @@ pub fn output(code: &str) -> Result<Option<String>, LinkError> {
 #[must_use]
 pub fn has_output(code: &str) -> bool {
     match permalink::decode(code) {
-        Ok((rollout::SLUG | quorum::SLUG | blackout::state::SLUG | late_binding::SLUG, _)) => true,
+        Ok((rollout::SLUG | quorum::SLUG | outage::state::SLUG | late_binding::SLUG, _)) => true,
         _ => output(code).is_ok_and(|text| text.is_some()),
     }
 }
@@ -123,8 +123,8 @@ fn rollout_output(body: &str) -> Result<Option<String>, LinkError> {
 
 /// Renders the cluster after the node has failed, just before the selected fix is applied. Returns
 /// `None` until the reader has entered a guess, because the output would reveal the answer.
-fn node_death_output(body: &str) -> Result<Option<String>, LinkError> {
-    let state = node_death::LessonState::parse_permalink(body)?;
+fn node_failure_output(body: &str) -> Result<Option<String>, LinkError> {
+    let state = node_failure::LessonState::parse_permalink(body)?;
     let outage = Outage {
         fix: Fix::Wait,
         ..state.outage
@@ -137,8 +137,8 @@ fn node_death_output(body: &str) -> Result<Option<String>, LinkError> {
 
 /// Renders the cluster after the PVC and then its pod have been created, with a minute for the
 /// controllers to act on each. Returns `None` if the PVC is invalid.
-fn rule_book_output(body: &str) -> Result<Option<String>, LinkError> {
-    let request = Request::from_actions(&rule_book::parse_permalink(body)?);
+fn pv_binding_output(body: &str) -> Result<Option<String>, LinkError> {
+    let request = Request::from_actions(&pv_binding::parse_permalink(body)?);
     let mut world = request.cluster();
     let Ok(size) = request.quantity() else {
         return Ok(None);
@@ -167,8 +167,8 @@ fn reclaim_output(body: &str) -> Result<Option<String>, LinkError> {
 
 /// Renders the state just before the outage ends. Without a leader, `kubectl` gets no response, so
 /// only etcd can be queried.
-fn blackout_output(body: &str) -> Result<Option<String>, LinkError> {
-    let state = blackout::state::LessonState::parse_permalink(body)?;
+fn outage_output(body: &str) -> Result<Option<String>, LinkError> {
+    let state = outage::state::LessonState::parse_permalink(body)?;
     let world = state.scenario(state.actions.len()).simulate();
     let Some(report) = world.report() else {
         return Ok(kubectl_output(&world.healthy_checkpoint().cluster, &[]));
@@ -181,7 +181,7 @@ fn blackout_output(body: &str) -> Result<Option<String>, LinkError> {
         .events
         .iter()
         .filter_map(|timed_event| match &timed_event.event {
-            blackout::ModelEvent::Cluster(event) if timed_event.at < during_outage.at => {
+            outage::ModelEvent::Cluster(event) if timed_event.at < during_outage.at => {
                 Some(event.clone())
             }
             _ => None,
@@ -297,12 +297,12 @@ mod tests {
     #[test]
     fn states_with_nothing_to_show_have_no_output() {
         assert_eq!(
-            output(&node_death::LessonState::default().permalink()),
+            output(&node_failure::LessonState::default().permalink()),
             Ok(None),
             "the reader has not guessed yet"
         );
         assert_eq!(
-            output(&rule_book::permalink(&[rule_book::UserAction::SetSize(
+            output(&pv_binding::permalink(&[pv_binding::UserAction::SetSize(
                 "0".into()
             )])),
             Ok(None),
@@ -317,8 +317,8 @@ mod tests {
         );
         assert_eq!(output(&deleted), Ok(None), "the PVC and pod are deleted");
         assert_eq!(
-            output(&rule_book::permalink(&[
-                rule_book::UserAction::SetAccessMode(9)
+            output(&pv_binding::permalink(&[
+                pv_binding::UserAction::SetAccessMode(9)
             ])),
             Err(LinkError::InvalidState)
         );

@@ -2,13 +2,13 @@
 
 use crate::SiteText;
 use crate::lesson::{Lesson, RuleRow, Table};
-use tsunagu_figures::blackout::{self, Runbook};
 use tsunagu_figures::figure::Figure;
-use tsunagu_figures::node_death::{self, Combinations};
-use tsunagu_figures::{late_binding, quorum, reclaim, rollout, rule_book, volumes};
+use tsunagu_figures::node_failure::{self, Combinations};
+use tsunagu_figures::outage::{self, Runbook};
+use tsunagu_figures::{late_binding, pv_binding, quorum, reclaim, rollout, volumes};
 use tsunagu_i18n::Lang;
-use tsunagu_lessons::node_death::trace::WAIT_RULES;
-use tsunagu_lessons::rule_book::static_provisioning::{Preference, RULES};
+use tsunagu_lessons::node_failure::trace::WAIT_RULES;
+use tsunagu_lessons::pv_binding::static_provisioning::{Preference, RULES};
 use tsunagu_model::cluster::Rule;
 use yew::html;
 
@@ -78,11 +78,11 @@ pub const LESSONS: &[Lesson] = &[
         }],
     },
     Lesson {
-        slug: node_death::FIGURE.slug,
-        article: article!("node-death"),
-        figures: &[node_death::FIGURE],
-        thumbnail: include_str!("../thumbnails/node-death.svg"),
-        question: SiteText::NodeDeathQuestion,
+        slug: node_failure::FIGURE.slug,
+        article: article!("node-failure"),
+        figures: &[node_failure::FIGURE],
+        thumbnail: include_str!("../thumbnails/node-failure.svg"),
+        question: SiteText::NodeFailureQuestion,
         rules: rules!(&WAIT_RULES, tsunagu_cluster_text::rule),
         tables: &[Table {
             name: "combinations",
@@ -90,12 +90,12 @@ pub const LESSONS: &[Lesson] = &[
         }],
     },
     Lesson {
-        slug: rule_book::FIGURE.slug,
-        article: article!("rule-book"),
-        figures: &[rule_book::FIGURE],
-        thumbnail: include_str!("../thumbnails/rule-book.svg"),
-        question: SiteText::RuleBookQuestion,
-        rules: rule_book_rules,
+        slug: pv_binding::FIGURE.slug,
+        article: article!("pv-binding"),
+        figures: &[pv_binding::FIGURE],
+        thumbnail: include_str!("../thumbnails/pv-binding.svg"),
+        question: SiteText::PvBindingQuestion,
+        rules: pv_binding_rules,
         tables: &[],
     },
     Lesson {
@@ -169,14 +169,14 @@ pub const LESSONS: &[Lesson] = &[
         ],
     },
     Lesson {
-        slug: blackout::FIGURE.slug,
-        article: article!("blackout"),
-        figures: &[blackout::request_path::FIGURE, blackout::FIGURE],
-        thumbnail: include_str!("../thumbnails/blackout.svg"),
-        question: SiteText::BlackoutQuestion,
+        slug: outage::FIGURE.slug,
+        article: article!("outage"),
+        figures: &[outage::request_path::FIGURE, outage::FIGURE],
+        thumbnail: include_str!("../thumbnails/outage.svg"),
+        question: SiteText::OutageQuestion,
         rules: rules!(
-            tsunagu_lessons::blackout::Rule::ALL,
-            tsunagu_lessons::blackout::text::rule
+            tsunagu_lessons::outage::Rule::ALL,
+            tsunagu_lessons::outage::text::rule
         ),
         tables: &[Table {
             name: "runbook",
@@ -190,7 +190,7 @@ pub fn figures() -> impl Iterator<Item = &'static Figure> {
     LESSONS.iter().flat_map(|lesson| lesson.figures)
 }
 
-fn rule_book_rules(lang: Lang) -> Vec<RuleRow> {
+fn pv_binding_rules(lang: Lang) -> Vec<RuleRow> {
     let rules = RULES.iter().map(|&rule| RuleRow {
         slug: rule.as_str(),
         rationale: tsunagu_cluster_text::rule(rule, lang),
@@ -198,7 +198,7 @@ fn rule_book_rules(lang: Lang) -> Vec<RuleRow> {
     });
     let preferences = Preference::ALL.iter().map(|&preference| RuleRow {
         slug: preference.as_str(),
-        rationale: tsunagu_lessons::rule_book::text::preference(preference, lang),
+        rationale: tsunagu_lessons::pv_binding::text::preference(preference, lang),
         source: preference.source(),
     });
     rules.chain(preferences).collect()

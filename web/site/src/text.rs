@@ -51,13 +51,13 @@ texts! {
         QuorumQuestion:
             "etcd メンバーは 3 台。それでも書き込みを止める単一障害点はどこか。",
             "etcd has three members. Which single failure still stops all writes?";
-        NodeDeathQuestion:
+        NodeFailureQuestion:
             "ノードの電源が落ちた。その Pod は何分後に復旧するか。",
             "A node lost power. How long until its pod runs again?";
-        BlackoutQuestion:
+        OutageQuestion:
             "ノード、ラック、または拠点が停止した。API に書き込めるか。アプリは使えるか。",
             "A node, a rack or a site fails. Does the API accept writes, and do your apps stay up?";
-        RuleBookQuestion:
+        PvBindingQuestion:
             "10G の PVC と 10Gi の PVC。同じ PV にバインドされるか。",
             "One PVC requests 10G, another 10Gi. Do they bind to the same PV?";
         ReclaimQuestion:

@@ -28,7 +28,7 @@ risk:
     Stopping an instance stops its pods and erases its instance store. Avoid force detaching the
     volume, which can corrupt its filesystem. If you must force detach it, take a snapshot first.
   ja: インスタンスを停止すると Pod が止まり、インスタンスストアのデータも消えます。強制デタッチはファイルシステムを破損することがあるため避けてください。やむを得ない場合は、先にスナップショットを取得してください。
-lesson: node-death
+lesson: node-failure
 sources:
   - https://github.com/kubernetes/kubernetes/issues/37854
   - https://github.com/kubernetes/kubernetes/issues/38824

@@ -42,7 +42,7 @@ risk:
     Detaching a mounted volume can corrupt it, so take a snapshot first. If you stop the instance to
     release the volume, its pods stop and its instance store is erased.
   ja: マウント中のボリュームをデタッチすると破損することがあるため、先にスナップショットを取得してください。インスタンスを停止すると Pod が止まり、インスタンスストアのデータも消えます。
-lesson: node-death
+lesson: node-failure
 sources:
   - https://github.com/kubernetes/kubernetes/issues/45726
   - https://github.com/kubernetes/kubernetes/issues/47959

@@ -31,7 +31,7 @@ risk:
     If you detach the disk manually while it is still mounted, its data can be corrupted. First make
     sure that the other VM is stopped or has unmounted it, and take a snapshot.
   ja: マウント中のディスクをデタッチするとデータが破損することがあります。先に、元の VM が停止しているかアンマウント済みであることを確認し、スナップショットを取ってください。
-lesson: node-death
+lesson: node-failure
 sources:
   - https://github.com/kubernetes-sigs/azuredisk-csi-driver/blob/d983d613b/pkg/azuredisk/azure_controller_common.go
   - https://github.com/andyzhangx/demo/blob/a5bc48e/issues/azuredisk-issues.md

@@ -40,7 +40,7 @@ risk:
     corrupted. If you reboot a node, its pods and OSDs stop. If the PV is being deleted, back it up
     first, because unmapping the image completes the deletion.
   ja: ノードを out-of-service にする前に電源オフを確認してください。そうしないとファイルシステムが破損するおそれがあります。再起動するとそのノードの Pod と OSD も停止します。ボリュームが削除中の場合は、アンマップすると削除が完了するため、データを先にコピーしてください。
-lesson: node-death
+lesson: node-failure
 sources:
   - https://github.com/ceph/ceph-csi/blob/52fcb7b00c3d586c12c05593b1c73ad2c42b171f/internal/rbd/rbd_attach.go
   - https://github.com/rook/rook/issues/11201

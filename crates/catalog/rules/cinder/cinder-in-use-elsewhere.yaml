@@ -32,7 +32,7 @@ risk:
     Detaching a disk that is still mounted can corrupt its data. First make sure that the old
     machine is powered off or has unmounted it, and back up the disk if you can.
   ja: マウント中のディスクをデタッチすると、データが破損するおそれがあります。先に、元のマシンが停止済みかアンマウント済みであることを確認し、可能ならディスクをバックアップしてください。
-lesson: node-death
+lesson: node-failure
 sources:
   - https://github.com/kubernetes/kubernetes/issues/57497
   - https://github.com/kubernetes/kubernetes/issues/44536

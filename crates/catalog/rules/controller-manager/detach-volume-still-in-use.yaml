@@ -31,7 +31,7 @@ risk:
     is still running, this can corrupt data. NotReady does not prove that the node is powered off.
     Remove the taint after the node recovers.
   ja: out-of-service taint はノードの Pod を退避させ、ボリュームをデタッチします。ノードがまだ動いていると、データが破損するおそれがあります。NotReady でも電源が切れているとは限りません。ノードの復旧後は taint を外してください。
-lesson: node-death
+lesson: node-failure
 sources:
   - https://github.com/openshift/microshift/blob/8e16b12fda5b1dccc41a6de48b3e356cc7d5048b/deps/github.com/openshift/kubernetes/pkg/volume/util/operationexecutor/operation_generator.go
   - https://github.com/openshift/microshift/blob/8e16b12fda5b1dccc41a6de48b3e356cc7d5048b/deps/github.com/openshift/kubernetes/pkg/controller/volume/attachdetach/reconciler/reconciler.go

@@ -43,7 +43,7 @@ risk:
     Detaching a mounted volume can corrupt it. First make sure that the old node has unmounted it or
     is powered off.
   ja: マウント中のボリュームをデタッチすると、破損することがあります。先に、古いノードでアンマウント済みか、電源が切れていることを確認してください。
-lesson: node-death
+lesson: node-failure
 sources:
   - https://github.com/container-storage-interface/spec/blob/e981e2a057ca10f4a7f81289c97a4e829fd69152/spec.md
   - https://github.com/scaleway/scaleway-csi/blob/e2edd7abbd893c0fd53880851e4c1843d73d3d13/pkg/driver/controller.go

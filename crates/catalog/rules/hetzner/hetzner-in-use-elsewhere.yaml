@@ -26,7 +26,7 @@ risk:
     Detaching a volume that is still mounted can corrupt its data. First make sure that the old
     server is powered off or has unmounted it, and back up the volume if you can.
   ja: マウント中のディスクをデタッチすると、データが破損するおそれがあります。先に、元のマシンが停止済みかアンマウント済みであることを確認し、可能ならディスクをバックアップしてください。
-lesson: node-death
+lesson: node-failure
 sources:
   - https://github.com/hetznercloud/csi-driver/issues/1155
   - https://github.com/hetznercloud/csi-driver/blob/53ead0b/internal/driver/controller.go

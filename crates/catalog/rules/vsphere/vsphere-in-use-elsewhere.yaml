@@ -36,7 +36,7 @@ risk:
     unmounted it. Choosing "Delete files from datastore" in vCenter, or deleting that VM, can
     destroy the volume.
   ja: マウント中のディスクをデタッチすると破損するおそれがあるため、先に元の VM が停止済みかアンマウント済みであることを確認してください。「データストアからファイルを削除」を選んだり VM を削除したりすると、ボリュームが失われることがあります。
-lesson: node-death
+lesson: node-failure
 sources:
   - https://github.com/kubernetes-sigs/vsphere-csi-driver/issues/320
   - https://github.com/kubernetes-sigs/vsphere-csi-driver/issues/359

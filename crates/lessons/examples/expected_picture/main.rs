@@ -4,13 +4,13 @@
 //! Reads one permalink per line from standard input. Each line of output has a permalink, a CSS
 //! selector and the number of elements that must match it, separated by tabs.
 
-mod blackout;
 mod late_binding;
-mod node_death;
+mod node_failure;
+mod outage;
+mod pv_binding;
 mod quorum;
 mod reclaim;
 mod rollout;
-mod rule_book;
 mod volumes;
 
 use std::error::Error;
@@ -54,11 +54,11 @@ fn main() -> Result<(), Box<dyn Error>> {
 fn expected_picture(link: &str) -> Result<Expected, LinkError> {
     let (figure, body) = permalink::decode(link)?;
     match figure {
-        "node-death" => node_death::expected(body),
+        "node-failure" => node_failure::expected(body),
         "reclaim" => reclaim::expected(body),
-        "blackout" => blackout::expected(body),
-        "request-path" => blackout::expected_request_path(body),
-        "rule-book" => rule_book::expected(body),
+        "outage" => outage::expected(body),
+        "request-path" => outage::expected_request_path(body),
+        "pv-binding" => pv_binding::expected(body),
         "rollout" => rollout::expected(body),
         "volumes" => volumes::expected(body),
         "quorum" => quorum::quorum(body),

@@ -3,9 +3,9 @@
 
 mod chapter_deviations;
 mod mounts;
-mod node_death;
+mod node_failure;
 mod permalinks;
+mod pv_binding;
 mod quorum;
-mod rule_book;
 mod stalled_operations;
 mod text;

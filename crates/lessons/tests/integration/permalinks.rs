@@ -10,9 +10,9 @@ use tsunagu_lessons::late_binding::cold_start::Race;
 use tsunagu_lessons::late_binding::steps::{Deviation, GuideRun, GuideStep};
 use tsunagu_lessons::late_binding::warm_pool::WarmPool;
 use tsunagu_lessons::permalink::{self, LinkError};
-use tsunagu_lessons::rule_book::static_provisioning::Request;
+use tsunagu_lessons::pv_binding::static_provisioning::Request;
 use tsunagu_lessons::volumes::{NODE_A, SLUG, Settings, UserAction};
-use tsunagu_lessons::{blackout, node_death, quorum, reclaim, rollout, rule_book};
+use tsunagu_lessons::{node_failure, outage, pv_binding, quorum, reclaim, rollout};
 use tsunagu_model::Model;
 use tsunagu_model::names::NodeId;
 use tsunagu_model::quorum::{DomainId, Domains, Numbered};
@@ -116,15 +116,15 @@ proptest! {
         let _ = permalink::decode(&text);
         for body in [&text, &URL_SAFE_NO_PAD.encode(payload)] {
             let _ = Settings::parse_permalink(body);
-            let _ = blackout::state::LessonState::parse_permalink(body);
+            let _ = outage::state::LessonState::parse_permalink(body);
             let _ = Race::parse_permalink(body);
             let _ = WarmPool::parse_permalink(body);
             let _ = GuideRun::parse_permalink(body);
-            let _ = node_death::LessonState::parse_permalink(body);
+            let _ = node_failure::LessonState::parse_permalink(body);
             let _ = quorum::Plan::parse_permalink(body);
             let _ = reclaim::parse_permalink(body);
             let _ = rollout::LessonState::parse_permalink(body);
-            if let Ok(actions) = rule_book::parse_permalink(body) {
+            if let Ok(actions) = pv_binding::parse_permalink(body) {
                 let _ = Request::from_actions(&actions).evaluate();
             }
         }
@@ -172,13 +172,13 @@ fn an_overlong_link_is_rejected_before_decoding() {
 #[test]
 fn lesson_encodings_are_stable() {
     let vpn = Domains::singleton(DomainId::numbered(2));
-    let outage = vec![blackout::state::UserAction::ToggleFailure("hv-a")];
+    let outage = vec![outage::state::UserAction::ToggleFailure("hv-a")];
     let links = [
         Settings::default().permalink([UserAction::Attach(NODE_A), UserAction::Mount(NODE_A)]),
-        node_death::LessonState::default().permalink(),
-        rule_book::permalink(&[
-            rule_book::UserAction::SetSize("20G".into()),
-            rule_book::UserAction::SetAccessMode(2),
+        node_failure::LessonState::default().permalink(),
+        pv_binding::permalink(&[
+            pv_binding::UserAction::SetSize("20G".into()),
+            pv_binding::UserAction::SetAccessMode(2),
         ]),
         reclaim::permalink(
             ReclaimPolicy::Retain,
@@ -190,8 +190,8 @@ fn lesson_encodings_are_stable() {
         GuideRun::permalink(&[Deviation::Skip(GuideStep::Unmount)]),
         quorum::Plan::from_preset(quorum::Preset::TwoSites)
             .permalink(&[tsunagu_model::quorum::Command::Fail(vpn)]),
-        blackout::state::LessonState {
-            example: blackout::Example::ThreeSites,
+        outage::state::LessonState {
+            example: outage::Example::ThreeSites,
             actions: outage,
         }
         .permalink(1),
@@ -203,12 +203,12 @@ fn lesson_encodings_are_stable() {
     ];
     let expected = [
         "v1.volumes.AAAAAAIAAAEA.c1d34d",
-        "v1.node-death.AQAAAMDPJAA.10fe52",
-        "v1.rule-book.AgEDMjBHAgI.3745b3",
+        "v1.node-failure.AQAAAMDPJAA.10fe52",
+        "v1.pv-binding.AgEDMjBHAgI.3745b3",
         "v1.reclaim.AQIAAQ.6495ee",
         "v1.late-binding.AQAF.b6a2ee",
         "v1.quorum.AAABAGToBwABAAQ.b922eb",
-        "v1.blackout.AQEBBGh2LWE.c37e38",
+        "v1.outage.AQEBBGh2LWE.c37e38",
         "v1.rollout.AgEBAw.259158",
     ];
     assert_eq!(links, expected);

@@ -1,6 +1,6 @@
 //! Checks that every event, rejection and label has a complete message in both languages.
 
-mod blackout;
+mod outage;
 mod quorum;
 mod sandbox;
 mod volume;

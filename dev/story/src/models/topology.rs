@@ -1,4 +1,4 @@
-//! Failure domains, which the `quorum` and `blackout` models share.
+//! Failure domains, which the `quorum` and `outage` models share.
 
 use crate::error::{Result, unknown};
 use crate::format::{Keyword, Name, NameRef, Set};

@@ -23,7 +23,7 @@ const REPLACEMENTS: &[&str] = &[
     // The `sandbox` model.
     "busy [empty-dir-stuck] Expired cold Suspended",
     "starting exited present Released all root",
-    // The `blackout` model.
+    // The `outage` model.
     "none working taint [taint] on-unreachable-node no-failed-domains",
 ];
 

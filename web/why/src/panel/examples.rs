@@ -2,8 +2,8 @@
 
 use crate::text::PageText;
 use tsunagu_i18n::Lang;
-use tsunagu_lessons::blackout::Example;
-use tsunagu_lessons::blackout::state::{LessonState, UserAction};
+use tsunagu_lessons::outage::Example;
+use tsunagu_lessons::outage::state::{LessonState, UserAction};
 use yew::prelude::*;
 
 pub(super) const EXAMPLES: [(PageText, &str); 8] = [
@@ -56,7 +56,7 @@ pub(super) fn Examples(ExamplesProps { lang, onchoose }: &ExamplesProps) -> Html
     }
 }
 
-/// Returns the site outage example. Unlike the others, it is output of the `blackout` simulation.
+/// Returns the site outage example. Unlike the others, it is output of the `outage` simulation.
 fn site_outage() -> String {
     let state = LessonState {
         example: Example::ThreeSites,

@@ -1,0 +1,460 @@
+//! Messages for the `node-failure` lesson.
+
+use crate::Verdict;
+use crate::node_failure::simulation::{FixResult, Risk, Simulation};
+use crate::node_failure::trace::WaitReason;
+use crate::node_failure::{Guess, MIN_FIX_DELAY, QUIZ};
+use alloc::format;
+use alloc::string::{String, ToString};
+use tsunagu_i18n::template::fill;
+use tsunagu_i18n::{Lang, Tone, texts};
+use tsunagu_model::cluster::examples::{Failure, Fix, Workload};
+use tsunagu_model::cluster::{Damage, Rule};
+use tsunagu_model::time::Millis;
+
+const MILLIS_PER_MINUTE: u64 = 60_000;
+
+texts! {
+    /// A label without placeholders.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum Label {
+        Title: "ノードが落ちたとき", "When a node fails";
+        Guess: "予想", "Your guess";
+        Correct: "（正解）", " (correct)";
+        Incorrect: "（不正解）", " (incorrect)";
+        Never: "戻らない", "never";
+        Picture: "node-a と node-b で起きること", "What happens on node-a and node-b";
+        ActionTime: "対処する時刻", "When you act";
+        Fixes: "対処方法", "What you can do";
+        Workload: "Pod の所有者", "Pod owner";
+        AccessMode: "アクセスモード", "Access mode";
+        Failure: "障害の種類", "Failure";
+        Power: "電源断", "Power loss";
+        Network: "通信断", "Network loss";
+        Combinations: "表を見る（答えを含む）", "Show the table (includes the answer)";
+
+        // The timeline.
+        StillRunning: "応答はないが実行中", "unreachable, still running";
+        Off: "停止", "off";
+        OffAttached: "停止、アタッチは残る", "off, still attached";
+        Unreachable: "応答なし", "unreachable";
+        Free: "空きあり", "available";
+        BothRunning: "✕ 二重書き込み", "✕ two writers";
+        GracePeriod: "NotReady まで", "until NotReady";
+        Toleration: "退避の猶予", "toleration";
+        Unconfirmed: "確認待ち", "unconfirmed";
+        UnconfirmedForever: "確認を待ち続ける", "waits for node-a";
+        DetachWait: "デタッチ待ち", "detach timer";
+        PodGc: "Pod の GC", "pod GC";
+        ScheduledOnFailedNode: "node-a に配置", "on node-a";
+        Unmanaged: "再作成されない", "not recreated";
+
+        // The fix cards.
+        Wait: "待つ", "Wait";
+        ForceDelete: "Pod を強制削除", "Force delete";
+        Taint: "Taint を付ける", "Taint the node";
+        DeleteNode: "Node を削除", "Delete Node";
+        PowerOn: "電源を入れる", "Power it on";
+        Reconnect: "再接続する", "Reconnect it";
+        Repair: "ノードを復帰", "Bring it back";
+        Uncertain: "間に合えば", "maybe";
+        NotNeeded: "不要", "not needed";
+        OneWriter: "二重書き込みなし", "no second writer";
+        SafeOnlyIfOff: "本当に停止中なら安全", "safe only if it is off";
+        AssumesOff: "停止したと見なされる", "assumes that it is off";
+        SameAsWaiting: "待つ場合と同じ", "same as waiting";
+        Unsafe: "危険: 停止は未確認", "unsafe: it is not off";
+        TwoWriters: "二重書き込み", "two writers at once";
+        TwoPods: "2 つの Pod が書く", "two pods write";
+        WritesLost: "未保存分を失う", "unflushed data is lost";
+    }
+}
+
+texts! {
+    /// The hint for each step of the guided tour, and its takeaway.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum Hint {
+        Guess:
+            "何もしなければ、web-0 はいつ復旧する？ 時間を選ぼう。",
+            "If you do nothing, when does the pod run again? Pick a time.";
+        ForceDelete:
+            "Pod を強制削除しても、何を待つことになる？",
+            "If you force delete the pod, what is left to wait for?";
+        Taint:
+            "out-of-service の Taint は、どの待ち時間をなくす？",
+            "Which wait does the out-of-service taint remove?";
+        Network:
+            "node-a が実は動いていて、通信だけが切れていたら？",
+            "What if node-a is still running, but unreachable?";
+        Power: "node-a が本当に停止していたら？", "What if node-a really is off?";
+        Repair:
+            "node-a を復帰させると、何が変わる？",
+            "What changes if you bring node-a back instead?";
+        Later:
+            "node-a が NotReady になってから対処すると？",
+            "What if you act later, once node-a is NotReady?";
+        StatefulSet:
+            "StatefulSet が Pod を再作成してくれるなら？",
+            "What if a StatefulSet recreates the pod?";
+        ReadWriteOnce:
+            "デタッチが必要なボリュームだったら？",
+            "What if the volume has to be detached first?";
+        Takeaway:
+            "Pod を強制的に移す前に、ノードの停止を確かめる。",
+            "Force a failover only if you know the node is off.";
+    }
+}
+
+texts! {
+    /// Short phrases with placeholders.
+    enum Phrase {
+        Minutes: "{minutes} 分", "{minutes} min";
+        About: "約 {minutes} 分", "about {minutes} min";
+        Within: "{minutes} 分以内", "within {minutes} min";
+        Between: "{from}〜{minutes} 分", "{from}–{minutes} min";
+        ActAfter: "{span}後に対処", "act after {span}";
+        ActImmediately: "すぐに対処", "act at once";
+        Guessed:
+            "予想（StatefulSet、対処なし）: {guess}",
+            "Your guess (StatefulSet, no fix): {guess}";
+    }
+}
+
+texts! {
+    /// The first sentence of a verdict.
+    enum Summary {
+        Quiz: "node-a の電源が落ちた。", "node-a has lost power.";
+        NeverRecovers: "{pod} は、待っていても復旧しない。", "{pod} never recovers on its own.";
+        NeverMoves:
+            "{pod} は、待っていても node-b に移らない。",
+            "{pod} will not move to node-b on its own.";
+        FixFails: "それでも {pod} は復旧しない。", "{pod} still does not recover.";
+        RecoversUnaided:
+            "{pod} は{span}で自動的に復旧する。",
+            "{pod} recovers on its own in {span}.";
+        RecoversAfterFix:
+            "{pod} が {node} で動くまで、対処から {span}。",
+            "{pod} runs on {node} {span} after you act.";
+        MayRecover: "{pod} は、間に合えば復旧する。", "{pod} may recover.";
+        ConcurrentWriters:
+            "2 つの Pod が同じボリュームに書き込む。",
+            "Two pods write to the same volume.";
+        DetachedWhileRunning:
+            "実行中の Pod からデタッチされる。",
+            "A running pod loses its volume.";
+    }
+}
+
+texts! {
+    /// The reason for a verdict.
+    enum Reason {
+        Quiz:
+            "そこでは StatefulSet の Pod web-0 が、ReadWriteOnce のボリュームを使っていた。",
+            "It was running web-0, a StatefulSet pod with a ReadWriteOnce volume.";
+        UniqueIdentity:
+            "{pod} は同時に 1 つだけ。古い Pod の停止を確認できるのは node-a だけだが、応答がない。",
+            "Only one {pod} may exist, and only node-a can confirm that the old one stopped.";
+        StillAttached:
+            "新しい Pod はボリューム待ち。古い Pod の停止を確認できる node-a が応答しない。",
+            "The new pod waits for the volume, and only node-a can confirm that the old one stopped.";
+        DetachTimerNeverStarts:
+            "デタッチの 6 分は古い Pod が消えてから数えるが、その確認が来ない。",
+            "The 6 min detach timer starts once the old pod is gone, which node-a never confirms.";
+        Unmanaged:
+            "Deployment にも StatefulSet にも属さない Pod は再作成されない。",
+            "A pod without a Deployment or StatefulSet is not recreated.";
+        TooEarly:
+            "早すぎた。node-a はまだ Ready で、新しい Pod もそこに配置された。",
+            "Too early: node-a was still Ready, so the new pod was scheduled there.";
+        SharedVolume:
+            "Kubernetes は node-a の復帰を {grace}待つ。共有ボリュームなら、その後すぐに起動できる。",
+            "Kubernetes waits {grace} for node-a. A shared volume then needs no detach.";
+        BothWrite:
+            "node-a の古い Pod も止まっていない。共有ボリュームは同時書き込みを防がない。",
+            "The old pod has not stopped on node-a, and a shared volume lets both write.";
+        ForceDeleted:
+            "新しい Pod はすぐ作成される。だが node-a からのデタッチは {detach}後。",
+            "The new pod is created at once, but the detach from node-a waits {detach}.";
+        ForceDeletedShared:
+            "新しい Pod がすぐ作成され、共有ボリュームは待たずに使える。",
+            "The new pod is created at once, and a shared volume needs no detach.";
+        Tainted:
+            "この Taint は「node-a は停止した」という宣言だ。Kubernetes は確かめずに信じる。",
+            "The taint declares that node-a is off, and Kubernetes trusts it without checking.";
+        NodeDeleted:
+            "古い Pod は GC で削除される。デタッチはその {detach}後。",
+            "The old pod is garbage collected, and the volume is detached {detach} later.";
+        NodeDeletedShared:
+            "Node を削除すると、その Pod も GC される。",
+            "Pods of a deleted Node are garbage collected.";
+        Repaired:
+            "node-a 自身が、古い Pod の停止を報告する。",
+            "node-a itself confirms that the old pod stopped.";
+        RepairedBeforeEviction:
+            "Pod が退避される前に、node-a が復帰した。",
+            "node-a came back before the pod was evicted.";
+        RepairRacesEviction:
+            "Pod の退避前に node-a が復帰すれば、復旧する。",
+            "It recovers if node-a returns before the pod is evicted.";
+        StillRunning:
+            "node-a は応答しないだけで、古い Pod は実行中。データが破損しうる。",
+            "node-a is only unreachable, and its old pod still runs. Data can be corrupted.";
+        DetachedWhileRunning:
+            "node-a は応答しないだけだった。未保存分は失われ、Pod も再作成されない。",
+            "node-a is only unreachable. Unflushed data is lost, and the pod is not recreated.";
+    }
+}
+
+/// Returns the label for a kind of failure.
+#[must_use]
+pub const fn failure_label(failure: Failure) -> Label {
+    match failure {
+        Failure::Power => Label::Power,
+        Failure::Network => Label::Network,
+    }
+}
+
+/// Returns the label of a guess.
+#[must_use]
+pub fn guess_label(guess: Guess, lang: Lang) -> String {
+    guess.minutes().map_or_else(
+        || Label::Never.text(lang).into(),
+        |minutes| format_minutes(Millis::minutes(minutes), lang),
+    )
+}
+
+/// Formats the reader's guess, along with the scenario that the quiz asked about.
+#[must_use]
+pub fn guessed(guess: Guess, lang: Lang) -> String {
+    fill(
+        Phrase::Guessed.text(lang),
+        &[("guess", &guess_label(guess, lang))],
+    )
+}
+
+/// Formats a duration to the nearest minute.
+#[must_use]
+pub fn format_minutes(time: Millis, lang: Lang) -> String {
+    fill(
+        Phrase::Minutes.text(lang),
+        &[("minutes", &nearest_minute(time).to_string())],
+    )
+}
+
+/// Formats a range of durations.
+fn format_range(from: Millis, to: Millis, lang: Lang) -> String {
+    let (phrase, minutes) = match (nearest_minute(from), nearest_minute(to)) {
+        (0, _) => (Phrase::Within, to.0.div_ceil(MILLIS_PER_MINUTE).max(1)),
+        (first, last) if first == last => (Phrase::About, last),
+        (_, last) => (Phrase::Between, last),
+    };
+    fill(
+        phrase.text(lang),
+        &[
+            ("from", &nearest_minute(from).to_string()),
+            ("minutes", &minutes.to_string()),
+        ],
+    )
+}
+
+fn nearest_minute(time: Millis) -> u64 {
+    (time.0 + MILLIS_PER_MINUTE / 2) / MILLIS_PER_MINUTE
+}
+
+/// Formats the time from the reader's action until the pod runs again. Returns a label instead if
+/// the pod never recovers, may not recover, or would recover without the fix.
+#[must_use]
+pub fn recovery_time(result: &FixResult, lang: Lang) -> String {
+    let delay = result.outage.fix_delay;
+    match result.outcome.recovery {
+        None => Label::Never.text(lang).into(),
+        Some(_) if !result.outcome.certain => Label::Uncertain.text(lang).into(),
+        Some((from, to)) if result.outage.fix == Fix::Wait => format_range(from, to, lang),
+        Some(_) if result.recovers_unaided() => Label::NotNeeded.text(lang).into(),
+        Some((from, to)) => format_range(from - delay, to - delay, lang),
+    }
+}
+
+/// Returns the label for a fix.
+#[must_use]
+pub const fn fix_label(fix: Fix, failure: Failure) -> Label {
+    match (fix, failure) {
+        (Fix::Wait, _) => Label::Wait,
+        (Fix::ForceDelete, _) => Label::ForceDelete,
+        (Fix::Taint, _) => Label::Taint,
+        (Fix::DeleteNode, _) => Label::DeleteNode,
+        (Fix::Repair, Failure::Power) => Label::PowerOn,
+        (Fix::Repair, Failure::Network) => Label::Reconnect,
+    }
+}
+
+/// Returns the label for the risk of a fix.
+#[must_use]
+pub fn risk_label(result: &FixResult) -> Label {
+    match result.risk {
+        // Kubernetes replaces the pod on its own here, so the risk does not come from a fix.
+        Risk::SafeOnlyIfOff if result.outage.fix == Fix::Wait => Label::AssumesOff,
+        Risk::SafeOnlyIfOff if result.recovers_unaided() => Label::SameAsWaiting,
+        Risk::OneWriter => Label::OneWriter,
+        Risk::SafeOnlyIfOff => Label::SafeOnlyIfOff,
+        Risk::Unconfirmed => Label::Unsafe,
+        Risk::SharedWriters => Label::TwoPods,
+        Risk::Damage(Damage::ConcurrentWriters) => Label::TwoWriters,
+        Risk::Damage(Damage::DetachedWhileMounted) => Label::WritesLost,
+    }
+}
+
+/// Returns the command that applies a fix or, if the fix is not a command, one that shows whether
+/// it worked.
+#[must_use]
+pub fn command(fix: Fix, pod: &str) -> String {
+    match fix {
+        Fix::Wait => format!("kubectl get pod {pod} --watch"),
+        Fix::ForceDelete => format!("kubectl delete pod {pod} --force --grace-period=0"),
+        Fix::Taint => {
+            "kubectl taint node node-a node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
+                .into()
+        }
+        Fix::DeleteNode => "kubectl delete node node-a".into(),
+        Fix::Repair => "kubectl get node node-a --watch".into(),
+    }
+}
+
+/// Returns the label for a wait of the given duration, where `None` means forever. Reasons that
+/// last only seconds have no label.
+#[must_use]
+pub const fn wait_label(wait: WaitReason, duration: Option<Millis>) -> Option<Label> {
+    Some(match wait {
+        WaitReason::Blocked(Rule::NodeMonitorGracePeriod) => Label::GracePeriod,
+        WaitReason::Blocked(Rule::TaintTolerated) => Label::Toleration,
+        WaitReason::Blocked(Rule::TerminationUnconfirmed) if duration.is_none() => {
+            Label::UnconfirmedForever
+        }
+        WaitReason::Blocked(Rule::TerminationUnconfirmed) => Label::Unconfirmed,
+        WaitReason::Blocked(Rule::StillInUse) => Label::DetachWait,
+        WaitReason::Blocked(Rule::NodeDeleted) => Label::PodGc,
+        WaitReason::Blocked(Rule::NodeUnreachable) => Label::ScheduledOnFailedNode,
+        WaitReason::Unmanaged => Label::Unmanaged,
+        WaitReason::Blocked(_) | WaitReason::Ready => return None,
+    })
+}
+
+/// Formats the time at which the reader acts.
+#[must_use]
+pub fn action_time(delay: Millis, lang: Lang) -> String {
+    let phrase = if delay <= MIN_FIX_DELAY {
+        Phrase::ActImmediately
+    } else {
+        Phrase::ActAfter
+    };
+    fill(phrase.text(lang), &[("span", &format_minutes(delay, lang))])
+}
+
+/// Returns the description of the outage that is shown until the reader answers the quiz.
+#[must_use]
+pub fn quiz_verdict(lang: Lang) -> Verdict {
+    Verdict {
+        tone: Tone::Plain,
+        summary: Summary::Quiz.text(lang).into(),
+        reason: Reason::Quiz.text(lang).into(),
+    }
+}
+
+/// Returns the outcome of the selected fix and its reason.
+#[must_use]
+pub fn verdict(simulation: &Simulation, guess: Guess, lang: Lang) -> Verdict {
+    let Simulation { trace, .. } = simulation;
+    let result = simulation.selected();
+    let tone = match (result.risk, result.outcome.recovery) {
+        (Risk::OneWriter, None) => Tone::Plain,
+        (Risk::OneWriter, Some(_)) if result.outcome.certain => Tone::Success,
+        _ => Tone::Danger,
+    };
+
+    let span = match result.outcome.recovery {
+        Some((from, to)) if result.recovers_unaided() => format_range(from, to, lang),
+        _ => recovery_time(result, lang),
+    };
+    let [_, running_on_node_b] = &trace.running;
+    let node = match running_on_node_b.last() {
+        Some((_, true)) => "node-b",
+        _ => "node-a",
+    };
+    let wait_time = |rule| format_minutes(trace.wait_duration(rule).unwrap_or_default(), lang);
+    let values = [
+        ("pod", simulation.display_name.as_str()),
+        ("node", node),
+        ("span", &span),
+        ("grace", &wait_time(Rule::TaintTolerated)),
+        ("detach", &wait_time(Rule::StillInUse)),
+    ];
+    Verdict {
+        tone,
+        summary: fill(summary(result).text(lang), &values),
+        reason: fill(reason(simulation, guess).text(lang), &values),
+    }
+}
+
+fn summary(result: &FixResult) -> Summary {
+    let FixResult {
+        outage, outcome, ..
+    } = result;
+    match (outcome.damage, outcome.recovery) {
+        (Some(Damage::ConcurrentWriters), _) => Summary::ConcurrentWriters,
+        (Some(Damage::DetachedWhileMounted), _) => Summary::DetachedWhileRunning,
+        (None, None) => match (outage.fix, outage.failure) {
+            (Fix::Wait, Failure::Power) => Summary::NeverRecovers,
+            (Fix::Wait, Failure::Network) => Summary::NeverMoves,
+            _ => Summary::FixFails,
+        },
+        (None, Some(_)) if !outcome.certain => Summary::MayRecover,
+        (None, Some(_)) if result.recovers_unaided() => Summary::RecoversUnaided,
+        (None, Some(_)) => Summary::RecoversAfterFix,
+    }
+}
+
+fn reason(simulation: &Simulation, guess: Guess) -> Reason {
+    let Simulation { outage, trace, .. } = simulation;
+    let result = simulation.selected();
+    match (result.risk, result.outcome.recovery) {
+        (Risk::Damage(Damage::ConcurrentWriters), _) => Reason::StillRunning,
+        (Risk::Damage(Damage::DetachedWhileMounted), _) => Reason::DetachedWhileRunning,
+        (Risk::SharedWriters, _) => Reason::BothWrite,
+        _ if trace.waits_for(Rule::NodeUnreachable) => Reason::TooEarly,
+        // This guess adds the 6 min detach timer to the 5 min toleration, so explain why it is
+        // wrong.
+        _ if *outage == QUIZ && guess == Guess::ElevenMinutes => Reason::DetachTimerNeverStarts,
+        (_, None) => match outage.workload {
+            Workload::Pod => Reason::Unmanaged,
+            Workload::StatefulSet => Reason::UniqueIdentity,
+            Workload::Deployment => Reason::StillAttached,
+        },
+        _ if !result.outcome.certain => Reason::RepairRacesEviction,
+        // A pod recovers without a fix only if its volume is shared, and so needs no detach.
+        _ if result.recovers_unaided() => Reason::SharedVolume,
+        _ => match outage.fix {
+            Fix::Wait => Reason::SharedVolume,
+            Fix::ForceDelete if outage.shared => Reason::ForceDeletedShared,
+            Fix::ForceDelete => Reason::ForceDeleted,
+            Fix::Taint => Reason::Tainted,
+            Fix::DeleteNode if outage.shared => Reason::NodeDeletedShared,
+            Fix::DeleteNode => Reason::NodeDeleted,
+            Fix::Repair if trace.waits_for(Rule::TerminationUnconfirmed) => Reason::Repaired,
+            Fix::Repair => Reason::RepairedBeforeEviction,
+        },
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn ranges_are_formatted_in_minutes() {
+        let render = |from, to| format_range(Millis::secs(from), Millis::secs(to), Lang::En);
+        assert_eq!(render(3, 60), "within 1 min");
+        assert_eq!(render(11, 130), "within 3 min");
+        assert_eq!(render(341, 370), "about 6 min");
+        assert_eq!(render(363, 400), "6–7 min");
+    }
+}

@@ -1,0 +1,274 @@
+//! Recommends what to do during an outage. The out-of-service taint is recommended only if it
+//! lets a workload recover or an agent's sandbox session resume.
+
+use super::layout::{Connectivity, Layout, MachineRole};
+use super::report::{OutageReport, Risk, is_owned_by};
+use super::sessions::SessionStatus;
+use alloc::vec::Vec;
+use strum::IntoStaticStr;
+use tsunagu_model::Model;
+use tsunagu_model::cluster::{self, Command, TaintEffect, VolumeId, WorkloadId};
+use tsunagu_model::names::NodeId;
+use tsunagu_model::quorum::{self, MemberId};
+use tsunagu_model::time::Millis;
+
+/// A step of the runbook.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, IntoStaticStr)]
+pub enum RunbookStep {
+    /// Quorum is lost, but the failed voting members will return. Wait, and do not force anything.
+    #[strum(serialize = "wait-for-quorum")]
+    WaitForQuorum,
+    /// Quorum is permanently lost. Make sure that the failed members are shut down, then start a
+    /// new etcd cluster from a surviving member.
+    #[strum(serialize = "restore-quorum")]
+    RestoreQuorum {
+        /// The surviving member to restore from.
+        from: MemberId,
+        /// Whether the member is guaranteed to have every committed write.
+        has_all_writes: bool,
+    },
+    /// All load balancers are down. Route users and kubelets to the API servers and pods some other
+    /// way.
+    #[strum(serialize = "bypass-load-balancers")]
+    BypassLoadBalancers,
+    /// The node is shut down. Verify this, then add the out-of-service taint. Remove the taint
+    /// after the node has recovered.
+    #[strum(serialize = "taint")]
+    Taint {
+        /// The node to taint.
+        node: NodeId,
+        /// The workloads that recover only with the taint.
+        recovered_workloads: Vec<WorkloadId>,
+        /// The indices of the sessions that can then resume on another node.
+        sessions: Vec<usize>,
+    },
+    /// The node is unreachable but still running. Do not taint it or force delete its pods.
+    #[strum(serialize = "do-not-taint")]
+    DoNotTaint(NodeId),
+    /// A storage backend is down. Bring it back, because its volumes cannot be attached elsewhere.
+    #[strum(serialize = "repair-storage")]
+    RepairStorage {
+        /// The index of the storage backend among the machines.
+        machine: usize,
+    },
+    /// Check the volume's filesystem before trusting its contents.
+    #[strum(serialize = "check-filesystem")]
+    CheckFilesystem(VolumeId),
+}
+
+impl RunbookStep {
+    /// Returns the stable slug.
+    #[must_use]
+    pub fn as_str(&self) -> &'static str {
+        self.into()
+    }
+}
+
+/// How long to simulate after applying a fix.
+const OBSERVATION_PERIOD: Millis = Millis::hours(1);
+
+/// Returns the recommended steps as of the end of the outage.
+pub(super) fn runbook_steps(layout: &Layout, report: &OutageReport) -> Vec<RunbookStep> {
+    let during_outage = &report.during_outage;
+    let connectivity = layout.connectivity(during_outage.failed);
+    let writable = during_outage.quorum.leader().is_some();
+    let mut steps = Vec::new();
+
+    if !writable {
+        match report.outage.duration {
+            Some(_) => steps.push(RunbookStep::WaitForQuorum),
+            None => steps.extend(restore_quorum_step(&during_outage.quorum)),
+        }
+    }
+
+    let mut balancers = layout
+        .machines_with_role(MachineRole::LoadBalancer)
+        .peekable();
+    let has_balancers = balancers.peek().is_some();
+    if has_balancers && !balancers.any(|balancer| connectivity.is_up(balancer)) {
+        steps.push(RunbookStep::BypassLoadBalancers);
+    }
+
+    // A node can be tainted only while the API is writable.
+    if writable {
+        for (id, node) in during_outage.cluster.nodes() {
+            if !node.powered {
+                steps.extend(taint_step(layout, &connectivity, report, id));
+            } else if !node.connected {
+                steps.push(RunbookStep::DoNotTaint(id));
+            }
+        }
+    }
+
+    for machine in layout.machines_with_role(MachineRole::Storage) {
+        if !connectivity.is_up(machine) {
+            steps.push(RunbookStep::RepairStorage { machine });
+        }
+    }
+    for volume in &report.volumes {
+        if volume.risk.end >= Risk::UnflushedWritesLost {
+            steps.push(RunbookStep::CheckFilesystem(volume.volume));
+        }
+    }
+    steps
+}
+
+/// Returns the step that taints a node that is shut down, or `None` if the taint would not help.
+fn taint_step(
+    layout: &Layout,
+    connectivity: &Connectivity,
+    report: &OutageReport,
+    node: NodeId,
+) -> Option<RunbookStep> {
+    // Do not recommend the taint if the outage is temporary and none of the node's pods has been
+    // evicted yet.
+    let is_evicted = |(_, pod): (_, &cluster::Pod)| {
+        pod.node_id() == Some(node) && pod.deletion_requested_at.is_some()
+    };
+    if report.outage.duration.is_some() && !report.during_outage.cluster.pods().any(is_evicted) {
+        return None;
+    }
+    let recovered_workloads = workloads_recovered_by_taint(layout, connectivity, report, node);
+    let sessions = sessions_resumable_after_fencing(report, node);
+    if recovered_workloads.is_empty() && sessions.is_empty() {
+        return None;
+    }
+    Some(RunbookStep::Taint {
+        node,
+        recovered_workloads,
+        sessions,
+    })
+}
+
+/// Returns the indices of the node's sessions that can resume once it is fenced.
+fn sessions_resumable_after_fencing(report: &OutageReport, node: NodeId) -> Vec<usize> {
+    let mut indices = Vec::new();
+    for (index, session) in report.sessions.iter().enumerate() {
+        if session.node == Some(node)
+            && let SessionStatus::ResumableAfterFencing(_) = session.status.during_outage
+        {
+            indices.push(index);
+        }
+    }
+    indices
+}
+
+/// Returns the step that restores quorum from the first surviving member. Without a survivor only
+/// an etcd snapshot can help, which the runbook does not cover.
+fn restore_quorum_step(world: &quorum::World) -> Option<RunbookStep> {
+    let survivors = world.voters_up();
+    survivors.lowest().map(|from| RunbookStep::RestoreQuorum {
+        from,
+        has_all_writes: world.have_all_writes(survivors),
+    })
+}
+
+/// Returns the workloads that have more working pods an hour after the taint than they would
+/// without it.
+fn workloads_recovered_by_taint(
+    layout: &Layout,
+    connectivity: &Connectivity,
+    report: &OutageReport,
+    node: NodeId,
+) -> Vec<WorkloadId> {
+    let mut untainted = report.during_outage.cluster.clone();
+    let mut tainted = untainted.clone();
+    // The node exists and the API is writable, so the taint is not rejected.
+    let _ = tainted.apply(&Command::TaintOutOfService(node, TaintEffect::NoExecute));
+    for world in [&mut untainted, &mut tainted] {
+        // Advancing the clock is never rejected.
+        let _ = world.apply(&Command::Advance(OBSERVATION_PERIOD));
+    }
+
+    let working_pods = |world: &cluster::World, workload: WorkloadId| {
+        let is_working = |pod: &cluster::Pod| {
+            pod.process_running && pod.ready && layout.reaches_storage(connectivity, world, pod)
+        };
+        world
+            .pods()
+            .filter(|(_, pod)| is_owned_by(pod, workload) && is_working(pod))
+            .count()
+    };
+    report
+        .workloads
+        .iter()
+        .map(|workload_report| workload_report.workload)
+        .filter(|&id| working_pods(&tainted, id) > working_pods(&untainted, id))
+        .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::outage::state::{OutageDuration, Scenario};
+    use crate::outage::{Example, Recovery};
+
+    /// Returns whether the simulated state meets the step's preconditions.
+    fn is_justified(step: &RunbookStep, layout: &Layout, report: &OutageReport) -> bool {
+        let state = &report.during_outage;
+        let down = layout.affected_by(report.outage.failed);
+        let is_up = |machine| !down.contains(layout.machine_domain(machine));
+        let any_up = |role| layout.machines_with_role(role).any(is_up);
+        let is_node_up = |node| layout.node_machine(node).is_some_and(is_up);
+        let has_running_pod = |node| {
+            let mut pods = state.cluster.pods();
+            pods.any(|(_, pod)| pod.node_id() == Some(node) && pod.process_running)
+        };
+        let has_quorum = state.quorum.leader().is_some();
+        match *step {
+            RunbookStep::WaitForQuorum => !has_quorum && report.write_recovery.is_guaranteed(),
+            RunbookStep::RestoreQuorum { from, .. } => {
+                report.write_recovery == Recovery::Never
+                    && state.quorum.reachability().up.contains(from)
+            }
+            RunbookStep::BypassLoadBalancers => {
+                !any_up(MachineRole::LoadBalancer)
+                    && any_up(MachineRole::Node)
+                    && any_up(MachineRole::ControlPlane)
+            }
+            RunbookStep::Taint { node, .. } => {
+                has_quorum && !is_node_up(node) && !has_running_pod(node)
+            }
+            RunbookStep::DoNotTaint(node) => is_node_up(node) && has_running_pod(node),
+            RunbookStep::RepairStorage { machine } => {
+                let mut volumes = report.volumes.iter();
+                !is_up(machine) && volumes.any(|volume| volume.storage_backend == Some(machine))
+            }
+            RunbookStep::CheckFilesystem(id) => {
+                let volume = report.end.cluster.volume(id);
+                volume.is_some_and(|volume| volume.damage().is_some())
+            }
+        }
+    }
+
+    #[test]
+    fn every_step_agrees_with_the_simulated_state() {
+        for example in Example::ALL {
+            for domain in example.domains() {
+                for duration in OutageDuration::ALL {
+                    let scenario = Scenario {
+                        example,
+                        failed_domain: Some(domain),
+                        duration,
+                    };
+                    let world = scenario.simulate();
+                    let report = world.report().expect("a domain has failed");
+                    for step in &report.steps {
+                        assert!(
+                            is_justified(step, world.layout(), report),
+                            "{scenario:?}: {step:?}"
+                        );
+                    }
+                    if report.steps.is_empty() && duration != OutageDuration::Permanent {
+                        let mut apps = report.workloads.iter();
+                        assert!(
+                            report.write_recovery.is_guaranteed()
+                                && apps.all(|app| app.service_recovery.is_guaranteed()),
+                            "{scenario:?} does not recover, but has no steps"
+                        );
+                    }
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,96 @@
+//! Runbook steps for recovering from an outage.
+
+use super::messages::Runbook;
+use super::{join_names, machine_name, node_list, node_name, workload_name};
+use crate::outage::{OutageReport, RunbookStep, World};
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::template::fill;
+use tsunagu_model::names::NodeId;
+
+/// Describes all steps of the runbook. The warnings not to taint unreachable nodes are merged into
+/// one, which comes last.
+#[must_use]
+pub fn runbook(world: &World, report: &OutageReport, lang: Lang) -> Vec<String> {
+    let mut texts = Vec::new();
+    let mut unreachable = Vec::new();
+    for runbook_step in &report.steps {
+        match runbook_step {
+            RunbookStep::DoNotTaint(node) => unreachable.push(*node),
+            other => texts.push(step(world, report, other, lang)),
+        }
+    }
+    if !unreachable.is_empty() {
+        texts.push(do_not_taint(report, &unreachable, lang));
+    }
+    texts
+}
+
+fn do_not_taint(report: &OutageReport, nodes: &[NodeId], lang: Lang) -> String {
+    let nodes = node_list(report, nodes, lang);
+    fill(Runbook::DoNotTaint.text(lang), &[("nodes", &nodes)])
+}
+
+/// Describes one runbook step.
+fn step(world: &World, report: &OutageReport, step: &RunbookStep, lang: Lang) -> String {
+    let layout = world.layout();
+    match step {
+        RunbookStep::WaitForQuorum => Runbook::WaitForQuorum.text(lang).to_string(),
+        RunbookStep::RestoreQuorum {
+            from,
+            has_all_writes,
+        } => {
+            let from = layout
+                .etcd_placement()
+                .member(*from)
+                .map_or("?", |member| &member.name);
+            let template = if *has_all_writes {
+                Runbook::RestoreUpToDate
+            } else {
+                Runbook::RestoreBehind
+            };
+            fill(template.text(lang), &[("from", from)])
+        }
+        RunbookStep::BypassLoadBalancers => Runbook::BypassLoadBalancers.text(lang).to_string(),
+        RunbookStep::Taint {
+            node,
+            recovered_workloads,
+            sessions,
+        } => {
+            let recovered = report
+                .workloads
+                .iter()
+                .filter(|app| recovered_workloads.contains(&app.workload));
+            let mut names: Vec<String> = recovered
+                .map(|app| workload_name(report, app).to_string())
+                .collect();
+            let session_name = |index: &usize| {
+                fill(
+                    Runbook::Session.text(lang),
+                    &[("number", &(index + 1).to_string())],
+                )
+            };
+            names.extend(sessions.iter().map(session_name));
+
+            let values = [
+                ("node", node_name(report, *node)),
+                ("names", &*join_names(&names, lang)),
+            ];
+            fill(Runbook::Taint.text(lang), &values)
+        }
+        RunbookStep::DoNotTaint(node) => do_not_taint(report, &[*node], lang),
+        RunbookStep::RepairStorage { machine } => fill(
+            Runbook::RepairStorage.text(lang),
+            &[("store", machine_name(layout, *machine))],
+        ),
+        RunbookStep::CheckFilesystem(volume) => {
+            let name = report
+                .end
+                .cluster
+                .volume(*volume)
+                .map_or("?", |volume| volume.spec.name.as_str());
+            fill(Runbook::CheckFilesystem.text(lang), &[("volume", name)])
+        }
+    }
+}

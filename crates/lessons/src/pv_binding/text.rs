@@ -1,0 +1,398 @@
+//! Messages for the `pv-binding` lesson.
+
+use crate::Verdict;
+use crate::pv_binding::UserAction;
+use crate::pv_binding::static_provisioning::{
+    Field, MatchResult, Outcome, Preference, Request, VOLUMES, VolumeMatch,
+};
+use alloc::borrow::ToOwned;
+use alloc::string::{String, ToString};
+use tsunagu_i18n::template::fill;
+use tsunagu_i18n::{Lang, Tone, texts};
+use tsunagu_model::cluster::Rule;
+
+texts! {
+    /// A label without placeholders.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum Label {
+        Title: "バインド先はどの PV？", "Which PV does this PVC bind to?";
+        Volumes: "PV", "PVs";
+        Omitted: "省略", "omitted";
+        NoClass: "クラスなし", "no class";
+        Unused: "使われない", "not used";
+        NewVolume: "新しい PV", "a new PV";
+    }
+}
+
+texts! {
+    /// The questions that guide the reader through the figure, and its takeaway.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum Hint {
+        TooSmall: "pv-1 は 10G。10Gi の要求に足りる？", "Is pv-1, with 10G, large enough for 10Gi?";
+        Outranked: "pv-3 のほうが小さいのに、選ばれないのはなぜ？", "pv-3 is a closer fit. Why is it not chosen?";
+        DecimalSize: "要求を 10G にしたら、どれが選ばれる？", "Which PV does a request for 10G get?";
+        BinarySize: "要求を 10Gi に戻したら？", "Which PV does a request for 10Gi get?";
+        OtherNode: "Pod を node-b でしか動かせないとしたら？", "What if the pod has to run on node-b?";
+        Immediate: "Pod を待たずにバインドしたら？", "What if binding does not wait for the pod?";
+        WaitForFirstConsumer: "Pod のノードが決まるまでバインドを待ったら？", "What if binding waits until the pod has a node?";
+        ManualClass: "クラスを manual にしたら、どれが合う？", "Which PVs match the manual class?";
+        OmittedClass: "クラスを省略すれば、クラスなしの pv-2 になる？", "Does omitting the class select pv-2, which has none?";
+        ReadWriteOnce: "1 つのノードから使えれば十分なら？", "What if access from one node is enough?";
+        ReadWriteMany: "ReadWriteMany の PV も作ってもらえる？", "Can a ReadWriteMany PV be provisioned too?";
+        Reset: "リセットして、最初の PVC に戻したら？", "Start over: which PV does the original PVC get?";
+        Takeaway:
+            "PV は、クラス、アクセスモード、容量がすべて合う必要がある。",
+            "A PV must fit the PVC in class, access modes and size.";
+    }
+}
+
+texts! {
+    /// The short note shown next to a PV.
+    enum Note {
+        Chosen: "バインド先", "bound";
+        Outranked: "他の PV を優先", "matches, ranks lower";
+        TooSmall: "容量不足", "too small";
+        WrongClass: "クラスが違う", "wrong class";
+        WrongVolumeMode: "volumeMode が違う", "wrong volumeMode";
+        ModeMissing: "モードが違う", "wrong access mode";
+        LabelMissing: "ラベルがない", "label missing";
+        Reserved: "予約済み", "reserved";
+        WrongNode: "別ノード用", "wrong node";
+        Provisioned: "新規作成", "provisioned";
+        NotNeeded: "不要", "not needed";
+        NotProvisioned: "作成不可", "not possible";
+    }
+}
+
+texts! {
+    /// The outcome for the PVC, or for the PV that the reader clicked.
+    enum Summary {
+        Initial: "PVC {claim} は {requested} を要求している。", "PVC {claim} requests {requested}.";
+        Chosen: "{claim} は {volume} にバインドされる。", "Yes, {claim} binds to {volume}.";
+        TooSmall:
+            "バインド不可。{size} は {requested} より小さい。",
+            "No: {size} is less than {requested}.";
+        WrongClass:
+            "バインド不可。{volume} はクラスが違う。",
+            "No: {volume} has a different class.";
+        WrongVolumeMode:
+            "バインド不可。{volume} は volumeMode が違う。",
+            "No: {volume} has the wrong volumeMode.";
+        ModeMissing:
+            "バインド不可。{volume} にそのアクセスモードはない。",
+            "No: {volume} lacks that access mode.";
+        LabelMissing:
+            "バインド不可。{volume} は selector に一致しない。",
+            "No: {volume} does not match the selector.";
+        Reserved:
+            "バインド不可。{volume} は PVC {owner} 用。",
+            "No: {volume} is reserved for PVC {owner}.";
+        WrongNode:
+            "バインド不可。{volume} は {node} から使えない。",
+            "No: {volume} cannot be used on {node}.";
+        Outranked:
+            "{volume} も条件に合うが、{chosen} が優先される。",
+            "{volume} also matches, but {chosen} is preferred.";
+        Bound:
+            "{requested} の要求に、{size} の {volume} がバインドされる。",
+            "{claim} requests {requested} and binds to {volume} ({size}).";
+        BoundExactly:
+            "{claim} はちょうど {size} の {volume} にバインドされる。",
+            "{claim} binds to {volume}, which has exactly {size}.";
+        PodUnschedulable:
+            "バインドはされたが、web は {node} で起動できない。",
+            "{claim} is bound, but web cannot start on {node}.";
+        Provisioned:
+            "{requested} の PV が新たにプロビジョニングされる。",
+            "A new {requested} PV is provisioned.";
+        Pending:
+            "合う PV がなく、{claim} は Pending のまま。",
+            "No PV matches, so {claim} stays Pending.";
+        Invalid: "PVC 自体が拒否される。", "The PVC itself is rejected.";
+        InvalidQuantity:
+            "「{requested}」はサイズとして無効で、PVC は拒否される。",
+            "Invalid quantity \"{requested}\": PVC rejected.";
+    }
+}
+
+texts! {
+    /// The reason for each outcome.
+    enum Reason {
+        Instructions: "PV を押すと、この PVC に合うかどうかがわかる。", "Click a PV to check it against the PVC.";
+        // This is a prefix for another reason, so the English text ends with a space.
+        Recreated: "作り直した結果。", "PVC recreated. ";
+        BoundWhole:
+            "バインドは 1 対 1。余った容量もほかの PVC は使えない。",
+            "Binding is one-to-one: the PVC gets the entire PV.";
+        Fits:
+            "サイズ、アクセスモード、クラスがすべて合う。",
+            "Size, access mode and class all match.";
+        TooSmall:
+            "{size} は {size_bytes} バイト、{requested} は {requested_bytes} バイト。",
+            "{size} is {size_bytes} bytes, {requested} is {requested_bytes}.";
+        WrongClass:
+            "サイズが合っても、StorageClass の一致が必要。",
+            "The StorageClass must match, regardless of size.";
+        ReservedForOther:
+            "claimRef が指す PVC にしかバインドされない。",
+            "It binds only to the PVC named in its claimRef.";
+        ReservedForClaim:
+            "claimRef でこの PVC を指す PV が優先される。",
+            "A PV whose claimRef names the PVC is preferred.";
+        FewerModes:
+            "Immediate はアクセスモードの少なさが優先で、サイズはその次。",
+            "Immediate ranks PVs by fewest access modes, then by smallest size.";
+        Smaller: "合う PV のうち、最小のものが優先。", "The smallest matching PV is preferred.";
+        SizeOnly:
+            "WaitForFirstConsumer では、サイズだけで順位が決まる。",
+            "With WaitForFirstConsumer, the scheduler ranks PVs by size only.";
+        DelayedBinding:
+            "スケジューラーがノードと一緒に選ぶ。順位はサイズだけで決まる。",
+            "The scheduler picks the PV along with the node, and ranks by size only.";
+        BoundTooEarly:
+            "{volume} は {volume_node} 専用。Pod のノードが決まる前にバインドされた。",
+            "{volume} works only on {volume_node}, and was bound before the pod had a node.";
+        DefaultClass:
+            "省略するとデフォルトの standard になり、動的に作成される。",
+            "The default class, standard, applies and provisions a PV.";
+        HasProvisioner: "standard にはプロビジョナーがある。", "The standard class has a provisioner.";
+        InvalidQuantity: "単位は G か Gi。B は付けない。", "Use the suffix G or Gi, without a B.";
+    }
+}
+
+/// Returns the note shown next to a PV.
+#[must_use]
+pub fn note(volume_match: VolumeMatch, lang: Lang) -> &'static str {
+    let note = match volume_match {
+        VolumeMatch::NotChecked => return "",
+        VolumeMatch::Chosen => Note::Chosen,
+        VolumeMatch::Outranked(_) => Note::Outranked,
+        VolumeMatch::Mismatch(rule) => match rule {
+            Rule::VolumeTooSmall => Note::TooSmall,
+            Rule::StorageClassMismatch => Note::WrongClass,
+            Rule::VolumeModeMismatch => Note::WrongVolumeMode,
+            Rule::AccessModesMismatch => Note::ModeMissing,
+            Rule::LabelsMismatch => Note::LabelMissing,
+            Rule::VolumeNodeAffinityConflict => Note::WrongNode,
+            // The only other mismatch in this lesson is a PV that is reserved for another PVC.
+            _ => Note::Reserved,
+        },
+    };
+    note.text(lang)
+}
+
+/// Returns the note shown next to the PV that could be provisioned.
+#[must_use]
+pub fn note_on_new_volume(outcome: Outcome, lang: Lang) -> &'static str {
+    let note = match outcome {
+        Outcome::InvalidQuantity(_) | Outcome::Invalid(_) => return "",
+        Outcome::Bound(_) => Note::NotNeeded,
+        Outcome::Provisioned => Note::Provisioned,
+        Outcome::Pending(_) => Note::NotProvisioned,
+    };
+    note.text(lang)
+}
+
+/// The source of a verdict's reason.
+enum Explanation {
+    Text(Reason),
+    /// The rationale of a cluster rule.
+    Rule(Rule),
+}
+
+/// A verdict before it is localized.
+struct VerdictTexts {
+    tone: Tone,
+    summary: Summary,
+    explanation: Explanation,
+}
+
+/// Returns the verdict after the last of `actions`.
+#[must_use]
+pub fn verdict(
+    request: &Request,
+    result: &MatchResult,
+    actions: &[UserAction],
+    lang: Lang,
+) -> Verdict {
+    let inspected = match actions.last() {
+        Some(&UserAction::CheckVolume(index)) => Some(index),
+        _ => None,
+    };
+    let chosen = match result.outcome {
+        Outcome::Bound(index) => Some(index),
+        _ => None,
+    };
+    let VerdictTexts {
+        tone,
+        summary,
+        explanation,
+    } = if actions.is_empty() {
+        VerdictTexts {
+            tone: Tone::Plain,
+            summary: Summary::Initial,
+            explanation: Explanation::Text(Reason::Instructions),
+        }
+    } else {
+        inspected
+            .and_then(|index| volume_verdict(request, result.matches[index]))
+            .unwrap_or_else(|| claim_verdict(request, result))
+    };
+
+    let volume = &VOLUMES[inspected.or(chosen).unwrap_or_default()];
+    let format_bytes = |size: Option<i64>| size.map(group_digits).unwrap_or_default();
+    let values = [
+        ("claim", request.value_of(Field::Name)),
+        ("requested", request.size.trim()),
+        ("volume", volume.name),
+        ("size", volume.size),
+        ("owner", volume.claim.unwrap_or_default()),
+        ("volume_node", volume.node.unwrap_or_default()),
+        ("node", request.value_of(Field::Node)),
+        ("chosen", chosen.map_or("", |index| VOLUMES[index].name)),
+        ("size_bytes", &format_bytes(volume.quantity().value())),
+        (
+            "requested_bytes",
+            &format_bytes(request.quantity().ok().and_then(|size| size.value())),
+        ),
+    ];
+    let mut reason = match explanation {
+        Explanation::Text(reason) => fill(reason.text(lang), &values),
+        Explanation::Rule(rule) => tsunagu_cluster_text::rule(rule, lang).to_owned(),
+    };
+    // A real PVC is never rebound. After the reader changes a field, prefix the reason to make
+    // clear that the simulation started over with a new PVC and new PVs.
+    if actions.len() > 1 && inspected.is_none() {
+        reason.insert_str(0, Reason::Recreated.text(lang));
+    }
+    Verdict {
+        tone,
+        summary: fill(summary.text(lang), &values),
+        reason,
+    }
+}
+
+/// Returns the verdict on the PV that the reader clicked, or `None` if it was not checked.
+fn volume_verdict(request: &Request, volume_match: VolumeMatch) -> Option<VerdictTexts> {
+    let (summary, explanation) = match volume_match {
+        VolumeMatch::NotChecked => return None,
+        VolumeMatch::Chosen => {
+            return Some(VerdictTexts {
+                tone: Tone::Success,
+                summary: Summary::Chosen,
+                explanation: Explanation::Text(Reason::BoundWhole),
+            });
+        }
+        VolumeMatch::Outranked(Preference::Smaller) if request.waits_for_consumer() => {
+            (Summary::Outranked, Explanation::Text(Reason::SizeOnly))
+        }
+        VolumeMatch::Outranked(preference) => (
+            Summary::Outranked,
+            Explanation::Text(preference_reason(preference)),
+        ),
+        VolumeMatch::Mismatch(rule) => match rule {
+            Rule::VolumeTooSmall => (Summary::TooSmall, Explanation::Text(Reason::TooSmall)),
+            Rule::StorageClassMismatch => {
+                (Summary::WrongClass, Explanation::Text(Reason::WrongClass))
+            }
+            Rule::VolumeModeMismatch => (Summary::WrongVolumeMode, Explanation::Rule(rule)),
+            Rule::AccessModesMismatch => (Summary::ModeMissing, Explanation::Rule(rule)),
+            Rule::LabelsMismatch => (Summary::LabelMissing, Explanation::Rule(rule)),
+            Rule::VolumeNodeAffinityConflict => (Summary::WrongNode, Explanation::Rule(rule)),
+            // The only other mismatch in this lesson is a PV that is reserved for another PVC.
+            _ => (
+                Summary::Reserved,
+                Explanation::Text(Reason::ReservedForOther),
+            ),
+        },
+    };
+    Some(VerdictTexts {
+        tone: Tone::Plain,
+        summary,
+        explanation,
+    })
+}
+
+/// Returns the verdict on the PVC and the pod that uses it.
+fn claim_verdict(request: &Request, result: &MatchResult) -> VerdictTexts {
+    let (summary, explanation) = match result.outcome {
+        Outcome::Bound(_) if result.pod.is_err() => (
+            Summary::PodUnschedulable,
+            Explanation::Text(Reason::BoundTooEarly),
+        ),
+        Outcome::Bound(index) => {
+            let is_exact = request
+                .quantity()
+                .is_ok_and(|size| size == VOLUMES[index].quantity());
+            let reason = if VOLUMES[index].claim.is_some() {
+                Reason::ReservedForClaim
+            } else if request.waits_for_consumer() {
+                Reason::DelayedBinding
+            } else if is_exact {
+                Reason::Fits
+            } else {
+                Reason::BoundWhole
+            };
+            let summary = if is_exact {
+                Summary::BoundExactly
+            } else {
+                Summary::Bound
+            };
+            return VerdictTexts {
+                tone: Tone::Success,
+                summary,
+                explanation: Explanation::Text(reason),
+            };
+        }
+        Outcome::Provisioned => {
+            let reason = if request.omits_class() {
+                Reason::DefaultClass
+            } else {
+                Reason::HasProvisioner
+            };
+            return VerdictTexts {
+                tone: Tone::Success,
+                summary: Summary::Provisioned,
+                explanation: Explanation::Text(reason),
+            };
+        }
+        Outcome::Pending(rule) => (Summary::Pending, Explanation::Rule(rule)),
+        Outcome::Invalid(rule) => (Summary::Invalid, Explanation::Rule(rule)),
+        Outcome::InvalidQuantity(_) => (
+            Summary::InvalidQuantity,
+            Explanation::Text(Reason::InvalidQuantity),
+        ),
+    };
+    VerdictTexts {
+        tone: Tone::Plain,
+        summary,
+        explanation,
+    }
+}
+
+/// Explains why one matching PV is preferred over the others.
+#[must_use]
+pub fn preference(preference: Preference, lang: Lang) -> &'static str {
+    preference_reason(preference).text(lang)
+}
+
+fn preference_reason(preference: Preference) -> Reason {
+    match preference {
+        Preference::Reserved => Reason::ReservedForClaim,
+        Preference::FewerModes => Reason::FewerModes,
+        Preference::Smaller => Reason::Smaller,
+    }
+}
+
+/// Formats a number with thousands separators.
+fn group_digits(number: i64) -> String {
+    let digits = number.to_string();
+    let mut text = String::new();
+    for (index, digit) in digits.chars().enumerate() {
+        if index > 0 && (digits.len() - index).is_multiple_of(3) {
+            text.push(',');
+        }
+        text.push(digit);
+    }
+    text
+}

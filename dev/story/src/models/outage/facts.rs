@@ -1,0 +1,290 @@
+//! The facts of the `outage` model, which are the values that a story can assert on. They
+//! describe the outage that was simulated last.
+
+use crate::expect::{Count, Fact, List, Literal, Map, Time, facts};
+use crate::format::{Name, Set};
+use serde::Deserialize;
+use tsunagu_lessons::outage::{
+    AtCheckpoints, Availability, Layout, LoadBalancerReport, MachineRole, OutageReport, Recovery,
+    RunbookStep, SessionReport, VolumeReport, WorkloadReport, World,
+};
+use tsunagu_model::names::NodeId;
+use tsunagu_model::time::Millis;
+
+facts! {
+    pub(crate) struct Facts {
+        /// The availability of writes to the control plane.
+        writes: WriteFacts,
+        /// Whether each API server serves requests.
+        api_servers: Map<Name, Phases<bool>>,
+        /// How many requests are served, by load balancer and then by workload.
+        load_balancers: Map<Name, Map<Name, TrafficFacts>>,
+        workloads: Map<Name, WorkloadFacts>,
+        volumes: Map<Name, VolumeFacts>,
+        /// The agent sessions, named `session-1`, `session-2` and so on.
+        sessions: Map<Name, SessionFacts>,
+        /// The recommended recovery steps, in order.
+        steps: List<Literal<RecoveryStep>>,
+        /// The nodes that should get the `out-of-service` taint.
+        taints: Set<Name>,
+    }
+
+    struct Phases<T> {
+        /// During the outage.
+        during_outage: T,
+        /// After the outage.
+        end: T,
+    }
+
+    struct WriteFacts {
+        /// Whether writes succeed during the outage, after a leader election.
+        during_outage: bool,
+        /// The earliest time at which writes recover.
+        from: Time,
+        /// The latest time at which writes recover.
+        to: Time,
+    }
+
+    struct TrafficFacts {
+        /// Immediately after the failure.
+        first: Literal<ServedRequests>,
+        /// During the outage.
+        during_outage: Literal<ServedRequests>,
+        /// After the outage.
+        end: Literal<ServedRequests>,
+        /// The rule that explains `duringOutage`.
+        why: Name,
+    }
+
+    struct WorkloadFacts {
+        /// The lowest number of working pods.
+        min_working_pods: Count,
+        /// The earliest time at which one pod works again.
+        first_pod_from: Time,
+        /// The latest time at which one pod works again.
+        first_pod_to: Time,
+        /// The earliest time at which all pods work again.
+        all_pods_from: Time,
+        /// The latest time at which all pods work again.
+        all_pods_to: Time,
+        /// The nodes on which its containers run.
+        runs_on: Phases<List<Name>>,
+        /// The rule of the `cluster` model that blocks it.
+        blocked_by: Phases<Name>,
+    }
+
+    struct VolumeFacts {
+        /// The storage machine that holds the volume.
+        storage_backend: Name,
+        /// The nodes that Kubernetes considers the volume attached to.
+        attached: Phases<Set<Name>>,
+        /// The risk to its data.
+        risk: Phases<Literal<VolumeRisk>>,
+    }
+
+    struct SessionFacts {
+        /// The node on which the session ran before the outage.
+        node: Name,
+        /// The status of the session.
+        status: Phases<Literal<SessionStatus>>,
+        /// The rule of the `sandbox` model that blocks it.
+        why: Phases<Name>,
+    }
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "kebab-case")]
+enum ServedRequests {
+    All,
+    Some,
+    None,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "kebab-case")]
+enum VolumeRisk {
+    None,
+    OnUnreachableNode,
+    StorageDown,
+    UnflushedWritesLost,
+    ConcurrentWriters,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "kebab-case")]
+enum SessionStatus {
+    Working,
+    Hung,
+    ApiUnavailable,
+    Resumable,
+    ResumableAfterFencing,
+    Blocked,
+    Pending,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "kebab-case")]
+enum RecoveryStep {
+    WaitForQuorum,
+    RestoreQuorum,
+    BypassLoadBalancers,
+    Taint,
+    DoNotTaint,
+    RepairStorage,
+    CheckFilesystem,
+}
+
+pub(super) fn observe(world: &World) -> Fact {
+    let Some(report) = world.report() else {
+        return Fact::Record(Vec::new());
+    };
+    let layout = world.layout();
+    let machine_name = |index: usize| layout.machines()[index].name.as_str();
+
+    let (from, to) = recovery_times(report.write_recovery);
+    let has_leader = report.during_outage.quorum.leader().is_some();
+    let writes = [
+        ("from", from),
+        ("to", to),
+        ("duringOutage", Fact::Bool(has_leader)),
+    ];
+    let api_servers = layout
+        .machines_with_role(MachineRole::ControlPlane)
+        .zip(&report.api_servers)
+        .map(|(index, serves)| {
+            let facts = phases(serves, |serves| Fact::Bool(*serves));
+            (machine_name(index), facts)
+        });
+    let load_balancers = report.balancers.iter().map(|balancer| {
+        let facts = observe_load_balancer(layout, report, balancer);
+        (machine_name(balancer.machine), facts)
+    });
+    let workloads = layout
+        .workloads()
+        .iter()
+        .zip(&report.workloads)
+        .map(|(spec, workload)| (spec.name.as_str(), observe_workload(report, workload)));
+    let volumes = report.volumes.iter().filter_map(|volume| {
+        let name = report.end.cluster.volume(volume.volume)?.spec.name.as_str();
+        Some((name, observe_volume(layout, report, volume)))
+    });
+    let sessions = (1..).zip(&report.sessions).map(|(number, session)| {
+        let facts = observe_session(report, session);
+        (format!("session-{number}"), facts)
+    });
+    let tainted = report.steps.iter().filter_map(|step| match step {
+        RunbookStep::Taint { node, .. } => Some(node_name(report, *node)),
+        _ => None,
+    });
+    let steps = report.steps.iter().map(|step| step.as_str());
+
+    Fact::record([
+        ("writes", Fact::record(writes)),
+        ("apiServers", Fact::record(api_servers)),
+        ("loadBalancers", Fact::record(load_balancers)),
+        ("workloads", Fact::record(workloads)),
+        ("volumes", Fact::record(volumes)),
+        ("sessions", Fact::record(sessions)),
+        ("steps", Fact::texts(steps)),
+        ("taints", Fact::List(tainted.collect())),
+    ])
+}
+
+/// Returns the earliest and the latest time of a recovery.
+fn recovery_times(recovery: Recovery) -> (Fact, Fact) {
+    match recovery {
+        Recovery::Unaffected => (Fact::time(Millis::ZERO), Fact::time(Millis::ZERO)),
+        Recovery::Between(from, to) => (Fact::time(from), Fact::time(to)),
+        Recovery::Uncertain(from) => (Fact::time(from), Fact::Never),
+        Recovery::Never => (Fact::Never, Fact::Never),
+    }
+}
+
+fn phases<T>(values: &AtCheckpoints<T>, observe: impl Fn(&T) -> Fact) -> Fact {
+    Fact::record([
+        ("duringOutage", observe(&values.during_outage)),
+        ("end", observe(&values.end)),
+    ])
+}
+
+fn observe_load_balancer(
+    layout: &Layout,
+    report: &OutageReport,
+    balancer: &LoadBalancerReport,
+) -> Fact {
+    // An outage without a duration is permanent, so it covers the whole history.
+    let is_during_outage = |(time, _): &&(Millis, Availability)| {
+        *time < report.during_outage.at || report.outage.duration.is_none()
+    };
+    let served = |entry: Option<&(Millis, Availability)>| {
+        Fact::optional(entry.map(|(_, served)| served.as_str()))
+    };
+    let histories = layout.workloads().iter().zip(&balancer.served);
+    Fact::record(histories.map(|(workload, history)| {
+        let during_outage = history.iter().rfind(is_during_outage).or(history.first());
+        let rule = during_outage.and_then(|(_, served)| served.rule());
+        let facts = Fact::record([
+            ("first", served(history.first())),
+            ("duringOutage", served(during_outage)),
+            ("end", served(history.last())),
+            ("why", Fact::optional(rule.map(|rule| rule.as_str()))),
+        ]);
+        (workload.name.as_str(), facts)
+    }))
+}
+
+fn observe_workload(report: &OutageReport, workload: &WorkloadReport) -> Fact {
+    let min_working = workload
+        .working
+        .iter()
+        .map(|(_, pods)| *pods)
+        .min()
+        .unwrap_or_default();
+    let (first_from, first_to) = recovery_times(workload.first_pod_recovery);
+    let (all_from, all_to) = recovery_times(workload.all_pods_recovery);
+    let runs_on = phases(&workload.nodes, |nodes| node_names(report, nodes));
+    let blocked_by = phases(&workload.blockers, |blockers| {
+        Fact::optional(blockers.last().map(|blocker| blocker.rule.as_str()))
+    });
+    Fact::record([
+        ("minWorkingPods", Fact::count(min_working as usize)),
+        ("runsOn", runs_on),
+        ("blockedBy", blocked_by),
+        ("firstPodFrom", first_from),
+        ("firstPodTo", first_to),
+        ("allPodsFrom", all_from),
+        ("allPodsTo", all_to),
+    ])
+}
+
+fn observe_volume(layout: &Layout, report: &OutageReport, volume: &VolumeReport) -> Fact {
+    let backend = volume
+        .storage_backend
+        .map(|index| &layout.machines()[index].name);
+    let attached = phases(&volume.attached, |nodes| node_names(report, nodes));
+    let risk = phases(&volume.risk, |risk| Fact::text(risk.as_str()));
+    Fact::record([
+        ("storageBackend", Fact::optional(backend)),
+        ("attached", attached),
+        ("risk", risk),
+    ])
+}
+
+fn observe_session(report: &OutageReport, session: &SessionReport) -> Fact {
+    let node = session
+        .node
+        .map_or(Fact::Absent, |node| node_name(report, node));
+    let status = phases(&session.status, |status| Fact::text(status.as_str()));
+    let rule = phases(&session.status, |status| {
+        Fact::optional(status.rule().map(|rule| rule.as_str()))
+    });
+    Fact::record([("node", node), ("status", status), ("why", rule)])
+}
+
+fn node_name(report: &OutageReport, id: NodeId) -> Fact {
+    Fact::optional(report.end.cluster.node(id).map(|node| &node.spec.name))
+}
+
+fn node_names(report: &OutageReport, ids: &[NodeId]) -> Fact {
+    Fact::List(ids.iter().map(|&id| node_name(report, id)).collect())
+}

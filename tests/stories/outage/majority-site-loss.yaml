@@ -1,0 +1,14 @@
+# In a 2+1 layout, destroying site A loses the writes that only its two members had.
+title: The site with two voting members is lost permanently
+model: outage
+given: {example: two-sites}
+steps:
+  - simulate-outage: {domains: [site-a]}
+    expect:
+      writes: {duringOutage: false, from: never, to: never}
+      workloads:
+        web: {minWorkingPods: 1, firstPodTo: 0s, allPodsTo: never, runsOn: {end: [node-b1]}}
+        db: {minWorkingPods: 0, firstPodFrom: never}
+      volumes: {pv-1: {attached: {end: [node-a1]}, risk: {end: storage-down}}}
+      sessions: {session-2: {status: {end: api-unavailable}}}
+      steps: [restore-quorum, bypass-load-balancers, repair-storage]

@@ -1,0 +1,237 @@
+//! The timeline of the two nodes, and its legend.
+
+use super::bars::{self, Bar, BarKind, Caption, MINUTES_BEFORE, minutes};
+use std::rc::Rc;
+use tsunagu_i18n::Lang;
+use tsunagu_lessons::node_failure::simulation::Simulation;
+use tsunagu_lessons::node_failure::text::{self as messages, Label};
+use tsunagu_lessons::node_failure::trace::{OutageTrace, spans, state_at};
+use tsunagu_model::cluster::examples::{Fix, Outage};
+use tsunagu_model::time::Millis;
+use yew::prelude::*;
+
+/// The end of the timeline, in minutes after the failure. The style sheet positions the controls
+/// on the same scale.
+const MINUTES_AFTER: f64 = 22.0;
+
+/// The y coordinates of the bars for node-a and node-b. The node names are drawn above them.
+const BAR_TOPS: [f64; 2] = [38.0, 90.0];
+const BAR_HEIGHT: f64 = 28.0;
+
+/// The smallest width of the timeline in the wide and in the narrow layout, in pixels.
+const WIDE_WIDTH: f64 = 560.0;
+const NARROW_WIDTH: f64 = 272.0;
+
+/// Properties for [`Picture`].
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct PictureProps {
+    /// The display language.
+    pub(super) lang: Lang,
+    /// The outage to draw.
+    pub(super) simulation: Rc<Simulation>,
+    /// Whether to draw what happens after the failure.
+    pub(super) is_revealed: bool,
+}
+
+/// A to-scale timeline of both nodes: where the pod runs, where its volume is attached, and what it
+/// is waiting for.
+#[component]
+pub(super) fn Picture(props: &PictureProps) -> Html {
+    let PictureProps {
+        lang,
+        ref simulation,
+        is_revealed,
+    } = *props;
+    let bars = if is_revealed {
+        bars::outage_bars(simulation, lang)
+    } else {
+        bars::quiz_bars(simulation, lang)
+    };
+    html! {
+        <>
+            <svg class="lanes" role="img" aria-label={alt_text(&bars, lang)}>
+                { lane("node-a", BAR_TOPS[0]) }
+                { lane("node-b", BAR_TOPS[1]) }
+                if is_revealed {
+                    { axis(lang) }
+                    { fix_marker(simulation.outage, lang) }
+                }
+                { for bars.iter().map(bar) }
+                if is_revealed && !simulation.outage.shared {
+                    { two_writers(&simulation.trace, lang) }
+                }
+            </svg>
+            { legend(&bars) }
+        </>
+    }
+}
+
+/// Returns the text alternative of the timeline: the labels of the bars, in order.
+fn alt_text(bars: &[Bar], lang: Lang) -> String {
+    let captions = bars.iter().filter_map(|bar| bar.caption.as_ref());
+    let texts: Vec<_> = captions.map(|caption| caption.text.as_str()).collect();
+    format!("{}: {}", Label::Picture.text(lang), texts.join(" → "))
+}
+
+fn lane(name: &'static str, top: f64) -> Html {
+    html! {
+        <g class="lane">
+            <text x="0" y={(top - 6.0).to_string()}>{ name }</text>
+            <rect width="100%" y={top.to_string()} height={BAR_HEIGHT.to_string()} rx="4" />
+        </g>
+    }
+}
+
+fn axis(lang: Lang) -> Html {
+    let tick = |minute| {
+        let time = Millis::minutes(minute);
+        let x = x_position(minutes(time));
+        html! {
+            <>
+                <text x={x.clone()} y="13">{ messages::format_minutes(time, lang) }</text>
+                <line x1={x.clone()} x2={x} y1="17" y2="21" />
+            </>
+        }
+    };
+    html! { <g class="axis">{ for [0, 5, 10, 15, 20].map(tick) }</g> }
+}
+
+/// Renders a bar with two alternative labels. The style sheet shows the full caption if it fits in
+/// the bar, and otherwise only the short key that refers to the legend.
+fn bar(bar: &Bar) -> Html {
+    let x = x_position(bar.from);
+    let top = BAR_TOPS[bar.lane];
+    let baseline = (top + 18.5).to_string();
+    let middle = (top + BAR_HEIGHT / 2.0).to_string();
+    html! {
+        <g
+            class={classes!("bar", bar.kind.class())}
+            data-lane={bar.lane.to_string()}
+            data-fits={label_fit(bar)}
+        >
+            <rect
+                x={x.clone()}
+                width={percent(length(bar))}
+                y={top.to_string()}
+                height={BAR_HEIGHT.to_string()}
+                rx="4"
+            />
+            if bar.kind == BarKind::Endless {
+                <line x1={x.clone()} x2="100%" y1={middle.clone()} y2={middle} />
+            }
+            if let Some(Caption { key, text }) = &bar.caption {
+                <text class="label" {x} dx="6" y={baseline.clone()}>
+                    <tspan>{ key }</tspan>{ " " }{ text }
+                </text>
+                <text class="key" x={x_position(bar.from + length(bar) / 2.0)} y={baseline}>
+                    { key }
+                </text>
+            }
+        </g>
+    }
+}
+
+/// Renders each distinct label. The style sheet hides those that fit in their bars.
+fn legend(bars: &[Bar]) -> Html {
+    let entry = |(index, bar): (usize, &Bar)| {
+        let Caption { key, text } = bar.caption.as_ref()?;
+        let fit = label_fit(bar);
+        let is_same_entry = |other: &Bar| other.caption == bar.caption && label_fit(other) == fit;
+        if bars[..index].iter().any(is_same_entry) {
+            return None;
+        }
+        Some(html! { <li class={bar.kind.class()} data-fits={fit}><b>{ key }</b>{ text }</li> })
+    };
+    html! {
+        <ul class="legend" aria-hidden="true">{ for bars.iter().enumerate().filter_map(entry) }</ul>
+    }
+}
+
+/// Estimates the layouts in which a bar has room for its label: `always`, `wide` or `never`.
+fn label_fit(bar: &Bar) -> &'static str {
+    // Approximate widths, in pixels.
+    const KEY_AND_PADDING: f64 = 24.0;
+    const ASCII_CHAR: f64 = 6.6;
+    const FULL_WIDTH_CHAR: f64 = 12.0;
+    let chars = bar.caption.iter().flat_map(|caption| caption.text.chars());
+    let text_width: f64 = chars
+        .map(|ch| {
+            if ch.is_ascii() {
+                ASCII_CHAR
+            } else {
+                FULL_WIDTH_CHAR
+            }
+        })
+        .sum();
+    let share = length(bar) / (MINUTES_BEFORE + MINUTES_AFTER);
+    let min_timeline_width = (KEY_AND_PADDING + text_width) / share;
+    match min_timeline_width {
+        ..=NARROW_WIDTH => "always",
+        ..=WIDE_WIDTH => "wide",
+        _ => "never",
+    }
+}
+
+/// Returns the drawn length of a bar, in minutes.
+fn length(bar: &Bar) -> f64 {
+    bar.to.unwrap_or(MINUTES_AFTER) - bar.from
+}
+
+/// Highlights the period in which a pod runs on both nodes.
+fn two_writers(trace: &OutageTrace, lang: Lang) -> Option<Html> {
+    let [node_a, node_b] = &trace.running;
+    let overlap =
+        spans(node_b).find(|span| span.state && state_at(node_a, span.from) == Some(true))?;
+    let from = minutes(overlap.from);
+    Some(html! {
+        <g class="two-writers">
+            <rect
+                x={x_position(from)}
+                width={percent(MINUTES_AFTER - from)}
+                y={(BAR_TOPS[0] - 4.0).to_string()}
+                height={(BAR_TOPS[1] - BAR_TOPS[0] + BAR_HEIGHT + 8.0).to_string()}
+                rx="6"
+            />
+            <text x="100%" dx="-8" y={(BAR_TOPS[1] - 8.0).to_string()}>
+                { Label::BothRunning.text(lang) }
+            </text>
+        </g>
+    })
+}
+
+/// Renders the marker for the time of the fix. Its line crosses the bars only if the user has
+/// selected a fix other than waiting.
+fn fix_marker(outage: Outage, lang: Lang) -> Html {
+    let x = x_position(minutes(outage.fix_delay));
+    let top = match outage.fix {
+        Fix::Wait => BAR_TOPS[1] + BAR_HEIGHT,
+        _ => BAR_TOPS[0] - 4.0,
+    };
+    // For later times, the label goes to the left of the marker. On the right, it would overflow a
+    // narrow screen.
+    let (anchor, offset) = if outage.fix_delay < Millis::minutes(9) {
+        ("start", "20")
+    } else {
+        ("end", "-20")
+    };
+    html! {
+        <g class="marker">
+            <line x1={x.clone()} x2={x.clone()} y1={top.to_string()} y2="126" />
+            <circle cx={x.clone()} cy="139" r="13" />
+            <text class="handle" x={x.clone()} y="143.5">{ "‹ ›" }</text>
+            <text {x} dx={offset} y="143.5" text-anchor={anchor}>
+                { messages::action_time(outage.fix_delay, lang) }
+            </text>
+        </g>
+    }
+}
+
+/// Returns the x coordinate of a minute.
+fn x_position(minute: f64) -> String {
+    percent(minute + MINUTES_BEFORE)
+}
+
+/// Formats a duration as a percentage of the width of the timeline.
+fn percent(minutes: f64) -> String {
+    format!("{:.2}%", minutes / (MINUTES_BEFORE + MINUTES_AFTER) * 100.0)
+}

@@ -1,0 +1,76 @@
+//! The quiz that opens the lesson: how long after its node fails does a pod run again?
+
+use tsunagu_i18n::Lang;
+use tsunagu_lessons::node_failure::Guess;
+use tsunagu_lessons::node_failure::text::{self as messages, Label};
+use tsunagu_ui::components::{Icon, Shape};
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+/// Properties for [`Quiz`].
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct QuizProps {
+    /// The display language.
+    pub(super) lang: Lang,
+    /// The reader's guess, if there is one.
+    pub(super) guess: Option<Guess>,
+    /// Called when the reader guesses.
+    pub(super) onguess: Callback<Guess>,
+}
+
+/// Shows a button for each possible answer, and then whether the reader's guess was correct.
+///
+/// The `suggested` class highlights the control to click next. Every button has that class, so that
+/// the highlight does not reveal the answer.
+#[component]
+pub(super) fn Quiz(props: &QuizProps) -> Html {
+    let QuizProps { lang, guess, .. } = *props;
+    let is_correct = *use_memo(guess, |guess| guess.is_some_and(Guess::is_correct));
+    let (shape, grade) = if is_correct {
+        (Shape::Check, Label::Correct)
+    } else {
+        (Shape::Cross, Label::Incorrect)
+    };
+    let group = use_node_ref();
+    let button = |guess: Guess| {
+        let group = group.clone();
+        let onclick = props.onguess.reform(move |_: MouseEvent| {
+            // The button is about to be removed, so move the keyboard focus to its parent.
+            if let Some(group) = group.cast::<HtmlElement>() {
+                let _ = group.focus();
+            }
+            guess
+        });
+        let value = guess.minutes().map(|minutes| minutes.to_string());
+        html! {
+            <button
+                type="button"
+                class="button suggested"
+                data-action="guess"
+                data-value={value.unwrap_or_else(|| "never".into())}
+                {onclick}
+            >
+                { messages::guess_label(guess, lang) }
+            </button>
+        }
+    };
+    html! {
+        <div
+            ref={&group}
+            class="quiz"
+            role="group"
+            aria-label={Label::Guess.text(lang)}
+            tabindex="-1"
+        >
+            if let Some(guess) = guess {
+                <p data-role="guess" data-correct={is_correct.to_string()}>
+                    <Icon {shape} />
+                    { messages::guessed(guess, lang) }
+                    <span class="visually-hidden">{ grade.text(lang) }</span>
+                </p>
+            } else {
+                { for Guess::ALL.map(button) }
+            }
+        </div>
+    }
+}

@@ -1,0 +1,84 @@
+//! The article's table of single failures and what to do about them.
+
+use tsunagu_i18n::Lang;
+use tsunagu_lessons::outage::Example;
+use tsunagu_lessons::outage::state::{OutageDuration, Scenario};
+use tsunagu_lessons::outage::text::{self as messages, Label};
+use tsunagu_ui::inline_code;
+use yew::prelude::*;
+
+/// Properties for [`Runbook`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct RunbookProps {
+    /// The display language.
+    pub lang: Lang,
+}
+
+/// A table with a row for each failure domain of the two-site cluster: the impact of losing it for
+/// 15 minutes, and the steps to take.
+#[component]
+pub fn Runbook(&RunbookProps { lang }: &RunbookProps) -> Html {
+    let row = |domain| {
+        let scenario = Scenario {
+            example: Example::TwoSites,
+            failed_domain: Some(domain),
+            duration: OutageDuration::FifteenMinutes,
+        };
+        let world = scenario.simulate();
+        let report = world.report()?;
+        let steps = messages::runbook(&world, report, lang);
+        Some(html! {
+            <tr key={domain}>
+                <td><code>{ domain }</code></td>
+                <td>{ messages::verdict(world.layout(), report, lang).summary }</td>
+                <td>
+                    { for steps.iter().map(|step| html! { <p>{ inline_code(step) }</p> }) }
+                    if steps.is_empty() {
+                        { Label::NoSteps.text(lang) }
+                    }
+                </td>
+            </tr>
+        })
+    };
+    html! {
+        <table>
+            <thead>
+                <tr>
+                    <th>{ Label::Failure.text(lang) }</th>
+                    <th>{ Label::Impact.text(lang) }</th>
+                    <th>{ Label::Steps.text(lang) }</th>
+                </tr>
+            </thead>
+            <tbody>{ for Example::TwoSites.domains().filter_map(row) }</tbody>
+        </table>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use tsunagu_lessons::outage::state::UserAction;
+
+    #[test]
+    fn warning_that_a_node_is_still_running_lists_only_powered_on_nodes() {
+        let mut warnings = 0;
+        for domain in Example::TwoSites.domains() {
+            let clicks = [UserAction::ToggleFailure(domain)];
+            let world = Scenario::after(Example::TwoSites, &clicks).simulate();
+            let report = world.report().expect("a domain has failed");
+            let steps = messages::runbook(&world, report, Lang::En);
+            for step in steps.iter().filter(|step| step.contains("still running")) {
+                let nodes = report.during_outage.cluster.nodes();
+                let named: Vec<_> = nodes
+                    .filter(|(_, node)| step.contains(node.spec.name.as_str()))
+                    .collect();
+                assert!(
+                    !named.is_empty() && named.iter().all(|(_, node)| node.powered),
+                    "{domain}: {step}"
+                );
+                warnings += 1;
+            }
+        }
+        assert!(warnings > 0, "no step contains \"still running\"");
+    }
+}
