@@ -89,8 +89,8 @@ const measureClicks = (page, { selector }, count) =>
   );
 
 /**
- * Opens a URL on a throttled connection with an empty cache, and clicks as soon as there is a
- * button. Returns the milliseconds from the start of the navigation until the result is shown.
+ * Opens a URL on a throttled connection with an empty cache, and tries to use node-b as soon as
+ * there is a button. Returns the milliseconds from the start of the navigation until the result is shown.
  */
 async function measureThrottledStart(url) {
   const context = await browser.newContext({ viewport: { width: 688, height: 900 } });
@@ -99,10 +99,10 @@ async function measureThrottledStart(url) {
   await client.send('Network.enable');
   await client.send('Network.emulateNetworkConditions', SLOW_4G);
   await page.goto(site.url + url, { waitUntil: 'commit' });
-  await page.locator('[data-node="node-b"] [data-action="attach"]:visible').click();
+  await page.locator('[data-node="node-b"] button').last().click();
   const timeHandle = await page.waitForFunction(() => {
     const root = document.querySelector('tsunagu-demo')?.shadowRoot ?? document;
-    return root.querySelector('[data-outcome="attached-elsewhere"]') && performance.now();
+    return root.querySelector('[data-outcome]:not([data-outcome="ok"])') && performance.now();
   });
   const time = await timeHandle.jsonValue();
   await context.close();
@@ -139,7 +139,7 @@ for (let round = 0; round < COLD_STARTS; round++) {
   await page.context().close();
 }
 const throttledTimes = new Map();
-for (const [name, url] of Object.entries({ embed: tsunagu.url, page: '/page/' })) {
+for (const [name, url] of Object.entries({ embed: tsunagu.url, page: '/page/en/' })) {
   const samples = [];
   for (let round = 0; round < THROTTLED_STARTS; round++)
     samples.push(await measureThrottledStart(url));

@@ -3,7 +3,7 @@
 // Install ffmpeg and run `cargo xtask embed`. Then run `node tests/demo-recording.mjs`.
 import { execFileSync } from 'node:child_process';
 import { serve } from './browser/server.mjs';
-import { demo, host, launch, mounts, ready, repoPath } from './browser/setup.mjs';
+import { host, launch, mounts, ready, repoPath } from './browser/setup.mjs';
 
 const FRAMES_PER_SECOND = 20;
 const FRAMES_PER_MOVE = 16;
@@ -27,20 +27,26 @@ const frames = [];
 const server = await serve(mounts);
 const browser = await launch();
 try {
-  // Without animations, the frames do not depend on how long a screenshot takes.
-  const page = await browser.newPage({
-    viewport: { width: 704, height: 600 },
-    reducedMotion: 'reduce',
-  });
-  await page.goto(server.url + host('recording.html', demo('lang="en"') + pointer));
+  const page = await browser.newPage({ viewport: { width: 704, height: 480 } });
+  const figure = '<tsunagu-demo lesson="sharing" lang="en"></tsunagu-demo>';
+  await page.goto(server.url + host('recording.html', figure + pointer));
   await ready(page);
+  // `hold` advances the animations, so the frames do not depend on how long a screenshot takes.
+  const devTools = await page.context().newCDPSession(page);
+  await devTools.send('Animation.setPlaybackRate', { playbackRate: 0 });
 
   let position = { x: 200, y: 110 };
   await page.mouse.move(position.x, position.y);
 
-  /** Shows the current state of the page for `seconds`. */
+  /** Records the page for `seconds`. */
   async function hold(seconds) {
-    frames.push(...Array(Math.round(seconds * FRAMES_PER_SECOND)).fill(await page.screenshot()));
+    for (let frame = 0; frame < Math.round(seconds * FRAMES_PER_SECOND); frame++) {
+      await page.locator('tsunagu-demo').evaluate(async ({ shadowRoot }, ms) => {
+        await new Promise(requestAnimationFrame);
+        for (const animation of shadowRoot.getAnimations()) animation.currentTime += ms;
+      }, 1000 / FRAMES_PER_SECOND);
+      frames.push(await page.screenshot());
+    }
   }
 
   /** Moves the mouse to a button of a node, clicks it, and waits for `verdict` to appear. */
@@ -60,10 +66,10 @@ try {
     await page.locator('[data-role="verdict"]', { hasText: verdict }).waitFor();
   }
 
-  await hold(2);
-  await click('node-a', 'mount', '2 pods on node-a share pv-1');
+  await hold(1);
+  await click('node-a', 'start-pod', '2 pods on node-a share pv-1');
   await hold(3);
-  await click('node-b', 'attach', 'ReadWriteOnce allows only one node');
+  await click('node-b', 'start-pod', 'ReadWriteOnce allows only one node');
   await hold(5);
 } finally {
   await browser.close();

@@ -19,13 +19,20 @@ jobs:
       (github.event.workflow_run.event == 'push' && github.event.workflow_run.conclusion == 'success')
     runs-on: ubuntu-24.04
     timeout-minutes: 30
+    permissions:
+      contents: read
+      pages: read
     steps:
       - uses: actions/checkout@v5
         with:
           ref: ${{ github.event.workflow_run.head_sha || github.sha }}
           persist-credentials: false
       - uses: ./.github/actions/setup
-      - run: |
+      - id: pages
+        uses: actions/configure-pages@v5
+      - env:
+          TSUNAGU_SITE_URL: ${{ steps.pages.outputs.base_url }}
+        run: |
           cargo xtask dist site
           mkdir site
           tar -xzf dist/release/tsunagu-site-*.tar.gz -C site --strip-components 1

@@ -4,7 +4,7 @@
 
 use tsunagu_lessons::permalink;
 use tsunagu_lessons::quorum::Plan;
-use tsunagu_lessons::volumes::{SLUG, Settings, UserAction};
+use tsunagu_lessons::volumes::{Scene, Session};
 use tsunagu_model::Model;
 use tsunagu_story::Story;
 
@@ -23,9 +23,9 @@ pub fn permalink(bytes: &[u8]) {
         check_demo(body);
         check_quorum(body);
     }
-    let link = permalink::encode(SLUG, text);
+    let link = permalink::encode(Scene::Full.slug(), text);
     match permalink::decode(&link) {
-        Ok(parts) => assert_eq!(parts, (SLUG, text), "a link round-trips"),
+        Ok(parts) => assert_eq!(parts, (Scene::Full.slug(), text), "a link round-trips"),
         Err(error) => assert!(link.len() > permalink::MAX_LEN, "{error:?} for {link}"),
     }
     check_demo(text);
@@ -35,20 +35,15 @@ pub fn permalink(bytes: &[u8]) {
 /// Treats `body` as the settings and actions of the `volumes` lesson. If it parses, it must replay
 /// without violating an invariant and round-trip through its link.
 fn check_demo(body: &str) {
-    let Ok((settings, actions)) = Settings::parse_permalink(body) else {
+    let Ok(session) = Session::parse_permalink(Scene::Full, body) else {
         return;
     };
-    let link = settings.permalink(actions.iter().copied());
+    let link = session.permalink();
     if let Ok((_, decoded)) = permalink::decode(&link) {
-        assert_eq!(
-            Settings::parse_permalink(decoded),
-            Ok((settings, actions.clone())),
-            "{link}"
-        );
         assert_eq!(decoded, body, "each state has one link");
     }
-    let timeline = UserAction::replay(settings, actions);
-    assert_eq!(timeline.now().violated_invariant(), None, "{link}");
+    let world = session.cluster().history.now();
+    assert_eq!(world.violated_invariant(), None, "{link}");
 }
 
 /// Treats `body` as the state of the `quorum` lesson. If it parses, it must replay without

@@ -2,7 +2,8 @@
 // state, and the roles that screen readers rely on.
 import assert from 'node:assert/strict';
 import { assertAccessible } from './accessibility.mjs';
-import { choose, demo, host, lesson, sample, test } from './harness.mjs';
+import { lessons } from './figures.mjs';
+import { choose, demo, host, lesson, ready, sample, site, test } from './harness.mjs';
 import { runActions } from './actions.mjs';
 
 const colorModes = {
@@ -11,8 +12,8 @@ const colorModes = {
   'forced colors': { forcedColors: 'active' },
 };
 const targets = {
-  page: '/page/?lang=ja',
-  'page in English': '/page/?lang=en',
+  page: '/page/ja/volumes/',
+  'page in English': '/page/en/volumes/',
   element: host('axe.html', `<main><h1>host</h1>${demo()}</main>`),
 };
 // The actions that lead to each state from the previous one.
@@ -48,14 +49,15 @@ for (const [lang, colorScheme] of [
   ['en', 'dark'],
 ]) {
   test(
-    `every lesson, ${lang}, ${colorScheme}`,
-    { url: `/page/?lang=${lang}`, reducedMotion: 'reduce', colorScheme },
+    `every page, ${lang}, ${colorScheme}`,
+    { reducedMotion: 'reduce', colorScheme },
     async ({ page }) => {
-      for (const card of await page.locator('.lessons a').all()) {
-        await card.click();
-        await card.and(page.locator('[aria-current]')).waitFor();
-        for (const figure of await page.locator('[data-lesson]').all())
+      for (const path of ['', 'rules/', ...Object.keys(lessons).map(slug => `${slug}/`)]) {
+        await page.goto(`${site().url}/page/${lang}/${path}`);
+        for (const figure of await page.locator('.figure').all()) {
+          await ready(page);
           await figure.locator('.suggested').first().click();
+        }
         await assertAccessible(page, page.url());
       }
     },
@@ -64,7 +66,7 @@ for (const [lang, colorScheme] of [
 
 test(
   'node-failure, in every color mode',
-  { url: '/page/?lang=ja&theme=auto#node-failure', reducedMotion: 'reduce' },
+  { url: '/page/ja/node-failure/', reducedMotion: 'reduce' },
   async ({ page }) => {
     const figure = page.locator('[data-lesson="node-failure"]');
     for (const media of [

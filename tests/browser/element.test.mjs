@@ -27,15 +27,16 @@ test(
   },
   async ({ page }) => {
     const demo = lesson(page);
-    await demo.clickAction('reset');
-    await page.evaluate(() => window.events.splice(1));
-    await demo.clickOnNode('node-a', 'attach');
-    await demo.clickOnNode('node-b', 'attach');
-    assert.deepEqual(await page.evaluate(() => window.events), [
-      ['ready', 'tsunagu-demo', { lesson: 'volumes' }],
-      ['step', 'tsunagu-demo', { lesson: 'volumes', step: 1, outcome: 'ok' }],
-      ['step', 'tsunagu-demo', { lesson: 'volumes', step: 2, outcome: 'attached-elsewhere' }],
-    ]);
+    const expected = [['ready', 'tsunagu-demo', { lesson: 'volumes' }]];
+    for (const [node, step, outcome] of [
+      ['node-a', 1, 'ok'],
+      ['node-b', 2, 'attached-elsewhere'],
+    ]) {
+      await demo.clickOnNode(node, 'attach');
+      const state = await demo.find('[data-permalink]').getAttribute('data-permalink');
+      expected.push(['step', 'tsunagu-demo', { lesson: 'volumes', step, outcome, state }]);
+    }
+    assert.deepEqual(await page.evaluate(() => window.events), expected);
   },
 );
 
@@ -50,7 +51,6 @@ test(
       }),
     );
     const demo = lesson(page);
-    await demo.clickAction('reset');
     await demo.clickOnNode('node-a', 'attach');
     await demo.clickOnNode('node-a', 'mount');
     await setAttribute(page, 'controls', 'chapter');
@@ -92,7 +92,7 @@ test(
   oneElement,
   async ({ page }) => {
     const volumes = lesson(page);
-    await volumes.clickOnNode('node-b', 'attach');
+    for (const node of ['node-a', 'node-b']) await volumes.clickOnNode(node, 'attach');
     const link = await volumes.find('[data-permalink]').getAttribute('data-permalink');
     await volumes.clickAction('reset');
     await page.evaluate(link => (location.hash = link), link);
@@ -130,7 +130,6 @@ test(
   twoElements,
   async ({ page }) => {
     const [a, b] = [lesson(page, '#a'), lesson(page, '#b')];
-    await a.clickAction('reset');
     const other = await b.snapshot();
     await a.clickOnNode('node-a', 'attach');
     await page.evaluate(() => document.body.append(document.querySelector('#a')));

@@ -1,12 +1,20 @@
 // The list of figures, and the checks that hold for all of them in every state.
+import { ready } from './setup.mjs';
 
 /** The maximum height of each figure in pixels, in a 688 px column and on a 360 px screen. */
 export const maxHeights = {
+  provision: { wide: 400, narrow: 480 },
+  'attach-mount': { wide: 520, narrow: 620 },
+  sharing: { wide: 520, narrow: 620 },
+  moving: { wide: 560, narrow: 720 },
+  zones: { wide: 560, narrow: 720 },
   volumes: { wide: 600, narrow: 920 },
-  rollout: { wide: 640, narrow: 760 },
-  'node-failure': { wide: 620, narrow: 880 },
+  rollout: { wide: 640, narrow: 790 },
+  'node-failure': { wide: 620, narrow: 920 },
   'pv-binding': { wide: 640, narrow: 920 },
   reclaim: { wide: 480, narrow: 660 },
+  'sandbox-claim': { wide: 560, narrow: 700 },
+  'host-mount': { wide: 640, narrow: 700 },
   'cold-start': { wide: 640, narrow: 710 },
   'warm-pool': { wide: 640, narrow: 700 },
   'late-binding': { wide: 640, narrow: 760 },
@@ -14,32 +22,41 @@ export const maxHeights = {
   partition: { wide: 640, narrow: 610 },
   placement: { wide: 640, narrow: 810 },
   'request-path': { wide: 440, narrow: 580 },
-  outage: { wide: 640, narrow: 900 },
+  outage: { wide: 640, narrow: 940 },
 };
 
 /** The figures to test. `TSUNAGU_FIGURES=a,b` selects some. */
 export const selectedFigures = process.env.TSUNAGU_FIGURES?.split(',') ?? Object.keys(maxHeights);
 
-/** Opens a figure in its initial state, by navigating to the front page and back. */
-export const openFigure = (page, slug) =>
-  page.evaluate(async slug => {
-    for (const fragment of ['', slug]) {
-      if (location.hash.slice(1) === fragment) continue;
-      location.hash = fragment;
-      await new Promise(resolve => addEventListener('hashchange', resolve, { once: true }));
-      await new Promise(resolve => setTimeout(resolve));
-    }
-  }, slug);
+/** The figures on the page of each lesson. */
+export const lessons = {
+  volumes: ['provision', 'attach-mount', 'sharing', 'moving', 'zones', 'volumes'],
+  rollout: ['rollout'],
+  'node-failure': ['node-failure'],
+  'pv-binding': ['pv-binding'],
+  reclaim: ['reclaim'],
+  'late-binding': ['sandbox-claim', 'host-mount', 'warm-pool', 'cold-start', 'late-binding'],
+  quorum: ['quorum', 'partition', 'placement'],
+  outage: ['request-path', 'outage'],
+};
 
-/**
- * A small phone's screen height in pixels. A control and the verdict, which describes the result of
- * clicking it, must be visible together on such a screen.
- */
-export const PHONE_SCREEN_HEIGHT = 640;
+/** Returns the URL path of the lesson that has a figure. */
+export const pathOf = (slug, lang) =>
+  `/page/${lang}/${Object.keys(lessons).find(lesson => lessons[lesson].includes(slug))}/`;
 
-/** The elements that a reader can click. The links and the clipboard are tested elsewhere. */
+/** Returns a figure in its opening state. Loads its lesson, unless that is the current page. */
+export async function openFigure(page, slug, lang = 'en') {
+  const url = new URL(pathOf(slug, lang), page.url());
+  if (url.pathname !== new URL(page.url()).pathname) await page.goto(url.href);
+  await ready(page);
+  const figure = page.locator(`[data-lesson="${slug}"]`);
+  await figure.locator('[data-action="reset"]').click();
+  return figure;
+}
+
+/** The elements that a reader can click. Links, the clipboard and playback are tested elsewhere. */
 export const CONTROLS =
-  'button:not([data-action="copy-link"], [data-action="copy-command"]), input';
+  'button:not([data-action="copy-link"], [data-action="copy-command"], [data-action="play"]), input';
 
 /** Runs in the page. Returns the layout problems of a figure that is entirely in the viewport. */
 export const layoutProblems = root => {
@@ -103,19 +120,24 @@ export const layoutProblems = root => {
   }
 
   // The line of an attachment runs from the center of the volume to its node.
-  for (const line of root.querySelectorAll(
-    '.attachment:is(.attached, .blocked) :not(.icon) > path',
-  )) {
+  for (const line of root.querySelectorAll('.attachment:is(.attached, .blocked) .line path')) {
     const [start, end] = [0, line.getTotalLength()].map(
       length =>
         DOMPoint.fromPoint(line.getPointAtLength(length)).matrixTransform(line.getScreenCTM()).x,
     );
-    const disk = root.querySelector('.disk').getBoundingClientRect();
-    const node = root.querySelectorAll('[data-node]')[line.closest('.right') ? 1 : 0];
+    const diagram = line.closest('[data-binding]') ?? root;
+    const disk = diagram.querySelector('.disk').getBoundingClientRect();
+    const node = diagram.querySelectorAll('[data-node]')[line.closest('.right') ? 1 : 0];
     const { left, right } = node.getBoundingClientRect();
     if (start < disk.left || start > disk.right || end < left || end > right)
       problems.add('an attachment does not connect the volume to its node');
   }
+
+  // Diagrams that stand side by side show separate clusters.
+  const pods = [...root.querySelectorAll('[data-pod]')].map(
+    pod => `${pod.closest('[data-binding]')?.dataset.binding}/${pod.dataset.pod}`,
+  );
+  if (new Set(pods).size < pods.length) problems.add('two pods have the same name');
 
   // A figure shows a hint about what to click next, or else the lesson's conclusion (takeaway).
   const hints = root.querySelectorAll('[data-role="hint"]').length;

@@ -4,14 +4,7 @@
 // TSUNAGU_FIGURES=a,b selects the figures to test, and TSUNAGU_SEED changes the random clicks.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import {
-  CONTROLS,
-  PHONE_SCREEN_HEIGHT,
-  layoutProblems,
-  maxHeights,
-  openFigure,
-  selectedFigures,
-} from './figures.mjs';
+import { CONTROLS, layoutProblems, maxHeights, openFigure, selectedFigures } from './figures.mjs';
 import { binaryPath, isFullRun, sample, test } from './harness.mjs';
 
 /** The number of random clicks for each combination of figure, language and screen width. */
@@ -24,15 +17,11 @@ const screens = { wide: 720, narrow: 360 };
 /**
  * Runs in the page. Defines `window.inspect`, which checks the layout of the figure, saves a DOM
  * snapshot in `window.states` and picks the next click.
- *
- * If `screenHeight` is set, the last clicked control and the verdict (the text that describes the
- * result of the click) must fit on a screen of that height together.
  */
-const defineInspect = ({ slug, controls, maxHeight, screenHeight, seed }) => {
+const defineInspect = ({ slug, controls, maxHeight, seed }) => {
   // The Park-Miller generator, because Math.random() cannot be seeded.
   const random = () => (seed = (seed * 48271) % 2147483647) / 2147483647;
   window.states = new Map();
-  let clicked;
   window.inspect = mode => {
     const root = document.querySelector(`[data-lesson="${slug}"]`);
     const { top, height } = root.getBoundingClientRect();
@@ -40,18 +29,11 @@ const defineInspect = ({ slug, controls, maxHeight, screenHeight, seed }) => {
 
     const problems = window.layoutProblems(root);
     if (height > maxHeight) problems.push(`${height} px high`);
-    if (screenHeight && clicked?.isConnected && !clicked.closest('.toolbar')) {
-      const [a, b] = [clicked, root.querySelector('[data-role="verdict"]')].map(element =>
-        element.getBoundingClientRect(),
-      );
-      const span = Math.max(a.bottom, b.bottom) - Math.min(a.top, b.top);
-      if (span > screenHeight) problems.push(`the control and the verdict span ${span} px`);
-    }
     const { permalink } = root.querySelector('[data-permalink]').dataset;
     window.states.set(permalink, [...(window.states.get(permalink) ?? []), root.cloneNode(true)]);
 
     const candidates = root.querySelectorAll(mode === 'hint' ? '.suggested' : controls);
-    clicked = candidates[Math.floor(random() * candidates.length)];
+    const clicked = candidates[Math.floor(random() * candidates.length)];
     if (!clicked) return { problems, permalink };
     const box = clicked.getBoundingClientRect();
     const x = box.left + box.width * (clicked.type === 'range' ? random() : 0.5);
@@ -102,7 +84,7 @@ function click(devTools, [x, y]) {
   return Promise.all([send('mousePressed'), send('mouseReleased')]);
 }
 
-/** Clicks through one figure. `settings` are those of `defineInspect`. */
+/** Clicks through one figure. `settings` are its `lang` and those of `defineInspect`. */
 async function exercise(page, devTools, settings) {
   /** Checks the figure, then clicks. Returns false if there is nothing to click. */
   const step = async mode => {
@@ -117,11 +99,14 @@ async function exercise(page, devTools, settings) {
     return hints;
   };
 
+  await openFigure(page, settings.slug, settings.lang);
+  // Painting has no effect on layout or hit testing, so skip it.
+  await page.addStyleTag({ content: 'body { opacity: 0 }' });
+  await page.evaluate(`window.layoutProblems = ${layoutProblems}`);
   await page.evaluate(defineInspect, settings);
-  await openFigure(page, settings.slug);
   assert.ok((await followHints()) >= 2, 'the figure has at least two hints');
   // Start again, to check that the hints can still be followed after a few random clicks.
-  await openFigure(page, settings.slug);
+  await openFigure(page, settings.slug, settings.lang);
   for (let count = 1; count <= RANDOM_CLICKS; count++) {
     await step('random');
     if (count === 5) await followHints();
@@ -139,14 +124,11 @@ for (const { lang, screen, width } of sample(combinations, 3)) {
   test(
     `${lang}, ${width} px: figures work without console errors`,
     {
-      url: `/page/?lang=${lang}`,
+      url: `/page/${lang}/volumes/`,
       viewport: { width, height: 1000 },
       reducedMotion: 'reduce',
     },
     async ({ page, context, t }) => {
-      // Painting has no effect on layout or hit testing, so skip it.
-      await page.addStyleTag({ content: 'body { opacity: 0 }' });
-      await page.evaluate(`window.layoutProblems = ${layoutProblems}`);
       const devTools = await context.newCDPSession(page);
       for (const slug of selectedFigures) {
         await t.test(
@@ -154,9 +136,9 @@ for (const { lang, screen, width } of sample(combinations, 3)) {
           () =>
             exercise(page, devTools, {
               slug,
+              lang,
               controls: CONTROLS,
               maxHeight: maxHeights[slug][screen],
-              screenHeight: screen === 'narrow' && PHONE_SCREEN_HEIGHT,
               seed: ++seed,
             }),
         );

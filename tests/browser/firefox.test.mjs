@@ -4,7 +4,7 @@ import { after, test as nodeTest } from 'node:test';
 import puppeteer from 'puppeteer-core';
 import { ACTION_TIMEOUT_MS, TEST_TIMEOUT_MS, mounts, renderWithoutYielding } from './setup.mjs';
 import { cases, diagnoseWithCli, example, trySend, readDiagnosis } from './diagnosis.mjs';
-import { maxHeights } from './figures.mjs';
+import { maxHeights, pathOf } from './figures.mjs';
 import { serve } from './server.mjs';
 
 const browser = await puppeteer.launch({
@@ -69,10 +69,10 @@ test(
   },
 );
 
-test('every figure responds to a click and fits on one screen', '/page/?lang=en', async page => {
+test('every figure responds to a click and fits on one screen', '/page/en/', async page => {
   for (const [slug, { wide }] of Object.entries(maxHeights)) {
-    await page.evaluate(slug => (location.hash = slug), slug);
-    const figure = await page.waitForSelector(`.article [data-lesson="${slug}"]`);
+    await page.goto(site.url + pathOf(slug, 'en'));
+    const figure = await page.waitForSelector(`[data-ready] [data-lesson="${slug}"]`);
     const text = () => figure.evaluate(element => element.textContent);
     const before = await text();
     await (await figure.$('.suggested')).click();
@@ -83,6 +83,7 @@ test('every figure responds to a click and fits on one screen', '/page/?lang=en'
 });
 
 test('<tsunagu-demo> responds to a click', '/one.html', async page => {
-  await page.click('tsunagu-demo >>> [data-node="node-b"] [data-action="attach"]');
+  for (const node of ['node-a', 'node-b'])
+    await page.click(`tsunagu-demo >>> [data-node="${node}"] [data-action="attach"]`);
   assert.ok(await page.$('tsunagu-demo >>> [data-outcome="attached-elsewhere"]'));
 });

@@ -99,10 +99,11 @@ export const choose = (scope, control, value) =>
   scope.locator(`[data-control="${control}"] label:has([data-value="${value}"])`).click();
 
 /**
- * Returns a page object for the `volumes` lesson in `scope`, a selector ('' for the whole page).
+ * Returns a page object for a figure of the `volumes` lesson in `scope`, a selector ('' for the
+ * whole page).
  */
-export function lesson(page, scope = '') {
-  const root = page.locator(`${scope} [data-lesson="volumes"]`);
+export function lesson(page, scope = '', slug = 'volumes') {
+  const root = page.locator(`${scope} [data-lesson="${slug}"]`);
   const find = selector => root.locator(selector);
   const state = () =>
     root.evaluate(root => {

@@ -88,7 +88,6 @@ for (const [name, url] of Object.entries(hosts)) {
         );
 
         const demo = lesson(page, 'tsunagu-demo');
-        await demo.clickAction('reset');
         await demo.clickOnNode('node-a', 'attach');
         await demo.clickOnNode('node-b', 'attach');
         assert.equal(await demo.outcome(), 'attached-elsewhere');
@@ -150,7 +149,6 @@ test(
     await page.goBack();
     await demo.root.waitFor();
     await ready(page);
-    await demo.clickAction('reset');
     await demo.clickOnNode('node-a', 'attach');
     assert.equal(await demo.attached('node-a'), true);
   },
@@ -163,7 +161,7 @@ test('works in the VitePress dev server', { allowedErrors: /\b404\b/ }, async ({
   await server.listen();
   await page.goto(`${server.resolvedUrls.local[0]}parts/volumes`);
   await ready(page);
-  await lesson(page).clickOnNode('node-b', 'attach');
+  for (const node of ['node-a', 'node-b']) await lesson(page).clickOnNode(node, 'attach');
   assert.equal(await lesson(page).outcome(), 'attached-elsewhere');
 });
 
@@ -229,9 +227,9 @@ for (const [lang, theme] of [
 }
 
 // Only a full run has optimized modules.
-nodeTest('a figure downloads at most 350 kB with Brotli', { skip: !isFullRun }, () => {
-  const BUDGET = 350_000;
+nodeTest('the figures keep their download budgets', { skip: !isFullRun }, () => {
   for (const bundle of new Set(bundleOf.values())) {
+    const budget = bundle === bundleOf.get('volumes') ? 200_000 : 350_000;
     const files = [
       'tsunagu.js',
       'early-clicks.js',
@@ -246,8 +244,8 @@ nodeTest('a figure downloads at most 350 kB with Brotli', { skip: !isFullRun }, 
         .reduce((sum, size) => sum + size);
     };
     // The best compression takes seconds, so it is tried only if a faster level is not enough.
-    if (totalAt(9) <= BUDGET) continue;
+    if (totalAt(9) <= budget) continue;
     const total = totalAt(constants.BROTLI_MAX_QUALITY);
-    assert.ok(total <= BUDGET, `${bundle}: ${total} bytes`);
+    assert.ok(total <= budget, `${bundle}: ${total} bytes`);
   }
 });

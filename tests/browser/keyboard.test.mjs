@@ -20,12 +20,12 @@ async function tabTo(control, maxPresses = 60) {
 
 test(
   'volumes: choosing, attaching, a rejection and undo',
-  { url: '/page/?lang=ja&theme=light' },
+  { url: '/page/ja/volumes/' },
   async ({ page }) => {
     const demo = lesson(page);
     const modes = demo.find('[data-control="mode"] input');
     const attachButton = node => demo.find(`[data-node="${node}"] [data-action="attach"]`);
-    await demo.clickAction('reset');
+    await demo.find('[data-action="force-detach"]').focus();
     await tabTo(modes);
     await press(page, 'ArrowRight');
     assert.notEqual(await demo.chosen('mode'), 'ReadWriteOnce', 'arrow keys change the selection');
@@ -33,6 +33,7 @@ test(
     assert.equal(await demo.chosen('mode'), 'ReadWriteOnce');
     assert.ok(await hasFocus(modes), 'the radio group keeps the focus');
 
+    await demo.find('[data-action="undo"]').focus();
     await tabTo(attachButton('node-a'));
     await press(page, 'Enter');
     assert.deepEqual((await demo.state()).attached, ['node-a']);
@@ -55,16 +56,16 @@ test(
 
 test(
   'node-failure: the guess, the slider, a fix and a setting',
-  { url: '/page/?lang=en#node-failure' },
+  { url: '/page/en/node-failure/' },
   async ({ page }) => {
     const figure = figureNamed(page, 'node-failure');
     await figure.locator('[data-action="guess"]').first().focus();
     await press(page, 'Space');
     assert.equal(await outcome(figure), 'termination-unconfirmed');
 
-    await press(page, 'Tab');
-    await press(page, 'ArrowLeft');
     const slider = figure.locator('[data-action="fix-time"]');
+    await tabTo(slider, 4);
+    await press(page, 'ArrowLeft');
     assert.equal(await slider.getAttribute('aria-valuetext'), 'act after 9 min');
 
     await tabTo(figure.locator('[data-value="out-of-service"]'), 10);
@@ -78,7 +79,7 @@ test(
 
 test(
   'pv-binding: choosing a size and inspecting a PV',
-  { url: '/page/#pv-binding', locale: 'en' },
+  { url: '/page/en/pv-binding/', locale: 'en' },
   async ({ page }) => {
     const figure = figureNamed(page, 'pv-binding');
     await figure.locator('[data-control="size"] :checked').focus();
@@ -91,33 +92,36 @@ test(
   },
 );
 
-test('reclaim: deleting the PVC keeps the focus', { url: '/page/#reclaim' }, async ({ page }) => {
-  const figure = figureNamed(page, 'reclaim');
-  const claimButton = figure.locator('[data-action="claim"]');
-  await claimButton.focus();
-  await press(page, 'Enter');
-  assert.equal(await outcome(figure), 'claim-in-use');
-  assert.ok(await hasFocus(claimButton));
-});
-
 test(
-  'reclaim: clearing the claimRef moves the focus to the PVC',
-  { url: '/page/#reclaim' },
+  'reclaim: deleting the PVC keeps the focus',
+  { url: '/page/en/reclaim/' },
   async ({ page }) => {
     const figure = figureNamed(page, 'reclaim');
-    await figure.locator('input[data-value="Retain"]').press('Space');
-    for (const action of ['claim', 'pod', 'clear-claim-ref']) {
+    const claimButton = figure.locator('[data-action="claim"]');
+    await claimButton.focus();
+    await press(page, 'Enter');
+    assert.equal(await outcome(figure), 'claim-in-use');
+    assert.ok(await hasFocus(claimButton));
+  },
+);
+
+test(
+  'reclaim: reserving the Released PV keeps the focus',
+  { url: '/page/en/reclaim/' },
+  async ({ page }) => {
+    const figure = figureNamed(page, 'reclaim');
+    for (const action of ['policy', 'claim', 'pod', 'reserve']) {
       await figure.locator(`[data-action="${action}"]`).focus();
       await press(page, 'Enter');
     }
-    assert.equal(await figure.locator('[data-action="clear-claim-ref"]').count(), 0);
-    assert.ok(await hasFocus(figure.locator('[data-action="claim"]')));
+    assert.equal(await figure.locator('[data-phase="Available"]').count(), 1);
+    assert.ok(await hasFocus(figure.locator('[data-action="reserve"]')));
   },
 );
 
 test(
   'late-binding: a switch toggles and keeps the focus',
-  { url: '/page/#late-binding' },
+  { url: '/page/en/late-binding/' },
   async ({ page }) => {
     const figure = figureNamed(page, 'late-binding');
     await figure.locator('.suggested').focus();
@@ -131,10 +135,10 @@ test(
 
 test(
   'quorum: failing a site, moving the leader and moving a member',
-  { url: '/page/?lang=en#quorum', reducedMotion: 'reduce' },
+  { url: '/page/en/quorum/', reducedMotion: 'reduce' },
   async ({ page }) => {
     const quorum = figureNamed(page, 'quorum');
-    await tabTo(quorum.locator('[data-value="two-sites"]'));
+    await quorum.locator('[data-value="two-sites"]').focus();
     await press(page, 'ArrowRight');
     await quorum.locator('[data-domain="site-c"]').waitFor();
     const site = quorum.locator('[data-domain="site-a"]');
@@ -157,7 +161,7 @@ test(
 
 test(
   'outage: failing a site, changing the example, undo and reset',
-  { url: '/page/?lang=ja#outage' },
+  { url: '/page/ja/outage/' },
   async ({ page }) => {
     const figure = figureNamed(page, 'outage');
     const site = figure.locator('[data-domain="site-a"]');

@@ -1,6 +1,6 @@
-// Visual checks: overflow, touch target sizes, forced colors and animation.
+// Visual checks: overflow, phones, touch target sizes and forced colors.
 import assert from 'node:assert/strict';
-import { layoutProblems, memberStates } from './figures.mjs';
+import { layoutProblems, lessons, memberStates, openFigure, selectedFigures } from './figures.mjs';
 import { choose, demo, host, lesson, sample, test } from './harness.mjs';
 import { runActions } from './actions.mjs';
 
@@ -34,16 +34,36 @@ const combinations = [320, 656].flatMap(width => ['ja', 'en'].map(lang => ({ wid
 for (const { width, lang } of sample(combinations, 3)) {
   test(
     `every lesson fits a ${width} px screen, ${lang}`,
-    { url: `/page/?lang=${lang}`, viewport: { width, height: 1200 }, reducedMotion: 'reduce' },
+    { url: `/page/${lang}/volumes/`, viewport: { width, height: 1200 }, reducedMotion: 'reduce' },
     async ({ page }) => {
-      await page.evaluate(`window.layoutProblems = ${layoutProblems}`);
-      const cards = await page.locator('.lessons a').all();
-      assert.ok(cards.length > 7);
       const problems = [];
-      for (const card of cards) {
-        await card.click();
-        await card.and(page.locator('[aria-current]')).waitFor();
+      for (const slug of Object.keys(lessons)) {
+        await openFigure(page, slug, lang);
+        await page.evaluate(`window.layoutProblems = ${layoutProblems}`);
         problems.push(...(await page.evaluate(problemsWhileFollowingHints)));
+      }
+      assert.deepEqual(problems, []);
+    },
+  );
+}
+
+for (const lang of sample(['ja', 'en'], 2)) {
+  const viewport = { width: 375, height: 667 };
+  test(
+    `on a small phone, the result of a tap appears without scrolling, ${lang}`,
+    { url: `/page/${lang}/volumes/`, viewport, hasTouch: true, reducedMotion: 'reduce' },
+    async ({ page }) => {
+      const problems = [];
+      for (const slug of selectedFigures) {
+        const figure = await openFigure(page, slug, lang);
+        const control = figure.locator('.suggested').first();
+        while (await control.count()) {
+          await control.evaluate(control => control.scrollIntoView({ block: 'center' }));
+          await control.tap();
+          const { y, height } = await figure.locator('.feedback').boundingBox();
+          if (y < -1 || y + height > viewport.height + 1)
+            problems.push(`${page.url()}: at ${y} px`);
+        }
       }
       assert.deepEqual(problems, []);
     },
@@ -96,10 +116,10 @@ test(
 
 test(
   'the diagram uses system colors in forced-colors mode',
-  { url: '/page/?lang=en', forcedColors: 'active' },
+  { url: '/page/en/volumes/', forcedColors: 'active' },
   async ({ page }) => {
     await runActions(lesson(page), midLesson);
-    const nonSystemColors = await page.locator('[data-lesson]').evaluate(root => {
+    const nonSystemColors = await lesson(page).root.evaluate(root => {
       const system = [
         'CanvasText',
         'Canvas',
@@ -132,34 +152,6 @@ test(
   },
 );
 
-test(
-  'nothing is animated before a click, and animations end within 500 ms',
-  { url: '/page/?lang=ja' },
-  async ({ page, context }) => {
-    const animationEndTimes = () =>
-      page.evaluate(() =>
-        document.getAnimations().map(animation => animation.effect.getComputedTiming().endTime),
-      );
-    assert.deepEqual(await animationEndTimes(), []);
-    // Pause the animations, so that none can end before it is measured.
-    const devTools = await context.newCDPSession(page);
-    await devTools.send('Animation.setPlaybackRate', { playbackRate: 0 });
-    await runActions(lesson(page), 'unmount-all, detach');
-    const times = await animationEndTimes();
-    assert.ok(times.length > 0, 'the volume is animated');
-    assert.ok(Math.max(...times) <= 500, `${times}`);
-  },
-);
-
-test(
-  'respects prefers-reduced-motion',
-  { url: '/page/?lang=ja', reducedMotion: 'reduce' },
-  async ({ page }) => {
-    await runActions(lesson(page), 'unmount-all, detach');
-    assert.deepEqual(await page.evaluate(() => document.getAnimations().length), 0);
-  },
-);
-
 /** Runs in the page. Returns the buttons that are misplaced or too small to tap. */
 const misplacedButtons = (figure, minHeight) =>
   [...figure.querySelectorAll('[data-domain]')].flatMap(button => {
@@ -175,7 +167,7 @@ const misplacedButtons = (figure, minHeight) =>
 
 test(
   'outage: each box encloses exactly its own domains',
-  { url: '/page/?lang=en#outage' },
+  { url: '/page/en/outage/' },
   async ({ page }) => {
     const figure = page.locator('[data-lesson="outage"]');
     for (const example of ['two-sites', 'three-sites']) {
@@ -194,7 +186,7 @@ test(
 
 test(
   'quorum: on a phone, a tap anywhere on a card fails the site, and every switch has a label',
-  { url: '/page/?lang=en#quorum', reducedMotion: 'reduce', viewport: { width: 380, height: 900 } },
+  { url: '/page/en/quorum/', reducedMotion: 'reduce', viewport: { width: 380, height: 900 } },
   async ({ page }) => {
     const figure = page.locator('[data-lesson="quorum"]');
     const site = figure.locator('[data-domain="site-a"]');

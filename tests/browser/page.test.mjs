@@ -1,6 +1,8 @@
-// The standalone page: prerendered HTML, languages, themes and URLs.
+// The pages of the lessons: prerendered HTML, languages, themes, URLs and the panel of a figure.
+// They are served under a subpath, as a project is on GitHub Pages.
 import assert from 'node:assert/strict';
 import { assertFitsViewport } from './accessibility.mjs';
+import { lessons } from './figures.mjs';
 import {
   delayRequests,
   lesson,
@@ -11,152 +13,163 @@ import {
   recordLayoutShifts,
 } from './harness.mjs';
 
-const japanesePage = { url: '/page/?lang=ja&theme=light' };
+const japanesePage = { url: '/page/ja/volumes/?theme=light' };
+const englishPage = { url: '/page/en/volumes/', reducedMotion: 'reduce' };
 const japanese = /[ぁ-ん]/;
+const sharing = page => lesson(page, '', 'sharing');
+const paths = ['', 'rules/', ...Object.keys(lessons).map(slug => `${slug}/`)];
+const attributes = (locator, name) =>
+  locator.evaluateAll((elements, name) => elements.map(element => element[name]), name);
 
-for (const [locale, width] of [
-  ['ja-JP', 1280],
-  ['en-GB', 360],
+for (const [locale, query, lang] of [
+  ['ja-JP', '', 'ja'],
+  ['fr', '', 'en'],
+  ['ja-JP', '?lang=en-US', 'en'],
 ]) {
   test(
-    `uses the browser language ${locale} and becomes interactive without a layout shift`,
-    { url: '/page/', locale, viewport: { width, height: 900 }, setup: recordLayoutShifts },
+    `the root${query} is in ${lang} for a browser in ${locale}`,
+    // The redirect may cancel the download of the root.
+    { locale, allowedErrors: /ERR_ABORTED/ },
     async ({ page }) => {
-      assert.equal(japanese.test(await lesson(page).verdict()), locale === 'ja-JP');
-      assert.deepEqual(await takeLayoutShifts(page), []);
-      await assertFitsViewport(page);
+      await page.goto(`${site().url}/page/${query}`, { waitUntil: 'commit' });
+      await page.locator(`html[lang="${lang}"] [data-ready]`).waitFor();
+      assert.equal(japanese.test(await sharing(page).verdict()), lang === 'ja');
+    },
+  );
+}
+
+for (const [lang, width] of [
+  ['ja', 1280],
+  ['en', 360],
+]) {
+  test(
+    `every lesson loads one module, and becomes interactive without a layout shift: ${lang}, ${width} px`,
+    { viewport: { width, height: 900 }, setup: recordLayoutShifts },
+    async ({ page }) => {
+      for (const path of paths.filter(path => path !== 'rules/')) {
+        await page.goto(`${site().url}/page/${lang}/${path}`);
+        await ready(page);
+        assert.deepEqual(await takeLayoutShifts(page), [], path);
+        await assertFitsViewport(page, path);
+        const requests = await page.evaluate(() =>
+          performance.getEntriesByType('resource').map(({ name }) => name.split('?')[0]),
+        );
+        const [script, ...others] = requests.sort();
+        assert.ok(script.startsWith(`${site().url}/page/site-`), script);
+        assert.deepEqual(others, [script.replace(/\.js$/, '_bg.wasm')]);
+      }
     },
   );
 }
 
 test(
-  'the front page is readable in both languages without JavaScript',
-  { ...japanesePage, javaScriptEnabled: false, allowedErrors: /csp/ },
+  'every lesson is readable without JavaScript, and every link of the site has a target',
+  { javaScriptEnabled: false },
   async ({ page }) => {
-    const verdicts = await page.locator('[data-role="verdict"]').allInnerTexts();
-    assert.deepEqual(
-      verdicts.map(text => japanese.test(text)),
-      [true, false],
-    );
-    assert.match(
-      await page.locator('noscript [lang="en"]:visible').innerText(),
-      /needs JavaScript/,
-    );
+    const links = new Set();
+    for (const lang of ['ja', 'en']) {
+      for (const path of paths) {
+        await page.goto(`${site().url}/page/${lang}/${path}`);
+        const own = await attributes(page.locator('[href]:not([rel="icon"])'), 'href');
+        const preview = await page.locator('[property="og:image"]').getAttribute('content');
+        for (const link of [...own, new URL(preview, page.url()).href]) links.add(link);
+        const figures = lessons[path.slice(0, -1)];
+        if (!figures) continue;
+        assert.deepEqual(await attributes(page.locator('.figure'), 'id'), figures);
+        for (const text of await page.locator('h1, .notice:visible, .feedback').allInnerTexts())
+          assert.equal(japanese.test(text), lang === 'ja', `${lang}/${path}: ${text}`);
+        assert.match(await page.locator('.notice:visible').innerText(), /JavaScript/);
+      }
+    }
+    const internal = [...links].filter(link => link.startsWith(site().url));
+    assert.ok(internal.length > 50);
+    for (const link of internal) {
+      const response = await fetch(link);
+      assert.ok(response.ok, link);
+      // A fragment is an ID, or a permalink of the form `<version>.<slug>.<body>`.
+      const [id, slug] = new URL(link).hash.slice(1).split('.');
+      if (id && !link.includes('why.html'))
+        assert.ok((await response.text()).includes(`id="${slug ?? id}"`), link);
+    }
   },
 );
 
-for (const url of ['/page/?lang=en#quorum', '/page/why.html?lang=en']) {
-  test(
-    `${url} shows a loading message until the wasm has loaded`,
-    {
-      url,
-      wait: false,
-      setup: ({ page }) =>
-        page.addInitScript(() => {
-          WebAssembly.instantiateStreaming = () => new Promise(() => {});
-        }),
-    },
-    async ({ page }) => {
-      assert.match(await page.locator('body').innerText(), /^Tsunagu\s+Loading…$/);
-    },
-  );
-}
-
-for (const [tag, lang] of [
-  ['en-US', 'en'],
-  ['fr', 'ja'],
-]) {
-  test(`?lang=${tag} shows only one language before the wasm has loaded`, {}, async ({ page }) => {
-    const release = await delayRequests(page, /tsunagu-site.*\.wasm$/);
-    await page.goto(`${site().url}/page/?lang=${tag}`, { waitUntil: 'commit' });
-    const verdicts = page.locator('[data-role="verdict"]');
-    await verdicts.nth(1).waitFor({ state: 'attached' });
-    assert.equal(await page.locator('html').getAttribute('lang'), lang);
-    assert.equal(await page.locator('[data-role="verdict"]:visible').count(), 1);
-    release();
-  });
-}
+test(
+  'the diagnosis page shows a loading message until the wasm has loaded',
+  {
+    url: '/page/why.html?lang=en',
+    wait: false,
+    setup: ({ page }) =>
+      page.addInitScript(() => {
+        WebAssembly.instantiateStreaming = () => new Promise(() => {});
+      }),
+  },
+  async ({ page }) => {
+    assert.match(await page.locator('body').innerText(), /^Tsunagu\s+Loading…$/);
+  },
+);
 
 test(
   'clicks before the wasm has loaded are marked and then replayed in order',
   {},
   async ({ page }) => {
-    const release = await delayRequests(page, /tsunagu-site.*\.wasm$/);
-    await page.goto(`${site().url}/page/?lang=en`, { waitUntil: 'domcontentloaded' });
-    const demo = lesson(page, '[lang="en"]:not(html)');
+    const release = await delayRequests(page, /\.wasm/);
+    await page.goto(site().url + englishPage.url, { waitUntil: 'domcontentloaded' });
+    const demo = lesson(page);
     await demo.choose('mode', 'ReadWriteMany');
     await demo.clickOnNode('node-b', 'attach');
     await demo.clickOnNode('node-b', 'mount');
     assert.equal(await demo.find('.queued').count(), 3);
     release();
-    await page.locator('[data-node="node-b"] [data-pod]').waitFor();
-    assert.deepEqual(await lesson(page).pods(), ['node-a/web-1', 'node-b/web-1']);
+    await demo.find('[data-pod]').waitFor();
+    assert.deepEqual(await demo.pods(), ['node-b/web-1']);
   },
 );
 
-test(
-  'every in-page link of every lesson works without a reload',
-  { url: '/page/?lang=en', reducedMotion: 'reduce' },
-  async ({ page }) => {
-    await page.evaluate(() => (window.sameDocument = true));
-    const hrefs = selector =>
-      page.locator(selector).evaluateAll(links => links.map(link => link.getAttribute('href')));
-    let permalinks = 0;
-    for (const lessonHref of await hrefs('.lessons a')) {
-      const open = async () => {
-        await page.evaluate(hash => (location.hash = hash), lessonHref);
-        await page.locator(`.lessons [href="${lessonHref}"][aria-current]`).waitFor();
-      };
-      await open();
-      for (const href of new Set(await hrefs('.article a[href^="#"]:not(.toolbar *)'))) {
-        await open();
-        const link = page.locator(`.article a[href="${href}"]`).first();
-        await link.evaluate(link => link.closest('details')?.setAttribute('open', ''));
-        await link.click();
-        // A link is either `#<name>` or a permalink of the form `#<version>.<slug>.<body>`.
-        const [name, slug] = href.slice(1).split('.');
-        if (!slug) {
-          await page.locator(`[data-lesson="${name}"]`).waitFor();
-          continue;
-        }
-        const restored = page.locator(`[data-permalink="${href.slice(1)}"]`);
-        await restored.waitFor();
-        const { y } = await restored.boundingBox();
-        assert.ok(y >= 0 && y < 100, `${href} scrolls to its figure`);
-        permalinks++;
-        if (permalinks > 1) continue;
-        // Checked for the first permalink only: after the figure has changed, clicking the link
-        // again restores its state, even though the URL stays the same.
-        await page.locator(`[data-lesson="${slug}"] .suggested`).first().click();
-        await restored.waitFor({ state: 'detached' });
-        await link.click();
-        await restored.waitFor();
-      }
-    }
-    assert.ok(permalinks > 0);
-    assert.equal(await page.evaluate(() => window.sameDocument), true);
-  },
-);
-
-test(
-  'switching the language keeps the lesson state and is remembered',
-  { url: '/page/?lang=ja' },
-  async ({ page }) => {
-    const demo = lesson(page);
-    await demo.clickOnNode('node-b', 'attach');
-    await page.locator('[data-control="lang"]').click();
-    await page.waitForFunction(() => document.documentElement.lang === 'en');
-    assert.doesNotMatch(await demo.verdict(), japanese);
-    assert.equal(await demo.outcome(), 'attached-elsewhere');
-    await page.reload();
+test('a link in an article shows a state of its figure', englishPage, async ({ page }) => {
+  let count = 0;
+  for (const slug of Object.keys(lessons)) {
+    await page.goto(`${site().url}/page/en/${slug}/`);
     await ready(page);
-    assert.doesNotMatch(await demo.verdict(), japanese);
+    for (const link of await page.locator('.article a[href^="#v1."]').all()) {
+      const code = (await link.getAttribute('href')).slice(1);
+      await link.click();
+      const figure = page.locator(`.figure:focus:has([data-permalink="${code}"])`);
+      const { y } = await figure.boundingBox();
+      assert.ok(y >= 0 && y < 100, `${code} scrolls to its figure`);
+      if (count++ > 0) continue;
+      // Checked for the first link only: after the figure has changed, the link restores it again.
+      await figure.locator('.suggested').first().click();
+      await figure.waitFor({ state: 'detached' });
+      await link.click();
+      await figure.waitFor();
+    }
+  }
+  assert.ok(count > 0);
+});
+
+test(
+  'a reload and the other language keep the state of every figure, and the language is remembered',
+  japanesePage,
+  async ({ page }) => {
+    await sharing(page).clickOnNode('node-b', 'start-pod');
+    await lesson(page).clickOnNode('node-b', 'attach');
+    for (const navigate of [() => page.reload(), () => page.click('[data-control="lang"]')]) {
+      await Promise.all([page.waitForEvent('load'), navigate()]);
+      await ready(page);
+      assert.equal(await sharing(page).outcome(), 'attached-elsewhere');
+      assert.deepEqual((await lesson(page).state()).attached, ['node-b']);
+    }
+    assert.doesNotMatch(await lesson(page).verdict(), japanese);
+    await page.goto(`${site().url}/page/`);
+    await ready(page);
+    assert.doesNotMatch(await sharing(page).verdict(), japanese);
   },
 );
 
 test(
   'the theme follows the system until one is chosen, and the choice is remembered',
-  { url: '/page/', colorScheme: 'dark' },
+  { ...englishPage, colorScheme: 'dark' },
   async ({ page }) => {
     // The sum of the RGB channels is 384 for medium gray.
     const isLight = () =>
@@ -169,7 +182,6 @@ test(
       );
     assert.equal(await isLight(), false);
     await page.locator('[data-control="theme"]').click();
-    await page.locator('[data-control="theme"][data-value="light"]').waitFor();
     assert.equal(await isLight(), true);
     await page.reload();
     await ready(page);
@@ -192,7 +204,7 @@ test(
   },
   async ({ page }) => {
     await page.locator('[data-control="lang"]').click();
-    await page.waitForFunction(() => document.documentElement.lang === 'en');
+    await page.locator('html[lang="en"] #volumes[data-ready]').waitFor();
   },
 );
 
@@ -201,7 +213,7 @@ test(
   { ...japanesePage, permissions: ['clipboard-read', 'clipboard-write'] },
   async ({ page, context }) => {
     const demo = lesson(page);
-    for (const action of ['reset', 'copy-link']) await demo.clickAction(action);
+    await demo.clickAction('copy-link');
     await demo.clickOnNode('node-a', 'attach');
     await demo.clickOnNode('node-a', 'mount');
     const link = await demo.copyLink();
@@ -226,85 +238,44 @@ test(
 );
 
 test(
-  'both the lesson query parameter and the URL fragment select a lesson',
-  { url: '/page/?lesson=quorum&lang=en' },
+  'the panel highlights what a click changed and links to the diagnosis, and going back works',
+  englishPage,
   async ({ page }) => {
-    await page.locator('[data-lesson="quorum"]').waitFor();
-    await page.locator('.lessons a[href="#volumes"]').click();
-    await page.locator('[data-lesson="volumes"]').waitFor();
-    assert.match(await page.title(), / — Tsunagu$/);
-  },
-);
+    const panel = page.locator('#sharing [data-role="terminal"]');
+    assert.equal(await panel.locator('summary').innerText(), 'YAML and kubectl');
+    assert.equal(await panel.locator('mark').count(), 0);
+    await sharing(page).clickOnNode('node-b', 'start-pod');
+    const changed = (await panel.locator('mark').allInnerTexts()).join('');
+    assert.match(changed, /web-2 +0\/1 +ContainerCreating[^]*Multi-Attach error for volume "pv-1"/);
+    assert.doesNotMatch(changed, /web-1 +1\/1/);
 
-test('makes no third-party requests', japanesePage, async ({ page }) => {
-  const names = await page.evaluate(() =>
-    performance.getEntriesByType('resource').map(({ name }) => name),
-  );
-  assert.ok(names.length > 2);
-  assert.deepEqual(
-    names.filter(name => !name.startsWith(site().url)),
-    [],
-  );
-});
-
-test(
-  'a lesson links to its kubectl output and the diagnosis, and the back button restores its state',
-  { url: '/page/?lang=en', locale: 'en' },
-  async ({ page }) => {
-    const demo = lesson(page);
-    await demo.clickOnNode('node-b', 'attach');
-    assert.equal(await demo.outcome(), 'attached-elsewhere');
-    await demo.clickAction('terminal');
-    assert.match(
-      await page.locator('#why-field').inputValue(),
-      /Multi-Attach error for volume "pv-1"/,
-    );
+    await panel.locator('[data-action="diagnose"]').click();
     assert.match(
       await page.locator('.why [data-role="verdict"]').innerText(),
       /web-2 is waiting for a volume that is in use by Pod web-1 on node-a/,
     );
     await page.goBack();
-    const navigation = () => performance.getEntriesByType('navigation')[0].type;
-    assert.equal(await page.evaluate(navigation), 'back_forward', 'the page was loaded again');
-    await page.locator('[data-lesson="volumes"][data-outcome="attached-elsewhere"]').waitFor();
-    assert.match(await demo.find('[data-role="hint"]').innerText(), /second pod/);
+    await page.locator('[data-lesson="sharing"][data-outcome="attached-elsewhere"]').waitFor();
   },
 );
 
-test(
-  'the lessons work offline once loaded',
-  { url: '/page/?lang=en' },
-  async ({ page, context }) => {
-    await context.setOffline(true);
-    await page.locator('.lessons a[href="#outage"]').click();
-    await page.locator('[data-domain="hv-a"]').click();
-    await page.locator('[data-lesson="outage"]:not([data-outcome="ok"])').waitFor();
-  },
-);
+test('pointing at a term highlights its object', englishPage, async ({ page }) => {
+  const node = lesson(page, '', 'attach-mount').find('[data-node]');
+  const outline = () => node.evaluate(node => getComputedStyle(node).outlineStyle);
+  await page.locator('.prose [data-term="pod"]').first().hover();
+  assert.equal(await outline(), 'none');
+  await page.locator('.prose [data-term="node"]').first().hover();
+  assert.equal(await outline(), 'solid');
+});
 
-test(
-  'a link moves the focus to its target, and the back button restores the scroll position',
-  { url: '/page/?lang=en#quorum' },
-  async ({ page }) => {
-    const next = page.locator('.next-lesson');
-    await next.focus();
-    const position = await page.evaluate(() => scrollY);
-    await next.press('Enter');
-    await page.locator('.article:focus [data-lesson="outage"]').waitFor();
-    assert.equal(await page.evaluate(() => scrollY), 0);
-    await page.goBack();
-    await page.waitForFunction(position => scrollY === position, position);
-  },
-);
-
-for (const url of ['/page/?lang=en', '/page/why.html?lang=en']) {
+for (const url of [englishPage.url, '/page/why.html?lang=en']) {
   test(
     `${url} shows a notice if the wasm cannot be downloaded`,
     {
       url,
       wait: false,
       allowedErrors: /wasm|fetch|ERR_FAILED/i,
-      setup: ({ page }) => page.route(/\.wasm$/, route => route.abort()),
+      setup: ({ page }) => page.route(/\.wasm/, route => route.abort()),
     },
     ({ page }) => page.getByRole('alert').getByText('could not be loaded').waitFor(),
   );
@@ -312,7 +283,7 @@ for (const url of ['/page/?lang=en', '/page/why.html?lang=en']) {
 
 test('a figure opts out of automatic page translation', japanesePage, async ({ page }) => {
   assert.equal(
-    await page.locator('[data-lesson]').evaluate(root => root.closest('[translate="no"]') !== null),
+    await lesson(page).root.evaluate(root => root.closest('[translate="no"]') !== null),
     true,
   );
 });

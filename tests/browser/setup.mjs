@@ -83,16 +83,18 @@ export const renderWithoutYielding = () => {
 /** Waits until Yew has replaced the identical-looking prerendered markup. */
 export const ready = scope =>
   scope
-    .locator('tsunagu-demo, #tsunagu')
+    .locator('tsunagu-demo, #tsunagu, main:has(.figure)')
     .first()
     .evaluate(
       container =>
         new Promise(resolve => {
-          const root =
-            container.localName === 'tsunagu-demo'
-              ? () => container.shadowRoot?.querySelector('div:not([class]) > .lesson-container')
-              : () => container.querySelector(':scope > .page');
-          const poll = () => (root() ? resolve() : requestAnimationFrame(poll));
+          const isReady = {
+            'tsunagu-demo': () =>
+              container.shadowRoot?.querySelector('div:not([class]) > .lesson-container'),
+            div: () => container.querySelector(':scope > .page'),
+            main: () => !container.querySelector('.figure:not([data-ready])'),
+          }[container.localName];
+          const poll = () => (isReady() ? resolve() : requestAnimationFrame(poll));
           poll();
         }),
     );

@@ -28,15 +28,14 @@ function control(figure, path) {
 
 test(
   'docs/teaching.md',
-  { url: '/page/?lang=en', reducedMotion: 'reduce' },
+  { url: '/page/en/volumes/', reducedMotion: 'reduce' },
   async ({ page, t }) => {
     for (const slug of selectedFigures) {
       await t.test(`${slug} shows the ideas that docs/teaching.md lists`, async () => {
         const ideas = rows.filter(row => row.slug === slug);
         assert.ok(ideas.length > 0, 'the table has a row for the figure');
-        const figure = page.locator(`[data-lesson="${slug}"]`);
         for (const { idea, clicks, texts } of ideas) {
-          await openFigure(page, slug);
+          const figure = await openFigure(page, slug);
           for (const path of clicks) await control(figure, path).click();
           const shown = (await figure.innerText()).replace(/\s+/g, ' ');
           assert.ok(texts.length > 0, `${idea}: the row has no result`);

@@ -3,22 +3,24 @@ import assert from 'node:assert/strict';
 import { example, knownError, readDiagnosis } from './diagnosis.mjs';
 import { lesson, ready } from './harness.mjs';
 
-/** Clicks through the `volumes` figure until the second attach is rejected. */
-export async function attachTwice(page) {
+/** Starts a pod on each node in the figure of the front page. The second one is rejected. */
+export async function startTwoPods(page) {
   await ready(page);
-  const demo = lesson(page);
-  await demo.clickAction('reset');
-  await demo.clickOnNode('node-a', 'attach');
+  const demo = lesson(page, '', 'sharing');
+  await demo.clickOnNode('node-a', 'start-pod');
   assert.equal(await demo.outcome(), 'ok');
-  await demo.clickOnNode('node-b', 'attach');
+  await demo.clickOnNode('node-b', 'start-pod');
   assert.equal(await demo.outcome(), 'attached-elsewhere');
 }
 
 /** Uses a lesson, the diagnosis and the error reference. `page` shows the English front page. */
 export async function walkThroughSite(page) {
-  await attachTwice(page);
-  await page.locator('.lessons a[href="#quorum"]').click();
-  await page.locator('[data-lesson="quorum"]').waitFor();
+  await startTwoPods(page);
+  // These lessons load one module each.
+  for (const slug of ['volumes', 'rollout', 'quorum']) {
+    await page.locator(`.lessons a[href$="/${slug}/"]`).click();
+    await page.locator(`#${slug}[data-ready]`).waitFor();
+  }
 
   await page.getByRole('link', { name: 'Diagnose', exact: true }).click();
   await page.locator('#why-field').fill(example('node-not-ready'));

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { binaryPath, test } from '../browser/harness.mjs';
-import { attachTwice, walkThroughSite } from '../browser/walkthrough.mjs';
+import { startTwoPods, walkThroughSite } from '../browser/walkthrough.mjs';
 import { waitForOutput } from '../dist/support.mjs';
 
 test(
@@ -17,7 +17,7 @@ test(
     const diagnosis = await context.newPage();
     await diagnosis.goto(`${address}why.html`);
     await page.goto(address);
-    await attachTwice(page);
+    await startTwoPods(page);
 
     assert.equal((await finished)[0], 'The whole site is ready');
     await diagnosis.locator('#why-field').waitFor();

@@ -59,8 +59,9 @@ fn relative_links_and_images_resolve() {
     for document in &paths {
         let text = fs::read_to_string(document).unwrap();
         for link in links(&text) {
-            // The articles also link to the pages of the built site.
-            if link.contains("://") || link.starts_with('#') || link.starts_with("why.html") {
+            // `pages/lessons.rs` checks the articles, which link to the pages of the built site.
+            let is_article = document.iter().any(|part| part == "articles");
+            if link.contains("://") || link.starts_with('#') || is_article {
                 continue;
             }
             let path = document

@@ -4,3 +4,4 @@ mod html;
 mod lessons;
 mod quorum;
 mod terminal;
+mod verdicts;

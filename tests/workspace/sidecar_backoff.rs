@@ -53,7 +53,7 @@ fn a_failed_attach_is_retried_within_five_minutes() {
 #[test]
 fn rescheduling_resets_the_backoff_of_the_provisioner() {
     // Let provisioning fail for an hour before the pod is replaced, so that the backoff is long.
-    let story = include_str!("../stories/rule-book/clone.yaml").replace("{by: 5s}", "{by: 1h}");
+    let story = include_str!("../stories/pv-binding/clone.yaml").replace("{by: 5s}", "{by: 1h}");
     assert_eq!(
         delay_secs(&story, EventKind::PodCreated, EventKind::Provisioning),
         [0, 0]

@@ -16,10 +16,7 @@ export function recordClicks(root) {
     const selector =
       control.localName +
       attributes.map(name => `[data-${name}="${CSS.escape(control.dataset[name])}"]`).join('');
-    // The page is prerendered once per language, and only one copy is shown. The controls of a
-    // hidden copy have no `offsetParent`.
-    const shown = [...root.querySelectorAll(selector)].filter(other => other.offsetParent);
-    clicks.push({ selector, index: shown.indexOf(control) });
+    clicks.push({ selector, index: [...root.querySelectorAll(selector)].indexOf(control) });
     (control.closest('label') ?? control).classList.add('queued');
   };
 
@@ -32,7 +29,7 @@ export function recordClicks(root) {
 
   const listener = ({ target }) => {
     const control = target.closest(CONTROLS);
-    if (control?.offsetParent) record(control);
+    if (control) record(control);
   };
   root.addEventListener('click', listener);
   return () => {

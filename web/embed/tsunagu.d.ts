@@ -2,11 +2,18 @@
 
 /** The name of a figure. */
 export type Lesson =
+  | 'provision'
+  | 'attach-mount'
+  | 'sharing'
+  | 'moving'
+  | 'zones'
   | 'volumes'
   | 'rollout'
   | 'node-failure'
   | 'pv-binding'
   | 'reclaim'
+  | 'sandbox-claim'
+  | 'host-mount'
   | 'cold-start'
   | 'warm-pool'
   | 'late-binding'
@@ -35,9 +42,10 @@ export interface TsunaguEventMap {
   'tsunagu:ready': CustomEvent<{ lesson: string }>;
   /**
    * A step was taken, undone or redone. `outcome` is `ok`, the slug of the rule that rejected the
-   * step, or a figure-specific slug for the current state, such as `warm-start`.
+   * step, or a figure-specific slug for the current state, such as `warm-start`. `state` is the
+   * permalink code.
    */
-  'tsunagu:step': CustomEvent<{ lesson: string; step: number; outcome: string }>;
+  'tsunagu:step': CustomEvent<{ lesson: string; step: number; outcome: string; state: string }>;
   /** The figure or its permalink could not be loaded, or the figure has stopped. */
   'tsunagu:error': CustomEvent<{ lesson: string; reason: string }>;
 }

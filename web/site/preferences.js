@@ -1,24 +1,47 @@
 // Runs before the first paint. Takes the language and theme from the URL (`?lang=en&theme=dark`),
-// then from the saved preference, then from the browser settings.
+// then from the saved preference, then from the browser settings. Also saves the header's choices.
 {
   const root = document.documentElement;
   const params = new URLSearchParams(location.search);
+  // Both functions ignore the error that is thrown if storage is blocked.
   const saved = name => {
     try {
-      return localStorage.getItem(`tsunagu.${name}`);
-    } catch {
-      return null; // storage is blocked
-    }
+      return params.get(name) ?? localStorage.getItem(`tsunagu.${name}`);
+    } catch {}
   };
+  const save = (name, value) => {
+    try {
+      localStorage.setItem(`tsunagu.${name}`, value);
+    } catch {}
+    // A value in the URL would override the saved one after a reload.
+    const url = new URL(location);
+    url.searchParams.delete(name);
+    history.replaceState(null, '', url);
+  };
+
   const browserLang = navigator.languages
     .map(tag => tag.slice(0, 2))
     .find(tag => ['ja', 'en'].includes(tag));
-  const tag = params.get('lang') ?? saved('lang') ?? browserLang ?? 'en';
   // As in `Lang::from_tag`, any primary subtag other than `en` selects Japanese.
-  const lang = /^en(-|$)/i.test(tag) ? 'en' : 'ja';
-  // The error reference has a separate page for each language, so those pages keep their `lang`.
-  if (!('fixedLang' in root.dataset)) root.lang = lang;
-  root.dataset.theme = params.get('theme') ?? saved('theme') ?? 'auto';
-  // If the URL selects another route, set a flag so that the CSS hides the prerendered front page.
-  if (location.hash || params.has('lesson')) root.dataset.deepLink = '';
+  const lang = /^en(-|$)/i.test(saved('lang') ?? browserLang ?? 'en') ? 'en' : 'ja';
+  // Only the diagnosis page and the root of the site have no language in their path.
+  if ('anyLang' in root.dataset) root.lang = lang;
+  if ('root' in root.dataset && lang !== root.lang)
+    location.replace(`${lang}/${location.search}${location.hash}`);
+
+  const themes = ['auto', 'light', 'dark'];
+  root.dataset.theme = themes.find(theme => theme === saved('theme')) ?? 'auto';
+
+  const onClick = ({ target }) => {
+    const control = target.closest('.banner [data-control]');
+    if (control?.dataset.control === 'theme') {
+      root.dataset.theme = themes[(themes.indexOf(root.dataset.theme) + 1) % themes.length];
+      save('theme', root.dataset.theme);
+    } else if (control) {
+      save('lang', control.lang);
+      // The fragment holds the state of the figures.
+      if (control.href) control.hash = location.hash;
+    }
+  };
+  addEventListener('click', onClick, { capture: true });
 }

@@ -3,7 +3,7 @@
 //! Compiling Trunk and optimizing the pages would take several times as long. This module builds
 //! the same site, but does not rebuild it when a file changes.
 
-use crate::files::{copy_into, empty_dir, read, write};
+use crate::files::{empty_dir, read, write};
 use crate::process::{command, run, run_command};
 use crate::tools::{self, Requirement};
 use anyhow::{Context, Result, anyhow, bail};
@@ -38,7 +38,12 @@ const LESSONS: Page = Page {
     package: "tsunagu-site",
     template: "index.html",
     output: "index.html",
-    modules: &[("tsunagu-site", "web")],
+    modules: &[
+        ("site-front", "web"),
+        ("site-chapter", "web"),
+        ("site-cluster", "web"),
+        ("site-sandbox-quorum", "web"),
+    ],
 };
 
 const DIAGNOSIS: Page = Page {
@@ -48,11 +53,10 @@ const DIAGNOSIS: Page = Page {
     modules: &[("why-page", "web"), ("why-worker", "no-modules")],
 };
 
-/// Builds the lessons into a new directory without prerendering them, and returns its path.
+/// Builds the modules and the template of the lessons into a new directory, and returns its path.
 pub(crate) fn build_lessons(directory: &str) -> Result<PathBuf> {
     Requirement::install_all(&[Requirement::WasmTarget])?;
     let site = empty_dir(directory)?;
-    copy_into(&site, &["web/embed/early-clicks.js"])?;
     LESSONS.build(&site)?;
     Ok(site)
 }
@@ -97,21 +101,18 @@ impl Page {
 
     /// Replaces the `data-trunk` elements of the template, one per line, as Trunk would.
     fn expand_assets(&self, html: &str) -> Result<String> {
-        let (main, _) = self.modules[0];
         let mut expanded = String::new();
         for line in html.lines() {
-            // These files are written to the site, and their elements produce no markup.
-            let is_file_only = line.contains("early-clicks.js") || line.contains("why-worker");
+            let is_module = |name| line.contains(&format!(r#"data-bin="{name}""#));
             if !line.contains("data-trunk") {
                 expanded += line;
             } else if line.contains("site/preferences.js") {
                 expanded += &format!("<script>{}</script>", read("web/site/preferences.js")?);
-            } else if line.contains(&format!(r#"data-bin="{main}""#)) {
-                expanded += &format!(
-                    "<script type=\"module\">import init from './{main}.js'; await init(); \
-                     dispatchEvent(new CustomEvent('TrunkApplicationStarted'));</script>"
-                );
-            } else if !is_file_only {
+            } else if is_module("why-page") {
+                // All other modules are loaded by a script of their page.
+                expanded +=
+                    r#"<script type="module">import init from './why-page.js'; init();</script>"#;
+            } else if !self.modules.iter().any(|(name, _)| is_module(name)) {
                 let template = self.template;
                 bail!("unsupported asset in {template}; add it to xtask/src/preview.rs:\n{line}");
             }
@@ -125,6 +126,7 @@ impl Page {
 /// built in the background, and a placeholder is served for them in the meantime.
 pub(crate) fn serve(listener: TcpListener) -> Result<()> {
     let site = build_lessons("dist/preview")?;
+    prerender(LESSONS.package, "prerender-site", &site)?;
     let placeholder = read("web/site/placeholder.html")?;
     let address = listener.local_addr()?;
     let server = Server::from_listener(listener, None)
@@ -143,7 +145,7 @@ pub(crate) fn serve(listener: TcpListener) -> Result<()> {
         move || {
             let result = build_diagnosis(&site).and_then(|()| {
                 println!("\nThe diagnosis page is ready at http://{address}/why.html\n");
-                build_reference(&site)
+                prerender(DIAGNOSIS.package, "prerender-why", &site)
             });
             succeeded.get_or_init(|| result.is_ok());
             match result {
@@ -165,12 +167,9 @@ pub(crate) fn serve(listener: TcpListener) -> Result<()> {
     Ok(())
 }
 
-fn build_reference(site: &Path) -> Result<()> {
-    let mut prerender = command(&format!(
-        "cargo run {CARGO_OPTIONS} --package {} --example prerender-why",
-        DIAGNOSIS.package
-    ));
-    run_command(prerender.arg(site))
+fn prerender(package: &str, example: &str, site: &Path) -> Result<()> {
+    let line = format!("cargo run {CARGO_OPTIONS} --package {package} --example {example}");
+    run_command(command(&line).arg(site))
 }
 
 /// Returns the file at `url`, or the placeholder for a page that has not been built. `succeeded` is
@@ -218,6 +217,7 @@ fn content_type(path: &Path) -> Option<&'static str> {
         "css" => Some("text/css; charset=utf-8"),
         "html" => Some("text/html; charset=utf-8"),
         "js" => Some("text/javascript; charset=utf-8"),
+        "png" => Some("image/png"),
         "wasm" => Some("application/wasm"),
         _ => Some("application/octet-stream"),
     }
@@ -229,8 +229,11 @@ mod tests {
 
     #[test]
     fn every_asset_of_the_pages_is_known() -> Result<()> {
-        for (page, script) in [(LESSONS, "tsunagu-site.js"), (DIAGNOSIS, "why-page.js")] {
-            assert!(page.expand_assets(&read(page.template)?)?.contains(script));
+        for (page, expected) in [(LESSONS, "<!-- head -->"), (DIAGNOSIS, "why-page.js")] {
+            assert!(
+                page.expand_assets(&read(page.template)?)?
+                    .contains(expected)
+            );
             let unknown = r#"<link data-trunk rel="css" href="new.css">"#;
             assert!(page.expand_assets(unknown).is_err());
         }

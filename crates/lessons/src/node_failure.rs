@@ -24,6 +24,12 @@ pub const MAX_FIX_DELAY_MINUTES: u8 = 12;
 /// node could still observe the fix before the node fails.
 pub const MIN_FIX_DELAY: Millis = Millis::secs(5);
 
+/// The time between two positions of the scrubber.
+const TICK: Millis = Millis::secs(30);
+
+/// The last position of the scrubber, 22 minutes after the failure. Every outage has settled by then.
+pub const LAST_TICK: u8 = 44;
+
 /// Returns the delay for a position of the slider, which counts minutes.
 #[must_use]
 pub fn fix_delay(minutes: u8) -> Millis {
@@ -103,6 +109,8 @@ pub struct LessonState {
     pub outage: Outage,
     /// The reader's guess, if there is one.
     pub guess: Option<Guess>,
+    /// The position of the scrubber, up to [`LAST_TICK`].
+    pub tick: u8,
 }
 
 impl Default for LessonState {
@@ -110,11 +118,18 @@ impl Default for LessonState {
         LessonState {
             outage: QUIZ,
             guess: None,
+            tick: LAST_TICK,
         }
     }
 }
 
 impl LessonState {
+    /// Returns the time from the failure to the position of the scrubber.
+    #[must_use]
+    pub const fn elapsed(&self) -> Millis {
+        Millis(TICK.0 * self.tick as u64)
+    }
+
     /// Returns a link to this state.
     #[must_use]
     pub fn permalink(&self) -> String {
@@ -128,8 +143,8 @@ impl LessonState {
     pub fn parse_permalink(body: &str) -> Result<LessonState, LinkError> {
         let state: LessonState = permalink::read(body)?;
         let is_reachable = match state.guess {
-            Some(_) => outages().contains(&state.outage),
-            None => state.outage == QUIZ,
+            Some(_) => outages().contains(&state.outage) && state.tick <= LAST_TICK,
+            None => state == LessonState::default(),
         };
         is_reachable.then_some(state).ok_or(LinkError::InvalidState)
     }
@@ -139,8 +154,16 @@ impl LessonState {
 mod tests {
     use super::*;
 
+    fn state(outage: Outage, guess: Option<Guess>) -> LessonState {
+        LessonState {
+            outage,
+            guess,
+            ..LessonState::default()
+        }
+    }
+
     fn round_trip(outage: Outage, guess: Option<Guess>) -> Result<LessonState, LinkError> {
-        let link = LessonState { outage, guess }.permalink();
+        let link = state(outage, guess).permalink();
         let (lesson, body) = permalink::decode(&link)?;
         assert_eq!(lesson, SLUG);
         LessonState::parse_permalink(body)
@@ -158,18 +181,19 @@ mod tests {
         assert_eq!(round_trip(QUIZ, None), Ok(LessonState::default()));
         for outage in outages() {
             for guess in Guess::ALL.map(Some) {
-                assert_eq!(round_trip(outage, guess), Ok(LessonState { outage, guess }));
+                assert_eq!(round_trip(outage, guess), Ok(state(outage, guess)));
             }
         }
     }
 
     #[test]
     fn unreachable_states_are_rejected() {
-        let unknown_guess = permalink::create(SLUG, &(QUIZ, Some(Guess::ALL.len())));
-        assert_eq!(
-            LessonState::parse_permalink(permalink::body(&unknown_guess)),
-            Err(LinkError::InvalidState)
-        );
+        let unknown_guess = permalink::create(SLUG, &(QUIZ, Some(Guess::ALL.len()), LAST_TICK));
+        let too_late = permalink::create(SLUG, &(QUIZ, Some(Guess::Never), LAST_TICK + 1));
+        for link in [unknown_guess, too_late] {
+            let result = LessonState::parse_permalink(permalink::body(&link));
+            assert_eq!(result, Err(LinkError::InvalidState));
+        }
 
         let changed = Outage {
             shared: true,

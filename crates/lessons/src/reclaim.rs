@@ -29,8 +29,11 @@ pub enum UserAction {
     ToggleClaim,
     /// Deletes the pod, or recreates it if it is gone.
     TogglePod,
-    /// Clears the `claimRef` of the original PV after its PVC is gone.
-    ClearClaimRef,
+    /// Changes the reclaim policy of the original PV from `Delete` to `Retain`, or back.
+    TogglePolicy,
+    /// Removes the UID from the `claimRef` of the original PV after its PVC is gone, which reserves
+    /// the PV for the next PVC with the same name.
+    Reserve,
 }
 
 /// Where the original data is.
@@ -44,7 +47,7 @@ pub enum DataLocation {
     Deleted,
     /// On a Released PV.
     Released,
-    /// On an Available PV, to which the next PVC can bind.
+    /// On an Available PV, which is reserved for the next PVC.
     Available,
 }
 
@@ -54,15 +57,15 @@ pub const ORIGINAL_VOLUME: VolumeId = VolumeId::from_index(0);
 /// Long enough for all effects of an action to complete.
 const SETTLE_TIME: Millis = Millis::minutes(5);
 
-/// Returns a cluster with one pod that has written to its PVC. The StorageClass has the given
-/// reclaim policy.
+/// Returns a cluster with one pod that has written to its PVC. The StorageClass has the default
+/// reclaim policy, `Delete`.
 #[must_use]
-pub fn world(reclaim_policy: ReclaimPolicy) -> World {
+pub fn world() -> World {
     let class = StorageClass {
         name: Name::new_unchecked("standard"),
         driver: Name::new_unchecked("disk"),
         binding_mode: VolumeBindingMode::Immediate,
-        reclaim_policy,
+        reclaim_policy: ReclaimPolicy::Delete,
         allow_volume_expansion: false,
         is_default: true,
         allowed_topologies: Vec::new(),
@@ -101,10 +104,10 @@ pub fn world(reclaim_policy: ReclaimPolicy) -> World {
     world
 }
 
-/// Returns the cluster after `actions` under the given reclaim policy.
+/// Returns the cluster after `actions`.
 #[must_use]
-pub fn replay(policy: ReclaimPolicy, actions: &[UserAction]) -> World {
-    let mut world = world(policy);
+pub fn replay(actions: &[UserAction]) -> World {
+    let mut world = world();
     for action in actions {
         action.apply(&mut world);
     }
@@ -149,6 +152,13 @@ pub fn current_pod(world: &World) -> Option<PodId> {
     world.pods().find(|(_, pod)| !pod.removed).map(|(id, _)| id)
 }
 
+/// Returns whether the original PV has the reclaim policy `Retain`.
+#[must_use]
+pub fn is_retained(world: &World) -> bool {
+    let volume = world.volume(ORIGINAL_VOLUME);
+    volume.is_some_and(|volume| volume.spec.reclaim_policy == ReclaimPolicy::Retain)
+}
+
 impl UserAction {
     /// Performs the action, runs the controllers until the cluster is stable, and returns all
     /// events.
@@ -162,9 +172,15 @@ impl UserAction {
                 Some(pod) => Command::DeletePod(pod),
                 None => Command::CreatePod(pod_spec()),
             },
-            UserAction::ClearClaimRef => Command::ClearClaimRef {
+            UserAction::TogglePolicy if is_retained(world) => {
+                Command::SetReclaimPolicy(ORIGINAL_VOLUME, ReclaimPolicy::Delete)
+            }
+            UserAction::TogglePolicy => {
+                Command::SetReclaimPolicy(ORIGINAL_VOLUME, ReclaimPolicy::Retain)
+            }
+            UserAction::Reserve => Command::ClearClaimRef {
                 volume: ORIGINAL_VOLUME,
-                uid_only: false,
+                uid_only: true,
             },
         };
         // A rejected command changes nothing, and the diagram still shows the current state.
@@ -207,41 +223,55 @@ impl DataLocation {
     }
 }
 
-/// Returns a link to the state after `actions` under this reclaim policy.
+/// Returns a link to the state after `actions`.
 #[must_use]
-pub fn permalink(policy: ReclaimPolicy, actions: &[UserAction]) -> String {
-    permalink::create(SLUG, &(policy, actions))
+pub fn permalink(actions: &[UserAction]) -> String {
+    permalink::create(SLUG, &actions)
 }
 
 /// Decodes the body of a link.
 ///
 /// # Errors
 /// [`LinkError::InvalidState`] if the body is malformed.
-pub fn parse_permalink(body: &str) -> Result<(ReclaimPolicy, Vec<UserAction>), LinkError> {
+pub fn parse_permalink(body: &str) -> Result<Vec<UserAction>, LinkError> {
     permalink::read(body)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::UserAction::{ClearClaimRef, ToggleClaim, TogglePod};
+    use super::UserAction::{Reserve, ToggleClaim, TogglePod, TogglePolicy};
     use super::*;
+
+    const RELEASE: [UserAction; 3] = [TogglePolicy, ToggleClaim, TogglePod];
+
+    fn location(actions: &[UserAction]) -> DataLocation {
+        DataLocation::from_world(&replay(actions))
+    }
 
     #[test]
     fn pvc_deletion_waits_for_the_pod_and_deletes_the_data() {
-        let location = |actions: &[UserAction]| {
-            DataLocation::from_world(&replay(ReclaimPolicy::Delete, actions))
-        };
         assert_eq!(location(&[]), DataLocation::Claimed);
         assert_eq!(location(&[ToggleClaim]), DataLocation::Terminating);
         assert_eq!(location(&[ToggleClaim, TogglePod]), DataLocation::Deleted);
     }
 
     #[test]
+    fn retain_saves_the_data_until_the_pvc_is_gone() {
+        let in_time = [ToggleClaim, TogglePolicy, TogglePod];
+        assert_eq!(location(&in_time), DataLocation::Released);
+        let too_late = [ToggleClaim, TogglePod, TogglePolicy];
+        assert_eq!(location(&too_late), DataLocation::Deleted);
+    }
+
+    #[test]
+    fn delete_on_a_released_pv_deletes_the_data() {
+        let actions = [&RELEASE[..], &[TogglePolicy]].concat();
+        assert_eq!(location(&actions), DataLocation::Deleted);
+    }
+
+    #[test]
     fn released_pv_does_not_bind_to_a_recreated_pvc() {
-        let world = replay(
-            ReclaimPolicy::Retain,
-            &[ToggleClaim, TogglePod, ToggleClaim, TogglePod],
-        );
+        let world = replay(&[&RELEASE[..], &[ToggleClaim, TogglePod]].concat());
         assert_eq!(DataLocation::from_world(&world), DataLocation::Released);
         let claim = current_claim(&world)
             .and_then(|id| world.claim(id))
@@ -253,17 +283,8 @@ mod tests {
     }
 
     #[test]
-    fn released_pv_binds_after_claim_ref_is_cleared() {
-        let world = replay(
-            ReclaimPolicy::Retain,
-            &[
-                ToggleClaim,
-                TogglePod,
-                ClearClaimRef,
-                ToggleClaim,
-                TogglePod,
-            ],
-        );
+    fn reserved_pv_binds_to_a_recreated_pvc() {
+        let world = replay(&[&RELEASE[..], &[Reserve, ToggleClaim, TogglePod]].concat());
         assert_eq!(DataLocation::from_world(&world), DataLocation::Claimed);
         let pod = current_pod(&world).expect("the pod exists");
         let records = world.visible_records(pod, &Name::new_unchecked(CLAIM_NAME));
@@ -272,19 +293,10 @@ mod tests {
 
     #[test]
     fn a_link_round_trips_and_unknown_values_are_rejected() {
-        let actions = [ToggleClaim, TogglePod, ClearClaimRef];
-        let link = permalink(ReclaimPolicy::Retain, &actions);
+        let link = permalink(&RELEASE);
         let (lesson, body) = permalink::decode(&link).expect("the permalink is valid");
-        assert_eq!(
-            (lesson, parse_permalink(body)),
-            (SLUG, Ok((ReclaimPolicy::Retain, actions.into())))
-        );
-        let unknown_policy = permalink::create(SLUG, &(2_u8, actions.as_slice()));
-        assert_eq!(
-            parse_permalink(permalink::body(&unknown_policy)),
-            Err(LinkError::InvalidState)
-        );
-        let unknown_action = permalink::create(SLUG, &(ReclaimPolicy::Delete, [3_u8].as_slice()));
+        assert_eq!((lesson, parse_permalink(body)), (SLUG, Ok(RELEASE.into())));
+        let unknown_action = permalink::create(SLUG, &[4_u8].as_slice());
         assert_eq!(
             parse_permalink(permalink::body(&unknown_action)),
             Err(LinkError::InvalidState)

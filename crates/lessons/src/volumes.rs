@@ -1,9 +1,9 @@
 //! The `volumes` lesson: provision, attach and mount a volume by hand.
 
 mod demo;
-mod link;
+mod scene;
 pub mod text;
 pub mod to_cluster;
 
-pub use demo::{NODE_A, NODE_B, Settings, UserAction, latest_claim};
-pub use link::SLUG;
+pub use demo::{History, NODE_A, NODE_B, Settings, UserAction, latest_claim};
+pub use scene::{Cluster, Scene, Session};

@@ -6,9 +6,13 @@ use crate::fields::{
     is_running, name_or_empty, pod_phase, resize_condition, volume_mode,
 };
 use crate::format::table;
+use std::net::Ipv4Addr;
 use tsunagu_model::cluster::PodPhase;
 use tsunagu_model::cluster::observed::Pod;
 use tsunagu_model::names::Name;
+
+/// The nodes have consecutive addresses.
+const FIRST_NODE_ADDRESS: Ipv4Addr = Ipv4Addr::new(10, 0, 0, 1);
 
 const CLAIM_VOLUME_TYPE: &str =
     "PersistentVolumeClaim (a reference to a PersistentVolumeClaim in the same namespace)";
@@ -21,7 +25,14 @@ impl Kubectl {
             .pods()
             .find(|pod| pod.spec.name == *name && pod.spec.namespace == *namespace)?;
         let node = match &pod.node {
-            Some((node, _)) => format!("{node}/10.0.0.1"),
+            Some((node, _)) => {
+                let nodes = self.snapshot.nodes.iter();
+                let index = nodes.take_while(|other| other.spec.name != *node).count();
+                format!(
+                    "{node}/{}",
+                    Ipv4Addr::from_bits(FIRST_NODE_ADDRESS.to_bits() + index as u32)
+                )
+            }
             None => "<none>".into(),
         };
         let status = match pod.deletion_requested_at {

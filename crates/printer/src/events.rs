@@ -11,7 +11,7 @@ use tsunagu_model::time::Millis;
 
 // The types of events.
 const NORMAL: &str = "Normal";
-const WARNING: &str = "Warning";
+pub(crate) const WARNING: &str = "Warning";
 
 // The components that report events.
 const ATTACH_DETACH: &str = "attachdetach-controller";

@@ -1,7 +1,9 @@
 //! The field values that several output formats share.
 
 use tsunagu_model::cluster::observed::{Attachment, Claim, ClaimPhase, Node, Pod, Volume};
-use tsunagu_model::cluster::{AccessModes, PodPhase, ResizeCondition, VolumePhase};
+use tsunagu_model::cluster::{
+    AccessModes, PodPhase, ResizeCondition, Taint, TaintEffect, VolumePhase,
+};
 use tsunagu_model::names::Name;
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::AccessMode;
@@ -9,6 +11,9 @@ use tsunagu_model::volume::AccessMode;
 pub(crate) const POD_KIND: &str = "Pod";
 pub(crate) const CLAIM_KIND: &str = "PersistentVolumeClaim";
 pub(crate) const VOLUME_KIND: &str = "PersistentVolume";
+
+/// The UID of every PVC that a PV refers to.
+pub(crate) const CLAIM_UID: &str = "5c9041d8-b3c8-4c3e-a6f9-c945d307c05b";
 
 /// The `terminationGracePeriodSeconds` of every pod.
 pub(crate) const GRACE_PERIOD: Millis = Millis::secs(30);
@@ -41,6 +46,25 @@ pub(crate) fn node_status(node: &Node) -> String {
         ""
     };
     format!("{readiness}{cordon}")
+}
+
+/// Returns the key, the effect and the start time of each taint of a node.
+pub(crate) fn taints(node: &Node) -> Vec<(&'static str, TaintEffect, Option<Millis>)> {
+    let mut taints = Vec::new();
+    if !node.ready {
+        let since = node.last_transition_time;
+        taints.push((Taint::UNREACHABLE, TaintEffect::NoSchedule, Some(since)));
+    }
+    if let Some(since) = node.no_execute_since {
+        taints.push((Taint::UNREACHABLE, TaintEffect::NoExecute, Some(since)));
+    }
+    if let Some((effect, since)) = node.out_of_service {
+        taints.push((Taint::OUT_OF_SERVICE, effect, Some(since)));
+    }
+    if node.cordoned {
+        taints.push((Taint::UNSCHEDULABLE, TaintEffect::NoSchedule, None));
+    }
+    taints
 }
 
 /// Returns whether the pod was last reported as running. The status is stale if its node is

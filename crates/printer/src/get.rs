@@ -1,6 +1,7 @@
 //! The tables of `kubectl get`.
 
 use crate::Kubectl;
+use crate::events::{EventRow, WARNING};
 use crate::fields::{
     CLAIM_KIND, POD_KIND, attachment_name, claim_capacity, claim_modes, claim_status, is_running,
     name_or_empty, node_status, pod_status, short_modes, volume_status,
@@ -10,10 +11,128 @@ use tsunagu_model::time::Millis;
 
 const COLUMN_GAP: &str = "   ";
 
+/// A kind of object that `kubectl get` lists.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[allow(missing_docs, reason = "the variants are Kubernetes' kinds")]
+pub enum Resource {
+    Pods,
+    Claims,
+    Volumes,
+    Classes,
+    Nodes,
+    Attachments,
+}
+
+impl Resource {
+    /// Returns the usual arguments of `kubectl get` for [`Kubectl::list`].
+    #[must_use]
+    pub const fn arguments(self) -> &'static str {
+        match self {
+            Resource::Pods => "pods -o wide",
+            Resource::Claims => "pvc",
+            Resource::Volumes => "pv",
+            Resource::Classes => "storageclasses",
+            Resource::Nodes => "nodes",
+            Resource::Attachments => "volumeattachments",
+        }
+    }
+}
+
+/// A table before it is formatted. If its objects have a namespace, that is the first column.
+struct Table {
+    header: Vec<&'static str>,
+    rows: Vec<Vec<String>>,
+}
+
+impl Table {
+    fn new<const N: usize>(
+        header: [&'static str; N],
+        rows: impl Iterator<Item = [String; N]>,
+    ) -> Table {
+        Table {
+            header: header.into(),
+            rows: rows.map(Vec::from).collect(),
+        }
+    }
+
+    fn has_namespace(&self) -> bool {
+        self.header[0] == "NAMESPACE"
+    }
+
+    /// Formats the table as for one namespace and one kind.
+    fn format_plain(self) -> String {
+        let first = usize::from(self.has_namespace());
+        match (self.rows.is_empty(), self.has_namespace()) {
+            (true, true) => "No resources found in default namespace.\n".into(),
+            (true, false) => "No resources found\n".into(),
+            (false, _) => {
+                let rows = self.rows.iter().map(|row| &row[first..]);
+                table(&self.header[first..], rows.collect(), COLUMN_GAP)
+            }
+        }
+    }
+
+    /// Formats the table as one of several, in which each name starts with its kind.
+    fn format_with_kind(mut self, kind: &str) -> String {
+        let name = usize::from(self.has_namespace());
+        for row in &mut self.rows {
+            row[name] = format!("{kind}/{}", row[name]);
+        }
+        table(&self.header, self.rows, COLUMN_GAP)
+    }
+}
+
 impl Kubectl {
     /// Returns the output of `kubectl get events -A`.
     #[must_use]
     pub fn events(&self) -> String {
+        let Table { header, rows } = self.event_table(|_| true);
+        table(&header, rows, COLUMN_GAP)
+    }
+
+    /// Returns the output of `kubectl get events --field-selector type=Warning` for a cluster that
+    /// uses only the default namespace, or `None` if there are no warnings.
+    #[must_use]
+    pub fn warnings(&self) -> Option<String> {
+        let table =
+            self.event_table(|event| event.event_type == WARNING && !event.namespace.is_empty());
+        (!table.rows.is_empty()).then(|| table.format_plain())
+    }
+
+    /// Returns the output of `kubectl get` with [`Resource::arguments`], for a cluster that uses
+    /// only the default namespace.
+    #[must_use]
+    pub fn list(&self, resource: Resource) -> String {
+        let table = match resource {
+            Resource::Pods => self.pod_table(),
+            Resource::Claims => self.claim_table(),
+            Resource::Volumes => self.volume_table(),
+            Resource::Classes => self.class_table(),
+            Resource::Nodes => self.node_table(),
+            Resource::Attachments => self.attachment_table(),
+        };
+        table.format_plain()
+    }
+
+    /// Returns the output of
+    /// `kubectl get pods,pvc,pv,storageclasses,nodes,volumeattachments -A -o wide`.
+    #[must_use]
+    pub fn get(&self) -> String {
+        let tables = [
+            (self.pod_table(), "pod"),
+            (self.claim_table(), "persistentvolumeclaim"),
+            (self.volume_table(), "persistentvolume"),
+            (self.class_table(), "storageclass.storage.k8s.io"),
+            (self.node_table(), "node"),
+            (self.attachment_table(), "volumeattachment.storage.k8s.io"),
+        ];
+        let mut tables = Vec::from(tables.map(|(table, kind)| table.format_with_kind(kind)));
+        // kubectl prints no table for a kind that has no objects.
+        tables.retain(|table| !table.is_empty());
+        tables.join("\n")
+    }
+
+    fn event_table(&self, is_selected: impl Fn(&&EventRow) -> bool) -> Table {
         let header = [
             "NAMESPACE",
             "LAST SEEN",
@@ -22,7 +141,7 @@ impl Kubectl {
             "OBJECT",
             "MESSAGE",
         ];
-        let rows = self.events.iter().map(|event| {
+        let rows = self.events.iter().filter(is_selected).map(|event| {
             [
                 event.namespace.clone(),
                 self.age_of(event.at),
@@ -32,27 +151,10 @@ impl Kubectl {
                 event.message.clone(),
             ]
         });
-        table(&header, rows.collect(), COLUMN_GAP)
+        Table::new(header, rows)
     }
 
-    /// Returns the output of
-    /// `kubectl get pods,pvc,pv,storageclasses,nodes,volumeattachments -A -o wide`.
-    #[must_use]
-    pub fn get(&self) -> String {
-        let mut tables = vec![
-            self.pod_table(),
-            self.claim_table(),
-            self.volume_table(),
-            self.class_table(),
-            self.node_table(),
-            self.attachment_table(),
-        ];
-        // kubectl prints no table for a kind that has no objects.
-        tables.retain(|table| !table.is_empty());
-        tables.join("\n")
-    }
-
-    fn pod_table(&self) -> String {
+    fn pod_table(&self) -> Table {
         let header = [
             "NAMESPACE",
             "NAME",
@@ -64,24 +166,28 @@ impl Kubectl {
         ];
         let rows = self.pods().map(|pod| {
             let spec = &pod.spec;
-            let node = pod
-                .node
-                .as_ref()
-                .map_or("<none>", |(node, _)| node.as_str());
+            // Events are found by name, so they may be those of a pod that this one has replaced.
+            let (node, created_at) = match &pod.node {
+                Some((node, scheduled_at)) => (node.as_str(), *scheduled_at),
+                None => (
+                    "<none>",
+                    self.created_at(POD_KIND, &spec.namespace, &spec.name),
+                ),
+            };
             [
                 spec.namespace.to_string(),
-                format!("pod/{}", spec.name),
+                spec.name.to_string(),
                 format!("{}/1", u8::from(is_running(pod))),
                 pod_status(pod).into(),
                 "0".into(),
-                self.age_of(self.created_at(POD_KIND, &spec.namespace, &spec.name)),
+                self.age_of(created_at),
                 node.into(),
             ]
         });
-        table(&header, rows.collect(), COLUMN_GAP)
+        Table::new(header, rows)
     }
 
-    fn claim_table(&self) -> String {
+    fn claim_table(&self) -> Table {
         let header = [
             "NAMESPACE",
             "NAME",
@@ -97,7 +203,7 @@ impl Kubectl {
             let spec = &claim.spec;
             [
                 spec.namespace.to_string(),
-                format!("persistentvolumeclaim/{}", spec.name),
+                spec.name.to_string(),
                 claim_status(claim).into(),
                 name_or_empty(spec.volume_name.as_ref()).into(),
                 claim_capacity(claim).unwrap_or_default(),
@@ -107,10 +213,10 @@ impl Kubectl {
                 self.age_of(self.created_at(CLAIM_KIND, &spec.namespace, &spec.name)),
             ]
         });
-        table(&header, rows.collect(), COLUMN_GAP)
+        Table::new(header, rows)
     }
 
-    fn volume_table(&self) -> String {
+    fn volume_table(&self) -> Table {
         let header = [
             "NAME",
             "CAPACITY",
@@ -128,7 +234,7 @@ impl Kubectl {
                 .as_ref()
                 .map(|claim| format!("{}/{}", claim.namespace, claim.name));
             [
-                format!("persistentvolume/{}", spec.name),
+                spec.name.to_string(),
                 spec.size.to_string(),
                 short_modes(spec.access_modes),
                 spec.reclaim_policy.to_string(),
@@ -138,10 +244,10 @@ impl Kubectl {
                 self.age_of(Millis::ZERO),
             ]
         });
-        table(&header, rows.collect(), COLUMN_GAP)
+        Table::new(header, rows)
     }
 
-    fn class_table(&self) -> String {
+    fn class_table(&self) -> Table {
         let header = [
             "NAME",
             "PROVISIONER",
@@ -153,7 +259,7 @@ impl Kubectl {
         let rows = self.snapshot.classes.iter().map(|class| {
             let default = if class.is_default { " (default)" } else { "" };
             [
-                format!("storageclass.storage.k8s.io/{}{default}", class.name),
+                format!("{}{default}", class.name),
                 class.driver.to_string(),
                 class.reclaim_policy.to_string(),
                 class.binding_mode.as_str().into(),
@@ -161,31 +267,28 @@ impl Kubectl {
                 self.age_of(Millis::ZERO),
             ]
         });
-        table(&header, rows.collect(), COLUMN_GAP)
+        Table::new(header, rows)
     }
 
-    fn node_table(&self) -> String {
+    fn node_table(&self) -> Table {
         let header = ["NAME", "STATUS", "ROLES", "AGE", "VERSION"];
         let rows = self.nodes().map(|node| {
             [
-                format!("node/{}", node.spec.name),
+                node.spec.name.to_string(),
                 node_status(node),
                 "<none>".into(),
                 self.age_of(Millis::ZERO),
                 "v1.36.0".into(),
             ]
         });
-        table(&header, rows.collect(), COLUMN_GAP)
+        Table::new(header, rows)
     }
 
-    fn attachment_table(&self) -> String {
+    fn attachment_table(&self) -> Table {
         let header = ["NAME", "ATTACHER", "PV", "NODE", "ATTACHED", "AGE"];
         let rows = self.snapshot.attachments.iter().map(|attachment| {
             [
-                format!(
-                    "volumeattachment.storage.k8s.io/{}",
-                    attachment_name(attachment)
-                ),
+                attachment_name(attachment),
                 self.driver_of(&attachment.volume).into(),
                 attachment.volume.to_string(),
                 attachment.node.to_string(),
@@ -193,6 +296,6 @@ impl Kubectl {
                 self.age_of(Millis::ZERO),
             ]
         });
-        table(&header, rows.collect(), COLUMN_GAP)
+        Table::new(header, rows)
     }
 }

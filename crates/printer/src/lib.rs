@@ -9,11 +9,13 @@ mod events;
 mod fields;
 mod format;
 mod get;
+pub mod manifest;
 #[cfg(feature = "yaml")]
 mod yaml;
 
 pub use events::multi_attach_message;
 pub use format::{age, table};
+pub use get::Resource;
 
 use events::{EventRow, to_event_rows};
 use tsunagu_model::cluster::observed::{ClusterSnapshot, Node, Pod, Volume};
@@ -46,6 +48,12 @@ impl Kubectl {
             #[cfg(feature = "yaml")]
             unschedulable: yaml::scheduler_messages(world),
         }
+    }
+
+    /// Returns the objects of the cluster.
+    #[must_use]
+    pub const fn snapshot(&self) -> &ClusterSnapshot {
+        &self.snapshot
     }
 
     fn pods(&self) -> impl Iterator<Item = &Pod> {

@@ -5,8 +5,9 @@
 use crate::Kubectl;
 use crate::events::{EventRow, rpc_error, unschedulable_message};
 use crate::fields::{
-    CLAIM_KIND, GRACE_PERIOD, POD_KIND, VOLUME_KIND, attachment_name, claim_capacity, claim_phase,
-    condition_status, is_running, pod_phase, resize_condition, volume_mode, volume_phase,
+    self, CLAIM_KIND, CLAIM_UID, GRACE_PERIOD, POD_KIND, VOLUME_KIND, attachment_name,
+    claim_capacity, claim_phase, condition_status, is_running, pod_phase, resize_condition,
+    volume_mode, volume_phase,
 };
 use jiff::Timestamp;
 use serde_json::{Value, json};
@@ -14,7 +15,7 @@ use std::collections::HashMap;
 use tsunagu_model::cluster::observed::{Attachment, Claim, ClaimPhase, Node, Pod, Volume};
 use tsunagu_model::cluster::{
     AccessModes, CsiDriver, HOSTNAME, Label, NoExecuteToleration, PodPhase, Requirement,
-    StorageClass, Taint, TaintEffect, VolumePhase, World, ZONE,
+    StorageClass, Taint, VolumePhase, World, ZONE,
 };
 use tsunagu_model::names::Name;
 use tsunagu_model::time::Millis;
@@ -23,7 +24,6 @@ use tsunagu_model::time::Millis;
 const START_UNIX_SECS: u64 = 1_767_225_600;
 
 const STORAGE_API: &str = "storage.k8s.io/v1";
-const CLAIM_UID: &str = "5c9041d8-b3c8-4c3e-a6f9-c945d307c05b";
 
 /// The scheduler's message for each unschedulable pod, keyed by namespace and pod name.
 pub(crate) type SchedulerMessages = HashMap<(Name, Name), String>;
@@ -285,25 +285,9 @@ fn container_status(pod: &Pod) -> Option<Value> {
 }
 
 fn taints(node: &Node) -> Value {
-    let mut taints = Vec::new();
-    let mut add = |key: &str, effect: TaintEffect, since: Option<Millis>| {
-        let effect = format!("{effect:?}");
-        taints.push(json!({"key": key, "effect": effect, "timeAdded": since.map(timestamp)}));
-    };
-    if !node.ready {
-        let since = node.last_transition_time;
-        add(Taint::UNREACHABLE, TaintEffect::NoSchedule, Some(since));
-    }
-    if let Some(since) = node.no_execute_since {
-        add(Taint::UNREACHABLE, TaintEffect::NoExecute, Some(since));
-    }
-    if let Some((effect, since)) = node.out_of_service {
-        add(Taint::OUT_OF_SERVICE, effect, Some(since));
-    }
-    if node.cordoned {
-        add(Taint::UNSCHEDULABLE, TaintEffect::NoSchedule, None);
-    }
-    list_or_null(taints)
+    list_or_null(fields::taints(node).into_iter().map(|(key, effect, since)| {
+        json!({"key": key, "effect": format!("{effect:?}"), "timeAdded": since.map(timestamp)})
+    }))
 }
 
 fn volume_manifest(volume: &Volume) -> Value {

@@ -1,13 +1,14 @@
 //! Renders every lesson to HTML on the host, without a browser.
 
-use super::html::{count, figure_html, figure_html_with_chapter_controls, html};
+use super::html::{between, count, figure_html, figure_html_with_chapter_controls};
+use std::collections::BTreeSet;
 use tsunagu_figures::BUNDLES;
 use tsunagu_figures::style::stylesheet;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink;
-use tsunagu_site::layout::Theme;
 use tsunagu_site::lessons::{LESSONS, figures};
-use tsunagu_site::page::{Page, PageProps, Route};
+use tsunagu_site::page::{Page, Site};
+use tsunagu_site::paths;
 use tsunagu_ui::style::PAGE_STYLE;
 
 #[test]
@@ -77,9 +78,10 @@ fn volumes_lesson_renders_every_control() {
 }
 
 #[test]
-fn initial_view_has_a_pod_and_one_highlighted_button() {
+fn initial_view_has_an_unattached_volume_and_one_highlighted_button() {
     let html = figure_html("volumes", "", Lang::En);
-    assert_eq!(count(&html, "data-pod", "web-1"), 1);
+    assert_eq!(count(&html, "data-provisioned", "true"), 1);
+    assert_eq!(count(&html, "data-attached", "false"), 2);
     assert_eq!(html.matches("button suggested").count(), 1);
 }
 
@@ -115,61 +117,140 @@ fn invalid_link_shows_an_alert_and_resets_the_lesson() {
         let notice = html.split_once("role=\"alert\"").expect(link).1;
         let notice = notice.split(['>', '<']).nth(1).unwrap_or_default();
         assert!(notice.contains(expected), "{name} {link}: {notice}");
-        assert_eq!(count(&html, "data-pod", "web-1"), 1, "{link}");
+        let lesson = name.replace("nowhere", "provision");
+        assert_eq!(count(&html, "data-lesson", &lesson), 1, "{link}");
+        assert_eq!(count(&html, "data-attached", "true"), 0, "{link}");
+    }
+}
+
+const SITE: Site = Site {
+    template: include_str!("../../../index.html"),
+    base_url: None,
+    version: "1",
+};
+
+/// Returns each lesson with its page, in each language.
+fn lesson_pages() -> impl Iterator<Item = (&'static tsunagu_site::lesson::Lesson, Lang, String)> {
+    let pages = |(index, lesson)| {
+        Lang::ALL.map(|lang| (lesson, lang, SITE.render(Page::Lesson(index), lang)))
+    };
+    LESSONS.iter().enumerate().flat_map(pages)
+}
+
+#[test]
+fn front_page_lists_the_numbered_lessons_before_the_diagnosis() {
+    for lang in Lang::ALL {
+        let html = SITE.render(Page::Front, lang);
+        let mut rest = html
+            .split_once("data-lesson=\"sharing\"")
+            .expect("the figure")
+            .1;
+        for (number, lesson) in (1..).zip(LESSONS) {
+            let title = format!("{number}. {}", lesson.title(lang));
+            rest = rest.split_once(&title).expect(&title).1;
+        }
+        assert!(rest.contains(&paths::diagnosis(lang)));
     }
 }
 
 #[test]
-fn front_page_shows_the_first_lesson_and_links_to_all() {
-    for lang in Lang::ALL {
-        let html = html::<Page>(PageProps {
-            lang,
-            theme: Theme::Auto,
-            route: Route::Front,
-        });
-        assert_eq!(count(&html, "data-lesson", LESSONS[0].slug), 1);
-        for lesson in LESSONS {
-            assert_eq!(
-                count(&html, "href", &format!("#{}", lesson.slug)),
-                1,
+fn lesson_page_has_its_figures_and_one_module_that_contains_them() {
+    for (lesson, _, html) in lesson_pages() {
+        let slugs: Vec<_> = lesson.figures.iter().map(|figure| figure.slug).collect();
+        assert_eq!(between(&html, "data-lesson=\"", "\""), slugs);
+        let [module] = between(&html, "\"../../site-", "_bg.wasm")[1..] else {
+            panic!("{} should load one module", lesson.slug);
+        };
+        let bundle = BUNDLES
+            .iter()
+            .find(|bundle| bundle.name == module)
+            .expect(module);
+        assert!(
+            lesson.figures.iter().all(|it| bundle.figures.contains(it)),
+            "{}",
+            lesson.slug
+        );
+    }
+}
+
+#[test]
+fn rules_are_on_a_page_of_their_own() {
+    for (lesson, lang, html) in lesson_pages() {
+        assert_eq!(count(&html, "class", "rules"), 0, "{}", lesson.slug);
+        let rules = SITE.render(Page::Rules, lang);
+        let section = between(&rules, &format!("id=\"{}\"", lesson.slug), "</section>").concat();
+        for rule in (lesson.rules)(lang) {
+            assert!(
+                section.contains(&format!("<code>{}</code>", rule.slug)),
                 "{}",
-                lesson.slug
+                rule.slug
             );
         }
     }
 }
 
-/// Renders the page of a lesson.
-fn lesson_page(slug: &str, lang: Lang) -> String {
-    let route = Route::Lesson {
-        slug: slug.to_owned(),
-        state: String::new(),
-    };
-    html::<Page>(PageProps {
-        lang,
-        theme: Theme::Auto,
-        route,
-    })
-}
-
-/// Returns the pieces of `text` between `start` and the next `end`.
-fn between<'a>(text: &'a str, start: &str, end: &str) -> Vec<&'a str> {
-    let pieces = text.split(start).skip(1);
-    pieces.filter_map(|rest| rest.split(end).next()).collect()
+#[test]
+fn every_term_in_an_article_is_drawn_in_one_of_its_figures() {
+    for (lesson, lang, html) in lesson_pages() {
+        let terms = between((lesson.article)(lang), "](term:", ")");
+        assert!(terms.len() >= 2, "{} in {lang:?}", lesson.slug);
+        let figures = lesson
+            .figures
+            .iter()
+            .map(|it| figure_html(it.slug, "", lang));
+        // `node-failure` draws the volume only after the quiz.
+        let steps = lesson
+            .figures
+            .iter()
+            .map(|it| figure_html(it.slug, &(it.tour)("")[0].code, lang));
+        let drawn: String = figures.chain(steps).collect();
+        for term in terms {
+            assert!(
+                count(&drawn, "data-term", term) > 0,
+                "{}: {term}",
+                lesson.slug
+            );
+            assert!(
+                html.contains(&format!("[data-term='{term}']:is(:hover")),
+                "{term} has no style"
+            );
+        }
+    }
 }
 
 #[test]
-fn lesson_page_has_its_figures_and_rules() {
-    for entry in LESSONS {
-        for lang in Lang::ALL {
-            let html = lesson_page(entry.slug, lang);
-            let slugs: Vec<_> = entry.figures.iter().map(|figure| figure.slug).collect();
-            assert_eq!(between(&html, "data-lesson=\"", "\""), slugs);
-            for rule in (entry.rules)(lang) {
-                let code = format!("<code>{}</code>", rule.slug);
-                assert!(html.contains(&code), "{}: {}", entry.slug, rule.slug);
-            }
+fn pages_have_their_own_metadata_with_absolute_urls_if_the_site_has_one() {
+    let base = "https://example.com/tsunagu/";
+    let published = Site {
+        base_url: Some(base),
+        ..SITE
+    };
+    let sitemap = published.sitemap().expect("a sitemap");
+    assert_eq!(SITE.sitemap(), None);
+    let mut seen = BTreeSet::new();
+    for (page, lang) in Page::all().flat_map(|page| Lang::ALL.map(|lang| (page, lang))) {
+        let html = published.render(page, lang);
+        assert!(html.contains(&format!("<html lang=\"{}\"", lang.tag())));
+        for (start, end) in [("<title>", "<"), ("name=\"description\" content=\"", "\"")] {
+            let text = between(&html, start, end).concat();
+            assert!(
+                text.len() > 20 && seen.insert(text),
+                "{start} of {page:?} in {lang:?}"
+            );
         }
+        for other in Lang::ALL {
+            let link = format!(
+                "hreflang=\"{}\" href=\"{base}{}\"",
+                other.tag(),
+                page.path(other)
+            );
+            assert!(html.contains(&link), "{link}");
+        }
+        assert_eq!(
+            count(&html, "content", &format!("{base}{}", page.preview(lang))),
+            1
+        );
+        assert!(sitemap.contains(&format!("<loc>{base}{}</loc>", page.path(lang))));
     }
 }
 
@@ -186,40 +267,32 @@ fn articles_have_one_placeholder_for_each_figure_and_table() {
             .iter()
             .map(|table| format!("table {}", table.name));
         let mut expected: Vec<_> = figures.chain(tables).collect();
-        expected.extend(["next".into(), "rules".into()]);
+        expected.push("next".into());
         expected.sort();
         for lang in Lang::ALL {
             let article = (entry.article)(lang);
             let mut comments = between(article, "<!-- ", " -->");
             comments.sort_unstable();
             assert_eq!(comments, expected, "{} in {lang:?}", entry.slug);
-            assert_ne!(entry.title(lang), entry.slug, "the article has a title");
-            assert!(
-                !entry.title(lang).contains(['<', '&']),
-                "{}",
-                entry.title(lang)
-            );
-            // The only block quote is the takeaway.
-            assert_eq!(article.matches("<blockquote>").count(), 1, "{}", entry.slug);
-            // CommonMark does not recognize emphasis next to some Japanese punctuation, and then
-            // leaves the literal `**` in the HTML.
-            assert!(!article.contains("**"), "{} in {lang:?}", entry.slug);
         }
     }
 }
 
 #[test]
-fn in_page_links_lead_to_a_figure() {
-    for entry in LESSONS {
-        for lang in Lang::ALL {
-            let html = lesson_page(entry.slug, lang);
-            for link in between(&html, "href=\"#", "\"") {
-                if let Route::Lesson { slug, state } = Route::parse(link) {
-                    let target = figure_html(&slug, &state, lang);
-                    assert_eq!(count(&target, "role", "alert"), 0, "#{link}");
-                }
-            }
-        }
+fn articles_have_a_title_and_a_takeaway() {
+    for (lesson, lang, html) in lesson_pages() {
+        assert!((lesson.article)(lang).starts_with("# "), "{}", lesson.slug);
+        assert!(
+            !lesson.title(lang).contains(['`', '*', '[']),
+            "{}",
+            lesson.slug
+        );
+        // The only block quote is the takeaway.
+        assert_eq!(html.matches("<blockquote>").count(), 1, "{}", lesson.slug);
+        // CommonMark does not recognize emphasis next to some Japanese punctuation, and then leaves
+        // the literal `**` in the HTML.
+        let (_, body) = html.split_once("<body>").expect("a body");
+        assert!(!body.contains("**"), "{} in {lang:?}", lesson.slug);
     }
 }
 
@@ -236,7 +309,7 @@ fn every_figure_is_in_exactly_one_bundle() {
 /// An undefined property yields no color: a box turns black and a badge loses its background.
 #[test]
 fn every_used_css_custom_property_is_defined() {
-    let sheet = stylesheet() + PAGE_STYLE + tsunagu_diagnosis_view::STYLE;
+    let sheet = stylesheet(&BUNDLES) + PAGE_STYLE + tsunagu_diagnosis_view::STYLE;
     for kind in ["default", "tsunagu"] {
         let uses: Vec<&str> = sheet.split(&format!("var(--{kind}-")).skip(1).collect();
         assert!(uses.len() > 10, "{kind}");

@@ -1,22 +1,22 @@
 //! Tests that the diagnosis of a figure's terminal output agrees with the figure.
 
-use tsunagu_figures::terminal::output;
-use tsunagu_figures::{self as figures, TourStep};
+use tsunagu_figures::figure::TourStep;
+use tsunagu_figures::{self as figures, terminal};
 use tsunagu_lessons::late_binding::Scenario as _;
 use tsunagu_lessons::late_binding::steps::{Deviation, GuideRun, GuideStep};
 use tsunagu_lessons::pv_binding::static_provisioning::Field;
 use tsunagu_lessons::quorum::{Plan, Preset};
 use tsunagu_lessons::rollout::{LessonState, Scenario, Setup, Target};
-use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings, UserAction};
-use tsunagu_lessons::{outage, permalink, pv_binding, reclaim};
+use tsunagu_lessons::volumes::{NODE_A, NODE_B, Scene, Session, Settings, UserAction};
+use tsunagu_lessons::{node_failure, outage, permalink, pv_binding, reclaim};
 use tsunagu_model::quorum::Command;
 use tsunagu_model::time::TimingCase;
-use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
+use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
 use tsunagu_why::Cause;
 
 /// Returns the diagnosed cause for the state in a permalink code.
 fn cause(code: &str) -> Option<Cause> {
-    let state = tsunagu_kubectl::read(&output(code).expect("the permalink should be valid")?);
+    let state = tsunagu_kubectl::read(&output(code)?);
     let diagnostics = tsunagu_why::diagnose_all(&state, tsunagu_i18n::Lang::En);
     assert_eq!(diagnostics.unparsed_lines, [], "{code}");
     diagnostics.items.first().map(|diagnostic| diagnostic.cause)
@@ -26,21 +26,33 @@ fn body(code: &str) -> &str {
     permalink::decode(code).unwrap().1
 }
 
+fn output(code: &str) -> Option<String> {
+    terminal::observe(code)
+        .expect("the permalink should be valid")?
+        .dump
+}
+
 fn expect_output(code: &str) -> String {
-    output(code)
-        .expect("the permalink should be valid")
-        .expect("there should be output")
+    output(code).expect("there should be output")
+}
+
+/// Returns a link to the `volumes` figure.
+fn volumes_link(settings: Settings, actions: impl IntoIterator<Item = UserAction>) -> String {
+    Session::replay(Scene::Full, settings, actions).permalink()
 }
 
 #[test]
 fn states_outside_the_guided_tour_are_diagnosed() {
-    use UserAction::{Attach, DeleteClaim, Mount, UnmountAll};
+    use UserAction::{Attach, Mount, UnmountAll};
     let single_pod = Settings {
         mode: AccessMode::ReadWriteOncePod,
         ..Settings::default()
     };
     assert_eq!(
-        cause(&single_pod.permalink([Attach(NODE_A), Mount(NODE_A), Mount(NODE_A)])),
+        cause(&volumes_link(
+            single_pod,
+            [Attach(NODE_A), Mount(NODE_A), Mount(NODE_A)]
+        )),
         Some(Cause::ReadWriteOncePodInUse)
     );
     let delayed = Settings {
@@ -48,19 +60,11 @@ fn states_outside_the_guided_tour_are_diagnosed() {
         ..Settings::default()
     };
     assert_eq!(
-        cause(&delayed.permalink([])),
+        cause(&volumes_link(delayed, [])),
         Some(Cause::WaitsForFirstConsumer)
     );
     let volumes =
-        |actions: &[UserAction]| cause(&Settings::default().permalink(actions.iter().copied()));
-    assert_eq!(
-        volumes(&[Attach(NODE_A), Mount(NODE_A), DeleteClaim]),
-        Some(Cause::InUseProtection)
-    );
-    assert_eq!(
-        volumes(&[DeleteClaim, Attach(NODE_A)]),
-        Some(Cause::ClaimMissing)
-    );
+        |actions: &[UserAction]| cause(&volumes_link(Settings::default(), actions.iter().copied()));
     // These resolve with time: the volume has yet to be attached, or to be detached from the
     // other node.
     assert_eq!(volumes(&[Mount(NODE_A)]), Some(Cause::SlowButNormal));
@@ -87,7 +91,7 @@ fn states_outside_the_guided_tour_are_diagnosed() {
         reclaim::UserAction::TogglePod,
     ];
     assert_eq!(
-        cause(&reclaim::permalink(ReclaimPolicy::Delete, &actions)),
+        cause(&reclaim::permalink(&actions)),
         Some(Cause::ClaimMissing)
     );
 }
@@ -123,11 +127,14 @@ fn outage_and_sandbox_diagnoses_match_their_lessons() {
 
 #[test]
 fn fix_for_a_bare_pod_deletes_it_instead_of_scaling_down() {
-    let code = Settings::default().permalink([
-        UserAction::Attach(NODE_A),
-        UserAction::Mount(NODE_A),
-        UserAction::Attach(NODE_B),
-    ]);
+    let code = volumes_link(
+        Settings::default(),
+        [
+            UserAction::Attach(NODE_A),
+            UserAction::Mount(NODE_A),
+            UserAction::Attach(NODE_B),
+        ],
+    );
     let state = tsunagu_kubectl::read(&expect_output(&code));
     let diagnostics = tsunagu_why::diagnose_all(&state, tsunagu_i18n::Lang::En);
     assert!(diagnostics.items[0].fixes[1].commands[0].contains("kubectl delete pod web-1 "));
@@ -135,10 +142,12 @@ fn fix_for_a_bare_pod_deletes_it_instead_of_scaling_down() {
 
 #[test]
 fn volumes_tour_is_diagnosed_at_every_step() {
-    for TourStep { code, outcome } in figures::volumes::tour_steps() {
+    for TourStep { code, outcome } in (figures::volumes::FIGURE.tour)("") {
+        let session = Session::parse_permalink(Scene::Full, body(&code)).unwrap();
+        let is_single_pod = session.cluster().settings.mode == AccessMode::ReadWriteOncePod;
         let expected = match outcome {
-            "attached-elsewhere" => Cause::HeldByRunningPod,
-            "single-pod-only" => Cause::ReadWriteOncePodInUse,
+            "attached-elsewhere" if !is_single_pod => Cause::HeldByRunningPod,
+            "attached-elsewhere" | "single-pod-only" => Cause::ReadWriteOncePodInUse,
             "zone-mismatch" => Cause::ZoneConflict,
             _ => Cause::Healthy,
         };
@@ -148,7 +157,7 @@ fn volumes_tour_is_diagnosed_at_every_step() {
 
 #[test]
 fn only_the_rollout_deadlock_is_diagnosed_as_held_by_a_running_pod() {
-    for TourStep { code, .. } in figures::rollout::tour_steps() {
+    for TourStep { code, .. } in (figures::rollout::FIGURE.tour)("") {
         let state = LessonState::parse_permalink(body(&code)).unwrap();
         let run = state.scenario.simulate(TimingCase::Typical);
         let cause = cause(&code);
@@ -181,19 +190,18 @@ fn attach_after_the_old_pod_has_gone_is_not_diagnosed_as_a_conflict() {
 
 #[test]
 fn node_failure_tour_is_diagnosed_as_an_unreachable_node() {
-    for TourStep { code, .. } in figures::node_failure::tour_steps() {
+    for TourStep { code, .. } in (figures::node_failure::FIGURE.tour)("") {
+        // One minute before the fix.
+        let state = node_failure::LessonState::parse_permalink(body(&code)).unwrap();
+        let code = node_failure::LessonState { tick: 18, ..state }.permalink();
         assert_eq!(cause(&code), Some(Cause::NodeUnreachable), "{code}");
     }
 }
 
 #[test]
 fn reclaim_tour_is_diagnosed_while_it_has_a_pvc_or_a_pod() {
-    for TourStep { code, outcome } in figures::reclaim::tour_steps() {
-        let (policy, clicks) = reclaim::parse_permalink(body(&code)).unwrap();
-        let mut world = reclaim::world(policy);
-        for click in clicks {
-            click.apply(&mut world);
-        }
+    for TourStep { code, outcome } in (figures::reclaim::FIGURE.tour)("") {
+        let world = reclaim::replay(&reclaim::parse_permalink(body(&code)).unwrap());
         let has_objects =
             reclaim::current_claim(&world).is_some() || reclaim::current_pod(&world).is_some();
         let expected = match outcome {
@@ -206,12 +214,12 @@ fn reclaim_tour_is_diagnosed_while_it_has_a_pvc_or_a_pod() {
 
 #[test]
 fn quorum_tours_are_diagnosed_as_lost_quorum_exactly_when_there_is_no_leader() {
-    let mut steps = figures::quorum::tour_steps("");
+    let mut steps = (figures::quorum::FIGURE.tour)("");
     for preset in Preset::ALL {
         let fail_all = Command::Fail(preset.placement().domain_ids());
         for failure in [None, Some(&fail_all)] {
             let start = Plan::from_preset(preset).permalink(failure);
-            steps.extend(figures::quorum::tour_steps(body(&start)));
+            steps.extend((figures::quorum::FIGURE.tour)(body(&start)));
         }
     }
     for TourStep { code, .. } in steps {

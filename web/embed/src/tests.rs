@@ -1,6 +1,7 @@
 //! The tests that `wasm-pack test --headless --chrome web/embed` runs.
 
 mod harness;
+mod history;
 mod late_binding;
 mod model;
 mod node_failure;
@@ -10,5 +11,6 @@ mod quorum;
 mod reclaim;
 mod rollout;
 mod volumes;
+mod volumes_small;
 
 wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_browser);

@@ -3,11 +3,11 @@
 
 use std::{env, error::Error, fs, path::Path};
 use tsunagu_figures::BUNDLES;
-use tsunagu_figures::figure::{FigureView, FigureViewProps};
+use tsunagu_figures::figure::FigureView;
 use tsunagu_figures::prerender::render;
-use tsunagu_figures::style::stylesheet;
+use tsunagu_figures::style::{minify, stylesheet};
 use tsunagu_i18n::Lang;
-use yew::{AttrValue, Callback};
+use yew::html;
 
 fn main() -> Result<(), Box<dyn Error>> {
     let dir = env::args()
@@ -20,18 +20,12 @@ fn main() -> Result<(), Box<dyn Error>> {
 fn write_embed_assets(dir: &Path) -> Result<(), Box<dyn Error>> {
     let snippets = dir.join("snippets");
     fs::create_dir_all(&snippets)?;
-    fs::write(dir.join("tsunagu.css"), stylesheet())?;
+    fs::write(dir.join("tsunagu.css"), stylesheet(&BUNDLES))?;
     let mut markup = serde_json::Map::new();
     for figure in BUNDLES.iter().flat_map(|bundle| bundle.figures) {
         for lang in Lang::ALL {
-            let html = render::<FigureView>(move || FigureViewProps {
-                figures: std::slice::from_ref(figure),
-                slug: figure.slug.into(),
-                state: AttrValue::default(),
-                lang,
-                full: true,
-                on_event: Callback::default(),
-            });
+            let figures = std::slice::from_ref(figure);
+            let html = render(html! { <FigureView {figures} slug={figure.slug} {lang} /> });
             let (slug, lang) = (figure.slug, lang.tag());
             fs::write(
                 snippets.join(format!("{slug}.{lang}.html")),
@@ -40,7 +34,7 @@ fn write_embed_assets(dir: &Path) -> Result<(), Box<dyn Error>> {
             markup.insert(format!("{slug}.{lang}"), html.into());
         }
     }
-    let style = serde_json::to_string(&minify_css(&stylesheet()))?;
+    let style = serde_json::to_string(&minify(&stylesheet(&BUNDLES)))?;
     let markup = serde_json::to_string_pretty(&markup)?;
     let mut bundle_of = Vec::new();
     for bundle in BUNDLES {
@@ -70,17 +64,4 @@ fn snippet(slug: &str, lang: &str, html: &str) -> String {
          <tsunagu-demo lesson=\"{slug}\" lang=\"{lang}\"><template shadowrootmode=\"open\">\
          <link rel=\"stylesheet\" href=\"tsunagu/tsunagu.css\">{html}</template></tsunagu-demo>\n"
     )
-}
-
-/// Strips comments, indentation and blank lines from a style sheet.
-fn minify_css(style: &str) -> String {
-    let code = style
-        .split("/*")
-        .map(|piece| piece.split_once("*/").map_or(piece, |(_, code)| code));
-    let lines: Vec<&str> = code
-        .flat_map(str::lines)
-        .map(str::trim)
-        .filter(|line| !line.is_empty())
-        .collect();
-    lines.join("\n")
 }

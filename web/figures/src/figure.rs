@@ -6,14 +6,17 @@
 //! A permalink *code* consists of the slug of a figure and a *body*, which encodes the state of
 //! that figure.
 
+mod demo;
 mod frame;
-mod history;
-mod replay;
+pub(crate) mod motion;
+mod scrubber;
 mod settings;
 
-pub(crate) use frame::{Frame, verdict_view};
-pub(crate) use history::{ClickHistory, FigureAction, HistoryAction};
-pub(crate) use replay::{Replay, ReplayDemo};
+#[cfg(any(test, feature = "testing"))]
+pub(crate) use demo::Demo;
+pub(crate) use demo::{Action, Context, State, Suggestion, Tool};
+pub(crate) use frame::{View, failure_view, frame, verdict_view};
+pub(crate) use scrubber::Scrubber;
 pub(crate) use settings::{SettingChoices, SettingOption};
 
 use serde::Serialize;
@@ -33,7 +36,48 @@ pub struct Figure {
     pub view: fn(FigureProps) -> Html,
     /// Validates a permalink body.
     pub validate: fn(&str) -> Result<(), LinkError>,
+    /// Returns the permalink code of the state before the first click.
+    pub opening: fn() -> String,
+    /// Follows the guided tour from the state in a permalink body, which may be empty.
+    #[cfg(feature = "testing")]
+    pub tour: fn(&str) -> Vec<TourStep>,
 }
+
+/// The state of a figure after one step of its guided tour, for tests in other crates.
+#[cfg(feature = "testing")]
+pub struct TourStep {
+    /// The permalink code of the state.
+    pub code: String,
+    /// The `data-outcome` of the figure.
+    pub outcome: &'static str,
+}
+
+/// Defines a [`Figure`] by its slug, its title and its opening [`State`].
+macro_rules! figure {
+    ($slug:expr, $title:expr, $opening:expr) => {{
+        use $crate::figure::{State, frame};
+        $crate::figure::Figure {
+            slug: $slug,
+            title: |lang| $title.text(lang),
+            view: |host| {
+                let (title, opening) = ($title.text(host.lang), yew::Callback::from(|()| $opening));
+                frame($slug, title, opening, host)
+            },
+            validate: |body| $opening.restore(body).map(drop),
+            opening: || State::permalink(&$opening),
+            #[cfg(feature = "testing")]
+            tour: |body| {
+                let steps = std::rc::Rc::new($crate::figure::Demo::new($opening, body)).follow();
+                let steps = steps.iter().map(|demo| $crate::figure::TourStep {
+                    code: demo.code.to_string(),
+                    outcome: demo.state.outcome(),
+                });
+                steps.collect()
+            },
+        }
+    }};
+}
+pub(crate) use figure;
 
 impl PartialEq for Figure {
     fn eq(&self, other: &Figure) -> bool {
@@ -70,11 +114,13 @@ pub enum FigureEvent {
     Step {
         /// The slug of the figure.
         lesson: &'static str,
-        /// The number of steps taken so far.
+        /// The number of steps that can be undone.
         step: usize,
         /// `ok`, the slug of the rule that rejected the last step, or a figure-specific slug for
         /// the current state.
         outcome: &'static str,
+        /// The permalink code of the current state.
+        state: String,
     },
     /// A link could not be opened, or the figure is unknown.
     Error {
@@ -87,7 +133,7 @@ pub enum FigureEvent {
 
 /// Runs an effect whenever `value` changes, but not on the first render.
 #[hook]
-pub fn use_change<T, F>(value: T, on_change: F)
+fn use_change<T, F>(value: T, on_change: F)
 where
     T: PartialEq + 'static,
     F: FnOnce(&T) + 'static,

@@ -13,6 +13,7 @@ pub mod pv_binding;
 pub mod quorum;
 pub mod reclaim;
 pub mod rollout;
+mod storage;
 pub mod style;
 pub mod terminal;
 pub mod volumes;
@@ -26,13 +27,23 @@ pub struct Bundle {
     pub name: &'static str,
     /// The figures.
     pub figures: &'static [Figure],
+    /// The CSS that only these figures need.
+    pub style: &'static str,
 }
 
 /// The `volumes` figure, which reproduces the demo in the "CSI and volumes" chapter of the book
-/// *sharin*. It is embedded most often, so it has a bundle of its own.
+/// *sharin*, and the small figures that lead up to it.
 pub const CHAPTER: Bundle = Bundle {
     name: "chapter",
-    figures: &[volumes::FIGURE],
+    figures: &[
+        volumes::FIGURE,
+        volumes::PROVISION,
+        volumes::ATTACH_MOUNT,
+        volumes::SHARING,
+        volumes::MOVING,
+        volumes::ZONES,
+    ],
+    style: include_str!("volumes/volumes.css"),
 };
 
 /// The figures that run the `cluster` simulator.
@@ -46,6 +57,14 @@ pub const CLUSTER: Bundle = Bundle {
         outage::request_path::FIGURE,
         outage::FIGURE,
     ],
+    style: concat!(
+        include_str!("rollout/rollout.css"),
+        include_str!("node_failure/node_failure.css"),
+        include_str!("pv_binding/pv_binding.css"),
+        include_str!("reclaim/reclaim.css"),
+        include_str!("outage/request_path.css"),
+        include_str!("outage/outage.css"),
+    ),
 };
 
 /// The figures that run only the `sandbox` or the `quorum` simulator.
@@ -53,22 +72,22 @@ pub const SANDBOX_QUORUM: Bundle = Bundle {
     name: "sandbox-quorum",
     figures: &[
         late_binding::cold_start::FIGURE,
+        late_binding::warm_pool::CLAIM,
+        late_binding::warm_pool::HOST_MOUNT,
         late_binding::warm_pool::FIGURE,
         late_binding::steps::FIGURE,
         quorum::FIGURE,
         quorum::partition::FIGURE,
         quorum::placement::FIGURE,
     ],
+    style: concat!(
+        include_str!("late_binding/late_binding.css"),
+        include_str!("late_binding/cold_start.css"),
+        include_str!("late_binding/warm_pool.css"),
+        include_str!("late_binding/steps.css"),
+        include_str!("quorum/quorum.css"),
+    ),
 };
 
 /// All bundles. Each figure is in exactly one.
 pub const BUNDLES: [Bundle; 3] = [CHAPTER, CLUSTER, SANDBOX_QUORUM];
-
-/// The state of a figure after one step of its guided tour, for tests in other crates.
-#[cfg(feature = "testing")]
-pub struct TourStep {
-    /// The permalink code of the state.
-    pub code: String,
-    /// The `data-outcome` of the figure.
-    pub outcome: &'static str,
-}

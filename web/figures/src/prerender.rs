@@ -1,16 +1,22 @@
 //! Renders components to HTML at build time.
 
 use futures::executor::block_on;
-use yew::{BaseComponent, ServerRenderer};
+use yew::LocalServerRenderer;
+use yew::prelude::*;
 
-/// Returns the HTML of a component, without markers for hydration.
-pub fn render<C>(props: impl FnOnce() -> C::Properties + Send + 'static) -> String
-where
-    C: BaseComponent,
-{
-    block_on(
-        ServerRenderer::<C>::with_props(props)
-            .hydratable(false)
-            .render(),
-    )
+#[derive(PartialEq, Properties)]
+struct RootProps {
+    content: Html,
+}
+
+#[component]
+fn Root(props: &RootProps) -> Html {
+    props.content.clone()
+}
+
+/// Returns the HTML of `content`, without markers for hydration.
+#[must_use]
+pub fn render(content: Html) -> String {
+    let renderer = LocalServerRenderer::<Root>::with_props(RootProps { content });
+    block_on(renderer.hydratable(false).render())
 }

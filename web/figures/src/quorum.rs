@@ -7,114 +7,285 @@ mod failures;
 pub mod partition;
 mod picture;
 pub mod placement;
-mod reducer;
 pub mod tables;
 mod tour;
 mod votes;
 
 pub use diagram::ClickTarget;
 pub use failures::FailurePicture;
-#[cfg(feature = "testing")]
-pub use tour::testing::tour_steps;
 
-use crate::figure::{Figure, FigureProps, Frame, HistoryAction, verdict_view};
-use reducer::{Action, Demo, PLACEMENTS};
+use crate::figure::{Context, Figure, State, Suggestion, View, figure, verdict_view};
 use std::rc::Rc;
+use tour::{GOALS, Goal};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::Verdict;
+use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::quorum::text::{self as messages, Label};
-use tsunagu_lessons::quorum::{Plan, SLUG, WriteAvailability};
-use tsunagu_model::Step;
-use tsunagu_ui::components::{Choice, ChoiceOption, Guide};
+use tsunagu_lessons::quorum::{Plan, Preset, SLUG, WriteAvailability};
+use tsunagu_model::quorum::{Command, Domains, World};
+use tsunagu_model::{Step, Timeline};
+use tsunagu_ui::components::{Choice, ChoiceOption};
 use yew::prelude::*;
 
 /// The figure in which the reader fails sites, hosts and links.
-pub const FIGURE: Figure = Figure {
-    slug: SLUG,
-    title: |lang| Label::Title.text(lang),
-    view: |props| html! { <Quorum ..props /> },
-    validate: |body| Plan::parse_permalink(body).map(|_| ()),
-};
+pub const FIGURE: Figure = figure!(SLUG, Label::Title, Quorum::opening());
 
-#[component]
-fn Quorum(props: &FigureProps) -> Html {
-    let lang = props.lang;
-    let demo = use_reducer(|| Demo::from_permalink(&props.state));
-    let dispatch = use_callback(demo.dispatcher(), |action, demo| demo.dispatch(action));
+/// The selectable placements, in the order in which they are offered.
+const PLACEMENTS: [Preset; 4] = [
+    Preset::OneHypervisor,
+    Preset::TwoSites,
+    Preset::ThreeSites,
+    Preset::FourVoters,
+];
 
-    let world = Rc::new(demo.world().clone());
-    let (next, hint) = demo.tour.suggest(demo.preset(), &world).unzip();
-    let suggested_domain = match &next {
-        Some(Action::Click(target)) => Some(target.domain),
-        _ => None,
-    };
-    let options = PLACEMENTS.map(|preset| ChoiceOption {
-        value: preset.as_str().into(),
-        label: messages::placement_name(preset, lang).into(),
-    });
-    // Reveal the smallest set of failures that stops writes in a placement only after the reader
-    // has caused a failure in that placement.
-    let notes = PLACEMENTS.map(|preset| {
-        if demo.tried.contains(&preset) {
-            AttrValue::from(messages::smallest_cut_label(&preset.world(), lang))
-        } else {
-            Label::Unknown.text(lang).into()
+/// The use of a control.
+#[derive(Clone, Debug, PartialEq)]
+enum Click {
+    /// Fails a domain or, if it is down, repairs the failed domains that it depends on.
+    Toggle(ClickTarget),
+    /// Switches to another placement, keeping the failures of the domains that it also has.
+    Choose(Preset),
+}
+
+/// A placement of etcd members, and which of its failure domains are down.
+#[derive(Clone)]
+struct Quorum {
+    timeline: Timeline<World, Plan>,
+    /// The placement and the state that the reader has just switched from, if anything had failed.
+    before: Option<(Preset, World)>,
+    /// The placements in which the reader has already caused a failure.
+    tried: Vec<Preset>,
+}
+
+impl Quorum {
+    fn opening() -> Quorum {
+        Quorum {
+            timeline: Plan::from_preset(Preset::TwoSites).replay([]),
+            before: None,
+            tried: Vec::new(),
         }
-    });
-    // A permalink can set a placement that has no button. An out-of-range index then selects none.
-    let chosen = PLACEMENTS
-        .iter()
-        .position(|&preset| demo.preset() == Some(preset))
-        .unwrap_or(PLACEMENTS.len());
-    let suggested_placement = PLACEMENTS
-        .iter()
-        .position(|&preset| next == Some(Action::Choose(preset)));
-    let is_failure = world.leader().is_none() || demo.outcome() != "ok";
-    html! {
-        <Frame
-            figure={FIGURE}
-            class="quorum"
-            host={props.clone()}
-            code={demo.permalink()}
-            step={demo.timeline.past().len()}
-            outcome={demo.outcome()}
-            writes={WriteAvailability::of(&world).as_str()}
-            leader={world.leader().map(|id| picture::member_name(&world, id))}
-            suggest_reset={next == Some(Action::History(HistoryAction::Reset))}
-            onhistory={dispatch.reform(Action::History)}
-        >
-            <Choice
-                control="placement"
-                legend={Label::Placement.text(lang)}
-                options={options.to_vec()}
-                notes={notes.to_vec()}
-                {chosen}
-                suggested={suggested_placement}
-                onchoose={dispatch.reform(|index: usize| Action::Choose(PLACEMENTS[index]))}
-            />
-            <FailurePicture
-                {lang}
-                world={world.clone()}
-                next={suggested_domain}
-                onclick={dispatch.reform(Action::Click)}
-            />
-            { verdict_view(verdict(&demo, lang), is_failure) }
-            <Guide
-                {lang}
-                hint={hint.map(|hint| hint.text(lang))}
-                takeaway={Label::Takeaway.text(lang)}
-            />
-        </Frame>
+    }
+
+    fn world(&self) -> &World {
+        self.timeline.now()
+    }
+
+    /// Returns the selected preset, or `None` for a custom placement.
+    fn preset(&self) -> Option<Preset> {
+        self.timeline.start().preset()
+    }
+
+    fn run(&mut self, command: Command) {
+        self.timeline.apply(command);
+        if let Some(preset) = self.preset().filter(|preset| !self.tried.contains(preset)) {
+            self.tried.push(preset);
+        }
+    }
+
+    fn choose(&mut self, preset: Preset) {
+        let timeline = Plan::from_preset(preset).replay([]);
+        let previous = std::mem::replace(&mut self.timeline, timeline);
+        let failed = failed_in(previous.now(), self.world());
+        if !failed.is_empty() {
+            self.run(Command::Fail(failed));
+        }
+        if !previous.now().failed().is_empty() {
+            let preset = previous.start().preset();
+            self.before = preset.map(|preset| (preset, previous.now().clone()));
+        }
+    }
+
+    fn verdict(&self, lang: Lang) -> Verdict {
+        let world = self.world();
+        if let Some(rejection) = self.timeline.last().and_then(Step::rejection) {
+            messages::rejected(world, rejection, lang)
+        } else if let Some((preset, before)) = &self.before {
+            messages::verdict_after_change((*preset, before), world, lang)
+        } else {
+            messages::verdict(world, lang)
+        }
     }
 }
 
-fn verdict(demo: &Demo, lang: Lang) -> Verdict {
-    let world = demo.world();
-    if let Some(rejection) = demo.timeline.last().and_then(Step::rejection) {
-        messages::rejected(world, rejection, lang)
-    } else if let Some((preset, before)) = &demo.before {
-        messages::verdict_after_change((*preset, before), world, lang)
-    } else {
-        messages::verdict(world, lang)
+impl State for Quorum {
+    type Click = Click;
+    type Goal = &'static Goal;
+
+    fn permalink(&self) -> String {
+        let commands = self.timeline.past().iter().map(|step| &step.command);
+        self.timeline.start().permalink(commands)
+    }
+
+    fn restore(&self, body: &str) -> Result<Quorum, LinkError> {
+        let (plan, commands) = Plan::parse_permalink(body)?;
+        let mut state = Quorum {
+            timeline: plan.replay([]),
+            before: None,
+            tried: self.tried.clone(),
+        };
+        for command in commands {
+            state.run(command);
+        }
+        Ok(state)
+    }
+
+    fn apply(&mut self, click: Click) {
+        self.before = None;
+        match click {
+            Click::Toggle(target) => self.run(target.toggle(self.world().failed())),
+            Click::Choose(preset) => self.choose(preset),
+        }
+    }
+
+    fn outcome(&self) -> &'static str {
+        self.timeline.last().map_or("ok", Step::slug)
+    }
+
+    fn goals(&self) -> Vec<&'static Goal> {
+        GOALS.iter().collect()
+    }
+
+    fn is_reached(&self, goal: &&Goal) -> bool {
+        goal.next_action(self).is_none()
+    }
+
+    fn suggest(&self, goals: &[&Goal], lang: Lang) -> Option<Suggestion<Click>> {
+        let (action, hint) = goals.first()?.next_action(self)?;
+        Some((action, hint.text(lang).into()))
+    }
+
+    fn view(&self, context: &Context<Click>) -> View {
+        let (world, lang) = (self.world(), context.lang);
+        let suggested_domain = match &context.next {
+            Some(Click::Toggle(target)) => Some(target.domain),
+            _ => None,
+        };
+        let options = PLACEMENTS.map(|preset| ChoiceOption {
+            value: preset.as_str().into(),
+            label: messages::placement_name(preset, lang).into(),
+        });
+        // Reveal the smallest set of failures that stops writes in a placement only after the reader
+        // has caused a failure in that placement.
+        let notes = PLACEMENTS.map(|preset| {
+            if self.tried.contains(&preset) {
+                AttrValue::from(messages::smallest_cut_label(&preset.world(), lang))
+            } else {
+                Label::Unknown.text(lang).into()
+            }
+        });
+        // A permalink can set a placement that has no button. An out-of-range index then selects none.
+        let chosen = PLACEMENTS
+            .iter()
+            .position(|&preset| self.preset() == Some(preset))
+            .unwrap_or(PLACEMENTS.len());
+        let suggested_placement = PLACEMENTS
+            .iter()
+            .position(|&preset| context.next == Some(Click::Choose(preset)));
+        let is_failure = world.leader().is_none() || self.outcome() != "ok";
+        View {
+            class: "quorum".into(),
+            data: vec![
+                (
+                    "data-writes",
+                    Some(WriteAvailability::of(world).as_str().into()),
+                ),
+                (
+                    "data-leader",
+                    world.leader().map(|id| picture::member_name(world, id)),
+                ),
+            ],
+            body: html! {
+                <>
+                    <Choice
+                        control="placement"
+                        legend={Label::Placement.text(lang)}
+                        options={options.to_vec()}
+                        notes={notes.to_vec()}
+                        {chosen}
+                        suggested={suggested_placement}
+                        onchoose={context.on_click.reform(|index: usize| Click::Choose(PLACEMENTS[index]))}
+                    />
+                    <FailurePicture
+                        {lang}
+                        world={Rc::new(world.clone())}
+                        next={suggested_domain}
+                        onclick={context.on_click.reform(Click::Toggle)}
+                    />
+                </>
+            },
+            verdict: verdict_view(self.verdict(lang), is_failure),
+            takeaway: Label::Takeaway.text(lang),
+            ..View::default()
+        }
+    }
+}
+
+/// Returns the domains of `target` that have the same name as a failed domain of `source`.
+fn failed_in(source: &World, target: &World) -> Domains {
+    let failed = source.failed().iter();
+    failed
+        .filter_map(|id| source.placement().domain(id))
+        .filter_map(|domain| target.placement().domain_named(&domain.name))
+        .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Returns the state after clicks on these domains, and then on a placement.
+    fn after(domains: &[&str], placement: Option<Preset>) -> Quorum {
+        let mut state = Quorum::opening();
+        for name in domains {
+            let domain = state
+                .world()
+                .domain_named(name)
+                .expect("the domain should exist");
+            state.apply(Click::Toggle(ClickTarget::standalone(domain)));
+        }
+        if let Some(preset) = placement {
+            state.apply(Click::Choose(preset));
+        }
+        state
+    }
+
+    #[test]
+    fn clicking_a_domain_toggles_its_failure() {
+        assert_eq!(after(&["site-a"], None).world().leader(), None);
+        let state = after(&["site-a", "site-a"], None);
+        assert!(state.world().leader().is_some() && state.world().failed().is_empty());
+    }
+
+    #[test]
+    fn repairing_a_host_also_repairs_its_site() {
+        let mut state = after(&["site-a"], None);
+        let placement = state.world().placement();
+        let target = ClickTarget {
+            domain: placement
+                .domain_named("host-1")
+                .expect("host-1 should exist"),
+            dependencies: placement.members()[0].dependencies.clone(),
+        };
+        state.apply(Click::Toggle(target));
+        assert!(state.world().failed().is_empty());
+    }
+
+    #[test]
+    fn failures_carry_over_to_another_placement() {
+        let state = after(&["site-a"], Some(Preset::ThreeSites));
+        assert!(state.world().leader().is_some());
+        let expected = "Replayed the failure of site-a. With two sites, writes stopped.";
+        assert_eq!(state.verdict(Lang::En).reason, expected);
+    }
+
+    #[test]
+    fn placements_are_not_compared_if_a_failure_does_not_carry_over() {
+        let reason = |domains, preset| after(domains, Some(preset)).verdict(Lang::En).reason;
+        let dropped = "This placement has no vpn, so the two cannot be compared.";
+        assert_eq!(
+            reason(&["vpn", "host-1"], Preset::OneHypervisor),
+            format!("Replayed the failure of host-1. {dropped}")
+        );
+        assert_eq!(reason(&["vpn"], Preset::ThreeSites), dropped);
     }
 }

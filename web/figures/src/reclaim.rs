@@ -2,94 +2,78 @@
 //! get it back?
 
 mod picture;
-mod reducer;
 mod tour;
 
-#[cfg(feature = "testing")]
-pub use tour::testing::tour_steps;
-
-use crate::figure::{Figure, FigureProps, Frame, HistoryAction, verdict_view};
+use crate::figure::{Context, Figure, State, Suggestion, View, failure_view, figure};
 use picture::Picture;
-use reducer::{Action, Demo};
-use tsunagu_i18n::Tone;
-use tsunagu_lessons::reclaim;
+use tour::Goal;
+use tsunagu_i18n::Lang;
+use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::reclaim::text::{self as messages, Hint, Label};
-use tsunagu_model::volume::ReclaimPolicy;
-use tsunagu_ui::components::{Choice, ChoiceOption, Guide};
-use yew::prelude::*;
+use tsunagu_lessons::reclaim::{self, DataLocation, UserAction};
+use tsunagu_model::cluster::World;
 
 /// The interactive figure.
-pub const FIGURE: Figure = Figure {
-    slug: reclaim::SLUG,
-    title: |lang| Label::Title.text(lang),
-    view: |props| html! { <Reclaim ..props /> },
-    validate: |body| reclaim::parse_permalink(body).map(|_| ()),
-};
+pub const FIGURE: Figure = figure!(reclaim::SLUG, Label::Title, Reclaim::new(Vec::new()));
 
-/// The root component of the figure.
-#[component]
-pub fn Reclaim(props: &FigureProps) -> Html {
-    let lang = props.lang;
-    let demo = use_reducer(|| Demo::from_permalink(&props.state));
-    let dispatch = use_callback(demo.dispatcher(), |action, demo| demo.dispatch(action));
+/// The reader's clicks, and the resulting cluster.
+#[derive(Clone)]
+struct Reclaim {
+    clicks: Vec<UserAction>,
+    world: World,
+}
 
-    let picture_root = use_node_ref();
+impl Reclaim {
+    fn new(clicks: Vec<UserAction>) -> Reclaim {
+        let world = reclaim::replay(&clicks);
+        Reclaim { clicks, world }
+    }
+}
 
-    let (next, hint) = tour::suggest(&demo).unzip();
-    let picture = Picture {
-        world: &demo.world,
-        next: match next {
-            Some(Action::Click(click)) => Some(click),
-            _ => None,
-        },
-        on_click: dispatch.reform(Action::Click),
-        root: picture_root,
-        lang,
-    };
-    let suggested_policy = match next {
-        Some(Action::Choose(policy)) => Some(policy as usize),
-        _ => None,
-    };
-    let onchoose = dispatch.reform(|index: usize| Action::Choose(ReclaimPolicy::ALL[index]));
-    let options = ReclaimPolicy::ALL.map(|policy| ChoiceOption {
-        value: policy.as_str().into(),
-        label: policy.as_str().into(),
-    });
-    let verdict = if demo.was_replayed {
-        messages::replay_verdict(&demo.world, demo.policy, lang)
-    } else {
-        messages::verdict(&demo.world, lang)
-    };
-    let is_failure = verdict.tone == Tone::Danger;
-    html! {
-        <Frame
-            figure={FIGURE}
-            class="reclaim"
-            host={props.clone()}
-            code={reclaim::permalink(demo.policy, demo.clicks())}
-            step={demo.clicks().len()}
-            outcome={demo.outcome()}
-            suggest_reset={next == Some(Action::History(HistoryAction::Reset))}
-            onhistory={dispatch.reform(Action::History)}
-        >
-            <div class="policy">
-                <span aria-hidden="true">{ Label::Policy.text(lang) }</span>
-                <Choice
-                    control="reclaim"
-                    legend={Label::Policy.text(lang)}
-                    options={options.to_vec()}
-                    chosen={demo.policy as usize}
-                    suggested={suggested_policy}
-                    {onchoose}
-                />
-            </div>
-            { picture.render() }
-            { verdict_view(verdict, is_failure) }
-            <Guide
-                {lang}
-                hint={hint.map(|hint| hint.text(lang))}
-                takeaway={Hint::Takeaway.text(lang)}
-            />
-        </Frame>
+impl State for Reclaim {
+    type Click = UserAction;
+    type Goal = Goal;
+
+    fn permalink(&self) -> String {
+        reclaim::permalink(&self.clicks)
+    }
+
+    fn restore(&self, body: &str) -> Result<Reclaim, LinkError> {
+        reclaim::parse_permalink(body).map(Reclaim::new)
+    }
+
+    fn apply(&mut self, click: UserAction) {
+        self.clicks.push(click);
+        click.apply(&mut self.world);
+    }
+
+    /// The outcome identifies where the original data is. It is `ok` while the original PV is bound
+    /// to the PVC.
+    fn outcome(&self) -> &'static str {
+        DataLocation::from_world(&self.world).slug()
+    }
+
+    fn goals(&self) -> Vec<Goal> {
+        Goal::ALL.into()
+    }
+
+    fn is_reached(&self, goal: &Goal) -> bool {
+        goal.is_reached(&self.world)
+    }
+
+    fn suggest(&self, goals: &[Goal], lang: Lang) -> Option<Suggestion<UserAction>> {
+        let (action, hint) = goals.first()?.next_action(&self.world);
+        Some((action, hint.text(lang).into()))
+    }
+
+    fn view(&self, context: &Context<UserAction>) -> View {
+        let (world, lang) = (&self.world, context.lang);
+        View {
+            class: "reclaim".into(),
+            body: Picture { world, context }.render(),
+            verdict: failure_view(messages::verdict(world, self.clicks.last().copied(), lang)),
+            takeaway: Hint::Takeaway.text(lang),
+            ..View::default()
+        }
     }
 }

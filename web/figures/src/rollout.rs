@@ -2,37 +2,32 @@
 
 pub mod comparison;
 mod picture;
-mod reducer;
 mod timeline;
 mod tour;
 
-#[cfg(feature = "testing")]
-pub use tour::testing::tour_steps;
-
-use crate::figure::{Figure, FigureProps, Frame, verdict_view};
-use reducer::{Action, Demo};
+use crate::figure::{
+    Action, Context, Figure, FigureProps, Scrubber, State, Suggestion, View, figure, frame,
+    verdict_view,
+};
+use std::rc::Rc;
+use tour::Goal;
 use tsunagu_i18n::Lang;
+use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::rollout::text::{self as messages, Hint, Label};
-use tsunagu_lessons::rollout::{self, LessonState, ObjectNames, Setup};
+use tsunagu_lessons::rollout::{
+    self, Frame, LessonState, ObjectNames, Run, Scenario, Setup, Target,
+};
+use tsunagu_model::time::TimingCase;
 use tsunagu_printer::multi_attach_message;
-use tsunagu_ui::components::{Choice, ChoiceOption, Guide};
+use tsunagu_ui::components::{Choice, ChoiceOption};
 use yew::prelude::*;
 
 /// The interactive figure.
-pub const FIGURE: Figure = Figure {
-    slug: rollout::SLUG,
-    title: |lang| Label::Title.text(lang),
-    view: |props| html! { <Rollout ..props /> },
-    validate: |body| LessonState::parse_permalink(body).map(|_| ()),
-};
-
-/// The root component of the figure.
-#[component]
-pub fn Rollout(props: &FigureProps) -> Html {
-    let demo = use_reducer(|| Demo::from_permalink(&props.state));
-    let dispatch = use_callback(demo.dispatcher(), |action, demo| demo.dispatch(action));
-    view(&demo, &dispatch, props)
-}
+pub const FIGURE: Figure = figure!(
+    rollout::SLUG,
+    Label::Title,
+    Rollout::new(None, Scenario::default())
+);
 
 /// Properties for [`Deadlock`].
 #[derive(Clone, PartialEq, Properties)]
@@ -47,90 +42,184 @@ pub struct DeadlockProps {
 /// in the deadlocked state. It has no permalink, because a permalink cannot hold custom names.
 #[component]
 pub fn Deadlock(DeadlockProps { lang, names }: &DeadlockProps) -> Html {
-    let demo = use_reducer(|| Demo::from_deadlock(names.clone()));
-    let dispatch = use_callback(demo.dispatcher(), |action, demo| demo.dispatch(action));
+    let names = names.clone();
+    let opening = Callback::from(move |()| Rollout::deadlocked(names.clone()));
     let host = yew::props!(FigureProps {
         lang: *lang,
         full: false
     });
-    view(&demo, &dispatch, &host)
+    frame(rollout::SLUG, Label::Title.text(*lang), opening, host)
 }
 
-fn view(demo: &Demo, dispatch: &Callback<Action>, host: &FigureProps) -> Html {
-    let lang = host.lang;
-    let (next, hint) = tour::suggest(demo).unzip();
-    let controls = Controls {
-        next,
-        dispatch: dispatch.clone(),
-        lang,
-    };
-    html! {
-        <Frame
-            figure={FIGURE}
-            class="rollout"
-            host={host.clone()}
-            code={demo.state().permalink()}
-            step={demo.step_count()}
-            outcome={demo.frame().outcome()}
-            onhistory={dispatch.reform(Action::History)}
-        >
-            { setup_choice(demo.state().scenario.setup, &controls) }
-            { picture::view(demo, &controls) }
-            { timeline::view(demo, &controls) }
+/// The use of a control.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Click {
+    /// Runs the update with the new pod on this node.
+    Schedule(Target),
+    /// Changes the setup, and replays the update if there was one.
+    Choose(Setup),
+    /// Shows the frame with this index.
+    Seek(usize),
+}
+
+/// The reader's choices, and the simulated update that they lead to.
+#[derive(Clone)]
+struct Rollout {
+    /// The object names from the reader's own input, or `None` to use the lesson's example names.
+    names: Option<ObjectNames>,
+    choices: LessonState,
+    run: Rc<Run>,
+    /// Whether the last click replayed the update under another setup.
+    was_replayed: bool,
+}
+
+impl Rollout {
+    /// Simulates a scenario and shows its final frame.
+    fn new(names: Option<ObjectNames>, scenario: Scenario) -> Rollout {
+        let run =
+            scenario.simulate_with_names(names.clone().unwrap_or_default(), TimingCase::Typical);
+        let frame = run.frames().len() - 1;
+        Rollout {
+            names,
+            choices: LessonState { scenario, frame },
+            run: Rc::new(run),
+            was_replayed: false,
+        }
+    }
+
+    fn deadlocked(names: ObjectNames) -> Rollout {
+        Rollout::new(
+            Some(names),
+            Scenario::new(Setup::Default, Target::OtherNode),
+        )
+    }
+
+    /// Returns the frame that the picture shows.
+    fn frame(&self) -> &Frame {
+        &self.run.frames()[self.choices.frame]
+    }
+
+    /// Returns the label of the volume: the reader's PVC if there is one, or else the PV.
+    fn volume_label(&self) -> &str {
+        match &self.names {
+            Some(names) => names.claim.as_str(),
+            None => self.frame().volume_name(),
+        }
+    }
+
+    fn verdict(&self, lang: Lang) -> Html {
+        let (scenario, frame) = (self.choices.scenario, self.frame());
+        let mut verdict = messages::verdict(scenario, &self.run, frame, lang);
+        if self.was_replayed {
+            verdict.summary = messages::replayed(scenario.setup, &verdict.summary, lang);
+        }
+        // The event is printed as by `kubectl describe pod`.
+        let event = frame.multi_attach.as_ref();
+        html! {
             <div class="status">
-                { verdict(demo, lang) }
-                if let Some(message) = multi_attach_warning(demo.frame()) {
+                { verdict_view(verdict, frame.is_deadlocked) }
+                if let Some(message) = event.map(|event| multi_attach_message(&frame.world, event)) {
                     <p class="event" data-role="event" lang="en">{ message }</p>
                 }
             </div>
-            <Guide
-                {lang}
-                hint={hint.map(|hint| hint.text(lang))}
-                takeaway={Hint::Takeaway.text(lang)}
-            />
-        </Frame>
+        }
     }
 }
 
-/// The context that each part of the figure needs to render its controls.
-struct Controls {
-    /// The action to highlight as the suggestion.
-    next: Option<Action>,
-    dispatch: Callback<Action>,
-    lang: Lang,
+impl State for Rollout {
+    type Click = Click;
+    type Goal = Goal;
+
+    fn permalink(&self) -> String {
+        self.choices.permalink()
+    }
+
+    fn restore(&self, body: &str) -> Result<Rollout, LinkError> {
+        let choices = LessonState::parse_permalink(body)?;
+        let last = Rollout::new(self.names.clone(), choices.scenario);
+        Ok(Rollout { choices, ..last })
+    }
+
+    fn apply(&mut self, click: Click) {
+        let (names, scenario) = (self.names.clone(), self.choices.scenario);
+        match click {
+            Click::Schedule(target) => {
+                *self = Rollout::new(names, Scenario::new(scenario.setup, target))
+            }
+            Click::Choose(setup) => *self = Rollout::new(names, Scenario { setup, ..scenario }),
+            Click::Seek(frame) => self.choices.frame = frame.min(self.run.frames().len() - 1),
+        }
+        self.was_replayed = matches!(click, Click::Choose(_)) && scenario.target.is_some();
+    }
+
+    fn continues(previous: &Click, click: &Click) -> bool {
+        matches!((previous, click), (Click::Seek(_), Click::Seek(_)))
+    }
+
+    fn outcome(&self) -> &'static str {
+        self.frame().outcome()
+    }
+
+    /// With the reader's own names, the tour covers only the fixes.
+    fn goals(&self) -> Vec<Goal> {
+        let goals = Goal::ALL.into_iter();
+        goals
+            .filter(|goal| self.names.is_none() || goal.is_fix())
+            .collect()
+    }
+
+    fn is_reached(&self, goal: &Goal) -> bool {
+        goal.next_click(self).is_none()
+    }
+
+    fn suggest(&self, goals: &[Goal], lang: Lang) -> Option<Suggestion<Click>> {
+        let (click, hint) = goals.first()?.next_click(self)?;
+        Some((Action::Click(click), hint.text(lang).into()))
+    }
+
+    fn view(&self, context: &Context<Click>) -> View {
+        let lang = context.lang;
+        View {
+            class: "rollout".into(),
+            body: html! {
+                <>
+                    { setup_choice(self.choices.scenario.setup, context) }
+                    { picture::view(self, context) }
+                    <Scrubber
+                        {lang}
+                        position={self.choices.frame}
+                        last={self.run.frames().len() - 1}
+                        time={timeline::time(self.frame(), lang)}
+                        interval=1800
+                        onseek={context.on_click.reform(Click::Seek)}
+                    />
+                    { timeline::view(self, context) }
+                </>
+            },
+            verdict: self.verdict(lang),
+            takeaway: Hint::Takeaway.text(lang),
+            motion: picture::cues(self),
+            ..View::default()
+        }
+    }
 }
 
-fn setup_choice(current: Setup, controls: &Controls) -> Html {
+fn setup_choice(current: Setup, context: &Context<Click>) -> Html {
     let options = Setup::ALL.map(|setup| ChoiceOption {
         value: setup.as_str().into(),
-        label: messages::setup(setup, controls.lang).into(),
+        label: messages::setup(setup, context.lang).into(),
     });
     let next = Setup::ALL
         .into_iter()
-        .position(|setup| controls.next == Some(Action::Choose(setup)));
+        .position(|setup| context.next == Some(Click::Choose(setup)));
     html! {
         <Choice
             control="setup"
-            legend={Label::Setup.text(controls.lang)}
+            legend={Label::Setup.text(context.lang)}
             options={options.to_vec()}
             chosen={current as usize}
-            onchoose={controls.dispatch.reform(|index: usize| Action::Choose(Setup::ALL[index]))}
+            onchoose={context.on_click.reform(|index: usize| Click::Choose(Setup::ALL[index]))}
             suggested={next}
         />
     }
-}
-
-fn verdict(demo: &Demo, lang: Lang) -> Html {
-    let scenario = demo.state().scenario;
-    let mut verdict = messages::verdict(scenario, &demo.run, demo.frame(), lang);
-    if demo.was_replayed {
-        verdict.summary = messages::replayed(scenario.setup, &verdict.summary, lang);
-    }
-    verdict_view(verdict, demo.frame().is_deadlocked)
-}
-
-/// Returns the new pod's Multi-Attach event as `kubectl describe pod` prints it, if any.
-fn multi_attach_warning(frame: &rollout::Frame) -> Option<String> {
-    let event = frame.multi_attach.as_ref()?;
-    Some(multi_attach_message(&frame.world, event))
 }

@@ -1,24 +1,31 @@
 //! The stylesheet of the figures.
 
+use crate::Bundle;
 use tsunagu_ui::style::BASE_STYLE;
 
-/// The CSS for the shared components and all figures. Works in a page and in a shadow root.
+/// Returns the CSS for the shared components and the figures of these bundles. It works in a page
+/// and in a shadow root.
 #[must_use]
-pub fn stylesheet() -> String {
-    [
+pub fn stylesheet(bundles: &[Bundle]) -> String {
+    let shared = [
         BASE_STYLE,
-        include_str!("volumes/volumes.css"),
-        include_str!("rollout/rollout.css"),
-        include_str!("outage/outage.css"),
-        include_str!("outage/request_path.css"),
-        include_str!("quorum/quorum.css"),
-        include_str!("pv_binding/pv_binding.css"),
-        include_str!("reclaim/reclaim.css"),
-        include_str!("late_binding/late_binding.css"),
-        include_str!("late_binding/cold_start.css"),
-        include_str!("late_binding/warm_pool.css"),
-        include_str!("late_binding/steps.css"),
-        include_str!("node_failure/node_failure.css"),
-    ]
-    .concat()
+        include_str!("figure/figure.css"),
+        include_str!("storage.css"),
+    ];
+    let own = bundles.iter().map(|bundle| bundle.style);
+    shared.into_iter().chain(own).collect()
+}
+
+/// Strips comments, indentation and blank lines from a style sheet.
+#[must_use]
+pub fn minify(style: &str) -> String {
+    let code = style
+        .split("/*")
+        .map(|piece| piece.split_once("*/").map_or(piece, |(_, code)| code));
+    let lines: Vec<&str> = code
+        .flat_map(str::lines)
+        .map(str::trim)
+        .filter(|line| !line.is_empty())
+        .collect();
+    lines.join("\n")
 }

@@ -1,116 +1,158 @@
 //! The `volumes` lesson: one PVC, its volume, and two nodes that compete for it.
+//!
+//! Its six figures are one component. A [`Scene`] selects the start and the controls.
 
 mod log;
+mod motion;
 mod picture;
-mod reducer;
 mod settings;
 mod tour;
 mod verdict;
 
-#[cfg(feature = "testing")]
-pub use tour::testing::tour_steps;
-
-use crate::figure::{Figure, FigureEvent, FigureProps, use_change};
-use log::use_log;
+use crate::figure::{Context, Figure, State, Suggestion, View, figure};
+use log::EventLog;
 use picture::Picture;
-use reducer::{Action, Demo};
 use settings::SettingsPanel;
-use tsunagu_lessons::volumes;
-use tsunagu_lessons::volumes::text::{Hint, Label};
-use tsunagu_ui::components::{Guide, Log, Toolbar};
+use std::rc::Rc;
+use tour::Goal;
+use tsunagu_i18n::Lang;
+use tsunagu_lessons::permalink::LinkError;
+use tsunagu_lessons::volumes::text::{self as messages, Title};
+use tsunagu_lessons::volumes::{Cluster, Scene, Session, Settings, UserAction, latest_claim};
+use tsunagu_model::volume::Volume;
 use yew::prelude::*;
 
-/// The interactive figure.
-pub const FIGURE: Figure = Figure {
-    slug: volumes::SLUG,
-    title: |lang| Label::Title.text(lang),
-    view: |props| html! { <Volumes ..props /> },
-    validate: |body| volumes::Settings::parse_permalink(body).map(|_| ()),
-};
-
-/// The root component of the figure. Unlike the other figures, it has a budget for click latency
-/// (see `docs/budgets.md`), so it renders its own header with memoized callbacks instead of a
-/// `Frame`.
-#[component]
-pub fn Volumes(props: &FigureProps) -> Html {
-    let FigureProps {
-        lang,
-        state,
-        full,
-        on_event,
-    } = props.clone();
-    let demo = use_reducer(|| Demo::from_permalink(&state));
-    use_change(
-        (demo.timeline.past().len(), demo.outcome(), demo.settings),
-        move |&(step, outcome, _)| {
-            on_event.emit(FigureEvent::Step {
-                lesson: FIGURE.slug,
-                step,
-                outcome,
-            })
-        },
-    );
-    // Memoize the callbacks, so that a click re-renders only the components that it changes.
-    let dispatch = use_callback(demo.dispatcher(), |action, demo| demo.dispatch(action));
-    let callbacks = use_memo(dispatch, |dispatch| {
-        let history = [Action::Undo, Action::Redo, Action::Reset]
-            .map(|action| dispatch.reform(move |()| action));
-        (
-            dispatch.reform(Action::Click),
-            dispatch.reform(Action::Choose),
-            history,
+macro_rules! scene {
+    ($name:ident) => {
+        figure!(
+            Scene::$name.slug(),
+            Title::$name,
+            Volumes::new(Session::opening(Scene::$name))
         )
-    });
-    let (on_click, onchoose, [onundo, onredo, onreset]) = (*callbacks).clone();
+    };
+}
 
-    let lines = use_log(&demo.timeline, lang);
-    let (next, hint) = tour::suggest(&demo).unzip();
-    let picture = Picture {
-        timeline: &demo.timeline,
-        claim: demo.claim(),
-        next: match next {
-            Some(Action::Click(click)) => Some(click),
-            _ => None,
-        },
-        on_click,
-        lang,
-    };
-    let suggested_settings = match next {
-        Some(Action::Choose(settings)) => Some(settings),
-        _ => None,
-    };
-    let volume = demo.volume();
-    let zone = volume.and_then(|volume| volume.zone.as_ref());
-    html! {
-        <section
-            class="lesson volumes"
-            aria-label={Label::Title.text(lang)}
-            data-lesson={FIGURE.slug}
-            data-outcome={demo.outcome()}
-            data-provisioned={volume.is_some().to_string()}
-            data-volume-zone={zone.map(ToString::to_string)}
-        >
-            <header class="lesson-header">
-                <h2>{ Label::Title.text(lang) }</h2>
-                <Toolbar
-                    {lang}
-                    {full}
-                    code={demo.permalink()}
-                    suggest_reset={next == Some(Action::Reset)}
-                    {onundo}
-                    {onredo}
-                    {onreset}
-                />
-            </header>
-            { picture.render() }
-            { verdict::view(&demo, lang) }
-            <Guide
-                {lang}
-                hint={hint.map(|hint| AttrValue::from(hint.text(lang)))}
-                takeaway={Hint::Takeaway.text(lang)}
-            />
-            <SettingsPanel {lang} settings={demo.settings} next={suggested_settings} {onchoose} />
-            <Log {lang} {lines} />
-        </section>
+/// The chapter's demo, with every control.
+pub const FIGURE: Figure = scene!(Full);
+/// A PVC gets a volume.
+pub const PROVISION: Figure = scene!(Provision);
+/// The volume is attached, and then mounted.
+pub const ATTACH_MOUNT: Figure = scene!(AttachMount);
+/// A second pod shares the volume, and a second node is rejected.
+pub const SHARING: Figure = scene!(Sharing);
+/// The volume moves to another node, safely or by force.
+pub const MOVING: Figure = scene!(Moving);
+/// The two binding modes, side by side.
+pub const ZONES: Figure = scene!(Zones);
+
+/// The use of a control.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Click {
+    /// Performs an action.
+    Do(UserAction),
+    /// Replays the same actions under other settings.
+    Choose(Settings),
+}
+
+/// The state of a figure.
+#[derive(Clone)]
+struct Volumes {
+    session: Rc<Session>,
+    /// The state before the last click, if that changed a setting.
+    before_change: Option<Rc<Session>>,
+}
+
+impl Volumes {
+    fn new(session: Session) -> Volumes {
+        Volumes {
+            session: Rc::new(session),
+            before_change: None,
+        }
     }
+}
+
+impl State for Volumes {
+    type Click = Click;
+    type Goal = Goal;
+
+    fn permalink(&self) -> String {
+        self.session.permalink()
+    }
+
+    fn restore(&self, body: &str) -> Result<Volumes, LinkError> {
+        Session::parse_permalink(self.session.scene(), body).map(Volumes::new)
+    }
+
+    fn apply(&mut self, click: Click) {
+        self.before_change = match click {
+            Click::Do(action) => {
+                Rc::make_mut(&mut self.session).apply(action);
+                None
+            }
+            Click::Choose(settings) => {
+                let actions = self.session.actions().iter().copied();
+                let replayed = Session::replay(self.session.scene(), settings, actions);
+                Some(std::mem::replace(&mut self.session, Rc::new(replayed)))
+            }
+        };
+    }
+
+    fn outcome(&self) -> &'static str {
+        self.session.outcome()
+    }
+
+    fn goals(&self) -> Vec<Goal> {
+        Goal::of(self.session.scene()).to_vec()
+    }
+
+    fn is_reached(&self, goal: &Goal) -> bool {
+        let mut clusters = self.session.clusters().iter();
+        clusters.any(|cluster| goal.is_reached(cluster))
+    }
+
+    fn suggest(&self, goals: &[Goal], lang: Lang) -> Option<Suggestion<Click>> {
+        let (action, hint) = tour::suggest(&self.session, goals)?;
+        Some((action, hint.text(lang).into()))
+    }
+
+    fn view(&self, context: &Context<Click>) -> View {
+        let (session, lang) = (&self.session, context.lang);
+        let scene = session.scene();
+        let volume = volume_of(session.cluster());
+        let zone = volume.and_then(|volume| volume.zone.as_ref());
+        let clusters = session.clusters().iter();
+        View {
+            class: classes!("volumes", (scene != Scene::Full).then_some("small")),
+            data: vec![
+                (
+                    "data-provisioned",
+                    Some(volume.is_some().to_string().into()),
+                ),
+                ("data-volume-zone", zone.map(|zone| zone.to_string().into())),
+            ],
+            body: Picture { session, context }.render(),
+            verdict: verdict::view(session, self.before_change.as_deref(), lang),
+            takeaway: messages::takeaway(scene, lang),
+            footer: html! {
+                if scene == Scene::Full {
+                    <SettingsPanel
+                        {lang}
+                        settings={session.cluster().settings}
+                        next={context.next.filter(|next| matches!(next, Click::Choose(_)))}
+                        onclick={&context.on_click}
+                    />
+                    <EventLog {lang} session={session.clone()} />
+                }
+            },
+            motion: clusters
+                .flat_map(|cluster| motion::cues(scene, cluster))
+                .collect(),
+        }
+    }
+}
+
+/// Returns the PV of the lesson's PVC, if it has one.
+fn volume_of(cluster: &Cluster) -> Option<&Volume> {
+    let world = cluster.history.now();
+    world.volume_of(latest_claim(world)).ok()
 }

@@ -3,25 +3,20 @@
 use crate::SiteText;
 use crate::lesson::{Lesson, RuleRow, Table};
 use tsunagu_figures::figure::Figure;
-use tsunagu_figures::node_failure::{self, Combinations};
-use tsunagu_figures::outage::{self, Runbook};
-use tsunagu_figures::{late_binding, pv_binding, quorum, reclaim, rollout, volumes};
+use tsunagu_figures::{
+    late_binding, node_failure, outage, pv_binding, quorum, reclaim, rollout, volumes,
+};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::node_failure::trace::WAIT_RULES;
 use tsunagu_lessons::pv_binding::static_provisioning::{Preference, RULES};
 use tsunagu_model::cluster::Rule;
-use yew::html;
 
-/// Includes the HTML of `articles/NAME.ja.md` and `NAME.en.md`, for [`Lesson::article`].
+/// Includes `articles/NAME.ja.md` and `NAME.en.md`, for [`Lesson::article`].
 macro_rules! article {
     ($name:literal) => {
         |lang| match lang {
-            Lang::Ja => {
-                include_str!(concat!(env!("OUT_DIR"), "/", $name, ".ja.html"))
-            }
-            Lang::En => {
-                include_str!(concat!(env!("OUT_DIR"), "/", $name, ".en.html"))
-            }
+            Lang::Ja => include_str!(concat!("../articles/", $name, ".ja.md")),
+            Lang::En => include_str!(concat!("../articles/", $name, ".en.md")),
         }
     };
 }
@@ -49,7 +44,14 @@ pub const LESSONS: &[Lesson] = &[
     Lesson {
         slug: volumes::FIGURE.slug,
         article: article!("volumes"),
-        figures: &[volumes::FIGURE],
+        figures: &[
+            volumes::PROVISION,
+            volumes::ATTACH_MOUNT,
+            volumes::SHARING,
+            volumes::MOVING,
+            volumes::ZONES,
+            volumes::FIGURE,
+        ],
         thumbnail: include_str!("../thumbnails/volumes.svg"),
         question: SiteText::VolumesQuestion,
         rules: rules!(
@@ -86,7 +88,7 @@ pub const LESSONS: &[Lesson] = &[
         rules: rules!(&WAIT_RULES, tsunagu_cluster_text::rule),
         tables: &[Table {
             name: "combinations",
-            view: |lang| html! { <Combinations {lang} /> },
+            view: node_failure::combinations::view,
         }],
     },
     Lesson {
@@ -118,8 +120,10 @@ pub const LESSONS: &[Lesson] = &[
         slug: late_binding::steps::FIGURE.slug,
         article: article!("late-binding"),
         figures: &[
-            late_binding::cold_start::FIGURE,
+            late_binding::warm_pool::CLAIM,
+            late_binding::warm_pool::HOST_MOUNT,
             late_binding::warm_pool::FIGURE,
+            late_binding::cold_start::FIGURE,
             late_binding::steps::FIGURE,
         ],
         thumbnail: include_str!("../thumbnails/late-binding.svg"),
@@ -180,7 +184,7 @@ pub const LESSONS: &[Lesson] = &[
         ),
         tables: &[Table {
             name: "runbook",
-            view: |lang| html! { <Runbook {lang} /> },
+            view: outage::runbook::view,
         }],
     },
 ];

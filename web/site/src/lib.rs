@@ -1,15 +1,19 @@
 //! The site of the interactive lessons.
 //!
-//! Each of the [`lessons`] is an article (a [`lesson`]) with one or more figures from
-//! `tsunagu-figures`. [`page`] routes between them. The diagnosis page is a separate application,
-//! which shares the [`layout`].
+//! Every page is static HTML, which `page` renders at build time from the `lessons`. In the browser,
+//! only the figures come alive: each is an [`island`]. The diagnosis page is a separate application,
+//! which shares the [`banner`].
 
-pub mod layout;
-pub mod lesson;
-pub mod lessons;
-pub mod page;
+pub mod banner;
+pub mod island;
 #[cfg(not(target_arch = "wasm32"))]
-pub mod prerender;
+pub mod lesson;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod lessons;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod page;
+mod panel;
+pub mod paths;
 mod text;
 
 pub use text::SiteText;

@@ -1,222 +1,210 @@
-//! The front page and the lessons, and the routing between them.
+//! The static pages of the site, and the metadata that search engines and link previews read.
 
-mod navigation;
+mod content;
 
-use crate::SiteText;
-use crate::layout::{Layout, Theme, diagnosis_url};
-use crate::lesson::{Lesson, Target};
+use crate::banner::{PREFERENCES_SCRIPT, banner, language_link};
 use crate::lessons::LESSONS;
-use gloo::utils::window;
-use navigation::use_navigation;
-use tsunagu_figures::figure::FigureView;
-use tsunagu_figures::style::stylesheet;
-use tsunagu_figures::{CHAPTER, terminal, volumes};
+use crate::{SiteText, paths};
+use std::slice;
+use tsunagu_figures::prerender::render;
+use tsunagu_figures::style::{minify, stylesheet};
+use tsunagu_figures::{BUNDLES, Bundle, CHAPTER};
 use tsunagu_i18n::Lang;
-use tsunagu_ui::components::TerminalViewUrl;
 use tsunagu_ui::style::PAGE_STYLE;
 use yew::prelude::*;
 
-/// Returns the CSS of the page and of all figures.
-#[must_use]
-pub fn style() -> String {
-    stylesheet() + PAGE_STYLE
-}
+/// The script that starts the figures of a page.
+const LOADER: &str = concat!(
+    include_str!("../../embed/early-clicks.js"),
+    include_str!("../loader.js")
+);
 
-/// Properties for [`Page`].
-#[derive(Clone, PartialEq, Properties)]
-pub struct PageProps {
-    /// The initial language.
-    pub lang: Lang,
-    /// The initial theme.
-    #[prop_or_default]
-    pub theme: Theme,
-    /// The initial route.
-    #[prop_or_default]
-    pub route: Route,
-}
-
-/// A route, parsed from the URL fragment.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub enum Route {
+/// A page, which exists in each language.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Page {
     /// The front page.
-    #[default]
     Front,
-    /// A lesson, by the slug or the permalink code of one of its figures.
-    Lesson {
-        /// The slug, or an empty string if `state` identifies the figure.
-        slug: String,
-        /// A permalink code, or an empty string.
-        state: String,
-    },
+    /// The lesson with this index in [`LESSONS`].
+    Lesson(usize),
+    /// The rules of the simulators, with their sources.
+    Rules,
 }
 
-impl Route {
-    /// Parses a URL fragment. An unknown name routes to the first lesson, which shows a notice.
-    #[must_use]
-    pub fn parse(fragment: &str) -> Route {
-        match fragment.trim_start_matches('#') {
-            "" => Route::Front,
-            code if code.contains('.') => Route::Lesson {
-                slug: String::new(),
-                state: code.to_owned(),
-            },
-            name => Route::Lesson {
-                slug: name.to_owned(),
-                state: String::new(),
-            },
-        }
+/// What the pages of one build have in common.
+#[derive(Clone, Copy, Debug)]
+pub struct Site<'a> {
+    /// The project's `index.html`, with its `<!-- head -->` and `<!-- body -->` comments.
+    pub template: &'a str,
+    /// The absolute URL of the site's root with a trailing slash, if it is known.
+    pub base_url: Option<&'a str>,
+    /// Changes with the WebAssembly modules, so that a browser does not use cached ones.
+    pub version: &'a str,
+}
+
+impl Page {
+    /// Returns all pages.
+    pub fn all() -> impl Iterator<Item = Page> {
+        let lessons = (0..LESSONS.len()).map(Page::Lesson);
+        [Page::Front]
+            .into_iter()
+            .chain(lessons)
+            .chain([Page::Rules])
     }
 
-    /// Returns the slug of the figure that the route refers to, if it leads to a lesson.
-    fn figure(&self) -> Option<&str> {
+    /// Returns the URL relative to the root of the site. It ends with a slash.
+    #[must_use]
+    pub fn path(self, lang: Lang) -> String {
         match self {
-            // A permalink code has the form `<version>.<slug>.<body>.<checksum>`.
-            Route::Lesson { slug, state } => Some(state.split('.').nth(1).unwrap_or(slug)),
-            Route::Front => None,
+            Page::Front => paths::front(lang),
+            Page::Lesson(index) => paths::lesson(LESSONS[index].slug, lang),
+            Page::Rules => paths::rules(lang),
         }
     }
 
-    /// Returns the browser's current route. Without a fragment, `?lesson=` selects a lesson.
+    /// Returns the URL of the preview image, relative to the root of the site.
     #[must_use]
-    pub fn current() -> Route {
-        let location = window().location();
-        let fragment = location.hash().unwrap_or_default();
-        let query = location.search().unwrap_or_default();
-        let requested = query
-            .trim_start_matches('?')
-            .split('&')
-            .find_map(|pair| pair.strip_prefix("lesson="));
-        Route::parse(if fragment.is_empty() {
-            requested.unwrap_or_default()
-        } else {
-            &fragment
+    pub fn preview(self, lang: Lang) -> String {
+        let lesson = match self {
+            Page::Lesson(index) => &LESSONS[index],
+            Page::Front | Page::Rules => &LESSONS[0],
+        };
+        format!("previews/{}.{}.png", lesson.slug, lang.tag())
+    }
+
+    /// Returns the title and the description.
+    fn summary(self, lang: Lang) -> (&'static str, &'static str) {
+        match self {
+            Page::Front => (SiteText::FrontTitle.text(lang), SiteText::Lead.text(lang)),
+            Page::Lesson(index) => (
+                LESSONS[index].title(lang),
+                LESSONS[index].question.text(lang),
+            ),
+            Page::Rules => (SiteText::Rules.text(lang), SiteText::RulesLead.text(lang)),
+        }
+    }
+
+    /// Returns the bundle of the page's figures, and the name of their WebAssembly module.
+    fn figures(self) -> Option<(&'static Bundle, &'static str)> {
+        match self {
+            Page::Front => Some((&CHAPTER, "front")),
+            Page::Lesson(index) => {
+                let figure = &LESSONS[index].figures[0];
+                let bundle = BUNDLES
+                    .iter()
+                    .find(|bundle| bundle.figures.contains(figure))?;
+                Some((bundle, bundle.name))
+            }
+            Page::Rules => None,
+        }
+    }
+}
+
+impl Site<'_> {
+    /// Returns the HTML of a page at [`Page::path`].
+    #[must_use]
+    pub fn render(self, page: Page, lang: Lang) -> String {
+        let root = "../".repeat(page.path(lang).matches('/').count());
+        self.document(page, &root, lang)
+    }
+
+    /// Returns the HTML at the root of the site. It is the English front page, which
+    /// `preferences.js` leaves for the Japanese one if the reader prefers that.
+    #[must_use]
+    pub fn render_root(self) -> String {
+        let html = self.document(Page::Front, "./", Lang::En);
+        html.replacen("<html ", "<html data-root ", 1)
+    }
+
+    fn document(self, page: Page, root: &str, lang: Lang) -> String {
+        let (bundle, module) = page.figures().unzip();
+        let style = stylesheet(bundle.map_or(&[], slice::from_ref))
+            + PAGE_STYLE
+            + include_str!("../lesson.css");
+        let mut head = self.metadata(page, root, lang);
+        head += &format!(
+            "<style>{}</style><script>{PREFERENCES_SCRIPT}</script>",
+            minify(&style)
+        );
+        if let Some(module) = module {
+            let (url, version) = (format!("{root}site-{module}"), self.version);
+            head += &format!(
+                r#"<script type="module">{LOADER}start("{url}.js?{version}", "{url}_bg.wasm?{version}");</script>"#
+            );
+        }
+
+        let other = lang.other();
+        let content = match page {
+            Page::Front => content::front(root, lang),
+            Page::Lesson(index) => content::lesson(index, lang),
+            Page::Rules => content::rules(lang),
+        };
+        let body = render(html! {
+            <div class={classes!("page", (page == Page::Front).then_some("wide"))}>
+                { banner(root, language_link(format!("{root}{}", page.path(other)), other), lang) }
+                <main>
+                    if module.is_some() {
+                        <noscript><p class="notice">{ SiteText::NoScript.text(lang) }</p></noscript>
+                        <p class="notice load-failed" role="alert" hidden=true>
+                            { SiteText::LoadFailed.text(lang) }
+                        </p>
+                    }
+                    { content }
+                </main>
+            </div>
+        });
+        self.template
+            .replacen(
+                r#"<html lang="en""#,
+                &format!(r#"<html lang="{}""#, lang.tag()),
+                1,
+            )
+            .replacen("<!-- head -->", &head, 1)
+            .replacen("<!-- body -->", &body, 1)
+    }
+
+    /// Returns the title, the description, the translations and the preview image. Their URLs are
+    /// absolute if the site has a base URL, which many crawlers require.
+    fn metadata(self, page: Page, root: &str, lang: Lang) -> String {
+        let base = self.base_url.unwrap_or(root);
+        let (title, description) = page.summary(lang);
+        let url = |path: String| format!("{base}{path}");
+        let alternate = |lang: Lang| html! { <link rel="alternate" hreflang={lang.tag()} href={url(page.path(lang))} /> };
+        render(html! {
+            <>
+                <title>{ format!("{title} — Tsunagu") }</title>
+                <meta name="description" content={description} />
+                <link rel="canonical" href={url(page.path(lang))} />
+                { for Lang::ALL.map(alternate) }
+                <meta property="og:type" content="article" />
+                <meta property="og:site_name" content="Tsunagu" />
+                <meta property="og:title" content={title} />
+                <meta property="og:description" content={description} />
+                <meta property="og:url" content={url(page.path(lang))} />
+                <meta property="og:image" content={url(page.preview(lang))} />
+                <meta name="twitter:card" content="summary_large_image" />
+            </>
         })
     }
-}
 
-/// The root component of the page.
-#[component]
-pub fn Page(props: &PageProps) -> Html {
-    let navigation = use_navigation(&props.route);
-    let route = &navigation.route;
-    let lang_state = use_state(|| props.lang);
-    let lang = *lang_state;
-    let terminal_url = use_callback(lang, |code: AttrValue, &lang| {
-        terminal::has_output(&code).then(|| diagnosis_url(&code, lang).into())
-    });
-
-    let current = route.figure().map(lesson_index);
-    let content = match route {
-        Route::Front => front_page(lang),
-        Route::Lesson { state, .. } => {
-            let target = Target {
-                slug: route.figure().unwrap_or_default(),
-                state,
-                visit: navigation.visit,
-            };
-            let index = lesson_index(target.slug);
-            LESSONS[index].view(&target, next_link(LESSONS.get(index + 1), lang), lang)
+    /// Returns `sitemap.xml`, or `None` without a base URL. It lists the pages, and the indexes from
+    /// which a crawler finds the error reference.
+    #[must_use]
+    pub fn sitemap(self) -> Option<String> {
+        let base = self.base_url?.replace('&', "&amp;");
+        let mut urls = String::new();
+        for lang in Lang::ALL {
+            for path in Page::all()
+                .map(|page| page.path(lang))
+                .chain([paths::error("index", lang)])
+            {
+                urls += &format!("  <url><loc>{base}{path}</loc></url>\n");
+            }
         }
-    };
-    let cards = LESSONS
-        .iter()
-        .enumerate()
-        .map(|(index, lesson)| card(lesson, current == Some(index), lang));
-    html! {
-        <Layout
-            {lang}
-            theme={props.theme}
-            title={current.map(|index| LESSONS[index].title(lang))}
-            home="#"
-            wide={current.is_none()}
-            onlang={move |lang| lang_state.set(lang)}
-        >
-            <ContextProvider<TerminalViewUrl> context={terminal_url}>
-                { content }
-            </ContextProvider<TerminalViewUrl>>
-            <nav class="lessons" aria-label={SiteText::Lessons.text(lang)}>
-                <h2>{ SiteText::Lessons.text(lang) }</h2>
-                { for cards }
-            </nav>
-        </Layout>
-    }
-}
-
-/// Renders the top of the front page.
-fn front_page(lang: Lang) -> Html {
-    html! {
-        <>
-            <div class="hero">
-                <hgroup>
-                    <h1>{ SiteText::Headline.text(lang) }</h1>
-                    <p>{ SiteText::Lead.text(lang) }</p>
-                </hgroup>
-                <FigureView figures={CHAPTER.figures} slug={volumes::FIGURE.slug} {lang} />
-            </div>
-            { diagnosis_card(lang) }
-        </>
-    }
-}
-
-/// Renders the link to the next lesson or, after the last one, to the diagnosis page.
-fn next_link(next: Option<&Lesson>, lang: Lang) -> Html {
-    let Some(lesson) = next else {
-        return diagnosis_card(lang);
-    };
-    html! {
-        <a class="next-lesson" href={format!("#{}", lesson.slug)}>
-            <small>{ SiteText::NextLesson.text(lang) }</small>
-            <strong>{ lesson.title(lang) }{ " →" }</strong>
-            <span>{ lesson.question.text(lang) }</span>
-        </a>
-    }
-}
-
-/// Renders a link to the diagnosis page.
-fn diagnosis_card(lang: Lang) -> Html {
-    html! {
-        <a class="next-lesson" href={diagnosis_url("", lang)}>
-            <strong>{ SiteText::DiagnosisTitle.text(lang) }{ " →" }</strong>
-            <span>{ SiteText::DiagnosisLead.text(lang) }</span>
-        </a>
-    }
-}
-
-/// Renders a link to a lesson, with its title and question.
-fn card(lesson: &Lesson, is_current: bool, lang: Lang) -> Html {
-    html! {
-        <a
-            key={lesson.slug}
-            href={format!("#{}", lesson.slug)}
-            aria-current={is_current.then_some("page")}
-        >
-            { Html::from_html_unchecked(lesson.thumbnail.into()) }
-            <strong>{ lesson.title(lang) }</strong>
-            <span>{ lesson.question.text(lang) }</span>
-        </a>
-    }
-}
-
-/// Returns the index of the lesson that contains a figure, or of the first lesson if none does.
-fn lesson_index(figure: &str) -> usize {
-    LESSONS
-        .iter()
-        .position(|lesson| lesson.figure(figure).is_some())
-        .unwrap_or(0)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::Route;
-
-    #[test]
-    fn fragment_parses_to_a_lesson_or_permalink() {
-        let lesson = |slug: &str, state: &str| Route::Lesson {
-            slug: slug.into(),
-            state: state.into(),
-        };
-        assert_eq!(Route::parse(""), Route::Front);
-        assert_eq!(Route::parse("#quorum"), lesson("quorum", ""));
-        assert_eq!(Route::parse("#v1.volumes.x"), lesson("", "v1.volumes.x"));
+        Some(format!(
+            r#"<?xml version="1.0" encoding="UTF-8"?>
+<urlset xmlns="http://www.sitemaps.org/schemas/sitemap/0.9">
+{urls}</urlset>
+"#
+        ))
     }
 }

@@ -7,12 +7,16 @@ texts! {
     /// introduces each lesson.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum SiteText {
-        Headline:
-            "ReadWriteOnce は「Pod 1 つだけ」ではない。",
-            "ReadWriteOnce does not mean one pod.";
+        FrontTitle: "動かして学ぶ Kubernetes のボリューム", "Interactive lessons on Kubernetes volumes";
         Lead:
-            "Kubernetes がボリュームをアタッチしてマウントするまでと、その途中で起こりうる問題を見てみよう。",
-            "See how Kubernetes attaches and mounts a volume, and what can go wrong.";
+            "Kubernetes のボリュームの仕組みと壊れ方を、シミュレーターで動かして学ぶ。",
+            "A short course on how Kubernetes volumes work and fail, with a simulator in every lesson.";
+        Start: "最初のレッスンから始める", "Start with lesson 1";
+        ChapterDemo: "すべての操作を試す", "Open the full demo";
+        Position: "レッスン {number} / {count}", "Lesson {number} of {count}";
+        Terminal: "YAML と kubectl", "YAML and kubectl";
+        TerminalNote: "一部を省略。色の付いた行は、直前の操作で変わった。", "Abridged. Your last click changed the highlighted lines.";
+        Diagnose: "この状態を診断する", "Diagnose this state";
         Lessons: "レッスン", "Lessons";
         DiagnosisLink: "診断", "Diagnose";
         DiagnosisTitle: "Pod が動かないとき", "Is your pod stuck?";
@@ -25,19 +29,19 @@ texts! {
             "ページを読み込めませんでした。再読み込みしてください。",
             "The page could not be loaded. Reload it to try again.";
         NoScript:
-            "レッスンの実行と、貼り付けた出力の解析には JavaScript が必要です。",
-            "This page needs JavaScript to run the lessons and analyze what you paste.";
+            "図の操作と診断には JavaScript が必要です。",
+            "Operating the figures and the diagnosis needs JavaScript.";
         Language: "日本語", "English";
         ThemeAuto: "テーマ: 自動", "Theme: auto";
         ThemeLight: "テーマ: ライト", "Theme: light";
         ThemeDark: "テーマ: ダーク", "Theme: dark";
-        Rules: "ルールと出典", "Rules and their sources";
+        Rules: "シミュレーターのルールと出典", "The simulator's rules and their sources";
         Rule: "ルール", "Rule";
         Meaning: "意味", "Meaning";
         Source: "出典", "Source";
         RulesLead:
-            "上から順に評価し、最初に該当したルールが適用される。",
-            "Rules are checked from top to bottom, and the first match applies.";
+            "各レッスンの図が従うルール。上から順に評価し、最初に該当したルールが適用される。",
+            "These are the rules behind each lesson. They are checked from top to bottom, and the first match applies.";
         NextLesson: "次のレッスン", "Next lesson";
         VolumesQuestion:
             "同じノードの Pod はボリュームを共有できる。別のノードが拒否されるのはなぜか。",

@@ -7,17 +7,21 @@ texts! {
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
         Reset: "リセット", "Reset";
+        StartOver: "リセットして、もう一度試そう。", "Reset the figure, and try again.";
         Undo: "元に戻す", "Undo";
         Redo: "やり直す", "Redo";
         Copy: "コピー", "Copy";
         CopyLink: "リンクをコピー", "Copy link";
         Copied: "コピー済み", "Copied";
         CopyManually: "ここからコピー", "Copy from here";
-        Terminal: "ターミナルでの表示", "Terminal view";
+        Time: "時刻", "Time";
+        Play: "再生", "Play";
+        Pause: "一時停止", "Pause";
+        NextMoment: "次の時点へ", "Next moment";
         Log: "ログ", "Log";
         Try: "試す", "Try";
         Takeaway: "まとめ", "Takeaway";
-        Pods: "見えている Pod", "Pods using it";
+        Pods: "使用中の Pod", "Pods using it";
         Unconfirmed: "未確認", "unconfirmed";
         Waits: "待機中", "waiting";
         NoDisk: "未接続", "no volume";

@@ -4,112 +4,97 @@
 use crate::panel::DiagnosisPanel;
 use crate::text::PageText;
 use gloo::events::EventListener;
-use gloo::utils::window;
-use tsunagu_figures::terminal;
+use gloo::utils::{document, document_element, head, window};
+use tsunagu_figures::style::stylesheet;
+use tsunagu_figures::{BUNDLES, terminal};
 use tsunagu_i18n::Lang;
-use tsunagu_lessons::volumes::{self, Settings, UserAction};
-use tsunagu_lessons::{late_binding, permalink};
 use tsunagu_site::SiteText;
-use tsunagu_site::layout::{Layout, Theme, lessons_url};
+use tsunagu_site::banner::banner;
+use tsunagu_ui::style::PAGE_STYLE;
+use yew::Renderer;
 use yew::prelude::*;
 
 /// Returns the CSS of the page, including that of the figures in a diagnosis.
 #[must_use]
 pub fn style() -> String {
-    tsunagu_site::page::style() + tsunagu_diagnosis_view::STYLE
+    stylesheet(&BUNDLES) + PAGE_STYLE + tsunagu_diagnosis_view::STYLE
 }
 
-/// Properties for [`Page`].
-#[derive(Clone, PartialEq, Properties)]
-pub struct PageProps {
-    /// The initial language.
-    pub lang: Lang,
-    /// The initial theme.
-    pub theme: Theme,
+/// Replaces the prerendered loading message with the page.
+///
+/// # Panics
+/// If the document has no element with the ID `tsunagu`.
+pub fn start() {
+    let mount_point = document()
+        .get_element_by_id("tsunagu")
+        .expect("the page should contain #tsunagu");
+    if mount_point.first_element_child().is_none() {
+        // The page was not prerendered. This fails only for an invalid position.
+        let _ = head().insert_adjacent_html("beforeend", &format!("<style>{}</style>", style()));
+    }
+    mount_point.set_inner_html("");
+    Renderer::<Page>::with_root(mount_point).render();
 }
 
-/// The root component of the page.
+/// Renders the header, followed by `content`. The language switch is a button instead of a link, so
+/// that the input is kept.
+pub fn layout(content: Html, onlang: &Callback<Lang>, lang: Lang) -> Html {
+    let other = lang.other();
+    let switch = html! {
+        <button type="button" data-control="lang" lang={other.tag()} onclick={onlang.reform(move |_| other)}>
+            { SiteText::Language.text(other) }
+        </button>
+    };
+    html! { <div class="page wide">{ banner("./", switch, lang) }<main>{ content }</main></div> }
+}
+
 #[component]
-pub fn Page(props: &PageProps) -> Html {
-    let lang_state = use_state(|| props.lang);
+fn Page() -> Html {
+    // `preferences.js` sets the attribute before the first paint.
+    let lang_state =
+        use_state(|| Lang::from_tag(&document_element().get_attribute("lang").unwrap_or_default()));
     let lang = *lang_state;
+    let title = SiteText::DiagnosisTitle.text(lang);
+    use_effect_with(lang, move |lang| {
+        // This fails only for an invalid attribute name.
+        let _ = document_element().set_attribute("lang", lang.tag());
+        document().set_title(&format!("{title} — Tsunagu"));
+    });
     let code = use_state_eq(fragment);
     use_effect_with(code.setter(), |code| {
         let code = code.clone();
         let listener = EventListener::new(&window(), "hashchange", move |_| code.set(fragment()));
         move || drop(listener)
     });
-    let output = use_memo((*code).clone(), |code| match code.as_str() {
+    let observed = use_memo((*code).clone(), |code| match code.as_str() {
         "" => Ok(None),
-        code => terminal::output(code),
+        code => terminal::observe(code),
     });
-    let text = (*output).clone().ok().flatten().unwrap_or_default();
+    let terminal = (*observed).clone().ok().flatten().unwrap_or_default();
+    let text = terminal.dump.unwrap_or_default();
     let focus = text.is_empty();
 
-    let title = SiteText::DiagnosisTitle.text(lang);
-    html! {
-        <Layout
-            {lang}
-            theme={props.theme}
-            {title}
-            home={lessons_url("", lang)}
-            wide=true
-            onlang={move |lang| lang_state.set(lang)}
-        >
+    let content = html! {
+        <>
             <h1 class="visually-hidden">{ title }</h1>
-            if let Some(caveat) = caveat(&code) {
+            if let Some(caveat) = terminal.caveat {
                 <p class="notice">{ caveat.text(lang) }</p>
             }
-            if output.is_err() {
+            if observed.is_err() {
                 <p class="notice" role="alert">{ PageText::InvalidLink.text(lang) }</p>
             }
             <DiagnosisPanel key={code.as_str()} {lang} {focus} {text} />
-        </Layout>
-    }
+        </>
+    };
+    layout(
+        content,
+        &Callback::from(move |lang| lang_state.set(lang)),
+        lang,
+    )
 }
 
 /// Returns the current URL fragment without its `#`.
 fn fragment() -> String {
     let hash = window().location().hash().unwrap_or_default();
     hash.trim_start_matches('#').to_owned()
-}
-
-/// Returns the caveat to show with the output for a permalink code, if any.
-fn caveat(code: &str) -> Option<PageText> {
-    match permalink::decode(code).ok()? {
-        (late_binding::SLUG, _) => Some(PageText::OutsideKubernetes),
-        (volumes::SLUG, body) => {
-            let (settings, actions) = Settings::parse_permalink(body).ok()?;
-            let timeline = UserAction::replay(settings, actions);
-            // After a force detach, pods that were not confirmed to have stopped may still write.
-            let has_unconfirmed_pods = timeline
-                .now()
-                .volumes()
-                .any(|volume| !volume.unconfirmed.is_empty());
-            has_unconfirmed_pods.then_some(PageText::ForceDetached)
-        }
-        _ => None,
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use tsunagu_lessons::volumes::{NODE_A, NODE_B};
-
-    #[test]
-    fn force_detach_has_a_caveat_while_the_old_pod_may_still_be_running() {
-        use UserAction::{Attach, ForceDetach, Mount};
-        let actions = [
-            Attach(NODE_A),
-            Mount(NODE_A),
-            ForceDetach,
-            Attach(NODE_B),
-            Mount(NODE_B),
-        ];
-        let after = |count| caveat(&Settings::default().permalink(actions.into_iter().take(count)));
-        assert_eq!(after(2), None);
-        assert_eq!(after(3), Some(PageText::ForceDetached));
-        assert_eq!(after(5), Some(PageText::ForceDetached));
-    }
 }

@@ -9,9 +9,8 @@ mod rule;
 use tsunagu_catalog::text::Label;
 use tsunagu_catalog::{Rule, catalog};
 use tsunagu_i18n::Lang;
-use tsunagu_site::SiteText;
-use tsunagu_site::layout::{Theme, diagnosis_url, lessons_url, reference_path};
-use tsunagu_ui::components::Brand;
+use tsunagu_site::banner::{PREFERENCES_SCRIPT, banner, language_link};
+use tsunagu_site::paths::{self, TO_ROOT};
 use tsunagu_ui::style::{BASE_STYLE, PAGE_STYLE};
 use yew::prelude::*;
 
@@ -36,10 +35,7 @@ pub fn assets() -> [(&'static str, String); 3] {
             "errors/reference.js",
             include_str!("reference/reference.js").into(),
         ),
-        (
-            "errors/preferences.js",
-            include_str!("../../site/preferences.js").into(),
-        ),
+        ("errors/preferences.js", PREFERENCES_SCRIPT.into()),
     ]
 }
 
@@ -73,7 +69,7 @@ impl ReferencePageProps {
     #[must_use]
     pub fn path(&self) -> String {
         let name = self.rule.map_or("index", |rule| &rule.id);
-        reference_path(name, self.lang)
+        paths::error(name, self.lang)
     }
 
     /// Returns the URL of this page in `lang`.
@@ -99,7 +95,7 @@ pub fn ReferencePage(page: &ReferencePageProps) -> Html {
         ),
     };
     html! {
-        <html lang={lang.tag()} data-fixed-lang="">
+        <html lang={lang.tag()}>
             <head>
                 <meta charset="utf-8" />
                 <meta http-equiv="Content-Security-Policy" content={CONTENT_SECURITY_POLICY} />
@@ -114,7 +110,7 @@ pub fn ReferencePage(page: &ReferencePageProps) -> Html {
             </head>
             <body data-copied={tsunagu_ui::Label::Copied.text(lang)}>
                 <div class="page">
-                    { banner(page) }
+                    { banner(TO_ROOT, language_link(page.url_in(lang.other()), lang.other()), lang) }
                     <main>{ content }</main>
                 </div>
             </body>
@@ -122,55 +118,21 @@ pub fn ReferencePage(page: &ReferencePageProps) -> Html {
     }
 }
 
-/// Renders the same header as [`Layout`](tsunagu_site::layout::Layout). `reference.js` handles its
-/// controls.
-fn banner(page: &ReferencePageProps) -> Html {
-    let lang = page.lang;
-    let other_lang = lang.other();
-    html! {
-        <header class="banner">
-            <Brand href={site_url(&lessons_url("", lang))} />
-            <a href={site_url(&diagnosis_url("", lang))}>{ SiteText::DiagnosisLink.text(lang) }</a>
-            <a href="index.html" aria-current={page.rule.is_none().then_some("page")}>
-                { SiteText::ReferenceLink.text(lang) }
-            </a>
-            <button
-                type="button"
-                data-control="theme"
-                data-auto={Theme::Auto.label().text(lang)}
-                data-light={Theme::Light.label().text(lang)}
-                data-dark={Theme::Dark.label().text(lang)}
-            >
-                { Theme::Auto.label().text(lang) }
-            </button>
-            <a
-                href={page.url_in(other_lang)}
-                data-control="lang"
-                lang={other_lang.tag()}
-                hreflang={other_lang.tag()}
-            >
-                { SiteText::Language.text(other_lang) }
-            </a>
-        </header>
-    }
-}
-
 /// Converts a URL that is relative to the root of the site into one for a page of the reference.
 fn site_url(url: &str) -> String {
-    format!("../../{url}")
+    format!("{TO_ROOT}{url}")
 }
 
 /// Renders a link to the diagnosis page.
 fn diagnosis_link(lang: Lang) -> Html {
-    html! { <a href={site_url(&diagnosis_url("", lang))}>{ Label::Diagnose.text(lang) }</a> }
+    html! { <a href={site_url(&paths::diagnosis(lang))}>{ Label::Diagnose.text(lang) }</a> }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use futures::executor::block_on;
     use std::collections::BTreeSet;
-    use yew::ServerRenderer;
+    use tsunagu_figures::prerender::render;
 
     #[test]
     fn every_lesson_of_a_rule_exists() {
@@ -190,15 +152,14 @@ mod tests {
     fn every_rule_page_shows_its_risk_before_its_fix_and_links_to_its_lesson() {
         for page in pages() {
             let Some(rule) = page.rule else { continue };
-            let renderer = ServerRenderer::<ReferencePage>::with_props(move || page);
-            let html = block_on(renderer.hydratable(false).render());
+            let html = render(html! { <ReferencePage ..page /> });
             let has_risk = html.contains(r#"class="risk""#);
             assert_eq!(has_risk, rule.risk.is_some(), "{}", rule.id);
             let heading = Label::Fix.text(page.lang);
             let starts_with_risk = html.contains(&format!(r#"{heading}</h2><p class="risk">"#));
             assert_eq!(starts_with_risk, has_risk, "{}", rule.id);
             if let Some(lesson) = &rule.lesson {
-                let url = site_url(&lessons_url(lesson, page.lang));
+                let url = site_url(&paths::lesson(lesson, page.lang));
                 assert!(html.contains(&url), "{}", rule.id);
             }
         }

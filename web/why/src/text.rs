@@ -25,12 +25,6 @@ texts! {
         InvalidLink:
             "リンクが途中で切れたか書き換えられているため、図の状態を読み込めません。",
             "This link is truncated or corrupted, so the state of its figure cannot be shown.";
-        OutsideKubernetes:
-            "このボリュームは Kubernetes を経由せずにマウントされています。ファイルが消えても、kubectl で分かるのは Pod が Terminating のまま残ることくらいです。",
-            "This volume was mounted outside Kubernetes. If its files are lost, kubectl shows at most a pod stuck in Terminating.";
-        ForceDetached:
-            "このボリュームは強制的にデタッチされました。古い Pod がまだ書き込んでいるかもしれませんが、kubectl では分かりません。",
-            "This volume was force-detached. The old pod may still be writing to it, which kubectl cannot show.";
         Findings: "検出された問題", "Findings";
         Evidence: "根拠となる行", "Evidence";
         ManifestFixes: "修正案", "Suggested changes";

@@ -48,23 +48,32 @@ pub(crate) fn cold_start(body: &str) -> Result<Expected, LinkError> {
     Ok(expected)
 }
 
-pub(crate) fn warm_pool(body: &str) -> Result<Expected, LinkError> {
+pub(crate) fn warm_pool(figure: &str, body: &str) -> Result<Expected, LinkError> {
     let (state, mut expected) = replay_link::<WarmPool>(body)?;
     let world = &state.world;
     for setting in Setting::ALL {
-        let name: &str = setting.into();
-        expected.one(format!(
-            "[data-action={name}][aria-checked={}]",
-            setting.is_on(world.template())
-        ));
+        let (name, is_on): (&str, _) = (setting.into(), setting.is_on(world.template()));
+        expected.count(
+            format!("[data-action={name}][aria-checked={is_on}]"),
+            figure == "warm-pool",
+        );
     }
-    expected.count(".pool [data-pod]", world.pool().replicas as usize);
-    for id in state.pool_members() {
-        let name = world.pod_name(id);
-        let is_running = world.is_running(world.pod(id));
-        expected.one(format!(
-            ".pool [data-pod={name}][data-running={is_running}]"
-        ));
+    if figure != "host-mount" {
+        expected.count(".pool [data-pod]", world.pool().replicas as usize);
+        for id in state.pool_members() {
+            let (name, is_running) = (world.pod_name(id), world.is_running(world.pod(id)));
+            expected.one(format!(
+                ".pool [data-pod={name}][data-running={is_running}]"
+            ));
+        }
+    }
+    if figure == "sandbox-claim" {
+        let pod = state.pod().map(|id| format!("={}", world.pod_name(id)));
+        expected.count(
+            format!(".claimed [data-pod{}]", pod.as_deref().unwrap_or("")),
+            pod.is_some(),
+        );
+        return Ok(expected);
     }
     expected.one(format!(
         ".storage [data-files='{}']",

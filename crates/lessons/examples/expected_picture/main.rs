@@ -16,6 +16,7 @@ mod volumes;
 use std::error::Error;
 use std::io;
 use tsunagu_lessons::permalink::{self, LinkError};
+use tsunagu_lessons::volumes::Scene;
 
 /// The elements that a picture must contain.
 #[derive(Default)]
@@ -60,13 +61,12 @@ fn expected_picture(link: &str) -> Result<Expected, LinkError> {
         "request-path" => outage::expected_request_path(body),
         "pv-binding" => pv_binding::expected(body),
         "rollout" => rollout::expected(body),
-        "volumes" => volumes::expected(body),
         "quorum" => quorum::quorum(body),
         "partition" => quorum::partition(body),
         "placement" => quorum::placement(body),
         "cold-start" => late_binding::cold_start(body),
-        "warm-pool" => late_binding::warm_pool(body),
+        "sandbox-claim" | "host-mount" | "warm-pool" => late_binding::warm_pool(figure, body),
         "late-binding" => late_binding::steps(body),
-        _ => Err(LinkError::NotALink),
+        _ => volumes::expected(Scene::from_slug(figure).ok_or(LinkError::NotALink)?, body),
     }
 }

@@ -4,12 +4,13 @@
 use crate::Expected;
 use tsunagu_lessons::node_failure::LessonState;
 use tsunagu_lessons::node_failure::simulation::Simulation;
-use tsunagu_lessons::node_failure::trace::{WaitReason, spans};
+use tsunagu_lessons::node_failure::trace::{WaitReason, spans, state_at};
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_model::cluster::Damage;
 
 pub(crate) fn expected(body: &str) -> Result<Expected, LinkError> {
-    let LessonState { outage, guess } = LessonState::parse_permalink(body)?;
+    let state = LessonState::parse_permalink(body)?;
+    let LessonState { outage, guess, .. } = state;
     let mut expected = Expected::default();
     let Some(guess) = guess else {
         // Until the reader has guessed, the figure shows only the four choices.
@@ -37,6 +38,10 @@ pub(crate) fn expected(body: &str) -> Result<Expected, LinkError> {
         // node-a has one more bar, for the time before the failure.
         let periods = spans(running).filter(|span| span.state).count() + usize::from(lane == 0);
         expected.count(format!(".bar.running[data-lane='{lane}']"), periods);
+    }
+    match state_at(&trace.attached_to, state.elapsed()).flatten() {
+        Some(node) => expected.one(format!(".playhead [data-lane='{}']", node.index())),
+        None => expected.none(".playhead [data-lane]"),
     }
     let waits = || spans(&trace.wait_reasons).filter(|span| span.state != WaitReason::Ready);
     let endless = waits().filter(|span| span.to.is_none()).count();

@@ -7,8 +7,7 @@ use tsunagu_lessons::reclaim::{self, DataLocation};
 use tsunagu_model::cluster::{PodPhase, VolumePhase};
 
 pub(crate) fn expected(body: &str) -> Result<Expected, LinkError> {
-    let (policy, actions) = reclaim::parse_permalink(body)?;
-    let world = reclaim::replay(policy, &actions);
+    let world = reclaim::replay(&reclaim::parse_permalink(body)?);
     let location = DataLocation::from_world(&world);
     let pod = reclaim::current_pod(&world).and_then(|id| world.pod(id));
     let claim = reclaim::current_claim(&world).and_then(|id| world.claim(id));
@@ -28,9 +27,10 @@ pub(crate) fn expected(body: &str) -> Result<Expected, LinkError> {
     expected.count(".volume.claimed", claim.is_some_and(|claim| claim.bound));
     expected.count(".contents.full", location != DataLocation::Deleted);
     expected.count(
-        "[data-action=clear-claim-ref]",
-        location == DataLocation::Released,
+        "[data-action=reserve]",
+        matches!(location, DataLocation::Released | DataLocation::Available),
     );
+    expected.count("[data-policy=Retain]", reclaim::is_retained(&world));
 
     // The figure shows only the original PV and the newest one.
     let mut volumes = world.volumes();

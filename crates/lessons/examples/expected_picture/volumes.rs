@@ -1,47 +1,65 @@
-//! The elements that the `volumes` figure must render for a permalink, as CSS selectors with
-//! their expected number of matches. A count of `true` means one match, and `false` means none.
+//! The elements that the figures of the `volumes` lesson must render for a permalink, as CSS
+//! selectors with their expected number of matches.
 
 use crate::Expected;
 use tsunagu_lessons::permalink::LinkError;
-use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings, UserAction, latest_claim};
+use tsunagu_lessons::volumes::{Cluster, NODE_A, NODE_B, Scene, Session, latest_claim};
 use tsunagu_model::Step;
 
-pub(crate) fn expected(body: &str) -> Result<Expected, LinkError> {
-    let (settings, actions) = Settings::parse_permalink(body)?;
-    let timeline = UserAction::replay(settings, actions);
-    let world = timeline.now();
-    let volume = world.volume_of(latest_claim(world)).ok();
-    let outcome = timeline.last().map_or("ok", Step::slug);
-
+pub(crate) fn expected(scene: Scene, body: &str) -> Result<Expected, LinkError> {
+    let session = Session::parse_permalink(scene, body)?;
     let mut expected = Expected::default();
-    expected.one(format!("[data-lesson][data-outcome={outcome}]"));
-    expected.count(".disk.present", volume.is_some());
-    expected.count(".zone", 2 * usize::from(settings.zones));
-    expected.count(
-        ".attachment.blocked",
-        matches!(outcome, "attached-elsewhere" | "zone-mismatch"),
+    expected.one(format!("[data-lesson][data-outcome={}]", session.outcome()));
+    expected.count("[data-binding]", session.clusters().len());
+    for cluster in session.clusters() {
+        expect_cluster(&mut expected, cluster);
+    }
+    Ok(expected)
+}
+
+fn expect_cluster(expected: &mut Expected, cluster: &Cluster) {
+    let binding = cluster.settings.binding.as_str();
+    let mut count = |selector: &str, count: usize| {
+        expected.count(format!("[data-binding={binding}] {selector}"), count);
+    };
+    let world = cluster.history.now();
+    let volume = world.volume_of(latest_claim(world)).ok();
+    let outcome = cluster.history.last().map_or("ok", Step::slug);
+    let is_blocked = matches!(outcome, "attached-elsewhere" | "zone-mismatch");
+    let is_refused = matches!(
+        outcome,
+        "not-attached-here" | "single-pod-only" | "still-mounted"
     );
+    let is_damaged = volume.is_some_and(|volume| volume.may_have_concurrent_writers());
+    let attachments = volume.map_or(0, |volume| volume.attachments.len());
+
+    count(".disk.present", volume.is_some().into());
+    count(".zone", 2 * usize::from(cluster.settings.zones));
+    count(".attachment.attached", attachments);
+    count(".attachment.blocked", is_blocked.into());
+    count(".refusal", (is_blocked || is_refused).into());
+    count(".crack", is_damaged.into());
     for (id, name, side) in [(NODE_A, "node-a", "left"), (NODE_B, "node-b", "right")] {
         let zone = world.node(id).and_then(|node| node.zone.as_ref());
+        let is_here = zone.is_some() && zone == volume.and_then(|volume| volume.zone.as_ref());
         let attachment = volume.and_then(|volume| volume.attachment_on(id));
         let unconfirmed = volume.into_iter().flat_map(|volume| &volume.unconfirmed);
-        expected.count(
-            format!(".volume.{side}"),
-            zone.is_some() && zone == volume.and_then(|volume| volume.zone.as_ref()),
+        count(&format!(".volume.{side}"), is_here.into());
+        count(
+            &format!("[data-node={name}][data-attached=true]"),
+            attachment.is_some().into(),
         );
-        expected.count(format!(".attachment.{side}.attached"), attachment.is_some());
-        expected.count(
-            format!("[data-node={name}][data-attached=true]"),
-            attachment.is_some(),
+        count(
+            &format!(".attachment.{side}.attached ~ .node.{side}[data-attached=false]"),
+            0,
         );
-        expected.count(
-            format!("[data-node={name}] [data-pod]:not([data-unconfirmed])"),
+        count(
+            &format!("[data-node={name}] [data-pod]:not([data-unconfirmed])"),
             attachment.map_or(0, |attachment| attachment.pods.len()),
         );
-        expected.count(
-            format!("[data-node={name}] [data-unconfirmed]"),
+        count(
+            &format!("[data-node={name}] [data-unconfirmed]"),
             unconfirmed.filter(|pod| pod.node == id).count(),
         );
     }
-    Ok(expected)
 }

@@ -25,8 +25,8 @@ texts! {
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum TableText {
         Cause: "終了の原因", "Cause";
-        ClaimFinalizer: "SandboxClaim の finalizer", "SandboxClaim finalizer";
-        PodFinalizer: "Pod の finalizer", "Pod finalizer";
+        ClaimFinalizer: "SandboxClaim のファイナライザー", "SandboxClaim finalizer";
+        PodFinalizer: "Pod のファイナライザー", "Pod finalizer";
         Files: "ファイル", "Files";
         Kept: "残る", "kept";
         LostUnlessUnmounted: "先にアンマウントしないと消える", "lost unless unmounted first";

@@ -316,6 +316,7 @@ impl Scenario for WarmPool {
             return Action::Toggle(setting);
         }
         Action::Perform(match self.status() {
+            Status::Claimed if goal == Status::Paused => Step::Pause,
             Status::Idle | Status::Paused => Step::Claim,
             Status::Claimed => Step::Mount,
             Status::Mounted | Status::MountNotVisible => Step::Signal,

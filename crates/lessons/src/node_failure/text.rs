@@ -52,7 +52,7 @@ texts! {
         // The fix cards.
         Wait: "待つ", "Wait";
         ForceDelete: "Pod を強制削除", "Force delete";
-        Taint: "Taint を付ける", "Taint the node";
+        Taint: "テイントを付ける", "Taint the node";
         DeleteNode: "Node を削除", "Delete Node";
         PowerOn: "電源を入れる", "Power it on";
         Reconnect: "再接続する", "Reconnect it";
@@ -81,7 +81,7 @@ texts! {
             "Pod を強制削除しても、何を待つことになる？",
             "If you force delete the pod, what is left to wait for?";
         Taint:
-            "out-of-service の Taint は、どの待ち時間をなくす？",
+            "out-of-service のテイントは、どの待ち時間をなくす？",
             "Which wait does the out-of-service taint remove?";
         Network:
             "node-a が実は動いていて、通信だけが切れていたら？",
@@ -114,6 +114,7 @@ texts! {
         Between: "{from}〜{minutes} 分", "{from}–{minutes} min";
         ActAfter: "{span}後に対処", "act after {span}";
         ActImmediately: "すぐに対処", "act at once";
+        NewPod: "新しい {pod}", "new {pod}";
         Guessed:
             "予想（StatefulSet、対処なし）: {guess}",
             "Your guess (StatefulSet, no fix): {guess}";
@@ -179,7 +180,7 @@ texts! {
             "新しい Pod がすぐ作成され、共有ボリュームは待たずに使える。",
             "The new pod is created at once, and a shared volume needs no detach.";
         Tainted:
-            "この Taint は「node-a は停止した」という宣言だ。Kubernetes は確かめずに信じる。",
+            "このテイントは「node-a は停止した」という宣言だ。Kubernetes は確かめずに信じる。",
             "The taint declares that node-a is off, and Kubernetes trusts it without checking.";
         NodeDeleted:
             "古い Pod は GC で削除される。デタッチはその {detach}後。",
@@ -230,6 +231,12 @@ pub fn guessed(guess: Guess, lang: Lang) -> String {
         Phrase::Guessed.text(lang),
         &[("guess", &guess_label(guess, lang))],
     )
+}
+
+/// Returns the label of the pod that replaces `pod`. A StatefulSet gives both the same name.
+#[must_use]
+pub fn new_pod(pod: &str, lang: Lang) -> String {
+    fill(Phrase::NewPod.text(lang), &[("pod", pod)])
 }
 
 /// Formats a duration to the nearest minute.

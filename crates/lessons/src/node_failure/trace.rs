@@ -4,7 +4,7 @@
 use alloc::vec::Vec;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::examples::Outage;
-use tsunagu_model::cluster::{Command, PodId, Rule, VolumeId, WorkloadId, World};
+use tsunagu_model::cluster::{Command, Event, PodId, Rule, VolumeId, WorkloadId, World};
 use tsunagu_model::names::NodeId;
 use tsunagu_model::time::{Millis, TimingCase};
 
@@ -150,6 +150,30 @@ pub fn trace_outage(outage: &Outage) -> OutageTrace {
         }
     }
     trace
+}
+
+/// Returns the cluster at a time after the failure, and its events until then.
+#[must_use]
+pub fn cluster_at(outage: &Outage, elapsed: Millis) -> (World, Vec<Event>) {
+    let mut world = outage.world(TimingCase::Typical);
+    let end = world.now() + elapsed;
+    let mut events = Vec::new();
+    let commands = outage.commands(&world).into_iter();
+    for command in commands.chain([Command::Advance(DURATION)]) {
+        let left = end - world.now();
+        let is_last = matches!(command, Command::Advance(duration) if duration > left);
+        let command = if is_last {
+            Command::Advance(left)
+        } else {
+            command
+        };
+        // A fix is rejected if its target is already gone, and then has no effect.
+        events.extend(world.apply(&command).unwrap_or_default());
+        if is_last {
+            break;
+        }
+    }
+    (world, events)
 }
 
 /// Returns the time until the next wakeup or event, or else until `deadline`. It is at least 1 ms.

@@ -250,6 +250,7 @@ mod tests {
                         example,
                         failed_domain: Some(domain),
                         duration,
+                        moment: None,
                     };
                     let world = scenario.simulate();
                     let report = world.report().expect("a domain has failed");

@@ -82,6 +82,7 @@ impl Status {
             example: Example::TwoSites,
             failed_domain: failed.map(Part::domain),
             duration: OutageDuration::FifteenMinutes,
+            moment: None,
         };
         let world = scenario.simulate();
         let report = world.report();

@@ -50,6 +50,16 @@ impl OutageDuration {
             OutageDuration::Permanent => None,
         }
     }
+
+    /// Returns the times after the failure that the figure can show, before the end of the outage.
+    /// The index after the last one stands for that end.
+    #[must_use]
+    pub fn moments(self) -> Vec<Millis> {
+        let seconds = [1, 15, 30, 45].map(Millis::secs).into_iter();
+        let times = seconds.chain((1..=15).map(Millis::minutes));
+        let is_during = |time: &Millis| self.to_millis().is_none_or(|end| *time < end);
+        times.filter(is_during).collect()
+    }
 }
 
 /// The name of a failure domain in one of the examples.
@@ -74,6 +84,8 @@ pub enum UserAction {
     ToggleFailure(#[serde(deserialize_with = "known_domain")] DomainName),
     /// Sets the duration of the outage.
     SetDuration(OutageDuration),
+    /// Shows the moment with this index in [`OutageDuration::moments`].
+    Seek(usize),
 }
 
 /// The outage that the reader has selected.
@@ -85,6 +97,8 @@ pub struct Scenario {
     pub failed_domain: Option<DomainName>,
     /// The duration of the outage.
     pub duration: OutageDuration,
+    /// The time since the failure that is shown, or `None` for the end of the outage.
+    pub moment: Option<Millis>,
 }
 
 impl Scenario {
@@ -94,8 +108,11 @@ impl Scenario {
         let mut duration = OutageDuration::FifteenMinutes;
         // The failure carries over to any other cluster that has a domain of the same name.
         let mut failed = None;
+        let mut moment = None;
         for action in actions {
+            moment = None;
             match *action {
+                UserAction::Seek(index) => moment = duration.moments().get(index).copied(),
                 UserAction::SelectExample(selected) => example = selected,
                 UserAction::ToggleFailure(name) if failed == Some(name) => failed = None,
                 UserAction::ToggleFailure(name) => failed = Some(name),
@@ -106,10 +123,12 @@ impl Scenario {
             example,
             failed_domain: example.domains().find(|&name| Some(name) == failed),
             duration,
+            moment,
         }
     }
 
-    /// Builds the example cluster and simulates the outage in it.
+    /// Builds the example cluster and simulates the outage in it. An outage cannot depend on when
+    /// it will end, so a [`moment`](Scenario::moment) is simulated as an outage that ends then.
     #[must_use]
     pub fn simulate(self) -> World {
         let mut world = self.example.world();
@@ -120,7 +139,7 @@ impl Scenario {
         {
             let outage = Outage {
                 failed: Domains::singleton(id),
-                duration: self.duration.to_millis(),
+                duration: self.moment.or(self.duration.to_millis()),
             };
             // The domain belongs to this cluster, so the command is never rejected.
             let _ = world.apply(&Command::SimulateOutage(outage));
@@ -184,7 +203,8 @@ mod tests {
             .map(UserAction::ToggleFailure);
         let actions = toggles
             .chain(Example::ALL.map(UserAction::SelectExample))
-            .chain(OutageDuration::ALL.map(UserAction::SetDuration));
+            .chain(OutageDuration::ALL.map(UserAction::SetDuration))
+            .chain([UserAction::Seek(3)]);
         let state = LessonState {
             example: Example::ThreeSites,
             actions: actions.collect(),

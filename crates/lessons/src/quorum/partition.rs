@@ -68,8 +68,8 @@ pub enum Click {
     Write(Side),
     /// Cuts or repairs the VPN.
     ToggleVpn,
-    /// Advances to the next stage of a failover. Any other click skips the remaining stages.
-    Wait,
+    /// Shows a stage of the failover, if there is one. Any other click skips to its last stage.
+    Seek(Stage),
 }
 
 /// The result of the last click.
@@ -89,8 +89,6 @@ pub enum Outcome {
     Failover(Stage),
     /// The VPN was repaired.
     Repaired,
-    /// Time passed with no failover in progress.
-    Unchanged,
 }
 
 /// The network latency of a committed write.
@@ -113,7 +111,7 @@ impl Commit {
 }
 
 /// A stage of a failover. The stages are ordered by their typical times.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Stage {
     /// The VPN is cut, and no member has timed out yet.
     Cut,
@@ -196,7 +194,7 @@ impl Partition {
         !self.world.failed().is_empty()
     }
 
-    /// Returns the stage that [`Click::Wait`] advances to, if a failover is in progress.
+    /// Returns the stage after the current one, if a failover is in progress.
     #[must_use]
     pub fn next_stage(&self) -> Option<Stage> {
         self.failover?.stage.next()
@@ -224,10 +222,9 @@ impl Partition {
     }
 
     fn apply(&mut self, click: Click) -> Result<Outcome, Rejection> {
-        let next_stage = self.next_stage();
         if let Some(failover) = &mut self.failover {
-            failover.stage = match (click, next_stage) {
-                (Click::Wait, Some(stage)) => stage,
+            failover.stage = match click {
+                Click::Seek(stage) => stage,
                 _ => Stage::SteppedDown,
             };
         }
@@ -243,7 +240,8 @@ impl Partition {
                 Ok(Outcome::Repaired)
             }
             Click::ToggleVpn => self.cut(),
-            Click::Wait => Ok(next_stage.map_or(Outcome::Unchanged, Outcome::Failover)),
+            Click::Seek(stage) if self.failover.is_some() => Ok(Outcome::Failover(stage)),
+            Click::Seek(_) => Ok(self.outcome.clone()),
         }
     }
 
@@ -304,7 +302,7 @@ pub fn parse_permalink(body: &str) -> Result<Vec<Click>, LinkError> {
 
 #[cfg(test)]
 mod tests {
-    use super::Click::{MoveLeader, ToggleVpn, Wait, Write};
+    use super::Click::{MoveLeader, Seek, ToggleVpn, Write};
     use super::MemberStatus::{Follower, IsolatedLeader, Leader, Leaderless};
     use super::Side::{Majority, Minority};
     use super::*;
@@ -332,7 +330,12 @@ mod tests {
 
     #[test]
     fn an_isolated_leader_is_replaced_in_stages() {
-        let clicks = [MoveLeader(Minority.first_member()), ToggleVpn, Wait, Wait];
+        let clicks = [
+            MoveLeader(Minority.first_member()),
+            ToggleVpn,
+            Seek(Stage::Elected),
+            Seek(Stage::SteppedDown),
+        ];
         assert_eq!(
             statuses(&clicks[..2]),
             [Leaderless, Leaderless, IsolatedLeader]
@@ -367,7 +370,7 @@ mod tests {
             MoveLeader(MemberId::numbered(1)),
             Write(Minority),
             ToggleVpn,
-            Wait,
+            Seek(Stage::Cut),
         ];
         let link = permalink(&clicks);
         assert_eq!(parse_permalink(permalink::body(&link)), Ok(clicks.to_vec()));

@@ -1,13 +1,10 @@
 //! Messages for the `reclaim` lesson.
 
 use crate::Verdict;
-use crate::reclaim::{DataLocation, current_claim, current_pod};
+use crate::reclaim::{DataLocation, UserAction, current_claim, current_pod, is_retained};
 use alloc::borrow::ToOwned;
-use alloc::string::{String, ToString};
-use tsunagu_i18n::template::fill;
 use tsunagu_i18n::{Lang, Tone, texts};
 use tsunagu_model::cluster::World;
-use tsunagu_model::volume::ReclaimPolicy;
 
 texts! {
     /// A label without placeholders.
@@ -17,10 +14,11 @@ texts! {
         Volumes: "PV", "PVs";
         Delete: "削除", "Delete";
         Recreate: "再作成", "Recreate";
-        ClearClaimRef: "claimRef を削除", "Clear claimRef";
+        SetRetain: "Retain にする", "Set Retain";
+        SetDelete: "Delete にする", "Set Delete";
+        Reserve: "PVC 用に予約", "Reserve it";
         Empty: "空", "empty";
         Deleted: "削除済み", "deleted";
-        Policy: "StorageClass の reclaimPolicy", "StorageClass reclaimPolicy";
     }
 }
 
@@ -31,27 +29,21 @@ texts! {
         DeleteUsedClaim:
             "web が使っている PVC を削除すると、どうなる？",
             "What happens if you delete the PVC while web uses it?";
-        DeleteClaim:
-            "PVC を削除すると、pv-1 はどうなる？",
-            "What happens to pv-1 if you delete the PVC?";
         DeletePod:
             "Pod がなくなると、削除はどこまで進む？",
             "What else is deleted once the pod is gone?";
         RecreatePod:
             "Pod を再作成すると、同じ PV を使える？",
             "Does a new pod get the same PV?";
-        ChooseRetain:
-            "最初から Retain だったら、どうなっていた？",
-            "What if the policy had been Retain from the start?";
-        ChooseDelete:
-            "デフォルトの Delete だったら、どうなっていた？",
-            "What if the policy had been Delete, the default?";
+        SetRetain:
+            "PVC はまだある。今から Retain にして間に合う？",
+            "The PVC still exists. Is there time to set Retain?";
         RecreateClaim:
             "同じ名前で PVC を再作成すれば、データは戻る？",
             "Does a new PVC with the same name get the data back?";
-        ClearClaimRef:
-            "古い PVC への参照を pv-1 から消すと？",
-            "What if pv-1 no longer refers to the old PVC?";
+        Reserve:
+            "claimRef から古い PVC の UID だけを消すと？",
+            "What if you remove only the old PVC's UID from claimRef?";
         FreeClaim:
             "PVC を作り直すには、先に何を削除する？",
             "What must you delete before replacing the PVC?";
@@ -62,10 +54,10 @@ texts! {
             "今度の PVC は、どの PV にバインドされる？",
             "Which PV does a new PVC get this time?";
         Reset:
-            "リセットして、使用中の PVC を削除してみると？",
-            "Start over: can you delete a PVC that is in use?";
+            "リセットして、別の手順を試そう。",
+            "Reset the figure, and try another way.";
         Takeaway:
-            "Delete は PVC と一緒にデータを消す。Retain は残すが、つなぎ直すのは手作業だ。",
+            "Delete は PVC と一緒にデータを消す。Retain は残すが、バインドし直すのは手作業だ。",
             "Delete removes the data with the PVC; Retain keeps it for you to rebind.";
     }
 }
@@ -92,6 +84,8 @@ texts! {
         Available:
             "pv-1 は、データを残したまま Available になった。",
             "pv-1 is Available and keeps the data.";
+        Rescued: "間に合った。PVC が消えても pv-1 は残る。", "In time: pv-1 will outlive the PVC.";
+        TooLate: "pv-1 はもうなく、データは戻らない。", "pv-1 is gone, and its data cannot come back.";
         Recovered: "新しい PVC で、元のデータを使える。", "The new PVC has the original data.";
     }
 }
@@ -119,80 +113,41 @@ texts! {
             "pv-1 は古い PVC を参照したまま。同名でも UID が違えば別の PVC。",
             "pv-1 still refers to the old PVC. The new one has a different UID.";
         Available:
-            "条件が合えば、どの PVC にもバインドされる。",
-            "Any matching PVC can now bind to it, in any namespace.";
+            "claimRef に名前が残っているので、次の PVC uploads のために予約されている。",
+            "Its claimRef keeps the name, which reserves it for the next PVC uploads.";
         BoundElsewhere:
             "今の PVC は別の PV にバインド済みで、後から変更できない。",
             "The current PVC is bound to another PV, and a binding cannot change.";
         Recovered:
-            "claimRef のない PV は、最初に合う PVC のものになる。",
-            "Without a claimRef, a PV binds to the first matching PVC.";
+            "pv-1 は、この名前の PVC のために予約されていた。",
+            "pv-1 was reserved for a PVC with this name.";
         PodPending:
             "PVC がないので、web は Pending のまま。",
             "web stays Pending, because its PVC does not exist.";
-        NoUndelete:
-            "実際には、後から Retain にしても消えたデータは戻らない。",
-            "In a real cluster, a later change cannot undelete data.";
+        Rescued:
+            "PVC の削除は取り消せないが、PV のポリシーは PVC が消えるまで変更できる。",
+            "The PVC's deletion cannot be canceled, but the PV's policy can change until the PVC is gone.";
+        TooLate:
+            "PVC のない PV は、ポリシーが Delete ならすぐ削除される。後から Retain にしても遅い。",
+            "A PV with Delete and no PVC is deleted at once. After that, it is too late for Retain.";
+        Retained:
+            "ポリシーが Retain なので、PVC を削除しても pv-1 は残る。",
+            "With Retain, pv-1 stays even if the PVC is deleted.";
     }
 }
 
-texts! {
-    /// Messages with placeholders.
-    enum Template {
-        Replayed:
-            "最初から {policy} にして、同じ操作をやり直した。",
-            "Your clicks were replayed with {policy} from the start.";
-        Sentences: "{first}{second}", "{first} {second}";
-        OmittedVolumes: "ほかに Released が {count} 個", "+{count} more Released";
-    }
-}
-
-/// Returns the note that counts the PVs omitted from the picture.
+/// Returns the verdict on the state after the reader's `last` action.
 #[must_use]
-pub fn omitted_volumes(count: usize, lang: Lang) -> String {
-    fill(
-        Template::OmittedVolumes.text(lang),
-        &[("count", &count.to_string())],
-    )
-}
-
-/// Returns the verdict on the current state.
-#[must_use]
-pub fn verdict(world: &World, lang: Lang) -> Verdict {
+pub fn verdict(world: &World, last: Option<UserAction>, lang: Lang) -> Verdict {
     let VerdictTexts {
         tone,
         summary,
         reason,
-    } = verdict_texts(world);
+    } = verdict_texts(world, last);
     Verdict {
         tone,
         summary: summary.text(lang).to_owned(),
         reason: reason.text(lang).to_owned(),
-    }
-}
-
-/// Returns the verdict after the reader's clicks were replayed under `policy`. It announces the
-/// replay, so that `Retain` does not seem to restore deleted data.
-#[must_use]
-pub fn replay_verdict(world: &World, policy: ReclaimPolicy, lang: Lang) -> Verdict {
-    let VerdictTexts { tone, summary, .. } = verdict_texts(world);
-    let reason = match policy {
-        ReclaimPolicy::Delete => summary.text(lang).to_owned(),
-        ReclaimPolicy::Retain => fill(
-            Template::Sentences.text(lang),
-            &[
-                ("first", summary.text(lang)),
-                ("second", Reason::NoUndelete.text(lang)),
-            ],
-        ),
-    };
-    Verdict {
-        tone,
-        summary: fill(
-            Template::Replayed.text(lang),
-            &[("policy", policy.as_str())],
-        ),
-        reason,
     }
 }
 
@@ -230,18 +185,31 @@ impl VerdictTexts {
     }
 }
 
-fn verdict_texts(world: &World) -> VerdictTexts {
+fn verdict_texts(world: &World, last: Option<UserAction>) -> VerdictTexts {
     let claim = current_claim(world).and_then(|id| world.claim(id));
     let has_claim = claim.is_some();
     let has_pod = current_pod(world).is_some();
     let terminating = VerdictTexts::plain(Summary::Terminating, Reason::Terminating);
+    let location = DataLocation::from_world(world);
+    match (location, is_retained(world), last) {
+        (DataLocation::Terminating, true, _) => {
+            return VerdictTexts::success(Summary::Rescued, Reason::Rescued);
+        }
+        (DataLocation::Claimed, true, Some(UserAction::TogglePolicy)) if has_pod => {
+            return VerdictTexts::success(Summary::Used, Reason::Retained);
+        }
+        (DataLocation::Deleted, _, Some(UserAction::TogglePolicy)) => {
+            return VerdictTexts::danger(Summary::TooLate, Reason::TooLate);
+        }
+        _ => {}
+    }
     // `DataLocation` tracks only the original data, so it does not cover a Terminating PVC that was
     // recreated and is bound to another PV.
     if claim.is_some_and(|claim| claim.deletion_requested_at.is_some()) {
         return terminating;
     }
 
-    let mut texts = match DataLocation::from_world(world) {
+    let mut texts = match location {
         // Deleted PVCs stay in the world, so a second one means that the PVC was recreated.
         DataLocation::Claimed if world.claims().count() > 1 => {
             VerdictTexts::success(Summary::Recovered, Reason::Recovered)

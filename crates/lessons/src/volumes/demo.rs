@@ -1,6 +1,7 @@
 //! The demo from the chapter "CSI and volumes" (see the README): a 20 GiB PVC named `data`, the
 //! nodes `node-a` and `node-b`, and the reader's settings and actions.
 
+use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 use tsunagu_model::names::{Name, NodeId, Zone};
 use tsunagu_model::volume::{
@@ -13,6 +14,11 @@ use tsunagu_model::{Start, Timeline};
 pub const NODE_A: NodeId = NodeId::from_index(0);
 /// The second node.
 pub const NODE_B: NodeId = NodeId::from_index(1);
+
+const CLASS_NAME: &str = "disk";
+
+/// The steps that were taken in one cluster, and its current state.
+pub type History = Timeline<World, InitialState>;
 
 /// The settings that the reader chooses before the first action.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -43,10 +49,12 @@ pub enum UserAction {
     ForceDetach,
     /// Deletes the PVC.
     DeleteClaim,
-    /// Recreates the PVC with the same spec.
-    RecreateClaim,
+    /// Creates the PVC.
+    CreateClaim,
     /// Makes the oldest retained, Released PV available again.
     ClearClaimRef,
+    /// Attaches the volume to this node if necessary, and then mounts it into a new pod there.
+    StartPod(NodeId),
 }
 
 impl Default for Settings {
@@ -71,37 +79,37 @@ impl Settings {
     /// Returns the cluster and the PVC as the initial state of a timeline.
     #[must_use]
     pub fn initial_state(self) -> InitialState {
-        let zone = |text: &str| self.zones.then(|| Zone::new_unchecked(text));
+        self.cluster([Command::CreateClaim(self.claim())].into())
+    }
+
+    /// Returns the two nodes and the StorageClass, after these commands.
+    pub(super) fn cluster(self, commands: Vec<Command>) -> InitialState {
         let node = |name, zone| Node {
             name: Name::new_unchecked(name),
-            zone,
+            zone: self.zone(zone),
         };
-        let nodes = [
-            node("node-a", zone("zone-a")),
-            node("node-b", zone("zone-b")),
-        ];
+        let nodes = [node("node-a", "zone-a"), node("node-b", "zone-b")];
         let class = StorageClass {
-            name: Name::new_unchecked("disk"),
+            name: Name::new_unchecked(CLASS_NAME),
             binding_mode: self.binding,
             reclaim_policy: self.reclaim,
         };
-        let spec = ClaimSpec {
+        InitialState::new([class].into(), nodes.into(), commands).expect("the node names differ")
+    }
+
+    fn claim(self) -> ClaimSpec {
+        let is_immediate = self.binding == VolumeBindingMode::Immediate;
+        ClaimSpec {
             name: Name::new_unchecked("data"),
-            class: class.name.clone(),
+            class: Name::new_unchecked(CLASS_NAME),
             size_gib: 20,
             mode: self.mode,
-            zone: if self.binding == VolumeBindingMode::Immediate {
-                zone("zone-a")
-            } else {
-                None
-            },
-        };
-        InitialState::new(
-            [class].into(),
-            nodes.into(),
-            [Command::CreateClaim(spec)].into(),
-        )
-        .expect("the node names differ")
+            zone: self.zone("zone-a").filter(|_| is_immediate),
+        }
+    }
+
+    fn zone(self, name: &str) -> Option<Zone> {
+        self.zones.then(|| Zone::new_unchecked(name))
     }
 }
 
@@ -129,7 +137,7 @@ fn claim_to_detach(world: &World) -> ClaimId {
 
 impl UserAction {
     /// All actions.
-    pub const ALL: [UserAction; 10] = [
+    pub const ALL: [UserAction; 12] = [
         UserAction::Attach(NODE_A),
         UserAction::Attach(NODE_B),
         UserAction::Mount(NODE_A),
@@ -138,29 +146,36 @@ impl UserAction {
         UserAction::Detach,
         UserAction::ForceDetach,
         UserAction::DeleteClaim,
-        UserAction::RecreateClaim,
+        UserAction::CreateClaim,
         UserAction::ClearClaimRef,
+        UserAction::StartPod(NODE_A),
+        UserAction::StartPod(NODE_B),
     ];
 
-    /// Returns the command for this action in the current state. If there is no PVC,
-    /// `RecreateClaim` has no spec to copy and returns a command that the model rejects.
-    #[must_use]
-    pub fn command(self, world: &World) -> Command {
+    /// Performs this action in a cluster that was created with `settings`.
+    pub fn apply(self, settings: Settings, history: &mut History) {
+        let step = history.apply(self.command(settings, history.now()));
+        if let (UserAction::StartPod(node), Ok(_)) = (self, &step.outcome) {
+            UserAction::Mount(node).apply(settings, history);
+        }
+    }
+
+    /// Returns the first command of this action.
+    fn command(self, settings: Settings, world: &World) -> Command {
         let claim = match self {
             UserAction::Detach | UserAction::ForceDetach => claim_to_detach(world),
             _ => latest_claim(world),
         };
         match self {
-            UserAction::Attach(node) => Command::Attach { claim, node },
+            UserAction::Attach(node) | UserAction::StartPod(node) => {
+                Command::Attach { claim, node }
+            }
             UserAction::Mount(node) => world.next_mount(claim, node),
             UserAction::UnmountAll => Command::UnmountAll { claim },
             UserAction::Detach => Command::Detach { claim, node: None },
             UserAction::ForceDetach => Command::ForceDetach { claim, node: None },
             UserAction::DeleteClaim => Command::DeleteClaim { claim },
-            UserAction::RecreateClaim => match world.claim(claim) {
-                Some(claim) => Command::CreateClaim(claim.spec.clone()),
-                None => Command::DeleteClaim { claim },
-            },
+            UserAction::CreateClaim => Command::CreateClaim(settings.claim()),
             UserAction::ClearClaimRef => {
                 let retained = world
                     .volume_ids()
@@ -175,32 +190,13 @@ impl UserAction {
         }
     }
 
-    /// Returns the action that produces a command.
+    /// Applies the actions in order, starting just after the PVC was created.
     #[must_use]
-    pub fn from_command(command: &Command) -> Option<UserAction> {
-        match command {
-            Command::Attach { node, .. } => Some(UserAction::Attach(*node)),
-            Command::Mount { node, .. } => Some(UserAction::Mount(*node)),
-            Command::UnmountAll { .. } => Some(UserAction::UnmountAll),
-            Command::Detach { .. } => Some(UserAction::Detach),
-            Command::ForceDetach { .. } => Some(UserAction::ForceDetach),
-            Command::DeleteClaim { .. } => Some(UserAction::DeleteClaim),
-            Command::CreateClaim(_) => Some(UserAction::RecreateClaim),
-            Command::ClearClaimRef { .. } => Some(UserAction::ClearClaimRef),
-            Command::Unmount { .. } => None,
-        }
-    }
-
-    /// Applies the actions in order and returns the timeline.
-    #[must_use]
-    pub fn replay(
-        settings: Settings,
-        actions: impl IntoIterator<Item = UserAction>,
-    ) -> Timeline<World, InitialState> {
-        let mut timeline = Timeline::from_start(settings.initial_state());
+    pub fn replay(settings: Settings, actions: impl IntoIterator<Item = UserAction>) -> History {
+        let mut history = Timeline::from_start(settings.initial_state());
         for action in actions {
-            timeline.apply(action.command(timeline.now()));
+            action.apply(settings, &mut history);
         }
-        timeline
+        history
     }
 }

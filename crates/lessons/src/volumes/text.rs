@@ -9,15 +9,18 @@ use crate::Verdict;
 use alloc::borrow::ToOwned;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-pub use label::{Hint, Label};
-use messages::{CommandText, ComparisonText, EventText, Reason, RejectionText, StepText};
+pub use label::{Hint, Label, Title, button, takeaway};
+use messages::{
+    CommandText, ComparisonText, EventText, Reason, RefusalText, RejectionText, StatusText,
+    StepText,
+};
 use state::State;
 use template_args::TemplateArgs;
 use tsunagu_i18n::template::{Punctuation, fill};
 use tsunagu_i18n::{Lang, Tone};
 use tsunagu_model::Step;
-use tsunagu_model::names::{Name, Zone};
-use tsunagu_model::volume::{ClaimId, Command, Event, Rejection, Rule, World};
+use tsunagu_model::names::{Name, NodeId, Zone};
+use tsunagu_model::volume::{AccessMode, ClaimId, Command, Event, Rejection, Rule, World};
 
 /// Describes an event.
 #[must_use]
@@ -137,7 +140,9 @@ pub fn events(world: &World, events: &[Event], lang: Lang) -> String {
 /// Explains why a command was rejected, with the names and counts involved.
 #[must_use]
 pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
+    let only_pod = only_pod(world, rejection);
     let template = match rejection {
+        _ if only_pod.is_some() => RejectionText::UsedByOnlyPod,
         Rejection::UnknownStorageClass { .. } => RejectionText::UnknownStorageClass,
         Rejection::InvalidSize { .. } => RejectionText::InvalidSize,
         Rejection::ClaimExists { .. } => RejectionText::ClaimExists,
@@ -164,7 +169,49 @@ pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
         Rejection::StillMounted { .. } => RejectionText::MountedByMany,
         Rejection::NotReleased { .. } => RejectionText::NotReleased,
     };
-    rejection_args(rejection).fill(template.text(lang), world)
+    let mut args = rejection_args(rejection);
+    args.other = only_pod.map_or(args.other, Name::as_str);
+    args.fill(template.text(lang), world)
+}
+
+/// Returns the pod that uses a ReadWriteOncePod volume, if another node was rejected. In a cluster,
+/// the scheduler rejects a second pod, so no attach or mount is ever tried for it.
+fn only_pod<'w>(world: &'w World, rejection: &Rejection) -> Option<&'w Name> {
+    let (Rejection::AttachedElsewhere { volume, .. } | Rejection::NotAttachedToNode { volume, .. }) =
+        rejection
+    else {
+        return None;
+    };
+    let volume = world.volume(*volume)?;
+    let pod = volume.attachments.first()?.pods.first();
+    pod.filter(|_| volume.mode == AccessMode::ReadWriteOncePod)
+}
+
+/// Returns the node at which a step was rejected and the reason in a few words, or `None` if the
+/// rejection does not concern a node.
+#[must_use]
+pub fn refusal(world: &World, step: &Step<World>, lang: Lang) -> Option<(NodeId, String)> {
+    let rejection = step.rejection()?;
+    let args = rejection_args(rejection);
+    let template = match rejection.rule() {
+        _ if only_pod(world, rejection).is_some() => RefusalText::OnePod,
+        Rule::ReadWriteOncePodConflict => RefusalText::OnePod,
+        Rule::AttachedElsewhere => RefusalText::AttachedElsewhere,
+        Rule::ZoneMismatch => RefusalText::ZoneMismatch,
+        Rule::NotAttachedToNode => RefusalText::NotAttached,
+        Rule::StillMounted => RefusalText::StillMounted,
+        _ => return None,
+    };
+    let node = match step.command {
+        Command::Attach { node, .. } | Command::Mount { node, .. } => node,
+        _ => {
+            let mut attachments = world.volume(args.volume?)?.attachments.iter();
+            attachments
+                .find(|attachment| !attachment.pods.is_empty())?
+                .node
+        }
+    };
+    Some((node, args.fill(template.text(lang), world)))
 }
 
 /// Collects the names and counts that a rejection refers to.
@@ -253,12 +300,7 @@ pub fn rule(rule: Rule, lang: Lang) -> &'static str {
 /// Returns the verdict on a PVC: a summary of its current status, and the reason for it.
 #[must_use]
 pub fn verdict(world: &World, claim: ClaimId, lang: Lang) -> Verdict {
-    let state = State::new(world, claim);
-    Verdict {
-        tone: state.tone,
-        summary: state.render(state.status, lang),
-        reason: state.reason(lang),
-    }
+    State::new(world, claim).verdict(lang)
 }
 
 /// Returns the verdict after a step. If the step was rejected or changed nothing, the verdict
@@ -270,12 +312,23 @@ pub fn step_verdict(
     step: Option<&Step<World>>,
     lang: Lang,
 ) -> Verdict {
-    let status = verdict(world, claim, lang);
+    let mut state = State::new(world, claim);
+    let is_creation = step.is_some_and(|step| matches!(step.command, Command::CreateClaim(_)));
+    if is_creation && state.status == StatusText::Unattached {
+        state.status = StatusText::Provisioned;
+    }
+    let status = state.verdict(lang);
     match step.map(|step| &step.outcome) {
         Some(Err(error)) => Verdict {
             tone: Tone::Plain,
             summary: rejection(world, error, lang),
-            reason: rule(error.rule(), lang).to_owned(),
+            reason: match error {
+                Rejection::UnknownClaim { claim: None } => status.reason,
+                _ if only_pod(world, error).is_some() => {
+                    rule(Rule::ReadWriteOncePodConflict, lang).to_owned()
+                }
+                _ => rule(error.rule(), lang).to_owned(),
+            },
         },
         Some(Ok(events)) if is_noop(events) => Verdict {
             summary: StepText::NothingToDo.text(lang).to_owned(),
@@ -360,8 +413,6 @@ fn command(world: &World, command: &Command, lang: Lang) -> String {
 /// The result of replaying the reader's clicks after a setting has changed.
 #[derive(Clone, Copy, Debug)]
 pub enum Comparison<'a> {
-    /// The clicks were discarded, and the demo restarted from the creation of the PVC.
-    Restarted,
     /// Every step has the same outcome.
     Same,
     /// Every step has the same outcome, because both binding modes choose node-a's zone.
@@ -374,7 +425,6 @@ pub enum Comparison<'a> {
 #[must_use]
 pub fn comparison(world: &World, comparison: &Comparison, setting: &str, lang: Lang) -> String {
     let (template, step) = match comparison {
-        Comparison::Restarted => (ComparisonText::Restarted, None),
         Comparison::Same => (ComparisonText::Same, None),
         Comparison::SameZone => (ComparisonText::SameZone, None),
         Comparison::Differs(step) if step.outcome.is_ok() => (ComparisonText::Allowed, Some(step)),

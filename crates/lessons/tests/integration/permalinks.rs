@@ -11,30 +11,29 @@ use tsunagu_lessons::late_binding::steps::{Deviation, GuideRun, GuideStep};
 use tsunagu_lessons::late_binding::warm_pool::WarmPool;
 use tsunagu_lessons::permalink::{self, LinkError};
 use tsunagu_lessons::pv_binding::static_provisioning::Request;
-use tsunagu_lessons::volumes::{NODE_A, SLUG, Settings, UserAction};
+use tsunagu_lessons::volumes::{NODE_A, Scene, Session, Settings, UserAction};
 use tsunagu_lessons::{node_failure, outage, pv_binding, quorum, reclaim, rollout};
 use tsunagu_model::Model;
 use tsunagu_model::names::NodeId;
 use tsunagu_model::quorum::{DomainId, Domains, Numbered};
-use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
+use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
 
 fn settings() -> impl Strategy<Value = Settings> {
     let choices = (
         select(&AccessMode::ALL[..]),
         select(&VolumeBindingMode::ALL[..]),
         any::<bool>(),
-        select(&ReclaimPolicy::ALL[..]),
     );
-    choices.prop_map(|(mode, binding, zones, reclaim)| Settings {
+    choices.prop_map(|(mode, binding, zones)| Settings {
         mode,
         binding,
         zones,
-        reclaim,
+        ..Settings::default()
     })
 }
 
 fn actions() -> impl Strategy<Value = Vec<UserAction>> {
-    vec(select(&UserAction::ALL[..]), 0..60)
+    vec(select(Scene::Full.controls()), 0..60)
 }
 
 /// Replaces `count` bytes of a link's payload at `index` and returns the new body. This simulates
@@ -58,11 +57,17 @@ fn is_url_safe(link: &str) -> bool {
         .all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c))
 }
 
+const SLUG: &str = Scene::Full.slug();
+
+fn demo(settings: Settings, actions: impl IntoIterator<Item = UserAction>) -> Session {
+    Session::replay(Scene::Full, settings, actions)
+}
+
 /// Decodes a link to the `volumes` demo.
-fn parse_demo(link: &str) -> Result<(Settings, Vec<UserAction>), LinkError> {
+fn parse_demo(link: &str) -> Result<Session, LinkError> {
     let (lesson, body) = permalink::decode(link)?;
     assert_eq!(lesson, SLUG);
-    Settings::parse_permalink(body)
+    Session::parse_permalink(Scene::Full, body)
 }
 
 proptest! {
@@ -70,21 +75,11 @@ proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn settings_and_actions_round_trip(settings in settings(), actions in actions()) {
-        let link = settings.permalink(actions.iter().copied());
-        prop_assert_eq!(parse_demo(&link), Ok((settings, actions)));
+    fn a_session_round_trips(settings in settings(), actions in actions()) {
+        let session = demo(settings, actions);
+        let link = session.permalink();
+        prop_assert_eq!(parse_demo(&link), Ok(session));
         prop_assert!(is_url_safe(&link), "{link}");
-    }
-
-    #[test]
-    fn a_timeline_round_trips(settings in settings(), actions in actions()) {
-        let timeline = UserAction::replay(settings, actions.iter().copied());
-        let steps = timeline.past().iter();
-        let recorded = steps.filter_map(|step| UserAction::from_command(&step.command));
-        let link = settings.permalink(recorded);
-        let (decoded, decoded_actions) = parse_demo(&link).expect("a valid link");
-        prop_assert_eq!(&decoded_actions, &actions, "each step maps back to its action");
-        prop_assert_eq!(UserAction::replay(decoded, decoded_actions), timeline);
     }
 
     #[test]
@@ -93,7 +88,7 @@ proptest! {
         actions in actions(),
         cut in any::<Index>(),
     ) {
-        let link = settings.permalink(actions);
+        let link = demo(settings, actions).permalink();
         prop_assert!(parse_demo(&link[..cut.index(link.len())]).is_err());
     }
 
@@ -104,7 +99,7 @@ proptest! {
         index in any::<Index>(),
         character in "[0-9A-Za-z.]",
     ) {
-        let link = settings.permalink(actions);
+        let link = demo(settings, actions).permalink();
         let index = index.index(link.len());
         prop_assume!(!link[index..=index].eq_ignore_ascii_case(&character));
         let other = format!("{}{character}{}", &link[..index], &link[index + 1..]);
@@ -115,7 +110,9 @@ proptest! {
     fn arbitrary_input_does_not_panic(text in any::<String>(), payload in vec(0_u8..12, 0..24)) {
         let _ = permalink::decode(&text);
         for body in [&text, &URL_SAFE_NO_PAD.encode(payload)] {
-            let _ = Settings::parse_permalink(body);
+            for scene in Scene::ALL {
+                let _ = Session::parse_permalink(scene, body);
+            }
             let _ = outage::state::LessonState::parse_permalink(body);
             let _ = Race::parse_permalink(body);
             let _ = WarmPool::parse_permalink(body);
@@ -138,14 +135,12 @@ proptest! {
         count in 0_usize..4,
         replacement in bytes(),
     ) {
-        let body = tamper(&settings.permalink(actions), index, count, replacement);
+        let body = tamper(&demo(settings, actions).permalink(), index, count, replacement);
         let link = permalink::encode(SLUG, &body);
         match parse_demo(&link) {
-            Ok((settings, actions)) => {
-                let encoded = settings.permalink(actions.iter().copied());
-                prop_assert_eq!(encoded, link, "each state has one link");
-                let timeline = UserAction::replay(settings, actions);
-                prop_assert_eq!(timeline.now().violated_invariant(), None);
+            Ok(session) => {
+                prop_assert_eq!(session.permalink(), link, "each state has one link");
+                prop_assert_eq!(session.cluster().history.now().violated_invariant(), None);
             }
             Err(error) => prop_assert_eq!(error, LinkError::InvalidState, "{}", link),
         }
@@ -154,15 +149,38 @@ proptest! {
 
 #[test]
 fn an_action_on_an_unknown_node_is_rejected() {
-    let link = Settings::default().permalink([UserAction::Attach(NodeId::from_index(2))]);
+    let link = demo(
+        Settings::default(),
+        [UserAction::Attach(NodeId::from_index(2))],
+    )
+    .permalink();
     assert_eq!(parse_demo(&link), Err(LinkError::InvalidState));
+}
+
+#[test]
+fn a_small_figure_rejects_the_controls_and_settings_that_it_lacks() {
+    let zonal = Settings {
+        zones: true,
+        ..Settings::default()
+    };
+    for session in [
+        demo(Settings::default(), [UserAction::Detach]),
+        demo(zonal, []),
+    ] {
+        let link = session.permalink();
+        let (_, body) = permalink::decode(&link).expect("a valid link");
+        assert_eq!(
+            Session::parse_permalink(Scene::Sharing, body),
+            Err(LinkError::InvalidState)
+        );
+    }
 }
 
 #[test]
 fn an_overlong_link_is_rejected_before_decoding() {
     let actions = vec![UserAction::Attach(NODE_A); permalink::MAX_LEN];
     assert_eq!(
-        parse_demo(&Settings::default().permalink(actions)),
+        parse_demo(&demo(Settings::default(), actions).permalink()),
         Err(LinkError::TooLong)
     );
 }
@@ -174,19 +192,20 @@ fn lesson_encodings_are_stable() {
     let vpn = Domains::singleton(DomainId::numbered(2));
     let outage = vec![outage::state::UserAction::ToggleFailure("hv-a")];
     let links = [
-        Settings::default().permalink([UserAction::Attach(NODE_A), UserAction::Mount(NODE_A)]),
+        demo(
+            Settings::default(),
+            [UserAction::Attach(NODE_A), UserAction::Mount(NODE_A)],
+        )
+        .permalink(),
         node_failure::LessonState::default().permalink(),
         pv_binding::permalink(&[
             pv_binding::UserAction::SetSize("20G".into()),
             pv_binding::UserAction::SetAccessMode(2),
         ]),
-        reclaim::permalink(
-            ReclaimPolicy::Retain,
-            &[
-                reclaim::UserAction::ToggleClaim,
-                reclaim::UserAction::TogglePod,
-            ],
-        ),
+        reclaim::permalink(&[
+            reclaim::UserAction::ToggleClaim,
+            reclaim::UserAction::TogglePod,
+        ]),
         GuideRun::permalink(&[Deviation::Skip(GuideStep::Unmount)]),
         quorum::Plan::from_preset(quorum::Preset::TwoSites)
             .permalink(&[tsunagu_model::quorum::Command::Fail(vpn)]),
@@ -203,12 +222,12 @@ fn lesson_encodings_are_stable() {
     ];
     let expected = [
         "v1.volumes.AAAAAAIAAAEA.c1d34d",
-        "v1.node-failure.AQAAAMDPJAA.10fe52",
-        "v1.pv-binding.AgEDMjBHAgI.3745b3",
-        "v1.reclaim.AQIAAQ.6495ee",
+        "v1.node-failure.AQAAAMDPJAAs.657754",
+        "v1.pv-binding.AgEDMjBHAgI.8827a7",
+        "v1.reclaim.AgAB.8b1e62",
         "v1.late-binding.AQAF.b6a2ee",
         "v1.quorum.AAABAGToBwABAAQ.b922eb",
-        "v1.outage.AQEBBGh2LWE.c37e38",
+        "v1.outage.AQEBBGh2LWE.f8e69c",
         "v1.rollout.AgEBAw.259158",
     ];
     assert_eq!(links, expected);

@@ -11,7 +11,6 @@ use tsunagu_model::cluster::{
 };
 use tsunagu_model::names::NodeId;
 use tsunagu_model::time::{Millis, TimingCase};
-use tsunagu_model::volume::ReclaimPolicy;
 
 const POD: PodId = PodId::from_index(0);
 const CLAIM: ClaimId = ClaimId::from_index(0);
@@ -58,7 +57,7 @@ fn assert_blocks(
 
 /// Returns a cluster with one running pod and its PVC.
 fn running_cluster() -> World {
-    reclaim::world(ReclaimPolicy::Delete)
+    reclaim::world()
 }
 
 #[test]

@@ -137,23 +137,20 @@ impl World {
         self.volumes.iter().filter(|volume| volume.exists())
     }
 
-    /// Returns the command that mounts the PVC's volume into the next pod on a node. The pod is
-    /// named `web-N`, where N is one more than the number of pods that use the volume on that node.
-    /// This count includes the pods that may still be running after a force detach.
+    /// Returns the command that mounts the PVC's volume into a new pod on a node. The pod gets the
+    /// first of the names `web-1`, `web-2`, … that no pod of the volume has on any node, including
+    /// the pods that may still be running after a force detach.
     #[must_use]
     pub fn next_mount(&self, claim: ClaimId, node: NodeId) -> Command {
-        let pods = self.volume_of(claim).map_or(0, |volume| {
-            let unconfirmed = volume.unconfirmed.iter().filter(|pod| pod.node == node);
-            let mounted = volume
-                .attachment_on(node)
-                .map_or(0, |attachment| attachment.pods.len());
-            unconfirmed.count() + mounted
-        });
-        Command::Mount {
-            claim,
-            node,
-            pod: Name::numbered("web-", pods + 1),
-        }
+        let is_taken = |name: &Name| {
+            self.volume_of(claim).is_ok_and(|volume| {
+                let mut attachments = volume.attachments.iter();
+                attachments.any(|attachment| attachment.pods.contains(name))
+                    || volume.unconfirmed.iter().any(|other| other.pod == *name)
+            })
+        };
+        let pod = Name::first_unused("web-", 1, is_taken);
+        Command::Mount { claim, node, pod }
     }
 
     /// Returns the ID of the PV to which an existing PVC is bound.

@@ -47,6 +47,14 @@ impl MountedFigure {
         self.click(&format!("[data-action='{action}']")).await;
     }
 
+    /// Clicks the first control that the guided tour suggests.
+    pub(super) async fn click_suggestion(&self) {
+        let controls = self.find_all(".suggested");
+        let control = controls.first().expect("a control is suggested");
+        control.unchecked_ref::<HtmlElement>().click();
+        wait_for_render().await;
+    }
+
     /// Selects an option of the setting with this `data-control`.
     pub(super) async fn choose(&self, control: &str, value: &str) {
         self.click(&format!(

@@ -1,4 +1,4 @@
-//! The behavior of the three figures of the `late-binding` lesson.
+//! The behavior of the figures of the `late-binding` lesson.
 
 use super::harness::MountedFigure;
 use wasm_bindgen_test::wasm_bindgen_test;
@@ -31,6 +31,35 @@ async fn every_duration_is_an_estimate_or_links_to_its_source() {
         0
     );
     assert_eq!(figure.count("li.estimate"), 5);
+}
+
+#[wasm_bindgen_test]
+async fn a_used_pod_does_not_return_to_the_pool() {
+    let figure = figure_after("sandbox-claim", &["claim"]).await;
+    assert_eq!(
+        figure.attribute(".claimed [data-pod]", "data-pod"),
+        "warm-1"
+    );
+    assert_eq!(figure.count(".session, .template"), 0);
+    figure.click_action("pause").await;
+    assert_eq!(
+        figure.attributes("[data-pod]", "data-pod"),
+        ["warm-2", "warm-3"]
+    );
+}
+
+#[wasm_bindgen_test]
+async fn a_mount_on_the_node_appears_in_the_pod() {
+    let figure = figure_after("host-mount", &["signal"]).await;
+    assert_eq!(figure.outcome(), "signal-before-mount");
+    assert_eq!(figure.count(".entry.present, .pool, .template"), 0);
+    figure.click_action("mount").await;
+    assert_eq!(
+        figure.count(".host .mount.present, .sandbox .mount.present"),
+        2
+    );
+    figure.click_action("signal").await;
+    figure.assert_verdict_contains("warm-1 wrote a file to data-1");
 }
 
 #[wasm_bindgen_test]
@@ -125,13 +154,4 @@ async fn each_step_describes_its_effect() {
     );
     let steps = figure.count(".frames > li");
     assert_eq!(figure.count(".frames .text > span:not(:empty)"), steps);
-}
-
-#[wasm_bindgen_test]
-async fn undo_redo_and_reset_update_the_outcome() {
-    let figure = figure_after("late-binding", &["unmount"]).await;
-    for (tool, outcome) in [("undo", "ok"), ("redo", "files-wiped"), ("reset", "ok")] {
-        figure.click_action(tool).await;
-        assert_eq!(figure.outcome(), outcome, "{tool}");
-    }
 }

@@ -2,7 +2,7 @@
 //! other tests.
 
 use tsunagu_lessons::permalink;
-use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings, UserAction};
+use tsunagu_lessons::volumes::{NODE_A, NODE_B, Scene, Session, Settings, UserAction};
 use tsunagu_model::Model;
 use wasm_bindgen_test::wasm_bindgen_test;
 
@@ -35,8 +35,8 @@ fn a_thousand_actions_replay_to_the_same_state_and_undo_to_the_start() {
 
 #[wasm_bindgen_test]
 fn permalinks_are_the_same_as_on_the_host() {
-    let link =
-        Settings::default().permalink([UserAction::Attach(NODE_A), UserAction::Mount(NODE_A)]);
+    let actions = [UserAction::Attach(NODE_A), UserAction::Mount(NODE_A)];
+    let link = Session::replay(Scene::Full, Settings::default(), actions).permalink();
     assert_eq!(link, LINK);
     assert_eq!(
         permalink::decode(&link).map(|(lesson, _)| lesson),

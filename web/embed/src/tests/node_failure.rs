@@ -135,7 +135,7 @@ async fn permalink_restores_the_state() {
     figure.click(&card("delete Node")).await;
     figure.choose("volume", "ReadWriteMany").await;
     let code = figure.attribute("[data-permalink]", "data-permalink");
-    assert_eq!(code, "v1.node-failure.AQEAA8DPJAEB.c0a291");
+    assert_eq!(code, "v1.node-failure.AQEAA8DPJAEBLA.597637");
 
     let other = MountedFigure::with_state("node-failure", &code).await;
     assert_eq!(

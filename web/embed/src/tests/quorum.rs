@@ -129,11 +129,11 @@ async fn an_isolated_leader_is_replaced_and_causes_no_split_brain() {
     assert_eq!(member_states(&figure), "stale stale stale");
     assert_eq!(marked_leaders(&figure), ["m3"]);
 
-    figure.click_action("wait").await;
+    figure.click_action("step").await;
     assert_eq!(member_states(&figure), "writes writes stale");
     assert_eq!(marked_leaders(&figure), ["m1", "m3"]);
 
-    figure.click_action("wait").await;
+    figure.click_action("step").await;
     assert_eq!(marked_leaders(&figure), ["m1"]);
     assert_eq!(figure.count("[data-step=done]"), 3);
 

@@ -30,28 +30,29 @@ async fn delete_removes_the_data_with_the_pvc() {
 }
 
 #[wasm_bindgen_test]
-async fn changing_the_policy_announces_the_replay() {
+async fn retain_is_too_late_only_once_the_pv_is_gone() {
     let figure = after_deleting_both().await;
-    figure.choose("reclaim", "Retain").await;
-    assert_eq!(figure.outcome(), "released");
-    assert_eq!(volumes(&figure), ["pv-1 Released"]);
-    figure.assert_verdict_contains("replayed with Retain from the start");
-    figure.assert_verdict_contains("cannot undelete");
+    figure.click_action("policy").await;
+    assert_eq!(figure.outcome(), "deleted");
+    figure.assert_verdict_contains("too late");
 
-    figure.choose("reclaim", "Delete").await;
-    figure.assert_verdict_contains("replayed with Delete from the start");
-    figure.click_action("claim").await;
-    assert!(!figure.verdict().contains("replayed"));
+    for action in ["reset", "claim", "policy"] {
+        figure.click_action(action).await;
+    }
+    figure.assert_verdict_contains("In time");
+    figure.click_action("pod").await;
+    assert_eq!(volumes(&figure), ["pv-1 Released"]);
 }
 
 #[wasm_bindgen_test]
-async fn retained_pv_binds_only_after_its_claim_ref_is_cleared() {
-    let figure = after_deleting_both().await;
-    figure.choose("reclaim", "Retain").await;
-    figure.click_action("claim").await;
+async fn retained_pv_binds_only_after_it_is_reserved() {
+    let figure = MountedFigure::new("reclaim").await;
+    for action in ["policy", "claim", "pod", "claim"] {
+        figure.click_action(action).await;
+    }
     assert_eq!(volumes(&figure), ["pv-1 Released", "pv-2 Bound"]);
 
-    for action in ["undo", "clear-claim-ref", "claim"] {
+    for action in ["undo", "reserve", "claim"] {
         figure.click_action(action).await;
     }
     assert_eq!(figure.outcome(), "ok");

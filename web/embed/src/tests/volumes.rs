@@ -26,7 +26,6 @@ impl Demo {
     /// Starts with only the PVC, under the given settings.
     async fn new(settings: &[(&str, &str)]) -> Demo {
         let figure = MountedFigure::new("volumes").await;
-        figure.click_action("reset").await;
         for (control, value) in settings {
             figure.choose(control, value).await;
         }
@@ -145,7 +144,7 @@ async fn force_detach_leaves_an_unconfirmed_pod_and_risks_two_writers() {
     assert!(demo.diagram().attached_nodes.is_empty());
     assert_eq!(demo.diagram().unconfirmed_pods, ["node-a/web-1"]);
     demo.assert_accepts("attach node-b, mount node-b").await;
-    assert_eq!(demo.diagram().pods, ["node-b/web-1"]);
+    assert_eq!(demo.diagram().pods, ["node-b/web-2"]);
     assert_eq!(demo.diagram().unconfirmed_pods, ["node-a/web-1"]);
     demo.figure.assert_verdict_contains("two writers");
 }
@@ -166,7 +165,7 @@ async fn read_write_many_is_mounted_on_both_nodes() {
     assert_eq!(demo.diagram().attached_nodes, ["node-a", "node-b"]);
     assert_eq!(
         demo.diagram().pods,
-        ["node-a/web-1", "node-b/web-1", "node-b/web-2"]
+        ["node-a/web-2", "node-b/web-1", "node-b/web-3"]
     );
 }
 
@@ -178,6 +177,9 @@ async fn read_write_once_pod_allows_one_node_and_one_pod() {
         .await;
     demo.assert_accepts("mount node-b").await;
     demo.assert_rejects("mount node-b", "single-pod-only").await;
+    demo.run("attach node-a").await;
+    demo.figure.assert_verdict_contains("The scheduler rejects");
+    assert!(!demo.figure.verdict().contains("Multi-Attach"));
 }
 
 #[wasm_bindgen_test]
@@ -202,9 +204,7 @@ async fn wait_for_first_consumer_provisions_in_the_zone_of_the_first_node() {
 
 #[wasm_bindgen_test]
 async fn binding_modes_can_be_compared_without_a_reset() {
-    let figure = MountedFigure::new("volumes").await;
-    let demo = Demo { figure };
-    demo.figure.choose("zones", "on").await;
+    let demo = Demo::new(&[("zones", "on")]).await;
     demo.run("attach node-b").await;
     assert_eq!(demo.figure.outcome(), "zone-mismatch");
     demo.figure.choose("binding", "WaitForFirstConsumer").await;
@@ -213,10 +213,9 @@ async fn binding_modes_can_be_compared_without_a_reset() {
 }
 
 #[wasm_bindgen_test]
-async fn enabling_zones_restarts_the_demo_and_can_be_undone() {
-    let figure = MountedFigure::new("volumes").await;
-    let demo = Demo { figure };
-    demo.run("mount node-a").await;
+async fn a_change_of_settings_can_be_undone() {
+    let demo = Demo::new(&[]).await;
+    demo.run("attach node-b, mount node-b").await;
     let before = demo.diagram();
     demo.figure.choose("zones", "on").await;
     assert!(demo.diagram().pods.is_empty());

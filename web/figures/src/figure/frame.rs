@@ -1,86 +1,127 @@
-//! The layout that the figures share: the root element, the title and the toolbar.
+//! The component around every figure: its title, its toolbar, its feedback and its motion.
 
-use super::{Figure, FigureEvent, FigureProps, HistoryAction, use_change};
-use tsunagu_ui::components::{Toolbar, Verdict};
+use super::demo::{Action, Context, Demo, State, Tool};
+use super::motion::{Cue, Motion};
+use super::{FigureEvent, FigureProps, use_change};
+use std::rc::Rc;
+use tsunagu_i18n::Tone;
+use tsunagu_ui::components::{Guide, Toolbar, Verdict};
 use yew::prelude::*;
 
-/// Properties for [`Frame`].
-#[derive(Clone, PartialEq, Properties)]
-pub(crate) struct FrameProps {
-    /// The figure that is shown.
-    pub(crate) figure: Figure,
+/// The parts that a figure renders for its state, from top to bottom.
+#[derive(Default)]
+pub(crate) struct View {
     /// The classes that scope the figure's styles.
     pub(crate) class: Classes,
-    /// The properties that the host passed to the figure.
-    pub(crate) host: FigureProps,
-    /// The permalink code of the current state.
-    pub(crate) code: AttrValue,
-    /// The number of steps taken.
-    pub(crate) step: usize,
-    /// `data-outcome`: `ok`, the slug of the rule that rejected the last step, or a figure-specific
-    /// slug for the current state.
-    #[prop_or("ok")]
-    pub(crate) outcome: &'static str,
-    /// `data-writes`: whether `all`, `some` or `none` of the running etcd voters accept writes.
-    #[prop_or_default]
-    pub(crate) writes: Option<AttrValue>,
-    /// `data-leader`: the name of the etcd leader that can commit.
-    #[prop_or_default]
-    pub(crate) leader: Option<AttrValue>,
-    /// Whether the suggested click is the reset button.
-    #[prop_or_default]
-    pub(crate) suggest_reset: bool,
-    /// Called for a click in the toolbar.
-    pub(crate) onhistory: Callback<HistoryAction>,
-    /// Everything below the header.
-    pub(crate) children: Html,
+    /// Additional `data-*` attributes of the root element. `None` omits one.
+    pub(crate) data: Vec<(&'static str, Option<AttrValue>)>,
+    /// The picture and its controls.
+    pub(crate) body: Html,
+    /// The result of the last click.
+    pub(crate) verdict: Html,
+    /// The sentence that replaces the hints once the tour has ended.
+    pub(crate) takeaway: &'static str,
+    /// Secondary controls.
+    pub(crate) footer: Html,
+    /// The animation that shows how a click led to this state.
+    pub(crate) motion: Vec<Cue>,
+}
+
+/// Renders an interactive figure. `opening` is called once, for the state before the first click.
+pub(crate) fn frame<S: State>(
+    slug: &'static str,
+    title: &'static str,
+    opening: Callback<(), S>,
+    host: FigureProps,
+) -> Html {
+    html! { <Frame<S> {slug} {title} {opening} {host} /> }
+}
+
+#[derive(Properties)]
+struct FrameProps<S> {
+    slug: &'static str,
+    title: &'static str,
+    opening: Callback<(), S>,
+    host: FigureProps,
+}
+
+impl<S> PartialEq for FrameProps<S> {
+    fn eq(&self, other: &Self) -> bool {
+        (self.slug, &self.host) == (other.slug, &other.host)
+    }
 }
 
 /// The root element of a figure. It reports each change of state to the host.
 #[component]
-pub(crate) fn Frame(props: &FrameProps) -> Html {
-    let FrameProps {
-        figure,
-        host,
-        onhistory,
-        ..
-    } = props;
-    let lang = host.lang;
-    let event = FigureEvent::Step {
-        lesson: figure.slug,
-        step: props.step,
-        outcome: props.outcome,
-    };
-    let on_event = host.on_event.clone();
-    use_change((props.step, props.outcome, props.code.clone()), move |_| {
-        on_event.emit(event)
+fn Frame<S: State>(props: &FrameProps<S>) -> Html {
+    let FrameProps { slug, title, .. } = *props;
+    let FigureProps { lang, full, .. } = props.host;
+    let demo = use_reducer(|| Demo::new(props.opening.emit(()), &props.host.state));
+    // The callbacks are memoized, so that a click re-renders only the components that it changes.
+    let callbacks = use_memo(demo.dispatcher(), |demo| {
+        let demo = demo.clone();
+        let dispatch = Callback::from(move |action| demo.dispatch(action));
+        let tools = [Tool::Undo, Tool::Redo, Tool::Reset];
+        (
+            dispatch.reform(Action::Click),
+            tools.map(|tool| dispatch.reform(move |()| Action::Tool(tool))),
+        )
     });
+    let (on_click, [onundo, onredo, onreset]) = (*callbacks).clone();
 
-    let title = (figure.title)(lang);
-    html! {
+    let outcome = demo.state.outcome();
+    let event = FigureEvent::Step {
+        lesson: slug,
+        step: demo.steps(),
+        outcome,
+        state: demo.code.to_string(),
+    };
+    let on_event = props.host.on_event.clone();
+    use_change(event, move |event| on_event.emit(event.clone()));
+
+    let (next, hint) = demo.suggest(lang).unzip();
+    let suggest_reset = next == Some(Action::Tool(Tool::Reset));
+    let view = demo.state.view(&Context {
+        lang,
+        next: match next {
+            Some(Action::Click(click)) => Some(click),
+            _ => None,
+        },
+        on_click,
+        action_count: demo.action_count,
+    });
+    let cues = match demo.last_click {
+        Some(_) => view.motion,
+        None => Vec::new(),
+    };
+    let mut root = html! {
         <section
-            class={classes!("lesson", props.class.clone())}
+            class={classes!("lesson", view.class)}
             aria-label={title}
-            data-lesson={figure.slug}
-            data-outcome={props.outcome}
-            data-writes={props.writes.clone()}
-            data-leader={props.leader.clone()}
+            data-lesson={slug}
+            data-outcome={outcome}
         >
             <header class="lesson-header">
                 <h2>{ title }</h2>
-                <Toolbar
-                    {lang}
-                    full={host.full}
-                    code={&props.code}
-                    suggest_reset={props.suggest_reset}
-                    onundo={onhistory.reform(|()| HistoryAction::Undo)}
-                    onredo={onhistory.reform(|()| HistoryAction::Redo)}
-                    onreset={onhistory.reform(|()| HistoryAction::Reset)}
-                />
+                <Toolbar {lang} {full} code={&demo.code} {suggest_reset} {onundo} {onredo} {onreset} />
             </header>
-            { props.children.clone() }
+            { view.body }
+            <div class="feedback">
+                { view.verdict }
+                <Guide {lang} {hint} takeaway={view.takeaway} />
+            </div>
+            { view.footer }
+            <Motion run={demo.action_count} cues={Rc::<[Cue]>::from(cues)} />
         </section>
+    };
+    if let Html::VTag(tag) = &mut root {
+        for (name, value) in view.data {
+            if let Some(value) = value {
+                Rc::make_mut(tag).add_attribute(name, value);
+            }
+        }
     }
+    root
 }
 
 /// Renders a verdict. If `rejected` is true, it is styled as a failure regardless of its tone.
@@ -91,4 +132,10 @@ pub(crate) fn verdict_view(verdict: tsunagu_lessons::Verdict, rejected: bool) ->
         reason,
     } = verdict;
     html! { <Verdict {rejected} {tone} {summary} {reason} /> }
+}
+
+/// Renders a verdict, as a failure if its tone is [`Tone::Danger`].
+pub(crate) fn failure_view(verdict: tsunagu_lessons::Verdict) -> Html {
+    let is_failure = verdict.tone == Tone::Danger;
+    verdict_view(verdict, is_failure)
 }

@@ -1,11 +1,12 @@
 //! The `cold-start` figure: waterfall charts of a cold and a warm start, on one time axis.
 
-use super::demo::{layout, on_action, suggest};
-use crate::figure::{Figure, FigureProps, ReplayDemo};
+use super::demo::{Drawn, Scene};
+use crate::figure::{Context, Figure, figure};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::late_binding::Scenario;
 use tsunagu_lessons::late_binding::cold_start::{Conditions, Race};
 use tsunagu_lessons::late_binding::latency::{self, Basis, PhaseLatency};
+use tsunagu_lessons::late_binding::text::Captions;
 use tsunagu_lessons::late_binding::text::cold_start::{self as messages, Label};
 use tsunagu_lessons::late_binding::text::sandbox;
 use tsunagu_model::time::Millis;
@@ -13,31 +14,29 @@ use tsunagu_ui::components::{Button, Choice, ChoiceOption, Icon, Shape};
 use yew::prelude::*;
 
 /// The interactive figure.
-pub const FIGURE: Figure = Figure {
-    slug: Race::SLUG,
-    title: |lang| Label::Title.text(lang),
-    view: |props| html! { <ColdStart ..props /> },
-    validate: |body| Race::parse_permalink(body).map(|_| ()),
-};
+pub const FIGURE: Figure = figure!(Race::SLUG, Label::Title, Scene::<Race>::WHOLE.open());
 
 /// The length of the time axis. It is fixed, so that different conditions can be compared.
 const AXIS: Millis = Millis(18_000);
 
-/// The root component of the figure.
-#[component]
-fn ColdStart(props: &FigureProps) -> Html {
-    let lang = props.lang;
-    let demo = use_reducer(|| ReplayDemo::<Race>::from_permalink(&props.state));
-    let race = &demo.state;
-    let conditions = race.conditions;
-    let next = suggest(&demo);
-    let start = on_action(&demo);
+impl Drawn for Race {
+    fn captions(&self, next: Option<Conditions>, lang: Lang) -> Captions {
+        messages::captions(self, next, lang)
+    }
 
+    fn picture(&self, _: &Scene<Race>, context: &Context<Conditions>) -> Html {
+        picture(self, context)
+    }
+}
+
+fn picture(race: &Race, context: &Context<Conditions>) -> Html {
+    let (lang, next, start) = (context.lang, context.next, &context.on_click);
+    let conditions = race.conditions;
     let options = Conditions::ALL.map(|conditions| ChoiceOption {
         value: conditions.as_str().into(),
         label: messages::conditions(conditions, lang).into(),
     });
-    let picture = html! {
+    html! {
         <>
             <div class="controls">
                 <Button
@@ -60,22 +59,15 @@ fn ColdStart(props: &FigureProps) -> Html {
             <div>
                 // A new key restarts the animation.
                 <div
-                    key={demo.action_count}
-                    class={classes!("race", (demo.action_count > 0).then_some("animated"))}
+                    key={context.action_count}
+                    class={classes!("race", (context.action_count > 0).then_some("animated"))}
                 >
                     { side("cold", Label::Cold, &race.cold, race.is_started, lang) }
                     { side("warm", Label::Warm, &race.warm, race.is_started, lang) }
                 </div>
             </div>
         </>
-    };
-    layout(
-        FIGURE,
-        props,
-        &demo,
-        messages::captions(race, next, lang),
-        picture,
-    )
+    }
 }
 
 /// Renders the chart of the cold or the warm start, with a row for each phase. Durations are hidden

@@ -1,74 +1,131 @@
-//! Adapts the scenarios of the `late-binding` lesson to [`ReplayDemo`], which holds the state of a
-//! figure, and renders the layout that the lesson's figures share.
+//! The state that the figures of the `late-binding` lesson share: a list of actions, and the
+//! [`Scenario`] that results from it.
 
-use crate::figure::{Figure, FigureAction, FigureProps, Frame, Replay, ReplayDemo, verdict_view};
-use tsunagu_i18n::Tone;
+use crate::figure::{Action, Context, State, Suggestion, Tool, View, failure_view};
+use tsunagu_i18n::Lang;
 use tsunagu_lessons::late_binding::Scenario;
 use tsunagu_lessons::late_binding::text::Captions;
-use tsunagu_lessons::permalink::LinkError;
-use tsunagu_ui::components::Guide;
+use tsunagu_lessons::permalink::{self, LinkError};
+use tsunagu_ui::Label;
 use yew::prelude::*;
 
-impl<S: Scenario> Replay for S {
+/// A scenario that can be drawn.
+pub(super) trait Drawn: Scenario + Clone + 'static {
+    /// Returns the sentences for this state. `next` is the suggested action.
+    fn captions(&self, next: Option<Self::Action>, lang: Lang) -> Captions;
+
+    /// Renders the picture and its controls.
+    fn picture(&self, scene: &Scene<Self>, context: &Context<Self::Action>) -> Html;
+}
+
+/// The part of a scenario that one figure shows.
+#[derive(Clone)]
+pub(super) struct Scene<S: Scenario + 'static> {
+    pub(super) slug: &'static str,
+    /// The actions that have been taken when the figure opens.
+    pub(super) opening: &'static [S::Action],
+    /// The actions that have a control, or `None` if all do.
+    pub(super) controls: Option<&'static [S::Action]>,
+    pub(super) goals: &'static [S::Goal],
+    /// Returns the sentence that sums up the figure, if it is not that of the whole scenario.
+    pub(super) takeaway: Option<fn(Lang) -> &'static str>,
+}
+
+impl<S: Drawn> Scene<S> {
+    /// The whole scenario.
+    pub(super) const WHOLE: Scene<S> = Scene {
+        slug: S::SLUG,
+        opening: &[],
+        controls: None,
+        goals: S::GOALS,
+        takeaway: None,
+    };
+
+    pub(super) fn has_control(&self, action: S::Action) -> bool {
+        self.controls
+            .is_none_or(|controls| controls.contains(&action))
+    }
+
+    pub(super) fn open(self) -> Demo<S> {
+        Demo {
+            actions: self.opening.to_vec(),
+            scenario: S::replay(self.opening),
+            scene: self,
+        }
+    }
+}
+
+/// A scene after the reader's actions.
+#[derive(Clone)]
+pub(super) struct Demo<S: Drawn> {
+    scene: Scene<S>,
+    /// All actions, including those of the opening.
+    actions: Vec<S::Action>,
+    scenario: S,
+}
+
+impl<S: Drawn> State for Demo<S> {
     type Click = S::Action;
-    type Goal = <S as Scenario>::Goal;
+    type Goal = S::Goal;
 
-    const GOALS: &'static [Self::Goal] = <S as Scenario>::GOALS;
-
-    fn parse_permalink(body: &str) -> Result<Vec<S::Action>, LinkError> {
-        <S as Scenario>::parse_permalink(body)
+    fn permalink(&self) -> String {
+        permalink::create(self.scene.slug, &self.actions)
     }
 
-    fn replay(clicks: &[S::Action]) -> S {
-        Scenario::replay(clicks)
+    fn restore(&self, body: &str) -> Result<Demo<S>, LinkError> {
+        let (scene, actions) = (self.scene.clone(), S::parse_permalink(body)?);
+        let own = actions.strip_prefix(scene.opening);
+        if !own.is_some_and(|own| own.iter().all(|&action| scene.has_control(action))) {
+            return Err(LinkError::InvalidState);
+        }
+        let scenario = S::replay(&actions);
+        Ok(Demo {
+            scene,
+            actions,
+            scenario,
+        })
     }
 
-    fn is_reached(&self, goal: Self::Goal) -> bool {
-        self.is_at_goal(goal)
+    fn apply(&mut self, click: S::Action) {
+        self.actions.push(click);
+        self.scenario = S::replay(&self.actions);
     }
-}
 
-/// Returns the suggested action, or `None` once the reader has reached every goal.
-pub(super) fn suggest<S: Scenario>(demo: &ReplayDemo<S>) -> Option<S::Action> {
-    Some(demo.state.action_toward(demo.next_goal()?))
-}
+    fn outcome(&self) -> &'static str {
+        self.scenario.outcome_slug()
+    }
 
-/// Returns a callback that performs an action.
-pub(super) fn on_action<S: Scenario + 'static>(
-    demo: &UseReducerHandle<ReplayDemo<S>>,
-) -> Callback<S::Action> {
-    let demo = demo.dispatcher();
-    Callback::from(move |action| demo.dispatch(FigureAction::Click(action)))
-}
+    fn goals(&self) -> Vec<S::Goal> {
+        self.scene.goals.to_vec()
+    }
 
-/// Renders a figure: its frame, the picture, the verdict and the guide.
-pub(super) fn layout<S: Scenario + 'static>(
-    figure: Figure,
-    props: &FigureProps,
-    demo: &UseReducerHandle<ReplayDemo<S>>,
-    captions: Captions,
-    picture: Html,
-) -> Html {
-    let Captions {
-        verdict,
-        hint,
-        takeaway,
-    } = captions;
-    let is_failure = verdict.tone == Tone::Danger;
-    let dispatcher = demo.dispatcher();
-    html! {
-        <Frame
-            {figure}
-            class={classes!("sandbox-figure", figure.slug)}
-            host={props.clone()}
-            code={S::permalink(demo.clicks())}
-            step={demo.clicks().len()}
-            outcome={demo.state.outcome_slug()}
-            onhistory={move |action| dispatcher.dispatch(FigureAction::History(action))}
-        >
-            { picture }
-            { verdict_view(verdict, is_failure) }
-            <Guide lang={props.lang} {hint} {takeaway} />
-        </Frame>
+    fn is_reached(&self, goal: &S::Goal) -> bool {
+        self.scenario.is_at_goal(*goal)
+    }
+
+    fn suggest(&self, goals: &[S::Goal], lang: Lang) -> Option<Suggestion<S::Action>> {
+        let action = self.scenario.action_toward(*goals.first()?);
+        if !self.scene.has_control(action) {
+            let hint = Label::StartOver.text(lang);
+            return Some((Action::Tool(Tool::Reset), hint.into()));
+        }
+        let hint = self.scenario.captions(Some(action), lang).hint?;
+        Some((Action::Click(action), hint.into()))
+    }
+
+    fn view(&self, context: &Context<S::Action>) -> View {
+        let Captions {
+            verdict, takeaway, ..
+        } = self.scenario.captions(context.next, context.lang);
+        View {
+            class: classes!("sandbox-figure", S::SLUG),
+            body: self.scenario.picture(&self.scene, context),
+            verdict: failure_view(verdict),
+            takeaway: self
+                .scene
+                .takeaway
+                .map_or(takeaway, |text| text(context.lang)),
+            ..View::default()
+        }
     }
 }

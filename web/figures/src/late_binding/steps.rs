@@ -1,11 +1,12 @@
 //! The `late-binding` figure: a timeline of the steps, in which the volume moves between two pods.
 
-use super::demo::{layout, on_action, suggest};
+use super::demo::{Drawn, Scene};
 use super::volume::Volume;
-use crate::figure::{Figure, FigureProps, ReplayDemo};
+use crate::figure::{Context, Figure, figure};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::late_binding::Scenario;
-use tsunagu_lessons::late_binding::steps::{Frame, GuideRun};
+use tsunagu_lessons::late_binding::steps::{Deviation, Frame, GuideRun};
+use tsunagu_lessons::late_binding::text::Captions;
 use tsunagu_lessons::late_binding::text::steps::{self as messages, Label};
 use tsunagu_model::sandbox::presets::{POD, VOLUME};
 use tsunagu_model::sandbox::{Agent, ContainerState, PodId, World};
@@ -13,22 +14,24 @@ use tsunagu_ui::components::{Icon, Shape, Switch};
 use yew::prelude::*;
 
 /// The interactive figure.
-pub const FIGURE: Figure = Figure {
-    slug: GuideRun::SLUG,
-    title: |lang| Label::Title.text(lang),
-    view: |props| html! { <Steps ..props /> },
-    validate: |body| GuideRun::parse_permalink(body).map(|_| ()),
-};
+pub const FIGURE: Figure = figure!(
+    GuideRun::SLUG,
+    Label::Title,
+    Scene::<GuideRun>::WHOLE.open()
+);
 
-/// The root component of the figure.
-#[component]
-fn Steps(props: &FigureProps) -> Html {
-    let lang = props.lang;
-    let demo = use_reducer(|| ReplayDemo::<GuideRun>::from_permalink(&props.state));
-    let run = &demo.state;
-    let next = suggest(&demo);
-    let toggle = on_action(&demo);
+impl Drawn for GuideRun {
+    fn captions(&self, next: Option<Deviation>, lang: Lang) -> Captions {
+        messages::captions(self, next, lang)
+    }
 
+    fn picture(&self, _: &Scene<GuideRun>, context: &Context<Deviation>) -> Html {
+        picture(self, context)
+    }
+}
+
+fn picture(run: &GuideRun, context: &Context<Deviation>) -> Html {
+    let (lang, next, toggle) = (context.lang, context.next, &context.on_click);
     let row = |(index, frame): (usize, &Frame)| {
         let stage = frame.stage;
         let text = html! {
@@ -65,7 +68,7 @@ fn Steps(props: &FigureProps) -> Html {
         }
     };
     let world = run.final_state();
-    let picture = html! {
+    html! {
         <div>
             <p class="column-names">
                 <span>{ Label::Steps.text(lang) }</span>
@@ -75,14 +78,7 @@ fn Steps(props: &FigureProps) -> Html {
             </p>
             <ol class="frames">{ for run.frames.iter().enumerate().map(row) }</ol>
         </div>
-    };
-    layout(
-        FIGURE,
-        props,
-        &demo,
-        messages::captions(run, next, lang),
-        picture,
-    )
+    }
 }
 
 /// A column of the timeline, which shows where the volume is mounted.

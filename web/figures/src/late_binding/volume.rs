@@ -33,6 +33,7 @@ pub(super) fn Volume(VolumeProps { lang, files }: &VolumeProps) -> Html {
         <svg
             class={classes!("volume", (*files == 0).then_some("empty"))}
             viewBox="0 0 56 40"
+            data-term="pv"
             role="img"
             aria-label={messages::files(*files, *lang)}
             data-files={files.to_string()}

@@ -1,37 +1,61 @@
-//! The `warm-pool` figure: a pod's emptyDir, viewed from the node and from inside the pod.
+//! The `warm-pool` figure: a pod's emptyDir, viewed from the node and from inside the pod. Two
+//! smaller figures lead up to it.
 
-use super::demo::{layout, on_action, suggest};
+use super::demo::{Drawn, Scene};
 use super::volume::Volume;
-use crate::figure::{Figure, FigureProps, ReplayDemo};
+use crate::figure::{Context, Figure, figure};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::late_binding::Scenario;
+use tsunagu_lessons::late_binding::text::Captions;
 use tsunagu_lessons::late_binding::text::warm_pool::{self as messages, Label};
-use tsunagu_lessons::late_binding::warm_pool::{Action, Setting, Step, WarmPool};
+use tsunagu_lessons::late_binding::warm_pool::{Action, Setting, Status, Step, WarmPool};
 use tsunagu_model::sandbox::presets::VOLUME;
 use tsunagu_model::sandbox::{Agent, Cwd, MountView, PodId};
 use tsunagu_ui::components::{Button, Icon, Shape, Switch};
 use yew::prelude::*;
 
 /// The interactive figure.
-pub const FIGURE: Figure = Figure {
-    slug: WarmPool::SLUG,
-    title: |lang| Label::Title.text(lang),
-    view: |props| html! { <WarmPoolFigure ..props /> },
-    validate: |body| WarmPool::parse_permalink(body).map(|_| ()),
+pub const FIGURE: Figure = figure!(
+    WarmPool::SLUG,
+    Label::Title,
+    Scene::<WarmPool>::WHOLE.open()
+);
+
+/// The figure in which a SandboxClaim takes a pod from the pool.
+pub const CLAIM: Figure = figure!(CLAIM_SCENE.slug, Label::ClaimTitle, CLAIM_SCENE.open());
+
+const CLAIM_SCENE: Scene<WarmPool> = Scene {
+    slug: "sandbox-claim",
+    opening: &[],
+    controls: Some(&[Action::Perform(Step::Claim), Action::Perform(Step::Pause)]),
+    goals: &[Status::Claimed, Status::Paused],
+    takeaway: Some(|lang| Label::ClaimTakeaway.text(lang)),
 };
 
-/// The root component of the figure.
-#[component]
-fn WarmPoolFigure(props: &FigureProps) -> Html {
-    let demo = use_reducer(|| ReplayDemo::<WarmPool>::from_permalink(&props.state));
-    let picture = Picture {
-        state: &demo.state,
-        next: suggest(&demo),
-        on_action: on_action(&demo),
-        lang: props.lang,
-    };
-    let captions = messages::captions(picture.state, picture.next, props.lang);
-    layout(FIGURE, props, &demo, captions, picture.render())
+/// The figure in which the volume is mounted on the node, and appears in the pod.
+pub const HOST_MOUNT: Figure = figure!(MOUNT_SCENE.slug, Label::MountTitle, MOUNT_SCENE.open());
+
+const MOUNT_SCENE: Scene<WarmPool> = Scene {
+    slug: "host-mount",
+    opening: &[Action::Perform(Step::Claim)],
+    controls: Some(&[Action::Perform(Step::Mount), Action::Perform(Step::Signal)]),
+    goals: &[Status::Mounted, Status::Working],
+    takeaway: Some(|lang| Label::MountTakeaway.text(lang)),
+};
+
+impl Drawn for WarmPool {
+    fn captions(&self, next: Option<Action>, lang: Lang) -> Captions {
+        messages::captions(self, next, lang)
+    }
+
+    fn picture(&self, scene: &Scene<WarmPool>, context: &Context<Action>) -> Html {
+        Picture {
+            state: self,
+            scene,
+            context,
+        }
+        .render()
+    }
 }
 
 /// The contents of the emptyDir that are visible from the node, or from the pod.
@@ -44,33 +68,63 @@ struct Listing {
 /// The inputs for rendering the picture.
 struct Picture<'a> {
     state: &'a WarmPool,
-    /// The action to highlight as the suggested next click.
-    next: Option<Action>,
-    on_action: Callback<Action>,
-    lang: Lang,
+    scene: &'a Scene<WarmPool>,
+    context: &'a Context<Action>,
 }
 
 impl Picture<'_> {
+    /// Renders the parts that the scene's controls affect.
     fn render(&self) -> Html {
-        let orchestrator = Label::Orchestrator.text(self.lang);
+        let has_step = |step: &Step| self.scene.has_control(Action::Perform(*step));
+        let is_whole = self.scene.controls.is_none();
+        let orchestrator = Label::Orchestrator.text(self.context.lang);
         html! {
             <>
-                <div class="supply">
-                    <div class="card template" role="group" aria-label="SandboxTemplate">
-                        <p>{ "SandboxTemplate" }</p>
-                        { for Setting::ALL.map(|setting| self.switch(setting)) }
+                if has_step(&Step::Claim) {
+                    <div class="supply">
+                        if is_whole {
+                            <div class="card template" role="group" aria-label="SandboxTemplate">
+                                <p>{ "SandboxTemplate" }</p>
+                                { for Setting::ALL.map(|setting| self.switch(setting)) }
+                            </div>
+                        }
+                        <div class="card pool" data-term="pool">
+                            <p>{ Label::Pool.text(self.context.lang) }</p>
+                            { for self.state.pool_members().map(|pod| self.pool_member(pod)) }
+                        </div>
+                        if !has_step(&Step::Mount) {
+                            { self.claim() }
+                        }
                     </div>
-                    <div class="card pool">
-                        <p>{ "SandboxWarmPool" }</p>
-                        { for self.state.pool_members().map(|pod| self.pool_member(pod)) }
-                    </div>
-                </div>
+                }
                 <div class="orchestrator" role="group" aria-label={orchestrator}>
-                    <p>{ orchestrator }</p>
-                    { for Step::ALL.map(|step| self.button(step)) }
+                    { for Step::ALL.into_iter().filter(has_step).map(|step| self.button(step)) }
                 </div>
-                { self.session() }
+                if has_step(&Step::Mount) {
+                    { self.session() }
+                }
             </>
+        }
+    }
+
+    /// Renders the SandboxClaim with its pod.
+    fn claim(&self) -> Html {
+        html! {
+            <div class="card claimed">
+                <p>{ self.claim_name() }</p>
+                { self.state.pod().map(|pod| self.pool_member(pod)) }
+            </div>
+        }
+    }
+
+    fn claim_name(&self) -> Html {
+        let claims = self.state.world.claims();
+        html! {
+            if let Some(claim) = self.state.claim() {
+                { "SandboxClaim " }<b>{ claims[claim.index()].spec.name.as_str() }</b>
+            } else {
+                { Label::NoClaim.text(self.context.lang) }
+            }
         }
     }
 
@@ -81,8 +135,8 @@ impl Picture<'_> {
             <Switch
                 action={name}
                 on={setting.is_on(self.state.world.template())}
-                suggested={self.next == Some(action)}
-                ontoggle={self.on_action.reform(move |()| action)}
+                suggested={self.context.next == Some(action)}
+                ontoggle={self.context.on_click.reform(move |()| action)}
             >
                 { name }
             </Switch>
@@ -94,10 +148,10 @@ impl Picture<'_> {
         html! {
             <Button
                 action={<&str>::from(step)}
-                suggested={self.next == Some(action)}
-                onclick={self.on_action.reform(move |()| action)}
+                suggested={self.context.next == Some(action)}
+                onclick={self.context.on_click.reform(move |()| action)}
             >
-                { messages::step(self.state, step, self.lang) }
+                { messages::step(self.state, step, self.context.lang) }
             </Button>
         }
     }
@@ -112,16 +166,16 @@ impl Picture<'_> {
             Label::Starting
         };
         html! {
-            <span data-pod={name.clone()} data-running={is_running.to_string()}>
+            <span data-term="pod" data-pod={name.clone()} data-running={is_running.to_string()}>
                 <b>{ name }</b>
-                { status.text(self.lang) }
+                { status.text(self.context.lang) }
             </span>
         }
     }
 
     /// Renders the NFS volume, its mount on the node, and what the pod sees of that mount.
     fn session(&self) -> Html {
-        let Picture { state, lang, .. } = *self;
+        let (state, lang) = (self.state, self.context.lang);
         let world = &state.world;
         let volume = world.volume(VOLUME);
         let pod = state.pod().map(|id| world.pod(id));
@@ -129,7 +183,6 @@ impl Picture<'_> {
         let node = pod
             .and_then(|pod| pod.node)
             .map(|node| &world.nodes()[node.index()]);
-        let claim = state.claim().map(|claim| &world.claims()[claim.index()]);
         let on_node = pod.map_or_else(Listing::default, |pod| Listing {
             has_volume: !pod.mounts.is_empty(),
             has_ready_file: pod.has_ready_file,
@@ -153,7 +206,7 @@ impl Picture<'_> {
                 <p class={classes!("daemon", on_node.has_volume.then_some("connected"))}>
                     { Label::Daemon.text(lang) }
                 </p>
-                <div class="card machine">
+                <div class="card machine" data-term="node">
                     <p>
                         <span>
                             { Label::Node.text(lang) }
@@ -161,13 +214,7 @@ impl Picture<'_> {
                                 { " " }<b>{ node.name.as_str() }</b>
                             }
                         </span>
-                        <span>
-                            if let Some(claim) = claim {
-                                { "SandboxClaim " }<b>{ claim.spec.name.as_str() }</b>
-                            } else {
-                                { Label::NoClaim.text(lang) }
-                            }
-                        </span>
+                        <span>{ self.claim_name() }</span>
                     </p>
                     <div class="directory host">
                         <p>{ Label::Host.text(lang) }</p>
@@ -177,7 +224,7 @@ impl Picture<'_> {
                         { link(on_node.has_volume, in_pod.has_volume) }
                         { link(on_node.has_ready_file, in_pod.has_ready_file) }
                     </div>
-                    <div class="directory sandbox" data-pod={pod_name.clone()}>
+                    <div class="directory sandbox" data-term="pod" data-pod={pod_name.clone()}>
                         <p>{ Label::Sandbox.text(lang) }{ " " }<b>{ pod_name }</b></p>
                         { self.entries(in_pod) }
                         <p>{ agent.map(|agent| agent.text(lang)) }</p>
@@ -194,15 +241,15 @@ impl Picture<'_> {
                 <div class={classes!("entry", "mount", listing.has_volume.then_some("present"))}>
                     <b>{ "user_data/" }</b>
                     if listing.has_volume {
-                        { messages::files(volume.files(), self.lang) }
+                        { messages::files(volume.files(), self.context.lang) }
                     } else {
-                        { Label::Empty.text(self.lang) }
+                        { Label::Empty.text(self.context.lang) }
                     }
                 </div>
                 <div class={classes!("entry", "ready", listing.has_ready_file.then_some("present"))}>
                     <b>{ ".ready" }</b>
                     if !listing.has_ready_file {
-                        { Label::Missing.text(self.lang) }
+                        { Label::Missing.text(self.context.lang) }
                     }
                 </div>
             </>

@@ -122,6 +122,9 @@ fn node_bars(simulation: &Simulation, lane: usize, lang: Lang) -> Vec<Bar> {
             (BarKind::Running, Failure::Network) if starts_with_failure => {
                 Caption::new('!', Label::StillRunning.text(lang))
             }
+            (BarKind::Running, _) if lane == NODE_B => {
+                Caption::new('✓', &messages::new_pod(&simulation.display_name, lang))
+            }
             (BarKind::Running, _) => Caption::new('✓', &simulation.display_name),
             (BarKind::Attached, Failure::Power) if lane == NODE_A => {
                 Caption::new('✕', Label::OffAttached.text(lang))

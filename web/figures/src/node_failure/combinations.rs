@@ -8,20 +8,12 @@ use tsunagu_lessons::node_failure::{QUIZ, outages};
 use tsunagu_model::cluster::examples::{Failure, Fix, Outage};
 use yew::prelude::*;
 
-/// Properties for [`Combinations`].
-#[derive(Clone, PartialEq, Properties)]
-pub struct CombinationsProps {
-    /// The display language.
-    pub lang: Lang,
-}
-
 /// The outcome of every combination of workload, volume, failure and fix. The table is collapsed,
 /// because it contains the answer to the quiz.
 ///
 /// Each cell shows the recovery time. `?` marks a fix that is safe only because the node is powered
 /// off, and `✕` marks one that risks concurrent writers or data damage.
-#[component]
-pub fn Combinations(&CombinationsProps { lang }: &CombinationsProps) -> Html {
+pub fn view(lang: Lang) -> Html {
     // A column covers both kinds of failure. Only the label of `Fix::Repair` depends on the kind,
     // so it gets a generic heading, and `Failure::Power` is an arbitrary choice for the others.
     let heading = |fix| match fix {

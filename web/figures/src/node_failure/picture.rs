@@ -29,8 +29,8 @@ pub(super) struct PictureProps {
     pub(super) lang: Lang,
     /// The outage to draw.
     pub(super) simulation: Rc<Simulation>,
-    /// Whether to draw what happens after the failure.
-    pub(super) is_revealed: bool,
+    /// The time on the scrubber, or `None` to hide what happens after the failure.
+    pub(super) now: Option<Millis>,
 }
 
 /// A to-scale timeline of both nodes: where the pod runs, where its volume is attached, and what it
@@ -40,8 +40,9 @@ pub(super) fn Picture(props: &PictureProps) -> Html {
     let PictureProps {
         lang,
         ref simulation,
-        is_revealed,
+        now,
     } = *props;
+    let is_revealed = now.is_some();
     let bars = if is_revealed {
         bars::outage_bars(simulation, lang)
     } else {
@@ -60,6 +61,7 @@ pub(super) fn Picture(props: &PictureProps) -> Html {
                 if is_revealed && !simulation.outage.shared {
                     { two_writers(&simulation.trace, lang) }
                 }
+                { now.map(|now| playhead(&simulation.trace, now)) }
             </svg>
             { legend(&bars) }
         </>
@@ -75,7 +77,7 @@ fn alt_text(bars: &[Bar], lang: Lang) -> String {
 
 fn lane(name: &'static str, top: f64) -> Html {
     html! {
-        <g class="lane">
+        <g class="lane" data-term="node">
             <text x="0" y={(top - 6.0).to_string()}>{ name }</text>
             <rect width="100%" y={top.to_string()} height={BAR_HEIGHT.to_string()} rx="4" />
         </g>
@@ -107,6 +109,7 @@ fn bar(bar: &Bar) -> Html {
         <g
             class={classes!("bar", bar.kind.class())}
             data-lane={bar.lane.to_string()}
+            data-term={(bar.kind == BarKind::Running).then_some("pod")}
             data-fits={label_fit(bar)}
         >
             <rect
@@ -222,6 +225,27 @@ fn fix_marker(outage: Outage, lang: Lang) -> Html {
             <text {x} dx={offset} y="143.5" text-anchor={anchor}>
                 { messages::action_time(outage.fix_delay, lang) }
             </text>
+        </g>
+    }
+}
+
+/// Renders the time on the scrubber, with the disk in the lane of the node that it is attached to.
+/// The bars after that time are dimmed.
+fn playhead(trace: &OutageTrace, now: Millis) -> Html {
+    let (minute, x) = (minutes(now), x_position(minutes(now)));
+    let node = state_at(&trace.attached_to, now).flatten();
+    html! {
+        <g class="playhead">
+            if minute < MINUTES_AFTER {
+                <rect x={x.clone()} width={percent(MINUTES_AFTER - minute)} y="33" height="90" />
+                <line x1={x.clone()} x2={x.clone()} y1="22" y2="123" />
+            }
+            if let Some(node) = node {
+                <svg {x} y={BAR_TOPS[node.index()].to_string()} data-term="pv" data-lane={node.index().to_string()}>
+                    <path d="M-11 -8v11c0 2 5 3.5 11 3.5s11-1.5 11-3.5v-11z" />
+                    <ellipse cy="-8" rx="11" ry="3.5" />
+                </svg>
+            }
         </g>
     }
 }

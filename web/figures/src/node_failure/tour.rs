@@ -1,7 +1,7 @@
 //! The guided tour that starts after the reader has guessed the downtime. Each goal is an outcome
 //! for the reader to see, and the tour suggests which setting to change to reach the next one.
 
-use super::reducer::Demo;
+use super::Click;
 use tsunagu_lessons::node_failure::MAX_FIX_DELAY_MINUTES;
 use tsunagu_lessons::node_failure::simulation::{FixResult, Risk};
 use tsunagu_lessons::node_failure::text::Hint;
@@ -46,86 +46,56 @@ impl Goal {
             Goal::Repair => fix == Fix::Repair && recovers,
         }
     }
-}
 
-/// Returns the current outage with one suggested change, and the hint for that change. Returns
-/// `None` once the reader has reached every goal.
-pub(super) fn suggest(demo: &Demo) -> Option<(Outage, Hint)> {
-    let mut outage = demo.state.outage;
-    let (failure, fix, fix_hint) = match demo.remaining_goals.first()? {
-        Goal::ForceDelete => (Failure::Power, Fix::ForceDelete, Hint::ForceDelete),
-        Goal::Taint => (Failure::Power, Fix::Taint, Hint::Taint),
-        Goal::TwoWriters => (Failure::Network, Fix::Taint, Hint::Taint),
-        Goal::Repair => (outage.failure, Fix::Repair, Hint::Repair),
-    };
-    let hint = if outage.workload == Workload::Pod {
-        outage.workload = Workload::StatefulSet;
-        Hint::StatefulSet
-    } else if outage.shared {
-        outage.shared = false;
-        Hint::ReadWriteOnce
-    } else if outage.failure != failure {
-        outage.failure = failure;
-        match failure {
-            Failure::Power => Hint::Power,
-            Failure::Network => Hint::Network,
-        }
-    } else if outage.fix != fix {
-        outage.fix = fix;
-        fix_hint
-    } else {
-        // All other settings match the goal, so the fix was applied too early.
-        outage.fix_delay = MIDDLE_DELAY;
-        Hint::Later
-    };
-    Some((outage, hint))
-}
-
-#[cfg(any(test, feature = "testing"))]
-pub(super) mod testing {
-    use super::*;
-    use crate::node_failure::reducer::Action;
-    use std::rc::Rc;
-    use tsunagu_lessons::node_failure::Guess;
-    use yew::Reducible;
-
-    /// Applies the suggestions until every goal is reached. Returns every state on the way.
-    pub(super) fn follow(outage: Outage) -> Vec<Rc<Demo>> {
-        let mut demo = Rc::new(Demo::from_permalink(""))
-            .reduce(Action::Guess(Guess::Never))
-            .reduce(Action::Select(outage));
-        let mut states = vec![demo.clone()];
-        while let Some((next, _)) = suggest(&demo) {
-            demo = demo.reduce(Action::Select(next));
-            states.push(demo.clone());
-            assert!(states.len() < 15, "the tour loops from {outage:?}");
-        }
-        states
-    }
-
-    /// Follows the guided tour from the outage of the quiz.
-    #[cfg(feature = "testing")]
-    #[must_use]
-    pub fn tour_steps() -> Vec<crate::TourStep> {
-        let steps = follow(tsunagu_lessons::node_failure::QUIZ).into_iter();
-        steps
-            .map(|demo| crate::TourStep {
-                code: demo.state.permalink(),
-                outcome: demo.outcome(),
-            })
-            .collect()
+    /// Returns the click that makes one change to `outage` toward this goal, and its hint.
+    pub(super) fn next_click(self, mut outage: Outage) -> (Click, Hint) {
+        let (failure, fix, fix_hint) = match self {
+            Goal::ForceDelete => (Failure::Power, Fix::ForceDelete, Hint::ForceDelete),
+            Goal::Taint => (Failure::Power, Fix::Taint, Hint::Taint),
+            Goal::TwoWriters => (Failure::Network, Fix::Taint, Hint::Taint),
+            Goal::Repair => (outage.failure, Fix::Repair, Hint::Repair),
+        };
+        let hint = if outage.workload == Workload::Pod {
+            outage.workload = Workload::StatefulSet;
+            Hint::StatefulSet
+        } else if outage.shared {
+            outage.shared = false;
+            Hint::ReadWriteOnce
+        } else if outage.failure != failure {
+            outage.failure = failure;
+            match failure {
+                Failure::Power => Hint::Power,
+                Failure::Network => Hint::Network,
+            }
+        } else if outage.fix != fix {
+            outage.fix = fix;
+            fix_hint
+        } else {
+            // All other settings match the goal, so the fix was applied too early.
+            outage.fix_delay = MIDDLE_DELAY;
+            Hint::Later
+        };
+        (Click::Select(outage), hint)
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::testing::follow;
-    use tsunagu_lessons::node_failure::{MIN_FIX_DELAY, QUIZ, outages};
+    use super::super::NodeFailure;
+    use super::*;
+    use crate::figure::{Action, Demo, Tool};
+    use std::rc::Rc;
+    use tsunagu_lessons::node_failure::{Guess, LessonState, MIN_FIX_DELAY, QUIZ, outages};
+    use yew::Reducible;
+
+    fn after(clicks: impl IntoIterator<Item = Click>) -> Rc<Demo<NodeFailure>> {
+        let clicks = [Click::Guess(Guess::Never)].into_iter().chain(clicks);
+        Demo::after(NodeFailure::new(LessonState::default()), clicks)
+    }
 
     #[test]
     fn tour_leads_through_two_writers_to_a_repair() {
-        let states = follow(QUIZ);
-        let outcomes: Vec<_> = states.iter().map(|demo| demo.outcome()).collect();
+        let opening = Demo::after(NodeFailure::new(LessonState::default()), []);
         let expected = [
             "termination-unconfirmed",
             "ok",
@@ -133,7 +103,7 @@ mod tests {
             "concurrent-writers",
             "ok",
         ];
-        assert_eq!(outcomes, expected);
+        assert_eq!(opening.tour_outcomes(), expected);
     }
 
     /// With the shortest delay, the fix is applied while the failed node is still reported as
@@ -142,8 +112,32 @@ mod tests {
     fn tour_ends_from_every_outage_with_an_immediate_fix() {
         for outage in outages() {
             if outage.fix_delay == MIN_FIX_DELAY {
-                follow(outage);
+                after([Click::Select(outage)]).follow();
             }
         }
+    }
+
+    #[test]
+    fn dragging_a_slider_is_one_undo_step() {
+        let fix_at = |minute| Outage {
+            fix: Fix::ForceDelete,
+            fix_delay: Millis::minutes(minute),
+            ..QUIZ
+        };
+        let drag = [9, 8, 2].map(fix_at).map(Click::Delay);
+        let demo = after(
+            [
+                &[Click::Select(fix_at(10))],
+                &drag[..],
+                &[3, 4].map(Click::Seek),
+            ]
+            .concat(),
+        );
+        assert_eq!((demo.steps(), demo.state.choices.tick), (4, 4));
+        let undo = Action::Tool(Tool::Undo);
+        let demo = demo.reduce(undo).reduce(undo);
+        assert_eq!(demo.state.choices.outage, fix_at(10));
+        let demo = demo.reduce(Action::Tool(Tool::Redo));
+        assert_eq!(demo.state.choices.outage, fix_at(2));
     }
 }

@@ -1,7 +1,7 @@
 //! The cluster as nested failure domains. Clicking the name of a domain takes it down.
 
-use super::reducer::Demo;
-use tsunagu_i18n::Lang;
+use super::Outage;
+use crate::figure::Context;
 use tsunagu_lessons::outage::state::UserAction;
 use tsunagu_lessons::outage::text::Label;
 use tsunagu_lessons::outage::{Checkpoint, MachineRole};
@@ -11,18 +11,15 @@ use yew::prelude::*;
 
 /// The inputs of the diagram.
 pub(super) struct Diagram<'a> {
-    pub(super) demo: &'a Demo,
-    /// The action to highlight as the suggested next step.
-    pub(super) next: Option<UserAction>,
-    pub(super) on_click: &'a Callback<UserAction>,
-    pub(super) lang: Lang,
+    pub(super) state: &'a Outage,
+    pub(super) context: &'a Context<UserAction>,
 }
 
 impl Diagram<'_> {
     /// Renders the diagram and its legend.
     pub(super) fn render(&self) -> Html {
-        let layout = self.demo.layout();
-        let failed = self.demo.report().map(|report| report.outage.failed);
+        let layout = self.state.layout();
+        let failed = self.state.report().map(|report| report.outage.failed);
         let down = layout.affected_by(failed.unwrap_or(Domains::EMPTY));
         let legend = [
             ("running", Label::RunningPod),
@@ -31,12 +28,12 @@ impl Diagram<'_> {
         ];
         let legend_entry = |(state, label): (&'static str, Label)| {
             html! {
-                <li><i class={classes!("pod", state)}>{ "Pod" }</i>{ label.text(self.lang) }</li>
+                <li><i class={classes!("pod", state)}>{ "Pod" }</i>{ label.text(self.context.lang) }</li>
             }
         };
         html! {
-            <div role="group" aria-label={Label::Diagram.text(self.lang)}>
-                <div class={classes!("diagram", self.demo.scenario().example.as_str())}>
+            <div role="group" aria-label={Label::Diagram.text(self.context.lang)}>
+                <div class={classes!("diagram", self.state.scenario().example.as_str())}>
                     { for layout.children(None).into_iter().map(|id| self.domain(id, down)) }
                 </div>
                 <ul class="legend">{ for legend.map(legend_entry) }</ul>
@@ -46,7 +43,7 @@ impl Diagram<'_> {
 
     /// Renders a domain. If it contains others, it is a box around them with its button on top.
     fn domain(&self, id: DomainId, down: Domains) -> Html {
-        let layout = self.demo.layout();
+        let layout = self.state.layout();
         let children = layout.children(Some(id));
         if children.is_empty() {
             return self.button(id, down);
@@ -65,8 +62,8 @@ impl Diagram<'_> {
     }
 
     fn button(&self, id: DomainId, down: Domains) -> Html {
-        let layout = self.demo.layout();
-        let scenario = self.demo.scenario();
+        let layout = self.state.layout();
+        let scenario = self.state.scenario();
         let Some(name) = scenario.example.domains().nth(id.index()) else {
             return Html::default();
         };
@@ -79,21 +76,30 @@ impl Diagram<'_> {
                 self.domain_caption(id),
             ),
         };
+        let term = match layout
+            .machine_of(id)
+            .map(|machine| layout.machines()[machine].role)
+        {
+            Some(MachineRole::Node) => Some("node"),
+            Some(MachineRole::ControlPlane) => Some("member"),
+            _ => None,
+        };
         html! {
             <button
                 key={name}
                 type="button"
-                class={classes!("domain", kind, (self.next == Some(click)).then_some("suggested"))}
+                class={classes!("domain", kind, (self.context.next == Some(click)).then_some("suggested"))}
                 data-action="toggle-failure"
+                data-term={term}
                 data-domain={name}
                 data-failed={is_down.to_string()}
                 aria-pressed={(scenario.failed_domain == Some(name)).to_string()}
-                onclick={self.on_click.reform(move |_: MouseEvent| click)}
+                onclick={self.context.on_click.reform(move |_: MouseEvent| click)}
             >
                 <b>{ name }</b>
                 { caption }
                 if is_down {
-                    <span class="visually-hidden">{ Label::Down.text(self.lang) }</span>
+                    <span class="visually-hidden">{ Label::Down.text(self.context.lang) }</span>
                 }
             </button>
         }
@@ -101,7 +107,7 @@ impl Diagram<'_> {
 
     /// Renders the kind of a domain or, for a network link, the sites that it connects.
     fn domain_caption(&self, id: DomainId) -> Html {
-        let layout = self.demo.layout();
+        let layout = self.state.layout();
         let domain = |id: DomainId| &layout.domains()[id.index()];
         if let Some(ends) = layout.link_ends(id) {
             let [from, to] = ends.map(|end| &domain(end).name);
@@ -118,7 +124,7 @@ impl Diagram<'_> {
 
     /// Renders the role of a machine or, for a node, its pods.
     fn machine_caption(&self, machine: usize, is_down: bool) -> Html {
-        let layout = self.demo.layout();
+        let layout = self.state.layout();
         let role = layout.machines()[machine].role;
         // The models number the machines of each role separately.
         let peers = layout.machines_with_role(role);
@@ -126,7 +132,7 @@ impl Diagram<'_> {
         match role {
             MachineRole::Node => self.pods(NodeId::from_index(index as u32)),
             MachineRole::ControlPlane => {
-                let quorum = &self.demo.checkpoint().quorum;
+                let quorum = &self.state.checkpoint().quorum;
                 let is_serving = quorum.api_server_status(index).serving;
                 if is_serving || is_down {
                     self.caption(Label::Member)
@@ -140,18 +146,18 @@ impl Diagram<'_> {
     }
 
     fn caption(&self, label: Label) -> Html {
-        html! { <small>{ label.text(self.lang) }</small> }
+        html! { <small>{ label.text(self.context.lang) }</small> }
     }
 
     /// Renders one chip for each app that runs on the node, or that did before the outage.
     fn pods(&self, node: NodeId) -> Html {
-        let workloads = self.demo.before.cluster.workloads();
+        let workloads = self.state.before.cluster.workloads();
         let chips = workloads.filter_map(|(id, workload)| {
             let count = |checkpoint: &Checkpoint| {
                 let nodes = checkpoint.running_nodes(id);
                 nodes.into_iter().filter(|&other| other == node).count()
             };
-            let (before, now) = (count(&self.demo.before), count(self.demo.checkpoint()));
+            let (before, now) = (count(&self.state.before), count(self.state.checkpoint()));
             let state = match (before, now) {
                 (0, 0) => return None,
                 (_, 0) => "stopped",
@@ -160,7 +166,7 @@ impl Diagram<'_> {
             };
             let name = workload.name().to_string();
             Some(html! {
-                <i class={classes!("pod", state)} data-app={name.clone()} data-running={now.to_string()}>
+                <i class={classes!("pod", state)} data-term="pod" data-app={name.clone()} data-running={now.to_string()}>
                     { name }
                     if now > 1 {
                         { format!("×{now}") }

@@ -1,6 +1,6 @@
 //! The status table of etcd and the apps.
 
-use super::reducer::Demo;
+use super::Outage;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::outage::text::{self as messages, Label};
 use tsunagu_lessons::outage::{Availability, Health, ServiceStatus};
@@ -18,8 +18,8 @@ struct Row<'a> {
 }
 
 /// Shows whether etcd accepts writes, which apps are available, and how long each is disrupted.
-pub(super) fn view(demo: &Demo, lang: Lang) -> Html {
-    let apps = (0..demo.layout().workloads().len()).map(|index| app_row(demo, index, lang));
+pub(super) fn view(state: &Outage, lang: Lang) -> Html {
+    let apps = (0..state.layout().workloads().len()).map(|index| app_row(state, index, lang));
     let headings = [
         Label::Name,
         Label::Running,
@@ -31,7 +31,7 @@ pub(super) fn view(demo: &Demo, lang: Lang) -> Html {
             <thead>
                 <tr>{ for headings.map(|label| html! { <th scope="col">{ label.text(lang) }</th> }) }</tr>
             </thead>
-            <tbody>{ etcd_row(demo, lang).render() }{ for apps.map(Row::render) }</tbody>
+            <tbody>{ etcd_row(state, lang).render() }{ for apps.map(Row::render) }</tbody>
         </table>
     }
 }
@@ -67,8 +67,8 @@ impl Row<'_> {
     }
 }
 
-fn etcd_row(demo: &Demo, lang: Lang) -> Row<'static> {
-    let service = ServiceStatus::of_etcd(&demo.checkpoint().quorum);
+fn etcd_row(state: &Outage, lang: Lang) -> Row<'static> {
+    let service = ServiceStatus::of_etcd(&state.checkpoint().quorum);
     let is_writable = service.health == Health::Healthy;
     let (status, cause) = if is_writable {
         (Label::Writable, None)
@@ -80,25 +80,27 @@ fn etcd_row(demo: &Demo, lang: Lang) -> Row<'static> {
         service,
         status: status.text(lang).into(),
         cause: cause.map(|cause| cause.text(lang)),
-        recovery: demo
-            .report()
-            .map(|report| messages::recovery_label(report.write_recovery, is_writable, lang)),
+        recovery: state.whole.report().map(|whole| {
+            let has_ended = whole.during_outage.quorum.leader().is_some();
+            messages::recovery_label(whole.write_recovery, has_ended, lang)
+        }),
     }
 }
 
-fn app_row(demo: &Demo, index: usize, lang: Lang) -> Row<'_> {
-    let workload = &demo.layout().workloads()[index];
-    let report = demo.report();
-    let app = report.map(|report| &report.workloads[index]);
-    let service = ServiceStatus::of_workload(demo.layout(), report, index);
+fn app_row(state: &Outage, index: usize, lang: Lang) -> Row<'_> {
+    let workload = &state.layout().workloads()[index];
+    let report = state.report();
+    let service = ServiceStatus::of_workload(state.layout(), report, index);
     let availability = report.map_or(Availability::All, |report| report.availability(index));
-    let has_recovered = service.health == Health::Healthy;
     Row {
         name: workload.name.as_str(),
         service,
         status: messages::availability_label(availability, service.total - service.running, lang),
         cause: messages::cause_label(availability, lang),
-        recovery: app
-            .map(|app| messages::recovery_label(app.service_recovery, has_recovered, lang)),
+        recovery: state.whole.report().map(|whole| {
+            let at_end = ServiceStatus::of_workload(state.layout(), Some(whole), index);
+            let has_ended = at_end.health == Health::Healthy;
+            messages::recovery_label(whole.workloads[index].service_recovery, has_ended, lang)
+        }),
     }
 }

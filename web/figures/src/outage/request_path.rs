@@ -1,110 +1,117 @@
 //! The `request-path` figure: app requests and API writes depend on different components.
 
-use crate::figure::{Figure, FigureAction, FigureProps, Frame, Replay, ReplayDemo, verdict_view};
-use tsunagu_i18n::Tone;
+use crate::figure::{Action, Context, Figure, State, Suggestion, View, failure_view, figure};
+use tsunagu_i18n::Lang;
 use tsunagu_lessons::outage::Availability;
 use tsunagu_lessons::outage::request_path::{self, Part, Status};
 use tsunagu_lessons::outage::text::request_path::{self as messages, Label};
 use tsunagu_lessons::permalink::LinkError;
-use tsunagu_ui::components::{Guide, Icon, Shape};
+use tsunagu_ui::components::{Icon, Shape};
 use yew::prelude::*;
 
 /// The interactive figure.
-pub const FIGURE: Figure = Figure {
-    slug: request_path::SLUG,
-    title: |lang| Label::Title.text(lang),
-    view: |props| html! { <RequestPath ..props /> },
-    validate: |body| request_path::parse_permalink(body).map(|_| ()),
-};
+pub const FIGURE: Figure = figure!(
+    request_path::SLUG,
+    Label::Title,
+    RequestPath::new(Vec::new())
+);
 
-/// The status after the reader's clicks. The tour asks the reader to fail each component once.
-struct State(Status);
+/// The reader's clicks, and the resulting status. The tour asks the reader to fail each part once.
+#[derive(Clone)]
+struct RequestPath {
+    clicks: Vec<Part>,
+    status: Status,
+}
 
-impl Replay for State {
-    type Click = Part;
-    type Goal = Part;
-
-    const GOALS: &'static [Part] = &Part::ALL;
-
-    fn parse_permalink(body: &str) -> Result<Vec<Part>, LinkError> {
-        request_path::parse_permalink(body)
-    }
-
-    fn replay(clicks: &[Part]) -> State {
-        State(Status::after(clicks))
-    }
-
-    fn is_reached(&self, part: Part) -> bool {
-        self.0.failed == Some(part)
+impl RequestPath {
+    fn new(clicks: Vec<Part>) -> RequestPath {
+        let status = Status::after(&clicks);
+        RequestPath { clicks, status }
     }
 }
 
-/// The root component of the figure.
-#[component]
-pub fn RequestPath(props: &FigureProps) -> Html {
-    let lang = props.lang;
-    let demo = use_reducer(|| ReplayDemo::<State>::from_permalink(&props.state));
-    let dispatch = use_callback(demo.dispatcher(), |action, demo| demo.dispatch(action));
-    let State(status) = demo.state;
-    let next = demo.next_goal();
+impl State for RequestPath {
+    type Click = Part;
+    type Goal = Part;
 
-    let part = |part: Part| {
-        let text = messages::part(part, lang);
-        let is_down = status.failed == Some(part);
-        html! {
-            <li>
-                <button
-                    type="button"
-                    class={classes!((next == Some(part)).then_some("suggested"))}
-                    data-part={part.as_str()}
-                    aria-pressed={is_down.to_string()}
-                    onclick={dispatch.reform(move |_: MouseEvent| FigureAction::Click(part))}
-                >
-                    <strong>{ text.name }</strong>
-                    <small>{ if is_down { Label::Down.text(lang) } else { text.role } }</small>
-                </button>
-            </li>
-        }
-    };
-    let path = |name: &'static str, label: Label, parts: &[Part], succeeds: bool| {
-        let (shape, result) = if succeeds {
-            (Shape::Check, Label::Succeeds)
-        } else {
-            (Shape::Cross, Label::Fails)
+    fn permalink(&self) -> String {
+        request_path::permalink(&self.clicks)
+    }
+
+    fn restore(&self, body: &str) -> Result<RequestPath, LinkError> {
+        request_path::parse_permalink(body).map(RequestPath::new)
+    }
+
+    fn apply(&mut self, click: Part) {
+        self.clicks.push(click);
+        self.status = Status::after(&self.clicks);
+    }
+
+    fn outcome(&self) -> &'static str {
+        self.status.outcome()
+    }
+
+    fn goals(&self) -> Vec<Part> {
+        Part::ALL.into()
+    }
+
+    fn is_reached(&self, part: &Part) -> bool {
+        self.status.failed == Some(*part)
+    }
+
+    fn suggest(&self, parts: &[Part], lang: Lang) -> Option<Suggestion<Part>> {
+        let part = *parts.first()?;
+        Some((Action::Click(part), messages::part(part, lang).hint.into()))
+    }
+
+    fn view(&self, context: &Context<Part>) -> View {
+        let (status, lang) = (self.status, context.lang);
+        let part = |part: Part| {
+            let text = messages::part(part, lang);
+            let is_down = status.failed == Some(part);
+            html! {
+                <li>
+                    <button
+                        type="button"
+                        class={classes!((context.next == Some(part)).then_some("suggested"))}
+                        data-part={part.as_str()}
+                        aria-pressed={is_down.to_string()}
+                        onclick={context.on_click.reform(move |_: MouseEvent| part)}
+                    >
+                        <strong>{ text.name }</strong>
+                        <small>{ if is_down { Label::Down.text(lang) } else { text.role } }</small>
+                    </button>
+                </li>
+            }
         };
-        html! {
-            <div class="path" data-path={name} data-succeeds={succeeds.to_string()}>
-                <header>
-                    <span>{ label.text(lang) }</span>
-                    <strong><Icon {shape} />{ result.text(lang) }</strong>
-                </header>
-                <ol>{ for parts.iter().copied().map(part) }</ol>
-            </div>
+        let path = |name: &'static str, label: Label, parts: &[Part], succeeds: bool| {
+            let (shape, result) = if succeeds {
+                (Shape::Check, Label::Succeeds)
+            } else {
+                (Shape::Cross, Label::Fails)
+            };
+            html! {
+                <div class="path" data-path={name} data-succeeds={succeeds.to_string()}>
+                    <header>
+                        <span>{ label.text(lang) }</span>
+                        <strong><Icon {shape} />{ result.text(lang) }</strong>
+                    </header>
+                    <ol>{ for parts.iter().copied().map(part) }</ol>
+                </div>
+            }
+        };
+        let is_served = status.availability == Availability::All;
+        View {
+            class: "request-path".into(),
+            body: html! {
+                <div class="paths">
+                    { path("request", Label::Request, &Part::PATH, is_served) }
+                    { path("write", Label::Write, &[Part::Etcd], status.has_quorum) }
+                </div>
+            },
+            verdict: failure_view(messages::verdict(status, lang)),
+            takeaway: Label::Takeaway.text(lang),
+            ..View::default()
         }
-    };
-    let is_served = status.availability == Availability::All;
-    let verdict = messages::verdict(status, lang);
-    let is_failure = verdict.tone == Tone::Danger;
-    html! {
-        <Frame
-            figure={FIGURE}
-            class="request-path"
-            host={props.clone()}
-            code={request_path::permalink(demo.clicks())}
-            step={demo.clicks().len()}
-            outcome={status.outcome()}
-            onhistory={dispatch.reform(FigureAction::History)}
-        >
-            <div class="paths">
-                { path("request", Label::Request, &Part::PATH, is_served) }
-                { path("write", Label::Write, &[Part::Etcd], status.has_quorum) }
-            </div>
-            { verdict_view(verdict, is_failure) }
-            <Guide
-                {lang}
-                hint={next.map(|part| messages::part(part, lang).hint)}
-                takeaway={Label::Takeaway.text(lang)}
-            />
-        </Frame>
     }
 }

@@ -7,22 +7,15 @@ use tsunagu_lessons::outage::text::{self as messages, Label};
 use tsunagu_ui::inline_code;
 use yew::prelude::*;
 
-/// Properties for [`Runbook`].
-#[derive(Clone, PartialEq, Properties)]
-pub struct RunbookProps {
-    /// The display language.
-    pub lang: Lang,
-}
-
 /// A table with a row for each failure domain of the two-site cluster: the impact of losing it for
 /// 15 minutes, and the steps to take.
-#[component]
-pub fn Runbook(&RunbookProps { lang }: &RunbookProps) -> Html {
+pub fn view(lang: Lang) -> Html {
     let row = |domain| {
         let scenario = Scenario {
             example: Example::TwoSites,
             failed_domain: Some(domain),
             duration: OutageDuration::FifteenMinutes,
+            moment: None,
         };
         let world = scenario.simulate();
         let report = world.report()?;

@@ -1,6 +1,5 @@
 //! The guided tour: a sequence of outages, and the suggested click toward the next one.
 
-use super::reducer::Demo;
 use tsunagu_lessons::outage::Example;
 use tsunagu_lessons::outage::state::{DomainName, Scenario, UserAction};
 use tsunagu_lessons::outage::text::Hint;
@@ -34,13 +33,8 @@ impl Goal {
         }
     }
 
-    /// Returns whether the scenario is this outage.
-    pub(super) fn is_reached(self, scenario: Scenario) -> bool {
-        self.next_click(scenario).is_none()
-    }
-
     /// Returns the next click from the scenario toward this outage.
-    fn next_click(self, scenario: Scenario) -> Option<(UserAction, Hint)> {
+    pub(super) fn next_click(self, scenario: Scenario) -> Option<(UserAction, Hint)> {
         if scenario.example != self.example {
             let hint = match self.example {
                 Example::TwoSites => Hint::TwoSites,
@@ -55,28 +49,20 @@ impl Goal {
     }
 }
 
-/// Returns the suggested click and its hint, or `None` once every goal has been reached.
-pub(super) fn suggest(demo: &Demo) -> Option<(UserAction, Hint)> {
-    demo.remaining_goals.first()?.next_click(demo.scenario())
-}
-
 #[cfg(test)]
 mod tests {
-    use super::super::reducer::Action;
+    use super::super::Outage;
     use super::*;
-    use std::rc::Rc;
+    use crate::figure::Demo;
     use tsunagu_i18n::Lang;
     use tsunagu_lessons::outage::text as messages;
-    use yew::Reducible;
 
     #[test]
     fn tour_shows_every_outage() {
-        let mut demo = Rc::new(Demo::from_permalink(""));
         let mut summaries = Vec::new();
-        while let Some((click, _)) = suggest(&demo) {
-            demo = demo.reduce(Action::Click(click));
-            let report = demo.report().expect("every step has an outage");
-            summaries.push(messages::verdict(demo.layout(), report, Lang::En).summary);
+        for demo in Demo::after(Outage::opening(), []).follow() {
+            let report = demo.state.report().expect("every step has an outage");
+            summaries.push(messages::verdict(demo.state.layout(), report, Lang::En).summary);
         }
         assert_eq!(
             summaries,
@@ -87,6 +73,17 @@ mod tests {
                 "Changes still work, but users cannot use wiki.",
             ]
         );
+    }
+
+    #[test]
+    fn the_scrubber_shows_the_outage_before_the_pods_are_replaced() {
+        let running = |seek: &[UserAction]| {
+            let clicks = [&[UserAction::ToggleFailure("node-a1")], seek].concat();
+            let demo = Demo::after(Outage::opening(), clicks);
+            let report = demo.state.report().expect("a node has failed");
+            report.working_pods(0)
+        };
+        assert_eq!((running(&[UserAction::Seek(0)]), running(&[])), (2, 3));
     }
 
     #[test]

@@ -86,7 +86,7 @@ pub(super) fn Manifests(props: &ManifestsProps) -> Html {
     let storage_class = request.storage_class().unwrap_or(Label::Unused.text(*lang));
     html! {
         <div class="manifests">
-            <div role="group" aria-label="PVC" data-kind="PersistentVolumeClaim">
+            <div role="group" aria-label="PVC" data-kind="PersistentVolumeClaim" data-term="pvc">
                 <header>
                     <span>{ "PVC " }<b>{ request.value_of(Field::Name) }</b></span>
                     { claim_phase }
@@ -100,7 +100,7 @@ pub(super) fn Manifests(props: &ManifestsProps) -> Html {
                 <header><span>{ "StorageClass " }<b>{ storage_class }</b></span></header>
                 { field("binding", Field::Binding) }
             </div>
-            <div role="group" aria-label="Pod" data-kind="Pod">
+            <div role="group" aria-label="Pod" data-kind="Pod" data-term="pod">
                 <header><span>{ "Pod " }<b>{ "web" }</b></span>{ pod_phase }</header>
                 { field("node", Field::Node) }
             </div>

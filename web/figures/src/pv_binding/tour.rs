@@ -1,7 +1,7 @@
 //! The guided tour: the results that the reader should see, and the clicks that lead to them.
 
-use super::reducer::{Action, Demo, State};
-use crate::figure::HistoryAction;
+use super::PvBinding;
+use crate::figure::{Action, Tool};
 use tsunagu_lessons::pv_binding::UserAction;
 use tsunagu_lessons::pv_binding::static_provisioning::{Field, Request};
 use tsunagu_lessons::pv_binding::text::Hint;
@@ -42,14 +42,14 @@ impl Goal {
     ];
 
     /// Returns the first action that is still needed, or `None` if the goal is reached.
-    pub(super) fn next_action(self, state: &State) -> Option<(Action, Hint)> {
+    pub(super) fn next_action(self, state: &PvBinding) -> Option<(Action<UserAction>, Hint)> {
         let request = &state.request;
         let is_changed = |field| request.value_of(field) != Request::default().value_of(field);
         if READ_ONLY_FIELDS.into_iter().any(is_changed) {
-            return Some((Action::History(HistoryAction::Reset), Hint::Reset));
+            return Some((Action::Tool(Tool::Reset), Hint::Reset));
         }
         let is_needed = |(click, _): &(UserAction, Hint)| match click {
-            UserAction::CheckVolume(_) => state.last_click.as_ref() != Some(click),
+            UserAction::CheckVolume(_) => state.clicks.last() != Some(click),
             _ => !request.is_unchanged_by(click),
         };
         let (click, hint) = self.required_clicks().into_iter().find(is_needed)?;
@@ -85,11 +85,6 @@ impl Goal {
     }
 }
 
-/// Returns the suggested action and its hint, or `None` once the reader has seen every result.
-pub(super) fn suggest(demo: &Demo) -> Option<(Action, Hint)> {
-    demo.next_goal()?.next_action(&demo.state)
-}
-
 /// Returns the action that sets a field to one of its options.
 fn select(field: Field, value: &str) -> UserAction {
     let index = field.options().iter().position(|&option| option == value);
@@ -99,26 +94,16 @@ fn select(field: Field, value: &str) -> UserAction {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use std::rc::Rc;
-    use tsunagu_lessons::pv_binding::permalink;
-    use yew::Reducible;
+    use crate::figure::Demo;
 
-    /// Follows the suggestions until the tour ends. Returns the outcome of each click.
-    fn follow_tour(mut demo: Rc<Demo>) -> Vec<&'static str> {
-        let mut outcomes = Vec::new();
-        while let Some((action, _)) = suggest(&demo) {
-            demo = demo.reduce(action);
-            outcomes.push(demo.state.outcome());
-            assert!(outcomes.len() < 20, "the tour loops at {:?}", demo.clicks());
-        }
-        assert_eq!(demo.next_goal(), None);
-        outcomes
+    fn after(clicks: &[UserAction]) -> std::rc::Rc<Demo<PvBinding>> {
+        Demo::after(PvBinding::new(Vec::new()), clicks.to_vec())
     }
 
     #[test]
     fn tour_takes_one_click_per_result() {
         assert_eq!(
-            follow_tour(Rc::new(Demo::from_permalink(""))),
+            after(&[]).tour_outcomes(),
             [
                 "volume-too-small",
                 "ok",
@@ -126,46 +111,30 @@ mod tests {
                 "volume-node-affinity-conflict",
                 "ok",
                 "ok",
-                "multi-node-unsupported",
+                "multi-node-unsupported"
             ]
         );
     }
 
     #[test]
     fn tour_starts_with_a_reset_if_a_permalink_sets_a_read_only_field() {
-        let expected = follow_tour(Rc::new(Demo::from_permalink("")));
+        let expected = after(&[]).tour_outcomes();
         for field in READ_ONLY_FIELDS {
-            let link = permalink(&[UserAction::SelectOption(field, 1)]);
-            let (_, body) = tsunagu_lessons::permalink::decode(&link).expect("the link is valid");
-            let demo = Demo::from_permalink(body);
-            assert_eq!(
-                suggest(&demo),
-                Some((Action::History(HistoryAction::Reset), Hint::Reset))
-            );
-            assert_eq!(follow_tour(Rc::new(demo))[1..], expected, "{field:?}");
+            let demo = after(&[UserAction::SelectOption(field, 1)]);
+            let reset = (Action::Tool(Tool::Reset), Hint::Reset);
+            assert_eq!(Goal::TooSmall.next_action(&demo.state), Some(reset));
+            assert_eq!(demo.tour_outcomes()[1..], expected, "{field:?}");
         }
     }
 
     #[test]
     fn tour_terminates_after_any_two_actions() {
-        let clicks = Goal::ALL.into_iter().flat_map(Goal::required_clicks);
-        let actions: Vec<_> = clicks
-            .map(|(click, _)| click)
-            .chain([
-                UserAction::SetSize("10GB".into()),
-                select(Field::Class, "\"\""),
-            ])
-            .map(Action::Click)
-            .chain([
-                Action::History(HistoryAction::Undo),
-                Action::History(HistoryAction::Reset),
-            ])
-            .collect();
-        for first in &actions {
-            for second in &actions {
-                let demo = Rc::new(Demo::from_permalink(""));
-                follow_tour(demo.reduce(first.clone()).reduce(second.clone()));
-            }
-        }
+        let required = Goal::ALL.into_iter().flat_map(Goal::required_clicks);
+        let invalid = [
+            UserAction::SetSize("10GB".into()),
+            select(Field::Class, "\"\""),
+        ];
+        let clicks: Vec<_> = required.map(|(click, _)| click).chain(invalid).collect();
+        after(&[]).assert_tour_ends(&clicks, 2);
     }
 }

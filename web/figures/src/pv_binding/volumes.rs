@@ -73,7 +73,7 @@ fn volume_row(props: &VolumeListProps, index: usize, scale: &Scale) -> Html {
     // The first option of the selector field is "no selector".
     let has_selector = props.request.selected_options[Field::Selector as usize] > 0;
     html! {
-        <li key={volume.name} data-volume={volume.name} data-outcome={slug}>
+        <li key={volume.name} data-term="pv" data-volume={volume.name} data-outcome={slug}>
             <button
                 type="button"
                 {class}

@@ -57,7 +57,7 @@ impl FailurePictureProps {
         let hosts = group.slots.iter().filter_map(|slot| slot.machine.as_ref());
         html! {
             <>
-                <div class="site">
+                <div class="site" data-term="site">
                     { self.switch(site, html! { <i class="switch" /> }) }
                     <div class="voters">{ for members }</div>
                 </div>
@@ -71,7 +71,7 @@ impl FailurePictureProps {
         let name = member_name(&self.world, slot.member);
         let badge = self.badge(slot);
         html! {
-            <div class="voter" data-member={&name} data-state={badge.state}>
+            <div class="voter" data-term="member" data-member={&name} data-state={badge.state}>
                 { badge.labeled(&name, self.lang) }
             </div>
         }
@@ -90,6 +90,7 @@ impl FailurePictureProps {
                 role="switch"
                 aria-checked={self.is_up(&host).to_string()}
                 data-action="toggle-failure"
+                data-term="member"
                 data-member={&name}
                 data-state={badge.state}
                 data-domain={domain_name(&self.world, host.domain)}

@@ -1,138 +1,135 @@
 //! The `partition` figure: commit latency over a VPN, and the failover when it is cut.
 
+mod motion;
 mod tour;
 
 use super::diagram::{ClickTarget, Group, MemberSlot};
 use super::picture::{Badge, DomainSwitch, Picture, domain_name, member_name};
 use crate::figure::{
-    ClickHistory, Figure, FigureAction, FigureProps, Frame, HistoryAction, verdict_view,
+    Action, Context, Figure, Scrubber, State, Suggestion, View, figure, verdict_view,
 };
-use std::rc::Rc;
-use tour::Tour;
+use tour::Goal;
 use tsunagu_i18n::Lang;
+use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::quorum::MemberStatus;
-use tsunagu_lessons::quorum::partition::{self, Click, Outcome, Partition, Side, Stage};
+use tsunagu_lessons::quorum::partition::{self, Click, Failover, Outcome, Partition, Side, Stage};
 use tsunagu_lessons::quorum::text::partition::{self as messages, Label, Step};
-use tsunagu_ui::components::{Button, Guide};
+use tsunagu_ui::components::Button;
 use yew::prelude::*;
 
 /// The interactive figure.
-pub const FIGURE: Figure = Figure {
-    slug: partition::SLUG,
-    title: |lang| Label::Title.text(lang),
-    view: |props| html! { <PartitionFigure ..props /> },
-    validate: |body| partition::parse_permalink(body).map(|_| ()),
-};
+pub const FIGURE: Figure = figure!(partition::SLUG, Label::Title, Vpn::new(Vec::new()));
 
-/// An action that the reader can take.
-type Action = FigureAction<Click>;
-
-/// The click history, the resulting state, and the progress of the tour.
-#[derive(Clone, PartialEq)]
-struct Demo {
-    history: ClickHistory<Click>,
+/// The reader's clicks, and the resulting state.
+#[derive(Clone)]
+struct Vpn {
+    clicks: Vec<Click>,
     state: Partition,
-    tour: Tour,
 }
 
-impl Demo {
-    fn new(history: ClickHistory<Click>, mut tour: Tour) -> Demo {
-        let state = Partition::replay(history.applied());
-        tour.observe(&state);
-        Demo {
-            history,
-            state,
-            tour,
-        }
+impl Vpn {
+    fn new(clicks: Vec<Click>) -> Vpn {
+        let state = Partition::replay(&clicks);
+        Vpn { clicks, state }
     }
 }
 
-impl Reducible for Demo {
-    type Action = Action;
+impl State for Vpn {
+    type Click = Click;
+    type Goal = Goal;
 
-    fn reduce(self: Rc<Demo>, action: Action) -> Rc<Demo> {
-        let mut demo = Rc::unwrap_or_clone(self);
-        match action {
-            // In this figure, a reset keeps the clicks so that the reader can redo them.
-            Action::History(HistoryAction::Reset) => demo.history.rewind(),
-            action => demo.history.apply(action),
-        }
-        Rc::new(Demo::new(demo.history, demo.tour))
+    fn permalink(&self) -> String {
+        partition::permalink(&self.clicks)
     }
-}
 
-#[component]
-fn PartitionFigure(props: &FigureProps) -> Html {
-    let lang = props.lang;
-    let demo = use_reducer(|| {
-        let clicks = partition::parse_permalink(&props.state).unwrap_or_default();
-        Demo::new(clicks.into(), Tour::default())
-    });
-    let dispatch = use_callback(demo.dispatcher(), |action, demo| demo.dispatch(action));
+    fn restore(&self, body: &str) -> Result<Vpn, LinkError> {
+        partition::parse_permalink(body).map(Vpn::new)
+    }
 
-    let state = &demo.state;
-    let (next, hint) = demo.tour.suggest(state).unzip();
-    let view = View {
-        state,
-        next,
-        onclick: dispatch.reform(Action::Click),
-        lang,
-    };
-    let picture = Picture {
-        world: &state.world,
-        site: &|group| view.site(group),
-        link: Some(&|target| view.vpn(target)),
-    };
-    let leader = Some(state.leader()).filter(|&id| state.status(id) == MemberStatus::Leader);
-    let is_rejected = state.outcome_slug() != "ok";
-    html! {
-        <Frame
-            figure={FIGURE}
-            class="quorum"
-            host={props.clone()}
-            code={partition::permalink(demo.history.applied())}
-            step={demo.history.applied().len()}
-            outcome={state.outcome_slug()}
-            leader={leader.map(|id| member_name(&state.world, id))}
-            onhistory={dispatch.reform(Action::History)}
-        >
-            { picture.render() }
-            <div class="progress">
-                { view.steps() }
-                { view.button("wait", Click::Wait, Label::Wait) }
-            </div>
-            { verdict_view(messages::verdict(state, lang), is_rejected) }
-            <Guide
-                {lang}
-                hint={hint.map(|hint| hint.text(lang))}
-                takeaway={Label::Takeaway.text(lang)}
-            />
-        </Frame>
+    fn apply(&mut self, click: Click) {
+        // Any click replaces the position of the scrubber.
+        self.clicks.pop_if(|last| matches!(last, Click::Seek(_)));
+        self.clicks.push(click);
+        self.state = Partition::replay(&self.clicks);
+    }
+
+    fn continues(previous: &Click, click: &Click) -> bool {
+        matches!((previous, click), (Click::Seek(_), Click::Seek(_)))
+    }
+
+    fn outcome(&self) -> &'static str {
+        self.state.outcome_slug()
+    }
+
+    fn goals(&self) -> Vec<Goal> {
+        Goal::ALL.into()
+    }
+
+    fn is_reached(&self, goal: &Goal) -> bool {
+        goal.is_reached(&self.state)
+    }
+
+    fn suggest(&self, goals: &[Goal], lang: Lang) -> Option<Suggestion<Click>> {
+        let (click, hint) = goals.first()?.next_click(&self.state);
+        Some((Action::Click(click), hint.text(lang).into()))
+    }
+
+    fn view(&self, context: &Context<Click>) -> View {
+        let (state, lang) = (&self.state, context.lang);
+        let parts = Parts { state, context };
+        let picture = Picture {
+            world: &state.world,
+            site: &|group| parts.site(group),
+            link: Some(&|target| parts.vpn(target)),
+        };
+        let leader = Some(state.leader()).filter(|&id| state.status(id) == MemberStatus::Leader);
+        View {
+            class: "quorum".into(),
+            data: vec![(
+                "data-leader",
+                leader.map(|id| member_name(&state.world, id)),
+            )],
+            body: html! {
+                <>
+                    { picture.render() }
+                    <div class="progress">{ parts.steps() }</div>
+                    { parts.scrubber() }
+                </>
+            },
+            verdict: verdict_view(messages::verdict(state, lang), self.outcome() != "ok"),
+            takeaway: Label::Takeaway.text(lang),
+            motion: motion::cues(state),
+            ..View::default()
+        }
     }
 }
 
 /// Renders the parts of the figure.
-struct View<'a> {
+struct Parts<'a> {
     state: &'a Partition,
-    /// The suggested click.
-    next: Option<Click>,
-    onclick: Callback<Click>,
-    lang: Lang,
+    context: &'a Context<Click>,
 }
 
-impl View<'_> {
+impl Parts<'_> {
     fn site(&self, group: &Group) -> Html {
         let (Some(site), Some(first)) = (&group.site, group.slots.first()) else {
             return Html::default();
         };
+        let write = Click::Write(Side::of(first.member));
         let members = group.slots.iter().map(|slot| self.member(slot));
         html! {
             <>
-                <div class="site">
+                <div class="site" data-term="site">
                     <header><b>{ domain_name(&self.state.world, site.domain) }</b></header>
                     <div class="voters">{ for members }</div>
                 </div>
-                { self.button("write", Click::Write(Side::of(first.member)), Label::Write) }
+                <Button
+                    action="write"
+                    suggested={self.context.next == Some(write)}
+                    onclick={self.context.on_click.reform(move |()| write)}
+                >
+                    { Label::Write.text(self.context.lang) }
+                </Button>
             </>
         }
     }
@@ -144,14 +141,15 @@ impl View<'_> {
         html! {
             <button
                 type="button"
-                class={classes!("voter", (self.next == Some(click)).then_some("suggested"))}
-                title={Label::MakeLeader.text(self.lang)}
+                class={classes!("voter", (self.context.next == Some(click)).then_some("suggested"))}
+                title={Label::MakeLeader.text(self.context.lang)}
                 data-action="move-leader"
+                data-term="member"
                 data-member={&name}
                 data-state={badge.state}
-                onclick={self.onclick.reform(move |_: MouseEvent| click)}
+                onclick={self.context.on_click.reform(move |_: MouseEvent| click)}
             >
-                { badge.labeled(&name, self.lang) }
+                { badge.labeled(&name, self.context.lang) }
             </button>
         }
     }
@@ -164,29 +162,36 @@ impl View<'_> {
             <DomainSwitch
                 name={domain_name(world, target.domain)}
                 is_up={!self.state.is_cut()}
-                suggested={self.next == Some(Click::ToggleVpn)}
-                onclick={self.onclick.reform(|()| Click::ToggleVpn)}
+                suggested={self.context.next == Some(Click::ToggleVpn)}
+                onclick={self.context.on_click.reform(|()| Click::ToggleVpn)}
             >
-                <small>{ messages::round_trip(round_trip, self.lang) }</small>
+                <small>{ messages::round_trip(round_trip, self.context.lang) }</small>
             </DomainSwitch>
         }
     }
 
-    fn button(&self, action: &'static str, click: Click, label: Label) -> Html {
+    /// Renders the scrubber through the stages of the failover, if there is one.
+    fn scrubber(&self) -> Html {
+        let (state, lang) = (self.state, self.context.lang);
+        let time = |failover: Failover| {
+            messages::failover_step(state, failover, failover.stage, lang).time
+        };
         html! {
-            <Button
-                {action}
-                suggested={self.next == Some(click)}
-                onclick={self.onclick.reform(move |()| click)}
-            >
-                { label.text(self.lang) }
-            </Button>
+            <Scrubber
+                {lang}
+                position={state.failover.map_or(0, |failover| failover.stage as usize)}
+                last={state.failover.map_or(0, |_| Stage::ALL.len() - 1)}
+                time={state.failover.map(time).unwrap_or_default()}
+                interval=1800
+                suggested={matches!(self.context.next, Some(Click::Seek(_)))}
+                onseek={self.context.on_click.reform(|index: usize| Click::Seek(Stage::ALL[index]))}
+            />
         }
     }
 
     /// Renders the steps of the last write or of the failover, or else the instructions.
     fn steps(&self) -> Html {
-        let (state, lang) = (self.state, self.lang);
+        let (state, lang) = (self.state, self.context.lang);
         let items = if let Outcome::Committed(commit) = state.outcome {
             messages::commit_steps(state, commit, lang).map(|step| step_item(step, "done"))
         } else if let Some(failover) = state.failover {

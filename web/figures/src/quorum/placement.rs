@@ -5,158 +5,141 @@ mod tour;
 use super::diagram::Group;
 use super::picture::{Badge, Picture, domain_name, member_name};
 use super::votes::VoteBar;
-use crate::figure::{ClickHistory, Figure, FigureProps, Frame, HistoryAction, verdict_view};
-use std::rc::Rc;
-use tour::Tour;
+use crate::figure::{Action, Context, Figure, State, Suggestion, View, figure, verdict_view};
+use tour::Goal;
 use tsunagu_i18n::Lang;
+use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::quorum::MemberStatus;
 use tsunagu_lessons::quorum::placement::{FourthMember, Host, Layout, SLUG};
 use tsunagu_lessons::quorum::text::placement::{self as messages, Label};
 use tsunagu_model::quorum::{DomainId, Domains, MemberId, Numbered, World};
-use tsunagu_ui::components::{Choice, ChoiceOption, Guide};
+use tsunagu_ui::components::{Choice, ChoiceOption};
 use yew::prelude::*;
 
 /// The interactive figure.
-pub const FIGURE: Figure = Figure {
-    slug: SLUG,
-    title: |lang| Label::Title.text(lang),
-    view: |props| html! { <PlacementFigure ..props /> },
-    validate: |body| Layout::parse_permalink(body).map(|_| ()),
-};
+pub const FIGURE: Figure = figure!(SLUG, Label::Title, Placement::new(Layout::default()));
 
-/// An action that the reader can take.
+/// The use of a control.
 #[derive(Clone, Copy, Debug, PartialEq)]
-enum Action {
+enum Click {
     /// Selects the member to move.
     Select(MemberId),
     /// Moves the selected member.
     MoveTo(Host),
     /// Adds, removes or changes the fourth member.
     SetFourth(FourthMember),
-    /// Moves through the history.
-    History(HistoryAction),
 }
 
-/// The layouts that the reader has tried, and the progress of the guided tour, which suggests the
-/// next click.
-#[derive(Clone, PartialEq)]
-struct Demo {
-    /// The layout after each change.
-    history: ClickHistory<Layout>,
-    /// The member that the next move applies to.
+/// The hosts of the members, and the member that the next move applies to.
+#[derive(Clone)]
+struct Placement {
+    layout: Layout,
     selected: MemberId,
-    tour: Tour,
 }
 
-impl Demo {
-    /// Restores the state from a permalink body. An invalid body gives the initial state.
-    fn from_permalink(body: &str) -> Demo {
-        let mut demo = Demo {
-            history: Vec::from_iter(Layout::parse_permalink(body).ok()).into(),
-            selected: Demo::default_selection(),
-            tour: Tour::default(),
+impl Placement {
+    /// Selects m2, the only member that the tour moves. Member IDs start at 0.
+    fn new(layout: Layout) -> Placement {
+        let selected = MemberId::numbered(1);
+        Placement { layout, selected }
+    }
+}
+
+impl State for Placement {
+    type Click = Click;
+    type Goal = Goal;
+
+    fn permalink(&self) -> String {
+        self.layout.permalink()
+    }
+
+    fn restore(&self, body: &str) -> Result<Placement, LinkError> {
+        Layout::parse_permalink(body).map(Placement::new)
+    }
+
+    fn apply(&mut self, click: Click) {
+        match click {
+            Click::Select(member) => self.selected = member,
+            Click::MoveTo(host) => self.layout = self.layout.with_member_on(self.selected, host),
+            Click::SetFourth(fourth) => self.layout = self.layout.with_fourth(fourth),
+        }
+        if self.layout.members().all(|(id, _)| id != self.selected) {
+            *self = Placement::new(self.layout);
+        }
+    }
+
+    fn outcome(&self) -> &'static str {
+        "ok"
+    }
+
+    fn goals(&self) -> Vec<Goal> {
+        Goal::all()
+    }
+
+    fn is_reached(&self, goal: &Goal) -> bool {
+        goal.finding == self.layout.finding()
+    }
+
+    fn suggest(&self, goals: &[Goal], lang: Lang) -> Option<Suggestion<Click>> {
+        let (click, hint) = goals.first()?.next_click(self.layout, self.selected)?;
+        Some((Action::Click(click), hint.text(lang).into()))
+    }
+
+    fn view(&self, context: &Context<Click>) -> View {
+        let (layout, lang) = (self.layout, context.lang);
+        let world = layout.world();
+        let (site, votes) = layout.worst_site_failure();
+        let votes_label = messages::votes_label(&domain_name(&world, site), lang);
+        let parts = Parts {
+            layout,
+            world: &world,
+            single_points: layout.single_points(),
+            selected: self.selected,
+            next: context.next,
+            dispatch: &context.on_click,
+            lang,
         };
-        demo.tour.observe(demo.layout());
-        demo
-    }
-
-    /// Returns m2, the only member that the tour moves. Member IDs start at 0.
-    fn default_selection() -> MemberId {
-        MemberId::numbered(1)
-    }
-
-    fn layout(&self) -> Layout {
-        self.history.applied().last().copied().unwrap_or_default()
-    }
-}
-
-impl Reducible for Demo {
-    type Action = Action;
-
-    fn reduce(self: Rc<Demo>, action: Action) -> Rc<Demo> {
-        let mut demo = Rc::unwrap_or_clone(self);
-        let layout = demo.layout();
-        match action {
-            Action::Select(member) => demo.selected = member,
-            Action::MoveTo(host) => demo
-                .history
-                .push(layout.with_member_on(demo.selected, host)),
-            Action::SetFourth(fourth) => demo.history.push(layout.with_fourth(fourth)),
-            Action::History(HistoryAction::Reset) => demo.history.rewind(),
-            Action::History(action) => demo.history.navigate(action),
+        let picture = Picture {
+            world: &world,
+            site: &|group| parts.site(group),
+            link: None,
+        };
+        View {
+            class: "quorum".into(),
+            body: html! {
+                <>
+                    { parts.fourth_member_choice() }
+                    { picture.render() }
+                    <p class="key">
+                        <span>{ Label::Instructions.text(lang) }</span>
+                        <span>{ parts.single_point_tag() }{ Label::SinglePointLegend.text(lang) }</span>
+                    </p>
+                    <VoteBar {lang} {votes} label={Some(votes_label)} />
+                </>
+            },
+            verdict: verdict_view(
+                messages::verdict(layout, lang),
+                !parts.single_points.is_empty(),
+            ),
+            takeaway: Label::Takeaway.text(lang),
+            ..View::default()
         }
-        if demo.layout().members().all(|(id, _)| id != demo.selected) {
-            demo.selected = Demo::default_selection();
-        }
-        demo.tour.observe(demo.layout());
-        Rc::new(demo)
-    }
-}
-
-#[component]
-fn PlacementFigure(props: &FigureProps) -> Html {
-    let lang = props.lang;
-    let demo = use_reducer(|| Demo::from_permalink(&props.state));
-    let dispatch = use_callback(demo.dispatcher(), |action, demo| demo.dispatch(action));
-
-    let layout = demo.layout();
-    let world = layout.world();
-    let (site, votes) = layout.worst_site_failure();
-    let votes_label = messages::votes_label(&domain_name(&world, site), lang);
-    let (next, hint) = demo.tour.suggest(layout, demo.selected).unzip();
-    let view = View {
-        layout,
-        world: &world,
-        single_points: layout.single_points(),
-        selected: demo.selected,
-        next,
-        dispatch: &dispatch,
-        lang,
-    };
-    let picture = Picture {
-        world: &world,
-        site: &|group| view.site(group),
-        link: None,
-    };
-    html! {
-        <Frame
-            figure={FIGURE}
-            class="quorum"
-            host={props.clone()}
-            code={layout.permalink()}
-            step={demo.history.applied().len()}
-            onhistory={dispatch.reform(Action::History)}
-        >
-            { view.fourth_member_choice() }
-            { picture.render() }
-            <p class="key">
-                <span>{ Label::Instructions.text(lang) }</span>
-                <span>{ view.single_point_tag() }{ Label::SinglePointLegend.text(lang) }</span>
-            </p>
-            <VoteBar {lang} {votes} label={Some(votes_label)} />
-            { verdict_view(messages::verdict(layout, lang), !view.single_points.is_empty()) }
-            <Guide
-                {lang}
-                hint={hint.map(|hint| hint.text(lang))}
-                takeaway={Label::Takeaway.text(lang)}
-            />
-        </Frame>
     }
 }
 
 /// Renders the parts of the figure.
-struct View<'a> {
+struct Parts<'a> {
     layout: Layout,
     world: &'a World,
     single_points: Domains,
     selected: MemberId,
     /// The suggested click.
-    next: Option<Action>,
-    dispatch: &'a Callback<Action>,
+    next: Option<Click>,
+    dispatch: &'a Callback<Click>,
     lang: Lang,
 }
 
-impl View<'_> {
+impl Parts<'_> {
     fn fourth_member_choice(&self) -> Html {
         let legend = Label::Fourth.text(self.lang);
         let options = FourthMember::ALL.map(|fourth| ChoiceOption {
@@ -165,8 +148,8 @@ impl View<'_> {
         });
         let next = FourthMember::ALL
             .iter()
-            .position(|&fourth| self.next == Some(Action::SetFourth(fourth)));
-        let choose = |index: usize| Action::SetFourth(FourthMember::ALL[index]);
+            .position(|&fourth| self.next == Some(Click::SetFourth(fourth)));
+        let choose = |index: usize| Click::SetFourth(FourthMember::ALL[index]);
         html! {
             <div class="fourth">
                 <span aria-hidden="true">{ legend }</span>
@@ -236,12 +219,13 @@ impl View<'_> {
             <button
                 key={id.index()}
                 type="button"
-                class={classes!("voter", self.suggested(Action::Select(id)))}
+                class={classes!("voter", self.suggested(Click::Select(id)))}
                 aria-pressed={(id == self.selected).to_string()}
                 data-action="select"
+                data-term="member"
                 data-member={&name}
                 data-state={badge.state}
-                onclick={self.dispatch.reform(move |_: MouseEvent| Action::Select(id))}
+                onclick={self.dispatch.reform(move |_: MouseEvent| Click::Select(id))}
             >
                 if status == MemberStatus::Learner {
                     { badge.labeled(&name, self.lang) }
@@ -260,10 +244,10 @@ impl View<'_> {
             <button
                 key={self.selected.index()}
                 type="button"
-                class={classes!("voter", "destination", self.suggested(Action::MoveTo(host)))}
+                class={classes!("voter", "destination", self.suggested(Click::MoveTo(host)))}
                 aria-label={messages::move_label(&name, host.name(), self.lang)}
                 data-action="move"
-                onclick={self.dispatch.reform(move |_: MouseEvent| Action::MoveTo(host))}
+                onclick={self.dispatch.reform(move |_: MouseEvent| Click::MoveTo(host))}
             >
                 <span class="vote">{ "+" }</span>
             </button>
@@ -274,7 +258,7 @@ impl View<'_> {
         html! { <em class="single-point">{ Label::SinglePoint.text(self.lang) }</em> }
     }
 
-    fn suggested(&self, action: Action) -> Option<&'static str> {
+    fn suggested(&self, action: Click) -> Option<&'static str> {
         (self.next == Some(action)).then_some("suggested")
     }
 }

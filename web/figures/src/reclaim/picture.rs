@@ -1,40 +1,33 @@
 //! The picture of the pod, the PVC and the PVs.
 
-use tsunagu_i18n::Lang;
-use tsunagu_lessons::reclaim::text::{self as messages, Label};
+use crate::figure::Context;
+use tsunagu_lessons::reclaim::text::Label;
 use tsunagu_lessons::reclaim::{self, CLAIM_NAME, ORIGINAL_VOLUME, UserAction};
 use tsunagu_model::cluster::{PodPhase, Volume, VolumeId, VolumePhase, World};
+use tsunagu_model::volume::ReclaimPolicy;
 use tsunagu_ui::components::{Button, Disk, Icon, Shape};
-use web_sys::wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 /// The pod and its PVC, next to the original PV and the newest one.
 pub(super) struct Picture<'a> {
     /// The cluster to draw.
     pub(super) world: &'a World,
-    /// The suggested next action, whose button is highlighted.
-    pub(super) next: Option<UserAction>,
-    /// Called when a button is clicked.
-    pub(super) on_click: Callback<UserAction>,
-    /// The picture's outermost element.
-    pub(super) root: NodeRef,
-    /// The display language.
-    pub(super) lang: Lang,
+    pub(super) context: &'a Context<UserAction>,
 }
 
 impl Picture<'_> {
     /// Renders the picture.
     pub(super) fn render(&self) -> Html {
         let mut volumes = self.world.volumes();
+        // The PVs between these two had the policy `Delete`, and are gone.
         let shown = [volumes.next(), volumes.last()].into_iter().flatten();
         html! {
-            <div class="objects" ref={&self.root}>
+            <div class="objects">
                 <div class="consumers">
                     { self.object("Pod", "web", self.pod_status(), UserAction::TogglePod) }
                     { self.object("PVC", CLAIM_NAME, self.claim_status(), UserAction::ToggleClaim) }
                 </div>
-                <div class="volumes" role="group" aria-label={Label::Volumes.text(self.lang)}>
+                <div class="volumes" role="group" aria-label={Label::Volumes.text(self.context.lang)}>
                     { for shown.map(|(id, volume)| self.volume(id, volume)) }
                 </div>
             </div>
@@ -77,6 +70,7 @@ impl Picture<'_> {
                 class={classes!("object", status.is_none().then_some("absent"))}
                 role="group"
                 aria-label={format!("{kind} {name}")}
+                data-term={kind.to_lowercase()}
                 data-object={kind}
                 data-status={status}
             >
@@ -86,7 +80,7 @@ impl Picture<'_> {
                         if matches!(status, Some("Running" | "Bound")) {
                             <Icon shape={Shape::Check} />
                         }
-                        { status.unwrap_or(Label::Deleted.text(self.lang)) }
+                        { status.unwrap_or(Label::Deleted.text(self.context.lang)) }
                     </span>
                 </header>
                 { self.button(toggle, label) }
@@ -96,7 +90,7 @@ impl Picture<'_> {
 
     /// Renders a PV with its phase and its data.
     fn volume(&self, id: VolumeId, volume: &Volume) -> Html {
-        let Picture { world, lang, .. } = *self;
+        let (world, lang) = (self.world, self.context.lang);
         let name = AttrValue::from(volume.spec.name.to_string());
         let phase = match volume.phase {
             VolumePhase::Available => Some("Available"),
@@ -108,13 +102,6 @@ impl Picture<'_> {
         let claim = reclaim::current_claim(world).and_then(|claim| world.claim(claim));
         let is_claimed = claim.is_some_and(|claim| claim.bound && claim.volume == Some(id));
         let contents: Vec<_> = world.contents(id).iter().map(ToString::to_string).collect();
-        // Only the first and the newest PV are drawn. Count the existing PVs between them.
-        let omitted = world
-            .volumes()
-            .take(id.index())
-            .skip(1)
-            .filter(|(_, older)| older.phase != VolumePhase::Deleted)
-            .count();
         html! {
             <div
                 key={name.as_str()}
@@ -134,14 +121,35 @@ impl Picture<'_> {
                             <span class="contents full">{ contents.join(", ") }</span>
                         }
                     }
-                    if id == ORIGINAL_VOLUME && volume.phase == VolumePhase::Released {
-                        { self.button(UserAction::ClearClaimRef, Label::ClearClaimRef) }
-                    }
-                    if omitted > 0 {
-                        <small>{ messages::omitted_volumes(omitted, lang) }</small>
+                    if id == ORIGINAL_VOLUME {
+                        { self.volume_controls(volume) }
                     }
                 </div>
             </div>
+        }
+    }
+
+    /// Renders the reclaim policy of the original PV, and the buttons that edit that PV.
+    fn volume_controls(&self, volume: &Volume) -> Html {
+        let policy = volume.spec.reclaim_policy;
+        let toggle = match policy {
+            ReclaimPolicy::Delete => Label::SetRetain,
+            ReclaimPolicy::Retain => Label::SetDelete,
+        };
+        let is_unbound = matches!(volume.phase, VolumePhase::Released | VolumePhase::Available);
+        html! {
+            <>
+                if volume.phase != VolumePhase::Deleted {
+                    <small data-policy={policy.as_str()}>{ "reclaim policy: " }<b>{ policy.as_str() }</b></small>
+                }
+                <div class="edits">
+                    { self.button(UserAction::TogglePolicy, toggle) }
+                    // The button stays after the click, so that it keeps the focus.
+                    if is_unbound {
+                        { self.button(UserAction::Reserve, Label::Reserve) }
+                    }
+                </div>
+            </>
         }
     }
 
@@ -149,30 +157,14 @@ impl Picture<'_> {
         let action = match user_action {
             UserAction::ToggleClaim => "claim",
             UserAction::TogglePod => "pod",
-            UserAction::ClearClaimRef => "clear-claim-ref",
+            UserAction::TogglePolicy => "policy",
+            UserAction::Reserve => "reserve",
         };
-        let root = self.root.clone();
-        let onclick = self.on_click.reform(move |()| {
-            // This button is about to be removed, so move the keyboard focus to the PVC's button.
-            if user_action == UserAction::ClearClaimRef
-                && let Some(button) = claim_button(&root)
-            {
-                let _ = button.focus();
-            }
-            user_action
-        });
+        let onclick = self.context.on_click.reform(move |()| user_action);
         html! {
-            <Button {action} suggested={self.next == Some(user_action)} {onclick}>
-                { label.text(self.lang) }
+            <Button {action} suggested={self.context.next == Some(user_action)} {onclick}>
+                { label.text(self.context.lang) }
             </Button>
         }
     }
-}
-
-/// Returns the button that deletes or recreates the PVC.
-fn claim_button(root: &NodeRef) -> Option<HtmlElement> {
-    let button = root
-        .cast::<Element>()?
-        .query_selector("[data-action=claim]");
-    button.ok()??.dyn_into().ok()
 }

@@ -1,26 +1,28 @@
 //! The diagram of one frame: the volume, the two nodes, their pods, and what the pods wait for.
 
-use super::Controls;
-use super::reducer::{Action, Demo};
+use super::{Click, Rollout};
+use crate::figure::Context;
+use crate::figure::motion::{Cue, Direction, Token};
+use crate::storage::{Column, Line, Script};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::rollout::text::Label;
-use tsunagu_lessons::rollout::{Frame, PodStatus, PodView, Setup, Target};
+use tsunagu_lessons::rollout::{Frame, Health, PodStatus, PodView, Setup, Target};
 use tsunagu_model::cluster::WorkloadKind;
 use tsunagu_model::volume::AccessMode;
 use tsunagu_ui::components::{Button, Disk, Icon, Shape};
 use yew::prelude::*;
 
 /// Renders the current frame.
-pub(super) fn view(demo: &Demo, controls: &Controls) -> Html {
-    let (frame, lang) = (demo.frame(), controls.lang);
+pub(super) fn view(state: &Rollout, context: &Context<Click>) -> Html {
+    let (frame, lang) = (state.frame(), context.lang);
     html! {
         <div class="stages">
-            { labels(demo.state().scenario.setup, lang) }
+            { labels(state.choices.scenario.setup, lang) }
             <div class="volume">
-                <Disk volume={demo.volume_label().to_owned()} empty="" />
+                <Disk volume={state.volume_label().to_owned()} empty="" />
             </div>
             <>{ for Target::ALL.map(|target| attachment(frame, target)) }</>
-            <>{ for Target::ALL.map(|target| node(demo, target, controls)) }</>
+            <>{ for Target::ALL.map(|target| node(state, target, context)) }</>
             if frame.is_deadlocked {
                 <div class="cycle">
                     { wait_arrow("to-old", Label::NewPod, Label::WaitsForVolume, lang) }
@@ -57,11 +59,10 @@ fn labels(setup: Setup, lang: Lang) -> Html {
     }
 }
 
-/// Returns the CSS class of a node's column.
-fn column(target: Target) -> &'static str {
+fn column(target: Target) -> Column {
     match target {
-        Target::SameNode => "left",
-        Target::OtherNode => "right",
+        Target::SameNode => Column::Left,
+        Target::OtherNode => Column::Right,
     }
 }
 
@@ -69,51 +70,66 @@ fn column(target: Target) -> &'static str {
 fn attachment(frame: &Frame, target: Target) -> Html {
     let has_new_pod = frame.new_pod.as_ref().is_some_and(|pod| pod.node == target);
     let is_blocked = has_new_pod && frame.multi_attach.is_some();
-    let class = classes!(
-        "attachment",
-        column(target),
-        frame.volume_nodes.contains(&target).then_some("attached"),
-        is_blocked.then_some("blocked")
-    );
-    // The x coordinates are percentages of the width: the volume is at 50, and the nodes are at 24
-    // and 76.
-    let path = match target {
-        Target::SameNode => "M50 0V10H24V26",
-        Target::OtherNode => "M50 0V10H76V26",
+    let is_attached = frame.volume_nodes.contains(&target);
+    let line = Line {
+        from: Column::Center,
+        to: column(target),
+        state: is_attached
+            .then_some("attached")
+            .or(is_blocked.then_some("blocked")),
+        refusal: is_blocked.then(|| "Multi-Attach".to_owned()),
     };
-    html! {
-        <div {class} aria-hidden="true">
-            <svg viewBox="0 0 100 26" preserveAspectRatio="none"><path d={path} /></svg>
-            if is_blocked {
-                <Icon shape={Shape::Cross} />
-            }
-        </div>
-    }
+    line.render()
 }
 
-fn node(demo: &Demo, target: Target, controls: &Controls) -> Html {
-    let (frame, lang) = (demo.frame(), controls.lang);
+/// Returns the cues for what has happened since the previous frame, followed by the pods' writes.
+pub(super) fn cues(state: &Rollout) -> Vec<Cue> {
+    let frame = state.frame();
+    let previous = &state.run.frames()[state.choices.frame.saturating_sub(1)];
+    let mut script = Script::new(".stages".to_owned());
+    for node in Target::ALL {
+        match [previous, frame].map(|frame| frame.volume_nodes.contains(&node)) {
+            [false, true] => script.attach(column(node)),
+            [true, false] => script.detach(column(node)),
+            _ => {}
+        }
+    }
+    if let (Some(pod), Some(_)) = (&frame.new_pod, &frame.multi_attach) {
+        script.reject(column(pod.node));
+    }
+    // A Terminating pod counts only while the simulator reports that both pods can write.
+    let pods = [&frame.old_pod, &frame.new_pod].into_iter().flatten();
+    let writers = pods
+        .filter(|pod| pod.status == PodStatus::Running || frame.health == Health::TwoWriters)
+        .map(|pod| (column(pod.node), pod.name.as_str(), Token::Data));
+    script.transfer(&Vec::from_iter(writers), Direction::Backward);
+    script.finish()
+}
+
+fn node(state: &Rollout, target: Target, context: &Context<Click>) -> Html {
+    let (frame, lang) = (state.frame(), context.lang);
     let pods = [(&frame.old_pod, Label::Old), (&frame.new_pod, Label::New)]
         .into_iter()
         .filter_map(|(view, version)| {
             let view = view.as_ref().filter(|view| view.node == target)?;
             Some(pod(view, version.text(lang)))
         });
-    let action = Action::Schedule(target);
+    let action = Click::Schedule(target);
     html! {
         <section
-            class={classes!("node", column(target))}
+            class={classes!("node", column(target).class())}
             role="group"
             aria-label={target.name()}
+            data-term="node"
             data-node={target.name()}
             data-attached={frame.volume_nodes.contains(&target).to_string()}
         >
             <b>{ target.name() }</b>
             <Button
                 action="schedule"
-                suggested={controls.next == Some(action)}
-                pressed={demo.state().scenario.target == Some(target)}
-                onclick={controls.dispatch.reform(move |()| action)}
+                suggested={context.next == Some(action)}
+                pressed={state.choices.scenario.target == Some(target)}
+                onclick={context.on_click.reform(move |()| action)}
             >
                 { Label::Schedule.text(lang) }
             </Button>
@@ -125,7 +141,7 @@ fn node(demo: &Demo, target: Target, controls: &Controls) -> Html {
 fn pod(pod: &PodView, version: &'static str) -> Html {
     let status = pod.status.as_str();
     html! {
-        <li key={pod.name.as_str()} data-pod={pod.name.to_string()} data-status={status}>
+        <li key={pod.name.as_str()} data-term="pod" data-pod={pod.name.to_string()} data-status={status}>
             <span>
                 <Icon shape={status_shape(pod.status)} />
                 <b>{ pod.name.as_str() }</b>{ " " }{ version }

@@ -1,9 +1,9 @@
 //! The timeline of a rollout, as a table with one column for each point in time (a [`Frame`]) and
 //! one row (a lane) for each object.
 
-use super::Controls;
 use super::picture::status_shape;
-use super::reducer::{Action, Demo};
+use super::{Click, Rollout};
+use crate::figure::Context;
 use tsunagu_cluster_text::format_duration;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::rollout::text::Label;
@@ -22,24 +22,20 @@ struct Bar {
 }
 
 /// Renders the timeline. The heading of each column is a button that shows its frame.
-pub(super) fn view(demo: &Demo, controls: &Controls) -> Html {
-    let (frames, lang) = (demo.run.frames(), controls.lang);
-    let current = demo.state().frame;
+pub(super) fn view(state: &Rollout, context: &Context<Click>) -> Html {
+    let (frames, lang) = (state.run.frames(), context.lang);
+    let current = state.choices.frame;
     let heading = |(index, frame): (usize, &Frame)| {
-        let action = Action::Seek(index);
-        let time = match frame.elapsed {
-            Some(elapsed) => format_duration(elapsed, lang),
-            None => Label::Before.text(lang).to_owned(),
-        };
+        let action = Click::Seek(index);
         html! {
             <th scope="col" data-frame={index.to_string()}>
                 <Button
                     action="seek"
-                    suggested={controls.next == Some(action)}
+                    suggested={context.next == Some(action)}
                     pressed={index == current}
-                    onclick={controls.dispatch.reform(move |()| action)}
+                    onclick={context.on_click.reform(move |()| action)}
                 >
-                    { time }
+                    { time(frame, lang) }
                 </Button>
             </th>
         }
@@ -51,7 +47,7 @@ pub(super) fn view(demo: &Demo, controls: &Controls) -> Html {
         lane("new-pod", Label::NewPod.text(lang), frames, |frame| {
             pod_bar(frame.new_pod.as_ref(), lang)
         }),
-        lane("volume", demo.volume_label(), frames, |frame| {
+        lane("volume", state.volume_label(), frames, |frame| {
             volume_bar(frame, lang)
         }),
         lane("app", Label::App.text(lang), frames, |frame| {
@@ -68,6 +64,14 @@ pub(super) fn view(demo: &Demo, controls: &Controls) -> Html {
             </thead>
             <tbody>{ for lanes }</tbody>
         </table>
+    }
+}
+
+/// Formats the time of a frame.
+pub(super) fn time(frame: &Frame, lang: Lang) -> String {
+    match frame.elapsed {
+        Some(elapsed) => format_duration(elapsed, lang),
+        None => Label::Before.text(lang).to_owned(),
     }
 }
 

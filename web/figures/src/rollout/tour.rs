@@ -1,6 +1,6 @@
 //! The guided tour: its goals, and the suggested click toward the next goal.
 
-use super::reducer::{Action, Demo};
+use super::{Click, Rollout};
 use tsunagu_lessons::rollout::text::Hint;
 use tsunagu_lessons::rollout::{Health, Setup, Target};
 
@@ -48,28 +48,28 @@ impl Goal {
         self.setup != Setup::Default
     }
 
-    /// Returns the next action toward this goal, or `None` if it has been reached.
-    pub(super) fn next_action(self, demo: &Demo) -> Option<(Action, Hint)> {
-        let state = demo.state();
-        if state.scenario.setup != self.setup {
+    /// Returns the next click toward this goal, or `None` if it has been reached.
+    pub(super) fn next_click(self, state: &Rollout) -> Option<(Click, Hint)> {
+        let choices = state.choices;
+        if choices.scenario.setup != self.setup {
             let hint = match self.setup {
                 Setup::Default => Hint::Default,
                 Setup::Recreate => Hint::Recreate,
                 Setup::NoSurge => Hint::NoSurge,
                 Setup::ReadWriteMany => Hint::ReadWriteMany,
             };
-            return Some((Action::Choose(self.setup), hint));
+            return Some((Click::Choose(self.setup), hint));
         }
 
         let node_hint = match self.target {
             Target::SameNode => Hint::SameNode,
             Target::OtherNode => Hint::OtherNode,
         };
-        if state.scenario.target != Some(self.target) {
-            return Some((Action::Schedule(self.target), node_hint));
+        if choices.scenario.target != Some(self.target) {
+            return Some((Click::Schedule(self.target), node_hint));
         }
 
-        let mut frames = demo.run.frames().iter();
+        let mut frames = state.run.frames().iter();
         let (index, hint) = match self.key_frame {
             KeyFrame::End => (frames.len() - 1, node_hint),
             KeyFrame::TwoWriters => (
@@ -81,89 +81,40 @@ impl Goal {
                 Hint::Transient,
             ),
         };
-        (state.frame != index).then_some((Action::Seek(index), hint))
-    }
-}
-
-/// Returns the suggested action and its hint, or `None` once the reader has reached every goal.
-pub(super) fn suggest(demo: &Demo) -> Option<(Action, Hint)> {
-    demo.remaining_goals.first()?.next_action(demo)
-}
-
-#[cfg(any(test, feature = "testing"))]
-pub(super) mod testing {
-    use super::*;
-    use std::rc::Rc;
-    use yew::Reducible;
-
-    /// Follows the suggestions until the tour ends, and returns the state after each click.
-    pub(super) fn follow(mut demo: Rc<Demo>) -> Vec<Rc<Demo>> {
-        let mut states = Vec::new();
-        while let Some((action, _)) = suggest(&demo) {
-            demo = demo.reduce(action);
-            states.push(demo.clone());
-            assert!(states.len() < 20, "the tour loops at {:?}", demo.state());
-        }
-        states
-    }
-
-    /// Follows the guided tour from the initial state.
-    #[cfg(feature = "testing")]
-    #[must_use]
-    pub fn tour_steps() -> Vec<crate::TourStep> {
-        let steps = follow(Rc::new(Demo::from_permalink(""))).into_iter();
-        steps
-            .map(|demo| crate::TourStep {
-                code: demo.state().permalink(),
-                outcome: demo.frame().outcome(),
-            })
-            .collect()
+        (choices.frame != index).then_some((Click::Seek(index), hint))
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::testing::follow;
     use super::*;
-    use crate::figure::HistoryAction;
-    use std::rc::Rc;
-    use tsunagu_lessons::rollout::ObjectNames;
+    use crate::figure::{Action, Demo, Tool};
+    use tsunagu_lessons::rollout::{ObjectNames, Scenario};
     use yew::Reducible;
+
+    fn opening() -> std::rc::Rc<Demo<Rollout>> {
+        Demo::after(Rollout::new(None, Scenario::default()), [])
+    }
 
     #[test]
     fn tour_takes_one_click_for_each_goal() {
-        let states = follow(Rc::new(Demo::from_permalink("")));
-        assert_eq!(states.len(), Goal::ALL.len());
+        assert_eq!(opening().follow().len(), Goal::ALL.len());
     }
 
     #[test]
     fn reset_repeats_a_tour_that_covers_only_the_fixes() {
-        let start = Rc::new(Demo::from_deadlock(ObjectNames::default()));
-        let finished = follow(start.clone())
-            .pop()
-            .expect("the tour should have steps");
-        let restarted = finished.reduce(Action::History(HistoryAction::Reset));
-        assert_eq!(restarted.remaining_goals, start.remaining_goals);
+        let first = Demo::after(Rollout::deadlocked(ObjectNames::default()), []).follow();
+        let restarted = first[first.len() - 1]
+            .clone()
+            .reduce(Action::Tool(Tool::Reset));
+        assert_eq!((first.len(), restarted.follow().len()), (4, 4));
     }
 
     #[test]
     fn tour_ends_after_any_two_actions() {
-        let actions: Vec<Action> = Setup::ALL
-            .map(Action::Choose)
-            .into_iter()
-            .chain(Target::ALL.map(Action::Schedule))
-            .chain([
-                Action::Seek(0),
-                Action::Seek(2),
-                Action::History(HistoryAction::Undo),
-                Action::History(HistoryAction::Reset),
-            ])
-            .collect();
-        let start = Rc::new(Demo::from_permalink(""));
-        for &first in &actions {
-            for &second in &actions {
-                follow(start.clone().reduce(first).reduce(second));
-            }
-        }
+        let setups = Setup::ALL.map(Click::Choose);
+        let targets = Target::ALL.map(Click::Schedule);
+        let clicks = [&setups[..], &targets, &[0, 2].map(Click::Seek)].concat();
+        opening().assert_tour_ends(&clicks, 2);
     }
 }

@@ -2,20 +2,41 @@
 
 use std::cell::RefCell;
 use std::collections::VecDeque;
+use std::rc::Rc;
 use tsunagu_i18n::Lang;
-use tsunagu_lessons::volumes::text as messages;
-use tsunagu_model::volume::{InitialState, World};
-use tsunagu_model::{Step, Timeline};
-use tsunagu_ui::components::LogLine;
+use tsunagu_lessons::volumes::{History, Session, text as messages};
+use tsunagu_model::Step;
+use tsunagu_model::volume::World;
+use tsunagu_ui::components::{Log, LogLine};
 use yew::prelude::*;
 
 /// The number of steps that the log shows. Undo is not limited by this.
 const MAX_LOGGED_STEPS: usize = 50;
 
+/// Properties for [`EventLog`].
+#[derive(Properties)]
+pub(super) struct EventLogProps {
+    pub(super) lang: Lang,
+    pub(super) session: Rc<Session>,
+}
+
+impl PartialEq for EventLogProps {
+    fn eq(&self, other: &EventLogProps) -> bool {
+        self.lang == other.lang && Rc::ptr_eq(&self.session, &other.session)
+    }
+}
+
+/// The steps so far, newest first.
+#[component]
+pub(super) fn EventLog(props: &EventLogProps) -> Html {
+    let lines = use_log(&props.session.cluster().history, props.lang);
+    html! { <Log lang={props.lang} {lines} /> }
+}
+
 /// Returns the log lines, newest first. The last line describes the initial state, unless older
 /// steps have been omitted. Each step is formatted only once.
 #[hook]
-pub(super) fn use_log(timeline: &Timeline<World, InitialState>, lang: Lang) -> Vec<LogLine> {
+fn use_log(timeline: &History, lang: Lang) -> Vec<LogLine> {
     let world = timeline.now();
     // The line for the initial state, and the cache of formatted steps. Both are reset when the
     // initial state or the language changes.

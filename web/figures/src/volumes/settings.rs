@@ -1,5 +1,6 @@
 //! The controls for the access mode, binding mode and zones.
 
+use super::Click;
 use crate::figure::{SettingChoices, SettingOption};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::volumes::Settings;
@@ -14,10 +15,10 @@ pub(super) struct SettingsPanelProps {
     pub(super) lang: Lang,
     /// The current settings.
     pub(super) settings: Settings,
-    /// The suggested settings. The option that differs is highlighted.
-    pub(super) next: Option<Settings>,
-    /// Called with the new settings.
-    pub(super) onchoose: Callback<Settings>,
+    /// The suggested click, whose option is highlighted.
+    pub(super) next: Option<Click>,
+    /// Called when an option is selected.
+    pub(super) onclick: Callback<Click>,
 }
 
 /// The three settings of the demo.
@@ -27,26 +28,26 @@ pub(super) fn SettingsPanel(props: &SettingsPanelProps) -> Html {
     let modes = AccessMode::ALL.map(|mode| SettingOption {
         value: mode.as_str(),
         label: mode.as_str(),
-        settings: Settings { mode, ..settings },
+        settings: Click::Choose(Settings { mode, ..settings }),
     });
     let bindings = VolumeBindingMode::ALL.map(|binding| SettingOption {
         value: binding.as_str(),
         label: binding.as_str(),
-        settings: Settings {
+        settings: Click::Choose(Settings {
             binding,
             ..settings
-        },
+        }),
     });
     let zones = [(false, "off"), (true, "on")].map(|(zones, value)| SettingOption {
         value,
         label: zones_label(zones, lang),
-        settings: Settings { zones, ..settings },
+        settings: Click::Choose(Settings { zones, ..settings }),
     });
 
     let choices = SettingChoices {
-        current: settings,
+        current: Click::Choose(settings),
         suggested: props.next,
-        onchoose: &props.onchoose,
+        onchoose: &props.onclick,
     };
     html! {
         <div class="settings">

@@ -1,51 +1,76 @@
 //! Explains the result of the reader's last action, in terms of the state that the diagram shows.
 
-use super::reducer::{Change, Demo, Effect};
 use super::settings::changed_label;
 use crate::figure::verdict_view;
 use tsunagu_i18n::Lang;
+use tsunagu_lessons::Verdict;
 use tsunagu_lessons::volumes::text::{self as messages, Comparison};
-use tsunagu_ui::components::Verdict;
+use tsunagu_lessons::volumes::{Cluster, Session, latest_claim};
+use tsunagu_model::Step;
+use tsunagu_model::volume::Command;
 use yew::prelude::*;
 
-/// Renders the effect of the last settings change or, after a click, the result of that click.
-pub(super) fn view(demo: &Demo, lang: Lang) -> Html {
-    match &demo.change {
-        Some(change) if change.effect != Effect::NothingToReplay => change_view(demo, change, lang),
-        _ => step_view(demo, lang),
+/// Renders the result of the last click. `before_change` is the previous state, if that click
+/// changed a setting.
+pub(super) fn view(session: &Session, before_change: Option<&Session>, lang: Lang) -> Html {
+    match (session.clusters(), before_change) {
+        ([cluster], Some(before)) if !session.actions().is_empty() => {
+            change_view(before.cluster(), cluster, lang)
+        }
+        ([cluster], _) => verdict_view(step_verdict(cluster, lang), is_rejected(cluster)),
+        (clusters, _) => {
+            let verdicts = clusters.iter().map(|cluster| {
+                let Verdict { tone, summary, .. } = step_verdict(cluster, lang);
+                let verdict = Verdict {
+                    tone,
+                    summary: cluster.settings.binding.as_str().into(),
+                    reason: summary,
+                };
+                verdict_view(verdict, is_rejected(cluster))
+            });
+            html! { <div class="side-by-side">{ for verdicts }</div> }
+        }
     }
 }
 
-/// Renders the result of the last step: the reason if it was rejected, a notice if it changed
-/// nothing, and the resulting state otherwise.
-fn step_view(demo: &Demo, lang: Lang) -> Html {
-    let step = demo.timeline.last();
-    let rejected = step.is_some_and(|step| step.outcome.is_err());
-    let verdict = messages::step_verdict(demo.world(), demo.claim(), step, lang);
-    verdict_view(verdict, rejected)
+fn step_verdict(cluster: &Cluster, lang: Lang) -> Verdict {
+    let world = cluster.history.now();
+    messages::step_verdict(world, latest_claim(world), cluster.history.last(), lang)
 }
 
-fn change_view(demo: &Demo, change: &Change, lang: Lang) -> Html {
-    let world = demo.world();
-    let before = change.before;
-    let comparison = match &change.effect {
-        Effect::Restarted => Comparison::Restarted,
-        Effect::Differs(step) => Comparison::Differs(step),
+fn is_rejected(cluster: &Cluster) -> bool {
+    cluster.history.last().and_then(Step::rejection).is_some()
+}
+
+/// Renders the effect of replaying the clicks under other settings.
+fn change_view(before: &Cluster, cluster: &Cluster, lang: Lang) -> Html {
+    let (world, settings) = (cluster.history.now(), cluster.settings);
+    let steps = before.history.past().iter().zip(cluster.history.past());
+    // `false` sorts first, so an attach is preferred over other steps.
+    let changed = steps
+        .filter(|(before, after)| before.slug() != after.slug())
+        .min_by_key(|(_, step)| !matches!(step.command, Command::Attach { .. }));
+    let comparison = match changed {
+        Some((_, step)) => Comparison::Differs(step),
         // No outcome changed, because both binding modes provisioned the volume in the same zone.
-        _ if demo.settings.zones && before.binding != demo.settings.binding => Comparison::SameZone,
-        _ => Comparison::Same,
+        None if settings.zones && before.settings.binding != settings.binding => {
+            Comparison::SameZone
+        }
+        None => Comparison::Same,
     };
-    let setting = changed_label(before, demo.settings, lang);
-    let summary = messages::comparison(world, &comparison, setting, lang);
+    let setting = changed_label(before.settings, settings, lang);
 
     // The summary may refer to an earlier step whose outcome changed with the new setting. The
     // reason describes the current state, so that it matches the diagram.
-    let status = messages::verdict(world, demo.claim(), lang);
-    let reason = match demo.rejection() {
-        Some(rejection) => messages::rejection(world, rejection, lang),
-        None => status.summary,
+    let status = messages::verdict(world, latest_claim(world), lang);
+    let verdict = Verdict {
+        tone: status.tone,
+        summary: messages::comparison(world, &comparison, setting, lang),
+        reason: match cluster.history.last().and_then(Step::rejection) {
+            Some(rejection) => messages::rejection(world, rejection, lang),
+            None => status.summary,
+        },
     };
-    let rejected = demo.rejection().is_some()
-        || matches!(comparison, Comparison::Differs(step) if step.outcome.is_err());
-    html! { <Verdict {rejected} tone={status.tone} {summary} {reason} /> }
+    let is_now_rejected = changed.is_some_and(|(_, step)| step.outcome.is_err());
+    verdict_view(verdict, is_rejected(cluster) || is_now_rejected)
 }

@@ -23,6 +23,7 @@ pub fn Disk(DiskProps { volume, empty }: &DiskProps) -> Html {
         <svg
             class={classes!("disk", volume.is_some().then_some("present"))}
             viewBox="0 0 128 66"
+            data-term="pv"
             role="img"
             aria-label={label}
         >

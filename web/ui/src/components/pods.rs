@@ -6,7 +6,7 @@ use tsunagu_i18n::Lang;
 use yew::prelude::*;
 
 /// The number of pods that fit without making the node's card taller.
-const MAX_VISIBLE_PODS: usize = 2;
+pub const MAX_VISIBLE_PODS: usize = 2;
 
 /// A pod in the list.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -63,6 +63,7 @@ pub fn Pods(
             <li
                 key={pod.name.clone()}
                 class={classes!(class, (index >= MAX_VISIBLE_PODS).then_some("visually-hidden"))}
+                data-term="pod"
                 data-pod={pod.name.clone()}
                 data-unconfirmed={(pod.state == PodState::Unconfirmed).then_some("")}
             >

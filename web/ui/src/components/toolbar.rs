@@ -2,7 +2,7 @@
 
 use super::icon::{Icon, Shape};
 use crate::Label;
-use crate::{clipboard, replace_url};
+use crate::clipboard;
 use tsunagu_i18n::Lang;
 use yew::platform::spawn_local;
 use yew::prelude::*;
@@ -27,10 +27,6 @@ pub struct ToolbarProps {
     pub onreset: Callback<()>,
 }
 
-/// A context provided by sites that include the diagnosis page. Given a permalink code, the
-/// callback returns the URL at which that page shows the state as terminal output, if it can.
-pub type TerminalViewUrl = Callback<AttrValue, Option<AttrValue>>;
-
 /// The result of copying the link.
 #[derive(Clone, PartialEq)]
 enum CopyResult {
@@ -40,7 +36,7 @@ enum CopyResult {
     Manual(AttrValue, String),
 }
 
-/// A compact toolbar: undo, redo, reset, a permalink, and a link to the terminal view.
+/// A compact toolbar: undo, redo, reset and a permalink.
 #[component]
 pub fn Toolbar(props: &ToolbarProps) -> Html {
     let ToolbarProps {
@@ -53,17 +49,6 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
         onreset,
     } = props.clone();
     let copied = use_state(|| None);
-    let terminal = use_context::<TerminalViewUrl>();
-    let terminal_url = use_memo((terminal, code.clone()), |(terminal, code)| {
-        terminal.as_ref()?.emit(code.clone())
-    });
-    // The terminal view is another document. Making this history entry a permalink lets the back
-    // button restore the figure, even if the browser has discarded this document by then.
-    let onleave = {
-        let code = code.clone();
-        move |_: MouseEvent| replace_url(&format!("#{code}"))
-    };
-
     let oncopy = {
         let (copied, code) = (copied.clone(), code.clone());
         Callback::from(move |()| {
@@ -116,17 +101,6 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
             { tool("reset", Label::Reset, Shape::Reset, onreset) }
             if full {
                 { tool("copy-link", copy_label, copy_shape, oncopy) }
-            }
-            if let Some(url) = &*terminal_url {
-                <a
-                    href={url}
-                    data-action="terminal"
-                    title={Label::Terminal.text(lang)}
-                    aria-label={Label::Terminal.text(lang)}
-                    onclick={onleave}
-                >
-                    <Icon shape={Shape::Prompt} />
-                </a>
             }
             if let Some(url) = manual_url {
                 <input

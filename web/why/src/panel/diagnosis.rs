@@ -7,7 +7,7 @@ use tsunagu_diagnosis_view::{
     rule_id, slug,
 };
 use tsunagu_i18n::Lang;
-use tsunagu_site::layout::reference_path;
+use tsunagu_site::paths;
 use tsunagu_ui::clipboard;
 use tsunagu_ui::components::{Command, Icon, Shape};
 use tsunagu_why::text::Label;
@@ -67,7 +67,7 @@ pub(super) fn DiagnosisView(props: &DiagnosisViewProps) -> Html {
         >
             { headline(diagnostic) }
             if let Some(id) = &diagnostic.rule {
-                { rule_id(id, Some(reference_path(id, lang)), lang) }
+                { rule_id(id, Some(paths::error(id, lang)), lang) }
             }
             { finding.map(|finding| finding_rule(finding, lang)) }
             { cause_list(diagnostic, *highlighted, onhighlight) }

@@ -7,7 +7,7 @@ use tsunagu_figures::quorum::{ClickTarget, FailurePicture};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink;
 use tsunagu_lessons::quorum::Plan;
-use tsunagu_site::layout::lessons_url;
+use tsunagu_site::paths;
 use tsunagu_why::Resolution;
 use yew::prelude::*;
 
@@ -46,7 +46,7 @@ pub(super) fn Members(props: &MembersProps) -> Html {
         let command = target.toggle(failed);
         let code = plan.permalink(commands.iter().chain([&command]));
         let _ = window().open_with_url_and_target_and_features(
-            &lessons_url(&code, lang),
+            &lesson_url(&code, lang),
             "_blank",
             "noopener",
         );
@@ -58,10 +58,18 @@ pub(super) fn Members(props: &MembersProps) -> Html {
                     <p>{ PageText::IfAllMembersRespond.text(lang) }</p>
                 }
                 <FailurePicture {lang} {world} {mark_leader} {onclick} />
-                <a href={lessons_url(code, lang)} target="_blank" data-action="lesson">
+                <a href={lesson_url(code, lang)} target="_blank" data-action="lesson">
                     { PageText::OpenInLesson.text(lang) }
                 </a>
             </div>
         </div>
     }
+}
+
+/// Returns the URL that opens the `quorum` figure in the state of a permalink code.
+fn lesson_url(code: &str, lang: Lang) -> String {
+    format!(
+        "{}#{code}",
+        paths::lesson(tsunagu_lessons::quorum::SLUG, lang)
+    )
 }

@@ -63,8 +63,8 @@ fn site_outage() -> String {
         actions: vec![UserAction::ToggleFailure("site-a")],
     };
     let code = state.permalink(state.actions.len());
-    tsunagu_figures::terminal::output(&code)
+    tsunagu_figures::terminal::observe(&code)
         .ok()
-        .flatten()
+        .and_then(|terminal| terminal?.dump)
         .unwrap_or_default()
 }

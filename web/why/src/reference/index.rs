@@ -1,9 +1,10 @@
 //! The list of all rules. `reference.js` filters it.
 
-use super::diagnosis_link;
+use super::{diagnosis_link, site_url};
 use tsunagu_catalog::text::Label;
 use tsunagu_catalog::{Driver, Rule, catalog};
 use tsunagu_i18n::Lang;
+use tsunagu_site::{SiteText, paths};
 use yew::prelude::*;
 
 /// Renders the filters, and the rules of each driver.
@@ -19,7 +20,10 @@ pub(super) fn view(lang: Lang) -> Html {
             <div class="prose">
                 <p>{ Label::Lead.text(lang) }</p>
                 <p>{ Label::NotListed.text(lang) }</p>
-                <p>{ diagnosis_link(lang) }</p>
+                <p>
+                    { diagnosis_link(lang) }{ " · " }
+                    <a href={site_url(&paths::rules(lang))}>{ SiteText::Rules.text(lang) }</a>
+                </p>
             </div>
             <div class="filters" role="search">
                 <label>

@@ -1,32 +1,5 @@
 // The controls of the error reference. Its pages are complete without this script.
 
-const NEXT_THEME = { auto: 'light', light: 'dark', dark: 'auto' };
-
-const root = document.documentElement;
-
-/** Saves a preference for `preferences.js`. */
-function savePreference(name, value) {
-  try {
-    localStorage.setItem(`tsunagu.${name}`, value);
-  } catch {
-    // Storage is blocked, so the preference lasts only for this page.
-  }
-}
-
-const themeButton = document.querySelector('[data-control="theme"]');
-const showTheme = () => {
-  themeButton.textContent = themeButton.dataset[root.dataset.theme] ?? themeButton.dataset.auto;
-};
-showTheme();
-themeButton.addEventListener('click', () => {
-  root.dataset.theme = NEXT_THEME[root.dataset.theme] ?? 'light';
-  savePreference('theme', root.dataset.theme);
-  showTheme();
-});
-
-const langLink = document.querySelector('[data-control="lang"]');
-langLink.addEventListener('click', () => savePreference('lang', langLink.hreflang));
-
 const copyButton = document.querySelector('[data-action="copy-command"]');
 copyButton?.addEventListener('click', async () => {
   await navigator.clipboard.writeText(copyButton.previousElementSibling.textContent);

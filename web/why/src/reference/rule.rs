@@ -5,9 +5,9 @@ use tsunagu_catalog::text::{Label, operation, persistence};
 use tsunagu_catalog::{Rule, catalog};
 use tsunagu_diagnosis_view::risk;
 use tsunagu_i18n::Lang;
-use tsunagu_site::layout::lessons_url;
 use tsunagu_site::lesson::Lesson;
 use tsunagu_site::lessons::LESSONS;
+use tsunagu_site::paths;
 use tsunagu_ui::components::Command;
 use tsunagu_why::text as why;
 use yew::prelude::*;
@@ -44,7 +44,7 @@ pub(super) fn view(rule: &'static Rule, lang: Lang) -> Html {
                 <p>{ diagnosis_link(lang) }</p>
             </div>
             if let Some(lesson) = lesson(rule) {
-                <a class="next-lesson" href={site_url(&lessons_url(lesson.slug, lang))}>
+                <a class="next-lesson" href={site_url(&paths::lesson(lesson.slug, lang))}>
                     <small>{ Label::Lesson.text(lang) }</small>
                     <strong>{ lesson.title(lang) }{ " →" }</strong>
                     <span>{ lesson.question.text(lang) }</span>

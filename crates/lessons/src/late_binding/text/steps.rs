@@ -25,11 +25,11 @@ texts! {
         PodFinalizer: "Pod finalizer", "Pod finalizer";
         Mount: "マウント", "Mount";
         Ready: ".ready を書く", "Write .ready";
-        Drain: "事故: ノードの drain", "Disruption: node drain";
+        Drain: "中断: ノードの drain", "Disruption: node drain";
         Pause: "一時停止", "Pause";
         StopAgent: "エージェントを停止", "Stop the agent";
         Unmount: "アンマウント", "Unmount";
-        Release: "finalizer を外す", "Remove the finalizers";
+        Release: "ファイナライザーを外す", "Remove the finalizers";
         Resume: "再開", "Resume";
     }
 }
@@ -40,7 +40,7 @@ texts! {
         Skipped: "省略した。", "Skipped.";
         NotDrained: "手順ではない。オンにすると起きる。", "Switch this on to drain the node.";
         NoEffect: "もう何も変わらない。", "This no longer changes anything.";
-        Claimed: "{pod} を確保し、finalizer で保持する。", "The SandboxClaim adopts {pod}.";
+        Claimed: "{pod} を確保し、ファイナライザーで保持する。", "The SandboxClaim adopts {pod}.";
         PodProtected: "Pod オブジェクトの削除を待たせる。", "The finalizer delays deletion of the Pod.";
         Mounted: "デーモンが {volume} をマウントする。", "The daemon mounts {volume} in {pod}.";
         Wrote: "エージェントがファイルを 1 つ書く。", "The agent starts and writes a file.";
@@ -80,7 +80,7 @@ texts! {
             "SandboxClaim と一緒に Pod も削除され、アンマウントが間に合わなかった。",
             "Deleting the SandboxClaim deleted the pod immediately, before the unmount.";
         SkippedPodFinalizer:
-            "Pod の finalizer が残すのは Pod オブジェクトだけで、ファイルは守っていない。",
+            "Pod のファイナライザーが残すのは Pod オブジェクトだけで、ファイルは守っていない。",
             "The pod finalizer keeps only the Pod object. It was not protecting the files.";
         SkippedMount:
             "ボリュームがなく、Pod と一緒に消える emptyDir に書いていた。",
@@ -96,13 +96,13 @@ texts! {
             "{pod} はマウントしたまま、まだ動いている。",
             "{pod} is still running with the volume mounted.";
         SkippedRelease:
-            "finalizer がある限り SandboxClaim の削除は完了せず、Pod も残る。",
+            "ファイナライザーがある限り SandboxClaim の削除は完了せず、Pod も残る。",
             "The finalizer blocks deletion of the SandboxClaim, so its pod stays too.";
         Drain:
-            "drain は Pod を直接止める。どの finalizer も、kubelet の後片付けを止められない。",
+            "drain は Pod を直接止める。どのファイナライザーも、kubelet の後片付けを止められない。",
             "A drain evicts the pod directly, and no finalizer stops the kubelet's cleanup.";
         Takeaway:
-            "Pod が止まる前に、書き込みを止めてアンマウントする。finalizer だけでは守れない。",
+            "Pod が止まる前に、書き込みを止めてアンマウントする。ファイナライザーだけでは守れない。",
             "Stop the agent and unmount before the pod stops. Finalizers alone cannot ensure that.";
     }
 }
@@ -112,7 +112,7 @@ texts! {
     enum Hint {
         Unmount: "アンマウントを省いても、ファイルは残る？", "Would the files survive without the unmount?";
         StopAgent: "エージェントを止めずにアンマウントしたら？", "Can you unmount without stopping the agent?";
-        PodFinalizer: "Pod の finalizer は、ファイルを守っている？", "Does the pod finalizer protect the files?";
+        PodFinalizer: "Pod のファイナライザーは、ファイルを守っている？", "Does the pod finalizer protect the files?";
         Drain: "手順をすべて守れば、drain されても安全？", "With no step skipped, is a drain safe?";
         Restore: "「{stage}」を元に戻すと？", "What changes if you switch “{stage}” back?";
     }

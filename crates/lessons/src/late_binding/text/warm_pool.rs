@@ -17,13 +17,22 @@ texts! {
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
         Title: "実行中の Pod にマウントする", "Mounting into a running pod";
-        Orchestrator: "オーケストレーター（あなた）", "Orchestrator (you)";
+        ClaimTitle: "起動済みの Pod を受け取る", "Taking a pod from the pool";
+        ClaimTakeaway:
+            "セッションは起動済みの Pod を受け取る。使い終わった Pod は再利用しない。",
+            "A session gets a pod that is already running. A used pod is never handed out again.";
+        MountTitle: "ボリュームを後から足す", "Adding the volume afterward";
+        MountTakeaway:
+            "Pod の spec は変わらない。マウントはノード側で行われる。",
+            "The pod's spec never changes. The mount happens on the node.";
+        Orchestrator: "セッションの手順", "Steps of a session";
+        Pool: "ウォームプール", "Warm pool";
         Running: "起動済み", "running";
         Starting: "起動中…", "starting…";
         Daemon: "ノードデーモン", "node daemon";
         Node: "ノード", "Node";
         Host: "ノード上の emptyDir", "emptyDir on the node";
-        Sandbox: "gVisor の Pod", "gVisor pod";
+        Sandbox: "Pod", "Pod";
         NoClaim: "SandboxClaim なし", "no SandboxClaim";
         Empty: "空", "empty";
         Missing: "なし", "missing";
@@ -49,8 +58,8 @@ texts! {
     enum Text {
         Idle: "プールの Pod は、ボリュームなしで待っている。", "The pool's pods are running without a volume.";
         IdleReason:
-            "どれも SandboxTemplate から作られ、まだ誰のものでもない。",
-            "They were created from the SandboxTemplate, and are not claimed yet.";
+            "どれも同じ内容で、まだ誰のものでもない。",
+            "They are all alike, and belong to no session yet.";
         Claimed: "SandboxClaim に {pod} が割り当てられた。", "The SandboxClaim adopted {pod}.";
         ClaimedReason:
             "Pod はプールを離れ、プールは代わりの {newest} を起動する。",
@@ -82,9 +91,10 @@ texts! {
         PausedReason:
             "アンマウントしてから、SandboxClaim と Pod を手放した。",
             "The volume was unmounted before the SandboxClaim and its pod were released.";
+        Released: "Pod は SandboxClaim と一緒に削除された。", "The pod was deleted with its SandboxClaim.";
         NeverMountedReason:
-            "この Pod には、ボリュームをマウントしていなかった。",
-            "The volume was never mounted in that pod.";
+            "ボリュームはマウントされていなかった。Pod はプールには戻らない。",
+            "It had no volume mounted, and it does not return to the pool.";
         Replayed: "この設定で最初からやり直した。{reason}", "Replayed with this setting. {reason}";
         HasPod: "このセッションには、もう Pod がある。", "This session already has a pod.";
         ClaimFirst: "先に SandboxClaim で Pod を確保する。", "Create a SandboxClaim first, to get a pod.";
@@ -181,7 +191,7 @@ fn verdict(state: &WarmPool, lang: Lang) -> Verdict {
         Status::WorkingOutsideVolume => (Tone::Danger, Text::WorkingOutsideVolume, why_not_visible),
         Status::ReadyNotVisible => (Tone::Danger, Text::ReadyNotVisible, why_not_visible),
         Status::Paused if !state.pause_unmounted => {
-            (Tone::Plain, Text::Paused, Text::NeverMountedReason)
+            (Tone::Plain, Text::Released, Text::NeverMountedReason)
         }
         Status::Paused => (Tone::Plain, Text::Paused, Text::PausedReason),
     };

@@ -60,7 +60,7 @@ texts! {
         Name: "対象", "Name";
         Running: "稼働", "Running";
         Status: "状態", "Status";
-        Disruption: "影響時間", "Disruption";
+        Disruption: "影響の合計時間", "Total disruption";
         Failure: "障害箇所", "Failure";
         Impact: "影響", "Impact";
         Steps: "対処", "What to do";

@@ -101,6 +101,9 @@ texts! {
     /// placement.
     pub(crate) enum ComparisonText {
         Replayed: "{domains} の障害をこの配置で再現した。", "Replayed the failure of {domains}.";
+        Dropped:
+            "この配置に {domains} はないので、比較はできない。",
+            "This placement has no {domains}, so the two cannot be compared.";
         PreviouslyStopped:
             "{name}では止まっていた。",
             "With {name}, writes stopped.";

@@ -19,7 +19,6 @@ texts! {
             "VPN が足すのは遅延で、票ではない。切れたときに書き込めるのは、過半数のいる側だけ。",
             "A VPN adds latency, not votes. When it fails, only the side with the majority can write.";
         Write: "書き込む", "Write here";
-        Wait: "待つ", "Wait";
         MakeLeader: "リーダーにする", "Make it the leader";
         Steps: "経過", "Steps";
         Instructions:
@@ -101,10 +100,6 @@ texts! {
         CaughtUp:
             "{leader} のログに追いつくだけで、選挙は起きない。",
             "It catches up with the log of {leader}, without another election.";
-        Unchanged: "待っても何も変わらない。", "Waiting changes nothing.";
-        Heartbeats:
-            "{leader} のハートビートが届く限り、選挙は始まらない。",
-            "No election starts while the heartbeats of {leader} arrive.";
     }
 }
 
@@ -168,10 +163,6 @@ pub fn verdict(partition: &Partition, lang: Lang) -> Verdict {
             (Tone::Plain, Message::SteppedDown, Message::NoMajorityHeard)
         }
         Outcome::Repaired => (Tone::Success, Message::Rejoined, Message::CaughtUp),
-        Outcome::Unchanged if partition.is_cut() => {
-            (Tone::Plain, Message::Unchanged, Message::NoSecondCluster)
-        }
-        Outcome::Unchanged => (Tone::Plain, Message::Unchanged, Message::Heartbeats),
     };
     Verdict {
         tone,

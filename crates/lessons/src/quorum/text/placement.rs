@@ -41,7 +41,7 @@ texts! {
             "2 台を site-b の側に置いたら、どうだろうか。",
             "Does it help to put two members in site-b instead?";
         Learner:
-            "ラーナーを「証人」として足せば、1 票になるだろうか。",
+            "ラーナーを witness として足せば、1 票になるだろうか。",
             "Does a learner, added as a “witness”, provide a vote?";
         Voter: "m4 が投票メンバーなら、どうだろうか。", "What if m4 is a voting member?";
         RemoveFourth: "3 台のままでも解決できるだろうか。", "Can three members be enough?";

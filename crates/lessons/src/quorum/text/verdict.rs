@@ -7,7 +7,9 @@ use crate::quorum::Preset;
 use alloc::string::{String, ToString};
 use tsunagu_i18n::template::{Punctuation, fill};
 use tsunagu_i18n::{Lang, Tone};
-use tsunagu_model::quorum::{Domains, Members, Rejection, VoteCount, World, fault_tolerance};
+use tsunagu_model::quorum::{
+    DomainId, Domains, Members, Rejection, VoteCount, World, fault_tolerance,
+};
 
 /// Reports whether and where writes are accepted, and why.
 #[must_use]
@@ -88,7 +90,8 @@ fn failure_margin(votes: VoteCount) -> (StatusText, usize) {
 }
 
 /// Like [`verdict`], after the failures of `before` were replayed on another placement. The reason
-/// mentions the replay, and compares the two placements if their results differ.
+/// mentions the replay. It compares the two placements if their results differ, unless the new one
+/// lacks a domain that had failed.
 #[must_use]
 pub fn verdict_after_change(before: (Preset, &World), now: &World, lang: Lang) -> Verdict {
     let (preset, before) = before;
@@ -101,16 +104,29 @@ pub fn verdict_after_change(before: (Preset, &World), now: &World, lang: Lang) -
         ..TemplateArgs::default()
     };
     let render = |text: ComparisonText| args.fill(text.text(lang), now, lang);
+    let is_dropped = |&id: &DomainId| {
+        let domain = before.placement().domain(id);
+        domain.is_some_and(|domain| now.placement().domain_named(&domain.name).is_none())
+    };
+    let dropped = TemplateArgs {
+        domains: before.failed().iter().filter(is_dropped).collect(),
+        ..TemplateArgs::default()
+    };
     let comparison = match (before.leader(), now.leader()) {
+        _ if !dropped.domains.is_empty() => {
+            dropped.fill(ComparisonText::Dropped.text(lang), before, lang)
+        }
         (None, Some(_)) => render(ComparisonText::PreviouslyStopped),
         (Some(_), None) if args.needed > args.needed_before => render(ComparisonText::MoreNeeded),
         (Some(_), None) => render(ComparisonText::PreviouslyContinued),
         _ => verdict.reason,
     };
-    Verdict {
-        reason: [render(ComparisonText::Replayed), comparison].join(Punctuation::Space.text(lang)),
-        ..verdict
-    }
+    let reason = if now.failed().is_empty() {
+        comparison
+    } else {
+        [render(ComparisonText::Replayed), comparison].join(Punctuation::Space.text(lang))
+    };
+    Verdict { reason, ..verdict }
 }
 
 /// Reports a rejected command, with the rationale for its rule.

@@ -1,7 +1,4 @@
 //! The Japanese and English message tables for [`tsunagu_model::volume`].
-//!
-//! The Japanese texts keep the terms of the book chapter that the `volumes` lesson is based on
-//! (要求, 実体, 区画, 繋ぐ, 見せる).
 
 use tsunagu_i18n::texts;
 
@@ -9,24 +6,24 @@ texts! {
     /// The message for each event.
     pub(crate) enum EventText {
         ClaimCreated:
-            "要求 {claim} が {count} GiB、{mode} を求めた",
+            "PVC {claim} が {count} GiB、{mode} を要求した",
             "PVC {claim} requested {count} GiB, {mode}";
-        WaitForFirstConsumer: "要求 {claim} は最初の Pod を待つ", "PVC {claim} waits for its first pod";
+        WaitForFirstConsumer: "PVC {claim} は最初の Pod を待つ", "PVC {claim} waits for its first pod";
         ProvisionedInZone: "{volume} を {zone} に作った", "{volume} was provisioned in {zone}";
         Provisioned: "{volume} を作った", "{volume} was provisioned";
         Bound:
-            "空いていた {volume} を {claim} に渡した。中身は前のまま",
+            "既存の {volume} を {claim} にバインドした。中身は前のまま",
             "{volume} was bound to {claim} with its existing data";
-        Attached: "{volume} を {node} に繋いだ", "{volume} was attached to {node}";
+        Attached: "{volume} を {node} にアタッチした", "{volume} was attached to {node}";
         AlreadyAttached:
-            "{volume} はもう {node} に繋がっている",
+            "{volume} は {node} にアタッチ済み",
             "{volume} is already attached to {node}";
-        Mounted: "{volume} を {pod} に見せた", "{volume} was mounted in {pod}";
+        Mounted: "{volume} を {pod} にマウントした", "{volume} was mounted in {pod}";
         MountedShared:
-            "{volume} を {pod} にも見せた。{node} の Pod {count} 個で共有している",
+            "{volume} を {pod} にもマウントした。{node} の Pod {count} 個で共有している",
             "{volume} was also mounted in {pod}: {count} pods on {node} share it";
         AlreadyMounted:
-            "{volume} はもう {pod} から見えている",
+            "{volume} は {pod} にマウント済み",
             "{pod} already mounts {volume}";
         OneOtherWriter:
             "{volume} に書くのは {pod} だけとは限らない。止まったと確かめていない Pod が {count} 個ある",
@@ -36,34 +33,34 @@ texts! {
             "{pod} may not be the only writer to {volume}: {count} pods may still be running";
         PodConfirmed: "{node} が {pod} の状態を報告した", "{node} reported the status of {pod}";
         Unmounted:
-            "{volume} を {pod} から見えなくした",
+            "{volume} を {pod} からアンマウントした",
             "{volume} was unmounted from {pod}";
-        NothingMounted: "見えている Pod はない", "no pod has it mounted";
+        NothingMounted: "マウントしている Pod はない", "no pod has it mounted";
         Detached:
-            "{volume} を {node} から外した",
+            "{volume} を {node} からデタッチした",
             "{volume} was detached from {node}";
         ForceDetached:
-            "{volume} を、{node} の応答を待たずに外した",
+            "{volume} を {node} から強制デタッチした",
             "{volume} was force detached from {node}";
         PodUnconfirmed:
             "{node} の {pod} が止まったかは、確かめていない",
             "{pod} on {node} may still be running";
         NothingAttached:
-            "{volume} はどのノードにも繋がっていない",
+            "{volume} はどのノードにもアタッチされていない",
             "{volume} is not attached";
         TerminatingOnePod:
-            "要求 {claim} は削除中。{count} 個の Pod が使っているあいだは残る",
+            "PVC {claim} は削除中。{count} 個の Pod が使っているあいだは残る",
             "PVC {claim} stays Terminating while one pod uses it";
         TerminatingManyPods:
-            "要求 {claim} は削除中。{count} 個の Pod が使っているあいだは残る",
+            "PVC {claim} は削除中。{count} 個の Pod が使っているあいだは残る",
             "PVC {claim} stays Terminating while {count} pods use it";
-        ClaimDeleted: "要求 {claim} が消えた", "PVC {claim} was deleted";
+        ClaimDeleted: "PVC {claim} が消えた", "PVC {claim} was deleted";
         Released: "{volume} は Released になった", "{volume} is now Released";
         VolumeDeleted:
             "{volume} を中身ごと消した",
             "{volume} and its data were deleted";
         MadeAvailable:
-            "{volume} を次の要求のために空けた。中身は残っている",
+            "{volume} は Available になった。中身は残っている",
             "{volume} is Available for the next PVC, with its data";
         More: "ほかに {count} 件", "and {count} more";
     }
@@ -73,49 +70,52 @@ texts! {
     /// The message for each rejection.
     pub(crate) enum RejectionText {
         UnknownStorageClass:
-            "class {other} は存在しない。",
+            "StorageClass {other} は存在しない。",
             "StorageClass {other} does not exist.";
         InvalidSize:
             "{other} が 0 GiB を要求している。",
             "PVC {other} requests 0 GiB.";
-        ClaimExists: "要求 {claim} はすでにある。", "PVC {claim} already exists.";
+        ClaimExists: "PVC {claim} はすでにある。", "PVC {claim} already exists.";
         ClaimDeleted:
-            "要求 {other} はもうない。",
+            "PVC {other} はもうない。",
             "PVC {other} no longer exists.";
-        ClaimNotFound: "そのような要求はない。", "The PVC does not exist.";
+        ClaimNotFound: "PVC がない。", "The PVC does not exist.";
         UnknownNodeName: "ノード {other} はない。", "Node {other} does not exist.";
         UnknownNodeId: "そのようなノードはない。", "The node does not exist.";
         VolumeDeleted: "{other} はもうない。", "{other} no longer exists.";
-        VolumeNotFound: "空けられる実体はない。", "There is no PV to make Available.";
+        VolumeNotFound: "Available にできる PV がない。", "There is no PV to make Available.";
         ClaimTerminating:
-            "要求 {claim} は削除中なので、新しくは使えない。",
+            "PVC {claim} は削除中なので、新しくは使えない。",
             "PVC {claim} is being deleted, so new pods cannot use it.";
         NotProvisioned:
-            "要求 {claim} の実体はまだない。「繋ぐ」でノードが決まり、そこで作る。",
+            "PVC {claim} の PV はまだない。アタッチ先のノードが決まってから作る。",
             "PVC {claim} has no PV yet: attaching selects a node, and the PV is provisioned there.";
         ZoneMismatch:
-            "{node} には繋がらない。{volume} は {zone} にあり、{node} は {other} にある。",
+            "{node} にはアタッチできない。{volume} は {zone} にあり、{node} は {other} にある。",
             "{volume} cannot be attached to {node}: {volume} is in {zone}, and {node} is in {other}.";
         AttachedElsewhere:
-            "{node} には繋がらない。{volume} は {holder} に繋がっていて、{mode} はノード 1 台まで。",
+            "{node} にはアタッチできない。{volume} は {holder} にあり、{mode} はノード 1 台まで。",
             "{volume} cannot be attached to {node}: it is attached to {holder}, and {mode} allows only one node.";
+        UsedByOnlyPod:
+            "{node} では使えない。{volume} は {other} が使っていて、ReadWriteOncePod は Pod 1 個まで。",
+            "No pod on {node} can use {volume}: {other} uses it, and ReadWriteOncePod allows one pod.";
         AttachedToOtherNode:
-            "{node} の Pod には見せられない。{volume} が繋がっているのは {holder}。",
+            "{node} ではマウントできない。{volume} のアタッチ先は {holder}。",
             "No pod on {node} can mount {volume}: it is attached to {holder}.";
         NotAttached:
-            "{node} の Pod には見せられない。{volume} はどのノードにも繋がっていない。",
+            "{node} ではマウントできない。{volume} のアタッチがまだだ。",
             "No pod on {node} can mount {volume}: it is not attached yet.";
         ReadWriteOncePodConflict:
-            "{pod} には見せられない。{volume} は {other} が使っていて、ReadWriteOncePod は Pod 1 個まで。",
+            "{pod} にはマウントできない。{volume} は {other} が使っていて、ReadWriteOncePod は Pod 1 個まで。",
             "{pod} cannot mount {volume}: {other} uses it, and ReadWriteOncePod allows one pod.";
         MountedByOne:
-            "{volume} は外せない。まだ {count} 個の Pod から見えている。",
+            "{volume} はデタッチできない。{count} 個の Pod が使用中。",
             "{volume} cannot be detached: one pod still uses it.";
         MountedByMany:
-            "{volume} は外せない。まだ {count} 個の Pod から見えている。",
+            "{volume} はデタッチできない。{count} 個の Pod が使用中。",
             "{volume} cannot be detached: {count} pods still use it.";
         NotReleased:
-            "{volume} は空けられない。空けられるのは、要求が消えて残った実体だけ。",
+            "{volume} は Released ではないので、Available にできない。",
             "{volume} cannot be made Available: it is not Released.";
     }
 }
@@ -124,44 +124,44 @@ texts! {
     /// The rationale for each rule.
     pub(crate) enum Reason {
         UnknownStorageClass:
-            "作り方を決める class（StorageClass）が必要。実際のクラスターは要求を受け付け、Pending のままにする。",
+            "PV の作り方を決める StorageClass が必要。実際のクラスターは PVC を受け付け、Pending のままにする。",
             "The StorageClass defines how PVs are provisioned, so it must exist. A real cluster accepts the PVC and leaves it Pending.";
-        InvalidSize: "要求の大きさは 0 より大きい。", "A PVC must request more than 0 GiB.";
+        InvalidSize: "PVC は 0 GiB より大きい容量を要求する必要がある。", "A PVC must request more than 0 GiB.";
         ClaimExists:
-            "同じ名前の要求は一つ。もう一度求めても実体は増えない。",
+            "同じ名前の PVC は 1 つだけ。もう一度作成しても PV は増えない。",
             "PVC names are unique: creating one twice does not add a second PV.";
         UnknownClaim:
-            "消えた要求は戻らない。同じ名前でも、次は別の要求。",
+            "削除した PVC は戻らない。同じ名前で作成しても、別の PVC になる。",
             "A deleted PVC cannot be restored. Reusing its name creates a different PVC.";
         UnknownNode:
-            "繋ぐ先のノードが存在する必要がある。",
+            "対象のノードが存在する必要がある。",
             "The target node must exist.";
         UnknownVolume:
-            "存在しない実体は扱えない。",
+            "PV が存在する必要がある。",
             "The PV must exist.";
         ClaimTerminating:
-            "削除中の要求を、新しい Pod は使えない。使っている Pod はそのまま動く。",
+            "削除中の PVC を、新しい Pod は使えない。使っている Pod はそのまま動く。",
             "New pods cannot use a PVC that is being deleted. Existing pods keep running.";
         NotProvisioned:
-            "作る（プロビジョニング）、繋ぐ（アタッチ）、見せる（マウント）の順。",
+            "プロビジョニング、アタッチ、マウントの順に進む。",
             "A volume is provisioned, then attached, then mounted.";
         ZoneMismatch:
-            "実体は作った区画（ゾーン）から動かせない。",
-            "A volume stays in the zone where it was provisioned.";
+            "PV はゾーンから動かせないので、スケジューラーが Pod を拒否する（FailedScheduling）。",
+            "A volume cannot leave its zone, so the scheduler rejects the pod (FailedScheduling).";
         AttachedElsewhere:
-            "二つのノードが書くと中身が壊れる。これが Multi-Attach error。",
+            "2 台のノードが書くとデータが壊れる。これが Multi-Attach error。",
             "Two nodes writing would corrupt the data. This is the Multi-Attach error.";
         NotAttachedToNode:
-            "見せるのはノードの kubelet。ノードにないものは見せられない。",
+            "kubelet がマウントできるのは、自分のノードにアタッチされたボリュームだけ。",
             "The kubelet mounts only volumes attached to its node.";
         ReadWriteOncePodConflict:
-            "Pod 数の制限は ReadWriteOncePod だけ。ほかのモードはノード単位。",
-            "Only ReadWriteOncePod restricts a volume to a single pod.";
+            "Pod を 1 つに限る唯一のモード。2 つ目はスケジューラーが拒否する（FailedScheduling）。",
+            "Only this mode counts pods. The scheduler rejects a second one (FailedScheduling).";
         StillMounted:
-            "使用中の実体は外さない。見えなくする（アンマウント）のが先。",
+            "デタッチの前に、すべての Pod からアンマウントする必要がある。",
             "A volume must be unmounted from all pods before it is detached.";
         NotReleased:
-            "実体は結びついた要求のもの。要求が消えても残るのは Retain の実体だけで、手動で空ける。",
+            "PV はバインドされた PVC のもの。PVC が消えても残るのは Retain の PV だけで、手動で回収する。",
             "A bound PV belongs to its PVC. With the Retain policy, the PV outlives the PVC and must be reclaimed manually.";
     }
 }
@@ -169,12 +169,12 @@ texts! {
 texts! {
     /// Status messages for a PVC: full sentences, badges, and pod lists or counts.
     pub(crate) enum StatusText {
-        NoClaim: "要求がない。", "There is no PVC.";
+        NoClaim: "PVC はまだない。", "There is no PVC yet.";
         Waiting:
-            "要求 {claim} は、使う Pod を待っている。",
+            "PVC {claim} は、使う Pod を待っている。",
             "PVC {claim} is waiting for its first pod.";
         Terminating:
-            "要求 {claim} は削除中。",
+            "PVC {claim} は削除中。",
             "PVC {claim} is being deleted.";
         ConcurrentWriters:
             "{volume} に二重に書き込んでいるかもしれない。",
@@ -185,17 +185,18 @@ texts! {
         UnconfirmedReaders:
             "{unreachable} の {unconfirmed}は、まだ {volume} を読んでいるかもしれない。",
             "{unconfirmed} on {unreachable} may still be reading {volume}.";
+        Provisioned: "PVC {claim} に {volume} ができた。", "{volume} was provisioned for PVC {claim}.";
         Zoned:
             "{volume} は {zone} にある。",
             "{volume} is in {zone}.";
         Unattached:
-            "{volume} は、どのノードにも繋がっていない。",
+            "{volume} は、どのノードにもアタッチされていない。",
             "{volume} is not attached.";
         Attached:
-            "{volume} は {nodes} に繋がっている。",
+            "{volume} は {nodes} にアタッチされている。",
             "{volume} is attached to {nodes}.";
         AttachedInZone:
-            "{volume} は {zone} に作られ、{nodes} に繋がっている。",
+            "{volume} は {zone} に作られ、{nodes} にアタッチされている。",
             "{volume} was provisioned in {zone} and is attached to {nodes}.";
         Used:
             "{nodes} の {pods}が {volume} を使っている。",
@@ -204,35 +205,35 @@ texts! {
             "{nodes} の {count} 個の Pod が {volume} を共有している。",
             "{count} pods on {nodes} share {volume}.";
         UsedMultiNode:
-            "{volume} は {nodes} に繋がり、{pods}から見えている。",
+            "{volume} は {nodes} にアタッチされ、{pods}が使っている。",
             "{volume} is attached to {nodes} and used by {pods}.";
         SharedMultiNode:
             "{nodes_with_pods} の {count} 個の Pod が {volume} を共有している。",
             "{count} pods on {nodes_with_pods} share {volume}.";
         Deleted:
-            "要求 {claim} は消え、{volume} も中身ごと消えた。",
+            "PVC {claim} は消え、{volume} も中身ごと消えた。",
             "PVC {claim} was deleted, along with {volume} and its data.";
         DeletedUnprovisioned:
-            "要求 {claim} は消えた。実体は作られていなかった。",
+            "PVC {claim} は消えた。PV は作られていなかった。",
             "PVC {claim} was deleted. No PV was provisioned.";
         Retained:
-            "要求 {claim} は消えたが、{volume} は中身ごと残っている。Retain だから。",
+            "PVC {claim} は消えたが、{volume} は中身ごと残っている。Retain だから。",
             "PVC {claim} was deleted, but the Retain policy keeps {volume} and its data.";
         Available:
-            "要求 {claim} は消え、{volume} は次の要求を待っている。中身は残っている。",
+            "PVC {claim} は消え、{volume} は次の PVC を待っている。中身は残っている。",
             "PVC {claim} was deleted, and {volume} is Available for the next PVC, with its data.";
         RetainedAttached:
-            "要求 {claim} は消えた。{volume} は {nodes} に繋がったまま残る。",
+            "PVC {claim} は消えた。{volume} は {nodes} にアタッチされたまま残る。",
             "PVC {claim} was deleted. {volume} stays attached to {nodes}.";
         DeletedAfterDetach:
-            "要求 {claim} は消えた。{volume} は {nodes} が手放すまで消えない。",
+            "PVC {claim} は消えた。{volume} は {nodes} からデタッチされるまで消えない。",
             "PVC {claim} was deleted. {volume} stays until it is detached from {nodes}.";
 
-        NoVolume: "実体なし", "no PV";
-        NoVolumeYet: "実体なし ・ 待機中", "no PV · waiting";
+        NoVolume: "PV なし", "no PV";
+        NoVolumeYet: "PV なし ・ 待機中", "no PV · waiting";
         VolumeDeleted: "{volume} ・ 消えた", "{volume} · deleted";
         VolumeDetached:
-            "{volume} ・ 未接続",
+            "{volume} ・ 未アタッチ",
             "{volume} · not attached";
         VolumeOnNodes:
             "{volume} ・ {nodes}",
@@ -249,26 +250,36 @@ texts! {
 texts! {
     /// The reason that follows a [`StatusText`] sentence.
     pub(crate) enum StatusReason {
+        NoClaim: "PVC で要求されるまで、ディスクは作られない。", "No disk is created until a PVC requests one.";
+        Provisioned:
+            "CSI ドライバーがディスクを作り、Kubernetes がそれを PVC にバインドした。",
+            "The CSI driver created the disk, and Kubernetes bound it to the PVC.";
         Waiting:
-            "ノードが決まってから、そこで実体を作る。",
+            "ノードが決まってから、そこに PV を作る。",
             "The PV will be provisioned where that pod is scheduled.";
         Terminating:
             "{pods}が使っているあいだ、pvc-protection が削除を止める。",
             "The pvc-protection finalizer blocks deletion while the PVC is used by {pods}.";
         ConcurrentWriters:
+            "{unreachable} の {unconfirmed}が動いていれば、両方が書き込んでデータが壊れる。",
+            "If {unconfirmed} on {unreachable} did not stop, both sides write and corrupt the data.";
+        MayBeRunning:
             "{unreachable} の {unconfirmed}の停止を確認できていない。",
             "{unconfirmed} on {unreachable} may still be running.";
+        Deleted:
+            "デフォルトでは、PV は PVC と一緒に削除される。",
+            "By default, a PV is deleted with its PVC.";
         Unconfirmed:
-            "応答を待たずに外したので、止まったかどうか分からない。",
+            "強制デタッチしたので、止まったかどうか分からない。",
             "After a force detach, pod termination is unconfirmed.";
         Zoned:
-            "どのノードにも繋がっていない。ほかの区画へは移せない。",
+            "どのノードにもアタッチされていない。ほかのゾーンへは移せない。",
             "It is not attached, and it cannot leave its zone.";
         Unattached:
-            "Pod から見えるのは、繋いだノードの上だけ。",
+            "Pod がマウントできるのは、アタッチしたノードの上だけ。",
             "Pods can mount it only where it is attached.";
         Attached:
-            "まだ、どの Pod からも見えていない。",
+            "マウントしている Pod はまだない。",
             "No pod mounts it yet.";
         OneNode: "{mode} はノード 1 台まで。", "{mode} allows one node.";
         OnePod:
@@ -285,9 +296,6 @@ texts! {
     /// Messages that report whether the result differs after the reader changes a setting and the
     /// previous commands are replayed.
     pub(crate) enum ComparisonText {
-        Restarted:
-            "「{setting}」で、要求を出すところからやり直した。",
-            "Restarted from PVC creation with {setting}.";
         Allowed:
             "「{setting}」で操作をやり直すと、{command}が通る。",
             "Replayed with {setting}: the {command} succeeds.";
@@ -298,7 +306,7 @@ texts! {
             "「{setting}」で操作をやり直しても、結果は同じ。",
             "Replayed with {setting}: same result.";
         SameZone:
-            "「{setting}」でやり直しても同じ。最初に繋ぐ先が node-b なら変わる。",
+            "「{setting}」でやり直しても同じ。最初のアタッチ先が node-b なら変わる。",
             "Replayed with {setting}: same result, unless you start with node-b.";
     }
 }
@@ -306,14 +314,14 @@ texts! {
 texts! {
     /// The name of each command, as a noun phrase.
     pub(crate) enum CommandText {
-        Attach: "{node} に繋ぐ操作", "attach to {node}";
-        Mount: "{node} の Pod に見せる操作", "mount on {node}";
-        Unmount: "見えなくする操作", "unmount";
-        Detach: "外す操作", "detach";
-        ForceDetach: "応答を待たずに外す操作", "force detach";
-        CreateClaim: "要求の作成", "PVC creation";
-        DeleteClaim: "要求の削除", "PVC deletion";
-        ClearClaimRef: "実体を空ける操作", "claimRef removal";
+        Attach: "{node} へのアタッチ", "attach to {node}";
+        Mount: "{node} でのマウント", "mount on {node}";
+        Unmount: "アンマウント", "unmount";
+        Detach: "デタッチ", "detach";
+        ForceDetach: "強制デタッチ", "force detach";
+        CreateClaim: "PVC の作成", "PVC creation";
+        DeleteClaim: "PVC の削除", "PVC deletion";
+        ClearClaimRef: "claimRef の削除", "claimRef removal";
     }
 }
 
@@ -323,5 +331,16 @@ texts! {
         NothingToDo: "すでにその状態なので、何も変わらない。", "Nothing to do.";
         Unchanged: "{command}：変化なし", "{command}: no change";
         Rejected: "{command}：拒否（{rule}）", "{command}: rejected ({rule})";
+    }
+}
+
+texts! {
+    /// The reason for a rejection in a few words, for the place in the diagram where it happened.
+    pub(crate) enum RefusalText {
+        AttachedElsewhere: "{holder} が使用中", "held by {holder}";
+        ZoneMismatch: "ゾーンが違う", "wrong zone";
+        NotAttached: "未アタッチ", "not attached";
+        OnePod: "Pod は 1 つまで", "one pod only";
+        StillMounted: "マウント中", "still mounted";
     }
 }

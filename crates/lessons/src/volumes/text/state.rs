@@ -1,6 +1,7 @@
 //! Selects the status message for a PVC and collects the values that fill it.
 
 use super::messages::{StatusReason, StatusText};
+use crate::Verdict;
 use alloc::borrow::ToOwned;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -83,22 +84,31 @@ impl<'w> State<'w> {
         }
     }
 
+    pub(super) fn verdict(&self, lang: Lang) -> Verdict {
+        Verdict {
+            tone: self.tone,
+            summary: self.render(self.status, lang),
+            reason: self.reason(lang),
+        }
+    }
+
     /// Returns the reason for the status, or an empty string if the status needs none.
-    pub(super) fn reason(&self, lang: Lang) -> String {
+    fn reason(&self, lang: Lang) -> String {
         let Some(usage) = &self.usage else {
-            return if self.status == StatusText::Waiting {
-                StatusReason::Waiting.text(lang).to_owned()
-            } else {
-                String::new()
+            return match self.status {
+                StatusText::NoClaim => StatusReason::NoClaim.text(lang).to_owned(),
+                StatusText::Waiting => StatusReason::Waiting.text(lang).to_owned(),
+                _ => String::new(),
             };
         };
         let reason = match self.status {
             StatusText::Terminating => StatusReason::Terminating,
             StatusText::ConcurrentWriters => StatusReason::ConcurrentWriters,
             StatusText::Unconfirmed | StatusText::UnconfirmedReaders => StatusReason::Unconfirmed,
-            StatusText::Deleted => return String::new(),
+            StatusText::Deleted => StatusReason::Deleted,
+            StatusText::Provisioned => StatusReason::Provisioned,
             // A pod that may still be running takes precedence over the reasons below.
-            _ if !usage.unconfirmed.is_empty() => StatusReason::ConcurrentWriters,
+            _ if !usage.unconfirmed.is_empty() => StatusReason::MayBeRunning,
             StatusText::Zoned => StatusReason::Zoned,
             StatusText::Unattached => StatusReason::Unattached,
             StatusText::Attached | StatusText::AttachedInZone => StatusReason::Attached,
@@ -122,8 +132,7 @@ impl<'w> State<'w> {
             return fill(template, &[("claim", self.claim)]);
         };
         let join = |names: &[&str]| list(names, lang);
-        // Lists up to three pods by name if at most one node is involved. Otherwise, gives only the
-        // number of pods, because pods on different nodes may have the same name in this model.
+        // Lists up to three pods by name if at most one node is involved, and otherwise counts them.
         let pods = |names: &[&str], nodes: &[&str]| {
             let template = match names.len() {
                 0..=3 if nodes.len() <= 1 => StatusText::FewPods,

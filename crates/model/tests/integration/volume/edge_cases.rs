@@ -318,7 +318,7 @@ fn available_volume_that_is_still_attached_cannot_attach_elsewhere() {
 }
 
 #[test]
-fn next_pod_name_counts_mounted_and_unconfirmed_pods_on_the_node() {
+fn next_pod_name_is_unused_on_every_node() {
     let mut world = world();
     let [a, b, _] = nodes(&world);
     let (claim, _) = create_claim(&mut world, spec("data", "retain", 20, None));
@@ -332,14 +332,14 @@ fn next_pod_name_counts_mounted_and_unconfirmed_pods_on_the_node() {
     world.apply(&world.next_mount(claim, a)).unwrap();
     assert_eq!(
         (pod(&world, a), pod(&world, b)),
-        ("web-3".into(), "web-1".into())
+        ("web-3".into(), "web-3".into())
     );
     world
         .apply(&Command::ForceDetach { claim, node: None })
         .unwrap();
     assert_eq!(
         (pod(&world, a), pod(&world, b)),
-        ("web-3".into(), "web-1".into()),
+        ("web-3".into(), "web-3".into()),
         "unconfirmed pods may still be running"
     );
     world.apply(&Command::Attach { claim, node: a }).unwrap();
@@ -352,7 +352,7 @@ fn next_pod_name_counts_mounted_and_unconfirmed_pods_on_the_node() {
             pod: name("web-1"),
         })
         .unwrap();
-    assert_eq!(pod(&world, a), "web-3");
+    assert_eq!(pod(&world, a), "web-1");
 }
 
 #[test]

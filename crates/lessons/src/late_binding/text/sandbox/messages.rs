@@ -20,7 +20,7 @@ texts! {
         VolumeExists: "{volume} はすでに存在する。", "{volume} already exists.";
         NotDue: "現時点では実行する必要がない。", "There is nothing to reconcile yet.";
         PodTerminating:
-            "{pod} は削除中のため、finalizer を追加できない。",
+            "{pod} は削除中のため、ファイナライザーを追加できない。",
             "{pod} is being deleted, so no finalizer can be added.";
         PvcNotBound:
             "{volume} は未バインドで、マウント元のアドレスが分からない。",
@@ -51,16 +51,16 @@ texts! {
             "{pod} の中からボリュームは見えない。",
             "No volume is visible inside {pod}.";
         CreateWithoutFinalizer:
-            "{name} に finalizer が指定されていない。",
+            "{name} にファイナライザーが指定されていない。",
             "{name} does not specify the finalizer.";
         MountWithoutFinalizer:
-            "{claim} に finalizer がないため、{volume} をマウントできない。",
+            "{claim} にファイナライザーがないため、{volume} をマウントできない。",
             "{claim} has no finalizer, so {volume} cannot be mounted.";
         MountBeforeOwnership:
             "{pod} は、{volume} を使う SandboxClaim に属していない。",
             "{pod} does not belong to a SandboxClaim that uses {volume}.";
         PodUnprotected:
-            "{pod} に finalizer がないか、すでに削除中。",
+            "{pod} にファイナライザーがないか、すでに削除中。",
             "{pod} has no finalizer, or is being deleted.";
         MountOnRoot:
             "{volume} を {pod} の emptyDir 自体に重ねてマウントしようとしている。",
@@ -119,7 +119,7 @@ texts! {
             "コントローラーは観測した状態に応じて動く。差分がなければ何もしない。",
             "A controller acts on observed state, and here there is nothing to reconcile.";
         PodTerminating:
-            "削除が始まったオブジェクトには、finalizer を追加できない。",
+            "削除が始まったオブジェクトには、ファイナライザーを追加できない。",
             "Finalizers cannot be added to an object that is being deleted.";
         PvcNotBound:
             "WaitForFirstConsumer は、PVC を参照する Pod がスケジュールされるまでプロビジョニングしない。遅延バインディングにはその Pod がないため、Immediate にする。",
@@ -155,13 +155,13 @@ texts! {
             ".ready が見えても、ボリュームが見えるとは限らない。中身で確認する。",
             ".ready can be visible when the volume is not, so check for the volume's contents.";
         ClaimFinalizer:
-            "SandboxClaim が残っている限り、サンドボックスも Pod も GC されない。finalizer がないと、削除と同時にクリーンアップが始まり、kubelet がファイルを削除する。",
+            "SandboxClaim が残っている限り、サンドボックスも Pod も GC されない。ファイナライザーがないと、削除と同時にクリーンアップが始まり、kubelet がファイルを削除する。",
             "While the SandboxClaim exists, its sandbox and pod are not garbage collected. Without the finalizer, deletion starts the cleanup, and the kubelet deletes the files.";
         MountBeforeOwnership:
             "所有者が決まる前にマウントすると、別のテナントのサンドボックスにファイルが見えてしまう。",
             "Mounting before the sandbox has an owner exposes one tenant's files to another.";
         PodUnprotected:
-            "削除中の Pod の emptyDir にマウントすると、kubelet のクリーンアップに巻き込まれる。finalizer が守るのはオブジェクトだけで、ファイルではない。",
+            "削除中の Pod の emptyDir にマウントすると、kubelet のクリーンアップに巻き込まれる。ファイナライザーが守るのはオブジェクトだけで、ファイルではない。",
             "A volume mounted inside the emptyDir of a terminating pod is wiped by the kubelet's cleanup. The finalizer keeps the object so that the mount can be found; it does not protect the files.";
         MountOnRoot:
             "gVisor は起動時のディレクトリを保持し続けるため、上に重ねたマウントは見えない。.ready もボリューム側に書き込まれる。",
@@ -188,10 +188,10 @@ texts! {
             "umount -l を使った場合や、コンテナがマウントのコピーを持つ場合、書き込みは止まらない。アンマウント済みに見えたまま、2 つの Pod が書き込む。",
             "A process keeps writing after umount -l, or through a container's own copy of the mount. The volume looks unmounted while two pods write to it.";
         FinalizerBeforeUnmount:
-            "アンマウント前に finalizer を外すと、Pod がクリーンアップされ、kubelet がマウントの中身まで削除する。",
+            "アンマウント前にファイナライザーを外すと、Pod がクリーンアップされ、kubelet がマウントの中身まで削除する。",
             "If the finalizer is removed before the unmount, the pod is cleaned up, and the kubelet deletes the contents of the mount.";
         UnmountFirst:
-            "Pod が終了すると、kubelet は emptyDir をマウントの中身ごと削除する。Pod の finalizer では防げない。",
+            "Pod が終了すると、kubelet は emptyDir をマウントの中身ごと削除する。Pod のファイナライザーでは防げない。",
             "When a pod terminates, the kubelet deletes its emptyDir recursively, including mounts. The pod finalizer does not prevent this.";
         NodeNotFenced:
             "到達できないだけのノードでは、エージェントもマウントも残っている。復帰すると kubelet がクリーンアップする。",
@@ -245,7 +245,7 @@ texts! {
         Pull: "イメージの取得", "pulling the image";
         Start: "Pod の起動", "starting the pod";
         Adopt: "プールの Pod の割り当て", "adopting a warm pod";
-        AddFinalizer: "finalizer の追加", "adding the finalizer";
+        AddFinalizer: "ファイナライザーの追加", "adding the finalizer";
         CallDaemon: "デーモンの呼び出し", "calling the daemon";
         Mount: "マウント", "mounting";
         Chown: "ファイルの所有者の変更", "changing file ownership";

@@ -1,0 +1,128 @@
+//! Abridged YAML manifests, short enough to read next to a figure. They have the fields that the
+//! lessons explain, in the order in which people write them.
+
+use crate::fields::{self, CLAIM_KIND, CLAIM_UID, POD_KIND, VOLUME_KIND};
+use tsunagu_model::cluster::observed::{Claim, Node, Pod, Volume};
+use tsunagu_model::cluster::{
+    AccessModes, PodSpec, StorageClass, VolumePhase, WorkloadKind, WorkloadSpec,
+};
+use tsunagu_model::names::Name;
+
+/// Returns the manifest of a PVC.
+#[must_use]
+pub fn claim(claim: &Claim) -> String {
+    let spec = &claim.spec;
+    let mut yaml = header("v1", CLAIM_KIND, &spec.name);
+    yaml += &format!("spec:\n  accessModes: {}\n", modes(spec.access_modes));
+    match &spec.class {
+        Some(class) => yaml += &format!("  storageClassName: {class}\n"),
+        None if spec.explicitly_no_class => yaml += "  storageClassName: \"\"\n",
+        None => {}
+    }
+    yaml += &format!(
+        "  resources:\n    requests:\n      storage: {}\n",
+        spec.size
+    );
+    if let Some(volume) = &spec.volume_name {
+        yaml += &format!("  volumeName: {volume}\n");
+    }
+    yaml + &format!("status:\n  phase: {}\n", fields::claim_phase(claim))
+}
+
+/// Returns the manifest of a PV, with its reclaim policy and its PVC.
+#[must_use]
+pub fn volume(volume: &Volume) -> String {
+    let spec = &volume.spec;
+    let mut yaml = header("v1", VOLUME_KIND, &spec.name);
+    yaml += &format!(
+        "spec:\n  capacity:\n    storage: {}\n  persistentVolumeReclaimPolicy: {}\n",
+        spec.size, spec.reclaim_policy
+    );
+    if let Some(claim) = &spec.claim_ref {
+        let (namespace, name) = (&claim.namespace, &claim.name);
+        yaml += &format!("  claimRef:\n    namespace: {namespace}\n    name: {name}\n");
+        if volume.phase != VolumePhase::Available {
+            yaml += &format!("    uid: {CLAIM_UID}\n");
+        }
+    }
+    yaml + &format!("status:\n  phase: {}\n", fields::volume_phase(volume))
+}
+
+/// Returns the manifest of a StorageClass.
+#[must_use]
+pub fn class(class: &StorageClass) -> String {
+    let (driver, binding) = (&class.driver, class.binding_mode.as_str());
+    header("storage.k8s.io/v1", "StorageClass", &class.name)
+        + &format!("provisioner: {driver}\nvolumeBindingMode: {binding}\n")
+}
+
+/// Returns the manifest of a pod.
+#[must_use]
+pub fn pod(pod: &Pod) -> String {
+    let spec = &pod.spec;
+    let mut yaml = header("v1", POD_KIND, &spec.name) + "spec:\n";
+    if !spec.node_selector.is_empty() {
+        yaml += "  nodeSelector:\n";
+    }
+    for label in &spec.node_selector {
+        yaml += &format!("    {}: {}\n", label.key, label.value);
+    }
+    yaml += "  containers:\n  - name: main\n    volumeMounts:\n";
+    for claim in &spec.claims {
+        yaml += &format!("    - name: {claim}\n      mountPath: /{claim}\n");
+    }
+    yaml + &volumes(spec, "  ")
+}
+
+/// Returns the manifest of a Deployment, or `None` for a StatefulSet.
+#[must_use]
+pub fn deployment(spec: &WorkloadSpec) -> Option<String> {
+    let strategy = match spec.kind {
+        WorkloadKind::RollingUpdate {
+            max_surge,
+            max_unavailable,
+        } => format!(
+            "RollingUpdate\n    rollingUpdate:\n      maxSurge: {max_surge}\n      \
+             maxUnavailable: {max_unavailable}"
+        ),
+        WorkloadKind::Recreate => "Recreate".to_owned(),
+        WorkloadKind::StatefulSet => return None,
+    };
+    let mut yaml = header("apps/v1", "Deployment", &spec.template.name);
+    yaml += &format!("spec:\n  replicas: {}\n", spec.replicas);
+    yaml += &format!("  strategy:\n    type: {strategy}\n  template:\n    spec:\n");
+    Some(yaml + &volumes(&spec.template, "      "))
+}
+
+/// Returns the manifest of a node, with its taints.
+#[must_use]
+pub fn node(node: &Node) -> String {
+    let mut yaml = header("v1", "Node", &node.spec.name);
+    let taints = fields::taints(node);
+    if !taints.is_empty() {
+        yaml += "spec:\n  taints:\n";
+    }
+    for (key, effect, _) in taints {
+        yaml += &format!("  - key: {key}\n    effect: {effect:?}\n");
+    }
+    yaml
+}
+
+fn header(api_version: &str, kind: &str, name: &Name) -> String {
+    format!("apiVersion: {api_version}\nkind: {kind}\nmetadata:\n  name: {name}\n")
+}
+
+fn modes(modes: AccessModes) -> String {
+    let names: Vec<&str> = modes.iter().map(|mode| mode.as_str()).collect();
+    format!("[{}]", names.join(", "))
+}
+
+fn volumes(pod: &PodSpec, indent: &str) -> String {
+    let mut yaml = format!("{indent}volumes:\n");
+    for claim in &pod.claims {
+        yaml += &format!(
+            "{indent}- name: {claim}\n{indent}  persistentVolumeClaim:\n{indent}    claimName: {claim}\n"
+        );
+    }
+    yaml
+}

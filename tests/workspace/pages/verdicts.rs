@@ -1,0 +1,256 @@
+//! Tests that what a figure says is what its own YAML and kubectl panel shows.
+
+use super::html::{between, figure_html};
+use std::collections::BTreeSet;
+use tsunagu_figures::terminal::{self, Terminal};
+use tsunagu_i18n::Lang;
+use tsunagu_lessons::late_binding::Scenario as _;
+use tsunagu_lessons::late_binding::steps::{Deviation, GuideRun};
+use tsunagu_lessons::volumes::{Scene, Session, Settings};
+use tsunagu_lessons::{node_failure, reclaim};
+use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
+use tsunagu_site::lessons::figures;
+
+/// What a verdict that contains a phrase requires of the panel. Each requirement is a list of words
+/// that one line must contain or, after a `!`, that no line may contain.
+const CLAIMS: &[(&str, &[&str])] = &[
+    // volumes
+    (
+        "Multi-Attach",
+        &["FailedAttachVolume Multi-Attach", "! FailedScheduling"],
+    ),
+    (
+        "(FailedScheduling)",
+        &["Warning FailedScheduling", "0/1 Pending", "! Multi-Attach"],
+    ),
+    (
+        "allows only one node",
+        &["0/1 ContainerCreating", "Multi-Attach"],
+    ),
+    (
+        "and node-b is in zone-b",
+        &["FailedScheduling", "0/1 Pending", "! Multi-Attach"],
+    ),
+    ("There is no PVC", &["! data"]),
+    ("was provisioned for PVC data", &["data Bound"]),
+    (
+        "waiting for its first pod",
+        &["data Pending", "volumeBindingMode: WaitForFirstConsumer"],
+    ),
+    ("pv-1 is not attached", &["! pv-1 true", "! Running"]),
+    ("No pod mounts it yet", &["pv-1 true", "! Running"]),
+    (
+        "on node-a uses pv-1",
+        &["Running node-a", "pv-1 node-a true"],
+    ),
+    ("on node-b uses pv-1", &["Running node-b"]),
+    (
+        "2 pods on node-a share",
+        &["web-1 Running node-a", "web-2 Running node-a"],
+    ),
+    (
+        "on node-a and node-b share",
+        &["Running node-a", "Running node-b"],
+    ),
+    ("still uses it", &["1/1 Running"]),
+    // rollout
+    ("Deadlock", &["web-1 Running", "web-2 ContainerCreating"]),
+    ("Updated", &["web-2 Running", "! web-1 node-a"]),
+    (
+        "both pods can write",
+        &["web-1 Terminating", "web-2 Running"],
+    ),
+    // node-failure
+    ("never recovers", &["node-a NotReady", "! Running"]),
+    ("runs on node-b", &["Running node-b"]),
+    ("runs on node-a", &["node-a Ready", "Running node-a"]),
+    ("Two pods write", &["! node-a Ready", "Running node-b"]),
+    // pv-binding
+    ("binds to pv-1", &["data Bound pv-1"]),
+    ("binds to pv-3", &["data Bound pv-3"]),
+    (
+        "cannot start on node-b",
+        &["web Pending", "FailedScheduling"],
+    ),
+    ("PV is provisioned.", &["data Bound standard"]),
+    ("stays Pending", &["Pending"]),
+    // reclaim
+    ("not deleted yet", &["uploads Terminating", "web Running"]),
+    (
+        "will outlive the PVC",
+        &["uploads Terminating", "pv-1 Retain Bound"],
+    ),
+    ("too late", &["! pv-1 RWO"]),
+    ("The data is gone", &["! pv-1 RWO"]),
+    ("pv-1 is Released", &["pv-1 Retain Released"]),
+    (
+        "pv-1 is Available",
+        &["pv-1 Available default/uploads", "! uid:"],
+    ),
+    (
+        "its volume is empty",
+        &["uploads Bound", "! uploads Bound pv-1"],
+    ),
+    ("has the original data", &["uploads Bound pv-1"]),
+    // late-binding
+    (
+        "starts warm-3",
+        &["warm-1 Running", "warm-3 ContainerCreating"],
+    ),
+    (
+        "deleted with its SandboxClaim",
+        &["! kind: SandboxClaim", "! warm-1"],
+    ),
+    ("appeared in warm-1", &["warm-1 Running"]),
+    ("Without HostToContainer", &["mountPropagation: None"]),
+    ("Without force-shared", &["\"false\""]),
+    ("never deleted", &["finalizers:", "warm-1 Running"]),
+    ("resumes with all files", &["! warm-1", "warm-2 Running"]),
+    ("on data-1 were deleted", &["! warm-1 Running"]),
+    // quorum and outage
+    ("Writes stop", &["no leader", "! true,"]),
+    ("Writes continue", &["true,"]),
+    ("Changes are blocked", &["no leader"]),
+    ("Changes still work", &["NotReady", "Running"]),
+];
+
+/// Checks states against [`CLAIMS`], and records the phrases that occurred.
+#[derive(Default)]
+struct Checker {
+    used: BTreeSet<&'static str>,
+}
+
+impl Checker {
+    /// Returns the number of claims that the verdict for a permalink code makes.
+    fn check(&mut self, code: &str) -> usize {
+        let Some(Terminal {
+            manifests,
+            commands,
+            ..
+        }) = terminal::observe(code).unwrap()
+        else {
+            return 0;
+        };
+        let outputs = commands.into_iter().map(|(_, output)| output);
+        let panel: String = manifests.into_iter().chain(outputs).collect();
+        let html = figure_html("", code, Lang::En);
+        let verdict = between(&html, "data-role=\"verdict\"", "</div>").concat();
+        let claims = CLAIMS.iter().filter(|(phrase, _)| verdict.contains(phrase));
+        for (phrase, requirements) in claims.clone() {
+            self.used.insert(phrase);
+            for requirement in *requirements {
+                let words = requirement.trim_start_matches("! ").split(' ');
+                let is_match = |line: &str| {
+                    words
+                        .clone()
+                        .all(|word| line.split(' ').any(|it| it == word))
+                };
+                let is_shown = panel.lines().any(is_match);
+                let is_met = is_shown != requirement.starts_with('!');
+                assert!(
+                    is_met,
+                    "{code}: `{phrase}` needs `{requirement}`\n{verdict}\n{panel}"
+                );
+            }
+        }
+        claims.count()
+    }
+}
+
+#[test]
+fn every_figure_agrees_with_its_panel() {
+    let mut checker = Checker::default();
+    for figure in figures() {
+        let opening = (figure.opening)();
+        let has_panel = terminal::observe(&opening).unwrap().is_some();
+        let codes = (figure.tour)("").into_iter().map(|step| step.code);
+        let claims: usize = codes
+            .chain([opening])
+            .map(|code| checker.check(&code))
+            .sum();
+        assert_eq!(claims > 0, has_panel, "{}", figure.slug);
+    }
+    for code in volumes_states()
+        .into_iter()
+        .chain(reclaim_states())
+        .chain(node_failure_states())
+        .chain(Deviation::all().map(|deviation| GuideRun::permalink(&[deviation])))
+    {
+        checker.check(&code);
+    }
+    let unused = CLAIMS
+        .iter()
+        .filter(|(phrase, _)| !checker.used.contains(phrase));
+    assert_eq!(Vec::from_iter(unused), Vec::<&(&str, &[&str])>::new());
+}
+
+/// Returns a link for each different result of up to four clicks in `volumes`, under all settings.
+fn volumes_states() -> Vec<String> {
+    let mut level = Vec::new();
+    for mode in AccessMode::ALL {
+        for binding in VolumeBindingMode::ALL {
+            let settings = [false, true].map(|zones| Settings {
+                mode,
+                binding,
+                zones,
+                ..Settings::default()
+            });
+            level.extend(settings.map(|settings| Session::replay(Scene::Full, settings, [])));
+        }
+    }
+    let (mut seen, mut codes) = (BTreeSet::new(), Vec::new());
+    for _ in 0..4 {
+        for session in std::mem::take(&mut level) {
+            for &action in Scene::Full.controls() {
+                let mut next = session.clone();
+                next.apply(action);
+                let history = &next.cluster().history;
+                if seen.insert(format!("{:?} {:?}", history.now(), history.last())) {
+                    codes.push(next.permalink());
+                    level.push(next);
+                }
+            }
+        }
+    }
+    codes
+}
+
+/// Returns a link for each sequence of four clicks in `reclaim`.
+fn reclaim_states() -> impl Iterator<Item = String> {
+    use reclaim::UserAction::{Reserve, ToggleClaim, TogglePod, TogglePolicy};
+    let clicks = [ToggleClaim, TogglePod, TogglePolicy, Reserve];
+    (0..256)
+        .map(move |bits| reclaim::permalink(&[0, 2, 4, 6].map(|shift| clicks[bits >> shift & 3])))
+}
+
+/// Returns a link for each outage and fix in `node-failure`, with the default time of the fix.
+fn node_failure_states() -> impl Iterator<Item = String> {
+    let outages = node_failure::outages().into_iter();
+    let outages = outages.filter(|outage| outage.fix_delay == node_failure::QUIZ.fix_delay);
+    outages.map(|outage| {
+        let guess = Some(node_failure::Guess::Never);
+        node_failure::LessonState {
+            outage,
+            guess,
+            ..Default::default()
+        }
+        .permalink()
+    })
+}
+
+#[test]
+fn every_manifest_in_a_panel_is_valid_yaml() {
+    for step in figures().flat_map(|figure| (figure.tour)("")) {
+        for yaml in terminal::observe(&step.code)
+            .unwrap()
+            .unwrap_or_default()
+            .manifests
+        {
+            let object: serde_json::Value = serde_saphyr::from_str(&yaml).expect(&yaml);
+            assert!(
+                object["kind"].is_string() && object["metadata"]["name"].is_string(),
+                "{yaml}"
+            );
+        }
+    }
+}

@@ -1,0 +1,51 @@
+//! Undo, redo and reset, which must behave the same in every figure.
+
+use super::harness::MountedFigure;
+use crate::FIGURES;
+use wasm_bindgen_test::wasm_bindgen_test;
+
+#[wasm_bindgen_test]
+async fn reset_returns_to_the_opening_state_and_can_be_undone() {
+    for slug in FIGURES.iter().map(|figure| figure.slug) {
+        let figure = MountedFigure::new(slug).await;
+        let snapshot = || {
+            (
+                figure.attribute(".toolbar", "data-permalink"),
+                figure.outcome(),
+            )
+        };
+        let mut states = vec![snapshot()];
+        for _ in 0..2 {
+            figure.click_suggestion().await;
+            assert_ne!(states.last(), Some(&snapshot()), "{slug}");
+            states.push(snapshot());
+        }
+        // The last of each run of undos or redos is one too many, and must change nothing.
+        let expected = [
+            ("reset", 0),
+            ("reset", 0),
+            ("undo", 2),
+            ("undo", 1),
+            ("undo", 0),
+            ("undo", 0),
+            ("redo", 1),
+            ("redo", 2),
+            ("redo", 0),
+            ("redo", 0),
+            ("undo", 2),
+        ];
+        for (tool, index) in expected {
+            figure.click_action(tool).await;
+            assert_eq!(snapshot(), states[index], "{slug}: {tool}");
+        }
+
+        let linked = MountedFigure::with_state(slug, &states[2].0).await;
+        assert_eq!(linked.outcome(), states[2].1, "{slug}");
+        linked.click_action("undo").await;
+        assert_eq!(
+            linked.attribute(".toolbar", "data-permalink"),
+            states[0].0,
+            "{slug}"
+        );
+    }
+}

@@ -1,0 +1,85 @@
+//! The five small figures of the `volumes` lesson.
+
+use super::harness::MountedFigure;
+use wasm_bindgen_test::wasm_bindgen_test;
+
+async fn start_pod(figure: &MountedFigure, node: &str) {
+    figure
+        .click(&format!("[data-node={node}] [data-action=start-pod]"))
+        .await;
+}
+
+fn pods(figure: &MountedFigure, scope: &str) -> Vec<String> {
+    figure.attributes(&format!("{scope} [data-pod]"), "data-pod")
+}
+
+#[wasm_bindgen_test]
+async fn a_pvc_gets_one_volume_which_is_deleted_with_it() {
+    let figure = MountedFigure::new("provision").await;
+    assert_eq!(figure.count(".disk.present, [data-node]"), 0);
+    figure.click_action("create-claim").await;
+    figure.assert_verdict_contains("pv-1 was provisioned for PVC data");
+    figure.click_action("create-claim").await;
+    assert_eq!(figure.outcome(), "claim-exists");
+    assert_eq!(figure.attribute(".disk.present", "aria-label"), "pv-1");
+    figure.click_action("delete-claim").await;
+    assert_eq!(figure.count(".disk.present"), 0);
+}
+
+#[wasm_bindgen_test]
+async fn a_mount_needs_an_attach() {
+    let figure = MountedFigure::new("attach-mount").await;
+    figure.click_action("mount").await;
+    assert_eq!(figure.text(".refusal"), "not attached");
+    figure.click_action("attach").await;
+    assert_eq!(figure.count(".refusal, [data-pod]"), 0);
+    figure.click_action("mount").await;
+    assert_eq!(pods(&figure, "[data-attached=true]"), ["web-1"]);
+}
+
+#[wasm_bindgen_test]
+async fn a_second_pod_shares_the_volume_and_a_second_node_is_refused() {
+    let figure = MountedFigure::new("sharing").await;
+    start_pod(&figure, "node-a").await;
+    start_pod(&figure, "node-b").await;
+    assert_eq!(pods(&figure, "[data-node=node-a]"), ["web-1", "web-2"]);
+    assert!(pods(&figure, "[data-node=node-b]").is_empty());
+    assert_eq!(figure.text(".right .refusal"), "held by node-a");
+    figure.assert_verdict_contains("Multi-Attach");
+}
+
+#[wasm_bindgen_test]
+async fn only_a_forced_move_damages_the_volume() {
+    let figure = MountedFigure::new("moving").await;
+    figure.click_action("detach").await;
+    assert_eq!(figure.text(".left .refusal"), "still mounted");
+    for (actions, all_pods, cracks) in [
+        (["unmount-all", "detach"], &["web-1"][..], 0),
+        (["reset", "force-detach"], &["web-1", "web-2"], 1),
+    ] {
+        for action in actions {
+            figure.click_action(action).await;
+        }
+        start_pod(&figure, "node-b").await;
+        assert_eq!(
+            figure.attributes("[data-attached=true]", "data-node"),
+            ["node-b"]
+        );
+        assert_eq!(pods(&figure, "[data-node]"), all_pods);
+        assert_eq!(figure.count(".crack"), cracks);
+    }
+}
+
+#[wasm_bindgen_test]
+async fn only_wait_for_first_consumer_provisions_where_the_pod_is() {
+    let figure = MountedFigure::new("zones").await;
+    let clusters_with =
+        |selector| figure.attributes(&format!(":has(> {selector})"), "data-binding");
+    figure.click_action("create-claim").await;
+    assert_eq!(clusters_with(".volume .present"), ["Immediate"]);
+    figure.click_action("start-pod").await;
+    assert_eq!(clusters_with(".volume.left"), ["Immediate"]);
+    assert_eq!(clusters_with(".blocked"), ["Immediate"]);
+    assert_eq!(clusters_with(".volume.right"), ["WaitForFirstConsumer"]);
+    assert_eq!(clusters_with(".node [data-pod]"), ["WaitForFirstConsumer"]);
+}

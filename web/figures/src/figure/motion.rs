@@ -1,0 +1,355 @@
+//! Motion that shows the cause of a change, played with the Web Animations API.
+//!
+//! A figure turns the events of its model into [`Cue`]s, which refer to its elements by CSS
+//! selector. The DOM always has the final state, and the cues are played on top of it from the next
+//! frame. A click therefore never waits for them, and nothing is lost when they are skipped: under
+//! `prefers-reduced-motion`, on the next click, or once the figure is off screen.
+
+use gloo::utils::{document, window};
+use js_sys::{Array, JSON};
+use std::cell::RefCell;
+use std::rc::Rc;
+use wasm_bindgen::prelude::*;
+use web_sys::{Element, IntersectionObserver, IntersectionObserverEntry};
+use yew::prelude::*;
+
+/// One animation. Times are in milliseconds since the click.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Cue {
+    pub(crate) start: u32,
+    pub(crate) duration: u32,
+    pub(crate) effect: Effect,
+}
+
+/// What a [`Cue`] does.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Effect {
+    /// A token follows a route through the centers of all elements that match the selectors, in
+    /// order. Without at least two, nothing happens.
+    Travel {
+        token: Token,
+        route: Vec<String>,
+        direction: Direction,
+    },
+    /// The matching elements are hidden until the cue starts, and then fade in.
+    Appear(String),
+}
+
+/// What a token stands for. Each has its own shape and color.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Token {
+    /// A request, such as an attach.
+    Request,
+    /// A request that will be rejected.
+    Rejected,
+    /// Data.
+    Data,
+    /// Data from a pod that should have stopped.
+    StaleData,
+    /// An acknowledgment.
+    Reply,
+}
+
+/// How a token follows its route.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Direction {
+    Forward,
+    Backward,
+    /// To the end, and part of the way back.
+    Bounce,
+}
+
+impl Cue {
+    /// The part of a bounce that is spent on the way to the obstacle, in percent.
+    const BOUNCE_AT: u32 = 65;
+
+    pub(crate) fn travel(
+        start: u32,
+        duration: u32,
+        token: Token,
+        route: &[String],
+        direction: Direction,
+    ) -> Cue {
+        let effect = Effect::Travel {
+            token,
+            route: route.to_vec(),
+            direction,
+        };
+        Cue {
+            start,
+            duration,
+            effect,
+        }
+    }
+
+    pub(crate) fn appear(start: u32, selector: impl Into<String>) -> Cue {
+        Cue {
+            start,
+            duration: 160,
+            effect: Effect::Appear(selector.into()),
+        }
+    }
+
+    /// Returns the time at which a token reaches the end of its route.
+    pub(crate) fn arrival(&self) -> u32 {
+        match self.effect {
+            Effect::Travel {
+                direction: Direction::Bounce,
+                ..
+            } => self.start + self.duration * Cue::BOUNCE_AT / 100,
+            _ => self.start + self.duration,
+        }
+    }
+}
+
+impl Token {
+    const fn class(self) -> &'static str {
+        match self {
+            Token::Request => "request",
+            Token::Rejected => "rejected",
+            Token::Data => "data",
+            Token::StaleData => "stale-data",
+            Token::Reply => "reply",
+        }
+    }
+}
+
+/// Properties for [`Motion`].
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct MotionProps {
+    /// A new value stops the current cues, and plays these.
+    pub(super) run: usize,
+    pub(super) cues: Rc<[Cue]>,
+}
+
+/// The layer that covers a figure and holds its tokens. It must be a child of the figure's root.
+#[component]
+pub(super) fn Motion(props: &MotionProps) -> Html {
+    let layer = use_node_ref();
+    use_effect_with(props.run, {
+        let (layer, cues) = (layer.clone(), props.cues.clone());
+        move |_| {
+            let layer = layer.cast::<Element>().filter(|_| !cues.is_empty());
+            let playback = layer.and_then(|layer| Playback::start(layer, cues));
+            move || drop(playback)
+        }
+    });
+    html! { <div class="motion" aria-hidden="true" ref={layer} /> }
+}
+
+// web-sys has `Element.animate` only among its unstable APIs.
+#[wasm_bindgen]
+extern "C" {
+    type Animatable;
+    type Animation;
+
+    #[wasm_bindgen(method)]
+    fn animate(this: &Animatable, keyframes: &JsValue, options: &JsValue) -> Animation;
+
+    #[wasm_bindgen(method)]
+    fn cancel(this: &Animation);
+}
+
+/// Cues that are about to play, or playing. Dropping this stops them.
+struct Playback {
+    player: Rc<Player>,
+    frame: i32,
+    _on_frame: Closure<dyn FnMut()>,
+}
+
+impl Playback {
+    fn start(layer: Element, cues: Rc<[Cue]>) -> Option<Playback> {
+        let reduced_motion = window().match_media("(prefers-reduced-motion: reduce)");
+        if reduced_motion.ok()??.matches() {
+            return None;
+        }
+        let player = Rc::new(Player {
+            layer,
+            animations: RefCell::default(),
+            off_screen: RefCell::default(),
+        });
+        // Measuring the elements needs a layout, so it waits for the frame that needs one anyway.
+        let on_frame = Closure::once({
+            let player = player.clone();
+            move || player.play(&cues)
+        });
+        let frame = window().request_animation_frame(on_frame.as_ref().unchecked_ref());
+        Some(Playback {
+            player,
+            frame: frame.ok()?,
+            _on_frame: on_frame,
+        })
+    }
+}
+
+impl Drop for Playback {
+    fn drop(&mut self) {
+        let _ = window().cancel_animation_frame(self.frame);
+        self.player.stop();
+    }
+}
+
+struct Player {
+    layer: Element,
+    animations: RefCell<Vec<Animation>>,
+    off_screen: RefCell<Option<OffScreen>>,
+}
+
+impl Player {
+    fn play(self: Rc<Player>, cues: &[Cue]) {
+        // Measure everything before the first token changes the DOM.
+        let routes: Vec<_> = cues.iter().map(|cue| self.measure(cue)).collect();
+        for (cue, points) in cues.iter().zip(routes) {
+            match &cue.effect {
+                Effect::Appear(selector) => {
+                    for element in self.find(selector) {
+                        self.animate(&element, r#"[{"opacity":0,"offset":0}]"#, cue, "backwards");
+                    }
+                }
+                Effect::Travel {
+                    token, direction, ..
+                } if points.len() > 1 => {
+                    if let Ok(element) = document().create_element("i") {
+                        element.set_class_name(token.class());
+                        let _ = self.layer.append_child(&element);
+                        self.animate(&element, &keyframes(points, *direction), cue, "none");
+                    }
+                }
+                Effect::Travel { .. } => {}
+            }
+        }
+        let player = Rc::downgrade(&self);
+        let stop = move || player.upgrade().iter().for_each(|player| player.stop());
+        self.off_screen.replace(OffScreen::watch(&self.layer, stop));
+    }
+
+    fn stop(&self) {
+        self.animations.take().iter().for_each(Animation::cancel);
+        self.layer.set_text_content(None);
+    }
+
+    fn find(&self, selector: &str) -> Vec<Element> {
+        let figure = self.layer.parent_element();
+        let nodes = figure.and_then(|figure| figure.query_selector_all(selector).ok());
+        let nodes = nodes.map(|nodes| Array::from(&nodes)).unwrap_or_default();
+        nodes.iter().map(JsCast::unchecked_into).collect()
+    }
+
+    /// Returns the points of a cue's route, in pixels from the layer's top left corner.
+    fn measure(&self, cue: &Cue) -> Vec<Point> {
+        let Effect::Travel { route, .. } = &cue.effect else {
+            return Vec::new();
+        };
+        let origin = self.layer.get_bounding_client_rect();
+        let center = |element: Element| {
+            let rect = element.get_bounding_client_rect();
+            let x = rect.x() + rect.width() / 2.0 - origin.x();
+            let y = rect.y() + rect.height() / 2.0 - origin.y();
+            (x as i32, y as i32)
+        };
+        let elements = route.iter().flat_map(|selector| self.find(selector));
+        elements.map(center).collect()
+    }
+
+    fn animate(&self, element: &Element, keyframes: &str, cue: &Cue, fill: &str) {
+        let Cue {
+            start, duration, ..
+        } = cue;
+        let options = format!(r#"{{"delay":{start},"duration":{duration},"fill":"{fill}"}}"#);
+        if let (Ok(keyframes), Ok(options)) = (JSON::parse(keyframes), JSON::parse(&options)) {
+            let element: &Animatable = element.unchecked_ref();
+            let animation = element.animate(&keyframes, &options);
+            self.animations.borrow_mut().push(animation);
+        }
+    }
+}
+
+type Point = (i32, i32);
+
+/// Returns the JSON keyframes of a token that moves through two or more points at a constant speed.
+fn keyframes(mut points: Vec<Point>, direction: Direction) -> String {
+    if direction == Direction::Backward {
+        points.reverse();
+    }
+    let mut distances = vec![0];
+    for (index, pair) in points.windows(2).enumerate() {
+        let (dx, dy) = (pair[1].0 - pair[0].0, pair[1].1 - pair[0].1);
+        distances.push(distances[index] + f64::from(dx * dx + dy * dy).sqrt() as u32);
+    }
+    let length = distances[points.len() - 1].max(1);
+    let keyframe = |(x, y): Point, percent: u32, opacity: u8| {
+        format!(r#"{{"translate":"{x}px {y}px","offset":{percent}e-2,"opacity":{opacity}}}"#)
+    };
+    let arrival = match direction {
+        Direction::Bounce => Cue::BOUNCE_AT,
+        _ => 100,
+    };
+    let stops = points.iter().zip(distances);
+    let mut frames: Vec<String> = stops
+        .map(|(&point, distance)| keyframe(point, distance * arrival / length, 1))
+        .collect();
+    if let (Direction::Bounce, [first, .., last]) = (direction, &points[..]) {
+        let rebound = ((first.0 + last.0) / 2, (first.1 + last.1) / 2);
+        frames.push(keyframe(rebound, 100, 0));
+    }
+    format!("[{}]", frames.join(","))
+}
+
+/// Calls a function whenever an element leaves the viewport, until this is dropped.
+pub(super) struct OffScreen {
+    observer: IntersectionObserver,
+    _callback: Closure<dyn Fn(Array)>,
+}
+
+impl OffScreen {
+    pub(super) fn watch(element: &Element, on_leave: impl Fn() + 'static) -> Option<OffScreen> {
+        let callback = Closure::<dyn Fn(Array)>::new(move |entries: Array| {
+            let latest: IntersectionObserverEntry = entries.at(-1).unchecked_into();
+            if !latest.is_intersecting() {
+                on_leave();
+            }
+        });
+        let observer = IntersectionObserver::new(callback.as_ref().unchecked_ref()).ok()?;
+        observer.observe(element);
+        Some(OffScreen {
+            observer,
+            _callback: callback,
+        })
+    }
+}
+
+impl Drop for OffScreen {
+    fn drop(&mut self) {
+        self.observer.disconnect();
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Returns the position and the offset of each keyframe.
+    fn stops(direction: Direction) -> Vec<String> {
+        let json = keyframes(vec![(0, 0), (0, 10), (30, 10)], direction);
+        let frames: Vec<serde_json::Value> = serde_json::from_str(&json).expect("valid JSON");
+        let stop =
+            |frame: &serde_json::Value| format!("{} {}", frame["translate"], frame["offset"]);
+        frames.iter().map(stop).collect()
+    }
+
+    #[test]
+    fn a_token_moves_at_a_constant_speed() {
+        let backward = [
+            r#""30px 10px" 0.0"#,
+            r#""0px 10px" 0.75"#,
+            r#""0px 0px" 1.0"#,
+        ];
+        assert_eq!(stops(Direction::Backward), backward);
+    }
+
+    #[test]
+    fn a_bounce_reaches_the_obstacle_and_turns_back() {
+        let end = [r#""30px 10px" 0.65"#, r#""15px 5px" 1.0"#];
+        assert_eq!(stops(Direction::Bounce)[2..], end);
+    }
+}

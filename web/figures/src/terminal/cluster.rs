@@ -1,0 +1,259 @@
+//! The terminals of the figures that can be shown as a simulated cluster.
+
+use super::sandbox_quorum::etcd;
+use super::{Caveat, Terminal};
+use std::fmt::Write;
+use tsunagu_lessons::permalink::LinkError;
+use tsunagu_lessons::pv_binding::static_provisioning::Request;
+use tsunagu_lessons::volumes::{self, Scene, Session, to_cluster};
+use tsunagu_lessons::{node_failure, outage, pv_binding, reclaim, rollout};
+use tsunagu_model::Model;
+use tsunagu_model::cluster::observed::ClusterSnapshot;
+use tsunagu_model::cluster::{Command, Event, World};
+use tsunagu_model::names::Name;
+use tsunagu_model::time::{Millis, TimingCase};
+use tsunagu_printer::Resource::{Attachments, Claims, Nodes, Pods, Volumes};
+use tsunagu_printer::{Kubectl, Resource, manifest};
+
+/// The [`Observe`](super::Observe) function of [`CHAPTER`](crate::CHAPTER).
+///
+/// # Errors
+/// If the body is not a state of the figure.
+pub fn chapter(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
+    let Some(scene) = Scene::from_slug(slug) else {
+        return Ok(None);
+    };
+    let (manifests, resources): (&[Manifest], &[Resource]) = match scene {
+        Scene::Provision => (&[claim, class], &[Claims, Volumes]),
+        Scene::AttachMount | Scene::Sharing | Scene::Moving => {
+            (&[claim, pod], &[Attachments, Pods])
+        }
+        Scene::Zones => (&[class], &[Claims, Pods]),
+        Scene::Full => (&[class, claim, pod], &[Claims, Attachments, Pods]),
+    };
+    let observe = |cluster: &volumes::Cluster| {
+        let (world, history) = to_cluster::convert(&cluster.history);
+        let mut volumes = cluster.history.now().volumes();
+        let is_unconfirmed = volumes.any(|volume| !volume.unconfirmed.is_empty());
+        Terminal {
+            caveat: is_unconfirmed.then_some(Caveat::ForceDetached),
+            ..terminal(&world, &history, manifests, resources)
+        }
+    };
+    let session = Session::parse_permalink(scene, body)?;
+    if let [cluster] = session.clusters() {
+        return Ok(Some(observe(cluster)));
+    }
+
+    // Each cluster is a context of kubectl. The diagnosis is for the first.
+    let mut all = Terminal::default();
+    for cluster in session.clusters() {
+        let context = cluster.settings.binding.as_str();
+        let Terminal {
+            manifests,
+            commands,
+            dump,
+            ..
+        } = observe(cluster);
+        all.manifests.extend(manifests);
+        all.dump = all.dump.or(dump);
+        let commands = commands.into_iter();
+        all.commands
+            .extend(commands.map(|(line, output)| (format!("{line} --context {context}"), output)));
+    }
+    Ok(Some(all))
+}
+
+/// The [`Observe`](super::Observe) function of [`CLUSTER`](crate::CLUSTER).
+///
+/// # Errors
+/// If the body is not a state of the figure.
+pub fn cluster(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
+    Ok(Some(match slug {
+        rollout::SLUG => {
+            let state = rollout::LessonState::parse_permalink(body)?;
+            let run = state.scenario.simulate(TimingCase::Typical);
+            let frame = &run.frames()[state.frame];
+            terminal(&frame.world, &frame.history, &[deployment, claim], &[Pods])
+        }
+        node_failure::SLUG => node_failure(node_failure::LessonState::parse_permalink(body)?),
+        pv_binding::SLUG => pv_binding(&pv_binding::parse_permalink(body)?),
+        reclaim::SLUG => {
+            let mut world = reclaim::world();
+            let clicks = reclaim::parse_permalink(body)?.into_iter();
+            let history: Vec<Event> = clicks.flat_map(|click| click.apply(&mut world)).collect();
+            terminal(&world, &history, &[volume, claim], &[Claims, Volumes, Pods])
+        }
+        outage::state::SLUG => outage(&outage::state::LessonState::parse_permalink(body)?),
+        _ => return Ok(None),
+    }))
+}
+
+/// Shows the time on the scrubber. Until the reader has guessed, that is the moment of the failure,
+/// because anything later would reveal the answer.
+fn node_failure(state: node_failure::LessonState) -> Terminal {
+    let elapsed = state.guess.map_or(Millis::ZERO, |_| state.elapsed());
+    let (world, history) = node_failure::trace::cluster_at(&state.outage, elapsed);
+    let terminal = terminal(
+        &world,
+        &history,
+        &[node, claim],
+        &[Nodes, Pods, Attachments],
+    );
+    let is_hidden = world
+        .pods()
+        .any(|(_, pod)| pod.removed && pod.process_running);
+    Terminal {
+        dump: state.guess.and(terminal.dump),
+        caveat: is_hidden.then_some(Caveat::ForceDetached),
+        ..terminal
+    }
+}
+
+/// Shows the cluster after the PVC and then its pod have been created, with a minute for the
+/// controllers to act on each. Until the first click, the PVC has only just been created.
+fn pv_binding(clicks: &[pv_binding::UserAction]) -> Terminal {
+    let request = Request::from_actions(clicks);
+    let mut world = request.cluster();
+    let create = |size| world.apply(&Command::CreateClaim(request.claim(size))).ok();
+    let created = request.quantity().ok().and_then(create);
+    let runs_controllers = created.is_some() && !clicks.is_empty();
+    let mut history = created.unwrap_or_default();
+    if runs_controllers {
+        let minute = Command::Advance(Millis::minutes(1));
+        for command in [minute.clone(), Command::CreatePod(request.pod()), minute] {
+            history.extend(world.apply(&command).unwrap_or_default());
+        }
+    }
+    terminal(&world, &history, &[claim, class], &[Claims, Volumes, Pods])
+}
+
+/// Shows the moment on the scrubber. Without a leader, `kubectl` gets no response, so only etcd can
+/// be queried.
+fn outage(state: &outage::state::LessonState) -> Terminal {
+    let world = state.scenario(state.actions.len()).simulate();
+    let Some(report) = world.report() else {
+        return terminal(
+            &world.healthy_checkpoint().cluster,
+            &[],
+            &[],
+            &[Nodes, Pods],
+        );
+    };
+    let now = &report.during_outage;
+    if now.quorum.leader().is_none() {
+        return etcd(&now.quorum);
+    }
+    let history = report.events.iter().filter_map(|timed| match &timed.event {
+        outage::ModelEvent::Cluster(event) if timed.at < now.at => Some(event.clone()),
+        _ => None,
+    });
+    terminal(&now.cluster, &Vec::from_iter(history), &[], &[Nodes, Pods])
+}
+
+/// Returns these manifests of a cluster, the tables of these resources, and any warnings.
+fn terminal(
+    world: &World,
+    history: &[Event],
+    manifests: &[Manifest],
+    resources: &[Resource],
+) -> Terminal {
+    let kubectl = Kubectl::new(world, history);
+    let get = |arguments: &str, output| (format!("kubectl get {arguments}"), output);
+    let tables = resources
+        .iter()
+        .map(|&resource| get(resource.arguments(), kubectl.list(resource)));
+    let warnings = kubectl
+        .warnings()
+        .map(|output| get("events --field-selector type=Warning", output));
+    Terminal {
+        manifests: manifests
+            .iter()
+            .filter_map(|manifest| manifest(kubectl.snapshot()))
+            .collect(),
+        commands: tables.chain(warnings).collect(),
+        dump: dump(world, &kubectl),
+        caveat: None,
+    }
+}
+
+/// Selects the object of one kind that a figure is about, and returns its manifest.
+type Manifest = fn(&ClusterSnapshot) -> Option<String>;
+
+fn claim(cluster: &ClusterSnapshot) -> Option<String> {
+    cluster.claims.last().map(manifest::claim)
+}
+
+fn volume(cluster: &ClusterSnapshot) -> Option<String> {
+    cluster.volumes.first().map(manifest::volume)
+}
+
+/// Selects the StorageClass of the PVC or, without a PVC, the first one.
+fn class(cluster: &ClusterSnapshot) -> Option<String> {
+    let claim = cluster.claims.last();
+    let mut classes = cluster.classes.iter();
+    let class =
+        classes.find(|class| claim.is_none_or(|it| it.spec.class.as_ref() == Some(&class.name)));
+    class.map(manifest::class)
+}
+
+fn pod(cluster: &ClusterSnapshot) -> Option<String> {
+    cluster
+        .pods
+        .iter()
+        .rfind(|pod| !pod.removed)
+        .map(manifest::pod)
+}
+
+fn deployment(cluster: &ClusterSnapshot) -> Option<String> {
+    manifest::deployment(&cluster.workloads.first()?.spec)
+}
+
+fn node(cluster: &ClusterSnapshot) -> Option<String> {
+    let node = cluster
+        .nodes
+        .first()
+        .filter(|node| node.removed_at.is_none());
+    node.map(manifest::node)
+}
+
+/// Renders `kubectl get` for the storage-related objects, and `kubectl describe` for the unhealthy
+/// ones.
+fn dump(world: &World, kubectl: &Kubectl) -> Option<String> {
+    if world.pods().all(|(_, pod)| pod.removed) && world.claims().all(|(_, claim)| claim.removed) {
+        return None;
+    }
+    let mut text = format!(
+        "$ kubectl get pods,pvc,pv,storageclasses,nodes,volumeattachments -A -o wide\n{}",
+        kubectl.get()
+    );
+    let mut describe = |kind: &str, name: &Name, description: Option<String>| {
+        let description = description.unwrap_or_default();
+        let _ = write!(text, "\n$ kubectl describe {kind} {name}\n{description}");
+    };
+
+    // A waiting pod may be blocked by a running one, so describe all pods if any is unhealthy.
+    let pods = || world.pods().map(|(_, pod)| pod).filter(|pod| !pod.removed);
+    if pods().any(|pod| !pod.ready || pod.deletion_requested_at.is_some()) {
+        for pod in pods() {
+            describe(
+                "pod",
+                &pod.name,
+                kubectl.describe_pod(&pod.spec.namespace, &pod.name),
+            );
+        }
+    }
+    for (_, claim) in world.claims() {
+        if !claim.removed && (!claim.bound || claim.deletion_requested_at.is_some()) {
+            let spec = &claim.spec;
+            describe(
+                "pvc",
+                &spec.name,
+                kubectl.describe_claim(&spec.namespace, &spec.name),
+            );
+        }
+    }
+
+    // The trailing prompt shows that the output is not truncated.
+    Some(text + "\n$ ")
+}

@@ -1,0 +1,38 @@
+// Starts the figures of a page. It is inlined after `early-clicks.js`, whose functions it uses.
+// `src/island.rs` describes the URL fragment.
+
+/** Returns the figure whose permalink code is last in the fragment. */
+function linkedFigure() {
+  const slug = location.hash.split('&').at(-1).split('.')[1];
+  if (slug === undefined) return;
+  const figures = [...document.querySelectorAll('.figure')];
+  return figures.find(figure => figure.id === slug) ?? figures[0];
+}
+
+function showLinkedFigure() {
+  linkedFigure()?.focus({ preventScroll: true });
+  linkedFigure()?.scrollIntoView();
+}
+
+async function start(script, wasm) {
+  for (const figure of document.querySelectorAll('.figure')) {
+    const stopRecording = recordClicks(figure);
+    figure.addEventListener('ready', () => {
+      const clicks = stopRecording();
+      // The prerendered markup shows the opening state, so its clicks do not apply to another one.
+      if (!location.hash.includes(`.${figure.id}.`)) replayClicks(figure, clicks);
+    });
+  }
+  // After a reload or the back button, the browser restores the position itself.
+  if (performance.getEntriesByType('navigation')[0]?.type === 'navigate') showLinkedFigure();
+  addEventListener('hashchange', showLinkedFigure);
+
+  try {
+    // Both downloads start at once, which saves a round trip.
+    const [module, response] = await Promise.all([import(script), fetch(wasm)]);
+    await module.default({ module_or_path: response });
+  } catch (error) {
+    document.querySelector('.load-failed').hidden = false;
+    throw error;
+  }
+}

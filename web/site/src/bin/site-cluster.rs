@@ -1,0 +1,7 @@
+//! The figures of the lessons that run the `cluster` simulator.
+
+use tsunagu_figures::{CLUSTER, terminal};
+
+fn main() {
+    tsunagu_site::island::start(CLUSTER.figures, Some(terminal::cluster));
+}

@@ -1,0 +1,164 @@
+//! The interactive parts of a static page.
+//!
+//! The URL fragment holds the permalink codes of the figures that have left their opening state,
+//! separated by `&`, with the one that was used last at the end. A reload therefore restores them.
+
+use crate::panel::Panel;
+use gloo::events::EventListener;
+use gloo::utils::{document, document_element, window};
+use std::slice;
+use tsunagu_figures::figure::{Figure, FigureEvent, FigureView};
+use tsunagu_figures::terminal::Observe;
+use tsunagu_i18n::Lang;
+use tsunagu_lessons::permalink;
+use tsunagu_ui::replace_url;
+use web_sys::Element;
+use yew::Renderer;
+use yew::prelude::*;
+
+/// Starts each of these figures that the page has an element for. `observe` supplies their panels.
+pub fn start(figures: &'static [Figure], observe: Option<Observe>) {
+    let lang = Lang::from_tag(&document_element().get_attribute("lang").unwrap_or_default());
+    for figure in figures {
+        let Some(container) = document().get_element_by_id(figure.slug) else {
+            continue;
+        };
+        // The figure is rendered outside the document. Replacing the prerendered markup before Yew
+        // has finished would shift the layout.
+        let Ok(root) = document().create_element("div") else {
+            continue;
+        };
+        let on_ready = Callback::from({
+            let root = root.clone();
+            move |()| reveal(&container, &root)
+        });
+        let props = IslandProps {
+            figure,
+            observe,
+            lang,
+            link: link_to(figure).unwrap_or_default(),
+            on_ready,
+        };
+        Renderer::<Island>::with_root_and_props(root, props).render();
+    }
+}
+
+/// Replaces the prerendered markup, and tells `loader.js`.
+fn reveal(container: &Element, root: &Element) {
+    container.replace_children_with_node_1(root);
+    // These fail only for invalid names.
+    let _ = container.set_attribute("data-ready", "");
+    let _ = Event::new("ready").map(|event| container.dispatch_event(&event));
+}
+
+/// Properties for [`Island`].
+#[derive(Clone, Properties)]
+pub struct IslandProps {
+    /// The figure.
+    pub figure: &'static Figure,
+    /// Supplies the panel below the figure, if there is one.
+    pub observe: Option<Observe>,
+    /// The display language.
+    pub lang: Lang,
+    /// The permalink code to start from, or an empty string.
+    #[prop_or_default]
+    pub link: AttrValue,
+    /// Called after the first render.
+    #[prop_or_default]
+    pub on_ready: Callback<()>,
+}
+
+impl PartialEq for IslandProps {
+    fn eq(&self, other: &IslandProps) -> bool {
+        (self.figure, self.lang, &self.link) == (other.figure, other.lang, &other.link)
+    }
+}
+
+/// A figure that keeps its state in the URL, with its YAML and kubectl panel.
+#[component]
+pub fn Island(props: &IslandProps) -> Html {
+    let IslandProps {
+        figure,
+        observe,
+        lang,
+        ..
+    } = *props;
+    // The last link that was followed, and the number of links. The number is the figure's key, so
+    // that following the same link again restores its state.
+    let followed = use_state(|| (props.link.clone(), 0));
+    let code = use_state_eq(|| code_after(figure, &props.link));
+    use_effect_with((), {
+        let on_ready = props.on_ready.clone();
+        move |()| on_ready.emit(())
+    });
+    use_effect_with(((*code).clone(), followed.1), {
+        let (code, followed) = (code.clone(), followed.clone());
+        move |_| {
+            let listener = EventListener::new(&window(), "hashchange", move |_| {
+                if let Some(link) = link_to(figure).filter(|link| *link != *code) {
+                    code.set(code_after(figure, &link));
+                    followed.set((link, followed.1 + 1));
+                }
+            });
+            move || drop(listener)
+        }
+    });
+    let on_event = use_callback(code.setter(), move |event, code| {
+        if let FigureEvent::Step { state, .. } = event {
+            store(figure, &state);
+            code.set(state.into());
+        }
+    });
+
+    let (state, key) = (*followed).clone();
+    html! {
+        <>
+            <FigureView {key} figures={slice::from_ref(figure)} slug={figure.slug} {state} {lang} {on_event} />
+            <div key="panel">
+                if let Some(observe) = observe {
+                    <Panel {observe} code={(*code).clone()} {lang} />
+                }
+            </div>
+        </>
+    }
+}
+
+/// Returns the permalink code of the state that a figure shows after following a link.
+fn code_after(figure: &Figure, link: &AttrValue) -> AttrValue {
+    match permalink::decode(link) {
+        Ok((slug, body)) if slug == figure.slug && (figure.validate)(body).is_ok() => link.clone(),
+        _ => (figure.opening)().into(),
+    }
+}
+
+/// Returns the permalink codes in the URL, each with the ID of the element that it belongs to. A
+/// code for a figure that the page lacks goes to the first figure, which shows a notice.
+fn links() -> Vec<(String, String)> {
+    let fragment = window().location().hash().unwrap_or_default();
+    let codes = fragment.trim_start_matches('#').split('&');
+    let with_owner = |code: &str| {
+        let element = document().get_element_by_id(code.split('.').nth(1)?);
+        let figure = element.filter(|element| element.class_name() == "figure");
+        let figure = figure.or_else(|| document().query_selector(".figure").ok()?)?;
+        Some((figure.id(), code.to_owned()))
+    };
+    codes.filter_map(with_owner).collect()
+}
+
+fn link_to(figure: &Figure) -> Option<AttrValue> {
+    let link = links().into_iter().rfind(|(owner, _)| owner == figure.slug);
+    link.map(|(_, code)| code.into())
+}
+
+/// Writes the state of a figure to the URL, without adding a history entry.
+fn store(figure: &Figure, code: &str) {
+    let others = links()
+        .into_iter()
+        .filter(|(owner, _)| owner != figure.slug);
+    let mut codes: Vec<String> = others.map(|(_, code)| code).collect();
+    if code != (figure.opening)() {
+        codes.push(code.to_owned());
+    }
+    let url = tsunagu_ui::clipboard::link_to(&codes.join("&"));
+    replace_url(url.trim_end_matches('#'));
+}

@@ -1,0 +1,147 @@
+//! The main content of each page.
+
+use crate::lesson::{Lesson, RuleRow, island};
+use crate::lessons::LESSONS;
+use crate::paths::TO_ROOT;
+use crate::{SiteText, paths};
+use tsunagu_figures::volumes;
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::template::fill;
+use yew::prelude::*;
+
+/// Renders the front page: a claim, the figure that proves it, the lessons and the diagnosis.
+pub(super) fn front(root: &str, lang: Lang) -> Html {
+    let first = format!("{root}{}", paths::lesson(LESSONS[0].slug, lang));
+    html! {
+        <>
+            <div class="hero">
+                <hgroup>
+                    { heading(LESSONS[0].title(lang)) }
+                    <p>{ SiteText::Lead.text(lang) }</p>
+                </hgroup>
+                <div>
+                    { island(&volumes::SHARING, None, lang) }
+                    <p class="start">
+                        <a href={first.clone()}>{ SiteText::Start.text(lang) }{ " →" }</a>
+                        <a href={format!("{first}#{}", volumes::FIGURE.slug)}>
+                            { SiteText::ChapterDemo.text(lang) }{ " →" }
+                        </a>
+                    </p>
+                </div>
+            </div>
+            { lesson_list(root, None, lang) }
+            { diagnosis_card(root, lang) }
+        </>
+    }
+}
+
+/// Renders the lesson with this index, followed by the list of all lessons.
+pub(super) fn lesson(index: usize, lang: Lang) -> Html {
+    let lesson = &LESSONS[index];
+    let [body, reference] = lesson.view(lang);
+    let (number, count) = ((index + 1).to_string(), LESSONS.len().to_string());
+    let position = fill(
+        SiteText::Position.text(lang),
+        &[("number", &number), ("count", &count)],
+    );
+    html! {
+        <>
+            <article class="article">
+                <p class="position">{ position }</p>
+                { heading(lesson.title(lang)) }
+                { body }
+                if let Some(next) = LESSONS.get(index + 1) {
+                    <a class="next-lesson" href={format!("{TO_ROOT}{}", paths::lesson(next.slug, lang))}>
+                        <small>{ SiteText::NextLesson.text(lang) }</small>
+                        <strong>{ next.title(lang) }{ " →" }</strong>
+                        <span>{ next.question.text(lang) }</span>
+                    </a>
+                } else {
+                    { diagnosis_card(TO_ROOT, lang) }
+                }
+                <div class="reference">
+                    { reference }
+                    <p>
+                        <a href={format!("{TO_ROOT}{}#{}", paths::rules(lang), lesson.slug)}>
+                            { SiteText::Rules.text(lang) }
+                        </a>
+                    </p>
+                </div>
+            </article>
+            { lesson_list(TO_ROOT, Some(index), lang) }
+        </>
+    }
+}
+
+/// Renders a table of rules for each lesson.
+pub(super) fn rules(lang: Lang) -> Html {
+    let row = |rule: RuleRow| {
+        html! {
+            <tr>
+                <td><code>{ rule.slug }</code></td>
+                <td>{ rule.rationale }</td>
+                <td>{ rule.source.document }{ ", " }{ rule.source.location }</td>
+            </tr>
+        }
+    };
+    let section = |lesson: &Lesson| {
+        let headings = [SiteText::Rule, SiteText::Meaning, SiteText::Source];
+        html! {
+            <section id={lesson.slug}>
+                <h2>
+                    <a href={format!("{TO_ROOT}{}", paths::lesson(lesson.slug, lang))}>{ lesson.title(lang) }</a>
+                </h2>
+                <table class="rules">
+                    <thead><tr>{ for headings.map(|text| html! { <th>{ text.text(lang) }</th> }) }</tr></thead>
+                    <tbody>{ for (lesson.rules)(lang).into_iter().map(row) }</tbody>
+                </table>
+            </section>
+        }
+    };
+    html! {
+        <>
+            { heading(SiteText::Rules.text(lang)) }
+            <div class="reference">
+                <p>{ SiteText::RulesLead.text(lang) }</p>
+                { for LESSONS.iter().map(section) }
+            </div>
+        </>
+    }
+}
+
+/// Renders the title of a page. A phrase in Japanese quotation marks stays on one line.
+fn heading(title: &'static str) -> Html {
+    let quoted = title.find('「').zip(title.find('」'));
+    let (start, end) = quoted.map_or((0, 0), |(start, end)| (start, end + '」'.len_utf8()));
+    html! { <h1>{ &title[..start] }<span>{ &title[start..end] }</span>{ &title[end..] }</h1> }
+}
+
+fn lesson_list(root: &str, current: Option<usize>, lang: Lang) -> Html {
+    let card = |(index, lesson): (usize, &Lesson)| {
+        html! {
+            <a
+                href={format!("{root}{}", paths::lesson(lesson.slug, lang))}
+                aria-current={(current == Some(index)).then_some("page")}
+            >
+                { Html::from_html_unchecked(lesson.thumbnail.into()) }
+                <strong>{ format!("{}. {}", index + 1, lesson.title(lang)) }</strong>
+                <span>{ lesson.question.text(lang) }</span>
+            </a>
+        }
+    };
+    html! {
+        <nav class="lessons" id="lessons" aria-label={SiteText::Lessons.text(lang)}>
+            <h2>{ SiteText::Lessons.text(lang) }</h2>
+            { for LESSONS.iter().enumerate().map(card) }
+        </nav>
+    }
+}
+
+fn diagnosis_card(root: &str, lang: Lang) -> Html {
+    html! {
+        <a class="next-lesson" href={format!("{root}{}", paths::diagnosis(lang))}>
+            <strong>{ SiteText::DiagnosisTitle.text(lang) }{ " →" }</strong>
+            <span>{ SiteText::DiagnosisLead.text(lang) }</span>
+        </a>
+    }
+}

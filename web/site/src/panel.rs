@@ -1,0 +1,145 @@
+//! The "YAML and kubectl" panel below a figure.
+
+use crate::{SiteText, paths};
+use std::rc::Rc;
+use tsunagu_figures::terminal::{Observe, Terminal};
+use tsunagu_i18n::Lang;
+use tsunagu_lessons::permalink;
+use yew::prelude::*;
+
+/// Properties for [`Panel`].
+#[derive(Clone, Properties)]
+pub(crate) struct PanelProps {
+    pub(crate) observe: Observe,
+    /// The permalink code of the figure's state.
+    pub(crate) code: AttrValue,
+    pub(crate) lang: Lang,
+}
+
+impl PartialEq for PanelProps {
+    fn eq(&self, other: &PanelProps) -> bool {
+        (&self.code, self.lang) == (&other.code, other.lang)
+    }
+}
+
+/// The manifests and command output for a state, with the lines that the last click changed
+/// highlighted. It is empty for a figure without a terminal.
+#[component]
+pub(crate) fn Panel(props: &PanelProps) -> Html {
+    let PanelProps { observe, lang, .. } = *props;
+    let last = use_mut_ref(|| None::<Rc<Terminal>>);
+    let terminals = use_memo(props.code.clone(), |code| {
+        let (slug, body) = permalink::decode(code).ok()?;
+        let terminal = Rc::new(observe(slug, body).ok()??);
+        let previous = last.replace(Some(terminal.clone()));
+        Some((previous.unwrap_or_else(|| terminal.clone()), terminal))
+    });
+    let Some((previous, terminal)) = &*terminals else {
+        return Html::default();
+    };
+
+    let manifests = terminal.manifests.iter().map(|yaml| {
+        let kind = yaml.lines().nth(1);
+        let same_kind = previous
+            .manifests
+            .iter()
+            .filter(|old| old.lines().nth(1) == kind);
+        let before: String = same_kind.cloned().collect();
+        // Of a new object, only the kind is highlighted.
+        let is_changed = |line: &str| match before.as_str() {
+            "" => Some(line) == kind,
+            before => lacks(before, line),
+        };
+        html! { <pre tabindex="0">{ lines(yaml, is_changed) }</pre> }
+    });
+    let commands = terminal.commands.iter().map(|(command, output)| {
+        let before = previous.commands.iter().find(|(other, _)| other == command);
+        let before = before.map_or("", |(_, output)| output);
+        // The header of a table has only capitals.
+        let is_changed = |line: &str| line.contains(char::is_lowercase) && lacks(before, line);
+        // An event's message is at the end of a long line, so it must wrap to be seen.
+        let class = command.contains(" events ").then_some("wrapped");
+        html! {
+            <span {class}>
+                <b>{ "$ " }{ command }{ "\n" }</b>
+                { lines(output, is_changed) }
+            </span>
+        }
+    });
+    let title = match terminal.commands.first() {
+        Some((command, _)) if command.starts_with("etcdctl") => "etcdctl",
+        _ if terminal.manifests.is_empty() => "kubectl",
+        _ => SiteText::Terminal.text(lang),
+    };
+    let diagnosis = format!(
+        "{}{}#{}",
+        paths::TO_ROOT,
+        paths::diagnosis(lang),
+        props.code
+    );
+    html! {
+        <details class="terminal" data-role="terminal" open=true>
+            <summary>{ title }</summary>
+            <pre class="transcript" lang="en" tabindex="0">{ for commands }</pre>
+            <div class="documents" lang="en">{ for manifests }</div>
+            <p>
+                if let Some(caveat) = terminal.caveat {
+                    <span data-role="caveat">{ caveat.text(lang) }</span>
+                } else {
+                    <span>{ SiteText::TerminalNote.text(lang) }</span>
+                }
+                if terminal.dump.is_some() {
+                    <a href={diagnosis} data-action="diagnose">{ SiteText::Diagnose.text(lang) }</a>
+                }
+            </p>
+        </details>
+    }
+}
+
+/// Renders the lines of `text`, and highlights those that have changed.
+fn lines(text: &str, is_changed: impl Fn(&str) -> bool) -> Html {
+    let line = |line: &str| {
+        let text = format!("{line}\n");
+        if is_changed(line) {
+            html! { <mark>{ text }</mark> }
+        } else {
+            html! { <span>{ text }</span> }
+        }
+    };
+    text.lines().map(line).collect()
+}
+
+fn lacks(text: &str, line: &str) -> bool {
+    !text.lines().any(|other| is_same(other, line))
+}
+
+/// Returns whether two lines differ only in their alignment and in ages, such as `5m30s`.
+fn is_same(a: &str, b: &str) -> bool {
+    let is_not_age = |word: &&str| {
+        let is_part = |c: char| c.is_ascii_digit() || "smhd".contains(c);
+        !(word.starts_with(|c: char| c.is_ascii_digit())
+            && word.ends_with(['s', 'm', 'h', 'd'])
+            && word.chars().all(is_part))
+    };
+    let [a, b] = [a, b].map(|line| line.split_whitespace().filter(is_not_age));
+    a.eq(b)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::is_same;
+
+    #[test]
+    fn a_line_has_not_changed_if_it_has_only_aged_or_moved() {
+        assert!(is_same(
+            "web-1   1/1   Running   59s",
+            "web-1  1/1  Running     5m30s"
+        ));
+        assert!(!is_same(
+            "web-1   0/1   Running   59s",
+            "web-1   1/1   Running   59s"
+        ));
+        assert!(!is_same("storage: 10G", "storage: 10Gi"));
+        assert!(!is_same("maxSurge: 1", "maxSurge: 0"));
+    }
+}

@@ -1,0 +1,36 @@
+//! The URLs of the site's pages, relative to its root.
+
+use tsunagu_i18n::Lang;
+
+/// The way from a lesson or a page of the reference to the root.
+pub const TO_ROOT: &str = "../../";
+
+/// Returns the front page.
+#[must_use]
+pub fn front(lang: Lang) -> String {
+    format!("{}/", lang.tag())
+}
+
+/// Returns the page of a lesson.
+#[must_use]
+pub fn lesson(slug: &str, lang: Lang) -> String {
+    format!("{}/{slug}/", lang.tag())
+}
+
+/// Returns the tables of the simulators' rules.
+#[must_use]
+pub fn rules(lang: Lang) -> String {
+    lesson("rules", lang)
+}
+
+/// Returns the diagnosis page. A permalink code as its fragment prefills the input.
+#[must_use]
+pub fn diagnosis(lang: Lang) -> String {
+    format!("why.html?lang={}", lang.tag())
+}
+
+/// Returns a page of the error reference. `name` is the ID of a rule, or `index`.
+#[must_use]
+pub fn error(name: &str, lang: Lang) -> String {
+    format!("errors/{}/{name}.html", lang.tag())
+}
