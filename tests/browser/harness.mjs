@@ -113,7 +113,7 @@ export function lesson(page, scope = '', slug = 'volumes') {
         provisioned: root.dataset.provisioned,
         zone: root.dataset.volumeZone ?? null,
         attached: all('[data-node][data-attached="true"]').map(card => card.dataset.node),
-        pods: all('[data-pod]:not([data-unconfirmed])').map(podPath),
+        pods: all('[data-pod]:not([data-unconfirmed], .waiting)').map(podPath),
         unconfirmed: all('[data-pod][data-unconfirmed]').map(podPath),
       };
     });

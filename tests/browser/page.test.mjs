@@ -143,6 +143,9 @@ test('a link in an article shows a state of its figure', englishPage, async ({ p
       await figure.waitFor({ state: 'detached' });
       await link.click();
       await figure.waitFor();
+      // The Back button returns to the opening state.
+      await page.evaluate(() => history.go(-2));
+      await page.locator(`[data-permalink="${code}"]`).waitFor({ state: 'detached' });
     }
   }
   assert.ok(count > 0);

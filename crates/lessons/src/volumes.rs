@@ -5,5 +5,5 @@ mod scene;
 pub mod text;
 pub mod to_cluster;
 
-pub use demo::{History, NODE_A, NODE_B, Settings, UserAction, latest_claim};
+pub use demo::{History, NODE_A, NODE_B, Settings, UserAction, latest_claim, rejected_pod};
 pub use scene::{Cluster, Scene, Session};

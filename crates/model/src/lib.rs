@@ -39,7 +39,7 @@
 //! - [`sandbox`]: late binding, which mounts a volume into a sandbox that is already running.
 //! - [`names`]: names, zones and node IDs, shared by all models.
 //! - [`time`]: simulated time, and ranges of durations.
-//! - [`timeline`]: a command history with undo, seek and replay.
+//! - [`timeline`]: a model with the history of its commands.
 //!
 //! This crate has no real clock, randomness, user-facing messages or I/O. It is always
 //! `#![no_std]`, which keeps it from using the operating system by accident.

@@ -1,4 +1,4 @@
-//! A command history with undo, seek and replay, shared by lesson pages, stories and permalinks.
+//! A model with the history of its commands.
 
 use crate::model::Model;
 use alloc::vec::Vec;
@@ -44,14 +44,12 @@ impl<M: Model> Start<M> for M {
 
 /// A model and the history of its commands.
 ///
-/// The timeline stores commands rather than copies of the state, and goes back by replaying from
-/// the start. This is fast because commands are cheap, and exact because models are deterministic.
+/// Models are deterministic, so an earlier state is obtained by replaying fewer commands.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Timeline<M: Model, S = M> {
     start: S,
     now: M,
     steps: Vec<Step<M>>,
-    cursor: usize,
 }
 
 impl<M: Model> Timeline<M> {
@@ -80,7 +78,6 @@ impl<M: Model, S: Start<M>> Timeline<M, S> {
             now: start.initial_state(),
             start,
             steps: Vec::new(),
-            cursor: 0,
         }
     }
 
@@ -91,54 +88,14 @@ impl<M: Model, S: Start<M>> Timeline<M, S> {
     }
 
     /// Applies a command to the current state, and records the outcome as a step.
-    ///
-    /// After an undo or a seek, this discards the later steps.
     pub fn apply(&mut self, command: M::Command) -> &Step<M> {
         let outcome = self.now.apply(&command);
         debug_assert!(
             outcome.as_ref().map_or(true, |events| !events.is_empty()),
             "an accepted command must emit at least one event"
         );
-        self.discard_future();
         self.steps.push(Step { command, outcome });
-        self.cursor += 1;
-        &self.steps[self.cursor - 1]
-    }
-
-    /// Discards the steps after the current position.
-    pub fn discard_future(&mut self) {
-        self.steps.truncate(self.cursor);
-    }
-
-    /// Goes back one step. Returns `false` at the start.
-    pub fn undo(&mut self) -> bool {
-        let moved = self.cursor > 0;
-        self.seek(self.cursor.saturating_sub(1));
-        moved
-    }
-
-    /// Goes forward one step. Returns `false` at the end.
-    pub fn redo(&mut self) -> bool {
-        let moved = self.cursor < self.steps.len();
-        self.seek(self.cursor + 1);
-        moved
-    }
-
-    /// Moves to the state after this many steps, or to the end if there are fewer.
-    pub fn seek(&mut self, step: usize) {
-        let step = step.min(self.steps.len());
-        if step < self.cursor {
-            self.now = self.start.initial_state();
-            self.cursor = 0;
-        }
-        for recorded in &self.steps[self.cursor..step] {
-            let replayed = self.now.apply(&recorded.command);
-            debug_assert!(
-                replayed == recorded.outcome,
-                "a replayed command must have the same outcome"
-            );
-        }
-        self.cursor = step;
+        &self.steps[self.steps.len() - 1]
     }
 
     /// Returns the current state.
@@ -147,16 +104,10 @@ impl<M: Model, S: Start<M>> Timeline<M, S> {
         &self.now
     }
 
-    /// Returns the steps up to the current position.
+    /// Returns the steps, oldest first.
     #[must_use]
     pub fn past(&self) -> &[Step<M>] {
-        &self.steps[..self.cursor]
-    }
-
-    /// Returns the steps that [`redo`](Timeline::redo) would apply.
-    #[must_use]
-    pub fn future(&self) -> &[Step<M>] {
-        &self.steps[self.cursor..]
+        &self.steps
     }
 
     /// Returns the most recent step, or `None` at the start.

@@ -5,7 +5,9 @@
 
 use crate::fields::{CLAIM_KIND, POD_KIND, VOLUME_KIND, name_or_empty};
 use std::collections::BTreeMap;
-use tsunagu_model::cluster::{Actor, Claim, ClaimSpec, Event, EventKind, Pod, Rule, World};
+use tsunagu_model::cluster::{
+    Actor, Claim, ClaimSpec, Event, EventKind, Pod, PodPhase, Rule, World,
+};
 use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::time::Millis;
 
@@ -181,10 +183,10 @@ impl Source<'_> {
     /// Adds the attach and `NodeNotReady` events, which are recorded on every affected pod on the
     /// node.
     fn add_node_events(&self, rows: &mut Vec<EventRow>) {
-        let Event { at, refs, .. } = self.event;
+        let at = self.event.at;
         let volume = self.volume_name();
         for (_, pod) in self.world.pods() {
-            let mut recorder = Recorder::for_pod(rows, *at, pod);
+            let mut recorder = Recorder::for_pod(rows, at, pod);
             match self.event.kind {
                 EventKind::Attached if self.is_waiting_for_attach(pod) => {
                     let message = format!("AttachVolume.Attach succeeded for volume \"{volume}\" ");
@@ -196,10 +198,12 @@ impl Source<'_> {
                         format!("AttachVolume.Attach failed for volume \"{volume}\" : {error}");
                     recorder.record(WARNING, "FailedAttachVolume", ATTACH_DETACH, message);
                 }
+                // A power failure clears `running_since`, but the API still has the pod as Running.
                 EventKind::NodeUnreachable
-                    if pod.node_id() == refs.node
+                    if self.was_on_node(pod)
                         && !pod.removed
-                        && pod.running_since.is_some_and(|since| since <= *at) =>
+                        && pod.phase == PodPhase::Running
+                        && pod.running_since.is_none_or(|since| since <= at) =>
                 {
                     recorder.record(
                         WARNING,
@@ -213,18 +217,21 @@ impl Source<'_> {
         }
     }
 
+    /// Whether a pod was on the event's node at the time.
+    fn was_on_node(&self, pod: &Pod) -> bool {
+        let Event { at, refs, .. } = self.event;
+        pod.node
+            .is_some_and(|(node, since)| Some(node) == refs.node && since <= *at)
+    }
+
     /// Whether a pod needed the event's volume on the event's node at the time.
     fn is_waiting_for_attach(&self, pod: &Pod) -> bool {
-        let Event { at, refs, .. } = self.event;
-        let is_on_node = pod
-            .node
-            .is_some_and(|(node, since)| Some(node) == refs.node && since <= *at);
         let uses_volume = pod
             .volumes
             .iter()
             .flatten()
-            .any(|&id| Some(id) == refs.volume);
-        is_on_node && uses_volume && (!pod.removed || pod.process_running)
+            .any(|&id| Some(id) == self.event.refs.volume);
+        self.was_on_node(pod) && uses_volume && (!pod.removed || pod.process_running)
     }
 
     /// Adds the events of the PV controller and the provisioner for a PVC.
@@ -361,6 +368,7 @@ pub(crate) fn rpc_error(rule: Rule) -> String {
         .map_or("Internal".to_owned(), |code| format!("{code:?}"));
     let description = match rule {
         Rule::AttachLimitReached => "attachment limit exceeded",
+        Rule::MultiNodeUnsupported => "multi-node access modes are not supported",
         Rule::AttachmentDeleting => "volume attachment is being deleted",
         _ => rule.as_str(),
     };

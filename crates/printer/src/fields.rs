@@ -12,9 +12,6 @@ pub(crate) const POD_KIND: &str = "Pod";
 pub(crate) const CLAIM_KIND: &str = "PersistentVolumeClaim";
 pub(crate) const VOLUME_KIND: &str = "PersistentVolume";
 
-/// The UID of every PVC that a PV refers to.
-pub(crate) const CLAIM_UID: &str = "5c9041d8-b3c8-4c3e-a6f9-c945d307c05b";
-
 /// The `terminationGracePeriodSeconds` of every pod.
 pub(crate) const GRACE_PERIOD: Millis = Millis::secs(30);
 

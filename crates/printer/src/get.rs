@@ -7,9 +7,20 @@ use crate::fields::{
     name_or_empty, node_status, pod_status, short_modes, volume_status,
 };
 use crate::format::table;
+use tsunagu_model::names::Name;
 use tsunagu_model::time::Millis;
 
 const COLUMN_GAP: &str = "   ";
+
+/// The columns that an abridged table omits, so that the others fit next to a figure.
+const OMITTED_COLUMNS: [&str; 6] = [
+    "NAMESPACE",
+    "AGE",
+    "LAST SEEN",
+    "RESTARTS",
+    "ATTACHER",
+    "VOLUMEATTRIBUTESCLASS",
+];
 
 /// A kind of object that `kubectl get` lists.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,17 +70,29 @@ impl Table {
         self.header[0] == "NAMESPACE"
     }
 
-    /// Formats the table as for one namespace and one kind.
-    fn format_plain(self) -> String {
-        let first = usize::from(self.has_namespace());
+    /// Formats the table as for one namespace and one kind, without the [`OMITTED_COLUMNS`] and
+    /// without repeating a row.
+    fn format_abridged(mut self) -> String {
         match (self.rows.is_empty(), self.has_namespace()) {
-            (true, true) => "No resources found in default namespace.\n".into(),
-            (true, false) => "No resources found\n".into(),
-            (false, _) => {
-                let rows = self.rows.iter().map(|row| &row[first..]);
-                table(&self.header[first..], rows.collect(), COLUMN_GAP)
+            (true, true) => return "No resources found in default namespace.\n".into(),
+            (true, false) => return "No resources found\n".into(),
+            (false, _) => {}
+        }
+        let is_shown = |name: &&str| !OMITTED_COLUMNS.contains(name);
+        let mut rows: Vec<Vec<String>> = Vec::new();
+        for row in self.rows {
+            let cells = self
+                .header
+                .iter()
+                .zip(row)
+                .filter(|(name, _)| is_shown(name));
+            let row = cells.map(|(_, cell)| cell).collect();
+            if !rows.contains(&row) {
+                rows.push(row);
             }
         }
+        self.header.retain(is_shown);
+        table(&self.header, rows, COLUMN_GAP)
     }
 
     /// Formats the table as one of several, in which each name starts with its kind.
@@ -90,17 +113,25 @@ impl Kubectl {
         table(&header, rows, COLUMN_GAP)
     }
 
-    /// Returns the output of `kubectl get events --field-selector type=Warning` for a cluster that
-    /// uses only the default namespace, or `None` if there are no warnings.
+    /// Returns the abridged output of `kubectl get events --field-selector type=Warning`, for the
+    /// pods, PVCs and PVs that still exist, or `None` if there are no such warnings.
     #[must_use]
     pub fn warnings(&self) -> Option<String> {
-        let table =
-            self.event_table(|event| event.event_type == WARNING && !event.namespace.is_empty());
-        (!table.rows.is_empty()).then(|| table.format_plain())
+        let (claims, volumes) = (&self.snapshot.claims, &self.snapshot.volumes);
+        let exists = |event: &EventRow| {
+            let is_object = |name: &Name| name.as_str() == event.name;
+            match event.kind {
+                POD_KIND => self.pods().any(|pod| is_object(&pod.spec.name)),
+                CLAIM_KIND => claims.iter().any(|claim| is_object(&claim.spec.name)),
+                _ => volumes.iter().any(|volume| is_object(&volume.spec.name)),
+            }
+        };
+        let table = self.event_table(|event| event.event_type == WARNING && exists(event));
+        (!table.rows.is_empty()).then(|| table.format_abridged())
     }
 
-    /// Returns the output of `kubectl get` with [`Resource::arguments`], for a cluster that uses
-    /// only the default namespace.
+    /// Returns the abridged output of `kubectl get` with [`Resource::arguments`], for a cluster that
+    /// uses only the default namespace.
     #[must_use]
     pub fn list(&self, resource: Resource) -> String {
         let table = match resource {
@@ -111,7 +142,7 @@ impl Kubectl {
             Resource::Nodes => self.node_table(),
             Resource::Attachments => self.attachment_table(),
         };
-        table.format_plain()
+        table.format_abridged()
     }
 
     /// Returns the output of

@@ -1,12 +1,13 @@
 //! Abridged YAML manifests, short enough to read next to a figure. They have the fields that the
 //! lessons explain, in the order in which people write them.
 
-use crate::fields::{self, CLAIM_KIND, CLAIM_UID, POD_KIND, VOLUME_KIND};
+use crate::fields::{self, CLAIM_KIND, POD_KIND, VOLUME_KIND};
 use tsunagu_model::cluster::observed::{Claim, Node, Pod, Volume};
 use tsunagu_model::cluster::{
     AccessModes, PodSpec, StorageClass, VolumePhase, WorkloadKind, WorkloadSpec,
 };
 use tsunagu_model::names::Name;
+use tsunagu_model::volume::ReclaimPolicy;
 
 /// Returns the manifest of a PVC.
 #[must_use]
@@ -42,7 +43,7 @@ pub fn volume(volume: &Volume) -> String {
         let (namespace, name) = (&claim.namespace, &claim.name);
         yaml += &format!("  claimRef:\n    namespace: {namespace}\n    name: {name}\n");
         if volume.phase != VolumePhase::Available {
-            yaml += &format!("    uid: {CLAIM_UID}\n");
+            yaml += "    uid: <UID of that PVC>\n";
         }
     }
     yaml + &format!("status:\n  phase: {}\n", fields::volume_phase(volume))
@@ -51,9 +52,12 @@ pub fn volume(volume: &Volume) -> String {
 /// Returns the manifest of a StorageClass.
 #[must_use]
 pub fn class(class: &StorageClass) -> String {
-    let (driver, binding) = (&class.driver, class.binding_mode.as_str());
-    header("storage.k8s.io/v1", "StorageClass", &class.name)
-        + &format!("provisioner: {driver}\nvolumeBindingMode: {binding}\n")
+    let mut yaml = header("storage.k8s.io/v1", "StorageClass", &class.name);
+    yaml += &format!("provisioner: {}\n", class.driver);
+    if class.reclaim_policy != ReclaimPolicy::Delete {
+        yaml += &format!("reclaimPolicy: {}\n", class.reclaim_policy);
+    }
+    yaml + &format!("volumeBindingMode: {}\n", class.binding_mode.as_str())
 }
 
 /// Returns the manifest of a pod.

@@ -5,9 +5,9 @@
 use crate::Kubectl;
 use crate::events::{EventRow, rpc_error, unschedulable_message};
 use crate::fields::{
-    self, CLAIM_KIND, CLAIM_UID, GRACE_PERIOD, POD_KIND, VOLUME_KIND, attachment_name,
-    claim_capacity, claim_phase, condition_status, is_running, pod_phase, resize_condition,
-    volume_mode, volume_phase,
+    self, CLAIM_KIND, GRACE_PERIOD, POD_KIND, VOLUME_KIND, attachment_name, claim_capacity,
+    claim_phase, condition_status, is_running, pod_phase, resize_condition, volume_mode,
+    volume_phase,
 };
 use jiff::Timestamp;
 use serde_json::{Value, json};
@@ -19,6 +19,9 @@ use tsunagu_model::cluster::{
 };
 use tsunagu_model::names::Name;
 use tsunagu_model::time::Millis;
+
+/// The UID of every PVC that a PV refers to.
+const CLAIM_UID: &str = "5c9041d8-b3c8-4c3e-a6f9-c945d307c05b";
 
 /// The start of the simulation in Unix seconds: 2026-01-01T00:00:00Z.
 const START_UNIX_SECS: u64 = 1_767_225_600;

@@ -110,7 +110,7 @@ fn invalid_link_shows_an_alert_and_resets_the_lesson() {
             &permalink::create("volumes", &"not a state"),
             "invalid state",
         ),
-        ("nowhere", "", "does not exist"),
+        ("nowhere", "", "not available here"),
     ];
     for (name, link, expected) in cases {
         let html = figure_html(name, link, Lang::En);

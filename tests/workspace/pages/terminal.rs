@@ -29,7 +29,7 @@ fn body(code: &str) -> &str {
 fn output(code: &str) -> Option<String> {
     terminal::observe(code)
         .expect("the permalink should be valid")?
-        .dump
+        .dump()
 }
 
 fn expect_output(code: &str) -> String {
@@ -101,7 +101,7 @@ fn outage_and_sandbox_diagnoses_match_their_lessons() {
     let outage = |example, domain| {
         let actions = vec![outage::state::UserAction::ToggleFailure(domain)];
         let state = outage::state::LessonState { example, actions };
-        cause(&state.permalink(1))
+        cause(&state.permalink())
     };
     assert_eq!(
         outage(outage::Example::TwoSites, "hv-a"),

@@ -6,5 +6,5 @@ pub mod steps;
 pub mod tables;
 pub mod warm_pool;
 
-mod demo;
+mod session;
 mod volume;

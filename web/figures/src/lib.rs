@@ -20,7 +20,7 @@ pub mod volumes;
 
 use figure::Figure;
 
-/// Figures that the custom element downloads together, as one WebAssembly module.
+/// Figures that the custom element or a page downloads together, as one WebAssembly module.
 pub struct Bundle {
     /// The file name of the module without its extension, and the Cargo feature of `tsunagu-embed`
     /// that selects it.

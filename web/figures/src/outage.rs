@@ -46,7 +46,7 @@ impl Outage {
     }
 
     fn new(choices: LessonState) -> Outage {
-        let scenario = choices.scenario(choices.actions.len());
+        let scenario = choices.scenario();
         let whole = Rc::new(
             Scenario {
                 moment: None,
@@ -74,7 +74,7 @@ impl Outage {
     }
 
     fn scenario(&self) -> Scenario {
-        self.choices.scenario(self.choices.actions.len())
+        self.choices.scenario()
     }
 
     fn layout(&self) -> &Layout {
@@ -132,7 +132,7 @@ impl State for Outage {
     type Goal = Goal;
 
     fn permalink(&self) -> String {
-        self.choices.permalink(self.choices.actions.len())
+        self.choices.permalink()
     }
 
     fn restore(&self, body: &str) -> Result<Outage, LinkError> {

@@ -38,7 +38,7 @@ const PLACEMENTS: [Preset; 4] = [
     Preset::FourVoters,
 ];
 
-/// The use of a control.
+/// A click on one of the figure's controls.
 #[derive(Clone, Debug, PartialEq)]
 enum Click {
     /// Fails a domain or, if it is down, repairs the failed domains that it depends on.
@@ -53,6 +53,9 @@ struct Quorum {
     timeline: Timeline<World, Plan>,
     /// The placement and the state that the reader has just switched from, if anything had failed.
     before: Option<(Preset, World)>,
+    /// The names of the domains that had failed before the reader began to switch placements. A
+    /// placement that lacks one of them does not make the next one forget it.
+    failures: Vec<String>,
     /// The placements in which the reader has already caused a failure.
     tried: Vec<Preset>,
 }
@@ -62,6 +65,7 @@ impl Quorum {
         Quorum {
             timeline: Plan::from_preset(Preset::TwoSites).replay([]),
             before: None,
+            failures: Vec::new(),
             tried: Vec::new(),
         }
     }
@@ -85,7 +89,15 @@ impl Quorum {
     fn choose(&mut self, preset: Preset) {
         let timeline = Plan::from_preset(preset).replay([]);
         let previous = std::mem::replace(&mut self.timeline, timeline);
-        let failed = failed_in(previous.now(), self.world());
+        let placement = previous.now().placement();
+        let failed = previous.now().failed().iter();
+        let names = failed.filter_map(|id| Some(placement.domain(id)?.name.to_string()));
+        self.failures.extend(names);
+        let placement = self.world().placement();
+        let names = self.failures.iter();
+        let failed: Domains = names
+            .filter_map(|name| placement.domain_named(name))
+            .collect();
         if !failed.is_empty() {
             self.run(Command::Fail(failed));
         }
@@ -121,6 +133,7 @@ impl State for Quorum {
         let mut state = Quorum {
             timeline: plan.replay([]),
             before: None,
+            failures: Vec::new(),
             tried: self.tried.clone(),
         };
         for command in commands {
@@ -132,7 +145,10 @@ impl State for Quorum {
     fn apply(&mut self, click: Click) {
         self.before = None;
         match click {
-            Click::Toggle(target) => self.run(target.toggle(self.world().failed())),
+            Click::Toggle(target) => {
+                self.failures.clear();
+                self.run(target.toggle(self.world().failed()));
+            }
             Click::Choose(preset) => self.choose(preset),
         }
     }
@@ -220,15 +236,6 @@ impl State for Quorum {
     }
 }
 
-/// Returns the domains of `target` that have the same name as a failed domain of `source`.
-fn failed_in(source: &World, target: &World) -> Domains {
-    let failed = source.failed().iter();
-    failed
-        .filter_map(|id| source.placement().domain(id))
-        .filter_map(|domain| target.placement().domain_named(&domain.name))
-        .collect()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -287,5 +294,13 @@ mod tests {
             format!("Replayed the failure of host-1. {dropped}")
         );
         assert_eq!(reason(&["vpn"], Preset::ThreeSites), dropped);
+    }
+
+    #[test]
+    fn a_failure_survives_a_placement_that_lacks_its_domain() {
+        let original = after(&["vpn", "host-1"], None);
+        let mut state = after(&["vpn", "host-1"], Some(Preset::OneHypervisor));
+        state.apply(Click::Choose(Preset::TwoSites));
+        assert_eq!(state.world().failed(), original.world().failed());
     }
 }

@@ -9,21 +9,29 @@ mod sandbox_quorum;
 pub use cluster::{chapter, cluster};
 pub use sandbox_quorum::sandbox_quorum;
 
+use std::rc::Rc;
 use tsunagu_i18n::texts;
 use tsunagu_lessons::permalink::{self, LinkError};
+use tsunagu_printer::Kubectl;
 
 /// The manifests and commands for one state of a figure.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default)]
 pub struct Terminal {
     /// Abridged YAML documents.
     pub manifests: Vec<String>,
     /// Command lines, each with its output.
     pub commands: Vec<(String, String)>,
-    /// The input for the diagnosis page, with more commands. It is `None` if there is nothing to
-    /// diagnose, or if the diagnosis would give away the answer to a quiz.
-    pub dump: Option<String>,
     /// What the figure shows, but the commands cannot.
     pub caveat: Option<Caveat>,
+    /// `None` if there is nothing to diagnose, or if that would give away the answer to a quiz.
+    dump: Option<Dump>,
+}
+
+/// The source of the input for the diagnosis page. Only that page includes the code to render it.
+#[derive(Clone, Debug)]
+enum Dump {
+    Cluster(Rc<Kubectl>),
+    Commands,
 }
 
 texts! {
@@ -33,6 +41,9 @@ texts! {
         OutsideKubernetes:
             "このボリュームは Kubernetes を経由せずにマウントされる。マウントもファイルの消失も、kubectl には現れない。",
             "This volume is mounted outside Kubernetes, so kubectl shows neither the mount nor lost files.";
+        LoadBalancerDown:
+            "ロードバランサーが停止しているので、kubectl は API サーバーに直接接続する必要がある。",
+            "The load balancer is down, so kubectl must connect to an API server directly.";
         ForceDetached:
             "古い Pod はまだ動いているかもしれないが、kubectl には現れない。",
             "The old pod may still be running, which kubectl cannot show.";
@@ -42,15 +53,33 @@ texts! {
 impl Terminal {
     /// Returns a terminal whose commands are also the input for the diagnosis.
     fn from_commands(commands: Vec<(String, String)>) -> Terminal {
-        let transcript = commands
-            .iter()
-            .map(|(command, output)| format!("$ {command}\n{output}\n"));
         Terminal {
-            // The trailing prompt shows that the output is not truncated.
-            dump: Some(transcript.collect::<String>() + "$ "),
+            dump: Some(Dump::Commands),
             commands,
             ..Terminal::default()
         }
+    }
+
+    /// Returns whether there is a [`dump`](Terminal::dump).
+    #[must_use]
+    pub const fn has_dump(&self) -> bool {
+        self.dump.is_some()
+    }
+
+    /// Returns the input for the diagnosis page, or `None` if there is nothing to diagnose.
+    #[must_use]
+    pub fn dump(&self) -> Option<String> {
+        let transcript = match self.dump.as_ref()? {
+            Dump::Cluster(kubectl) => cluster::dump(kubectl),
+            Dump::Commands => {
+                let commands = self.commands.iter();
+                commands
+                    .map(|(command, output)| format!("$ {command}\n{output}\n"))
+                    .collect()
+            }
+        };
+        // The trailing prompt shows that the output is not truncated.
+        Some(transcript + "$ ")
     }
 }
 
@@ -82,7 +111,7 @@ pub fn observe(code: &str) -> Result<Option<Terminal>, LinkError> {
 mod tests {
     use super::*;
     use tsunagu_lessons::volumes::{NODE_A, NODE_B, Scene, Session, Settings, UserAction};
-    use tsunagu_lessons::{node_failure, pv_binding, reclaim};
+    use tsunagu_lessons::{node_failure, outage, pv_binding, reclaim};
 
     fn terminal(code: &str) -> Terminal {
         observe(code).expect("a valid link").expect("a terminal")
@@ -97,10 +126,10 @@ mod tests {
             reclaim::UserAction::TogglePod,
         ]);
         for code in [before_guess, rejected, deleted] {
-            assert_eq!(terminal(&code).dump, None, "{code}");
+            assert_eq!(terminal(&code).dump(), None, "{code}");
         }
         let invalid = pv_binding::permalink(&[pv_binding::UserAction::SetAccessMode(9)]);
-        assert_eq!(observe(&invalid), Err(LinkError::InvalidState));
+        assert_eq!(observe(&invalid).err(), Some(LinkError::InvalidState));
     }
 
     #[test]
@@ -123,10 +152,23 @@ mod tests {
     }
 
     #[test]
+    fn kubectl_has_a_caveat_while_no_load_balancer_is_left() {
+        let caveat = |example| {
+            let actions = vec![outage::state::UserAction::ToggleFailure("lb-a")];
+            terminal(&outage::state::LessonState { example, actions }.permalink()).caveat
+        };
+        assert_eq!(
+            caveat(outage::Example::TwoSites),
+            Some(Caveat::LoadBalancerDown)
+        );
+        assert_eq!(caveat(outage::Example::ThreeSites), None);
+    }
+
+    #[test]
     fn each_node_has_its_own_address() {
         let mut session = Session::opening(Scene::Sharing);
         session.apply(UserAction::StartPod(NODE_B));
-        let dump = terminal(&session.permalink()).dump.expect("a dump");
+        let dump = terminal(&session.permalink()).dump().expect("a dump");
         assert!(
             dump.contains("node-a/10.0.0.1") && dump.contains("node-b/10.0.0.2"),
             "{dump}"

@@ -45,7 +45,7 @@ pub const MOVING: Figure = scene!(Moving);
 /// The two binding modes, side by side.
 pub const ZONES: Figure = scene!(Zones);
 
-/// The use of a control.
+/// A click on one of the figure's controls.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Click {
     /// Performs an action.

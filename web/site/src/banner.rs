@@ -8,7 +8,7 @@ use yew::prelude::*;
 /// The script that applies and saves the language and the theme, and runs the theme button.
 pub const PREFERENCES_SCRIPT: &str = include_str!("../preferences.js");
 
-/// Renders the header. `root` is the way from the page to the root of the site, and
+/// Renders the header. `root` is the relative path from the page to the root of the site, and
 /// `language_control` is the element that switches to the other language.
 pub fn banner(root: &str, language_control: Html, lang: Lang) -> Html {
     let link = |path: String, text: SiteText| html! { <a href={format!("{root}{path}")}>{ text.text(lang) }</a> };

@@ -95,7 +95,10 @@ pub fn Island(props: &IslandProps) -> Html {
         let (code, followed) = (code.clone(), followed.clone());
         move |_| {
             let listener = EventListener::new(&window(), "hashchange", move |_| {
-                if let Some(link) = link_to(figure).filter(|link| *link != *code) {
+                // The Back button may return to a URL from before the first link was followed.
+                let is_bare = window().location().hash().is_ok_and(|it| it.is_empty());
+                let link = link_to(figure).or_else(|| is_bare.then(|| (figure.opening)().into()));
+                if let Some(link) = link.filter(|link| *link != *code) {
                     code.set(code_after(figure, &link));
                     followed.set((link, followed.1 + 1));
                 }
@@ -145,8 +148,13 @@ fn links() -> Vec<(String, String)> {
     codes.filter_map(with_owner).collect()
 }
 
+/// Returns the last code for a figure in the URL. A damaged one does not replace an intact one.
 fn link_to(figure: &Figure) -> Option<AttrValue> {
-    let link = links().into_iter().rfind(|(owner, _)| owner == figure.slug);
+    let own = links()
+        .into_iter()
+        .filter(|(owner, _)| owner == figure.slug);
+    let link =
+        own.max_by_key(|(_, code)| permalink::decode(code).is_ok_and(|it| it.0 == figure.slug));
     link.map(|(_, code)| code.into())
 }
 

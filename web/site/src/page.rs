@@ -107,8 +107,8 @@ impl Site<'_> {
         self.document(page, &root, lang)
     }
 
-    /// Returns the HTML at the root of the site. It is the English front page, which
-    /// `preferences.js` leaves for the Japanese one if the reader prefers that.
+    /// Returns the HTML at the root of the site. It is the English front page, from which
+    /// `preferences.js` redirects a reader who prefers Japanese.
     #[must_use]
     pub fn render_root(self) -> String {
         let html = self.document(Page::Front, "./", Lang::En);

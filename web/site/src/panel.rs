@@ -88,7 +88,7 @@ pub(crate) fn Panel(props: &PanelProps) -> Html {
                 } else {
                     <span>{ SiteText::TerminalNote.text(lang) }</span>
                 }
-                if terminal.dump.is_some() {
+                if terminal.has_dump() {
                     <a href={diagnosis} data-action="diagnose">{ SiteText::Diagnose.text(lang) }</a>
                 }
             </p>
@@ -109,37 +109,8 @@ fn lines(text: &str, is_changed: impl Fn(&str) -> bool) -> Html {
     text.lines().map(line).collect()
 }
 
+/// Returns whether `text` has no line with the same words as `line`, however they are aligned.
 fn lacks(text: &str, line: &str) -> bool {
-    !text.lines().any(|other| is_same(other, line))
-}
-
-/// Returns whether two lines differ only in their alignment and in ages, such as `5m30s`.
-fn is_same(a: &str, b: &str) -> bool {
-    let is_not_age = |word: &&str| {
-        let is_part = |c: char| c.is_ascii_digit() || "smhd".contains(c);
-        !(word.starts_with(|c: char| c.is_ascii_digit())
-            && word.ends_with(['s', 'm', 'h', 'd'])
-            && word.chars().all(is_part))
-    };
-    let [a, b] = [a, b].map(|line| line.split_whitespace().filter(is_not_age));
-    a.eq(b)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::is_same;
-
-    #[test]
-    fn a_line_has_not_changed_if_it_has_only_aged_or_moved() {
-        assert!(is_same(
-            "web-1   1/1   Running   59s",
-            "web-1  1/1  Running     5m30s"
-        ));
-        assert!(!is_same(
-            "web-1   0/1   Running   59s",
-            "web-1   1/1   Running   59s"
-        ));
-        assert!(!is_same("storage: 10G", "storage: 10Gi"));
-        assert!(!is_same("maxSurge: 1", "maxSurge: 0"));
-    }
+    let is_same = |other: &str| other.split_whitespace().eq(line.split_whitespace());
+    !text.lines().any(is_same)
 }

@@ -2,7 +2,7 @@
 
 use tsunagu_i18n::Lang;
 
-/// The way from a lesson or a page of the reference to the root.
+/// The relative path from a lesson or a page of the reference to the root.
 pub const TO_ROOT: &str = "../../";
 
 /// Returns the front page.

@@ -15,7 +15,7 @@ texts! {
         ChapterDemo: "すべての操作を試す", "Open the full demo";
         Position: "レッスン {number} / {count}", "Lesson {number} of {count}";
         Terminal: "YAML と kubectl", "YAML and kubectl";
-        TerminalNote: "一部を省略。色の付いた行は、直前の操作で変わった。", "Abridged. Your last click changed the highlighted lines.";
+        TerminalNote: "一部を省略。操作で変わった行には色が付く。", "Abridged. A click highlights the lines that it changes.";
         Diagnose: "この状態を診断する", "Diagnose this state";
         Lessons: "レッスン", "Lessons";
         DiagnosisLink: "診断", "Diagnose";
@@ -30,7 +30,7 @@ texts! {
             "The page could not be loaded. Reload it to try again.";
         NoScript:
             "図の操作と診断には JavaScript が必要です。",
-            "Operating the figures and the diagnosis needs JavaScript.";
+            "The figures and the diagnosis need JavaScript.";
         Language: "日本語", "English";
         ThemeAuto: "テーマ: 自動", "Theme: auto";
         ThemeLight: "テーマ: ライト", "Theme: light";

@@ -71,7 +71,7 @@ fn Page() -> Html {
         code => terminal::observe(code),
     });
     let terminal = (*observed).clone().ok().flatten().unwrap_or_default();
-    let text = terminal.dump.unwrap_or_default();
+    let text = terminal.dump().unwrap_or_default();
     let focus = text.is_empty();
 
     let content = html! {

@@ -9,7 +9,7 @@ use tsunagu_lessons::permalink::LinkError;
 
 pub(crate) fn expected(body: &str) -> Result<Expected, LinkError> {
     let state = LessonState::parse_permalink(body)?;
-    let scenario = state.scenario(state.actions.len());
+    let scenario = state.scenario();
     let world = scenario.simulate();
     let report = world.report();
     let now = report.map_or_else(

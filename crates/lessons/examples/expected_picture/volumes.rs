@@ -30,7 +30,6 @@ fn expect_cluster(expected: &mut Expected, cluster: &Cluster) {
         outcome,
         "not-attached-here" | "single-pod-only" | "still-mounted"
     );
-    let is_damaged = volume.is_some_and(|volume| volume.may_have_concurrent_writers());
     let attachments = volume.map_or(0, |volume| volume.attachments.len());
 
     count(".disk.present", volume.is_some().into());
@@ -38,7 +37,7 @@ fn expect_cluster(expected: &mut Expected, cluster: &Cluster) {
     count(".attachment.attached", attachments);
     count(".attachment.blocked", is_blocked.into());
     count(".refusal", (is_blocked || is_refused).into());
-    count(".crack", is_damaged.into());
+    count(".crack", cluster.is_damaged().into());
     for (id, name, side) in [(NODE_A, "node-a", "left"), (NODE_B, "node-b", "right")] {
         let zone = world.node(id).and_then(|node| node.zone.as_ref());
         let is_here = zone.is_some() && zone == volume.and_then(|volume| volume.zone.as_ref());
@@ -54,7 +53,7 @@ fn expect_cluster(expected: &mut Expected, cluster: &Cluster) {
             0,
         );
         count(
-            &format!("[data-node={name}] [data-pod]:not([data-unconfirmed])"),
+            &format!("[data-node={name}] [data-pod]:not([data-unconfirmed], .waiting)"),
             attachment.map_or(0, |attachment| attachment.pods.len()),
         );
         count(

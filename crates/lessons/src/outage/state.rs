@@ -158,20 +158,16 @@ pub struct LessonState {
 }
 
 impl LessonState {
-    /// Returns the scenario after the first `count` actions.
+    /// Returns the scenario after the actions.
     #[must_use]
-    pub fn scenario(&self, count: usize) -> Scenario {
-        Scenario::after(self.example, &self.actions[..count.min(self.actions.len())])
+    pub fn scenario(&self) -> Scenario {
+        Scenario::after(self.example, &self.actions)
     }
 
-    /// Returns a link to the state after the first `count` actions.
+    /// Returns a link to this state.
     #[must_use]
-    pub fn permalink(&self, count: usize) -> String {
-        let state = LessonState {
-            example: self.example,
-            actions: self.actions.iter().copied().take(count).collect(),
-        };
-        permalink::create(SLUG, &state)
+    pub fn permalink(&self) -> String {
+        permalink::create(SLUG, self)
     }
 
     /// Decodes the body of a link.
@@ -209,7 +205,7 @@ mod tests {
             example: Example::ThreeSites,
             actions: actions.collect(),
         };
-        assert_eq!(read(&state.permalink(usize::MAX)), Ok(state));
+        assert_eq!(read(&state.permalink()), Ok(state));
     }
 
     #[test]
@@ -220,16 +216,12 @@ mod tests {
             UserAction::SetDuration(OutageDuration::Permanent),
             UserAction::ToggleFailure("hv-a"),
         ];
-        let state = LessonState {
-            example: Example::TwoSites,
-            actions: actions.into(),
-        };
-        let scenario = state.scenario(3);
+        let scenario = Scenario::after(Example::TwoSites, &actions[..3]);
         assert_eq!(scenario.failed_domain, Some("hv-a"));
         assert_eq!(scenario.example, Example::ThreeSites);
         assert_eq!(scenario.duration, OutageDuration::Permanent);
         assert_eq!(
-            state.scenario(4).failed_domain,
+            Scenario::after(Example::TwoSites, &actions).failed_domain,
             None,
             "a second toggle restores the domain"
         );
@@ -237,17 +229,14 @@ mod tests {
 
     #[test]
     fn failure_is_ignored_in_a_cluster_without_that_domain() {
-        let actions = vec![
+        let actions = [
             UserAction::ToggleFailure("site-c"),
             UserAction::SelectExample(Example::TwoSites),
             UserAction::SelectExample(Example::ThreeSites),
         ];
-        let state = LessonState {
-            example: Example::ThreeSites,
-            actions,
-        };
+        let after = |count| Scenario::after(Example::ThreeSites, &actions[..count]);
         assert_eq!(
-            [0, 1, 2, 3].map(|count| state.scenario(count).failed_domain),
+            [0, 1, 2, 3].map(|count| after(count).failed_domain),
             [None, Some("site-c"), None, Some("site-c")]
         );
     }
@@ -258,6 +247,6 @@ mod tests {
             example: Example::TwoSites,
             actions: vec![UserAction::ToggleFailure("nowhere")],
         };
-        assert_eq!(read(&state.permalink(1)), Err(LinkError::InvalidState));
+        assert_eq!(read(&state.permalink()), Err(LinkError::InvalidState));
     }
 }

@@ -24,8 +24,8 @@ texts! {
             "リンクに保存された状態が無効なため、初期状態から始める。",
             "The link contains an invalid state, so the lesson was reset.";
         UnknownLesson:
-            "レッスン「{name}」は存在しない。最初のレッスンを開いた。",
-            "Lesson “{name}” does not exist. Showing the first lesson instead.";
+            "レッスン「{name}」はここにはない。代わりに下の図を開いた。",
+            "Lesson “{name}” is not available here. Showing this figure instead.";
     }
 }
 

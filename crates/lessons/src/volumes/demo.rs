@@ -119,6 +119,21 @@ pub fn latest_claim(world: &World) -> ClaimId {
     world.claim_ids().last().unwrap_or(ClaimId::from_index(0))
 }
 
+/// Returns the node and the name of the pod that the last step was meant for, if that step was a
+/// rejected attach or mount.
+#[must_use]
+pub fn rejected_pod(history: &History) -> Option<(NodeId, Name)> {
+    let step = history.last().filter(|step| step.rejection().is_some())?;
+    let (Command::Attach { claim, node } | Command::Mount { claim, node, .. }) = step.command
+    else {
+        return None;
+    };
+    match history.now().next_mount(claim, node) {
+        Command::Mount { pod, .. } => Some((node, pod)),
+        _ => None,
+    }
+}
+
 /// Returns the PVC whose volume a detach applies to. This is the latest PVC, unless its volume is
 /// not attached and a deleted PVC has left an attached volume behind.
 fn claim_to_detach(world: &World) -> ClaimId {

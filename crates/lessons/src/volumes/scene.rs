@@ -1,11 +1,11 @@
-//! The figures of the lesson. Each is the same demo, with another start and other controls.
+//! The figures of the lesson. Each is the same demo, with its own initial state and controls.
 
 use super::demo::{History, NODE_A, NODE_B, Settings, UserAction};
 use crate::permalink::{self, LinkError};
 use alloc::string::String;
 use alloc::vec::Vec;
 use strum::VariantArray;
-use tsunagu_model::volume::{VolumeBindingMode, World};
+use tsunagu_model::volume::{Event, VolumeBindingMode, World};
 use tsunagu_model::{Step, variants};
 
 /// A figure of the lesson.
@@ -100,6 +100,15 @@ impl Cluster {
     #[must_use]
     pub fn last_steps(&self) -> &[Step<World>] {
         &self.history.past()[self.last_action..]
+    }
+
+    /// Returns whether two nodes have written to the PVC's volume at the same time. Stopping one of
+    /// them does not repair it.
+    #[must_use]
+    pub fn is_damaged(&self) -> bool {
+        let steps = self.history.past().iter();
+        let mut events = steps.flat_map(|step| step.outcome.iter().flatten());
+        events.any(|event| matches!(event, Event::ConcurrentWritersPossible { .. }))
     }
 }
 

@@ -5,7 +5,7 @@
 //! mount, it also has the pod that the step was meant for. It has no unconfirmed pods: those are the
 //! ones that Kubernetes no longer knows about.
 
-use super::{History, latest_claim};
+use super::{History, latest_claim, rejected_pod};
 use alloc::vec::Vec;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
@@ -43,11 +43,7 @@ pub fn convert(lesson: &History) -> (World, Vec<Event>) {
     if let Some(volume) = volume {
         builder.add_attachments(volume);
     }
-    let rejected = lesson.last().filter(|step| step.rejection().is_some());
-    if let Some(&(volume::Command::Attach { node, .. } | volume::Command::Mount { node, .. })) =
-        rejected.map(|step| &step.command)
-        && let volume::Command::Mount { pod, .. } = current.next_mount(id, node)
-    {
+    if let Some((node, pod)) = rejected_pod(lesson) {
         builder.add_pod(node, pod);
     }
     builder.apply(&Command::Advance(FIRST_EVENTS_TIME));

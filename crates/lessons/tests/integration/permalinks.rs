@@ -213,7 +213,7 @@ fn lesson_encodings_are_stable() {
             example: outage::Example::ThreeSites,
             actions: outage,
         }
-        .permalink(1),
+        .permalink(),
         rollout::LessonState {
             scenario: rollout::Scenario::new(rollout::Setup::NoSurge, rollout::Target::OtherNode),
             frame: 3,

@@ -1,4 +1,4 @@
-//! Property tests of undo, redo, seek and replay on random histories.
+//! Property tests of a timeline on random histories.
 
 use proptest::collection::vec;
 use proptest::prelude::*;
@@ -7,15 +7,6 @@ use std::collections::BTreeSet;
 use tsunagu_model::volume::{Command, World};
 use tsunagu_model::{Model, Step, Timeline};
 use tsunagu_tests::volume_fixture::{Fixture, Topology};
-
-/// An operation on a timeline.
-#[derive(Clone, Debug)]
-enum Op {
-    Apply(Command),
-    Undo,
-    Redo,
-    Seek(usize),
-}
 
 /// Returns the commands from which random histories are drawn. They use only a few PVCs, two nodes
 /// and two pods, so that they often affect the same objects. Some refer to objects that may not
@@ -66,16 +57,6 @@ fn history() -> impl Strategy<Value = Vec<Command>> {
     vec(select(commands()), 0..40)
 }
 
-fn ops() -> impl Strategy<Value = Vec<Op>> {
-    let op = prop_oneof![
-        6 => select(commands()).prop_map(Op::Apply),
-        2 => Just(Op::Undo),
-        2 => Just(Op::Redo),
-        1 => (0..30usize).prop_map(Op::Seek),
-    ];
-    vec(op, 0..60)
-}
-
 fn initial_world() -> World {
     Fixture::new(Topology::Zonal).world
 }
@@ -99,79 +80,18 @@ proptest! {
     // written.
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
 
-    /// A timeline is equivalent to a list of commands and a cursor into it.
     #[test]
-    fn timeline_behaves_like_a_command_list_with_a_cursor(ops in ops()) {
+    fn timeline_records_each_command_and_its_outcome(history in history()) {
         let mut timeline = Timeline::new(initial_world());
-        let mut list = Vec::new();
-        let mut cursor = 0;
-        for op in ops {
-            match op {
-                Op::Apply(command) => {
-                    list.truncate(cursor);
-                    list.push(command.clone());
-                    cursor += 1;
-                    let outcome = apply_all(&list[..cursor - 1]).decide(&command);
-                    let step = timeline.apply(command);
-                    prop_assert_eq!(&step.outcome, &outcome);
-                }
-                Op::Undo => {
-                    prop_assert_eq!(timeline.undo(), cursor > 0);
-                    cursor = cursor.saturating_sub(1);
-                }
-                Op::Redo => {
-                    prop_assert_eq!(timeline.redo(), cursor < list.len());
-                    cursor = list.len().min(cursor + 1);
-                }
-                Op::Seek(step) => {
-                    timeline.seek(step);
-                    cursor = list.len().min(step);
-                }
-            }
-
-            prop_assert_eq!(timeline.now(), &apply_all(&list[..cursor]));
-            prop_assert_eq!(commands_of(timeline.past()), &list[..cursor]);
-            prop_assert_eq!(commands_of(timeline.future()), &list[cursor..]);
+        for (index, command) in history.iter().enumerate() {
+            let outcome = apply_all(&history[..index]).decide(command);
+            prop_assert_eq!(&timeline.apply(command.clone()).outcome, &outcome);
+            prop_assert_eq!(timeline.now(), &apply_all(&history[..=index]));
+            prop_assert_eq!(commands_of(timeline.past()), &history[..=index]);
             prop_assert_eq!(timeline.last(), timeline.past().last());
             prop_assert_eq!(timeline.now().violated_invariant(), None);
         }
-    }
-
-    #[test]
-    fn redo_reverts_undo(history in history(), steps in 1..10usize) {
-        let mut timeline = Timeline::replay(initial_world(), history);
-        let before = timeline.clone();
-        let undone = (0..steps).filter(|_| timeline.undo()).count();
-        prop_assert_eq!(timeline.past().len() + undone, before.past().len());
-        for _ in 0..undone {
-            prop_assert!(timeline.redo());
-        }
-        prop_assert_eq!(timeline, before);
-    }
-
-    #[test]
-    fn seek_is_replay_of_the_first_steps(history in history(), step in 0..50usize) {
-        let mut timeline = Timeline::replay(initial_world(), history.clone());
-        timeline.seek(step);
-        let first = history[..step.min(history.len())].to_vec();
-        let replayed = Timeline::replay(initial_world(), first);
-        prop_assert_eq!(timeline.now(), replayed.now());
-        prop_assert_eq!(timeline.past(), replayed.past());
-    }
-
-    #[test]
-    fn new_command_after_undo_discards_the_redo_history(
-        history in history(),
-        next in select(commands()),
-    ) {
-        let mut timeline = Timeline::replay(initial_world(), history.clone());
-        timeline.undo();
-        let kept = history.len().saturating_sub(1);
-        timeline.apply(next.clone());
-        prop_assert!(timeline.future().is_empty());
-        prop_assert!(!timeline.redo());
-        let list = history[..kept].iter().cloned().chain([next]);
-        prop_assert_eq!(timeline, Timeline::replay(initial_world(), list));
+        prop_assert_eq!(timeline, Timeline::replay(initial_world(), history));
     }
 
     #[test]

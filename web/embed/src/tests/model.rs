@@ -10,7 +10,7 @@ use wasm_bindgen_test::wasm_bindgen_test;
 const LINK: &str = "v1.volumes.AAAAAAIAAAEA.c1d34d";
 
 #[wasm_bindgen_test]
-fn a_thousand_actions_replay_to_the_same_state_and_undo_to_the_start() {
+fn a_thousand_actions_replay_to_the_same_state() {
     let cycle = [
         UserAction::Attach(NODE_A),
         UserAction::Mount(NODE_A),
@@ -19,18 +19,13 @@ fn a_thousand_actions_replay_to_the_same_state_and_undo_to_the_start() {
         UserAction::UnmountAll,
     ];
     let actions = cycle.into_iter().cycle().take(1000);
-    let mut timeline = UserAction::replay(Settings::default(), actions.clone());
+    let timeline = UserAction::replay(Settings::default(), actions.clone());
     assert_eq!(
         timeline.now(),
         UserAction::replay(Settings::default(), actions).now()
     );
     assert_eq!(timeline.now().violated_invariant(), None);
-    let mut steps = 0;
-    while timeline.undo() {
-        steps += 1;
-    }
-    let (initial_world, _) = Settings::default().world();
-    assert_eq!((steps, timeline.now()), (1000, &initial_world));
+    assert_eq!(timeline.past().len(), 1000);
 }
 
 #[wasm_bindgen_test]

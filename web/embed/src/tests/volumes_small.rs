@@ -43,7 +43,8 @@ async fn a_second_pod_shares_the_volume_and_a_second_node_is_refused() {
     start_pod(&figure, "node-a").await;
     start_pod(&figure, "node-b").await;
     assert_eq!(pods(&figure, "[data-node=node-a]"), ["web-1", "web-2"]);
-    assert!(pods(&figure, "[data-node=node-b]").is_empty());
+    assert_eq!(pods(&figure, "[data-node=node-b]"), ["web-3"]);
+    assert_eq!(figure.attributes(".waiting", "data-pod"), ["web-3"]);
     assert_eq!(figure.text(".right .refusal"), "held by node-a");
     figure.assert_verdict_contains("Multi-Attach");
 }
@@ -68,6 +69,8 @@ async fn only_a_forced_move_damages_the_volume() {
         assert_eq!(pods(&figure, "[data-node]"), all_pods);
         assert_eq!(figure.count(".crack"), cracks);
     }
+    figure.click_action("unmount-all").await;
+    assert_eq!(figure.count(".crack"), 1, "the damage outlasts the writers");
 }
 
 #[wasm_bindgen_test]

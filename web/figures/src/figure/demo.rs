@@ -27,7 +27,7 @@ pub(crate) type Suggestion<C> = (Action<C>, AttrValue);
 
 /// The state of a figure. Its permalink must determine everything but notes on the last click.
 pub(crate) trait State: Clone + 'static {
-    /// The use of a control.
+    /// A click on one of the figure's controls.
     type Click: Clone + PartialEq;
     /// A result that the guided tour leads to.
     type Goal;
@@ -82,6 +82,8 @@ pub(crate) struct Demo<S: State> {
     /// The last action, if it was a click.
     pub(crate) last_click: Option<S::Click>,
     pub(crate) action_count: usize,
+    /// Whether `last_click` is part of the last undo step, so that the next click may continue it.
+    is_step_open: bool,
     opening: AttrValue,
     past: Vec<AttrValue>,
     /// The undone states. The last one is redone first.
@@ -103,6 +105,7 @@ impl<S: State> Demo<S> {
             state,
             code,
             last_click: None,
+            is_step_open: false,
             action_count: 0,
             opening: opening_code,
             future: Vec::new(),
@@ -151,6 +154,7 @@ impl<S: State> Reducible for Demo<S> {
             state: self.state.clone(),
             code: self.code.clone(),
             last_click: None,
+            is_step_open: false,
             action_count: self.action_count + 1,
             opening: self.opening.clone(),
             past: self.past.clone(),
@@ -160,7 +164,7 @@ impl<S: State> Reducible for Demo<S> {
         let mut is_new_step = false;
         match action {
             Action::Click(click) => {
-                let previous = self.last_click.as_ref();
+                let previous = self.last_click.as_ref().filter(|_| self.is_step_open);
                 is_new_step = !previous.is_some_and(|previous| S::continues(previous, &click));
                 demo.state.apply(click.clone());
                 demo.last_click = Some(click);
@@ -186,6 +190,7 @@ impl<S: State> Reducible for Demo<S> {
             }
         }
         demo.code = demo.state.permalink().into();
+        demo.is_step_open = demo.last_click.is_some() && (!is_new_step || demo.code != self.code);
         if is_new_step && demo.code != self.code {
             demo.past.push(self.code.clone());
             demo.future.clear();

@@ -106,7 +106,7 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
                 <Toolbar {lang} {full} code={&demo.code} {suggest_reset} {onundo} {onredo} {onreset} />
             </header>
             { view.body }
-            <div class="feedback">
+            <div class={classes!("feedback", (demo.action_count > 0).then_some("answer"))}>
                 { view.verdict }
                 <Guide {lang} {hint} takeaway={view.takeaway} />
             </div>

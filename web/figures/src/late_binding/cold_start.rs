@@ -1,6 +1,6 @@
 //! The `cold-start` figure: waterfall charts of a cold and a warm start, on one time axis.
 
-use super::demo::{Drawn, Scene};
+use super::session::{Drawn, Scene};
 use crate::figure::{Context, Figure, figure};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::late_binding::Scenario;

@@ -1,6 +1,6 @@
 //! The `late-binding` figure: a timeline of the steps, in which the volume moves between two pods.
 
-use super::demo::{Drawn, Scene};
+use super::session::{Drawn, Scene};
 use super::volume::Volume;
 use crate::figure::{Context, Figure, figure};
 use tsunagu_i18n::Lang;

@@ -1,7 +1,7 @@
 //! The `warm-pool` figure: a pod's emptyDir, viewed from the node and from inside the pod. Two
 //! smaller figures lead up to it.
 
-use super::demo::{Drawn, Scene};
+use super::session::{Drawn, Scene};
 use super::volume::Volume;
 use crate::figure::{Context, Figure, figure};
 use tsunagu_i18n::Lang;

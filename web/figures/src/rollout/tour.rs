@@ -111,6 +111,19 @@ mod tests {
     }
 
     #[test]
+    fn a_drag_is_one_undo_step_even_if_it_starts_in_place() {
+        let steps = |frames: &[usize]| {
+            let start = Rollout::deadlocked(ObjectNames::default());
+            let clicks = frames.iter().copied().map(Click::Seek);
+            Demo::after(start, clicks).steps()
+        };
+        // A seek beyond the last frame stays at the last frame, where the figure opens.
+        let in_place = usize::MAX;
+        assert_eq!(steps(&[in_place]), 0);
+        assert_eq!((steps(&[1, 0]), steps(&[in_place, 1, 0])), (1, 1));
+    }
+
+    #[test]
     fn tour_ends_after_any_two_actions() {
         let setups = Setup::ALL.map(Click::Choose);
         let targets = Target::ALL.map(Click::Schedule);

@@ -1,14 +1,15 @@
 //! The terminals of the figures that can be shown as a simulated cluster.
 
 use super::sandbox_quorum::etcd;
-use super::{Caveat, Terminal};
+use super::{Caveat, Dump, Terminal};
 use std::fmt::Write;
+use std::rc::Rc;
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::pv_binding::static_provisioning::Request;
 use tsunagu_lessons::volumes::{self, Scene, Session, to_cluster};
 use tsunagu_lessons::{node_failure, outage, pv_binding, reclaim, rollout};
 use tsunagu_model::Model;
-use tsunagu_model::cluster::observed::ClusterSnapshot;
+use tsunagu_model::cluster::observed::{ClaimPhase, ClusterSnapshot};
 use tsunagu_model::cluster::{Command, Event, World};
 use tsunagu_model::names::Name;
 use tsunagu_model::time::{Millis, TimingCase};
@@ -131,7 +132,7 @@ fn pv_binding(clicks: &[pv_binding::UserAction]) -> Terminal {
 /// Shows the moment on the scrubber. Without a leader, `kubectl` gets no response, so only etcd can
 /// be queried.
 fn outage(state: &outage::state::LessonState) -> Terminal {
-    let world = state.scenario(state.actions.len()).simulate();
+    let world = state.scenario().simulate();
     let Some(report) = world.report() else {
         return terminal(
             &world.healthy_checkpoint().cluster,
@@ -148,7 +149,11 @@ fn outage(state: &outage::state::LessonState) -> Terminal {
         outage::ModelEvent::Cluster(event) if timed.at < now.at => Some(event.clone()),
         _ => None,
     });
-    terminal(&now.cluster, &Vec::from_iter(history), &[], &[Nodes, Pods])
+    let is_bypassed = report.availability(0).rule() == Some(outage::Rule::LoadBalancerDown);
+    Terminal {
+        caveat: is_bypassed.then_some(Caveat::LoadBalancerDown),
+        ..terminal(&now.cluster, &Vec::from_iter(history), &[], &[Nodes, Pods])
+    }
 }
 
 /// Returns these manifests of a cluster, the tables of these resources, and any warnings.
@@ -166,13 +171,15 @@ fn terminal(
     let warnings = kubectl
         .warnings()
         .map(|output| get("events --field-selector type=Warning", output));
+    let ClusterSnapshot { pods, claims, .. } = kubectl.snapshot();
+    let is_empty = pods.iter().all(|pod| pod.removed) && claims.is_empty();
     Terminal {
         manifests: manifests
             .iter()
             .filter_map(|manifest| manifest(kubectl.snapshot()))
             .collect(),
         commands: tables.chain(warnings).collect(),
-        dump: dump(world, &kubectl),
+        dump: (!is_empty).then(|| Dump::Cluster(Rc::new(kubectl))),
         caveat: None,
     }
 }
@@ -219,10 +226,8 @@ fn node(cluster: &ClusterSnapshot) -> Option<String> {
 
 /// Renders `kubectl get` for the storage-related objects, and `kubectl describe` for the unhealthy
 /// ones.
-fn dump(world: &World, kubectl: &Kubectl) -> Option<String> {
-    if world.pods().all(|(_, pod)| pod.removed) && world.claims().all(|(_, claim)| claim.removed) {
-        return None;
-    }
+pub(super) fn dump(kubectl: &Kubectl) -> String {
+    let ClusterSnapshot { pods, claims, .. } = kubectl.snapshot();
     let mut text = format!(
         "$ kubectl get pods,pvc,pv,storageclasses,nodes,volumeattachments -A -o wide\n{}",
         kubectl.get()
@@ -233,18 +238,18 @@ fn dump(world: &World, kubectl: &Kubectl) -> Option<String> {
     };
 
     // A waiting pod may be blocked by a running one, so describe all pods if any is unhealthy.
-    let pods = || world.pods().map(|(_, pod)| pod).filter(|pod| !pod.removed);
+    let pods = || pods.iter().filter(|pod| !pod.removed);
     if pods().any(|pod| !pod.ready || pod.deletion_requested_at.is_some()) {
         for pod in pods() {
             describe(
                 "pod",
-                &pod.name,
-                kubectl.describe_pod(&pod.spec.namespace, &pod.name),
+                &pod.spec.name,
+                kubectl.describe_pod(&pod.spec.namespace, &pod.spec.name),
             );
         }
     }
-    for (_, claim) in world.claims() {
-        if !claim.removed && (!claim.bound || claim.deletion_requested_at.is_some()) {
+    for claim in claims {
+        if claim.phase != ClaimPhase::Bound || claim.deletion_requested_at.is_some() {
             let spec = &claim.spec;
             describe(
                 "pvc",
@@ -253,7 +258,5 @@ fn dump(world: &World, kubectl: &Kubectl) -> Option<String> {
             );
         }
     }
-
-    // The trailing prompt shows that the output is not truncated.
-    Some(text + "\n$ ")
+    text + "\n"
 }

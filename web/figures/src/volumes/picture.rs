@@ -6,7 +6,9 @@ use crate::figure::Context;
 use crate::storage::{Column, Line};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::volumes::text::{self as messages, Label};
-use tsunagu_lessons::volumes::{Cluster, NODE_A, NODE_B, Scene, Session, UserAction, latest_claim};
+use tsunagu_lessons::volumes::{
+    Cluster, NODE_A, NODE_B, Scene, Session, UserAction, latest_claim, rejected_pod,
+};
 use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::volume::{Rule, Volume};
 use tsunagu_ui::components::{Button, Disk, Icon, PodPicture, PodState, Pods, Shape};
@@ -57,7 +59,6 @@ impl Picture<'_> {
             let class = classes!("zone", column_of(scene, node).class());
             Some(html! { <div {class}>{ zone_of(node)?.to_string() }</div> })
         });
-        let is_damaged = volume.is_some_and(Volume::may_have_concurrent_writers);
         let binding = cluster.settings.binding.as_str();
         html! {
             <div class="stages" data-binding={binding}>
@@ -71,10 +72,12 @@ impl Picture<'_> {
                         volume={volume.map(|volume| volume.name.to_string())}
                         empty={Label::NoVolume.text(lang)}
                     />
-                    if is_damaged {
+                    if cluster.is_damaged() {
                         <svg class="damage crack" viewBox="0 0 128 66" aria-hidden="true">
                             <path d="M96 6l-9 13 11 8-12 12 7 7-5 11" />
                         </svg>
+                    }
+                    if volume.is_some_and(Volume::may_have_concurrent_writers) {
                         <span class="damage">{ Label::TwoWriters.text(lang) }</span>
                     }
                 </div>
@@ -142,7 +145,8 @@ impl Picture<'_> {
         let node = cluster.history.now().node(id)?;
         let volume = volume_of(cluster);
         let attached = volume.is_some_and(|volume| volume.attachment_on(id).is_some());
-        let pods = volume.map(|volume| pods(volume, id)).unwrap_or_default();
+        let mut pods = volume.map(|volume| pods(volume, id)).unwrap_or_default();
+        pods.extend(self.waiting_pod(cluster, id));
         // An attach belongs to the node, and everything else to its pods.
         let mut buttons = self.buttons(Some(id));
         let has_attach = self
@@ -172,6 +176,18 @@ impl Picture<'_> {
                 <Pods lang={self.context.lang} {pods} {attached} />
                 <>{ for buttons }</>
             </section>
+        })
+    }
+
+    /// Returns the pod that the reader has just started on a node, if it waits for the attach. The
+    /// chapter's demo attaches without a pod.
+    fn waiting_pod(&self, cluster: &Cluster, id: NodeId) -> Option<PodPicture> {
+        let (_, name) = rejected_pod(&cluster.history)?;
+        let is_started = self.session.actions().last() == Some(&UserAction::StartPod(id));
+        let rule = cluster.history.last()?.rejection()?.rule();
+        (is_started && rule == Rule::AttachedElsewhere).then(|| PodPicture {
+            name: name.to_string(),
+            state: PodState::Waiting,
         })
     }
 

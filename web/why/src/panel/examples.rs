@@ -62,9 +62,9 @@ fn site_outage() -> String {
         example: Example::ThreeSites,
         actions: vec![UserAction::ToggleFailure("site-a")],
     };
-    let code = state.permalink(state.actions.len());
+    let code = state.permalink();
     tsunagu_figures::terminal::observe(&code)
         .ok()
-        .and_then(|terminal| terminal?.dump)
+        .and_then(|terminal| terminal?.dump())
         .unwrap_or_default()
 }

@@ -49,6 +49,6 @@ texts! {
             "Are two running members enough if they cannot reach each other?";
         Reset:
             "リセットして、続きに進もう。",
-            "Reset to continue the tour.";
+            "Reset the figure to continue.";
     }
 }

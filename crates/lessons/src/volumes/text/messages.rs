@@ -103,8 +103,8 @@ texts! {
             "{node} ではマウントできない。{volume} のアタッチ先は {holder}。",
             "No pod on {node} can mount {volume}: it is attached to {holder}.";
         NotAttached:
-            "{node} ではマウントできない。{volume} のアタッチがまだだ。",
-            "No pod on {node} can mount {volume}: it is not attached yet.";
+            "{node} ではマウントできない。{volume} がアタッチされていない。",
+            "No pod on {node} can mount {volume}: it is not attached.";
         ReadWriteOncePodConflict:
             "{pod} にはマウントできない。{volume} は {other} が使っていて、ReadWriteOncePod は Pod 1 個まで。",
             "{pod} cannot mount {volume}: {other} uses it, and ReadWriteOncePod allows one pod.";

@@ -145,7 +145,8 @@ impl World {
                 if rule == Rule::NoDeleter {
                     volume.phase = VolumePhase::Failed;
                 }
-                let refs = refs.with_rule(rule);
+                let holder = self.attachments_of(id).next().map(|it| it.node);
+                let refs = refs.with_rule(rule).with_other_node(holder);
                 self.record_event(log, actor, EventKind::VolumeNotDeleted, refs);
             }
             // The blocker is gone, but the provisioner's next retry is not due yet.

@@ -46,8 +46,8 @@ impl<S: Drawn> Scene<S> {
             .is_none_or(|controls| controls.contains(&action))
     }
 
-    pub(super) fn open(self) -> Demo<S> {
-        Demo {
+    pub(super) fn open(self) -> Session<S> {
+        Session {
             actions: self.opening.to_vec(),
             scenario: S::replay(self.opening),
             scene: self,
@@ -57,14 +57,14 @@ impl<S: Drawn> Scene<S> {
 
 /// A scene after the reader's actions.
 #[derive(Clone)]
-pub(super) struct Demo<S: Drawn> {
+pub(super) struct Session<S: Drawn> {
     scene: Scene<S>,
     /// All actions, including those of the opening.
     actions: Vec<S::Action>,
     scenario: S,
 }
 
-impl<S: Drawn> State for Demo<S> {
+impl<S: Drawn> State for Session<S> {
     type Click = S::Action;
     type Goal = S::Goal;
 
@@ -72,14 +72,14 @@ impl<S: Drawn> State for Demo<S> {
         permalink::create(self.scene.slug, &self.actions)
     }
 
-    fn restore(&self, body: &str) -> Result<Demo<S>, LinkError> {
+    fn restore(&self, body: &str) -> Result<Session<S>, LinkError> {
         let (scene, actions) = (self.scene.clone(), S::parse_permalink(body)?);
         let own = actions.strip_prefix(scene.opening);
         if !own.is_some_and(|own| own.iter().all(|&action| scene.has_control(action))) {
             return Err(LinkError::InvalidState);
         }
         let scenario = S::replay(&actions);
-        Ok(Demo {
+        Ok(Session {
             scene,
             actions,
             scenario,
