@@ -22,6 +22,12 @@ impl<M: Model> Step<M> {
         }
     }
 
+    /// Returns the events, of which a rejected command has none.
+    #[must_use]
+    pub fn events(&self) -> &[M::Event] {
+        self.outcome.as_deref().unwrap_or_default()
+    }
+
     /// Returns the rejection, if the command was rejected.
     #[must_use]
     pub fn rejection(&self) -> Option<&M::Rejection> {
@@ -30,7 +36,7 @@ impl<M: Model> Step<M> {
 }
 
 /// A source of a timeline's initial state: the state itself, or anything that can rebuild it.
-/// Rebuilding keeps the state's `Clone` code out of the WebAssembly bundle.
+/// A lesson keeps the latter, so that it can still read its own settings.
 pub trait Start<M> {
     /// Returns the state before the first step.
     fn initial_state(&self) -> M;
@@ -108,6 +114,11 @@ impl<M: Model, S: Start<M>> Timeline<M, S> {
     #[must_use]
     pub fn past(&self) -> &[Step<M>] {
         &self.steps
+    }
+
+    /// Returns the events of all steps, oldest first.
+    pub fn events(&self) -> impl Iterator<Item = &M::Event> {
+        self.steps.iter().flat_map(Step::events)
     }
 
     /// Returns the most recent step, or `None` at the start.

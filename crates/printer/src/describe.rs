@@ -112,7 +112,10 @@ impl Kubectl {
             "Labels:        <none>".into(),
             "Finalizers:    [kubernetes.io/pvc-protection]".into(),
             format!("Capacity:      {capacity}"),
-            format!("Access Modes:  {}", claim_modes(claim)),
+            format!(
+                "Access Modes:  {}",
+                claim_modes(claim, &self.snapshot.volumes)
+            ),
             format!("VolumeMode:    {}", volume_mode(spec.block)),
             list_field("Used By:       ", consumers),
         ];

@@ -114,12 +114,13 @@ pub(crate) fn claim_capacity(claim: &Claim) -> Option<String> {
     (claim.phase == ClaimPhase::Bound).then(|| capacity.to_string())
 }
 
-/// Returns the abbreviated `status.accessModes` of a PVC, which are set only while it is Bound.
-pub(crate) fn claim_modes(claim: &Claim) -> String {
-    if claim.phase == ClaimPhase::Bound {
-        short_modes(claim.spec.access_modes)
-    } else {
-        String::new()
+/// Returns the abbreviated `status.accessModes` of a PVC. They are those of its PV, and are set only
+/// while it is Bound.
+pub(crate) fn claim_modes(claim: &Claim, volumes: &[Volume]) -> String {
+    let is_own = |volume: &&Volume| claim.spec.volume_name.as_ref() == Some(&volume.spec.name);
+    match volumes.iter().find(is_own) {
+        Some(volume) if claim.phase == ClaimPhase::Bound => short_modes(volume.spec.access_modes),
+        _ => String::new(),
     }
 }
 

@@ -3,11 +3,12 @@
 use crate::Kubectl;
 use crate::events::{EventRow, WARNING};
 use crate::fields::{
-    CLAIM_KIND, POD_KIND, attachment_name, claim_capacity, claim_modes, claim_status, is_running,
-    name_or_empty, node_status, pod_status, short_modes, volume_status,
+    CLAIM_KIND, POD_KIND, VOLUME_KIND, attachment_name, claim_capacity, claim_modes, claim_status,
+    is_running, name_or_empty, node_status, pod_status, short_modes, volume_status,
 };
 use crate::format::table;
-use tsunagu_model::names::Name;
+use tsunagu_model::cluster::VolumePhase;
+use tsunagu_model::cluster::observed::ClaimPhase;
 use tsunagu_model::time::Millis;
 
 const COLUMN_GAP: &str = "   ";
@@ -114,19 +115,22 @@ impl Kubectl {
     }
 
     /// Returns the abridged output of `kubectl get events --field-selector type=Warning`, for the
-    /// pods, PVCs and PVs that still exist, or `None` if there are no such warnings.
+    /// objects that are not ready or bound now, or `None` if there are no such warnings.
     #[must_use]
     pub fn warnings(&self) -> Option<String> {
-        let (claims, volumes) = (&self.snapshot.claims, &self.snapshot.volumes);
-        let exists = |event: &EventRow| {
-            let is_object = |name: &Name| name.as_str() == event.name;
-            match event.kind {
-                POD_KIND => self.pods().any(|pod| is_object(&pod.spec.name)),
-                CLAIM_KIND => claims.iter().any(|claim| is_object(&claim.spec.name)),
-                _ => volumes.iter().any(|volume| is_object(&volume.spec.name)),
-            }
-        };
-        let table = self.event_table(|event| event.event_type == WARNING && exists(event));
+        let pods = self.pods().filter(|pod| !pod.ready);
+        let claims = self.snapshot.claims.iter();
+        let claims = claims.filter(|claim| claim.phase != ClaimPhase::Bound);
+        let volumes = self.snapshot.volumes.iter();
+        let volumes = volumes.filter(|volume| volume.phase != VolumePhase::Bound);
+        let objects: Vec<(&str, &str)> = pods
+            .map(|pod| (POD_KIND, pod.spec.name.as_str()))
+            .chain(claims.map(|claim| (CLAIM_KIND, claim.spec.name.as_str())))
+            .chain(volumes.map(|volume| (VOLUME_KIND, volume.spec.name.as_str())))
+            .collect();
+        let table = self.event_table(|event| {
+            event.event_type == WARNING && objects.contains(&(event.kind, &event.name))
+        });
         (!table.rows.is_empty()).then(|| table.format_abridged())
     }
 
@@ -238,7 +242,7 @@ impl Kubectl {
                 claim_status(claim).into(),
                 name_or_empty(spec.volume_name.as_ref()).into(),
                 claim_capacity(claim).unwrap_or_default(),
-                claim_modes(claim),
+                claim_modes(claim, &self.snapshot.volumes),
                 name_or_empty(spec.class.as_ref()).into(),
                 "<unset>".into(),
                 self.age_of(self.created_at(CLAIM_KIND, &spec.namespace, &spec.name)),

@@ -4,10 +4,10 @@ use super::html::{between, figure_html};
 use std::collections::BTreeSet;
 use tsunagu_figures::terminal::{self, Terminal};
 use tsunagu_i18n::Lang;
-use tsunagu_lessons::late_binding::Scenario as _;
 use tsunagu_lessons::late_binding::steps::{Deviation, GuideRun};
+use tsunagu_lessons::late_binding::{Scenario as _, warm_pool};
 use tsunagu_lessons::volumes::{Scene, Session, Settings};
-use tsunagu_lessons::{node_failure, reclaim};
+use tsunagu_lessons::{node_failure, permalink, reclaim};
 use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
 use tsunagu_site::lessons::figures;
 
@@ -55,7 +55,7 @@ const CLAIMS: &[(&str, &[&str])] = &[
     ("still uses it", &["1/1 Running"]),
     // rollout
     ("Deadlock", &["web-1 Running", "web-2 ContainerCreating"]),
-    ("Updated", &["web-2 Running", "! web-1 node-a"]),
+    ("Updated", &["web-2 Running", "! web-1 node-a", "! Warning"]),
     (
         "both pods can write",
         &["web-1 Terminating", "web-2 Running"],
@@ -67,12 +67,13 @@ const CLAIMS: &[(&str, &[&str])] = &[
     ("Two pods write", &["! node-a Ready", "Running node-b"]),
     // pv-binding
     ("binds to pv-1", &["data Bound pv-1"]),
-    ("binds to pv-3", &["data Bound pv-3"]),
+    ("binds to pv-3", &["data Bound pv-3 RWO,RWX"]),
     (
         "cannot start on node-b",
         &["web Pending", "FailedScheduling"],
     ),
     ("PV is provisioned.", &["data Bound standard"]),
+    ("PVC recreated", &["kind: PersistentVolumeClaim"]),
     ("stays Pending", &["Pending"]),
     // reclaim
     ("not deleted yet", &["uploads Terminating", "web Running"]),
@@ -93,10 +94,7 @@ const CLAIMS: &[(&str, &[&str])] = &[
     ),
     ("has the original data", &["uploads Bound pv-1"]),
     // late-binding
-    (
-        "starts warm-3",
-        &["warm-1 Running", "warm-3 ContainerCreating"],
-    ),
+    ("starts warm-3", &["warm-1 Running", "! warm-3 Running"]),
     (
         "deleted with its SandboxClaim",
         &["! kind: SandboxClaim", "! warm-1"],
@@ -236,6 +234,27 @@ fn node_failure_states() -> impl Iterator<Item = String> {
         }
         .permalink()
     })
+}
+
+#[test]
+fn a_claim_starts_a_replacement_pod_which_only_a_figure_with_a_pool_lists() {
+    let replacement = |slug| {
+        let link = permalink::create(
+            slug,
+            &vec![warm_pool::Action::Perform(warm_pool::Step::Claim)],
+        );
+        let (_, pods) = terminal::observe(&link)
+            .unwrap()
+            .unwrap()
+            .commands
+            .remove(0);
+        let row = pods.lines().find(|row| row.starts_with("warm-3"));
+        row.map(|row| row.contains("ContainerCreating"))
+    };
+    assert_eq!(
+        ["sandbox-claim", "host-mount"].map(replacement),
+        [Some(true), None]
+    );
 }
 
 #[test]

@@ -15,6 +15,7 @@ pub use diagram::ClickTarget;
 pub use failures::FailurePicture;
 
 use crate::figure::{Context, Figure, State, Suggestion, View, figure, verdict_view};
+use std::collections::BTreeSet;
 use std::rc::Rc;
 use tour::{GOALS, Goal};
 use tsunagu_i18n::Lang;
@@ -53,9 +54,9 @@ struct Quorum {
     timeline: Timeline<World, Plan>,
     /// The placement and the state that the reader has just switched from, if anything had failed.
     before: Option<(Preset, World)>,
-    /// The names of the domains that had failed before the reader began to switch placements. A
-    /// placement that lacks one of them does not make the next one forget it.
-    failures: Vec<String>,
+    /// The failed domains of the placements that the reader has just switched through, by name. They
+    /// are kept even if a placement lacks them, until any other action. A permalink omits them.
+    failures: BTreeSet<String>,
     /// The placements in which the reader has already caused a failure.
     tried: Vec<Preset>,
 }
@@ -65,7 +66,7 @@ impl Quorum {
         Quorum {
             timeline: Plan::from_preset(Preset::TwoSites).replay([]),
             before: None,
-            failures: Vec::new(),
+            failures: BTreeSet::new(),
             tried: Vec::new(),
         }
     }
@@ -133,7 +134,7 @@ impl State for Quorum {
         let mut state = Quorum {
             timeline: plan.replay([]),
             before: None,
-            failures: Vec::new(),
+            failures: BTreeSet::new(),
             tried: self.tried.clone(),
         };
         for command in commands {

@@ -1,4 +1,4 @@
-//! A figure's state as the reader would meet it at work: manifests, and the output of commands.
+//! A figure's state as a real cluster would show it: manifests, and the output of commands.
 //!
 //! This is kept out of [`Figure`](crate::figure::Figure), so that the custom element does not
 //! include it. Each [`Bundle`](crate::Bundle) has its own [`Observe`] function for the same reason.
@@ -9,33 +9,32 @@ mod sandbox_quorum;
 pub use cluster::{chapter, cluster};
 pub use sandbox_quorum::sandbox_quorum;
 
-use std::rc::Rc;
 use tsunagu_i18n::texts;
 use tsunagu_lessons::permalink::{self, LinkError};
 use tsunagu_printer::Kubectl;
 
 /// The manifests and commands for one state of a figure.
-#[derive(Clone, Debug, Default)]
+#[derive(Debug, Default)]
 pub struct Terminal {
     /// Abridged YAML documents.
     pub manifests: Vec<String>,
     /// Command lines, each with its output.
     pub commands: Vec<(String, String)>,
-    /// What the figure shows, but the commands cannot.
+    /// How the commands differ from the figure.
     pub caveat: Option<Caveat>,
     /// `None` if there is nothing to diagnose, or if that would give away the answer to a quiz.
     dump: Option<Dump>,
 }
 
 /// The source of the input for the diagnosis page. Only that page includes the code to render it.
-#[derive(Clone, Debug)]
+#[derive(Debug)]
 enum Dump {
-    Cluster(Rc<Kubectl>),
+    Cluster(Box<Kubectl>),
     Commands,
 }
 
 texts! {
-    /// A problem that the output of `kubectl` hides.
+    /// A difference between a figure and the output of `kubectl`.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Caveat {
         OutsideKubernetes:
@@ -44,6 +43,9 @@ texts! {
         LoadBalancerDown:
             "ロードバランサーが停止しているので、kubectl は API サーバーに直接接続する必要がある。",
             "The load balancer is down, so kubectl must connect to an API server directly.";
+        WaitingPod:
+            "クラスターは Pod のためにしかこの操作をしないので、出力には待機中の Pod がある。図は次の操作でこの Pod を消す。",
+            "A cluster takes this step only for a pod, so one is waiting here. The figure drops it at your next click.";
         ForceDetached:
             "古い Pod はまだ動いているかもしれないが、kubectl には現れない。",
             "The old pod may still be running, which kubectl cannot show.";
@@ -165,9 +167,13 @@ mod tests {
     }
 
     #[test]
-    fn each_node_has_its_own_address() {
+    fn a_rejected_pod_waits_on_a_node_with_its_own_address() {
         let mut session = Session::opening(Scene::Sharing);
         session.apply(UserAction::StartPod(NODE_B));
+        assert_eq!(
+            terminal(&session.permalink()).caveat,
+            Some(Caveat::WaitingPod)
+        );
         let dump = terminal(&session.permalink()).dump().expect("a dump");
         assert!(
             dump.contains("node-a/10.0.0.1") && dump.contains("node-b/10.0.0.2"),

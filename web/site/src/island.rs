@@ -11,7 +11,7 @@ use tsunagu_figures::figure::{Figure, FigureEvent, FigureView};
 use tsunagu_figures::terminal::Observe;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink;
-use tsunagu_ui::replace_url;
+use tsunagu_ui::{fragment, replace_url};
 use web_sys::Element;
 use yew::Renderer;
 use yew::prelude::*;
@@ -95,10 +95,10 @@ pub fn Island(props: &IslandProps) -> Html {
         let (code, followed) = (code.clone(), followed.clone());
         move |_| {
             let listener = EventListener::new(&window(), "hashchange", move |_| {
-                // The Back button may return to a URL from before the first link was followed.
-                let is_bare = window().location().hash().is_ok_and(|it| it.is_empty());
-                let link = link_to(figure).or_else(|| is_bare.then(|| (figure.opening)().into()));
-                if let Some(link) = link.filter(|link| *link != *code) {
+                // Any fragment but the ID of an element determines the state of every figure.
+                let is_id = links().is_empty() && !fragment().is_empty();
+                let link = link_to(figure).unwrap_or_else(|| (figure.opening)().into());
+                if !is_id && link != *code {
                     code.set(code_after(figure, &link));
                     followed.set((link, followed.1 + 1));
                 }
@@ -137,8 +137,8 @@ fn code_after(figure: &Figure, link: &AttrValue) -> AttrValue {
 /// Returns the permalink codes in the URL, each with the ID of the element that it belongs to. A
 /// code for a figure that the page lacks goes to the first figure, which shows a notice.
 fn links() -> Vec<(String, String)> {
-    let fragment = window().location().hash().unwrap_or_default();
-    let codes = fragment.trim_start_matches('#').split('&');
+    let fragment = fragment();
+    let codes = fragment.split('&');
     let with_owner = |code: &str| {
         let element = document().get_element_by_id(code.split('.').nth(1)?);
         let figure = element.filter(|element| element.class_name() == "figure");

@@ -1,7 +1,7 @@
 //! The site of the interactive lessons.
 //!
 //! Every page is static HTML, which `page` renders at build time from the `lessons`. In the browser,
-//! only the figures come alive: each is an [`island`]. The diagnosis page is a separate application,
+//! only the figures are interactive: each is an [`island`]. The diagnosis page is a separate application,
 //! which shares the [`banner`].
 
 pub mod banner;

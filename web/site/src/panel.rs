@@ -80,14 +80,13 @@ pub(crate) fn Panel(props: &PanelProps) -> Html {
     html! {
         <details class="terminal" data-role="terminal" open=true>
             <summary>{ title }</summary>
+            if let Some(caveat) = terminal.caveat {
+                <p data-role="caveat">{ caveat.text(lang) }</p>
+            }
             <pre class="transcript" lang="en" tabindex="0">{ for commands }</pre>
             <div class="documents" lang="en">{ for manifests }</div>
             <p>
-                if let Some(caveat) = terminal.caveat {
-                    <span data-role="caveat">{ caveat.text(lang) }</span>
-                } else {
-                    <span>{ SiteText::TerminalNote.text(lang) }</span>
-                }
+                <span>{ SiteText::TerminalNote.text(lang) }</span>
                 if terminal.has_dump() {
                     <a href={diagnosis} data-action="diagnose">{ SiteText::Diagnose.text(lang) }</a>
                 }

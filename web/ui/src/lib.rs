@@ -8,7 +8,7 @@ mod label;
 pub mod style;
 mod text;
 
-pub use history::replace_url;
+pub use history::{fragment, replace_url};
 pub use text::inline_code;
 
 pub use label::Label;

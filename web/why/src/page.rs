@@ -10,6 +10,7 @@ use tsunagu_figures::{BUNDLES, terminal};
 use tsunagu_i18n::Lang;
 use tsunagu_site::SiteText;
 use tsunagu_site::banner::banner;
+use tsunagu_ui::fragment;
 use tsunagu_ui::style::PAGE_STYLE;
 use yew::Renderer;
 use yew::prelude::*;
@@ -68,16 +69,16 @@ fn Page() -> Html {
     });
     let observed = use_memo((*code).clone(), |code| match code.as_str() {
         "" => Ok(None),
-        code => terminal::observe(code),
+        code => terminal::observe(code).map(|found| found.map(|it| (it.dump(), it.caveat))),
     });
-    let terminal = (*observed).clone().ok().flatten().unwrap_or_default();
-    let text = terminal.dump().unwrap_or_default();
+    let (dump, caveat) = (*observed).clone().ok().flatten().unwrap_or_default();
+    let text = dump.unwrap_or_default();
     let focus = text.is_empty();
 
     let content = html! {
         <>
             <h1 class="visually-hidden">{ title }</h1>
-            if let Some(caveat) = terminal.caveat {
+            if let Some(caveat) = caveat {
                 <p class="notice">{ caveat.text(lang) }</p>
             }
             if observed.is_err() {
@@ -91,10 +92,4 @@ fn Page() -> Html {
         &Callback::from(move |lang| lang_state.set(lang)),
         lang,
     )
-}
-
-/// Returns the current URL fragment without its `#`.
-fn fragment() -> String {
-    let hash = window().location().hash().unwrap_or_default();
-    hash.trim_start_matches('#').to_owned()
 }

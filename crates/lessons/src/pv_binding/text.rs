@@ -262,7 +262,11 @@ pub fn verdict(
     };
     // A real PVC is never rebound. After the reader changes a field, prefix the reason to make
     // clear that the simulation started over with a new PVC and new PVs.
-    if actions.len() > 1 && inspected.is_none() {
+    let is_rejected = matches!(
+        result.outcome,
+        Outcome::InvalidQuantity(_) | Outcome::Invalid(_)
+    );
+    if actions.len() > 1 && inspected.is_none() && !is_rejected {
         reason.insert_str(0, Reason::Recreated.text(lang));
     }
     Verdict {

@@ -102,12 +102,11 @@ impl Cluster {
         &self.history.past()[self.last_action..]
     }
 
-    /// Returns whether two nodes have written to the PVC's volume at the same time. Stopping one of
+    /// Returns whether two nodes have written to a volume at the same time. Stopping one of
     /// them does not repair it.
     #[must_use]
     pub fn is_damaged(&self) -> bool {
-        let steps = self.history.past().iter();
-        let mut events = steps.flat_map(|step| step.outcome.iter().flatten());
+        let mut events = self.history.events();
         events.any(|event| matches!(event, Event::ConcurrentWritersPossible { .. }))
     }
 }

@@ -35,10 +35,7 @@ impl Names {
         let prefix = format!("s{number}-");
         let timeline = script.typical();
         let world = timeline.now();
-        let events = timeline
-            .past()
-            .iter()
-            .flat_map(|step| step.outcome.iter().flatten());
+        let events = timeline.events();
         let expected_volumes = events
             .filter(|event| event.kind == EventKind::Provisioned)
             .filter_map(|event| {

@@ -31,6 +31,7 @@ async fn a_mount_needs_an_attach() {
     let figure = MountedFigure::new("attach-mount").await;
     figure.click_action("mount").await;
     assert_eq!(figure.text(".refusal"), "not attached");
+    assert_eq!(figure.attributes(".waiting", "data-pod"), ["web-1"]);
     figure.click_action("attach").await;
     assert_eq!(figure.count(".refusal, [data-pod]"), 0);
     figure.click_action("mount").await;

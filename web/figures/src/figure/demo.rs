@@ -190,8 +190,9 @@ impl<S: State> Reducible for Demo<S> {
             }
         }
         demo.code = demo.state.permalink().into();
-        demo.is_step_open = demo.last_click.is_some() && (!is_new_step || demo.code != self.code);
-        if is_new_step && demo.code != self.code {
+        let has_changed = demo.code != self.code;
+        demo.is_step_open = !is_new_step || has_changed;
+        if is_new_step && has_changed {
             demo.past.push(self.code.clone());
             demo.future.clear();
         }

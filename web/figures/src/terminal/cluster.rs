@@ -3,7 +3,6 @@
 use super::sandbox_quorum::etcd;
 use super::{Caveat, Dump, Terminal};
 use std::fmt::Write;
-use std::rc::Rc;
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::pv_binding::static_provisioning::Request;
 use tsunagu_lessons::volumes::{self, Scene, Session, to_cluster};
@@ -36,8 +35,9 @@ pub fn chapter(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
         let (world, history) = to_cluster::convert(&cluster.history);
         let mut volumes = cluster.history.now().volumes();
         let is_unconfirmed = volumes.any(|volume| !volume.unconfirmed.is_empty());
+        let waiting = volumes::rejected_pod(&cluster.history).map(|_| Caveat::WaitingPod);
         Terminal {
-            caveat: is_unconfirmed.then_some(Caveat::ForceDetached),
+            caveat: is_unconfirmed.then_some(Caveat::ForceDetached).or(waiting),
             ..terminal(&world, &history, manifests, resources)
         }
     };
@@ -179,7 +179,7 @@ fn terminal(
             .filter_map(|manifest| manifest(kubectl.snapshot()))
             .collect(),
         commands: tables.chain(warnings).collect(),
-        dump: (!is_empty).then(|| Dump::Cluster(Rc::new(kubectl))),
+        dump: (!is_empty).then(|| Dump::Cluster(Box::new(kubectl))),
         caveat: None,
     }
 }

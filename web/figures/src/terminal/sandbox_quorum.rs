@@ -29,24 +29,27 @@ pub fn sandbox_quorum(slug: &str, body: &str) -> Result<Option<Terminal>, LinkEr
         }
         CLAIM_SLUG => Terminal {
             caveat: None,
-            ..sandbox(&warm_pool()?, &[pool, claim])
+            ..sandbox(&warm_pool()?, &[pool, claim], None)
         },
-        MOUNT_SLUG => sandbox(&warm_pool()?, &[pod]),
-        WarmPool::SLUG => sandbox(&warm_pool()?, &[template]),
+        MOUNT_SLUG => sandbox(&warm_pool()?, &[pod], Some("warm-1")),
+        WarmPool::SLUG => sandbox(&warm_pool()?, &[template], None),
         late_binding::SLUG => {
             let run = GuideRun::replay(&GuideRun::parse_permalink(body)?);
-            sandbox(run.final_state(), &[claim, pod])
+            sandbox(run.final_state(), &[claim, pod], None)
         }
         _ => return Ok(None),
     }))
 }
 
-/// Returns these manifests, the pods and, if one is cordoned, the nodes.
-fn sandbox(world: &World, manifests: &[fn(&World) -> Option<String>]) -> Terminal {
-    let pods = world
-        .pod_ids()
-        .zip(world.pods())
-        .filter(|(_, pod)| !pod.removed);
+/// Returns these manifests, all pods or `only` one, and the nodes if one is cordoned.
+fn sandbox(
+    world: &World,
+    manifests: &[fn(&World) -> Option<String>],
+    only: Option<&str>,
+) -> Terminal {
+    let pods = world.pod_ids().zip(world.pods()).filter(|(id, pod)| {
+        !pod.removed && only.is_none_or(|it| world.pod_name(*id).as_str() == it)
+    });
     let pods = pods.map(|(id, pod)| {
         let status = match pod.containers {
             _ if pod.terminating => "Terminating",
@@ -66,7 +69,8 @@ fn sandbox(world: &World, manifests: &[fn(&World) -> Option<String>]) -> Termina
         [world.pod_name(id).as_str(), ready, status, node].map(String::from)
     });
     let pods = table(&["NAME", "READY", "STATUS", "NODE"], pods.collect(), "   ");
-    let mut commands = vec![("kubectl get pods -o wide".to_owned(), pods)];
+    let object = only.map_or("pods".to_owned(), |name| format!("pod {name}"));
+    let mut commands = vec![(format!("kubectl get {object} -o wide"), pods)];
     if world.nodes().iter().any(|node| node.cordoned) {
         let nodes = world.nodes().iter().map(|node| {
             let status = if node.cordoned {

@@ -7,6 +7,7 @@ use crate::storage::Script;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::volumes::text as messages;
 use tsunagu_lessons::volumes::{Cluster, NODE_A, NODE_B, Scene};
+use tsunagu_model::Step;
 use tsunagu_model::volume::{AccessMode, Event};
 use tsunagu_ui::components::{MAX_VISIBLE_PODS, PodState};
 
@@ -18,7 +19,7 @@ pub(super) fn cues(scene: Scene, cluster: &Cluster) -> Vec<Cue> {
         if let Some((node, _)) = messages::refusal(cluster.history.now(), step, Lang::En) {
             script.reject(column_of(scene, node));
         }
-        for event in step.outcome.iter().flatten() {
+        for event in step.events() {
             match event {
                 Event::Provisioned { .. } => script.provision(),
                 Event::Attached { node, .. } => script.attach(column_of(scene, *node)),
@@ -50,10 +51,7 @@ pub(super) fn cues(scene: Scene, cluster: &Cluster) -> Vec<Cue> {
         _ => Direction::Backward,
     };
     script.transfer(&users, direction);
-    let mut events = cluster
-        .last_steps()
-        .iter()
-        .flat_map(|step| step.outcome.iter().flatten());
+    let mut events = cluster.last_steps().iter().flat_map(Step::events);
     if events.any(|event| matches!(event, Event::ConcurrentWritersPossible { .. })) {
         script.appear(".damage");
     }

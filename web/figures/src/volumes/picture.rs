@@ -179,13 +179,13 @@ impl Picture<'_> {
         })
     }
 
-    /// Returns the pod that the reader has just started on a node, if it waits for the attach. The
-    /// chapter's demo attaches without a pod.
+    /// Returns the pod that waits on a node for the volume to be attached. As in the chapter, its
+    /// demo draws only pods that mount the volume.
     fn waiting_pod(&self, cluster: &Cluster, id: NodeId) -> Option<PodPicture> {
-        let (_, name) = rejected_pod(&cluster.history)?;
-        let is_started = self.session.actions().last() == Some(&UserAction::StartPod(id));
+        let (node, name) = rejected_pod(&cluster.history)?;
         let rule = cluster.history.last()?.rejection()?.rule();
-        (is_started && rule == Rule::AttachedElsewhere).then(|| PodPicture {
+        let is_waiting = matches!(rule, Rule::AttachedElsewhere | Rule::NotAttachedToNode);
+        (node == id && is_waiting && self.session.scene() != Scene::Full).then(|| PodPicture {
             name: name.to_string(),
             state: PodState::Waiting,
         })

@@ -64,7 +64,7 @@ impl Goal {
     /// Returns whether a cluster currently shows this result.
     pub(super) fn is_reached(self, cluster: &Cluster) -> bool {
         let steps = cluster.history.past();
-        let mut events = steps.iter().flat_map(|step| step.outcome.iter().flatten());
+        let mut events = cluster.history.events();
         let Some(volume) = volume_of(cluster) else {
             return self == Goal::Deleted
                 && events.any(|it| matches!(it, Event::VolumeDeleted { .. }));
@@ -145,11 +145,7 @@ impl Goal {
         let holder = attachment.map(|it| (it.node, !it.pods.is_empty()));
         // The node that the volume was force detached from, on which a pod may still be writing.
         let stale_node = volume.and_then(|volume| Some(volume.unconfirmed.first()?.node));
-        let mut events = cluster
-            .history
-            .past()
-            .iter()
-            .flat_map(|step| step.outcome.iter().flatten());
+        let mut events = cluster.history.events();
         let was_detached = events.any(|event| matches!(event, Event::Detached { .. }));
         Some(match (self, holder, stale_node) {
             (Goal::Provisioned | Goal::Deleted, ..) if volume.is_none() => {

@@ -303,8 +303,8 @@ texts! {
             "「{setting}」で操作をやり直すと、{command}は拒否される。",
             "Replayed with {setting}: the {command} is rejected.";
         Same:
-            "「{setting}」で操作をやり直しても、結果は同じ。",
-            "Replayed with {setting}: same result.";
+            "「{setting}」でやり直しても、通る操作は同じ。",
+            "Replayed with {setting}: the same steps succeed.";
         SameZone:
             "「{setting}」でやり直しても同じ。最初のアタッチ先が node-b なら変わる。",
             "Replayed with {setting}: same result, unless you start with node-b.";
