@@ -9,7 +9,7 @@ export const maxHeights = {
   moving: { wide: 560, narrow: 720 },
   zones: { wide: 560, narrow: 720 },
   volumes: { wide: 600, narrow: 920 },
-  rollout: { wide: 640, narrow: 790 },
+  rollout: { wide: 640, narrow: 810 },
   'node-failure': { wide: 620, narrow: 920 },
   'pv-binding': { wide: 640, narrow: 920 },
   reclaim: { wide: 480, narrow: 660 },

@@ -31,7 +31,7 @@ const test = (name, url, body) =>
     await page.goto(site.url + url);
     await page.evaluate(async () => {
       const rendered = () =>
-        document.querySelector('#tsunagu > .page') ??
+        document.querySelector('#tsunagu > .page, .figure[data-ready]') ??
         document
           .querySelector('tsunagu-demo')
           ?.shadowRoot?.querySelector('div:not([class]) > .lesson-container');

@@ -143,12 +143,22 @@ test('a link in an article shows a state of its figure', englishPage, async ({ p
       await figure.waitFor({ state: 'detached' });
       await link.click();
       await figure.waitFor();
-      // The Back button returns to the opening state.
-      await page.evaluate(() => history.go(-2));
-      await page.locator(`[data-permalink="${code}"]`).waitFor({ state: 'detached' });
     }
   }
   assert.ok(count > 0);
+});
+
+test('the Back button restores every figure after a link', englishPage, async ({ page }) => {
+  const rejected = page.locator('#sharing [data-outcome="attached-elsewhere"]');
+  await sharing(page).clickOnNode('node-b', 'start-pod');
+  const link = page.url();
+  await sharing(page).clickAction('undo');
+  await lesson(page).clickOnNode('node-b', 'attach');
+  await page.goto(link);
+  await rejected.waitFor();
+  await page.goBack();
+  await rejected.waitFor({ state: 'detached' });
+  assert.deepEqual((await lesson(page).state()).attached, ['node-b']);
 });
 
 test(

@@ -4,8 +4,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import nodeTest from 'node:test';
-import { mounts, repoPath, test } from '../browser/harness.mjs';
-import { attachTwice } from '../browser/walkthrough.mjs';
+import { lesson, mounts, ready, repoPath, test } from '../browser/harness.mjs';
 import {
   assertLicensed,
   releasePath,
@@ -59,6 +58,16 @@ write(
 write('app/vite.config.js', documented('optimizeDeps'));
 run(tool('vite'), ['build', 'app', '--base', '/app/'], options);
 mounts.unshift({ at: '/app/', from: join(book, 'app/dist') });
+
+/** Clicks through the `volumes` figure until the second attach is rejected. */
+async function attachTwice(page) {
+  await ready(page);
+  const demo = lesson(page);
+  await demo.clickOnNode('node-a', 'attach');
+  assert.equal(await demo.outcome(), 'ok');
+  await demo.clickOnNode('node-b', 'attach');
+  assert.equal(await demo.outcome(), 'attached-elsewhere');
+}
 
 test('the component works in the built book', { url: '/book/' }, ({ page }) => attachTwice(page));
 

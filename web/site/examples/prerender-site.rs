@@ -34,6 +34,9 @@ fn main() -> Result<(), Box<dyn Error>> {
         )
         .into());
     }
+    // Without `inject_scripts`, Trunk leaves the element of the main module in place.
+    let lines = template.split_inclusive('\n');
+    let template: String = lines.filter(|line| !line.contains("data-trunk")).collect();
     let base_url = base_url()?;
     let site = Site {
         template: &template,
