@@ -12,6 +12,7 @@ rules:
     resources:
       - events
       - limitranges
+      - namespaces
       - nodes
       - persistentvolumeclaims
       - persistentvolumes
@@ -30,10 +31,6 @@ rules:
   - apiGroups: [storage.k8s.io]
     resources: [csidrivers, csinodes, storageclasses, volumeattachments]
     verbs: [list, watch]
-  # To detect a mistyped namespace.
-  - apiGroups: [""]
-    resources: [namespaces]
-    verbs: [list]
 ---
 # Optional: lets "tsunagu why" read the log of a crashing pod or a failing CSI driver. Logs can
 # contain sensitive data, so consider binding this role only in some namespaces:

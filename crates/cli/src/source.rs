@@ -9,6 +9,7 @@ use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::ObservedState;
+use tsunagu_kubectl::observed::Kind;
 use tsunagu_live::text as messages;
 use tsunagu_live::{Cluster, Reading, Recording, Source};
 
@@ -65,11 +66,11 @@ pub(crate) async fn read_all(args: &ClusterArgs) -> Result<(Cluster, Reading), I
 /// The API server returns an empty list for a namespace that does not exist, so a typo would
 /// otherwise go unnoticed. The check is skipped if the namespace cannot be looked up.
 async fn check_namespace(cluster: &Cluster, namespace: &str) -> Result<(), InputError> {
-    let found = cluster.namespaces(Some(namespace)).await.ok().flatten();
-    if found.is_none_or(|names| !names.is_empty()) {
+    let found = cluster.names(Kind::Namespace, Some(namespace)).await;
+    if found.ok().flatten().is_none_or(|names| !names.is_empty()) {
         return Ok(());
     }
-    let names = cluster.namespaces(None).await.ok().flatten();
+    let names = cluster.names(Kind::Namespace, None).await.ok().flatten();
     let hint = similar_name(namespace, names.iter().flatten().map(String::as_str));
     let message = with_hint("not found", hint);
     Err(InputError::new(format!("namespace {namespace}"), message))

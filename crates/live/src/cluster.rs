@@ -1,7 +1,7 @@
 //! Connects to the API server and lists objects.
 
 use crate::Time;
-use crate::object::{NAMESPACES, Object, WATCHED, WatchedKind};
+use crate::object::{Object, WATCHED, WatchedKind};
 use crate::recording::{Recording, Source};
 use anyhow::{Context, Result, bail, ensure};
 use futures::future;
@@ -196,9 +196,10 @@ impl Cluster {
         &self,
         kind: &WatchedKind,
         namespace: Option<&str>,
-        params: ListParams,
+        mut params: ListParams,
         transform: fn(Object) -> T,
     ) -> Result<List<T>> {
+        params.field_selector = params.field_selector.or(kind.scope_selector(namespace));
         let api = self.api::<DynamicObject>(kind, namespace);
         list_pages(api, params, |item| kind.convert(item).map(transform)).await
     }
@@ -240,26 +241,10 @@ impl Cluster {
     /// If a request fails for another reason, or if `kind` is [`Kind::Other`].
     pub async fn names(&self, kind: Kind, namespace: Option<&str>) -> Result<Option<Vec<String>>> {
         let kind = WatchedKind::of(kind).context("cannot list objects of an unknown kind")?;
-        self.list_names(kind, namespace, ListParams::default())
-            .await
-    }
-
-    /// Lists the names of all namespaces, or only `name` if it exists. Returns `None` if the user
-    /// may not list them.
-    ///
-    /// # Errors
-    /// If a request fails for another reason.
-    pub async fn namespaces(&self, name: Option<&str>) -> Result<Option<Vec<String>>> {
-        let params = name.map(by_name).unwrap_or_default();
-        self.list_names(&NAMESPACES, None, params).await
-    }
-
-    async fn list_names(
-        &self,
-        kind: &WatchedKind,
-        namespace: Option<&str>,
-        params: ListParams,
-    ) -> Result<Option<Vec<String>>> {
+        let params = ListParams {
+            field_selector: kind.scope_selector(namespace),
+            ..ListParams::default()
+        };
         let api = self.api::<PartialObjectMeta<DynamicObject>>(kind, namespace);
         match list_pages(api, params, |item| item.metadata.name).await {
             Ok(names) => Ok(Some(names.items)),

@@ -248,6 +248,8 @@ impl Reader<'_> {
     fn referenced_objects(&self, state: &ObservedState, pod: &Pod) -> Queries {
         let mut queries = Queries::default();
         queries.add_pod(state, pod);
+        // This requests only the pod's own Namespace.
+        queries.list([Kind::Namespace]);
         if let Some(node) = pod.node_name() {
             queries.get(Kind::Node, node);
             queries.get(Kind::CsiNode, node);

@@ -1,5 +1,6 @@
 //! The kinds that are read and the fields that are retained.
 
+use crate::cluster::by_name;
 use kube::api::{ApiResource, DynamicObject, GroupVersionKind};
 use serde_json::{Map, Value};
 use std::sync::LazyLock;
@@ -15,7 +16,7 @@ pub(crate) struct WatchedKind {
 }
 
 /// The kinds that a diagnosis uses. `deploy/rbac.yaml` must allow each of them.
-pub(crate) static WATCHED: [WatchedKind; 17] = [
+pub(crate) static WATCHED: [WatchedKind; 18] = [
     namespaced("", "Pod", "pods"),
     namespaced("", "PersistentVolumeClaim", "persistentvolumeclaims"),
     namespaced("", "Event", "events"),
@@ -27,6 +28,7 @@ pub(crate) static WATCHED: [WatchedKind; 17] = [
     namespaced("policy", "PodDisruptionBudget", "poddisruptionbudgets"),
     namespaced("", "ResourceQuota", "resourcequotas"),
     namespaced("", "LimitRange", "limitranges"),
+    cluster_scoped("", "Namespace", "namespaces"),
     cluster_scoped("", "Node", "nodes"),
     cluster_scoped("", "PersistentVolume", "persistentvolumes"),
     cluster_scoped("storage.k8s.io", "VolumeAttachment", "volumeattachments"),
@@ -34,9 +36,6 @@ pub(crate) static WATCHED: [WatchedKind; 17] = [
     cluster_scoped("storage.k8s.io", "CSINode", "csinodes"),
     cluster_scoped("storage.k8s.io", "CSIDriver", "csidrivers"),
 ];
-
-/// Namespaces are only listed by name, to detect a mistyped one.
-pub(crate) static NAMESPACES: WatchedKind = cluster_scoped("", "Namespace", "namespaces");
 
 const fn namespaced(group: &'static str, name: &'static str, plural: &'static str) -> WatchedKind {
     WatchedKind {
@@ -67,6 +66,11 @@ impl WatchedKind {
 
     pub(crate) fn kind(&self) -> Kind {
         Kind::from_name(self.plural)
+    }
+
+    /// Returns the field selector that limits a read of one namespace to its own Namespace object.
+    pub(crate) fn scope_selector(&self, namespace: Option<&str>) -> Option<String> {
+        by_name(namespace.filter(|_| self.kind() == Kind::Namespace)?).field_selector
     }
 
     pub(crate) fn resource(&self) -> ApiResource {

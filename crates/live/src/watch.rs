@@ -151,7 +151,8 @@ impl<F: Fn(Update)> Watch<'_, F> {
         let version = self.version.clone();
         let version = version.context("the API server sent no resourceVersion")?;
         let api = self.cluster.api::<DynamicObject>(self.kind, self.namespace);
-        let params = WatchParams::default().timeout(phase.watch_duration().as_secs() as u32);
+        let mut params = WatchParams::default().timeout(phase.watch_duration().as_secs() as u32);
+        params.field_selector = self.kind.scope_selector(self.namespace);
         let mut events = pin!(api.watch(&params, &version).await?);
         while let Some(event) = events.try_next().await? {
             let (object, update): (_, fn(Object) -> Update) = match event {

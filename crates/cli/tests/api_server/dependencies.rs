@@ -124,8 +124,8 @@ fn a_running_pod_is_diagnosed_without_listing_all_objects_of_any_kind() {
     assert_eq!(listed(&server), Vec::<String>::new());
     assert_eq!(
         server.state().objects_sent,
-        5,
-        "the namespace, pod, PVC, PV and node"
+        6,
+        "the name of the namespace, and the Namespace, pod, PVC, PV and node"
     );
 }
 

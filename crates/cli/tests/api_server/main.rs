@@ -167,13 +167,13 @@ fn namespaces_are_listed_only_to_correct_a_typo() {
     let expected = code(&why("shop"));
     let lists = server.requests(|request| request.resource == "namespaces");
     let selectors = Vec::from_iter(lists.iter().map(|list| list.param("fieldSelector")));
-    assert_eq!(selectors, ["metadata.name=shop"]);
+    assert_eq!(selectors, ["metadata.name=shop"; 2]);
 
     let typo = why("shpo");
     assert_eq!(code(&typo), 2);
     assert!(err(&typo).contains("shop"), "{}", err(&typo));
 
-    server.inject(|request| (request.resource == "namespaces").then_some(Fault::Status(500)));
+    server.inject(|request| (request.resource == "namespaces").then_some(Fault::Status(403)));
     let output = why("shop");
     assert_eq!(code(&output), expected);
     assert!(out(&output).contains("web"), "{}", err(&output));

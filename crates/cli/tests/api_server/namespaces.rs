@@ -1,9 +1,11 @@
 //! Tests the diagnoses that depend on objects outside the selected namespace.
 
-use crate::server::Server;
+use crate::server::{Fault, Server};
 use crate::support::{code, err, out};
-use crate::{application, node};
+use crate::{application, node, object};
 use serde_json::{Value, json};
+use tsunagu_kubectl::ObservedState;
+use tsunagu_live::Cluster;
 
 const LONG_AGO: &str = "2020-01-02T00:00:00Z";
 
@@ -101,4 +103,33 @@ fn a_running_pod_is_not_healthy_if_its_volume_is_being_deleted() {
     let server = Server::start([&web[..], &[node("node-a")]].concat());
     let output = server.cli(&["why", "pod/web"]).output().unwrap();
     assert!(out(&output).starts_with('✗'), "{}", out(&output));
+}
+
+/// Returns the state of `shop` as read by `why -n`, `why pod/web` and `watch`.
+async fn read_in_every_way(server: &Server) -> [ObservedState; 3] {
+    let kubeconfig = server.kubeconfig();
+    let cluster = Cluster::connect(Some(&kubeconfig), None).await.unwrap();
+    [
+        cluster.read(Some("shop")).await.unwrap().state,
+        cluster.read_pod("shop", "web").await.unwrap().state,
+        cluster.record(Some("shop")).await.unwrap().latest(),
+    ]
+}
+
+#[tokio::test]
+async fn every_read_has_its_own_namespace_unless_that_is_forbidden() {
+    let server = Server::start(application("web").into());
+    let fields = json!({"metadata": {"labels": {"team": "a"}}, "status": {"phase": "Terminating"}});
+    server.create(object("Namespace", "shop", fields.clone()));
+    server.create(object("Namespace", "other", fields));
+    for state in read_in_every_way(&server).await {
+        let [shop] = state.namespaces.iter().as_slice() else {
+            panic!("{:?}", state.namespaces)
+        };
+        assert!(shop.is_terminating() && shop.label("team") == Some("a"));
+    }
+    server.inject(|request| (request.resource == "namespaces").then_some(Fault::Status(403)));
+    for state in read_in_every_way(&server).await {
+        assert!(state.namespaces.is_empty() && !state.pods.is_empty());
+    }
 }

@@ -136,7 +136,7 @@ pub(crate) struct Server {
 
 impl Server {
     pub(crate) fn start(mut objects: Vec<Value>) -> Server {
-        objects.push(json!({"kind": "Namespace", "metadata": {"name": "shop"}}));
+        objects.push(json!({"kind": "Namespace", "metadata": {"name": "shop"}, "status": {"phase": "Active"}}));
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let address = listener.local_addr().unwrap();
         let server = Server {

@@ -13,7 +13,7 @@ use std::process::{Child, Command, Stdio};
 use std::thread;
 
 /// The number of kinds that the CLI watches.
-const WATCHED_KINDS: usize = 17;
+const WATCHED_KINDS: usize = 18;
 
 /// A running `tsunagu watch`, which is killed on drop.
 pub(crate) struct Watch {

@@ -4,6 +4,7 @@ mod constraints;
 mod event;
 mod free_text;
 mod meta;
+mod namespace;
 mod node;
 mod policy;
 mod resources;
@@ -15,6 +16,7 @@ pub use constraints::{Constraints, NOT_READY, OUT_OF_SERVICE, PER_POD_LABELS, UN
 pub use event::{Event, REPEAT_INTERVAL_SECS};
 pub use free_text::{FreeText, LogSource};
 pub use meta::{Meta, Object};
+pub use namespace::Namespace;
 pub use node::Node;
 pub use policy::{DisruptionBudget, JobPolicy, LimitRange, LimitRangeItem, ResourceQuota};
 pub(crate) use resources::ContainerType;

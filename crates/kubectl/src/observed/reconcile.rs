@@ -53,6 +53,7 @@ impl ObservedState {
         self.nodes.resolve_ages(now, uncertainty);
         self.classes.resolve_ages(now, uncertainty);
         self.attachments.resolve_ages(now, uncertainty);
+        self.namespaces.resolve_ages(now, uncertainty);
         for pod in self.pods.iter_mut() {
             if let Some(finished_at) = &mut pod.finished_at {
                 finished_at.resolve_age(now, uncertainty);

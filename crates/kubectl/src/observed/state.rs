@@ -2,7 +2,7 @@
 
 use super::objects::{
     Attachment, Claim, DisruptionBudget, Driver, Event, FreeText, JobPolicy, LimitRange, Meta,
-    Node, Pod, ResourceQuota, StorageClass, Table, Volume, Workload,
+    Namespace, Node, Pod, ResourceQuota, StorageClass, Table, Volume, Workload,
 };
 use super::unapplied::Manifest;
 use super::values::{ClaimStatus, Fact, Kind, Observation, ObservedTime, VolumeStatus};
@@ -54,6 +54,8 @@ pub struct ObservedState {
     pub quotas: Table<ResourceQuota>,
     /// LimitRanges.
     pub limit_ranges: Table<LimitRange>,
+    /// Namespaces. Nothing is known about one that is not here.
+    pub namespaces: Table<Namespace>,
     /// Table rows of Deployments and StatefulSets, which show only replica counts.
     pub workload_rows: Vec<(Kind, Workload)>,
     /// The first file system error in container logs, by pod name (empty if the input does not name
@@ -278,6 +280,7 @@ impl ObservedState {
             Kind::Pv => self.volumes.retain(keep),
             Kind::Node => self.nodes.retain(keep),
             Kind::VolumeAttachment => self.attachments.retain(keep),
+            Kind::Namespace => self.namespaces.retain(keep),
             _ => {}
         }
     }

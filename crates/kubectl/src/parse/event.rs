@@ -122,7 +122,7 @@ fn parse_leading_columns(words: &[&str], event: &mut Event) -> Vec<u64> {
         } else if let Some((kind, name)) = word.split_once('/') {
             event.kind = Kind::from_name(kind);
             event.name = name.into();
-        } else if Kind::from_name(word) != Kind::Other {
+        } else if !matches!(Kind::from_name(word), Kind::Other | Kind::Namespace) {
             // Older versions of kubectl print the name and the kind in separate columns.
             event.kind = Kind::from_name(word);
             event.name = involved_name(words[index - 1]).into();

@@ -16,7 +16,7 @@ mod workload;
 
 pub(super) use spec::read_spec;
 
-use crate::observed::{Fact, Kind, Object, ObservedState, Table, TextFact, fact};
+use crate::observed::{Fact, Kind, Namespace, Object, ObservedState, Table, TextFact, fact};
 use crate::syntax::time::parse_timestamp;
 use crate::syntax::tree::{Value, YamlNode};
 use allowlist::unmodeled_fields;
@@ -123,8 +123,22 @@ fn add_object(manifest: &YamlNode<'_>, kind: Kind, observed: &mut ObservedState)
         Kind::LimitRange => {
             checked_entry(&mut observed.limit_ranges, manifest, namespace, name).read(manifest);
         }
+        Kind::Namespace => read_namespace(manifest, observed.namespaces.entry("", name, line)),
         Kind::Event | Kind::Other => {}
     }
+}
+
+fn read_namespace(manifest: &YamlNode<'_>, namespace: &mut Namespace) {
+    meta::read_meta(manifest, &mut namespace.meta);
+    let phase = text_fact(manifest, &["status", "phase"]);
+    // A manifest without a status is unapplied or truncated, so the cluster may have other labels.
+    if phase.is_some() {
+        namespace.labels = Some(string_pairs(manifest, &["metadata", "labels"]).collect());
+    }
+    namespace.terminating = match &namespace.meta.deletion_requested_at {
+        Some(deletion) => Some(Fact::new(true, deletion.line)),
+        None => phase.map(|phase| Fact::new(phase.value == "Terminating", phase.line)),
+    };
 }
 
 /// Returns the table entry for a manifest, and records the fields that are not on the allowlist.

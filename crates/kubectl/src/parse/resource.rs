@@ -4,7 +4,7 @@
 use super::manifest;
 use crate::message::MessageKind;
 use crate::observed::{
-    Attachment, Claim, DisruptionBudget, Driver, Event, Kind, LimitRange, Node, Object,
+    Attachment, Claim, DisruptionBudget, Driver, Event, Kind, LimitRange, Namespace, Node, Object,
     Observation, ObservedState, ObservedTime, Pod, ResourceQuota, StorageClass, Table, Volume,
     VolumeStatus, Workload, text,
 };
@@ -29,6 +29,7 @@ enum ResourceData {
     Budget(Box<DisruptionBudget>),
     Quota(Box<ResourceQuota>),
     LimitRange(Box<LimitRange>),
+    Namespace(Box<Namespace>),
     Event(Box<Event>),
 }
 
@@ -53,6 +54,7 @@ impl Resource {
             Kind::DisruptionBudget => ResourceData::Budget(take_object(observed.budgets)?),
             Kind::ResourceQuota => ResourceData::Quota(take_object(observed.quotas)?),
             Kind::LimitRange => ResourceData::LimitRange(take_object(observed.limit_ranges)?),
+            Kind::Namespace => ResourceData::Namespace(take_object(observed.namespaces)?),
             Kind::Event => ResourceData::Event(observed.events.pop().filter(is_relevant)?.into()),
             kind if Kind::WORKLOADS.contains(&kind) => {
                 let workloads = std::mem::take(observed.workloads_mut(kind));
@@ -121,6 +123,7 @@ impl ObservedState {
                 ResourceData::Budget(budget) => insert_copy(&mut observed.budgets, budget),
                 ResourceData::Quota(quota) => insert_copy(&mut observed.quotas, quota),
                 ResourceData::LimitRange(range) => insert_copy(&mut observed.limit_ranges, range),
+                ResourceData::Namespace(object) => insert_copy(&mut observed.namespaces, object),
                 ResourceData::Event(event) => observed.events.push(Event::clone(event)),
             }
         }

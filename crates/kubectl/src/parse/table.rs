@@ -165,6 +165,8 @@ fn infer_kind(columns: &[(usize, String)]) -> Kind {
         && ((has("CONTAINERS") && !has("DESIRED")) || columns.len() == stateful_set_columns)
     {
         Kind::StatefulSet
+    } else if has("STATUS") && has("AGE") && columns.len() == 3 + usize::from(has("LABELS")) {
+        Kind::Namespace
     } else {
         Kind::Other
     }
@@ -385,6 +387,13 @@ fn add_object(
             let driver = cells.upsert(&mut observed.drivers, "", name);
             if let Some(cell) = cells.get("ATTACHREQUIRED") {
                 driver.attach_required = Some(cell != "false");
+            }
+        }
+        // Other kinds can have the same columns, but usually have other statuses.
+        Kind::Namespace => {
+            if let Some(status @ ("Active" | "Terminating")) = cells.get("STATUS") {
+                let namespace = cells.upsert(&mut observed.namespaces, "", name);
+                namespace.terminating = Some(Fact::new(status == "Terminating", cells.line));
             }
         }
         _ => {}

@@ -39,6 +39,8 @@ pub enum Kind {
     ResourceQuota,
     /// A LimitRange.
     LimitRange,
+    /// A Namespace.
+    Namespace,
     /// Any other kind, or an unknown one.
     #[default]
     Other,
@@ -76,6 +78,7 @@ impl Kind {
             "poddisruptionbudget" | "poddisruptionbudgets" | "pdb" => Kind::DisruptionBudget,
             "resourcequota" | "resourcequotas" | "quota" => Kind::ResourceQuota,
             "limitrange" | "limitranges" | "limits" => Kind::LimitRange,
+            "namespace" | "namespaces" | "ns" => Kind::Namespace,
             _ => Kind::Other,
         }
     }
@@ -107,6 +110,7 @@ impl Kind {
             Kind::DisruptionBudget => "pdb",
             Kind::ResourceQuota => "resourcequota",
             Kind::LimitRange => "limitrange",
+            Kind::Namespace => "namespace",
             Kind::Other => "object",
         }
     }

@@ -232,3 +232,26 @@ fn a_logged_error_belongs_to_the_object_of_the_event_that_repeats_it() {
         assert_eq!(names, [name, "data"]);
     }
 }
+
+#[test]
+fn namespaces_are_read_from_tables_and_manifests() {
+    let observed = crate::read(
+        "\
+NAME   STATUS        AGE
+old    Terminating   5d
+data   Bound         5d
+
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: shop
+  labels: {team: a}
+status: {phase: Active}
+",
+    );
+    let [old, shop] = observed.namespaces.iter().as_slice() else {
+        panic!("{:?}", observed.namespaces)
+    };
+    assert!(old.is_terminating() && old.labels.is_none());
+    assert!(!shop.is_terminating() && shop.label("team") == Some("a"));
+}
