@@ -190,10 +190,11 @@ impl Impact {
             {
                 self.blocked.insert(id, DrainBlocker::StuckTerminating);
             }
-            let Command::Scale(id, replicas) = *command else {
+            let Command::Scale(id, _) = *command else {
                 continue;
             };
             let workload = &end.workloads[id.index()];
+            let replicas = workload.spec.replicas;
             let active = workload
                 .pods
                 .iter()

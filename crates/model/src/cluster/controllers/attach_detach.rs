@@ -410,10 +410,14 @@ impl World {
 
     /// Returns why a detach fails, or `None` on success.
     fn detach_error(&self, call: &AttachOperation) -> Option<Rule> {
-        if self.is_still_in_use(call) {
+        let index = self.attachment_index(call.volume, call.node);
+        // The controller checks `volumesInUse` only before it deletes the VolumeAttachment. A pod
+        // that arrives on the node after that does not abort the detach.
+        let has_passed_check = index.is_ok_and(|index| self.attachments[index].deleting);
+        if !has_passed_check && self.is_still_in_use(call) {
             return Some(Rule::StillInUse);
         }
-        let index = self.attachment_index(call.volume, call.node).ok()?;
+        let index = index.ok()?;
         let node = &self.nodes[call.node.index()];
         let machine_gone = self.attachments[index].machine_generation != node.machine_generation
             || (node.removed_at.is_some() && !node.powered);
