@@ -58,14 +58,11 @@ impl Source {
         listed: &[Kind],
         at: Time,
     ) -> ObservedState {
-        let in_scope = resources.filter(|resource| {
-            let namespace = self.namespace.as_ref();
-            namespace.is_none_or(|namespace| resource.borrow().is_relevant_to(namespace))
-        });
-        let mut state = ObservedState::from_resources(in_scope, removed, listed, unix_seconds(at));
+        let scope = self.namespace.as_deref();
+        let mut state =
+            ObservedState::from_resources(resources, removed, listed, scope, unix_seconds(at));
         state.context = self.explicit_context.then(|| self.context.clone());
         state.kubeconfig.clone_from(&self.kubeconfig);
-        state.scope.clone_from(&self.namespace);
         state
     }
 }

@@ -2,9 +2,10 @@
 
 use crate::server::{Fault, Server};
 use crate::support::{code, err, out};
-use crate::{application, node, object};
+use crate::{application, node, object, pod};
 use serde_json::{Value, json};
 use tsunagu_kubectl::ObservedState;
+use tsunagu_kubectl::observed::Kind;
 use tsunagu_live::Cluster;
 
 const LONG_AGO: &str = "2020-01-02T00:00:00Z";
@@ -131,5 +132,27 @@ async fn every_read_has_its_own_namespace_unless_that_is_forbidden() {
     server.inject(|request| (request.resource == "namespaces").then_some(Fault::Status(403)));
     for state in read_in_every_way(&server).await {
         assert!(state.namespaces.is_empty() && !state.pods.is_empty());
+    }
+}
+
+#[tokio::test]
+async fn a_requested_volume_is_found_although_it_is_bound_in_another_namespace() {
+    let [_, mut claim, ..] = application("web");
+    claim["spec"]["volumeName"] = "pv-of-db".into();
+    claim["status"] = json!({"phase": "Pending"});
+    let others = ["db", "unrelated"].map(application_elsewhere).concat();
+    let server = Server::start([&others[..], &[pod("web"), claim, node("node-a")]].concat());
+    for state in read_in_every_way(&server).await {
+        let names = Vec::from_iter(state.volumes.iter().map(|volume| &volume.meta.name));
+        assert_eq!(names, ["pv-of-db"]);
+        assert!(!state.has_all_events(Kind::Pv, "pv-of-db") && !state.lacks_claim("other", "db"));
+    }
+    for args in [&["why", "pod/web"][..], &["why", "-n", "shop"]] {
+        let output = server.cli(args).output().unwrap();
+        let text = out(&output);
+        assert!(
+            text.contains("other/db") && !text.contains("not exist"),
+            "{text}"
+        );
     }
 }

@@ -141,7 +141,11 @@ impl ObservedState {
     /// Returns whether the input has all events of an object. If the input may be truncated, the
     /// absence of an event proves nothing.
     pub fn has_all_events(&self, kind: Kind, name: &str) -> bool {
-        self.all_events_complete || self.complete_events.contains(&(kind, name.to_owned()))
+        // The events of PVs and nodes are in the namespace `default`.
+        let is_out_of_scope = matches!(kind, Kind::Pv | Kind::Node)
+            && self.scope.as_ref().is_some_and(|scope| scope != "default");
+        (self.all_events_complete && !is_out_of_scope)
+            || self.complete_events.contains(&(kind, name.to_owned()))
     }
 
     /// Returns the PV that was previously bound to a PVC that is now missing or Pending, preferring

@@ -10,6 +10,7 @@ use crate::observed::{
 };
 use crate::syntax::yaml::{parse_json, replace_unsupported};
 use std::borrow::Borrow;
+use std::collections::HashSet;
 
 /// One parsed object. A watcher keeps these so that it only has to parse what has changed.
 #[derive(Clone, Debug)]
@@ -64,34 +65,19 @@ impl Resource {
         };
         Some(Resource(data))
     }
-
-    /// Returns whether the object is relevant to a namespace. Every object is, except a PV that is
-    /// bound to a PVC in another namespace.
-    #[must_use]
-    pub fn is_relevant_to(&self, namespace: &str) -> bool {
-        let ResourceData::Volume(volume) = &self.0 else {
-            return true;
-        };
-        let is_unbound = matches!(
-            volume.status.value(),
-            Some(VolumeStatus::Available | VolumeStatus::Released)
-        );
-        is_unbound
-            || volume
-                .claim_ref()
-                .is_none_or(|(claim_namespace, _)| claim_namespace == namespace)
-    }
 }
 
 impl ObservedState {
     /// Builds the state of a cluster at `now`, in Unix seconds. `resources` has every object of the
     /// `listed` kinds. `removed` has the objects whose deletion was observed, in order, each with
-    /// its Unix time.
+    /// its Unix time. If `scope` is a namespace, a PV that is bound in another one is left out,
+    /// unless a PVC names it in `spec.volumeName`.
     #[must_use]
     pub fn from_resources<'r>(
         resources: impl Iterator<Item = impl Borrow<Resource>>,
         removed: impl Iterator<Item = (i64, &'r Resource)>,
         listed: &[Kind],
+        scope: Option<&str>,
         now: i64,
     ) -> ObservedState {
         let events_listed = listed.contains(&Kind::Event);
@@ -102,14 +88,16 @@ impl ObservedState {
             has_clock: true,
             request_known: true,
             is_from_api: true,
+            scope: scope.map(Into::into),
             ..ObservedState::default()
         };
         let mut csi_nodes = Vec::new();
+        let mut volumes = Vec::new();
         for resource in resources {
             match &resource.borrow().0 {
                 ResourceData::Pod(pod) => insert_copy(&mut observed.pods, pod),
                 ResourceData::Claim(claim) => insert_copy(&mut observed.claims, claim),
-                ResourceData::Volume(volume) => insert_copy(&mut observed.volumes, volume),
+                ResourceData::Volume(_) => volumes.push(resource),
                 ResourceData::Node(node) => insert_copy(&mut observed.nodes, node),
                 ResourceData::CsiNode(csi_node) => csi_nodes.push(csi_node.clone()),
                 ResourceData::Class(class) => insert_copy(&mut observed.classes, class),
@@ -125,6 +113,16 @@ impl ObservedState {
                 ResourceData::LimitRange(range) => insert_copy(&mut observed.limit_ranges, range),
                 ResourceData::Namespace(object) => insert_copy(&mut observed.namespaces, object),
                 ResourceData::Event(event) => observed.events.push(Event::clone(event)),
+            }
+        }
+        let claims = observed.claims.iter();
+        let named: HashSet<&str> = claims.filter_map(|claim| text(&claim.volume)).collect();
+        for resource in volumes {
+            if let ResourceData::Volume(volume) = &resource.borrow().0
+                && (named.contains(&*volume.meta.name)
+                    || scope.is_none_or(|namespace| !is_bound_outside(volume, namespace)))
+            {
+                insert_copy(&mut observed.volumes, volume);
             }
         }
         for csi_node in csi_nodes {
@@ -156,6 +154,18 @@ impl ObservedState {
         observed.finalize(1);
         observed
     }
+}
+
+/// Returns whether a PV is bound to a PVC in a namespace other than this one.
+fn is_bound_outside(volume: &Volume, namespace: &str) -> bool {
+    let is_unbound = matches!(
+        volume.status.value(),
+        Some(VolumeStatus::Available | VolumeStatus::Released)
+    );
+    !is_unbound
+        && volume
+            .claim_ref()
+            .is_some_and(|(other, _)| other != namespace)
 }
 
 /// Returns the object of a table that a single manifest was parsed into.
