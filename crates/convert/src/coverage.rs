@@ -45,6 +45,10 @@ pub enum Gap {
     Unhealthy(String),
     /// The new pod violates a LimitRange.
     LimitRange { range: String, pod: String },
+    /// Pod Security admission may reject the new pod because of this field.
+    PodSecurity { pod: String, field: &'static str },
+    /// A webhook may add containers to this new pod, which a policy of its namespace may reject.
+    InjectedContainers(String),
     /// The new pod may be scheduled to a node that lacks a CSI driver that it needs.
     MissingDriver { node: String, driver: String },
     /// Nothing shows that the StorageClass can provision the new volume.
@@ -153,6 +157,14 @@ impl Gap {
             Gap::LimitRange { range, pod } => localized!(
                 "limitrange/{range}: {pod} は spec.limits の範囲外なので、新しい Pod はおそらく拒否されます。",
                 "{pod} does not satisfy spec.limits of limitrange/{range}, so the new pod will probably be rejected."
+            ),
+            Gap::PodSecurity { pod, field } => localized!(
+                "{field} が原因で、Pod セキュリティアドミッションが {pod} の新しい Pod を拒否する可能性があります。",
+                "Pod Security admission may reject the new pod for {pod} because of {field}."
+            ),
+            Gap::InjectedContainers(pod) => localized!(
+                "Admission Webhook が {pod} の新しい Pod にコンテナを追加する可能性があります。そのため、ResourceQuota や Pod セキュリティが許可するかどうかは判定できません。",
+                "An admission webhook may inject containers into the new pod for {pod}, so the pod cannot be checked against the ResourceQuota or Pod Security level of its namespace."
             ),
             Gap::MissingDriver { node, driver } => localized!(
                 "csinode/{node}: spec.drivers に {driver} がありません。ここにスケジュールされた Pod は起動しません。",

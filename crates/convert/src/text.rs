@@ -171,6 +171,7 @@ pub fn format_kind(kind: Kind) -> &'static str {
         Kind::DisruptionBudget => "PodDisruptionBudget",
         Kind::ResourceQuota => "ResourceQuota",
         Kind::LimitRange => "LimitRange",
+        Kind::Autoscaler => "HorizontalPodAutoscaler",
         Kind::Namespace => "Namespace",
         other => other.short_name(),
     }

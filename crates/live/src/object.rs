@@ -16,7 +16,7 @@ pub(crate) struct WatchedKind {
 }
 
 /// The kinds that a diagnosis uses. `deploy/rbac.yaml` must allow each of them.
-pub(crate) static WATCHED: [WatchedKind; 18] = [
+pub(crate) static WATCHED: [WatchedKind; 19] = [
     namespaced("", "Pod", "pods"),
     namespaced("", "PersistentVolumeClaim", "persistentvolumeclaims"),
     namespaced("", "Event", "events"),
@@ -28,6 +28,11 @@ pub(crate) static WATCHED: [WatchedKind; 18] = [
     namespaced("policy", "PodDisruptionBudget", "poddisruptionbudgets"),
     namespaced("", "ResourceQuota", "resourcequotas"),
     namespaced("", "LimitRange", "limitranges"),
+    namespaced(
+        "autoscaling",
+        "HorizontalPodAutoscaler",
+        "horizontalpodautoscalers",
+    ),
     cluster_scoped("", "Namespace", "namespaces"),
     cluster_scoped("", "Node", "nodes"),
     cluster_scoped("", "PersistentVolume", "persistentvolumes"),
@@ -149,6 +154,7 @@ static FIELDS: LazyLock<Value> = LazyLock::new(|| {
             parent[name] = true.into();
         }
     }
+    fields["spec"]["initContainers"] = fields["spec"]["containers"].clone();
     // Templates embed whole objects, so the same fields apply inside them.
     let object = fields.clone();
     fields["spec"]["template"] = object.clone();
@@ -157,7 +163,8 @@ static FIELDS: LazyLock<Value> = LazyLock::new(|| {
 });
 
 /// Removes the fields that are not in the tree `fields`. In a map for which the tree has the key
-/// `*`, all other keys are kept, but their values are cleared.
+/// `*`, all other keys are kept, but their values are cleared. The key `prefix/*` stands for all
+/// keys with that prefix.
 fn retain_fields(value: &mut Value, fields: &Value) {
     match (value, fields) {
         (Value::Array(items), _) => {
@@ -166,9 +173,13 @@ fn retain_fields(value: &mut Value, fields: &Value) {
             }
         }
         (Value::Object(map), Value::Object(fields)) => {
-            map.retain(|name, _| fields.contains_key(name) || fields.contains_key("*"));
+            let find = |name: &str| {
+                let by_prefix = || fields.get(&format!("{}/*", name.split_once('/')?.0));
+                fields.get(name).or_else(by_prefix)
+            };
+            map.retain(|name, _| find(name).is_some() || fields.contains_key("*"));
             for (name, value) in map {
-                match fields.get(name) {
+                match find(name) {
                     Some(fields) => retain_fields(value, fields),
                     None => *value = Value::Object(Map::new()),
                 }

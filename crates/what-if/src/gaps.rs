@@ -3,7 +3,7 @@
 
 use crate::Action;
 use crate::simulation::{Simulation, covering_budgets};
-use crate::target::Target;
+use crate::target::{Target, autoscalers, find_override};
 use tsunagu_convert::coverage::{Coverage, Gap};
 use tsunagu_convert::{Index, workload_key};
 use tsunagu_kubectl::observed::{
@@ -30,8 +30,10 @@ pub(crate) fn input_gaps(observed: &ObservedState, action: &Action) -> Vec<Gap> 
         replicas,
     } = action
     {
-        let creates_claims =
-            |set: &Workload| *replicas > set.replicas && !set.claim_templates.is_empty();
+        let creates_claims = |set: &Workload| {
+            let enforced = find_override(observed, set, *replicas).map_or(0, |(_, count)| count);
+            enforced.max(*replicas) > set.replicas && !set.claim_templates.is_empty()
+        };
         kinds.push(*kind);
         if observed
             .manifest(*kind, namespace, name)
@@ -71,14 +73,30 @@ pub(crate) fn input_gaps(observed: &ObservedState, action: &Action) -> Vec<Gap> 
     gaps
 }
 
-/// Returns the policy kinds that could stop the action and that the input does not list.
-pub(crate) fn unlisted_policies(observed: &ObservedState, action: &Action) -> Vec<Kind> {
-    let budgets = action.uses_eviction().then_some(Kind::DisruptionBudget);
-    budgets
+/// Returns the policy kinds that could change the result and that the input does not list. If
+/// `Namespace` is among them, it is the last.
+pub(crate) fn unlisted_policies(
+    observed: &ObservedState,
+    action: &Action,
+    creates_pods: bool,
+) -> Vec<Kind> {
+    let kinds = [
+        (Kind::DisruptionBudget, action.uses_eviction()),
+        (Kind::Autoscaler, action.replicas() > Some(0)),
+        (Kind::ResourceQuota, creates_pods),
+        (Kind::LimitRange, creates_pods),
+        (Kind::Namespace, creates_pods),
+    ];
+    kinds
         .into_iter()
-        .chain([Kind::ResourceQuota, Kind::LimitRange])
-        .filter(|kind| !observed.lists(*kind))
+        .filter_map(|(kind, matters)| (matters && !observed.lists(kind)).then_some(kind))
         .collect()
+}
+
+/// Returns whether the input shows that an unlisted kind was not requested, or that access to it
+/// was forbidden. Only then is it a gap. A kind that is merely absent is assumed to have no effect.
+pub(crate) fn is_known_unread(observed: &ObservedState, kind: Kind) -> bool {
+    observed.request_known || observed.forbidden.contains(&kind)
 }
 
 /// Returns the gaps that concern the action as a whole.
@@ -93,10 +111,11 @@ pub(crate) fn action_gaps<'s>(
     if let Some(namespaces) = limited_scope(observed) {
         gaps.push(Gap::LimitedScope(namespaces));
     }
-    gaps.extend(policy_gaps(index, action, target));
+    let creates_pods = !simulation.likely.pods.is_empty();
+    gaps.extend(policy_gaps(index, action, target, creates_pods));
     gaps.extend(quota_contenders(index, target, simulation));
     if let Some(workload) = target.scaled {
-        gaps.extend(scale_gaps(index, action, workload));
+        gaps.extend(scale_gaps(index, action, target, workload));
     }
 
     let mut coverage = Coverage::new(index);
@@ -121,7 +140,7 @@ pub(crate) fn action_gaps<'s>(
     }
     gaps.extend(coverage.gaps);
 
-    if !simulation.likely.pods.is_empty() {
+    if creates_pods {
         for pod in simulation
             .unhealthy_pods()
             .filter(|pod| is_being_scheduled(pod))
@@ -140,14 +159,17 @@ pub(crate) fn action_gaps<'s>(
     gaps
 }
 
-/// Returns the gaps in the PodDisruptionBudgets, ResourceQuotas and LimitRanges.
-fn policy_gaps(index: &Index<'_>, action: &Action, target: &Target<'_>) -> Vec<Gap> {
+/// Returns the gaps in the policies that apply to the action.
+fn policy_gaps(
+    index: &Index<'_>,
+    action: &Action,
+    target: &Target<'_>,
+    creates_pods: bool,
+) -> Vec<Gap> {
     let observed = index.observed;
-    let mut gaps: Vec<Gap> = unlisted_policies(observed, action)
+    let mut gaps: Vec<Gap> = unlisted_policies(observed, action, creates_pods)
         .into_iter()
-        // A kind that is merely absent is assumed to have no objects. It is a gap only if the input
-        // shows that it was not requested, or that access to it was forbidden.
-        .filter(|kind| observed.request_known || observed.forbidden.contains(kind))
+        .filter(|kind| is_known_unread(observed, *kind))
         .map(Gap::MissingKind)
         .collect();
     if action.uses_eviction() {
@@ -163,7 +185,12 @@ fn policy_gaps(index: &Index<'_>, action: &Action, target: &Target<'_>) -> Vec<G
 }
 
 /// Returns the gaps that concern the workload that is being scaled.
-fn scale_gaps<'s>(index: &Index<'s>, action: &Action, workload: &'s Workload) -> Vec<Gap> {
+fn scale_gaps<'s>(
+    index: &Index<'s>,
+    action: &Action,
+    target: &Target<'s>,
+    workload: &'s Workload,
+) -> Vec<Gap> {
     let key = workload.key();
     let (kind, ..) = key;
     let name = &workload.meta.name;
@@ -177,11 +204,24 @@ fn scale_gaps<'s>(index: &Index<'s>, action: &Action, workload: &'s Workload) ->
             owner: owner.into(),
         });
     }
+    // Several autoscalers can override each other.
+    for (position, autoscaler) in autoscalers(index.observed, key).enumerate() {
+        if action.replicas() > Some(0) && (position > 0 || autoscaler.max_replicas.is_none()) {
+            let name = &autoscaler.meta.name;
+            gaps.push(Gap::field(Kind::Autoscaler, name, "spec.scaleTargetRef"));
+        }
+    }
     // A paused Deployment resizes its ReplicaSets, but creates none.
     if workload.paused && index.newest_replica_set(key).is_none() {
         gaps.push(Gap::field(Kind::Deployment, name, "spec.paused"));
     }
-    if matches!(action, Action::Scale { replicas, .. } if *replicas < workload.replicas) {
+    let enforced = target.overridden.map(|(_, replicas)| replicas);
+    if action
+        .replicas()
+        .into_iter()
+        .chain(enforced)
+        .any(|count| count < workload.replicas)
+    {
         let mut coverage = Coverage::new(index);
         for pod in index.replicas(key) {
             coverage.check_finalizers(pod);
@@ -211,6 +251,15 @@ pub(crate) fn pod_gaps<'s>(
 
     if let Some(pod) = simulation.pod(impact.pod) {
         coverage.check_replacement(pod);
+        // The replacement also mounts the PVCs of `volumeClaimTemplates` that were added later.
+        let owner = index.observed.controller_of(pod);
+        for template in owner.iter().flat_map(|owner| &owner.claim_templates) {
+            let name = format!("{}-{}", template.meta.name, pod.meta.name);
+            let claim = index.observed.claims.get(&pod.meta.namespace, &name);
+            if !pod.mounts(&name) && claim.is_none_or(|claim| index.volume_of(claim).is_none()) {
+                coverage.check_provisioning(claim.unwrap_or(template), &index.replacement(pod));
+            }
+        }
         // If other pods of the same controller are unhealthy, the replacement may fail in the same
         // way. That is ruled out if the old pod is Ready and has the latest revision.
         let latest_revision = index

@@ -3,6 +3,8 @@
 //! The verdict is "safe" only if every simulation run succeeds and the result depends on nothing
 //! that the simulator does not model.
 
+mod admission;
+mod assumptions;
 mod gaps;
 mod report;
 mod simulation;
@@ -10,6 +12,7 @@ mod target;
 pub mod text;
 
 use crate::text::Label;
+use admission::Admission;
 use report::Report;
 use serde::Serialize;
 use simulation::Simulation;
@@ -103,7 +106,7 @@ pub struct WhatIf {
     pub stranded: Vec<PodOutcome>,
     /// What is missing from the input or not simulated. Empty if the verdict is safe.
     pub unknown: Vec<String>,
-    /// Assumptions that the input cannot confirm.
+    /// The assumptions that the input cannot confirm and that could change the verdict.
     #[serde(rename = "assumes")]
     pub assumptions: Vec<String>,
     /// The namespaces that have pods in the input, sorted.
@@ -120,6 +123,9 @@ pub struct PodOutcome {
     /// The Deployment that would add the pod, if the pod does not exist yet.
     #[serde(skip)]
     pub added_by: Option<String>,
+    /// Whether Pod Security or a Terminating namespace keeps the new pod from being created.
+    #[serde(skip)]
+    pub is_rejected: bool,
     /// The PVCs that it mounts.
     pub claims: Vec<String>,
     /// Whether it, or its replacement, runs afterwards.
@@ -159,6 +165,14 @@ impl Action {
             Action::LoseZone(name) => format!("zone/{name}"),
             Action::Delete { pod, .. } => Kind::Pod.format_object(pod),
             Action::Scale { kind, name, .. } => kind.format_object(name),
+        }
+    }
+
+    /// Returns the requested replica count, if the action scales a workload.
+    fn replicas(&self) -> Option<u32> {
+        match self {
+            Action::Scale { replicas, .. } => Some(*replicas),
+            _ => None,
         }
     }
 
@@ -239,6 +253,7 @@ fn predict(observed: &ObservedState, action: &Action, lang: Lang) -> Result<What
         action,
         target: &target,
         simulation: &simulation,
+        admission: Admission::new(&index),
         lang,
     };
     Ok(report.build())

@@ -4,6 +4,7 @@
 //! `arbitrary`, in which it may pick any feasible node. A [`Gap`] is something that could change
 //! the result but is missing from the input or is not simulated.
 
+use crate::admission::{Admission, Review};
 use crate::simulation::Simulation;
 use crate::target::{Target, belongs_to_node};
 use crate::{Action, PodOutcome, RunOutcome, Verdict, WhatIf, gaps};
@@ -11,9 +12,8 @@ use std::collections::{BTreeSet, HashMap};
 use tsunagu_convert::Index;
 use tsunagu_convert::coverage::Gap;
 use tsunagu_convert::data_loss::{Loss, rebind_instructions};
-use tsunagu_convert::shell::cluster_warning;
 use tsunagu_convert::text::describe_blocker;
-use tsunagu_convert::text::{Text, format_kind, format_list, format_time_range, localized};
+use tsunagu_convert::text::{Text, format_list, format_time_range, localized};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::observed::Pod;
 use tsunagu_model::cluster::{
@@ -27,6 +27,7 @@ pub(crate) struct Report<'a, 's> {
     pub(crate) action: &'a Action,
     pub(crate) target: &'a Target<'s>,
     pub(crate) simulation: &'a Simulation<'s>,
+    pub(crate) admission: Admission<'a, 's>,
     pub(crate) lang: Lang,
 }
 
@@ -93,6 +94,15 @@ impl Report<'_, '_> {
             ),
         };
 
+        let overrides = self.target.overridden.iter().map(|(autoscaler, replicas)| {
+            let name = &autoscaler.meta.name;
+            localized!(
+                "HorizontalPodAutoscaler {name} がレプリカ数を {replicas} に変更します。",
+                "HorizontalPodAutoscaler {name} would change the number of replicas to {replicas}."
+            )
+        });
+        let headline = overrides.fold(headline, |headline, text| headline.and(&text));
+
         let deleted_volumes: BTreeSet<String> =
             losses.iter().filter_map(Loss::deleted_volume).collect();
         WhatIf {
@@ -109,7 +119,7 @@ impl Report<'_, '_> {
                 .map(|text| self.localize(&text)),
             blockers: self.localize_all(blockers),
             unknown: self.localize_all(gaps.iter().map(Gap::description)),
-            assumptions: self.localize_all(self.assumptions(&pods)),
+            assumptions: self.localize_all(self.assumptions(verdict, &pods)),
             pods,
             ..WhatIf::default()
         }
@@ -125,7 +135,10 @@ impl Report<'_, '_> {
 
     /// Returns the affected pods that are expected to run again. For a cordon, this excludes pods
     /// without a controller. For an outage, it excludes DaemonSet pods and static pods.
-    fn relevant_pods<'i>(&self, impact: &'i Impact) -> impl Iterator<Item = &'i PodImpact> {
+    pub(crate) fn relevant_pods<'i>(
+        &self,
+        impact: &'i Impact,
+    ) -> impl Iterator<Item = &'i PodImpact> {
         let is_excluded = |pod: &Pod| match self.action {
             Action::Cordon(_) => pod.controller().is_none(),
             action => action.is_outage() && belongs_to_node(pod),
@@ -200,6 +213,13 @@ impl Report<'_, '_> {
         let existing = self.simulation.pod(likely.pod);
 
         let mut gaps = gaps::pod_gaps(self.index, self.target, self.simulation, likely);
+        let review = match (existing, self.target.scaled) {
+            (Some(old), _) => self.admission.review_replacement(old),
+            (None, Some(workload)) => self.admission.review_added(workload.key()),
+            (None, None) => Review::default(),
+        };
+        gaps.extend(review.gaps);
+        let is_rejected = review.rejection.is_some();
         // A Terminating pod counts against a ResourceQuota until the quota controller's next
         // resync, so its replacement may be rejected only temporarily.
         let awaits_resync = !pod.removed
@@ -213,6 +233,7 @@ impl Report<'_, '_> {
             });
         }
         let (run_outcome, within, impact_to_explain) = match (likely.ready, arbitrary.ready) {
+            _ if is_rejected => (RunOutcome::Never, None, likely),
             (Eta::Within(from, to), Eta::Within(other_from, other_to)) if gaps.is_empty() => (
                 RunOutcome::Yes,
                 Some([from.min(other_from), to.max(other_to)]),
@@ -249,12 +270,18 @@ impl Report<'_, '_> {
                 None => pod.name.to_string(),
             },
             added_by,
+            is_rejected,
             claims: pod.spec.claims.iter().map(ToString::to_string).collect(),
             run_outcome,
             within: within
                 .filter(|_| timing_known)
                 .map(|range| range.map(Millis::as_secs_ceil)),
-            reasons: self.localize_all(self.reasons(impact_to_explain)),
+            reasons: self.localize_all(
+                review
+                    .rejection
+                    .into_iter()
+                    .chain(self.reasons(impact_to_explain)),
+            ),
         })
     }
 
@@ -399,7 +426,7 @@ impl Report<'_, '_> {
 
     /// Formats a short list of the pods that the action stops and that satisfy `matches`. Ignores
     /// terminated pods, and returns `None` if the list is empty.
-    fn format_target_pods(&self, matches: impl Fn(&Pod) -> bool) -> Option<String> {
+    pub(crate) fn format_target_pods(&self, matches: impl Fn(&Pod) -> bool) -> Option<String> {
         let names: Vec<String> = self
             .target
             .pods
@@ -556,56 +583,6 @@ impl Report<'_, '_> {
                 "Safe: all {count} affected pods would run{within_en}."
             ),
         }
-    }
-
-    /// Returns what the prediction assumes but the input cannot confirm.
-    fn assumptions(&self, pods: &[PodOutcome]) -> Vec<Text> {
-        let observed = self.index.observed;
-        let mut assumptions = Vec::from_iter(cluster_warning(observed));
-        if !pods.is_empty() || self.target.scaled.is_some() {
-            assumptions.push(localized!(
-                "オートスケーラーは動作しないものとします。",
-                "No autoscaler responds to the change."
-            ));
-        }
-        if !pods.is_empty() {
-            assumptions.push(localized!(
-                "イメージの取得に成功し、アプリケーションはすぐに Ready になるものとします。",
-                "Images are pulled and applications become Ready immediately."
-            ));
-            assumptions.push(localized!(
-                "Admission Webhook と Pod セキュリティは、新しい Pod を許可するものとします。",
-                "Admission webhooks and Pod Security accept the new pods."
-            ));
-            assumptions.push(localized!(
-                "ConfigMap、Secret、ServiceAccount、PriorityClass、RuntimeClass は、今の Pod の作成時から変わっていないものとします。",
-                "ConfigMaps, Secrets, ServiceAccounts, PriorityClasses and RuntimeClasses have not changed since the current pods were created."
-            ));
-            let unlisted = gaps::unlisted_policies(observed, self.action);
-            let kinds: Vec<_> = unlisted.into_iter().map(format_kind).collect();
-            let kinds = kinds.join(", ");
-            if !observed.request_known && !kinds.is_empty() {
-                assumptions.push(localized!(
-                    "入力にない次のリソースは、クラスターにもないものとします: {kinds}。",
-                    "The cluster has no objects of the following kinds, because none appear in the input: {kinds}."
-                ));
-            }
-        }
-        if self.action.is_outage() {
-            assumptions.push(localized!(
-                "コントロールプレーンと CSI コントローラーは動作し続け、Node の削除や out-of-service taint の付与は行われないものとします。",
-                "The control plane and CSI controllers keep running, and nothing deletes the Node object or adds the out-of-service taint to it."
-            ));
-        }
-        if let Some(pods) = self
-            .format_target_pods(|pod| pod.constraints.has_empty_dir || !pod.ephemeral.is_empty())
-        {
-            assumptions.push(localized!(
-                "{pods} の emptyDir とエフェメラルボリュームは、破棄してよいものとします。",
-                "The emptyDir and ephemeral volumes of {pods} can be discarded."
-            ));
-        }
-        assumptions
     }
 }
 

@@ -11,7 +11,10 @@ use tsunagu_model::cluster::{
     Command, Disruption, DisruptionBudget, Forecast, Impact, Operation, PodId, PodPhase,
     PodSelector,
 };
+use tsunagu_model::time::Millis;
 
+/// The default of kube-controller-manager's `--horizontal-pod-autoscaler-sync-period`.
+const AUTOSCALER_SYNC_PERIOD: Millis = Millis::secs(15);
 /// The maximum number of pods that are added to a simulation as possible preemption victims. If
 /// there are more candidates, none are added.
 const MAX_VICTIMS: usize = 200;
@@ -253,11 +256,19 @@ fn disruption(
             .collect(),
         Action::LoseNode(_) | Action::LoseZone(_) => nodes.map(Command::PowerOff).collect(),
         // The workload that is being scaled is always the first one in the simulation.
-        Action::Scale { replicas, .. } => world
-            .workloads()
-            .take(1)
-            .map(|(id, _)| Command::Scale(id, *replicas))
-            .collect(),
+        Action::Scale { replicas, .. } => {
+            let mut commands = Vec::new();
+            if let Some((id, _)) = world.workloads().next() {
+                commands.push(Command::Scale(id, *replicas));
+                // The requested count applies until the autoscaler notices it, which can be long
+                // enough to delete pods and their PVCs.
+                if let Some((_, enforced)) = target.overridden {
+                    commands.push(Command::Advance(AUTOSCALER_SYNC_PERIOD));
+                    commands.push(Command::Scale(id, enforced));
+                }
+            }
+            commands
+        }
     };
     Disruption {
         commands,

@@ -4,7 +4,9 @@ use crate::Action;
 use std::collections::HashSet;
 use tsunagu_convert::Index;
 use tsunagu_convert::text::{Text, localized};
-use tsunagu_kubectl::observed::{Kind, Node, Object, Pod, Workload};
+use tsunagu_kubectl::observed::{
+    Autoscaler, Kind, Node, Object, ObservedState, Pod, Workload, WorkloadKey,
+};
 
 /// The objects that an action applies to.
 #[derive(Default)]
@@ -13,6 +15,29 @@ pub(crate) struct Target<'s> {
     /// The pods that are deleted or evicted, or that lose their node.
     pub(crate) pods: Vec<&'s Pod>,
     pub(crate) scaled: Option<&'s Workload>,
+    /// The autoscaler that overrides the requested replica count, and the count that it sets.
+    pub(crate) overridden: Option<(&'s Autoscaler, u32)>,
+}
+
+/// Returns the HorizontalPodAutoscalers that target a workload.
+pub(crate) fn autoscalers<'s>(
+    observed: &'s ObservedState,
+    (kind, namespace, name): WorkloadKey<'s>,
+) -> impl Iterator<Item = &'s Autoscaler> {
+    let in_namespace = observed.autoscalers.in_namespace(namespace);
+    in_namespace
+        .filter(move |autoscaler| autoscaler.target.0 == kind && autoscaler.target.1 == name)
+}
+
+/// Returns the autoscaler that overrides a replica count of a workload, and the count that it sets.
+pub(crate) fn find_override<'s>(
+    observed: &'s ObservedState,
+    workload: &'s Workload,
+    replicas: u32,
+) -> Option<(&'s Autoscaler, u32)> {
+    autoscalers(observed, workload.key())
+        .filter_map(|autoscaler| Some((autoscaler, autoscaler.enforced_replicas(replicas)?)))
+        .find(|(_, enforced)| *enforced != replicas)
 }
 
 /// Returns whether a pod is tied to its node: a DaemonSet pod or a static pod.
@@ -52,14 +77,16 @@ impl<'s> Target<'s> {
                 namespace,
                 kind,
                 name,
-                ..
+                replicas,
             } => {
                 // Scaling needs the manifest. A table row does not include the strategy.
                 let manifests = observed
                     .workloads(*kind)
                     .iter()
                     .filter(|object| object.strategy.is_some());
-                target.scaled = Some(find(manifests, *kind, namespace, name)?);
+                let workload = find(manifests, *kind, namespace, name)?;
+                target.scaled = Some(workload);
+                target.overridden = find_override(observed, workload, *replicas);
             }
         }
         let names: HashSet<&str> = target.nodes.iter().map(|node| &*node.meta.name).collect();

@@ -954,16 +954,16 @@ fn a_generic_ephemeral_volume_needs_an_attachment_slot() {
 
 #[test]
 fn a_command_line_without_all_namespaces_marks_a_partial_dump() {
-    let kinds =
-        "po,pvc,pv,no,volumeattachments,sc,csinodes,csidrivers,deploy,rs,sts,pdb,quota,limits";
+    let kinds = "po,pvc,pv,no,volumeattachments,sc,csinodes,csidrivers,deploy,rs,sts,pdb,quota,limits,hpa,ns";
     for (scope, verdict) in [
         ("-n shop7", Verdict::Unknown),
         ("", Verdict::Unknown),
         ("-A", Verdict::Safe),
     ] {
         let input = format!(
-            "$ kubectl get {kinds} {scope} -o yaml\n{}",
-            recorded_dump("what-if-one-namespace-dump")
+            "$ kubectl get {kinds} {scope} -o yaml\n{}---\n{:#}\n",
+            recorded_dump("what-if-one-namespace-dump"),
+            namespace("shop7", json!({}))
         );
         let reason = if verdict == Verdict::Safe {
             "db-0"
@@ -1262,10 +1262,192 @@ fn a_pod_that_a_deployment_would_add_is_named_after_the_deployment() {
     );
 }
 
+/// Predicts an action on a dump in `fixtures`, after applying `change` to its objects.
+fn predict_fixture(name: &str, action: &Action, change: impl FnOnce(&mut Vec<Value>)) -> WhatIf {
+    let text = fs::read_to_string(format!("tests/fixtures/{name}.json")).unwrap();
+    let mut list: Value = serde_json::from_str(&text).unwrap();
+    let items = list["items"].as_array_mut().unwrap();
+    change(items);
+    what_if(&read(&dump(items)), action, Lang::En).unwrap()
+}
+
+fn scale_deployment(name: &str, replicas: u32) -> Action {
+    Action::Scale {
+        namespace: String::new(),
+        kind: Kind::Deployment,
+        name: name.into(),
+        replicas,
+    }
+}
+
+fn delete(pod: &str) -> Action {
+    Action::Delete {
+        namespace: String::new(),
+        pod: pod.into(),
+    }
+}
+
+fn namespace(name: &str, labels: Value) -> Value {
+    let metadata = json!({"name": name, "labels": labels});
+    json!({"kind": "Namespace", "metadata": metadata, "status": {"phase": "Active"}})
+}
+
+fn first<'a>(items: &'a mut [Value], kind: &str) -> &'a mut Value {
+    items.iter_mut().find(|item| item["kind"] == kind).unwrap()
+}
+
 #[test]
-fn a_scale_down_states_that_no_autoscaler_reacts() {
-    assert_eq!(
-        predict(&scale("shop", 0), |_| ()).assumptions,
-        ["No autoscaler responds to the change."]
+fn an_autoscaler_overrides_a_count_outside_its_range() {
+    for (replicas, [min, max], verdict, reason) in [
+        (1, [2, 5], Verdict::Unsafe, "replicas to 2"),
+        (0, [2, 5], Verdict::Safe, "no pod would have to start"),
+        (1, [1, 5], Verdict::Safe, "a new pod"),
+    ] {
+        let action = scale_deployment("nextcloud", replicas);
+        let prediction = predict_fixture("hpa-min-replicas-rwo", &action, |items| {
+            let spec = &mut first(items, "HorizontalPodAutoscaler")["spec"];
+            (spec["minReplicas"], spec["maxReplicas"]) = (min.into(), max.into());
+        });
+        assert_verdict(prediction, verdict, reason);
+    }
+    // The PVC is deleted before the autoscaler restores the count.
+    let input = recorded_dump("what-if-scale-down-deletes-pvc")
+        + "---
+kind: HorizontalPodAutoscaler
+metadata: {namespace: shop24, name: db}
+spec: {minReplicas: 2, maxReplicas: 2, scaleTargetRef: {kind: StatefulSet, name: db}}
+";
+    let predict = |replicas| what_if(&read(&input), &scale("shop24", replicas), Lang::En).unwrap();
+    assert_verdict(predict(1), Verdict::Unsafe, "data would be lost");
+    assert_verdict(predict(3), Verdict::Safe, "replicas to 2");
+}
+
+#[test]
+fn a_replacement_must_meet_the_enforced_pod_security_level() {
+    let predict = |level: &str, spec: Value, context: Value| {
+        predict_fixture(
+            "pod-security-enforced-later",
+            &delete("mariadb-0"),
+            |items| {
+                let set = first(items, "StatefulSet");
+                set["status"] = Value::Null;
+                let template = &mut set["spec"]["template"]["spec"];
+                template["securityContext"] = spec;
+                template["containers"][0]["securityContext"] = context;
+                items.push(namespace(
+                    "legacy",
+                    json!({"pod-security.kubernetes.io/enforce": level}),
+                ));
+            },
+        )
+    };
+    let pod = json!({"runAsNonRoot": true, "seccompProfile": {"type": "RuntimeDefault"}});
+    let container = json!({"allowPrivilegeEscalation": false, "capabilities": {"drop": ["ALL"]}});
+    for (level, field, value, verdict) in [
+        ("restricted", "runAsUser", json!(1000), Verdict::Safe),
+        ("restricted", "runAsUser", json!(0), Verdict::Unsafe),
+        ("restricted", "runAsNonRoot", json!(false), Verdict::Unsafe),
+        ("restricted", "capabilities", json!({}), Verdict::Unsafe),
+        (
+            "baseline",
+            "capabilities",
+            json!({"add": ["CHOWN"]}),
+            Verdict::Safe,
+        ),
+        (
+            "baseline",
+            "capabilities",
+            json!({"add": ["NET_RAW"]}),
+            Verdict::Unsafe,
+        ),
+        ("baseline", "procMount", json!("Unmasked"), Verdict::Unknown),
+        ("privileged", "privileged", json!(true), Verdict::Safe),
+    ] {
+        let mut container = container.clone();
+        container[field] = value;
+        assert_safe_or_unsafe(predict(level, pod.clone(), container), verdict, field);
+    }
+    assert_verdict(
+        predict("restricted", json!({}), container),
+        Verdict::Unsafe,
+        "runAsNonRoot",
+    );
+}
+
+#[test]
+fn a_replacement_needs_an_active_namespace() {
+    let mut shop = namespace("shop", json!({}));
+    shop["status"]["phase"] = "Terminating".into();
+    assert_verdict(
+        drain(|items| items.push(shop)),
+        Verdict::Unsafe,
+        "shop is Terminating",
+    );
+    let unseen = drain(|items| items.push(namespace("other", json!({}))));
+    assert_verdict(unseen, Verdict::Unknown, "namespace/shop is missing");
+}
+
+#[test]
+fn unknown_injected_containers_are_inconclusive_under_a_quota() {
+    let injection = json!({"istio-injection": "enabled"});
+    for (workload, replicas, removed_kind, labels, verdict) in [
+        ("worker", 3, "", json!({}), Verdict::Unknown),
+        ("worker", 3, "Pod", injection.clone(), Verdict::Unknown),
+        ("worker", 3, "Pod", json!({}), Verdict::Safe),
+        (
+            "worker",
+            3,
+            "ResourceQuota",
+            injection.clone(),
+            Verdict::Safe,
+        ),
+        ("frontend", 4, "", injection, Verdict::Safe),
+    ] {
+        let action = scale_deployment(workload, replicas);
+        let prediction = predict_fixture("scale-from-zero-sidecar-quota", &action, |items| {
+            let mut unrelated = first(items, "Pod").clone();
+            unrelated["metadata"] = json!({"namespace": "other", "name": "unrelated"});
+            items.retain(|item| item["kind"] != removed_kind);
+            items.extend([unrelated, namespace("preview", labels)]);
+        });
+        assert_safe_or_unsafe(prediction, verdict, "may inject containers");
+    }
+}
+
+#[test]
+fn a_replacement_gets_the_pvc_of_a_new_volume_claim_template() {
+    let predict = |change: fn(&mut Vec<Value>)| {
+        predict_fixture("new-claim-template-false-alarm", &delete("vault-0"), change)
+    };
+    // The pod returns to its node while its old volume is being detached.
+    assert_verdict(predict(|_| ()), Verdict::Safe, "vault-0");
+    let missing_class = predict(|items| {
+        first(items, "PersistentVolumeClaim")["spec"]["storageClassName"] = "typo".into();
+    });
+    assert_verdict(missing_class, Verdict::Unsafe, "StorageClass");
+    let unproven = predict(|items| {
+        first(items, "PersistentVolumeClaim")["spec"]["dataSource"] = json!({"name": "backup"});
+    });
+    assert_verdict(unproven, Verdict::Unknown, "dataSource");
+}
+
+#[test]
+fn only_the_assumptions_that_could_change_the_verdict_are_stated() {
+    assert_eq!(predict(&scale("shop", 0), |_| ()).assumptions, [""; 0]);
+    let stuck = drain(|items| items[NODE_B]["spec"]["unschedulable"] = true.into());
+    assert_eq!(stuck.assumptions, ["No autoscaler adds a node."]);
+    let unseen = drain(|_| ()).assumptions.concat();
+    assert!(
+        unseen.contains("Pod Security") && !unseen.contains("Secret"),
+        "{unseen}"
+    );
+    let seen = drain(|items| {
+        items[POD]["spec"]["containers"][0]["envFrom"] = json!([{"secretRef": {"name": "db"}}]);
+        items.push(namespace("shop", json!({})));
+    });
+    let seen = seen.assumptions.concat();
+    assert!(
+        !seen.contains("Pod Security") && seen.contains("changed: Secret."),
+        "{seen}"
     );
 }

@@ -16,6 +16,7 @@ mod support;
 mod timeouts;
 #[cfg(unix)]
 mod watch;
+mod what_if;
 
 use serde_json::{Value, json};
 use server::{Fault, Server};

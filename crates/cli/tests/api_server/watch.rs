@@ -13,7 +13,7 @@ use std::process::{Child, Command, Stdio};
 use std::thread;
 
 /// The number of kinds that the CLI watches.
-const WATCHED_KINDS: usize = 18;
+const WATCHED_KINDS: usize = 19;
 
 /// A running `tsunagu watch`, which is killed on drop.
 pub(crate) struct Watch {
@@ -100,8 +100,10 @@ fn create_newcomer(server: &Server) {
 fn lists(server: &Server) -> Vec<String> {
     let lists = server.requests(|request| request.verb == "list" && request.param("limit") != "1");
     let mut resources: Vec<_> = lists.into_iter().map(|list| list.resource).collect();
-    // Namespaces are not watched.
-    resources.retain(|resource| resource != "namespaces");
+    // The first request for a Namespace only checks that it exists.
+    if let Some(first) = resources.iter().position(|name| name == "namespaces") {
+        resources.remove(first);
+    }
     resources.sort();
     resources
 }

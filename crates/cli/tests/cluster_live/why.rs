@@ -44,9 +44,7 @@ impl TestEnv {
                 || (first.resolution == Resolution::Unknown && !namespaced.next_steps.is_empty()),
             "why {object}: expected {expected:?}, got {namespaced:#?}"
         );
-        assert!(stderr.contains(
-            "You do not have permission to list: nodes, persistentvolumes, volumeattachments"
-        ));
+        assert!(stderr.contains("namespaces, nodes, persistentvolumes, volumeattachments"));
         println!(
             "{}: why {object}: {expected:?}; with namespace permissions: {:?}",
             self.name,

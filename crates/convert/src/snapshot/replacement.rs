@@ -172,6 +172,8 @@ fn inherit_immutable_fields(new: &mut Pod, old: &Pod) {
     let scheduling = Arc::make_mut(&mut new.scheduling);
     scheduling.labels.clone_from(&template.labels);
     scheduling.tolerations.clone_from(&template.tolerations);
+    new.baseline_violation = old.baseline_violation;
+    new.restricted_violation = old.restricted_violation;
     new.priority = old.priority;
     new.priority_class.clone_from(&old.priority_class);
     new.resources.overhead.clone_from(&old.resources.overhead);

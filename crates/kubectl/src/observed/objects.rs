@@ -12,13 +12,17 @@ mod storage;
 mod table;
 mod workload;
 
-pub use constraints::{Constraints, NOT_READY, OUT_OF_SERVICE, PER_POD_LABELS, UNREACHABLE};
+pub use constraints::{
+    Constraints, NOT_READY, OUT_OF_SERVICE, PER_POD_LABELS, SecurityViolation, UNREACHABLE,
+};
 pub use event::{Event, REPEAT_INTERVAL_SECS};
 pub use free_text::{FreeText, LogSource};
 pub use meta::{Meta, Object};
 pub use namespace::Namespace;
 pub use node::Node;
-pub use policy::{DisruptionBudget, JobPolicy, LimitRange, LimitRangeItem, ResourceQuota};
+pub use policy::{
+    Autoscaler, DisruptionBudget, JobPolicy, LimitRange, LimitRangeItem, ResourceQuota,
+};
 pub(crate) use resources::ContainerType;
 pub use resources::{Container, PodResources, Requirements};
 pub use storage::{Attachment, Claim, Driver, NO_PROVISIONER, StorageClass, Volume, is_multi_node};

@@ -1,8 +1,8 @@
 //! The observed state of a whole cluster.
 
 use super::objects::{
-    Attachment, Claim, DisruptionBudget, Driver, Event, FreeText, JobPolicy, LimitRange, Meta,
-    Namespace, Node, Pod, ResourceQuota, StorageClass, Table, Volume, Workload,
+    Attachment, Autoscaler, Claim, DisruptionBudget, Driver, Event, FreeText, JobPolicy,
+    LimitRange, Meta, Namespace, Node, Pod, ResourceQuota, StorageClass, Table, Volume, Workload,
 };
 use super::unapplied::Manifest;
 use super::values::{ClaimStatus, Fact, Kind, Observation, ObservedTime, VolumeStatus};
@@ -54,6 +54,8 @@ pub struct ObservedState {
     pub quotas: Table<ResourceQuota>,
     /// LimitRanges.
     pub limit_ranges: Table<LimitRange>,
+    /// HorizontalPodAutoscalers.
+    pub autoscalers: Table<Autoscaler>,
     /// Namespaces. Nothing is known about one that is not here.
     pub namespaces: Table<Namespace>,
     /// Table rows of Deployments and StatefulSets, which show only replica counts.

@@ -6,6 +6,7 @@ mod event;
 mod meta;
 mod node;
 mod pod;
+mod pod_security;
 mod policy;
 mod resources;
 mod scheduling;
@@ -123,6 +124,10 @@ fn add_object(manifest: &YamlNode<'_>, kind: Kind, observed: &mut ObservedState)
         Kind::LimitRange => {
             checked_entry(&mut observed.limit_ranges, manifest, namespace, name).read(manifest);
         }
+        Kind::Autoscaler => observed
+            .autoscalers
+            .entry(namespace, name, line)
+            .read(manifest),
         Kind::Namespace => read_namespace(manifest, observed.namespaces.entry("", name, line)),
         Kind::Event | Kind::Other => {}
     }

@@ -4,9 +4,9 @@
 use super::manifest;
 use crate::message::MessageKind;
 use crate::observed::{
-    Attachment, Claim, DisruptionBudget, Driver, Event, Kind, LimitRange, Namespace, Node, Object,
-    Observation, ObservedState, ObservedTime, Pod, ResourceQuota, StorageClass, Table, Volume,
-    VolumeStatus, Workload, text,
+    Attachment, Autoscaler, Claim, DisruptionBudget, Driver, Event, Kind, LimitRange, Namespace,
+    Node, Object, Observation, ObservedState, ObservedTime, Pod, ResourceQuota, StorageClass,
+    Table, Volume, VolumeStatus, Workload, text,
 };
 use crate::syntax::yaml::{parse_json, replace_unsupported};
 use std::borrow::Borrow;
@@ -30,6 +30,7 @@ enum ResourceData {
     Budget(Box<DisruptionBudget>),
     Quota(Box<ResourceQuota>),
     LimitRange(Box<LimitRange>),
+    Autoscaler(Box<Autoscaler>),
     Namespace(Box<Namespace>),
     Event(Box<Event>),
 }
@@ -55,6 +56,7 @@ impl Resource {
             Kind::DisruptionBudget => ResourceData::Budget(take_object(observed.budgets)?),
             Kind::ResourceQuota => ResourceData::Quota(take_object(observed.quotas)?),
             Kind::LimitRange => ResourceData::LimitRange(take_object(observed.limit_ranges)?),
+            Kind::Autoscaler => ResourceData::Autoscaler(take_object(observed.autoscalers)?),
             Kind::Namespace => ResourceData::Namespace(take_object(observed.namespaces)?),
             Kind::Event => ResourceData::Event(observed.events.pop().filter(is_relevant)?.into()),
             kind if Kind::WORKLOADS.contains(&kind) => {
@@ -111,6 +113,7 @@ impl ObservedState {
                 ResourceData::Budget(budget) => insert_copy(&mut observed.budgets, budget),
                 ResourceData::Quota(quota) => insert_copy(&mut observed.quotas, quota),
                 ResourceData::LimitRange(range) => insert_copy(&mut observed.limit_ranges, range),
+                ResourceData::Autoscaler(object) => insert_copy(&mut observed.autoscalers, object),
                 ResourceData::Namespace(object) => insert_copy(&mut observed.namespaces, object),
                 ResourceData::Event(event) => observed.events.push(Event::clone(event)),
             }

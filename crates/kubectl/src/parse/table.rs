@@ -260,6 +260,10 @@ pub(crate) fn parse_row(
         // its rows lack the pod template.
         return Row::Object(Kind::Other, name.into());
     }
+    if kind == Kind::Autoscaler {
+        // The rows are not read, so they must not count as a complete list either.
+        return Row::Object(Kind::Other, name.into());
+    }
     add_object(&cells, kind, namespace, name, observed);
     Row::Object(kind, name.into())
 }

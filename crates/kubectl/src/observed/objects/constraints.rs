@@ -54,8 +54,23 @@ pub struct Constraints {
     pub depends_on_host_path: bool,
     /// The drivers of its inline CSI volumes.
     pub inline_drivers: Vec<String>,
+    /// The kinds of the objects that must exist for the pod to start, other than PVCs.
+    pub referenced_kinds: Vec<&'static str>,
+    /// How the pod violates the Pod Security level `baseline`, if it does.
+    pub baseline_violation: Option<SecurityViolation>,
+    /// How the pod violates the Pod Security level `restricted`, if it does.
+    pub restricted_violation: Option<SecurityViolation>,
     /// The paths of the fields that the simulator does not model.
     pub unmodeled: Vec<String>,
+}
+
+/// A field that a level of the Pod Security Standards does not allow.
+#[derive(Clone, Copy, Debug)]
+pub struct SecurityViolation {
+    /// The path of the field in the pod spec or in a container.
+    pub field: &'static str,
+    /// Whether every version of the standards since v1.25 forbids it, and not only some.
+    pub is_certain: bool,
 }
 
 impl Constraints {

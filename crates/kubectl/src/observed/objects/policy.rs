@@ -1,4 +1,4 @@
-//! The policies that restrict eviction and admission.
+//! The policies that restrict eviction, admission and scaling.
 
 use super::meta::{Meta, Object, objects};
 use super::resources::{PodResources, Requirements};
@@ -31,6 +31,15 @@ objects! {
         /// `spec.limits`
         limits: Vec<LimitRangeItem>,
     }
+    /// A HorizontalPodAutoscaler.
+    Autoscaler: Autoscaler {
+        /// The kind and name in `spec.scaleTargetRef`.
+        target: (Kind, String),
+        /// `spec.minReplicas`
+        min_replicas: u32,
+        /// `spec.maxReplicas`; `None` if the manifest is truncated.
+        max_replicas: Option<u32>,
+    }
 }
 
 /// How a Job reacts when a pod is deleted, which counts as a failure.
@@ -55,6 +64,18 @@ pub struct LimitRangeItem {
     pub(crate) defaults: Requirements,
     pub(crate) min: ResourceList,
     pub(crate) max: ResourceList,
+}
+
+impl Autoscaler {
+    /// Returns the count that it turns `replicas` into regardless of metrics, or `None` if that
+    /// count disables it.
+    ///
+    /// Source: Kubernetes v1.36, `pkg/controller/podautoscaler/horizontal.go`,
+    /// `reconcileAutoscaler`.
+    pub fn enforced_replicas(&self, replicas: u32) -> Option<u32> {
+        let max = self.max_replicas.unwrap_or(u32::MAX);
+        (replicas > 0 || self.min_replicas == 0).then(|| replicas.max(self.min_replicas).min(max))
+    }
 }
 
 impl ResourceQuota {

@@ -39,6 +39,8 @@ pub enum Kind {
     ResourceQuota,
     /// A LimitRange.
     LimitRange,
+    /// A HorizontalPodAutoscaler.
+    Autoscaler,
     /// A Namespace.
     Namespace,
     /// Any other kind, or an unknown one.
@@ -78,6 +80,7 @@ impl Kind {
             "poddisruptionbudget" | "poddisruptionbudgets" | "pdb" => Kind::DisruptionBudget,
             "resourcequota" | "resourcequotas" | "quota" => Kind::ResourceQuota,
             "limitrange" | "limitranges" | "limits" => Kind::LimitRange,
+            "horizontalpodautoscaler" | "horizontalpodautoscalers" | "hpa" => Kind::Autoscaler,
             "namespace" | "namespaces" | "ns" => Kind::Namespace,
             _ => Kind::Other,
         }
@@ -110,6 +113,7 @@ impl Kind {
             Kind::DisruptionBudget => "pdb",
             Kind::ResourceQuota => "resourcequota",
             Kind::LimitRange => "limitrange",
+            Kind::Autoscaler => "hpa",
             Kind::Namespace => "namespace",
             Kind::Other => "object",
         }

@@ -163,6 +163,20 @@ fn descend<'n, 't>(object: &'n YamlNode<'t>, path: &str) -> Vec<&'n YamlNode<'t>
     })
 }
 
+/// Returns whether any value at a dotted path satisfies `matches`.
+pub(super) fn any_at(
+    node: &YamlNode<'_>,
+    path: &str,
+    matches: &impl Fn(&YamlNode<'_>) -> bool,
+) -> bool {
+    let (key, rest) = path.split_once('.').unwrap_or((path, ""));
+    let mut children = node.at(&[key]).into_iter().flat_map(items);
+    children.any(|child| match rest {
+        "" => matches(child),
+        _ => any_at(child, rest, matches),
+    })
+}
+
 /// Returns the items of a list, nothing for `null`, or else the value itself.
 fn items<'n, 't>(node: &'n YamlNode<'t>) -> &'n [YamlNode<'t>] {
     match &node.value {

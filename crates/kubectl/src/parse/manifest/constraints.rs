@@ -1,6 +1,7 @@
 //! Reads the constraints of a pod or pod template.
 
-use super::allowlist;
+use super::allowlist::{self, any_at};
+use super::pod_security;
 use super::scheduling::SchedulingReader;
 use super::selector::labels;
 use crate::observed::{Constraints, Kind, PodResources};
@@ -39,6 +40,7 @@ impl Constraints {
             ..reader.read(spec)
         };
 
+        let [baseline_violation, restricted_violation] = pod_security::violations(pod, spec);
         Constraints {
             from_manifest: true,
             scheduling: scheduling.into(),
@@ -65,9 +67,44 @@ impl Constraints {
                 .filter_map(|volume| volume.text_at(&["csi", "driver"]))
                 .map(Into::into)
                 .collect(),
+            referenced_kinds: referenced_kinds(spec),
+            baseline_violation,
+            restricted_violation,
             unmodeled,
         }
     }
+}
+
+/// Returns the kinds of the objects that a pod spec refers to by name, other than PVCs.
+fn referenced_kinds(spec: &YamlNode<'_>) -> Vec<&'static str> {
+    const PATHS: [(&str, &str); 11] = [
+        ("ConfigMap", "volumes.configMap"),
+        ("ConfigMap", "volumes.projected.sources.configMap"),
+        ("ConfigMap", "env.valueFrom.configMapKeyRef"),
+        ("ConfigMap", "envFrom.configMapRef"),
+        ("Secret", "volumes.secret"),
+        ("Secret", "volumes.projected.sources.secret"),
+        ("Secret", "env.valueFrom.secretKeyRef"),
+        ("Secret", "envFrom.secretRef"),
+        ("ServiceAccount", "serviceAccountName"),
+        ("PriorityClass", "priorityClassName"),
+        ("RuntimeClass", "runtimeClassName"),
+    ];
+    // The ServiceAccount `default` is recreated if it is deleted.
+    let is_named = |value: &YamlNode<'_>| value.text() != Some("default");
+    let is_set = |path| {
+        containers(spec)
+            .chain([spec])
+            .any(|node| any_at(node, path, &is_named))
+    };
+    let found = PATHS.into_iter().filter(|(_, path)| is_set(path));
+    found.map(|(kind, _)| kind).collect()
+}
+
+/// Returns the init containers and regular containers of a pod spec.
+pub(super) fn containers<'n, 't>(spec: &'n YamlNode<'t>) -> impl Iterator<Item = &'n YamlNode<'t>> {
+    let init = spec.list_at(&["initContainers"]).iter();
+    init.chain(spec.list_at(&["containers"]))
 }
 
 /// Whether `volume` is a `hostPath` that must already exist, or that a container can write to.
@@ -78,9 +115,7 @@ fn depends_on_host_path(spec: &YamlNode<'_>, volume: &YamlNode<'_>) -> bool {
     let must_exist = host_path
         .text_at(&["type"])
         .is_some_and(|path_type| !path_type.ends_with("OrCreate"));
-    let is_writable = ["initContainers", "containers"]
-        .into_iter()
-        .flat_map(|key| spec.list_at(&[key]))
+    let is_writable = containers(spec)
         .flat_map(|container| container.list_at(&["volumeMounts"]))
         .filter(|mount| mount.text_at(&["name"]) == volume.text_at(&["name"]))
         .any(|mount| mount.bool_at(&["readOnly"]) != Some(true));

@@ -1,10 +1,12 @@
-//! Reads the policies that restrict eviction and admission: PodDisruptionBudgets, ResourceQuotas,
-//! LimitRanges, and the retry limit of a Job.
+//! Reads the policies that restrict eviction, admission and scaling: PodDisruptionBudgets,
+//! ResourceQuotas, LimitRanges, HorizontalPodAutoscalers, and the retry limit of a Job.
 
+use super::meta::built_in_kind;
 use super::resources::resource_list;
 use super::selector::{optional_selector, requirement};
 use crate::observed::{
-    DisruptionBudget, JobPolicy, LimitRange, LimitRangeItem, Requirements, ResourceQuota,
+    Autoscaler, DisruptionBudget, JobPolicy, LimitRange, LimitRangeItem, Requirements,
+    ResourceQuota,
 };
 use crate::syntax::tree::YamlNode;
 use tsunagu_model::cluster::{Operator, Requirement, ResourceList};
@@ -53,6 +55,17 @@ impl DisruptionBudget {
         // The disruption controller allows no disruption if it failed to sync or expects no pods.
         self.desired_healthy = desired
             .filter(|_| !sync_failed && manifest.text_at(&["status", "expectedPods"]) != Some("0"));
+    }
+}
+
+impl Autoscaler {
+    pub(super) fn read(&mut self, manifest: &YamlNode<'_>) {
+        if let Some(target) = manifest.at(&["spec", "scaleTargetRef"]) {
+            let name = target.text_at(&["name"]).unwrap_or_default();
+            self.target = (built_in_kind(target), name.into());
+        }
+        self.min_replicas = manifest.parsed_at(&["spec", "minReplicas"]).unwrap_or(1);
+        self.max_replicas = manifest.parsed_at(&["spec", "maxReplicas"]);
     }
 }
 
