@@ -62,8 +62,8 @@ try {
   await capture('is unreachable');
   kubectl('delete pod -l app=web --force --grace-period=0');
   // `itself` marks a problem that resolves without manual action.
-  await page.locator('#diagnostics li[data-resolution="itself"] a').click();
-  await page.locator('[data-resolution="itself"] [data-action="try"]').last().click();
+  await page.locator('#diagnostics li[data-resolution="self-resolving"] a').click();
+  await page.locator('[data-resolution="self-resolving"] [data-action="try"]').first().click();
   await capture('This is only a simulation', 'node-failure');
 } finally {
   watch.kill();

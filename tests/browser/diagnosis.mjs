@@ -46,33 +46,33 @@ export function cases() {
 export function diagnoseWithCli(input, lang) {
   const { stdout, error } = spawnSync(cliPath, ['why', '--json', '--lang', lang], { input });
   if (error) throw error;
-  const { answers, ask } = JSON.parse(stdout);
-  if (!answers.length) return null;
-  const [{ object, ends, cause, rule, confirm, sentence, outlook, because, ways, finding }] =
-    answers;
-  const lines = text => text?.split('\n') ?? [];
+  const { diagnoses, next_steps: nextSteps } = JSON.parse(stdout);
+  if (!diagnoses.length) return null;
+  const [{ object, resolution, cause, rule, confirm, summary, outlook, evidence, fixes, finding }] =
+    diagnoses;
   const isAboutManifests = finding || object === 'manifests';
   return {
     object,
-    resolution: ends,
+    resolution,
     cause,
     ...(finding && { certainty: finding.certainty }),
     rule: finding?.rule ?? rule,
-    confirm: confirm ? [confirm.sentence, confirm.command] : [],
-    others: answers.slice(1).map(item => `${item.object} ${item.finding?.rule ?? ''}`.trim()),
-    verdict: isAboutManifests ? sentence : `${sentence} ${outlook}`,
+    confirm: confirm ? [confirm.summary, confirm.command] : [],
+    others: diagnoses.slice(1).map(item => `${item.object} ${item.finding?.rule ?? ''}`.trim()),
+    verdict: isAboutManifests ? summary : `${summary} ${outlook}`,
     assumptions: isAboutManifests ? [outlook] : [],
-    causes: because.map(item => item.sentence),
-    // The texts of each fix in the order of the page, which shows the risk of a manual fix first.
-    fixes: ways.flatMap(({ sentence, risk, manual, commands, yaml, notes }) =>
-      [
-        manual && !yaml ? [lines(risk), sentence] : [sentence, lines(risk)],
-        commands,
-        yaml ?? [],
-        notes ?? [],
-      ].flat(2),
-    ),
-    nextSteps: ask.map(item => item.command),
+    causes: evidence.filter(item => !item.background).map(item => item.summary),
+    // The texts of each step in the order of the page, where risks precede what the reader acts on.
+    fixes: fixes.flatMap(fix => [
+      ...fix.steps.flatMap(step => {
+        const instruction = step.summary ?? fix.summary;
+        const risks = step.risks.map(risk => risk.summary);
+        const texts = step.command || fix.yaml ? [instruction, ...risks] : [...risks, instruction];
+        return texts.concat(step.command ?? []);
+      }),
+      ...(fix.yaml ? [fix.yaml] : []),
+    ]),
+    nextSteps: nextSteps.map(item => item.command),
   };
 }
 
@@ -96,8 +96,10 @@ export const readDiagnosis = async text => {
       others: all('.objects button').slice(1),
       verdict: all('[data-role="verdict"]')[0],
       assumptions: all('.assumptions'),
-      causes: all('.causes .number + span, .about-error'),
-      fixes: all('.fixes > li > strong, .risk :is(span, li), .fixes code, .fix-note span'),
+      causes: [...document.querySelectorAll('.why .causes .number')]
+        .sort((a, b) => a.textContent - b.textContent)
+        .map(number => number.nextSibling.textContent),
+      fixes: all('.fix :is(.instruction, .risk span, .command code)'),
       nextSteps: all('.next-steps code'),
     }
   );

@@ -33,7 +33,7 @@ async function startLineInSpec(page) {
 
 async function assertNoFinding(page) {
   assert.equal((await page.evaluate(readDiagnosis)).object, 'manifests');
-  assert.equal(await page.locator('.deadlock, .fixes').count(), 0);
+  assert.equal(await page.locator('.deadlock, .fix').count(), 0);
   assert.match(await page.locator('.assumptions').innerText(), /No cluster was specified/);
 }
 
@@ -46,14 +46,14 @@ test('a finding shows its rule, lines and fix, and can be copied', why, async ({
     '6 | accessModes: [ReadWriteOnce]',
   ]);
   assert.equal(await page.locator('.highlights :is([data-line="15"], [data-line="6"])').count(), 2);
-  const fixes = await page.locator('.fixes > li').allInnerTexts();
+  const fixes = await page.locator('.fix').allInnerTexts();
   assert.equal(fixes.length, 2);
   assert.match(fixes[0], /Cost: .*downtime[^]*type: Recreate/);
   const unsupported = '.playback, .diagnosis a, [data-action="copy-link"]';
   assert.equal(await page.locator(unsupported).count(), 0);
 
-  await page.locator('.fixes [data-action="copy-command"]').first().click();
-  await page.locator('.fixes [aria-label="Copied"]').waitFor();
+  await page.locator('.fix [data-action="copy-command"]').first().click();
+  await page.locator('.fix [aria-label="Copied"]').waitFor();
   assert.equal(await clipboard(page), recreate);
   await page.locator('[data-action="copy-markdown"]').click();
   await page.locator('.share').getByText('Copied').waitFor();

@@ -17,7 +17,7 @@ const listed = page => page.locator('.index li:visible code').allTextContents();
 
 test('a pasted error leads to its rule, and from there to the index', why, async ({ page }) => {
   const { rule, confirm } = await paste(page, knownError);
-  assert.deepEqual([rule, confirm], [nfs.rule, [nfs.confirm.sentence, nfs.confirm.command]]);
+  assert.deepEqual([rule, confirm], [nfs.rule, [nfs.confirm.summary, nfs.confirm.command]]);
   assert.deepEqual(await page.locator('.evidence samp').allInnerTexts(), [knownError]);
   assert.equal(await page.locator('.playback').count(), 0, 'the input has no object to draw');
   await assertAccessible(page, 'diagnosis');

@@ -50,10 +50,9 @@ for (const javaScriptEnabled of [true, false]) {
       /^6:[0-4]\d$/,
       'the countdown includes the six-minute force detach timeout',
     );
-    // The resolution "itself" marks a problem that recovers without action.
-    await page.locator('#diagnostics li[data-resolution="itself"] a').press('Enter');
-    await page.locator('[data-resolution="itself"] [data-action="try"]').last().press('Enter');
-    await page.locator('.fixes [data-attached="true"] [data-pod^="web-"]:not(.waiting)').waitFor();
+    await page.locator('#diagnostics li[data-resolution="self-resolving"] a').press('Enter');
+    await page.locator('[data-resolution="self-resolving"] [data-action="try"]').first().press('Enter');
+    await page.locator('.fix [data-attached="true"] [data-pod^="web-"]:not(.waiting)').waitFor();
     if (javaScriptEnabled)
       assert.equal(await page.locator(':focus').getAttribute('data-action'), 'try');
 
@@ -157,7 +156,7 @@ test('a known error shows its rule as plain text, and the command that confirms 
 
   const { page } = await open(t, 'en', {}, recording);
   assert.equal(await page.locator('.rule-id > code').innerText(), 'nfs-client-missing');
-  await page.locator('.confirm:has(~ .fixes) [data-action="copy-command"]').waitFor();
+  await page.locator('.confirm:has(~ .fix) [data-action="copy-command"]').waitFor();
 });
 
 for (const [lang, colorScheme, width] of [

@@ -146,10 +146,10 @@ test(
     );
     await tabTo('.preview-toggle');
     await page.keyboard.press('Enter');
-    await page.locator('.fixes [data-node="node-a"][data-attached="true"]').waitFor();
+    await page.locator('.fix [data-node="node-a"][data-attached="true"]').waitFor();
     await tabTo('.time input');
     await page.keyboard.press('Home');
-    await page.locator('.fixes [data-node="node-d"][data-attached="true"]').waitFor();
+    await page.locator('.fix [data-node="node-d"][data-attached="true"]').waitFor();
   },
 );
 

@@ -93,7 +93,7 @@ describe('with kubectl and a control plane', { skip }, () => {
   );
   after(() => lab?.kill());
   const home = temporaryDirectory();
-  const cause = options => JSON.parse(kubectl('why pvc/data --json', options)).answers[0].cause;
+  const cause = options => JSON.parse(kubectl('why pvc/data --json', options)).diagnoses[0].cause;
 
   test('`kubectl why` diagnoses a PVC', () => {
     assert.match(kubectl('why pvc/data'), /StorageClass missing/);

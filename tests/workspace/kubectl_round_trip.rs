@@ -170,12 +170,12 @@ fn find_mismatch(
         (Eta::Within(_, Millis::ZERO), resolution) => resolution == Resolution::Healthy,
         // A WaitForFirstConsumer PVC that no pod uses never binds, but is healthy.
         (Eta::Never, Resolution::Healthy) => diagnosis.cause == Cause::WaitsForFirstConsumer,
-        (Eta::Never, Resolution::Never) => root_cause.as_ref().is_none_or(|blocker| {
+        (Eta::Never, Resolution::NeedsAction) => root_cause.as_ref().is_none_or(|blocker| {
             !blocker.resolution.is_never()
                 || allowed_causes(blocker.rule).contains(&diagnosis.cause)
         }),
         (_, resolution) => {
-            resolution == Resolution::Automatic
+            resolution == Resolution::SelfResolving
                 && diagnosis
                     .recovery_secs
                     .is_some_and(|predicted| overlaps(eta, predicted))
@@ -191,12 +191,9 @@ fn find_mismatch(
         ));
     }
 
-    let offers_fix = diagnosis
-        .fixes
-        .iter()
-        .any(|fix| !fix.manual || !fix.manual_steps.is_empty());
+    let offers_fix = !diagnosis.fixes.is_empty();
     if let Goal::Pod(pod) = goal
-        && diagnosis.resolution == Resolution::Never
+        && diagnosis.resolution == Resolution::NeedsAction
         && !offers_fix
         && let Some(fix) = fix_search::search_fixes(&forecast, pod).first()
     {
@@ -204,13 +201,12 @@ fn find_mismatch(
     }
 
     for fix in &diagnosis.fixes {
-        // Only a fix that consists of a single one-line command is translated back.
-        let [script] = &fix.commands[..] else {
+        // Only a fix that needs a single command, apart from its checks, is translated back.
+        let automatic = fix.steps.iter().filter(|step| step.manual.is_none());
+        let [line] = Vec::from_iter(automatic.flat_map(|step| &step.command))[..] else {
             continue;
         };
-        // Strip the read-only safety check that may precede a taint. It ends with this pattern.
-        let line = script.rsplit("'Terminating|Pod') &&\n").next().unwrap();
-        if fix.manual || line.contains('\n') {
+        if !fix.manual_work().is_empty() {
             continue;
         }
         let namespace = Name::new(&diagnosis.namespace).unwrap();

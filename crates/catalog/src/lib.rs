@@ -19,7 +19,9 @@ mod validate;
 
 pub use matcher::{Catalog, Context, Match, Surroundings, mentions_driver_call};
 pub use pattern::{Pattern, normalize};
-pub use rule::{Confidence, Confirm, Driver, Fault, Operation, Persistence, Rule, Translation};
+pub use rule::{
+    Confidence, Confirm, Driver, Fault, ImpliedAction, Operation, Persistence, Rule, Translation,
+};
 
 use std::sync::LazyLock;
 use tsunagu_i18n::Lang;
@@ -66,5 +68,33 @@ impl Confirm {
             Lang::Ja => &self.ja,
             Lang::En => &self.en,
         }
+    }
+}
+
+impl Rule {
+    /// Returns every warning about the fix, for a reader whose cluster is not known.
+    #[must_use]
+    pub fn full_risk(&self, lang: Lang) -> Option<String> {
+        let risks = self
+            .risk
+            .iter()
+            .chain(self.implies.and_then(ImpliedAction::risk));
+        let sentences: Vec<&str> = risks.map(|risk| risk.get(lang)).collect();
+        let separator = if lang == Lang::Ja { "" } else { " " };
+        (!sentences.is_empty()).then(|| sentences.join(separator))
+    }
+}
+
+impl ImpliedAction {
+    /// Returns the warning to show if the input does not rule it out.
+    #[must_use]
+    pub fn risk(self) -> Option<&'static Translation> {
+        static WHEN_SCALED: LazyLock<Translation> = LazyLock::new(|| {
+            Translation {
+            en: "Scaling down a StatefulSet with whenScaled: Delete deletes its PVCs, so check that first.".into(),
+            ja: "whenScaled: Delete の StatefulSet は、スケールダウンすると PVC が削除されるため、先に確認してください。".into(),
+        }
+        });
+        (self == ImpliedAction::ScaleToZero).then_some(&*WHEN_SCALED)
     }
 }

@@ -46,6 +46,8 @@ pub struct Rule {
     pub fix: Translation,
     /// The side effects of the fix.
     pub risk: Option<Translation>,
+    /// A known action that the fix can involve.
+    pub implies: Option<ImpliedAction>,
     /// The name of the lesson that explains the background.
     pub lesson: Option<String>,
     /// The URLs of the upstream sources.
@@ -54,6 +56,16 @@ pub struct Rule {
     pub examples: Vec<String>,
     /// Messages that this rule does not match. The build checks them and does not embed them.
     pub near_misses: Vec<String>,
+}
+
+/// An action whose consequences depend on the cluster, and that a diagnosis checks for that reason.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum ImpliedAction {
+    /// The workload is scaled to zero, and up again.
+    ScaleToZero,
+    /// The pod template is changed, which a StatefulSet does not apply to a pod that is not Ready.
+    ChangePodTemplate,
 }
 
 /// A CSI driver or another component that reports errors: the file `rules/DRIVER/driver.yaml`.

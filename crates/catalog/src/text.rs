@@ -82,12 +82,3 @@ pub fn persistence(persistence: Persistence, lang: Lang) -> &'static str {
         Lang::En => en,
     }
 }
-
-/// Returns the hint that tells the user to run `tsunagu explain` for `rule`.
-#[must_use]
-pub fn explain_hint(rule: &str, lang: Lang) -> String {
-    match lang {
-        Lang::Ja => format!("このエラーの解説と出典: tsunagu explain {rule}"),
-        Lang::En => format!("For more about this error, run: tsunagu explain {rule}"),
-    }
-}

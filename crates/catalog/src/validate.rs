@@ -2,7 +2,7 @@
 
 use crate::matcher::{Catalog, Context};
 use crate::pattern::{Pattern, normalize};
-use crate::rule::{Confidence, Rule, Translation};
+use crate::rule::{Confidence, Rule};
 
 const READ_ONLY_COMMANDS: &str = include_str!("read_only.txt");
 const MAX_SUMMARY_CHARS: usize = 140;
@@ -187,10 +187,9 @@ fn check_fix(rule: &Rule) -> Result<(), String> {
         );
     }
     let fix = rule.fix.en.to_ascii_lowercase();
-    let mentions_retention_policy = |risk: &Translation| risk.en.contains("whenScaled");
     ensure!(
-        !fix.contains("to zero") || rule.risk.as_ref().is_some_and(mentions_retention_policy),
-        "`fix` scales to zero, so `risk` must warn about a StatefulSet's `whenScaled: Delete`"
+        !fix.contains("to zero") || rule.implies == Some(crate::rule::ImpliedAction::ScaleToZero),
+        "`fix` scales to zero, so the rule needs `implies: scale-to-zero`"
     );
     let mut words = fix.split(|c: char| !c.is_ascii_alphabetic());
     let risky = words.find(|word| RISKY.iter().any(|stem| word.starts_with(stem)));

@@ -202,7 +202,7 @@ fn report(case: &Case, cluster: &Cluster, run: &Measurement, growth: Option<Grow
 /// [`MAX_DIAGNOSED`], the output must also state their total.
 fn verify_why(cluster: &Cluster, answer: &Value) -> Result<()> {
     let stuck = HashSet::<_>::from_iter(cluster.stuck_pods());
-    let items = list(&answer["answers"]);
+    let items = list(&answer["diagnoses"]);
     let mut found = HashSet::new();
     for item in items {
         let objects = [slice::from_ref(&item["object"]), list(&item["objects"])].concat();
@@ -227,7 +227,7 @@ fn verify_why(cluster: &Cluster, answer: &Value) -> Result<()> {
         stuck.len() == expected
             || items
                 .iter()
-                .any(|item| text(&item["sentence"]).contains(&count)),
+                .any(|item| text(&item["summary"]).contains(&count)),
         "it does not say that {count}"
     );
     Ok(())

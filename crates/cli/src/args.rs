@@ -91,6 +91,9 @@ pub(crate) struct Why {
     /// Diagnose the pods that match this label selector, such as app=web
     #[arg(short = 'l', long)]
     pub(crate) selector: Option<LabelSelector>,
+    /// Also show the reasoning and the other fixes
+    #[arg(short, long)]
+    pub(crate) verbose: bool,
     #[command(flatten)]
     pub(crate) output: OutputArgs,
     #[command(flatten)]

@@ -29,7 +29,7 @@ struct Entry {
     explanation: &'static str,
     confirm: LocalizedConfirmation,
     fix: &'static str,
-    risk: Option<&'static str>,
+    risk: Option<String>,
     examples: &'static [String],
     lesson: Option<&'static str>,
     sources: &'static [String],
@@ -52,7 +52,7 @@ impl Entry {
                 instruction: rule.confirm.instruction(lang).to_owned(),
             },
             fix: rule.fix.get(lang),
-            risk: rule.risk.as_ref().map(|risk| risk.get(lang)),
+            risk: rule.full_risk(lang),
             examples: &rule.examples,
             lesson: rule.lesson.as_deref(),
             sources: &rule.sources,
@@ -135,7 +135,7 @@ fn render_entry(entry: &Entry, lang: Lang) -> String {
     } = &entry.confirm;
     let confirm = format!("{instruction}\n  {VERBATIM}{command}{VERBATIM:#}");
     section(why::Label::Confirm.text(lang), &confirm);
-    let fix = match entry.risk {
+    let fix = match &entry.risk {
         Some(risk) => {
             let label = why::Label::Caution.text(lang);
             format!("{BAD}{label}:{BAD:#} {risk}\n{}", entry.fix)

@@ -227,7 +227,7 @@ fn format_output(
     if args.output.is_json() {
         to_json(diagnoses)
     } else {
-        let text = text::render(diagnoses, input, args.program, lang);
+        let text = text::render(diagnoses, input, args, lang);
         Ok(wrap::for_stdout(&text))
     }
 }

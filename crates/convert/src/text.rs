@@ -42,17 +42,6 @@ impl Text {
         }
     }
 
-    /// Appends an instruction that is carried out after this one. Consecutive steps alternate
-    /// between "Then" and "Next".
-    pub fn then(self, next: &Text) -> Text {
-        let Text { ja, en } = next.clone().uncapitalized();
-        let Text { ja, en } = self.and(&localized!("次に、{ja}", "Then, {en}"));
-        Text {
-            ja: alternate(&ja, ["。次に、", "。続いて、"]),
-            en: alternate(&en, [". Then, ", ". Next, "]),
-        }
-    }
-
     /// Capitalizes the first letter of the English text.
     pub fn capitalized(mut self) -> Text {
         if let Some(first) = self.en.get_mut(..1) {
@@ -77,43 +66,6 @@ impl Text {
             Lang::En => &self.en,
         }
     }
-}
-
-/// Joins sentences, omitting duplicates.
-pub fn join(sentences: impl IntoIterator<Item = Text>) -> Option<Text> {
-    join_distinct(sentences, Text::and)
-}
-
-/// Joins the warnings of a fix, one per line, omitting duplicates.
-pub fn join_lines(warnings: impl IntoIterator<Item = Text>) -> Option<Text> {
-    join_distinct(warnings, |joined, next| Text {
-        ja: format!("{}\n{}", joined.ja, next.ja),
-        en: format!("{}\n{}", joined.en, next.en),
-    })
-}
-
-/// Combines texts with `append`, skipping each one that the result already contains.
-fn join_distinct(
-    texts: impl IntoIterator<Item = Text>,
-    append: impl Fn(Text, &Text) -> Text,
-) -> Option<Text> {
-    texts.into_iter().reduce(|joined, next| {
-        if joined.en.contains(&next.en) {
-            joined
-        } else {
-            append(joined, &next)
-        }
-    })
-}
-
-/// Rewrites every occurrence of either connective so that the two alternate.
-fn alternate(text: &str, connectives: [&str; 2]) -> String {
-    let text = text.replace(connectives[1], connectives[0]);
-    let separators = std::iter::once("").chain(connectives.into_iter().cycle());
-    separators
-        .zip(text.split(connectives[0]))
-        .flat_map(|(separator, step)| [separator, step])
-        .collect()
 }
 
 /// Times are rounded up to a multiple of this, because the simulation is not more precise.

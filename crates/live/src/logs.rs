@@ -230,10 +230,12 @@ impl Cluster {
 /// rule matches, or if the rule only reports that the operation failed or is still in progress.
 fn lacks_root_cause(item: &LocalizedDiagnostic) -> bool {
     let rule = item.rule.as_ref().and_then(|id| catalog().rule(id));
-    matches!(item.resolution, Resolution::Never | Resolution::Unknown)
-        && rule.is_none_or(|rule| {
-            rule.confidence == Confidence::Generic || rule.fault == Some(Fault::Busy)
-        })
+    matches!(
+        item.resolution,
+        Resolution::NeedsAction | Resolution::Unknown
+    ) && rule.is_none_or(|rule| {
+        rule.confidence == Confidence::Generic || rule.fault == Some(Fault::Busy)
+    })
 }
 
 /// Returns where to look for the root cause of `object`, which is one of the objects of `item`.

@@ -44,7 +44,7 @@ impl Cluster {
             || (diagnoses.is_none() && self.targets_volume(targets).await)
         {
             WideningReason::ClusterScopedTarget
-        } else if fixes.any(|fix| fix.affects_whole_node) {
+        } else if fixes.any(|fix| fix.affects_whole_node()) {
             WideningReason::NodeWideFix
         } else {
             return None;
@@ -87,9 +87,9 @@ pub(crate) fn withhold_node_wide_fixes(
     state: &ObservedState,
 ) -> bool {
     let must_withhold =
-        state.scope.is_some() && diagnosis.fixes.iter().any(|fix| fix.affects_whole_node);
+        state.scope.is_some() && diagnosis.fixes.iter().any(|fix| fix.affects_whole_node());
     if must_withhold {
-        diagnosis.fixes.retain(|fix| !fix.affects_whole_node);
+        diagnosis.fixes.retain(|fix| !fix.affects_whole_node());
     }
     must_withhold
 }

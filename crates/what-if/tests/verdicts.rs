@@ -344,7 +344,7 @@ fn pods_with_the_same_name_are_distinguished_by_namespace() {
     };
     assert_eq!(
         (diagnostic.namespace.as_str(), diagnostic.resolution),
-        ("shop", Resolution::Never)
+        ("shop", Resolution::NeedsAction)
     );
     let pictures = tsunagu_why::pictures(&observed, diagnostic).unwrap();
     assert_eq!(pictures.now.nodes[0].name, "a");
@@ -811,7 +811,7 @@ fn the_verdict_is_unknown_if_it_depends_on_scheduler_scoring() {
 #[test]
 fn a_diagnosis_is_inconclusive_if_recovery_depends_on_an_unmodeled_field() {
     for (scheduler, resolution) in [
-        ("default-scheduler", Resolution::Automatic),
+        ("default-scheduler", Resolution::SelfResolving),
         ("volcano", Resolution::Unknown),
     ] {
         let observed = cluster(|items| {

@@ -2,16 +2,19 @@
 
 pub(crate) mod action;
 mod builder;
+mod fix;
 pub(crate) mod known_error;
+
+pub(crate) use fix::Fix;
+pub use fix::{LocalizedFix, ManualStep, Risk, RiskKind, Step};
 
 use crate::evidence::KnownError;
 use crate::simulation::Resolution;
-use crate::text::Label;
 use action::Action;
 use serde::{Deserialize, Serialize};
 use tsunagu_check::Finding;
-use tsunagu_convert::shell::{cluster_warning, is_safe};
-use tsunagu_convert::text::{Text, join_lines, localized};
+use tsunagu_convert::shell::is_safe;
+use tsunagu_convert::text::{Text, format_time_range, localized};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::{Lines, ObservedState, placeholder};
 
@@ -101,7 +104,7 @@ pub enum Cause {
     ChangeRefused,
     /// A PodDisruptionBudget would block a drain.
     DrainBlocked,
-    /// An upgrade would delete a PVC.
+    /// An upgrade, or the deletion of its namespace, deletes a PVC.
     ClaimDeleted,
     /// No problem was found.
     Healthy,
@@ -118,33 +121,6 @@ pub(crate) struct Reason {
     pub(crate) objects: Vec<String>,
     /// The input lines that support it.
     pub(crate) lines: Vec<Lines>,
-}
-
-/// A suggested fix.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct Fix {
-    /// The description of the fix.
-    pub(crate) description: Text,
-    /// The commands to run. Empty if the fix cannot be expressed as commands.
-    pub(crate) commands: Vec<String>,
-    /// The earliest and latest time until recovery, in seconds.
-    pub(crate) recovery_secs: Option<[u64; 2]>,
-    /// See [`LocalizedFix::risk`].
-    pub(crate) risk: Option<Text>,
-    /// See [`LocalizedFix::notes`].
-    pub(crate) notes: Vec<Text>,
-    /// See [`LocalizedFix::deletes`].
-    pub(crate) deletes: Vec<String>,
-    /// Whether the fix loses data, or stops a running pod without recovering the workload.
-    pub(crate) harmful: bool,
-    /// See [`LocalizedFix::manual`].
-    pub(crate) manual: bool,
-    /// See [`LocalizedFix::manual_steps`].
-    pub(crate) manual_steps: Vec<ManualStep>,
-    /// See [`LocalizedFix::affects_whole_node`].
-    pub(crate) affects_whole_node: bool,
-    /// The steps from which the commands and the simulation are derived.
-    pub(crate) actions: Vec<Action>,
 }
 
 /// A command whose output answers a question that the input leaves open.
@@ -189,13 +165,19 @@ pub(crate) struct Diagnostic {
     pub(crate) recovery_secs: Option<[u64; 2]>,
     /// The root cause.
     pub(crate) cause: Cause,
-    /// The headline, which says what is blocked and by what.
-    pub(crate) headline: Text,
-    /// The part of the headline that describes the cause, such as "node-a is NotReady.", without
-    /// the part that describes the symptom. `None` if it was not recorded separately.
+    /// The warning about data that will be lost even if no action is taken.
+    pub(crate) alert: Text,
+    /// What is blocked, if `finding` does not say so. Unlike the finding, it is always certain.
+    pub(crate) symptom: Text,
+    /// The sentence that states the cause.
+    pub(crate) finding: Text,
+    /// Whether the cause is only the most likely of several.
+    pub(crate) is_likely: bool,
+    /// A shorter form of `finding`, such as "node-a is NotReady."
     pub(crate) root_cause: Option<Text>,
-    /// A sentence that says whether and when the problem resolves.
-    pub(crate) outlook: Text,
+    /// Whether and when the problem resolves. `None` if that follows from `resolution` and
+    /// `recovery_secs`.
+    pub(crate) outlook: Option<Text>,
     /// The causal chain, from the object to the root cause.
     pub(crate) reasons: Vec<Reason>,
     /// See [`LocalizedDiagnostic::deletes`].
@@ -206,8 +188,9 @@ pub(crate) struct Diagnostic {
     pub(crate) next_steps: Vec<NextStep>,
     /// The error from the catalog that is the root cause, if any.
     pub(crate) known_error: Option<KnownError>,
-    /// A warning that applies to every fix, including those that are added later.
-    pub(crate) caution: Option<Text>,
+    /// The steps that protect data that the input shows to be at risk. Every fix that is meant to
+    /// keep the data starts with them, even if it is added later.
+    pub(crate) precautions: Vec<Action>,
     /// A command for finding the driver's logs. Set only if the driver's error is not in the
     /// catalog.
     pub(crate) log_step: Option<NextStep>,
@@ -220,13 +203,11 @@ pub(crate) struct Diagnostic {
 pub struct Diagnostics {
     /// The diagnostics of the blocked objects, most severe first. If nothing is blocked, they
     /// report what is healthy.
-    #[serde(rename = "answers")]
+    #[serde(rename = "diagnoses")]
     pub items: Vec<LocalizedDiagnostic>,
     /// The commands that would supply the missing information.
-    #[serde(rename = "ask")]
     pub next_steps: Vec<LocalizedNextStep>,
     /// The input lines that could not be parsed.
-    #[serde(rename = "unread")]
     pub unparsed_lines: Vec<Lines>,
 }
 
@@ -239,10 +220,9 @@ pub struct LocalizedDiagnostic {
     /// The namespace of the object. Empty if it is cluster-scoped or the namespace is unknown.
     pub namespace: String,
     /// Whether the problem resolves if no action is taken.
-    #[serde(rename = "ends")]
     pub resolution: Resolution,
     /// The earliest and latest time at which it resolves on its own, in seconds.
-    #[serde(rename = "within")]
+    #[serde(rename = "recovery_seconds")]
     pub recovery_secs: Option<[u64; 2]>,
     /// The root cause.
     pub cause: Cause,
@@ -250,22 +230,22 @@ pub struct LocalizedDiagnostic {
     #[serde(default)]
     pub rule: Option<String>,
     /// What is blocked, and by what.
-    #[serde(rename = "sentence")]
+    #[serde(rename = "summary")]
     pub headline: String,
     /// A sentence that says whether and when the problem resolves.
     pub outlook: String,
     /// The causal chain, from the object to the root cause.
-    #[serde(rename = "because")]
+    #[serde(rename = "evidence")]
     pub reasons: Vec<LocalizedReason>,
     /// The PVs that will be deleted even if no action is taken, as `pv/NAME`.
     pub deletes: Vec<String>,
     /// The suggested fixes, least harmful first.
-    #[serde(rename = "ways")]
     pub fixes: Vec<LocalizedFix>,
     /// How to confirm the root cause before applying a fix. Present if `rule` is.
     #[serde(default)]
     pub confirm: Option<LocalizedConfirmation>,
-    /// The other objects in the namespace that have the same root cause, as `kind/name`.
+    /// The other objects that have the same problem, as `kind/name`, or as `namespace/kind/name` if
+    /// they are in another namespace.
     #[serde(default, rename = "objects")]
     pub also_affected: Vec<String>,
     /// The finding that this diagnostic reports, if it is about manifests that have not been
@@ -287,29 +267,6 @@ impl LocalizedDiagnostic {
         Some(&reason.message)
     }
 
-    /// Returns the heading for the fixes. They are optional if they only shorten a wait that is
-    /// normal or that ends on its own.
-    #[must_use]
-    pub fn fixes_label(&self) -> Label {
-        let is_optional = match self.resolution {
-            Resolution::Automatic => self.deletes.is_empty(),
-            Resolution::Healthy => self.cause == Cause::WaitsForFirstConsumer,
-            Resolution::Never | Resolution::Unknown => false,
-        };
-        match (is_optional, self.fixes.len()) {
-            (true, 1) => Label::OptionalAction,
-            (true, _) => Label::OptionalActions,
-            (false, 1) => Label::Fix,
-            (false, _) => Label::Fixes,
-        }
-    }
-
-    /// Returns whether the object works but needs attention, and so is marked as a warning.
-    #[must_use]
-    pub fn is_degraded(&self) -> bool {
-        self.resolution == Resolution::Healthy && self.cause == Cause::QuorumAtRisk
-    }
-
     /// Returns whether this is the result of checking manifests that have not been applied: a
     /// finding, or the statement that there is none.
     #[must_use]
@@ -324,7 +281,7 @@ pub struct LocalizedConfirmation {
     /// The command. An uppercase word such as `PVC_NAME` stands for a value that the input lacks.
     pub command: String,
     /// Where to run the command, and what to look for.
-    #[serde(rename = "sentence")]
+    #[serde(rename = "summary")]
     pub instruction: String,
 }
 
@@ -332,7 +289,7 @@ pub struct LocalizedConfirmation {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LocalizedReason {
     /// The explanation of this step.
-    #[serde(rename = "sentence")]
+    #[serde(rename = "summary")]
     pub message: String,
     /// The objects involved, as `kind/name`.
     pub objects: Vec<String>,
@@ -342,84 +299,6 @@ pub struct LocalizedReason {
     /// about the input. Only the last reason can be one.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub background: bool,
-}
-
-/// A fix in one language.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct LocalizedFix {
-    /// What to do.
-    #[serde(rename = "sentence")]
-    pub description: String,
-    /// Commands for `sh -c`, in order. Steps that depend on each other are lines of one entry,
-    /// joined with `&&`.
-    pub commands: Vec<String>,
-    /// The fields to change in the manifests, as commented YAML fragments.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub yaml: Option<String>,
-    /// Earliest and latest recovery, in seconds. `None` if it depends on manual steps or cannot be
-    /// predicted.
-    #[serde(rename = "after")]
-    pub recovery_secs: Option<[u64; 2]>,
-    /// The warnings about data loss, preconditions and side effects, one per line. They must be
-    /// shown above the commands, and also above the description if
-    /// [`LocalizedFix::leads_with_risk`] returns `true`.
-    pub risk: Option<String>,
-    /// Remarks that can be read after the commands, such as the cleanup that the fix requires.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub notes: Vec<String>,
-    /// The PVs that are deleted if the fix is applied, as `pv/NAME` (`pv/?` if the input does not
-    /// name one).
-    pub deletes: Vec<String>,
-    /// Whether recovery needs manual steps in addition to the commands.
-    pub manual: bool,
-    /// The manual steps, in the order in which to perform them, if that is known.
-    pub manual_steps: Vec<ManualStep>,
-    /// Whether the fix can stop the pods of every namespace on a node. The risk of data loss is
-    /// assessed only for the pods in the input, so such a fix is unsafe to suggest if the input is
-    /// limited to some namespaces. This is not serialized.
-    #[serde(skip)]
-    pub affects_whole_node: bool,
-}
-
-impl LocalizedFix {
-    /// Returns the warnings in [`LocalizedFix::risk`], most serious first.
-    #[must_use]
-    pub fn warnings(&self) -> Vec<&str> {
-        self.risk.iter().flat_map(|risk| risk.lines()).collect()
-    }
-
-    /// Returns whether the risk must be shown before the description. This applies to a manual fix,
-    /// such as one from the catalog, because its description is an instruction that the user might
-    /// follow without reading further. For other fixes, the description is only a title for the
-    /// commands or YAML.
-    pub fn leads_with_risk(&self) -> bool {
-        self.manual && self.yaml.is_none()
-    }
-}
-
-/// A step of a fix that the user has to perform manually.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum ManualStep {
-    /// Restart a node or its kubelet.
-    StartNode,
-    /// Remove the cause of a failing volume operation.
-    RepairDriver,
-    /// Add a node on which the pod can run.
-    AddNode,
-    /// Raise a ResourceQuota.
-    RaiseQuota,
-    /// Create a missing PVC.
-    CreateClaim,
-    /// Anything else, such as editing a manifest.
-    Other,
-}
-
-impl ManualStep {
-    /// Returns whether the step only repairs a failed component and involves no other changes.
-    pub(crate) fn is_repair(self) -> bool {
-        matches!(self, ManualStep::StartNode | ManualStep::RepairDriver)
-    }
 }
 
 /// A next step and its command, in one language.
@@ -469,31 +348,16 @@ impl Diagnostic {
             lines: Vec::new(),
             background: true,
         });
-        let fixes = self.fixes.iter().map(|fix| LocalizedFix {
-            description: fix.description.get(lang).into(),
-            commands: fix.commands.clone(),
-            yaml: None,
-            recovery_secs: fix.recovery_secs,
-            deletes: fix.deletes.clone(),
-            manual: fix.manual,
-            manual_steps: fix.manual_steps.clone(),
-            affects_whole_node: fix.affects_whole_node,
-            risk: join_lines(
-                cluster_warning(observed)
-                    .into_iter()
-                    .chain(fix.risk.clone()),
-            )
-            .map(|risk| risk.get(lang).into()),
-            notes: fix.notes.iter().map(|note| note.get(lang).into()).collect(),
-        });
+        let fixes = crate::fix::complete(self, observed).into_iter();
+        let fixes = fixes.map(|fix| fix.localized(observed, lang));
         LocalizedDiagnostic {
             object: self.object.clone(),
             namespace: self.namespace.clone(),
             resolution: self.resolution,
             recovery_secs: self.recovery_secs,
             cause: self.cause,
-            headline: self.headline.get(lang).into(),
-            outlook: self.outlook.get(lang).into(),
+            headline: self.headline().get(lang).into(),
+            outlook: self.outlook().get(lang).into(),
             reasons: reasons.chain(background).collect(),
             deletes: self.deletes.clone(),
             fixes: fixes.collect(),
@@ -511,27 +375,35 @@ impl Diagnostic {
         object: String,
         resolution: Resolution,
         cause: Cause,
-        headline: Text,
+        finding: Text,
     ) -> Diagnostic {
-        let outlook = Diagnostic::default_outlook(resolution);
         Diagnostic {
             object,
             namespace: String::new(),
             resolution,
             recovery_secs: None,
             cause,
-            headline,
+            alert: Text::default(),
+            symptom: Text::default(),
+            finding,
+            is_likely: false,
             root_cause: None,
-            outlook,
+            outlook: None,
             reasons: Vec::new(),
             deletes: Vec::new(),
             fixes: Vec::new(),
             next_steps: Vec::new(),
             known_error: None,
-            caution: None,
+            precautions: Vec::new(),
             log_step: None,
             also_affected: Vec::new(),
         }
+    }
+
+    /// Returns whether one of the reasons involves an object, given as `kind/name`.
+    pub(crate) fn mentions(&self, object: &str) -> bool {
+        let mut objects = self.reasons.iter().flat_map(|reason| &reason.objects);
+        objects.any(|other| other == object)
     }
 
     /// Returns whether one of the reasons cites any of these input lines.
@@ -540,14 +412,44 @@ impl Diagnostic {
         cited.any(|&(start, end)| start > 0 && start <= last && first <= end)
     }
 
-    /// Returns the outlook to use when nothing more specific is known.
-    pub(crate) fn default_outlook(resolution: Resolution) -> Text {
-        match resolution {
-            Resolution::Never => localized!(
+    /// Returns what is at risk, what is blocked, and why.
+    fn headline(&self) -> Text {
+        let Text { ja, en } = &self.finding;
+        let finding = if self.is_likely {
+            localized!("最も可能性が高い原因: {ja}", "Most likely cause: {en}")
+        } else {
+            self.finding.clone()
+        };
+        self.alert.clone().and(&self.symptom).and(&finding)
+    }
+
+    /// Returns the sentence that says whether and when the problem resolves.
+    pub(crate) fn outlook(&self) -> Text {
+        if let Some(outlook) = &self.outlook {
+            return outlook.clone();
+        }
+        if let Some([earliest, latest]) = self.recovery_secs {
+            let [ja, en] =
+                [Lang::Ja, Lang::En].map(|lang| format_time_range(earliest, latest, lang));
+            // Unlike a controller's timer, an operation that is in progress can still fail.
+            return if matches!(self.cause, Cause::SlowButNormal | Cause::Resize) {
+                localized!(
+                    "通常は{ja}自動的に解消します。",
+                    "This usually resolves on its own {en}."
+                )
+            } else {
+                localized!(
+                    "待てば{ja}自動的に解消します。",
+                    "This will resolve on its own {en}."
+                )
+            };
+        }
+        match self.resolution {
+            Resolution::NeedsAction => localized!(
                 "対処しない限り復旧しません。",
                 "This will not recover without action."
             ),
-            Resolution::Automatic => localized!(
+            Resolution::SelfResolving => localized!(
                 "待てば自動的に解消します。",
                 "This will resolve on its own."
             ),

@@ -69,7 +69,6 @@ pub(crate) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagn
             diagnostic = diagnostic.with_reason(note, &[], &[]);
         }
         fix::qualify_recovery(&evidence.index, most_likely, &mut diagnostic);
-        fix::note_released_volume(&evidence.index, most_likely, &mut diagnostic);
         fix::announce_data_loss(&evidence.index, most_likely, &mut diagnostic);
     }
     // The PVC of an ephemeral volume cannot be inspected before it is created.
@@ -152,14 +151,13 @@ fn explain_inconclusive<'d>(
 
     let mut questions = diagnosis.deciding_questions(|outcome| outcome.resolution);
 
-    let worst_outcome = diagnosis
-        .outcomes
-        .iter()
-        .find(|outcome| outcome.resolution == Resolution::Never && is_fully_observed(outcome));
+    let worst_outcome = diagnosis.outcomes.iter().find(|outcome| {
+        outcome.resolution == Resolution::NeedsAction && is_fully_observed(outcome)
+    });
     // Suggest the worst case as a possible cause, unless it is not a storage issue. Storage must
     // not be ruled out on the basis of an assumption.
     if let Some(outcome) = worst_outcome
-        && let worst_case = build(outcome, &outcome.chain, Resolution::Never)
+        && let worst_case = build(outcome, &outcome.chain, Resolution::NeedsAction)
         && worst_case.cause != Cause::NotStorage
     {
         let is_most_likely = std::ptr::eq(outcome, most_likely);
@@ -184,23 +182,25 @@ fn explain_inconclusive<'d>(
     if let Some(question) = questions.first() {
         diagnostic.outlook = match diagnostic.rule() {
             Some(rule) => uncertain_outlook(rule),
-            None => conditional_outlook(subject, diagnosis, question, wait_start),
+            None => Some(conditional_outlook(
+                subject, diagnosis, question, wait_start,
+            )),
         };
     } else {
         if most_likely.resolution == Resolution::Unknown
             && diagnostic.cause != Cause::NodeUnreachable
         {
-            diagnostic.outlook = localized!(
+            diagnostic.outlook = Some(localized!(
                 "ほかの Pod と競合しています。先に確保できれば解消しますが、できなければ対処しない限り復旧しません。",
                 "It is competing with another pod for the same resource, and will recover only if it gets that resource first."
-            );
+            ));
         } else if most_likely.resolution == Resolution::Unknown
             && is_held_on_out_of_service_node(subject, most_likely)
         {
-            diagnostic.outlook = localized!(
+            diagnostic.outlook = Some(localized!(
                 "ボリュームがデタッチされると解消します。ただし、退避された Pod の代わりの Pod などが先にボリュームを確保した場合は、対処が必要です。",
                 "This will resolve when the volume is detached, unless another pod, such as the replacement for the evicted pod, gets the volume first."
-            );
+            ));
         }
         questions.push(
             most_likely
@@ -216,10 +216,10 @@ fn explain_inconclusive<'d>(
         if diagnostic.known_error.is_some() {
             questions = vec![fallback];
         } else if diagnostic.cause == Cause::DetachFailed && has_unmount_error(most_likely) {
-            let explained = build(most_likely, &most_likely.chain, Resolution::Never);
+            let explained = build(most_likely, &most_likely.chain, Resolution::NeedsAction);
             diagnostic.reasons = explained.reasons;
             diagnostic.log_step = explained.log_step;
-            diagnostic.outlook = persistent_error_outlook();
+            diagnostic.outlook = Some(persistent_error_outlook());
             questions = vec![fallback];
         }
     }
@@ -325,7 +325,7 @@ fn with_worst_case(
             worst_case
                 .root_cause
                 .as_ref()
-                .unwrap_or(&worst_case.headline),
+                .unwrap_or(&worst_case.finding),
         ),
         Cause::NodeUnreachable if is_most_likely && certain.cause == Cause::HeldByRunningPod => {
             worst_case.root_cause.as_ref()
@@ -369,26 +369,29 @@ fn explain_conclusive<'d>(
         DiagnosticBuilder::build(evidence, subject, outcome, &outcome.chain, resolution)
     };
     let mut diagnostic = build(most_likely);
-    if let Some([earliest, latest]) = within
-        && diagnostic.outlook == Diagnostic::default_outlook(resolution)
-    {
-        diagnostic = diagnostic.with_recovery_time(earliest, latest);
+    if diagnostic.outlook.is_none() {
+        diagnostic.recovery_secs = within;
     }
     diagnostic.fixes = fix::fixes(&evidence.index, most_likely);
 
     // The hypotheses agree on the resolution, but may still differ in the cause, and so in the fix.
-    // Find the questions whose answers would change the headline.
-    let headline = |outcome: &Outcome| {
-        if is_fully_observed(outcome) {
-            build(outcome).headline
-        } else {
-            diagnostic.headline.clone()
-        }
+    // Find the questions whose answers would change it.
+    let cause = |outcome: &Outcome| {
+        let observed = Some(outcome).filter(|outcome| is_fully_observed(outcome));
+        let outcome = observed.unwrap_or(most_likely);
+        // The cause is a different one if it is an unschedulable node that can access the volume.
+        let root = outcome.root_blocker().map(|blocker| {
+            let nodes = outcome.accessible_nodes(blocker).into_iter();
+            let mut nodes = nodes.map(|id| outcome.node(id)).peekable();
+            (
+                blocker.rule,
+                nodes.peek().is_some() && nodes.all(|node| !node.is_schedulable()),
+            )
+        });
+        (build(outcome).cause, root)
     };
-    let mut questions = diagnosis.deciding_questions(headline);
-    if !questions.is_empty() {
-        diagnostic.headline = most_likely_headline(&diagnostic);
-    }
+    let mut questions = diagnosis.deciding_questions(cause);
+    diagnostic.is_likely = !questions.is_empty();
 
     questions.extend(&most_likely.hypothesis.inferred);
     if let Some(question) = questions.first() {
@@ -400,23 +403,6 @@ fn explain_conclusive<'d>(
         diagnostic = diagnostic.with_reason(caveat, &[], &[]);
     }
     (diagnostic, questions)
-}
-
-/// Returns the headline with "Most likely cause" inserted before the cause. If the headline starts
-/// with a sentence about the symptom, that sentence stays first, because it is certain.
-fn most_likely_headline(diagnostic: &Diagnostic) -> Text {
-    let headline = &diagnostic.headline;
-    if let Some(Text { ja, en }) = &diagnostic.root_cause
-        && let Some(symptom_ja) = headline.ja.strip_suffix(ja)
-        && let Some(symptom_en) = headline.en.strip_suffix(en)
-    {
-        return localized!(
-            "{symptom_ja}最も可能性が高い原因: {ja}",
-            "{symptom_en}Most likely cause: {en}"
-        );
-    }
-    let Text { ja, en } = headline;
-    localized!("最も可能性が高い原因: {ja}", "Most likely cause: {en}")
 }
 
 /// Returns whether the input has evidence for every blocker of an outcome.
@@ -473,7 +459,7 @@ fn conditional_outlook(
     let likely = likely.and_then(|outcome| outcome.hypothesis.answer_to(question));
     let is_stuck = |answer| {
         let most_likely = diagnosis.assuming(question, answer).next();
-        most_likely.is_some_and(|outcome| outcome.resolution == Resolution::Never)
+        most_likely.is_some_and(|outcome| outcome.resolution == Resolution::NeedsAction)
     };
     if let Question::OutOfService(node) = question
         && is_stuck(false)
@@ -568,9 +554,9 @@ fn outlook_assuming(diagnosis: &Diagnosis, question: &Question, answer: bool) ->
     let is_probably_stuck = diagnosis
         .assuming(question, answer)
         .next()
-        .is_some_and(|most_likely| most_likely.resolution == Resolution::Never);
+        .is_some_and(|most_likely| most_likely.resolution == Resolution::NeedsAction);
     match consensus(diagnosis.assuming(question, answer)) {
-        (Resolution::Never, _) => localized!(
+        (Resolution::NeedsAction, _) => localized!(
             "対処しない限り復旧しません",
             "this will not recover without action"
         ),
@@ -580,7 +566,7 @@ fn outlook_assuming(diagnosis: &Diagnosis, question: &Question, answer: bool) ->
                 "this is unlikely to recover without action"
             )
         }
-        (Resolution::Automatic, Some([_, 0])) => {
+        (Resolution::SelfResolving, Some([_, 0])) => {
             localized!("ブロックされているものはありません", "nothing is blocked")
         }
         (resolution, Some([earliest, latest])) => {
@@ -596,7 +582,7 @@ fn outlook_assuming(diagnosis: &Diagnosis, question: &Question, answer: bool) ->
                     "そのノードで Pod を実行できれば、ノードが Ready になってから {ja}解消します",
                     "this will resolve {en} after the new node becomes Ready, provided that the pod can run on it"
                 ),
-                (Resolution::Automatic, _) => {
+                (Resolution::SelfResolving, _) => {
                     localized!("{ja}解消します", "this will resolve {en}")
                 }
                 _ => localized!(
@@ -644,7 +630,7 @@ fn status_diagnostic(
         Subject::Claim(claim) => field_as_text(&claim.status),
         Subject::Volume(volume) => field_as_text(&volume.status),
     };
-    let cause = if resolution == Resolution::Automatic {
+    let cause = if resolution == Resolution::SelfResolving {
         Cause::SlowButNormal
     } else {
         Cause::Unknown
@@ -723,7 +709,7 @@ fn status_headline(evidence: &Evidence<'_>, subject: Subject<'_>, resolution: Re
                 "{name} のノードに到達できない可能性があります。",
                 "The node running {object} may be unreachable."
             ),
-            _ if resolution == Resolution::Automatic => {
+            _ if resolution == Resolution::SelfResolving => {
                 localized!("{name} は起動中です。", "{object} is starting.")
             }
             _ if newest(evidence.events_of(pod))
@@ -748,7 +734,7 @@ fn status_headline(evidence: &Evidence<'_>, subject: Subject<'_>, resolution: Re
             ClaimState::Expanding(_) => {
                 localized!("PVC {name} は拡張中です。", "PVC {name} is being expanded.")
             }
-            _ if resolution != Resolution::Automatic
+            _ if resolution != Resolution::SelfResolving
                 && has_provisioning_failed(evidence, claim) =>
             {
                 localized!(
@@ -864,11 +850,11 @@ impl DiagnosticBuilder<'_> {
             )
         {
             let name = builder.name;
-            builder.diagnostic.headline = localized!(
+            builder.diagnostic.symptom = localized!(
                 "PVC {name} は、Pod がスケジュールされるまで Pending のままです。",
                 "PVC {name} stays Pending until its pod is scheduled."
             )
-            .and(&builder.diagnostic.headline);
+            .and(&builder.diagnostic.symptom);
         }
 
         // The chain may belong to a replacement pod that has not been created yet.
@@ -879,11 +865,11 @@ impl DiagnosticBuilder<'_> {
         if blocks_replacement {
             let name = builder.name;
             let subject = builder.subject();
-            builder.diagnostic.headline = localized!(
+            builder.diagnostic.symptom = localized!(
                 "{name} は再作成されますが、新しい Pod は起動できません。",
                 "{subject} will be replaced, but the new pod will be blocked."
             )
-            .and(&builder.diagnostic.headline);
+            .and(&builder.diagnostic.symptom);
         }
         builder.diagnostic
     }
@@ -904,7 +890,7 @@ impl DiagnosticBuilder<'_> {
         // Do not use `set_cause`, which would add "This is not a storage issue". The quota may be a
         // storage quota.
         self.diagnostic.cause = Cause::NotStorage;
-        self.diagnostic.headline = localized!(
+        self.diagnostic.finding = localized!(
             "{name} の代わりの Pod を作成できません。",
             "The replacement for {subject} cannot be created."
         );
@@ -1009,9 +995,9 @@ impl DiagnosticBuilder<'_> {
             Cause::NotStorage => self.non_storage_verdict(),
             cause => (cause, Text::default()),
         };
-        let headline = headline.and(&verdict);
         self.diagnostic.cause = cause;
-        self.diagnostic.headline = headline;
+        self.diagnostic.symptom = Text::default();
+        self.diagnostic.finding = headline.and(&verdict);
         self.diagnostic.root_cause = None;
         self.diagnostic.known_error = None;
     }
@@ -1045,17 +1031,13 @@ impl DiagnosticBuilder<'_> {
     /// starts with a sentence that says the pod is waiting for storage.
     fn set_claim_cause(&mut self, cause: Cause, root_cause: Text) {
         let name = self.name;
-        let Text { ja, en } = &root_cause;
-        let headline = if self.kind == Kind::Pod {
-            localized!(
-                "{name} はストレージを待っています。{ja}",
-                "Pod {name} is waiting for storage. {en}"
-            )
-        } else {
-            root_cause.clone()
-        };
-        self.set_cause(cause, headline);
-        self.set_root_cause(root_cause);
+        self.set_cause(cause, root_cause);
+        if self.kind == Kind::Pod {
+            self.diagnostic.symptom = localized!(
+                "{name} はストレージを待っています。",
+                "Pod {name} is waiting for storage."
+            );
+        }
     }
 
     /// Appends a step to the causal chain, unless it is already there. Objects that the input does
@@ -1095,8 +1077,8 @@ impl DiagnosticBuilder<'_> {
 
     /// Replaces the default outlook if the problem will not recover without action.
     fn set_stuck_outlook(&mut self, outlook: Text) {
-        if self.diagnostic.resolution == Resolution::Never {
-            self.diagnostic.outlook = outlook;
+        if self.diagnostic.resolution == Resolution::NeedsAction {
+            self.diagnostic.outlook = Some(outlook);
         }
     }
 

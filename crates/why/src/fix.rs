@@ -4,13 +4,16 @@
 //! [`claim`], [`pod`] and [`failure`] propose plans that address the root cause. [`protection`]
 //! adds the steps that preserve data, and [`unobserved`] adds a check for PVCs and PVs that are
 //! missing from the input. Each plan is then simulated to find out whether it works, how long it
-//! takes and whether it loses data. The plans are ranked by these results.
+//! takes and whether every PVC ends up with its own data. The plans are ranked by these results,
+//! and [`script`] writes their steps. [`precaution`] completes the fixes, simulated or not.
 
 mod claim;
 mod context;
 mod estimate;
 mod failure;
+mod plan;
 mod pod;
+mod precaution;
 mod protection;
 mod scope;
 mod script;
@@ -18,23 +21,23 @@ mod simulation;
 mod unobserved;
 
 pub(crate) use estimate::qualify_recovery;
+pub(crate) use precaution::{complete, reclaim, recreate_volume};
 pub(crate) use simulation::Simulation;
 
 use crate::diagnostic::action::Action;
-use crate::diagnostic::{Diagnostic, Fix, ManualStep};
+use crate::diagnostic::{Diagnostic, Fix, ManualStep, Risk, RiskKind, Step};
 use crate::hypothesis::Question;
 use crate::simulation::{Outcome, Resolution};
 use context::Context;
+use plan::{Intent, Plan};
 use script::Script;
 use simulation::{Trial, mounts};
 use std::collections::BTreeSet;
 use tsunagu_convert::Index;
 use tsunagu_convert::data_loss::{Loss, rebind_instructions};
-use tsunagu_convert::text::{
-    Text, format_list, format_object, format_pods, join, join_lines, localized,
-};
-use tsunagu_kubectl::observed::{ClaimStatus, Kind, Observation, VolumeStatus, lines};
-use tsunagu_model::cluster::{Command, Eta, Goal, LossKind, PodId};
+use tsunagu_convert::text::{Text, format_list, format_object, format_pods, localized};
+use tsunagu_kubectl::observed::Kind;
+use tsunagu_model::cluster::{Eta, Goal, LossKind, PodId};
 
 /// The maximum number of causes that one fix may address.
 const MAX_CAUSES: usize = 3;
@@ -49,8 +52,8 @@ enum Confidence {
 
 impl Confidence {
     /// Returns whether a fix with these steps may be suggested.
-    fn allows(self, actions: &[Action]) -> bool {
-        self == Confidence::Certain || !actions.iter().any(is_risky)
+    fn allows<'a>(self, actions: impl IntoIterator<Item = &'a Action>) -> bool {
+        self == Confidence::Certain || !actions.into_iter().any(is_risky)
     }
 }
 
@@ -61,7 +64,7 @@ pub(crate) fn fixes(index: &Index<'_>, outcome: &Outcome) -> Vec<Fix> {
 
 fn simulated_fixes(index: &Index<'_>, outcome: &Outcome, confidence: Confidence) -> Vec<Fix> {
     let assumed = Context::new(index, outcome);
-    if outcome.resolution != Resolution::Never && assumed.proposals().is_empty() {
+    if outcome.resolution != Resolution::NeedsAction && assumed.proposals().is_empty() {
         return Vec::new();
     }
     // Prefer the outcome that is based on the full manifests, if it yields any proposals.
@@ -81,41 +84,26 @@ fn simulated_fixes(index: &Index<'_>, outcome: &Outcome, confidence: Confidence)
 /// Returns the fixes for an outcome that is likely but not certain. They have no commands, and
 /// leave out anything that would do harm if the guess is wrong.
 pub(crate) fn tentative_fixes(index: &Index<'_>, outcome: &Outcome) -> Vec<Fix> {
-    let caution = localized!(
-        "この診断は確定していません。対処する前に、診断が正しいことを確認してください。",
-        "This diagnosis is not certain. Confirm it before you apply this fix."
-    );
-    let wait = Context::new(index, outcome)
-        .wait_for_job()
-        .map(|description| Fix {
-            description,
-            manual: true,
-            manual_steps: vec![ManualStep::Other],
-            ..Fix::default()
-        });
+    let wait = Context::new(index, outcome).wait_for_job();
+    let wait = wait.map(|description| Fix::manual(ManualStep::Other, description));
     // A proposal that is not risky can still gain risky steps when it is simulated.
-    let simulated = simulated_fixes(index, outcome, Confidence::Tentative)
-        .into_iter()
-        .filter(|fix| Confidence::Tentative.allows(&fix.actions))
-        .filter(|fix| !fix.harmful && fix.deletes.is_empty())
-        .map(|fix| Fix {
-            description: fix.description,
-            // Repairing a failing operation is harmless, so it needs no warning.
-            risk: match fix.risk {
-                None if fix.actions.iter().all(is_repair) => None,
-                risk => join_lines([caution.clone()].into_iter().chain(risk)),
-            },
-            notes: fix.notes,
-            affects_whole_node: fix.affects_whole_node,
-            manual: true,
-            manual_steps: if fix.manual_steps.is_empty() {
-                vec![ManualStep::Other]
-            } else {
-                fix.manual_steps
-            },
-            ..Fix::default()
+    let mut fixes = simulated_fixes(index, outcome, Confidence::Tentative);
+    fixes.retain(|fix| Confidence::Tentative.allows(&fix.actions) && !fix.harmful);
+    // Repairing a failing operation is harmless, so it needs no warning.
+    for fix in fixes
+        .iter_mut()
+        .filter(|fix| !fix.actions.iter().all(Action::is_repair))
+    {
+        let main = fix.main_step();
+        fix.steps[main].risks.push(Risk {
+            kind: RiskKind::WrongTarget,
+            message: localized!(
+                "この診断は確定していません。先に確認してください。",
+                "This diagnosis is not certain. Confirm it first."
+            ),
         });
-    wait.into_iter().chain(simulated).collect()
+    }
+    wait.into_iter().chain(fixes).collect()
 }
 
 /// Returns whether a step would do harm if the cause was guessed wrong.
@@ -125,13 +113,8 @@ fn is_risky(action: &Action) -> bool {
     action.is_destructive() || action.needs_fencing() || matches!(action, Action::RetainVolume(_))
 }
 
-/// Returns whether a step is the manual repair of a failing operation.
-fn is_repair(action: &Action) -> bool {
-    matches!(action.manual_effect(), Some(Command::Repair(_)))
-}
-
 /// Makes data loss the headline if the object's volumes will be deleted even without any action,
-/// and makes sure that the first fix prevents it.
+/// and adds the precaution that prevents it.
 pub(crate) fn announce_data_loss(
     index: &Index<'_>,
     outcome: &Outcome,
@@ -167,253 +150,10 @@ pub(crate) fn announce_data_loss(
             .is_some_and(|claim| claim.volume == Some(*id)),
         Goal::Volume(volume) => volume == *id,
     });
-    let Some(mut retain) = context.retain_volumes(&volumes) else {
-        return;
-    };
-
-    let headlines = volumes.iter().map(|(_, loss)| loss.headline());
-    diagnostic.headline = join(headlines.chain([diagnostic.headline.clone()])).unwrap_or_default();
-    diagnostic.deletes = volumes
-        .iter()
-        .filter_map(|(_, loss)| loss.deleted_volume())
-        .collect();
-    if diagnostic.fixes.first().is_none_or(|fix| fix.harmful) {
-        retain.notes.push(rebind_instructions());
-        let fix = Fix {
-            manual: true,
-            ..context.build_fix(retain, Confidence::Certain)
-        };
-        diagnostic.fixes.insert(0, fix);
-    }
-}
-
-/// Warns if a Pending PVC is about to get an empty volume, although a Released PV has the data of
-/// an earlier PVC of the same name.
-pub(crate) fn note_released_volume(
-    index: &Index<'_>,
-    outcome: &Outcome,
-    diagnostic: &mut Diagnostic,
-) {
-    let pending = outcome
-        .hypothesis
-        .cluster
-        .claims
-        .iter()
-        .filter(|claim| claim.status.is(ClaimStatus::Pending));
-    for claim in pending {
-        let volume = index
-            .observed
-            .former_volume(&claim.meta.namespace, &claim.meta.name);
-        let Some(volume) = volume.filter(|volume| volume.status.is(VolumeStatus::Released)) else {
-            continue;
-        };
-        let name = &volume.meta.name;
-        let claim = claim.name();
-        let object = Kind::Pv.format_object(&volume.meta.name);
-        let is_mentioned = diagnostic
-            .reasons
-            .iter()
-            .any(|reason| reason.objects.contains(&object));
-        if is_mentioned {
-            continue;
-        }
-
-        let note = localized!(
-            "PV {name} には、以前の PVC {claim} のデータが残っています。先にその PV の spec.claimRef.uid を削除しない限り、現在の PVC には空のボリュームが割り当てられます。",
-            "PV {name} still holds the data from an earlier PVC named {claim}. The current PVC will get an empty volume unless you first remove spec.claimRef.uid from that PV."
-        );
-        for fix in &mut diagnostic.fixes {
-            fix.risk = join_lines([note.clone()].into_iter().chain(fix.risk.take()));
-        }
-        diagnostic.caution = join(diagnostic.caution.take().into_iter().chain([note.clone()]));
-        *diagnostic = diagnostic
-            .clone()
-            .with_reason(note, &[object], &[lines(&volume.status)]);
-    }
-}
-
-/// How a plan is intended to treat existing data.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Intent {
-    KeepData,
-    /// Switches to another volume. The old PV is still retained.
-    AbandonVolume,
-    /// Completes a deletion that was already requested, without protective steps.
-    FinishDeletion,
-}
-
-/// The topic of a warning. A fix lists its warnings in this order.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Topic {
-    DataLoss,
-    /// The pods that are stopped or restarted.
-    Disruption,
-    /// The requirement that a node is powered off, and the reason for it.
-    Fencing,
-    /// Any other precondition or side effect.
-    Caution,
-    /// The check for PVCs and PVs that the input does not show.
-    UnobservedStorage,
-    /// How to run the commands.
-    Commands,
-    /// What remains broken or at risk after the fix.
-    Aftermath,
-}
-
-/// A fix that has not been simulated yet.
-#[derive(Clone)]
-struct Plan {
-    description: Text,
-    actions: Vec<Action>,
-    /// Preconditions and side effects outside the simulation.
-    warnings: Vec<(Topic, Text)>,
-    /// Remarks on the commands, and the cleanup that follows them.
-    notes: Vec<Text>,
-    intent: Intent,
-    /// The PVs to which a recreated PVC did not bind again in an earlier simulation of this plan.
-    cannot_rebind: Vec<String>,
-}
-
-impl Plan {
-    fn new(description: Text, actions: impl IntoIterator<Item = Action>) -> Plan {
-        Plan {
-            description,
-            actions: actions.into_iter().collect(),
-            warnings: Vec::new(),
-            notes: Vec::new(),
-            intent: Intent::KeepData,
-            cannot_rebind: Vec::new(),
-        }
-    }
-
-    fn warn(&mut self, warning: Text) -> &mut Plan {
-        self.warn_about(Topic::Caution, [warning])
-    }
-
-    fn warn_about(&mut self, topic: Topic, warnings: impl IntoIterator<Item = Text>) -> &mut Plan {
-        self.warnings
-            .extend(warnings.into_iter().map(|warning| (topic, warning)));
-        self
-    }
-
-    /// Adds the warnings and notes about running the commands of `script`.
-    fn explain_commands(&mut self, script: &Script) {
-        match script.steps_before_restart {
-            None => {}
-            Some(0) => self.notes.push(localized!(
-                "コマンドは、ノードが Ready になるまで待ってから続行します。",
-                "The commands wait for the node to become Ready before they continue."
-            )),
-            Some(_) => {
-                let warning = localized!(
-                    "先にコマンドを実行し、コマンドがノードの Ready を待っている間にノードを再起動してください。",
-                    "Run the commands first, and restart the node while they are waiting for it to become Ready."
-                );
-                self.warn_about(Topic::Commands, [warning]);
-            }
-        }
-        let dry_run = match script.saved_kinds[..] {
-            [] => None,
-            [Kind::Pod] => Some(localized!(
-                "コマンドは、Pod のマニフェストをファイルに保存し、サーバー側の dry run で検証します。想定外のエラーが出た場合は、Pod を削除せずに停止します。",
-                "The commands save the pod's manifest to a file and validate it with a server-side dry run. If that reports an unexpected error, they stop without deleting the pod."
-            )),
-            _ => Some(localized!(
-                "コマンドは、再作成するオブジェクトのマニフェストをファイルに保存し、サーバー側の dry run で検証します。想定外のエラーが出た場合は、元のオブジェクトを削除せずに停止します。",
-                "Before recreating an object, the commands save its manifest to a file and validate it with a server-side dry run. If that reports an unexpected error, they stop without deleting the original."
-            )),
-        };
-        // Other notes may refer to the saved files.
-        self.notes.splice(..0, dry_run);
-        if script.text.is_some() && !script.deferred.is_empty() {
-            self.notes.push(localized!(
-                "コマンドで行えるのは、この対処の一部だけです。ほかの手順を手作業で行ってから、もう一度診断してください。",
-                "The commands cover only part of this fix. Do the other steps manually, and then run the diagnosis again."
-            ));
-        }
-        let only_retains = self
-            .actions
-            .iter()
-            .all(|action| matches!(action, Action::RetainVolume(_)) || is_repair(action));
-        if script.text.is_some() && only_retains && !script.manual_steps.is_empty() {
-            self.notes.push(localized!(
-                "再クレームポリシーの変更はデータを保護するだけで、問題は解消しません。",
-                "Setting the reclaim policy only protects the data. It does not resolve the problem."
-            ));
-        }
-        if script.namespace_unknown {
-            let warning = localized!(
-                "コマンドは現在の Namespace を対象にします。オブジェクトが別の Namespace にある場合は、-n を付けてください。",
-                "The commands use your current namespace. If the objects are in another one, add -n."
-            );
-            self.warn_about(Topic::Commands, [warning]);
-        }
-    }
-
-    /// Combines two plans into one that runs `next` afterwards.
-    fn then(mut self, next: Plan) -> Plan {
-        // A script cannot pause while the user repairs a failing operation by hand, so it omits the
-        // commands that follow such a repair. A change that rolls out a workload does not depend on
-        // the repair. Put that change first, so that its command is still shown.
-        let starts_with_rollout = next
-            .actions
-            .first()
-            .is_some_and(|first| first.rollout_target().is_some());
-        if self.actions.iter().all(is_repair) && starts_with_rollout {
-            return next.then(self);
-        }
-
-        self.description = self.description.then(&next.description);
-        self.actions.extend(next.actions);
-        self.warnings.extend(next.warnings);
-        self.notes.extend(next.notes);
-        Plan {
-            intent: self.intent.max(next.intent),
-            ..self
-        }
-    }
-
-    /// Returns whether this plan does everything that `other` does.
-    fn includes(&self, other: &Plan) -> bool {
-        // Ignore the pod deletions that follow a template change. Which pods have to be deleted
-        // depends on the earlier steps, so they can differ between equivalent plans.
-        let first_rollout = other
-            .actions
-            .iter()
-            .position(|action| action.rollout_target().is_some())
-            .unwrap_or(other.actions.len());
-        let (before, after) = other.actions.split_at(first_rollout);
-        let non_deletions = after
-            .iter()
-            .filter(|action| !matches!(action, Action::DeletePod(_)));
-        let mut required = before.iter().chain(non_deletions);
-        self.intent >= other.intent && required.all(|action| self.actions.contains(action))
-    }
-
-    /// Returns whether the plan reserves a PV for the next PVC of the same name.
-    fn reserves(&self, volume: &str) -> bool {
-        self.actions
-            .iter()
-            .any(|action| matches!(action, Action::ReserveVolume(pv) if pv.name == volume))
-    }
-
-    /// Marks every step as manual.
-    fn omit_commands(&mut self) {
-        let actions = std::mem::take(&mut self.actions);
-        self.actions = actions.into_iter().map(Action::without_command).collect();
-    }
-
-    /// Marks every step as manual, except those that are safe on their own.
-    fn omit_dependent_commands(&mut self) {
-        for action in &mut self.actions {
-            if !action.is_independent() {
-                *action = action.clone().without_command();
-            }
-        }
-    }
-
-    fn needs_fencing(&self) -> bool {
-        self.actions.iter().any(Action::needs_fencing)
+    for (id, loss) in volumes {
+        diagnostic.alert = std::mem::take(&mut diagnostic.alert).and(&loss.headline());
+        diagnostic.deletes.extend(loss.deleted_volume());
+        diagnostic.precautions.push(context.retain(id, &loss));
     }
 }
 
@@ -422,8 +162,8 @@ impl Plan {
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Harm {
     deletes_volume: bool,
-    intent: Intent,
     replaces_volume: bool,
+    intent: Intent,
     risks_corruption: bool,
     /// Whether any data is lost, including that of ephemeral volumes.
     has_any_loss: bool,
@@ -468,36 +208,75 @@ impl Candidate {
     }
 }
 
-/// Describes a loss as the consequence of a fix. The warning may be shown before the fix itself.
-fn loss_warning(loss: &Loss) -> Text {
-    if loss.kind != LossKind::Replaced {
-        return loss.description();
-    }
+/// Describes a loss as the consequence of a fix.
+fn loss_risk(loss: &Loss) -> Risk<Text> {
     let Text { ja, en } = loss.subject();
-    localized!(
-        "この対処により、{ja} は新しい空のボリュームに置き換わります。",
-        "This fix replaces {en} with a new, empty volume."
-    )
+    let (kind, message) = match loss.kind {
+        LossKind::Replaced => (
+            RiskKind::DataLoss,
+            localized!(
+                "この対処により、Pod は {ja} のデータがない空のボリュームで起動します。",
+                "The pod gets an empty volume instead of the data on {en}."
+            ),
+        ),
+        LossKind::ConcurrentWriters => (RiskKind::Corruption, loss.description()),
+        _ => (RiskKind::DataLoss, loss.description()),
+    };
+    Risk { kind, message }
 }
 
-/// Returns a warning if the workload may not recover after a fix.
-fn incomplete_recovery(trial: &Trial) -> Option<Text> {
-    trial.stuck.as_ref().map(|_| match trial.ready {
+/// Returns the last step of a fix after which the workload may not recover.
+fn diagnose_again(trial: &Trial) -> Option<Step<Text>> {
+    trial.stuck.as_ref()?;
+    let instruction = match trial.ready {
         Eta::Uncertain(..) => localized!(
-            "Pod がスケジュールされる順序とノードによっては、復旧しません。",
-            "This fix might not work, depending on where and in what order the pods are scheduled."
+            "もう一度診断する。Pod がスケジュールされるノードと順序によっては、復旧しません。",
+            "Run the diagnosis again. Recovery depends on where and in what order pods are scheduled."
         ),
         _ => localized!(
-            "これだけでは、おそらくワークロードは復旧しません。対処のあと、もう一度診断してください。",
-            "This fix alone is probably not enough for the workload to recover. Run the diagnosis again afterwards."
+            "もう一度診断する。これだけでは、おそらくワークロードは復旧しません。",
+            "Run the diagnosis again. This alone is probably not enough for the workload to recover."
         ),
+    };
+    Some(Step {
+        is_main: false,
+        ..Step::manual(ManualStep::DiagnoseAgain, instruction)
     })
+}
+
+/// If restarting a node and fencing it need the same other steps, merges the two fixes into one that
+/// tries the restart first.
+fn merge_restart_with_fencing(candidates: &mut Vec<Candidate>) {
+    let find = |restart: &Candidate| {
+        let mut actions = restart.protected.actions();
+        let (step, node) = actions
+            .iter()
+            .enumerate()
+            .find_map(|(index, action)| match action {
+                Action::RestartNode(node) => Some((index, node.clone())),
+                _ => None,
+            })?;
+        actions[step] = Action::TaintOutOfService(node.clone());
+        let is_same = |other: &Candidate| {
+            other.protected.iter().eq(&actions) && other.recovers() == restart.recovers()
+        };
+        Some((candidates.iter().position(is_same)?, step, node))
+    };
+    let mut restarts = candidates.iter().enumerate();
+    if let Some((restart, (fence, step, node))) =
+        restarts.find_map(|(index, candidate)| Some((index, find(candidate)?)))
+    {
+        let steps = &mut candidates[fence].protected.steps;
+        steps.insert(step, Action::TryRestart(node).into());
+        candidates.swap(restart, fence);
+        candidates.remove(fence);
+    }
 }
 
 impl Context<'_> {
     /// Returns the plans that might address the root cause.
     fn proposals(&self) -> Vec<Plan> {
-        let mut plans = Vec::new();
+        let mut plans = Vec::from_iter(self.reclaim_own_volume());
         match self.outcome.root_blocker() {
             Some(blocker) => {
                 self.propose_for_failure(blocker, &mut plans);
@@ -515,10 +294,10 @@ impl Context<'_> {
         let mut candidates: Vec<_> = self
             .proposals()
             .into_iter()
-            .filter(|plan| confidence.allows(&plan.actions))
+            .filter(|plan| confidence.allows(plan.iter()))
             .filter_map(|plan| self.simulate(plan))
             .collect();
-        if self.outcome.resolution == Resolution::Never {
+        if self.outcome.resolution == Resolution::NeedsAction {
             let sufficient: Vec<Plan> = candidates
                 .iter()
                 .filter(|candidate| candidate.recovers())
@@ -537,7 +316,7 @@ impl Context<'_> {
         // If no fix both preserves data and recovers the workload, show the least harmful partial
         // fix as a first step.
         let keeps_data = |candidate: &Candidate| candidate.proposed.intent == Intent::KeepData;
-        let needs_first_step = self.outcome.resolution == Resolution::Never
+        let needs_first_step = self.outcome.resolution == Resolution::NeedsAction
             && !candidates
                 .iter()
                 .any(|candidate| self.speeds_up_recovery(candidate) && keeps_data(candidate));
@@ -552,6 +331,7 @@ impl Context<'_> {
                 shown.push(candidate);
             }
         }
+        merge_restart_with_fencing(&mut shown);
         shown
             .into_iter()
             .map(|candidate| self.describe_candidate(candidate, confidence))
@@ -574,26 +354,12 @@ impl Context<'_> {
     /// Adds the protective steps to a plan and simulates it. Returns `None` if a step fails.
     fn simulate_as_is(&self, proposed: Plan) -> Option<Candidate> {
         let protected = self.protect(proposed.clone())?;
-        let mut trial = Trial::run(self.outcome, &protected.actions)?;
-        let script = Script::new(self.input, &protected.actions);
-        if !script.deferred.is_empty() {
-            // The user will not see the deferred commands, so also check for data loss without
-            // them.
-            let shown: Vec<_> = protected
-                .actions
-                .iter()
-                .filter(|action| !script.deferred.contains(action))
-                .cloned()
-                .collect();
-            if let Some(partial) = Trial::run(self.outcome, &shown) {
-                trial.losses.extend(partial.losses);
-            }
-        }
-
+        let actions = protected.actions();
+        let trial = Trial::run(self.outcome, &actions)?;
         let losses: Vec<Loss> = trial
             .losses
             .iter()
-            .filter(|loss| self.concerns_loss(&protected.actions, **loss))
+            .filter(|loss| self.concerns_loss(&actions, **loss))
             .filter_map(|loss| self.loss(*loss))
             .collect();
         let failed_rebind = losses
@@ -610,7 +376,8 @@ impl Context<'_> {
                 ..proposed
             });
         }
-        let manual = !script.manual_steps.is_empty();
+        let steps = self.script().steps(&protected.steps);
+        let manual = steps.iter().any(|step| step.work().is_some());
         Some(Candidate {
             proposed,
             protected,
@@ -694,7 +461,7 @@ impl Context<'_> {
     /// Makes `next` conditional if it follows the restart of a node on which a pod is only assumed
     /// to be running. If that pod was evicted, the restart is enough.
     fn qualify_follow_up(&self, first: &Plan, next: Plan) -> Plan {
-        let [Action::RestartNode(node)] = &first.actions[..] else {
+        let [Action::RestartNode(node)] = &first.actions()[..] else {
             return next;
         };
         let mut pods = self.cluster().pods.iter();
@@ -707,14 +474,17 @@ impl Context<'_> {
             return next;
         };
         let pod = pod.name();
-        let Text { ja, en } = next.description.clone().uncapitalized();
-        Plan {
-            description: localized!(
+        next.reword(|instruction| {
+            let Text { ja, en } = instruction.uncapitalized();
+            localized!(
                 "{node} の復帰後も {pod} が実行中でボリュームを使い続けている場合は、{ja}",
                 "If Pod {pod} is still running and using the volume after {node} recovers, {en}"
-            ),
-            ..next
-        }
+            )
+        })
+    }
+
+    fn script(&self) -> Script<'_> {
+        Script::new(self.input, self.namespace().unwrap_or_default())
     }
 
     /// Turns a simulated plan into a fix, with its data loss, side effects and recovery time.
@@ -722,44 +492,68 @@ impl Context<'_> {
         let Candidate {
             protected: mut plan,
             trial,
-            losses,
+            mut losses,
             ..
         } = candidate;
-        let (writers, other_losses): (Vec<_>, Vec<_>) = losses
-            .iter()
-            .partition(|loss| loss.kind == LossKind::ConcurrentWriters);
-        let disruptions = self.disruptions(&plan.actions, &trial);
-        plan.warn_about(Topic::DataLoss, other_losses.into_iter().map(loss_warning))
-            .warn_about(Topic::Disruption, disruptions)
-            .warn_about(Topic::Fencing, writers.into_iter().map(Loss::description));
-        // A user who deletes the PVC on purpose does not expect its pods to recover.
-        if plan.intent != Intent::FinishDeletion {
-            plan.warn_about(Topic::Aftermath, incomplete_recovery(&trial));
+        let actions = plan.actions();
+        // The step that powers off the node prevents a second writer.
+        losses.retain(|loss| loss.kind != LossKind::ConcurrentWriters || !plan.needs_fencing());
+        let downtime = self.disruptions(&actions, &trial).into_iter();
+        let mut risks = std::mem::take(&mut plan.risks);
+        risks.extend(losses.iter().map(loss_risk));
+        risks.extend(downtime.map(|message| Risk {
+            kind: RiskKind::Downtime,
+            message,
+        }));
+        risks.dedup();
+        if confidence == Confidence::Tentative {
+            plan.omit_commands(|action| !action.is_review() && !action.is_manual());
         }
 
-        let delay = plan
-            .actions
-            .iter()
-            .map(Action::extra_delay)
-            .max()
-            .unwrap_or(0);
-        let consumer_note = self.first_consumer_note(&plan.actions);
-        let mut fix = self.build_fix(plan, confidence);
-        fix.deletes = losses.iter().filter_map(Loss::deleted_volume).collect();
-        fix.deletes.dedup();
-        fix.harmful = (trial.stuck.is_some() && !trial.stopped.is_empty())
-            || losses
-                .iter()
-                .any(|loss| loss.kind != LossKind::ConcurrentWriters && !loss.ephemeral);
-        fix.manual |= trial.stuck.is_some();
-        if let Some(note) = consumer_note {
-            fix.notes.push(note);
-        } else if !fix.manual
-            && let Eta::Within(earliest, latest) = trial.ready
-        {
-            fix.recovery_secs = Some([earliest.as_secs_ceil(), latest.as_secs_ceil() + delay]);
+        let mut steps = self.script().steps(&plan.steps);
+        let first_change = steps.iter().position(|step| !step.is_precaution);
+        let last = steps.len().saturating_sub(1);
+        if let Some(step) = steps.get_mut(first_change.unwrap_or(last)) {
+            step.risks.extend(risks);
         }
-        fix
+        // A user who deletes the PVC on purpose does not expect its pods to recover.
+        if plan.intent != Intent::FinishDeletion {
+            steps.extend(diagnose_again(&trial));
+        }
+
+        let consumer_note = self.first_consumer_note(&actions);
+        let is_predictable = consumer_note.is_none()
+            && trial.stuck.is_none()
+            && steps.iter().all(|step| step.work().is_none());
+        let delay = actions.iter().map(Action::extra_delay).max().unwrap_or(0);
+        let recovery_secs = match trial.ready {
+            Eta::Within(earliest, latest) if is_predictable => {
+                Some([earliest.as_secs_ceil(), latest.as_secs_ceil() + delay])
+            }
+            _ => None,
+        };
+        let volumes = |is_selected: fn(LossKind) -> bool| {
+            let selected = losses.iter().filter(|loss| is_selected(loss.kind));
+            let mut names =
+                Vec::from_iter(selected.map(|loss| Kind::Pv.format_object(&loss.volume)));
+            names.dedup();
+            names
+        };
+        plan.notes.extend(consumer_note);
+        plan.notes.dedup();
+        Fix {
+            steps,
+            recovery_secs,
+            notes: plan.notes,
+            deletes: volumes(LossKind::is_deletion),
+            strands: volumes(|kind| kind == LossKind::Replaced),
+            harmful: (trial.stuck.is_some() && !trial.stopped.is_empty())
+                || losses
+                    .iter()
+                    .any(|loss| loss.kind != LossKind::ConcurrentWriters && !loss.ephemeral),
+            rule: plan.rule,
+            actions,
+        }
     }
 
     /// Returns warnings about the pods that a fix stops or restarts.
@@ -767,17 +561,22 @@ impl Context<'_> {
         // The simulation may have only some of a workload's pods, so name the workload instead.
         let shutdowns: Vec<&Action> = actions
             .iter()
-            .map(Action::inner)
-            .filter(|action| matches!(action, Action::Scale(_, 0)))
+            .filter(|action| matches!(action.inner(), Action::Scale(_, 0)))
             .collect();
-        let workloads = shutdowns.iter().filter_map(|action| {
-            let workload = action.workload()?;
-            let name = format_object(workload.kind, &workload.name);
-            Some(localized!(
-                "この対処により、再びスケールアップするまで {name} の Pod はすべて停止します。",
-                "This fix stops all pods of {name} until you scale it up again."
-            ))
-        });
+        // The risk of a catalog rule already says that its fix stops the workload.
+        let is_implied = actions.iter().any(Action::is_repair);
+        let workloads = shutdowns
+            .iter()
+            .filter(|_| !is_implied)
+            .filter_map(|action| {
+                let action = action.inner();
+                let workload = action.workload()?;
+                let name = format_object(workload.kind, &workload.name);
+                Some(localized!(
+                    "この対処により、再びスケールアップするまで {name} の Pod はすべて停止します。",
+                    "This fix stops all pods of {name} until you scale it up again."
+                ))
+            });
         let list_pods = |pods: &BTreeSet<PodId>| {
             let names: Vec<_> = pods
                 .iter()
@@ -812,32 +611,6 @@ impl Context<'_> {
             });
         let pods = [stopped, failed_job, restarted].into_iter().flatten();
         workloads.chain(pods).collect()
-    }
-
-    /// Renders the commands of a plan and adds the warnings that they need.
-    fn build_fix(&self, mut plan: Plan, confidence: Confidence) -> Fix {
-        let script = Script::new(self.input, &plan.actions);
-        if confidence == Confidence::Certain {
-            plan.explain_commands(&script);
-        }
-        plan.warnings.sort_by_key(|(topic, _)| *topic);
-        let mut notes = Vec::new();
-        for note in plan.notes {
-            if !notes.contains(&note) {
-                notes.push(note);
-            }
-        }
-        Fix {
-            description: plan.description,
-            commands: script.text.into_iter().collect(),
-            risk: join_lines(plan.warnings.into_iter().map(|(_, warning)| warning)),
-            notes,
-            affects_whole_node: plan.actions.iter().any(Action::affects_whole_node),
-            manual: !script.manual_steps.is_empty(),
-            manual_steps: script.manual_steps,
-            actions: plan.actions,
-            ..Fix::default()
-        }
     }
 }
 

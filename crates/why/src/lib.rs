@@ -27,12 +27,12 @@ mod triage;
 
 pub use diagnostic::{
     Cause, Diagnostics, LocalizedConfirmation, LocalizedDiagnostic, LocalizedFix,
-    LocalizedNextStep, LocalizedReason, ManualStep,
+    LocalizedNextStep, LocalizedReason, ManualStep, Risk, RiskKind, Step,
 };
 pub use report::{
-    Frame, NodeOverview, NodePicture, NodeState, Picture, Pictures, PodPicture, PodState,
-    VolumeOverview, diagnose_all, diagnose_objects, diagnose_selection, overview, pictures,
-    storage_diagnostics,
+    Frame, Layout, NodeOverview, NodePicture, NodeState, Part, Picture, Pictures, PodPicture,
+    PodState, Severity, VolumeOverview, diagnose_all, diagnose_objects, diagnose_selection,
+    overview, pictures, storage_diagnostics,
 };
 pub use selection::{LabelSelector, ResourceType, Selection, Target};
 pub use simulation::Resolution;

@@ -1,5 +1,6 @@
 //! Renders the results: localized diagnostics, diagrams and a cluster overview.
 
+mod layout;
 mod localized;
 mod namespace;
 mod next_step;
@@ -7,6 +8,7 @@ mod overview;
 mod picture;
 mod unapplied;
 
+pub use layout::{Layout, Part, Severity};
 pub use localized::{diagnose_all, diagnose_objects, diagnose_selection, storage_diagnostics};
 pub use overview::{NodeOverview, VolumeOverview, overview};
 pub use picture::{

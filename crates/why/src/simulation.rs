@@ -25,13 +25,12 @@ const RECONCILE_TICK: Millis = Millis(300);
 
 /// Whether a problem resolves if no action is taken.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
+#[serde(rename_all = "kebab-case")]
 pub enum Resolution {
     /// It will not recover without action.
-    Never,
+    NeedsAction,
     /// It resolves on its own.
-    #[serde(rename = "itself")]
-    Automatic,
+    SelfResolving,
     /// Nothing is blocked.
     Healthy,
     /// The input is not enough to determine the outcome.
@@ -84,7 +83,7 @@ impl Outcome {
         }
 
         let (resolution, within) = match forecast.eta(goal) {
-            Eta::Never => (Resolution::Never, None),
+            Eta::Never => (Resolution::NeedsAction, None),
             Eta::Uncertain(from, to) => {
                 let range = [from.as_secs_ceil(), to.as_secs_ceil()];
                 (Resolution::Unknown, Some(range))
@@ -93,7 +92,10 @@ impl Outcome {
                 let earliest = from
                     .as_secs_ceil()
                     .saturating_sub(hypothesis.head_start_secs);
-                (Resolution::Automatic, Some([earliest, to.as_secs_ceil()]))
+                (
+                    Resolution::SelfResolving,
+                    Some([earliest, to.as_secs_ceil()]),
+                )
             }
         };
 
@@ -111,7 +113,7 @@ impl Outcome {
         // If the PVC binds without action, drop a StorageClass or provisioner error as the root
         // cause. It lasts only until the PV controller's next sync finds a matching PV.
         chain.pop_if(|blocker| {
-            resolution == Resolution::Automatic
+            resolution == Resolution::SelfResolving
                 && matches!(
                     blocker.rule,
                     Rule::StorageClassNotFound | Rule::NoStorageClass | Rule::NoProvisioner
@@ -120,7 +122,7 @@ impl Outcome {
 
         // If the object never recovers but its current blocker is temporary, run the simulation to
         // the end to find the permanent blocker.
-        if resolution == Resolution::Never
+        if resolution == Resolution::NeedsAction
             && !chain
                 .last()
                 .is_some_and(|blocker| blocker.resolution.is_never())
@@ -246,10 +248,18 @@ impl Outcome {
             _ => false,
         });
         // Ignore PVs of another StorageClass, which may be intended for another application. The
-        // closest match is the PV that passes the most checks before it fails one.
+        // closest match is the PV of an earlier PVC with the same name, or else the one that passes
+        // the most checks before it fails one.
+        let is_own = |volume: &cluster::Volume| {
+            let former = volume.claim.and_then(|id| self.world.claim(id));
+            former.is_some_and(|former| {
+                (&former.spec.namespace, &former.spec.name)
+                    == (&claim.spec.namespace, &claim.spec.name)
+            })
+        };
         let (volume, rule) = candidates
             .filter(|(volume, _)| volume.spec.class == claim.spec.class)
-            .max_by_key(|(_, rule)| *rule)?;
+            .max_by_key(|(volume, rule)| (is_own(volume), *rule))?;
         lookup(&volume.spec.name, rule)
     }
 

@@ -12,10 +12,11 @@ texts! {
         Background: "このエラーについて", "About this error";
         Confirm: "原因の確認", "Confirm";
         Fix: "対処", "Fix";
-        Fixes: "対処（安全な順）", "Fixes, safest first";
+        Alternative: "別の対処", "Alternative";
+        MoreEvidence: "そのほかの根拠", "More evidence";
+        AlsoAffected: "同じ問題のあるオブジェクト", "Also affected";
+        Lesson: "レッスンで仕組みを見る", "See why in the lesson";
         OptionalAction: "任意の対処", "Optional action";
-        OptionalActions: "任意の対処（安全な順）", "Optional actions, safest first";
-        Cost: "影響", "Cost";
         Now: "現在の状態", "Current state";
         Simulate: "動かして見る", "Simulate";
         OtherNode: "別のノード", "another node";
@@ -30,7 +31,6 @@ texts! {
         NextStep: "次のステップ", "Next step";
         Caution: "注意", "Caution";
         Note: "補足", "Note";
-        Option: "方法", "Option";
     }
 }
 
@@ -44,5 +44,15 @@ pub fn time_offset(seconds: u64, lang: Lang) -> String {
         (Lang::En, 0, 0) => "now".into(),
         (Lang::En, 0, seconds) => format!("after {seconds} s"),
         (Lang::En, minutes, seconds) => format!("after {minutes} min {seconds} s"),
+    }
+}
+
+/// Says how soon a problem resolves after the last step of a fix.
+#[must_use]
+pub fn recovery(seconds: u64, lang: Lang) -> String {
+    let time = tsunagu_convert::text::within(seconds, lang);
+    match lang {
+        Lang::Ja => format!("復旧の目安: {time}"),
+        Lang::En => format!("Recovers {time}."),
     }
 }

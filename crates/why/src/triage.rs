@@ -1,5 +1,6 @@
 //! Selects the objects to diagnose and orders the diagnostics.
 
+mod data;
 mod etcd;
 mod grouping;
 mod healthy;
@@ -56,6 +57,13 @@ pub(crate) fn diagnostics(observed: &ObservedState) -> Vec<Diagnostic> {
         diagnostics.extend(error);
     }
     if diagnostics.is_empty() {
+        let released = observed
+            .volumes
+            .iter()
+            .filter(|volume| volume.is_released());
+        diagnostics.extend(released.take(MAX_DIAGNOSTICS).map(data::report_released));
+    }
+    if diagnostics.is_empty() {
         diagnostics = healthy::diagnostics(&evidence);
     }
     sort_by_severity(&mut diagnostics);
@@ -109,7 +117,9 @@ fn diagnose_unblocked(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagnost
             // PV, even though the pod is running. The pod may not be able to start again.
             let at_risk = |claim: &Claim| {
                 let diagnostic = diagnose(evidence, Subject::Claim(claim))?;
-                (is_terminating_or_lost(claim) || !diagnostic.deletes.is_empty())
+                (is_terminating_or_lost(claim)
+                    || !diagnostic.deletes.is_empty()
+                    || diagnostic.cause == Cause::ReleasedPv)
                     .then_some(diagnostic)
             };
             let terminating_volume = |claim: &Claim| {
@@ -139,10 +149,11 @@ fn diagnose_unblocked(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagnost
 /// Diagnoses an object. Returns `None` if it has no problem.
 fn diagnose(evidence: &Evidence<'_>, subject: Subject<'_>) -> Option<Diagnostic> {
     let diagnostic = match subject {
-        _ if evidence.is_blocked(subject) => explain::diagnostic(evidence, subject),
-        Subject::Claim(claim) => rejected::diagnose_resize(evidence, claim)?,
-        _ => return None,
+        _ if evidence.is_blocked(subject) => Some(explain::diagnostic(evidence, subject)),
+        Subject::Claim(claim) => rejected::diagnose_resize(evidence, claim),
+        _ => None,
     };
+    let diagnostic = data::check(evidence, subject, diagnostic)?;
     Some(with_namespace(subject.meta(), diagnostic))
 }
 
@@ -250,13 +261,7 @@ fn related_objects(evidence: &Evidence<'_>, pod: &Pod, diagnostic: &Diagnostic) 
 /// Returns whether the diagnostic of a PVC is redundant, because one of `blocked_pods` already
 /// reports the problem. A pod whose name is not in the input is assumed to use the PVC.
 fn is_covered_by_pod(diagnostic: &Diagnostic, blocked_pods: &[&Pod]) -> bool {
-    let mentions = |pod: &Pod| {
-        let object = Kind::Pod.format_object(&pod.meta.name);
-        diagnostic
-            .reasons
-            .iter()
-            .any(|reason| reason.objects.contains(&object))
-    };
+    let mentions = |pod: &Pod| diagnostic.mentions(&Kind::Pod.format_object(&pod.meta.name));
     matches!(
         diagnostic.cause,
         Cause::WaitsForFirstConsumer | Cause::NotStorage | Cause::TooManyVolumes | Cause::Unknown
@@ -271,8 +276,8 @@ fn is_covered_by_pod(diagnostic: &Diagnostic, blocked_pods: &[&Pod]) -> bool {
 fn sort_by_severity(diagnostics: &mut [Diagnostic]) {
     diagnostics.sort_by_key(|diagnostic| {
         let rank = match diagnostic.resolution {
-            Resolution::Never => 0,
-            Resolution::Automatic => 1,
+            Resolution::NeedsAction => 0,
+            Resolution::SelfResolving => 1,
             Resolution::Unknown => 2,
             Resolution::Healthy => 3,
         };

@@ -10,7 +10,9 @@ use tsunagu_convert::text::within;
 use tsunagu_i18n::Lang;
 use tsunagu_ui::components::{Command, Icon, Shape};
 use tsunagu_why::text::Label;
-use tsunagu_why::{LocalizedDiagnostic, LocalizedFix, Resolution};
+use tsunagu_why::{
+    Layout, LocalizedDiagnostic, LocalizedFix, LocalizedReason, Part, Resolution, Severity, Step,
+};
 use yew::prelude::*;
 
 /// The CSS of a diagnosis and its input. Must follow [`tsunagu_ui::style::PAGE_STYLE`].
@@ -20,8 +22,8 @@ pub const STYLE: &str = include_str!("why.css");
 #[must_use]
 pub fn resolution_icon(resolution: Resolution) -> Shape {
     match resolution {
-        Resolution::Never => Shape::Cross,
-        Resolution::Automatic => Shape::Clock,
+        Resolution::NeedsAction => Shape::Cross,
+        Resolution::SelfResolving => Shape::Clock,
         Resolution::Healthy => Shape::Check,
         Resolution::Unknown => Shape::Question,
     }
@@ -32,14 +34,12 @@ pub fn resolution_icon(resolution: Resolution) -> Shape {
 /// In a diagnostic about unapplied manifests, `outlook` lists the assumptions of the simulation
 /// instead. It is omitted here and rendered by [`assumptions`].
 pub fn headline(diagnostic: &LocalizedDiagnostic) -> Html {
-    // A problem in a manifest or a pending PV deletion is shown as a failure, regardless of the
-    // resolution.
-    let shape = if !diagnostic.deletes.is_empty() || diagnostic.finding.is_some() {
-        Shape::Cross
-    } else if diagnostic.is_degraded() {
-        Shape::Exclamation
-    } else {
-        resolution_icon(diagnostic.resolution)
+    let shape = match diagnostic.severity() {
+        // A problem in a manifest is shown as a failure even if it is not certain to occur.
+        _ if diagnostic.finding.is_some() => Shape::Cross,
+        Severity::Failure => Shape::Cross,
+        Severity::Warning => Shape::Exclamation,
+        _ => resolution_icon(diagnostic.resolution),
     };
     html! {
         <h2 data-role="verdict">
@@ -93,77 +93,80 @@ pub fn rule_id(id: &str, url: Option<String>, lang: Lang) -> Html {
     }
 }
 
-/// Renders the catalog's explanation of a known error, if there is one.
-pub fn background(diagnostic: &LocalizedDiagnostic, lang: Lang) -> Html {
-    html! {
-        if let Some(background) = diagnostic.background() {
-            <h3>{ Label::Background.text(lang) }</h3>
-            <p class="about-error">{ background }</p>
-        }
-    }
+/// What a page adds to the parts of an answer.
+pub struct Extras<'a> {
+    /// Renders lines of evidence, each given with its position in the chain of causes.
+    pub evidence: &'a dyn Fn(&[(usize, &LocalizedReason)]) -> Html,
+    /// What follows the key evidence, such as a diagram.
+    pub figure: Html,
+    /// Renders what follows the steps of the fix with this index, such as a preview.
+    pub after_fix: &'a dyn Fn(usize) -> Html,
+    /// Whether the details start out open.
+    pub is_expanded: bool,
 }
 
-/// Renders the command that confirms the root cause, if there is one.
-pub fn confirmation(diagnostic: &LocalizedDiagnostic, lang: Lang) -> Html {
-    html! {
-        if let Some(confirm) = &diagnostic.confirm {
-            <h3>{ Label::Confirm.text(lang) }</h3>
+/// Renders the evidence and the best fix, followed by the collapsed details.
+pub fn answer(diagnostic: &LocalizedDiagnostic, extras: &Extras<'_>, lang: Lang) -> Html {
+    let part = |part: &Part<'_>| match part {
+        Part::Evidence(reasons) => (extras.evidence)(reasons),
+        Part::Heading(label) => html! { <h3>{ label.text(lang) }</h3> },
+        Part::Paragraph(text) => html! { <p class="about-error">{ text }</p> },
+        Part::Confirmation(confirm) => html! {
             <div class="confirm">
                 <p>{ &confirm.instruction }</p>
                 <Command {lang} line={confirm.command.clone()} />
             </div>
-        }
-    }
-}
-
-/// Renders the risk of a fix.
-pub fn risk(text: &str, lang: Lang) -> Html {
-    caveat(Label::Caution, &[text], lang)
-}
-
-/// Renders warnings under one label: a single one as a paragraph, and several as a list.
-fn caveat(label: Label, warnings: &[&str], lang: Lang) -> Html {
-    let label = html! { <b>{ label.text(lang) }{ ": " }</b> };
-    match warnings {
-        [] => Html::default(),
-        [only] => html! { <p class="risk">{ label }<span>{ *only }</span></p> },
-        several => html! {
-            <div class="risk">
-                { label }
-                <ul>{ for several.iter().map(|warning| html! { <li>{ *warning }</li> }) }</ul>
-            </div>
         },
-    }
-}
-
-/// Returns the label for [`LocalizedFix::risk`]: "Cost" for a change to the manifests, and
-/// "Caution" otherwise.
-#[must_use]
-pub fn risk_label(fix: &LocalizedFix) -> Label {
-    match fix.yaml {
-        Some(_) => Label::Cost,
-        None => Label::Caution,
-    }
-}
-
-/// Renders a fix with its risk, commands or YAML, notes, and expected duration.
-pub fn instructions(fix: &LocalizedFix, lang: Lang) -> Html {
-    let warning = || caveat(risk_label(fix), &fix.warnings(), lang);
+        Part::Fix(index, fix) => html! {
+            <div class="fix">{ steps(fix, lang) }{ (extras.after_fix)(*index) }</div>
+        },
+    };
+    let Layout { brief, details } = diagnostic.layout(lang);
+    let has_evidence = matches!(brief.first(), Some(Part::Evidence(_)));
+    let (evidence, actions) = brief.split_at(has_evidence.into());
     html! {
         <>
-            if fix.leads_with_risk() {
-                { warning() }
+            { for evidence.iter().map(part) }
+            { extras.figure.clone() }
+            { for actions.iter().map(part) }
+            if !details.is_empty() {
+                <details class="more" open={extras.is_expanded}>
+                    <summary>{ diagnostic.details_label(lang) }</summary>
+                    { for details.iter().map(part) }
+                </details>
             }
-            <strong>{ &fix.description }</strong>
-            if !fix.leads_with_risk() {
-                { warning() }
-            }
-            { for fix.commands.iter().map(|line| html! { <Command {lang} line={line.clone()} /> }) }
+        </>
+    }
+}
+
+/// Renders a warning.
+pub fn risk(text: &str, lang: Lang) -> Html {
+    html! { <p class="risk"><b>{ Label::Caution.text(lang) }{ ": " }</b><span>{ text }</span></p> }
+}
+
+/// Renders the steps of a fix, its YAML and its expected duration.
+pub fn steps(fix: &LocalizedFix, lang: Lang) -> Html {
+    let step = |step: &Step<Option<String>, String>| {
+        let risks = Html::from_iter(step.risks.iter().map(|found| risk(&found.message, lang)));
+        let instruction = html! { <p class="instruction">{ fix.instruction(step) }</p> };
+        html! {
+            <li>
+                if fix.leads_with_risks(step) {
+                    { risks }{ instruction }
+                } else {
+                    { instruction }{ risks }
+                }
+                if let Some(line) = &step.command {
+                    <Command {lang} line={line.clone()} />
+                }
+            </li>
+        }
+    };
+    html! {
+        <>
+            <ol class="steps">{ for fix.steps.iter().map(step) }</ol>
             if let Some(yaml) = &fix.yaml {
                 <Command {lang} line={yaml.clone()} scroll=true />
-            }
-            for note in &fix.notes {
-                <p class="fix-note"><b>{ Label::Note.text(lang) }{ ": " }</b><span>{ note }</span></p>
             }
             if let Some([_, latest]) = fix.recovery_secs {
                 <span class="recovery-time">

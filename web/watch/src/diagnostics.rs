@@ -3,12 +3,12 @@
 use crate::page::{View, ViewProps};
 use crate::text::{self as messages, Label};
 use tsunagu_diagnosis_view::{
-    TimelineView, background, confirmation, headline, instructions, resolution_icon, rule_id, slug,
+    Extras, TimelineView, answer, headline, resolution_icon, rule_id, slug,
 };
 use tsunagu_i18n::Lang;
 use tsunagu_ui::components::{Icon, Shape};
 use tsunagu_why::text as why;
-use tsunagu_why::{LocalizedDiagnostic, LocalizedFix, Pictures, Resolution};
+use tsunagu_why::{LocalizedDiagnostic, Pictures, Resolution};
 use yew::prelude::*;
 
 /// The number of objects listed per page.
@@ -77,7 +77,7 @@ pub(crate) fn WaitingObjects(ViewProps { view }: &ViewProps) -> Html {
 /// Renders the maximum time until the object recovers. `watch.js` counts it down.
 fn countdown(diagnostic: &LocalizedDiagnostic, lang: Lang) -> Html {
     let (value, label) = match (diagnostic.resolution, diagnostic.recovery_secs) {
-        (Resolution::Never, _) => ("∞".into(), Label::NeedsAction),
+        (Resolution::NeedsAction, _) => ("∞".into(), Label::NeedsAction),
         (_, Some([_, latest])) => (format!("{}:{:02}", latest / 60, latest % 60), Label::AtMost),
         _ => ("?".into(), Label::Unknown),
     };
@@ -95,34 +95,28 @@ fn countdown(diagnostic: &LocalizedDiagnostic, lang: Lang) -> Html {
 fn diagnosis(view: &View, diagnostic: &LocalizedDiagnostic) -> Html {
     let lang = view.lang;
     let pictures = tsunagu_why::pictures(&view.snapshot.state, diagnostic);
-    let causes = diagnostic
-        .evidence()
-        .map(|reason| html! { <li>{ &reason.message }</li> });
-    let fixes = diagnostic
-        .fixes
-        .iter()
-        .enumerate()
-        .map(|(index, fix)| fix_item(view, diagnostic, index, fix, pictures.as_ref()));
+    let extras = Extras {
+        evidence: &|reasons| {
+            let causes = reasons
+                .iter()
+                .map(|(_, reason)| html! { <li>{ &reason.message }</li> });
+            html! { <ol class="chain">{ for causes }</ol> }
+        },
+        figure: html! {
+            if let Some(pictures) = &pictures {
+                <TimelineView {lang} now={pictures.now.clone()} />
+            }
+        },
+        after_fix: &|index| preview(view, diagnostic, index, pictures.as_ref()),
+        is_expanded: view.route.fix.is_some_and(|index| index > 0),
+    };
     html! {
         <article class="diagnosis" data-resolution={slug(diagnostic.resolution)}>
             { headline(diagnostic) }
             if let Some(id) = &diagnostic.rule {
                 { rule_id(id, None, lang) }
             }
-            <ol class="chain">
-                { for causes }
-            </ol>
-            if let Some(pictures) = &pictures {
-                <TimelineView {lang} now={pictures.now.clone()} />
-            }
-            { background(diagnostic, lang) }
-            { confirmation(diagnostic, lang) }
-            if !diagnostic.fixes.is_empty() {
-                <h3>{ diagnostic.fixes_label().text(lang) }</h3>
-                <ul class="fixes">
-                    { for fixes }
-                </ul>
-            }
+            { answer(diagnostic, &extras, lang) }
             if view.snapshot.has_withheld_fixes(diagnostic) {
                 <p class="notice">{ Label::FixesWithheld.text(lang) }</p>
             }
@@ -130,20 +124,18 @@ fn diagnosis(view: &View, diagnostic: &LocalizedDiagnostic) -> Html {
     }
 }
 
-/// Renders a fix, with a link that previews its result.
-fn fix_item(
+/// Renders a link that previews the result of a fix.
+fn preview(
     view: &View,
     diagnostic: &LocalizedDiagnostic,
     index: usize,
-    fix: &LocalizedFix,
     pictures: Option<&Pictures>,
 ) -> Html {
     let (lang, route) = (view.lang, &view.route);
     let last_frame = pictures.and_then(|pictures| pictures.fixes.get(index)?.last());
     let previewed = route.fix == Some(index) && route.object == Some(id(diagnostic));
     html! {
-        <li>
-            { instructions(fix, lang) }
+        <>
             if let Some(last_frame) = last_frame {
                 <a
                     class="pill"
@@ -160,6 +152,6 @@ fn fix_item(
                     </p>
                 }
             }
-        </li>
+        </>
     }
 }

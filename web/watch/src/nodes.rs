@@ -225,9 +225,9 @@ fn what_if(view: &View, node: &NodeOverview, kind: WhatIfAction) -> Html {
         // This selects only the style of the row. A pod that might not run again gets the same
         // style as one that never will.
         let resolution = match pod.run_outcome {
-            RunOutcome::Yes => Resolution::Automatic,
+            RunOutcome::Yes => Resolution::SelfResolving,
             RunOutcome::Unknown => Resolution::Unknown,
-            RunOutcome::Maybe | RunOutcome::Never => Resolution::Never,
+            RunOutcome::Maybe | RunOutcome::Never => Resolution::NeedsAction,
         };
         html! {
             <li data-resolution={slug(resolution)}>
@@ -257,8 +257,8 @@ fn what_if(view: &View, node: &NodeOverview, kind: WhatIfAction) -> Html {
         <div class="outcome" data-role="what-if">
             <h3>{ &report.headline }</h3>
             <ul>
-                { finding(Resolution::Never, WhatIfLabel::DataLoss, &report.data_loss) }
-                { finding(Resolution::Never, WhatIfLabel::Blocked, &report.blockers) }
+                { finding(Resolution::NeedsAction, WhatIfLabel::DataLoss, &report.data_loss) }
+                { finding(Resolution::NeedsAction, WhatIfLabel::Blocked, &report.blockers) }
                 { for report.pods.iter().take(MAX_LISTED_ITEMS).map(row) }
                 { finding(Resolution::Unknown, WhatIfLabel::OutcomeUnknown, &report.unknown) }
             </ul>

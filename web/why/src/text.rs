@@ -27,7 +27,6 @@ texts! {
             "This link is truncated or corrupted, so the state of its figure cannot be shown.";
         Findings: "検出された問題", "Findings";
         Evidence: "根拠となる行", "Evidence";
-        ManifestFixes: "修正案", "Suggested changes";
         Simulation: "シミュレーション", "Simulation";
         IfAllMembersRespond:
             "起動済みのメンバーがすべて応答していれば：",

@@ -31,9 +31,9 @@ fix:
   ja: 再試行しても失敗する場合は、ワークロードを 0 にスケールし、VolumeAttachment がなくなるのを待ってから元に戻す。udev のリンクだけがない場合は、NVMe の udev ルールを含むノードイメージを使います。
 risk:
   en: >-
-    Scaling to zero stops every replica. If a StatefulSet's whenScaled retention policy is Delete,
-    it also deletes the PVCs, so check that first.
-  ja: 0 にスケールすると全レプリカが停止します。StatefulSet の保持ポリシー whenScaled が Delete の場合は PVC も削除されるため、先に確認してください。
+    Scaling to zero stops every replica.
+  ja: 0 にスケールすると全レプリカが停止します。
+implies: scale-to-zero
 lesson: volumes
 sources:
   - https://github.com/kubernetes-sigs/aws-ebs-csi-driver/issues/2062

@@ -31,6 +31,7 @@ risk:
   en: >-
     Adding a nodeSelector to the pod template restarts the pods.
   ja: Pod テンプレートを変更すると Pod が再起動します。
+implies: change-pod-template
 lesson: volumes
 sources:
   - https://github.com/kubernetes-sigs/aws-ebs-csi-driver/issues/52

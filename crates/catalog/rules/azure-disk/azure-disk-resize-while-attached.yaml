@@ -29,10 +29,9 @@ fix:
   ja: ワークロードを 0 にスケールし、ディスクが Unattached になって PV に新しいサイズが表示されてから、元に戻す。現行の CSI ドライバーは、ほとんどのディスクをオンラインで拡張できます。
 risk:
   en: >-
-    Scaling to zero stops the workload. Before you scale down a StatefulSet, check that its
-    persistentVolumeClaimRetentionPolicy.whenScaled is not Delete, because that setting deletes the
-    PVCs.
-  ja: レプリカ数を 0 にするとワークロードが停止します。StatefulSet の persistentVolumeClaimRetentionPolicy.whenScaled が Delete だとスケールダウンで PVC が削除されるため、先に確認してください。
+    Scaling to zero stops the workload.
+  ja: レプリカ数を 0 にするとワークロードが停止します。
+implies: scale-to-zero
 sources:
   - https://github.com/Azure/AKS/issues/1477
   - https://github.com/kubernetes/kubernetes/issues/96706

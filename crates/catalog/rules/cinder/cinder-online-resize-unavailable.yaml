@@ -27,9 +27,9 @@ fix:
   ja: クラウドが 3.42 に対応していれば、ignore-volume-microversion を外してコントローラープラグインを再起動する。対応していなければ、ワークロードを 0 にスケールし、PV が新しい容量になるのを待ってから元に戻します。
 risk:
   en: >-
-    Scaling to zero stops the application. Check first that a StatefulSet's whenScaled policy is not
-    Delete, which would delete its PVCs.
-  ja: 0 にスケールするとアプリケーションは停止します。StatefulSet の whenScaled が Delete だと PVC が削除されるため、先に確認してください。
+    Scaling to zero stops the application.
+  ja: 0 にスケールするとアプリケーションは停止します。
+implies: scale-to-zero
 sources:
   - https://github.com/kubernetes/cloud-provider-openstack/blob/c453fb7c/pkg/csi/cinder/openstack/openstack_volumes.go
   - https://github.com/openstack/cinder/blob/ab09bc39/cinder/exception.py

@@ -54,10 +54,10 @@ fix:
   ja: Deployment の strategy.type を Recreate にして strategy.rollingUpdate を外し、レプリカを 1 つにする。止まったロールアウトは、0 にスケールしてから 1 に戻す。複数のレプリカが必要なら、StatefulSet の volumeClaimTemplates でそれぞれに専用のボリュームを割り当てる。
 risk:
   en: >-
-    Never delete the lock file or disable locking: two writers corrupt the database. Scaling a
-    StatefulSet to zero deletes its PVCs if its whenScaled policy is Delete. The Recreate strategy
-    causes downtime during updates. New volumes start empty, so keep the old PVC.
-  ja: Recreate 戦略では、更新のたびに短いダウンタイムが生じます。ロックファイルの削除やロックの無効化はしないでください。2 つのプロセスが書き込むとデータベースが破損します。新しいボリュームは空のため、古い PVC は残してください。whenScaled が Delete の StatefulSet は、0 にスケールすると PVC が削除されます。
+    Never delete the lock file or disable locking: two writers corrupt the database. The Recreate
+    strategy causes downtime during updates. New volumes start empty, so keep the old PVC.
+  ja: Recreate 戦略では、更新のたびに短いダウンタイムが生じます。ロックファイルの削除やロックの無効化はしないでください。2 つのプロセスが書き込むとデータベースが破損します。新しいボリュームは空のため、古い PVC は残してください。
+implies: scale-to-zero
 lesson: rollout
 sources:
   - https://github.com/lisenet/kubernetes-homelab/issues/7

@@ -31,9 +31,9 @@ fix:
 risk:
   en: >-
     Removing postmaster.pid while any server uses the volume, even on a NotReady node, can corrupt
-    the database. Power off such a node first. Scaling down a StatefulSet to stop PostgreSQL deletes
-    its PVCs if its whenScaled policy is Delete.
-  ja: NotReady のノード上であっても、サーバーがボリュームを使っている間に postmaster.pid を削除すると、データベースが破損するおそれがあります。そのようなノードは先に電源を切ってください。whenScaled が Delete の StatefulSet は、スケールダウンすると PVC を失います。
+    the database. Power off such a node first.
+  ja: NotReady のノード上であっても、サーバーがボリュームを使っている間に postmaster.pid を削除すると、データベースが破損するおそれがあります。そのようなノードは先に電源を切ってください。
+implies: scale-to-zero
 sources:
   - https://github.com/percona/pmm/issues/4796
   - https://github.com/deis/postgres/issues/20

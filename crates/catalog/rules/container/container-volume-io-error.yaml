@@ -100,10 +100,10 @@ fix:
   ja: まずストレージの状態、空き容量、接続を復旧する。次にワークロードを 0 にスケールしてから戻し、ボリュームをマウントし直す。エラーが続く場合、ネットワークファイルシステムではそのサーバーを調べる。ブロックボリュームでは、スナップショットを取ってアンマウント状態のファイルシステムを修復するか、新しいボリュームにバックアップを復元する。
 risk:
   en: >-
-    Scaling to zero stops the workload, and deletes a StatefulSet's PVCs if its
-    persistentVolumeClaimRetentionPolicy.whenScaled is Delete. Repairing the filesystem or restoring
-    a backup can lose recent data, so keep the original volume and a snapshot.
-  ja: レプリカ数を 0 にするとワークロードは停止します。修復や復元で最近のデータが失われることがあるため、元のボリュームとスナップショットを残してください。whenScaled が Delete の StatefulSet は、0 にスケールすると PVC が削除されます。
+    Scaling to zero stops the workload. Repairing the filesystem or restoring a backup can lose
+    recent data, so keep the original volume and a snapshot.
+  ja: レプリカ数を 0 にするとワークロードは停止します。修復や復元で最近のデータが失われることがあるため、元のボリュームとスナップショットを残してください。
+implies: scale-to-zero
 sources:
   - https://github.com/longhorn/longhorn/issues/2553
   - https://github.com/noobaa/noobaa-core/issues/6611

@@ -224,6 +224,7 @@ risk:
     Changing the securityContext restarts the pod. Changing ownership is slow on large volumes and
     can lock out other workloads. Never change the ownership of a node's system directory.
   ja: securityContext を変更すると Pod が再起動します。所有者の変更は大きなボリュームでは時間がかかり、ほかのワークロードがアクセスできなくなることがあります。ノードのシステムディレクトリの所有者は変更しないでください。
+implies: change-pod-template
 sources:
   - https://github.com/bitnami/charts/issues/1210
   - https://github.com/helm/charts/issues/5041

@@ -64,10 +64,9 @@ fix:
 risk:
   en: >-
     The fix below involves scaling to zero, which stops the workload and can lose recent writes. If
-    a StatefulSet's persistentVolumeClaimRetentionPolicy.whenScaled is Delete, scaling down also
-    deletes its PVCs. If you repair the filesystem, take a snapshot first, because a repair can
-    discard data.
-  ja: レプリカ数を 0 にするとワークロードは停止し、直前の書き込みは失われていることがあります。ファイルシステムの修復でデータが失われることがあるため、先にスナップショットを取ってください。whenScaled が Delete の StatefulSet は、スケールダウンすると PVC を失います。
+    you repair the filesystem, take a snapshot first, because a repair can discard data.
+  ja: レプリカ数を 0 にするとワークロードは停止し、直前の書き込みは失われていることがあります。ファイルシステムの修復でデータが失われることがあるため、先にスナップショットを取ってください。
+implies: scale-to-zero
 sources:
   - https://github.com/democratic-csi/democratic-csi/issues/193
   - https://github.com/NetApp/trident/issues/257

@@ -21,12 +21,13 @@ confirm:
   ja: deletionTimestamp を確認し、ownerReferences を Pod の UID と比べます。
 fix:
   en: >-
-    Wait if the PVC belonged to the previous pod. Otherwise, rename the pod or its volume.
-  ja: PVC が前の Pod のものなら待つ。それ以外の場合は、Pod かボリュームの名前を変えます。
+    Rename the volume or the pod, unless the PVC is about to be deleted with a previous pod.
+  ja: PVC が前の Pod とともに削除される途中でなければ、ボリュームか Pod の名前を変える。
 risk:
   en: >-
     Changing the pod template restarts the pods.
   ja: Pod テンプレートを変更すると、Pod が再起動します。
+implies: change-pod-template
 lesson: volumes
 sources:
   - https://github.com/openshift/microshift/blob/8e16b12fda5b1dccc41a6de48b3e356cc7d5048b/deps/github.com/openshift/kubernetes/staging/src/k8s.io/component-helpers/storage/ephemeral/ephemeral.go

@@ -41,9 +41,9 @@ fix:
   ja: アタッチされていない場合は、ワークロードを 0 にスケールし、古い VolumeAttachment が消えてから元に戻す。アタッチされている場合は、ノードのストレージへの接続を確認し、ドライバーをアップグレードします。
 risk:
   en: >-
-    Scaling to zero stops the workload. Check a StatefulSet's persistentVolumeClaimRetentionPolicy
-    first: if whenScaled is Delete, scaling down deletes its PVCs.
-  ja: レプリカ数を 0 にするとワークロードは停止します。StatefulSet の whenScaled ポリシーが Delete だと PVC が削除されるため、先に確認してください。
+    Scaling to zero stops the workload.
+  ja: レプリカ数を 0 にするとワークロードは停止します。
+implies: scale-to-zero
 lesson: volumes
 sources:
   - https://github.com/hetznercloud/csi-driver/issues/571

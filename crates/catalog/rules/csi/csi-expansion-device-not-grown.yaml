@@ -27,10 +27,9 @@ fix:
   ja: kubelet が再試行するので、数分待つ。デバイスが小さいままの場合は、ボリュームがデタッチされるまでワークロードを 0 にスケールし、元に戻します。
 risk:
   en: >-
-    Scaling to zero stops the workload. Check a StatefulSet's persistentVolumeClaimRetentionPolicy
-    first: if whenScaled is Delete, scaling down deletes its PVCs.
-  ja: >-
-    ボリュームをアタッチし直す間、ワークロードは停止します。whenScaled が Delete の StatefulSet は、スケールダウンすると PVC を失います。
+    Scaling to zero stops the workload.
+  ja: ボリュームをアタッチし直す間、ワークロードは停止します。
+implies: scale-to-zero
 sources:
   - https://github.com/kubernetes/cloud-provider-openstack/pull/861
   - https://github.com/hpe-storage/csi-driver/pull/509

@@ -27,9 +27,9 @@ fix:
   ja: ワークロードを 0 にスケールし、PV が新しい容量になるのを待ってから元に戻す。Harvester では、VM を停止してから新しいサイズを要求し直します。
 risk:
   en: >-
-    Scaling to zero stops the workload. Check a StatefulSet's persistentVolumeClaimRetentionPolicy
-    first: if whenScaled is Delete, scaling down deletes its PVCs.
-  ja: レプリカ数を 0 にするとワークロードは停止します。StatefulSet の whenScaled が Delete だと PVC が削除されるため、先に確認してください。
+    Scaling to zero stops the workload.
+  ja: レプリカ数を 0 にするとワークロードは停止します。
+implies: scale-to-zero
 sources:
   - https://github.com/UpCloudLtd/upcloud-csi/pull/33
   - https://github.com/kubernetes-sigs/vsphere-csi-driver/issues/162

@@ -35,11 +35,11 @@ fix:
   ja: ワークロードを 0 にスケールし、ノードがボリュームを解放してから元に戻して、ステージングをやり直す。直らなければ、Pod を別のノードに移すか kubelet を再起動します。2 つの静的な PV の volumeHandle が同じ場合は、一方を一意の volumeHandle で再作成します。
 risk:
   en: >-
-    Scaling to zero, as described below, stops the workload and deletes a StatefulSet's PVCs if
-    persistentVolumeClaimRetentionPolicy.whenScaled is Delete. If you recreate a PV, first set its
+    Scaling to zero, as described below, stops the workload. If you recreate a PV, first set its
     reclaim policy to Retain. Do not create the missing path manually, because pods would write to
     the node's disk.
-  ja: 'スケールダウン中はワークロードが停止します。PV を再作成する前に回収ポリシーを Retain にしてください。Pod がノードのディスクに書き込んでしまうため、パスを手動で作成しないでください。whenScaled: Delete の StatefulSet は、スケールダウンすると PVC が削除されます。'
+  ja: スケールダウン中はワークロードが停止します。PV を再作成する前に回収ポリシーを Retain にしてください。Pod がノードのディスクに書き込んでしまうため、パスを手動で作成しないでください。
+implies: scale-to-zero
 lesson: volumes
 sources:
   - https://github.com/rook/rook/issues/9436

@@ -28,10 +28,10 @@ fix:
   ja: 解消しない場合は、ワークロードを 0 にスケールし、VolumeAttachment が消えてから元に戻して、再アタッチさせる。古いドライバーやクラスターはアップグレードします。
 risk:
   en: >-
-    Scaling to zero stops the workload. Check a StatefulSet's persistentVolumeClaimRetentionPolicy
-    first: if whenScaled is Delete, scaling down deletes its PVCs. Never format the device yourself
-    (with mke2fs, for example), because that erases its data.
-  ja: レプリカ数を 0 にするとワークロードが停止します。データが消去されるため、mke2fs を自分で実行しないでください。whenScaled が Delete の StatefulSet は、0 にスケールすると PVC が削除されます。
+    Scaling to zero stops the workload. Never format the device yourself (with mke2fs, for example),
+    because that erases its data.
+  ja: レプリカ数を 0 にするとワークロードが停止します。データが消去されるため、mke2fs を自分で実行しないでください。
+implies: scale-to-zero
 lesson: volumes
 sources:
   - https://github.com/digitalocean/csi-digitalocean/issues/122

@@ -30,6 +30,7 @@ fix:
 risk:
   en: Changing the pod template restarts the workload's pods.
   ja: Pod テンプレートを変更すると、ワークロードの Pod が再起動します。
+implies: change-pod-template
 lesson: volumes
 sources:
   - https://github.com/GoogleCloudPlatform/gcs-fuse-csi-driver/blob/5fcdc04a/docs/troubleshooting.md

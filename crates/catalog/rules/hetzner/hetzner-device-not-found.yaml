@@ -32,11 +32,10 @@ fix:
   ja: kind のクラスターでは、ホストの /dev をすべてのノードにマウントする extraMounts を指定して、クラスターを再作成します。それ以外のクラスターでは、ワークロードを 0 にスケールし、VolumeAttachment がなくなるのを待ってから元に戻して、アタッチをやり直します。再発する場合は、ドライバーをアップグレードします。
 risk:
   en: >-
-    If you recreate a kind cluster, back it up first. Scaling a workload to zero stops it, and
-    deletes a StatefulSet's PVCs if its persistentVolumeClaimRetentionPolicy has whenScaled: Delete.
-    Do not format the volume yourself, because that erases its data.
-  ja: >-
-    kind のクラスターを再作成する場合は、先にバックアップしてください。レプリカ数を 0 にするとワークロードが停止し、persistentVolumeClaimRetentionPolicy が whenScaled: Delete の StatefulSet では PVC が削除されます。データが消えるため、ボリュームを手動でフォーマットしないでください。
+    If you recreate a kind cluster, back it up first. Scaling a workload to zero stops it. Do not
+    format the volume yourself, because that erases its data.
+  ja: kind のクラスターを再作成する場合は、先にバックアップしてください。レプリカ数を 0 にするとワークロードが停止します。データが消えるため、ボリュームを手動でフォーマットしないでください。
+implies: scale-to-zero
 lesson: volumes
 sources:
   - https://github.com/hetznercloud/csi-driver/issues/278

@@ -31,10 +31,9 @@ fix:
   ja: 数分待つ。エラーが残る場合は、ワークロードを 0 にスケールし、ノードの status.volumesAttached からボリュームが消えてから元に戻します。消えない場合は、kube-controller-manager を再起動します。
 risk:
   en: >-
-    Scaling to zero stops the workload. Before you scale down a StatefulSet, check that its
-    persistentVolumeClaimRetentionPolicy does not have whenScaled: Delete.
-  ja: >-
-    0 にスケールするとワークロードが停止します。StatefulSet の persistentVolumeClaimRetentionPolicy が whenScaled: Delete でないことを先に確認してください。
+    Scaling to zero stops the workload.
+  ja: 0 にスケールするとワークロードが停止します。
+implies: scale-to-zero
 lesson: volumes
 sources:
   - https://github.com/openshift/microshift/blob/8e16b12fda5b1dccc41a6de48b3e356cc7d5048b/deps/github.com/openshift/kubernetes/pkg/volume/csi/csi_attacher.go

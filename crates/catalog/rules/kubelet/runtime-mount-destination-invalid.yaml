@@ -29,6 +29,7 @@ risk:
   en: >-
     Changing the pod template restarts the pods.
   ja: Pod テンプレートを変更すると、Pod が再起動します。
+implies: change-pod-template
 sources:
   - https://github.com/opencontainers/runc/blob/76d9cf5da5683ff449ae967db58fa8c5927ca54b/libcontainer/rootfs_linux.go
   - https://github.com/shift/domain_exporter/issues/63

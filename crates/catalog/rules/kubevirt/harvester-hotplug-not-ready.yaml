@@ -27,9 +27,10 @@ fix:
   ja: ボリュームが一覧にある場合は、hp-volume Pod のイベントに示されたエラーを解消し、migratable が true の Harvester の StorageClass を使う。一覧にない場合は、ワークロードを 0 にスケールし、VolumeAttachment が消えてから元に戻します。
 risk:
   en: >-
-    Scaling to zero stops the workload, and deletes a StatefulSet's PVCs if whenScaled is Delete.
-    Switching to a different StorageClass affects only new, empty volumes.
-  ja: 0 にスケールするとワークロードが停止します。別の StorageClass は、新しい空のボリュームにだけ適用されます。whenScaled が Delete の StatefulSet は、0 にスケールすると PVC が削除されます。
+    Scaling to zero stops the workload. Switching to a different StorageClass affects only new,
+    empty volumes.
+  ja: 0 にスケールするとワークロードが停止します。別の StorageClass は、新しい空のボリュームにだけ適用されます。
+implies: scale-to-zero
 sources:
   - https://github.com/harvester/harvester/issues/9347
   - https://github.com/harvester/harvester/issues/10588

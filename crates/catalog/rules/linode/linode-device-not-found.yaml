@@ -31,10 +31,9 @@ fix:
   ja: デバイスがない状態が数分を超えて続いている場合は、ワークロードを 0 にスケールし、VolumeAttachment がなくなるのを待ってから元に戻して、アタッチをやり直す。再発を防ぐには、再起動の前にノードを drain します。
 risk:
   en: >-
-    The fix below involves scaling the workload to zero, which stops it. This also deletes a
-    StatefulSet's PVCs if its persistentVolumeClaimRetentionPolicy has whenScaled: Delete.
-  ja: >-
-    レプリカ数を 0 にするとワークロードが停止し、persistentVolumeClaimRetentionPolicy が whenScaled: Delete の StatefulSet では PVC が削除されます。
+    The fix below involves scaling the workload to zero, which stops it.
+  ja: レプリカ数を 0 にするとワークロードが停止します。
+implies: scale-to-zero
 lesson: volumes
 sources:
   - https://github.com/linode/linode-blockstorage-csi-driver/issues/390

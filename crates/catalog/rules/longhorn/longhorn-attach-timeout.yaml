@@ -39,10 +39,10 @@ fix:
   ja: iscsi_tcp を読み込み、iscsid を起動し、ノード間の Pod の通信を確認する。SELinux による拒否には、open-iscsi を 2.1.4 より新しくするか、Longhorn の回避策を適用します。手動のアタッチは Longhorn UI でデタッチします。それ以外は、ノードの longhorn-manager Pod を再起動し、VolumeAttachment が消えるまでワークロードを 0 にスケールしてから戻します。
 risk:
   en: >-
-    Scaling to zero stops the workload, and deletes a StatefulSet's PVCs if whenScaled is Delete.
-    Detaching a mounted volume loses unwritten data. Avoid restarting an instance-manager pod,
-    because that interrupts every volume that the pod serves.
-  ja: スケールダウン中はサービスが停止します。whenScaled が Delete の StatefulSet は、0 にスケールすると PVC が削除されます。マウント中のボリュームをデタッチすると、未書き込みのデータが失われます。instance-manager Pod の再起動は、その全ボリュームを中断するため避けてください。
+    Scaling to zero stops the workload. Detaching a mounted volume loses unwritten data. Avoid
+    restarting an instance-manager pod, because that interrupts every volume that the pod serves.
+  ja: スケールダウン中はサービスが停止します。マウント中のボリュームをデタッチすると、未書き込みのデータが失われます。instance-manager Pod の再起動は、その全ボリュームを中断するため避けてください。
+implies: scale-to-zero
 lesson: volumes
 sources:
   - https://github.com/longhorn/longhorn-manager/blob/5ddaa369fa7e3b0da9ee9fd42dbec24e25f793f6/csi/controller_server.go

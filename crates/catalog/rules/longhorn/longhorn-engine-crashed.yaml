@@ -33,10 +33,11 @@ fix:
   ja: Pod で I/O エラーや読み取り専用のエラーが続く場合に限り、ワークロードを 0 にスケールしてから戻し、ボリュームを再マウントする。再発を防ぐには、instance manager の CPU 予約を増やし、SSD と、帯域が十分で安定したネットワークを使います。
 risk:
   en: >-
-    Scaling to zero stops the workload, and deletes a StatefulSet's PVCs if whenScaled is Delete.
-    Writes in progress during the crash may be lost. Do not delete the PVC. Reserving more CPU for
-    Longhorn's instance managers restarts them, so detach the volumes first.
-  ja: 0 にスケールするとワークロードが停止します。クラッシュ時に処理中だった書き込みは失われていることがあります。PVC は残してください。CPU 予約を変更すると instance manager が再起動するため、先にボリュームをデタッチしてください。whenScaled が Delete の StatefulSet は、0 にスケールすると PVC が削除されます。
+    Scaling to zero stops the workload. Writes in progress during the crash may be lost. Do not
+    delete the PVC. Reserving more CPU for Longhorn's instance managers restarts them, so detach the
+    volumes first.
+  ja: 0 にスケールするとワークロードが停止します。クラッシュ時に処理中だった書き込みは失われていることがあります。PVC は残してください。CPU 予約を変更すると instance manager が再起動するため、先にボリュームをデタッチしてください。
+implies: scale-to-zero
 sources:
   - https://github.com/longhorn/website/blob/0f622500d3b8233f6f160932851f7189e3f8ba0e/content/kb/troubleshooting-volume-readonly-or-io-error.md
   - https://github.com/longhorn/longhorn-manager/blob/5ddaa369fa7e3b0da9ee9fd42dbec24e25f793f6/controller/volume_controller.go

@@ -29,9 +29,10 @@ fix:
   ja: 障害のあるレプリカの再構築を待ち、ディスクの空きを確認する。その後ワークロードを 0 にスケールし、ボリュームがデタッチされて拡張されてから戻します。止まったままなら、Longhorn を最新のパッチリリースにアップグレードします。
 risk:
   en: >-
-    Scaling to zero stops the workload, and deletes a StatefulSet's PVCs if whenScaled is Delete.
-    Back up the volume first, and do not delete the PVC or its replicas.
-  ja: 0 にスケールするとワークロードが停止します。先にボリュームをバックアップし、PVC とレプリカは残してください。whenScaled が Delete の StatefulSet は、0 にスケールすると PVC が削除されます。
+    Scaling to zero stops the workload. Back up the volume first, and do not delete the PVC or its
+    replicas.
+  ja: 0 にスケールするとワークロードが停止します。先にボリュームをバックアップし、PVC とレプリカは残してください。
+implies: scale-to-zero
 sources:
   - https://github.com/longhorn/longhorn-manager/blob/5ddaa369fa7e3b0da9ee9fd42dbec24e25f793f6/csi/controller_server.go
   - https://github.com/longhorn/longhorn-manager/blob/5ddaa369fa7e3b0da9ee9fd42dbec24e25f793f6/csi/node_server.go

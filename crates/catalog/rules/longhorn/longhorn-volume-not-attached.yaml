@@ -29,9 +29,10 @@ fix:
   ja: 数分待つ。ボリュームが faulted なら、レプリカのノードとディスクを復旧します。それ以外は、ノードの iscsid と instance-manager のログを確認し、VolumeAttachment が消えるまでワークロードを 0 にスケールしてから戻します。
 risk:
   en: >-
-    Scaling to zero stops all pods of the workload, and deletes a StatefulSet's PVCs if whenScaled
-    is Delete. Keep the PVC and the replicas, which hold the data.
-  ja: 0 にスケールすると、ワークロードのすべての Pod が停止します。データを保持している PVC とレプリカは残してください。whenScaled が Delete の StatefulSet は、0 にスケールすると PVC が削除されます。
+    Scaling to zero stops all pods of the workload. Keep the PVC and the replicas, which hold the
+    data.
+  ja: 0 にスケールすると、ワークロードのすべての Pod が停止します。データを保持している PVC とレプリカは残してください。
+implies: scale-to-zero
 lesson: volumes
 sources:
   - https://github.com/longhorn/longhorn-manager/blob/5ddaa369fa7e3b0da9ee9fd42dbec24e25f793f6/csi/node_server.go

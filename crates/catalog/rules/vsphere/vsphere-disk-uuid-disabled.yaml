@@ -33,10 +33,9 @@ fix:
   ja: ノードをドレインして VM を停止し、disk.EnableUUID を TRUE にする。その後 VM を起動し、ノードを uncordon します。ほかのノードとテンプレートにも設定します。設定済みで VM にディスクがない場合は、古い VolumeAttachment が削除されるまで Pod を停止し、再アタッチさせます。
 risk:
   en: >-
-    Powering off a VM takes its node down, so change one node at a time. If you scale down a
-    StatefulSet to stop the pod, first check that whenScaled is not Delete, which would delete its
-    PVCs.
-  ja: VM の電源を切るとノードが停止するため、1 台ずつ変更してください。Pod を停止するために StatefulSet をスケールダウンする場合は、whenScaled が Delete でないことを先に確認してください。Delete では PVC が削除されます。
+    Powering off a VM takes its node down, so change one node at a time.
+  ja: VM の電源を切るとノードが停止するため、1 台ずつ変更してください。
+implies: scale-to-zero
 lesson: volumes
 sources:
   - https://github.com/kubernetes-sigs/vsphere-csi-driver/blob/2fb20b7cd/docs/book/driver-deployment/prerequisites.md

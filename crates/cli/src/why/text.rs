@@ -1,18 +1,20 @@
 //! Prints diagnoses as text.
 
-use crate::args::Program;
+use crate::args::Why;
 use crate::files::Locations;
 use crate::source::Loaded;
 use crate::style::{BAD, BOLD, DIM, GOOD, VERBATIM, WARNING};
 use std::collections::{BTreeSet, HashSet};
 use std::fmt::Write;
-use textwrap::indent;
-use tsunagu_catalog::text::explain_hint;
 use tsunagu_convert::shell::cluster_options;
-use tsunagu_convert::text::within;
 use tsunagu_i18n::Lang;
-use tsunagu_why::text::Label;
-use tsunagu_why::{Diagnostics, LocalizedDiagnostic, LocalizedFix, LocalizedReason, Resolution};
+use tsunagu_why::text::{Label, recovery};
+use tsunagu_why::{
+    Diagnostics, LocalizedDiagnostic, LocalizedFix, LocalizedReason, Part, Resolution, Severity,
+};
+
+/// The number of characters of a known error's message that a short answer quotes.
+const MAX_QUOTE_CHARS: usize = 140;
 
 fn localize(lang: Lang, ja: &'static str, en: &'static str) -> &'static str {
     if lang == Lang::Ja { ja } else { en }
@@ -22,10 +24,10 @@ fn localize(lang: Lang, ja: &'static str, en: &'static str) -> &'static str {
 pub(super) fn render(
     diagnoses: &Diagnostics,
     input: Option<&Loaded>,
-    program: Program,
+    args: &Why,
     lang: Lang,
 ) -> String {
-    let why = program.why_command();
+    let why = args.program.why_command();
     let locations = input.map(|input| &input.locations);
     let mut text = String::new();
     if diagnoses.items.is_empty() {
@@ -43,41 +45,17 @@ pub(super) fn render(
         .map(|diagnosis| diagnosis.namespace.as_str())
         .filter(|namespace| !namespace.is_empty())
         .collect();
-    // The hint ends the output, unless it could then be mistaken for that of another diagnosis.
-    let rule_hint = |diagnosis: &LocalizedDiagnostic| {
-        let rule = diagnosis.rule.as_ref()?;
-        (program == Program::Tsunagu).then(|| explain_hint(rule, lang))
-    };
     for diagnosis in &diagnoses.items {
         if namespaces.len() > 1 && !diagnosis.namespace.is_empty() {
             let _ = writeln!(text, "{DIM}namespace {}{DIM:#}", diagnosis.namespace);
         }
-        render_diagnosis(&mut text, diagnosis, locations, lang);
-        if diagnoses.items.len() > 1
-            && let Some(hint) = rule_hint(diagnosis)
-        {
-            let _ = writeln!(text, "{DIM}{hint}{DIM:#}\n");
-        }
+        render_diagnosis(&mut text, diagnosis, locations, args.verbose, lang);
     }
-    if !diagnoses.next_steps.is_empty() {
+    // A known error has its fix. Its next step only tells whether the error persists.
+    let is_known = diagnoses.items.iter().all(|item| item.rule.is_some());
+    if !diagnoses.next_steps.is_empty() && (args.verbose || !is_known) {
         let _ = writeln!(text, "{BOLD}{}{BOLD:#}", Label::NextStep.text(lang));
         for steps in diagnoses.next_steps.chunk_by(|a, b| a.topic == b.topic) {
-            if let [step] = steps
-                && repeats_confirmation(diagnoses, &step.command)
-            {
-                let topic = &step.topic;
-                let label = Label::Confirm.text(lang);
-                let _ = match lang {
-                    Lang::Ja => writeln!(
-                        text,
-                        "  {topic}を確認するには、「{label}」のコマンドを実行します。"
-                    ),
-                    Lang::En => {
-                        writeln!(text, "  To check {topic}, run the command under {label}.")
-                    }
-                };
-                continue;
-            }
             let _ = writeln!(text, "  {}", steps[0].instruction(lang));
             for step in steps {
                 let _ = writeln!(text, "    {VERBATIM}{}{VERBATIM:#}", step.command);
@@ -86,8 +64,8 @@ pub(super) fn render(
         if let Some(input) = input.filter(|_| diagnoses.items.iter().any(needs_more_input)) {
             let hint = localize(
                 lang,
-                "その出力も含めて再実行すると、より正確に診断できます。クラスターを直接診断する場合:",
-                "For a more precise diagnosis, include that output next time, or diagnose the cluster directly:",
+                "その出力も含めて再実行するか、クラスターを直接診断します:",
+                "Include that output next time, or diagnose the cluster directly:",
             );
             let scope = inconclusive_namespace(diagnoses)
                 .map_or("--all-namespaces".into(), |name| format!("-n {name}"));
@@ -96,36 +74,7 @@ pub(super) fn render(
             let _ = writeln!(text, "    {VERBATIM}{why} {scope}{options}{VERBATIM:#}");
         }
     }
-    if let [diagnosis] = &diagnoses.items[..]
-        && let Some(hint) = rule_hint(diagnosis)
-    {
-        if !text.ends_with("\n\n") {
-            text.push('\n');
-        }
-        let _ = writeln!(text, "{DIM}{hint}{DIM:#}");
-    }
-    text
-}
-
-/// Returns whether there is exactly one Confirm section, and it has the same command. Placeholders
-/// such as `POD_NAME` and the table format of etcdctl are ignored.
-fn repeats_confirmation(diagnoses: &Diagnostics, command: &str) -> bool {
-    let items = diagnoses.items.iter();
-    let confirmations: Vec<_> = items.filter_map(|item| item.confirm.as_ref()).collect();
-    let [confirm] = confirmations[..] else {
-        return false;
-    };
-    let is_placeholder = |word: &str| word.chars().all(|c| c.is_ascii_uppercase() || c == '_');
-    let essential_words = |command: &str| -> Vec<String> {
-        command
-            .replace(" -n NAMESPACE", "")
-            .replace(" -w table", "")
-            .split(' ')
-            .filter(|word| !is_placeholder(word))
-            .map(String::from)
-            .collect()
-    };
-    essential_words(&confirm.command) == essential_words(command)
+    text.trim_end().to_owned() + "\n"
 }
 
 /// Returns whether a diagnosis is inconclusive and does not identify a known error either.
@@ -157,20 +106,19 @@ fn inconclusive_namespace(diagnoses: &Diagnostics) -> Option<&str> {
     (is_safe && namespaces.all(|other| other == first)).then_some(first)
 }
 
-/// Renders a diagnosis.
+/// Renders a diagnosis, followed by a blank line.
 fn render_diagnosis(
     text: &mut String,
     diagnosis: &LocalizedDiagnostic,
     locations: Option<&Locations>,
+    verbose: bool,
     lang: Lang,
 ) {
-    let (mark, style) = match diagnosis.resolution {
-        // A PV that is about to be deleted is a problem, even if the object recovers on its own.
-        _ if !diagnosis.deletes.is_empty() => ("✗", BAD),
-        _ if diagnosis.is_degraded() => ("!", WARNING),
-        Resolution::Never => ("✗", BAD),
-        Resolution::Automatic | Resolution::Healthy => ("✓", GOOD),
-        Resolution::Unknown => ("?", BOLD),
+    let (mark, style) = match diagnosis.severity() {
+        Severity::Failure => ("✗", BAD),
+        Severity::Warning => ("!", WARNING),
+        Severity::Waiting | Severity::Healthy => ("✓", GOOD),
+        Severity::Unknown => ("?", BOLD),
     };
     let headline = &diagnosis.headline;
     let _ = write!(text, "{style}{mark}{style:#} {BOLD}{headline}{BOLD:#}");
@@ -182,43 +130,72 @@ fn render_diagnosis(
         let _ = writeln!(text, "  {style}{}{style:#}", diagnosis.outlook);
     }
 
-    if diagnosis.evidence().next().is_some() {
-        text.push('\n');
-    }
-    for reason in diagnosis.evidence() {
-        let _ = write!(text, "  - {}", reason.message);
-        if let Some(citation) = locations.and_then(|locations| citation(reason, locations, lang)) {
-            let _ = write!(text, " {DIM}({citation}){DIM:#}");
+    let layout = diagnosis.layout(lang);
+    let mut follows_heading = false;
+    for part in layout
+        .brief
+        .iter()
+        .chain(layout.details.iter().filter(|_| verbose))
+    {
+        if !follows_heading {
+            text.push('\n');
         }
-        text.push('\n');
-    }
-    if let Some(background) = diagnosis.background() {
-        let _ = writeln!(text, "\n{BOLD}{}{BOLD:#}", Label::Background.text(lang));
-        let _ = writeln!(text, "  {background}");
-    }
-
-    if let Some(confirm) = &diagnosis.confirm {
-        let _ = writeln!(text, "\n{BOLD}{}{BOLD:#}", Label::Confirm.text(lang));
-        let _ = writeln!(text, "  {}", confirm.instruction);
-        for line in confirm.command.lines() {
-            let _ = writeln!(text, "    {VERBATIM}{line}{VERBATIM:#}");
+        follows_heading = matches!(part, Part::Heading(_));
+        match part {
+            Part::Heading(label) => {
+                let _ = writeln!(text, "{BOLD}{}{BOLD:#}", label.text(lang));
+            }
+            Part::Paragraph(paragraph) => {
+                let _ = writeln!(text, "  {paragraph}");
+            }
+            Part::Evidence(reasons) => {
+                for (_, reason) in reasons {
+                    // The headline already says what a known error means.
+                    let message = match diagnosis.rule {
+                        Some(_) if !verbose => shorten(&reason.message),
+                        _ => reason.message.clone(),
+                    };
+                    let _ = write!(text, "  - {message}");
+                    if let Some(lines) = locations.and_then(|found| citation(reason, found, lang)) {
+                        let _ = write!(text, " {DIM}({lines}){DIM:#}");
+                    }
+                    text.push('\n');
+                }
+            }
+            Part::Confirmation(confirm) => {
+                let _ = writeln!(text, "  {}", confirm.instruction);
+                render_verbatim(text, "    ", &confirm.command);
+            }
+            Part::Fix(_, fix) => render_fix(text, fix, lang),
         }
     }
-    if !diagnosis.fixes.is_empty() {
-        let label = diagnosis.fixes_label();
-        let _ = writeln!(text, "\n{BOLD}{}{BOLD:#}", label.text(lang));
-    }
-    if let [only] = &diagnosis.fixes[..] {
-        *text += &indent(&render_fix(only, lang), "  ");
-    } else {
-        for (number, fix) in (1..).zip(&diagnosis.fixes) {
-            let separator = if number > 1 { "\n" } else { "" };
-            let label = Label::Option.text(lang);
-            let _ = writeln!(text, "{separator}  {BOLD}{label} {number}{BOLD:#}");
-            *text += &indent(&render_fix(fix, lang), "    ");
-        }
+    if !verbose && !layout.details.is_empty() {
+        let _ = writeln!(
+            text,
+            "\n{DIM}{}: --verbose{DIM:#}",
+            diagnosis.details_label(lang)
+        );
     }
     text.push('\n');
+}
+
+/// Cuts the middle out of a long message. Its start names the operation, and its end the cause.
+fn shorten(message: &str) -> String {
+    let chars: Vec<char> = message.chars().collect();
+    if chars.len() <= MAX_QUOTE_CHARS {
+        return message.into();
+    }
+    let start = String::from_iter(&chars[..MAX_QUOTE_CHARS / 2]);
+    let end = String::from_iter(&chars[chars.len() - MAX_QUOTE_CHARS / 2..]);
+    let start = start.rsplit_once(' ').map_or(&*start, |(words, _)| words);
+    let end = end.split_once(' ').map_or(&*end, |(_, words)| words);
+    format!("{start} … {end}")
+}
+
+fn render_verbatim(text: &mut String, indent: &str, block: &str) {
+    for line in block.lines() {
+        let _ = writeln!(text, "{indent}{VERBATIM}{line}{VERBATIM:#}");
+    }
 }
 
 /// Formats the input lines that support a reason, as in `lines 3-4, 9` or `get.txt:3-4`.
@@ -236,37 +213,32 @@ fn citation(reason: &LocalizedReason, locations: &Locations, lang: Lang) -> Opti
     Some(format!("{prefix}{}", ranges.join(", ")))
 }
 
-/// Renders a fix without indentation: its description and warnings, its commands, then its notes.
-fn render_fix(fix: &LocalizedFix, lang: Lang) -> String {
-    let mut description = fix.description.clone();
-    if let Some([_, latest]) = fix.recovery_secs {
-        let time = within(latest, lang);
-        let prefix = localize(lang, "", "resolves ");
-        let _ = write!(description, " {DIM}({prefix}{time}){DIM:#}");
-    }
-    let label = Label::Caution.text(lang);
-    let warnings = match fix.warnings()[..] {
-        [] => String::new(),
-        [only] => format!("{BAD}{label}:{BAD:#} {only}\n"),
-        ref several => format!("{BAD}{label}:{BAD:#}\n  - {}\n", several.join("\n  - ")),
-    };
-    let mut text = if fix.leads_with_risk() {
-        format!("{warnings}{description}\n")
-    } else {
-        format!("{description}\n{warnings}")
-    };
+/// Renders the steps of a fix, which are numbered if there are several.
+fn render_fix(text: &mut String, fix: &LocalizedFix, lang: Lang) {
+    for (number, step) in (1..).zip(&fix.steps) {
+        let label = Label::Caution.text(lang);
+        let risks = step.risks.iter();
+        let mut lines =
+            Vec::from_iter(risks.map(|risk| format!("{BAD}{label}:{BAD:#} {}", risk.message)));
+        let position = if fix.leads_with_risks(step) {
+            lines.len()
+        } else {
+            0
+        };
+        lines.insert(position, fix.instruction(step).into());
 
-    let blocks = fix.commands.iter().chain(&fix.yaml);
-    let mut lines = blocks.flat_map(|block| block.lines()).peekable();
-    if lines.peek().is_some() && fix.warnings().len() > 1 {
-        // Keep the commands apart from the list of warnings, which has the same indentation.
-        text.push('\n');
+        let marker = if fix.steps.len() > 1 {
+            format!("  {number}. ")
+        } else {
+            "  ".into()
+        };
+        let indent = " ".repeat(marker.len());
+        let _ = writeln!(text, "{marker}{}", lines.join(&format!("\n{indent}")));
+        for block in step.command.iter().chain(&fix.yaml) {
+            render_verbatim(text, &format!("{indent}  "), block);
+        }
     }
-    for line in lines {
-        let _ = writeln!(text, "  {VERBATIM}{line}{VERBATIM:#}");
+    if let Some([_, latest]) = fix.recovery_secs {
+        let _ = writeln!(text, "  {DIM}{}{DIM:#}", recovery(latest, lang));
     }
-    for note in &fix.notes {
-        let _ = writeln!(text, "{}: {note}", Label::Note.text(lang));
-    }
-    text
 }

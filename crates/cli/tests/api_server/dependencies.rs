@@ -82,7 +82,12 @@ async fn recorded_pods_get_the_same_diagnosis_as_from_a_full_read() {
                 [full, partial] = diagnose(&cluster, pod).await;
             }
             compared += 1;
-            with_risks += usize::from(full.items[0].fixes.iter().any(|fix| fix.risk.is_some()));
+            with_risks += usize::from(
+                full.items[0]
+                    .fixes
+                    .iter()
+                    .any(|fix| fix.risks().next().is_some()),
+            );
             if full != partial {
                 differences.push(format!("{}\n{full:?}\n{partial:?}", path.display()));
             }

@@ -114,7 +114,7 @@ fn rules(server: &Server, target: &[&str]) -> Vec<String> {
         let fields = ["object", "rule"].map(|key| answer[key].as_str().unwrap_or("-"));
         fields.join(" ")
     };
-    let mut rules: Vec<_> = json["answers"]
+    let mut rules: Vec<_> = json["diagnoses"]
         .as_array()
         .unwrap()
         .iter()

@@ -97,11 +97,11 @@ fn the_cluster_role_is_enough_for_every_command() {
     env.kubectl("set image deployment/web app=app:2");
     env.wait_for_event("Multi-Attach");
     let (json, output) = env.tsunagu(&kubeconfig, "why");
-    assert_eq!(json["answers"][0]["cause"], "held-by-running-pod");
+    assert_eq!(json["diagnoses"][0]["cause"], "held-by-running-pod");
     assert_eq!(support::err(&output), "");
-    let pod = json["answers"][0]["object"].as_str().unwrap();
+    let pod = json["diagnoses"][0]["object"].as_str().unwrap();
     let (json, output) = env.tsunagu(&kubeconfig, &format!("why {pod}"));
-    assert_eq!(json["answers"][0]["cause"], "held-by-running-pod");
+    assert_eq!(json["diagnoses"][0]["cause"], "held-by-running-pod");
     assert_eq!(support::err(&output), "");
 
     // `watch` reports nothing unless all of its watches work.

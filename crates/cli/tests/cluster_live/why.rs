@@ -6,7 +6,7 @@ use serde_json::Value::Null;
 use serde_json::{Value, json};
 use std::path::Path;
 use tsunagu_lab::{Call, Power};
-use tsunagu_why::Resolution::{Automatic, Healthy, Never};
+use tsunagu_why::Resolution::{Healthy, NeedsAction, SelfResolving};
 use tsunagu_why::{Cause, Diagnostics, Resolution};
 
 impl TestEnv {
@@ -97,7 +97,7 @@ fn a_rollout_deadlock_is_diagnosed_and_its_fix_works() {
     env.assert_diagnosis("", Healthy, Cause::Healthy);
     env.kubectl("set image deployment/web app=app:2");
     env.wait_for_event("Multi-Attach");
-    env.assert_diagnosis("", Never, Cause::HeldByRunningPod);
+    env.assert_diagnosis("", NeedsAction, Cause::HeldByRunningPod);
     for target in [
         "deploy/web",
         "pods",
@@ -109,7 +109,7 @@ fn a_rollout_deadlock_is_diagnosed_and_its_fix_works() {
     env.assert_cluster_info_dumps(Cause::HeldByRunningPod);
     // Simulate the expiry of events after an hour.
     env.kubectl("delete events --all");
-    env.assert_diagnosis("", Never, Cause::HeldByRunningPod);
+    env.assert_diagnosis("", NeedsAction, Cause::HeldByRunningPod);
     // Run the command of the second suggested fix, which must work exactly as printed.
     let (diagnostics, _) = env.why(LAB.kubeconfig(), "");
     let command = &diagnostics.items[0].fixes[1].commands[0];
@@ -132,7 +132,7 @@ fn the_access_mode_determines_whether_a_second_pod_is_stuck() {
             "rwop",
             single_pod_claim,
             &env.node_a,
-            Never,
+            NeedsAction,
             Cause::ReadWriteOncePodInUse,
         ),
     ];
@@ -153,10 +153,10 @@ fn slow_each_stage_of_a_node_shutdown_is_diagnosed() {
     env.on_node_a(|| env.create_workload("StatefulSet", "db", Null, Null));
     LAB.set_power(&env.node_a, Power::Off).unwrap();
     env.wait_for("get pod db-0", "Terminating");
-    env.assert_diagnosis("pod/db-0", Never, Cause::NodeUnreachable);
+    env.assert_diagnosis("pod/db-0", NeedsAction, Cause::NodeUnreachable);
     env.kubectl("delete pod db-0 --force --grace-period=0");
     env.wait_for_event("Multi-Attach");
-    env.assert_diagnosis("pod/db-0", Automatic, Cause::ForceDetachWait);
+    env.assert_diagnosis("pod/db-0", SelfResolving, Cause::ForceDetachWait);
     env.kubectl(&format!(
         "taint node {} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute",
         env.node_a
@@ -172,7 +172,7 @@ fn slow_a_deleted_node_leads_to_a_force_detach() {
     LAB.set_power(&env.node_a, Power::Off).unwrap();
     env.kubectl(&format!("delete node {}", env.node_a));
     env.wait_for_event("Multi-Attach");
-    env.assert_diagnosis("", Automatic, Cause::ForceDetachWait);
+    env.assert_diagnosis("", SelfResolving, Cause::ForceDetachWait);
 }
 
 #[test]
@@ -220,10 +220,10 @@ fn each_reason_for_an_unbound_claim_is_diagnosed() {
     }
     env.create_pod("missing", "nothing", Null);
     env.apply_claim("idle", Null);
-    env.assert_diagnosis("pod/missing", Never, Cause::ClaimMissing);
+    env.assert_diagnosis("pod/missing", NeedsAction, Cause::ClaimMissing);
     env.assert_diagnosis("pvc/idle", Healthy, Cause::WaitsForFirstConsumer);
     for (name, .., cause) in cases {
-        env.assert_diagnosis(&format!("pod/{name}"), Never, cause);
+        env.assert_diagnosis(&format!("pod/{name}"), NeedsAction, cause);
     }
 
     let static_claim = |size: &str| {
@@ -241,7 +241,7 @@ fn each_reason_for_an_unbound_claim_is_diagnosed() {
     });
     env.apply("v1", "PersistentVolume", "archive", volume);
     env.apply_claim("large", static_claim("10Gi"));
-    env.assert_diagnosis("pvc/large", Never, Cause::NoMatchingVolume);
+    env.assert_diagnosis("pvc/large", NeedsAction, Cause::NoMatchingVolume);
     env.apply_claim("small", static_claim("1Gi"));
     env.assert_diagnosis("pvc/small", Healthy, Cause::Healthy);
     env.kubectl("delete pvc small");
@@ -249,7 +249,7 @@ fn each_reason_for_an_unbound_claim_is_diagnosed() {
         "small",
         merged(static_claim("1Gi"), json!({"volumeName": "archive"})),
     );
-    env.assert_diagnosis("pvc/small", Never, Cause::ReleasedPv);
+    env.assert_diagnosis("pvc/small", NeedsAction, Cause::ReleasedPv);
 }
 
 #[test]
@@ -288,7 +288,7 @@ fn each_failing_driver_call_is_diagnosed() {
         env.create_pod(name, name, Null);
     }
     for (name, .., cause) in cases {
-        env.assert_diagnosis(&format!("pod/{name}"), Never, cause);
+        env.assert_diagnosis(&format!("pod/{name}"), NeedsAction, cause);
     }
 }
 
@@ -307,7 +307,11 @@ fn slow_detach_and_unmount_failures_block_the_next_pod() {
         env.create_pod(&format!("{name}-next"), name, on_node(&env.node_b));
     }
     for (name, _) in &cases {
-        env.assert_diagnosis(&format!("pod/{name}-next"), Never, Cause::DetachFailed);
+        env.assert_diagnosis(
+            &format!("pod/{name}-next"),
+            NeedsAction,
+            Cause::DetachFailed,
+        );
     }
 }
 
@@ -326,27 +330,27 @@ fn the_problems_of_bound_claims_are_diagnosed() {
         env.wait_until_running(name);
     }
     env.create_pod_with_claim("over-limit", low_limit(), on_node(&env.node_a));
-    env.assert_diagnosis("pod/over-limit", Never, Cause::TooManyVolumes);
+    env.assert_diagnosis("pod/over-limit", NeedsAction, Cause::TooManyVolumes);
     env.create_pod("wrong-zone", "two", on_node("node-c"));
-    env.assert_diagnosis("pod/wrong-zone", Never, Cause::ZoneConflict);
+    env.assert_diagnosis("pod/wrong-zone", NeedsAction, Cause::ZoneConflict);
     env.kubectl("delete pvc one --wait=false");
-    env.assert_diagnosis("pvc/one", Never, Cause::InUseProtection);
+    env.assert_diagnosis("pvc/one", NeedsAction, Cause::InUseProtection);
 
     env.kubectl("delete pod three four");
     env.apply_claim(
         "three",
         json!({"resources": {"requests": {"storage": "20Gi"}}}),
     );
-    env.assert_diagnosis("pvc/three", Never, Cause::Resize);
+    env.assert_diagnosis("pvc/three", NeedsAction, Cause::Resize);
     let volume = env.kubectl("get pvc four -o jsonpath={.spec.volumeName}");
     env.kubectl(&format!("delete pv {volume} --wait=false"));
     env.kubectl(&format!(
         r#"patch pv {volume} -p {{"metadata":{{"finalizers":null}}}}"#
     ));
-    env.assert_diagnosis("pvc/four", Never, Cause::ClaimLost);
+    env.assert_diagnosis("pvc/four", NeedsAction, Cause::ClaimLost);
     env.kubectl(r#"patch pvc four -p {"metadata":{"finalizers":["example.com/backup"]}}"#);
     env.kubectl("delete pvc four --wait=false");
-    env.assert_diagnosis("pvc/four", Never, Cause::Finalizer);
+    env.assert_diagnosis("pvc/four", NeedsAction, Cause::Finalizer);
 }
 
 #[test]

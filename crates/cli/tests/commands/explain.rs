@@ -97,26 +97,3 @@ fn unknown_rule_is_an_error_with_a_suggestion() {
         assert!(err(&output).contains(hint), "{}", err(&output));
     }
 }
-
-#[test]
-fn why_ends_with_a_hint_only_if_a_rule_matched() {
-    let why = |input| run_with_stdin(&mut cli(&["why", "-"]), input);
-    let known = why(&rule().examples[0]);
-    let hint = format!("tsunagu explain {ID}\n");
-    assert!(out(&known).ends_with(&hint), "{}", out(&known));
-    assert!(!out(&why("good morning\n")).contains("tsunagu explain"));
-}
-
-#[test]
-fn the_hint_precedes_an_unrelated_diagnosis() {
-    let input = "$ kubectl get pods\n\
-        NAME   READY   STATUS             RESTARTS   AGE\n\
-        db-0   0/1     CrashLoopBackOff   3          13m\n\
-        web    0/1     Pending            0          15s\n\n\
-        $ kubectl logs db-0\n\
-        chown: changing ownership of '/var/lib/mysql/ca.pem': Read-only file system\n";
-    let output = run_with_stdin(&mut cli(&["why", "-"]), input);
-    let text = out(&output);
-    let (_, rest) = text.split_once("tsunagu explain").expect("a hint");
-    assert!(rest.contains("Pod web has not been scheduled"), "{text}");
-}

@@ -74,8 +74,7 @@ fn option_help_goes_below_the_option_in_a_narrow_terminal() {
 fn the_kubectl_plugin_does_not_suggest_running_tsunagu() {
     use std::os::unix::process::CommandExt;
     let inconclusive = "web-0   0/1   Pending   0   5m\n";
-    let known_error = include_str!("../../../../docs/nfs-error.txt");
-    for input in ["good morning\n", inconclusive, known_error] {
+    for input in ["good morning\n", inconclusive] {
         let direct = run_with_stdin(&mut cli(&["why", "-"]), input);
         assert!(out(&direct).contains("tsunagu "), "{}", out(&direct));
         let plugin = run_with_stdin(cli(&["-"]).arg0("kubectl-why"), input);
@@ -182,12 +181,12 @@ fn full_disk_is_an_error() {
 #[test]
 fn why_exit_code_reflects_whether_input_was_diagnosed() {
     let output = run_with_stdin(&mut cli(&["why", "-", "--json"]), MISSING_PVC);
-    let diagnosis = &as_json(&output)["answers"][0];
+    let diagnosis = &as_json(&output)["diagnoses"][0];
     assert_eq!(
-        (code(&output), &diagnosis["ends"], &diagnosis["cause"]),
-        (0, &json!("never"), &json!("claim-missing"))
+        (code(&output), &diagnosis["resolution"], &diagnosis["cause"]),
+        (0, &json!("needs-action"), &json!("claim-missing"))
     );
-    assert_eq!(diagnosis["because"][0]["lines"], json!([[1, 1]]));
+    assert_eq!(diagnosis["evidence"][0]["lines"], json!([[1, 1]]));
     assert_eq!(
         code(&run_with_stdin(&mut cli(&["why", "-"]), "good morning\n")),
         1
@@ -225,14 +224,21 @@ https://m3:2379 is unhealthy: failed to commit proposal: context deadline exceed
 }
 
 #[test]
-fn the_next_step_does_not_repeat_the_command_under_confirm() {
-    let input = "MountVolume.SetUp failed for volume \"data\" : mount failed: exit status 32 \
-                 Mounting command: mount Mounting arguments: -t\n";
-    let output = run_with_stdin(&mut cli(&["why", "--lang", "en"]), input);
-    let text = out(&output);
-    assert_eq!(text.matches("kubectl describe pod").count(), 1, "{text}");
-    assert!(text.contains("run the command under Confirm."), "{text}");
-
-    let json = as_json(&run_with_stdin(&mut cli(&["why", "--json"]), input));
-    assert_eq!(json["ask"][0]["command"], "kubectl describe pod");
+fn an_answer_is_short_unless_it_is_verbose() {
+    for (input, detail) in [
+        (include_str!("../../../../docs/stuck.txt"), "Alternative"),
+        (
+            include_str!("../../../../docs/nfs-error.txt"),
+            "command -v mount.nfs",
+        ),
+    ] {
+        let short = run_with_stdin(&mut cli(&["why", "--lang", "en"]), input);
+        let verbose = run_with_stdin(&mut cli(&["why", "--lang", "en", "--verbose"]), input);
+        let (answer, _) = out(&short).rsplit_once("\n\n").unwrap();
+        assert!(
+            out(&short).ends_with(": --verbose\n") && !answer.contains(detail),
+            "{answer}"
+        );
+        assert!(out(&verbose).starts_with(answer) && out(&verbose).contains(detail));
+    }
 }

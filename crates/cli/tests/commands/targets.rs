@@ -5,9 +5,9 @@ use serde_json::{Value, json};
 
 /// The output of `kubectl cluster-info dump` on a test cluster, during a deadlocked rolling update.
 pub(crate) const DUMP: &str = "crates/cli/tests/fixtures/cluster-info-dump.txt";
-/// The diagnosis of [`DUMP`], in the format of [`answers`]. `never` means that the pod will not
+/// The diagnosis of [`DUMP`], in the format of [`answers`]. `needs-action` means that the pod will not
 /// recover without action.
-pub(crate) const STUCK_POD: &str = "pod/web-6d4ff5896c-wsr49 never";
+pub(crate) const STUCK_POD: &str = "pod/web-6d4ff5896c-wsr49 needs-action";
 
 /// Runs `why` on `input`, or on [`DUMP`] if it is empty. Returns the object and resolution of each
 /// answer, or else the error.
@@ -28,11 +28,11 @@ fn why(args: &str, input: &str) -> Vec<String> {
 pub(crate) fn answers(json: &str) -> Vec<String> {
     let json: Value = serde_json::from_str(json).unwrap();
     let summary = |answer: &Value| {
-        ["object", "ends"]
+        ["object", "resolution"]
             .map(|key| answer[key].as_str().unwrap())
             .join(" ")
     };
-    json["answers"]
+    json["diagnoses"]
         .as_array()
         .unwrap()
         .iter()
@@ -161,7 +161,11 @@ fn each_workload_covers_only_its_own_pods() {
         ("db", "db-0"),
         ("rc/legacy", "legacy-x"),
     ] {
-        assert_eq!(why(args, &input), [format!("pod/{pod} never")], "{args}");
+        assert_eq!(
+            why(args, &input),
+            [format!("pod/{pod} needs-action")],
+            "{args}"
+        );
     }
 }
 
@@ -196,7 +200,7 @@ fn the_namespace_selects_among_objects_with_the_same_name() {
     ]);
     assert_eq!(why("db-0", &input).len(), 2);
     assert_eq!(why("db-0 -n b", &input).len(), 1);
-    assert_eq!(why("-n a", &input), ["pod/db-0 never"]);
+    assert_eq!(why("-n a", &input), ["pod/db-0 needs-action"]);
     assert!(why("other -n a", &input)[0].ends_with("did you mean pod/other -n b?"));
 }
 
@@ -217,7 +221,7 @@ fn piped_output_is_wrapped_only_if_columns_is_set() {
     assert!(widest_prose(out(&piped)) > 60 && widest_prose(out(&narrow)) <= 60);
     let patch = out(&piped)
         .lines()
-        .find(|line| line.contains("kubectl patch"))
+        .find(|line| line.contains("kubectl ") && line.len() > 60)
         .unwrap();
     assert!(out(&narrow).lines().any(|line| line == patch));
 
@@ -234,8 +238,11 @@ fn a_name_without_a_type_selects_every_object_with_that_name() {
         failing_pod("dev", "db", None),
         failing_pod("shop", "db-0", Some(("StatefulSet", "db"))),
     ]);
-    assert_eq!(why("db db", &input), ["pod/db never", "pod/db-0 never"]);
-    assert_eq!(why("deploy,sts", &input), ["pod/db-0 never"]);
+    assert_eq!(
+        why("db db", &input),
+        ["pod/db needs-action", "pod/db-0 needs-action"]
+    );
+    assert_eq!(why("deploy,sts", &input), ["pod/db-0 needs-action"]);
 }
 
 #[test]
@@ -256,7 +263,7 @@ fn problems_of_a_node_itself_are_reported() {
     assert_eq!(
         why("nodes", &input),
         [
-            "pod/web never",
+            "pod/web needs-action",
             "node/node-b unknown",
             "node/node-c unknown"
         ]

@@ -35,6 +35,8 @@ pub struct Index<'s> {
     pub(super) filtered_out_nodes: Vec<&'s Node>,
     /// The results of [`Index::is_rolling_out`] so far, by namespace and name.
     pub(super) rolling_out: RefCell<HashMap<(String, String), bool>>,
+    /// The Released PVs, by the namespace in their `claimRef`.
+    released: HashMap<&'s str, Vec<&'s Volume>>,
     /// The VolumeAttachments, by PV name.
     attachments: HashMap<&'s str, Vec<&'s Attachment>>,
     /// The pods that have not terminated, by node.
@@ -96,6 +98,7 @@ impl<'s> Index<'s> {
                 .filter(|node| node.filtered_out)
                 .collect(),
             rolling_out: RefCell::default(),
+            released: HashMap::new(),
             attachments: HashMap::new(),
             newest_replica_sets: HashMap::new(),
             attachment_counts: HashMap::new(),
@@ -107,7 +110,44 @@ impl<'s> Index<'s> {
         index.add_replica_sets();
         index.add_attachments();
         index.add_node_events();
+        for volume in observed.volumes.iter().filter(|pv| pv.is_released()) {
+            if let Some((namespace, _)) = volume.claim_ref() {
+                index.released.entry(namespace).or_default().push(volume);
+            }
+        }
         index
+    }
+
+    /// Returns the Released PVs whose PVC was in a namespace.
+    pub fn released_in(&self, namespace: &str) -> impl Iterator<Item = &'s Volume> + Clone {
+        self.released.get(namespace).into_iter().flatten().copied()
+    }
+
+    /// Returns the Released PVs that belonged to an earlier PVC with this name.
+    pub fn released_volumes(
+        &self,
+        namespace: &str,
+        claim: &str,
+    ) -> impl Iterator<Item = &'s Volume> {
+        self.released_in(namespace)
+            .filter(move |volume| volume.claim_ref().is_some_and(|(_, name)| name == claim))
+    }
+
+    /// Returns whether a Released PV has the data of a PVC other than `claim` that is still in
+    /// demand: one that exists again, or that a StatefulSet is going to create.
+    pub fn has_other_owner(&self, volume: &Volume, claim: &Claim) -> bool {
+        let Some((namespace, name)) = volume.claim_ref().filter(|_| volume.is_released()) else {
+            return false;
+        };
+        let mut sets = self.observed.stateful_sets.in_namespace(namespace);
+        let is_own = name == claim.name() && claim.meta.may_be_in(namespace);
+        !is_own
+            && (self
+                .observed
+                .claims
+                .get(namespace, name)
+                .is_some_and(|other| other.status.is_some())
+                || sets.any(|set| set.creates_claim(name)))
     }
 
     /// Indexes the pods by PVC, PriorityClass, workload and node.

@@ -59,11 +59,24 @@ impl PartialEq for WorkloadRef {
     }
 }
 
-/// A PV and its PVC. If the PV's name is not in the input, commands read it from the PVC.
+/// A PV and its PVC. If the PV's name is not in the input, a step looks it up in the PVC.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct VolumeRef {
     pub(crate) name: String,
     pub(crate) claim: ObjectRef,
+}
+
+impl VolumeRef {
+    pub(crate) fn new(name: &str, namespace: &str, claim: &str) -> VolumeRef {
+        VolumeRef {
+            name: name.into(),
+            claim: ObjectRef {
+                kind: Kind::Pvc,
+                namespace: namespace.into(),
+                name: claim.into(),
+            },
+        }
+    }
 }
 
 /// A change to a pod or pod template. Every variant also clears `nodeName`, so that the pod goes
@@ -116,24 +129,25 @@ pub(crate) enum Action {
     /// This is done before the old PVC is deleted, so that an empty volume is never provisioned for
     /// the new PVC.
     ReserveVolume(VolumeRef),
-    /// Points the `claimRef` of a Released PV at a Pending PVC.
+    /// Removes the UID from the `claimRef` of a Released PV, which returns the PV to the PVC that
+    /// has the name of its former PVC.
+    ReclaimVolume(VolumeRef),
+    /// Points the `claimRef` of a Released PV at a Pending PVC of another name.
     AssignReleased(VolumeRef),
-    /// Creates the missing PVC of a retained PV, from the fields of that PV, and binds the two.
+    /// Creates the missing PVC of a retained PV, from the fields of that PV.
     RebindReleased(VolumeRef),
     SetDefaultClass(String),
     /// Aborts the fix if a PVC has been bound since the input was captured.
     CheckPending(ObjectRef),
     /// Aborts the fix if a PVC is bound to a PV other than the one that was retained.
     CheckBound(VolumeRef),
-    /// Aborts the fix if any PVC or PV in the cluster is Terminating, or if any PVC is owned by a
-    /// pod. Removing a node's pods could then delete a volume.
-    CheckNoPendingDeletion {
-        /// The names of the PVs whose data the fix already protects. The check ignores these PVs
-        /// and their PVCs.
-        protected: Vec<String>,
-    },
+    /// Lets the user look for Terminating PVCs and PVs that the input does not show, in one
+    /// namespace or in all.
+    ReviewDeletions(Option<String>),
     /// Writes a manifest to a file in the current directory.
     Save(Manifest),
+    /// Tests with a server-side dry run that RBAC and admission accept a saved manifest.
+    Validate(ObjectRef),
     /// Waits until the original object is deleted, then recreates it from the saved manifest.
     Create(Manifest),
     /// Deletes a PVC without waiting. If a StatefulSet recreates the PVC immediately, kubectl can
@@ -143,7 +157,10 @@ pub(crate) enum Action {
     AwaitClaim(ObjectRef),
     /// Deletes a pod without waiting.
     DeletePod(ObjectRef),
-    ForceDeletePod(ObjectRef),
+    ForceDeletePod {
+        pod: ObjectRef,
+        node: String,
+    },
     Cordon(String),
     Uncordon(String),
     TaintOutOfService(String),
@@ -151,8 +168,10 @@ pub(crate) enum Action {
         node: String,
         key: String,
     },
-    /// Restarts a node. This is a manual step, but later commands can wait for it to complete.
+    /// Restarts a node. This is a manual step.
     RestartNode(String),
+    /// Offers to restart a node instead of the step that follows. It is not simulated.
+    TryRestart(String),
     Scale(WorkloadRef, u32),
     /// Sets `persistentVolumeClaimRetentionPolicy.whenScaled` to `Retain`.
     RetainClaims(WorkloadRef),
@@ -194,7 +213,10 @@ impl Action {
 
     /// Marks the step as one that the user has to perform without a suggested command.
     pub(crate) fn without_command(self) -> Action {
-        Action::WithoutCommand(self.into())
+        match self {
+            Action::WithoutCommand(_) => self,
+            action => Action::WithoutCommand(action.into()),
+        }
     }
 
     /// Returns the underlying step, whether it is run by a command or manually.
@@ -212,6 +234,8 @@ impl Action {
             self,
             Action::RetainVolume(_)
                 | Action::RetainClaims(_)
+                | Action::ReclaimVolume(_)
+                | Action::ReviewDeletions(_)
                 | Action::Uncordon(_)
                 | Action::RemoveTaint { .. }
                 | Action::SetDefaultClass(_)
@@ -238,12 +262,69 @@ impl Action {
         }
     }
 
-    /// Returns the object whose manifest the commands of this step write to a file.
-    pub(crate) fn saved_object(&self) -> Option<&ObjectRef> {
-        match self {
-            Action::Save(manifest) => Some(manifest.object()),
-            Action::SetTemplateClass { workload, .. } => Some(&workload.object),
+    /// Returns whether this step only checks or protects something.
+    pub(crate) fn is_precaution(&self) -> bool {
+        self.is_review()
+            || matches!(
+                self.inner(),
+                Action::RetainVolume(_)
+                    | Action::RetainClaims(_)
+                    | Action::ReserveVolume(_)
+                    | Action::ReclaimVolume(_)
+                    | Action::CheckPending(_)
+                    | Action::CheckBound(_)
+                    | Action::Save(_)
+            )
+    }
+
+    /// Returns whether this kind of step never has a command.
+    pub(crate) fn is_manual(&self) -> bool {
+        matches!(
+            self,
+            Action::AwaitClaim(_)
+                | Action::CreateMissingClaim(_)
+                | Action::RestartNode(_)
+                | Action::TryRestart(_)
+                | Action::Manual(_)
+        )
+    }
+
+    /// Returns whether the user has to judge the output of this step.
+    pub(crate) fn is_review(&self) -> bool {
+        matches!(
+            self.inner(),
+            Action::ReviewDeletions(_) | Action::Validate(_)
+        )
+    }
+
+    /// Returns whether this step is the manual repair of a failing operation.
+    pub(crate) fn is_repair(&self) -> bool {
+        matches!(self.manual_effect(), Some(Command::Repair(_)))
+    }
+
+    /// Returns the PV that this step is about.
+    pub(crate) fn volume(&self) -> Option<&VolumeRef> {
+        match self.inner() {
+            Action::RetainVolume(volume)
+            | Action::ReserveVolume(volume)
+            | Action::ReclaimVolume(volume)
+            | Action::AssignReleased(volume)
+            | Action::RebindReleased(volume)
+            | Action::CheckBound(volume) => Some(volume),
             _ => None,
+        }
+    }
+
+    /// Returns the namespaced object that this step is about. For a PV, that is its PVC.
+    pub(crate) fn target(&self) -> Option<&ObjectRef> {
+        match self.inner() {
+            Action::CheckPending(object)
+            | Action::Validate(object)
+            | Action::DeleteClaim(object)
+            | Action::DeletePod(object)
+            | Action::ForceDeletePod { pod: object, .. } => Some(object),
+            Action::Save(manifest) | Action::Create(manifest) => Some(manifest.object()),
+            action => action.workload().or(action.volume().map(|pv| &pv.claim)),
         }
     }
 
@@ -294,7 +375,7 @@ impl Action {
             object.name == name && pod.meta.may_be_in(&object.namespace)
         };
         match self.inner() {
-            Action::DeletePod(object) | Action::ForceDeletePod(object) => {
+            Action::DeletePod(object) | Action::ForceDeletePod { pod: object, .. } => {
                 is_same(object, pod.name())
             }
             Action::RetainClaims(_) | Action::SetTemplateClass { .. } => false,
@@ -343,7 +424,7 @@ impl Action {
     pub(crate) fn needs_fencing(&self) -> bool {
         matches!(
             self,
-            Action::TaintOutOfService(_) | Action::ForceDeletePod(_)
+            Action::TaintOutOfService(_) | Action::ForceDeletePod { .. }
         )
     }
 }

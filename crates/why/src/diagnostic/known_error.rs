@@ -1,12 +1,11 @@
 //! Presents a rule of the catalog as the root cause of a [`Diagnostic`].
 
 use super::action::Action;
-use super::{Cause, Diagnostic, Fix, LocalizedConfirmation, ManualStep, Reason};
+use super::{Cause, Diagnostic, Fix, LocalizedConfirmation, ManualStep, Reason, Step};
 use crate::evidence::KnownError;
-use crate::simulation::Resolution;
 use tsunagu_catalog::{Fault, Operation, Persistence, Rule, Translation};
 use tsunagu_convert::shell::{is_object_name, with_cluster_options};
-use tsunagu_convert::text::{Text, join_lines, localized};
+use tsunagu_convert::text::{Text, localized};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::observed::{Kind, Observation, ObservedState, non_empty};
 use tsunagu_model::cluster::{self, Command};
@@ -55,29 +54,21 @@ impl Cause {
 
 impl Diagnostic {
     /// Makes a known error the root cause: sets the headline, and adds the quoted message to the
-    /// causal chain. The fix of any previous known error is removed.
+    /// causal chain.
     pub(crate) fn set_known_error(&mut self, error: KnownError, objects: Vec<String>) {
-        if let Some(previous) = &self.known_error {
-            let fix = translated(&previous.rule().fix);
-            self.fixes.retain(|other| other.description != fix);
-        }
         let rule = error.rule();
         let summary = translated(&rule.summary);
         let object = &self.object;
         let Text { ja, en } = &summary;
         // An object whose name is not in the input appears as `pod/?`.
         let is_named = object.contains('/') && !object.ends_with('?');
-        let headline = if is_named {
+        self.finding = if is_named {
             localized!("{object}: {ja}", "{object}: {en}")
         } else {
             summary.clone()
         };
-        // If a PV is about to be deleted, keep that warning at the start of the headline.
-        self.headline = if self.deletes.is_empty() {
-            headline
-        } else {
-            self.headline.clone().and(&summary)
-        };
+        self.symptom = Text::default();
+        self.is_likely = false;
         self.root_cause = Some(summary);
         self.cite_known_error(error, objects);
     }
@@ -127,29 +118,28 @@ impl Diagnostic {
         self.known_error = Some(error);
     }
 
-    /// Adds the catalog's fix for the known error, and removes the general advice that it replaces.
+    /// Makes the catalog's fix for the known error the first one. It takes the place of a simulated
+    /// repair, whose protective steps it keeps, and replaces the advice to add a node.
     pub(crate) fn add_known_fix(&mut self) {
         let Some(rule) = self.rule() else { return };
-        self.fixes.retain(|fix| !is_general_advice(fix));
-        // A fix that prevents data loss stays first.
-        let position = usize::from(!self.deletes.is_empty()).min(self.fixes.len());
-        self.fixes.insert(position, self.fix_of_rule(rule));
-    }
-
-    /// Returns the fix of a rule. It has no commands, and the model cannot simulate it.
-    fn fix_of_rule(&self, rule: &Rule) -> Fix {
-        let risks = self
-            .caution
-            .clone()
-            .into_iter()
-            .chain(rule.risk.as_ref().map(translated));
-        Fix {
-            description: translated(&rule.fix),
-            risk: join_lines(risks),
-            manual: true,
-            manual_steps: vec![ManualStep::Other],
-            ..Fix::default()
+        if let Some(fix) = self.fixes.iter_mut().find(|fix| fix.rule.is_some()) {
+            fix.rule = Some(rule);
+            return;
         }
+        let adds_node = |step: &Step<Text>| step.manual == Some(ManualStep::AddNode);
+        self.fixes.retain(|fix| !fix.steps.iter().all(adds_node));
+        let mut fix = match self.fixes.iter().position(is_repair) {
+            Some(index) => self.fixes.remove(index),
+            None => Fix::manual(ManualStep::Other, Text::default()),
+        };
+        fix.rule = Some(rule);
+        // A fix that gives a PVC its own data back stays first.
+        let reclaims = |first: &Fix| {
+            let mut actions = first.actions.iter();
+            actions.any(|action| matches!(action, Action::ReclaimVolume(_)))
+        };
+        let position = usize::from(self.fixes.first().is_some_and(reclaims));
+        self.fixes.insert(position, fix);
     }
 
     /// Returns the catalog rule that identifies the root cause, if any.
@@ -158,28 +148,28 @@ impl Diagnostic {
     }
 }
 
-/// Returns whether a fix only tells the user to repair a failing volume operation or container, or
-/// to add a node.
-fn is_general_advice(fix: &Fix) -> bool {
+/// Returns whether a fix only tells the user to repair a failing volume operation or container.
+fn is_repair(fix: &Fix) -> bool {
     let repairs_container = |action: &Action| {
         matches!(
             action.manual_effect(),
             Some(Command::Repair(cluster::Operation::Start(_)))
         )
     };
-    let only_repairs_container =
-        !fix.actions.is_empty() && fix.actions.iter().all(repairs_container);
-    only_repairs_container
-        || (fix.commands.is_empty()
-            && matches!(
-                fix.manual_steps[..],
-                [ManualStep::RepairDriver | ManualStep::AddNode]
-            ))
+    let mut main_steps = fix.steps.iter().filter(|step| step.is_main);
+    match (main_steps.next(), main_steps.next()) {
+        (Some(step), None) => {
+            step.manual == Some(ManualStep::RepairDriver)
+                || fix.actions.iter().any(repairs_container)
+        }
+        _ => false,
+    }
 }
 
 /// Returns the outlook for a known error if the input does not show whether it is still occurring.
-pub(crate) fn uncertain_outlook(rule: &Rule) -> Text {
-    match rule.persistence {
+/// Returns `None` if the rule does not tell.
+pub(crate) fn uncertain_outlook(rule: &Rule) -> Option<Text> {
+    Some(match rule.persistence {
         Persistence::Transient => localized!(
             "通常は再試行で解消します。10 分以上続く場合に対処してください。",
             "A retry usually succeeds. Take action if this continues for over 10 minutes."
@@ -189,8 +179,8 @@ pub(crate) fn uncertain_outlook(rule: &Rule) -> Text {
             "A retry usually succeeds, but the wait can last several hours."
         ),
         Persistence::Permanent => persistent_error_outlook(),
-        Persistence::Unknown => Diagnostic::default_outlook(Resolution::Unknown),
-    }
+        Persistence::Unknown => return None,
+    })
 }
 
 /// Returns the outlook for an error that needs action unless it has already stopped.

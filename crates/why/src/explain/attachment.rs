@@ -450,7 +450,7 @@ impl DiagnosticBuilder<'_> {
         if terminating && holds_volume && self.kind == Kind::Pod {
             self.add_terminating_reason(objects);
         }
-        let is_automatic = self.diagnostic.resolution == Resolution::Automatic;
+        let is_automatic = self.diagnostic.resolution == Resolution::SelfResolving;
         if is_automatic && is_subject {
             self.set_awaiting_removal_cause(objects);
         } else if is_automatic || blocker.rule == Rule::StillInUse {
@@ -590,7 +590,7 @@ impl DiagnosticBuilder<'_> {
             return;
         }
         if let Some(taint) = objects.node.out_of_service_taint()
-            && self.diagnostic.resolution != Resolution::Never
+            && self.diagnostic.resolution != Resolution::NeedsAction
         {
             self.add_reason(
                 localized!(

@@ -608,12 +608,12 @@ impl DiagnosticBuilder<'_> {
                 "The PVC will be bound within seconds after you create a pod that uses it."
             ));
             // Report an unused PVC as healthy, because it does not block any pod.
-            if self.diagnostic.resolution == Resolution::Never
+            if self.diagnostic.resolution == Resolution::NeedsAction
                 && self.evidence.knows_consumers_of(claim)
             {
                 self.diagnostic.resolution = Resolution::Healthy;
                 let note = localized!("これは正常な動作です。", "This is expected.");
-                self.diagnostic.headline = self.diagnostic.headline.clone().and(&note);
+                self.diagnostic.finding = self.diagnostic.finding.clone().and(&note);
             }
         }
     }

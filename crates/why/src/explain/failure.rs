@@ -2,7 +2,7 @@
 //! the message that reported it.
 
 use super::{DiagnosticBuilder, driver_pod_verdict};
-use crate::diagnostic::{Cause, Diagnostic};
+use crate::diagnostic::Cause;
 use crate::evidence::{failed_operation, is_driver_name, mentions_storage};
 use crate::hypothesis::{Failure, Symptom};
 use crate::quote::quote;
@@ -83,7 +83,7 @@ impl<'a> DiagnosticBuilder<'a> {
     /// if the problem resolves on its own.
     fn explain_root_cause(&mut self, failure: &Failure, message: &Message) {
         let diagnostic = &mut self.diagnostic;
-        if diagnostic.resolution == Resolution::Automatic {
+        if diagnostic.resolution == Resolution::SelfResolving {
             return;
         }
         match &failure.known_error {
@@ -94,8 +94,8 @@ impl<'a> DiagnosticBuilder<'a> {
                 {
                     diagnostic.cause = cause;
                 }
-                if diagnostic.resolution == Resolution::Never {
-                    diagnostic.outlook = Diagnostic::default_outlook(Resolution::Never);
+                if diagnostic.resolution == Resolution::NeedsAction {
+                    diagnostic.outlook = None;
                 }
                 // Keep the reason for `ExternalProvisioning`, which does not quote the message.
                 let is_quoted = message.kind != MessageKind::ExternalProvisioning;
@@ -433,10 +433,10 @@ impl<'a> DiagnosticBuilder<'a> {
                 ),
             },
             (_, MessageKind::ChangingOwnership, _) => {
-                self.diagnostic.outlook = localized!(
+                self.diagnostic.outlook = Some(localized!(
                     "自動的に完了します。所要時間はファイル数によります。",
                     "This will finish on its own. How long it takes depends on the number of files."
-                );
+                ));
                 Explanation {
                     cause: Cause::SlowButNormal,
                     headline: localized!(
@@ -485,7 +485,7 @@ impl<'a> DiagnosticBuilder<'a> {
                         "{name} は、CSI ドライバー {driver} が {node} に登録されるのを待っています。",
                         "{subject} is waiting for the CSI driver {driver} to register on {node}."
                     ),
-                    reason: if self.diagnostic.resolution == Resolution::Never {
+                    reason: if self.diagnostic.resolution == Resolution::NeedsAction {
                         localized!(
                             "{driver} が登録されるまで、{node} ではそのボリュームを使用できません。",
                             "Volumes of {driver} cannot be used on {node} until the driver is registered there."
@@ -641,7 +641,7 @@ impl<'a> DiagnosticBuilder<'a> {
                 ),
             },
             MessageKind::ExternalProvisioning
-                if self.diagnostic.resolution == Resolution::Never =>
+                if self.diagnostic.resolution == Resolution::NeedsAction =>
             {
                 self.set_next_step(
                     "kubectl get pods -A".into(),
@@ -839,10 +839,12 @@ impl<'a> DiagnosticBuilder<'a> {
         let name = &meta.name;
         let subject = format_object(kind, name);
         let headline = match meta.foreign_finalizers() {
-            Some(finalizers) if self.diagnostic.resolution != Resolution::Never => localized!(
-                "{name} の削除は、ファイナライザー {finalizers} が取り除かれるのを待っています。",
-                "Deletion of {subject} is waiting for finalizer {finalizers} to be removed."
-            ),
+            Some(finalizers) if self.diagnostic.resolution != Resolution::NeedsAction => {
+                localized!(
+                    "{name} の削除は、ファイナライザー {finalizers} が取り除かれるのを待っています。",
+                    "Deletion of {subject} is waiting for finalizer {finalizers} to be removed."
+                )
+            }
             Some(finalizers) => localized!(
                 "{name} の削除は、ファイナライザー {finalizers} によってブロックされています。",
                 "Deletion of {subject} is blocked by finalizer {finalizers}."

@@ -7,7 +7,7 @@ use crate::hypothesis::Question;
 use crate::simulation::Objects;
 use std::collections::BTreeMap;
 use tsunagu_convert::is_same_topology;
-use tsunagu_convert::text::localized;
+use tsunagu_convert::text::{Text, localized};
 use tsunagu_kubectl::message::{
     FilterReason, Message, MessageKind, ReportedReason, reasons, rules_out_storage,
 };
@@ -72,7 +72,7 @@ impl<'a> DiagnosticBuilder<'a> {
         let pods = &self.evidence.observed.pods;
         let observed_pod = pods.get(self.namespace, placeholder::observed_name(name));
         if observed_pod.is_some_and(|pod| self.evidence.awaits_ephemeral_claim(pod)) {
-            self.diagnostic.headline = localized!(
+            self.diagnostic.finding = localized!(
                 "{name} は、エフェメラルボリュームの PVC が作成されるのを待っています。",
                 "Pod {name} is waiting for the PVC of its ephemeral volume to be created."
             );
@@ -82,7 +82,7 @@ impl<'a> DiagnosticBuilder<'a> {
         let claim = self.find_claim(pod, |claim| claim.status.is(ClaimStatus::Pending));
         let claim_name = claim.name();
         let is_unnamed = placeholder::is_placeholder(claim_name);
-        self.diagnostic.headline = if is_unnamed {
+        self.diagnostic.finding = if is_unnamed {
             localized!(
                 "{name} は、使用する PVC がバインドされるのを待っています。",
                 "Pod {name} is waiting for its PVC to be bound."
@@ -458,7 +458,7 @@ impl<'a> DiagnosticBuilder<'a> {
                     ),
                 );
                 self.add_reason(
-                    localized!("{node} は cordon されています。", "{node} is cordoned."),
+                    describe_cordon(unavailable),
                     &[(Kind::Node, node)],
                     &[source_lines],
                 );
@@ -825,4 +825,17 @@ fn format_topology(topologies: &Topology) -> String {
         .collect();
     values.dedup();
     values.join(", ")
+}
+
+/// Says that a node is cordoned, and names its taints.
+fn describe_cordon(node: &Node) -> Text {
+    let name = &node.meta.name;
+    let keys: Vec<_> = node.custom_taints().map(|taint| taint.key).collect();
+    match keys.join(", ").as_str() {
+        "" => localized!("{name} は cordon されています。", "{name} is cordoned."),
+        keys => localized!(
+            "{name} は cordon されており、taint ({keys}) もあります。",
+            "{name} is cordoned, and also tainted ({keys})."
+        ),
+    }
 }

@@ -133,7 +133,7 @@ fn zone_conflict_causes(message: &str) -> Text {
     let zonal = if has_other_reason {
         localized!(
             "ボリュームのゾーンにノードがないか、そのゾーンのノードがスケジューラーのメッセージにあるほかの理由で除外されています。",
-            "Either the volume's zone has no nodes, or its nodes were rejected for one of the other reasons that the scheduler reports."
+            "Either the volume's zone has no nodes, or the scheduler rejected them for another of these reasons."
         )
     } else {
         localized!(
@@ -143,7 +143,7 @@ fn zone_conflict_causes(message: &str) -> Text {
     };
     zonal.and(&localized!(
         "local PV では、nodeAffinity のホスト名が誤っているか、削除されたノードのものである場合もあります。",
-        "For a local PV, the hostname in its nodeAffinity may be wrong or may belong to a deleted node."
+        "A local PV's nodeAffinity may name a wrong or deleted node."
     ))
 }
 

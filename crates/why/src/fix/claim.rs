@@ -2,7 +2,8 @@
 //! create an object, the simulation assumes that the object is configured correctly.
 
 use super::simulation::{satisfying_label, working_class};
-use super::{Context, Intent, Plan, Topic};
+use super::{Context, Intent, Plan, reclaim};
+use crate::diagnostic::RiskKind;
 use crate::diagnostic::action::{Action, ClaimEdit, Manifest, ObjectRef, VolumeRef};
 use crate::evidence::similar_claim;
 use std::fmt::Display;
@@ -19,6 +20,7 @@ use tsunagu_model::cluster::{
     VolumeSpec,
 };
 use tsunagu_model::names::{Name, NodeId};
+use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{ReclaimPolicy, VolumeBindingMode};
 
 /// The largest edit distance at which a StorageClass name counts as a typo of another.
@@ -139,6 +141,14 @@ impl<'a> Context<'a> {
         }
     }
 
+    /// Returns the plan that gives the blocked Pending PVC the PV of an earlier PVC of its name.
+    pub(super) fn reclaim_own_volume(&self) -> Option<Plan> {
+        let id = self.claim_to_fix(self.outcome.root_blocker()?)?;
+        let claim = self.claim(id)?;
+        let actions = reclaim(self.index, &claim.meta.namespace, claim.name());
+        (!actions.is_empty()).then(|| Plan::from_actions(actions))
+    }
+
     /// Returns a note if `actions` give the diagnosed PVC a `WaitForFirstConsumer` StorageClass and
     /// no simulated pod uses the PVC. The time until it binds is then unknown.
     pub(super) fn first_consumer_note(&self, actions: &[Action]) -> Option<Text> {
@@ -162,7 +172,7 @@ impl<'a> Context<'a> {
 
     /// Returns the PVC that `blocker` refers to, or else the first PVC of its pod that is Lost,
     /// unbound or Terminating.
-    fn claim_to_fix(&self, blocker: &Blocker) -> Option<ClaimId> {
+    pub(super) fn claim_to_fix(&self, blocker: &Blocker) -> Option<ClaimId> {
         let world = &self.outcome.world;
         let is_blocked =
             |claim: &cluster::Claim| !claim.bound || claim.deletion_requested_at.is_some();
@@ -240,8 +250,8 @@ impl<'a> Context<'a> {
             "{ja} を指定して PVC {name} を再作成する。",
             "Recreate PVC {name} with {en}."
         );
-        if let Some(mut plan) = self.reprovision_from_template(claim, &class, description.clone()) {
-            plan.warn_about(Topic::Caution, in_tree);
+        if let Some(mut plan) = self.reprovision_from_template(claim, &class, Text { ja, en }) {
+            plan.warn_about(RiskKind::SideEffect, in_tree);
             return Some(plan);
         }
         let manifest = Manifest::Claim(object.clone(), ClaimEdit::Provision(class));
@@ -254,21 +264,23 @@ impl<'a> Context<'a> {
             description,
             [check_unchanged(claim)].into_iter().chain(steps),
         );
-        plan.warn_about(Topic::Caution, in_tree);
+        plan.warn_about(RiskKind::SideEffect, in_tree);
         if self.is_ephemeral(claim) {
-            plan.omit_commands();
-            plan.description = plan.description.and(&localized!(
+            plan.omit_commands(|_| true);
+            let advice = localized!(
                 "この PVC はエフェメラルボリュームのものなので、Pod の volumeClaimTemplate を変更して Pod を再作成します。",
                 "The PVC belongs to an ephemeral volume, so make the change in the pod's volumeClaimTemplate and recreate the pod."
-            ));
+            );
+            plan = plan.reword(|instruction| instruction.and(&advice));
         } else if self.may_have_template(claim) {
-            plan.omit_commands();
+            plan.omit_commands(|_| true);
             // A Lost PVC needs only a new volume, which the unchanged template provides.
             if !claim.status.is(ClaimStatus::Lost) {
-                plan.description = plan.description.and(&localized!(
-                    "StatefulSet やオペレーターが PVC を管理している場合は、先に PVC のテンプレートに同じ変更を加えます。そうしないと、PVC は元の設定で再作成されます。",
-                    "If a StatefulSet or an operator manages the PVC, make the same change in its PVC template first, or the PVC will be recreated unchanged."
-                ));
+                let advice = localized!(
+                    "StatefulSet やオペレーターが PVC を管理している場合は、先に PVC のテンプレートに同じ変更を加えます。",
+                    "If a StatefulSet or an operator manages the PVC, make the same change in its PVC template first."
+                );
+                plan = plan.reword(|instruction| instruction.and(&advice));
                 plan.notes.push(localized!(
                     "StatefulSet の volumeClaimTemplates を変更するには、--cascade=orphan で Pod を残したまま StatefulSet を削除し、再作成します。",
                     "To change a StatefulSet's volumeClaimTemplates, delete the StatefulSet with --cascade=orphan, which keeps its pods running, and create it again."
@@ -338,7 +350,7 @@ impl<'a> Context<'a> {
         &self,
         claim: &'a Claim,
         class: &str,
-        description: Text,
+        Text { ja, en }: Text,
     ) -> Option<Plan> {
         let world = self.outcome.forecast.world();
         let consumer = self.template_consumer(claim)?;
@@ -368,33 +380,39 @@ impl<'a> Context<'a> {
             (same_problem || other.meta.name == claim.meta.name).then_some((pod, other))
         });
         let affected: Vec<_> = affected.collect();
-        let mut plan = Plan::new(
-            description,
-            affected.iter().map(|(_, claim)| check_unchanged(claim)),
-        );
-        if template.class != name(class) {
-            plan.actions.push(Action::SetTemplateClass {
-                workload,
-                index,
-                class: class.into(),
-            });
-            plan.description = plan.description.and(&localized!(
-                "volumeClaimTemplates は変更できないため、StatefulSet {set} も再作成します(--cascade=orphan により、実行中の Pod は残ります)。",
-                "Because volumeClaimTemplates are immutable, also recreate StatefulSet {set} (--cascade=orphan keeps its pods running)."
-            ));
-        }
-        for (pod, claim) in affected {
-            plan.actions.extend([
-                Action::DeleteClaim(ObjectRef::from_object(claim)),
-                Action::DeletePod(ObjectRef::from_object(pod)),
-            ]);
-        }
+        let checks = affected.iter().map(|(_, claim)| check_unchanged(claim));
+        let changes_template = template.class != name(class);
+        let change = changes_template.then(|| Action::SetTemplateClass {
+            workload,
+            index,
+            class: class.into(),
+        });
+        let description = if changes_template {
+            localized!(
+                "volumeClaimTemplates に {ja} を指定して、StatefulSet {set} を再作成する(--cascade=orphan で Pod は残します)。",
+                "Recreate StatefulSet {set} (--cascade=orphan keeps its pods), with {en} in its volumeClaimTemplates."
+            )
+        } else {
+            let claim = claim.name();
+            localized!(
+                "StatefulSet が {ja} で PVC {claim} を再作成するよう、Pod を削除する。",
+                "Delete the pod, so that the StatefulSet recreates PVC {claim} with {en}."
+            )
+        };
+        let claims = affected
+            .iter()
+            .map(|(_, claim)| ObjectRef::from_object(*claim));
+        let pods = affected.iter().map(|(pod, _)| ObjectRef::from_object(*pod));
+        let deletions = claims
+            .map(Action::DeleteClaim)
+            .chain(pods.map(Action::DeletePod));
+        let mut plan = Plan::new(description, checks.chain(change).chain(deletions));
         // Exact commands need the name of a real StorageClass and the position of the template in
         // the StatefulSet's manifest.
         if placeholder::is_placeholder(class)
             || declared.is_none_or(|declared| declared.meta.name != template.name.as_str())
         {
-            plan.omit_commands();
+            plan.omit_commands(|_| true);
         }
         Some(plan)
     }
@@ -442,10 +460,7 @@ impl<'a> Context<'a> {
             "ストレージ側にボリュームが残っていれば、同じ名前で PV を再作成する。",
             "If the backing volume still exists, recreate its PV with the same name."
         );
-        plans.push(Plan {
-            description,
-            ..restore
-        });
+        plans.push(restore.reword(|_| description));
 
         let wanted = localized!(
             "空の spec.volumeName",
@@ -457,10 +472,13 @@ impl<'a> Context<'a> {
         let holders = self
             .consumers(claim)
             .filter(|pod| pod.node_name().is_some());
-        plan.actions.splice(
-            ..0,
-            holders.map(|pod| Action::DeletePod(ObjectRef::from_object(pod)).without_command()),
+        let holders = holders.map(|pod| ObjectRef::from_object(pod));
+        plan.prepend(holders.map(|pod| Action::DeletePod(pod).without_command()));
+        let risk = localized!(
+            "新しい PVC には空のボリュームが割り当てられます。データはバックアップから復元する必要があります。",
+            "The new PVC gets an empty volume. You have to restore the data from a backup."
         );
+        plan.warn_about(RiskKind::DataLoss, [risk]);
         let running = self.input.pods.iter().filter(|pod| {
             pod.status.is(PodStatus::Running)
                 && pod.meta.may_be_in(&claim.meta.namespace)
@@ -470,15 +488,11 @@ impl<'a> Context<'a> {
         if !names.is_empty() {
             let (names, pods) = (format_list(&names), format_pods(&names));
             let rescue = localized!(
-                "ボリュームがまだマウントされている間に、{names} から必要なデータをコピーする。PVC を削除できるよう、その PVC を使う Pod をすべて停止する。",
-                "Copy any data that you need out of {pods} while the volume is still mounted. Stop all pods that use the PVC so that it can be deleted."
+                "ボリュームがまだマウントされている間に、{names} から必要なデータをコピーする。",
+                "Copy any data that you need out of {pods} while the volume is still mounted."
             );
-            plan.description = rescue.then(&plan.description);
+            plan = Plan::new(rescue, [Action::manual(Command::Advance(Millis(0)))]).then(plan);
         }
-        plan.warn(localized!(
-            "PVC を再作成しても、データは戻りません。空のボリュームにバックアップから復元する必要があります。",
-            "Recreating the PVC does not bring back its data. You have to start with an empty volume and restore a backup."
-        ));
         plans.push(Plan {
             intent: Intent::AbandonVolume,
             ..plan
@@ -594,13 +608,7 @@ impl<'a> Context<'a> {
             .claims
             .get(pod.namespace.as_str(), missing.as_str());
         if old_claim.is_some_and(|claim| !self.is_unbound(claim)) {
-            return Some(Plan::new(
-                localized!(
-                    "PVC {missing} の削除が完了するのを待つ。",
-                    "Wait until PVC {missing} has been deleted."
-                ),
-                [],
-            ));
+            return Some(Plan::from_actions([]));
         }
         let claim = ObjectRef {
             kind: observed::Kind::Pvc,
@@ -634,10 +642,11 @@ impl<'a> Context<'a> {
                 ),
             };
             let mut plan = Plan::new(description, create);
-            plan.warn(localized!(
-                "見つからない PVC を新しく作成すると、Pod には空のボリュームが割り当てられます。Pod に既存のデータが必要な場合は、そのデータがある PVC を使用してください。",
-                "Creating the missing PVC gives the pod an empty volume. If the pod needs existing data, use the PVC that holds that data."
-            ));
+            let risk = localized!(
+                "PVC を新しく作成すると、Pod には空のボリュームが割り当てられます。",
+                "A new PVC gives the pod an empty volume."
+            );
+            plan.warn_about(RiskKind::DataLoss, [risk]);
             return Some(plan);
         };
         let deleting =
@@ -645,8 +654,8 @@ impl<'a> Context<'a> {
         let volume = volume.meta.name.clone();
         if deleting {
             let description = localized!(
-                "PV {volume} の再クレームポリシーを Retain にして、再バインドする。この PV は削除中ですが、まだ PVC {missing} のデータが残っている可能性があります。",
-                "Set the reclaim policy of PV {volume} to Retain, and then rebind it. The PV is being deleted, but may still hold the data from PVC {missing}."
+                "PV {volume} を再バインドする。この PV は削除中ですが、まだ PVC {missing} のデータが残っている可能性があります。",
+                "Rebind PV {volume}. The PV is being deleted, but may still hold the data from PVC {missing}."
             );
             let retain = Action::RetainVolume(VolumeRef {
                 name: volume,
@@ -671,13 +680,20 @@ impl<'a> Context<'a> {
                 ..Plan::new(description, manual_steps)
             });
         }
-        Some(Plan::new(
-            description,
-            [Action::RebindReleased(VolumeRef {
-                name: volume,
-                claim,
-            })],
-        ))
+        let reference = VolumeRef {
+            name: volume,
+            claim,
+        };
+        // The PV is Available if an earlier attempt has already removed the UID from its `claimRef`.
+        let is_released = self
+            .input
+            .volumes
+            .get("", &reference.name)
+            .is_some_and(observed::Volume::is_released);
+        let reclaim = is_released.then(|| Action::ReclaimVolume(reference.clone()));
+        let rebind = Action::RebindReleased(reference);
+        // The PVC is created first, so that the PV is unchanged if that fails.
+        Some(Plan::new(description, [rebind].into_iter().chain(reclaim)))
     }
 
     /// Returns a clause that says how to change a pod's `claimName`, which is immutable.
@@ -724,33 +740,29 @@ impl<'a> Context<'a> {
         let name = &observed_volume.meta.name;
         let claim_name = claim.name();
         let is_released = observed_volume.status.is(VolumeStatus::Released);
-        if spec.volume_name.is_none()
-            && let Some(mut plan) = create_volume(spec)
-        {
-            if is_released {
-                let Text { ja, en } = plan.description.uncapitalized();
-                plan.description = localized!(
-                    "PV {name} のデータが不要であれば、{ja}",
-                    "If you do not need the data on PV {name}, {en}"
-                );
-            }
-            plans.push(plan);
+        if spec.volume_name.is_none() {
+            plans.extend(create_volume(spec));
         }
-        if is_released {
+        if self.index.has_other_owner(observed_volume, claim) {
+            return;
+        }
+        // `reclaim_own_volume` handles the PV of an earlier PVC with the same name, unless there are
+        // several.
+        if is_released && self.reclaim_own_volume().is_none() {
             let description = localized!(
-                "PV {name} の古い claimRef を、PVC {claim_name} に書き換える。データは残ります。",
-                "Update the stale claimRef of PV {name} to refer to PVC {claim_name}. The data on the PV is preserved."
+                "PV {name} を、そのデータごと PVC {claim_name} に割り当てる。",
+                "Assign PV {name}, with its data, to PVC {claim_name}."
             );
             let assign = Action::AssignReleased(VolumeRef {
                 name: name.clone(),
                 claim: ObjectRef::from_object(claim),
             });
-            plans
-                .push_mut(Plan::new(description, [assign]))
-                .warn(localized!(
-                    "PV {name} を再利用すると、PVC {claim_name} を使う Pod は前の所有者のデータを読み書きできるようになります。",
-                    "Reusing PV {name} lets the pods that use PVC {claim_name} read and overwrite the previous owner's data."
-                ));
+            let risk = localized!(
+                "Pod は、以前の PVC のデータを読み書きできるようになります。それが正しいデータか確認してください。",
+                "The pod can then read and overwrite the data of an earlier PVC. Make sure that it is the right data."
+            );
+            let plan = plans.push_mut(Plan::new(description, [assign]));
+            plan.warn_about(RiskKind::DataLoss, [risk]);
         }
         let claim_ref = volume.spec.claim_ref.as_ref();
         let is_reserved = volume.claim.is_none()
@@ -810,10 +822,12 @@ impl<'a> Context<'a> {
             };
             if let Some(mut plan) = self.reprovision(claim, None, wanted) {
                 if is_released {
-                    plan.warn(localized!(
-                        "再作成した PVC には別のボリュームが割り当てられるため、Pod は PV {name} のデータなしで起動します。",
-                        "The recreated PVC gets a different volume, so its pods start without the data on PV {name}."
-                    ));
+                    plan.intent = Intent::AbandonVolume;
+                    let risk = localized!(
+                        "Pod は PV {name} のデータなしで起動します。",
+                        "The pod starts without the data on PV {name}."
+                    );
+                    plan.warn_about(RiskKind::DataLoss, [risk]);
                 }
                 plans.push(plan);
             }
@@ -848,7 +862,7 @@ fn set_default_class(storage_class: &StorageClass) -> Plan {
         "{class} をデフォルトにすると、クラスター内の storageClassName のない PVC は、今後のものも含めてすべて {class} になります。",
         "Making {class} the default affects every pending or future PVC in the cluster that has no storageClassName."
     ));
-    plan.warn_about(Topic::Caution, in_tree_warning(storage_class));
+    plan.warn_about(RiskKind::SideEffect, in_tree_warning(storage_class));
     plan
 }
 

@@ -4,20 +4,24 @@ use crate::diagnostic::action::{ObjectRef, WorkloadRef};
 use crate::simulation::Outcome;
 use tsunagu_convert::data_loss::Loss;
 use tsunagu_convert::{Index, workload_key};
-use tsunagu_kubectl::observed::{Claim, Kind, Observation, ObservedState, Owner, Pod, text};
+use tsunagu_kubectl::observed::{
+    Claim, Kind, Observation, ObservedState, Owner, Pod, Volume, text,
+};
 use tsunagu_model::cluster::{ClaimId, DataLoss, PodId};
 
 /// The input, and the simulated outcome that is to be fixed.
 #[derive(Clone, Copy)]
 pub(super) struct Context<'a> {
     pub(super) input: &'a ObservedState,
+    pub(super) index: &'a Index<'a>,
     pub(super) outcome: &'a Outcome,
 }
 
 impl<'a> Context<'a> {
-    pub(super) fn new(index: &Index<'a>, outcome: &'a Outcome) -> Context<'a> {
+    pub(super) fn new(index: &'a Index<'a>, outcome: &'a Outcome) -> Context<'a> {
         Context {
             input: index.observed,
+            index,
             outcome,
         }
     }
@@ -118,14 +122,17 @@ impl<'a> Context<'a> {
     }
 
     /// Converts a simulated data loss for reporting. Returns `None` if the input shows that the
-    /// PVC is unbound, because its volume then exists only in the simulation.
+    /// PVC is unbound and has no Released PV, because its volume then exists only in the simulation.
     pub(super) fn loss(&self, loss: DataLoss) -> Option<Loss> {
         let before = self.outcome.forecast.world();
         let claim = before
             .volume(loss.volume)?
             .claim
             .and_then(|id| self.claim(id));
-        if claim.is_some_and(|claim| self.is_unbound(claim)) {
+        let volume = self.cluster().volumes.iter().nth(loss.volume.index());
+        if claim.is_some_and(|claim| self.is_unbound(claim))
+            && !volume.is_some_and(Volume::is_released)
+        {
             return None;
         }
         let mut loss = Loss::new(self.cluster(), before, loss);

@@ -32,7 +32,7 @@ pub(super) fn qualify_fix(index: &Index<'_>, outcome: &Outcome, fix: &mut Fix) {
 /// could prevent recovery. Gaps that are caused by incomplete input are ignored here, because the
 /// diagnosis already simulates several hypotheses about the missing state.
 pub(crate) fn qualify_recovery(index: &Index<'_>, outcome: &Outcome, diagnostic: &mut Diagnostic) {
-    if diagnostic.resolution != Resolution::Automatic {
+    if diagnostic.resolution != Resolution::SelfResolving {
         return;
     }
     let Some(gap) = gaps(index, outcome, &[])
@@ -45,10 +45,10 @@ pub(crate) fn qualify_recovery(index: &Index<'_>, outcome: &Outcome, diagnostic:
     diagnostic.resolution = Resolution::Unknown;
     diagnostic.recovery_secs = None;
     let Text { ja, en } = reason(&gap);
-    diagnostic.outlook = localized!(
+    diagnostic.outlook = Some(localized!(
         "自動的に解消するかどうかは判定できません。理由: {ja}",
         "Whether this will resolve on its own is unknown because {en}"
-    );
+    ));
     if diagnostic.cause == Cause::SlowButNormal {
         diagnostic.cause = Cause::Unknown;
     }

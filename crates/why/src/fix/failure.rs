@@ -6,6 +6,7 @@ use crate::diagnostic::known_error::translated;
 use crate::evidence::KnownError;
 use crate::hypothesis::Symptom;
 use crate::simulation::Objects;
+use tsunagu_catalog::ImpliedAction;
 use tsunagu_convert::text::{Text, localized};
 use tsunagu_kubectl::message::{Fault, FilterReason, Message, MessageKind, reasons};
 use tsunagu_kubectl::observed::{Observation, PodStatus};
@@ -73,13 +74,15 @@ impl Context<'_> {
             .iter()
             .map(|other| other.operation)
             .filter(|other| std::mem::discriminant(other) == std::mem::discriminant(&operation));
-        let repair = plans.push_mut(Plan::new(
+        let mut repair = Plan::new(
             description,
             same_kind.map(Command::Repair).map(Action::manual),
-        ));
-        if let Some(risk) = rule.and_then(|rule| rule.risk.as_ref()) {
-            repair.warn(translated(risk));
+        );
+        repair.rule = rule;
+        if rule.is_some_and(|rule| rule.implies == Some(ImpliedAction::ScaleToZero)) {
+            self.stop_workload_during(&mut repair);
         }
+        plans.push(repair);
         // The rules for a volume limit already suggest moving the pod. The workaround would only
         // add the commands, which need the name of the node.
         let node = &objects.node.meta.name;
@@ -90,6 +93,24 @@ impl Context<'_> {
             plans.extend(self.failure_workaround(blocker, message.fault, node));
         }
         true
+    }
+
+    /// Simulates that the workload of the blocked pod is scaled to zero for a repair, and up again
+    /// afterwards. The instruction of the repair covers both steps.
+    fn stop_workload_during(&self, repair: &mut Plan) -> Option<()> {
+        let Goal::Pod(id) = self.outcome.goal else {
+            return None;
+        };
+        let world = &self.outcome.world;
+        let replicas = world
+            .workload(world.pod(id)?.owner?.workload)?
+            .spec
+            .replicas;
+        let pod = self.pod(id).filter(|pod| self.input_owner(pod).is_some())?;
+        let workload = self.workload(pod)?;
+        repair.prepend([Action::Scale(workload.clone(), 0).without_command()]);
+        repair.push(Action::Scale(workload, replicas).without_command());
+        Some(())
     }
 
     /// Returns a plan that works around a failing operation, by moving the pod off a node that has
@@ -114,20 +135,15 @@ impl Context<'_> {
             (Operation::Unmount(_), _) => {
                 let id = blocker.refs.node?;
                 let description = localized!(
-                    "{node} のほかの Pod を移してから、{node} を再起動する。",
-                    "Move the other pods off {node}, then reboot it."
+                    "{node} のほかの Pod を移してから、{node} を再起動する。Pod を強制削除しても、ボリュームはデタッチされません。",
+                    "Move the other pods off {node}, then reboot it. Force deleting the pod does not detach the volume."
                 );
                 let reboot = [
                     Command::PowerOff(id),
                     Command::Repair(operation),
                     Command::PowerOn(id),
                 ];
-                let mut plan = Plan::new(description, reboot.map(Action::manual));
-                plan.warn(localized!(
-                    "Pod を強制削除しても、ボリュームはデタッチされません。",
-                    "Force deleting the pod does not detach the volume."
-                ));
-                Some(plan)
+                Some(Plan::new(description, reboot.map(Action::manual)))
             }
             _ => None,
         }

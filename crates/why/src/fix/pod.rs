@@ -4,7 +4,8 @@
 //! The `propose_*` methods append their fixes to `plans`.
 
 use super::simulation::satisfying_label;
-use super::{Context, Intent, Plan, Topic, script};
+use super::{Context, Intent, Plan, script};
+use crate::diagnostic::RiskKind;
 use crate::diagnostic::action::{Action, Manifest, ObjectRef, PodEdit, WorkloadRef};
 use crate::hypothesis::Question;
 use std::collections::BTreeSet;
@@ -309,20 +310,14 @@ impl Context<'_> {
     /// node, and adding the out-of-service taint.
     pub(super) fn recover_node(&self, node: &str) -> [Plan; 2] {
         let description = localized!(
-            "{node} に out-of-service taint を付けて、すべての Pod を退避させる(Kubernetes v1.26 以降)。",
-            "Add the out-of-service taint to {node} to evict all of its pods (Kubernetes v1.26 or later)."
+            "{node} の Pod を退避させ、ボリュームを解放する。ノードが復旧したら、この taint を削除します。",
+            "Taint {node} to evict its pods and release their volumes. Remove the taint when it recovers."
         );
         let mut taint = Plan::new(description, [Action::TaintOutOfService(node.into())]);
-        let power_off = localized!(
-            "out-of-service taint を付ける前に、{node} の電源が切れていることを確認してください。",
-            "Make sure that {node} is powered off before you add the out-of-service taint."
-        );
-        taint.warn_about(Topic::Fencing, [power_off]);
-        let untaint = localized!(
-            "{node} が復旧したら、taint を削除してください。",
-            "Remove the taint when {node} recovers."
-        );
-        taint.notes.push(untaint);
+        taint.notes.push(localized!(
+            "out-of-service taint には Kubernetes v1.26 以降が必要です。",
+            "The out-of-service taint needs Kubernetes v1.26 or later."
+        ));
         [restart_node(node), taint]
     }
 
@@ -400,18 +395,11 @@ impl Context<'_> {
                 )
             });
         }
-        let mut plan = Plan::new(
+        let pod = ObjectRef::from_object(pod);
+        Some(Plan::new(
             description,
-            [Action::ForceDeletePod(ObjectRef::from_object(pod))],
-        );
-        plan.warn_about(
-            Topic::Fencing,
-            [localized!(
-                "Pod を強制削除する前に、{node} の電源が切れていることを確認してください。",
-                "Make sure that {node} is powered off before you force delete a pod on it."
-            )],
-        );
-        Some(plan)
+            [Action::ForceDeletePod { pod, node }],
+        ))
     }
 
     /// Proposes fixes for a pod that holds the volume that another pod is waiting for.
@@ -503,8 +491,7 @@ impl Context<'_> {
         let mut plan = Plan::new(description, [Action::DeletePod(object.clone())]);
         if holder.controller().is_none() {
             let file = script::file(&object);
-            plan.actions
-                .insert(0, Action::Save(Manifest::Pod(object, PodEdit::Reschedule)));
+            plan.prepend([Action::Save(Manifest::Pod(object, PodEdit::Reschedule))]);
             if !placeholder::is_placeholder(name) {
                 let options = cluster_options(self.input);
                 plan.notes.push(localized!(
@@ -531,6 +518,11 @@ impl Context<'_> {
         if kind == Kind::Deployment && owner(waiting)?.revision != owner(holder)?.revision {
             return Some(use_recreate_strategy(workload));
         }
+        let workloads = self.input.workloads(kind);
+        let manifest = workloads.get(&workload.object.namespace, &workload.object.name);
+        if manifest.is_some_and(|manifest| manifest.meta.has_manifest && manifest.replicas <= 1) {
+            return None;
+        }
         let mut plan = Plan::new(
             localized!(
                 "{name} のレプリカを 1 つにする。このボリュームはレプリカ間で共有できません。",
@@ -538,9 +530,9 @@ impl Context<'_> {
             ),
             [Action::Scale(workload, 1)],
         );
-        plan.warn(localized!(
-            "レプリカを 1 つにすると、ほかのレプリカは削除されます。複数のレプリカが必要な場合は、ReadWriteMany のストレージか StatefulSet の volumeClaimTemplates を使用してください。",
-            "Scaling to one replica removes the others. To run more than one, use ReadWriteMany storage or a StatefulSet with volumeClaimTemplates."
+        plan.notes.push(localized!(
+            "複数のレプリカが必要な場合は、ReadWriteMany のストレージか StatefulSet の volumeClaimTemplates を使用してください。",
+            "To run more than one replica, use ReadWriteMany storage or a StatefulSet with volumeClaimTemplates."
         ));
         plan.warn(localized!(
             "HorizontalPodAutoscaler があれば、先に maxReplicas を 1 にしてください。",
@@ -549,10 +541,7 @@ impl Context<'_> {
         // The simulation may represent the two replicas as separate workloads. To leave only one
         // replica in that case, also scale the blocked pod's simulated workload to zero.
         if owner(waiting)?.workload != owner(holder)?.workload {
-            plan.actions.insert(
-                0,
-                Action::manual(Command::Scale(owner(waiting)?.workload, 0)),
-            );
+            plan.prepend([Action::manual(Command::Scale(owner(waiting)?.workload, 0))]);
         }
         Some(plan)
     }
@@ -609,10 +598,11 @@ impl Context<'_> {
             ),
             actions,
         );
-        plan.warn(localized!(
-            "この対処では、2 つの Pod がボリュームを同時にマウントします。同じファイルに書き込むと、データが壊れるおそれがあります。",
-            "This fix lets two pods mount the volume at the same time. If they write to the same files, the data can be corrupted."
-        ));
+        let risk = localized!(
+            "2 つの Pod が同じファイルに書き込むと、データが壊れるおそれがあります。",
+            "If the two pods write to the same files, they can corrupt the data."
+        );
+        plan.warn_about(RiskKind::Corruption, [risk]);
         Some(plan)
     }
 
@@ -718,7 +708,10 @@ impl Context<'_> {
             "{ja}、Pod アフィニティ、トポロジー分散制約、hostPort の条件を緩める。",
             "{en} to relax its pod affinity, topology spread constraints or host ports."
         );
-        Some(Plan::new(description, actions))
+        Some(Plan::new(
+            description,
+            actions.into_iter().map(Action::without_command),
+        ))
     }
 
     /// Returns the manual step that adds a node for the blocked pod.
@@ -831,23 +824,29 @@ impl Context<'_> {
         let state = self.outcome.world.node(id)?;
         let node = self.outcome.node(id).meta.name;
         if !state.is_ready() {
-            Some(restart_node(&node))
-        } else if state.out_of_service.is_some() {
-            Some(remove_taint(&node, Taint::OUT_OF_SERVICE))
-        } else if state.cordoned {
-            Some(Plan::new(
-                localized!("{node} を uncordon する。", "Uncordon {node}."),
-                [Action::Uncordon(node)],
-            ))
-        } else {
-            let pod = &self.outcome.world.pod(blocker.refs.pod?)?.spec;
-            let taint = state
-                .spec
-                .taints
-                .iter()
-                .find(|taint| !pod.scheduling.tolerates(taint))?;
-            is_manual_taint(&taint.key).then(|| remove_taint(&node, &taint.key))
+            return Some(restart_node(&node));
         }
+        let pod = &self.outcome.world.pod(blocker.refs.pod?)?.spec;
+        let taints = state.spec.taints.iter();
+        let taints = taints.filter(|taint| !pod.scheduling.tolerates(taint));
+        let out_of_service = state
+            .out_of_service
+            .map(|_| remove_taint(&node, Taint::OUT_OF_SERVICE));
+        let uncordon = state.cordoned.then(|| {
+            let description = localized!("{node} を uncordon する。", "Uncordon {node}.");
+            Plan::new(description, [Action::Uncordon(node.clone())])
+        });
+        // A controller's taint is worth questioning only if the pod cannot run anywhere else.
+        let removals: Option<Vec<Plan>> = taints
+            .map(|taint| match &taint.key {
+                key if is_manual_taint(key) => Some(remove_taint(&node, key)),
+                key => self
+                    .has_local_volume()
+                    .then(|| lift_controller_taint(&node, key)),
+            })
+            .collect();
+        let steps = removals?.into_iter().chain(out_of_service).chain(uncordon);
+        steps.reduce(Plan::then)
     }
 
     /// Proposes fixes for a pod for which the scheduler filters out every node.
@@ -1004,9 +1003,8 @@ impl Context<'_> {
                 "If the pod needs the existing data, copy it from the old PV or restore it from a backup."
             );
             plans.extend(self.replace_volumes(blocker).map(|plan| Plan {
-                description: plan.description.and(&consequence),
                 intent: Intent::AbandonVolume,
-                ..plan
+                ..plan.reword(|instruction| instruction.and(&consequence))
             }));
         }
     }
@@ -1059,7 +1057,10 @@ impl Context<'_> {
         };
         let (_, edit) = self.edit_pod(blocker.refs.pod?, PodEdit::Unconstrain)?;
         let add_node = self.add_node(blocker, NodeFit::VolumesOnly)?;
-        Some(Plan::new(description, [add_node].into_iter().chain(edit)))
+        let mut plan = Plan::new(description, [add_node.without_command()]);
+        plan.steps
+            .extend(edit.into_iter().map(script::PlannedStep::implied));
+        Some(plan)
     }
 
     /// Returns whether the pod's volumes require different values of one node label, so that not
@@ -1167,8 +1168,20 @@ fn remove_taint(node: &str, key: &str) -> Plan {
     plan
 }
 
+fn lift_controller_taint(node: &str, key: &str) -> Plan {
+    let mut plan = remove_taint(node, key).reword(|_| {
+        localized!(
+            "{node} の taint {key} がもう不要であれば削除する。必要であれば、Pod に toleration を追加します。",
+            "Remove the taint {key} from {node} if it no longer applies. Otherwise, make the pod tolerate it."
+        )
+    });
+    plan.steps[0].risks.clear();
+    plan.omit_commands(|_| true);
+    plan
+}
+
 /// Returns whether a taint was probably added manually. Taints from controllers have a domain
-/// prefix or a CamelCase key. They must not be removed, because they protect control plane nodes,
+/// prefix or a CamelCase key. No command removes them, because they protect control plane nodes,
 /// special hardware, and nodes that are starting or being removed.
 fn is_manual_taint(key: &str) -> bool {
     !key.contains(|c: char| c == '/' || c.is_ascii_uppercase())

@@ -3,14 +3,16 @@
 //! PVs are retained and rebound. PVCs and pods that no controller would recreate are saved first
 //! and recreated afterwards.
 
+use super::script::{Instruction, PlannedStep};
 use super::simulation::{Simulation, mounts};
-use super::{Context, Intent, Plan, Topic, is_repair, script};
+use super::{Context, Intent, Plan, reclaim, script};
 use crate::diagnostic::action::{Action, ClaimEdit, Manifest, ObjectRef, PodEdit, VolumeRef};
+use crate::diagnostic::{Risk, RiskKind};
 use std::cell::LazyCell;
 use tsunagu_convert::data_loss::Loss;
 use tsunagu_convert::shell::namespace_option;
-use tsunagu_convert::text::{Text, format_list, format_object, format_pods, localized};
-use tsunagu_kubectl::observed::{Claim, ClaimStatus, Kind, Observation, Parsed, Pod, non_empty};
+use tsunagu_convert::text::{Text, format_object, localized};
+use tsunagu_kubectl::observed::{Claim, ClaimStatus, Kind, Observation, Pod, Volume, non_empty};
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{Command, Goal, PodId, VolumeId, World};
 use tsunagu_model::volume::ReclaimPolicy;
@@ -22,39 +24,39 @@ impl Context<'_> {
             return Some(plan);
         }
         self.omit_commands_if_paused(&mut plan);
-        self.save_before_stopping(&mut plan);
         plan.drop_repeated_deletions();
+        self.reclaim_volumes(&mut plan);
         let before = self.outcome.forecast.world();
-        let after = Simulation::run(before, &plan.actions)?.settle();
-        let deleted = self.deleted_volumes(&plan.actions, &after);
+        let after = Simulation::run(before, &plan.actions())?.settle();
+        let deleted = self.deleted_volumes(&plan.actions(), &after);
 
         let changes_retention = self.retain_claims(&mut plan);
         let after = if changes_retention {
-            Simulation::run(before, &plan.actions)?.settle()
+            Simulation::run(before, &plan.actions())?.settle()
         } else {
             after
         };
         self.restore_claims(&mut plan, &after);
         self.restore_pods(&mut plan, &after);
+        self.save_first(&mut plan);
         self.omit_commands_if_operator_managed(&mut plan);
         self.omit_commands_if_finalizer_blocks(&mut plan);
-
-        let terminating = self.terminating_claim_warnings(&plan.actions, &after);
-        plan.warn_about(Topic::Aftermath, terminating);
+        let terminating = self.terminating_claim_warnings(&plan.actions(), &after);
+        plan.risks.extend(terminating.into_iter().map(data_loss));
 
         // Raise quotas first, so that they cannot block a later step. The simulation represents
         // raising a quota as deleting it.
-        plan.actions.sort_by_key(|action| {
-            !matches!(action.manual_effect(), Some(Command::DeleteQuota(..)))
+        plan.steps.sort_by_key(|step| {
+            !matches!(step.action.manual_effect(), Some(Command::DeleteQuota(..)))
         });
         // Recreate pods last, because the scheduler rejects a pod whose PVC is still missing.
-        let reserves_volume = plan
-            .actions
+        if plan
             .iter()
-            .any(|action| matches!(action, Action::ReserveVolume(_)));
-        if reserves_volume {
-            plan.actions
-                .sort_by_key(|action| matches!(action.inner(), Action::Create(Manifest::Pod(..))));
+            .any(|action| matches!(action, Action::ReserveVolume(_)))
+        {
+            plan.steps.sort_by_key(|step| {
+                matches!(step.action.inner(), Action::Create(Manifest::Pod(..)))
+            });
         }
 
         // A PV has to be rebound manually if it loses its PVC and is not reserved for a new one, or
@@ -62,42 +64,83 @@ impl Context<'_> {
         let releases_volume =
             !changes_retention && deleted.iter().any(|(_, loss)| !plan.reserves(&loss.volume));
         let abandons_volume =
-            plan.intent != Intent::KeepData && !self.losses(&plan.actions, &after).is_empty();
+            plan.intent != Intent::KeepData && !self.losses(&plan.actions(), &after).is_empty();
         // If the diagnosed object is a Terminating PV, it is removed along with its PVC and cannot
         // be rebound.
         let is_volume_terminating = matches!(self.outcome.goal, Goal::Volume(_));
         if (releases_volume || abandons_volume) && !is_volume_terminating {
             plan.notes.push(super::rebind_instructions());
         }
-        plan = self.retain_possibly_owned(plan, &after, &deleted);
-        let retain = [
-            self.retain_unsimulated(&plan, &deleted),
-            self.retain_volumes(&deleted),
-        ];
-        for step in retain.into_iter().flatten() {
-            plan = step.then(plan);
-        }
+        self.retain_possibly_owned(&mut plan, &after, &deleted);
+        self.retain_unsimulated(&mut plan, &deleted);
+        plan.prepend(deleted.iter().map(|(id, loss)| self.retain(*id, loss)));
+        plan.notes
+            .extend(deleted.iter().flat_map(|(_, loss)| loss.assumptions()));
         self.check_unobserved_storage(&mut plan, &after);
         Some(plan)
     }
 
-    /// Moves the step that saves a pod ahead of every step that can stop that pod. In a combined
-    /// plan, the first part may delete a pod that the second part recreates.
-    fn save_before_stopping(&self, plan: &mut Plan) {
-        for index in 0..plan.actions.len() {
-            let Action::Save(Manifest::Pod(object, _)) = &plan.actions[index] else {
+    /// Starts a plan by returning its earlier data to each PVC that the blocked workload needs and
+    /// that is Pending or missing. The PVC of a replica that does not exist yet would otherwise get
+    /// an empty volume as soon as the plan lets the StatefulSet continue.
+    fn reclaim_volumes(&self, plan: &mut Plan) {
+        let Some(namespace) = self.namespace() else {
+            return;
+        };
+        let pods = || self.cluster().pods.in_namespace(namespace);
+        let claims = || self.cluster().claims.in_namespace(namespace);
+        let sets = self.input.stateful_sets.in_namespace(namespace);
+        let sets: Vec<_> = sets
+            .filter(|set| claims().any(|claim| set.creates_claim(claim.name())))
+            .collect();
+        let is_needed = |name: &str| {
+            pods().any(|pod| pod.mounts(name)) || sets.iter().any(|set| set.needs_claim(name))
+        };
+        // The plan decides about the PVC that it is for.
+        let own = self
+            .outcome
+            .root_blocker()
+            .and_then(|blocker| self.claim(self.claim_to_fix(blocker)?));
+        let released = self.index.released_in(namespace);
+        let names = released.filter_map(|volume| volume.claim_ref());
+        let actions: Vec<Action> = names
+            .filter(|(_, name)| is_needed(name))
+            .filter(|(_, name)| own.is_none_or(|own| own.name() != *name))
+            .flat_map(|(_, name)| reclaim(self.index, namespace, name))
+            .filter(|action| !plan.iter().any(|own| own.volume() == action.volume()))
+            .collect();
+        plan.prepend(actions);
+    }
+
+    /// Moves the steps that save a manifest ahead of the first step that deletes or stops anything,
+    /// and tests each saved pod. A rejected copy then stops the fix while everything is intact.
+    fn save_first(&self, plan: &mut Plan) {
+        for index in 0..plan.steps.len() {
+            let Action::Save(manifest) = &plan.steps[index].action else {
                 continue;
             };
-            let Some(pod) = self.cluster().pods.get(&object.namespace, &object.name) else {
-                continue;
-            };
-            let first_stop = (0..index)
+            // A second copy has to include the changes of the first.
+            let first_change = (0..index)
                 .rev()
-                .take_while(|&earlier| !plan.actions[earlier].recreates(object))
-                .filter(|&earlier| plan.actions[earlier].may_stop(self.input, pod))
+                .take_while(|&earlier| !plan.steps[earlier].action.recreates(manifest.object()))
+                .filter(|&earlier| {
+                    let action = &plan.steps[earlier].action;
+                    action.is_destructive() || action.affects_whole_node() || action.is_repair()
+                })
                 .last();
-            if let Some(first_stop) = first_stop {
-                plan.actions[first_stop..=index].rotate_right(1);
+            if let Some(first_change) = first_change {
+                plan.steps[first_change..=index].rotate_right(1);
+            }
+        }
+        for index in (0..plan.steps.len()).rev() {
+            if let Action::Save(Manifest::Pod(pod, _)) = &plan.steps[index].action
+                && plan.iter().any(|action| action.recreates(pod))
+            {
+                let validate = PlannedStep {
+                    instruction: Instruction::Preparation,
+                    ..Action::Validate(pod.clone()).into()
+                };
+                plan.steps.insert(index + 1, validate);
             }
         }
     }
@@ -117,51 +160,27 @@ impl Context<'_> {
         losses.filter(|(_, loss)| !loss.ephemeral).collect()
     }
 
-    /// Returns the step that sets these PVs to `Retain`, if there are any.
-    pub(super) fn retain_volumes(&self, volumes: &[(VolumeId, Loss)]) -> Option<Plan> {
-        let Text { ja, en } = match volumes {
-            [] => return None,
-            [(_, loss)] => loss.subject(),
-            _ => {
-                let count = volumes.len();
-                let claims: Vec<&str> = volumes.iter().map(|(_, loss)| &*loss.claim).collect();
-                if claims.iter().any(|name| placeholder::is_placeholder(name)) {
-                    localized!("{count} 個の PV", "{count} PVs")
-                } else {
-                    let claims = format_list(&claims);
-                    localized!("PVC {claims} の PV", "the PVs bound to PVCs {claims}")
-                }
+    /// Returns the step that sets a PV to `Retain`.
+    pub(super) fn retain(&self, id: VolumeId, loss: &Loss) -> Action {
+        let volume = self.outcome.forecast.world().volume(id);
+        let claim = volume.and_then(|volume| self.claim(volume.claim?));
+        // If the PVC is not simulated, the PV still names it.
+        let (namespace, name) = match claim {
+            Some(claim) => (claim.meta.namespace.as_str(), claim.name()),
+            None => {
+                let volume = self.cluster().volumes.get("", &loss.volume);
+                volume
+                    .and_then(Volume::claim_ref)
+                    .unwrap_or(("", placeholder::CLAIM))
             }
         };
-        let retain = |(id, loss): &(VolumeId, Loss)| {
-            let volume = self.outcome.forecast.world().volume(*id);
-            let claim = volume.and_then(|volume| self.claim(volume.claim?));
-            Action::RetainVolume(VolumeRef {
-                name: loss.volume.clone(),
-                claim: ObjectRef::from_object(claim.unwrap_or(&Claim::default())),
-            })
-        };
-        let mut plan = Plan::new(
-            localized!(
-                "データを残すため、{ja} の再クレームポリシーを Retain にする。",
-                "To keep the data, set the reclaim policy of {en} to Retain."
-            ),
-            volumes.iter().map(retain),
-        );
-        plan.notes
-            .extend(volumes.iter().flat_map(|(_, loss)| loss.assumptions()));
-        Some(plan)
+        Action::RetainVolume(VolumeRef::new(&loss.volume, namespace, name))
     }
 
     /// Retains the PVs whose PVC may be garbage-collected along with a pod or Job. Only the PVC's
     /// manifest shows its owner. Without the manifest, a PVC is considered at risk if it is mounted
     /// by a bare pod or a Job's pod that no longer exists in `after`.
-    fn retain_possibly_owned(
-        &self,
-        mut plan: Plan,
-        after: &World,
-        deleted: &[(VolumeId, Loss)],
-    ) -> Plan {
+    fn retain_possibly_owned(&self, plan: &mut Plan, after: &World, deleted: &[(VolumeId, Loss)]) {
         let input = self.input;
         let cluster = self.cluster();
         let may_own = |pod: &&Pod| {
@@ -197,24 +216,13 @@ impl Context<'_> {
             .filter(may_own)
             .flat_map(|pod| pod.claim_names().map(move |name| (pod, name)));
         let steps: Vec<_> = claims.filter_map(retain).collect();
-        if steps.is_empty() {
-            return plan;
-        }
-        // A repair has no command, so as a step of its own this precaution would look like the fix.
-        if plan.actions.iter().all(is_repair) {
-            plan.actions.splice(..0, steps);
-            let warning = localized!(
-                "Pod が所有する PVC は Pod とともに削除されます。念のため、先に Pod が使う各 PV の再クレームポリシーを Retain にしてください。",
-                "If the pod owns its PVCs, they are deleted along with it. As a precaution, set the reclaim policy of its PVs to Retain first."
-            );
-            plan.warn_about(Topic::DataLoss, [warning]);
-            return plan;
-        }
-        let description = localized!(
-            "Pod が所有する PVC は Pod とともに削除されるため、念のため、Pod が使う各 PV の再クレームポリシーを Retain にする。",
-            "Set the reclaim policy of the pod's PVs to Retain, in case the pod owns its PVCs and they are deleted along with it."
-        );
-        Plan::new(description, steps).then(plan)
+        plan.notes.extend((!steps.is_empty()).then(|| {
+            localized!(
+                "Pod が所有する PVC は Pod とともに削除されるため、Retain への変更は念のための措置です。",
+                "Setting Retain is a precaution, in case the pod owns its PVCs and they are deleted along with it."
+            )
+        }));
+        plan.prepend(steps);
     }
 
     /// Returns a warning for each PVC that is still Terminating in `after` because a running pod
@@ -246,19 +254,17 @@ impl Context<'_> {
     /// - The PVs of Terminating PVCs that are not part of the simulation.
     /// - The PVs of PVCs owned by a Job that would fail. The simulator ties such a PVC to only one
     ///   of the Job's pods.
-    fn retain_unsimulated(&self, plan: &Plan, deleted: &[(VolumeId, Loss)]) -> Option<Plan> {
+    fn retain_unsimulated(&self, plan: &mut Plan, deleted: &[(VolumeId, Loss)]) {
         let input = self.input;
         let is_stopped = |pod: &&Pod| {
-            plan.actions
-                .iter()
-                .any(|action| match action.manual_effect() {
-                    Some(Command::PowerOff(node)) => pod
-                        .node_name()
-                        .is_none_or(|name| name == self.outcome.node(*node).meta.name),
-                    _ => action.may_stop(input, pod),
-                })
+            plan.iter().any(|action| match action.manual_effect() {
+                Some(Command::PowerOff(node)) => pod
+                    .node_name()
+                    .is_none_or(|name| name == self.outcome.node(*node).meta.name),
+                _ => action.may_stop(input, pod),
+            })
         };
-        let is_node_wide = plan.actions.iter().any(Action::stops_all_pods_on_node);
+        let is_node_wide = plan.iter().any(Action::stops_all_pods_on_node);
         // Computed lazily, because few inputs have a PVC that needs it.
         let stopped = LazyCell::new(|| input.pods.iter().filter(is_stopped).collect::<Vec<_>>());
         let may_stop_consumer = |claim: &Claim| {
@@ -275,7 +281,7 @@ impl Context<'_> {
                 is_node_wide && !pods.any(|pod| pod.meta.namespace == claim.meta.namespace)
             } else {
                 // Without a list, the plan may stop pods that the input does not show.
-                let mut workloads = plan.actions.iter().filter_map(Action::workload);
+                let mut workloads = plan.iter().filter_map(Action::workload);
                 is_node_wide || workloads.any(|workload| claim.meta.may_be_in(&workload.namespace))
             }
         };
@@ -304,25 +310,21 @@ impl Context<'_> {
             }))
         };
 
-        let description = localized!(
-            "Pod が停止すると PVC が削除されるおそれのある PV の再クレームポリシーを Retain にする。",
-            "Set the reclaim policy to Retain on the PVs whose PVCs may be deleted when the affected pods stop."
-        );
-        let mut retain_plan = Plan::new(description, input.claims.iter().filter_map(retain));
-        retain_plan.warn(
-            localized!(
-                "保持した PV を再バインドするまで、それを使っていた Pod は空のボリュームで起動するか、Pending のままになります。",
-                "Until you rebind a retained PV, the pod that used it starts with an empty volume or remains Pending."
-            )
-            .and(&super::rebind_instructions()),
-        );
-        (!retain_plan.actions.is_empty()).then_some(retain_plan)
+        let steps: Vec<Action> = input.claims.iter().filter_map(retain).collect();
+        if !steps.is_empty() {
+            plan.risks.push(data_loss(localized!(
+                "Retain にした PV を再バインドするまで、その Pod は空のボリュームで起動するか、Pending のままになります。",
+                "Until you rebind a retained PV, its pod starts with an empty volume or remains Pending."
+            )));
+            plan.notes.push(super::rebind_instructions());
+            plan.prepend(steps);
+        }
     }
 
     /// Omits rollout commands for a paused Deployment. Resuming it would also roll out pending
     /// changes, which the user has to review first.
     fn omit_commands_if_paused(&self, plan: &mut Plan) {
-        for action in &mut plan.actions {
+        for PlannedStep { action, risks, .. } in &mut plan.steps {
             let Some(ObjectRef {
                 kind,
                 namespace,
@@ -333,13 +335,13 @@ impl Context<'_> {
             };
             let workload = self.input.workloads(*kind).get(namespace, name);
             if workload.is_some_and(|workload| workload.paused) {
-                plan.warnings.push((
-                    Topic::Caution,
-                    localized!(
+                risks.push(Risk {
+ kind: RiskKind::SideEffect,
+ message: localized!(
                         "Deployment {name} は一時停止中です。保留中の変更を確認してから、再開(rollout resume)してください。",
                         "Deployment {name} is paused. Review its pending changes, then resume it with \"kubectl rollout resume\"."
                     ),
-                ));
+                });
                 *action = action.clone().without_command();
             }
         }
@@ -349,7 +351,6 @@ impl Context<'_> {
     /// change belongs in the custom resource.
     fn omit_commands_if_operator_managed(&self, plan: &mut Plan) {
         let owned = plan
-            .actions
             .iter()
             .filter_map(|action| action.inner().workload())
             .find_map(|object| {
@@ -369,18 +370,13 @@ impl Context<'_> {
             "{workload} は {owner} (metadata.ownerReferences) に管理されています。直接の変更は元に戻されるので、{owner} 側を変更してください。",
             "{workload} is managed by {owner} (metadata.ownerReferences). Make the change in that resource; otherwise, its operator will revert the change."
         ));
-        for action in &mut plan.actions {
-            if action.workload().is_some() {
-                *action = action.clone().without_command();
-            }
-        }
+        plan.omit_commands(|action| action.workload().is_some());
     }
 
     /// Omits commands that depend on the deletion of a PVC with another controller's finalizer,
     /// because that deletion may never finish.
     fn omit_commands_if_finalizer_blocks(&self, plan: &mut Plan) {
         let blocked = plan
-            .actions
             .iter()
             .filter_map(Action::awaited_claim)
             .find_map(|object| {
@@ -397,14 +393,14 @@ impl Context<'_> {
             "PVC {claim} にはファイナライザー {finalizers} があります。そのコントローラーが取り除くまで削除は完了しないため、先にコントローラーの状態を確認してください。",
             "PVC {claim} has the finalizer {finalizers}. The PVC is not deleted until the responsible controller removes the finalizer, so check that controller first."
         ));
-        plan.omit_dependent_commands();
+        plan.omit_commands(|action| !action.is_independent() && !action.is_manual());
     }
 
     /// Keeps the PVCs of a StatefulSet that is scaled down, including those of replicas that the
     /// input does not show. Returns whether any step was added.
     fn retain_claims(&self, plan: &mut Plan) -> bool {
         let mut added_step = false;
-        for action in plan.actions.clone() {
+        for action in plan.actions() {
             let Action::Scale(workload, _) = action.inner() else {
                 continue;
             };
@@ -417,20 +413,12 @@ impl Context<'_> {
                 continue;
             };
             let set = self.input.stateful_sets.get(namespace, name);
-            let instruction = match set.and_then(|set| set.when_scaled.value()) {
-                Some(Parsed::Known(ReclaimPolicy::Retain)) => continue,
-                Some(_) => localized!(
-                    "スケールダウンで PVC が削除されないよう、StatefulSet {name} の whenScaled を Delete から Retain に変更する。",
-                    "Change the whenScaled retention policy of StatefulSet {name} from Delete to Retain, so that scaling down does not delete its PVCs."
-                ),
-                None => localized!(
-                    "スケールダウンで PVC が削除されないよう、念のため StatefulSet {name} の whenScaled を Retain にする。",
-                    "Make sure that the whenScaled retention policy of StatefulSet {name} is Retain, so that scaling down does not delete its PVCs."
-                ),
-            };
-            plan.prepend_instruction(instruction);
-            plan.actions
-                .insert(0, Action::RetainClaims(workload.clone()));
+            let retain = Action::RetainClaims(workload.clone());
+            if set.is_some_and(|set| set.when_scaled.is(ReclaimPolicy::Retain)) || plan.has(&retain)
+            {
+                continue;
+            }
+            plan.prepend([retain]);
             added_step = true;
         }
         added_step
@@ -463,7 +451,7 @@ impl Context<'_> {
             if !disappears
                 || !needed
                 || owned_by_job
-                || plan.has_action(&Action::DeleteClaim(object.clone()))
+                || plan.has(&Action::DeleteClaim(object.clone()))
             {
                 continue;
             }
@@ -474,50 +462,36 @@ impl Context<'_> {
                 continue;
             }
 
-            plan.actions.insert(
-                0,
-                Action::ReserveVolume(VolumeRef {
-                    name: volume.into(),
-                    claim: object.clone(),
-                }),
-            );
-            let name = self.qualified_name(&claim.meta, claim.name());
-            if let Some(consumer) = self.template_consumer(claim) {
-                if self.input.controller_of(consumer).is_none() {
-                    let file = script::file(&object);
-                    plan.actions.insert(
-                        0,
-                        Action::Save(Manifest::Claim(object.clone(), ClaimEdit::Rebind)),
-                    );
-                    plan.warn(localized!(
-                        "PVC {name} は、今も PV と一致する volumeClaimTemplates から作成されたものと仮定しています。再作成されない場合は、{file} から作成してください。",
-                        "This fix assumes that PVC {name} was created from volumeClaimTemplates that still match its PV. If the PVC is not recreated automatically, create it from {file}."
-                    ));
-                }
-                plan.actions.push(Action::AwaitClaim(object));
-                plan.prepend_instruction(localized!(
-                    "StatefulSet が再作成する PVC {name} が同じ PV にバインドされるよう、その PV の spec.claimRef.uid を削除する。",
-                    "Remove spec.claimRef.uid from the PV bound to PVC {name}, so that it is rebound when the StatefulSet recreates the PVC."
-                ));
-            } else {
+            plan.prepend([Action::ReserveVolume(VolumeRef {
+                name: volume.into(),
+                claim: object.clone(),
+            })]);
+            let Some(consumer) = self.template_consumer(claim) else {
                 plan.recreate(Manifest::Claim(object, ClaimEdit::Rebind));
-                plan.prepend_instruction(localized!(
-                    "PVC {name} のマニフェストをファイルに保存し、その PV の spec.claimRef.uid を削除する。",
-                    "Save the manifest of PVC {name} to a file and remove spec.claimRef.uid from its PV."
-                ));
-                plan.append_instruction(localized!(
-                    "その後、そのマニフェストから PVC {name} を再作成して、同じ PV にバインドする。",
-                    "After that, recreate PVC {name} from that manifest so that it binds to the same PV."
-                ));
+                continue;
+            };
+            if self.input.controller_of(consumer).is_none() {
+                let name = self.qualified_name(&claim.meta, claim.name());
+                let file = script::file(&object);
+                plan.prepend([Action::Save(Manifest::Claim(
+                    object.clone(),
+                    ClaimEdit::Rebind,
+                ))]);
+                plan.risks.push(Risk {
+                    kind: RiskKind::SideEffect,
+                    message: localized!(
+                        "StatefulSet が PVC {name} を再作成しない場合は、{file} から作成してください。",
+                        "If no StatefulSet recreates PVC {name}, create it from {file}."
+                    ),
+                });
             }
+            plan.push(Action::AwaitClaim(object));
         }
     }
 
     /// Recreates the pods without a controller that disappear as a side effect.
     fn restore_pods(&self, plan: &mut Plan, after: &World) {
         let before = self.outcome.forecast.world();
-        let mut names = Vec::new();
-        let mut may_have_controller = false;
         for ((id, old), pod) in before.pods().zip(self.cluster().pods.iter()) {
             let object = ObjectRef::from_object(pod);
             // Assume that a Terminating pod on an unreachable node was evicted, and that any other
@@ -537,49 +511,19 @@ impl Context<'_> {
                 old.is_active()
             };
             let wanted = !old.is_finished() && should_run;
-            let saved = plan.actions.iter().any(
+            let saved = plan.iter().any(
                 |action| matches!(action.inner(), Action::Save(copy) if *copy.object() == object),
             );
             if old.owner.is_some() || !wanted || saved || object.find_pod(after).is_some() {
                 continue;
             }
-            let manifest = Manifest::Pod(object, PodEdit::Reschedule);
-            match self.input_owner(pod) {
-                // The pod is known to have no owner.
-                Some(None) => plan.recreate(manifest),
-                // The owner is unknown, so a controller may recreate the pod. Save its manifest,
-                // but leave it to the user to create the pod.
-                None if !evicted => {
-                    may_have_controller = true;
-                    plan.actions.insert(0, Action::Save(manifest.clone()));
-                    plan.actions
-                        .push(Action::Create(manifest).without_command());
-                }
-                _ => continue,
+            // If the owner is unknown, the step says that a controller may recreate the pod.
+            if self
+                .input_owner(pod)
+                .map_or(!evicted, |owner| owner.is_none())
+            {
+                plan.recreate(Manifest::Pod(object, PodEdit::Reschedule));
             }
-            names.push(self.qualified_name(&pod.meta, pod.name()));
-        }
-        let names: Vec<&str> = names.iter().map(String::as_str).collect();
-        let (manifests, them) = match names[..] {
-            [] => return,
-            [_] => ("manifest", "it"),
-            _ => ("manifests", "them"),
-        };
-        let (names, pods) = (format_list(&names), format_pods(&names));
-        if may_have_controller {
-            plan.prepend_instruction(localized!(
-                "{names} がコントローラーで管理されていない場合は、あとで再作成できるようマニフェストを保存する。",
-                "If no controller manages {pods}, save the {manifests} so that you can recreate {them} afterwards."
-            ));
-        } else {
-            plan.prepend_instruction(localized!(
-                "コントローラーのない Pod ({names}) のマニフェストを保存する。",
-                "Save the {manifests} of {pods}, because no controller will recreate {them}."
-            ));
-            plan.append_instruction(localized!(
-                "最後に、{names} を再作成する。",
-                "Finally, recreate {pods}."
-            ));
         }
     }
 
@@ -616,46 +560,31 @@ impl Context<'_> {
     }
 }
 
-impl Plan {
-    fn has_action(&self, action: &Action) -> bool {
-        self.actions
-            .iter()
-            .any(|existing| existing.inner() == action)
+fn data_loss(message: Text) -> Risk<Text> {
+    Risk {
+        kind: RiskKind::DataLoss,
+        message,
     }
+}
 
+impl Plan {
     /// Removes the second deletion of a pod that has no controller and has not been recreated.
     fn drop_repeated_deletions(&mut self) {
-        for action in std::mem::take(&mut self.actions) {
-            if let Action::DeletePod(pod) = &action {
-                let earlier = || {
-                    self.actions
-                        .iter()
-                        .rev()
-                        .take_while(|earlier| !earlier.recreates(pod))
-                };
-                // Only a pod without a controller is saved.
-                let is_saved = earlier().any(|earlier| earlier.saved_object() == Some(pod));
-                if is_saved && earlier().any(|earlier| *earlier == action) {
-                    continue;
-                }
-            }
-            self.actions.push(action);
+        // Only a pod without a controller is saved.
+        let is_saved = |pod: &ObjectRef| {
+            let mut actions = self.iter();
+            actions.any(|action| matches!(action, Action::Save(copy) if copy.object() == pod))
+        };
+        let is_repeated = |index: &usize| {
+            let action @ Action::DeletePod(pod) = &self.steps[*index].action else {
+                return false;
+            };
+            let earlier = self.steps[..*index].iter().rev().map(|step| &step.action);
+            let mut since_creation = earlier.take_while(|earlier| !earlier.recreates(pod));
+            is_saved(pod) && since_creation.any(|earlier| earlier == action)
+        };
+        for index in Vec::from_iter((0..self.steps.len()).rev().filter(is_repeated)) {
+            self.steps.remove(index);
         }
-    }
-
-    /// Adds an instruction to the start of the description.
-    fn prepend_instruction(&mut self, instruction: Text) {
-        self.description = instruction.then(&self.description);
-    }
-
-    /// Adds an instruction to the end of the description.
-    fn append_instruction(&mut self, instruction: Text) {
-        self.description = std::mem::take(&mut self.description).and(&instruction);
-    }
-
-    /// Saves a manifest before the other steps, and creates it after them.
-    fn recreate(&mut self, manifest: Manifest) {
-        self.actions.insert(0, Action::Save(manifest.clone()));
-        self.actions.push(Action::Create(manifest));
     }
 }

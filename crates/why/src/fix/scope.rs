@@ -85,12 +85,16 @@ impl Context<'_> {
     /// Returns the namespace of an object, if it differs from that of the diagnosed object. Returns
     /// `None` for an object whose name is not in the input.
     pub(super) fn foreign_namespace<'m>(&self, meta: &'m Meta) -> Option<&'m str> {
-        let own = match self.outcome.goal {
-            Goal::Pod(id) => &self.pod(id)?.meta,
-            _ => &self.claim(self.goal_claim()?)?.meta,
-        };
         let is_named = !placeholder::observed_name(&meta.name).is_empty();
-        (is_named && !meta.may_be_in(&own.namespace)).then_some(meta.namespace.as_str())
+        (is_named && !meta.may_be_in(self.namespace()?)).then_some(meta.namespace.as_str())
+    }
+
+    /// Returns the namespace of the diagnosed pod or PVC, or of the PVC of the diagnosed PV.
+    pub(super) fn namespace(&self) -> Option<&str> {
+        Some(match self.outcome.goal {
+            Goal::Pod(id) => &self.pod(id)?.meta.namespace,
+            _ => &self.claim(self.goal_claim()?)?.meta.namespace,
+        })
     }
 
     /// Returns the diagnosed PVC, or the PVC of the diagnosed PV.
@@ -111,7 +115,7 @@ impl Context<'_> {
         match action.inner() {
             // The user powers off the node first. A cloud controller may then delete the node, and
             // all of its pods with it.
-            Action::ForceDeletePod(target) => target
+            Action::ForceDeletePod { pod: target, .. } => target
                 .find_pod(before)
                 .and_then(|id| before.pod(id))
                 .is_none_or(|target| target.node_id() == pod.node_id()),

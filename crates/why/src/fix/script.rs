@@ -1,11 +1,15 @@
-//! Renders actions as commands for a POSIX shell.
+//! Turns the actions of a fix into its steps. A step is one sentence, and at most one kubectl
+//! command.
 //!
 //! Names come from untrusted input. An action has no command if one of its names could have a
 //! special meaning to the shell, to JSON or to kubectl.
 
-use crate::diagnostic::ManualStep;
 use crate::diagnostic::action::{Action, ClaimEdit, Manifest, ObjectRef, PodEdit, VolumeRef};
+use crate::diagnostic::{ManualStep, Risk, RiskKind, Step};
 use tsunagu_convert::shell::{RETAIN_PATCH, cluster_options, is_plain, patch, safe_name};
+use tsunagu_convert::text::{
+    Text, format_english_list, format_kind, format_list, format_object, localized,
+};
 use tsunagu_kubectl::observed::{Kind, OUT_OF_SERVICE, Observation, ObservedState};
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{Command, HOSTNAME, Operation};
@@ -16,93 +20,537 @@ pub(super) const TIMEOUT_SECS: u64 = 180;
 /// A patch that leaves only the namespace and name in the `claimRef` of a PV.
 const RESERVE_PATCH: &str = r#"{"claimRef":{"uid":null,"resourceVersion":null}}"#;
 
-/// The kubectl arguments that list every PVC with its PV and the kinds of its owners.
-pub(super) const LIST_OWNERS: &str = "get pvc -A -o custom-columns='NAMESPACE:.metadata.namespace,\
-    NAME:.metadata.name,VOLUME:.spec.volumeName,OWNER:.metadata.ownerReferences[*].kind'";
+/// An operation of a JSON patch that makes the patch fail unless the PV is still Released.
+const TEST_RELEASED: &str = r#"{"op":"test","path":"/status/phase","value":"Released"}"#;
 
-/// The commands of a fix.
-pub(super) struct Script {
-    /// One command per line. They are joined with `&&`, so that nothing runs after a failure even
-    /// if the user pastes all of them into a shell at once.
-    pub(super) text: Option<String>,
-    /// The manual steps that the fix needs beyond the commands.
-    pub(super) manual_steps: Vec<ManualStep>,
-    /// Whether a command lacks `-n` because the input shows no namespace.
-    pub(super) namespace_unknown: bool,
-    /// The kind of each object whose manifest the commands save and validate with a dry run.
-    pub(super) saved_kinds: Vec<Kind>,
-    /// If the commands pause until the user has restarted a node, the number of actions that they
-    /// perform before that.
-    pub(super) steps_before_restart: Option<usize>,
-    /// Whether the commands add the out-of-service taint.
-    pub(super) taints_node: bool,
-    /// The steps whose commands are omitted because they depend on manual steps.
-    pub(super) deferred: Vec<Action>,
+/// An action, and how to present it.
+#[derive(Clone)]
+pub(super) struct PlannedStep {
+    pub(super) action: Action,
+    pub(super) instruction: Instruction,
+    pub(super) risks: Vec<Risk<Text>>,
 }
 
-impl Script {
-    pub(super) fn new(input: &ObservedState, actions: &[Action]) -> Script {
-        let kubectl = Kubectl {
-            input,
-            options: cluster_options(input),
-        };
-        // Print the actions up to the first one that has to wait for the user. Of the rest, print
-        // only those that are safe to run on their own.
-        let (prefix, rest) = actions.split_at(kubectl.printable_prefix(actions));
-        let mut printed: Vec<_> = prefix
-            .iter()
-            .chain(rest.iter().filter(|action| action.is_independent()))
-            .collect();
-        // These two actions only wait, which is unnecessary if no command follows them.
-        while let Some(Action::RestartNode(_) | Action::AwaitClaim(_)) = printed.last() {
-            printed.pop();
-        }
+/// The sentence of a step.
+#[derive(Clone)]
+pub(super) enum Instruction {
+    /// The standard sentence of the action, if it has one.
+    Standard,
+    /// The standard sentence if the action has a command. Otherwise the main step covers it.
+    Preparation,
+    /// The sentence that says how the plan addresses a cause.
+    Main(Text),
+}
 
-        let is_restart = |action: &Action| matches!(action, Action::RestartNode(_));
-        // An action that is not printed becomes a manual step. If it has commands, it is also
-        // listed as deferred. Restarting a node is always manual, because its command only waits.
-        let omitted = rest.iter().filter(|action| {
-            !matches!(action, Action::AwaitClaim(_))
-                && (!action.is_independent() || kubectl.commands(action).is_none())
-        });
-        let is_deferred =
-            |action: &&Action| !is_restart(action) && kubectl.commands(action).is_some();
-        let deferred = omitted.clone().filter(is_deferred).cloned().collect();
-        let mut manual_steps: Vec<_> = prefix
-            .iter()
-            .filter(|action| is_restart(action))
-            .chain(omitted)
-            .map(manual_step)
-            .collect();
-        manual_steps.dedup();
+impl Instruction {
+    pub(super) fn is_main(&self) -> bool {
+        matches!(self, Instruction::Main(_))
+    }
+}
 
-        let lines = kubectl.lines(&printed);
-        Script {
-            deferred,
-            text: (!lines.is_empty()).then(|| lines.join(" &&\n")),
-            manual_steps,
-            namespace_unknown: printed
-                .iter()
-                .filter(|action| kubectl.commands(action).is_some())
-                .filter_map(|action| namespaced_target(action))
-                .any(|object| object.namespace.is_empty()),
-            saved_kinds: printed
-                .iter()
-                .filter_map(|action| Some(action.saved_object()?.kind))
-                .collect(),
-            taints_node: printed
-                .iter()
-                .any(|action| matches!(action, Action::TaintOutOfService(_))),
-            steps_before_restart: printed.into_iter().position(is_restart),
+impl PlannedStep {
+    /// Creates a step that is simulated, but that the instruction of a main step covers.
+    pub(super) fn implied(action: Action) -> PlannedStep {
+        PlannedStep {
+            instruction: Instruction::Preparation,
+            ..action.without_command().into()
         }
     }
 }
 
-/// Classifies an action that the user has to perform manually.
+impl From<Action> for PlannedStep {
+    fn from(action: Action) -> PlannedStep {
+        PlannedStep {
+            action,
+            instruction: Instruction::Standard,
+            risks: Vec::new(),
+        }
+    }
+}
+
+/// Writes the steps for the cluster that the input came from.
+pub(super) struct Script<'a> {
+    input: &'a ObservedState,
+    /// The namespace of the diagnosed object. Sentences name any other namespace.
+    namespace: &'a str,
+    /// The cluster options, such as ` --context prod`.
+    options: String,
+}
+
+impl<'a> Script<'a> {
+    pub(super) fn new(input: &'a ObservedState, namespace: &'a str) -> Script<'a> {
+        Script {
+            input,
+            namespace,
+            options: cluster_options(input),
+        }
+    }
+
+    /// Returns the steps that carry out `planned`. Consecutive actions that differ only in their
+    /// object share a command.
+    pub(super) fn steps(&self, planned: &[PlannedStep]) -> Vec<Step<Text>> {
+        let groups = || planned.chunk_by(can_share_command);
+        // If one command cannot be written, the others could leave the fix half done.
+        let is_complete = groups().all(|group| {
+            let action = &group[0].action;
+            action.inner() != action || action.is_manual() || self.commands(group).is_some()
+        });
+        let mut steps: Vec<Step<Text>> = Vec::new();
+        let mut lacks_namespace = false;
+        for group in groups() {
+            let action = &group[0].action;
+            let commands = self.commands(group).filter(|_| {
+                is_complete || action.is_independent() || matches!(action, Action::ReserveVolume(_))
+            });
+            let has_command = commands.is_some();
+            let (mut before, command) = commands.unzip();
+            let mut risks: Vec<_> = group.iter().flat_map(|step| step.risks.clone()).collect();
+            let main = group.iter().find_map(|step| match &step.instruction {
+                Instruction::Main(text) => Some(text.clone()),
+                _ => None,
+            });
+            let is_covered =
+                !has_command && matches!(group[0].instruction, Instruction::Preparation);
+            let is_main = main.is_some();
+            let Some(instruction) = main.or(self.sentence(group).filter(|_| !is_covered)) else {
+                continue;
+            };
+            if let Some((node, risk)) = fencing(action) {
+                let follows_restart = steps
+                    .last()
+                    .is_some_and(|step| step.manual == Some(ManualStep::TryRestart));
+                let step = power_off(node, follows_restart);
+                before.get_or_insert_default().push(step);
+                risks.push(risk);
+            }
+            let has_no_namespace =
+                namespaced_target(action).is_some_and(|o| o.namespace.is_empty());
+            if has_command && has_no_namespace && !std::mem::replace(&mut lacks_namespace, true) {
+                risks.push(Risk {
+                    kind: RiskKind::WrongTarget,
+                    message: localized!(
+                        "対象が現在の Namespace にない場合は、各コマンドに -n を付けてください。",
+                        "Add -n to the commands unless the objects are in your current namespace."
+                    ),
+                });
+            }
+            steps.extend(before.into_iter().flatten().map(|step| Step {
+                is_precaution: step.manual.is_some()
+                    || action.is_precaution()
+                    || step.is_precaution,
+                ..step
+            }));
+            steps.push(Step {
+                instruction,
+                is_main,
+                is_precaution: action.is_precaution(),
+                risks,
+                manual: (!has_command || action.is_review()).then(|| manual_step(action)),
+                command,
+            });
+        }
+        steps
+    }
+
+    /// Returns the standard sentence for actions of one kind, if they have one.
+    fn sentence(&self, group: &[PlannedStep]) -> Option<Text> {
+        let action = group[0].action.inner();
+        let Text { ja, en } = self.list_targets(group);
+        let volumes = if group.len() == 1 { "PV" } else { "PVs" };
+        Some(match action {
+            Action::ReviewDeletions(_) => localized!(
+                "Terminating の PVC と PV がないか確認する。そのデータを残すには、先に PV を Retain にします。",
+                "Look for Terminating PVCs or PVs. To keep their data, set those PVs to Retain first."
+            ),
+            Action::RetainVolume(VolumeRef { name, claim })
+                if group.len() == 1 && placeholder::is_placeholder(&claim.name) =>
+            {
+                localized!(
+                    "データを残すため、PV {name} を Retain にする。",
+                    "To keep the data, set PV {name} to Retain."
+                )
+            }
+            Action::RetainVolume(_) => localized!(
+                "データを残すため、{ja} の PV を Retain にする。",
+                "To keep the data, set the {volumes} of {en} to Retain."
+            ),
+            Action::ReserveVolume(_) => localized!(
+                "{ja} が再作成されたときに同じデータを使えるよう、PV を予約する。",
+                "Reserve the {volumes}, so that {en} can be recreated with the same data."
+            ),
+            Action::ReclaimVolume(_) => localized!(
+                "以前のデータを {ja} に戻すため、Released の PV の claimRef から古い UID を削除する。",
+                "To return the earlier data to {en}, remove the stale claimRef UID from the Released {volumes}."
+            ),
+            Action::RetainClaims(_) => localized!(
+                "スケールダウンで PVC が削除されないよう、{ja} の whenScaled を Retain にする。",
+                "Set whenScaled of {en} to Retain. With Delete, scaling down deletes its PVCs."
+            ),
+            Action::CheckPending(_) => localized!(
+                "{ja} が Pending のままであることを確認する。",
+                "Check that nothing has been bound to {en}."
+            ),
+            Action::CheckBound(_) => localized!(
+                "{ja} の PV が変わっていないことを確認する。",
+                "Check that {en} still has the same PV."
+            ),
+            Action::Save(_) => localized!(
+                "{ja} のマニフェストを保存する。",
+                "Save the manifest of {en}."
+            ),
+            Action::Validate(_) => localized!(
+                "API サーバーがこのマニフェストを受け付けるか確認する。AlreadyExists とクォータ以外のエラーが出たら中止します。",
+                "Test the manifest. Stop if the error is not AlreadyExists or an exceeded quota."
+            ),
+            Action::Create(Manifest::Pod(pod, _)) if !self.is_bare(pod) => localized!(
+                "コントローラーが再作成しない場合は、{ja} を再作成する。",
+                "Recreate {en}, unless a controller does so."
+            ),
+            Action::Create(_) => localized!("{ja} を再作成する。", "Recreate {en}."),
+            Action::DeleteClaim(_) | Action::DeletePod(_) => {
+                localized!("{ja} を削除する。", "Delete {en}.")
+            }
+            Action::Cordon(node) => localized!("{node} を cordon する。", "Cordon {node}."),
+            Action::TryRestart(node) => localized!(
+                "{node} を再起動できる場合は再起動し、次の 2 つの手順を飛ばす。",
+                "If {node} can be restarted, restart it and skip the next two steps."
+            ),
+            _ => return None,
+        })
+    }
+
+    /// Returns whether the input shows that a pod has no controller.
+    fn is_bare(&self, pod: &ObjectRef) -> bool {
+        let pod = self.input.pods.get(&pod.namespace, &pod.name);
+        pod.is_some_and(|pod| pod.owner.value() == Some(&None))
+    }
+
+    /// Lists the objects of a group, as in `PVC a` or `PVCs a and other/b`.
+    fn list_targets(&self, group: &[PlannedStep]) -> Text {
+        let objects = || group.iter().filter_map(|step| step.action.target());
+        let qualify = |object: &ObjectRef| match object.namespace.as_str() {
+            _ if placeholder::is_placeholder(&object.name) => object.name.clone(),
+            namespace if ["", self.namespace].contains(&namespace) || self.namespace.is_empty() => {
+                object.name.clone()
+            }
+            namespace => format!("{namespace}/{}", object.name),
+        };
+        let mut names: Vec<String> = objects().map(qualify).collect();
+        names.sort();
+        let names: Vec<&str> = names.iter().map(String::as_str).collect();
+        let kind = objects().next().map_or("", |first| format_kind(first.kind));
+        let plural = if names.len() == 1 { "" } else { "s" };
+        let (ja, en) = (format_list(&names), format_english_list(&names));
+        localized!("{kind} {ja}", "{kind}{plural} {en}")
+    }
+
+    /// Returns the command for actions of one kind, and the steps that it needs first. Returns
+    /// `None` if the actions have to be done manually.
+    fn commands(&self, group: &[PlannedStep]) -> Option<(Vec<Step<Text>>, String)> {
+        let actions = || group.iter().map(|step| &step.action);
+        let objects = || self.objects(actions().filter_map(Action::target));
+        let volumes = || names(actions().filter_map(|action| Some(&*action.volume()?.name)));
+        let mut before = Vec::new();
+        let arguments = match &group[0].action {
+            Action::ReviewDeletions(None) => "get pvc,pv -A".into(),
+            Action::ReviewDeletions(Some(namespace)) => {
+                format!("get pvc,pv{}", namespace_flag(namespace)?)
+            }
+            Action::RetainVolume(volume) if placeholder::is_placeholder(&volume.name) => {
+                before.push(self.look_up("PV_NAME", &objects()?, ".spec.volumeName"));
+                patch("pv PV_NAME", RETAIN_PATCH)
+            }
+            Action::RetainVolume(_) => patch(&format!("pv {}", volumes()?), RETAIN_PATCH),
+            Action::ReserveVolume(_) => {
+                let claims = actions().filter_map(Action::target);
+                before.extend(
+                    claims
+                        .map(|c| self.check_old_claim(c))
+                        .collect::<Option<Vec<_>>>()?,
+                );
+                patch(&format!("pv {}", volumes()?), RESERVE_PATCH)
+            }
+            Action::ReclaimVolume(_) => format!(
+                r#"patch pv {} --type=json -p '[{TEST_RELEASED},{{"op":"remove","path":"/spec/claimRef/uid"}}]'"#,
+                volumes()?
+            ),
+            // If the `claimRef` were only cleared, any other Pending PVC could take the PV.
+            Action::AssignReleased(VolumeRef { claim, .. }) => format!(
+                r#"patch pv {} --type=json -p '[{TEST_RELEASED},{{"op":"add","path":"/spec/claimRef","value":{{"namespace":"{}","name":"{}"}}}}]'"#,
+                volumes()?,
+                safe_name(&claim.namespace)?,
+                safe_name(&claim.name)?
+            ),
+            Action::RebindReleased(volume) => {
+                before.push(self.save_claim_of(volume)?);
+                create(&volume.claim)?
+            }
+            Action::CheckBound(_) => wait_for(&objects()?, ".spec.volumeName", &volumes()?),
+            Action::CheckPending(_) => wait_for(&objects()?, ".status.phase", "Pending"),
+            Action::SetDefaultClass(class) => format!(
+                "annotate storageclass {} storageclass.kubernetes.io/is-default-class=true --overwrite",
+                safe_name(class)?
+            ),
+            Action::Save(manifest) => {
+                let save = self.save(manifest.object(), "merge", &manifest_patch(manifest)?)?;
+                return Some((before, save));
+            }
+            Action::Validate(object) => {
+                format!("{} --dry-run=server", create(object)?)
+            }
+            Action::Create(manifest) => {
+                let Text { ja, en } = self.list_targets(group);
+                before.push(self.step(
+                    localized!("{ja} がなくなるまで待つ。", "Wait until {en} is gone."),
+                    &format!("wait {} --for=delete --timeout={TIMEOUT_SECS}s", objects()?),
+                ));
+                create(manifest.object())?
+            }
+            Action::DeleteClaim(_) => format!("delete {} --wait=false", objects()?),
+            Action::DeletePod(_) => {
+                format!("delete {} --wait=false --ignore-not-found", objects()?)
+            }
+            Action::ForceDeletePod { .. } => {
+                format!(
+                    "delete {} --force --grace-period=0 --wait=false",
+                    objects()?
+                )
+            }
+            Action::Cordon(node) => format!("cordon {}", safe_name(node)?),
+            Action::Uncordon(node) => format!("uncordon {}", safe_name(node)?),
+            Action::TaintOutOfService(node) => format!(
+                "taint nodes {} {OUT_OF_SERVICE}=nodeshutdown:NoExecute --overwrite",
+                safe_name(node)?
+            ),
+            Action::RemoveTaint { node, key } => format!(
+                "taint nodes {} {}-",
+                safe_name(node)?,
+                is_plain(key).then_some(key)?
+            ),
+            Action::Scale(_, replicas) => format!("scale {} --replicas={replicas}", objects()?),
+            Action::RetainClaims(_) => patch(
+                &objects()?,
+                r#"{"persistentVolumeClaimRetentionPolicy":{"whenScaled":"Retain"}}"#,
+            ),
+            Action::UseRecreateStrategy(_) => patch(
+                &objects()?,
+                r#"{"strategy":{"type":"Recreate","rollingUpdate":null}}"#,
+            ),
+            Action::EditTemplate(_, edit) => patch(
+                &objects()?,
+                &format!(r#"{{"template":{{"spec":{{{}}}}}}}"#, pod_fields(edit)?),
+            ),
+            Action::RollBack {
+                workload,
+                revision_name,
+            } => self.roll_back(&workload.object, revision_name, &mut before)?,
+            Action::SetTemplateClass {
+                workload,
+                index,
+                class,
+            } => {
+                before = self.orphan_delete(&workload.object, *index, class)?;
+                create(&workload.object)?
+            }
+            Action::AwaitClaim(_)
+            | Action::CreateMissingClaim(_)
+            | Action::RestartNode(_)
+            | Action::TryRestart(_)
+            | Action::WithoutCommand(_)
+            | Action::Manual(_) => return None,
+        };
+        Some((before, self.command(&arguments)))
+    }
+
+    fn command(&self, arguments: &str) -> String {
+        format!("kubectl {arguments}{}", self.options)
+    }
+
+    fn step(&self, instruction: Text, arguments: &str) -> Step<Text> {
+        Step {
+            instruction,
+            command: Some(self.command(arguments)),
+            ..Step::default()
+        }
+    }
+
+    /// Returns the arguments that select objects of one kind and namespace, such as
+    /// `pod web-0 web-1 -n shop`.
+    fn objects<'o>(&self, objects: impl IntoIterator<Item = &'o ObjectRef>) -> Option<String> {
+        let objects = Vec::from_iter(objects);
+        let first = objects.first()?;
+        Some(format!(
+            "{} {}{}",
+            first.kind.short_name(),
+            names(objects.iter().map(|object| &*object.name))?,
+            namespace_flag(&first.namespace)?
+        ))
+    }
+
+    /// Returns the step that prints a value that the input lacks. Until the user has replaced
+    /// `word` with it, the next command fails.
+    fn look_up(&self, word: &str, object: &str, path: &str) -> Step<Text> {
+        let instruction = localized!(
+            "次の手順の {word} に入れる値を調べる。",
+            "Look up the value of {word} for the next step."
+        );
+        Step {
+            manual: Some(ManualStep::LookUp),
+            ..self.step(
+                instruction,
+                &format!("get {object} -o jsonpath='{{{path}}}'"),
+            )
+        }
+    }
+
+    /// Returns the step that checks that a PVC is still the old one, which is either Terminating or
+    /// owned by a pod. Reserving the PV of the recreated PVC would put that PVC into the Lost phase.
+    fn check_old_claim(&self, object: &ObjectRef) -> Option<Step<Text>> {
+        let claim = self.input.claims.get(&object.namespace, &object.name);
+        let is_owned = claim.is_some_and(|claim| {
+            claim.meta.deletion_requested_at.is_none() && claim.owner.is_some()
+        });
+        let condition = if is_owned {
+            "'{.metadata.ownerReferences[*].kind}'=Pod"
+        } else {
+            "'{.metadata.deletionTimestamp}'"
+        };
+        let name = &object.name;
+        Some(self.step(
+            localized!(
+                "PVC {name} がまだ再作成されていないことを確認する。",
+                "Check that PVC {name} has not been recreated yet."
+            ),
+            &format!(
+                "wait {} --for=jsonpath={condition} --timeout=10s",
+                self.objects([object])?
+            ),
+        ))
+    }
+
+    /// Returns the step that writes the manifest of a PVC that matches a Released PV.
+    fn save_claim_of(&self, volume: &VolumeRef) -> Option<Step<Text>> {
+        const SPEC: &str = r#"volumeName: "{{.metadata.name}}", storageClassName: "{{or .spec.storageClassName ""}}", volumeMode: {{.spec.volumeMode}}, accessModes: [{{range .spec.accessModes}}{{.}},{{end}}], resources: {requests: {storage: "{{.spec.capacity.storage}}"}}"#;
+        let claim = safe_name(&volume.claim.name)?;
+        // The `!!map` tag prevents kubectl from parsing flow-style YAML as JSON.
+        let template = format!(
+            r#"!!map {{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {{name: "{claim}"}}, spec: {{{SPEC}}}}}"#
+        );
+        let render = format!(
+            "get pv {} -o go-template='{template}'",
+            safe_name(&volume.name)?
+        );
+        Some(Step {
+            instruction: localized!(
+                "PV に一致する PVC のマニフェストを書き出す。",
+                "Write the manifest of a PVC that matches the PV."
+            ),
+            command: Some(format!(
+                "{} > {}",
+                self.command(&render),
+                file(&volume.claim)
+            )),
+            ..Step::default()
+        })
+    }
+
+    /// Returns the command that writes a patched copy of an object to its [`file`].
+    fn save(&self, object: &ObjectRef, patch_type: &str, patch: &str) -> Option<String> {
+        let copy = format!(
+            "patch {} --dry-run=client -o yaml --type={patch_type} -p '{patch}'",
+            self.objects([object])?
+        );
+        Some(format!("{} > {}", self.command(&copy), file(object)))
+    }
+
+    /// Returns the arguments that roll a workload back to the ReplicaSet or ControllerRevision
+    /// named `revision_name`. If the input lacks its number, adds a step to `before`.
+    fn roll_back(
+        &self,
+        workload: &ObjectRef,
+        revision_name: &str,
+        before: &mut Vec<Step<Text>>,
+    ) -> Option<String> {
+        let target = workload.kind.format_object(safe_name(&workload.name)?);
+        let namespace = namespace_flag(&workload.namespace)?;
+        let (kind, path) = match workload.kind {
+            Kind::StatefulSet => ("controllerrevision", ".revision"),
+            _ => (
+                "replicaset",
+                r".metadata.annotations.deployment\.kubernetes\.io/revision",
+            ),
+        };
+        let sets = &self.input.replica_sets;
+        let set = sets.get(&workload.namespace, revision_name);
+        let revision = match set.and_then(|set| set.revision) {
+            Some(revision) if workload.kind != Kind::StatefulSet => revision.to_string(),
+            _ => {
+                let object = format!("{kind} {}{namespace}", safe_name(revision_name)?);
+                before.push(self.look_up("REVISION", &object, path));
+                "REVISION".into()
+            }
+        };
+        Some(format!(
+            "rollout undo {target}{namespace} --to-revision={revision}"
+        ))
+    }
+
+    /// Returns the steps that save a StatefulSet with another StorageClass in one of its
+    /// `volumeClaimTemplates`, and delete it without its pods.
+    fn orphan_delete(&self, set: &ObjectRef, index: usize, class: &str) -> Option<Vec<Step<Text>>> {
+        let path = format!("/spec/volumeClaimTemplates/{index}/spec/storageClassName");
+        let patch = format!(
+            r#"[{{"op":"add","path":"{path}","value":"{}"}}]"#,
+            safe_name(class)?
+        );
+        let name = format_object(set.kind, &set.name);
+        let save = Step {
+            instruction: localized!(
+                "StorageClass を変更した {name} のマニフェストを保存する。",
+                "Save the manifest of {name} with the new StorageClass."
+            ),
+            command: Some(self.save(set, "json", &patch)?),
+            is_precaution: true,
+            ..Step::default()
+        };
+        let delete = self.step(
+            localized!(
+                "Pod を残したまま、StatefulSet を削除する。",
+                "Delete the StatefulSet, but keep its pods running."
+            ),
+            &format!(
+                "delete {} --cascade=orphan --timeout={TIMEOUT_SECS}s",
+                self.objects([set])?
+            ),
+        );
+        let validate = self.steps(&[Action::Validate(set.clone()).into()]);
+        Some([vec![save], validate, vec![delete]].concat())
+    }
+}
+
+/// Returns whether two consecutive steps can be done with one command.
+fn can_share_command(a: &PlannedStep, b: &PlannedStep) -> bool {
+    let is_named = |volume: &VolumeRef| !placeholder::is_placeholder(&volume.name);
+    let is_one_plan = !a.instruction.is_main();
+    is_one_plan
+        && match (&a.action, &b.action) {
+            (Action::RetainVolume(a), Action::RetainVolume(b))
+            | (Action::ReserveVolume(a), Action::ReserveVolume(b))
+            | (Action::ReclaimVolume(a), Action::ReclaimVolume(b)) => is_named(a) && is_named(b),
+            (Action::CheckPending(a), Action::CheckPending(b))
+            | (Action::DeleteClaim(a), Action::DeleteClaim(b))
+            | (Action::DeletePod(a), Action::DeletePod(b)) => a.namespace == b.namespace,
+            _ => false,
+        }
+}
+
+/// Classifies an action that the user has to perform or judge.
 fn manual_step(action: &Action) -> ManualStep {
     use Operation::{Attach, Detach, Expand, Mount, Provision, Unmount};
     match action {
+        _ if action.inner().is_review() => ManualStep::Review,
         Action::RestartNode(_) => ManualStep::StartNode,
+        Action::TryRestart(_) => ManualStep::TryRestart,
         Action::Manual(effect) => match **effect {
             Command::Repair(
                 Provision(_) | Attach(..) | Mount(_) | Expand(_) | Unmount(_) | Detach(_),
@@ -116,461 +564,72 @@ fn manual_step(action: &Action) -> ManualStep {
     }
 }
 
+/// Returns the node that must be powered off before an action, and what happens otherwise.
+fn fencing(action: &Action) -> Option<(&str, Risk<Text>)> {
+    let (Action::TaintOutOfService(node) | Action::ForceDeletePod { node, .. }) = action.inner()
+    else {
+        return None;
+    };
+    let risk = Risk {
+        kind: RiskKind::Corruption,
+        message: localized!(
+            "{node} がまだ動いていると、2 つの Pod が同じボリュームに書き込み、データが壊れるおそれがあります。",
+            "If {node} is still running, two pods will write to one volume and can corrupt it."
+        ),
+    };
+    Some((node, risk))
+}
+
+fn power_off(node: &str, follows_restart: bool) -> Step<Text> {
+    Step {
+        instruction: if follows_restart {
+            localized!(
+                "再起動できない場合は、電源を切る。",
+                "Otherwise, power it off."
+            )
+        } else {
+            localized!("{node} の電源を切る。", "Power off {node}.")
+        },
+        manual: Some(ManualStep::PowerOff),
+        ..Step::default()
+    }
+}
+
 /// Returns the namespaced object that the commands of an action read or change, if any.
 fn namespaced_target(action: &Action) -> Option<&ObjectRef> {
     match action {
-        // The PVC is read only to look up the name of its PV.
-        Action::RetainVolume(volume) => {
-            placeholder::is_placeholder(&volume.name).then_some(&volume.claim)
-        }
-        Action::ReserveVolume(volume)
-        | Action::AssignReleased(volume)
-        | Action::RebindReleased(volume)
-        | Action::CheckBound(volume) => Some(&volume.claim),
-        Action::CheckPending(object)
-        | Action::DeleteClaim(object)
-        | Action::DeletePod(object)
-        | Action::ForceDeletePod(object) => Some(object),
-        Action::Save(manifest) | Action::Create(manifest) => Some(manifest.object()),
-        _ => action.workload(),
+        Action::RetainVolume(volume) if !placeholder::is_placeholder(&volume.name) => None,
+        Action::ReclaimVolume(_) => None,
+        _ => action.target(),
     }
 }
 
-/// Returns the length of the longest prefix of `actions[..end]` that leaves no object partially
-/// recreated. If an object is deleted or created only after `end`, the prefix stops before the step
-/// that saves or checks that object.
-fn complete_prefix(actions: &[Action], end: usize) -> usize {
-    let recreated_later = |object: &ObjectRef| {
-        actions[end..].iter().any(|later| match later.inner() {
-            Action::Create(manifest) => manifest.object() == object,
-            Action::DeleteClaim(claim) => claim == object,
-            _ => false,
-        })
-    };
-    let unfinished = actions[..end].iter().position(|action| match action {
-        Action::Save(manifest) => recreated_later(manifest.object()),
-        Action::CheckPending(claim) | Action::CheckBound(VolumeRef { claim, .. }) => {
-            recreated_later(claim)
-        }
-        _ => false,
-    });
-    unfinished.map_or(end, |start| complete_prefix(actions, start))
+/// Sorts and joins the names of objects. Returns `None` if one is not safe in a command.
+fn names<'n>(names: impl Iterator<Item = &'n str>) -> Option<String> {
+    let mut names: Vec<&str> = names.map(safe_name).collect::<Option<_>>()?;
+    names.sort_unstable();
+    names.dedup();
+    Some(names.join(" "))
 }
 
-/// The commands of one action, in the order in which they run.
-#[derive(Default)]
-struct Commands {
-    /// The commands that save a manifest and validate it. They do not change the cluster.
-    save: Vec<String>,
-    /// The commands that carry out the rest of the action.
-    apply: Vec<String>,
+/// Returns the namespace flag, such as ` -n shop`. It is empty if the namespace is unknown.
+fn namespace_flag(namespace: &str) -> Option<String> {
+    if namespace.is_empty() {
+        return Some(String::new());
+    }
+    Some(format!(" -n {}", safe_name(namespace)?))
 }
 
-impl Commands {
-    /// Returns the commands of an action that saves no manifest.
-    fn apply(apply: Vec<String>) -> Commands {
-        Commands {
-            save: Vec::new(),
-            apply,
-        }
-    }
+/// Returns the arguments of a command that fails unless a field has a value.
+fn wait_for(objects: &str, path: &str, value: &str) -> String {
+    format!("wait {objects} --for=jsonpath='{{{path}}}'={value} --timeout=10s")
 }
 
-/// Builds the kubectl commands for the cluster that the input came from.
-struct Kubectl<'a> {
-    input: &'a ObservedState,
-    /// The cluster options, such as ` --context prod`.
-    options: String,
-}
-
-impl Kubectl<'_> {
-    /// Returns how many of the first actions can be run before the user has to act.
-    fn printable_prefix(&self, actions: &[Action]) -> usize {
-        let printable = actions
-            .iter()
-            .take_while(|action| self.commands(action).is_some())
-            .count();
-        // Omit destructive commands if a later manual step still needs a decision from the user.
-        let needs_decision = actions[printable..]
-            .iter()
-            .any(|action| self.commands(action).is_none() && !manual_step(action).is_repair());
-        // `ReserveVolume` is the exception if the fix includes a manual repair, such as restarting
-        // a node. The repair lets a Terminating pod finish, and its PVC is then deleted. Unless the
-        // PV's `claimRef` has been patched by then, the recreated PVC gets a new, empty volume.
-        let has_repair = actions.iter().any(|action| manual_step(action).is_repair());
-        let is_withheld = |action: &Action| {
-            needs_decision
-                && action.is_destructive()
-                && !(has_repair && matches!(action, Action::ReserveVolume(_)))
-        };
-        let printable = actions[..printable]
-            .iter()
-            .take_while(|action| !is_withheld(action))
-            .count();
-        complete_prefix(actions, printable)
-    }
-
-    /// Returns the commands for all actions. Manifests are saved and validated before the first
-    /// destructive command, so that a rejected copy stops the fix while everything is still intact.
-    fn lines(&self, actions: &[&Action]) -> Vec<String> {
-        let harmless = actions
-            .iter()
-            .take_while(|action| !action.is_destructive() && !action.needs_fencing());
-        let (harmless, rest) = actions.split_at(harmless.count());
-        let commands = |action: &&Action| self.commands(action).unwrap_or_default();
-        let mut first = Vec::new();
-        for Commands { save, apply } in harmless.iter().map(commands) {
-            first.extend(save);
-            first.extend(apply);
-        }
-        let mut last = Vec::new();
-        for (index, action) in rest.iter().enumerate() {
-            let Commands { save, apply } = commands(action);
-            // A copy has to include the changes that earlier steps make to the object.
-            let can_save_first = action.saved_object().is_some_and(|object| {
-                !rest[..index]
-                    .iter()
-                    .any(|earlier| earlier.recreates(object) || earlier.workload() == Some(object))
-            });
-            if can_save_first {
-                first.extend(save);
-            } else {
-                last.extend(save);
-            }
-            last.extend(apply);
-        }
-        first.extend(last);
-        first
-    }
-
-    /// Returns the commands for an action, or `None` if it has to be done manually.
-    fn commands(&self, action: &Action) -> Option<Commands> {
-        let arguments = match action {
-            Action::RetainVolume(volume) => patch(&self.volume(volume)?, RETAIN_PATCH),
-            Action::ReserveVolume(volume) => return self.reserve(volume).map(Commands::apply),
-            Action::AssignReleased(volume) => {
-                return self.assign_released(volume).map(Commands::apply);
-            }
-            Action::RebindReleased(volume) => {
-                return self.rebind_released(volume).map(Commands::apply);
-            }
-            Action::CheckBound(volume) => format!(
-                "wait {} --for=jsonpath='{{.spec.volumeName}}'={} --timeout=10s",
-                self.object(&volume.claim)?,
-                safe_name(&volume.name)?
-            ),
-            Action::SetDefaultClass(class) => format!(
-                "annotate storageclass {} storageclass.kubernetes.io/is-default-class=true --overwrite",
-                safe_name(class)?
-            ),
-            Action::CheckPending(claim) => {
-                let check = self.check_phase(&self.object(claim)?, "Pending");
-                return Some(Commands::apply(vec![check]));
-            }
-            Action::CheckNoPendingDeletion { protected } => {
-                return Some(Commands::apply(self.check_no_pending_deletion(protected)));
-            }
-            Action::Save(manifest) => {
-                return Some(Commands {
-                    save: self.save(manifest.object(), "merge", &manifest_patch(manifest)?)?,
-                    apply: Vec::new(),
-                });
-            }
-            Action::Create(manifest) => {
-                let wait = format!(
-                    "wait {} --for=delete --timeout={TIMEOUT_SECS}s",
-                    self.object(manifest.object())?
-                );
-                let create = self.create(manifest.object())?;
-                return Some(Commands::apply(vec![self.command(&wait), create]));
-            }
-            Action::DeleteClaim(claim) => format!("delete {} --wait=false", self.object(claim)?),
-            Action::AwaitClaim(_) => return Some(Commands::default()),
-            Action::DeletePod(pod) => format!(
-                "delete {} --wait=false --ignore-not-found",
-                self.object(pod)?
-            ),
-            Action::ForceDeletePod(pod) => {
-                format!(
-                    "delete {} --force --grace-period=0 --wait=false",
-                    self.object(pod)?
-                )
-            }
-            Action::Cordon(node) => format!("cordon {}", safe_name(node)?),
-            Action::Uncordon(node) => format!("uncordon {}", safe_name(node)?),
-            Action::TaintOutOfService(node) => {
-                format!(
-                    "taint nodes {} {OUT_OF_SERVICE}=nodeshutdown:NoExecute --overwrite",
-                    safe_name(node)?
-                )
-            }
-            Action::RemoveTaint { node, key } => {
-                format!(
-                    "taint nodes {} {}-",
-                    safe_name(node)?,
-                    is_plain(key).then_some(key)?
-                )
-            }
-            Action::RestartNode(node) => {
-                format!(
-                    "wait node {} --for=condition=Ready --timeout=10m",
-                    safe_name(node)?
-                )
-            }
-            Action::Scale(workload, replicas) => {
-                format!(
-                    "scale {} --replicas={replicas}",
-                    self.object(&workload.object)?
-                )
-            }
-            Action::RetainClaims(workload) => patch(
-                &self.object(&workload.object)?,
-                r#"{"persistentVolumeClaimRetentionPolicy":{"whenScaled":"Retain"}}"#,
-            ),
-            Action::UseRecreateStrategy(workload) => patch(
-                &self.object(&workload.object)?,
-                r#"{"strategy":{"type":"Recreate","rollingUpdate":null}}"#,
-            ),
-            Action::EditTemplate(workload, edit) => patch(
-                &self.object(&workload.object)?,
-                &format!(r#"{{"template":{{"spec":{{{}}}}}}}"#, pod_fields(edit)?),
-            ),
-            Action::RollBack {
-                workload,
-                revision_name,
-            } => self.roll_back(&workload.object, revision_name)?,
-            Action::SetTemplateClass {
-                workload,
-                index,
-                class,
-            } => {
-                return self.set_template_class(&workload.object, *index, class);
-            }
-            Action::CreateMissingClaim(_) | Action::WithoutCommand(_) | Action::Manual(_) => {
-                return None;
-            }
-        };
-        Some(Commands::apply(vec![self.command(&arguments)]))
-    }
-
-    fn command(&self, arguments: &str) -> String {
-        format!("kubectl {arguments}{}", self.options)
-    }
-
-    /// Returns the namespace flag, such as ` -n shop`. It is empty if the namespace is unknown.
-    fn namespace(&self, object: &ObjectRef) -> Option<String> {
-        if object.namespace.is_empty() {
-            return Some(String::new());
-        }
-        Some(format!(" -n {}", safe_name(&object.namespace)?))
-    }
-
-    /// Returns the arguments that select an object, such as `pod web-0 -n shop`.
-    fn object(&self, object: &ObjectRef) -> Option<String> {
-        Some(format!(
-            "{} {}{}",
-            object.kind.short_name(),
-            safe_name(&object.name)?,
-            self.namespace(object)?
-        ))
-    }
-
-    /// Returns a shell word that expands to a field of a live object.
-    fn lookup(&self, object: &str, path: &str) -> String {
-        format!(
-            "\"$({})\"",
-            self.command(&format!("get {object} -o jsonpath='{{{path}}}'"))
-        )
-    }
-
-    /// Returns the arguments that select a PV, which is looked up through its PVC if it is unnamed.
-    fn volume(&self, volume: &VolumeRef) -> Option<String> {
-        if placeholder::is_placeholder(&volume.name) {
-            return Some(format!(
-                "pv {}",
-                self.lookup(&self.object(&volume.claim)?, ".spec.volumeName")
-            ));
-        }
-        Some(format!("pv {}", safe_name(&volume.name)?))
-    }
-
-    /// Reserves a PV, after checking that its PVC is still the old one, which is either Terminating
-    /// or owned by a pod. Without the check, running the commands a second time would put the
-    /// recreated PVC into the Lost phase.
-    fn reserve(&self, volume: &VolumeRef) -> Option<Vec<String>> {
-        let claim = self
-            .input
-            .claims
-            .get(&volume.claim.namespace, &volume.claim.name);
-        let field = match claim {
-            // This PVC will be garbage-collected with its pod. The recreated one has no owner.
-            Some(claim) if claim.meta.deletion_requested_at.is_none() && claim.owner.is_some() => {
-                r#".metadata.ownerReferences[?(@.kind=="Pod")].name"#
-            }
-            _ => ".metadata.deletionTimestamp",
-        };
-        Some(vec![
-            format!(
-                "test -n {}",
-                self.lookup(&self.object(&volume.claim)?, field)
-            ),
-            self.command(&patch(&self.volume(volume)?, RESERVE_PATCH)),
-        ])
-    }
-
-    /// Returns a command that fails if the object is no longer in `phase`.
-    fn check_phase(&self, object: &str, phase: &str) -> String {
-        self.command(&format!(
-            "wait {object} --for=jsonpath='{{.status.phase}}'={phase} --timeout=10s"
-        ))
-    }
-
-    /// Returns commands that print the PVCs and PVs that are Terminating or owned by a pod, and
-    /// fail if there is one. The PVs in `protected` and their PVCs are ignored. Each list is stored
-    /// in a variable first, so that the commands also fail if kubectl cannot read the list.
-    fn check_no_pending_deletion(&self, protected: &[String]) -> Vec<String> {
-        // The spaces match the whole VOLUME column of a PVC.
-        let exceptions: String = protected
-            .iter()
-            .filter_map(|volume| Some(format!(" | grep -vF ' {} '", safe_name(volume)?)))
-            .collect();
-        vec![
-            format!("storage=$({})", self.command("get pvc,pv -A")),
-            format!("owners=$({})", self.command(LIST_OWNERS)),
-            format!(
-                r#"(! printf '%s\n' "$storage" "$owners"{exceptions} | grep -Ew 'Terminating|Pod')"#
-            ),
-        ]
-    }
-
-    /// Points the `claimRef` at the PVC. If it were only cleared, any other Pending PVC could take
-    /// the PV and its data.
-    fn assign_released(&self, volume: &VolumeRef) -> Option<Vec<String>> {
-        let claim = &volume.claim;
-        let namespace = match safe_name(&claim.namespace) {
-            Some(namespace) => namespace.into(),
-            // The patch is in single quotes. Close them around the lookup so that it is expanded.
-            None => format!(
-                "'{}'",
-                self.lookup(&self.object(claim)?, ".metadata.namespace")
-            ),
-        };
-        let volume = format!("pv {}", safe_name(&volume.name)?);
-        let claim = safe_name(&claim.name)?;
-        let reference = format!(
-            r#"{{"claimRef":{{"namespace":"{namespace}","name":"{claim}","uid":null,"resourceVersion":null}}}}"#
-        );
-        Some(vec![
-            self.check_phase(&volume, "Released"),
-            self.command(&patch(&volume, &reference)),
-        ])
-    }
-
-    /// Creates a PVC for a Released PV and binds the two. The PVC is created first, so that the PV
-    /// is unchanged if the creation fails.
-    fn rebind_released(&self, volume: &VolumeRef) -> Option<Vec<String>> {
-        const SPEC: &str = r#"volumeName: "{{.metadata.name}}", storageClassName: "{{or .spec.storageClassName ""}}", volumeMode: {{.spec.volumeMode}}, accessModes: [{{range .spec.accessModes}}{{.}},{{end}}], resources: {requests: {storage: "{{.spec.capacity.storage}}"}}"#;
-        let object = format!("pv {}", safe_name(&volume.name)?);
-        let claim = safe_name(&volume.claim.name)?;
-        // The `!!map` tag prevents kubectl from parsing flow-style YAML as JSON.
-        let template = format!(
-            r#"!!map {{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {{name: "{claim}"}}, spec: {{{SPEC}}}}}"#
-        );
-        let render = self.command(&format!("get {object} -o go-template='{template}'"));
-        let create = self.command(&format!("create -f -{}", self.namespace(&volume.claim)?));
-        let phase = self.input.volumes.get("", &volume.name)?.status.display()?;
-        Some(vec![
-            self.check_phase(&object, safe_name(&phase)?),
-            format!("{render} | {create}"),
-            self.command(&patch(&object, RESERVE_PATCH)),
-        ])
-    }
-
-    /// Saves a manifest to a file. The manifest is stored in a shell variable first, so that
-    /// running the commands again after the object is deleted cannot truncate the only copy. Only
-    /// the owner can read the file, because a pod spec can have credentials in `env`.
-    ///
-    /// A server-side dry run then makes sure that RBAC and admission accept the copy, before the
-    /// original is deleted. It ignores the errors that occur only because the original still
-    /// exists.
-    fn save(&self, object: &ObjectRef, patch_type: &str, patch: &str) -> Option<Vec<String>> {
-        let copy = format!(
-            "patch {} --dry-run=client -o yaml --type={patch_type} -p '{patch}'",
-            self.object(object)?
-        );
-        let dry_run = self.command(&format!(
-            "create --dry-run=server -f {}{}",
-            file(object),
-            self.namespace(object)?
-        ));
-        Some(vec![
-            format!("manifest=$({})", self.command(&copy)),
-            format!(
-                r#"(umask 077; printf '%s\n' "$manifest" > {})"#,
-                file(object)
-            ),
-            // The expected `AlreadyExists` error makes kubectl fail, so `|| true` keeps the
-            // pipeline working under `set -o pipefail`.
-            format!(
-                "(! {{ {dry_run} 2>&1 || true; }} | grep -vE 'AlreadyExists|exceeded quota|^Warning|dry run')"
-            ),
-        ])
-    }
-
-    fn create(&self, object: &ObjectRef) -> Option<String> {
-        Some(self.command(&format!(
-            "create -f {}{}",
-            file(object),
-            self.namespace(object)?
-        )))
-    }
-
-    /// Returns the arguments that roll a workload back to the ReplicaSet or ControllerRevision
-    /// named `revision_name`.
-    fn roll_back(&self, workload: &ObjectRef, revision_name: &str) -> Option<String> {
-        let target = workload.kind.format_object(safe_name(&workload.name)?);
-        let namespace = self.namespace(workload)?;
-        // kubectl rejects an empty value, so a failed lookup cannot roll back to the wrong
-        // revision.
-        let lookup = |kind, path| {
-            Some(self.lookup(
-                &format!("{kind} {}{namespace}", safe_name(revision_name)?),
-                path,
-            ))
-        };
-        let replica_set = self
-            .input
-            .replica_sets
-            .get(&workload.namespace, revision_name);
-        let revision = match replica_set.and_then(|set| set.revision) {
-            _ if workload.kind == Kind::StatefulSet => lookup("controllerrevision", ".revision")?,
-            Some(revision) => revision.to_string(),
-            None => lookup(
-                "replicaset",
-                r".metadata.annotations.deployment\.kubernetes\.io/revision",
-            )?,
-        };
-        Some(format!(
-            "rollout undo {target}{namespace} --to-revision={revision}"
-        ))
-    }
-
-    /// Recreates a StatefulSet with another StorageClass in one of its `volumeClaimTemplates`.
-    fn set_template_class(&self, set: &ObjectRef, index: usize, class: &str) -> Option<Commands> {
-        let path = format!("/spec/volumeClaimTemplates/{index}/spec/storageClassName");
-        let patch = format!(
-            r#"[{{"op":"add","path":"{path}","value":"{}"}}]"#,
-            safe_name(class)?
-        );
-        let delete = self.command(&format!(
-            "delete {} --cascade=orphan --timeout={TIMEOUT_SECS}s",
-            self.object(set)?
-        ));
-        Some(Commands {
-            save: self.save(set, "json", &patch)?,
-            apply: vec![delete, self.create(set)?],
-        })
-    }
+/// Returns the arguments that create an object from its [`file`].
+fn create(object: &ObjectRef) -> Option<String> {
+    safe_name(&object.name)?;
+    let namespace = namespace_flag(&object.namespace)?;
+    Some(format!("create -f {}{namespace}", file(object)))
 }
 
 /// Returns the file to which an object's manifest is saved.

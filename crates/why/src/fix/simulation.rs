@@ -241,12 +241,14 @@ impl<'a> Simulation<'a> {
         let node = |node: &str| self.before.node_named(&name(node)?);
         let volume = |volume: &str| self.before.volume_named(&name(volume)?);
         let command = match action {
-            // A fix may also retain PVs that are not part of the simulation.
-            Action::RetainVolume(pv) if volume(&pv.name).is_none() => return Some(()),
+            // A fix may also protect PVs that are not part of the simulation.
+            Action::RetainVolume(pv) | Action::ReclaimVolume(pv) if volume(&pv.name).is_none() => {
+                return Some(());
+            }
             Action::RetainVolume(pv) => {
                 Command::SetReclaimPolicy(volume(&pv.name)?, ReclaimPolicy::Retain)
             }
-            Action::ReserveVolume(pv) => Command::ClearClaimRef {
+            Action::ReserveVolume(pv) | Action::ReclaimVolume(pv) => Command::ClearClaimRef {
                 volume: volume(&pv.name)?,
                 uid_only: true,
             },
@@ -269,7 +271,11 @@ impl<'a> Simulation<'a> {
             Action::CheckPending(claim) => {
                 return (!self.world.claim(claim.find_claim(&self.world)?)?.bound).then_some(());
             }
-            Action::Save(_) | Action::CheckBound(_) | Action::CheckNoPendingDeletion { .. } => {
+            Action::Save(_)
+            | Action::Validate(_)
+            | Action::CheckBound(_)
+            | Action::ReviewDeletions(_)
+            | Action::TryRestart(_) => {
                 return Some(());
             }
             Action::Create(Manifest::Pod(pod, edit)) => {
@@ -292,7 +298,9 @@ impl<'a> Simulation<'a> {
                 };
                 Command::DeletePod(id)
             }
-            Action::ForceDeletePod(pod) => Command::ForceDeletePod(pod.find_pod(&self.world)?),
+            Action::ForceDeletePod { pod, .. } => {
+                Command::ForceDeletePod(pod.find_pod(&self.world)?)
+            }
             Action::Cordon(name) => Command::Cordon(node(name)?),
             Action::Uncordon(name) => Command::Uncordon(node(name)?),
             Action::TaintOutOfService(name) => {
@@ -420,7 +428,7 @@ impl<'a> Simulation<'a> {
             .cloned()
     }
 
-    /// Creates a PVC that matches a Released PV, and reserves the PV for it.
+    /// Creates a PVC that matches a Released PV.
     fn rebind_released(&mut self, pv: &VolumeRef) -> Option<()> {
         let id = self.before.volume_named(&name(&pv.name)?)?;
         let (namespace, claim) = pv.claim.model_name()?;
@@ -439,11 +447,7 @@ impl<'a> Simulation<'a> {
             block,
             ..observed::Claim::bound(namespace, claim, name).spec
         };
-        self.apply(Command::CreateClaim(spec))?;
-        self.apply(Command::ClearClaimRef {
-            volume: id,
-            uid_only: true,
-        })
+        self.apply(Command::CreateClaim(spec))
     }
 
     /// Waits until a PVC is deleted, then recreates it.

@@ -8,7 +8,7 @@ use super::pod::unmounting_since;
 use super::{Failure, Hypothesis, SLOW_CALL_SECS, Symptom};
 use tsunagu_convert::{Index, Slice};
 use tsunagu_kubectl::observed::{
-    Claim, ClaimStatus, Kind, Object, Observation, ObservedState, Pod, PodStatus, Table,
+    Claim, ClaimStatus, Kind, Object, Observation, ObservedState, Pod, PodStatus, Table, Volume,
     VolumeStatus, non_empty, text,
 };
 use tsunagu_kubectl::placeholder;
@@ -161,12 +161,28 @@ impl Hypothesis {
             return None;
         }
 
-        // If a pod's PVC is missing or Pending, include the PV that it used to be bound to.
-        let released = pods.iter().flat_map(|pod| {
+        // If a PVC is missing or Pending, include the PV that it used to be bound to. This also
+        // applies to the replicas that a StatefulSet has yet to create.
+        let missing = pods.iter().flat_map(|pod| {
             pod.claim_names()
                 .filter_map(|claim| input.former_volume(&pod.meta.namespace, claim))
         });
-        put_first(released.take(1).collect(), &mut slice.volumes);
+        put_first(missing.take(1).collect(), &mut slice.volumes);
+        let namespace = pods.first().map(|pod| &pod.meta);
+        let namespace = namespace.or(claims.first().map(|claim| &claim.meta));
+        let is_needed = |volume: &&Volume| {
+            volume.claim_ref().is_some_and(|(_, name)| {
+                slice.pods.iter().any(|pod| {
+                    pod.mounts(name)
+                        || input
+                            .controller_of(pod)
+                            .is_some_and(|set| set.needs_claim(name))
+                })
+            })
+        };
+        let released = index.released_in(namespace.map_or("", |meta| &meta.namespace));
+        let released = released.filter(is_needed).take(MAX_PODS).collect();
+        put_first(released, &mut slice.volumes);
 
         // IDs are positions in these lists. The objects of the hypothesis are moved to the front,
         // so that they keep their IDs.

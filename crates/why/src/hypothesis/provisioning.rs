@@ -116,6 +116,11 @@ impl HypothesisBuilder<'_> {
             }
         }
 
+        // The data of an earlier PVC of this name matters, however the PVC is provisioned.
+        let former = evidence.index.released_volumes(self.namespace, name);
+        for volume in former.take(MAX_NEIGHBORS) {
+            self.add_matching_volume(id, &volume.meta.name);
+        }
         let dynamic = self.class_of(id).is_some_and(|class| !class.is_static());
         if !dynamic {
             self.add_candidate_volumes(id);
@@ -340,6 +345,7 @@ impl HypothesisBuilder<'_> {
             .iter()
             .filter(is_static)
             .filter(is_related)
+            .filter(|volume| !self.evidence.index.has_other_owner(volume, &claim))
             .collect();
         // Only the first few are simulated, so start with those that are most likely to match.
         let request = claim.request.value().and_then(Size::quantity);

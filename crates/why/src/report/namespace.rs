@@ -2,12 +2,12 @@
 
 use crate::diagnostic::LocalizedDiagnostic;
 use std::collections::{HashMap, HashSet};
-use tsunagu_convert::text::{format_object, localized};
+use tsunagu_convert::text::localized;
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::message::MessageKind;
 use tsunagu_kubectl::observed::{Kind, ObservedState};
 
-/// Adds the namespace to the headline and the fixes of each diagnostic whose object the input shows
+/// Adds the namespace to the headline of each diagnostic whose object the input shows
 /// in several namespaces.
 pub(super) fn disambiguate(
     items: &mut [LocalizedDiagnostic],
@@ -26,21 +26,8 @@ pub(super) fn disambiguate(
             continue;
         }
 
-        let object = format_object(kind, name);
-        let qualified = localized!(
-            "Namespace {namespace} の {object}",
-            "{object} in namespace {namespace}"
-        );
-        if !replace_first_mention(&mut item.headline, &object, qualified.get(lang)) {
-            let sentence = localized!(
-                "{object} の Namespace は {namespace} です。",
-                " {object} is in namespace {namespace}."
-            );
-            item.headline.push_str(sentence.get(lang));
-        }
-        for fix in &mut item.fixes {
-            replace_first_mention(&mut fix.description, &object, qualified.get(lang));
-        }
+        let suffix = localized!("(Namespace {namespace})", " (namespace {namespace})");
+        item.headline.push_str(suffix.get(lang));
     }
 }
 
@@ -73,33 +60,4 @@ fn namespaces_by_object(observed: &ObservedState) -> HashMap<(Kind, &str), HashS
         }
     }
     namespaces
-}
-
-/// Replaces the first mention of `object`, such as `PVC data`, that is not the start of a longer
-/// name or of a possessive. Returns `false` if there is none.
-fn replace_first_mention(text: &mut String, object: &str, replacement: &str) -> bool {
-    let found = text
-        .match_indices(object)
-        .map(|(start, _)| start)
-        .find(|&start| {
-            let rest = text[start + object.len()..].trim_start_matches('.');
-            !rest.starts_with(|c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '/' | '\''))
-        });
-    if let Some(start) = found {
-        text.replace_range(start..start + object.len(), replacement);
-    }
-    found.is_some()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::replace_first_mention;
-
-    #[test]
-    fn a_longer_name_is_not_a_mention() {
-        let mut text = String::from("Copy PVC data-0 and PVC data.old to PVC data.");
-        assert!(replace_first_mention(&mut text, "PVC data", "it"));
-        assert_eq!(text, "Copy PVC data-0 and PVC data.old to it.");
-        assert!(!replace_first_mention(&mut text, "PVC data", "it"));
-    }
 }

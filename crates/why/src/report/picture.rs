@@ -139,12 +139,9 @@ fn simulated_pictures(
             fixes: Vec::new(),
         });
     }
-    let fixes = fix::fixes(&evidence.index, outcome);
-    let frames = |localized_fix: &LocalizedFix| {
-        let fix = fixes.iter().find(|fix| {
-            [&fix.description.ja, &fix.description.en].contains(&&localized_fix.description)
-        })?;
-        scene.frames(&fix::Simulation::run(world, &fix.actions)?.commands)
+    let frames = |fix: &LocalizedFix| {
+        let actions = Some(&fix.actions).filter(|actions| !actions.is_empty())?;
+        scene.frames(&fix::Simulation::run(world, actions)?.commands)
     };
     let fixes = diagnostic
         .fixes

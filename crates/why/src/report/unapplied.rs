@@ -3,6 +3,7 @@
 
 use crate::diagnostic::{
     Cause, Diagnostics, LocalizedDiagnostic, LocalizedFix, LocalizedReason, MANIFESTS, ManualStep,
+    Risk, RiskKind, Step,
 };
 use crate::simulation::Resolution;
 use tsunagu_check::text::Label;
@@ -153,7 +154,7 @@ fn diagnostic(finding: &Finding, report: &CheckReport, lang: Lang) -> LocalizedD
         object: finding.object.replace("persistentvolumeclaim/", "pvc/"),
         namespace: finding.namespace.clone(),
         resolution: if is_certain {
-            Resolution::Never
+            Resolution::NeedsAction
         } else {
             Resolution::Unknown
         },
@@ -174,15 +175,19 @@ fn diagnostic(finding: &Finding, report: &CheckReport, lang: Lang) -> LocalizedD
 fn fix(suggestion: &Suggestion, lang: Lang) -> LocalizedFix {
     LocalizedFix {
         description: suggestion.description.clone() + localized!("。", ".").get(lang),
-        commands: Vec::new(),
+        steps: vec![Step {
+            risks: vec![Risk {
+                kind: RiskKind::SideEffect,
+                message: suggestion.caveats(lang),
+            }],
+            instruction: None,
+            is_main: true,
+            is_precaution: false,
+            command: None,
+            manual: Some(ManualStep::Other),
+        }],
         yaml: Some(suggestion.yaml(lang)),
-        recovery_secs: None,
-        risk: Some(suggestion.caveats(lang)),
-        notes: Vec::new(),
-        deletes: Vec::new(),
-        manual: true,
-        manual_steps: vec![ManualStep::Other],
-        affects_whole_node: false,
+        ..LocalizedFix::default()
     }
 }
 

@@ -1,7 +1,7 @@
 //! Diagnoses etcd members that are unreachable or have inconsistent membership. The quorum
 //! arithmetic comes from the model.
 
-use crate::diagnostic::{Cause, Diagnostic};
+use crate::diagnostic::{Cause, Diagnostic, ManualStep, Step};
 use crate::evidence::{Evidence, NodeHealth};
 use crate::simulation::Resolution;
 use tsunagu_convert::text::{Text, format_english_list, localized};
@@ -113,7 +113,7 @@ impl<'a> Voters<'a> {
         );
         diagnostic
             .with_reason(reason, &[], &source_lines)
-            .with_manual_fix(fix, &[], None)
+            .with_manual_fix(fix, None, None)
     }
 }
 
@@ -206,23 +206,23 @@ fn diagnose_member_mismatch(etcd: &Etcd) -> Option<Diagnostic> {
             .find_map(|(symptom, summary, reason)| {
                 Some((find_symptom(etcd, symptom)?, summary, reason))
             })?;
-    let mut commands = vec!["etcdctl member list".to_owned()];
-    let comparison = if etcd.competing_clusters.is_empty() {
+    let (command, comparison) = if etcd.competing_clusters.is_empty() {
         // `--cluster` would list only the members that one of the clusters knows.
-        commands.push("etcdctl endpoint status -w json".into());
-        localized!(
-            "まず各メンバーで下のコマンドを実行してクラスター ID とリビジョンを比べ、どのメンバーが正しいデータを持っているかを確認する。",
-            "First, run the commands below on each member, and compare the cluster IDs and revisions to determine which members have the correct data."
-        )
+        let instruction = localized!(
+            "各メンバーでクラスター ID とリビジョンを比べ、どのメンバーが正しいデータを持っているかを確認する。",
+            "Compare the cluster ID and revision on each member, to determine which members have the correct data."
+        );
+        ("etcdctl endpoint status -w json", instruction)
     } else {
-        localized!(
-            "まず、どのクラスターが正しいデータを持っているかを判断し、下のコマンドでそのメンバーを確認する。",
-            "First, determine which cluster has the correct data, and list its members with the command below."
-        )
+        let instruction = localized!(
+            "どのクラスターが正しいデータを持っているかを判断し、そのメンバーを確認する。",
+            "Determine which cluster has the correct data, and list its members."
+        );
+        ("etcdctl member list", instruction)
     };
     let replacement = localized!(
-        "次に、データが正しくないメンバーを停止し、そのデータディレクトリを退避する。正しい側のクラスターに対して member remove と member add を実行してから、そのメンバーを --initial-cluster-state=existing で起動する。",
-        "Then stop the member with the incorrect data, and move its data directory aside. Run \"etcdctl member remove\" and \"etcdctl member add\" against the correct cluster, and start that member with --initial-cluster-state=existing."
+        "データが正しくないメンバーを停止し、そのデータディレクトリを退避する。正しい側のクラスターに対して member remove と member add を実行してから、そのメンバーを --initial-cluster-state=existing で起動する。",
+        "Stop the member with the incorrect data, and move its data directory aside. Run \"etcdctl member remove\" and \"etcdctl member add\" against the correct cluster, and start that member with --initial-cluster-state=existing."
     );
     let warning = localized!(
         "この対処では、メンバー 1 つのデータを破棄します。メンバーを間違えると必要なデータが失われるため、先に各メンバーのスナップショットを取得してください。",
@@ -230,12 +230,18 @@ fn diagnose_member_mismatch(etcd: &Etcd) -> Option<Diagnostic> {
     );
     let mut diagnostic = Diagnostic::new(
         OBJECT.into(),
-        Resolution::Never,
+        Resolution::NeedsAction,
         Cause::MemberMismatch,
         summary,
     )
     .with_reason(reason, &[], &[source_lines])
-    .with_manual_fix(comparison.and(&replacement), &commands, Some(warning));
+    .with_manual_fix(replacement, None, Some(warning));
+    let review = Step {
+        is_main: false,
+        command: Some(command.into()),
+        ..Step::manual(ManualStep::Review, comparison)
+    };
+    diagnostic.fixes[0].steps.insert(0, review);
     for (id, replicas) in &etcd.competing_clusters {
         let (mut ja, mut en, mut lines) = (Vec::new(), Vec::new(), Vec::new());
         for replica in replicas {
@@ -360,23 +366,28 @@ fn report_no_leader(endpoint: &Endpoint) -> Diagnostic {
         "etcd は書き込みを受け付けられません。{address} は応答していますが、リーダーがいません。",
         "etcd cannot accept writes: {address} responds, but there is no leader."
     );
-    let diagnostic = Diagnostic::new(OBJECT.into(), Resolution::Never, Cause::QuorumLost, summary)
-        .with_reason(
-            localized!(
-                "過半数のメンバーがそろわず、クォーラムを失っています。",
-                "Quorum is lost: a majority of the members is not available."
-            ),
-            &[],
-            &[(endpoint.line, endpoint.line)],
-        )
-        .with_manual_fix(
-            localized!(
-                "停止しているメンバーを起動する。",
-                "Start the members that are down."
-            ),
-            &[],
-            None,
-        );
+    let diagnostic = Diagnostic::new(
+        OBJECT.into(),
+        Resolution::NeedsAction,
+        Cause::QuorumLost,
+        summary,
+    )
+    .with_reason(
+        localized!(
+            "過半数のメンバーがそろわず、クォーラムを失っています。",
+            "Quorum is lost: a majority of the members is not available."
+        ),
+        &[],
+        &[(endpoint.line, endpoint.line)],
+    )
+    .with_manual_fix(
+        localized!(
+            "停止しているメンバーを起動する。",
+            "Start the members that are down."
+        ),
+        None,
+        None,
+    );
     with_status_check(diagnostic)
 }
 
@@ -388,7 +399,12 @@ fn report_no_election(voters: &Voters<'_>) -> Diagnostic {
         "etcd は書き込みを受け付けられません。投票メンバー {total} 台のうち {up} 台が応答していますが、リーダーがいません。",
         "etcd cannot accept writes: {up} of {total} voting members respond, but they have no leader."
     );
-    let diagnostic = Diagnostic::new(OBJECT.into(), Resolution::Never, Cause::QuorumLost, summary);
+    let diagnostic = Diagnostic::new(
+        OBJECT.into(),
+        Resolution::NeedsAction,
+        Cause::QuorumLost,
+        summary,
+    );
     let diagnostic = voters.explain_leaderless(diagnostic);
     if voters.unreachable().is_none() {
         return diagnostic;
@@ -399,7 +415,7 @@ fn report_no_election(voters: &Voters<'_>) -> Diagnostic {
     );
     voters
         .cite_unreachable(diagnostic)
-        .with_manual_fix(restart, &[], None)
+        .with_manual_fix(restart, None, None)
 }
 
 /// Reports that fewer than a quorum of the members have a leader. This is inconclusive: etcdctl
@@ -449,7 +465,12 @@ fn report_quorum_lost(voters: &Voters<'_>, leaderless: Option<&Endpoint>) -> Dia
         "etcd はクォーラムを失い、書き込みを受け付けられません。投票メンバー {total} 台のうち {needed} 台が必要ですが、到達できるのは {up} 台だけです。",
         "etcd has lost quorum and cannot accept writes: it needs {needed} of {total} voting members, but only {up} can be reached."
     );
-    let diagnostic = Diagnostic::new(OBJECT.into(), Resolution::Never, Cause::QuorumLost, summary);
+    let diagnostic = Diagnostic::new(
+        OBJECT.into(),
+        Resolution::NeedsAction,
+        Cause::QuorumLost,
+        summary,
+    );
     let diagnostic = if voters.unreachable().is_some() {
         voters.cite_unreachable(diagnostic)
     } else {
@@ -471,8 +492,8 @@ fn report_quorum_lost(voters: &Voters<'_>, leaderless: Option<&Endpoint>) -> Dia
         "Restoring etcd from a snapshot discards all writes made after the snapshot was taken. Never restore while an old member might come back."
     );
     diagnostic
-        .with_manual_fix(restart, &[], None)
-        .with_manual_fix(restore, &[], Some(warning))
+        .with_manual_fix(restart, None, None)
+        .with_manual_fix(restore, None, Some(warning))
 }
 
 fn report_quorum_at_risk(voters: &Voters<'_>) -> Diagnostic {
@@ -513,7 +534,7 @@ fn report_quorum_at_risk(voters: &Voters<'_>) -> Diagnostic {
     }
     voters
         .cite_unreachable(diagnostic)
-        .with_manual_fix(fix, &[], None)
+        .with_manual_fix(fix, None, None)
 }
 
 /// Diagnoses a membership change that etcd rejected to protect its quorum.
@@ -563,19 +584,19 @@ fn diagnose_unstarted_member(etcd: &Etcd, total: usize) -> Option<Diagnostic> {
         "etcd のメンバー {name} は一度も起動していません。メンバー数が {total} になったため、クォーラムは {needed} です。",
         "etcd member {name} was added but never started. With {total} members, quorum is {needed}."
     );
-    let (resolution, cause, fix, commands) = if started < needed {
+    let (resolution, cause, fix, command) = if started < needed {
         let fix = localized!(
             "{name} を起動する。クォーラムがない間は、メンバーを削除できません。",
             "Start member {name}. It cannot be removed without quorum."
         );
-        (Resolution::Never, Cause::QuorumLost, fix, vec![])
+        (Resolution::NeedsAction, Cause::QuorumLost, fix, None)
     } else {
         let fix = localized!(
             "{name} を起動するか、クラスターから削除する。",
             "Start member {name}, or remove it from the cluster."
         );
         let command = format!("etcdctl member remove {name}");
-        (Resolution::Unknown, Cause::QuorumAtRisk, fix, vec![command])
+        (Resolution::Unknown, Cause::QuorumAtRisk, fix, Some(command))
     };
     let diagnostic = Diagnostic::new(OBJECT.into(), resolution, cause, summary)
         .with_reason(
@@ -586,7 +607,7 @@ fn diagnose_unstarted_member(etcd: &Etcd, total: usize) -> Option<Diagnostic> {
             &[],
             &[(unstarted.line, unstarted.line)],
         )
-        .with_manual_fix(fix, &commands, None);
+        .with_manual_fix(fix, command, None);
     Some(with_status_check(diagnostic))
 }
 
@@ -606,8 +627,13 @@ fn diagnose_stalled_elections(etcd: &Etcd) -> Option<Diagnostic> {
         "リーダー選出を繰り返していますが、リーダーが決まりません。",
         "It keeps starting elections, but no leader is elected."
     );
-    let diagnostic = Diagnostic::new(OBJECT.into(), Resolution::Never, Cause::QuorumLost, summary)
-        .with_reason(reason, &[], &elections.lines.map(|line| (line, line)));
+    let diagnostic = Diagnostic::new(
+        OBJECT.into(),
+        Resolution::NeedsAction,
+        Cause::QuorumLost,
+        summary,
+    )
+    .with_reason(reason, &[], &elections.lines.map(|line| (line, line)));
     let (peers, lines): (Vec<&str>, Vec<Lines>) = elections
         .unreachable_peers
         .iter()
@@ -624,7 +650,7 @@ fn diagnose_stalled_elections(etcd: &Etcd) -> Option<Diagnostic> {
         "ほかのメンバーがクォーラムを保っている場合、正常なメンバーを再起動または削除すると、クォーラムを失うおそれがあります。先にスナップショットを保存してください。",
         "If the other members still have quorum, restarting or removing one of them can cause them to lose it. Save a snapshot first."
     );
-    let diagnostic = diagnostic.with_manual_fix(fix, &[], Some(warning));
+    let diagnostic = diagnostic.with_manual_fix(fix, None, Some(warning));
     Some(with_status_check(diagnostic))
 }
 
@@ -769,11 +795,11 @@ fn diagnose_stale_member(evidence: &Evidence<'_>, etcd: &Etcd) -> Option<Diagnos
     );
     let diagnostic = Diagnostic::new(
         OBJECT.into(),
-        Resolution::Never,
+        Resolution::NeedsAction,
         Cause::MemberMismatch,
         summary,
     )
     .with_reason(reason, &[], &[(stale.line, stale.line)])
-    .with_manual_fix(fix, &["etcdctl member list".into()], None);
+    .with_manual_fix(fix, Some("etcdctl member list".into()), None);
     Some(diagnostic)
 }

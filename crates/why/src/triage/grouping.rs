@@ -1,47 +1,197 @@
 //! Merges the diagnostics of objects that are blocked by the same cause.
 
 use super::has_no_cause;
-use crate::diagnostic::{Cause, Diagnostic, Reason};
-use crate::evidence::{Evidence, Subject};
+use crate::diagnostic::{Cause, Diagnostic};
+use crate::evidence::{Evidence, Subject, newest};
+use crate::fix;
 use crate::simulation::Resolution;
-use std::collections::HashMap;
+use std::collections::BTreeSet;
 use tsunagu_catalog::Operation;
-use tsunagu_convert::text::{
-    MAX_LISTED_NAMES, format_english_list, format_list, format_pods, localized,
-};
-use tsunagu_kubectl::observed::{ClaimStatus, Observation, non_empty};
+use tsunagu_convert::text::{format_english_list, format_list, format_pods, localized};
+use tsunagu_kubectl::message::MessageKind;
+use tsunagu_kubectl::observed::{ClaimStatus, Kind, Observation, non_empty};
 
 /// The maximum number of input messages that a merged diagnostic cites.
 const MAX_CITED_MESSAGES: usize = 5;
 
-/// Merges diagnostics that have the same root cause. The first one is kept, and names the objects
-/// of the others. `diagnostics` must be sorted by severity.
+/// Where a problem comes from. Problems with the same cause and origin are one problem.
+#[derive(PartialEq, Eq)]
+enum Origin<'s> {
+    /// A catalog rule, and the application if the error is specific to one.
+    Rule(&'static str, Option<String>),
+    /// An unreachable node, as `node/NAME`.
+    Node(String),
+    /// PVs that no PVC asks for.
+    Orphans,
+    /// The objects and input that describe the problem, other than the diagnosed object itself.
+    Symptom {
+        objects: BTreeSet<String>,
+        kind: Kind,
+        status: Option<String>,
+        node: Option<&'s str>,
+        message: Option<&'s str>,
+    },
+}
+
+/// A diagnostic, and the values by which it is compared with others.
+struct Problem<'s> {
+    diagnostic: Diagnostic,
+    origin: Origin<'s>,
+    /// The commands of the best fix that change something.
+    commands: BTreeSet<String>,
+    /// The PVCs and PVs of the diagnosed pod, as `kind/name`.
+    storage: Vec<String>,
+    is_blocked: bool,
+}
+
+/// Merges the diagnostics that describe one problem. The one whose fix covers the others is kept, and
+/// names their objects. `diagnostics` must be sorted by severity.
 pub(super) fn group_by_root_cause(
     evidence: &Evidence<'_>,
     diagnostics: Vec<Diagnostic>,
 ) -> Vec<Diagnostic> {
-    let mut groups: Vec<Diagnostic> = Vec::new();
-    let mut positions: HashMap<Vec<String>, usize> = HashMap::new();
-    let default_namespace = only_namespace(&diagnostics).unwrap_or_default();
+    let mut groups: Vec<Problem<'_>> = Vec::new();
     for diagnostic in diagnostics {
-        let keys = group_keys(&diagnostic, &default_namespace);
-        let position = keys
-            .iter()
-            .find_map(|key| positions.get(key).copied())
-            .or_else(|| find_unresponsive_provisioner(evidence, &diagnostic, &groups));
-        if let Some(position) = position {
-            add_member(&mut groups[position], diagnostic);
+        let mut problem = Problem::new(evidence, diagnostic);
+        if let Some(group) = groups.iter_mut().find(|group| {
+            group.covers(&problem)
+                || shares_unresponsive_provisioner(evidence, &problem.diagnostic, &group.diagnostic)
+        }) {
+            group.absorb(problem);
+        } else if let Some(group) = groups.iter_mut().find(|group| problem.covers(group)) {
+            std::mem::swap(group, &mut problem);
+            group.absorb(problem);
         } else {
-            positions.extend(keys.into_iter().map(|key| (key, groups.len())));
-            groups.push(diagnostic);
+            groups.push(problem);
         }
     }
+    let mut groups: Vec<_> = groups.into_iter().map(|group| group.diagnostic).collect();
     groups.iter_mut().for_each(name_members);
     groups
 }
 
-/// Names the other objects of a group in [`Diagnostic::outlook`]. Any that do not fit there are
-/// added to [`Diagnostic::reasons`], so that every blocked object appears in the output.
+impl<'s> Problem<'s> {
+    fn new(evidence: &Evidence<'s>, diagnostic: Diagnostic) -> Problem<'s> {
+        let subject = Subject::find(evidence.observed, &diagnostic.namespace, &diagnostic.object);
+        let mut storage = Vec::new();
+        if let Some(Subject::Pod(pod)) = subject {
+            for claim in evidence.claims_of(pod) {
+                storage.push(Kind::Pvc.format_object(&claim.meta.name));
+                storage.extend(non_empty(&claim.volume).map(|pv| Kind::Pv.format_object(pv)));
+            }
+        }
+        let best = fix::complete(&diagnostic, evidence.observed)
+            .into_iter()
+            .take(1);
+        let steps = best.flat_map(|fix| fix.steps);
+        Problem {
+            origin: origin(evidence, subject, &diagnostic),
+            commands: steps
+                .filter(|step| step.manual.is_none())
+                .filter_map(|step| step.command)
+                .collect(),
+            storage,
+            is_blocked: subject.is_some_and(|subject| evidence.is_blocked(subject)),
+            diagnostic,
+        }
+    }
+
+    fn absorb(&mut self, member: Problem<'_>) {
+        if member.diagnostic.namespace == self.diagnostic.namespace {
+            self.storage.extend(member.storage);
+        }
+        add_member(&mut self.diagnostic, member.diagnostic);
+    }
+
+    /// Returns whether `other` is the same problem, and needs nothing but the fix of this one.
+    fn covers(&self, other: &Problem<'_>) -> bool {
+        let (own, theirs) = (&self.diagnostic, &other.diagnostic);
+        let is_covered = other.commands.is_subset(&self.commands)
+            && theirs
+                .deletes
+                .iter()
+                .all(|volume| own.deletes.contains(volume));
+        let is_mergeable =
+            |item: &Diagnostic| item.resolution != Resolution::Healthy && item.object.contains('/');
+        if !is_covered || !is_mergeable(own) || !is_mergeable(theirs) {
+            return false;
+        }
+        let shares_namespace = own.namespace.is_empty()
+            || theirs.namespace.is_empty()
+            || own.namespace == theirs.namespace;
+        let shares_fix = !other.commands.is_empty();
+        let is_own_storage = shares_namespace && self.storage.contains(&theirs.object);
+        let shares_cause = (own.resolution, own.cause) == (theirs.resolution, theirs.cause)
+            && own.rule().map(|rule| &rule.id) == theirs.rule().map(|rule| &rule.id);
+        let shares_origin = self.origin == other.origin
+            && (shares_namespace || matches!(self.origin, Origin::Node(_)));
+        (shares_cause && (shares_origin || (shares_fix && own.deletes.is_empty())))
+            || (is_own_storage
+                && (shares_fix || (other.is_blocked && has_no_cause(own) && has_no_cause(theirs))))
+            || (shares_fix && theirs.cause == Cause::ClaimDeleted)
+    }
+}
+
+fn origin<'s>(
+    evidence: &Evidence<'s>,
+    subject: Option<Subject<'s>>,
+    diagnostic: &Diagnostic,
+) -> Origin<'s> {
+    let objects = || diagnostic.reasons.iter().flat_map(|reason| &reason.objects);
+    if let Some(rule) = diagnostic.rule() {
+        // An error such as a full volume is specific to one application, whose pods have names that
+        // differ only in the last segment.
+        let object = diagnostic.object.as_str();
+        let owner = object.rsplit_once('-').map_or(object, |(owner, _)| owner);
+        return Origin::Rule(
+            &rule.id,
+            (rule.operation == Operation::UseVolume).then(|| owner.into()),
+        );
+    }
+    if (diagnostic.cause, diagnostic.resolution)
+        == (Cause::NodeUnreachable, Resolution::NeedsAction)
+        && let Some(node) = objects().rfind(|object| object.starts_with("node/"))
+    {
+        return Origin::Node(node.clone());
+    }
+    let (status, event) = match subject {
+        Some(Subject::Pod(pod)) => (pod.status.display(), newest(evidence.events_of(pod))),
+        Some(Subject::Claim(claim)) => (claim.status.display(), newest(evidence.events_of(claim))),
+        Some(Subject::Volume(volume))
+            if volume.is_released() && diagnostic.cause == Cause::ReleasedPv =>
+        {
+            return Origin::Orphans;
+        }
+        Some(Subject::Volume(volume)) => {
+            (volume.status.display(), newest(evidence.events_of(volume)))
+        }
+        // Nothing is known that another object could have in common with it.
+        None => (Some(diagnostic.object.clone()), None),
+    };
+    // The cause may be on the pod's node even if no reason names it.
+    let node = match subject {
+        Some(Subject::Pod(pod))
+            if !matches!(diagnostic.cause, Cause::NotStorage | Cause::Unknown) =>
+        {
+            pod.node_name()
+        }
+        _ => None,
+    };
+    // This event names the pod itself.
+    let event = event.filter(|event| event.message.kind != MessageKind::Scheduled);
+    Origin::Symptom {
+        objects: objects()
+            .filter(|object| **object != diagnostic.object)
+            .cloned()
+            .collect(),
+        kind: subject.map_or(Kind::Other, Subject::kind),
+        status,
+        node,
+        message: event.map(|event| event.message.text.as_str()),
+    }
+}
+
+/// Names the other objects of a group in [`Diagnostic::outlook`].
 fn name_members(group: &mut Diagnostic) {
     let objects: Vec<&str> = group.also_affected.iter().map(String::as_str).collect();
     if objects.is_empty() {
@@ -62,7 +212,7 @@ fn name_members(group: &mut Diagnostic) {
     } else {
         format_english_list(&objects)
     };
-    let others = if group.resolution == Resolution::Automatic || has_no_cause(group) {
+    let others = if group.resolution == Resolution::SelfResolving || has_no_cause(group) {
         localized!("{ja} も同じ状態です。", "The same applies to {en}.")
     } else {
         localized!(
@@ -70,28 +220,16 @@ fn name_members(group: &mut Diagnostic) {
             "The same problem affects {en}."
         )
     };
-    group.outlook = group.outlook.clone().and(&others);
-
-    if objects.len() > MAX_LISTED_NAMES {
-        let rest = objects[MAX_LISTED_NAMES..].join(", ");
-        group.reasons.push(Reason {
-            message: localized!(
-                "ほかに影響を受けているオブジェクト: {rest}",
-                "Also affected: {rest}"
-            ),
-            objects: Vec::new(),
-            lines: Vec::new(),
-        });
-    }
+    group.outlook = Some(group.outlook().and(&others));
 }
 
-/// If `diagnostic` is about a Pending PVC that has no events, returns the index of the group that
-/// reports a known error for the unresponsive provisioner of its StorageClass.
-fn find_unresponsive_provisioner(
+/// Returns whether `diagnostic` is about a Pending PVC that has no events, and `group` reports a
+/// known error for the unresponsive provisioner of its StorageClass.
+fn shares_unresponsive_provisioner(
     evidence: &Evidence<'_>,
     diagnostic: &Diagnostic,
-    groups: &[Diagnostic],
-) -> Option<usize> {
+    group: &Diagnostic,
+) -> bool {
     let claim_of = |diagnostic: &Diagnostic| match Subject::find(
         evidence.observed,
         &diagnostic.namespace,
@@ -100,122 +238,18 @@ fn find_unresponsive_provisioner(
         Subject::Claim(claim) => Some(claim),
         _ => None,
     };
-    let claim = claim_of(diagnostic)?;
-    let class = non_empty(&claim.class)?;
-    let is_unexplained = has_no_cause(diagnostic)
-        && claim.status.is(ClaimStatus::Pending)
-        && evidence.events_of(claim).next().is_none();
-    if !is_unexplained {
-        return None;
-    }
-    groups.iter().position(|group| {
-        group.cause == Cause::ProvisionerUnresponsive
-            && group.known_error.is_some()
-            && group.namespace == diagnostic.namespace
-            && claim_of(group).is_some_and(|other| non_empty(&other.class) == Some(class))
-    })
-}
-
-/// Returns the namespace of the diagnostics, if those that have one all have the same.
-fn only_namespace(diagnostics: &[Diagnostic]) -> Option<String> {
-    let mut namespaces = diagnostics
-        .iter()
-        .map(|diagnostic| &diagnostic.namespace)
-        .filter(|namespace| !namespace.is_empty());
-    let first = namespaces.next()?;
-    namespaces
-        .all(|other| other == first)
-        .then(|| first.clone())
-}
-
-/// Returns the keys of a diagnostic. Diagnostics that share a key can be merged, because they have
-/// the same cause, outcome and fixes.
-///
-/// A diagnostic that is never merged, such as one for a healthy object or one that warns of the
-/// deletion of a PV, has no keys. `default_namespace` stands in for a namespace that the input does
-/// not show.
-fn group_keys(diagnostic: &Diagnostic, default_namespace: &str) -> Vec<Vec<String>> {
-    let Diagnostic {
-        resolution,
-        cause,
-        namespace,
-        ..
-    } = diagnostic;
-    let Some((_, name)) = diagnostic.object.split_once('/') else {
-        return Vec::new();
-    };
-    if *resolution == Resolution::Healthy || !diagnostic.deletes.is_empty() {
-        return Vec::new();
-    }
-    let namespace = if namespace.is_empty() {
-        default_namespace
-    } else {
-        namespace
-    };
-    let mut common = vec![format!("{resolution:?}"), namespace.into()];
-    for fix in &diagnostic.fixes {
-        common.extend(fix.commands.iter().cloned());
-        common.extend(fix.risk.iter().map(|risk| risk.en.clone()));
-        common.extend(fix.notes.iter().map(|note| note.en.clone()));
-    }
-    let key = |parts: &[String]| [&common, parts].concat();
-
-    match (diagnostic.rule(), &diagnostic.root_cause) {
-        // An error such as a full volume is specific to one application, so merge only pods whose
-        // names differ in just the last segment.
-        (Some(rule), _) if rule.operation == Operation::UseVolume => {
-            let owner = name.rsplit_once('-').map_or(name, |(owner, _)| owner);
-            vec![key(&[rule.id.clone(), owner.into()])]
-        }
-        (Some(rule), _) => vec![key(std::slice::from_ref(&rule.id))],
-        (None, Some(root_cause))
-            if *resolution == Resolution::Never && *cause != Cause::Unknown =>
-        {
-            vec![
-                key(std::slice::from_ref(&root_cause.en)),
-                key(&text_without_name(diagnostic, name)),
-            ]
-        }
-        (None, _) => vec![key(&text_without_name(diagnostic, name))],
-    }
-}
-
-/// Returns the sentences and next steps of a diagnostic without the `name` of its object. The result
-/// is equal for diagnostics that otherwise read the same, such as those of a workload's replicas.
-fn text_without_name(diagnostic: &Diagnostic, name: &str) -> Vec<String> {
-    let reasons = diagnostic.reasons.iter().map(|reason| &reason.message);
-    let fixes = diagnostic.fixes.iter().map(|fix| &fix.description);
-    let sentences = [&diagnostic.headline, &diagnostic.outlook]
-        .into_iter()
-        .chain(reasons)
-        .chain(fixes);
-    let commands = diagnostic.next_steps.iter().map(|step| &step.command);
-    // Remove only whole words. PVC `data-db-0` is a different object from Pod `db-0`, and merging
-    // must not hide it.
-    let remove_name = |text: &String| {
-        text.split([' ', '/'])
-            .filter(|word| word.trim_end_matches(['.', ',']) != name)
-            .collect::<Vec<_>>()
-            .join(" ")
-    };
-    // An object of another kind can have the same name, as PVC `redis` and Pod `redis` do. Add it
-    // back, because its name is removed from the sentences too. `?` is an unknown name.
-    let namesakes = diagnostic
-        .reasons
-        .iter()
-        .flat_map(|reason| &reason.objects)
-        .filter(|object| **object != diagnostic.object)
-        .filter(|object| {
-            object
-                .split_once('/')
-                .is_some_and(|(_, other)| other == name && name != "?")
-        });
-    sentences
-        .map(|text| &text.en)
-        .chain(commands)
-        .map(remove_name)
-        .chain(namesakes.cloned())
-        .collect()
+    group.cause == Cause::ProvisionerUnresponsive
+        && group.known_error.is_some()
+        && group.namespace == diagnostic.namespace
+        && has_no_cause(diagnostic)
+        && claim_of(diagnostic)
+            .zip(claim_of(group))
+            .is_some_and(|(claim, other)| {
+                claim.status.is(ClaimStatus::Pending)
+                    && evidence.events_of(claim).next().is_none()
+                    && non_empty(&claim.class)
+                        .is_some_and(|class| non_empty(&other.class) == Some(class))
+            })
 }
 
 /// Lists the object of `member` in the diagnostic of its group.
@@ -233,8 +267,21 @@ fn add_member(group: &mut Diagnostic, member: Diagnostic) {
     {
         quote.lines.push(other.lines);
     }
-    // Do not list an object whose name is not in the input, which is written as `kind/?`.
-    if !member.object.ends_with('?') {
-        group.also_affected.push(member.object);
+    // The next step for a PVC tells more than that for the pod that waits for it.
+    if has_no_cause(group) && group.object.starts_with("pod/") && member.object.starts_with("pvc/")
+    {
+        group.next_steps = member.next_steps;
+    }
+    let is_foreign =
+        ![&*group.namespace, ""].contains(&&*member.namespace) && !group.namespace.is_empty();
+    for object in [member.object].into_iter().chain(member.also_affected) {
+        // Do not list an object whose name is not in the input, which is written as `kind/?`.
+        if is_foreign && object.matches('/').count() == 1 {
+            group
+                .also_affected
+                .push(format!("{}/{object}", member.namespace));
+        } else if !object.ends_with('?') {
+            group.also_affected.push(object);
+        }
     }
 }

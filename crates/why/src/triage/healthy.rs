@@ -150,7 +150,7 @@ pub(super) fn qualify(evidence: &Evidence<'_>, diagnostics: &mut [Diagnostic]) {
         for diagnostic in healthy {
             diagnostic.resolution = Resolution::Unknown;
             diagnostic.cause = Cause::Unknown;
-            diagnostic.outlook = caveat.clone();
+            diagnostic.outlook = Some(caveat.clone());
         }
     }
 }

@@ -272,7 +272,9 @@ pub(super) fn diagnose_volume(volume: &Volume) -> Option<Diagnostic> {
     let name = &volume.meta.name;
     match volume.status.value() {
         Some(VolumeStatus::Bound | VolumeStatus::Available) => None,
-        Some(VolumeStatus::Released) if volume.reclaim.is(ReclaimPolicy::Retain) => None,
+        Some(VolumeStatus::Released) if volume.reclaim.is(ReclaimPolicy::Retain) => {
+            Some(super::data::report_released(volume))
+        }
         Some(status) => Some(inconclusive(
             Kind::Pv,
             &volume.meta,

@@ -10,7 +10,7 @@ mod placement;
 use super::MAX_DIAGNOSTICS;
 use super::rejected::rejection_outlook;
 use crate::diagnostic::known_error::uncertain_outlook;
-use crate::diagnostic::{Cause, Diagnostic, ManualStep};
+use crate::diagnostic::{Cause, Diagnostic, ManualStep, Step};
 use crate::evidence::Evidence;
 use crate::simulation::Resolution;
 use finding::Finding;
@@ -73,15 +73,13 @@ fn set_root_cause(diagnostic: &mut Diagnostic, finding: &Finding<'_>) {
         diagnostic.cause = Cause::of_rule(rule);
     }
 
-    if diagnostic.resolution != Resolution::Never {
+    if diagnostic.resolution != Resolution::NeedsAction {
+        diagnostic.recovery_secs = None;
         let is_stuck = rule.persistence == Persistence::Permanent && !finding.may_be_stale;
         (diagnostic.resolution, diagnostic.outlook) = match rule.operation {
             _ if !is_stuck => (Resolution::Unknown, uncertain_outlook(rule)),
-            Operation::Apply => (Resolution::Never, rejection_outlook()),
-            _ => (
-                Resolution::Never,
-                Diagnostic::default_outlook(Resolution::Never),
-            ),
+            Operation::Apply => (Resolution::NeedsAction, Some(rejection_outlook())),
+            _ => (Resolution::NeedsAction, None),
         };
     }
 
@@ -116,11 +114,14 @@ fn cite(diagnostic: &mut Diagnostic, finding: &Finding<'_>) {
             diagnostic.cite_known_error(error, Vec::new());
         }
         // The PVC is missing because the API server rejects it, so the rule's fix replaces the
-        // advice to create it, unless that advice has a warning.
+        // advice to create it.
         (Cause::ClaimMissing, Operation::Apply) => {
+            let only_creates = |step: &Step<Text>| {
+                step.manual == Some(ManualStep::CreateClaim) && step.risks.is_empty()
+            };
             diagnostic
                 .fixes
-                .retain(|fix| fix.risk.is_some() || fix.manual_steps != [ManualStep::CreateClaim]);
+                .retain(|fix| !fix.steps.iter().all(only_creates));
             diagnostic.set_known_error(error, Vec::new());
         }
         _ => diagnostic.cite_known_error(error, Vec::new()),

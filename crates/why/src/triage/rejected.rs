@@ -47,7 +47,7 @@ pub(super) fn diagnose_resize(evidence: &Evidence<'_>, claim: &Claim) -> Option<
     );
     let mut diagnostic = Diagnostic::new(
         Kind::Pvc.format_object(name),
-        Resolution::Never,
+        Resolution::NeedsAction,
         Cause::Resize,
         summary,
     )
@@ -56,7 +56,7 @@ pub(super) fn diagnose_resize(evidence: &Evidence<'_>, claim: &Claim) -> Option<
         return Some(
             diagnostic
                 .with_reason(reason, &objects, &[event.lines])
-                .with_manual_fix(fix, &[], None),
+                .with_manual_fix(fix, None, None),
         );
     };
     diagnostic.set_known_error(error, objects);
@@ -203,7 +203,7 @@ fn report_failed_creation(latest: &Event, repeated: bool) -> Diagnostic {
     // A controller retries immediately, so an error that occurred only once may have cleared.
     let ongoing = may_be_recent(latest) && repeated && cause != Cause::InUseProtection;
     let resolution = if ongoing {
-        Resolution::Never
+        Resolution::NeedsAction
     } else {
         Resolution::Unknown
     };
@@ -232,19 +232,16 @@ fn report_failed_creation(latest: &Event, repeated: bool) -> Diagnostic {
             );
     }
 
-    let fix = Fix {
-        description: localized!(
-            "エラーが示すクォータやポリシーを修正する。コントローラーは自動で再試行します。",
-            "Fix the quota or policy violation reported in the error. The controller retries automatically."
-        ),
-        manual: true,
-        manual_steps: vec![if error.contains("quota") {
-            ManualStep::RaiseQuota
-        } else {
-            ManualStep::Other
-        }],
-        ..Fix::default()
+    let description = localized!(
+        "エラーが示すクォータやポリシーを修正する。コントローラーは自動で再試行します。",
+        "Fix the quota or policy violation reported in the error. The controller retries automatically."
+    );
+    let work = if error.contains("quota") {
+        ManualStep::RaiseQuota
+    } else {
+        ManualStep::Other
     };
+    let fix = Fix::manual(work, description);
     diagnostic.fixes = vec![fix];
     diagnostic
 }

@@ -162,6 +162,14 @@ impl<'s> Finder<'s, '_> {
                             None => self.inferred_workload(pod).as_ref().is_some_and(is_target),
                         }
                 });
+                // A PVC of a template may be stuck before any pod uses it.
+                let sets = &group.workloads;
+                group.subjects.extend(self.claims(|claim| {
+                    let mut sets = sets.iter().map(|(_, set)| set);
+                    sets.any(|set| {
+                        set.meta.may_be_in(&claim.namespace) && set.needs_claim(&claim.name)
+                    })
+                }));
             }
         }
         group

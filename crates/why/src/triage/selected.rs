@@ -14,7 +14,7 @@ use crate::simulation::Resolution;
 use std::cell::OnceCell;
 use std::collections::HashSet;
 use tsunagu_convert::text::{Text, localized};
-use tsunagu_kubectl::observed::{Kind, Node, ObservedState, Pod, lines, text};
+use tsunagu_kubectl::observed::{Kind, Node, ObservedState, Pod, Workload, lines, text};
 
 const DISK_PRESSURE_TAINT: &str = "node.kubernetes.io/disk-pressure";
 
@@ -47,7 +47,7 @@ pub(crate) fn diagnostics<'t>(
                     let named = subjects
                         .iter()
                         .map(|subject| diagnose_subject(&evidence, *subject));
-                    known_errors.add_to(named.collect())
+                    known_errors.add_to(named.collect(), &[])
                 }
                 Scope::Group(group) => diagnose_group(&evidence, &known_errors, namespace, &group),
             });
@@ -104,8 +104,12 @@ impl<'a> KnownErrors<'a> {
     }
 
     /// Adds known errors to the selected diagnostics. Each error is attributed to the same object
-    /// as when the whole input is diagnosed.
-    fn add_to(&self, mut selected: Vec<Diagnostic>) -> Vec<Diagnostic> {
+    /// as when the whole input is diagnosed. Errors about `workloads` themselves are appended.
+    fn add_to(
+        &self,
+        mut selected: Vec<Diagnostic>,
+        workloads: &[(Kind, &Workload)],
+    ) -> Vec<Diagnostic> {
         let evidence = self.evidence;
         if self.findings.is_empty() {
             return selected;
@@ -136,6 +140,11 @@ impl<'a> KnownErrors<'a> {
                 *diagnostic = explained;
             }
         }
+        selected.extend(separate.into_iter().filter(|error| {
+            workloads.iter().any(|(kind, Workload { meta, .. })| {
+                error.object == kind.format_object(&meta.name) && meta.may_be_in(&error.namespace)
+            })
+        }));
         selected
     }
 
@@ -192,8 +201,16 @@ fn diagnose_group(
         .collect();
     diagnostics.extend(node_diagnostics);
 
-    let mut diagnostics = known_errors.add_to(diagnostics);
+    let mut diagnostics = known_errors.add_to(diagnostics, &group.workloads);
     diagnostics.retain(|diagnostic| diagnostic.resolution != Resolution::Healthy);
+    // A Released PV that no PVC asks for matters only if nothing else does.
+    let is_orphan = |item: &Diagnostic| {
+        (item.cause, item.resolution) == (Cause::ReleasedPv, Resolution::Unknown)
+            && item.object.starts_with("pv/")
+    };
+    if !diagnostics.iter().all(is_orphan) {
+        diagnostics.retain(|item| !is_orphan(item));
+    }
     remove_duplicates(&mut diagnostics);
     let workloads = group.workloads.iter().copied();
     let incomplete = inconclusive::diagnose_workloads(evidence, workloads, &diagnostics);
@@ -404,7 +421,7 @@ fn summarize(
     };
     diagnostic.resolution = Resolution::Unknown;
     diagnostic.cause = Cause::Unknown;
-    diagnostic.headline = localized!(
+    diagnostic.finding = localized!(
         "{name}: 問題がないかどうかは判断できません。",
         "{name}: no problem was found, but one cannot be ruled out."
     );

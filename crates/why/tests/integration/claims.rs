@@ -1,5 +1,6 @@
 //! Tests the explanations and fixes for PVCs and PVs.
 
+use crate::support::warnings;
 use crate::support::{diagnose_case, first_diagnostic};
 use tsunagu_why::Resolution;
 
@@ -11,11 +12,10 @@ fn assert_contains(text: &str, fragment: &str) {
 #[test]
 fn the_namespace_is_named_only_if_the_name_is_ambiguous() {
     let item = first_diagnostic("synthetic/same-pvc-name-lost-in-other-namespace");
-    assert_contains(&item.headline, "PVC state in namespace trial has lost");
-    assert_contains(&item.fixes[1].description, "PVC state in namespace trial");
+    assert_contains(&item.headline, "(namespace trial)");
 
     let item = first_diagnostic("regressions/pod-creation-rejected-in-one-namespace");
-    assert_contains(&item.headline, "Pod web-0 in namespace a.");
+    assert_contains(&item.headline, "Pod web-0. (namespace a)");
 
     assert_contains(
         &first_diagnostic("recorded/pvc-lost").headline,
@@ -27,10 +27,7 @@ fn the_namespace_is_named_only_if_the_name_is_ambiguous() {
 fn a_pvc_without_a_storage_class_needs_one_to_get_a_new_volume() {
     let fix = &first_diagnostic("synthetic/released-pv-with-old-pvc-uid").fixes[1];
     assert_contains(&fix.description, "storageClassName set to a StorageClass");
-    assert_contains(
-        &fix.warnings().concat(),
-        "without the data on PV album-disk",
-    );
+    assert_contains(&warnings(fix).concat(), "without the data on PV album-disk");
 }
 
 #[test]
@@ -52,7 +49,7 @@ fn the_assumed_storage_class_is_not_presented_as_a_fact() {
     assert!(item.headline.ends_with("might not support."), "{item:#?}");
     assert_contains(&item.outlook, "assumes that the default StorageClass");
     assert_contains(
-        &item.fixes[0].warnings().concat(),
+        &warnings(&item.fixes[0]).concat(),
         "a rolling update can get stuck",
     );
 }

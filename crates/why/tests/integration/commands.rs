@@ -1,5 +1,6 @@
 //! Tests that suggested commands are safe to paste into a terminal that has access to a cluster.
 
+use crate::support::warnings;
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
 use tsunagu_why::{LocalizedFix, Resolution, diagnose_all};
@@ -47,7 +48,7 @@ fn names_from_the_input_cannot_inject_shell_syntax() {
 /// Returns whether the first diagnostic has fixes, all of which warn about the cluster.
 fn warns_about_cluster(text: &str, reason: &str) -> bool {
     let fixes = diagnose_all(&read(text), Lang::En).items.remove(0).fixes;
-    let warns = |fix: &LocalizedFix| fix.warnings().iter().any(|text| text.contains(reason));
+    let warns = |fix: &LocalizedFix| warnings(fix).iter().any(|text| text.contains(reason));
     !fixes.is_empty() && fixes.iter().all(warns)
 }
 

@@ -238,11 +238,12 @@ fn inconsistent_states_can_be_diagnosed() {
         }
         let observed = read(&text);
         for diagnostic in diagnose_all(&observed, Lang::En).items {
-            let output = format!("{diagnostic:?} {:?}", pictures(&observed, &diagnostic));
+            let shown = (&diagnostic, pictures(&observed, &diagnostic));
+            let output = serde_json::to_string(&shown).unwrap();
             // Objects whose names are not in the input get placeholder names. These start with a
-            // control character, which `Debug` escapes as `\u{…}`.
+            // control character, which JSON escapes as `\u000…`.
             assert!(
-                !output.contains("\\u{"),
+                !output.contains("\\u000"),
                 "a placeholder name leaked: {output}"
             );
         }

@@ -43,7 +43,10 @@ fn diagnose(members: &[Member]) -> (Cause, Resolution, String) {
 #[test]
 fn snapshot_restore_is_not_suggested_while_a_majority_responds() {
     let (cause, resolution, text) = diagnose(&[Leaderless, Leaderless, Down]);
-    assert_eq!((cause, resolution), (Cause::QuorumLost, Resolution::Never));
+    assert_eq!(
+        (cause, resolution),
+        (Cause::QuorumLost, Resolution::NeedsAction)
+    );
     assert!(
         text.contains("2 of 3 voting members respond, but they have no leader"),
         "{text}"
@@ -159,7 +162,7 @@ fn elections_that_fail_for_minutes_at_one_term_are_a_lost_quorum() {
 
     let with_error = format!("{log}\netcdserver: no leader\n");
     let diagnostic = &diagnose_all(&read(&with_error), Lang::En).items[0];
-    assert_eq!(diagnostic.resolution, Resolution::Never);
+    assert_eq!(diagnostic.resolution, Resolution::NeedsAction);
     assert_eq!(diagnostic.rule.as_deref(), Some("etcd-no-leader"));
     assert_eq!(diagnostic.fixes.len(), 1);
 

@@ -35,7 +35,7 @@ fn a_deleted_pod_that_remains_after_its_containers_exit_is_stuck_unmounting() {
     ));
     assert_eq!(
         (later.resolution, later.cause),
-        (Resolution::Never, Cause::DetachFailed)
+        (Resolution::NeedsAction, Cause::DetachFailed)
     );
 }
 
@@ -52,7 +52,7 @@ fn an_outdated_failed_create_event_is_not_conclusive() {
     };
     assert_eq!(
         ["2m", "50m"].map(|age| diagnose(&event(age)).resolution),
-        [Resolution::Never, Resolution::Unknown]
+        [Resolution::NeedsAction, Resolution::Unknown]
     );
     let recovered = format!(
         "{}NAME  READY  UP-TO-DATE  AVAILABLE  AGE\nweb  1/1  1  1  2h\n\n{PODS}web-5c547db8d7-ff89r  1/1  Running  0  40m\n",
@@ -81,7 +81,7 @@ lastTimestamp: '2026-01-01T00:00:00Z'
     assert_eq!(diagnose(&event("cnfk2")).resolution, Resolution::Unknown);
     assert_eq!(
         diagnose(&(event("cnfk2") + &event("f95lf"))).resolution,
-        Resolution::Never
+        Resolution::NeedsAction
     );
 }
 
@@ -90,7 +90,7 @@ fn a_pv_of_another_class_is_neither_the_cause_nor_the_fix() {
     let diagnostic = diagnose(include_str!("../fixtures/dumps/unrelated-volume.yaml"));
     assert_eq!(
         (diagnostic.resolution, diagnostic.cause),
-        (Resolution::Never, Cause::StorageClassNotFound)
+        (Resolution::NeedsAction, Cause::StorageClassNotFound)
     );
     assert!(
         !format!("{} {:?}", diagnostic.headline, diagnostic.fixes).contains("other-team"),
@@ -239,8 +239,8 @@ fn an_error_is_permanent_only_after_it_has_repeated() {
     ] {
         for (ages, expected) in [
             (&["3s"][..], Resolution::Unknown),
-            (&["3s (x20 over 30m)"], Resolution::Never),
-            (&["12m", "6m", "3s"], Resolution::Never),
+            (&["3s (x20 over 30m)"], Resolution::NeedsAction),
+            (&["12m", "6m", "3s"], Resolution::NeedsAction),
             (&["50m", "3s"], Resolution::Unknown),
             (&["40m (x20 over 59m)"], Resolution::Unknown),
         ] {
@@ -264,10 +264,10 @@ fn a_slow_detach_is_reported_as_failed_only_after_a_long_time() {
     assert_eq!(
         ["5s", "40s", "4m", "20m"].map(resolution),
         [
-            Resolution::Automatic,
+            Resolution::SelfResolving,
             Resolution::Unknown,
             Resolution::Unknown,
-            Resolution::Never
+            Resolution::NeedsAction
         ]
     );
 }
@@ -303,7 +303,7 @@ fn a_missing_secret_does_not_hide_a_storage_error() {
             diagnose(&(secret(age) + &event("1m", "data", "mount failed: exit status 32")));
         assert_eq!(
             (diagnostic.resolution, diagnostic.cause),
-            (Resolution::Never, Cause::MountFailed)
+            (Resolution::NeedsAction, Cause::MountFailed)
         );
     }
 }
@@ -318,7 +318,11 @@ fn a_scheduler_event_is_conclusive_only_if_it_is_recent_and_repeated() {
     };
     assert_eq!(
         ["1s", "1s (x9 over 40m)", "55m"].map(resolution),
-        [Resolution::Unknown, Resolution::Never, Resolution::Unknown]
+        [
+            Resolution::Unknown,
+            Resolution::NeedsAction,
+            Resolution::Unknown
+        ]
     );
 }
 
@@ -332,7 +336,7 @@ fn a_new_pod_with_an_unrecognized_warning_is_inconclusive() {
     };
     assert_eq!(
         ["", "3s  Warning  FailedMount  pod/web  new wording\n"].map(resolution),
-        [Resolution::Automatic, Resolution::Unknown]
+        [Resolution::SelfResolving, Resolution::Unknown]
     );
 }
 

@@ -1,15 +1,15 @@
 //! Tests the wording of diagnostics about failed nodes, unmounts and detaches.
 
-use crate::support::{diagnose_case, first_diagnostic};
+use crate::support::{diagnose_case, first_diagnostic, instructions};
 use tsunagu_why::Diagnostics;
 
 #[test]
 fn a_rollback_is_conditional_if_the_old_pod_may_have_been_evicted() {
     let item = first_diagnostic("synthetic/multi-attach-old-pod-hidden-by-grep");
     assert!(item.outlook.contains("Running or Terminating"), "{item:#?}");
-    let description = &item.fixes[0].description;
+    let description = instructions(&item.fixes[0]);
     assert!(
-        description.contains("Then, if Pod forum-6c8d7f9b54-q2xzt is still running"),
+        description.contains("If Pod forum-6c8d7f9b54-q2xzt is still running"),
         "{description}"
     );
 }
@@ -32,7 +32,7 @@ fn an_inferred_node_is_not_stated_as_a_fact() {
 #[test]
 fn force_deleting_a_stopped_pod_does_not_start_the_force_detach_timer() {
     let item = first_diagnostic("synthetic/deleted-pod-without-running-containers-on-dead-node");
-    let description = &item.fixes[2].description;
+    let description = &item.fixes[1].description;
     assert!(description.contains("does not speed up"), "{description}");
 }
 

@@ -5,7 +5,8 @@
 //! To remove something from a dump, the tests rename it to something that the parser ignores:
 //! `kind: Hidden` for an object, and `other: field` or `unrelated:` for a field.
 
-use crate::support::{all_cases, case, fixture_files, recorded_dump};
+use crate::support::{all_cases, case, fixture_files, instructions, recorded_dump, warnings};
+use std::collections::BTreeSet;
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
 use tsunagu_why::{LocalizedDiagnostic, LocalizedFix, ManualStep, diagnose_all, diagnose_objects};
@@ -25,23 +26,19 @@ fn diagnose_object(input: &str, object: &str) -> LocalizedDiagnostic {
 }
 
 fn command_lines(fix: &LocalizedFix) -> Vec<&str> {
-    fix.commands
-        .iter()
-        .flat_map(|command| command.split(" &&\n"))
-        .collect()
+    fix.commands.iter().map(String::as_str).collect()
 }
 
 /// Returns how many PVs a fix sets to `Retain`.
 fn retain_count(fix: &LocalizedFix) -> usize {
-    let lines = command_lines(fix);
-    lines.iter().filter(|line| line.contains(RETAIN)).count()
+    let lines = fix.commands.iter().filter(|line| line.contains(RETAIN));
+    let names = lines.flat_map(|line| line.split(' ').skip(3).take_while(|word| *word != "-p"));
+    names.count()
 }
 
-/// Returns whether the warning of a fix (its `risk` field) contains `fragment`.
+/// Returns whether a warning of a fix contains `fragment`.
 fn warns(fix: &LocalizedFix, fragment: &str) -> bool {
-    fix.risk
-        .as_ref()
-        .is_some_and(|risk| risk.contains(fragment))
+    warnings(fix).iter().any(|risk| risk.contains(fragment))
 }
 
 /// Returns whether a note of a fix contains `fragment`.
@@ -77,9 +74,8 @@ fn a_class_typo_is_corrected_in_the_volume_claim_template() {
         &diagnose(&recorded_dump("statefulset-storage-class-typo")).fixes[0],
         &[
             "wait pvc data-db-0 -n class-typo-sts --for=jsonpath='{.status.phase}'=Pending",
-            r#"/spec/volumeClaimTemplates/0/spec/storageClassName","value":"disk""#,
-            "> tsunagu.class-typo-sts.statefulset.db.yaml",
-            "create --dry-run=server",
+            r#"/spec/volumeClaimTemplates/0/spec/storageClassName","value":"disk"}]' > tsunagu.class-typo-sts.statefulset.db.yaml"#,
+            "--dry-run=server",
             "delete statefulset db -n class-typo-sts --cascade=orphan",
             "create -f tsunagu.class-typo-sts.statefulset.db.yaml",
             "delete pvc data-db-0",
@@ -93,7 +89,7 @@ fn fencing_a_node_has_no_recovery_time_if_topology_spread_blocks_it() {
     let fencing = |input: &str| fix_with(&diagnose(input), "out-of-service").clone();
     let strict = fencing(&recorded_dump("dead-node-and-topology-spread"));
     assert!(
-        strict.manual && strict.recovery_secs.is_none(),
+        !strict.manual_work().is_empty() && strict.recovery_secs.is_none(),
         "{strict:#?}"
     );
 
@@ -123,14 +119,14 @@ fn without_the_statefulset_its_pvc_is_not_deleted() {
         diagnostic
             .fixes
             .iter()
-            .all(|fix| fix.manual && fix.commands.is_empty()),
+            .all(|fix| !fix.manual_work().is_empty() && fix.commands.is_empty()),
         "{diagnostic:#?}"
     );
     assert!(
         diagnostic
             .fixes
             .iter()
-            .any(|fix| fix.description.contains("volumeClaimTemplates")),
+            .any(|fix| instructions(&fix).contains("volumeClaimTemplates")),
         "{diagnostic:#?}"
     );
 }
@@ -153,23 +149,27 @@ fn a_terminating_pvc_on_an_unreachable_node_is_retained_and_rebound() {
             .iter()
             .all(|fix| command_lines(fix)[0].contains(RETAIN) && fix.deletes.is_empty())
     );
-    assert_eq!(diagnostic.fixes[0].manual_steps, [ManualStep::StartNode]);
-    let taint = fix_with(&diagnostic, "taint");
+    let taint = &diagnostic.fixes[0];
+    let manual: Vec<_> = taint.steps.iter().filter_map(|step| step.manual).collect();
+    assert_eq!(
+        manual,
+        [
+            ManualStep::Review,
+            ManualStep::TryRestart,
+            ManualStep::PowerOff
+        ]
+    );
     assert_commands(
         taint,
         &[
             RETAIN,
             "get pvc,pv -A",
-            "get pvc -A",
-            "Terminating|Pod",
             "deletionTimestamp",
             r#""uid":null"#,
             "taint nodes node-a",
         ],
     );
-    assert!(
-        warns(taint, "two pods will write") && !warns(&diagnostic.fixes[0], "two pods will write")
-    );
+    assert!(warns(taint, "two pods will write"));
 }
 
 #[test]
@@ -193,8 +193,6 @@ fn the_reclaim_policy_determines_the_headline() {
         fix_with(&retained, "taint"),
         &[
             "get pvc,pv -A",
-            "get pvc -A",
-            "Terminating|Pod",
             "deletionTimestamp",
             r#""uid":null"#,
             "taint",
@@ -221,7 +219,7 @@ fn a_running_pod_with_a_terminating_pvc_is_not_healthy() {
     );
     let last = diagnostic.fixes.last().unwrap();
     assert_eq!(last.deletes, diagnostic.deletes);
-    assert!(warns(last, "new, empty volume"));
+    assert!(warns(last, "empty volume"));
 }
 
 #[test]
@@ -229,7 +227,7 @@ fn a_rollback_targets_the_working_revision() {
     let input = recorded_dump("two-stuck-rollouts");
     assert_commands(
         &diagnose(&input).fixes[0],
-        &[r#"--to-revision="$(kubectl get replicaset web-6bdc88d568 "#],
+        &["get replicaset web-6bdc88d568 ", "--to-revision=REVISION"],
     );
     let replica_set = "---
 apiVersion: apps/v1
@@ -261,15 +259,9 @@ fn scaling_to_zero_protects_the_volumes_of_every_replica() {
     };
     for policy in ["whenScaled: Delete", "other: field"] {
         let fix = scale(policy);
-        assert_commands(
-            &fix,
-            &[RETAIN, RETAIN, RETAIN, r#""whenScaled":"Retain""#, "scale"],
-        );
-        assert_eq!(
-            fix.description.contains("from Delete to Retain"),
-            policy == "whenScaled: Delete"
-        );
-        assert!(fix.description.contains("whenScaled"), "{fix:#?}");
+        assert_commands(&fix, &[RETAIN, r#""whenScaled":"Retain""#, "scale"]);
+        assert_eq!(retain_count(&fix), 3);
+        assert!(instructions(&fix).contains("whenScaled"), "{fix:#?}");
         assert!(fix.deletes.is_empty() && warns(&fix, "stops all pods of StatefulSet db until"));
     }
     assert_commands(&scale("whenScaled: Retain"), &["scale"]);
@@ -284,10 +276,7 @@ fn scaling_to_zero_protects_the_volumes_of_every_replica() {
         );
     let diagnostic = diagnose(&from_one);
     let fix = fix_with(&diagnostic, "--replicas=0");
-    assert_commands(
-        fix,
-        &[RETAIN, RETAIN, RETAIN, r#""whenScaled":"Retain""#, "scale"],
-    );
+    assert_commands(fix, &[RETAIN, r#""whenScaled":"Retain""#, "scale"]);
     assert!(
         warns(fix, "stops all pods of StatefulSet db until"),
         "{fix:#?}"
@@ -299,7 +288,10 @@ fn a_bad_node_selector_is_reverted_without_deleting_the_pvc() {
     let diagnostic = diagnose(&recorded_dump("deployment-wrong-zone"));
     assert_commands(
         &diagnostic.fixes[0],
-        &["rollout undo deployment/web -n wrong-zone-deploy --to-revision="],
+        &[
+            "get replicaset",
+            "rollout undo deployment/web -n wrong-zone-deploy --to-revision=",
+        ],
     );
     assert!(
         diagnostic
@@ -340,9 +332,20 @@ status:
 ";
     let input = recorded_dump("what-if-pvc-terminating") + quota;
     let fix = &diagnose_object(&input, "pvc/data-db-0").fixes[0];
-    assert_commands(fix, &[RETAIN]);
+    let raise = fix
+        .steps
+        .iter()
+        .position(|step| step.manual == Some(ManualStep::RaiseQuota));
+    let (before, _) = fix.steps.split_at(raise.unwrap());
     assert!(
-        fix.manual && fix.description.contains("ResourceQuota (team)"),
+        before
+            .iter()
+            .flat_map(|step| &step.command)
+            .all(|line| line.contains(RETAIN)),
+        "{fix:#?}"
+    );
+    assert!(
+        instructions(fix).contains("ResourceQuota (team)"),
         "{fix:#?}"
     );
 }
@@ -362,11 +365,8 @@ persistentvolumeclaim/spool   Terminating   pv-spool   1Gi        RWO           
     assert_commands(
         fix_with(diagnostic, "taint"),
         &[
-            RETAIN,
-            "patch pv pv-spool",
+            "patch pv pv-spool pvc-89785c64",
             "get pvc,pv -A",
-            "get pvc -A",
-            "Terminating|Pod",
             "deletionTimestamp",
             "uid",
             "taint",
@@ -380,9 +380,7 @@ fn a_terminating_pvc_of_a_deployment_is_saved_and_recreated() {
         &diagnose(&recorded_dump("deployment-pvc-terminating")).fixes[0],
         &[
             RETAIN,
-            "patch pvc data",
-            "printf",
-            "create --dry-run=server",
+            "> tsunagu.",
             "deletionTimestamp",
             "uid",
             "delete pod",
@@ -398,9 +396,9 @@ fn a_missing_pvc_is_rebound_to_its_retained_pv() {
     assert_commands(
         &diagnostic.fixes[0],
         &[
-            "=Released",
-            "| kubectl create -f - -n released",
-            r#""uid":null"#,
+            "go-template",
+            "create -f tsunagu.released.pvc.data.yaml",
+            "/spec/claimRef/uid",
         ],
     );
 }
@@ -410,7 +408,11 @@ fn a_statefulset_is_rolled_back_before_its_volume_is_abandoned() {
     let diagnostic = diagnose(&recorded_dump("statefulset-wrong-zone"));
     assert_commands(
         &diagnostic.fixes[0],
-        &["rollout undo statefulset/w", "delete pod w-1"],
+        &[
+            "get controllerrevision",
+            "rollout undo statefulset/w",
+            "delete pod w-1",
+        ],
     );
     assert_commands(
         &diagnostic.fixes[1],
@@ -418,7 +420,7 @@ fn a_statefulset_is_rolled_back_before_its_volume_is_abandoned() {
     );
     let last = diagnostic.fixes.last().unwrap();
     assert!(
-        !last.description.contains("nodeSelector"),
+        !last.commands.concat().contains("nodeSelector"),
         "changing the nodeSelector is a separate fix that keeps the data"
     );
     assert!(
@@ -442,7 +444,10 @@ fn another_storage_class_is_suggested_for_an_unsupported_access_mode() {
 fn the_default_namespace_is_explicit_in_commands() {
     let diagnostic =
         diagnose(&recorded_dump("deployment-wrong-zone").replace("wrong-zone-deploy", "default"));
-    assert_commands(&diagnostic.fixes[0], &["deployment/web -n default "]);
+    assert_commands(
+        &diagnostic.fixes[0],
+        &["-n default ", "deployment/web -n default "],
+    );
 }
 
 #[test]
@@ -457,7 +462,11 @@ fn no_commands_are_suggested_if_a_name_is_unsafe() {
         ] {
             let diagnostic = diagnose(&recorded_dump(case).replace(name, unsafe_name));
             assert!(
-                diagnostic.fixes.iter().all(|fix| fix.commands.is_empty()),
+                diagnostic
+                    .fixes
+                    .iter()
+                    .flat_map(command_lines)
+                    .all(|line| line == "kubectl get pvc,pv -A"),
                 "{diagnostic:#?}"
             );
         }
@@ -479,6 +488,9 @@ fn uses_deleted_object(lines: &[&str]) -> bool {
                 namespace.unwrap_or(&"").to_string(),
                 format!("{kind}.{name}"),
             );
+            if command.contains("--dry-run=server") {
+                continue;
+            }
             if verb == "create" && kind == "-f" {
                 // Here `name` is a saved manifest, whose file name ends in `.KIND.NAME.yaml`.
                 deleted.retain(|(_, object)| !name.ends_with(&format!(".{object}.yaml")));
@@ -526,30 +538,36 @@ fn violated_rule(fix: &LocalizedFix) -> Option<&'static str> {
         ),
         (
             "a manual fix has no recovery time",
-            !fix.manual || fix.recovery_secs.is_none(),
+            fix.manual_work().is_empty() || fix.recovery_secs.is_none(),
         ),
         (
-            "destructive commands do not precede a manual decision",
-            fix.manual_steps
-                .iter()
-                .all(|step| matches!(step, ManualStep::StartNode | ManualStep::RepairDriver))
-                || !(has("delete pvc") || has("kubectl scale")),
-        ),
-        (
-            "a fix has commands or manual steps",
-            fix.manual || !lines.is_empty(),
+            "every step is a command or manual work",
+            !fix.steps.is_empty()
+                && fix
+                    .steps
+                    .iter()
+                    .all(|step| step.command.is_some() || step.manual.is_some()),
         ),
         (
             "a deletion has a warning",
             fix.deletes.is_empty() || warns(fix, "will be deleted"),
         ),
         (
-            "commands are chained with &&",
-            fix.commands.len() <= 1 && lines.iter().all(|line| !line.contains('\n')),
+            "a command is one plain call of kubectl",
+            lines.iter().all(|line| {
+                line.starts_with("kubectl ") && !line.contains(['\n', '|', '$', '&', ';', '`'])
+            }),
+        ),
+        (
+            "a warning is printed once",
+            warnings(fix).len() == BTreeSet::from_iter(warnings(fix)).len(),
         ),
         (
             "PVs are retained first",
-            !has(RETAIN) || lines[0].contains(RETAIN),
+            lines
+                .iter()
+                .skip_while(|line| !is_destructive(line))
+                .all(|line| !line.contains(RETAIN)),
         ),
         (
             "every command has the context",
@@ -591,16 +609,19 @@ fn violated_rule(fix: &LocalizedFix) -> Option<&'static str> {
             !has("--type=merge") || has(r#"last-applied-configuration":null"#),
         ),
         (
-            "a saved manifest gets a server-side dry run",
-            !has("create -f tsunagu") || has("--dry-run=server"),
+            "a saved pod or StatefulSet gets a server-side dry run",
+            !lines
+                .iter()
+                .any(|line| line.contains("create -f") && !line.contains(".pvc."))
+                || has("--dry-run=server"),
         ),
         (
-            "a saved manifest is private",
-            !has(" > ") || has("umask 077"),
-        ),
-        (
-            "a forced deletion or eviction warns to power off the node",
-            !(has("--force") || has(":NoExecute")) || warns(fix, "powered off"),
+            "a forced deletion or eviction follows powering off the node",
+            fix.steps.iter().enumerate().all(|(index, step)| {
+                let command = step.command.as_deref().unwrap_or_default();
+                !(command.contains("--force") || command.contains(":NoExecute"))
+                    || fix.steps[index - 1].manual == Some(ManualStep::PowerOff)
+            }),
         ),
     ];
     rules
@@ -663,7 +684,7 @@ fn repairing_the_driver_is_suggested_if_another_pod_cannot_unmount_the_volume() 
         for diagnostic in diagnose_all(&read(&recorded_dump(case)), Lang::En).items {
             let fix = &diagnostic.fixes[0];
             assert!(
-                fix.manual_steps.contains(&ManualStep::RepairDriver),
+                fix.manual_work().contains(&ManualStep::RepairDriver),
                 "{diagnostic:#?}"
             );
             assert!(
@@ -689,7 +710,7 @@ fn making_room_on_a_node_is_not_reported_as_adding_one() {
     let case = case("recorded/too-many-volumes-on-node");
     let fix = &diagnose(case.section("yaml").unwrap()).fixes[0];
     assert!(fix.description.starts_with("Make room on"), "{fix:#?}");
-    assert_eq!(fix.manual_steps, [ManualStep::Other]);
+    assert_eq!(fix.manual_work(), [ManualStep::Other]);
 }
 
 #[test]
@@ -724,7 +745,7 @@ fn a_pvc_that_is_not_from_a_volume_claim_template_is_recreated() {
     );
     assert!(warns(
         fix_with(&guessed, "> tsunagu.shop9.pvc.data-db-0.yaml"),
-        "This fix assumes that PVC"
+        "If no StatefulSet recreates PVC"
     ));
 }
 
@@ -752,15 +773,10 @@ db-1     1/1     Running             0          9d    <none>   node-c
 "#;
 
 #[test]
-fn stopping_a_pod_warns_of_pvcs_that_the_input_does_not_show() {
+fn stopping_a_pod_checks_for_pvcs_that_the_input_does_not_show() {
     let diagnostic = diagnose(HELD_BY_STATEFULSET);
-    assert!(
-        warns(
-            fix_with(&diagnostic, "delete pod db-0"),
-            "kubectl get pvc,pv -n shop"
-        ),
-        "{diagnostic:#?}"
-    );
+    let check = &fix_with(&diagnostic, "delete pod db-0").steps[0];
+    assert_eq!(check.command.as_deref(), Some("kubectl get pvc,pv -n shop"));
 }
 
 #[test]
@@ -819,8 +835,8 @@ fn waiting_is_the_first_fix_if_a_job_holds_the_volume() {
     ] {
         let fixes = diagnose(input).fixes;
         assert!(fixes[0].description.starts_with(start), "{fixes:#?}");
-        assert_eq!(fixes[0].risk, None);
-        assert!(fixes[1].description.contains("same node"), "{fixes:#?}");
+        assert_eq!(fixes[0].risks().count(), 0);
+        assert!(instructions(&fixes[1]).contains("same node"), "{fixes:#?}");
     }
     let daemon = diagnose(
         &recorded
@@ -848,7 +864,7 @@ fn scaling_to_zero_warns_about_the_whole_workload() {
     ] {
         let diagnostic = diagnose(&case(name).text());
         assert_eq!(
-            fix_with(&diagnostic, "--replicas=0").warnings(),
+            warnings(&fix_with(&diagnostic, "--replicas=0")),
             [format!(
                 "This fix stops all pods of {workload} until you scale it up again."
             )]
@@ -884,9 +900,9 @@ fn a_precaution_is_not_presented_as_the_fix() {
         fix.description,
         "Start or fix the controller that added the finalizer."
     );
-    assert_commands(fix, &[RETAIN]);
+    assert_commands(fix, &["{.spec.volumeName}", RETAIN]);
     assert!(
-        warns(fix, "to Retain first") && has_note(fix, "does not resolve"),
+        has_note(fix, "is a precaution") && fix.steps[2].command.is_none(),
         "{fix:#?}"
     );
 
@@ -896,10 +912,10 @@ fn a_precaution_is_not_presented_as_the_fix() {
 }
 
 #[test]
-fn a_template_change_removes_the_pod_through_a_rollout() {
+fn a_rollout_also_checks_for_pvcs_that_the_input_does_not_show() {
     let input = case("synthetic/multi-attach-old-pod-hidden-by-selector").text();
     let fix = &diagnose(&input).fixes[0];
-    assert!(warns(fix, "when the rollout replaces the pod"), "{fix:#?}");
+    assert_eq!(fix.steps[0].manual, Some(ManualStep::Review), "{fix:#?}");
 }
 
 #[test]
@@ -920,7 +936,7 @@ QoS Class:    BestEffort
     let diagnostic = diagnose(&[HELD_BY_STATEFULSET, holder].concat());
     let fix = fix_with(&diagnostic, "delete pod db-0");
     assert!(
-        command_lines(fix)[0].contains(RETAIN)
+        command_lines(fix)[1].contains(RETAIN)
             && warns(
                 fix,
                 "PVC db-0-scratch is Delete, the PV and its data will be deleted"
@@ -947,11 +963,7 @@ fn an_interrupted_rebinding_is_resumed() {
     let diagnostic = diagnose(&recorded_dump("interrupted-rebinding"));
     assert_commands(
         &diagnostic.fixes[0],
-        &[
-            "=Available",
-            "| kubectl create -f - -n limitrange",
-            r#""uid":null"#,
-        ],
+        &["go-template", "create -f tsunagu.limitrange.pvc."],
     );
 }
 
@@ -963,17 +975,28 @@ fn a_released_pv_that_is_not_deleted_yet_can_still_be_retained() {
 }
 
 #[test]
-fn a_released_pv_is_assigned_to_the_diagnosed_pvc() {
+fn a_released_pv_is_assigned_to_another_pvc_only_if_its_own_is_gone() {
     let input = recorded_dump("two-pvcs-one-released-pv");
-    for claim in ["data", "aaa"] {
-        let diagnostic = diagnose_object(&input, &format!("pvc/{claim}"));
-        let fix = fix_with(
-            &diagnostic,
-            &format!(r#""namespace":"static-released","name":"{claim}","uid":null"#),
-        );
-        // In the simulation too, the other PVC must not take the PV.
-        assert!(!fix.manual && fix.recovery_secs.is_some(), "{fix:#?}");
-    }
+    let own = &diagnose_object(&input, "pvc/data").fixes[0];
+    assert_commands(own, &["/spec/claimRef/uid"]);
+    // In the simulation too, the other PVC must not take the PV.
+    assert!(own.recovery_secs.is_some(), "{own:#?}");
+    let other = diagnose_object(&input, "pvc/aaa");
+    assert!(
+        !format!("{other:?}").contains("static-released-1"),
+        "{other:#?}"
+    );
+
+    let orphaned = input.replace(
+        "      name: data\n      namespace: static-released\n      resourceVersion",
+        "      name: old\n      namespace: static-released\n      resourceVersion",
+    );
+    let diagnostic = diagnose_object(&orphaned, "pvc/aaa");
+    let fix = fix_with(&diagnostic, r#""namespace":"static-released","name":"aaa""#);
+    assert!(
+        fix.recovery_secs.is_some() && warns(fix, "data of an earlier PVC"),
+        "{fix:#?}"
+    );
 }
 
 #[test]
@@ -1031,37 +1054,18 @@ fn pvcs_of_a_failing_job_are_retained_even_if_it_has_another_pod() {
     assert_eq!(retain_count(&diagnostic.fixes[0]), 2, "{diagnostic:#?}");
 }
 
-#[cfg(unix)]
-#[test]
-fn the_dry_run_of_a_saved_manifest_ignores_already_exists_but_fails_on_forbidden() {
-    let diagnostic = diagnose(&recorded_dump("deployment-pvc-terminating"));
-    let check = command_lines(&diagnostic.fixes[0])
-        .into_iter()
-        .find(|line| line.contains("--dry-run=server"))
-        .unwrap();
-    for options in ["", "set -o pipefail;"] {
-        for (error, passes) in [("AlreadyExists", true), ("Forbidden", false)] {
-            let script = format!(
-                "{options} kubectl() {{ echo 'Error from server ({error})' >&2; return 1; }}; {check}"
-            );
-            let output = std::process::Command::new("bash")
-                .args(["-c", &script])
-                .output()
-                .unwrap();
-            assert_eq!(
-                (output.status.success(), output.stdout.is_empty()),
-                (passes, passes),
-                "{script}"
-            );
-        }
-    }
-}
-
 #[test]
 fn the_claim_ref_uid_is_removed_before_a_node_restart_even_if_later_steps_are_manual() {
-    let fix = &diagnose(&recorded_dump("dead-node-then-manual-step")).fixes[0];
-    assert!(fix.manual_steps.contains(&ManualStep::Other), "{fix:#?}");
-    assert_commands(fix, &["deletionTimestamp", r#""uid":null"#]);
+    let fix = &diagnose_object(
+        &recorded_dump("dead-node-then-manual-step"),
+        "pvc/data-db-0",
+    )
+    .fixes[0];
+    assert!(fix.manual_work().contains(&ManualStep::Other), "{fix:#?}");
+    assert_commands(
+        fix,
+        &["get pvc,pv -A", "deletionTimestamp", r#""uid":null"#],
+    );
 }
 
 #[test]
@@ -1083,9 +1087,10 @@ status: {phase: Pending}
     let input = recorded_dump("pvc-deleted-pv-retained") + claim;
     let diagnostic = diagnose_object(&input, "pvc/data");
     assert!(
-        diagnostic.reasons.iter().any(|reason| reason
-            .message
-            .contains("data from an earlier PVC named data")),
+        diagnostic
+            .reasons
+            .iter()
+            .any(|reason| reason.message.contains("data of an earlier PVC data")),
         "{diagnostic:#?}"
     );
 }
@@ -1111,10 +1116,7 @@ fn a_bare_pod_that_two_steps_delete_is_saved_first_and_deleted_once() {
         &diagnostic.fixes[0],
         &[
             RETAIN,
-            "patch pvc other -n held2 --dry-run=client",
             "> tsunagu.held2.pvc.other.yaml",
-            "--dry-run=server",
-            "patch pod old -n held2 --dry-run=client",
             "> tsunagu.held2.pod.old.yaml",
             "--dry-run=server",
             "deletionTimestamp",
@@ -1145,12 +1147,19 @@ fn a_pv_at_risk_on_a_dead_node_appears_only_in_the_fixes_that_affect_it() {
     for fix in ["class-typo-sts", "held2"].into_iter().flat_map(fixes_in) {
         assert!(!format!("{fix:?}").contains(VOLUME), "{fix:#?}");
     }
-    for (namespace, claim) in [("deadsts", "data-db-0"), ("dead", "deadsts/data-db-0")] {
-        for fix in fixes_in(namespace) {
-            let subject = format!("PV {VOLUME} (PVC {claim}) to Retain");
-            // The PVC's own diagnostic adds its namespace, because the name is ambiguous.
-            let description = fix.description.replace(" in namespace deadsts", "");
-            assert!(description.contains(&subject), "{fix:#?}");
+    let web = diagnose_object(
+        &recorded_dump("unrelated-namespaces"),
+        "pod/web-8974d84c7-tv4tz",
+    );
+    for (fixes, claim) in [
+        (fixes_in("deadsts"), "data-db-0"),
+        (web.fixes.iter().collect(), "deadsts/data-db-0"),
+    ] {
+        for fix in fixes {
+            assert!(
+                instructions(fix).contains(&format!("PVC {claim} to Retain")),
+                "{fix:#?}"
+            );
             assert!(command_lines(fix)[0].contains(VOLUME), "{fix:#?}");
         }
     }
@@ -1161,7 +1170,7 @@ fn a_new_pv_needs_labels_only_if_the_pvc_has_a_selector() {
     let input = case("recorded/static-pv-too-small").text();
     let fix = &diagnose(&input).fixes[0];
     assert!(
-        fix.description.contains("If the PVC has a selector"),
+        instructions(fix).contains("If the PVC has a selector"),
         "{fix:#?}"
     );
 }

@@ -1,6 +1,6 @@
 //! Tests of how the catalog of known errors is applied to an input.
 
-use crate::support::{all_cases, cases_in};
+use crate::support::{all_cases, cases_in, warnings};
 use tsunagu_catalog::catalog;
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
@@ -55,12 +55,12 @@ fn every_example_is_diagnosed_by_its_rule_when_pasted_alone() {
                     && diagnostic.confirm.is_some()
                     && !diagnostic.fixes.is_empty()
                     && rule.risk.as_ref().is_none_or(|risk| {
-                        let mut shown = diagnostic.fixes.iter().flat_map(|fix| &fix.risk);
+                        let mut shown = diagnostic.fixes.iter().flat_map(warnings);
                         shown.any(|shown| shown.contains(risk.en.as_str()))
                     })
                     && matches!(
                         diagnostic.resolution,
-                        Resolution::Never | Resolution::Unknown
+                        Resolution::NeedsAction | Resolution::Unknown
                     )
             });
             if !is_complete {
@@ -87,7 +87,7 @@ fn public_reports_get_their_root_cause() {
         };
         // In a fixture, `ends` lists the acceptable resolutions.
         let ends = serde_json::to_value(diagnostic.resolution).unwrap();
-        let acceptable = case.expected["ends"].as_array().unwrap();
+        let acceptable = case.expected["resolution"].as_array().unwrap();
         assert!(
             diagnostic.resolution == Resolution::Unknown || acceptable.contains(&ends),
             "{}: {diagnostic:#?}",
@@ -108,7 +108,9 @@ fn public_reports_get_their_root_cause() {
 fn healthy_clusters_trigger_no_rule() {
     let mut healthy = all_cases();
     // Skip a healthy cluster in which an expansion was rejected: its output may contain that error.
-    healthy.retain(|case| case.expected["ends"] == "healthy" && case.expected["cause"] != "resize");
+    healthy.retain(|case| {
+        case.expected["resolution"] == "healthy" && case.expected["cause"] != "resize"
+    });
     assert!(healthy.len() > 5);
     for case in healthy {
         for input in case.inputs() {
@@ -181,7 +183,7 @@ fn log_of_the_provisioner_explains_the_pending_claim() {
     assert_eq!(named.items[0], diagnostic);
     assert_eq!(diagnostic.object, "pvc/data");
     assert_eq!(diagnostic.rule.as_deref(), Some("nfs-provisioner-selflink"));
-    assert_eq!(diagnostic.resolution, Resolution::Never);
+    assert_eq!(diagnostic.resolution, Resolution::NeedsAction);
 }
 
 #[test]
@@ -413,8 +415,10 @@ fn fix_from_a_log_keeps_the_warning_about_a_released_volume() {
     );
     let diagnostic = diagnose_one(&input);
     assert!(diagnostic.rule.is_some());
-    let risk = diagnostic.fixes[0].risk.clone().unwrap_or_default();
-    assert!(risk.contains("will get an empty volume"), "{diagnostic:#?}");
+    for fix in &diagnostic.fixes {
+        let reclaims = fix.commands.concat().contains("/spec/claimRef/uid");
+        assert!(reclaims || !fix.strands.is_empty(), "{diagnostic:#?}");
+    }
 }
 
 #[test]
@@ -498,7 +502,7 @@ web-0   1/1     Terminating   0          9d    10.0.0.3   worker-4
 }
 
 #[test]
-fn inconclusive_multi_attach_mentions_the_rolling_update_but_suggests_no_command() {
+fn inconclusive_multi_attach_mentions_the_rolling_update_but_changes_nothing() {
     let input = "1m  Warning  FailedAttachVolume  pod/web-5d8969f84c-88hdt  Multi-Attach error for \
         volume \"pvc-1\" Volume is already used by pod(s) web-cccc78bc9-nwlmj\n";
     let diagnostic = diagnose_one(input);
@@ -517,7 +521,8 @@ fn inconclusive_multi_attach_mentions_the_rolling_update_but_suggests_no_command
             .iter()
             .any(|fix| fix.description.contains("Recreate"))
     );
-    assert!(diagnostic.fixes.iter().all(|fix| fix.commands.is_empty()));
+    let mut commands = diagnostic.fixes.iter().flat_map(|fix| &fix.commands);
+    assert!(commands.all(|command| command.starts_with("kubectl get ")));
 }
 
 #[test]
@@ -542,7 +547,7 @@ fn controller_message_pasted_alone_is_diagnosed_with_its_usual_cause() {
     for (message, expected) in [
         (
             "1 node(s) had volume node affinity conflict",
-            "hostname in its nodeAffinity",
+            "local PV's nodeAffinity",
         ),
         (
             "1 node(s) didn't find available persistent volumes to bind",

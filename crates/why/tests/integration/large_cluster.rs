@@ -1,6 +1,6 @@
 //! In a large cluster, only a sample of the nodes is simulated. That must not change the outcome.
 //!
-//! A Pending pod is diagnosed as [`Resolution::Never`] if it fits on no node. If it does fit on a
+//! A Pending pod is diagnosed as [`Resolution::NeedsAction`] if it fits on no node. If it does fit on a
 //! node, the input does not explain why it is Pending, so the result is [`Resolution::Unknown`].
 
 use serde_json::{Value, json};
@@ -63,7 +63,7 @@ kind: List
 #[test]
 fn the_one_node_that_satisfies_pod_affinity_is_simulated() {
     assert_eq!(affinity_resolution(NODES - 1), Resolution::Unknown);
-    assert_eq!(affinity_resolution(0), Resolution::Never);
+    assert_eq!(affinity_resolution(0), Resolution::NeedsAction);
 }
 
 const HOSTNAME: &str = "kubernetes.io/hostname";
@@ -211,5 +211,5 @@ fn spread_resolution(occupied: usize, min_domains: usize) -> Resolution {
 fn min_domains_can_exceed_the_size_of_the_sample() {
     assert_eq!(spread_resolution(20, NODES), Resolution::Unknown);
     assert_eq!(spread_resolution(NODES, NODES), Resolution::Unknown);
-    assert_eq!(spread_resolution(NODES, NODES + 1), Resolution::Never);
+    assert_eq!(spread_resolution(NODES, NODES + 1), Resolution::NeedsAction);
 }

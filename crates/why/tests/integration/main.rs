@@ -6,6 +6,7 @@
 mod claims;
 mod commands;
 mod damaged_input;
+mod data;
 mod diagnostics;
 mod etcd;
 mod evidence;

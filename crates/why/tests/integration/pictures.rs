@@ -65,21 +65,16 @@ fn volume_stays_on_an_unreachable_node_until_a_fix_is_applied() {
         .iter()
         .map(|frames| render(&frames.last().unwrap().picture))
         .collect();
-    // A restarted node terminates the old pod. Otherwise, whether that pod is still running is
-    // unknown.
+    // After the taint, whether the old pod is still running is unknown.
     assert_eq!(
         after[0],
-        ["node-d []", "node-a [disk-1] web-bcd557559-9fbjc"]
-    );
-    assert_eq!(
-        after[1],
         [
             "node-d [] web-bcd557559-l9pxq?",
             "node-a [disk-1] web-bcd557559-9fbjc"
         ]
     );
     // After a force deletion, the volume stays attached for six minutes.
-    let detached = pictures[0].fixes[2]
+    let detached = pictures[0].fixes[1]
         .iter()
         .find(|frame| frame.picture.nodes[0].volume.is_none())
         .unwrap();
@@ -145,7 +140,7 @@ fn pictures_use_only_names_from_the_input() {
     // The minimum for fixes is lower because a fix is drawn only if its recovery time is known,
     // which is not the case for manual and unverified fixes.
     assert!(
-        drawn_count > 150 && fix_count > 40,
+        drawn_count > 150 && fix_count > 35,
         "only {drawn_count} diagnostics and {fix_count} fixes were drawn"
     );
 }

@@ -2,10 +2,15 @@
 
 use crate::support::{Case, all_cases, cases, fixture_files, sample};
 use serde_json::json;
+use tsunagu_convert::workload_key;
 use tsunagu_i18n::Lang;
+use tsunagu_kubectl::observed::Kind;
 use tsunagu_kubectl::{ObservedState, read};
 use tsunagu_what_if::{Action, DrainOptions, Verdict, what_if};
-use tsunagu_why::{Cause, LocalizedDiagnostic, Resolution, diagnose_all, diagnose_objects};
+use tsunagu_why::{
+    Cause, LocalizedDiagnostic, Resolution, ResourceType, Selection, Target, diagnose_all,
+    diagnose_objects, diagnose_selection,
+};
 
 const SECTIONS: [&str; 5] = ["get", "describe-pod", "describe-pvc", "events", "yaml"];
 
@@ -306,15 +311,17 @@ fn more_output_of_the_same_state_never_makes_a_diagnosis_less_specific() {
             let is_unused = (diagnostic.resolution, diagnostic.cause)
                 == (Resolution::Healthy, Cause::WaitsForFirstConsumer);
             let resolution = if is_unused {
-                Resolution::Never
+                Resolution::NeedsAction
             } else {
                 diagnostic.resolution
             };
             Some((resolution, diagnostic.cause))
         };
         for subset in subsets(&case) {
-            let Some(before @ (resolution @ (Resolution::Never | Resolution::Automatic), cause)) =
-                diagnose(&subset)
+            let Some(
+                before
+                @ (resolution @ (Resolution::NeedsAction | Resolution::SelfResolving), cause),
+            ) = diagnose(&subset)
             else {
                 continue;
             };
@@ -396,5 +403,45 @@ fn a_command_that_showed_nothing_new_is_not_requested_again() {
             }
         }
     }
+    assert_none(&violations);
+}
+
+#[test]
+fn every_way_of_asking_gives_the_same_cause_and_fix() {
+    let answer = |diagnostic: &LocalizedDiagnostic| {
+        let commands = diagnostic.fixes.first().map(|fix| fix.commands.clone());
+        (diagnostic.resolution, diagnostic.cause, commands)
+    };
+    let mut violations = Vec::new();
+    let mut compared = 0;
+    for path in fixture_files("dumps") {
+        let observed = read(&std::fs::read_to_string(&path).unwrap());
+        for overall in diagnose_all(&observed, Lang::En).items {
+            let name = overall.object.strip_prefix("pod/");
+            let Some(pod) = name.and_then(|name| observed.pods.get(&overall.namespace, name))
+            else {
+                continue;
+            };
+            let object = |kind, name: &str| Target::Object(ResourceType::Kind(kind), name.into());
+            let workload = workload_key(pod).map(|(kind, _, name)| object(kind, name));
+            for target in [Target::All, object(Kind::Pod, pod.name())]
+                .into_iter()
+                .chain(workload)
+            {
+                let selection = Selection {
+                    namespace: Some(overall.namespace.clone()),
+                    targets: vec![target],
+                };
+                let items = diagnose_selection(&observed, &selection, Lang::En)
+                    .unwrap()
+                    .items;
+                compared += 1;
+                if !items.iter().any(|item| answer(item) == answer(&overall)) {
+                    violations.push(format!("{}: {selection:?}", path.display()));
+                }
+            }
+        }
+    }
+    assert!(compared > 60, "{compared}");
     assert_none(&violations);
 }

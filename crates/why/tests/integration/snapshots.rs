@@ -133,14 +133,15 @@ fn write_diagnostic(f: &mut fmt::Formatter<'_>, diagnostic: &LocalizedDiagnostic
 }
 
 fn write_fix(f: &mut fmt::Formatter<'_>, fix: &LocalizedFix) -> fmt::Result {
-    writeln!(
-        f,
-        "  fix: {}{}",
-        fix.description,
-        duration(fix.recovery_secs)
-    )?;
-    for warning in fix.warnings() {
-        writeln!(f, "    risk: {warning}")?;
+    writeln!(f, "  fix:{}", duration(fix.recovery_secs))?;
+    for (number, step) in (1..).zip(&fix.steps) {
+        writeln!(f, "    {number}. {}", fix.instruction(step))?;
+        for risk in &step.risks {
+            writeln!(f, "       {:?}: {}", risk.kind, risk.message)?;
+        }
+        if let Some(command) = &step.command {
+            writeln!(f, "       $ {command}")?;
+        }
     }
     for note in &fix.notes {
         writeln!(f, "    note: {note}")?;
@@ -148,8 +149,8 @@ fn write_fix(f: &mut fmt::Formatter<'_>, fix: &LocalizedFix) -> fmt::Result {
     for volume in &fix.deletes {
         writeln!(f, "    deletes: {volume}")?;
     }
-    for line in fix.commands.iter().flat_map(|command| command.lines()) {
-        writeln!(f, "    $ {line}")?;
+    for volume in &fix.strands {
+        writeln!(f, "    strands: {volume}")?;
     }
     Ok(())
 }

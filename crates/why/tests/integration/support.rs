@@ -7,7 +7,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
-use tsunagu_why::{Diagnostics, LocalizedDiagnostic, diagnose_all};
+use tsunagu_why::{Diagnostics, LocalizedDiagnostic, LocalizedFix, diagnose_all};
 
 const FIXTURES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/fixtures");
 
@@ -111,6 +111,16 @@ pub(crate) fn first_diagnostic(name: &str) -> LocalizedDiagnostic {
     diagnose_case(name).items.remove(0)
 }
 
+/// Returns the instructions of all steps of a fix.
+pub(crate) fn instructions(fix: &LocalizedFix) -> String {
+    Vec::from_iter(fix.steps.iter().map(|step| fix.instruction(step))).join(" ")
+}
+
+/// Returns the warnings of all steps of a fix.
+pub(crate) fn warnings(fix: &LocalizedFix) -> Vec<&str> {
+    fix.risks().map(|risk| risk.message.as_str()).collect()
+}
+
 impl Case {
     /// Reads a fixture file.
     pub(crate) fn load(file: &Path) -> Case {
@@ -191,9 +201,6 @@ fn object_name(object: &str) -> &str {
 
 /// Compares diagnostics with the expectation of a case. A complete input is also checked for the
 /// expected names and recovery time.
-///
-/// In the JSON, `answers` holds the diagnostics and `ask` the commands to run next. `ends` is the
-/// resolution (the outcome if nobody acts), and `within` is the range of recovery times in seconds.
 pub(crate) fn grade(
     expected: &Value,
     diagnostics: &Diagnostics,
@@ -201,10 +208,10 @@ pub(crate) fn grade(
 ) -> Grade {
     let output = serde_json::to_value(diagnostics).unwrap();
     let object = expected["object"].as_str().unwrap();
-    let resolution = &expected["ends"];
+    let resolution = &expected["resolution"];
     let cause = &expected["cause"];
-    let items = output["answers"].as_array().unwrap();
-    let has_next_steps = !output["ask"].as_array().unwrap().is_empty();
+    let items = output["diagnoses"].as_array().unwrap();
+    let has_next_steps = !output["next_steps"].as_array().unwrap().is_empty();
     let inconclusive = if has_next_steps {
         Grade::Unknown
     } else {
@@ -233,12 +240,12 @@ pub(crate) fn grade(
     // A PVC that no pod uses never binds but is also healthy, so accept either resolution.
     if cause == "waits-for-first-consumer"
         && cause == &actual["cause"]
-        && (actual["ends"] == "healthy" || actual["ends"] == "never")
+        && (actual["resolution"] == "healthy" || actual["resolution"] == "needs-action")
     {
         return Grade::Correct;
     }
 
-    match actual["ends"].as_str().unwrap() {
+    match actual["resolution"].as_str().unwrap() {
         "unknown" if resolution == "unknown" && has_next_steps => Grade::Correct,
         "unknown" => inconclusive,
         actual_resolution if resolution != actual_resolution => Grade::Wrong,
@@ -249,8 +256,8 @@ pub(crate) fn grade(
             let mut names = expected["names"].as_array().into_iter().flatten();
             let has_names = names.all(|name| text.contains(object_name(name.as_str().unwrap())));
             let range = |value: &Value| Some(value[0].as_u64()?..=value[1].as_u64()?);
-            let is_time_wrong = range(&expected["within"])
-                .zip(range(&actual["within"]))
+            let is_time_wrong = range(&expected["recovery_seconds"])
+                .zip(range(&actual["recovery_seconds"]))
                 .is_some_and(|(a, b)| b.end() < a.start() || a.end() < b.start());
             if completeness == Completeness::Complete && (!has_names || is_time_wrong) {
                 Grade::Vague

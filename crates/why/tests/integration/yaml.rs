@@ -26,7 +26,7 @@ fn every_yaml_style_gives_the_same_diagnosis() {
             let diagnostics = diagnose_all(&observed, Lang::En).items;
             let found = diagnostics.iter().any(|diagnostic| {
                 (diagnostic.resolution, diagnostic.cause)
-                    == (Resolution::Never, Cause::NoMatchingVolume)
+                    == (Resolution::NeedsAction, Cause::NoMatchingVolume)
             });
             assert!(found, "{input}");
         }

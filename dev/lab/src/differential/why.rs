@@ -9,6 +9,7 @@ use crate::api::Kind;
 use crate::cache::Object;
 use anyhow::Result;
 use serde::Deserialize;
+use serde::de::IgnoredAny;
 
 /// The share of test cases that apply a lower-ranked fix, if there is one.
 const LOWER_RANKED_PERCENT: u32 = 30;
@@ -16,72 +17,66 @@ const LOWER_RANKED_PERCENT: u32 = 30;
 // The parts of `why --json` that are checked.
 #[derive(Deserialize)]
 struct WhyOutput {
-    #[serde(rename = "answers")]
     diagnoses: Vec<Diagnosis>,
 }
 
 #[derive(Deserialize)]
 struct Diagnosis {
     object: String,
-    /// For example `healthy`, `itself` (recovers without action) or `never` (needs a fix).
-    #[serde(rename = "ends")]
+    /// For example `healthy`, `self-resolving` or `needs-action`.
     resolution: String,
     cause: String,
-    #[serde(rename = "ways")]
     fixes: Vec<Fix>,
 }
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
 struct Fix {
-    #[serde(rename = "sentence")]
-    description: String,
-    commands: Vec<String>,
+    summary: String,
+    steps: Vec<Step>,
     deletes: Vec<String>,
-    risk: Option<String>,
-    manual: bool,
-    manual_steps: Vec<ManualStep>,
+    strands: Vec<String>,
 }
 
-#[derive(Deserialize, PartialEq)]
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Step {
+    summary: Option<String>,
+    risks: Vec<IgnoredAny>,
+    command: Option<String>,
+    manual: Option<ManualStep>,
+}
+
+#[derive(Clone, Copy, Deserialize, PartialEq)]
 #[serde(rename_all = "kebab-case")]
 enum ManualStep {
+    Review,
+    LookUp,
+    TryRestart,
+    PowerOff,
     StartNode,
     RepairDriver,
     AddNode,
     RaiseQuota,
     CreateClaim,
+    DiagnoseAgain,
     #[serde(other)]
     Other,
 }
 
 impl Fix {
-    /// Whether the fix needs manual work in addition to its commands, but lists no manual steps.
+    fn has(&self, manual: ManualStep) -> bool {
+        self.steps.iter().any(|step| step.manual == Some(manual))
+    }
+
+    /// Whether the fix says that it may not be enough.
     fn is_incomplete(&self) -> bool {
-        self.manual && self.manual_steps.is_empty() && !self.commands.is_empty()
+        self.has(ManualStep::DiagnoseAgain) && !self.has(ManualStep::Other)
     }
 
     /// Whether the lab can perform every step.
     fn is_executable(&self) -> bool {
-        match self.manual_steps[..] {
-            [] => !self.manual && !self.commands.is_empty(),
-            _ => !self.manual_steps.contains(&ManualStep::Other),
-        }
-    }
-
-    /// Returns the PVs whose loss the fix warns about: those in `deletes`, and those in `replaced`
-    /// that `risk` mentions by name.
-    fn announced_losses(&self, replaced: &[String]) -> Vec<String> {
-        let warns = |volume: &&String| {
-            self.risk
-                .as_ref()
-                .is_some_and(|risk| risk.contains(volume.trim_start_matches("pv/")))
-        };
-        self.deletes
-            .iter()
-            .chain(replaced.iter().filter(warns))
-            .cloned()
-            .collect()
+        !self.has(ManualStep::Other) && !self.has(ManualStep::DiagnoseAgain)
     }
 }
 
@@ -144,7 +139,7 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
     let is_conclusively_stuck = output
         .diagnoses
         .iter()
-        .all(|diagnosis| diagnosis.resolution == "never")
+        .all(|diagnosis| diagnosis.resolution == "needs-action")
         && first_diagnosis(&output, before).is_some();
     // The fault was injected only seconds ago, so an inconclusive diagnosis may be correct. Query
     // again with the dump that the cluster would produce later.
@@ -158,7 +153,7 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
     }
 
     let actionable = first_diagnosis(&output, before)
-        .filter(|(diagnosis, _)| diagnosis.resolution != "itself")
+        .filter(|(diagnosis, _)| diagnosis.resolution != "self-resolving")
         .filter(|(diagnosis, _)| {
             diagnosis
                 .fixes
@@ -187,7 +182,7 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
 /// Whether `why` reports an unhealthy cluster as healthy or as recovering without action.
 fn promises_recovery(output: &WhyOutput, state: &State) -> bool {
     match first_diagnosis(output, state) {
-        Some((diagnosis, _)) => diagnosis.resolution == "itself",
+        Some((diagnosis, _)) => diagnosis.resolution == "self-resolving",
         None => {
             !output.diagnoses.is_empty()
                 && output
@@ -232,7 +227,7 @@ fn check_diagnosis(
     let Some((rank, fix)) = lower_ranked.or(executable().next()) else {
         return Ok(Outcome::new(
             Finding::FirstFixManual,
-            format!("{query}: {}", diagnosis.fixes[0].description),
+            format!("{query}: {}", diagnosis.fixes[0].summary),
         ));
     };
 
@@ -253,14 +248,10 @@ fn check_diagnosis(
         let deleted = after.deleted_since(before);
         let mut replaced = after.replaced_since(before);
         replaced.retain(|volume| !deleted.contains(volume));
-        let announced = fix.announced_losses(&replaced);
+        let announced = [&fix.deletes[..], &fix.strands].concat();
         Outcome::new(
             finding,
-            format!(
-                "{query}: {result} after fix {}: {}",
-                rank + 1,
-                fix.description
-            ),
+            format!("{query}: {result} after fix {}: {}", rank + 1, fix.summary),
         )
         .with_losses(&[deleted, replaced].concat(), &announced)
     })?;
@@ -280,47 +271,61 @@ fn failure_reason(fix: &Fix, target: &Target<'_>, before: &State, after: &State)
         .into_iter()
         .find(|app| after.unavailable_count(app) > before.unavailable_count(app));
     harmed
-        .filter(|_| fix.risk.is_none())
+        .filter(|_| fix.steps.iter().all(|step| step.risks.is_empty()))
         .map(|app| format!("{app} lost a pod without a warning"))
 }
 
-/// Runs the commands of a fix in order, and returns whether all succeeded. A quota is raised before
-/// the first command. Other manual steps are performed just before `kubectl wait node`, or after
-/// the last command if the fix does not wait for a node.
+/// Performs the steps of a fix in order, and returns whether all succeeded. If the fix offers to
+/// restart a node instead of fencing it, either is chosen at random.
 fn apply(trial: &mut Trial<'_>, fix: &Fix, target: &Target<'_>) -> Result<bool> {
-    if fix.manual_steps.contains(&ManualStep::RaiseQuota) {
-        trial.cluster.delete_quotas()?;
-    }
-    let script = fix.commands.join(" &&\n");
-    let (first, rest) = script.split_at(script.find("kubectl wait node").unwrap_or(script.len()));
-    if !run(trial, first.trim_end_matches(" &&\n"))? {
-        return Ok(false);
-    }
-    if fix.manual_steps.contains(&ManualStep::RepairDriver) {
-        trial.cluster.clear_driver_errors()?;
-    }
-    if fix.manual_steps.contains(&ManualStep::CreateClaim) {
-        trial.cluster.recreate_claims()?;
-    }
-    if fix.manual_steps.contains(&ManualStep::AddNode) {
-        trial.cluster.add_spare_nodes(target.app)?;
-    }
-    if fix.manual_steps.contains(&ManualStep::StartNode) {
-        for node in trial.cluster.stopped_nodes.clone() {
-            if fix.description.contains(&node) {
-                trial.cluster.set_power(&node, Power::On)?;
+    let mut steps = fix.steps.iter();
+    while let Some(step) = steps.next() {
+        let instruction = step.summary.as_ref().unwrap_or(&fix.summary);
+        let mut command = step.command.clone();
+        match step.manual {
+            Some(ManualStep::TryRestart) if trial.random.percent(50) => {
+                start_nodes(trial, instruction)?;
+                steps.nth(1);
             }
+            Some(ManualStep::StartNode) => start_nodes(trial, instruction)?,
+            Some(ManualStep::RaiseQuota) => trial.cluster.delete_quotas()?,
+            Some(ManualStep::RepairDriver) => trial.cluster.clear_driver_errors()?,
+            Some(ManualStep::CreateClaim) => trial.cluster.recreate_claims()?,
+            Some(ManualStep::AddNode) => trial.cluster.add_spare_nodes(target.app)?,
+            Some(ManualStep::LookUp) => {
+                let next = steps.next().and_then(|step| step.command.as_ref());
+                command = command.zip(next).map(|(look_up, next)| {
+                    let value = format!("\"$({look_up})\"");
+                    next.replace("REVISION", &value).replace("PV_NAME", &value)
+                });
+            }
+            // A dry run is expected to report that the original still exists.
+            Some(ManualStep::Review) => {
+                let filter = " 2>&1 | grep -E 'AlreadyExists|exceeded quota|dry run'";
+                command = command.map(|review| match review.contains("--dry-run=server") {
+                    true => review + filter,
+                    false => review,
+                });
+            }
+            _ => {}
+        }
+        if let Some(command) = command
+            && !trial
+                .cluster
+                .run_shell(&command, trial.directory, QUIET_EXTENDED)?
+        {
+            return Ok(false);
         }
     }
-    run(trial, rest)
+    Ok(true)
 }
 
-/// Runs a shell script, which may be empty, and returns whether it succeeded.
-fn run(trial: &mut Trial<'_>, script: &str) -> Result<bool> {
-    if script.is_empty() {
-        return Ok(true);
+/// Powers on the stopped nodes that an instruction names.
+fn start_nodes(trial: &mut Trial<'_>, instruction: &str) -> Result<()> {
+    for node in trial.cluster.stopped_nodes.clone() {
+        if instruction.contains(&node) {
+            trial.cluster.set_power(&node, Power::On)?;
+        }
     }
-    trial
-        .cluster
-        .run_shell(script, trial.directory, QUIET_EXTENDED)
+    Ok(())
 }

@@ -3,17 +3,14 @@
 use super::{deadlock, markdown};
 use crate::text::PageText;
 use tsunagu_diagnosis_view::{
-    TimelineView, assumptions, background, confirmation, finding_rule, headline, instructions,
-    rule_id, slug,
+    Extras, TimelineView, answer, assumptions, finding_rule, headline, rule_id, slug,
 };
 use tsunagu_i18n::Lang;
 use tsunagu_site::paths;
 use tsunagu_ui::clipboard;
 use tsunagu_ui::components::{Command, Icon, Shape};
 use tsunagu_why::text::Label;
-use tsunagu_why::{
-    LocalizedDiagnostic, LocalizedFix, LocalizedNextStep, LocalizedReason, Pictures, Resolution,
-};
+use tsunagu_why::{LocalizedDiagnostic, LocalizedNextStep, LocalizedReason, Pictures, Resolution};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -56,6 +53,35 @@ pub(super) fn DiagnosisView(props: &DiagnosisViewProps) -> Html {
     let lang = *lang;
     let span = pictures.as_ref().map_or(0, longest_timeline);
     let finding = diagnostic.finding.as_ref();
+    let extras = Extras {
+        evidence: &|reasons| cause_list(reasons, *highlighted, onhighlight),
+        figure: html! {
+            <>
+                if let Some(pictures) = pictures {
+                    <TimelineView
+                        {lang}
+                        now={pictures.now.clone()}
+                        frames={pictures.without_action.clone()}
+                        never_recovers={diagnostic.resolution == Resolution::NeedsAction}
+                        {span}
+                    />
+                }
+                { figure.clone() }
+            </>
+        },
+        after_fix: &|index| {
+            let preview = pictures.as_ref().and_then(|pictures| {
+                let frames = pictures.fixes.get(index).filter(|frames| !frames.is_empty())?;
+                Some(html! {
+                    <Preview key={diagnostic.fixes[index].description.clone()} {lang}>
+                        <TimelineView {lang} now={pictures.now.clone()} frames={frames.clone()} {span} play=true />
+                    </Preview>
+                })
+            });
+            preview.unwrap_or_default()
+        },
+        is_expanded: false,
+    };
 
     html! {
         <article
@@ -70,29 +96,17 @@ pub(super) fn DiagnosisView(props: &DiagnosisViewProps) -> Html {
                 { rule_id(id, Some(paths::error(id, lang)), lang) }
             }
             { finding.map(|finding| finding_rule(finding, lang)) }
-            { cause_list(diagnostic, *highlighted, onhighlight) }
-            if let Some(pictures) = pictures {
-                <TimelineView
-                    {lang}
-                    now={pictures.now.clone()}
-                    frames={pictures.without_action.clone()}
-                    never_recovers={diagnostic.resolution == Resolution::Never}
-                    {span}
-                />
-            }
-            { figure.clone() }
-            { background(diagnostic, lang) }
-            { confirmation(diagnostic, lang) }
-            if !diagnostic.fixes.is_empty() {
-                <h3>{ fixes_label(diagnostic, lang) }</h3>
-                { fix_list(&diagnostic.fixes, pictures.as_ref(), span, lang) }
-            }
+            { answer(diagnostic, &extras, lang) }
             { assumptions(diagnostic) }
             { finding.map(|finding| deadlock::view(finding, lang)) }
             if !next_steps.is_empty() {
                 { next_step_list(next_steps, lang) }
             }
             <div class="share">
+                if let Some(lesson) = diagnostic.lesson() {
+                    // A new tab, because leaving the page would discard the reader's input.
+                    <a href={paths::lesson(lesson, lang)} target="_blank">{ Label::Lesson.text(lang) }</a>
+                }
                 <CopyMarkdown {lang} text={markdown::render(diagnostic, next_steps, lang)} />
             </div>
         </article>
@@ -111,7 +125,7 @@ fn longest_timeline(pictures: &Pictures) -> u64 {
 
 /// Renders the chain of causes. Pointing at a cause, or focusing it, highlights it.
 fn cause_list(
-    diagnostic: &LocalizedDiagnostic,
+    reasons: &[(usize, &LocalizedReason)],
     highlighted: Option<usize>,
     onhighlight: &Callback<Option<usize>>,
 ) -> Html {
@@ -130,28 +144,7 @@ fn cause_list(
             </li>
         }
     };
-    html! { <ol class="causes">{ for diagnostic.evidence().enumerate().map(cause) }</ol> }
-}
-
-/// Renders the fixes, each with a preview if `pictures` has one. `span` is the number of seconds
-/// that the time axis of each preview covers.
-fn fix_list(fixes: &[LocalizedFix], pictures: Option<&Pictures>, span: u64, lang: Lang) -> Html {
-    let fix = |(index, fix): (usize, &LocalizedFix)| {
-        let preview = pictures.and_then(|pictures| {
-            let frames = pictures
-                .fixes
-                .get(index)
-                .filter(|frames| !frames.is_empty())?
-                .clone();
-            Some(html! {
-                <TimelineView {lang} now={pictures.now.clone()} {frames} {span} play=true />
-            })
-        });
-        html! {
-            <FixItem key={format!("{index} {}", fix.description)} {lang} fix={fix.clone()} {preview} />
-        }
-    };
-    html! { <ul class="fixes">{ for fixes.iter().enumerate().map(fix) }</ul> }
+    html! { <ol class="causes">{ for reasons.iter().copied().map(cause) }</ol> }
 }
 
 /// Renders the commands whose output would complete the diagnosis.
@@ -173,50 +166,36 @@ fn next_step_list(steps: &[LocalizedNextStep], lang: Lang) -> Html {
     }
 }
 
-/// Returns the heading above the fixes. Fixes are normally listed safest first. The fixes for a
-/// problem in an unapplied manifest (a `finding`) are not, so they get a different heading.
-pub(super) fn fixes_label(diagnostic: &LocalizedDiagnostic, lang: Lang) -> &'static str {
-    match diagnostic.finding {
-        Some(_) => PageText::ManifestFixes.text(lang),
-        None => diagnostic.fixes_label().text(lang),
-    }
-}
-
 #[derive(Clone, PartialEq, Properties)]
-struct FixItemProps {
+struct PreviewProps {
     lang: Lang,
-    fix: LocalizedFix,
-    /// An animation of the fix's effect.
-    preview: Option<Html>,
+    /// An animation of the effect of a fix.
+    children: Html,
 }
 
-/// A fix, with a button that previews its effect.
+/// A button that shows and hides the preview of a fix.
 #[component]
-fn FixItem(FixItemProps { lang, fix, preview }: &FixItemProps) -> Html {
-    let lang = *lang;
+fn Preview(PreviewProps { lang, children }: &PreviewProps) -> Html {
     let open = use_state(|| false);
     let onclick = {
         let open = open.clone();
         Callback::from(move |_: MouseEvent| open.set(!*open))
     };
     html! {
-        <li>
-            { instructions(fix, lang) }
-            if let Some(preview) = preview {
-                <button
-                    type="button"
-                    class="preview-toggle"
-                    data-action="preview"
-                    aria-expanded={open.to_string()}
-                    {onclick}
-                >
-                    <Icon shape={Shape::Play} />{ Label::Simulate.text(lang) }
-                </button>
-                if *open {
-                    { preview.clone() }
-                }
+        <>
+            <button
+                type="button"
+                class="preview-toggle"
+                data-action="preview"
+                aria-expanded={open.to_string()}
+                {onclick}
+            >
+                <Icon shape={Shape::Play} />{ Label::Simulate.text(*lang) }
+            </button>
+            if *open {
+                { children.clone() }
             }
-        </li>
+        </>
     }
 }
 

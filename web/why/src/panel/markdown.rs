@@ -1,14 +1,11 @@
 //! Formats a diagnosis as Markdown, for a ticket or a chat.
 
-use super::diagnosis::fixes_label;
 use std::fmt::Write;
-use tsunagu_convert::text::within;
-use tsunagu_diagnosis_view::risk_label;
 use tsunagu_i18n::Lang;
-use tsunagu_why::text::Label;
-use tsunagu_why::{LocalizedDiagnostic, LocalizedNextStep};
+use tsunagu_why::text::{Label, recovery};
+use tsunagu_why::{LocalizedDiagnostic, LocalizedFix, LocalizedNextStep, Part};
 
-/// Renders the headline, causes, confirmation, fixes, assumptions and next steps.
+/// Renders the answer with its details, and the next steps.
 pub(super) fn render(
     diagnostic: &LocalizedDiagnostic,
     next_steps: &[LocalizedNextStep],
@@ -26,49 +23,24 @@ pub(super) fn render(
     if let Some(rule) = diagnostic.rule.as_deref().or(finding_rule) {
         let _ = write!(text, " (`{rule}`)");
     }
-    text += "\n\n";
-    for (index, reason) in diagnostic.evidence().enumerate() {
-        let _ = writeln!(text, "{}. {}", index + 1, reason.message);
-    }
-    if let Some(background) = diagnostic.background() {
-        let _ = writeln!(text, "\n{}: {background}", Label::Background.text(lang));
-    }
-    if let Some(confirm) = &diagnostic.confirm {
-        let label = Label::Confirm.text(lang);
-        let _ = writeln!(text, "\n{label}: {}", confirm.instruction);
-        let _ = writeln!(text, "\n```sh\n{}\n```", confirm.command);
-    }
-    if !diagnostic.fixes.is_empty() {
-        let _ = writeln!(text, "\n{}:\n", fixes_label(diagnostic, lang));
-    }
-    for fix in &diagnostic.fixes {
-        let duration = fix
-            .recovery_secs
-            .map(|[_, latest]| format!(" ({})", within(latest, lang)))
-            .unwrap_or_default();
-        let label = risk_label(fix).text(lang);
-        let mut paragraphs: Vec<String> = fix
-            .warnings()
-            .iter()
-            .map(|warning| format!("{label}: {warning}"))
-            .collect();
-        let description_index = if fix.leads_with_risk() {
-            paragraphs.len()
-        } else {
-            0
+    text.push('\n');
+    let layout = diagnostic.layout(lang);
+    for part in layout.brief.iter().chain(&layout.details) {
+        let block = match part {
+            Part::Heading(label) => format!("{}:", label.text(lang)),
+            Part::Paragraph(paragraph) => paragraph.clone(),
+            Part::Evidence(reasons) => {
+                let lines = reasons
+                    .iter()
+                    .map(|(_, reason)| format!("- {}", reason.message));
+                Vec::from_iter(lines).join("\n")
+            }
+            Part::Confirmation(confirm) => {
+                format!("{}\n\n```sh\n{}\n```", confirm.instruction, confirm.command)
+            }
+            Part::Fix(_, fix) => render_fix(fix, lang),
         };
-        let description = format!("{}{duration}", fix.description);
-        paragraphs.insert(description_index, description);
-        let _ = writeln!(text, "- {}", paragraphs.join("\n\n  "));
-        for command in &fix.commands {
-            let _ = writeln!(text, "  ```sh\n  {}\n  ```", command.replace('\n', "\n  "));
-        }
-        if let Some(yaml) = &fix.yaml {
-            let _ = writeln!(text, "  ```yaml\n  {}\n  ```", yaml.replace('\n', "\n  "));
-        }
-        for note in &fix.notes {
-            let _ = writeln!(text, "\n  {}: {note}", Label::Note.text(lang));
-        }
+        let _ = writeln!(text, "\n{block}");
     }
     // For a diagnostic about manifests, `outlook` holds the assumptions of the simulation.
     if diagnostic.is_about_manifests() {
@@ -83,12 +55,41 @@ pub(super) fn render(
     text
 }
 
+fn render_fix(fix: &LocalizedFix, lang: Lang) -> String {
+    let label = Label::Caution.text(lang);
+    let mut blocks = Vec::new();
+    for (number, step) in (1..).zip(&fix.steps) {
+        let risks = step
+            .risks
+            .iter()
+            .map(|risk| format!("{label}: {}", risk.message));
+        let mut parts: Vec<String> = risks.collect();
+        let position = if fix.leads_with_risks(step) {
+            parts.len()
+        } else {
+            0
+        };
+        parts.insert(position, fix.instruction(step).into());
+        parts.extend(
+            step.command
+                .iter()
+                .map(|line| format!("```sh\n{line}\n```")),
+        );
+        parts.extend(fix.yaml.iter().map(|yaml| format!("```yaml\n{yaml}\n```")));
+        let marker = format!("{number}. ");
+        let indent = format!("\n{}", " ".repeat(marker.len()));
+        blocks.push(marker + &parts.join("\n\n").replace('\n', &indent));
+    }
+    blocks.extend(fix.recovery_secs.map(|[_, latest]| recovery(latest, lang)));
+    blocks.join("\n\n")
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::panel::query::{Analysis, respond};
     use futures::executor::block_on;
-    use tsunagu_why::{LocalizedFix, diagnose_all};
+    use tsunagu_why::diagnose_all;
     use yew::prelude::*;
 
     #[derive(PartialEq, Properties)]
@@ -98,7 +99,7 @@ mod tests {
 
     #[component]
     fn FixView(FixProps { fix }: &FixProps) -> Html {
-        tsunagu_diagnosis_view::instructions(fix, Lang::En)
+        tsunagu_diagnosis_view::steps(fix, Lang::En)
     }
 
     #[test]

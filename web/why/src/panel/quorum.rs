@@ -68,7 +68,7 @@ pub(super) fn quorum_permalink(
     let matches_diagnostic = if has_leader {
         diagnostic.cause != Cause::QuorumLost
     } else {
-        diagnostic.resolution == Resolution::Never
+        diagnostic.resolution == Resolution::NeedsAction
     };
     matches_diagnostic.then_some(code)
 }

@@ -39,7 +39,7 @@ pub(super) fn view(rule: &'static Rule, lang: Lang) -> Html {
                     <Command {lang} line={rule.confirm.command.as_str()} />
                 </div>
                 <h2>{ Label::Fix.text(lang) }</h2>
-                { rule.risk.as_ref().map(|text| risk(text.get(lang), lang)) }
+                { rule.full_risk(lang).map(|text| risk(&text, lang)) }
                 <p>{ rule.fix.get(lang) }</p>
                 <p>{ diagnosis_link(lang) }</p>
             </div>

@@ -130,6 +130,12 @@ impl Volume {
     pub fn claim_ref(&self) -> Option<(&str, &str)> {
         text(&self.claim)?.split_once('/')
     }
+
+    /// Returns whether the PVC of this PV has been deleted. The phase is Failed if the PV could not
+    /// be reclaimed afterwards.
+    pub fn is_released(&self) -> bool {
+        self.status.is(VolumeStatus::Released) || self.status.is(VolumeStatus::Failed)
+    }
 }
 
 /// Whether the access modes are known and include ReadWriteMany or ReadOnlyMany.

@@ -205,6 +205,16 @@ impl Workload {
         })
     }
 
+    /// Returns whether one of this StatefulSet's desired replicas uses the PVC with this name.
+    pub fn needs_claim(&self, claim: &str) -> bool {
+        let ordinal = claim
+            .rsplit('-')
+            .next()
+            .and_then(|last| last.parse::<u32>().ok());
+        let position = ordinal.and_then(|ordinal| ordinal.checked_sub(self.stateful.start_ordinal));
+        self.creates_claim(claim) && position.is_some_and(|position| position < self.replicas)
+    }
+
     /// Returns the name of the Deployment that owns this ReplicaSet.
     pub fn deployment(&self) -> Option<&str> {
         self.owner

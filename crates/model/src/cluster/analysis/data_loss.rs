@@ -104,11 +104,13 @@ impl World {
     }
 
     /// Returns the new PV if the PVC to which `id` was bound in `before` has been recreated and
-    /// bound to a different PV.
+    /// bound to a different PV. A retained PV belongs to the name in its stale `claimRef`.
     fn replacement_volume(&self, id: VolumeId, before: &World) -> Option<VolumeId> {
+        let volume = before.volume(id)?;
+        let is_retained = volume.spec.reclaim_policy == ReclaimPolicy::Retain;
         let old = before
-            .claim(before.volume(id)?.claim?)
-            .filter(|claim| !claim.removed)?;
+            .claim(volume.claim?)
+            .filter(|claim| !claim.removed || is_retained)?;
         let new = self.claim(self.claim_named(&old.spec.namespace, &old.spec.name)?)?;
         new.volume.filter(|volume| *volume != id)
     }

@@ -100,7 +100,7 @@ fn place_in_etcd(
     let is_about_quorum = error.is_symptom() || Cause::of_rule(error.rule()) == Cause::QuorumLost;
     let has_status = !evidence.observed.etcd.endpoints.is_empty();
     let log_shows_lost_quorum = (diagnostic.cause, diagnostic.resolution)
-        == (Cause::QuorumLost, Resolution::Never)
+        == (Cause::QuorumLost, Resolution::NeedsAction)
         && !has_status
         && evidence.observed.etcd.members.is_empty();
     match &diagnostic.known_error {
@@ -113,10 +113,12 @@ fn place_in_etcd(
             Placement::Confirms(index)
         }
         // The endpoint status is better evidence of quorum than an error message.
-        None if is_about_quorum && (has_status || diagnostic.resolution == Resolution::Never) => {
+        None if is_about_quorum
+            && (has_status || diagnostic.resolution == Resolution::NeedsAction) =>
+        {
             Placement::Covered
         }
-        None if diagnostic.resolution == Resolution::Never => Placement::Separate,
+        None if diagnostic.resolution == Resolution::NeedsAction => Placement::Separate,
         // Override even a healthy diagnostic: etcd can have quorum and still reject every write.
         None => Placement::Explains(index),
     }
@@ -145,7 +147,7 @@ fn improves(finding: &Finding<'_>, diagnostic: &Diagnostic) -> bool {
         return finding.error.explains(current);
     }
     match (diagnostic.resolution, diagnostic.cause) {
-        (Resolution::Healthy | Resolution::Automatic, _) | (_, Cause::NodeUnreachable) => false,
+        (Resolution::Healthy | Resolution::SelfResolving, _) | (_, Cause::NodeUnreachable) => false,
         // An error in the logs does not override a non-storage cause, such as a missing image.
         (_, Cause::NotStorage) => finding.scope == Scope::Object,
         (Resolution::Unknown, _) if !finding.error.is_symptom() => true,
@@ -226,7 +228,7 @@ fn is_covered_by(finding: &Finding<'_>, diagnostic: &Diagnostic) -> bool {
         Scope::Etcd => is_about(finding, diagnostic),
         _ => true,
     };
-    let has_storage_cause = diagnostic.resolution == Resolution::Never
+    let has_storage_cause = diagnostic.resolution == Resolution::NeedsAction
         && !matches!(diagnostic.cause, Cause::NotStorage | Cause::Unknown);
     is_related
         && match &diagnostic.known_error {

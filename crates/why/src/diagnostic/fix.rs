@@ -1,0 +1,256 @@
+//! A fix: numbered steps, each with its risks and at most one command.
+
+use super::action::Action;
+use serde::{Deserialize, Serialize};
+use tsunagu_catalog::Rule;
+use tsunagu_convert::shell::cluster_warning;
+use tsunagu_convert::text::Text;
+use tsunagu_i18n::Lang;
+use tsunagu_kubectl::ObservedState;
+
+/// A suggested fix, in both languages.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Fix {
+    pub(crate) steps: Vec<Step<Text>>,
+    /// The earliest and latest time until recovery, in seconds.
+    pub(crate) recovery_secs: Option<[u64; 2]>,
+    /// See [`LocalizedFix::notes`].
+    pub(crate) notes: Vec<Text>,
+    /// See [`LocalizedFix::deletes`].
+    pub(crate) deletes: Vec<String>,
+    /// See [`LocalizedFix::strands`].
+    pub(crate) strands: Vec<String>,
+    /// Whether the fix loses data, or stops a running pod without recovering the workload.
+    pub(crate) harmful: bool,
+    /// The catalog rule whose fix is the main step.
+    pub(crate) rule: Option<&'static Rule>,
+    /// The actions from which the steps are derived. Empty if the fix was not simulated.
+    pub(crate) actions: Vec<Action>,
+}
+
+/// A fix in one language.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LocalizedFix {
+    /// The instruction of the main step.
+    #[serde(rename = "summary")]
+    pub description: String,
+    /// What to do, in order. A step may be started only if the one before it has succeeded. The
+    /// instruction of the main step is `None`; [`LocalizedFix::instruction`] fills it in.
+    pub steps: Vec<Step<Option<String>, String>>,
+    /// The commands of the steps. They are not a script, because other steps may come between them.
+    pub commands: Vec<String>,
+    /// The fields to change in the manifests, as commented YAML fragments.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub yaml: Option<String>,
+    /// Earliest and latest recovery after the last step, in seconds. `None` if it depends on a
+    /// repair or cannot be predicted.
+    #[serde(rename = "recovery_seconds")]
+    pub recovery_secs: Option<[u64; 2]>,
+    /// Remarks that are not needed to carry out the steps.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub notes: Vec<String>,
+    /// The PVs that are deleted if the fix is applied, as `pv/NAME` (`pv/?` if the input does not
+    /// name one).
+    pub deletes: Vec<String>,
+    /// The PVs whose data their pods no longer get if the fix is applied, in the same form.
+    pub strands: Vec<String>,
+    #[serde(skip)]
+    pub(crate) actions: Vec<Action>,
+}
+
+/// One step of a fix. `I` is the type of its instruction, and `T` that of its other texts.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Step<I, T = I> {
+    /// What to do.
+    #[serde(rename = "summary")]
+    pub instruction: I,
+    /// Whether the step addresses a cause, as opposed to preparing or protecting something.
+    #[serde(skip)]
+    pub(crate) is_main: bool,
+    /// Whether the step only checks or protects something.
+    #[serde(skip)]
+    pub(crate) is_precaution: bool,
+    /// The warnings to read before the step is carried out, most serious first.
+    pub risks: Vec<Risk<T>>,
+    /// One command for a POSIX shell, which may redirect its output to a file.
+    pub command: Option<String>,
+    /// What the user has to do or judge. `None` if it is enough that the command succeeds.
+    pub manual: Option<ManualStep>,
+}
+
+/// A warning about a step.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Risk<T = String> {
+    /// What is at risk.
+    pub kind: RiskKind,
+    /// The warning.
+    #[serde(rename = "summary")]
+    pub message: T,
+}
+
+/// What a step puts at risk, from the most to the least serious.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum RiskKind {
+    /// The step may be applied to the wrong cluster or namespace, or for the wrong cause.
+    WrongTarget,
+    /// A volume is deleted, or a pod starts without its own data.
+    DataLoss,
+    /// Two pods may write to the same files.
+    Corruption,
+    /// Running pods are stopped or restarted.
+    Downtime,
+    /// Any other precondition or side effect, including the `risk` of a catalog rule.
+    SideEffect,
+}
+
+/// What the user has to do in a step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum ManualStep {
+    /// Run a read-only command, and decide from its output whether to continue.
+    Review,
+    /// Run a read-only command, whose output replaces the uppercase word in the next command.
+    LookUp,
+    /// Restart a node if that is possible, and then skip the next two steps.
+    TryRestart,
+    /// Power off a node.
+    PowerOff,
+    /// Restart a node or its kubelet.
+    StartNode,
+    /// Remove the cause of a failing volume operation.
+    RepairDriver,
+    /// Add a node on which the pod can run.
+    AddNode,
+    /// Raise a ResourceQuota.
+    RaiseQuota,
+    /// Create a missing PVC.
+    CreateClaim,
+    /// Run the diagnosis again, because the other steps may not be enough.
+    DiagnoseAgain,
+    /// Anything else, such as editing a manifest.
+    Other,
+}
+
+impl ManualStep {
+    /// Returns whether the step is work whose duration is unknown, as opposed to a check.
+    fn is_work(self) -> bool {
+        use ManualStep::{LookUp, PowerOff, Review, TryRestart};
+        !matches!(self, Review | LookUp | TryRestart | PowerOff)
+    }
+}
+
+impl<I, T> Step<I, T> {
+    /// Returns the manual work that the step needs. Checks and powering off a node do not count.
+    pub(crate) fn work(&self) -> Option<ManualStep> {
+        self.manual.filter(|manual| manual.is_work())
+    }
+}
+
+impl Step<Text> {
+    /// Creates a main step without a command.
+    pub(crate) fn manual(kind: ManualStep, instruction: Text) -> Step<Text> {
+        Step {
+            instruction,
+            is_main: true,
+            manual: Some(kind),
+            ..Step::default()
+        }
+    }
+}
+
+impl Fix {
+    /// Creates a fix of one manual step, which is not simulated.
+    pub(crate) fn manual(kind: ManualStep, instruction: Text) -> Fix {
+        Fix {
+            steps: vec![Step::manual(kind, instruction)],
+            ..Fix::default()
+        }
+    }
+
+    pub(crate) fn commands(&self) -> impl Iterator<Item = &String> {
+        self.steps.iter().flat_map(|step| &step.command)
+    }
+
+    /// Returns the index of the first main step, or else that of the last step.
+    pub(crate) fn main_step(&self) -> usize {
+        let main = self.steps.iter().position(|step| step.is_main);
+        main.unwrap_or(self.steps.len().saturating_sub(1))
+    }
+
+    pub(super) fn localized(mut self, observed: &ObservedState, lang: Lang) -> LocalizedFix {
+        if let Some((first, message)) = self.steps.first_mut().zip(cluster_warning(observed)) {
+            let kind = RiskKind::WrongTarget;
+            first.risks.push(Risk { kind, message });
+        }
+        let main = self.main_step();
+        let mut fix = LocalizedFix {
+            commands: self.commands().cloned().collect(),
+            recovery_secs: self.recovery_secs,
+            notes: self
+                .notes
+                .iter()
+                .map(|note| note.get(lang).into())
+                .collect(),
+            deletes: self.deletes,
+            strands: self.strands,
+            actions: self.actions,
+            ..LocalizedFix::default()
+        };
+        for (index, mut step) in self.steps.into_iter().enumerate() {
+            let mut instruction = Some(step.instruction.get(lang).to_owned());
+            if index == main {
+                fix.description = instruction.take().unwrap_or_default();
+            }
+            step.risks.sort_by_key(|risk| risk.kind);
+            let risks = step.risks.into_iter().map(|risk| Risk {
+                kind: risk.kind,
+                message: risk.message.get(lang).into(),
+            });
+            fix.steps.push(Step {
+                instruction,
+                is_main: step.is_main,
+                is_precaution: step.is_precaution,
+                risks: risks.collect(),
+                command: step.command,
+                manual: step.manual,
+            });
+        }
+        fix
+    }
+}
+
+impl LocalizedFix {
+    /// Returns the instruction of one of the fix's steps.
+    #[must_use]
+    pub fn instruction<'a>(&'a self, step: &'a Step<Option<String>, String>) -> &'a str {
+        step.instruction.as_ref().unwrap_or(&self.description)
+    }
+
+    /// Returns whether the risks of a step are shown before its instruction. They precede what the
+    /// reader would act on, which is the instruction only if there is no command or YAML.
+    #[must_use]
+    pub fn leads_with_risks(&self, step: &Step<Option<String>, String>) -> bool {
+        step.command.is_none() && self.yaml.is_none()
+    }
+
+    /// Returns the risks of all steps, in order.
+    pub fn risks(&self) -> impl Iterator<Item = &Risk> {
+        self.steps.iter().flat_map(|step| &step.risks)
+    }
+
+    /// Returns the manual work that the fix needs, in order. Checks and powering off a node do not
+    /// count.
+    #[must_use]
+    pub fn manual_work(&self) -> Vec<ManualStep> {
+        self.steps.iter().filter_map(Step::work).collect()
+    }
+
+    /// Returns whether the fix can stop the pods of every namespace on a node. The risk of data loss
+    /// is assessed only for the pods in the input, so such a fix is unsafe to suggest if the input
+    /// is limited to some namespaces. Always `false` for a deserialized fix.
+    #[must_use]
+    pub fn affects_whole_node(&self) -> bool {
+        self.actions.iter().any(Action::affects_whole_node)
+    }
+}

@@ -1,0 +1,251 @@
+//! Reports data that the input shows to be stranded or about to be deleted, whether or not anything
+//! is blocked.
+
+use crate::diagnostic::action::{Action, VolumeRef};
+use crate::diagnostic::{Cause, Diagnostic, Fix, ManualStep, Step};
+use crate::evidence::{Evidence, Subject};
+use crate::fix;
+use crate::simulation::Resolution;
+use tsunagu_convert::text::{Text, format_english_list, format_list, localized};
+use tsunagu_kubectl::observed::{Claim, ClaimStatus, Kind, Observation, Volume, lines, non_empty};
+use tsunagu_model::volume::ReclaimPolicy;
+
+/// Adds the threats to the data of an object to its diagnostic. `diagnostic` is `None` if the object
+/// is not blocked, and stays so unless it is a PVC whose data is threatened.
+pub(super) fn check(
+    evidence: &Evidence<'_>,
+    subject: Subject<'_>,
+    mut diagnostic: Option<Diagnostic>,
+) -> Option<Diagnostic> {
+    let claims = match subject {
+        Subject::Pod(pod) if diagnostic.is_some() => evidence.claims_of(pod),
+        Subject::Pod(_) => return None,
+        Subject::Claim(claim) => vec![claim],
+        Subject::Volume(volume) => {
+            let claim = volume.claim_ref();
+            let claim =
+                claim.and_then(|(namespace, name)| evidence.observed.claims.get(namespace, name));
+            let claim = claim.filter(|claim| non_empty(&claim.volume) == Some(&volume.meta.name));
+            let deleted = claim.and_then(|claim| deleted_volume(evidence, subject, claim));
+            return deleted.or(diagnostic);
+        }
+    };
+    for claim in claims {
+        diagnostic = deleted_volume(evidence, subject, claim).or(diagnostic);
+        diagnostic = with_stranded_volume(evidence, claim, diagnostic);
+        if let Some(diagnostic) = &mut diagnostic {
+            // The PV is deleted along with its PVC, which the user is now likely to replace.
+            let volume = evidence.index.volume_of(claim);
+            let volume = volume.filter(|pv| pv.meta.deletion_requested_at.is_some());
+            let retain = volume.and_then(|volume| retain(volume, claim));
+            let is_new = |action: &Action| {
+                diagnostic.fixes.is_empty() && !diagnostic.precautions.contains(action)
+            };
+            diagnostic.precautions.extend(retain.filter(is_new));
+        }
+    }
+    with_terminating_namespace(evidence, subject, diagnostic)
+}
+
+/// Returns the step that keeps the PV of a PVC from being deleted, if it needs one.
+fn retain(volume: &Volume, claim: &Claim) -> Option<Action> {
+    let reference = VolumeRef::new(&volume.meta.name, &claim.meta.namespace, claim.name());
+    (!volume.reclaim.is(ReclaimPolicy::Retain)).then_some(Action::RetainVolume(reference))
+}
+
+/// Diagnoses an object whose PVC asks for a PV that was released and then deleted, so that only a
+/// finalizer of its driver still keeps it.
+fn deleted_volume(
+    evidence: &Evidence<'_>,
+    subject: Subject<'_>,
+    claim: &Claim,
+) -> Option<Diagnostic> {
+    let volume = evidence.index.volume_of(claim)?;
+    let deleted = volume.meta.deletion_requested_at.as_ref()?;
+    // Kubernetes removes this finalizer as soon as the PV is no longer bound.
+    let mut finalizers = volume.meta.finalizers.value()?.iter();
+    if finalizers.any(|name| name == "kubernetes.io/pv-protection") {
+        return None;
+    }
+    let (name, claim_name) = (&volume.meta.name, claim.name());
+    let finding = localized!(
+        "PVC {claim_name} の PV {name} は削除中のため、使用できません。",
+        "PVC {claim_name} cannot use PV {name}, which is being deleted."
+    );
+    let object = subject.kind().format_object(&subject.meta().name);
+    let objects = [
+        Kind::Pvc.format_object(claim_name),
+        Kind::Pv.format_object(name),
+    ];
+    let reason = localized!(
+        "PV はすでに解放されており、ファイナライザーが取り除かれるとすぐになくなります。",
+        "The PV has been released, and disappears as soon as its last finalizer is removed."
+    );
+    let mut diagnostic =
+        Diagnostic::new(object, Resolution::NeedsAction, Cause::ReleasedPv, finding).with_reason(
+            reason,
+            &objects,
+            &[(deleted.line, deleted.line)],
+        );
+    if !volume.reclaim.is(ReclaimPolicy::Retain) {
+        diagnostic.deletes = vec![Kind::Pv.format_object(name)];
+        diagnostic.alert = localized!(
+            "データが失われます: ドライバーがボリュームを削除しようとしています。",
+            "Data will be lost: the driver is trying to delete the volume."
+        );
+    }
+    diagnostic.fixes = vec![fix::recreate_volume(evidence.observed, name)];
+    Some(diagnostic)
+}
+
+/// Reports a Released PV that has the data of an earlier PVC with the name of `claim`.
+fn with_stranded_volume(
+    evidence: &Evidence<'_>,
+    claim: &Claim,
+    diagnostic: Option<Diagnostic>,
+) -> Option<Diagnostic> {
+    let (namespace, claim_name) = (&claim.meta.namespace, claim.name());
+    let mut volumes = evidence.index.released_volumes(namespace, claim_name);
+    let Some(volume) = volumes.next().filter(|_| claim.status.is_some()) else {
+        return diagnostic;
+    };
+    let name = &volume.meta.name;
+    let objects = [
+        Kind::Pvc.format_object(claim_name),
+        Kind::Pv.format_object(name),
+    ];
+    let is_pending = claim.status.is(ClaimStatus::Pending);
+    let finding = localized!(
+        "以前の PVC {claim_name} のデータは Released の PV {name} にあり、現在の PVC はそれを使いません。",
+        "The data of an earlier PVC {claim_name} is on the Released PV {name}, which the current PVC does not use."
+    );
+    let needs_attention = |diagnostic: &Diagnostic| {
+        !matches!(
+            diagnostic.resolution,
+            Resolution::Healthy | Resolution::SelfResolving
+        )
+    };
+    let mut diagnostic = match diagnostic.filter(needs_attention) {
+        Some(blocked) if blocked.mentions(&objects[1]) => blocked,
+        Some(blocked) => blocked.with_reason(finding, &objects, &[lines(&volume.status)]),
+        None => {
+            let stranded = Diagnostic {
+                object: objects[0].clone(),
+                finding,
+                ..report_released(volume)
+            };
+            let fixes = if is_pending {
+                Vec::new()
+            } else {
+                stranded.fixes.clone()
+            };
+            Diagnostic { fixes, ..stranded }
+        }
+    };
+    diagnostic
+        .precautions
+        .extend(fix::reclaim(&evidence.index, namespace, claim_name));
+    Some(diagnostic)
+}
+
+/// Reports a Released PV, whose data no pod can use.
+pub(super) fn report_released(volume: &Volume) -> Diagnostic {
+    let name = &volume.meta.name;
+    let object = Kind::Pv.format_object(name);
+    let finding = localized!(
+        "PV {name} は Released のため、そのデータはどの Pod からも使えません。",
+        "PV {name} is Released, so no pod can use its data."
+    );
+    let reason = localized!(
+        "PVC は削除されましたが、PV の claimRef はその UID を保持しています。",
+        "Its PVC was deleted, but the PV's claimRef still holds the UID of that PVC."
+    );
+    let outlook = localized!(
+        "そのデータがまだ必要かどうかは、入力からは分かりません。",
+        "The input does not show whether that data is still needed."
+    );
+    let objects = std::slice::from_ref(&object);
+    let mut diagnostic = Diagnostic::new(
+        object.clone(),
+        Resolution::Unknown,
+        Cause::ReleasedPv,
+        finding,
+    )
+    .with_outlook(outlook)
+    .with_reason(reason, objects, &[lines(&volume.status)]);
+    let steps = [
+        localized!(
+            "データが必要であれば、spec.volumeName にこの PV を指定した新しい PVC を作成する。",
+            "If you need the data, create a new PVC that names the PV in spec.volumeName."
+        ),
+        localized!(
+            "PV の spec.claimRef をその PVC の Namespace と名前だけに書き換え、データをコピーする。",
+            "Set the PV's spec.claimRef to just the namespace and name of that PVC, and copy the data from it."
+        ),
+    ];
+    diagnostic.fixes = vec![Fix {
+        steps: steps
+            .map(|text| Step::manual(ManualStep::Other, text))
+            .into(),
+        ..Fix::default()
+    }];
+    diagnostic
+}
+
+/// Reports the PVs that are deleted together with the object's namespace.
+fn with_terminating_namespace(
+    evidence: &Evidence<'_>,
+    subject: Subject<'_>,
+    diagnostic: Option<Diagnostic>,
+) -> Option<Diagnostic> {
+    let observed = evidence.observed;
+    let name = &subject.meta().namespace;
+    let namespace = observed.namespaces.get("", name);
+    let Some(namespace) = namespace.filter(|found| !name.is_empty() && found.is_terminating())
+    else {
+        return diagnostic;
+    };
+    let precautions: Vec<Action> = observed
+        .claims
+        .in_namespace(name)
+        .filter_map(|claim| match evidence.index.volume_of(claim) {
+            Some(volume) => retain(volume, claim),
+            None => {
+                let volume = VolumeRef::new(non_empty(&claim.volume)?, name, claim.name());
+                Some(Action::RetainVolume(volume))
+            }
+        })
+        .collect();
+    if precautions.is_empty() {
+        return diagnostic;
+    }
+    let volumes = || precautions.iter().filter_map(Action::volume);
+    let claims = Vec::from_iter(volumes().map(|volume| &*volume.claim.name));
+    let (ja, en) = (format_list(&claims), format_english_list(&claims));
+    let reason = localized!(
+        "Namespace を削除すると、その PVC ({ja}) と、Retain でない PV も削除されます。",
+        "Deleting the namespace deletes its PVCs ({en}), and their PVs unless they are set to Retain."
+    );
+    let diagnostic = diagnostic.unwrap_or_else(|| {
+        let object = subject.kind().format_object(&subject.meta().name);
+        Diagnostic::new(
+            object,
+            Resolution::NeedsAction,
+            Cause::ClaimDeleted,
+            Text::default(),
+        )
+        .with_outlook(Text::default())
+    });
+    let objects = Vec::from_iter(claims.iter().map(|claim| Kind::Pvc.format_object(claim)));
+    Some(Diagnostic {
+        alert: localized!(
+            "データが失われます: Namespace {name} は削除中です。",
+            "Data will be lost: namespace {name} is being deleted."
+        ),
+        deletes: volumes()
+            .map(|pv| Kind::Pv.format_object(&pv.name))
+            .collect(),
+        precautions: precautions.clone(),
+        ..diagnostic.with_reason(reason, &objects, &[lines(&namespace.terminating)])
+    })
+}

@@ -1,0 +1,215 @@
+//! Tests that every PVC gets its own data back, and that data at risk is never reported as healthy.
+
+use crate::support::{instructions, recorded_dump, warnings};
+use tsunagu_i18n::Lang;
+use tsunagu_kubectl::read;
+use tsunagu_why::{Cause, LocalizedDiagnostic, Severity, diagnose_all, diagnose_objects};
+
+const RETAIN: &str = r#""persistentVolumeReclaimPolicy":"Retain""#;
+
+/// Diagnoses an object, or everything if `object` is empty, and expects a single answer.
+#[track_caller]
+fn only_answer(input: &str, object: &str) -> LocalizedDiagnostic {
+    let observed = read(input);
+    let mut items = match object {
+        "" => diagnose_all(&observed, Lang::En).items,
+        _ => {
+            diagnose_objects(&observed, &[object], Lang::En)
+                .unwrap()
+                .items
+        }
+    };
+    assert_eq!(items.len(), 1, "{items:#?}");
+    items.remove(0)
+}
+
+/// Removes the items of a dump that have this name, and the events about them.
+fn without(dump: &str, name: &str) -> String {
+    let items = dump.split("\n- ");
+    let kept = items.filter(|item| {
+        item.contains("kind: PersistentVolume\n")
+            || !item.contains(&format!("\n    name: {name}\n"))
+    });
+    Vec::from_iter(kept).join("\n- ")
+}
+
+#[test]
+fn reinstalled_replicas_get_their_own_volumes_back() {
+    let both = recorded_dump("released-pvs-swapped-between-replicas");
+    let one_missing = without(&without(&both, "kafka-1"), "data-kafka-1");
+    assert!(
+        read(&one_missing)
+            .claims
+            .get("events", "data-kafka-1")
+            .is_none()
+    );
+    for (input, object) in [
+        (&both, ""),
+        (&both, "pod/kafka-0"),
+        (&both, "pod/kafka-1"),
+        (&both, "statefulset/kafka"),
+        (&one_missing, ""),
+    ] {
+        let diagnostic = only_answer(input, object);
+        let [command] = &diagnostic.fixes[0].commands[..] else {
+            panic!("{diagnostic:#?}");
+        };
+        assert!(command.starts_with("kubectl patch pv events-disk-0 events-disk-1 "));
+        assert!(command.contains(r#"{"op":"remove","path":"/spec/claimRef/uid"}"#));
+        assert_eq!(diagnostic.fixes[0].risks().count(), 0);
+        for other in &diagnostic.fixes[1..] {
+            assert!(
+                !other.commands.concat().contains("data-kafka"),
+                "{other:#?}"
+            );
+            assert_eq!(other.strands.len(), 1, "{other:#?}");
+            assert!(warnings(other).concat().contains("empty volume"));
+        }
+    }
+}
+
+#[test]
+fn the_volume_of_one_replica_is_never_offered_to_another() {
+    let input = recorded_dump("released-pvs-swapped-between-replicas");
+    let items = input
+        .split("\n- ")
+        .filter(|item| !item.contains("\n    name: events-disk-0\n"));
+    let diagnostic = only_answer(&Vec::from_iter(items).join("\n- "), "pod/kafka-0");
+    assert_eq!(diagnostic.cause, Cause::NoMatchingVolume);
+    for fix in &diagnostic.fixes {
+        assert!(!fix.commands.concat().contains("data-kafka-0"), "{fix:#?}");
+    }
+}
+
+#[test]
+fn data_on_a_released_volume_is_not_healthy() {
+    let claim = "$ kubectl get pvc -n shop
+NAME      STATUS   VOLUME   CAPACITY   ACCESS MODES   STORAGECLASS   AGE
+uploads   Bound    pv-2     1Gi        RWO            disk           9m
+";
+    let volumes = "$ kubectl get pv
+NAME   CAPACITY   ACCESS MODES   RECLAIM POLICY   STATUS     CLAIM          STORAGECLASS   AGE
+pv-1   1Gi        RWO            Retain           Released   shop/uploads   disk           9d
+pv-2   1Gi        RWO            Retain           Bound      shop/uploads   disk           9m
+$
+";
+    let recreated = [claim, volumes].concat();
+    let orphaned = recreated.replace("Released   shop/uploads", "Released   shop/archive");
+    for (input, object) in [
+        (&recreated, ""),
+        (&recreated, "pvc/uploads"),
+        (&recreated, "pv/pv-1"),
+        (&orphaned, ""),
+    ] {
+        let diagnostic = only_answer(input, object);
+        assert_eq!(
+            (diagnostic.severity(), diagnostic.cause),
+            (Severity::Unknown, Cause::ReleasedPv)
+        );
+        assert!(diagnostic.headline.contains("pv-1"), "{diagnostic:#?}");
+    }
+}
+
+#[test]
+fn a_terminating_namespace_takes_its_volumes_with_it() {
+    let dump = recorded_dump("terminating-namespace-finalizer-hides-data-loss");
+    let namespace = "---\napiVersion: v1\nkind: Namespace\nmetadata: {name: staging}\nstatus: {phase: Terminating}\n";
+    assert!(only_answer(&dump, "").deletes.is_empty());
+    let input = dump + namespace;
+    for object in ["", "pod/etl-step", "pvc/workspace"] {
+        let diagnostic = only_answer(&input, object);
+        assert!(
+            diagnostic
+                .headline
+                .starts_with("Data will be lost: namespace staging")
+        );
+        assert_eq!(diagnostic.deletes.len(), 1);
+        assert!(
+            diagnostic.fixes[0].commands[0].contains(RETAIN),
+            "{diagnostic:#?}"
+        );
+    }
+}
+
+#[test]
+fn a_released_volume_that_is_being_deleted_is_retained_first() {
+    let input = recorded_dump("terminating-pv-stale-claimref-delete");
+    for object in [
+        "",
+        "deployment/wiki",
+        "pvc/data",
+        "pv/pvc-75b9538d-49ae-48bb-83b2-9f7d3ad08a25",
+    ] {
+        let diagnostic = only_answer(&input, object);
+        assert!(
+            diagnostic.headline.starts_with("Data will be lost"),
+            "{diagnostic:#?}"
+        );
+        let fix = &diagnostic.fixes[0];
+        assert!(fix.commands[0].contains(RETAIN) && fix.description.contains("volumeHandle"));
+    }
+}
+
+#[test]
+fn scaling_to_zero_for_a_known_error_depends_on_the_retention_policy() {
+    let input = recorded_dump("offline-resize-when-scaled-delete");
+    for (policy, is_patched, is_warned) in [
+        ("whenScaled: Delete", true, false),
+        ("whenScaled: Retain", false, false),
+        ("other: field", false, true),
+    ] {
+        let input = input.replace("whenScaled: Delete", policy);
+        let fix = &only_answer(&input, "pvc/data-opensearch-0").fixes[0];
+        let first = fix.steps[0].command.as_deref().unwrap_or_default();
+        assert_eq!(first.contains(r#""whenScaled":"Retain""#), is_patched);
+        assert_eq!(warnings(fix).concat().contains("whenScaled"), is_warned);
+    }
+}
+
+#[test]
+fn a_statefulset_with_a_stuck_claim_template_is_not_healthy() {
+    let observed = read(&recorded_dump("sts-rollout-wedged-reported-healthy"));
+    let named = diagnose_objects(&observed, &["statefulset/postgresql"], Lang::En).unwrap();
+    assert_eq!(named.items, diagnose_all(&observed, Lang::En).items);
+    assert_eq!(named.items.len(), 2);
+}
+
+#[test]
+fn fixes_name_everything_that_blocks_the_pod() {
+    for (dump, steps) in [
+        (
+            "cordoned-and-tainted-node-vague-fix",
+            ["ToBeDeletedByClusterAutoscaler", "Uncordon node-c"],
+        ),
+        (
+            "ephemeral-name-conflict-sts-fix-incomplete",
+            ["Rename the volume", "delete Pod runner-0"],
+        ),
+    ] {
+        let text = instructions(&only_answer(&recorded_dump(dump), "").fixes[0]);
+        assert!(steps.iter().all(|step| text.contains(step)), "{text}");
+    }
+}
+
+#[test]
+fn a_pod_whose_init_container_keeps_running_is_not_promised_to_recover() {
+    for age in ["20s", "3h"] {
+        let input = format!(
+            "$ kubectl get pods -o wide
+NAME   READY   STATUS     RESTARTS   AGE   IP         NODE
+db-0   0/1     Init:0/1   0          {age:3}   10.0.0.7   node-a
+$ kubectl get events
+LAST SEEN   TYPE     REASON                   OBJECT     MESSAGE
+{age:3}         Normal   Scheduled                pod/db-0   Successfully assigned default/db-0 to node-a
+{age:3}         Normal   SuccessfulAttachVolume   pod/db-0   AttachVolume.Attach succeeded for volume \"pv-0\"
+{age:3}         Normal   Started                  pod/db-0   Started container wait-for-primary
+$
+"
+        );
+        assert_eq!(
+            only_answer(&input, "").severity(),
+            Severity::Unknown,
+            "{age}"
+        );
+    }
+}
