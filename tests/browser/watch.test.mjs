@@ -51,7 +51,10 @@ for (const javaScriptEnabled of [true, false]) {
       'the countdown includes the six-minute force detach timeout',
     );
     await page.locator('#diagnostics li[data-resolution="self-resolving"] a').press('Enter');
-    await page.locator('[data-resolution="self-resolving"] [data-action="try"]').first().press('Enter');
+    await page
+      .locator('[data-resolution="self-resolving"] [data-action="try"]')
+      .first()
+      .press('Enter');
     await page.locator('.fix [data-attached="true"] [data-pod^="web-"]:not(.waiting)').waitFor();
     if (javaScriptEnabled)
       assert.equal(await page.locator(':focus').getAttribute('data-action'), 'try');

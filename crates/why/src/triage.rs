@@ -57,10 +57,15 @@ pub(crate) fn diagnostics(observed: &ObservedState) -> Vec<Diagnostic> {
         diagnostics.extend(error);
     }
     if diagnostics.is_empty() {
-        let released = observed
-            .volumes
-            .iter()
-            .filter(|volume| volume.is_released());
+        let released = observed.volumes.iter().filter(|volume| {
+            // A read of one namespace also has the Released PVs of others.
+            let namespace = volume.claim_ref().map(|(namespace, _)| namespace);
+            volume.is_released()
+                && observed
+                    .scope
+                    .as_deref()
+                    .is_none_or(|scope| namespace == Some(scope))
+        });
         diagnostics.extend(released.take(MAX_DIAGNOSTICS).map(data::report_released));
     }
     if diagnostics.is_empty() {

@@ -93,10 +93,13 @@ pub fn rule_id(id: &str, url: Option<String>, lang: Lang) -> Html {
     }
 }
 
+/// A line of evidence, and its position in the chain of causes.
+pub type NumberedReason<'a> = (usize, &'a LocalizedReason);
+
 /// What a page adds to the parts of an answer.
 pub struct Extras<'a> {
-    /// Renders lines of evidence, each given with its position in the chain of causes.
-    pub evidence: &'a dyn Fn(&[(usize, &LocalizedReason)]) -> Html,
+    /// Renders lines of evidence.
+    pub evidence: &'a dyn Fn(&[NumberedReason<'_>]) -> Html,
     /// What follows the key evidence, such as a diagram.
     pub figure: Html,
     /// Renders what follows the steps of the fix with this index, such as a preview.

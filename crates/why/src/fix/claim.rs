@@ -472,7 +472,7 @@ impl<'a> Context<'a> {
         let holders = self
             .consumers(claim)
             .filter(|pod| pod.node_name().is_some());
-        let holders = holders.map(|pod| ObjectRef::from_object(pod));
+        let holders = holders.map(ObjectRef::from_object);
         plan.prepend(holders.map(|pod| Action::DeletePod(pod).without_command()));
         let risk = localized!(
             "新しい PVC には空のボリュームが割り当てられます。データはバックアップから復元する必要があります。",

@@ -1,7 +1,7 @@
 //! Merges the diagnostics of objects that are blocked by the same cause.
 
 use super::has_no_cause;
-use crate::diagnostic::{Cause, Diagnostic};
+use crate::diagnostic::{Cause, Diagnostic, ManualStep, Step};
 use crate::evidence::{Evidence, Subject, newest};
 use crate::fix;
 use crate::simulation::Resolution;
@@ -39,6 +39,8 @@ struct Problem<'s> {
     origin: Origin<'s>,
     /// The commands of the best fix that change something.
     commands: BTreeSet<String>,
+    /// The manual work that the best fix needs.
+    work: Vec<ManualStep>,
     /// The PVCs and PVs of the diagnosed pod, as `kind/name`.
     storage: Vec<String>,
     is_blocked: bool,
@@ -83,10 +85,12 @@ impl<'s> Problem<'s> {
         let best = fix::complete(&diagnostic, evidence.observed)
             .into_iter()
             .take(1);
-        let steps = best.flat_map(|fix| fix.steps);
+        let steps: Vec<_> = best.flat_map(|fix| fix.steps).collect();
         Problem {
             origin: origin(evidence, subject, &diagnostic),
+            work: steps.iter().filter_map(Step::work).collect(),
             commands: steps
+                .into_iter()
                 .filter(|step| step.manual.is_none())
                 .filter_map(|step| step.command)
                 .collect(),
@@ -107,6 +111,7 @@ impl<'s> Problem<'s> {
     fn covers(&self, other: &Problem<'_>) -> bool {
         let (own, theirs) = (&self.diagnostic, &other.diagnostic);
         let is_covered = other.commands.is_subset(&self.commands)
+            && other.work.iter().all(|work| self.work.contains(work))
             && theirs
                 .deletes
                 .iter()

@@ -1,7 +1,9 @@
 //! Tests the wording of diagnostics about failed nodes, unmounts and detaches.
 
-use crate::support::{diagnose_case, first_diagnostic, instructions};
-use tsunagu_why::Diagnostics;
+use crate::support::{case, diagnose_case, first_diagnostic, instructions};
+use tsunagu_i18n::Lang;
+use tsunagu_kubectl::read;
+use tsunagu_why::{Diagnostics, LocalizedDiagnostic, ManualStep, diagnose_all};
 
 #[test]
 fn a_rollback_is_conditional_if_the_old_pod_may_have_been_evicted() {
@@ -85,4 +87,18 @@ fn a_multi_attach_error_names_the_pvc_if_the_pod_has_several() {
         reason.contains("the volume of PVC repos is attached to fsn-w1"),
         "{reason}"
     );
+}
+
+#[test]
+fn a_pod_does_not_share_an_answer_whose_fix_would_leave_it_stuck() {
+    let input = case("regressions/only-node-in-zone-dead").text()
+        + "$ kubectl get pod web-5d8969f84c-88hdt -n shop -o wide
+NAME                   READY   STATUS        RESTARTS   AGE   IP       NODE
+web-5d8969f84c-88hdt   1/1     Terminating   0          9d    <none>   n1
+$
+";
+    let items = diagnose_all(&read(&input), Lang::En).items;
+    let work = |item: &LocalizedDiagnostic| item.fixes[0].manual_work();
+    let work: Vec<_> = items.iter().map(work).collect();
+    assert_eq!(work, [vec![ManualStep::StartNode], vec![]], "{items:#?}");
 }

@@ -126,7 +126,7 @@ fn without_the_statefulset_its_pvc_is_not_deleted() {
         diagnostic
             .fixes
             .iter()
-            .any(|fix| instructions(&fix).contains("volumeClaimTemplates")),
+            .any(|fix| instructions(fix).contains("volumeClaimTemplates")),
         "{diagnostic:#?}"
     );
 }
@@ -864,7 +864,7 @@ fn scaling_to_zero_warns_about_the_whole_workload() {
     ] {
         let diagnostic = diagnose(&case(name).text());
         assert_eq!(
-            warnings(&fix_with(&diagnostic, "--replicas=0")),
+            warnings(fix_with(&diagnostic, "--replicas=0")),
             [format!(
                 "This fix stops all pods of {workload} until you scale it up again."
             )]
