@@ -46,9 +46,10 @@ test('a finding shows its rule, lines and fix, and can be copied', why, async ({
     '6 | accessModes: [ReadWriteOnce]',
   ]);
   assert.equal(await page.locator('.highlights :is([data-line="15"], [data-line="6"])').count(), 2);
+  await page.locator('.more summary').click();
   const fixes = await page.locator('.fix').allInnerTexts();
   assert.equal(fixes.length, 2);
-  assert.match(fixes[0], /Cost: .*downtime[^]*type: Recreate/);
+  assert.match(fixes[0], /Caution: .*downtime[^]*type: Recreate/);
   const unsupported = '.playback, .diagnosis a, [data-action="copy-link"]';
   assert.equal(await page.locator(unsupported).count(), 0);
 
@@ -59,7 +60,7 @@ test('a finding shows its rule, lines and fix, and can be copied', why, async ({
   await page.locator('.share').getByText('Copied').waitFor();
   assert.match(
     await clipboard(page),
-    /`rolling-update-deadlock`[^]*Cost: .*\n  ```yaml\n[^`]*\n    type: Recreate\n  ```\n[^]*No cluster was specified/,
+    /`rolling-update-deadlock`[^]*Caution: .*\s+```yaml\n[^`]*\n     type: Recreate\n   ```\n[^]*No cluster was specified/,
   );
 });
 

@@ -159,7 +159,8 @@ test('a known error shows its rule as plain text, and the command that confirms 
 
   const { page } = await open(t, 'en', {}, recording);
   assert.equal(await page.locator('.rule-id > code').innerText(), 'nfs-client-missing');
-  await page.locator('.confirm:has(~ .fix) [data-action="copy-command"]').waitFor();
+  await page.locator('.more summary').click();
+  await page.locator('.confirm [data-action="copy-command"]').waitFor();
 });
 
 for (const [lang, colorScheme, width] of [

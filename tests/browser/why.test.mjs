@@ -157,7 +157,7 @@ test('a diagnosis can be copied as Markdown', why, async ({ page }) => {
   await paste(page, nodeNotReady);
   assert.match(
     await copied(page, 'copy-markdown'),
-    /^\*\*Pod web-.*\n\n1\. [^]*```sh\n  storage=[^`]*\n  kubectl taint nodes node-d /,
+    /^\*\*Pod web-.*\n\n- [^]*\n4\. Taint [^`]*```sh\n   kubectl taint nodes node-d /,
   );
 });
 

@@ -297,7 +297,10 @@ fn diagnosis_of_kubectl_output_matches_the_model() {
     assert!(mismatches.is_empty(), "{}", mismatches.join("\n"));
     assert_eq!(known_mismatches, UNOBSERVABLE.iter().collect());
     // Inconclusive diagnoses are not compared, so make sure that most are conclusive.
-    assert!(counts["Never"] + counts["Automatic"] > 390, "{counts:?}");
+    assert!(
+        counts["NeedsAction"] + counts["SelfResolving"] > 390,
+        "{counts:?}"
+    );
     assert!(counts["Unknown"] < 135, "{counts:?}");
     assert!(fixes_checked > 100, "only {fixes_checked} fixes checked");
 }

@@ -185,7 +185,10 @@ fn validation_reports_the_file_and_the_problem() {
         (|rule| rule.fix.ja = "Change it.".into(), "not in Japanese"),
         (|rule| rule.fix.en = "Run mkfs.".into(), "must not suggest"),
         (|rule| rule.fix.en = "Delete it.".into(), "needs a `risk`"),
-        (|rule| rule.fix.en = "Scale to zero.".into(), "whenScaled"),
+        (
+            |rule| rule.fix.en = "Scale to zero.".into(),
+            "implies: scale-to-zero",
+        ),
         (
             |rule| rule.confirm.command = "dmesg -T --clear".into(),
             "read-only",

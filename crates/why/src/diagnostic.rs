@@ -244,6 +244,12 @@ pub struct LocalizedDiagnostic {
     /// How to confirm the root cause before applying a fix. Present if `rule` is.
     #[serde(default)]
     pub confirm: Option<LocalizedConfirmation>,
+    /// Whether `confirm` is part of the short answer, because the fix depends on what it shows.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub confirm_first: bool,
+    /// The name of the lesson that explains the cause, if there is one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub lesson: Option<String>,
     /// The other objects that have the same problem, as `kind/name`, or as `namespace/kind/name` if
     /// they are in another namespace.
     #[serde(default, rename = "objects")]
@@ -348,6 +354,9 @@ impl Diagnostic {
             lines: Vec::new(),
             background: true,
         });
+        let confirm = self
+            .rule()
+            .map(|rule| known_error::confirmation(rule, self, observed, lang));
         let fixes = crate::fix::complete(self, observed).into_iter();
         let fixes = fixes.map(|fix| fix.localized(observed, lang));
         LocalizedDiagnostic {
@@ -362,9 +371,12 @@ impl Diagnostic {
             deletes: self.deletes.clone(),
             fixes: fixes.collect(),
             rule: self.rule().map(|rule| rule.id.clone()),
-            confirm: self
+            confirm_first: self
                 .rule()
-                .map(|rule| known_error::confirmation(rule, self, observed, lang)),
+                .zip(confirm.as_ref())
+                .is_some_and(known_error::is_needed_first),
+            confirm,
+            lesson: self.lesson().map(Into::into),
             also_affected: self.also_affected.clone(),
             finding: None,
         }
@@ -410,6 +422,23 @@ impl Diagnostic {
     pub(crate) fn cites(&self, (first, last): Lines) -> bool {
         let mut cited = self.reasons.iter().flat_map(|reason| &reason.lines);
         cited.any(|&(start, end)| start > 0 && start <= last && first <= end)
+    }
+
+    /// Returns the name of the lesson that explains the cause, if there is one.
+    fn lesson(&self) -> Option<&'static str> {
+        if let Some(rule) = self.rule() {
+            return rule.lesson.as_deref();
+        }
+        Some(match self.cause {
+            Cause::HeldByRunningPod | Cause::ReadWriteOncePodInUse | Cause::ZoneConflict => {
+                "volumes"
+            }
+            Cause::NodeUnreachable | Cause::ForceDetachWait => "node-failure",
+            Cause::NoMatchingVolume | Cause::NoStorageClass => "pv-binding",
+            Cause::ReleasedPv | Cause::InUseProtection | Cause::ClaimDeleted => "reclaim",
+            Cause::QuorumLost | Cause::QuorumAtRisk => "quorum",
+            _ => return None,
+        })
     }
 
     /// Returns what is at risk, what is blocked, and why.

@@ -137,7 +137,12 @@ fn fix_for_a_bare_pod_deletes_it_instead_of_scaling_down() {
     );
     let state = tsunagu_kubectl::read(&expect_output(&code));
     let diagnostics = tsunagu_why::diagnose_all(&state, tsunagu_i18n::Lang::En);
-    assert!(diagnostics.items[0].fixes[1].commands[0].contains("kubectl delete pod web-1 "));
+    assert!(
+        diagnostics.items[0].fixes[1]
+            .commands
+            .concat()
+            .contains("kubectl delete pod web-1 ")
+    );
 }
 
 #[test]
@@ -199,16 +204,18 @@ fn node_failure_tour_is_diagnosed_as_an_unreachable_node() {
 }
 
 #[test]
-fn reclaim_tour_is_diagnosed_while_it_has_a_pvc_or_a_pod() {
+fn reclaim_tour_is_diagnosed_while_it_has_a_pvc_a_pod_or_a_released_pv() {
     for TourStep { code, outcome } in (figures::reclaim::FIGURE.tour)("") {
         let world = reclaim::replay(&reclaim::parse_permalink(body(&code)).unwrap());
         let has_objects =
             reclaim::current_claim(&world).is_some() || reclaim::current_pod(&world).is_some();
         let expected = match outcome {
-            "claim-in-use" => Cause::InUseProtection,
-            _ => Cause::Healthy,
+            "claim-in-use" => Some(Cause::InUseProtection),
+            // The data on a Released PV is stranded, whether or not a new PVC exists.
+            _ if expect_output(&code).contains(" Released ") => Some(Cause::ReleasedPv),
+            _ => has_objects.then_some(Cause::Healthy),
         };
-        assert_eq!(cause(&code), has_objects.then_some(expected), "{code}");
+        assert_eq!(cause(&code), expected, "{code}");
     }
 }
 

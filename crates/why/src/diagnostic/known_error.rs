@@ -3,7 +3,7 @@
 use super::action::Action;
 use super::{Cause, Diagnostic, Fix, LocalizedConfirmation, ManualStep, Reason, Step};
 use crate::evidence::KnownError;
-use tsunagu_catalog::{Fault, Operation, Persistence, Rule, Translation};
+use tsunagu_catalog::{Confidence, Fault, Operation, Persistence, Rule, Translation};
 use tsunagu_convert::shell::{is_object_name, with_cluster_options};
 use tsunagu_convert::text::{Text, localized};
 use tsunagu_i18n::Lang;
@@ -223,6 +223,15 @@ pub(super) fn confirmation(
         command: with_cluster_options(&command, observed),
         instruction: format!("{instruction}{}", replacement_hint(&unfilled).get(lang)),
     }
+}
+
+/// Returns whether a rule describes a mere symptom, whose fix depends on its confirmation, and the
+/// reader can run that command without first finding a value such as `DRIVER_POD`.
+pub(super) fn is_needed_first((rule, confirm): (&Rule, &LocalizedConfirmation)) -> bool {
+    let is_placeholder =
+        |word: &str| word.len() > 2 && word.bytes().all(|c| c.is_ascii_uppercase() || c == b'_');
+    rule.confidence == Confidence::Generic
+        && !confirm.command.split([' ', '/', '=']).any(is_placeholder)
 }
 
 /// Returns each placeholder that a rule's command can contain, with its value if the input has one.

@@ -6,7 +6,6 @@ use crate::diagnostic::{
 };
 use crate::simulation::Resolution;
 use crate::text::Label;
-use tsunagu_catalog::{Confidence, catalog};
 use tsunagu_convert::text::MAX_LISTED_NAMES;
 use tsunagu_i18n::Lang;
 
@@ -66,24 +65,6 @@ impl LocalizedDiagnostic {
         }
     }
 
-    /// Returns the name of the lesson that explains the cause, if there is one.
-    #[must_use]
-    pub fn lesson(&self) -> Option<&'static str> {
-        if let Some(rule) = &self.rule {
-            return catalog().rule(rule)?.lesson.as_deref();
-        }
-        Some(match self.cause {
-            Cause::HeldByRunningPod | Cause::ReadWriteOncePodInUse | Cause::ZoneConflict => {
-                "volumes"
-            }
-            Cause::NodeUnreachable | Cause::ForceDetachWait => "node-failure",
-            Cause::NoMatchingVolume | Cause::NoStorageClass => "pv-binding",
-            Cause::ReleasedPv | Cause::InUseProtection | Cause::ClaimDeleted => "reclaim",
-            Cause::QuorumLost | Cause::QuorumAtRisk => "quorum",
-            _ => return None,
-        })
-    }
-
     /// Splits the answer into a short one and its details. `lang` must be the language of the
     /// diagnostic.
     #[must_use]
@@ -115,16 +96,10 @@ impl LocalizedDiagnostic {
                 .extend([heading, Part::Paragraph(background.into())]);
         }
         if let Some(confirm) = &self.confirm {
-            // The fix for a mere symptom depends on what this command shows. Leave it to the
-            // details if the reader would first have to find a value such as `DRIVER_POD`.
-            let rule = self.rule.as_ref().and_then(|id| catalog().rule(id));
-            let is_placeholder = |word: &str| {
-                word.len() > 2 && word.bytes().all(|c| c.is_ascii_uppercase() || c == b'_')
-            };
-            let is_ready = !confirm.command.split([' ', '/', '=']).any(is_placeholder);
-            let parts = match rule.map(|rule| rule.confidence) {
-                Some(Confidence::Generic) if is_ready => &mut layout.brief,
-                _ => &mut layout.details,
+            let parts = if self.confirm_first {
+                &mut layout.brief
+            } else {
+                &mut layout.details
             };
             parts.extend([Part::Heading(Label::Confirm), Part::Confirmation(confirm)]);
         }

@@ -239,6 +239,8 @@ fn inconclusive() -> LocalizedDiagnostic {
         deletes: Vec::new(),
         fixes: Vec::new(),
         confirm: None,
+        confirm_first: false,
+        lesson: None,
         also_affected: Vec::new(),
         finding: None,
     }

@@ -103,7 +103,7 @@ pub(super) fn DiagnosisView(props: &DiagnosisViewProps) -> Html {
                 { next_step_list(next_steps, lang) }
             }
             <div class="share">
-                if let Some(lesson) = diagnostic.lesson() {
+                if let Some(lesson) = &diagnostic.lesson {
                     // A new tab, because leaving the page would discard the reader's input.
                     <a href={paths::lesson(lesson, lang)} target="_blank">{ Label::Lesson.text(lang) }</a>
                 }
