@@ -212,7 +212,9 @@ fn reclaim_tour_is_diagnosed_while_it_has_a_pvc_a_pod_or_a_released_pv() {
         let expected = match outcome {
             "claim-in-use" => Some(Cause::InUseProtection),
             // The data on a Released PV is stranded, whether or not a new PVC exists.
-            _ if expect_output(&code).contains(" Released ") => Some(Cause::ReleasedPv),
+            _ if output(&code).is_some_and(|text| text.contains(" Released ")) => {
+                Some(Cause::ReleasedPv)
+            }
             _ => has_objects.then_some(Cause::Healthy),
         };
         assert_eq!(cause(&code), expected, "{code}");
