@@ -245,6 +245,16 @@ impl<'a> Cluster<'a> {
         self.send_ignoring_not_found(self.api.delete(key, &DeleteParams::default()))
     }
 
+    /// Deletes a workload as `kubectl delete --cascade=orphan` does, and waits until it is gone.
+    pub(super) fn delete_keeping_dependents(&mut self, key: &Key) -> Result<()> {
+        self.log(format!("delete {:?} {} as orphan", key.kind, key.name));
+        self.send_ignoring_not_found(self.api.delete(key, &DeleteParams::orphan()))?;
+        self.wait(QUIET_EXTENDED, |state| {
+            state.get(key.kind, &key.name).is_none()
+        })?;
+        Ok(())
+    }
+
     /// Blocks on a request, and treats a NotFound error as success.
     fn send_ignoring_not_found(
         &self,

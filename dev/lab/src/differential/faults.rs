@@ -40,6 +40,12 @@ pub(super) enum Fault {
     DriverError,
     /// Adds a workload whose PVC cannot bind.
     UnboundClaim,
+    /// Deletes the pod's workload and its PVCs, keeps their PVs, and installs it again.
+    Reinstall,
+    /// Like `Reinstall`, for the last replica only, which is scaled away and back.
+    ReplaceReplica,
+    /// Recreates the pod's StatefulSet with another claim template, and keeps its pods.
+    AddClaimTemplate,
 }
 
 use Fault::*;
@@ -59,6 +65,9 @@ impl Fault {
             (SecondConsumer, 2),
             (DriverError, 3),
             (UnboundClaim, 3),
+            (Reinstall, 5),
+            (ReplaceReplica, 2),
+            (AddClaimTemplate, 1),
         ])
     }
 
@@ -68,7 +77,14 @@ impl Fault {
         if random.percent(80) {
             random.pick([Cordon, Taint, DeleteClaim, TemplateDrift, Quota, FillNode])
         } else {
-            random.pick([NodeDown, Rollout, ScaleUp, SecondConsumer])
+            random.pick([
+                NodeDown,
+                Rollout,
+                ScaleUp,
+                SecondConsumer,
+                AddClaimTemplate,
+                Reinstall,
+            ])
         }
     }
 
@@ -160,6 +176,12 @@ impl Injection<'_, '_> {
             SecondConsumer => self.add_second_consumer()?,
             DriverError => self.inject_driver_error()?,
             UnboundClaim => self.add_unbound_claim()?,
+            Reinstall => self.replace_claims_from(0)?,
+            ReplaceReplica => {
+                let replicas = self.state.desired_replicas(self.workload.name());
+                self.replace_claims_from(replicas.saturating_sub(1))?;
+            }
+            AddClaimTemplate => self.add_claim_template()?,
         }
 
         let needs_pod_deletion = matches!(
@@ -337,6 +359,56 @@ impl Injection<'_, '_> {
             }
         }
         self.add_workload(kind, "queue", generate::minimal_pod(), Some(claim))
+    }
+
+    /// Scales the workload to `first` replicas and back. In between, the PVCs that no pod uses are
+    /// deleted and their PVs retained. Usually, the new PVCs then cannot be provisioned.
+    fn replace_claims_from(&mut self, first: usize) -> Result<()> {
+        let pods = self.state.pods(self.workload.name());
+        let claims = Vec::from_iter(pods.flat_map(claim_names));
+        for volume in claims.iter().filter_map(|name| self.state.volume_of(name)) {
+            let retain = json!({"spec": {"persistentVolumeReclaimPolicy": "Retain"}});
+            self.cluster.patch(&volume.key, retain)?;
+        }
+        self.patch_workload(json!({"replicas": first}))?;
+        let scaled = self.cluster.settle()?;
+        let used = Vec::from_iter(scaled.all(Kind::Pod).flat_map(claim_names));
+        let unused = claims.iter().filter(|name| !used.contains(name));
+        for claim in unused.filter_map(|name| scaled.get(Kind::Claim, name)) {
+            self.cluster.delete(&claim.key)?;
+        }
+        self.cluster.settle()?;
+
+        if self.random.percent(80) {
+            let class = Kind::StorageClass.named(self.claim.spec["storageClassName"].text());
+            self.cluster.delete(&class)?;
+            if self.random.percent(80) {
+                let mode = self.random.pick(["WaitForFirstConsumer", "Immediate"]);
+                let body = json!({"provisioner": "kubernetes.io/no-provisioner", "volumeBindingMode": mode});
+                self.cluster.create((class.kind, class.name, body))?;
+            }
+        }
+        self.cluster.recreate_claims()?;
+        self.patch_workload(json!({"replicas": self.workload.spec["replicas"]}))
+    }
+
+    /// `volumeClaimTemplates` is immutable, so this takes the usual way around it.
+    fn add_claim_template(&mut self) -> Result<()> {
+        let (key, mut spec) = (&self.workload.key, self.workload.spec.clone());
+        if key.kind != Kind::StatefulSet || spec["volumeClaimTemplates"].items().len() != 1 {
+            return Ok(());
+        }
+        let class = self.random.pick(["disk", "disk", "disk-now", "dsik"]);
+        let mut template = generate::claim(Some(class), "ReadWriteOnce");
+        template["metadata"]["name"] = "logs".into();
+        generate::push(&mut spec["volumeClaimTemplates"], template);
+        generate::mount(&mut spec["template"]["spec"], "logs");
+        if self.random.percent(50) {
+            spec["updateStrategy"] = json!({"type": "OnDelete"});
+        }
+        self.cluster.delete_keeping_dependents(key)?;
+        self.cluster
+            .create((key.kind, key.name.clone(), json!({"spec": spec})))
     }
 
     fn create_released_volume(&mut self, name: &str) -> Result<()> {

@@ -202,7 +202,7 @@ pub(super) fn mount_claim(pod: &mut Value, claim: &str) {
     mount(pod, "data");
 }
 
-fn mount(pod: &mut Value, volume: &str) {
+pub(super) fn mount(pod: &mut Value, volume: &str) {
     push(
         &mut pod["containers"][0]["volumeMounts"],
         json!({"name": volume, "mountPath": format!("/{volume}")}),

@@ -312,14 +312,44 @@ impl State {
             .collect()
     }
 
-    /// Returns the PVs (`pv/NAME`) whose PVC, identified by name, is now bound to another PV.
+    /// Returns the PV that has the data of the PVC with this name: the bound PV, or else the one
+    /// that an earlier PVC of that name released.
+    fn data_of(&self, claim: &str) -> Option<&Object> {
+        self.volume_of(claim).or_else(|| {
+            let mut volumes = self.all(Kind::Volume);
+            volumes.find(|volume| volume.spec["claimRef"]["name"] == claim)
+        })
+    }
+
+    /// Returns the PVs (`pv/NAME`) whose data is no longer where it belongs: a PVC or a replica that
+    /// had it now uses another PV, or a PVC of another name has it.
     pub(super) fn replaced_since(&self, before: &State) -> Vec<String> {
-        let replaced = before.all(Kind::Claim).filter_map(|claim| {
-            let old = before.volume_of(claim.name())?;
-            let new = self.volume_of(claim.name())?;
-            (old.uid != new.uid).then(|| format!("pv/{}", old.name()))
-        });
-        replaced.collect()
+        let mut replaced = BTreeSet::new();
+        for claim in self.all(Kind::Claim).map(Object::name) {
+            let Some(new) = self.volume_of(claim) else {
+                continue;
+            };
+            let taken = before.find(new).filter(|volume| {
+                let owner = volume.spec["claimRef"]["name"].as_str();
+                owner.is_some_and(|owner| owner != claim)
+            });
+            let old = before.data_of(claim);
+            let left = old.filter(|old| old.uid != new.uid);
+            replaced.extend(left.into_iter().chain(taken).map(Object::name));
+        }
+        // A fix may also point a replica at another PVC.
+        for pod in self.all(Kind::Pod).filter(|pod| is_ready(pod)) {
+            let used = Vec::from_iter(claim_names(pod).filter_map(|name| self.volume_of(name)));
+            let earlier = before
+                .pods(app(pod))
+                .filter(|old| !pod.is_owned_by("StatefulSet") || old.name() == pod.name());
+            let data = earlier
+                .flat_map(claim_names)
+                .filter_map(|name| before.data_of(name));
+            let missing = data.filter(|old| used.iter().all(|new| new.uid != old.uid));
+            replaced.extend(missing.map(Object::name));
+        }
+        replaced.iter().map(|name| format!("pv/{name}")).collect()
     }
 
     /// Whether the two snapshots are equal. The errors in a VolumeAttachment's status are ignored,
@@ -522,5 +552,24 @@ mod tests {
         assert_eq!(state(&["new", "old"]).replaced_since(&before), ["pv/old"]);
         assert!(state(&["new", "old"]).deleted_since(&before).is_empty());
         assert!(before.replaced_since(&before).is_empty());
+    }
+
+    #[test]
+    fn released_volumes_belong_to_the_name_in_their_claim_ref() {
+        let volumes = [("a", "data-0"), ("b", "data-1")].map(|(name, claim)| {
+            let spec = json!({"claimRef": {"name": claim}});
+            object(Kind::Volume, name, spec, json!({"phase": "Released"}))
+        });
+        let bound = |pairs: &[(&str, &str)]| {
+            let claims = pairs.iter().map(|(claim, volume)| {
+                let spec = json!({"volumeName": volume});
+                object(Kind::Claim, claim, spec, json!({"phase": "Bound"}))
+            });
+            State(claims.chain(volumes.clone()).collect())
+        };
+        let replaced = |pairs| bound(pairs).replaced_since(&bound(&[]));
+        assert!(replaced(&[("data-0", "a"), ("data-1", "b")]).is_empty());
+        assert_eq!(replaced(&[("data-0", "b")]), ["pv/a", "pv/b"]);
+        assert_eq!(replaced(&[("data-2", "b")]), ["pv/b"]);
     }
 }
