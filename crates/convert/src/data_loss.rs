@@ -4,7 +4,7 @@ use crate::shell::{RETAIN_PATCH, cluster_options, patch, safe_name};
 use crate::snapshot;
 use crate::text::{Text, localized};
 use tsunagu_kubectl::observed::{Claim, Kind, ObservedState, text};
-use tsunagu_kubectl::placeholder;
+use tsunagu_kubectl::unnamed::{Unnamed, observed_name};
 use tsunagu_model::cluster::{DataLoss, LossKind, World};
 
 /// The loss or corruption of the data on one PV.
@@ -12,7 +12,7 @@ use tsunagu_model::cluster::{DataLoss, LossKind, World};
 pub struct Loss {
     /// What happens to the data.
     pub kind: LossKind,
-    /// The name of the PV, or a [`placeholder`].
+    /// The name of the PV, or a reserved one ([`Unnamed`]).
     pub volume: String,
     /// The name of its PVC, or a placeholder. In a fix, this is `namespace/name` if the PVC is not
     /// in the namespace of the diagnosed object.
@@ -38,7 +38,7 @@ impl Loss {
                 let mut volumes = input.volumes.iter();
                 volumes.find(|volume| snapshot::name(&volume.meta.name).as_ref() == name)
             });
-        let volume_name = volume.map_or(placeholder::VOLUME, |volume| &volume.meta.name);
+        let volume_name = volume.map_or(Unnamed::Volume.name(), |volume| &volume.meta.name);
         let claim = input
             .claims
             .iter()
@@ -46,7 +46,7 @@ impl Loss {
         Loss {
             kind: loss.kind,
             volume: volume_name.into(),
-            claim: claim.map_or(placeholder::CLAIM, Claim::name).into(),
+            claim: claim.map_or(Unnamed::Claim.name(), Claim::name).into(),
             ephemeral: claim.is_some_and(|claim| is_ephemeral(input, claim)),
             reclaim_assumed: volume.is_none_or(|volume| volume.reclaim.is_none()),
             retention_assumed: claim.is_some_and(|claim| has_unknown_retention(input, claim)),
@@ -143,10 +143,7 @@ impl Loss {
 
     /// Formats the PV and PVC as `PV pvc-1 (PVC data)`, omitting names that are not in the input.
     pub fn subject(&self) -> Text {
-        match (
-            placeholder::observed_name(&self.volume),
-            placeholder::observed_name(&self.claim),
-        ) {
+        match (observed_name(&self.volume), observed_name(&self.claim)) {
             ("", "") => localized!("この PV", "the PV"),
             ("", claim) => localized!("PVC {claim} の PV", "the PV bound to PVC {claim}"),
             (volume, "") => localized!("PV {volume}", "PV {volume}"),

@@ -23,7 +23,7 @@ use objects::{NOW, model_time};
 use std::collections::{HashMap, HashSet};
 use std::ptr;
 use tsunagu_kubectl::observed::{self, NO_PROVISIONER, Observation, ObservedState, text};
-use tsunagu_kubectl::placeholder;
+use tsunagu_kubectl::unnamed::Unnamed;
 use tsunagu_model::cluster::observed::{Attachment, Claim, ClaimOwner, ClusterSnapshot, Node, Pod};
 use tsunagu_model::cluster::{
     ClaimRef, CsiDriver, Forecast, MultiNodeSupport, PodId, PodPhase, StorageClass, VolumePhase,
@@ -96,7 +96,7 @@ impl<'s> Index<'s> {
 
     /// Converts the drivers, StorageClasses, PVs and PVCs.
     fn add_storage(&self, slice: &Slice<'s>, snapshot: &mut ClusterSnapshot) -> Option<()> {
-        self.add_driver(placeholder::DRIVER, snapshot)?;
+        self.add_driver(Unnamed::Driver.name(), snapshot)?;
         for volume in &slice.volumes {
             // `provisioned` is set only if the input shows the PV in detail. If such a PV has no
             // CSI driver and no VolumeAttachment, assume a volume type that needs no attach
@@ -107,7 +107,7 @@ impl<'s> Index<'s> {
                 None if is_detailed && self.attachments(&volume.meta.name).is_empty() => {
                     NON_CSI_DRIVER
                 }
-                None => placeholder::DRIVER,
+                None => Unnamed::Driver.name(),
             };
             let driver = self.add_driver(driver, snapshot)?;
             snapshot.volumes.push(objects::volume(volume, driver)?);

@@ -3,10 +3,7 @@
 use std::fmt::Display;
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::observed::Kind;
-use tsunagu_kubectl::placeholder::{
-    CLAIM, CLASS, CORDONED_NODE, DRIVER, LOST_NODE, NEXT_POD, NODE, OTHER_CLAIM, OTHER_NODE,
-    OTHER_POD, POD, SPARE_NODE, VOLUME,
-};
+use tsunagu_kubectl::unnamed::Unnamed;
 use tsunagu_model::cluster::{Blocker, Resolution, World};
 
 /// Builds a `Text` from two format strings, Japanese first.
@@ -28,10 +25,12 @@ pub struct Text {
 }
 
 impl Text {
-    /// Creates a text, replacing each placeholder name with its entry in `DESCRIPTIONS`.
+    /// Creates a text in which each [`Unnamed`] object is described by its role.
     pub fn new(ja: String, en: String) -> Text {
-        let (ja, en) = substitute(ja, en);
-        Text { ja, en }
+        Text {
+            ja: describe_unnamed(ja, Lang::Ja),
+            en: describe_unnamed(en, Lang::En),
+        }
     }
 
     /// Appends another sentence.
@@ -187,66 +186,46 @@ pub fn describe_blocker(world: &World, blocker: &Blocker) -> Text {
     Text::new(describe(Lang::Ja), describe(Lang::En))
 }
 
-/// Descriptions, such as "the pod", for objects whose names are not in the input. Such an object
-/// has a placeholder for a name, which starts with `\u{1}`.
-///
-/// Each entry is the text to replace, followed by its Japanese and English replacements. Entries
-/// are applied in order, so a phrase that contains a placeholder comes before the bare placeholder.
-/// A replacement is empty if the phrase does not occur in that language.
-const DESCRIPTIONS: &[(&str, &str, &str)] = &[
-    ("Delete Pod \u{1}other-pod", "", "Delete the other pod"),
-    ("stops Pod \u{1}other-pod", "", "stops the other pod"),
-    ("Uncordon \u{1}cordoned-node", "", "Uncordon the node"),
-    ("Pod \u{1}pod", "この Pod", "the pod"),
-    ("Pod \u{1}other-pod", "別の Pod", "another pod"),
-    ("Pod \u{1}next-pod", "代わりの Pod", "the replacement pod"),
-    ("CSI driver \u{1}driver", "", "CSI driver"),
-    ("CSI ドライバー \u{1}driver", "CSI ドライバー", ""),
-    ("PVC \u{1}claim", "この PVC", "the PVC"),
-    (
-        "StorageClass \u{1}class",
-        "その StorageClass",
-        "the StorageClass",
-    ),
-    ("PVC \u{1}other-claim", "別の PVC", "another PVC"),
-    ("PV \u{1}volume", "その PV", "the PV"),
-    (POD, "この Pod", "the pod"),
-    (OTHER_POD, "別の Pod", "another pod"),
-    (NEXT_POD, "代わりの Pod", "the replacement pod"),
-    (CLAIM, "この PVC", "the PVC"),
-    (OTHER_CLAIM, "別の PVC", "another PVC"),
-    (VOLUME, "その PV", "the PV"),
-    (CLASS, "その StorageClass", "the StorageClass"),
-    (DRIVER, "ドライバー", "the driver"),
-    (NODE, "Pod のノード", "the node"),
-    (OTHER_NODE, "もう一方のノード", "the other node"),
-    (SPARE_NODE, "別のノード", "another node"),
-    (LOST_NODE, "到達不能なノード", "the unreachable node"),
-    (CORDONED_NODE, "cordon されたノード", "the cordoned node"),
-];
+/// Returns the kind that a sentence may put before the name of an object in this role, and the
+/// words that replace both.
+fn description(role: Unnamed, lang: Lang) -> (&'static str, &'static str) {
+    let (kind, ja, en) = match role {
+        Unnamed::Pod => ("Pod ", "この Pod", "the pod"),
+        Unnamed::OtherPod => ("Pod ", "別の Pod", "another pod"),
+        Unnamed::MentionedPod => ("Pod ", "その Pod", "the other pod"),
+        Unnamed::NextPod => ("Pod ", "代わりの Pod", "the replacement pod"),
+        Unnamed::Claim => ("PVC ", "この PVC", "the PVC"),
+        Unnamed::OtherClaim => ("PVC ", "別の PVC", "another PVC"),
+        Unnamed::Volume => ("PV ", "その PV", "the PV"),
+        Unnamed::Class => ("StorageClass ", "その StorageClass", "the StorageClass"),
+        Unnamed::Driver if lang == Lang::Ja => ("CSI ドライバー ", "CSI ドライバー", ""),
+        Unnamed::Driver => ("the CSI driver ", "", "the CSI driver"),
+        Unnamed::Node => ("", "Pod のノード", "the node"),
+        Unnamed::OtherNode => ("", "もう一方のノード", "the other node"),
+        Unnamed::SpareNode | Unnamed::Nowhere => ("", "別のノード", "another node"),
+        Unnamed::LostNode => ("", "到達不能なノード", "the unreachable node"),
+        Unnamed::CordonedNode => ("", "cordon されたノード", "the cordoned node"),
+    };
+    (kind, if lang == Lang::Ja { ja } else { en })
+}
 
-/// Replaces the placeholders in a Japanese and an English sentence with their descriptions.
-fn substitute(mut ja: String, mut en: String) -> (String, String) {
-    if !ja.contains('\u{1}') && !en.contains('\u{1}') {
-        return (ja, en);
-    }
-    // Capitalize a description but not a real name: "web-0 is waiting", but "The pod is waiting".
-    let capitalize =
-        en.ends_with('.') && DESCRIPTIONS.iter().any(|(name, ..)| en.starts_with(name));
-    // Strip the suffix that `placeholder::numbered` appends.
-    (ja, en) = (ja.replace('\u{2}', ""), en.replace('\u{2}', ""));
-    for (name, japanese, english) in DESCRIPTIONS.iter().copied() {
+/// Replaces the reserved name of each [`Unnamed`] object in a message with its description.
+fn describe_unnamed(mut message: String, lang: Lang) -> String {
+    while let Some((before, role, mut after)) = Unnamed::split_once(&message) {
+        let (kind, words) = description(role, lang);
+        let mut before = before.strip_suffix(kind).unwrap_or(before);
         // Japanese text has spaces only around Latin characters.
-        if !japanese.starts_with(|c: char| c.is_ascii()) {
-            ja = ja.replace(&format!(" {name}"), name);
+        if !words.starts_with(|c: char| c.is_ascii()) {
+            before = before.strip_suffix(' ').unwrap_or(before);
         }
-        if !japanese.ends_with(|c: char| c.is_ascii()) {
-            ja = ja.replace(&format!("{name} "), name);
+        if !words.ends_with(|c: char| c.is_ascii()) {
+            after = after.strip_prefix(' ').unwrap_or(after);
         }
-        (ja, en) = (ja.replace(name, japanese), en.replace(name, english));
+        let starts_sentence = before.is_empty() && after.ends_with('.');
+        message = [before, words, after].concat();
+        if let Some(first) = message.get_mut(..1).filter(|_| starts_sentence) {
+            first.make_ascii_uppercase();
+        }
     }
-    if let Some(first) = en.get_mut(..1).filter(|_| capitalize) {
-        first.make_ascii_uppercase();
-    }
-    (ja, en)
+    message
 }

@@ -17,10 +17,10 @@ pub mod message;
 pub mod observed;
 pub mod parse;
 mod phrases;
-pub mod placeholder;
 mod redact;
 mod syntax;
 pub mod unapplied;
+pub mod unnamed;
 
 pub use observed::ObservedState;
 pub use parse::{Resource, read, read_from};

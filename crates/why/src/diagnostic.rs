@@ -16,7 +16,8 @@ use tsunagu_check::Finding;
 use tsunagu_convert::shell::is_safe;
 use tsunagu_convert::text::{Text, format_time_range, localized};
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::{Lines, ObservedState, placeholder};
+use tsunagu_kubectl::unnamed::is_unnamed;
+use tsunagu_kubectl::{Lines, ObservedState};
 
 /// The `object` of a diagnostic about unapplied manifests as a whole.
 pub(crate) const MANIFESTS: &str = "manifests";
@@ -140,7 +141,7 @@ impl NextStep {
         // Drop placeholder names. Without a name, kubectl lists all objects.
         let command = command
             .split(' ')
-            .filter(|word| !placeholder::is_placeholder(word))
+            .filter(|word| !is_unnamed(word))
             .collect::<Vec<_>>()
             .join(" ");
         is_safe(&command).then_some(NextStep {

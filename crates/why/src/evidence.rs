@@ -24,7 +24,7 @@ use tsunagu_kubectl::observed::{
     Attachment, Claim, Event, Kind, Meta, Object, Observation, ObservedState, ObservedTime, Pod,
     REPEAT_INTERVAL_SECS, Volume, VolumeStatus, Workload, is_multi_node, text,
 };
-use tsunagu_kubectl::placeholder;
+use tsunagu_kubectl::unnamed::Unnamed;
 
 /// How many of the newest events of each message kind are kept per object.
 const MAX_SIMILAR_EVENTS: usize = 16;
@@ -200,7 +200,7 @@ impl<'s> Evidence<'s> {
             namespace, name, ..
         } = object.meta();
         // The events of an object whose name is not in the input are stored under an empty name.
-        let name = if [placeholder::POD, placeholder::CLAIM].contains(&name.as_str()) {
+        let name = if [Unnamed::Pod.name(), Unnamed::Claim.name()].contains(&name.as_str()) {
             ""
         } else {
             name

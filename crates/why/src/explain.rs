@@ -22,9 +22,10 @@ use tsunagu_cluster_text as messages;
 use tsunagu_convert::shell::namespace_option;
 use tsunagu_convert::text::{Text, format_object, format_time_range, localized, status_sentence};
 use tsunagu_i18n::Lang;
+use tsunagu_kubectl::Lines;
 use tsunagu_kubectl::message::MessageKind;
 use tsunagu_kubectl::observed::{Claim, Fact, Kind, ObservedTime, TextFact, lines};
-use tsunagu_kubectl::{Lines, placeholder};
+use tsunagu_kubectl::unnamed::{Unnamed, is_unnamed, observed_name};
 use tsunagu_model::cluster::{Blocker, Operation, Rule};
 use tsunagu_model::time::Millis;
 use tsunagu_printer::age;
@@ -96,7 +97,7 @@ fn unmount_step(outcome: &Outcome) -> Option<NextStep> {
     let is_unexplained = matches!(failure.operation, Operation::Detach(_))
         && matches!(failure.symptom, Symptom::State);
     let name = &node.meta.name;
-    if !is_unexplained || !node.is_ready() || placeholder::is_placeholder(name) {
+    if !is_unexplained || !node.is_ready() || is_unnamed(name) {
         return None;
     }
     NextStep::new(
@@ -302,7 +303,7 @@ fn with_worst_case(
     let new_reasons = worst_case.reasons.iter().skip(certain.reasons.len() + 1);
     let repeats_outlook = match (question, worst_case.cause) {
         (Some(Question::NodeReachable(node)), Cause::NodeUnreachable) => {
-            node != placeholder::LOST_NODE
+            node != Unnamed::LostNode.name()
         }
         (Some(Question::ClaimUsed(_)), Cause::InUseProtection)
         | (Some(Question::KeepsFailing(..)), Cause::ProvisioningFailed)
@@ -860,7 +861,7 @@ impl DiagnosticBuilder<'_> {
         // The chain may belong to a replacement pod that has not been created yet.
         let blocks_replacement = chain.first().is_some_and(|blocker| {
             blocker.refs.pod.is_some()
-                && outcome.objects(&blocker.refs).pod.name() == placeholder::NEXT_POD
+                && outcome.objects(&blocker.refs).pod.name() == Unnamed::NextPod.name()
         });
         if blocks_replacement {
             let name = builder.name;
@@ -1050,7 +1051,7 @@ impl DiagnosticBuilder<'_> {
 
         let objects = objects
             .iter()
-            .filter(|(_, name)| !placeholder::observed_name(name).is_empty())
+            .filter(|(_, name)| !observed_name(name).is_empty())
             .map(|(kind, name)| kind.format_object(name))
             .collect();
         let mut lines = lines.to_vec();

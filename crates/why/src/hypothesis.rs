@@ -26,7 +26,7 @@ use tsunagu_catalog::{Driver, Persistence};
 use tsunagu_kubectl::Lines;
 use tsunagu_kubectl::message::{Fault, Message, MessageKind};
 use tsunagu_kubectl::observed::{Event, Kind, Meta, Object, ObservedState};
-use tsunagu_kubectl::placeholder;
+use tsunagu_kubectl::unnamed::observed_name;
 use tsunagu_model::cluster::{Goal, Operation, Timings};
 
 /// The maximum number of questions for which both answers are simulated. If another question comes
@@ -275,7 +275,7 @@ impl HypothesisBuilder<'_> {
             return None;
         };
         let name = self.hypothesis.cluster.claims[id.index()].name();
-        Some((self.namespace, placeholder::observed_name(name)))
+        Some((self.namespace, observed_name(name)))
     }
 
     fn add_persistent_failure(&mut self, operation: Operation, symptom: Symptom) {

@@ -10,7 +10,7 @@ use std::rc::Rc;
 use tsunagu_convert as convert;
 use tsunagu_kubectl::message::{FilterReason, reasons};
 use tsunagu_kubectl::observed::{Claim, Kind, Node, Pod, Volume, non_empty};
-use tsunagu_kubectl::placeholder;
+use tsunagu_kubectl::unnamed::{Unnamed, is_unnamed};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
     self, Blocker, ClaimId, Command, Eta, Forecast, Goal, HORIZON, ObjectRefs, Rule, VolumeId,
@@ -174,7 +174,7 @@ impl Outcome {
             .pods
             .iter()
             .nth(id.index())
-            .map_or(placeholder::NEXT_POD, Pod::name)
+            .map_or(Unnamed::NextPod.name(), Pod::name)
     }
 
     /// Returns the objects that a blocker refers to, with `pod` set to the blocker's `other_pod`.
@@ -280,10 +280,10 @@ impl Outcome {
             volume: volume.cloned().unwrap_or_default(),
             node: refs.node.map(|id| self.node(id)).unwrap_or_default(),
         };
-        objects.pod.meta.name =
-            placeholder::name_or(&objects.pod.meta.name, placeholder::NEXT_POD).into();
-        objects.volume.meta.name =
-            placeholder::name_or(&objects.volume.meta.name, placeholder::VOLUME).into();
+        objects.pod.meta.name = Unnamed::NextPod.unless_named(&objects.pod.meta.name).into();
+        objects.volume.meta.name = Unnamed::Volume
+            .unless_named(&objects.volume.meta.name)
+            .into();
         objects
     }
 
@@ -303,7 +303,7 @@ impl Outcome {
             convert::name(name).and_then(|name| self.world.node_named(&name)) == Some(id)
         });
         let mut node = Node::default();
-        node.meta.name = name.unwrap_or(placeholder::SPARE_NODE).into();
+        node.meta.name = name.unwrap_or(Unnamed::SpareNode.name()).into();
         node
     }
 
@@ -372,8 +372,7 @@ impl Outcome {
             && wordings
                 .iter()
                 .all(|wording| wording.starts_with("Insufficient "))
-            && nodes
-                .any(|node| node.is_schedulable() && !placeholder::is_placeholder(&node.meta.name));
+            && nodes.any(|node| node.is_schedulable() && !is_unnamed(&node.meta.name));
         is_shortage.then(|| wordings.join(", "))
     }
 }

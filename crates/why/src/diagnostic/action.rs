@@ -3,7 +3,6 @@
 use crate::evidence::workload_of;
 use tsunagu_convert as convert;
 use tsunagu_kubectl::observed::{Kind, Object, ObservedState, Pod, text};
-use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{ClaimId, Command, PodId, World};
 use tsunagu_model::names::Name;
 
@@ -28,7 +27,10 @@ impl ObjectRef {
 
     /// Returns the namespace and name that the object has in the simulator.
     pub(crate) fn model_name(&self) -> Option<(Name, Name)> {
-        let namespace = placeholder::name_or(&self.namespace, "default");
+        let namespace = match self.namespace.as_str() {
+            "" => "default",
+            namespace => namespace,
+        };
         convert::name(namespace).zip(convert::name(&self.name))
     }
 

@@ -1,9 +1,10 @@
 //! Determines the health of a node.
 
 use super::{Evidence, PodLifecycle};
+use tsunagu_kubectl::Lines;
 use tsunagu_kubectl::message::MessageKind;
 use tsunagu_kubectl::observed::{Kind, Observation, Pod, PodStatus, lines, text};
-use tsunagu_kubectl::{Lines, placeholder};
+use tsunagu_kubectl::unnamed::observed_name;
 use tsunagu_model::cluster::NoExecuteToleration;
 
 /// The age in seconds below which the deletion of a pod counts as recent.
@@ -26,7 +27,7 @@ pub(crate) enum NodeHealth {
 
 impl Evidence<'_> {
     pub(crate) fn node_health(&self, name: &str) -> NodeHealth {
-        if placeholder::observed_name(name).is_empty() {
+        if observed_name(name).is_empty() {
             return NodeHealth::Unknown;
         }
         let node = self.observed.nodes.get("", name);

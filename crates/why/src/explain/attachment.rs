@@ -6,9 +6,10 @@ use crate::hypothesis::Question;
 use crate::simulation::{Objects, Resolution};
 use tsunagu_convert::text::{Text, localized};
 use tsunagu_convert::workload_key;
+use tsunagu_kubectl::Lines;
 use tsunagu_kubectl::message::MessageKind;
 use tsunagu_kubectl::observed::{Kind, Observation, PodStatus, lines, text};
-use tsunagu_kubectl::{Lines, placeholder};
+use tsunagu_kubectl::unnamed::is_unnamed;
 use tsunagu_model::cluster::{Blocker, Rule};
 
 impl DiagnosticBuilder<'_> {
@@ -103,7 +104,7 @@ impl DiagnosticBuilder<'_> {
         let other = objects.pod.name();
         let node = objects.node.meta.name.as_str();
         let involved = [(Kind::Pod, other), (Kind::Node, node)];
-        let headline = if placeholder::is_placeholder(node) {
+        let headline = if is_unnamed(node) {
             localized!(
                 "{name} は、{other} が使用中のボリュームを待っています。",
                 "{subject} is waiting for a volume that is in use by Pod {other}."
@@ -629,5 +630,5 @@ impl DiagnosticBuilder<'_> {
 
 /// Returns `name`, or `None` if it is a placeholder for a name that the input does not show.
 fn known_name(name: &str) -> Option<&str> {
-    (!placeholder::is_placeholder(name)).then_some(name)
+    (!is_unnamed(name)).then_some(name)
 }

@@ -5,12 +5,13 @@ use crate::diagnostic::Cause;
 use crate::hypothesis::Question;
 use crate::simulation::{Objects, Resolution};
 use tsunagu_convert::text::{Text, format_list, format_pods, localized};
+use tsunagu_kubectl::Lines;
 use tsunagu_kubectl::message::{Fault, MessageKind};
 use tsunagu_kubectl::observed::{
     Claim, ClaimStatus, Kind, Observation, Pod, TextFact, Volume, VolumeStatus, lines, non_empty,
     text,
 };
-use tsunagu_kubectl::{Lines, placeholder};
+use tsunagu_kubectl::unnamed::Unnamed;
 use tsunagu_model::cluster::{Blocker, Rule};
 
 /// The maximum number of other PVCs that are listed as having the same problem.
@@ -536,7 +537,7 @@ impl DiagnosticBuilder<'_> {
     /// scheduler with `spec.nodeName`, reports that as the cause.
     fn explain_first_consumer(&mut self, claim: &Claim, source_lines: &[Lines]) {
         let name = claim.name();
-        let class = non_empty(&claim.class).unwrap_or(placeholder::CLASS);
+        let class = non_empty(&claim.class).unwrap_or(Unnamed::Class.name());
         let consumer = self
             .outcome
             .hypothesis
@@ -621,7 +622,7 @@ impl DiagnosticBuilder<'_> {
     /// Explains a PVC whose PV no longer exists.
     pub(super) fn explain_lost_claim(&mut self, claim: &Claim, event_lines: Lines) {
         let name = claim.name();
-        let volume = text(&claim.volume).unwrap_or(placeholder::VOLUME);
+        let volume = text(&claim.volume).unwrap_or(Unnamed::Volume.name());
         self.set_claim_cause(
             Cause::ClaimLost,
             localized!(
@@ -701,7 +702,7 @@ impl DiagnosticBuilder<'_> {
 /// Returns the PVC in the `claimRef` of a PV as `namespace/name`, or as `name` if its namespace is
 /// unknown.
 fn claim_ref_name(volume: &Volume) -> &str {
-    non_empty(&volume.claim).map_or(placeholder::OTHER_CLAIM, |claim| {
+    non_empty(&volume.claim).map_or(Unnamed::OtherClaim.name(), |claim| {
         claim.trim_start_matches('/')
     })
 }

@@ -8,13 +8,14 @@ use crate::hypothesis::{Failure, Symptom};
 use crate::quote::quote;
 use crate::simulation::{Objects, Resolution};
 use tsunagu_convert::text::{Text, format_object, localized, status_sentence};
+use tsunagu_kubectl::Lines;
 use tsunagu_kubectl::message::{
     Fault, FilterReason, Message, MessageKind, reasons, rules_out_storage,
 };
 use tsunagu_kubectl::observed::{
     Event, Fact, Kind, Meta, Observation, Pod, PodStatus, lines, text,
 };
-use tsunagu_kubectl::{Lines, placeholder};
+use tsunagu_kubectl::unnamed::{Unnamed, observed_name};
 use tsunagu_model::cluster::{Blocker, Operation};
 
 /// The cause of a failure, with the text that presents it.
@@ -231,7 +232,7 @@ impl<'a> DiagnosticBuilder<'a> {
             .evidence
             .observed
             .pods
-            .get(&pod.meta.namespace, placeholder::observed_name(pod.name()));
+            .get(&pod.meta.namespace, observed_name(pod.name()));
         let Some(event) = observed_pod.and_then(|pod| {
             self.evidence
                 .latest_event(pod, &[MessageKind::Unschedulable])
@@ -335,7 +336,7 @@ impl<'a> DiagnosticBuilder<'a> {
         let subject = self.subject();
         let name = self.name;
         let error = quote(message.error());
-        let claim = message.get("claim").unwrap_or(placeholder::CLAIM);
+        let claim = message.get("claim").unwrap_or(Unnamed::Claim.name());
         let kubelet_error = localized!("kubelet のエラー: {error}", "Kubelet error: {error}");
         // A Secret that a CSI driver needs is part of the storage configuration.
         let from_driver = ["kubernetes.io/csi", "rpc error", "MountDevice"]
@@ -469,9 +470,11 @@ impl<'a> DiagnosticBuilder<'a> {
 
         let explanation = match (operation, message.fault) {
             (Operation::Attach(..) | Operation::Mount(_), Fault::DriverMissing) => {
-                let driver = message.get("driver").map_or(placeholder::DRIVER, |name| {
-                    name.trim_end_matches(['.', ',', ')', '"'])
-                });
+                let driver = message
+                    .get("driver")
+                    .map_or(Unnamed::Driver.name(), |name| {
+                        name.trim_end_matches(['.', ',', ')', '"'])
+                    });
                 self.set_next_step(
                     format!("kubectl describe csinode {node}"),
                     localized!(
@@ -619,7 +622,7 @@ impl<'a> DiagnosticBuilder<'a> {
     fn explain_provisioning(&mut self, message: &Message, source_lines: Lines, objects: &Objects) {
         let name = objects.claim.name();
         let error = quote(message.error());
-        let provisioner = message.get("provisioner").unwrap_or(placeholder::DRIVER);
+        let provisioner = message.get("provisioner").unwrap_or(Unnamed::Driver.name());
         let failed = localized!(
             "PVC {name} のボリュームのプロビジョニングに失敗しています。",
             "Provisioning failed for PVC {name}."
@@ -891,7 +894,7 @@ impl<'a> DiagnosticBuilder<'a> {
                 .evidence
                 .attachment_to_other_node(name, node)
                 .and_then(|attachment| text(&attachment.node))
-                .unwrap_or(placeholder::SPARE_NODE);
+                .unwrap_or(Unnamed::SpareNode.name());
             self.set_cause(
                 Cause::DetachFailed,
                 localized!(

@@ -6,7 +6,7 @@ use crate::hypothesis::Question;
 use tsunagu_convert::shell::{is_safe, namespace_option};
 use tsunagu_convert::text::{Text, format_object, localized};
 use tsunagu_kubectl::observed::{Kind, ObservedState};
-use tsunagu_kubectl::placeholder;
+use tsunagu_kubectl::unnamed::Unnamed;
 
 /// The maximum number of questions that are listed in [`NextStep::topic`].
 const MAX_TOPICS: usize = 2;
@@ -72,7 +72,7 @@ impl Question {
     /// Returns an answer to the question as a clause, such as "node-a is NotReady".
     pub(crate) fn to_statement(&self, answer: bool) -> Text {
         let [yes, no] = match self {
-            Self::NodeReachable(node) if node == placeholder::LOST_NODE => [
+            Self::NodeReachable(node) if node == Unnamed::LostNode.name() => [
                 localized!(
                     "Pod に必要なノードが Ready で、toleration のない taint を持っていない",
                     "the nodes that the pod needs are Ready and have no untolerated taints"
@@ -267,7 +267,7 @@ impl Question {
     pub(crate) fn to_likely_sentence(&self, answer: bool) -> Text {
         let Text { ja, en } = self.to_statement(answer);
         let en = match (self, answer) {
-            (Self::NodeReachable(node), _) if node != placeholder::LOST_NODE => {
+            (Self::NodeReachable(node), _) if node != Unnamed::LostNode.name() => {
                 let status = if answer { "Ready" } else { "NotReady" };
                 format!("{node} is probably {status}.")
             }
@@ -293,7 +293,7 @@ impl Question {
     fn kubectl_query(&self) -> Query<'_> {
         match self {
             // `kubectl get` does not show taints.
-            Self::NodeReachable(node) if node == placeholder::LOST_NODE => {
+            Self::NodeReachable(node) if node == Unnamed::LostNode.name() => {
                 Query::describe(Kind::Node, "")
             }
             Self::NodeReachable(node) => Query::get(Kind::Node, node),
@@ -348,9 +348,9 @@ pub(crate) fn next_step(
         .map(|query| (query.kind, query.name))
         .collect();
     // If the node's name is unknown, also list the pods or VolumeAttachments that show it.
-    if objects.contains(&(Kind::Node, placeholder::OTHER_NODE)) {
+    if objects.contains(&(Kind::Node, Unnamed::OtherNode.name())) {
         objects.extend([(Kind::Pod, ""), (Kind::VolumeAttachment, "")]);
-    } else if objects.contains(&(Kind::Node, placeholder::NODE)) {
+    } else if objects.contains(&(Kind::Node, Unnamed::Node.name())) {
         objects.push((Kind::Pod, ""));
     }
     objects.sort_unstable();

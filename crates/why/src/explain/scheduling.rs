@@ -8,13 +8,14 @@ use crate::simulation::Objects;
 use std::collections::BTreeMap;
 use tsunagu_convert::is_same_topology;
 use tsunagu_convert::text::{Text, localized};
+use tsunagu_kubectl::Lines;
 use tsunagu_kubectl::message::{
     FilterReason, Message, MessageKind, ReportedReason, reasons, rules_out_storage,
 };
 use tsunagu_kubectl::observed::{
     Claim, ClaimStatus, Kind, Node, Observation, Pod, Topology, lines, non_empty, text,
 };
-use tsunagu_kubectl::{Lines, placeholder};
+use tsunagu_kubectl::unnamed::{Unnamed, is_unnamed, observed_name};
 use tsunagu_model::cluster::{Blocker, HOSTNAME, Rule};
 use tsunagu_model::volume::AccessMode;
 
@@ -70,7 +71,7 @@ impl<'a> DiagnosticBuilder<'a> {
     fn explain_unbound_claim(&mut self, rule: Rule, pod: &Pod) {
         let name = pod.name();
         let pods = &self.evidence.observed.pods;
-        let observed_pod = pods.get(self.namespace, placeholder::observed_name(name));
+        let observed_pod = pods.get(self.namespace, observed_name(name));
         if observed_pod.is_some_and(|pod| self.evidence.awaits_ephemeral_claim(pod)) {
             self.diagnostic.finding = localized!(
                 "{name} は、エフェメラルボリュームの PVC が作成されるのを待っています。",
@@ -81,8 +82,8 @@ impl<'a> DiagnosticBuilder<'a> {
         }
         let claim = self.find_claim(pod, |claim| claim.status.is(ClaimStatus::Pending));
         let claim_name = claim.name();
-        let is_unnamed = placeholder::is_placeholder(claim_name);
-        self.diagnostic.finding = if is_unnamed {
+        let lacks_name = is_unnamed(claim_name);
+        self.diagnostic.finding = if lacks_name {
             localized!(
                 "{name} は、使用する PVC がバインドされるのを待っています。",
                 "Pod {name} is waiting for its PVC to be bound."
@@ -99,7 +100,7 @@ impl<'a> DiagnosticBuilder<'a> {
         let is_reported = self
             .scheduler_message(name)
             .is_some_and(|(message, _)| message.kind == MessageKind::Unschedulable);
-        if is_unnamed && is_reported {
+        if lacks_name && is_reported {
             self.add_scheduler_reasons(name);
             return;
         }
@@ -262,7 +263,7 @@ impl<'a> DiagnosticBuilder<'a> {
         let evidence = self.evidence;
         let (message, source_lines) = self.outcome.hypothesis.message(Kind::Pod, name)?;
         let pods = &evidence.observed.pods;
-        if let Some(pod) = pods.get(self.namespace, placeholder::observed_name(name))
+        if let Some(pod) = pods.get(self.namespace, observed_name(name))
             && evidence
                 .events_of(pod)
                 .any(|event| event.lines == source_lines && event.reason == "NotTriggerScaleUp")
@@ -404,15 +405,15 @@ impl<'a> DiagnosticBuilder<'a> {
     fn explain_unschedulable_node(&mut self, name: &str, unavailable: &Node) {
         let node = unavailable.meta.name.as_str();
         let source_lines = lines(&unavailable.status);
-        match node {
-            placeholder::LOST_NODE => self.set_cause(
+        match Unnamed::of(node) {
+            Some(Unnamed::LostNode) => self.set_cause(
                 Cause::NodeUnreachable,
                 localized!(
                     "{name} の PV は、到達不能なノードからしか利用できません。",
                     "The PV used by Pod {name} is accessible only from a node that is unreachable."
                 ),
             ),
-            placeholder::CORDONED_NODE => self.set_cause(
+            Some(Unnamed::CordonedNode) => self.set_cause(
                 Cause::ZoneConflict,
                 localized!(
                     "{name} の PV は、cordon されたノードからしか利用できません。",
@@ -473,7 +474,7 @@ impl<'a> DiagnosticBuilder<'a> {
             .evidence
             .observed
             .pods
-            .get(&pod.meta.namespace, placeholder::observed_name(name));
+            .get(&pod.meta.namespace, observed_name(name));
         for entry in observed_pod.into_iter().flat_map(|pod| &pod.selector) {
             let label = format!("{}={}", entry.value.0, entry.value.1);
             self.add_reason(
@@ -594,7 +595,7 @@ impl<'a> DiagnosticBuilder<'a> {
         let claim = self.find_claim(pod, |claim| claim.status.is(ClaimStatus::Pending));
         let name = pod.name();
         let claim_name = claim.name();
-        let class_name = non_empty(&claim.class).unwrap_or(placeholder::CLASS);
+        let class_name = non_empty(&claim.class).unwrap_or(Unnamed::Class.name());
         let source_lines = [self.message_lines(Kind::Pod, name), lines(&claim.status)];
         self.add_reason(
             localized!(
@@ -673,7 +674,7 @@ impl<'a> DiagnosticBuilder<'a> {
         let name = self.name;
         let other = holder.pod.name();
         let namespace_flag = &self.namespace_flag;
-        if placeholder::is_placeholder(other) {
+        if is_unnamed(other) {
             self.set_next_step(
                 format!("kubectl describe pvc{namespace_flag}"),
                 localized!(
@@ -722,7 +723,7 @@ impl<'a> DiagnosticBuilder<'a> {
         let claim = pod
             .claim_names()
             .find(|name| claims.get("", name).is_none())
-            .unwrap_or(placeholder::CLAIM);
+            .unwrap_or(Unnamed::Claim.name());
         let mount = pod
             .claims
             .iter()

@@ -12,7 +12,7 @@ use tsunagu_kubectl::observed::{
     Claim, ClaimStatus, Event, Kind, Meta, Observation, ObservedState, VolumeStatus, non_empty,
     text,
 };
-use tsunagu_kubectl::placeholder;
+use tsunagu_kubectl::unnamed::{is_unnamed, observed_name};
 
 /// Returns a note on the usual causes of a diagnostic, or `None` if it needs none.
 pub(super) fn usual_causes(
@@ -52,7 +52,7 @@ pub(super) fn usual_causes(
         ),
         Cause::Unknown if is_uncertain && let Some(claim) = pending_claim => {
             let has_error = matches!(subject, Subject::Claim(claim) if has_provisioning_failed(evidence, claim));
-            let name = placeholder::observed_name(claim.name());
+            let name = observed_name(claim.name());
             let observed_claim = observed.claims.get(&subject.meta().namespace, name);
             match unbindable_volume(observed, claim, subject.meta()) {
                 Some(note) => note,
@@ -150,7 +150,7 @@ fn zone_conflict_causes(message: &str) -> Text {
 /// If a PV seems to be meant for a Pending PVC, explains why it cannot bind. `subject` is the
 /// diagnosed object, which is in the same namespace as the PVC.
 fn unbindable_volume(observed: &ObservedState, claim: &Claim, subject: &Meta) -> Option<Text> {
-    let class = text(&claim.class).filter(|class| !placeholder::is_placeholder(class));
+    let class = text(&claim.class).filter(|class| !is_unnamed(class));
     for volume in observed.volumes.iter() {
         let name = &volume.meta.name;
         let is_reserved = volume

@@ -13,7 +13,7 @@ use tsunagu_kubectl::observed::{
     self, Claim, ClaimStatus, Fact, Observation, Pod, PodStatus, StorageClass, VolumeMode,
     VolumeStatus, is_multi_node, non_empty, text,
 };
-use tsunagu_kubectl::placeholder;
+use tsunagu_kubectl::unnamed::{Unnamed, is_unnamed};
 use tsunagu_model::cluster::observed::{Node, Volume};
 use tsunagu_model::cluster::{
     self, Blocker, ClaimId, ClaimSpec, Command, Goal, Operation, PodSpec, Rule, VolumeId,
@@ -409,7 +409,7 @@ impl<'a> Context<'a> {
         let mut plan = Plan::new(description, checks.chain(change).chain(deletions));
         // Exact commands need the name of a real StorageClass and the position of the template in
         // the StatefulSet's manifest.
-        if placeholder::is_placeholder(class)
+        if is_unnamed(class)
             || declared.is_none_or(|declared| declared.meta.name != template.name.as_str())
         {
             plan.omit_commands(|_| true);
@@ -914,7 +914,7 @@ fn start_consumer(claim: &Claim, spec: &ClaimSpec) -> Option<Plan> {
 /// does not show.
 fn has_assumed_selector(claim: &ClaimSpec) -> bool {
     let mut values = claim.selector.iter().flat_map(|required| &required.values);
-    values.any(|value| &**value == placeholder::NOWHERE)
+    values.any(|value| &**value == Unnamed::Nowhere.name())
 }
 
 fn create_volume(claim: &ClaimSpec) -> Option<Plan> {
@@ -1003,7 +1003,7 @@ fn value_suffix(field: &Option<Fact<impl Display>>) -> String {
 
 /// Returns a placeholder name for an object that the user has to create.
 fn new_object_name() -> String {
-    placeholder::numbered(placeholder::CLASS, 1)
+    Unnamed::Class.numbered(1)
 }
 
 /// Returns [`new_object_name`] as a name for the simulator.
@@ -1031,7 +1031,7 @@ fn matching_volume(claim: &ClaimSpec) -> Option<Command> {
         .collect();
     let defaults = Volume::bound(
         volume.or(new_model_name())?,
-        name(placeholder::DRIVER)?,
+        name(Unnamed::Driver.name())?,
         namespace,
         claim,
     )

@@ -10,7 +10,7 @@ use tsunagu_catalog::ImpliedAction;
 use tsunagu_convert::text::{Text, localized};
 use tsunagu_kubectl::message::{Fault, FilterReason, Message, MessageKind, reasons};
 use tsunagu_kubectl::observed::{Observation, PodStatus};
-use tsunagu_kubectl::placeholder;
+use tsunagu_kubectl::unnamed::is_unnamed;
 use tsunagu_model::cluster::{Blocker, Command, Goal, Operation, PodId};
 
 /// Terms in an expansion error that suggest that the driver cannot expand an attached volume.
@@ -86,9 +86,8 @@ impl Context<'_> {
         // The rules for a volume limit already suggest moving the pod. The workaround would only
         // add the commands, which need the name of the node.
         let node = &objects.node.meta.name;
-        let repeats_rule = rule.is_some()
-            && message.fault == Fault::VolumeLimit
-            && placeholder::is_placeholder(node);
+        let repeats_rule =
+            rule.is_some() && message.fault == Fault::VolumeLimit && is_unnamed(node);
         if !repeats_rule {
             plans.extend(self.failure_workaround(blocker, message.fault, node));
         }

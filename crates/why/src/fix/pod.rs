@@ -14,7 +14,7 @@ use tsunagu_convert::text::{Text, format_object, localized};
 use tsunagu_convert::{is_same_topology, is_zone_key, name};
 use tsunagu_kubectl::message::{FilterReason, reasons};
 use tsunagu_kubectl::observed::{Kind, Pod};
-use tsunagu_kubectl::placeholder;
+use tsunagu_kubectl::unnamed::{Unnamed, is_unnamed, observed_name};
 use tsunagu_model::cluster::observed::Node;
 use tsunagu_model::cluster::{
     Blocker, Command, Goal, HOSTNAME, Label, NodeSpec, Operation, Operator, PodId, PodPhase,
@@ -123,7 +123,7 @@ impl Context<'_> {
         let Some(simulated) = self.representative_pod(id) else {
             return Vec::new();
         };
-        let name = placeholder::observed_name(simulated.name());
+        let name = observed_name(simulated.name());
         let observed = self.input.pods.get(&simulated.meta.namespace, name);
         observed
             .into_iter()
@@ -492,7 +492,7 @@ impl Context<'_> {
         if holder.controller().is_none() {
             let file = script::file(&object);
             plan.prepend([Action::Save(Manifest::Pod(object, PodEdit::Reschedule))]);
-            if !placeholder::is_placeholder(name) {
+            if !is_unnamed(name) {
                 let options = cluster_options(self.input);
                 plan.notes.push(localized!(
                     "{name} を元に戻すには、ほかの Pod がボリュームを使い終わってから、kubectl create -f {file}{options} を実行します。",
@@ -747,7 +747,7 @@ impl Context<'_> {
         for term in &pod.scheduling.pod_anti_affinity {
             let key = &term.topology_key;
             if **key != *HOSTNAME && Label::find(&labels, key).is_none() {
-                labels.push(Label::new(key, placeholder::SPARE_NODE));
+                labels.push(Label::new(key, Unnamed::SpareNode.name()));
             }
         }
 
@@ -767,7 +767,7 @@ impl Context<'_> {
                 labels.push(label.clone());
             }
         }
-        let node = Node::ready(name(&placeholder::numbered(placeholder::SPARE_NODE, 1))?);
+        let node = Node::ready(name(&Unnamed::SpareNode.numbered(1))?);
         Some(Action::manual(Command::RegisterNode(NodeSpec {
             labels,
             ..node.spec
@@ -1117,7 +1117,7 @@ fn volume_holder(blocker: &Blocker) -> Option<PodId> {
 
 /// Formats a name as ` (NAME)`. Returns an empty string if the name is not in the input.
 fn name_suffix(name: &str) -> String {
-    if placeholder::is_placeholder(name) {
+    if is_unnamed(name) {
         String::new()
     } else {
         format!(" ({name})")

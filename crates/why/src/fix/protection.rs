@@ -13,7 +13,7 @@ use tsunagu_convert::data_loss::Loss;
 use tsunagu_convert::shell::namespace_option;
 use tsunagu_convert::text::{Text, format_object, localized};
 use tsunagu_kubectl::observed::{Claim, ClaimStatus, Kind, Observation, Pod, Volume, non_empty};
-use tsunagu_kubectl::placeholder;
+use tsunagu_kubectl::unnamed::{Unnamed, is_unnamed};
 use tsunagu_model::cluster::{Command, Goal, PodId, VolumeId, World};
 use tsunagu_model::volume::ReclaimPolicy;
 
@@ -171,7 +171,7 @@ impl Context<'_> {
                 let volume = self.cluster().volumes.get("", &loss.volume);
                 volume
                     .and_then(Volume::claim_ref)
-                    .unwrap_or(("", placeholder::CLAIM))
+                    .unwrap_or(("", Unnamed::Claim.name()))
             }
         };
         Action::RetainVolume(VolumeRef::new(&loss.volume, namespace, name))
@@ -193,9 +193,8 @@ impl Context<'_> {
                 .get(&pod.meta.namespace, name)
                 .filter(|claim| !self.is_unbound(claim))?;
             // The command needs the name of either the PV or its PVC.
-            let volume = non_empty(&claim.volume).filter(|volume| {
-                !placeholder::is_placeholder(volume) || !placeholder::is_placeholder(name)
-            })?;
+            let volume = non_empty(&claim.volume)
+                .filter(|volume| !is_unnamed(volume) || !is_unnamed(name))?;
             let has_manifest = input
                 .claims
                 .get(&pod.meta.namespace, name)

@@ -8,7 +8,7 @@ use super::simulation::{are_related, losses_between, mounts};
 use crate::diagnostic::action::Action;
 use std::collections::BTreeSet;
 use tsunagu_kubectl::observed::Meta;
-use tsunagu_kubectl::placeholder;
+use tsunagu_kubectl::unnamed::{Unnamed, observed_name};
 use tsunagu_model::cluster::{ClaimId, Command, DataLoss, Goal, LossKind, Pod, PodId, World};
 
 impl Context<'_> {
@@ -78,14 +78,14 @@ impl Context<'_> {
     pub(super) fn qualified_name(&self, meta: &Meta, name: &str) -> String {
         match self.foreign_namespace(meta) {
             Some(namespace) => format!("{namespace}/{name}"),
-            None => name.into(),
+            None => mentioned(name).into(),
         }
     }
 
     /// Returns the namespace of an object, if it differs from that of the diagnosed object. Returns
     /// `None` for an object whose name is not in the input.
     pub(super) fn foreign_namespace<'m>(&self, meta: &'m Meta) -> Option<&'m str> {
-        let is_named = !placeholder::observed_name(&meta.name).is_empty();
+        let is_named = !observed_name(&meta.name).is_empty();
         (is_named && !meta.may_be_in(self.namespace()?)).then_some(meta.namespace.as_str())
     }
 
@@ -135,5 +135,13 @@ impl Context<'_> {
             },
             action => action.may_stop(self.input, observed),
         }
+    }
+}
+
+/// Returns the name by which a fix refers to an object that the diagnosis has introduced.
+pub(super) fn mentioned(name: &str) -> &str {
+    match Unnamed::of(name) {
+        Some(Unnamed::OtherPod) => Unnamed::MentionedPod.name(),
+        _ => name,
     }
 }

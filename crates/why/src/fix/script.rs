@@ -4,6 +4,7 @@
 //! Names come from untrusted input. An action has no command if one of its names could have a
 //! special meaning to the shell, to JSON or to kubectl.
 
+use super::scope::mentioned;
 use crate::diagnostic::action::{Action, ClaimEdit, Manifest, ObjectRef, PodEdit, VolumeRef};
 use crate::diagnostic::{ManualStep, Risk, RiskKind, Step};
 use tsunagu_convert::shell::{RETAIN_PATCH, cluster_options, is_plain, patch, safe_name};
@@ -11,7 +12,7 @@ use tsunagu_convert::text::{
     Text, format_english_list, format_kind, format_list, format_object, localized,
 };
 use tsunagu_kubectl::observed::{Kind, OUT_OF_SERVICE, Observation, ObservedState};
-use tsunagu_kubectl::placeholder;
+use tsunagu_kubectl::unnamed::is_unnamed;
 use tsunagu_model::cluster::{Command, HOSTNAME, Operation};
 
 /// How long a command waits before it fails, in seconds.
@@ -163,7 +164,7 @@ impl<'a> Script<'a> {
                 "Look for Terminating PVCs or PVs. To keep their data, set those PVs to Retain first."
             ),
             Action::RetainVolume(VolumeRef { name, claim })
-                if group.len() == 1 && placeholder::is_placeholder(&claim.name) =>
+                if group.len() == 1 && is_unnamed(&claim.name) =>
             {
                 localized!(
                     "データを残すため、PV {name} を Retain にする。",
@@ -229,7 +230,7 @@ impl<'a> Script<'a> {
     fn list_targets(&self, group: &[PlannedStep]) -> Text {
         let objects = || group.iter().filter_map(|step| step.action.target());
         let qualify = |object: &ObjectRef| match object.namespace.as_str() {
-            _ if placeholder::is_placeholder(&object.name) => object.name.clone(),
+            _ if is_unnamed(&object.name) => mentioned(&object.name).into(),
             namespace if ["", self.namespace].contains(&namespace) || self.namespace.is_empty() => {
                 object.name.clone()
             }
@@ -256,7 +257,7 @@ impl<'a> Script<'a> {
             Action::ReviewDeletions(Some(namespace)) => {
                 format!("get pvc,pv{}", namespace_flag(namespace)?)
             }
-            Action::RetainVolume(volume) if placeholder::is_placeholder(&volume.name) => {
+            Action::RetainVolume(volume) if is_unnamed(&volume.name) => {
                 before.push(self.look_up("PV_NAME", &objects()?, ".spec.volumeName"));
                 patch("pv PV_NAME", RETAIN_PATCH)
             }
@@ -530,7 +531,7 @@ impl<'a> Script<'a> {
 
 /// Returns whether two consecutive steps can be done with one command.
 fn can_share_command(a: &PlannedStep, b: &PlannedStep) -> bool {
-    let is_named = |volume: &VolumeRef| !placeholder::is_placeholder(&volume.name);
+    let is_named = |volume: &VolumeRef| !is_unnamed(&volume.name);
     let is_one_plan = !a.instruction.is_main();
     is_one_plan
         && match (&a.action, &b.action) {
@@ -598,7 +599,7 @@ fn power_off(node: &str, follows_restart: bool) -> Step<Text> {
 /// Returns the namespaced object that the commands of an action read or change, if any.
 fn namespaced_target(action: &Action) -> Option<&ObjectRef> {
     match action {
-        Action::RetainVolume(volume) if !placeholder::is_placeholder(&volume.name) => None,
+        Action::RetainVolume(volume) if !is_unnamed(&volume.name) => None,
         Action::ReclaimVolume(_) => None,
         _ => action.target(),
     }

@@ -8,7 +8,7 @@ use crate::simulation::Outcome;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use tsunagu_convert::name;
-use tsunagu_kubectl::placeholder;
+use tsunagu_kubectl::unnamed::Unnamed;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
     Claim, ClaimRef, ClaimSpec, Command, DataLoss, Eta, Goal, HOSTNAME, Label, LossKind, Pod,
@@ -263,7 +263,7 @@ impl<'a> Simulation<'a> {
                 // No command marks an existing StorageClass as the default, so create a copy.
                 let class = self.ensure_class(class)?;
                 Command::CreateStorageClass(StorageClass {
-                    name: name(&placeholder::numbered(placeholder::CLASS, 2))?,
+                    name: name(&Unnamed::Class.numbered(2))?,
                     is_default: true,
                     ..class
                 })
@@ -342,10 +342,7 @@ impl<'a> Simulation<'a> {
             }
             Action::CreateMissingClaim(claim) => {
                 let (namespace, claim) = claim.model_name()?;
-                let class = Some(
-                    self.ensure_class(&placeholder::numbered(placeholder::CLASS, 1))?
-                        .name,
-                );
+                let class = Some(self.ensure_class(&Unnamed::Class.numbered(1))?.name);
                 Command::CreateClaim(ClaimSpec {
                     class,
                     ..observed::Claim::pending(namespace, claim).spec
@@ -527,7 +524,7 @@ pub(super) fn satisfying_label(requirement: &Requirement) -> Label {
 pub(super) fn working_class(class: Name) -> Option<StorageClass> {
     Some(StorageClass {
         name: class,
-        driver: name(placeholder::DRIVER)?,
+        driver: name(Unnamed::Driver.name())?,
         binding_mode: VolumeBindingMode::Immediate,
         reclaim_policy: ReclaimPolicy::Delete,
         allow_volume_expansion: false,

@@ -10,7 +10,7 @@ use tsunagu_kubectl::message::MessageKind;
 use tsunagu_kubectl::observed::{
     AccessModeList, Event, Kind, ObservedTime, Pod, Volume, VolumeStatus, non_empty,
 };
-use tsunagu_kubectl::placeholder;
+use tsunagu_kubectl::unnamed::Unnamed;
 use tsunagu_model::cluster::attach::MAX_WAIT_FOR_UNMOUNT;
 use tsunagu_model::cluster::{Operation, PodId, VolumeId};
 use tsunagu_model::time::Millis;
@@ -65,7 +65,7 @@ impl HypothesisBuilder<'_> {
             (None, Some((holder, _)))
                 if own_node.is_empty() || evidence.node_of(holder).0 != own_node =>
             {
-                self.resolve_node(holder, placeholder::OTHER_NODE)
+                self.resolve_node(holder, Unnamed::OtherNode)
             }
             _ => {
                 let pod_names = event.map(|event| event.message.pods()).unwrap_or_default();
@@ -74,7 +74,7 @@ impl HypothesisBuilder<'_> {
                     .filter_map(|name| self.observed.pods.get(self.namespace, name)?.node_name());
                 nodes
                     .find(|node| *node != own_node)
-                    .unwrap_or(placeholder::OTHER_NODE)
+                    .unwrap_or(Unnamed::OtherNode.name())
                     .into()
             }
         };
@@ -253,13 +253,13 @@ impl HypothesisBuilder<'_> {
         };
         let name = match (event.map(|event| event.message.kind), pod_names.first()) {
             (Some(MessageKind::AttachedElsewhere), _) => None,
-            (Some(MessageKind::UsedInOtherNamespaces), _) => Some(placeholder::OTHER_POD),
+            (Some(MessageKind::UsedInOtherNamespaces), _) => Some(Unnamed::OtherPod.name()),
             (_, Some(name)) => {
                 (!observed.would_list(Kind::Pod, name) || may_be_truncated(name)).then_some(*name)
             }
             (_, None) => pod_with_unknown_claims()
                 .map(Pod::name)
-                .or((!observed.lists(Kind::Pod)).then_some(placeholder::OTHER_POD)),
+                .or((!observed.lists(Kind::Pod)).then_some(Unnamed::OtherPod.name())),
         };
         name.map(str::to_owned)
     }
@@ -467,7 +467,7 @@ impl HypothesisBuilder<'_> {
             assume(&mut released.status, VolumeStatus::Released);
             if released.claim.is_none() {
                 // The format is `namespace/name`, and the namespace is unknown.
-                released.claim = assumed(format!("/{}", placeholder::CLAIM));
+                released.claim = assumed(format!("/{}", Unnamed::Claim.name()));
             }
             released.meta.deletion_requested_at = assumed(ObservedTime::default());
             match event.message.get("node") {

@@ -7,7 +7,7 @@ use super::{HypothesisBuilder, SLOW_CALL_SECS, Symptom};
 use crate::evidence::{ClaimState, Expansion, PodLifecycle};
 use tsunagu_kubectl::message::{Fault, MessageKind};
 use tsunagu_kubectl::observed::{Claim, ClaimStatus, Fact, Kind, Pod, fact, non_empty};
-use tsunagu_kubectl::placeholder;
+use tsunagu_kubectl::unnamed::{Unnamed, observed_name};
 use tsunagu_model::cluster::{ClaimId, Operation, ResizeCondition, VolumeId};
 
 impl HypothesisBuilder<'_> {
@@ -28,7 +28,7 @@ impl HypothesisBuilder<'_> {
         let used_by = self
             .observed
             .claims
-            .get(self.namespace, placeholder::observed_name(claim))
+            .get(self.namespace, observed_name(claim))
             .and_then(|claim| claim.used_by.as_ref());
         let Some(used_by) = used_by.filter(|used_by| !used_by.value.is_empty()) else {
             return self
@@ -48,7 +48,11 @@ impl HypothesisBuilder<'_> {
 
     /// Returns a placeholder for a consumer that the input does not name.
     fn unknown_consumer(&self) -> Pod {
-        observed_or_default(&self.observed.pods, self.namespace, placeholder::OTHER_POD)
+        observed_or_default(
+            &self.observed.pods,
+            self.namespace,
+            Unnamed::OtherPod.name(),
+        )
     }
 
     /// Adds the Pending PVC that is being diagnosed. With `WaitForFirstConsumer` binding, also adds
@@ -114,7 +118,7 @@ impl HypothesisBuilder<'_> {
         let id = self.add_claim(name, ClaimStatus::Lost);
         let claim = self.claim(id);
         if non_empty(&claim.volume).is_none() {
-            claim.volume = assumed(volume.unwrap_or(placeholder::VOLUME).to_owned());
+            claim.volume = assumed(volume.unwrap_or(Unnamed::Volume.name()).to_owned());
         }
         id
     }

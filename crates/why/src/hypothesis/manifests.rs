@@ -11,7 +11,7 @@ use tsunagu_kubectl::observed::{
     Claim, ClaimStatus, Kind, Object, Observation, ObservedState, Pod, PodStatus, Table, Volume,
     VolumeStatus, non_empty, text,
 };
-use tsunagu_kubectl::placeholder;
+use tsunagu_kubectl::unnamed::is_unnamed;
 use tsunagu_model::cluster::observed::ClusterSnapshot;
 use tsunagu_model::cluster::{Operation, PodId};
 
@@ -124,7 +124,7 @@ impl Hypothesis {
         let real_nodes = cluster
             .nodes
             .iter()
-            .filter(|node| !placeholder::is_placeholder(&node.meta.name));
+            .filter(|node| !is_unnamed(&node.meta.name));
         let nodes = originals(real_nodes, &input.nodes)?;
         // A DaemonSet pod or a static pod is not expected to recover on another node.
         if let Some((Kind::DaemonSet | Kind::Node, _)) =

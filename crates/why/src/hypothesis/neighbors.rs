@@ -13,7 +13,7 @@ use tsunagu_convert::{
 use tsunagu_kubectl::observed::{
     Kind, Node, Observation, Owner, Pod, Volume, Workload, is_multi_node, text,
 };
-use tsunagu_kubectl::placeholder;
+use tsunagu_kubectl::unnamed::{Unnamed, is_unnamed};
 use tsunagu_model::cluster::{HOSTNAME, Operator, PodId, Requirement, VolumeId, WorkloadKind};
 
 /// The size of the sample of nodes that the pod fits on, and of the sample of unschedulable nodes.
@@ -96,7 +96,7 @@ impl HypothesisBuilder<'_> {
 
     /// Adds a pod as it was observed. Its node is healthy unless the input shows otherwise.
     pub(super) fn add_neighbor(&mut self, pod: &Pod) -> PodId {
-        let node = pod.node_name().unwrap_or(placeholder::OTHER_NODE);
+        let node = pod.node_name().unwrap_or(Unnamed::OtherNode.name());
         match self.evidence.lifecycle(pod) {
             PodLifecycle::Unscheduled => self.add_pod(pod, PodLifecycle::Unscheduled, ""),
             PodLifecycle::Unknown => self.add_pod(pod, PodLifecycle::Running, node),
@@ -322,7 +322,7 @@ impl HypothesisBuilder<'_> {
         if !observed.lists(Kind::Node)
             || (observed.nodes.iter().len() <= 1 && !observed.nodes.iter().any(Node::is_ready))
         {
-            self.add_node(placeholder::SPARE_NODE);
+            self.add_node(Unnamed::SpareNode.name());
         }
     }
 
@@ -467,7 +467,7 @@ impl HypothesisBuilder<'_> {
                 wanted.push((requirement.key.to_string(), value.to_string()));
             }
         }
-        wanted.retain(|(_, value)| !placeholder::is_placeholder(value));
+        wanted.retain(|(_, value)| !is_unnamed(value));
 
         let cluster = &mut self.hypothesis.cluster;
         if cluster.nodes.iter().any(|node| node.labels.is_empty()) {

@@ -10,7 +10,7 @@ use tsunagu_kubectl::observed::{
     Attachment, Claim, ClaimStatus, Fact, Kind, Node, NodeStatus, Object, Observation,
     ObservedTime, Owner, Pod, Table, Volume, VolumeStatus, fact, non_empty, text,
 };
-use tsunagu_kubectl::placeholder;
+use tsunagu_kubectl::unnamed::Unnamed;
 use tsunagu_model::cluster::{
     ClaimId, HOSTNAME, Label, NodeSelectorTerm, Operation, PodId, Requirement, VolumeId,
 };
@@ -32,7 +32,7 @@ pub(super) fn assume<T: PartialEq>(field: &mut Option<Fact<T>>, value: impl Into
 
 /// Returns an object from the input, or else a default object with only its name set.
 pub(super) fn observed_or_default<T: Object>(table: &Table<T>, namespace: &str, name: &str) -> T {
-    let observed_name = if [placeholder::POD, placeholder::CLAIM].contains(&name) {
+    let observed_name = if [Unnamed::Pod.name(), Unnamed::Claim.name()].contains(&name) {
         ""
     } else {
         name
@@ -198,7 +198,7 @@ impl HypothesisBuilder<'_> {
             .position(name)
             .map(ClaimId::from_index);
         let id = existing.unwrap_or_else(|| self.add_claim(name, ClaimStatus::Bound));
-        let placeholder = placeholder::numbered(placeholder::VOLUME, id.index());
+        let placeholder = Unnamed::Volume.numbered(id.index());
         let claim = self.claim(id);
         let volume = non_empty(&claim.volume)
             .or(volume)
@@ -318,10 +318,7 @@ impl HypothesisBuilder<'_> {
             let claim = simulated.or(self.observed.claims.get(self.namespace, name))?;
             non_empty(&claim.volume)
         };
-        let placeholder = placeholder::numbered(
-            placeholder::CLAIM,
-            self.hypothesis.cluster.claims.iter().len(),
-        );
+        let placeholder = Unnamed::Claim.numbered(self.hypothesis.cluster.claims.iter().len());
         let by_volume = || {
             self.observed
                 .claims

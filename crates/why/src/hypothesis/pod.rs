@@ -12,7 +12,7 @@ use tsunagu_kubectl::observed::{
     Observation, ObservedEffect, ObservedTime, Pod, PodStatus, is_multi_node, lines, non_empty,
     text,
 };
-use tsunagu_kubectl::placeholder;
+use tsunagu_kubectl::unnamed::Unnamed;
 use tsunagu_model::cluster::{Operation, PodId};
 use tsunagu_model::names::NodeId;
 use tsunagu_model::time::Millis;
@@ -32,7 +32,7 @@ impl HypothesisBuilder<'_> {
         if state == PodLifecycle::Unscheduled {
             return self.add_unscheduled_pod(pod);
         }
-        let node = self.resolve_node(pod, placeholder::NODE);
+        let node = self.resolve_node(pod, Unnamed::Node);
         let id = self.add_pod(pod, state, &node);
         if state == PodLifecycle::Terminating
             && pod.running == Some(false)
@@ -65,14 +65,14 @@ impl HypothesisBuilder<'_> {
         id
     }
 
-    /// Returns the name of a pod's node, or `placeholder` if it is unknown. If the node is only
+    /// Returns the name of a pod's node, or that of `role` if it is unknown. If the node is only
     /// inferred, records that the user should verify it.
-    pub(super) fn resolve_node(&mut self, pod: &Pod, placeholder: &'static str) -> String {
+    pub(super) fn resolve_node(&mut self, pod: &Pod, role: Unnamed) -> String {
         let (node, _) = self.evidence.node_of(pod);
         if pod.node_name().is_none() && !node.is_empty() {
             self.hypothesis.inferred = Some(Question::PodOnNode(pod.name().into(), node.clone()));
         }
-        placeholder::name_or(&node, placeholder).into()
+        role.unless_named(&node).into()
     }
 
     /// Returns whether the node `name`, on which `pod` runs, is reachable in this hypothesis. If
@@ -347,8 +347,8 @@ impl HypothesisBuilder<'_> {
             }
             (_, Fault::WrongTopology) => {
                 let (_, volume) = self.add_referenced_volume(id, volume);
-                self.add_node(placeholder::OTHER_NODE);
-                self.pin_to_node(volume, placeholder::OTHER_NODE);
+                self.add_node(Unnamed::OtherNode.name());
+                self.pin_to_node(volume, Unnamed::OtherNode.name());
             }
             (_, Fault::AttachmentDeleted) => {
                 let (_, volume) = self.add_referenced_volume(id, volume);

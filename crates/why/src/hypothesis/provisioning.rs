@@ -12,7 +12,7 @@ use tsunagu_kubectl::observed::{
     text,
 };
 use tsunagu_kubectl::parse::KubectlArgs;
-use tsunagu_kubectl::placeholder::{self, NOWHERE};
+use tsunagu_kubectl::unnamed::{Unnamed, is_unnamed, observed_name};
 use tsunagu_model::cluster::{ClaimId, HOSTNAME, Label, Operation, Requirement, VolumeId};
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
@@ -70,7 +70,7 @@ impl HypothesisBuilder<'_> {
         // Events are kept for an hour. If the status of the PVC is unknown and the error did not
         // repeat, the PVC may have been bound since the PV controller reported it.
         let may_be_outdated = claim.status.is_none()
-            && !placeholder::is_placeholder(name)
+            && !is_unnamed(name)
             && class_error.is_some_and(|event| {
                 event.last_seen.min_age_secs.is_some() && event.first_seen == event.last_seen
             });
@@ -199,13 +199,11 @@ impl HypothesisBuilder<'_> {
         }
         let name = name
             .or(only_candidate.map(|class| class.meta.name.as_str()))
-            .unwrap_or(placeholder::CLASS);
+            .unwrap_or(Unnamed::Class.name());
         assume(&mut self.claim(id).class, name);
 
         let missing = error.is_some_and(|event| event.message.kind == MessageKind::ClassMissing)
-            || (!placeholder::is_placeholder(name)
-                && observed.lists(Kind::StorageClass)
-                && !observed.truncated);
+            || (!is_unnamed(name) && observed.lists(Kind::StorageClass) && !observed.truncated);
         if observed.classes.get("", name).is_none() && missing {
             return;
         }
@@ -214,7 +212,7 @@ impl HypothesisBuilder<'_> {
         class.provisioner = class
             .provisioner
             .or(claim.provisioner)
-            .or(fact(placeholder::DRIVER, 0));
+            .or(fact(Unnamed::Driver.name(), 0));
         class.binding = class
             .binding
             .or(binding.map(Parsed::Known).and_then(assumed));
@@ -278,7 +276,8 @@ impl HypothesisBuilder<'_> {
                 } else {
                     VolumeStatus::Bound
                 });
-                self.volume(volume_id).claim = fact(format!("/{}", placeholder::OTHER_CLAIM), line);
+                self.volume(volume_id).claim =
+                    fact(format!("/{}", Unnamed::OtherClaim.name()), line);
             }
             return;
         }
@@ -307,7 +306,7 @@ impl HypothesisBuilder<'_> {
                 ]))
             }
             Fault::ClassMismatch if text(&self.volume(volume_id).class) == class.as_deref() => {
-                self.volume(volume_id).class = fact(placeholder::CLASS, 0)
+                self.volume(volume_id).class = fact(Unnamed::Class.name(), 0)
             }
             Fault::VolumeDeleted => {
                 self.volume(volume_id).meta.deletion_requested_at = assumed(ObservedTime::default())
@@ -332,9 +331,7 @@ impl HypothesisBuilder<'_> {
         let is_related = |volume: &&Volume| {
             text(&volume.class)
                 .zip(text(&claim.class))
-                .is_none_or(|(actual, wanted)| {
-                    actual == wanted || placeholder::is_placeholder(wanted)
-                })
+                .is_none_or(|(actual, wanted)| actual == wanted || is_unnamed(wanted))
                 || text(&volume.claim).is_some_and(|claim_ref| {
                     claim_ref == format!("{}/{}", self.namespace, claim.name())
                 })
@@ -376,8 +373,10 @@ impl HypothesisBuilder<'_> {
             && !volumes.is_empty()
             && volumes.iter().all(is_settled)
         {
-            self.claim(id).selector =
-                assumed(vec![Requirement::from_label(Label::new(HOSTNAME, NOWHERE))]);
+            self.claim(id).selector = assumed(vec![Requirement::from_label(Label::new(
+                HOSTNAME,
+                Unnamed::Nowhere.name(),
+            ))]);
         }
         volumes
             .iter()
@@ -395,13 +394,13 @@ impl HypothesisBuilder<'_> {
         // If the provisioner is unknown, guess from the names of the StorageClass and its PVs
         // whether provisioning is static. Dynamically provisioned PVs are named `pvc-<UID>`. If the
         // StorageClass is unknown too, assume local PVs, which are the usual cause of this message.
-        let looks_static = placeholder::is_placeholder(name)
+        let looks_static = is_unnamed(name)
             || name.contains("local")
             || self.observed.volumes.iter().any(|volume| {
                 text(&volume.class) == Some(name) && !volume.meta.name.starts_with("pvc-")
             });
         let provisions = match text(&class.provisioner) {
-            Some(placeholder::DRIVER) => {
+            Some(provisioner) if is_unnamed(provisioner) => {
                 self.branch(Question::ClassProvisions(name.clone()), !looks_static)
             }
             provisioner => provisioner != Some(NO_PROVISIONER),
@@ -414,14 +413,17 @@ impl HypothesisBuilder<'_> {
         // Reproduce the scheduler's failure by restricting the StorageClass, or else its PVs, to a
         // node that does not exist.
         if provisions {
-            class.topology = assumed(vec![(HOSTNAME.into(), vec![NOWHERE.into()])]);
+            class.topology = assumed(vec![(
+                HOSTNAME.into(),
+                vec![Unnamed::Nowhere.name().into()],
+            )]);
             return;
         }
         assume(&mut class.provisioner, NO_PROVISIONER);
         let is_selector_known = self.claim(id).selector.is_some();
         for volume in self.add_candidate_volumes(id) {
             if !is_selector_known || affinity(self.volume(volume)).is_none() {
-                self.pin_to_node(volume, NOWHERE);
+                self.pin_to_node(volume, Unnamed::Nowhere.name());
             }
         }
     }
@@ -437,10 +439,10 @@ impl HypothesisBuilder<'_> {
         }
 
         let elapsed_secs = self.provisioning_secs(claim);
-        let has_all_events = (claim.status.is_some() || placeholder::is_placeholder(claim.name()))
+        let has_all_events = (claim.status.is_some() || is_unnamed(claim.name()))
             && self
                 .observed
-                .has_all_events(Kind::Pvc, placeholder::observed_name(claim.name()));
+                .has_all_events(Kind::Pvc, observed_name(claim.name()));
         let started = evidence.latest_event(claim, &[MessageKind::Provisioning]);
         // An event of unknown age is assumed to have repeated.
         let repeated = request.last_seen.min_age_secs.is_none_or(|last| {
@@ -508,7 +510,7 @@ impl HypothesisBuilder<'_> {
             let pod = self
                 .observed
                 .pods
-                .get(self.namespace, placeholder::observed_name(name))?;
+                .get(self.namespace, observed_name(name))?;
             self.evidence
                 .events_of(pod)
                 .filter(|event| event.message.kind == MessageKind::Unschedulable)

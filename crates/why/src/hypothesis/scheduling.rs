@@ -6,12 +6,13 @@ use super::question::Question;
 use super::{HypothesisBuilder, PERSISTENT_ERROR_SECS, Symptom};
 use crate::evidence::{NodeHealth, PodLifecycle, Subject, may_finish};
 use tsunagu_convert::{affinity, is_accessible};
+use tsunagu_kubectl::Lines;
 use tsunagu_kubectl::message::{FilterReason, Message, MessageKind, reasons};
 use tsunagu_kubectl::observed::{
     AccessModeList, ClaimStatus, Kind, Node, NodeStatus, Observation, ObservedTime, Pod, PodStatus,
     VolumeStatus, non_empty, text,
 };
-use tsunagu_kubectl::{Lines, placeholder};
+use tsunagu_kubectl::unnamed::{Unnamed, is_unnamed, observed_name};
 use tsunagu_model::cluster::{ClaimId, HOSTNAME, Operation, PodId, VolumeId};
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
@@ -66,7 +67,7 @@ impl HypothesisBuilder<'_> {
             self.add_failure(schedule, Symptom::State, persistent);
         } else if message.kind == MessageKind::ScaleUp {
             // The autoscaler requests or nominates a node that it expects to fit the pod.
-            self.add_node(placeholder::SPARE_NODE);
+            self.add_node(Unnamed::SpareNode.name());
             let question = match message.nominated_node() {
                 Some(node) => Question::NominatedNodeFits(node.into()),
                 None => Question::NodeJoins,
@@ -213,7 +214,7 @@ impl HypothesisBuilder<'_> {
             let in_message = message.get("claim") == Some(&name);
             let is_pending = observed
                 .claims
-                .get(namespace, placeholder::observed_name(&name))
+                .get(namespace, observed_name(&name))
                 .is_some_and(|claim| self.evidence.is_pending(claim));
             match (status(&name), message.kind) {
                 (None, MessageKind::ClaimMissing) if in_message => self.missing_claim = Some(name),
@@ -238,7 +239,7 @@ impl HypothesisBuilder<'_> {
 
         // If none of the pod's PVCs is known, add a placeholder that the message can refer to.
         if unobserved.is_none() && pod.claim_names().next().is_none() {
-            unobserved = Some(placeholder::CLAIM.into());
+            unobserved = Some(Unnamed::Claim.name().into());
         }
         let unbound = has(FilterReason::Unbound)
             || has(FilterReason::NoVolume)
@@ -319,7 +320,7 @@ impl HypothesisBuilder<'_> {
         let name = self.mounted_claims(id).into_iter().find(|name| {
             modes(name).is_none_or(|modes| modes.contains(AccessMode::ReadWriteOncePod))
         });
-        let name = name.unwrap_or(placeholder::CLAIM.into());
+        let name = name.unwrap_or(Unnamed::Claim.name().into());
         self.mount(id, &name);
         let (claim, volume) = self.add_bound_claim(&name, None);
         assume(
@@ -355,7 +356,7 @@ impl HypothesisBuilder<'_> {
         let holder = match &holders[..] {
             [holder] => holder.clone(),
             [] if evidence.all_consumers_known(self.namespace) => return false,
-            _ => observed_or_default(&observed.pods, self.namespace, placeholder::OTHER_POD),
+            _ => observed_or_default(&observed.pods, self.namespace, Unnamed::OtherPod.name()),
         };
 
         let terminating = evidence.lifecycle(&holder) == PodLifecycle::Terminating;
@@ -389,7 +390,7 @@ impl HypothesisBuilder<'_> {
         if (has(FilterReason::VolumeAffinity) || has(FilterReason::VolumeLimit))
             && self.mounted_claims(id).is_empty()
         {
-            self.mount(id, placeholder::CLAIM);
+            self.mount(id, Unnamed::Claim.name());
         }
         self.add_nodes_for(id);
 
@@ -399,10 +400,10 @@ impl HypothesisBuilder<'_> {
         };
         let needs_unreachable_node = is_unlisted(FilterReason::Unreachable, Node::is_not_ready);
         let needs_cordoned_node = is_unlisted(FilterReason::Cordoned, Node::is_cordoned);
-        if needs_unreachable_node && let Some(node) = self.add_node(placeholder::LOST_NODE) {
+        if needs_unreachable_node && let Some(node) = self.add_node(Unnamed::LostNode.name()) {
             self.node(node).status = assumed(NodeStatus::NOT_READY);
         }
-        if needs_cordoned_node && let Some(node) = self.add_node(placeholder::CORDONED_NODE) {
+        if needs_cordoned_node && let Some(node) = self.add_node(Unnamed::CordonedNode.name()) {
             self.node(node).status = assumed(NodeStatus::CORDONED);
         }
 
@@ -445,17 +446,17 @@ impl HypothesisBuilder<'_> {
             || has(FilterReason::Cordoned)
             || has(FilterReason::Taint);
         if !any_schedulable && !reports_unavailable_node {
-            self.add_node(placeholder::SPARE_NODE);
+            self.add_node(Unnamed::SpareNode.name());
         }
 
         if needs_unreachable_node
-            && self.assume_unlikely(Question::NodeReachable(placeholder::LOST_NODE.into()))
+            && self.assume_unlikely(Question::NodeReachable(Unnamed::LostNode.name().into()))
         {
             let node = self
                 .hypothesis
                 .cluster
                 .nodes
-                .entry("", placeholder::LOST_NODE, 0);
+                .entry("", Unnamed::LostNode.name(), 0);
             node.status = assumed(NodeStatus::READY);
         }
     }
@@ -488,7 +489,7 @@ impl HypothesisBuilder<'_> {
         let provisioners = cluster.classes.iter().map(|class| &class.provisioner);
         let zero_limits: Vec<_> = volume_drivers
             .chain(provisioners)
-            .map(|driver| non_empty(driver).unwrap_or(placeholder::DRIVER))
+            .map(|driver| non_empty(driver).unwrap_or(Unnamed::Driver.name()))
             .map(|driver| (driver.to_owned(), Some(0)))
             .collect();
         for node in cluster.nodes.iter_mut() {
@@ -529,7 +530,7 @@ impl HypothesisBuilder<'_> {
                     || has(FilterReason::InsufficientCapacity))
             };
             let ruled_out = pod_does_not_fit
-                || (placeholder::is_placeholder(&node.meta.name)
+                || (is_unnamed(&node.meta.name)
                     && (has(FilterReason::Unreachable) || has(FilterReason::Cordoned)));
             node.filtered_out =
                 ruled_out && node.is_schedulable() && storage_allows && volumes_accessible;
@@ -544,7 +545,7 @@ impl HypothesisBuilder<'_> {
         let labeled = cluster
             .nodes
             .iter()
-            .all(|node| !node.labels.is_empty() || node.meta.name == placeholder::SPARE_NODE);
+            .all(|node| !node.labels.is_empty() || node.meta.name == Unnamed::SpareNode.name());
         let topology_known = |id: &VolumeId| {
             labeled
                 && self.observed.lists(Kind::Node)
@@ -591,7 +592,7 @@ impl HypothesisBuilder<'_> {
         // that either zone lacks a node. `label_nodes` spreads the nodes over both.
         if self.conflicting_topologies(volumes).is_some() {
             if !self.observed.lists(Kind::Node) {
-                self.add_node(placeholder::OTHER_NODE);
+                self.add_node(Unnamed::OtherNode.name());
             }
             return;
         }
@@ -617,7 +618,7 @@ impl HypothesisBuilder<'_> {
         };
         self.pin_to_node(
             volume_id,
-            volume_node.as_deref().unwrap_or(placeholder::NOWHERE),
+            volume_node.as_deref().unwrap_or(Unnamed::Nowhere.name()),
         );
     }
 }

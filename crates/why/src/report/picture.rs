@@ -12,7 +12,7 @@ use crate::fix;
 use crate::simulation::{Diagnosis, Outcome, Resolution};
 use serde::{Deserialize, Serialize};
 use tsunagu_kubectl::observed::{Kind, Observation, ObservedState, PodStatus, text};
-use tsunagu_kubectl::placeholder;
+use tsunagu_kubectl::unnamed::{is_unnamed, observed_name};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{Command, PodId, PodPhase, VolumeId, World};
 use tsunagu_model::time::Millis;
@@ -222,7 +222,7 @@ impl Scene<'_> {
             .nth(before.volume(self.volume)?.claim?.index())?;
         let label = [claim.name(), text(&claim.volume)?]
             .into_iter()
-            .find(|name| !placeholder::is_placeholder(name))
+            .find(|name| !is_unnamed(name))
             .unwrap_or_default();
         let consumers = |world: &World, node| -> Vec<PodId> {
             world
@@ -265,7 +265,7 @@ impl Scene<'_> {
                 .attachments_of(self.volume)
                 .any(|attachment| attachment.node == id && attachment.attached)
                 .then(|| label.into());
-            let name = placeholder::observed_name(&self.outcome.node(id).meta.name).into();
+            let name = observed_name(&self.outcome.node(id).meta.name).into();
             (state != NodeState::Deleted || volume.is_some() || !pods.is_empty()).then_some(
                 NodePicture {
                     name,
@@ -297,7 +297,7 @@ impl Scene<'_> {
             .or(initial_pods.get("", pod.name.as_str()))
             .or_else(stateful_set_pod);
         let name = match original {
-            Some(original) => placeholder::observed_name(original.name()).into(),
+            Some(original) => observed_name(original.name()).into(),
             // The pod is created during the simulation, and its real name would have a random
             // suffix. Show the prefix only if a known pod has it too.
             None => {

@@ -8,7 +8,7 @@ use tsunagu_convert::shell::namespace_option;
 use tsunagu_convert::text::{Text, format_object, localized};
 use tsunagu_kubectl::message::MessageKind;
 use tsunagu_kubectl::observed::{Claim, Event, Kind, non_empty};
-use tsunagu_kubectl::placeholder;
+use tsunagu_kubectl::unnamed::Unnamed;
 
 /// The longest delay between retries of a workload controller, in seconds (client-go
 /// `DefaultTypedControllerRateLimiter`).
@@ -172,7 +172,7 @@ fn report_failed_creation(latest: &Event, repeated: bool) -> Diagnostic {
     };
     let object = rejected_kind.format_object(rejected_name);
     let object_name = match rejected_name {
-        "" => placeholder::POD.into(),
+        "" => Unnamed::Pod.name().into(),
         _ => format_object(rejected_kind, rejected_name),
     };
     let summary = if !name.is_empty() && !matches!(rejected_kind, Kind::Pod | Kind::Pvc) {

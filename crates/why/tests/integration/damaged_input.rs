@@ -240,11 +240,9 @@ fn inconsistent_states_can_be_diagnosed() {
         for diagnostic in diagnose_all(&observed, Lang::En).items {
             let shown = (&diagnostic, pictures(&observed, &diagnostic));
             let output = serde_json::to_string(&shown).unwrap();
-            // Objects whose names are not in the input get placeholder names. These start with a
-            // control character, which JSON escapes as `\u000…`.
             assert!(
-                !output.contains("\\u000"),
-                "a placeholder name leaked: {output}"
+                !output.contains("<unnamed"),
+                "the reserved name of an unnamed object leaked: {output}"
             );
         }
     }

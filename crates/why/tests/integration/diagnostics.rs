@@ -36,19 +36,17 @@ fn diagnose_cases(lang: Lang) -> Vec<DiagnosedInput> {
 }
 
 #[test]
-fn placeholder_names_never_appear_in_output() {
+fn reserved_names_never_appear_in_output() {
     for DiagnosedInput {
         name,
         text,
         diagnostics,
     } in ENGLISH.iter().chain(&diagnose_cases(Lang::Ja))
     {
-        // A placeholder stands in for a name that the input does not contain. It starts with a
-        // control character, which JSON escapes as `\u000…`.
         assert!(
             !serde_json::to_string(diagnostics)
                 .expect("JSON")
-                .contains("\\u000"),
+                .contains("<unnamed"),
             "{name}: {diagnostics:?}"
         );
         // Every object that is mentioned must occur in the input, where its name may be wrapped

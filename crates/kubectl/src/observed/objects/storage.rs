@@ -5,7 +5,7 @@ use crate::observed::values::{
     AccessModeList, ClaimStatus, Fact, Kind, Observation, Owner, Parsed, Size, TextFact, Topology,
     VolumeMode, VolumeStatus, text,
 };
-use crate::placeholder;
+use crate::unnamed::Unnamed;
 use tsunagu_model::cluster::{Label, NodeSelectorTerm, Requirement};
 use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
 
@@ -114,7 +114,7 @@ objects! {
 impl Claim {
     /// Returns the name for use in messages, or a placeholder if it is unknown.
     pub fn name(&self) -> &str {
-        placeholder::name_or(&self.meta.name, placeholder::CLAIM)
+        Unnamed::Claim.unless_named(&self.meta.name)
     }
 
     /// Whether a Job owns it, so that it is garbage-collected with that Job.

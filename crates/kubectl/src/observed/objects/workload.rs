@@ -9,8 +9,8 @@ use crate::observed::values::{
     Fact, Kind, Observation, ObservedTime, Owner, Parsed, PodStatus, TextFact, lines, non_empty,
     text,
 };
-use crate::placeholder;
 use crate::syntax::lines::Lines;
+use crate::unnamed::Unnamed;
 use tsunagu_model::cluster::{Label, StatefulSetPolicy, WorkloadKind};
 use tsunagu_model::volume::ReclaimPolicy;
 
@@ -112,7 +112,7 @@ objects! {
 impl Pod {
     /// Returns the name for use in messages, or a placeholder if it is unknown.
     pub fn name(&self) -> &str {
-        placeholder::name_or(&self.meta.name, placeholder::POD)
+        Unnamed::Pod.unless_named(&self.meta.name)
     }
 
     /// Returns the line of its status, or else the line on which it first appears.

@@ -1,6 +1,6 @@
 //! Resource kinds and the names that kubectl accepts for them.
 
-use crate::placeholder;
+use crate::unnamed::observed_name;
 
 /// The kinds of objects that the parser recognizes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -88,7 +88,9 @@ impl Kind {
 
     /// Formats an object reference, such as `pod/web-0`, or `pod/?` if the name is unknown.
     pub fn format_object(self, name: &str) -> String {
-        let name = placeholder::name_or(placeholder::observed_name(name), "?");
+        let name = Some(observed_name(name))
+            .filter(|name| !name.is_empty())
+            .unwrap_or("?");
         format!("{}/{name}", self.short_name())
     }
 
