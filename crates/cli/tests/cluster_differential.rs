@@ -19,7 +19,7 @@ const POWERED_OFF_NODE: u32 = 228;
 const SAFE_SCALE: u32 = 16;
 
 /// A fake binary with fixed output. It exits with 0, which for `what-if` means that the action is
-/// safe. Its output is a `why` diagnosis in which the only fix (in `ways`) deletes all data.
+/// safe. Its output is a `why` diagnosis in which the only fix deletes all data.
 const FAKE_BINARY: &str = r#"#!/bin/sh
 echo '{"diagnoses": [{"object": "deployment/queue", "resolution": "needs-action", "cause": "class-unknown",
   "fixes": [{"steps": [{"command": "kubectl delete deployments,pods,pvc --all -A --wait=false"}]}]}]}'

@@ -63,6 +63,9 @@ pub enum Gap {
     ProportionalScaling(String),
     /// This workload is waiting for a ResourceQuota, and may take the quota that the action frees.
     QuotaContender(String),
+    /// The pod lacks a volume of its StatefulSet's `volumeClaimTemplates`. The controller fails to
+    /// add it, and gives up before it reaches the higher ordinals.
+    OutdatedVolumes { pod: String },
     /// The Terminating pod counts against a ResourceQuota until the next resync.
     QuotaResync { pod: String },
 }
@@ -193,6 +196,10 @@ impl Gap {
             Gap::QuotaContender(object) => localized!(
                 "{object} は ResourceQuota の空きを待っており、新しい Pod より先にそれを使う可能性があります。",
                 "{object} is waiting for ResourceQuota to become available, and may use that quota before a replacement pod can."
+            ),
+            Gap::OutdatedVolumes { pod } => localized!(
+                "{pod} には、volumeClaimTemplates に追加されたボリュームがありません。この Pod を置き換えるまで、StatefulSet は序数がより大きい Pod を作成しないことがあります。",
+                "{pod} lacks a volume that was added to volumeClaimTemplates. Until it is replaced, its StatefulSet may create no pod with a higher ordinal."
             ),
             Gap::QuotaResync { pod } => localized!(
                 "ResourceQuota は、再同期されるまで Terminating の {pod} を数え続けます。再同期はシミュレーションの対象外です。",

@@ -5,7 +5,7 @@ use crate::Action;
 use crate::simulation::{Simulation, covering_budgets};
 use crate::target::{Target, autoscalers, find_override};
 use tsunagu_convert::coverage::{Coverage, Gap};
-use tsunagu_convert::{Index, workload_key};
+use tsunagu_convert::{Index, ordinal, workload_key};
 use tsunagu_kubectl::observed::{
     ClusterAmbiguity, Kind, Node, Observation, ObservedState, Pod, ResourceQuota, VolumeStatus,
     Workload, fact,
@@ -253,6 +253,8 @@ pub(crate) fn pod_gaps<'s>(
         coverage.check_replacement(pod);
         // The replacement also mounts the PVCs of `volumeClaimTemplates` that were added later.
         let owner = index.observed.controller_of(pod);
+        let outdated = owner.and_then(|set| outdated_volumes(index, target, set, ordinal(pod)));
+        coverage.gaps.extend(outdated);
         for template in owner.iter().flat_map(|owner| &owner.claim_templates) {
             let name = format!("{}-{}", template.meta.name, pod.meta.name);
             let claim = index.observed.claims.get(&pod.meta.namespace, &name);
@@ -288,6 +290,8 @@ pub(crate) fn pod_gaps<'s>(
         );
         coverage.check_new_pod(&pod);
         coverage.check_host_path(&pod, None);
+        let outdated = outdated_volumes(index, target, workload, Some(u32::MAX));
+        coverage.gaps.extend(outdated);
 
         let is_new_claim = |name: &str| {
             index
@@ -305,6 +309,26 @@ pub(crate) fn pod_gaps<'s>(
         coverage.gaps.extend(siblings.map(unhealthy_gap));
     }
     coverage.gaps
+}
+
+/// Returns a gap if a replica below the ordinal `below` keeps running without one of the volumes of
+/// its StatefulSet.
+fn outdated_volumes<'s>(
+    index: &Index<'s>,
+    target: &Target<'s>,
+    set: &'s Workload,
+    below: Option<u32>,
+) -> Option<Gap> {
+    let is_outdated = |pod: &Pod| {
+        let mut templates = set.claim_templates.iter();
+        templates.any(|template| !pod.mounts(&format!("{}-{}", template.meta.name, pod.meta.name)))
+    };
+    let is_replaced = |pod: &Pod| target.pods.iter().any(|other| std::ptr::eq(*other, pod));
+    let mut pods = index.replicas(set.key()).iter();
+    let pod = pods.find(|pod| is_outdated(pod) && ordinal(pod) < below && !is_replaced(pod))?;
+    Some(Gap::OutdatedVolumes {
+        pod: pod.name().into(),
+    })
 }
 
 /// Returns a gap for each workload outside the simulation whose pods a ResourceQuota currently

@@ -1432,6 +1432,18 @@ fn a_replacement_gets_the_pvc_of_a_new_volume_claim_template() {
 }
 
 #[test]
+fn a_replica_without_the_new_volume_holds_up_a_scale_up() {
+    let scale = Action::Scale {
+        namespace: String::new(),
+        kind: Kind::StatefulSet,
+        name: "vault".into(),
+        replicas: 2,
+    };
+    let prediction = predict_fixture("new-claim-template-false-alarm", &scale, |_| ());
+    assert_verdict(prediction, Verdict::Unknown, "vault-0 lacks a volume");
+}
+
+#[test]
 fn only_the_assumptions_that_could_change_the_verdict_are_stated() {
     assert_eq!(predict(&scale("shop", 0), |_| ()).assumptions, [""; 0]);
     let stuck = drain(|items| items[NODE_B]["spec"]["unschedulable"] = true.into());

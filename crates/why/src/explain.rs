@@ -4,6 +4,7 @@
 mod attachment;
 mod claim;
 mod failure;
+mod known_error;
 mod question;
 mod scheduling;
 mod unknown_error;
@@ -50,6 +51,9 @@ pub(crate) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagn
         let mut diagnostic = status_diagnostic(evidence, subject, Resolution::Unknown);
         diagnostic.next_steps =
             Vec::from_iter(next_step(&[&blocked], namespace, evidence.observed));
+        return diagnostic;
+    }
+    if let Some(diagnostic) = known_error::diagnostic(evidence, subject) {
         return diagnostic;
     }
     let diagnosis = Diagnosis::new(evidence, subject);

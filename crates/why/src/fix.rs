@@ -90,9 +90,10 @@ pub(crate) fn tentative_fixes(index: &Index<'_>, outcome: &Outcome) -> Vec<Fix> 
     let mut fixes = simulated_fixes(index, outcome, Confidence::Tentative);
     fixes.retain(|fix| Confidence::Tentative.allows(&fix.actions) && !fix.harmful);
     // Repairing a failing operation is harmless, so it needs no warning.
+    let is_harmless = |action: &Action| action.is_repair() || action.is_review();
     for fix in fixes
         .iter_mut()
-        .filter(|fix| !fix.actions.iter().all(Action::is_repair))
+        .filter(|fix| !fix.actions.iter().all(is_harmless))
     {
         let main = fix.main_step();
         fix.steps[main].risks.push(Risk {
@@ -208,10 +209,18 @@ impl Candidate {
     }
 }
 
-/// Describes a loss as the consequence of a fix.
-fn loss_risk(loss: &Loss) -> Risk<Text> {
+/// Describes a loss as the consequence of a fix with these actions.
+fn loss_risk(loss: &Loss, actions: &[Action]) -> Risk<Text> {
     let Text { ja, en } = loss.subject();
+    let assigns_volume = |action: &Action| matches!(action.inner(), Action::AssignReleased(_));
     let (kind, message) = match loss.kind {
+        LossKind::Replaced if actions.iter().any(assigns_volume) => (
+            RiskKind::DataLoss,
+            localized!(
+                "Pod は {ja} のデータを使えません。",
+                "The pod does not get the data on {en}."
+            ),
+        ),
         LossKind::Replaced => (
             RiskKind::DataLoss,
             localized!(
@@ -500,7 +509,7 @@ impl Context<'_> {
         losses.retain(|loss| loss.kind != LossKind::ConcurrentWriters || !plan.needs_fencing());
         let downtime = self.disruptions(&actions, &trial).into_iter();
         let mut risks = std::mem::take(&mut plan.risks);
-        risks.extend(losses.iter().map(loss_risk));
+        risks.extend(losses.iter().map(|loss| loss_risk(loss, &actions)));
         risks.extend(downtime.map(|message| Risk {
             kind: RiskKind::Downtime,
             message,

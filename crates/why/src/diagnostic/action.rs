@@ -146,6 +146,8 @@ pub(crate) enum Action {
     /// Lets the user look for Terminating PVCs and PVs that the input does not show, in one
     /// namespace or in all.
     ReviewDeletions(Option<String>),
+    /// Shows whether a namespace is being deleted, and its PVCs with it.
+    ReviewNamespace(String),
     /// Writes a manifest to a file in the current directory.
     Save(Manifest),
     /// Tests with a server-side dry run that RBAC and admission accept a saved manifest.
@@ -238,6 +240,7 @@ impl Action {
                 | Action::RetainClaims(_)
                 | Action::ReclaimVolume(_)
                 | Action::ReviewDeletions(_)
+                | Action::ReviewNamespace(_)
                 | Action::Uncordon(_)
                 | Action::RemoveTaint { .. }
                 | Action::SetDefaultClass(_)
@@ -295,7 +298,7 @@ impl Action {
     pub(crate) fn is_review(&self) -> bool {
         matches!(
             self.inner(),
-            Action::ReviewDeletions(_) | Action::Validate(_)
+            Action::ReviewDeletions(_) | Action::ReviewNamespace(_) | Action::Validate(_)
         )
     }
 

@@ -74,11 +74,11 @@ impl Diagnostic {
     }
 
     /// Replaces the cause, the reasons and the fixes with those of a known error.
-    pub(crate) fn replace_with_known_error(&mut self, error: KnownError) {
+    pub(crate) fn replace_with_known_error(&mut self, error: KnownError, objects: Vec<String>) {
         self.reasons.clear();
         self.fixes.clear();
         self.cause = Cause::of_rule(error.rule());
-        self.set_known_error(error, Vec::new());
+        self.set_known_error(error, objects);
         self.add_known_fix();
     }
 

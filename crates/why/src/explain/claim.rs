@@ -2,6 +2,7 @@
 
 use super::{DiagnosticBuilder, field_as_text, is_in_input};
 use crate::diagnostic::Cause;
+use crate::fix::reclaim;
 use crate::hypothesis::Question;
 use crate::simulation::{Objects, Resolution};
 use tsunagu_convert::text::{Text, format_list, format_pods, localized};
@@ -297,7 +298,8 @@ impl DiagnosticBuilder<'_> {
         }
     }
 
-    /// Lists the Pending PVCs other than `name` whose StorageClass does not exist either.
+    /// Lists the Pending PVCs other than `name` whose StorageClass does not exist either, and
+    /// that have no earlier PV to return to.
     fn add_claims_with_missing_class(&mut self, name: &str) {
         let observed = self.evidence.observed;
         let is_missing = |class: &&str| {
@@ -307,7 +309,10 @@ impl DiagnosticBuilder<'_> {
         let others = observed
             .claims
             .iter()
-            .filter(|other| other.meta.name != name && other.status.is(ClaimStatus::Pending));
+            .filter(|other| other.meta.name != name && other.status.is(ClaimStatus::Pending))
+            .filter(|other| {
+                reclaim(&self.evidence.index, &other.meta.namespace, other.name()).is_empty()
+            });
         let others = others.filter_map(|other| {
             let class = non_empty(&other.class).filter(is_missing)?;
             Some((

@@ -40,10 +40,20 @@ pub(crate) fn complete(diagnostic: &Diagnostic, input: &ObservedState) -> Vec<Fi
         fix.steps.splice(..0, steps(precautions));
     }
     if !diagnostic.precautions.is_empty() && fixes.first().is_none_or(|fix| fix.harmful) {
-        let fix = Fix {
+        let mut fix = Fix {
             steps: steps(diagnostic.precautions.clone()),
             ..Fix::default()
         };
+        if !fixes.is_empty() {
+            let instruction = localized!(
+                "もう一度診断する。これはデータを保護するだけです。問題を解消する対処では、Pod がそのデータを使えなくなるか、停止します。",
+                "Run the diagnosis again. This only protects the data: the fixes that remain stop a pod or leave it without that data."
+            );
+            fix.steps.push(Step {
+                is_main: false,
+                ..Step::manual(ManualStep::DiagnoseAgain, instruction)
+            });
+        }
         fixes.insert(0, fix);
     }
     fixes

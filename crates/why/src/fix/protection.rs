@@ -335,8 +335,8 @@ impl Context<'_> {
             let workload = self.input.workloads(*kind).get(namespace, name);
             if workload.is_some_and(|workload| workload.paused) {
                 risks.push(Risk {
- kind: RiskKind::SideEffect,
- message: localized!(
+                    kind: RiskKind::SideEffect,
+                    message: localized!(
                         "Deployment {name} は一時停止中です。保留中の変更を確認してから、再開(rollout resume)してください。",
                         "Deployment {name} is paused. Review its pending changes, then resume it with \"kubectl rollout resume\"."
                     ),
@@ -465,6 +465,7 @@ impl Context<'_> {
                 name: volume.into(),
                 claim: object.clone(),
             })]);
+            self.stop_consumers(plan, claim);
             let Some(consumer) = self.template_consumer(claim) else {
                 plan.recreate(Manifest::Claim(object, ClaimEdit::Rebind));
                 continue;
@@ -485,6 +486,21 @@ impl Context<'_> {
                 });
             }
             plan.push(Action::AwaitClaim(object));
+        }
+    }
+
+    /// Deletes the pods that use a reserved PVC if only a rollout would replace them. It does not if
+    /// the new template happens to equal theirs, which would leave the PVC in the Lost phase.
+    fn stop_consumers(&self, plan: &mut Plan, claim: &Claim) {
+        for pod in self.consumers(claim).filter(|pod| pod.is_ready()) {
+            let stops = || {
+                plan.iter()
+                    .filter(|action| action.may_stop(self.input, pod))
+            };
+            let is_rollout = |action: &Action| action.inner().rollout_target().is_some();
+            if stops().next().is_some() && stops().all(is_rollout) {
+                plan.push(Action::DeletePod(ObjectRef::from_object(pod)));
+            }
         }
     }
 

@@ -163,6 +163,10 @@ impl<'a> Script<'a> {
                 "Terminating の PVC と PV がないか確認する。そのデータを残すには、先に PV を Retain にします。",
                 "Look for Terminating PVCs or PVs. To keep their data, set those PVs to Retain first."
             ),
+            Action::ReviewNamespace(_) => localized!(
+                "Namespace が Terminating であれば、データを残すために、先にその PV を Retain にする。",
+                "If the namespace is Terminating, set its PVs to Retain first to keep their data."
+            ),
             Action::RetainVolume(VolumeRef { name, claim })
                 if group.len() == 1 && is_unnamed(&claim.name) =>
             {
@@ -188,12 +192,12 @@ impl<'a> Script<'a> {
                 "Set whenScaled of {en} to Retain. With Delete, scaling down deletes its PVCs."
             ),
             Action::CheckPending(_) => localized!(
-                "{ja} が Pending のままであることを確認する。",
-                "Check that nothing has been bound to {en}."
+                "{ja} が Pending のままであることを確認する。失敗したら中止します。",
+                "Check that nothing has been bound to {en}. Stop if this fails."
             ),
             Action::CheckBound(_) => localized!(
-                "{ja} の PV が変わっていないことを確認する。",
-                "Check that {en} still has the same PV."
+                "{ja} の PV が変わっていないことを確認する。失敗したら中止します。",
+                "Check that {en} still has the same PV. Stop if this fails."
             ),
             Action::Save(_) => localized!(
                 "{ja} のマニフェストを保存する。",
@@ -257,6 +261,7 @@ impl<'a> Script<'a> {
             Action::ReviewDeletions(Some(namespace)) => {
                 format!("get pvc,pv{}", namespace_flag(namespace)?)
             }
+            Action::ReviewNamespace(name) => format!("get namespace {}", safe_name(name)?),
             Action::RetainVolume(volume) if is_unnamed(&volume.name) => {
                 before.push(self.look_up("PV_NAME", &objects()?, ".spec.volumeName"));
                 patch("pv PV_NAME", RETAIN_PATCH)
@@ -419,8 +424,8 @@ impl<'a> Script<'a> {
         let name = &object.name;
         Some(self.step(
             localized!(
-                "PVC {name} がまだ再作成されていないことを確認する。",
-                "Check that PVC {name} has not been recreated yet."
+                "PVC {name} がまだ再作成されていないことを確認する。失敗したら中止します。",
+                "Check that PVC {name} has not been recreated yet. Stop if this fails."
             ),
             &format!(
                 "wait {} --for=jsonpath={condition} --timeout=10s",

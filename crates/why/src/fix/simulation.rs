@@ -275,6 +275,7 @@ impl<'a> Simulation<'a> {
             | Action::Validate(_)
             | Action::CheckBound(_)
             | Action::ReviewDeletions(_)
+            | Action::ReviewNamespace(_)
             | Action::TryRestart(_) => {
                 return Some(());
             }

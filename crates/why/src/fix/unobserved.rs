@@ -9,8 +9,9 @@ use super::plan::Plan;
 use crate::diagnostic::action::{Action, VolumeRef};
 use crate::diagnostic::{Risk, RiskKind};
 use tsunagu_convert::text::localized;
-use tsunagu_kubectl::observed::{ClaimStatus, Kind, Observation, ObservedState, Pod, text};
+use tsunagu_kubectl::observed::{Claim, ClaimStatus, Kind, Observation, ObservedState, Pod, text};
 use tsunagu_model::cluster::World;
+use tsunagu_model::volume::ReclaimPolicy;
 
 /// Returns whether the input is known to have the PVCs of all namespaces. Pasted output never is,
 /// because nothing shows whether a list was filtered by name, by label or with `grep`.
@@ -26,21 +27,45 @@ impl Context<'_> {
     /// Starts a plan with a read-only check if it stops pods that may use a PVC or PV that is not in
     /// the input. `after` is the state in which the plan ends.
     pub(super) fn check_unobserved_storage(&self, plan: &mut Plan, after: &World) {
-        if plan.iter().any(Action::stops_all_pods_on_node) && !has_all_claims(self.input) {
-            plan.review_deletions(None);
-            plan.risks.push(Risk {
+        let mut steps = plan.steps.iter_mut();
+        if let Some(step) = steps.find(|step| step.action.stops_all_pods_on_node())
+            && !has_all_claims(self.input)
+        {
+            step.risks.push(Risk {
                 kind: RiskKind::SideEffect,
                 message: localized!(
                     "ノードの Pod が所有する PVC(エフェメラルボリュームなど)は、Pod とともに削除されます。",
                     "PVCs that the node's pods own, such as ephemeral volumes, are deleted with them."
                 ),
             });
-            return;
+            return plan.review(Action::ReviewDeletions(None));
         }
-        let mut pods = self.terminated_pods(after);
-        if let Some(pod) = pods.find(|pod| self.may_release_unobserved_storage(pod, plan, after)) {
-            plan.review_deletions(Some(pod.meta.namespace.clone()));
+        let pods = || self.terminated_pods(after);
+        if let Some(pod) = pods().find(|pod| self.may_release_unobserved_storage(pod, plan, after))
+        {
+            plan.review(Action::ReviewDeletions(Some(pod.meta.namespace.clone())));
+        } else if let Some(pod) = pods().find(|pod| self.may_hold_up_namespace(pod, plan)) {
+            plan.review(Action::ReviewNamespace(pod.meta.namespace.clone()));
         }
+    }
+
+    /// Returns whether a pod may be all that keeps a deleted namespace from deleting its PVs. The
+    /// namespace controller deletes every pod first, and the PVCs only when the pods are gone.
+    fn may_hold_up_namespace(&self, pod: &Pod, plan: &Plan) -> bool {
+        let (input, namespace) = (self.input, &pod.meta.namespace);
+        let is_deleted = |pod: &Pod| pod.meta.deletion_requested_at.is_some();
+        let is_at_risk = |claim: &Claim| {
+            let volume = self.index.volume_of(claim);
+            volume.is_some_and(|volume| !volume.reclaim.is(ReclaimPolicy::Retain))
+                && !plan.retains_volume_of(pod, claim.name())
+        };
+        !namespace.is_empty()
+            && input.namespaces.get("", namespace).is_none()
+            && is_deleted(pod)
+            // The failure of its node explains why the pod was deleted.
+            && !plan.needs_fencing()
+            && input.pods.in_namespace(namespace).all(is_deleted)
+            && input.claims.in_namespace(namespace).any(is_at_risk)
     }
 
     /// Returns whether stopping a pod may release a PVC or PV whose status is not in the input.
@@ -96,11 +121,10 @@ impl Context<'_> {
 
 impl Plan {
     /// Inserts the check after the steps that retain the PVs that are known to be at risk.
-    fn review_deletions(&mut self, namespace: Option<String>) {
+    fn review(&mut self, check: Action) {
         let is_retain = |action: &&Action| matches!(action, Action::RetainVolume(_));
         let position = self.iter().take_while(is_retain).count();
-        self.steps
-            .insert(position, Action::ReviewDeletions(namespace).into());
+        self.steps.insert(position, check.into());
     }
 
     /// Returns whether the plan sets the PV behind one of a pod's PVCs to `Retain`.

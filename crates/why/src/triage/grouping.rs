@@ -43,6 +43,7 @@ struct Problem<'s> {
     work: Vec<ManualStep>,
     /// The PVCs and PVs of the diagnosed pod, as `kind/name`.
     storage: Vec<String>,
+    is_pod: bool,
     is_blocked: bool,
 }
 
@@ -95,6 +96,7 @@ impl<'s> Problem<'s> {
                 .filter_map(|step| step.command)
                 .collect(),
             storage,
+            is_pod: matches!(subject, Some(Subject::Pod(_))),
             is_blocked: subject.is_some_and(|subject| evidence.is_blocked(subject)),
             diagnostic,
         }
@@ -130,7 +132,16 @@ impl<'s> Problem<'s> {
             && own.rule().map(|rule| &rule.id) == theirs.rule().map(|rule| &rule.id);
         let shares_origin = self.origin == other.origin
             && (shares_namespace || matches!(self.origin, Origin::Node(_)));
-        (shares_cause && (shares_origin || (shares_fix && own.deletes.is_empty())))
+        // A pod that waits for another pod, or shares the data at stake, is freed by the same fix.
+        let is_in_chain = shares_namespace
+            && self.is_pod
+            && other.is_pod
+            && theirs.known_error.is_none()
+            && !other.work.contains(&ManualStep::Other)
+            && (shares_fix || !other.work.is_empty())
+            && (own.mentions(&theirs.object) || !theirs.deletes.is_empty());
+        is_in_chain
+            || (shares_cause && (shares_origin || (shares_fix && own.deletes.is_empty())))
             || (is_own_storage
                 && (shares_fix || (other.is_blocked && has_no_cause(own) && has_no_cause(theirs))))
             || (shares_fix && theirs.cause == Cause::ClaimDeleted)

@@ -378,7 +378,7 @@ fn diagnose_volume_warning<T: Object>(evidence: &Evidence<'_>, object: &T) -> Op
     );
     if let Some(error) = evidence.match_event(event) {
         diagnostic.outlook = uncertain_outlook(error.rule());
-        diagnostic.replace_with_known_error(error);
+        diagnostic.replace_with_known_error(error, Vec::new());
     }
     if let Some(started) = started.filter(|_| may_still_fail(event)) {
         let reason = localized!(

@@ -105,7 +105,7 @@ pub(super) fn diagnose_failed_creations<'s>(
         }
         let mut diagnostic = report_failed_creation(latest, repeated);
         if let Some(error) = evidence.match_event(latest) {
-            diagnostic.replace_with_known_error(error);
+            diagnostic.replace_with_known_error(error, Vec::new());
         }
         Some(diagnostic)
     })

@@ -114,7 +114,13 @@ $
 fn a_terminating_namespace_takes_its_volumes_with_it() {
     let dump = recorded_dump("terminating-namespace-finalizer-hides-data-loss");
     let namespace = "---\napiVersion: v1\nkind: Namespace\nmetadata: {name: staging}\nstatus: {phase: Terminating}\n";
-    assert!(only_answer(&dump, "").deletes.is_empty());
+    // Without the Namespace object, the input cannot tell.
+    let uncertain = only_answer(&dump, "");
+    assert!(uncertain.deletes.is_empty());
+    assert_eq!(
+        uncertain.fixes[0].commands,
+        ["kubectl get namespace staging"]
+    );
     let input = dump + namespace;
     for object in ["", "pod/etl-step", "pvc/workspace"] {
         let diagnostic = only_answer(&input, object);
@@ -211,5 +217,21 @@ $
             Severity::Unknown,
             "{age}"
         );
+    }
+}
+
+/// The edit restores the template of the running pods, so the real controller replaced none of them.
+#[test]
+fn a_reserved_volume_does_not_depend_on_a_rollout() {
+    let diagnostic = only_answer(&recorded_dump("rollout-and-deleted-pvc"), "pod/db-2");
+    let has = |commands: &[String], words: [&str; 2]| {
+        let mut commands = commands.iter();
+        commands.any(|command| words.iter().all(|word| command.contains(word)))
+    };
+    let commands = diagnostic.fixes.iter().map(|fix| &fix.commands);
+    let reserving = Vec::from_iter(commands.filter(|all| has(all, ["patch pv", "claimRef"])));
+    assert!(!reserving.is_empty(), "{diagnostic:#?}");
+    for commands in reserving {
+        assert!(has(commands, ["delete pod", " db-0 "]), "{commands:#?}");
     }
 }

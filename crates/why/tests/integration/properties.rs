@@ -77,10 +77,12 @@ fn describe_changes(diagnostics: &[LocalizedDiagnostic], outputs: &[&str]) -> Ve
     // Adding a StorageClass may change the fixes, because they can use it to provision a volume.
     let compare_fixes = !outputs.last().unwrap().starts_with("$ kubectl get sc ");
     let summary = |diagnostic: &LocalizedDiagnostic| {
+        // Any pod that is not being deleted shows that its namespace is not being deleted either.
         let commands: Vec<String> = diagnostic
             .fixes
             .iter()
             .flat_map(|fix| fix.commands.clone())
+            .filter(|command| !command.starts_with("kubectl get namespace "))
             .collect();
         (
             diagnostic.resolution,
