@@ -186,6 +186,10 @@ fn validation_reports_the_file_and_the_problem() {
         (|rule| rule.fix.en = "Run mkfs.".into(), "must not suggest"),
         (|rule| rule.fix.en = "Delete it.".into(), "needs a `risk`"),
         (
+            |rule| rule.fix.en = "Stop the database.".into(),
+            "implies: scale-to-zero",
+        ),
+        (
             |rule| rule.fix.en = "Scale to zero.".into(),
             "implies: scale-to-zero",
         ),

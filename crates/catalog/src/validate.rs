@@ -179,6 +179,15 @@ fn check_text(rule: &Rule) -> Result<(), String> {
     Ok(())
 }
 
+/// The phrases that a reader carries out by scaling a workload to zero.
+const STOPS_WORKLOAD: [&str; 5] = [
+    "to zero",
+    "stop the workload",
+    "stop the application",
+    "stop the database",
+    "stop the server",
+];
+
 fn check_fix(rule: &Rule) -> Result<(), String> {
     for command in DESTRUCTIVE {
         ensure!(
@@ -188,8 +197,9 @@ fn check_fix(rule: &Rule) -> Result<(), String> {
     }
     let fix = rule.fix.en.to_ascii_lowercase();
     ensure!(
-        !fix.contains("to zero") || rule.implies == Some(crate::rule::ImpliedAction::ScaleToZero),
-        "`fix` scales to zero, so the rule needs `implies: scale-to-zero`"
+        rule.implies == Some(crate::rule::ImpliedAction::ScaleToZero)
+            || !STOPS_WORKLOAD.iter().any(|phrase| fix.contains(phrase)),
+        "`fix` stops a workload, so the rule needs `implies: scale-to-zero`"
     );
     let mut words = fix.split(|c: char| !c.is_ascii_alphabetic());
     let risky = words.find(|word| RISKY.iter().any(|stem| word.starts_with(stem)));

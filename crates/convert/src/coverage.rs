@@ -66,6 +66,10 @@ pub enum Gap {
     /// The pod lacks a volume of its StatefulSet's `volumeClaimTemplates`. The controller fails to
     /// add it, and gives up before it reaches the higher ordinals.
     OutdatedVolumes { pod: String },
+    /// The new pod does not get this PV, which has the data of an earlier pod of its name.
+    EarlierData { volume: String },
+    /// The pod stops while this PV is being deleted, so it cannot be attached again.
+    DeletedVolume { volume: String },
     /// The Terminating pod counts against a ResourceQuota until the next resync.
     QuotaResync { pod: String },
 }
@@ -200,6 +204,14 @@ impl Gap {
             Gap::OutdatedVolumes { pod } => localized!(
                 "{pod} には、volumeClaimTemplates に追加されたボリュームがありません。この Pod を置き換えるまで、StatefulSet は序数がより大きい Pod を作成しないことがあります。",
                 "{pod} lacks a volume that was added to volumeClaimTemplates. Until it is replaced, its StatefulSet may create no pod with a higher ordinal."
+            ),
+            Gap::EarlierData { volume } => localized!(
+                "新しい Pod は、以前のデータがある PV {volume} なしで起動します。そのデータが必要かどうかは、入力からは分かりません。",
+                "A new pod would start without its earlier data, which is on PV {volume}. The input does not show whether it needs that data."
+            ),
+            Gap::DeletedVolume { volume } => localized!(
+                "PV {volume} は削除中のため、Pod が停止すると、再びアタッチできません。",
+                "PV {volume} is being deleted, and cannot be attached again once its pod has stopped."
             ),
             Gap::QuotaResync { pod } => localized!(
                 "ResourceQuota は、再同期されるまで Terminating の {pod} を数え続けます。再同期はシミュレーションの対象外です。",

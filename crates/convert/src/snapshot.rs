@@ -16,7 +16,7 @@ pub use objects::{
     policy, volume,
 };
 pub use placement::AffinityScope;
-pub use workloads::{ordinal, workload_key};
+pub use workloads::{name_ordinal, ordinal, workload_key};
 
 pub(crate) use objects::driver_name;
 use objects::{NOW, model_time};

@@ -225,6 +225,14 @@ fn scale_gaps<'s>(
         let mut coverage = Coverage::new(index);
         for pod in index.replicas(key) {
             coverage.check_finalizers(pod);
+            let claims = pod.claim_names();
+            let claims =
+                claims.filter_map(|name| index.observed.claims.get(&pod.meta.namespace, name));
+            let volumes = claims.filter_map(|claim| Some(&index.volume_of(claim)?.meta));
+            let deleted = volumes.filter(|volume| volume.deletion_requested_at.is_some());
+            gaps.extend(deleted.map(|volume| Gap::DeletedVolume {
+                volume: volume.name.clone(),
+            }));
         }
         gaps.extend(coverage.gaps);
     }
@@ -255,6 +263,7 @@ pub(crate) fn pod_gaps<'s>(
         let owner = index.observed.controller_of(pod);
         let outdated = owner.and_then(|set| outdated_volumes(index, target, set, ordinal(pod)));
         coverage.gaps.extend(outdated);
+        coverage.gaps.extend(earlier_data(index, Some(pod), impact));
         for template in owner.iter().flat_map(|owner| &owner.claim_templates) {
             let name = format!("{}-{}", template.meta.name, pod.meta.name);
             let claim = index.observed.claims.get(&pod.meta.namespace, &name);
@@ -292,6 +301,7 @@ pub(crate) fn pod_gaps<'s>(
         coverage.check_host_path(&pod, None);
         let outdated = outdated_volumes(index, target, workload, Some(u32::MAX));
         coverage.gaps.extend(outdated);
+        coverage.gaps.extend(earlier_data(index, None, impact));
 
         let is_new_claim = |name: &str| {
             index
@@ -309,6 +319,34 @@ pub(crate) fn pod_gaps<'s>(
         coverage.gaps.extend(siblings.map(unhealthy_gap));
     }
     coverage.gaps
+}
+
+/// Returns a gap for each PV whose data a new pod lacks: one that the `old` pod mounts but its
+/// template no longer does, or one that an earlier PVC of the same name released.
+fn earlier_data(index: &Index<'_>, old: Option<&Pod>, impact: &PodImpact) -> Vec<Gap> {
+    let claims = &index.observed.claims;
+    let mut volumes = Vec::new();
+    if let Some(old) = old {
+        let new = index.replacement(old);
+        let dropped = old.claim_names().filter(|name| !new.mounts(name));
+        let dropped = dropped.filter(|name| !old.ephemeral.iter().any(|own| own == name));
+        volumes.extend(
+            dropped.filter_map(|name| index.volume_of(claims.get(&old.meta.namespace, name)?)),
+        );
+    }
+    if let Some(pod) = impact.end.pod(impact.pod) {
+        let namespace = pod.spec.namespace.as_str();
+        for name in pod.spec.claims.iter().map(|name| name.as_str()) {
+            if claims
+                .get(namespace, name)
+                .is_none_or(|claim| index.volume_of(claim).is_none())
+            {
+                volumes.extend(index.released_volumes(namespace, name));
+            }
+        }
+    }
+    let names = volumes.iter().map(|volume| volume.meta.name.clone());
+    names.map(|volume| Gap::EarlierData { volume }).collect()
 }
 
 /// Returns a gap if a replica below the ordinal `below` keeps running without one of the volumes of

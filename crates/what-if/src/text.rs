@@ -40,12 +40,12 @@ pub fn namespaces_in_input(namespaces: &[String], lang: Lang) -> String {
     match lang {
         Lang::Ja => {
             format!(
-                "入力に含まれる Namespace: {names}。ほかの Namespace の Pod は考慮していません。"
+                "入力に Pod がある Namespace: {names}。ほかの Namespace の Pod は考慮していません。"
             )
         }
         Lang::En => {
             format!(
-                "Namespaces in the input: {names}. Pods in any other namespace were not considered."
+                "Namespaces with pods in the input: {names}. Pods in any other namespace were not considered."
             )
         }
     }

@@ -1431,16 +1431,42 @@ fn a_replacement_gets_the_pvc_of_a_new_volume_claim_template() {
     assert_verdict(unproven, Verdict::Unknown, "dataSource");
 }
 
-#[test]
-fn a_replica_without_the_new_volume_holds_up_a_scale_up() {
-    let scale = Action::Scale {
+fn assert_vault_is_inconclusive(action: &Action, reason: &str, change: fn(&mut Vec<Value>)) {
+    let prediction = predict_fixture("new-claim-template-false-alarm", action, change);
+    assert_verdict(prediction, Verdict::Unknown, reason);
+}
+
+fn scale_vault(replicas: u32) -> Action {
+    Action::Scale {
         namespace: String::new(),
         kind: Kind::StatefulSet,
         name: "vault".into(),
-        replicas: 2,
-    };
-    let prediction = predict_fixture("new-claim-template-false-alarm", &scale, |_| ());
-    assert_verdict(prediction, Verdict::Unknown, "vault-0 lacks a volume");
+        replicas,
+    }
+}
+
+#[test]
+fn a_replica_without_the_new_volume_holds_up_a_scale_up() {
+    assert_vault_is_inconclusive(&scale_vault(2), "vault-0 lacks a volume", |_| ());
+}
+
+#[test]
+fn a_pod_that_would_not_get_its_data_back_is_not_safe() {
+    assert_vault_is_inconclusive(&delete("vault-0"), "without its earlier data", |items| {
+        let templates = &mut first(items, "StatefulSet")["spec"]["volumeClaimTemplates"];
+        templates[0]["metadata"]["name"] = "renamed".into();
+    });
+    assert_vault_is_inconclusive(&scale_vault(2), "which is on PV old", |items| {
+        let mut old = first(items, "PersistentVolume").clone();
+        old["metadata"]["name"] = "old".into();
+        old["spec"]["claimRef"]["name"] = "data-vault-1".into();
+        old["status"]["phase"] = "Released".into();
+        items.push(old);
+    });
+    assert_vault_is_inconclusive(&scale_vault(0), "cannot be attached again", |items| {
+        let metadata = &mut first(items, "PersistentVolume")["metadata"];
+        metadata["deletionTimestamp"] = metadata["creationTimestamp"].clone();
+    });
 }
 
 #[test]

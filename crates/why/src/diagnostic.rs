@@ -23,7 +23,7 @@ use tsunagu_kubectl::{Lines, ObservedState};
 pub(crate) const MANIFESTS: &str = "manifests";
 
 /// The root cause of a problem. The serialized names are a stable interface.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Cause {
     /// Another pod uses a volume that can be attached to only one node.
@@ -110,6 +110,7 @@ pub enum Cause {
     /// No problem was found.
     Healthy,
     /// The input does not show a cause.
+    #[default]
     Unknown,
 }
 
@@ -213,7 +214,7 @@ pub struct Diagnostics {
 }
 
 /// A diagnostic in one language.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LocalizedDiagnostic {
     /// The object as `kind/name`, or `pod/?` if the input does not name it. It is `all` if several
     /// objects were checked and none has a problem.

@@ -21,7 +21,7 @@ mod simulation;
 mod unobserved;
 
 pub(crate) use estimate::qualify_recovery;
-pub(crate) use precaution::{complete, reclaim, recreate_volume};
+pub(crate) use precaution::{complete, reclaim, recreate_volumes};
 pub(crate) use simulation::Simulation;
 
 use crate::diagnostic::action::Action;

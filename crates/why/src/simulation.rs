@@ -16,7 +16,7 @@ use tsunagu_model::cluster::{
     self, Blocker, ClaimId, Command, Eta, Forecast, Goal, HORIZON, ObjectRefs, Rule, VolumeId,
     VolumePhase, World,
 };
-use tsunagu_model::names::NodeId;
+use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::time::Millis;
 
 /// The simulated time that lets every controller reconcile once, but is too short for any call to a
@@ -237,29 +237,32 @@ impl Outcome {
         }
 
         // Find the PVs that the PVC could have been meant to bind to. If the scheduler found no PV,
-        // consider only Released ones: it may have rejected an Available PV for its node affinity,
-        // which `mismatched_volumes` does not check.
+        // consider only Released and reserved ones: it may have rejected another for its node
+        // affinity, which `mismatched_volumes` does not check.
+        let is_own = |volume: &cluster::Volume| {
+            self.world.claim_name_of(volume) == Some((&claim.spec.namespace, &claim.spec.name))
+        };
         let mismatched = self.world.mismatched_volumes(id);
         let candidates = mismatched.filter(|(volume, _)| match blocker.rule {
-            Rule::NoVolumeToBind => volume.phase == VolumePhase::Released,
+            Rule::NoVolumeToBind => volume.phase == VolumePhase::Released || is_own(volume),
             Rule::StorageClassNotFound | Rule::NoStorageClass | Rule::NoProvisioner => {
                 volume.phase != VolumePhase::Bound
             }
             _ => false,
         });
         // Ignore PVs of another StorageClass, which may be intended for another application. The
-        // closest match is the PV of an earlier PVC with the same name, or else the one that passes
-        // the most checks before it fails one.
-        let is_own = |volume: &cluster::Volume| {
-            let former = volume.claim.and_then(|id| self.world.claim(id));
-            former.is_some_and(|former| {
-                (&former.spec.namespace, &former.spec.name)
-                    == (&claim.spec.namespace, &claim.spec.name)
-            })
+        // closest match is the PV of an earlier PVC with the same name or ordinal, or else the one
+        // that passes the most checks before it fails one.
+        let has_same_ordinal = |volume: &cluster::Volume| {
+            let former = self.world.claim_name_of(volume);
+            let ordinal = |name: &Name| convert::name_ordinal(name.as_str());
+            former
+                .and_then(|(_, name)| ordinal(name))
+                .is_some_and(|former| Some(former) == ordinal(&claim.spec.name))
         };
         let (volume, rule) = candidates
             .filter(|(volume, _)| volume.spec.class == claim.spec.class)
-            .max_by_key(|(volume, rule)| (is_own(volume), *rule))?;
+            .max_by_key(|(volume, rule)| (is_own(volume), has_same_ordinal(volume), *rule))?;
         lookup(&volume.spec.name, rule)
     }
 

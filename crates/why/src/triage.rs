@@ -124,8 +124,8 @@ fn diagnose_unblocked(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagnost
                 let diagnostic = diagnose(evidence, Subject::Claim(claim))?;
                 (is_terminating_or_lost(claim)
                     || !diagnostic.deletes.is_empty()
-                    || diagnostic.cause == Cause::ReleasedPv)
-                    .then_some(diagnostic)
+                    || matches!(diagnostic.cause, Cause::ReleasedPv | Cause::ClaimDeleted))
+                .then_some(diagnostic)
             };
             let terminating_volume = |claim: &Claim| {
                 let volume = evidence.index.volume_of(claim)?;

@@ -34,9 +34,9 @@ confirm:
   ja: メッセージの vol- で始まる ID を指定します。Attachments にアタッチ先のインスタンスが表示されます。
 fix:
   en: >-
-    Wait a few minutes for the detach. If the volume stays attached, stop the workload that uses it
+    Wait a few minutes for the detach. If the volume stays attached, stop the process that uses it
     on that instance. Detach it in EC2 only after it is unmounted or the instance has stopped.
-  ja: デタッチされるまで数分待つ。アタッチされたままなら、そのインスタンスでボリュームを使っているワークロードを停止します。EC2 でデタッチするのは、アンマウント後かインスタンスの停止後だけにしてください。
+  ja: デタッチされるまで数分待つ。アタッチされたままなら、そのインスタンスでボリュームを使っているプロセスを停止します。EC2 でデタッチするのは、アンマウント後かインスタンスの停止後だけにしてください。
 risk:
   en: >-
     Detaching a mounted volume can corrupt it, so take a snapshot first. If you stop the instance to

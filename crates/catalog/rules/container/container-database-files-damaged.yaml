@@ -74,6 +74,7 @@ risk:
     can leave tables inconsistent. Keep the original volume, and do not remove transaction logs or
     lock files from it.
   ja: バックアップから復元すると、それ以降の書き込みは失われます。データベースの修復ツールはデータを破棄することがあり、pg_resetwal はテーブルに不整合を残すことがあります。元のボリュームは残してください。そこにあるトランザクションログやロックファイルは削除しないでください。
+implies: scale-to-zero
 sources:
   - https://github.com/percona/postgres/issues/598
   - https://github.com/CrunchyData/postgres-operator/issues/3096

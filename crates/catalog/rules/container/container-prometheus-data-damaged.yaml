@@ -46,6 +46,7 @@ risk:
     Moving files out of the data directory loses the samples or logs in them. The WAL holds
     everything not yet compacted, usually the last few hours. Keep a snapshot of the volume.
   ja: データディレクトリの外にファイルを移動すると、そこに含まれるサンプルやログは失われます。WAL には未コンパクションのデータ(通常は直近の数時間分)がすべて含まれます。ボリュームのスナップショットを残してください。
+implies: scale-to-zero
 sources:
   - https://github.com/prometheus/prometheus/issues/7409
   - https://github.com/prometheus/prometheus/issues/6898

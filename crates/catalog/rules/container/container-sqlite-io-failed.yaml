@@ -35,6 +35,7 @@ risk:
     Restoring a backup loses later writes. Do not delete SQLite's write-ahead log (the file whose
     name ends in -wal), which can hold committed data.
   ja: 復元するとそれ以降の書き込みは失われます。-wal ファイルにはコミット済みのデータが含まれることがあるため、削除しないでください。
+implies: scale-to-zero
 sources:
   - https://github.com/grafana/grafana/issues/47225
   - https://github.com/k3s-io/k3s/issues/9787

@@ -30,6 +30,7 @@ risk:
     verified that the PV's reclaim policy is Retain and that you have a backup. With the Delete
     policy, the data is destroyed.
   ja: 回収ポリシーが Delete のまま PVC を削除すると、データが失われます。先に Retain とバックアップを確認してください。PV と PVC を再作成する間、ワークロードは停止します。
+implies: scale-to-zero
 lesson: volumes
 sources:
   - https://github.com/kubernetes-csi/external-attacher/blob/e61060241a7b7315ce2bffbcdfad0a2bf5010d44/pkg/controller/csi_handler.go

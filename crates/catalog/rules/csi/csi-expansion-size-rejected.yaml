@@ -31,6 +31,7 @@ risk:
     Do not delete the PVC to cancel the expansion, because that can destroy its data. If you copy
     the data to a new PVC, plan for downtime, and keep the old PVC until you have verified the copy.
   ja: データが失われるおそれがあるため、要求を取り消す目的で PVC を削除しないでください。新しい PVC へのコピーには停止時間が必要です。コピーを検証するまで古い PVC を残してください。
+implies: scale-to-zero
 lesson: volumes
 sources:
   - https://github.com/gardener/pvc-autoscaler/issues/293

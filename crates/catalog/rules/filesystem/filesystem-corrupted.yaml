@@ -33,6 +33,7 @@ risk:
     anywhere. Take a snapshot first and verify the device name. Discarding the XFS log (xfs_repair
     -L) loses the latest changes, so do that only as a last resort.
   ja: ファイルシステムの修復で破損したファイルが失われることがあり、どこかでマウント中のデバイスに実行するとデータが壊れます。必ず先にスナップショットを取り、デバイス名を確認してください。XFS のログの破棄(xfs_repair -L)は直近の変更を失うため、最後の手段にしてください。
+implies: scale-to-zero
 lesson: volumes
 sources:
   - https://github.com/kubernetes/mount-utils/blob/a6241358a7bfb2d5433d18dd868d13a1ac6fe85b/mount_linux.go

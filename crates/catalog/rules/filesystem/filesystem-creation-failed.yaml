@@ -35,6 +35,7 @@ risk:
     If the driver's next attempt to create the filesystem succeeds, it overwrites the device. If the
     volume should hold data, take a snapshot before you change anything.
   ja: 再試行が成功すると、デバイスは上書きされます。データがあるはずなら、何かを変更する前にスナップショットを取ってください。
+implies: scale-to-zero
 lesson: volumes
 sources:
   - https://github.com/kubernetes/mount-utils/blob/a6241358a7bfb2d5433d18dd868d13a1ac6fe85b/mount_linux.go

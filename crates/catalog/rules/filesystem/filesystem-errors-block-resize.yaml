@@ -32,6 +32,7 @@ risk:
     Repairing a filesystem can discard damaged files, and destroys data if the device is mounted
     anywhere. Take a snapshot first and verify the device name.
   ja: ファイルシステムの修復で破損したファイルが失われることがあり、どこかでマウント中のデバイスに実行するとデータが壊れます。必ず先にスナップショットを取り、デバイス名を確認してください。
+implies: scale-to-zero
 lesson: volumes
 sources:
   - https://github.com/dell/csm/issues/896

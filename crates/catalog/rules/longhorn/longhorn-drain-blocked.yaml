@@ -32,6 +32,7 @@ risk:
     volume before detaching it. If you change Longhorn's node-drain-policy setting, restore the
     original value after the drain.
   ja: 最後のレプリカがあるノードを削除するとデータを失います。デタッチの前にボリュームをアンマウントしてください。作業後は node-drain-policy を元に戻してください。
+implies: scale-to-zero
 sources:
   - https://github.com/longhorn/longhorn/issues/2639
   - https://github.com/longhorn/longhorn/issues/1286

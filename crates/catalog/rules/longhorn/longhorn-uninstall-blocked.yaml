@@ -34,6 +34,7 @@ risk:
     the removal was accidental, leave deleting-confirmation-flag unset and copy the nodes' replica
     directories.
   ja: アンインストールすると、Longhorn のすべてのボリュームとデータが削除されます。先にバックアップしてください。誤って削除を始めた場合は、フラグを設定せず、ノードのレプリカのディレクトリをコピーしてください。
+implies: scale-to-zero
 sources:
   - https://github.com/longhorn/longhorn/issues/3457
   - https://github.com/longhorn/longhorn/issues/5319

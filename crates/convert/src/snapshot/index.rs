@@ -35,8 +35,8 @@ pub struct Index<'s> {
     pub(super) filtered_out_nodes: Vec<&'s Node>,
     /// The results of [`Index::is_rolling_out`] so far, by namespace and name.
     pub(super) rolling_out: RefCell<HashMap<(String, String), bool>>,
-    /// The Released PVs, by the namespace in their `claimRef`.
-    released: HashMap<&'s str, Vec<&'s Volume>>,
+    /// The Released and reserved PVs, by the namespace in their `claimRef`.
+    unbound: BTreeMap<&'s str, Vec<&'s Volume>>,
     /// The VolumeAttachments, by PV name.
     attachments: HashMap<&'s str, Vec<&'s Attachment>>,
     /// The pods that have not terminated, by node.
@@ -98,7 +98,7 @@ impl<'s> Index<'s> {
                 .filter(|node| node.filtered_out)
                 .collect(),
             rolling_out: RefCell::default(),
-            released: HashMap::new(),
+            unbound: BTreeMap::new(),
             attachments: HashMap::new(),
             newest_replica_sets: HashMap::new(),
             attachment_counts: HashMap::new(),
@@ -110,17 +110,36 @@ impl<'s> Index<'s> {
         index.add_replica_sets();
         index.add_attachments();
         index.add_node_events();
-        for volume in observed.volumes.iter().filter(|pv| pv.is_released()) {
+        let is_unbound = |pv: &&Volume| pv.is_released() || pv.status.is(VolumeStatus::Available);
+        for volume in observed.volumes.iter().filter(is_unbound) {
             if let Some((namespace, _)) = volume.claim_ref() {
-                index.released.entry(namespace).or_default().push(volume);
+                index.unbound.entry(namespace).or_default().push(volume);
             }
         }
         index
     }
 
+    /// Returns all Released PVs that have a `claimRef`, by namespace.
+    pub fn released(&self) -> impl Iterator<Item = &'s Volume> {
+        let volumes = self.unbound.values().flatten();
+        volumes.copied().filter(|volume| volume.is_released())
+    }
+
     /// Returns the Released PVs whose PVC was in a namespace.
     pub fn released_in(&self, namespace: &str) -> impl Iterator<Item = &'s Volume> + Clone {
-        self.released.get(namespace).into_iter().flatten().copied()
+        let volumes = self.unbound.get(namespace).into_iter().flatten();
+        volumes.copied().filter(|volume| volume.is_released())
+    }
+
+    /// Returns the PVs that name this PVC in their `claimRef` but are not bound: the Released ones,
+    /// and those that are reserved for it.
+    pub fn unbound_volumes(
+        &self,
+        namespace: &str,
+        claim: &str,
+    ) -> impl Iterator<Item = &'s Volume> {
+        let volumes = self.unbound.get(namespace).into_iter().flatten().copied();
+        volumes.filter(move |volume| volume.claim_ref().is_some_and(|(_, name)| name == claim))
     }
 
     /// Returns the Released PVs that belonged to an earlier PVC with this name.
@@ -129,24 +148,27 @@ impl<'s> Index<'s> {
         namespace: &str,
         claim: &str,
     ) -> impl Iterator<Item = &'s Volume> {
-        self.released_in(namespace)
-            .filter(move |volume| volume.claim_ref().is_some_and(|(_, name)| name == claim))
+        self.unbound_volumes(namespace, claim)
+            .filter(|volume| volume.is_released())
     }
 
     /// Returns whether a Released PV has the data of a PVC other than `claim` that is still in
-    /// demand: one that exists again, or that a StatefulSet is going to create.
+    /// demand: one that exists again, or that a StatefulSet is going to create. After a reinstall
+    /// under another name, the data of a replica belongs to the one with the same ordinal.
     pub fn has_other_owner(&self, volume: &Volume, claim: &Claim) -> bool {
         let Some((namespace, name)) = volume.claim_ref().filter(|_| volume.is_released()) else {
             return false;
         };
         let mut sets = self.observed.stateful_sets.in_namespace(namespace);
         let is_own = name == claim.name() && claim.meta.may_be_in(namespace);
+        let ordinals = super::name_ordinal(name).zip(super::name_ordinal(claim.name()));
         !is_own
-            && (self
-                .observed
-                .claims
-                .get(namespace, name)
-                .is_some_and(|other| other.status.is_some())
+            && (ordinals.is_some_and(|(former, own)| former != own)
+                || self
+                    .observed
+                    .claims
+                    .get(namespace, name)
+                    .is_some_and(|other| other.status.is_some())
                 || sets.any(|set| set.creates_claim(name)))
     }
 

@@ -374,8 +374,14 @@ fn new_workload(
     }
 }
 
-/// Returns the ordinal at the end of a pod's name. As in Kubernetes, it must fit in an `i32`.
+/// Returns the ordinal at the end of a pod's name.
 pub fn ordinal(pod: &Pod) -> Option<u32> {
-    let suffix = pod.meta.name.rsplit('-').next()?;
+    name_ordinal(&pod.meta.name)
+}
+
+/// Returns the ordinal in a name such as `web-0` or `data-web-0`. As in Kubernetes, it must fit in
+/// an `i32`.
+pub fn name_ordinal(name: &str) -> Option<u32> {
+    let suffix = name.rsplit('-').next()?;
     u32::try_from(suffix.parse::<i32>().ok()?).ok()
 }

@@ -2,7 +2,7 @@
 
 use crate::evidence::workload_of;
 use tsunagu_convert as convert;
-use tsunagu_kubectl::observed::{Kind, Object, ObservedState, Pod, text};
+use tsunagu_kubectl::observed::{Claim, Kind, Object, ObservedState, Pod, text};
 use tsunagu_model::cluster::{ClaimId, Command, PodId, World};
 use tsunagu_model::names::Name;
 
@@ -69,6 +69,10 @@ pub(crate) struct VolumeRef {
 }
 
 impl VolumeRef {
+    pub(crate) fn of(name: &str, claim: &Claim) -> VolumeRef {
+        VolumeRef::new(name, &claim.meta.namespace, claim.name())
+    }
+
     pub(crate) fn new(name: &str, namespace: &str, claim: &str) -> VolumeRef {
         VolumeRef {
             name: name.into(),

@@ -7,8 +7,8 @@ use crate::diagnostic::RiskKind;
 use crate::diagnostic::action::{Action, ClaimEdit, Manifest, ObjectRef, VolumeRef};
 use crate::evidence::similar_claim;
 use std::fmt::Display;
-use tsunagu_convert::name;
 use tsunagu_convert::text::{Text, format_list, format_object, format_pods, localized};
+use tsunagu_convert::{name, name_ordinal};
 use tsunagu_kubectl::observed::{
     self, Claim, ClaimStatus, Fact, Observation, Pod, PodStatus, StorageClass, VolumeMode,
     VolumeStatus, is_multi_node, non_empty, text,
@@ -325,10 +325,7 @@ impl<'a> Context<'a> {
     /// it unchanged. A name such as `data-web-0` suggests a StatefulSet, and is enough if the input
     /// does not show the owner of any pod that uses the PVC.
     fn may_have_template(&self, claim: &'a Claim) -> bool {
-        let has_ordinal = claim
-            .name()
-            .rsplit_once('-')
-            .is_some_and(|(_, last)| last.parse::<u32>().is_ok());
+        let has_ordinal = name_ordinal(claim.name()).is_some();
         claim.owner.is_some()
             || self.template_consumer(claim).is_some()
             || (has_ordinal
@@ -753,13 +750,12 @@ impl<'a> Context<'a> {
                 "PV {name} を、そのデータごと PVC {claim_name} に割り当てる。",
                 "Assign PV {name}, with its data, to PVC {claim_name}."
             );
-            let assign = Action::AssignReleased(VolumeRef {
-                name: name.clone(),
-                claim: ObjectRef::from_object(claim),
-            });
+            let assign = Action::AssignReleased(VolumeRef::of(name, claim));
+            let former = non_empty(&observed_volume.claim).unwrap_or(Unnamed::OtherClaim.name());
+            let former = former.trim_start_matches('/');
             let risk = localized!(
-                "Pod は、以前の PVC のデータを読み書きできるようになります。それが正しいデータか確認してください。",
-                "The pod can then read and overwrite the data of an earlier PVC. Make sure that it is the right data."
+                "Pod は、PVC {former} のデータを読み書きできるようになります。それが正しいデータか確認してください。",
+                "The pod can then read and overwrite the data of PVC {former}. Make sure that it is the right data."
             );
             let plan = plans.push_mut(Plan::new(description, [assign]));
             plan.warn_about(RiskKind::DataLoss, [risk]);
@@ -843,10 +839,7 @@ fn has_delayed_binding(class: &StorageClass) -> bool {
 /// captured. It runs before the PVC is deleted.
 fn check_unchanged(claim: &Claim) -> Action {
     match non_empty(&claim.volume).filter(|_| !claim.status.is(ClaimStatus::Pending)) {
-        Some(volume) => Action::CheckBound(VolumeRef {
-            name: volume.into(),
-            claim: ObjectRef::from_object(claim),
-        }),
+        Some(volume) => Action::CheckBound(VolumeRef::of(volume, claim)),
         None => Action::CheckPending(ObjectRef::from_object(claim)),
     }
 }

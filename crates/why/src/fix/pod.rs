@@ -653,20 +653,11 @@ impl Context<'_> {
             return self.colocate(pod, holder);
         }
         let keys = remove.join(", ");
-        let (Text { ja, en }, actions) =
-            self.edit_pod(pod, PodEdit::Selector { remove, host: None })?;
-        let mut plan = Plan::new(
-            localized!(
-                "{ja}、nodeSelector から {keys} を削除する。",
-                "{en} to remove {keys} from its nodeSelector."
-            ),
-            actions,
+        let change = localized!(
+            "nodeSelector から {keys} を削除する。",
+            "remove {keys} from its nodeSelector."
         );
-        plan.warn(localized!(
-            "スケジューリングの制約を緩めると、Pod はほかのノードでも実行されます。問題がないことを確認してください。",
-            "Relaxing the pod's scheduling constraints lets it run on other nodes. Make sure that this is acceptable."
-        ));
-        Some(plan)
+        self.relax(pod, PodEdit::Selector { remove, host: None }, change)
     }
 
     /// Removes a required node affinity that rules out every node with access to the pod's volumes.
@@ -681,14 +672,18 @@ impl Context<'_> {
         {
             return None;
         }
-        let (Text { ja, en }, actions) = self.edit_pod(pod, PodEdit::RemoveNodeAffinity)?;
-        let mut plan = Plan::new(
-            localized!(
-                "{ja}、必須の nodeAffinity を削除する。",
-                "{en} to remove its required nodeAffinity."
-            ),
-            actions,
+        let change = localized!(
+            "必須の nodeAffinity を削除する。",
+            "remove its required nodeAffinity."
         );
+        self.relax(pod, PodEdit::RemoveNodeAffinity, change)
+    }
+
+    /// Returns the plan that removes a scheduling constraint. `change` completes "Edit the pod to".
+    fn relax(&self, pod: PodId, edit: PodEdit, change: Text) -> Option<Plan> {
+        let (Text { ja, en }, actions) = self.edit_pod(pod, edit)?;
+        let description = localized!("{ja}、", "{en} to").and(&change);
+        let mut plan = Plan::new(description, actions);
         plan.warn(localized!(
             "スケジューリングの制約を緩めると、Pod はほかのノードでも実行されます。問題がないことを確認してください。",
             "Relaxing the pod's scheduling constraints lets it run on other nodes. Make sure that this is acceptable."

@@ -164,32 +164,32 @@ pub(crate) fn reclaim(index: &Index<'_>, namespace: &str, claim: &str) -> Vec<Ac
     Vec::from_iter(retain.into_iter().chain([Action::ReclaimVolume(reference)]))
 }
 
-/// Returns the fix for a PV that is about to disappear: keep its volume, and create the PV again.
-pub(crate) fn recreate_volume(input: &ObservedState, name: &str) -> Fix {
-    let file = format!("tsunagu.pv.{name}.yaml");
-    // The PV may be gone right after the patch, so one command also saves it.
-    let command = safe_name(name).map(|name| {
-        let retain = patch(&format!("pv {name}"), RETAIN_PATCH);
-        format!(
-            "kubectl {retain} -o yaml{} > {file}",
-            cluster_options(input)
-        )
-    });
-    let retain = Step {
-        instruction: localized!(
-            "データを残すため、PV を Retain にし、そのマニフェストを保存する。",
-            "To keep the data, set the PV to Retain, and save its manifest."
-        ),
-        manual: command.is_none().then_some(ManualStep::Other),
-        command,
-        ..Step::default()
+/// Returns the fix for PVs that are about to disappear: keep their volumes, and create them again.
+pub(crate) fn recreate_volumes(input: &ObservedState, names: &[&str]) -> Fix {
+    let retain = |name: &&str| {
+        // The PV may be gone right after the patch, so one command also saves it.
+        let command = safe_name(name).map(|name| {
+            let retain = patch(&format!("pv {name}"), RETAIN_PATCH);
+            let options = cluster_options(input);
+            format!("kubectl {retain} -o yaml{options} > tsunagu.pv.{name}.yaml")
+        });
+        Step {
+            instruction: localized!(
+                "データを残すため、PV {name} を Retain にし、そのマニフェストを保存する。",
+                "To keep the data, set PV {name} to Retain, and save its manifest."
+            ),
+            manual: command.is_none().then_some(ManualStep::Other),
+            command,
+            ..Step::default()
+        }
     };
     let recreate = localized!(
         "PV がなくなったら、同じ名前と volumeHandle で再作成する。保存したマニフェストから claimRef.uid と finalizers を削除して使います。",
-        "Once the PV is gone, recreate it with the same name and volumeHandle: use the saved manifest, without claimRef.uid and finalizers."
+        "Once a PV is gone, recreate it with the same name and volumeHandle: use the saved manifest, without claimRef.uid and finalizers."
     );
+    let recreate = Step::manual(ManualStep::Other, recreate);
     Fix {
-        steps: vec![retain, Step::manual(ManualStep::Other, recreate)],
+        steps: names.iter().map(retain).chain([recreate]).collect(),
         ..Fix::default()
     }
 }

@@ -205,10 +205,7 @@ impl Context<'_> {
             {
                 return None;
             }
-            Some(Action::RetainVolume(VolumeRef {
-                name: volume.into(),
-                claim: ObjectRef::from_object(claim),
-            }))
+            Some(Action::RetainVolume(VolumeRef::of(volume, claim)))
         };
         let claims = self
             .terminated_pods(after)
@@ -303,10 +300,7 @@ impl Context<'_> {
             if !may_be_deleted || self.is_retained(name, deleted) {
                 return None;
             }
-            Some(Action::RetainVolume(VolumeRef {
-                name: name.into(),
-                claim: ObjectRef::from_object(claim),
-            }))
+            Some(Action::RetainVolume(VolumeRef::of(name, claim)))
         };
 
         let steps: Vec<Action> = input.claims.iter().filter_map(retain).collect();
@@ -461,10 +455,7 @@ impl Context<'_> {
                 continue;
             }
 
-            plan.prepend([Action::ReserveVolume(VolumeRef {
-                name: volume.into(),
-                claim: object.clone(),
-            })]);
+            plan.prepend([Action::ReserveVolume(VolumeRef::of(volume, claim))]);
             self.stop_consumers(plan, claim);
             let Some(consumer) = self.template_consumer(claim) else {
                 plan.recreate(Manifest::Claim(object, ClaimEdit::Rebind));

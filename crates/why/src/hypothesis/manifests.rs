@@ -5,7 +5,8 @@
 //! pods on the same node, so the rebuilt hypothesis includes those too.
 
 use super::pod::unmounting_since;
-use super::{Failure, Hypothesis, SLOW_CALL_SECS, Symptom};
+use super::{Failure, Hypothesis, MAX_NEIGHBORS, SLOW_CALL_SECS, Symptom};
+use std::collections::HashSet;
 use tsunagu_convert::{Index, Slice};
 use tsunagu_kubectl::observed::{
     Claim, ClaimStatus, Kind, Object, Observation, ObservedState, Pod, PodStatus, Table, Volume,
@@ -183,6 +184,18 @@ impl Hypothesis {
         let released = index.released_in(namespace.map_or("", |meta| &meta.namespace));
         let released = released.filter(is_needed).take(MAX_PODS).collect();
         put_first(released, &mut slice.volumes);
+        // After a reinstall under another name, a fix may assign any Released PV of the same class.
+        let pending = slice
+            .claims
+            .iter()
+            .filter(|claim| claim.status.is(ClaimStatus::Pending));
+        let classes: HashSet<&str> = pending
+            .filter_map(|claim| non_empty(&claim.class))
+            .collect();
+        let assignable = index
+            .released()
+            .filter(|volume| text(&volume.class).is_some_and(|class| classes.contains(class)));
+        put_first(assignable.take(MAX_NEIGHBORS).collect(), &mut slice.volumes);
 
         // IDs are positions in these lists. The objects of the hypothesis are moved to the front,
         // so that they keep their IDs.

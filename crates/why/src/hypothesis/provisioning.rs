@@ -117,7 +117,7 @@ impl HypothesisBuilder<'_> {
         }
 
         // The data of an earlier PVC of this name matters, however the PVC is provisioned.
-        let former = evidence.index.released_volumes(self.namespace, name);
+        let former = evidence.index.unbound_volumes(self.namespace, name);
         for volume in former.take(MAX_NEIGHBORS) {
             self.add_matching_volume(id, &volume.meta.name);
         }

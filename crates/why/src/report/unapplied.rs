@@ -228,20 +228,6 @@ fn no_findings(report: &CheckReport, lang: Lang) -> LocalizedDiagnostic {
 fn inconclusive() -> LocalizedDiagnostic {
     LocalizedDiagnostic {
         object: MANIFESTS.into(),
-        namespace: String::new(),
-        resolution: Resolution::Unknown,
-        recovery_secs: None,
-        cause: Cause::Unknown,
-        rule: None,
-        headline: String::new(),
-        outlook: String::new(),
-        reasons: Vec::new(),
-        deletes: Vec::new(),
-        fixes: Vec::new(),
-        confirm: None,
-        confirm_first: false,
-        lesson: None,
-        also_affected: Vec::new(),
-        finding: None,
+        ..LocalizedDiagnostic::default()
     }
 }

@@ -8,6 +8,7 @@ use crate::fix;
 use crate::simulation::Resolution;
 use tsunagu_convert::text::{Text, format_english_list, format_list, localized};
 use tsunagu_kubectl::observed::{Claim, ClaimStatus, Kind, Observation, Volume, lines, non_empty};
+use tsunagu_kubectl::unnamed::Unnamed;
 use tsunagu_model::volume::ReclaimPolicy;
 
 /// Adds the threats to the data of an object to its diagnostic. `diagnostic` is `None` if the object
@@ -26,17 +27,26 @@ pub(super) fn check(
             let claim =
                 claim.and_then(|(namespace, name)| evidence.observed.claims.get(namespace, name));
             let claim = claim.filter(|claim| non_empty(&claim.volume) == Some(&volume.meta.name));
-            let deleted = claim.and_then(|claim| deleted_volume(evidence, subject, claim));
-            return deleted.or(diagnostic);
+            return deleted_volumes(evidence, subject, claim.as_slice()).or(diagnostic);
         }
     };
+    diagnostic = deleted_volumes(evidence, subject, &claims).or(diagnostic);
     for claim in claims {
-        diagnostic = deleted_volume(evidence, subject, claim).or(diagnostic);
         diagnostic = with_stranded_volume(evidence, claim, diagnostic);
         if let Some(diagnostic) = &mut diagnostic {
             // The PV is deleted along with its PVC, which the user is now likely to replace.
             let volume = evidence.index.volume_of(claim);
             let volume = volume.filter(|pv| pv.meta.deletion_requested_at.is_some());
+            if let Some(Volume { meta, .. }) = volume
+                && diagnostic.deletes.is_empty()
+                && !matches!(diagnostic.cause, Cause::ReleasedPv | Cause::InUseProtection)
+            {
+                let name = &meta.name;
+                diagnostic.alert = std::mem::take(&mut diagnostic.alert).and(&localized!(
+                    "PV {name} は削除中です。デタッチされると、再びアタッチできません。",
+                    "PV {name} is being deleted, and cannot be attached again once it is detached."
+                ));
+            }
             let retain = volume.and_then(|volume| retain(volume, claim));
             let is_new = |action: &Action| {
                 diagnostic.fixes.is_empty() && !diagnostic.precautions.contains(action)
@@ -49,53 +59,65 @@ pub(super) fn check(
 
 /// Returns the step that keeps the PV of a PVC from being deleted, if it needs one.
 fn retain(volume: &Volume, claim: &Claim) -> Option<Action> {
-    let reference = VolumeRef::new(&volume.meta.name, &claim.meta.namespace, claim.name());
+    let reference = VolumeRef::of(&volume.meta.name, claim);
     (!volume.reclaim.is(ReclaimPolicy::Retain)).then_some(Action::RetainVolume(reference))
 }
 
-/// Diagnoses an object whose PVC asks for a PV that was released and then deleted, so that only a
-/// finalizer of its driver still keeps it.
-fn deleted_volume(
+/// Diagnoses an object whose PVCs ask for PVs that were released and then deleted, so that only a
+/// finalizer of their driver still keeps them.
+fn deleted_volumes(
     evidence: &Evidence<'_>,
     subject: Subject<'_>,
-    claim: &Claim,
+    claims: &[&Claim],
 ) -> Option<Diagnostic> {
-    let volume = evidence.index.volume_of(claim)?;
-    let deleted = volume.meta.deletion_requested_at.as_ref()?;
-    // Kubernetes removes this finalizer as soon as the PV is no longer bound.
-    let mut finalizers = volume.meta.finalizers.value()?.iter();
-    if finalizers.any(|name| name == "kubernetes.io/pv-protection") {
-        return None;
-    }
-    let (name, claim_name) = (&volume.meta.name, claim.name());
-    let finding = localized!(
-        "PVC {claim_name} の PV {name} は削除中のため、使用できません。",
-        "PVC {claim_name} cannot use PV {name}, which is being deleted."
-    );
     let object = subject.kind().format_object(&subject.meta().name);
-    let objects = [
-        Kind::Pvc.format_object(claim_name),
-        Kind::Pv.format_object(name),
-    ];
-    let reason = localized!(
-        "PV はすでに解放されており、ファイナライザーが取り除かれるとすぐになくなります。",
-        "The PV has been released, and disappears as soon as its last finalizer is removed."
+    let mut diagnostic = Diagnostic::new(
+        object,
+        Resolution::NeedsAction,
+        Cause::ReleasedPv,
+        Text::default(),
     );
-    let mut diagnostic =
-        Diagnostic::new(object, Resolution::NeedsAction, Cause::ReleasedPv, finding).with_reason(
-            reason,
-            &objects,
-            &[(deleted.line, deleted.line)],
+    let mut names = Vec::new();
+    for claim in claims {
+        // Kubernetes removes this finalizer as soon as the PV is no longer bound.
+        let is_released = |volume: &&Volume| {
+            let finalizers = volume.meta.finalizers.value();
+            finalizers
+                .is_some_and(|all| all.iter().all(|name| name != "kubernetes.io/pv-protection"))
+        };
+        let Some(volume) = evidence.index.volume_of(claim).filter(is_released) else {
+            continue;
+        };
+        let Some(deleted) = &volume.meta.deletion_requested_at else {
+            continue;
+        };
+        let (name, claim_name) = (volume.meta.name.as_str(), claim.name());
+        names.push(name);
+        diagnostic.finding = diagnostic.finding.and(&localized!(
+            "PVC {claim_name} の PV {name} は削除中のため、使用できません。",
+            "PVC {claim_name} cannot use PV {name}, which is being deleted."
+        ));
+        let objects = [
+            Kind::Pvc.format_object(claim_name),
+            Kind::Pv.format_object(name),
+        ];
+        let reason = localized!(
+            "PV {name} はすでに解放されており、ファイナライザーが取り除かれるとすぐになくなります。",
+            "PV {name} has been released, and disappears as soon as its last finalizer is removed."
         );
-    if !volume.reclaim.is(ReclaimPolicy::Retain) {
-        diagnostic.deletes = vec![Kind::Pv.format_object(name)];
-        diagnostic.alert = localized!(
-            "データが失われます: ドライバーがボリュームを削除しようとしています。",
-            "Data will be lost: the driver is trying to delete the volume."
-        );
+        diagnostic = diagnostic.with_reason(reason, &objects, &[(deleted.line, deleted.line)]);
+        if !volume.reclaim.is(ReclaimPolicy::Retain) {
+            diagnostic.deletes.push(Kind::Pv.format_object(name));
+            diagnostic.alert = localized!(
+                "データが失われます: ドライバーがボリュームを削除しようとしています。",
+                "Data will be lost: the driver is trying to delete the volume."
+            );
+        }
     }
-    diagnostic.fixes = vec![fix::recreate_volume(evidence.observed, name)];
-    Some(diagnostic)
+    (!names.is_empty()).then(|| Diagnostic {
+        fixes: vec![fix::recreate_volumes(evidence.observed, &names)],
+        ..diagnostic
+    })
 }
 
 /// Reports a Released PV that has the data of an earlier PVC with the name of `claim`.
@@ -105,8 +127,8 @@ fn with_stranded_volume(
     diagnostic: Option<Diagnostic>,
 ) -> Option<Diagnostic> {
     let (namespace, claim_name) = (&claim.meta.namespace, claim.name());
-    let mut volumes = evidence.index.released_volumes(namespace, claim_name);
-    let Some(volume) = volumes.next().filter(|_| claim.status.is_some()) else {
+    let volumes = Vec::from_iter(evidence.index.released_volumes(namespace, claim_name));
+    let Some(volume) = volumes.first().filter(|_| claim.status.is_some()) else {
         return diagnostic;
     };
     let name = &volume.meta.name;
@@ -142,9 +164,20 @@ fn with_stranded_volume(
             Diagnostic { fixes, ..stranded }
         }
     };
-    diagnostic
-        .precautions
-        .extend(fix::reclaim(&evidence.index, namespace, claim_name));
+    let reclaim = fix::reclaim(&evidence.index, namespace, claim_name);
+    diagnostic.precautions.extend(reclaim);
+    diagnostic.precautions.dedup();
+    if is_pending && volumes.len() > 1 && non_empty(&claim.volume).is_none() {
+        let names = Vec::from_iter(volumes.iter().map(|volume| &*volume.meta.name));
+        let (ja, en) = (format_list(&names), format_english_list(&names));
+        let choose = localized!(
+            "PV {ja} のうち、PVC {claim_name} に必要なデータがあるものを選び、その spec.claimRef.uid を削除する。",
+            "Decide which of the PVs {en} has the data that PVC {claim_name} needs, and remove spec.claimRef.uid from that one."
+        );
+        diagnostic
+            .fixes
+            .insert(0, Fix::manual(ManualStep::Other, choose));
+    }
     Some(diagnostic)
 }
 
@@ -189,6 +222,14 @@ pub(super) fn report_released(volume: &Volume) -> Diagnostic {
             .into(),
         ..Fix::default()
     }];
+    if volume.reclaim.is(ReclaimPolicy::Delete) {
+        diagnostic.outlook = Some(localized!(
+            "再クレームポリシーが Delete のため、データは削除されようとしています。",
+            "Its reclaim policy is Delete, so the data is about to be deleted."
+        ));
+        let (namespace, claim) = volume.claim_ref().unwrap_or(("", Unnamed::Claim.name()));
+        diagnostic.precautions = vec![Action::RetainVolume(VolumeRef::new(name, namespace, claim))];
+    }
     diagnostic
 }
 
@@ -216,8 +257,17 @@ fn with_terminating_namespace(
             }
         })
         .collect();
+    let object = subject.kind().format_object(&subject.meta().name);
     if precautions.is_empty() {
-        return diagnostic;
+        let finding = localized!(
+            "Namespace {name} は、その Pod と PVC とともに削除中です。",
+            "Namespace {name} is being deleted, along with its pods and PVCs."
+        );
+        let reason = localized!("PV は削除されません。", "No PV will be deleted.");
+        let deleted = Diagnostic::new(object, Resolution::Unknown, Cause::ClaimDeleted, finding)
+            .with_outlook(Text::default())
+            .with_reason(reason, &[], &[lines(&namespace.terminating)]);
+        return diagnostic.or(Some(deleted));
     }
     let volumes = || precautions.iter().filter_map(Action::volume);
     let claims = Vec::from_iter(volumes().map(|volume| &*volume.claim.name));
@@ -227,7 +277,6 @@ fn with_terminating_namespace(
         "Deleting the namespace deletes its PVCs ({en}), and their PVs unless they are set to Retain."
     );
     let diagnostic = diagnostic.unwrap_or_else(|| {
-        let object = subject.kind().format_object(&subject.meta().name);
         Diagnostic::new(
             object,
             Resolution::NeedsAction,

@@ -228,14 +228,9 @@ fn diagnose_member_mismatch(etcd: &Etcd) -> Option<Diagnostic> {
         "この対処では、メンバー 1 つのデータを破棄します。メンバーを間違えると必要なデータが失われるため、先に各メンバーのスナップショットを取得してください。",
         "This fix discards the data of one member. If you choose the wrong member, you lose data that you need, so take a snapshot of each member first."
     );
-    let mut diagnostic = Diagnostic::new(
-        OBJECT.into(),
-        Resolution::NeedsAction,
-        Cause::MemberMismatch,
-        summary,
-    )
-    .with_reason(reason, &[], &[source_lines])
-    .with_manual_fix(replacement, None, Some(warning));
+    let mut diagnostic = report(Resolution::NeedsAction, Cause::MemberMismatch, summary)
+        .with_reason(reason, &[], &[source_lines])
+        .with_manual_fix(replacement, None, Some(warning));
     let review = Step {
         is_main: false,
         command: Some(command.into()),
@@ -335,12 +330,15 @@ fn diagnose_quorum(etcd: &Etcd, voters: &Voters<'_>) -> Option<Diagnostic> {
                 "etcd has quorum: {up} of {total} voting members are reachable."
             )
         };
-        let diagnostic =
-            Diagnostic::new(OBJECT.into(), Resolution::Healthy, Cause::Healthy, summary);
+        let diagnostic = report(Resolution::Healthy, Cause::Healthy, summary);
         Some(voters.cite_unreachable(voters.explain_leaderless(diagnostic)))
     } else {
         None
     }
+}
+
+fn report(resolution: Resolution, cause: Cause, summary: Text) -> Diagnostic {
+    Diagnostic::new(OBJECT.into(), resolution, cause, summary)
 }
 
 /// Reports that etcd has a leader, but that the input lacks the status of too many members to tell
@@ -355,7 +353,7 @@ fn report_unqueried_members(voters: &Voters<'_>, unqueried: usize) -> Diagnostic
         "メンバーの障害に耐えられるかどうかは不明です。",
         "It is not known whether etcd can tolerate the failure of a member."
     );
-    let diagnostic = Diagnostic::new(OBJECT.into(), Resolution::Unknown, Cause::Unknown, summary);
+    let diagnostic = report(Resolution::Unknown, Cause::Unknown, summary);
     with_cluster_status_check(voters.cite_unreachable(diagnostic.with_outlook(outlook)))
 }
 
@@ -366,28 +364,23 @@ fn report_no_leader(endpoint: &Endpoint) -> Diagnostic {
         "etcd は書き込みを受け付けられません。{address} は応答していますが、リーダーがいません。",
         "etcd cannot accept writes: {address} responds, but there is no leader."
     );
-    let diagnostic = Diagnostic::new(
-        OBJECT.into(),
-        Resolution::NeedsAction,
-        Cause::QuorumLost,
-        summary,
-    )
-    .with_reason(
-        localized!(
-            "過半数のメンバーがそろわず、クォーラムを失っています。",
-            "Quorum is lost: a majority of the members is not available."
-        ),
-        &[],
-        &[(endpoint.line, endpoint.line)],
-    )
-    .with_manual_fix(
-        localized!(
-            "停止しているメンバーを起動する。",
-            "Start the members that are down."
-        ),
-        None,
-        None,
-    );
+    let diagnostic = report(Resolution::NeedsAction, Cause::QuorumLost, summary)
+        .with_reason(
+            localized!(
+                "過半数のメンバーがそろわず、クォーラムを失っています。",
+                "Quorum is lost: a majority of the members is not available."
+            ),
+            &[],
+            &[(endpoint.line, endpoint.line)],
+        )
+        .with_manual_fix(
+            localized!(
+                "停止しているメンバーを起動する。",
+                "Start the members that are down."
+            ),
+            None,
+            None,
+        );
     with_status_check(diagnostic)
 }
 
@@ -399,12 +392,7 @@ fn report_no_election(voters: &Voters<'_>) -> Diagnostic {
         "etcd は書き込みを受け付けられません。投票メンバー {total} 台のうち {up} 台が応答していますが、リーダーがいません。",
         "etcd cannot accept writes: {up} of {total} voting members respond, but they have no leader."
     );
-    let diagnostic = Diagnostic::new(
-        OBJECT.into(),
-        Resolution::NeedsAction,
-        Cause::QuorumLost,
-        summary,
-    );
+    let diagnostic = report(Resolution::NeedsAction, Cause::QuorumLost, summary);
     let diagnostic = voters.explain_leaderless(diagnostic);
     if voters.unreachable().is_none() {
         return diagnostic;
@@ -426,12 +414,7 @@ fn report_unconfirmed_leader(voters: &Voters<'_>) -> Diagnostic {
         "リーダーがいるかどうかが etcd のメンバー間で一致せず、クォーラムを失っている可能性があります。",
         "The etcd members disagree on whether there is a leader, so quorum may be lost."
     );
-    let diagnostic = Diagnostic::new(
-        OBJECT.into(),
-        Resolution::Unknown,
-        Cause::QuorumAtRisk,
-        summary,
-    );
+    let diagnostic = report(Resolution::Unknown, Cause::QuorumAtRisk, summary);
     with_status_check(voters.cite_unreachable(voters.explain_leaderless(diagnostic)))
 }
 
@@ -449,12 +432,7 @@ fn report_unreachable_majority(voters: &Voters<'_>) -> Diagnostic {
         "まだリーダーがいると報告されているため、ほかのメンバーは動作していて、etcdctl から到達できないだけの可能性もあります。",
         "A member still reports a leader, so the others may be running but unreachable from etcdctl."
     );
-    let diagnostic = Diagnostic::new(
-        OBJECT.into(),
-        Resolution::Unknown,
-        Cause::QuorumAtRisk,
-        summary,
-    );
+    let diagnostic = report(Resolution::Unknown, Cause::QuorumAtRisk, summary);
     with_status_check(voters.cite_unreachable(diagnostic.with_outlook(outlook)))
 }
 
@@ -465,12 +443,7 @@ fn report_quorum_lost(voters: &Voters<'_>, leaderless: Option<&Endpoint>) -> Dia
         "etcd はクォーラムを失い、書き込みを受け付けられません。投票メンバー {total} 台のうち {needed} 台が必要ですが、到達できるのは {up} 台だけです。",
         "etcd has lost quorum and cannot accept writes: it needs {needed} of {total} voting members, but only {up} can be reached."
     );
-    let diagnostic = Diagnostic::new(
-        OBJECT.into(),
-        Resolution::NeedsAction,
-        Cause::QuorumLost,
-        summary,
-    );
+    let diagnostic = report(Resolution::NeedsAction, Cause::QuorumLost, summary);
     let diagnostic = if voters.unreachable().is_some() {
         voters.cite_unreachable(diagnostic)
     } else {
@@ -520,13 +493,8 @@ fn report_quorum_at_risk(voters: &Voters<'_>) -> Diagnostic {
         "停止しているメンバーをすぐに起動する。データを失ったメンバーは、member remove、member add の順で置き換える。",
         "Start the members that are down as soon as possible. To replace a member whose data is lost, run \"etcdctl member remove\" before \"etcdctl member add\"."
     );
-    let diagnostic = Diagnostic::new(
-        OBJECT.into(),
-        Resolution::Healthy,
-        Cause::QuorumAtRisk,
-        summary,
-    )
-    .with_outlook(outlook);
+    let diagnostic =
+        report(Resolution::Healthy, Cause::QuorumAtRisk, summary).with_outlook(outlook);
     let diagnostic = voters.explain_leaderless(diagnostic);
     if up == total {
         // No member is down, so there is none to start.
@@ -544,31 +512,26 @@ fn diagnose_rejected_reconfiguration(etcd: &Etcd) -> Option<Diagnostic> {
         "起動済みのメンバーが不足するため、etcd はメンバーの変更を拒否しました。",
         "etcd rejected the membership change because there would not be enough started members."
     );
-    let diagnostic = Diagnostic::new(
-        OBJECT.into(),
-        Resolution::Unknown,
-        Cause::QuorumAtRisk,
-        summary,
-    )
-    .with_outlook(localized!(
-        "何も変更されていません。",
-        "Nothing was changed."
-    ))
-    .with_reason(
-        localized!(
-            "変更後のメンバーでは、クォーラムを満たせません。",
-            "The remaining members would not form a quorum."
-        ),
-        &[],
-        &[source_lines],
-    )
-    .with_next_step(
-        "etcdctl member list".into(),
-        localized!(
-            "先に起動または削除する必要のある unstarted のメンバーがあるか",
-            "whether there is an unstarted member that must be started or removed first"
-        ),
-    );
+    let diagnostic = report(Resolution::Unknown, Cause::QuorumAtRisk, summary)
+        .with_outlook(localized!(
+            "何も変更されていません。",
+            "Nothing was changed."
+        ))
+        .with_reason(
+            localized!(
+                "変更後のメンバーでは、クォーラムを満たせません。",
+                "The remaining members would not form a quorum."
+            ),
+            &[],
+            &[source_lines],
+        )
+        .with_next_step(
+            "etcdctl member list".into(),
+            localized!(
+                "先に起動または削除する必要のある unstarted のメンバーがあるか",
+                "whether there is an unstarted member that must be started or removed first"
+            ),
+        );
     Some(diagnostic)
 }
 
@@ -598,7 +561,7 @@ fn diagnose_unstarted_member(etcd: &Etcd, total: usize) -> Option<Diagnostic> {
         let command = format!("etcdctl member remove {name}");
         (Resolution::Unknown, Cause::QuorumAtRisk, fix, Some(command))
     };
-    let diagnostic = Diagnostic::new(OBJECT.into(), resolution, cause, summary)
+    let diagnostic = report(resolution, cause, summary)
         .with_reason(
             localized!(
                 "起動していないメンバーも、クォーラムの計算に含まれます。",
@@ -627,13 +590,11 @@ fn diagnose_stalled_elections(etcd: &Etcd) -> Option<Diagnostic> {
         "リーダー選出を繰り返していますが、リーダーが決まりません。",
         "It keeps starting elections, but no leader is elected."
     );
-    let diagnostic = Diagnostic::new(
-        OBJECT.into(),
-        Resolution::NeedsAction,
-        Cause::QuorumLost,
-        summary,
-    )
-    .with_reason(reason, &[], &elections.lines.map(|line| (line, line)));
+    let diagnostic = report(Resolution::NeedsAction, Cause::QuorumLost, summary).with_reason(
+        reason,
+        &[],
+        &elections.lines.map(|line| (line, line)),
+    );
     let (peers, lines): (Vec<&str>, Vec<Lines>) = elections
         .unreachable_peers
         .iter()
@@ -665,13 +626,11 @@ fn diagnose_open_election(etcd: &Etcd) -> Option<Diagnostic> {
         "メンバーがリーダー選出を開始しましたが、リーダーが選出されたことを示すログがありません。",
         "A member started a leader election, but the log does not show that a leader was elected."
     );
-    let diagnostic = Diagnostic::new(
-        OBJECT.into(),
-        Resolution::Unknown,
-        Cause::QuorumLost,
-        summary,
-    )
-    .with_reason(reason, &[], &[source_lines]);
+    let diagnostic = report(Resolution::Unknown, Cause::QuorumLost, summary).with_reason(
+        reason,
+        &[],
+        &[source_lines],
+    );
     Some(with_status_check(diagnostic))
 }
 
@@ -686,13 +645,11 @@ fn diagnose_timeout(etcd: &Etcd) -> Option<Diagnostic> {
         "クォーラムを失っているか、応答が遅すぎます。",
         "Either quorum is lost, or the members are too slow."
     );
-    let diagnostic = Diagnostic::new(
-        OBJECT.into(),
-        Resolution::Unknown,
-        Cause::QuorumLost,
-        summary,
-    )
-    .with_reason(reason, &[], &[source_lines]);
+    let diagnostic = report(Resolution::Unknown, Cause::QuorumLost, summary).with_reason(
+        reason,
+        &[],
+        &[source_lines],
+    );
     Some(with_status_check(diagnostic))
 }
 
@@ -710,13 +667,11 @@ fn diagnose_unknown_health(voters: &Voters<'_>) -> Option<Diagnostic> {
             "ほかのメンバーは入力に含まれていません。",
             "The input does not show the other members."
         );
-        let diagnostic = Diagnostic::new(
-            OBJECT.into(),
-            Resolution::Unknown,
-            Cause::QuorumLost,
-            summary,
-        )
-        .with_reason(reason, &[], &source_lines);
+        let diagnostic = report(Resolution::Unknown, Cause::QuorumLost, summary).with_reason(
+            reason,
+            &[],
+            &source_lines,
+        );
         return Some(with_status_check(diagnostic));
     }
     if voters.listed == 0 && voters.endpoints.is_empty() {
@@ -733,8 +688,7 @@ fn diagnose_unknown_health(voters: &Voters<'_>) -> Option<Diagnostic> {
         "現在応答しているかどうかは、入力からは分かりません。",
         "The input does not show whether the members are reachable."
     );
-    let diagnostic = Diagnostic::new(OBJECT.into(), Resolution::Unknown, Cause::Unknown, summary)
-        .with_outlook(outlook);
+    let diagnostic = report(Resolution::Unknown, Cause::Unknown, summary).with_outlook(outlook);
     Some(if voters.endpoints.is_empty() {
         with_cluster_status_check(diagnostic)
     } else {
@@ -793,13 +747,8 @@ fn diagnose_stale_member(evidence: &Evidence<'_>, etcd: &Etcd) -> Option<Diagnos
         "member remove で {name} を削除する(ID は member list の最初の列)。",
         "Remove {name} with \"etcdctl member remove\". Its ID is in the first column of the member list."
     );
-    let diagnostic = Diagnostic::new(
-        OBJECT.into(),
-        Resolution::NeedsAction,
-        Cause::MemberMismatch,
-        summary,
-    )
-    .with_reason(reason, &[], &[(stale.line, stale.line)])
-    .with_manual_fix(fix, Some("etcdctl member list".into()), None);
+    let diagnostic = report(Resolution::NeedsAction, Cause::MemberMismatch, summary)
+        .with_reason(reason, &[], &[(stale.line, stale.line)])
+        .with_manual_fix(fix, Some("etcdctl member list".into()), None);
     Some(diagnostic)
 }

@@ -43,6 +43,8 @@ struct Problem<'s> {
     work: Vec<ManualStep>,
     /// The PVCs and PVs of the diagnosed pod, as `kind/name`.
     storage: Vec<String>,
+    /// The PVs of those PVCs that the answer warns about, and that its fix does not take care of.
+    at_risk: Vec<&'s str>,
     is_pod: bool,
     is_blocked: bool,
 }
@@ -76,12 +78,25 @@ pub(super) fn group_by_root_cause(
 impl<'s> Problem<'s> {
     fn new(evidence: &Evidence<'s>, diagnostic: Diagnostic) -> Problem<'s> {
         let subject = Subject::find(evidence.observed, &diagnostic.namespace, &diagnostic.object);
-        let mut storage = Vec::new();
-        if let Some(Subject::Pod(pod)) = subject {
-            for claim in evidence.claims_of(pod) {
-                storage.push(Kind::Pvc.format_object(&claim.meta.name));
+        let claims = match subject {
+            Some(Subject::Pod(pod)) => evidence.claims_of(pod),
+            Some(Subject::Claim(claim)) => vec![claim],
+            _ => Vec::new(),
+        };
+        let is_pod = matches!(subject, Some(Subject::Pod(_)));
+        let (mut storage, mut at_risk) = (Vec::new(), Vec::new());
+        for claim in claims {
+            let (namespace, name) = (&claim.meta.namespace, claim.name());
+            if is_pod {
+                storage.push(Kind::Pvc.format_object(name));
                 storage.extend(non_empty(&claim.volume).map(|pv| Kind::Pv.format_object(pv)));
             }
+            let is_reclaimed = !fix::reclaim(&evidence.index, namespace, name).is_empty();
+            let stranded = evidence.index.released_volumes(namespace, name);
+            let deleted = evidence.index.volume_of(claim);
+            let deleted = deleted.filter(|pv| pv.meta.deletion_requested_at.is_some());
+            let volumes = stranded.filter(|_| !is_reclaimed).chain(deleted);
+            at_risk.extend(volumes.map(|volume| volume.meta.name.as_str()));
         }
         let best = fix::complete(&diagnostic, evidence.observed)
             .into_iter()
@@ -96,7 +111,8 @@ impl<'s> Problem<'s> {
                 .filter_map(|step| step.command)
                 .collect(),
             storage,
-            is_pod: matches!(subject, Some(Subject::Pod(_))),
+            at_risk,
+            is_pod,
             is_blocked: subject.is_some_and(|subject| evidence.is_blocked(subject)),
             diagnostic,
         }
@@ -117,7 +133,11 @@ impl<'s> Problem<'s> {
             && theirs
                 .deletes
                 .iter()
-                .all(|volume| own.deletes.contains(volume));
+                .all(|volume| own.deletes.contains(volume))
+            && other
+                .at_risk
+                .iter()
+                .all(|volume| self.at_risk.contains(volume));
         let is_mergeable =
             |item: &Diagnostic| item.resolution != Resolution::Healthy && item.object.contains('/');
         if !is_covered || !is_mergeable(own) || !is_mergeable(theirs) {

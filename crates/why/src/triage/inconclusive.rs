@@ -15,7 +15,6 @@ use tsunagu_kubectl::observed::{
     Attachment, Claim, Event, Kind, Meta, Object, Observation, Owner, Pod, PodStatus, Volume,
     VolumeStatus, Workload, lines, text,
 };
-use tsunagu_model::volume::ReclaimPolicy;
 
 /// Diagnoses the objects that are not blocked but show signs of a problem, except those that
 /// `diagnostics` already mention.
@@ -272,9 +271,7 @@ pub(super) fn diagnose_volume(volume: &Volume) -> Option<Diagnostic> {
     let name = &volume.meta.name;
     match volume.status.value() {
         Some(VolumeStatus::Bound | VolumeStatus::Available) => None,
-        Some(VolumeStatus::Released) if volume.reclaim.is(ReclaimPolicy::Retain) => {
-            Some(super::data::report_released(volume))
-        }
+        Some(VolumeStatus::Released) => Some(super::data::report_released(volume)),
         Some(status) => Some(inconclusive(
             Kind::Pv,
             &volume.meta,
@@ -292,6 +289,15 @@ pub(super) fn diagnose_volume(volume: &Volume) -> Option<Diagnostic> {
 /// Diagnoses a workload that has fewer ready replicas than desired.
 fn diagnose_workload(kind: Kind, workload: &Workload) -> Option<Diagnostic> {
     let object = format_object(kind, &workload.meta.name);
+    if let Some(deleted) = &workload.meta.deletion_requested_at {
+        let summary = localized!("{object} は削除中です。", "{object} is being deleted.");
+        let reason = localized!(
+            "孤立させる削除でない限り、それが所有する Pod と PVC も削除されます。",
+            "The pods and PVCs that it owns are deleted too, unless they are being orphaned."
+        );
+        let lines = (deleted.line, deleted.line);
+        return Some(inconclusive(kind, &workload.meta, summary, reason, lines));
+    }
     // DaemonSets and Jobs have no replica count.
     if matches!(kind, Kind::DaemonSet | Kind::Job) {
         return workload.lacks_pods.then(|| {

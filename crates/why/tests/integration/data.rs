@@ -122,6 +122,9 @@ fn a_terminating_namespace_takes_its_volumes_with_it() {
         ["kubectl get namespace staging"]
     );
     let input = dump + namespace;
+    let retained = input.replace("ReclaimPolicy: Delete", "ReclaimPolicy: Retain");
+    let severity = only_answer(&retained, "pvc/workspace").severity();
+    assert_eq!(severity, Severity::Unknown);
     for object in ["", "pod/etl-step", "pvc/workspace"] {
         let diagnostic = only_answer(&input, object);
         assert!(
@@ -234,4 +237,116 @@ fn a_reserved_volume_does_not_depend_on_a_rollout() {
     for commands in reserving {
         assert!(has(commands, ["delete pod", " db-0 "]), "{commands:#?}");
     }
+}
+
+/// A Pending pod with the Pending PVCs `a` and `b`, and two Released PVs. Each is given as the PVC
+/// in its `claimRef`, the PV that this PVC asks for, and more fields of its metadata.
+fn released_pair(policy: &str, volumes: [(&str, &str, &str); 2]) -> String {
+    let mut dump = String::from(
+        "kind: Pod\nmetadata: {name: db, namespace: shop}\nstatus: {phase: Pending}\n\
+         spec: {volumes: [{persistentVolumeClaim: {claimName: a}}, {persistentVolumeClaim: {claimName: b}}]}\n",
+    );
+    for (number, (claim, requested, metadata)) in (1..).zip(volumes) {
+        dump += &format!(
+            "---\nkind: PersistentVolume\nmetadata: {{name: pv-{number}, {metadata}}}\n\
+             spec: {{persistentVolumeReclaimPolicy: {policy}, claimRef: {{namespace: shop, name: {claim}, uid: old}}}}\n\
+             status: {{phase: Released}}\n\
+             ---\nkind: PersistentVolumeClaim\nmetadata: {{name: {claim}, namespace: shop}}\n\
+             spec: {{volumeName: '{requested}'}}\nstatus: {{phase: Pending}}\n"
+        );
+    }
+    dump.replace("kind: P", "apiVersion: v1\nkind: P")
+}
+
+#[test]
+fn every_deleted_volume_of_a_pod_is_retained() {
+    let deleted = "deletionTimestamp: '2026-01-01T00:00:00Z', finalizers: [example.com/driver]";
+    let dump = released_pair("Delete", [("a", "pv-1", deleted), ("b", "pv-2", deleted)]);
+    let diagnostic = only_answer(&dump, "pod/db");
+    assert_eq!(diagnostic.deletes, ["pv/pv-1", "pv/pv-2"]);
+    for name in ["pv pv-1", "pv pv-2"] {
+        let mut commands = diagnostic.fixes[0].commands.iter();
+        assert!(commands.any(|command| command.contains(name) && command.contains(RETAIN)));
+    }
+}
+
+#[test]
+fn the_user_chooses_between_released_volumes_of_one_name() {
+    let dump = released_pair("Retain", [("a", "", ""), ("a", "", "")]);
+    let fix = &only_answer(&dump, "pvc/a").fixes[0];
+    assert!(
+        fix.description.contains("pv-1 and pv-2") && fix.commands.is_empty(),
+        "{fix:#?}"
+    );
+}
+
+#[test]
+fn a_released_volume_that_is_due_for_deletion_is_retained_first() {
+    let dump = released_pair("Delete", [("c", "pv-0", ""), ("d", "pv-0", "")]);
+    let diagnostic = only_answer(&dump, "pv/pv-1");
+    assert!(
+        diagnostic.outlook.contains("about to be deleted"),
+        "{diagnostic:#?}"
+    );
+    assert!(diagnostic.fixes[0].commands[0].contains(RETAIN));
+}
+
+#[test]
+fn a_reinstall_in_another_namespace_keeps_the_ordinals() {
+    let mut dump = recorded_dump("released-pvs-swapped-between-replicas");
+    for ordinal in 0..2 {
+        let claim_ref = format!("      name: data-kafka-{ordinal}\n      namespace: ");
+        dump = dump.replace(
+            &format!("{claim_ref}events\n"),
+            &format!("{claim_ref}old\n"),
+        );
+    }
+    for object in ["pod/kafka-0", "pod/kafka-1"] {
+        let fix = &only_answer(&dump, object).fixes[0];
+        for ordinal in 0..2 {
+            let assigns = |command: &String| {
+                command.contains(&format!("pv events-disk-{ordinal} "))
+                    && command.contains(&format!(r#""name":"data-kafka-{ordinal}""#))
+            };
+            assert!(fix.commands.iter().any(assigns), "{fix:#?}");
+        }
+        assert_eq!(fix.commands.len(), 2, "{fix:#?}");
+    }
+}
+
+#[test]
+fn a_reserved_volume_that_is_too_small_is_not_replaced_silently() {
+    let dump = recorded_dump("released-pvs-swapped-between-replicas")
+        .replace("      uid: cb55de6a-d137-44e3-a36c-d74a909f5975\n", "")
+        .replacen("phase: Released", "phase: Available", 1)
+        .replacen("storage: 8Gi", "storage: 1Gi", 1);
+    let diagnostic = only_answer(&dump, "pod/kafka-0");
+    assert!(
+        diagnostic.headline.contains("events-disk-0, is too small"),
+        "{diagnostic:#?}"
+    );
+    let mut creations = diagnostic
+        .fixes
+        .iter()
+        .filter(|fix| fix.description.starts_with("Create a PV"));
+    assert_eq!(creations.next().unwrap().strands, ["pv/events-disk-0"]);
+}
+
+#[test]
+fn a_known_error_does_not_hide_that_the_volume_is_being_deleted() {
+    let kind = "  kind: PersistentVolume\n  metadata:\n";
+    let deleted = format!("{kind}    deletionTimestamp: '2026-01-01T00:00:00Z'\n");
+    let dump = recorded_dump("offline-resize-when-scaled-delete").replace(kind, &deleted);
+    let diagnostic = only_answer(&dump, "pvc/data-opensearch-0");
+    assert!(diagnostic.rule.is_some() && diagnostic.headline.contains("cannot be attached again"));
+}
+
+#[test]
+fn a_workload_that_is_being_deleted_is_not_healthy() {
+    let kind = "  kind: StatefulSet\n  metadata:\n";
+    let deleted = format!("{kind}    deletionTimestamp: '2026-01-01T00:00:00Z'\n");
+    let dump = recorded_dump("what-if-safe-statefulset-daemonset");
+    let severity = |dump: &str| only_answer(dump, "statefulset/db").severity();
+    assert_ne!(severity(&dump), Severity::Unknown);
+    assert_eq!(severity(&dump.replace(kind, &deleted)), Severity::Unknown);
 }

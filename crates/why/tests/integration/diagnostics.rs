@@ -76,11 +76,10 @@ fn stuck_object_cites_lines_and_has_a_usable_fix() {
                 && !candidate.headline.contains("API server")
         });
         for diagnostic in stuck {
-            // A fix is usable if it needs no manual work, or if it lists the manual steps.
-            let has_usable_fix = diagnostic
-                .fixes
-                .iter()
-                .any(|fix| fix.manual_work().is_empty() || !fix.manual_work().is_empty());
+            // A step without a command must be marked as manual.
+            let mut steps = diagnostic.fixes.iter().flat_map(|fix| &fix.steps);
+            let has_usable_fix = !diagnostic.fixes.is_empty()
+                && steps.all(|step| step.command.is_some() || step.manual.is_some());
             // The first reason must cite input lines, and so must every reason that names an
             // object. Others, such as the explanation of a known error, may have no line to cite.
             let reasons = &diagnostic.reasons;

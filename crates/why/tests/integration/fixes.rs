@@ -994,7 +994,7 @@ fn a_released_pv_is_assigned_to_another_pvc_only_if_its_own_is_gone() {
     let diagnostic = diagnose_object(&orphaned, "pvc/aaa");
     let fix = fix_with(&diagnostic, r#""namespace":"static-released","name":"aaa""#);
     assert!(
-        fix.recovery_secs.is_some() && warns(fix, "data of an earlier PVC"),
+        fix.recovery_secs.is_some() && warns(fix, "data of PVC static-released/old"),
         "{fix:#?}"
     );
 }

@@ -5,6 +5,7 @@ use crate::cluster::api::object::{Claim, Volume, WriteSession};
 use crate::cluster::api::spec::WorkloadKind;
 use crate::cluster::controllers::kubelet::writers::Damage;
 use crate::cluster::state::world::World;
+use crate::names::Name;
 use crate::volume::ReclaimPolicy;
 use alloc::vec::Vec;
 
@@ -103,15 +104,28 @@ impl World {
         }
     }
 
+    /// Returns the namespace and name in the `claimRef` of a PV that is bound, Released or reserved.
+    #[must_use]
+    pub fn claim_name_of<'a>(&'a self, volume: &'a Volume) -> Option<(&'a Name, &'a Name)> {
+        let bound = volume.claim.and_then(|id| self.claim(id));
+        let reserved = volume.spec.claim_ref.as_ref();
+        bound
+            .map(|claim| (&claim.spec.namespace, &claim.spec.name))
+            .or(reserved.map(|claim| (&claim.namespace, &claim.name)))
+    }
+
     /// Returns the new PV if the PVC to which `id` was bound in `before` has been recreated and
-    /// bound to a different PV. A retained PV belongs to the name in its stale `claimRef`.
+    /// bound to a different PV. A retained or reserved PV belongs to the name in its `claimRef`.
     fn replacement_volume(&self, id: VolumeId, before: &World) -> Option<VolumeId> {
         let volume = before.volume(id)?;
         let is_retained = volume.spec.reclaim_policy == ReclaimPolicy::Retain;
-        let old = before
-            .claim(volume.claim?)
-            .filter(|claim| !claim.removed || is_retained)?;
-        let new = self.claim(self.claim_named(&old.spec.namespace, &old.spec.name)?)?;
+        let is_released = volume
+            .claim
+            .is_some_and(|old| before.claims[old.index()].removed);
+        let (namespace, name) = before
+            .claim_name_of(volume)
+            .filter(|_| !is_released || is_retained)?;
+        let new = self.claim(self.claim_named(namespace, name)?)?;
         new.volume.filter(|volume| *volume != id)
     }
 
