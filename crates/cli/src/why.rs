@@ -184,8 +184,11 @@ fn diagnose_files(args: &Why, operands: Operands, lang: Lang) -> Result<Output, 
     }
 
     let diagnoses = diagnose(state, &selection, &place, lang)?;
+    let stdout = format_output(args, &diagnoses, Some(&loaded), lang)?;
+    // The process is about to exit, and freeing a large cluster takes seconds.
+    std::mem::forget(loaded.state);
     Ok(Output {
-        stdout: format_output(args, &diagnoses, Some(&loaded), lang)?,
+        stdout,
         stderr: loaded.notice + &directory_hint,
         code: if diagnoses.items.is_empty() {
             FAILED

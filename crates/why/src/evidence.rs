@@ -14,6 +14,8 @@ pub(crate) use node::NodeHealth;
 pub(crate) use pod::{PodLifecycle, infer_owner, may_finish, workload_of};
 pub(crate) use storage_terms::mentions_storage;
 
+use crate::diagnostic::Diagnostic;
+use std::cell::RefCell;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use topology::TopologyIndex;
@@ -76,6 +78,8 @@ impl<'s> Subject<'s> {
 
 /// The observed state, with indexes for frequent lookups.
 pub(crate) struct Evidence<'s> {
+    /// The diagnostics of the blocked objects so far, by kind, namespace and name.
+    pub(crate) explained: RefCell<BTreeMap<(Kind, String, String), Diagnostic>>,
     pub(crate) observed: &'s ObservedState,
     pub(crate) index: Index<'s>,
     pub(crate) topology: TopologyIndex<'s>,
@@ -112,6 +116,7 @@ impl<'s> Evidence<'s> {
         }
 
         let mut evidence = Evidence {
+            explained: RefCell::default(),
             observed,
             workloads,
             index: Index::new(observed),

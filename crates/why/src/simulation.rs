@@ -436,18 +436,25 @@ impl Diagnosis {
             }
         }
 
-        let most_likely =
-            |question: &Question, answer| self.assuming(question, answer).next().map(&property);
-        let decides_most_likely =
-            |question: &Question| most_likely(question, true) != most_likely(question, false);
-        questions.sort_by_key(|question| !decides_most_likely(question));
+        if questions.is_empty() {
+            return questions;
+        }
+        let values: Vec<T> = self.outcomes.iter().map(property).collect();
+        let values_assuming = |question: &Question| {
+            [true, false].map(|answer| {
+                let pairs = self.outcomes.iter().zip(&values);
+                let pairs = pairs
+                    .filter(|(outcome, _)| outcome.hypothesis.answer_to(question) == Some(answer));
+                pairs.map(|(_, value)| value).collect::<Vec<_>>()
+            })
+        };
+        questions.sort_by_key(|question| {
+            let [yes, no] = values_assuming(question);
+            yes.first() == no.first()
+        });
         questions.retain(|question| {
-            let [yes, no] = [true, false].map(|answer| {
-                self.assuming(question, answer)
-                    .map(&property)
-                    .collect::<Vec<_>>()
-            });
-            decides_most_likely(question)
+            let [yes, no] = values_assuming(question);
+            yes.first() != no.first()
                 || yes.iter().any(|value| !no.contains(value))
                 || no.iter().any(|value| !yes.contains(value))
         });

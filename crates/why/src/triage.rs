@@ -154,12 +154,23 @@ fn diagnose_unblocked(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagnost
 /// Diagnoses an object. Returns `None` if it has no problem.
 fn diagnose(evidence: &Evidence<'_>, subject: Subject<'_>) -> Option<Diagnostic> {
     let diagnostic = match subject {
-        _ if evidence.is_blocked(subject) => Some(explain::diagnostic(evidence, subject)),
+        _ if evidence.is_blocked(subject) => Some(explain_once(evidence, subject)),
         Subject::Claim(claim) => rejected::diagnose_resize(evidence, claim),
         _ => None,
     };
     let diagnostic = data::check(evidence, subject, diagnostic)?;
     Some(with_namespace(subject.meta(), diagnostic))
+}
+
+/// Diagnoses a blocked object, which several targets, pods and nodes may ask about.
+fn explain_once(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagnostic {
+    let meta = subject.meta();
+    let key = (subject.kind(), meta.namespace.clone(), meta.name.clone());
+    let mut explained = evidence.explained.borrow_mut();
+    let diagnostic = explained.entry(key);
+    diagnostic
+        .or_insert_with(|| explain::diagnostic(evidence, subject))
+        .clone()
 }
 
 fn is_terminating_or_lost(claim: &Claim) -> bool {

@@ -153,10 +153,12 @@ fn has_absorbed_output(node: &YamlNode<'_>) -> bool {
                 .at(&["metadata"])
                 .is_some_and(|metadata| !metadata.pairs().is_empty())
     };
+    // For short keys, this is several times faster than `str::contains`.
+    let has_columns = |key: &str| key.as_bytes().windows(2).any(|pair| pair == b"  ");
     (!starts_as_object && has_object())
         || pairs
             .iter()
-            .any(|(key, value)| key.contains("  ") || has_absorbed_output(value))
+            .any(|(key, value)| has_columns(key) || has_absorbed_output(value))
         || node.list().iter().any(has_absorbed_output)
 }
 

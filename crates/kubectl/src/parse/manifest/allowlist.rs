@@ -188,15 +188,16 @@ fn items<'n, 't>(node: &'n YamlNode<'t>) -> &'n [YamlNode<'t>] {
 
 /// Whether the keys of a [`Rule`] allow `key` to have `value`.
 fn is_allowed(allowed: &str, key: &str, value: &YamlNode<'_>) -> bool {
-    let accepts = |entry: &str, item: &YamlNode<'_>| match entry.strip_prefix(key) {
+    let mut entries = allowed.split_ascii_whitespace();
+    let restriction = entries.find_map(|entry| {
+        let rest = entry.strip_prefix(key)?;
+        (rest.is_empty() || rest.starts_with('=')).then_some(rest)
+    });
+    items(value).iter().all(|item| match restriction {
         Some("") => true,
-        rest => rest
-            .and_then(|rest| rest.strip_prefix('='))
-            .is_some_and(|values| values.split('|').any(|value| item.text() == Some(value))),
-    };
-    items(value).iter().all(|item| {
-        allowed
-            .split_ascii_whitespace()
-            .any(|entry| accepts(entry, item))
+        Some(values) => values[1..]
+            .split('|')
+            .any(|value| item.text() == Some(value)),
+        None => false,
     })
 }
