@@ -27,7 +27,7 @@ mod snapshot;
 pub mod text;
 
 pub use snapshot::{
-    AffinityScope, Index, Slice, affinity, claim, class, is_accessible, is_same_topology,
-    is_zone_key, name, name_ordinal, namespace, node, ordinal, pod_id, policy, snapshot, volume,
-    workload_key,
+    AffinityScope, Index, Slice, affinity, claim, class, is_accessible, is_same_replica,
+    is_same_topology, is_zone_key, name, name_ordinal, namespace, node, ordinal, pod_id, policy,
+    snapshot, volume, workload_key,
 };

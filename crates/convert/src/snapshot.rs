@@ -10,7 +10,7 @@ mod placement;
 mod replacement;
 mod workloads;
 
-pub use index::{Index, Slice};
+pub use index::{Index, Slice, is_same_replica};
 pub use objects::{
     affinity, claim, class, is_accessible, is_same_topology, is_zone_key, name, namespace, node,
     policy, volume,

@@ -223,15 +223,20 @@ fn scale_gaps<'s>(
         .any(|count| count < workload.replicas)
     {
         let mut coverage = Coverage::new(index);
+        let remaining = action.replicas().into_iter().chain(enforced).min();
         for pod in index.replicas(key) {
             coverage.check_finalizers(pod);
+            // A StatefulSet removes its highest ordinals, and a Deployment any of its pods.
+            if kind == Kind::StatefulSet && ordinal(pod) < remaining {
+                continue;
+            }
             let claims = pod.claim_names();
             let claims =
                 claims.filter_map(|name| index.observed.claims.get(&pod.meta.namespace, name));
-            let volumes = claims.filter_map(|claim| Some(&index.volume_of(claim)?.meta));
-            let deleted = volumes.filter(|volume| volume.deletion_requested_at.is_some());
+            let volumes = claims.filter_map(|claim| index.volume_of(claim));
+            let deleted = volumes.filter(|volume| volume.is_terminating());
             gaps.extend(deleted.map(|volume| Gap::DeletedVolume {
-                volume: volume.name.clone(),
+                volume: volume.meta.name.clone(),
             }));
         }
         gaps.extend(coverage.gaps);

@@ -35,8 +35,10 @@ use simulation::{Trial, mounts};
 use std::collections::BTreeSet;
 use tsunagu_convert::Index;
 use tsunagu_convert::data_loss::{Loss, rebind_instructions};
-use tsunagu_convert::text::{Text, format_list, format_object, format_pods, localized};
-use tsunagu_kubectl::observed::Kind;
+use tsunagu_convert::text::{
+    Text, format_english_list, format_list, format_object, format_pods, localized,
+};
+use tsunagu_kubectl::observed::{ClaimStatus, Kind, Observation};
 use tsunagu_model::cluster::{Eta, Goal, LossKind, PodId};
 
 /// The maximum number of causes that one fix may address.
@@ -514,6 +516,7 @@ impl Context<'_> {
             kind: RiskKind::Downtime,
             message,
         }));
+        risks.extend(self.unassigned_predecessors(&actions));
         risks.dedup();
         if confidence == Confidence::Tentative {
             plan.omit_commands(|action| !action.is_review() && !action.is_manual());
@@ -563,6 +566,27 @@ impl Context<'_> {
             rule: plan.rule,
             actions,
         }
+    }
+
+    /// Returns a warning if a fix gives a Pending PVC a volume other than the Released PV that
+    /// probably has its data. The names do not prove that, so it is not counted as a loss.
+    fn unassigned_predecessors(&self, actions: &[Action]) -> Option<Risk<Text>> {
+        let claims = self.cluster().claims.iter();
+        let mut names = Vec::new();
+        for claim in claims.filter(|claim| claim.status.is(ClaimStatus::Pending)) {
+            let binds = |action: &Action| matches!(action.inner(), Action::AssignReleased(pv) | Action::ReclaimVolume(pv) if pv.claim.name == claim.name());
+            if !actions.iter().any(binds) {
+                names.extend(self.index.predecessors(claim).map(|pv| &*pv.meta.name));
+            }
+        }
+        let (ja, en) = (format_list(&names), format_english_list(&names));
+        (!names.is_empty()).then(|| Risk {
+            kind: RiskKind::DataLoss,
+            message: localized!(
+                "以前のインストールのデータが Released の PV({ja})にあるようです。別のボリュームを得た Pod は、そのデータなしで起動します。",
+                "The data of an earlier installation appears to be on Released PVs ({en}). A pod that gets another volume starts without it."
+            ),
+        })
     }
 
     /// Returns warnings about the pods that a fix stops or restarts.

@@ -16,7 +16,7 @@ use tsunagu_model::cluster::{
     self, Blocker, ClaimId, Command, Eta, Forecast, Goal, HORIZON, ObjectRefs, Rule, VolumeId,
     VolumePhase, World,
 };
-use tsunagu_model::names::{Name, NodeId};
+use tsunagu_model::names::NodeId;
 use tsunagu_model::time::Millis;
 
 /// The simulated time that lets every controller reconcile once, but is too short for any call to a
@@ -251,18 +251,17 @@ impl Outcome {
             _ => false,
         });
         // Ignore PVs of another StorageClass, which may be intended for another application. The
-        // closest match is the PV of an earlier PVC with the same name or ordinal, or else the one
+        // closest match is the PV of an earlier PVC with the same name or role, or else the one
         // that passes the most checks before it fails one.
-        let has_same_ordinal = |volume: &cluster::Volume| {
+        let is_predecessor = |volume: &cluster::Volume| {
             let former = self.world.claim_name_of(volume);
-            let ordinal = |name: &Name| convert::name_ordinal(name.as_str());
-            former
-                .and_then(|(_, name)| ordinal(name))
-                .is_some_and(|former| Some(former) == ordinal(&claim.spec.name))
+            former.is_some_and(|(_, name)| {
+                convert::is_same_replica(name.as_str(), claim.spec.name.as_str())
+            })
         };
         let (volume, rule) = candidates
             .filter(|(volume, _)| volume.spec.class == claim.spec.class)
-            .max_by_key(|(volume, rule)| (is_own(volume), has_same_ordinal(volume), *rule))?;
+            .max_by_key(|(volume, rule)| (is_own(volume), is_predecessor(volume), *rule))?;
         lookup(&volume.spec.name, rule)
     }
 

@@ -128,8 +128,8 @@ fn diagnose_unblocked(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagnost
                 .then_some(diagnostic)
             };
             let terminating_volume = |claim: &Claim| {
-                let volume = evidence.index.volume_of(claim)?;
-                volume.meta.deletion_requested_at.as_ref()?;
+                let volume = evidence.index.volume_of(claim);
+                let volume = volume.filter(|volume| volume.is_terminating())?;
                 diagnose(evidence, Subject::Volume(volume))
             };
             evidence
@@ -242,9 +242,8 @@ fn diagnose_blocked<'s>(
         .observed
         .volumes
         .iter()
-        .map(Subject::Volume)
-        .filter(|volume| is_unmentioned(volume) || volume.meta().deletion_requested_at.is_some())
-        .filter_map(|volume| diagnose(evidence, volume));
+        .filter(|volume| is_unmentioned(&Subject::Volume(volume)) || volume.is_terminating())
+        .filter_map(|volume| diagnose(evidence, Subject::Volume(volume)));
     diagnostics.extend(volume_diagnostics.take(limit));
     diagnostics
 }

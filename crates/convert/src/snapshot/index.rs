@@ -154,22 +154,38 @@ impl<'s> Index<'s> {
 
     /// Returns whether a Released PV has the data of a PVC other than `claim` that is still in
     /// demand: one that exists again, or that a StatefulSet is going to create. After a reinstall
-    /// under another name, the data of a replica belongs to the one with the same ordinal.
+    /// under another name, the data of a replica belongs to its [successor](Self::predecessors).
     pub fn has_other_owner(&self, volume: &Volume, claim: &Claim) -> bool {
         let Some((namespace, name)) = volume.claim_ref().filter(|_| volume.is_released()) else {
             return false;
         };
         let mut sets = self.observed.stateful_sets.in_namespace(namespace);
         let is_own = name == claim.name() && claim.meta.may_be_in(namespace);
-        let ordinals = super::name_ordinal(name).zip(super::name_ordinal(claim.name()));
+        let is_other_replica = [name, claim.name()]
+            .map(super::name_ordinal)
+            .iter()
+            .all(Option::is_some)
+            && !is_same_replica(name, claim.name())
+            && text(&claim.volume) != Some(&volume.meta.name);
         !is_own
-            && (ordinals.is_some_and(|(former, own)| former != own)
+            && (is_other_replica
                 || self
                     .observed
                     .claims
                     .get(namespace, name)
                     .is_some_and(|other| other.status.is_some())
                 || sets.any(|set| set.creates_claim(name)))
+    }
+
+    /// Returns the Released PVs that may have the data of a replica's PVC from before a reinstall in
+    /// another namespace or under another name.
+    pub fn predecessors(&self, claim: &Claim) -> impl Iterator<Item = &'s Volume> {
+        self.released().filter(move |volume| {
+            volume.claim_ref().is_some_and(|(namespace, name)| {
+                is_same_replica(name, claim.name())
+                    && !(name == claim.name() && claim.meta.may_be_in(namespace))
+            }) && !self.has_other_owner(volume, claim)
+        })
     }
 
     /// Indexes the pods by PVC, PriorityClass, workload and node.
@@ -500,4 +516,11 @@ fn owned_claims(observed: &ObservedState) -> Vec<(&Claim, Vec<&Pod>)> {
         .iter()
         .filter_map(|claim| Some((claim, owners(claim)?)))
         .collect()
+}
+
+/// Returns whether two PVC names, such as `data-old-0` and `data-new-0`, start with the same claim
+/// template and end with the same ordinal.
+pub fn is_same_replica(a: &str, b: &str) -> bool {
+    let key = |name| Some((str::split_once(name, '-')?.0, super::name_ordinal(name)?));
+    key(a).is_some() && key(a) == key(b)
 }

@@ -182,7 +182,7 @@ fn repair_instruction(operation: Operation, message: &Message, objects: &Objects
             "Create {kind} {object_name} in the pod's namespace, or fix its contents."
         ),
         (Operation::Mount(_), _, Fault::ClaimDeleted) => localized!(
-            "データが必要であれば、まず PVC にバインドされている PV の再クレームポリシーを Retain にする。PVC の削除は、この Pod を含め、それを使う Pod がある間は完了しないため、Pod を削除するか、ワークロードを 0 にスケールする。その後、PVC を再作成して、同じ PV に再バインドする。",
+            "データが必要であれば、まず PVC にバインドされている PV の回収ポリシーを Retain にする。PVC の削除は、この Pod を含め、それを使う Pod がある間は完了しないため、Pod を削除するか、ワークロードを 0 にスケールする。その後、PVC を再作成して、同じ PV に再バインドする。",
             "If you need the data, first set the reclaim policy of the PV that is bound to the PVC to Retain. The PVC's deletion cannot complete while this or any other pod uses it, so delete those pods or scale their workloads to zero. After that, recreate the PVC and rebind it to the same PV."
         ),
         (Operation::Mount(_), _, Fault::ClaimMissing) => localized!(

@@ -46,8 +46,8 @@ pub(crate) fn complete(diagnostic: &Diagnostic, input: &ObservedState) -> Vec<Fi
         };
         if !fixes.is_empty() {
             let instruction = localized!(
-                "もう一度診断する。これはデータを保護するだけです。問題を解消する対処では、Pod がそのデータを使えなくなるか、停止します。",
-                "Run the diagnosis again. This only protects the data: the fixes that remain stop a pod or leave it without that data."
+                "もう一度診断する。ここまでの手順でデータは保護されますが、復旧するとは限りません。",
+                "Run the diagnosis again. The steps above protect the data, but may not be enough to recover."
             );
             fix.steps.push(Step {
                 is_main: false,

@@ -480,8 +480,8 @@ impl Context<'_> {
         }
     }
 
-    /// Deletes the pods that use a reserved PVC if only a rollout would replace them. It does not if
-    /// the new template happens to equal theirs, which would leave the PVC in the Lost phase.
+    /// Deletes the pods that use a reserved PVC if only a rollout would replace them. No rollout
+    /// happens if the new template equals theirs, which would leave the PVC in the Lost phase.
     fn stop_consumers(&self, plan: &mut Plan, claim: &Claim) {
         for pod in self.consumers(claim).filter(|pod| pod.is_ready()) {
             let stops = || {

@@ -536,7 +536,8 @@ impl<'a> Script<'a> {
 
 /// Returns whether two consecutive steps can be done with one command.
 fn can_share_command(a: &PlannedStep, b: &PlannedStep) -> bool {
-    let is_named = |volume: &VolumeRef| !is_unnamed(&volume.name);
+    let is_named =
+        |volume: &VolumeRef| !is_unnamed(&volume.name) && !is_unnamed(&volume.claim.name);
     let is_one_plan = !a.instruction.is_main();
     is_one_plan
         && match (&a.action, &b.action) {

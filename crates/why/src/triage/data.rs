@@ -33,25 +33,25 @@ pub(super) fn check(
     diagnostic = deleted_volumes(evidence, subject, &claims).or(diagnostic);
     for claim in claims {
         diagnostic = with_stranded_volume(evidence, claim, diagnostic);
-        if let Some(diagnostic) = &mut diagnostic {
-            // The PV is deleted along with its PVC, which the user is now likely to replace.
-            let volume = evidence.index.volume_of(claim);
-            let volume = volume.filter(|pv| pv.meta.deletion_requested_at.is_some());
-            if let Some(Volume { meta, .. }) = volume
-                && diagnostic.deletes.is_empty()
-                && !matches!(diagnostic.cause, Cause::ReleasedPv | Cause::InUseProtection)
-            {
-                let name = &meta.name;
+        let volume = evidence.index.volume_of(claim);
+        if let Some((diagnostic, volume)) = diagnostic.as_mut().zip(volume)
+            && volume.is_terminating()
+        {
+            let name = &volume.meta.name;
+            let is_explained = !diagnostic.deletes.is_empty()
+                || matches!(diagnostic.cause, Cause::ReleasedPv | Cause::InUseProtection);
+            if !is_explained {
                 diagnostic.alert = std::mem::take(&mut diagnostic.alert).and(&localized!(
                     "PV {name} は削除中です。デタッチされると、再びアタッチできません。",
                     "PV {name} is being deleted, and cannot be attached again once it is detached."
                 ));
             }
-            let retain = volume.and_then(|volume| retain(volume, claim));
-            let is_new = |action: &Action| {
-                diagnostic.fixes.is_empty() && !diagnostic.precautions.contains(action)
-            };
-            diagnostic.precautions.extend(retain.filter(is_new));
+            // The PV is deleted along with its PVC, which the user is now likely to replace.
+            if !is_explained || diagnostic.fixes.is_empty() {
+                let retain =
+                    retain(volume, claim).filter(|step| !diagnostic.precautions.contains(step));
+                diagnostic.precautions.extend(retain);
+            }
         }
     }
     with_terminating_namespace(evidence, subject, diagnostic)
@@ -61,6 +61,12 @@ pub(super) fn check(
 fn retain(volume: &Volume, claim: &Claim) -> Option<Action> {
     let reference = VolumeRef::of(&volume.meta.name, claim);
     (!volume.reclaim.is(ReclaimPolicy::Retain)).then_some(Action::RetainVolume(reference))
+}
+
+/// Returns the step that keeps a Released PV from being deleted, if the input shows that it would be.
+fn retain_released(volume: &Volume) -> Option<Action> {
+    let reference = VolumeRef::new(&volume.meta.name, "", Unnamed::Claim.name());
+    (volume.reclaim.is(ReclaimPolicy::Delete)).then_some(Action::RetainVolume(reference))
 }
 
 /// Diagnoses an object whose PVCs ask for PVs that were released and then deleted, so that only a
@@ -154,6 +160,7 @@ fn with_stranded_volume(
             let stranded = Diagnostic {
                 object: objects[0].clone(),
                 finding,
+                precautions: Vec::new(),
                 ..report_released(volume)
             };
             let fixes = if is_pending {
@@ -165,8 +172,11 @@ fn with_stranded_volume(
         }
     };
     let reclaim = fix::reclaim(&evidence.index, namespace, claim_name);
+    if reclaim.is_empty() {
+        let retain = volumes.iter().filter_map(|volume| retain_released(volume));
+        diagnostic.precautions.extend(retain);
+    }
     diagnostic.precautions.extend(reclaim);
-    diagnostic.precautions.dedup();
     if is_pending && volumes.len() > 1 && non_empty(&claim.volume).is_none() {
         let names = Vec::from_iter(volumes.iter().map(|volume| &*volume.meta.name));
         let (ja, en) = (format_list(&names), format_english_list(&names));
@@ -222,13 +232,12 @@ pub(super) fn report_released(volume: &Volume) -> Diagnostic {
             .into(),
         ..Fix::default()
     }];
-    if volume.reclaim.is(ReclaimPolicy::Delete) {
+    if let Some(retain) = retain_released(volume) {
         diagnostic.outlook = Some(localized!(
-            "再クレームポリシーが Delete のため、データは削除されようとしています。",
+            "回収ポリシーが Delete のため、データは削除されようとしています。",
             "Its reclaim policy is Delete, so the data is about to be deleted."
         ));
-        let (namespace, claim) = volume.claim_ref().unwrap_or(("", Unnamed::Claim.name()));
-        diagnostic.precautions = vec![Action::RetainVolume(VolumeRef::new(name, namespace, claim))];
+        diagnostic.precautions = vec![retain];
     }
     diagnostic
 }
@@ -263,7 +272,10 @@ fn with_terminating_namespace(
             "Namespace {name} は、その Pod と PVC とともに削除中です。",
             "Namespace {name} is being deleted, along with its pods and PVCs."
         );
-        let reason = localized!("PV は削除されません。", "No PV will be deleted.");
+        let reason = localized!(
+            "入力にある PVC の PV は保持されます。そのほかの PV は確認していません。",
+            "The PVs of the PVCs in the input are retained. No other PVs were checked."
+        );
         let deleted = Diagnostic::new(object, Resolution::Unknown, Cause::ClaimDeleted, finding)
             .with_outlook(Text::default())
             .with_reason(reason, &[], &[lines(&namespace.terminating)]);

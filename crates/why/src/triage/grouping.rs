@@ -94,7 +94,7 @@ impl<'s> Problem<'s> {
             let is_reclaimed = !fix::reclaim(&evidence.index, namespace, name).is_empty();
             let stranded = evidence.index.released_volumes(namespace, name);
             let deleted = evidence.index.volume_of(claim);
-            let deleted = deleted.filter(|pv| pv.meta.deletion_requested_at.is_some());
+            let deleted = deleted.filter(|pv| pv.is_terminating());
             let volumes = stranded.filter(|_| !is_reclaimed).chain(deleted);
             at_risk.extend(volumes.map(|volume| volume.meta.name.as_str()));
         }

@@ -292,7 +292,7 @@ fn diagnose_workload(kind: Kind, workload: &Workload) -> Option<Diagnostic> {
     if let Some(deleted) = &workload.meta.deletion_requested_at {
         let summary = localized!("{object} は削除中です。", "{object} is being deleted.");
         let reason = localized!(
-            "孤立させる削除でない限り、それが所有する Pod と PVC も削除されます。",
+            "--cascade=orphan で削除した場合を除き、それが所有する Pod と PVC も削除されます。",
             "The pods and PVCs that it owns are deleted too, unless they are being orphaned."
         );
         let lines = (deleted.line, deleted.line);

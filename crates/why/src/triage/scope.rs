@@ -162,14 +162,26 @@ impl<'s> Finder<'s, '_> {
                             None => self.inferred_workload(pod).as_ref().is_some_and(is_target),
                         }
                 });
-                // A PVC of a template may be stuck before any pod uses it.
-                let sets = &group.workloads;
-                group.subjects.extend(self.claims(|claim| {
-                    let mut sets = sets.iter().map(|(_, set)| set);
-                    sets.any(|set| {
-                        set.meta.may_be_in(&claim.namespace) && set.needs_claim(&claim.name)
+                // A PVC may be stuck, or its data stranded, while no pod uses it.
+                let is_used = |namespace: &str, claim: &str| {
+                    group.workloads.iter().any(|(_, set)| {
+                        set.meta.may_be_in(namespace)
+                            && (set.creates_claim(claim) || set.template.mounts(claim))
                     })
-                }));
+                };
+                let mut claims = self.claims(|claim| is_used(&claim.namespace, &claim.name));
+                claims.retain(
+                    |claim| matches!(claim, Subject::Claim(claim) if claim.status.is_some()),
+                );
+                let released = self.observed.volumes.iter().filter(|volume| {
+                    let claim = volume.claim_ref().filter(|_| volume.is_released());
+                    claim.is_some_and(|(namespace, name)| {
+                        is_used(namespace, name)
+                            && self.observed.claims.get(namespace, name).is_none()
+                    })
+                });
+                let storage = [claims, released.map(Subject::Volume).collect()].concat();
+                group.subjects.extend(storage);
             }
         }
         group

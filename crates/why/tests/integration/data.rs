@@ -312,6 +312,13 @@ fn a_reinstall_in_another_namespace_keeps_the_ordinals() {
         }
         assert_eq!(fix.commands.len(), 2, "{fix:#?}");
     }
+    let too_small = dump.replacen("storage: 8Gi", "storage: 1Gi", 2);
+    let fix = &only_answer(&too_small, "pod/kafka-0").fixes[0];
+    assert!(warnings(fix).concat().contains("events-disk-0"), "{fix:#?}");
+    let other_template = dump.replace("      name: data-kafka-", "      name: logs-kafka-");
+    for fix in only_answer(&other_template, "pod/kafka-0").fixes {
+        assert!(fix.commands.is_empty(), "{fix:#?}");
+    }
 }
 
 #[test]
@@ -349,4 +356,34 @@ fn a_workload_that_is_being_deleted_is_not_healthy() {
     let severity = |dump: &str| only_answer(dump, "statefulset/db").severity();
     assert_ne!(severity(&dump), Severity::Unknown);
     assert_eq!(severity(&dump.replace(kind, &deleted)), Severity::Unknown);
+}
+
+const TABLES: &str = "\
+$ kubectl get pods -n shop
+NAME   READY   STATUS    RESTARTS   AGE
+db-0   1/1     Running   0          5m
+$ kubectl get pvc -n shop
+NAME        STATUS   VOLUME   CAPACITY   ACCESS MODES   STORAGECLASS   AGE
+data-db-0   Bound    pv-1     10Gi       RWO            gp3            5m
+$ kubectl get pv
+NAME   CAPACITY   ACCESS MODES   RECLAIM POLICY   STATUS        CLAIM            STORAGECLASS   AGE
+pv-1   10Gi       RWO            Delete           Terminating   shop/data-db-0   gp3            5m
+";
+
+#[test]
+fn a_table_shows_that_the_volume_of_a_running_pod_is_being_deleted() {
+    assert_eq!(only_answer(TABLES, "pod/db-0").object, "pv/pv-1");
+}
+
+#[test]
+fn a_workload_without_pods_is_checked_for_stranded_data() {
+    let mut dump = recorded_dump("released-pvs-swapped-between-replicas");
+    for name in ["kafka-0", "kafka-1", "data-kafka-0", "data-kafka-1"] {
+        dump = without(&dump, name);
+    }
+    let dump = dump.replace("eplicas: 2", "eplicas: 0");
+    assert_eq!(
+        only_answer(&dump, "statefulset/kafka").cause,
+        Cause::ReleasedPv
+    );
 }

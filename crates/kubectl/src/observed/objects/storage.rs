@@ -131,6 +131,11 @@ impl Volume {
         text(&self.claim)?.split_once('/')
     }
 
+    /// Returns whether the deletion of the PV has been requested.
+    pub fn is_terminating(&self) -> bool {
+        self.meta.deletion_requested_at.is_some() || self.status.is(VolumeStatus::Terminating)
+    }
+
     /// Returns whether the PVC of this PV has been deleted. The phase is Failed if the PV could not
     /// be reclaimed afterwards.
     pub fn is_released(&self) -> bool {
