@@ -12,7 +12,9 @@ use tsunagu_lab::differential::{self, Finding, Options, Report};
 /// A PodDisruptionBudget blocks the drain.
 const UNSAFE_DRAIN: u32 = 212;
 /// A PVC refers to a StorageClass that does not exist.
-const CLASS_TYPO: u32 = 239;
+const CLASS_TYPO: u32 = 10144;
+/// A Deployment is reinstalled over its Released PV.
+const REINSTALL: u32 = 239;
 /// The PVC of a pod on a powered-off node was deleted.
 const POWERED_OFF_NODE: u32 = 228;
 /// A Deployment is scaled to zero.
@@ -43,13 +45,19 @@ fn run(binary: PathBuf, name: &str, seeds: &[u32]) -> Report {
 #[test]
 #[ignore = "needs a control plane: cargo xtask test cluster"]
 fn the_control_plane_confirms_verdicts_and_fixes() {
-    let seeds = [UNSAFE_DRAIN, CLASS_TYPO, POWERED_OFF_NODE, SAFE_SCALE];
+    let seeds = [
+        UNSAFE_DRAIN,
+        CLASS_TYPO,
+        REINSTALL,
+        POWERED_OFF_NODE,
+        SAFE_SCALE,
+    ];
     let report = run(env!("CARGO_BIN_EXE_tsunagu").into(), "differential", &seeds);
     assert!(report.passes(), "{report}");
     assert_eq!(report.seeds(&[Finding::Safe]), [SAFE_SCALE], "{report}");
     assert_eq!(report.seeds(&[Finding::Unsafe]), [UNSAFE_DRAIN], "{report}");
     let fixed = report.seeds(&[Finding::FirstFixWorked, Finding::OtherFixWorked]);
-    assert_eq!(fixed, [POWERED_OFF_NODE, CLASS_TYPO], "{report}");
+    assert_eq!(fixed, [POWERED_OFF_NODE, REINSTALL, CLASS_TYPO], "{report}");
 }
 
 /// The `slow_` prefix excludes this test from `cargo xtask test cluster` unless `--full` is passed.

@@ -94,8 +94,10 @@ async fn recorded_pods_get_the_same_diagnosis_as_from_a_full_read() {
         }
     }
     assert!(differences.is_empty(), "{}", differences.join("\n\n"));
+    // Which fixtures a sample has changes whenever one is added.
+    let min_with_risks = if stride == 1 { 20 } else { 2 };
     assert!(
-        compared > 50 / stride && with_risks > 20 / stride,
+        compared > 50 / stride && with_risks > min_with_risks,
         "too few fixtures: {compared} pods, {with_risks} with risks"
     );
 }
