@@ -61,7 +61,7 @@ try {
   kubectl(`annotate node ${node} lab/power=off`);
   await capture('is unreachable');
   kubectl('delete pod -l app=web --force --grace-period=0');
-  // `itself` marks a problem that resolves without manual action.
+  // `self-resolving` marks a problem that resolves without manual action.
   await page.locator('#diagnostics li[data-resolution="self-resolving"] a').click();
   await page.locator('[data-resolution="self-resolving"] [data-action="try"]').first().click();
   await capture('This is only a simulation', 'node-failure');
