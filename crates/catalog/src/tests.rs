@@ -171,7 +171,7 @@ fn provisioner_takes_precedence_over_drivers_mentioned_in_the_input() {
 #[test]
 fn validation_reports_the_file_and_the_problem() {
     type Change = fn(&mut Rule);
-    let cases: [(Change, &str); 17] = [
+    let cases: [(Change, &str); 18] = [
         (
             |rule| rule.patterns.extend(patterns(&["denied"])),
             "at least 10",
