@@ -2,10 +2,12 @@
 //! libFuzzer; `tests/workspace/fuzz.rs` calls them with the seeds and a fixed number of mutations,
 //! on any toolchain.
 
+use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink;
 use tsunagu_lessons::quorum::Plan;
 use tsunagu_lessons::volumes::{Scene, Session};
 use tsunagu_model::Model;
+use tsunagu_playground::{Shell, Status};
 use tsunagu_story::Story;
 
 /// Checks the input both as a complete permalink and as the body of a permalink with a valid
@@ -72,5 +74,25 @@ pub fn story(bytes: &[u8]) {
             (1..=line_count).contains(&location.line) && location.column > 0,
             "{error}: the input has {line_count} lines"
         );
+    }
+}
+
+/// Runs the lines that start with `$` in the playground, and applies the whole input as a manifest.
+/// No invariant may be violated, and a command that is not simulated may change nothing.
+pub fn playground(bytes: &[u8]) {
+    let (text, mut shell) = (String::from_utf8_lossy(bytes), Shell::new(Lang::En));
+    shell.write_file(
+        "app.yaml",
+        include_str!("../../crates/playground/tests/transcripts/app.yaml"),
+    );
+    shell.write_file("input.yaml", &text);
+    let commands = text.lines().filter_map(|line| line.strip_prefix('$'));
+    for line in commands.chain(["k apply -f input.yaml", "k describe all,pvc,pv,pdb"]) {
+        let before = shell.cluster().world().clone();
+        let _ = shell.complete(line);
+        let status = shell.run(line).status;
+        let after = shell.cluster().world();
+        assert!(status != Status::NotSimulated || *after == before, "{line}");
+        assert_eq!(after.violated_invariant(), None, "{line}");
     }
 }

@@ -83,7 +83,7 @@ export const renderWithoutYielding = () => {
 /** Waits until Yew has replaced the identical-looking prerendered markup. */
 export const ready = scope =>
   scope
-    .locator('tsunagu-demo, #tsunagu, main:has(.figure)')
+    .locator('tsunagu-demo, #tsunagu, main:has(.figure, #playground)')
     .first()
     .evaluate(
       container =>
@@ -92,7 +92,7 @@ export const ready = scope =>
             'tsunagu-demo': () =>
               container.shadowRoot?.querySelector('div:not([class]) > .lesson-container'),
             div: () => container.querySelector(':scope > .page'),
-            main: () => !container.querySelector('.figure:not([data-ready])'),
+            main: () => !container.querySelector('.figure:not([data-ready]), #playground[inert]'),
           }[container.localName];
           const poll = () => (isReady() ? resolve() : requestAnimationFrame(poll));
           poll();

@@ -17,7 +17,7 @@ const SHARED: &[&str] = &[
 ];
 const DEMO: &[&str] = &["crates/lessons", "web/figures", "web/site", "web/embed"];
 /// The crates that turn input into a simulated cluster, without the catalog.
-const INPUT: &[&str] = &["crates/kubectl", "crates/convert"];
+const INPUT: &[&str] = &["crates/kubectl", "crates/convert", "crates/playground"];
 const CLI: &[&str] = &[
     "crates/catalog",
     "crates/check",
@@ -112,7 +112,9 @@ fn only_why_needs_the_catalog_to_simulate_input() {
 fn only_the_diagnosis_page_uses_both_products() {
     let page = ["web/why"];
     assert_only_compiles(&page, false, &[SHARED, DEMO, INPUT, CLI]);
-    let products = [SHARED, DEMO, INPUT, CLI, &page].concat();
+    let playground = ["web/playground"];
+    assert_only_compiles(&playground, true, &[SHARED, DEMO, INPUT]);
+    let products = [SHARED, DEMO, INPUT, CLI, &page, &playground].concat();
     for member in WORKSPACE.keys().map(String::as_str) {
         let is_for_development =
             matches!(member.split('/').next(), Some("dev" | "tests" | "xtask"));

@@ -156,6 +156,18 @@ fn story_parser_does_not_panic() {
 }
 
 #[test]
+fn playground_does_not_panic() {
+    let mut seeds = seeds(&["crates/playground/tests/transcripts"]);
+    // Mutating the output in a transcript would have no effect.
+    for seed in seeds.iter_mut().filter(|seed| seed.starts_with(b"$")) {
+        let lines = seed.split_inclusive(|byte| *byte == b'\n');
+        *seed = Vec::from_iter(lines.filter(|line| line.starts_with(b"$"))).concat();
+    }
+    let divisor = if tsunagu_tests::is_full_run() { 2 } else { 25 };
+    fuzz(targets::playground, &seeds, ROUNDS / divisor);
+}
+
+#[test]
 fn finds_a_planted_bug() {
     let seeds = [
         b"ReadWriteOnce.a0m0xq".to_vec(),

@@ -8,6 +8,7 @@ mod forecast;
 mod fuzz;
 mod kubectl_round_trip;
 mod pages;
+mod playground;
 mod sidecar_backoff;
 mod snapshot_round_trip;
 mod support;

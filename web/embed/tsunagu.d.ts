@@ -21,7 +21,8 @@ export type Lesson =
   | 'partition'
   | 'placement'
   | 'request-path'
-  | 'outage';
+  | 'outage'
+  | 'playground';
 
 /** The attributes of the element, which are also the props of the Vue component. */
 export interface TsunaguAttributes {
@@ -34,6 +35,8 @@ export interface TsunaguAttributes {
   state?: string;
   /** `chapter` hides undo, redo and the link button. Defaults to `full`. */
   controls?: 'full' | 'chapter';
+  /** For the playground: the name of a built-in challenge, or the text of a challenge file. */
+  challenge?: string;
 }
 
 /** The events of the element. All of them bubble and cross shadow DOM boundaries. */

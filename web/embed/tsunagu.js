@@ -27,6 +27,11 @@ const bundles = {
     wasm: new URL('./sandbox-quorum_bg.wasm', import.meta.url),
     spareMounts: [],
   },
+  playground: {
+    import: () => import('./playground.js'),
+    wasm: new URL('./playground_bg.wasm', import.meta.url),
+    spareMounts: [],
+  },
 };
 
 /** Returns the lesson in a permalink, which has the form `v1.<lesson>.<body>.<checksum>`. */
@@ -56,7 +61,7 @@ const viewportObserver = new IntersectionObserver(
 );
 
 class TsunaguDemo extends HTMLElement {
-  static observedAttributes = ['lesson', 'lang', 'state', 'controls'];
+  static observedAttributes = ['lesson', 'lang', 'state', 'controls', 'challenge'];
 
   // The shadow root may already exist as declarative shadow DOM.
   #root = this.shadowRoot ?? this.attachShadow({ mode: 'open' });
@@ -125,6 +130,11 @@ class TsunaguDemo extends HTMLElement {
     if (!this.isConnected || this.#mount) return;
     if (bundle !== this.#bundle) return this.start(); // an attribute changed during the download
 
+    if (module.style) {
+      const own = new CSSStyleSheet();
+      own.replaceSync(module.style());
+      this.#root.adoptedStyleSheets = [sheet, own];
+    }
     this.#mountedBundle = bundle;
     this.#mount = bundle.spareMounts.pop() ?? new module.Mount(document.createElement('div'));
     // Page translators replace text nodes that Yew still references.
@@ -160,6 +170,7 @@ class TsunaguDemo extends HTMLElement {
   /** The bundle that contains the figure. A permalink overrides the `lesson` attribute. */
   get #bundle() {
     const { lesson, state } = this.#attributes;
+    if ([lesson, lessonOf(state)].includes('playground')) return bundles.playground;
     return bundles[bundleOf.get(lessonOf(state)) ?? bundleOf.get(lesson) ?? 'chapter'];
   }
 
@@ -169,6 +180,7 @@ class TsunaguDemo extends HTMLElement {
       lesson,
       lang: /^en\b/i.test(this.closest('[lang]')?.lang) ? 'en' : 'ja',
       state: this.getAttribute('state') ?? (lessonOf(this.#link) === lesson ? this.#link : ''),
+      challenge: this.getAttribute('challenge'),
       // Whether to show the undo, redo and permalink controls.
       full: this.getAttribute('controls') !== 'chapter',
     };

@@ -13,6 +13,7 @@ export default defineComponent({
     theme: String,
     state: String,
     controls: String,
+    challenge: String,
   },
   setup(props) {
     const demo = ref();

@@ -23,6 +23,13 @@ async function start(script, wasm) {
       if (!location.hash.includes(`.${figure.id}.`)) replayClicks(figure, clicks);
     });
   }
+  const playground = document.querySelector('[data-keeps-state]');
+  for (const type of ['pointerdown', 'focus', 'click']) {
+    playground?.addEventListener(type, () => {
+      const figure = linkedFigure() ?? [...document.querySelectorAll('.figure')].at(-1);
+      playground.hash = figure.querySelector('[data-permalink]').dataset.permalink;
+    });
+  }
   // After a reload or the back button, the browser restores the position itself.
   if (performance.getEntriesByType('navigation')[0]?.type === 'navigate') showLinkedFigure();
   addEventListener('hashchange', showLinkedFigure);

@@ -11,7 +11,7 @@ struct Benchmark {
 }
 
 /// All benchmarks. Those that need no browser or control plane come first.
-const BENCHMARKS: [Benchmark; 10] = [
+const BENCHMARKS: [Benchmark; 11] = [
     Benchmark {
         name: "cluster",
         description: "One simulated day of a cluster with 1,000 pods",
@@ -64,6 +64,15 @@ const BENCHMARKS: [Benchmark; 10] = [
             Requirement::install_all(&BROWSER)?;
             crate::build()?;
             run("node tests/bench-why.mjs")
+        },
+    },
+    Benchmark {
+        name: "playground",
+        description: "Commands on 50 pods in Chrome",
+        run: || {
+            Requirement::install_all(&BROWSER)?;
+            crate::build()?;
+            run("node tests/bench-playground.mjs")
         },
     },
     Benchmark {

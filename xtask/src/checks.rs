@@ -90,6 +90,12 @@ const NATIVE_BUILD: Lane = &[
     Check::new("compile", "cargo test --workspace --no-run --locked"),
 ];
 
+const WASM_PACK_TEST: &[Requirement] = &[
+    Requirement::WasmPack,
+    Requirement::Chrome,
+    Requirement::ChromeDriver,
+];
+
 /// By default, these share one unoptimized build. With `--full`, the tests run exactly as in the
 /// README, and the site and the embed are built as they are released.
 const WASM_BUILD: Lane = &[
@@ -98,11 +104,13 @@ const WASM_BUILD: Lane = &[
         "wasm-pack test --headless --chrome --mode no-install web/embed",
     )
     .short_args("--profile preview")
-    .requires(&[
-        Requirement::WasmPack,
-        Requirement::Chrome,
-        Requirement::ChromeDriver,
-    ]),
+    .requires(WASM_PACK_TEST),
+    Check::tests(
+        "prompt",
+        "wasm-pack test --headless --chrome --mode no-install web/playground --lib",
+    )
+    .short_args("--profile preview")
+    .requires(WASM_PACK_TEST),
     Check::new("page", "cargo xtask build")
         .short_args("--preview")
         .full_requires(&[Requirement::Trunk]),
@@ -135,7 +143,8 @@ const TIMEOUTS: Lane = &[Check::tests(
 .depends_on(&["compile"])
 .full_only()];
 
-/// This and [`LINTS`] are CPU-bound, and run at low priority to keep the end-to-end tests responsive.
+/// This and [`LINTS`] are CPU-bound, and run at low priority to keep the end-to-end tests
+/// responsive.
 const NATIVE: Lane =
     &[Check::tests("test", "nice cargo test --workspace --no-fail-fast").depends_on(&["compile"])];
 

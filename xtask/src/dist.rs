@@ -199,6 +199,7 @@ fn npm() -> Result<()> {
     );
     crate::embed()?;
     let stage = stage("npm", "web/embed")?;
+    bundle_licenses("web/playground", &stage.join("THIRDPARTY-playground.yml"))?;
     run_command(command("cp -R dist/embed/.").arg(&stage))?;
     copy("docs/embedding.md", stage.join("README.md"))?;
     let mut pack = command("npm pack --loglevel warn --pack-destination");
@@ -252,11 +253,15 @@ fn stage(name: &str, crate_dir: &str) -> Result<PathBuf> {
     Requirement::install_all(&[Requirement::BundleLicenses])?;
     let stage = empty_dir(Path::new("target/stage").join(name))?;
     copy_into(&stage, &LICENSES)?;
-    let mut bundle = command("cargo-bundle-licenses --format yaml --prefer MIT --output");
-    bundle.arg(stage.join("THIRDPARTY.yml"));
-    bundle.current_dir(workspace_root().join(crate_dir));
-    run_command(bundle.env("RUST_LOG", "error"))?;
+    bundle_licenses(crate_dir, &stage.join("THIRDPARTY.yml"))?;
     Ok(stage)
+}
+
+fn bundle_licenses(crate_dir: &str, output: &Path) -> Result<()> {
+    let mut bundle = command("cargo-bundle-licenses --format yaml --prefer MIT --output");
+    bundle.arg(output);
+    bundle.current_dir(workspace_root().join(crate_dir));
+    run_command(bundle.env("RUST_LOG", "error"))
 }
 
 /// Packs a directory into a `.tar.gz` of the same name in the release directory.

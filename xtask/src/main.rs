@@ -79,16 +79,21 @@ fn build() -> Result<()> {
     run("trunk build --skip-version-check --config web/why")?;
     run("cp -R dist/why/. dist/page")?;
     run("cargo run --example prerender-why dist/page")?;
-    optimize_wasm(&workspace_root().join("dist/page"))
+    let site = workspace_root().join("dist/page");
+    preview::build_playground("web", &site)?;
+    run("cargo run --example prerender-playground dist/page")?;
+    optimize_wasm(&site)
 }
 
 /// Builds the same site as [`build`], but unoptimized and without Trunk.
 fn build_preview() -> Result<()> {
     let site = preview::build_lessons("dist/page")?;
     preview::build_diagnosis(&site)?;
+    preview::build_playground("preview", &site)?;
     // Without `--package`, Cargo selects the same features as for `cargo test --workspace`, so the
     // two share their build.
     run("cargo run --example prerender-site dist/page")?;
+    run("cargo run --example prerender-playground dist/page")?;
     run("cargo run --example prerender-why dist/page")
 }
 
@@ -108,6 +113,7 @@ fn build_embed(profile: &str) -> Result<()> {
              --no-default-features --features {bundle}"
         ))?;
     }
+    preview::build_playground(profile, &out)?;
     // wasm-pack's .gitignore ignores everything, so users could not commit a copy of the directory.
     fs::remove_file(out.join(".gitignore")).context("cannot remove wasm-pack's .gitignore")?;
     run("cargo run --example prerender-embed dist/embed")?;

@@ -46,6 +46,8 @@ const LESSONS: Page = Page {
     ],
 };
 
+const PLAYGROUND: &str = "tsunagu-playground-page";
+
 const DIAGNOSIS: Page = Page {
     package: "tsunagu-why-page",
     template: "web/why/index.html",
@@ -66,33 +68,48 @@ pub(crate) fn build_diagnosis(site: &Path) -> Result<()> {
     DIAGNOSIS.build(site)
 }
 
+/// Adds the playground's module to the site or the embed, which share it.
+pub(crate) fn build_playground(profile: &str, directory: &Path) -> Result<()> {
+    build_modules(PLAYGROUND, &[("playground", "web")], profile, directory)
+}
+
+fn build_modules(
+    package: &str,
+    modules: &[(&str, &str)],
+    profile: &str,
+    site: &Path,
+) -> Result<()> {
+    let compile = format!(
+        "cargo build --profile {profile} --target-dir target --package {package} --bins \
+         --target wasm32-unknown-unknown"
+    );
+    let bindgen = if tools::has_wasm_bindgen() {
+        run(&compile)?;
+        "wasm-bindgen".to_owned()
+    } else {
+        thread::scope(|scope| {
+            // With one job, it leaves most of the CPU to the page, which takes longer.
+            let bindgen = format!("cargo build --quiet --jobs 1 {BINDGEN_OPTIONS}");
+            let bindgen = scope.spawn(move || run(&bindgen));
+            run(&compile)?;
+            bindgen.join().expect("the build panicked")
+        })?;
+        format!("cargo run --quiet {BINDGEN_OPTIONS} --")
+    };
+    for (name, target) in modules {
+        let mut bindgen = command(&format!(
+            "{bindgen} --no-typescript --target {target} \
+                 target/wasm32-unknown-unknown/{profile}/{name}.wasm --out-dir"
+        ));
+        run_command(bindgen.arg(site))?;
+    }
+    Ok(())
+}
+
 impl Page {
     /// Writes the HTML file last, so that the page works as soon as that file exists.
     fn build(&self, site: &Path) -> Result<()> {
-        let compile = format!(
-            "cargo build {CARGO_OPTIONS} --package {} --bins --target wasm32-unknown-unknown",
-            self.package
-        );
-        let bindgen = if tools::has_wasm_bindgen() {
-            run(&compile)?;
-            "wasm-bindgen".to_owned()
-        } else {
-            thread::scope(|scope| {
-                // With one job, it leaves most of the CPU to the page, which takes longer.
-                let bindgen = format!("cargo build --quiet --jobs 1 {BINDGEN_OPTIONS}");
-                let bindgen = scope.spawn(move || run(&bindgen));
-                run(&compile)?;
-                bindgen.join().expect("the build panicked")
-            })?;
-            format!("cargo run --quiet {BINDGEN_OPTIONS} --")
-        };
-        for (name, target) in self.modules {
-            let mut bindgen = command(&format!(
-                "{bindgen} --no-typescript --target {target} \
-                 target/wasm32-unknown-unknown/preview/{name}.wasm --out-dir"
-            ));
-            run_command(bindgen.arg(site))?;
-        }
+        build_modules(self.package, self.modules, "preview", site)?;
         write(
             site.join(self.output),
             &self.expand_assets(&read(self.template)?)?,
@@ -134,7 +151,7 @@ pub(crate) fn serve(listener: TcpListener) -> Result<()> {
         .context("cannot start the server")?;
     println!(
         "\nThe demo is at http://{address}/ (press Ctrl-C to stop).\n\
-         The diagnosis page and the error reference are still being built.\n\
+         The diagnosis page, the playground and the error reference are still being built.\n\
          This build is not optimized. For an optimized build of the lessons that is updated on\n\
          each change, run `cargo xtask serve --trunk`.\n"
     );
@@ -145,6 +162,8 @@ pub(crate) fn serve(listener: TcpListener) -> Result<()> {
         move || {
             let result = build_diagnosis(&site).and_then(|()| {
                 println!("\nThe diagnosis page is ready at http://{address}/why.html\n");
+                build_playground("preview", &site)?;
+                prerender(PLAYGROUND, "prerender-playground", &site)?;
                 prerender(DIAGNOSIS.package, "prerender-why", &site)
             });
             succeeded.get_or_init(|| result.is_ok());

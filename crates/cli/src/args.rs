@@ -5,8 +5,8 @@ use clap::{Args, CommandFactory, Parser, Subcommand, ValueEnum};
 use clap_complete::Shell;
 use std::path::PathBuf;
 use tsunagu_i18n::Lang;
+use tsunagu_kubectl::selector::LabelSelector;
 use tsunagu_model::names::Name;
-use tsunagu_why::LabelSelector;
 
 /// The largest replica count that `what-if scale` simulates.
 const MAX_REPLICAS: i64 = 500;
@@ -34,8 +34,8 @@ pub(crate) enum Command {
     Why(Why),
     /// Find the storage failures in manifests before they are applied
     ///
-    /// In a directory, each chart, top-level kustomization and folder of manifests is checked as one
-    /// application. Charts and kustomizations are rendered offline with your helm and kubectl.
+    /// In a directory, each chart, top-level kustomization and folder of manifests is checked as
+    /// one application. Charts and kustomizations are rendered offline with your helm and kubectl.
     ///
     /// Simulates an install, a rolling update, scaling up to the autoscaler's maximum, a drain and,
     /// with --previous, a Helm upgrade. No cluster is contacted unless you pass --context or

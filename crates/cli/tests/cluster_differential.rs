@@ -34,6 +34,7 @@ fn run(binary: PathBuf, name: &str, seeds: &[u32]) -> Report {
         jobs: 1,
         artifacts: Path::new(env!("CARGO_TARGET_TMPDIR")).join(name),
         keep: false,
+        playground: name == "playground",
     };
     differential::run(
         &Binaries::find().expect("the Kubernetes binaries should be installed"),
@@ -85,4 +86,12 @@ fn slow_wrong_predictions_are_caught() {
         [CLASS_TYPO],
         "{report}"
     );
+}
+
+#[test]
+#[ignore = "needs a control plane: cargo xtask test cluster"]
+fn the_playground_agrees_with_kubectl() {
+    let seeds = [14, 15, 20];
+    let report = run(env!("CARGO_BIN_EXE_tsunagu").into(), "playground", &seeds);
+    assert_eq!(report.seeds(&[Finding::SameOutput]), seeds, "{report}");
 }

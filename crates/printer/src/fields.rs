@@ -1,6 +1,6 @@
 //! The field values that several output formats share.
 
-use tsunagu_model::cluster::observed::{Attachment, Claim, ClaimPhase, Node, Pod, Volume};
+use tsunagu_model::cluster::observed::{Claim, ClaimPhase, Node, Pod, Volume};
 use tsunagu_model::cluster::{
     AccessModes, PodPhase, ResizeCondition, Taint, TaintEffect, VolumePhase,
 };
@@ -114,8 +114,8 @@ pub(crate) fn claim_capacity(claim: &Claim) -> Option<String> {
     (claim.phase == ClaimPhase::Bound).then(|| capacity.to_string())
 }
 
-/// Returns the abbreviated `status.accessModes` of a PVC. They are those of its PV, and are set only
-/// while it is Bound.
+/// Returns the abbreviated `status.accessModes` of a PVC. They are those of its PV, and are set
+/// only while it is Bound.
 pub(crate) fn claim_modes(claim: &Claim, volumes: &[Volume]) -> String {
     let is_own = |volume: &&Volume| claim.spec.volume_name.as_ref() == Some(&volume.spec.name);
     match volumes.iter().find(is_own) {
@@ -142,8 +142,10 @@ pub(crate) const fn volume_status(volume: &Volume) -> &'static str {
     }
 }
 
-pub(crate) fn attachment_name(attachment: &Attachment) -> String {
-    format!("csi-{}-{}", attachment.volume, attachment.node)
+/// Returns the name of the VolumeAttachment of a PV and a node. A real one ends with their hash.
+#[must_use]
+pub fn attachment_name(volume: &Name, node: &Name) -> String {
+    format!("csi-{volume}-{node}")
 }
 
 /// Returns the type and message of the condition of a PVC that is being expanded.

@@ -134,8 +134,8 @@ impl Kubectl {
         (!table.rows.is_empty()).then(|| table.format_abridged())
     }
 
-    /// Returns the abridged output of `kubectl get` with [`Resource::arguments`], for a cluster that
-    /// uses only the default namespace.
+    /// Returns the abridged output of `kubectl get` with [`Resource::arguments`], for a cluster
+    /// that uses only the default namespace.
     #[must_use]
     pub fn list(&self, resource: Resource) -> String {
         let table = match resource {
@@ -165,6 +165,24 @@ impl Kubectl {
         // kubectl prints no table for a kind that has no objects.
         tables.retain(|table| !table.is_empty());
         tables.join("\n")
+    }
+
+    /// Returns the headers and cells of each object of a kind such as `Pod`, in the order of the
+    /// snapshot. Returns no rows for a kind that has no table here.
+    #[must_use]
+    pub fn rows(&self, kind: &str) -> Vec<Vec<(&'static str, String)>> {
+        let Table { header, rows } = match kind {
+            POD_KIND => self.pod_table(),
+            CLAIM_KIND => self.claim_table(),
+            VOLUME_KIND => self.volume_table(),
+            "StorageClass" => self.class_table(),
+            "Node" => self.node_table(),
+            "VolumeAttachment" => self.attachment_table(),
+            "Event" => self.event_table(|_| true),
+            _ => return Vec::new(),
+        };
+        let with_headers = |row| header.iter().copied().zip(row).collect();
+        rows.into_iter().map(with_headers).collect()
     }
 
     fn event_table(&self, is_selected: impl Fn(&&EventRow) -> bool) -> Table {
@@ -323,7 +341,7 @@ impl Kubectl {
         let header = ["NAME", "ATTACHER", "PV", "NODE", "ATTACHED", "AGE"];
         let rows = self.snapshot.attachments.iter().map(|attachment| {
             [
-                attachment_name(attachment),
+                attachment_name(&attachment.volume, &attachment.node),
                 self.driver_of(&attachment.volume).into(),
                 attachment.volume.to_string(),
                 attachment.node.to_string(),

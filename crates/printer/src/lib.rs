@@ -11,9 +11,10 @@ mod format;
 mod get;
 pub mod manifest;
 #[cfg(feature = "yaml")]
-mod yaml;
+pub mod yaml;
 
 pub use events::multi_attach_message;
+pub use fields::attachment_name;
 pub use format::{age, table};
 pub use get::Resource;
 
@@ -54,6 +55,13 @@ impl Kubectl {
     #[must_use]
     pub const fn snapshot(&self) -> &ClusterSnapshot {
         &self.snapshot
+    }
+
+    /// Drops the pods and PVCs with other names, so that they need not be formatted.
+    pub fn retain_named(&mut self, name: &str) {
+        let ClusterSnapshot { pods, claims, .. } = &mut self.snapshot;
+        pods.retain(|pod| pod.spec.name.as_str() == name);
+        claims.retain(|claim| claim.spec.name.as_str() == name);
     }
 
     fn pods(&self) -> impl Iterator<Item = &Pod> {
@@ -113,8 +121,13 @@ impl Kubectl {
         if workload.spec.kind == WorkloadKind::StatefulSet {
             return Some(("StatefulSet", owner.workload.to_string()));
         }
-        // The name of a ReplicaSet includes the hash of its pod template.
-        let name = format!("{}-5d7fd556{:02}", owner.workload, owner.revision);
-        Some(("ReplicaSet", name))
+        let hash = template_hash(owner.revision);
+        Some(("ReplicaSet", format!("{}-{hash}", owner.workload)))
     }
+}
+
+/// Returns a stand-in for the hash of a pod template, with which the name of its ReplicaSet ends.
+#[must_use]
+pub fn template_hash(revision: u32) -> String {
+    format!("5d7fd556{revision:02}")
 }

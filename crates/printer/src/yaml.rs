@@ -1,4 +1,4 @@
-//! The output of `kubectl get -o yaml`. The round-trip tests use it to check the manifest parser.
+//! The output of `kubectl get -o yaml`.
 //!
 //! In the manifests, a null value stands for an omitted field.
 
@@ -14,8 +14,8 @@ use serde_json::{Value, json};
 use std::collections::HashMap;
 use tsunagu_model::cluster::observed::{Attachment, Claim, ClaimPhase, Node, Pod, Volume};
 use tsunagu_model::cluster::{
-    AccessModes, CsiDriver, HOSTNAME, Label, NoExecuteToleration, PodPhase, Requirement,
-    StorageClass, Taint, VolumePhase, World, ZONE,
+    AccessModes, ClaimSpec, CsiDriver, HOSTNAME, Label, NoExecuteToleration, PodPhase, PodSpec,
+    Requirement, StorageClass, Taint, VolumePhase, World, ZONE,
 };
 use tsunagu_model::names::Name;
 use tsunagu_model::time::Millis;
@@ -49,36 +49,40 @@ impl Kubectl {
     /// # Errors
     /// Returns any error of the YAML serializer.
     pub fn yaml(&self) -> Result<String, serde_saphyr::ser::Error> {
-        let snapshot = &self.snapshot;
-        let mut items = Vec::new();
-        items.extend(self.pods().map(|pod| self.pod_manifest(pod)));
-        items.extend(
-            snapshot
-                .claims
-                .iter()
-                .map(|claim| self.claim_manifest(claim)),
-        );
-        items.extend(snapshot.volumes.iter().map(volume_manifest));
-        items.extend(snapshot.classes.iter().map(class_manifest));
-        items.extend(self.nodes().map(|node| self.node_manifest(node)));
-        items.extend(
-            self.nodes()
-                .map(|node| csi_node_manifest(node, &snapshot.drivers)),
-        );
-        items.extend(snapshot.drivers.iter().map(driver_manifest));
-        for attachment in &snapshot.attachments {
-            items.push(self.attachment_manifest(attachment));
-        }
-        items.extend(self.events.iter().map(event_manifest));
+        let kinds = [
+            POD_KIND,
+            CLAIM_KIND,
+            VOLUME_KIND,
+            "StorageClass",
+            "Node",
+            "CSINode",
+            "CSIDriver",
+            "VolumeAttachment",
+            "Event",
+        ];
+        serde_saphyr::to_string(&list(kinds.map(|kind| self.manifests(kind)).concat()))
+    }
 
-        let mut list = json!({
-            "apiVersion": "v1",
-            "items": items,
-            "kind": "List",
-            "metadata": {"resourceVersion": ""},
-        });
-        remove_nulls(&mut list);
-        serde_saphyr::to_string(&list)
+    /// Returns the objects of a kind such as `Pod`, or none if [`Kubectl::yaml`] omits that kind.
+    #[must_use]
+    pub fn manifests(&self, kind: &str) -> Vec<Value> {
+        let snapshot = &self.snapshot;
+        let (claims, attachments) = (snapshot.claims.iter(), snapshot.attachments.iter());
+        let csi_node = |node| csi_node_manifest(node, &snapshot.drivers);
+        let mut items = match kind {
+            POD_KIND => self.pods().map(|pod| self.pod_manifest(pod)).collect(),
+            CLAIM_KIND => claims.map(|claim| self.claim_manifest(claim)).collect(),
+            VOLUME_KIND => snapshot.volumes.iter().map(volume_manifest).collect(),
+            "StorageClass" => snapshot.classes.iter().map(class_manifest).collect(),
+            "Node" => self.nodes().map(|node| self.node_manifest(node)).collect(),
+            "CSINode" => self.nodes().map(csi_node).collect(),
+            "CSIDriver" => snapshot.drivers.iter().map(driver_manifest).collect(),
+            "VolumeAttachment" => attachments.map(|it| self.attachment_manifest(it)).collect(),
+            "Event" => self.events.iter().map(event_manifest).collect(),
+            _ => Vec::new(),
+        };
+        items.iter_mut().for_each(remove_nulls);
+        items
     }
 
     fn pod_manifest(&self, pod: &Pod) -> Value {
@@ -86,20 +90,14 @@ impl Kubectl {
         let created_at = self.created_at(POD_KIND, &spec.namespace, &spec.name);
         let mut metadata = metadata(&spec.name, created_at);
         metadata["namespace"] = spec.namespace.as_str().into();
+        metadata["labels"] = labels(&spec.scheduling.labels);
         set_deletion(&mut metadata, pod.deletion_requested_at, GRACE_PERIOD);
         if let Some((kind, name)) = self.controller(pod) {
             metadata["ownerReferences"] =
                 json!([{"apiVersion": "apps/v1", "controller": true, "kind": kind, "name": name}]);
         }
-        let volumes = spec.claims.iter().map(|claim| {
-            json!({
-                "name": claim.as_str(),
-                "persistentVolumeClaim": {
-                    "claimName": claim.as_str(),
-                    "readOnly": spec.read_only.contains(claim).then_some(true),
-                },
-            })
-        });
+        let mut spec = pod_spec(spec);
+        spec["nodeName"] = pod.node.as_ref().map(|(node, _)| node.as_str()).into();
         let ready = json!({"type": "Ready", "status": condition_status(pod.ready)});
         let conditions = [ready].into_iter().chain(self.scheduled_condition(pod));
 
@@ -107,15 +105,7 @@ impl Kubectl {
             "apiVersion": "v1",
             "kind": POD_KIND,
             "metadata": metadata,
-            "spec": {
-                "containers": [{"image": "registry.example/main:1", "name": "main"}],
-                "nodeName": pod.node.as_ref().map(|(node, _)| node.as_str()),
-                "nodeSelector": labels(&spec.node_selector),
-                "priority": spec.priority,
-                "schedulerName": "default-scheduler",
-                "tolerations": tolerations(spec.unreachable_toleration),
-                "volumes": list_or_null(volumes),
-            },
+            "spec": spec,
             "status": {
                 "conditions": list_or_null(conditions),
                 "containerStatuses": list_or_null(container_status(pod)),
@@ -160,8 +150,6 @@ impl Kubectl {
                 "volume.kubernetes.io/storage-provisioner": provisioner,
             });
         }
-        let class = spec.class.as_ref().map(Name::as_str);
-        let selector = (!spec.selector.is_empty()).then(|| match_expressions(&spec.selector));
         let conditions = resize_condition(claim).map(|(condition_type, message)| {
             json!([{"type": condition_type, "status": "True", "message": message}])
         });
@@ -170,14 +158,7 @@ impl Kubectl {
             "apiVersion": "v1",
             "kind": CLAIM_KIND,
             "metadata": metadata,
-            "spec": {
-                "accessModes": access_modes(spec.access_modes),
-                "resources": {"requests": {"storage": spec.size.to_string()}},
-                "selector": selector,
-                "storageClassName": class.or(spec.explicitly_no_class.then_some("")),
-                "volumeMode": volume_mode(spec.block),
-                "volumeName": spec.volume_name.as_ref().map(Name::as_str),
-            },
+            "spec": claim_spec(spec),
             "status": {
                 "capacity": claim_capacity(claim).map(|size| json!({"storage": size})),
                 "conditions": conditions,
@@ -236,7 +217,10 @@ impl Kubectl {
         } else {
             (requested_at, None, "attachError")
         };
-        let mut metadata = metadata(attachment_name(attachment), created_at);
+        let mut metadata = metadata(
+            attachment_name(&attachment.volume, &attachment.node),
+            created_at,
+        );
         set_deletion(&mut metadata, deleted_at, Millis::ZERO);
         let error = attachment
             .error
@@ -254,6 +238,49 @@ impl Kubectl {
             "status": {"attached": attachment.attached, error_field: error},
         })
     }
+}
+
+/// Wraps objects in a `List`.
+#[must_use]
+pub fn list(items: Vec<Value>) -> Value {
+    json!({"apiVersion": "v1", "items": items, "kind": "List", "metadata": {"resourceVersion": ""}})
+}
+
+/// Returns the `spec` of a pod with one container.
+#[must_use]
+pub fn pod_spec(spec: &PodSpec) -> Value {
+    let volumes = spec.claims.iter().map(|claim| {
+        json!({
+            "name": claim.as_str(),
+            "persistentVolumeClaim": {
+                "claimName": claim.as_str(),
+                "readOnly": spec.read_only.contains(claim).then_some(true),
+            },
+        })
+    });
+    json!({
+        "containers": [{"image": "registry.example/main:1", "name": "main"}],
+        "nodeName": spec.node_name.as_ref().map(Name::as_str),
+        "nodeSelector": labels(&spec.node_selector),
+        "priority": spec.priority,
+        "schedulerName": "default-scheduler",
+        "tolerations": tolerations(spec.unreachable_toleration),
+        "volumes": list_or_null(volumes),
+    })
+}
+
+/// Returns the `spec` of a PVC.
+#[must_use]
+pub fn claim_spec(spec: &ClaimSpec) -> Value {
+    let class = spec.class.as_ref().map(Name::as_str);
+    json!({
+        "accessModes": access_modes(spec.access_modes),
+        "resources": {"requests": {"storage": spec.size.to_string()}},
+        "selector": (!spec.selector.is_empty()).then(|| match_expressions(&spec.selector)),
+        "storageClassName": class.or(spec.explicitly_no_class.then_some("")),
+        "volumeMode": volume_mode(spec.block),
+        "volumeName": spec.volume_name.as_ref().map(Name::as_str),
+    })
 }
 
 fn tolerations(toleration: NoExecuteToleration) -> Value {
@@ -288,9 +315,14 @@ fn container_status(pod: &Pod) -> Option<Value> {
 }
 
 fn taints(node: &Node) -> Value {
-    list_or_null(fields::taints(node).into_iter().map(|(key, effect, since)| {
+    let own = node.spec.taints.iter().map(|Taint { key, value, effect }| {
+        let value = Some(&**value).filter(|value| !value.is_empty());
+        json!({"key": &**key, "value": value, "effect": format!("{effect:?}")})
+    });
+    let derived = fields::taints(node).into_iter().map(|(key, effect, since)| {
         json!({"key": key, "effect": format!("{effect:?}"), "timeAdded": since.map(timestamp)})
-    }))
+    });
+    list_or_null(own.chain(derived))
 }
 
 fn volume_manifest(volume: &Volume) -> Value {
@@ -442,7 +474,8 @@ fn list_or_null(items: impl IntoIterator<Item = impl Into<Value>>) -> Value {
     }
 }
 
-fn remove_nulls(value: &mut Value) {
+/// Removes the fields whose value is null, at any depth.
+pub fn remove_nulls(value: &mut Value) {
     match value {
         Value::Object(fields) => {
             fields.retain(|_, field| !field.is_null());
@@ -454,7 +487,8 @@ fn remove_nulls(value: &mut Value) {
 }
 
 /// Formats a time as an RFC 3339 timestamp, as the API server does.
-fn timestamp(time: Millis) -> String {
+#[must_use]
+pub fn timestamp(time: Millis) -> String {
     let seconds = i64::try_from(START_UNIX_SECS + time.0 / 1000).ok();
     seconds
         .and_then(|seconds| Timestamp::from_second(seconds).ok())

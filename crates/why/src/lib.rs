@@ -34,5 +34,5 @@ pub use report::{
     PodState, Severity, VolumeOverview, diagnose_all, diagnose_objects, diagnose_selection,
     overview, pictures, storage_diagnostics,
 };
-pub use selection::{LabelSelector, ResourceType, Selection, Target};
+pub use selection::{ResourceType, Selection, Target};
 pub use simulation::Resolution;

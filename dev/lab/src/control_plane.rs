@@ -76,7 +76,7 @@ impl Speed {
                 "--kube-api-qps=500 --kube-api-burst=500 --pvclaimbinder-sync-period=1s
                 --node-monitor-period=500ms --node-monitor-grace-period=10s --node-eviction-rate=100
                 --controllers=deployment,replicaset,statefulset,daemonset,job,disruption
-                --controllers=resourcequota,garbagecollector,podgc,nodelifecycle
+                --controllers=namespace,resourcequota,garbagecollector,podgc,nodelifecycle
                 --controllers=taint-eviction-controller,attachdetach
                 --controllers=persistentvolume-binder,pv-protection,pvc-protection"
             }

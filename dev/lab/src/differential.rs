@@ -8,6 +8,7 @@ mod cluster;
 mod dump;
 mod faults;
 mod generate;
+mod playground;
 mod report;
 mod state;
 mod trial;
@@ -45,6 +46,9 @@ pub struct Options {
     /// Keep the artifacts of every seed, not only of mismatches
     #[arg(long)]
     pub keep: bool,
+    /// Compare the playground with kubectl instead. Seeds 0..20 are its challenges
+    #[arg(long)]
+    pub playground: bool,
 }
 
 fn parse_seeds(text: &str) -> Result<Range<u32>> {
@@ -119,7 +123,11 @@ impl Worker<'_> {
         };
         let directory = self.options.artifacts.join(format!("seed-{seed}"));
         let mut trial = Trial::new(&lab, seed, &self.binary, &directory)?;
-        let outcome = trial.run();
+        let outcome = if self.options.playground {
+            playground::run(&lab, &mut trial.cluster, seed, &directory)
+        } else {
+            trial.run()
+        };
         if self.options.keep || outcome.as_ref().map_or(true, Outcome::needs_review) {
             trial.save(&outcome)?;
         } else {

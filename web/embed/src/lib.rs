@@ -1,13 +1,12 @@
 //! The figures as a JavaScript module: the Yew side of the custom element in `tsunagu.js`.
 
-use gloo::utils::window;
 use js_sys::Function;
 use serde::Deserialize;
 use std::sync::{LazyLock, Once};
 use tsunagu_figures::figure::{Figure, FigureEvent, FigureView, FigureViewProps};
 use tsunagu_i18n::Lang;
 use wasm_bindgen::prelude::*;
-use web_sys::{CustomEvent, CustomEventInit, Element};
+use web_sys::Element;
 use yew::{AppHandle, Renderer, prelude::*};
 
 /// The figures of the enabled bundles. The linker removes the code of all others.
@@ -52,7 +51,7 @@ impl Mount {
     #[must_use]
     pub fn new(node: Element) -> Mount {
         static PANIC_HOOK: Once = Once::new();
-        PANIC_HOOK.call_once(install_panic_hook);
+        PANIC_HOOK.call_once(tsunagu_ui::report_panics);
         Mount {
             app: Renderer::<Root>::with_root(node.clone()).render(),
             node,
@@ -103,20 +102,6 @@ impl Mount {
     pub fn clear(&mut self) {
         self.app.update(RootProps::default());
     }
-}
-
-/// Reports panics to `tsunagu.js` as an event, and then to the previous hook, such as that of the
-/// test runner.
-fn install_panic_hook() {
-    let previous = std::panic::take_hook();
-    yew::set_custom_panic_hook(Box::new(move |panic| {
-        let init = CustomEventInit::new();
-        init.set_detail(&panic.to_string().into());
-        if let Ok(event) = CustomEvent::new_with_event_init_dict("tsunagu:panic", &init) {
-            let _ = window().dispatch_event(&event);
-        }
-        previous(panic);
-    }));
 }
 
 #[derive(Clone, Default, PartialEq, Properties)]

@@ -8,7 +8,7 @@
 
 mod demo;
 mod frame;
-pub(crate) mod motion;
+pub mod motion;
 mod scrubber;
 mod settings;
 
@@ -16,7 +16,7 @@ mod settings;
 pub(crate) use demo::Demo;
 pub(crate) use demo::{Action, Context, State, Suggestion, Tool};
 pub(crate) use frame::{View, failure_view, frame, verdict_view};
-pub(crate) use scrubber::Scrubber;
+pub use scrubber::{Scrubber, ScrubberProps};
 pub(crate) use settings::{SettingChoices, SettingOption};
 
 use serde::Serialize;

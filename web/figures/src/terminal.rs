@@ -11,6 +11,7 @@ pub use sandbox_quorum::sandbox_quorum;
 
 use tsunagu_i18n::texts;
 use tsunagu_lessons::permalink::{self, LinkError};
+use tsunagu_model::cluster::{Event, World};
 use tsunagu_printer::Kubectl;
 
 /// The manifests and commands for one state of a figure.
@@ -24,6 +25,8 @@ pub struct Terminal {
     pub caveat: Option<Caveat>,
     /// `None` if there is nothing to diagnose, or if that would give away the answer to a quiz.
     dump: Option<Dump>,
+    /// The cluster and its history, if the figure has one.
+    source: Option<(World, Vec<Event>)>,
 }
 
 /// The source of the input for the diagnosis page. Only that page includes the code to render it.
@@ -107,6 +110,16 @@ pub fn any(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
 /// If the code is invalid.
 pub fn observe(code: &str) -> Result<Option<Terminal>, LinkError> {
     permalink::decode(code).and_then(|(slug, body)| any(slug, body))
+}
+
+/// Returns the cluster and its history for the permalink code of a storage figure, or `None` for
+/// any other code.
+#[must_use]
+pub fn storage_cluster(code: &str) -> Option<(World, Vec<Event>)> {
+    let (slug, body) = permalink::decode(code).ok()?;
+    [chapter, cluster::storage]
+        .iter()
+        .find_map(|observe| observe(slug, body).ok()??.source)
 }
 
 #[cfg(test)]

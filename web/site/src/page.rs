@@ -28,6 +28,8 @@ pub enum Page {
     Lesson(usize),
     /// The rules of the simulators, with their sources.
     Rules,
+    /// The frame of the playground, which `prerender-playground` fills in.
+    Playground,
 }
 
 /// What the pages of one build have in common.
@@ -48,7 +50,7 @@ impl Page {
         [Page::Front]
             .into_iter()
             .chain(lessons)
-            .chain([Page::Rules])
+            .chain([Page::Rules, Page::Playground])
     }
 
     /// Returns the URL relative to the root of the site. It ends with a slash.
@@ -58,6 +60,7 @@ impl Page {
             Page::Front => paths::front(lang),
             Page::Lesson(index) => paths::lesson(LESSONS[index].slug, lang),
             Page::Rules => paths::rules(lang),
+            Page::Playground => paths::playground(lang),
         }
     }
 
@@ -66,7 +69,7 @@ impl Page {
     pub fn preview(self, lang: Lang) -> String {
         let lesson = match self {
             Page::Lesson(index) => &LESSONS[index],
-            Page::Front | Page::Rules => &LESSONS[0],
+            Page::Front | Page::Rules | Page::Playground => &LESSONS[0],
         };
         format!("previews/{}.{}.png", lesson.slug, lang.tag())
     }
@@ -80,6 +83,10 @@ impl Page {
                 LESSONS[index].question.text(lang),
             ),
             Page::Rules => (SiteText::Rules.text(lang), SiteText::RulesLead.text(lang)),
+            Page::Playground => (
+                SiteText::Playground.text(lang),
+                SiteText::PlaygroundLead.text(lang),
+            ),
         }
     }
 
@@ -94,7 +101,7 @@ impl Page {
                     .find(|bundle| bundle.figures.contains(figure))?;
                 Some((bundle, bundle.name))
             }
-            Page::Rules => None,
+            Page::Rules | Page::Playground => None,
         }
     }
 }
@@ -137,12 +144,13 @@ impl Site<'_> {
             Page::Front => content::front(root, lang),
             Page::Lesson(index) => content::lesson(index, lang),
             Page::Rules => content::rules(lang),
+            Page::Playground => content::playground(lang),
         };
         let body = render(html! {
-            <div class={classes!("page", (page == Page::Front).then_some("wide"))}>
+            <div class={classes!("page", matches!(page, Page::Front | Page::Playground).then_some("wide"))}>
                 { banner(root, language_link(format!("{root}{}", page.path(other)), other), lang) }
                 <main>
-                    if module.is_some() {
+                    if page != Page::Rules {
                         <noscript><p class="notice">{ SiteText::NoScript.text(lang) }</p></noscript>
                         <p class="notice load-failed" role="alert" hidden=true>
                             { SiteText::LoadFailed.text(lang) }
@@ -186,8 +194,8 @@ impl Site<'_> {
         })
     }
 
-    /// Returns `sitemap.xml`, or `None` without a base URL. It lists the pages, and the indexes from
-    /// which a crawler finds the error reference.
+    /// Returns `sitemap.xml`, or `None` without a base URL. It lists the pages, and the indexes
+    /// from which a crawler finds the error reference.
     #[must_use]
     pub fn sitemap(self) -> Option<String> {
         let base = self.base_url?.replace('&', "&amp;");

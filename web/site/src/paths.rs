@@ -23,6 +23,12 @@ pub fn rules(lang: Lang) -> String {
     lesson("rules", lang)
 }
 
+/// Returns the playground. The permalink code of a storage figure as its fragment opens that state.
+#[must_use]
+pub fn playground(lang: Lang) -> String {
+    lesson("playground", lang)
+}
+
 /// Returns the diagnosis page. A permalink code as its fragment prefills the input.
 #[must_use]
 pub fn diagnosis(lang: Lang) -> String {

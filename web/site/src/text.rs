@@ -18,6 +18,14 @@ texts! {
         TerminalNote: "一部を省略。操作で変わった行には色が付く。", "Abridged. A click highlights the lines that it changes.";
         Diagnose: "この状態を診断する", "Diagnose this state";
         Lessons: "レッスン", "Lessons";
+        Playground: "プレイグラウンド", "Playground";
+        TryPlayground: "プレイグラウンドで試す", "Try it in the playground";
+        PlaygroundLead:
+            "シミュレートしたクラスターを kubectl で操作し、10 件の障害をデータを失わずに解決する。",
+            "Type kubectl at a simulated cluster, and solve ten incidents without losing data.";
+        PlaygroundNotBuilt:
+            "プレイグラウンドはまだビルドされていない。cargo xtask serve のビルドが終わってから再読み込みしよう。",
+            "The playground has not been built yet. Reload once cargo xtask serve has finished building.";
         DiagnosisLink: "診断", "Diagnose";
         DiagnosisTitle: "Pod が動かないとき", "Is your pod stuck?";
         DiagnosisLead:

@@ -5,10 +5,12 @@ pub mod clipboard;
 pub mod components;
 mod history;
 mod label;
+mod panic;
 pub mod style;
 mod text;
 
 pub use history::{fragment, replace_url};
+pub use panic::report_panics;
 pub use text::inline_code;
 
 pub use label::Label;

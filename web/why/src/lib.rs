@@ -9,4 +9,4 @@ mod panel;
 pub mod reference;
 mod text;
 
-pub use panel::respond;
+pub use panel::{answer, respond};

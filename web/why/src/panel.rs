@@ -15,7 +15,7 @@ mod quorum;
 mod virtualized_text;
 mod worker;
 
-pub use query::respond;
+pub use query::{answer, respond};
 
 use crate::text::PageText;
 use diagnosis::DiagnosisView;

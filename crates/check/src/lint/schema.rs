@@ -3,9 +3,8 @@
 use super::{Mistake, misspelling_of};
 use crate::explain::describe;
 use crate::report::{Certainty, CheckRule};
-use std::collections::{BTreeMap, HashMap};
-use std::sync::LazyLock;
 use tsunagu_convert::text::{Text, localized};
+use tsunagu_kubectl::schema::{Fields, SCHEMA};
 use tsunagu_kubectl::unapplied::{FieldPath, Manifest, Shape, Spec};
 
 /// The fields of a workload at and below which everything concerns storage.
@@ -21,22 +20,6 @@ const STORAGE_FIELDS: [&str; 10] = [
     "volumeMounts",
     "volumes",
 ];
-
-/// The type of each field of each type. A list is written as `[Type]`. The name is empty for a
-/// scalar, and for a mapping with arbitrary keys.
-static SCHEMA: LazyLock<HashMap<&str, Fields>> = LazyLock::new(|| {
-    let rows = include_str!("schema.txt").lines();
-    let types = rows.filter(|row| !row.starts_with('#')).filter_map(|row| {
-        let (name, fields) = row.split_once(": ")?;
-        let fields = fields
-            .split(' ')
-            .map(|field| field.split_once('=').unwrap_or((field, "")));
-        Some((name, fields.collect()))
-    });
-    types.collect()
-});
-
-type Fields = BTreeMap<&'static str, &'static str>;
 
 /// Returns the storage fields of an object that are unknown, in the wrong place, of the wrong type
 /// or invalid.

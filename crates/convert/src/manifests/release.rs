@@ -309,7 +309,7 @@ impl<'m> Release<'m> {
             });
             let covered = world
                 .workloads()
-                .filter(|(_, workload)| covers(&workload.template));
+                .filter(|(_, workload)| !workload.removed && covers(&workload.template));
             let expected: u32 = covered.map(|(_, workload)| workload.spec.replicas).sum();
             // A DaemonSet has no scale subresource, so the expected number of pods is unknown.
             let expected = (!covers_daemon_set).then_some(expected);

@@ -177,8 +177,8 @@ impl<'s> Index<'s> {
                 || sets.any(|set| set.creates_claim(name)))
     }
 
-    /// Returns the Released PVs that may have the data of a replica's PVC from before a reinstall in
-    /// another namespace or under another name.
+    /// Returns the Released PVs that may have the data of a replica's PVC from before a reinstall
+    /// in another namespace or under another name.
     pub fn predecessors(&self, claim: &Claim) -> impl Iterator<Item = &'s Volume> {
         self.released().filter(move |volume| {
             volume.claim_ref().is_some_and(|(namespace, name)| {

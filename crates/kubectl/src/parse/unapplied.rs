@@ -48,8 +48,8 @@ impl std::error::Error for ManifestError {}
 pub struct ManifestFile {
     /// The objects. One with an invalid value in a storage field is [`Spec::Invalid`].
     pub manifests: Vec<Manifest>,
-    /// A syntax error, which leaves no manifests, or else the first error of each object that has an
-    /// unrendered template or another invalid value that the simulator depends on.
+    /// A syntax error, which leaves no manifests, or else the first error of each object that has
+    /// an unrendered template or another invalid value that the simulator depends on.
     pub errors: Vec<ManifestError>,
 }
 

@@ -1,5 +1,6 @@
 //! A node failure scenario with two nodes, one volume and one workload.
 
+use super::{Label, Scheduling};
 use crate::Model;
 use crate::cluster::api::access_modes::AccessModes;
 use crate::cluster::api::command::Command;
@@ -317,7 +318,14 @@ fn build_world(workload: Workload, options: WorldOptions) -> World {
     if shared {
         claim.access_modes = AccessModes::from(AccessMode::ReadWriteMany);
     }
-    let pod = |claims| PodSpec::new(names.workload.clone(), claims);
+    let pod = |claims| PodSpec {
+        scheduling: Scheduling {
+            labels: [Label::new("app", names.workload.as_str())].into(),
+            ..Scheduling::default()
+        }
+        .into(),
+        ..PodSpec::new(names.workload.clone(), claims)
+    };
     let create_workload = |kind, template, claim_templates| {
         Command::CreateWorkload(WorkloadSpec {
             kind,

@@ -11,6 +11,7 @@ use crate::{Binaries, Call, Lab, Power};
 use anyhow::{Context, Result, ensure};
 use kube::api::DeleteParams;
 use serde_json::{Value, json};
+use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::os::unix::process::CommandExt;
 use std::path::Path;
@@ -504,9 +505,14 @@ impl<'a> Cluster<'a> {
     pub(super) fn reset(&mut self) -> Result<()> {
         self.clear_driver_errors()?;
         self.lab.fakes().remove_machines();
-        let delete_all = |kind, namespace| self.lab.block_on(self.api.delete_all(kind, namespace));
-        for kind in NAMESPACED {
-            delete_all(kind, &self.namespace)?;
+        let delete_all =
+            |kind, namespace: &str| self.lab.block_on(self.api.delete_all(kind, namespace));
+        let state = self.state();
+        let pods = state.all(Kind::Pod).map(|pod| &pod.key.namespace);
+        for namespace in BTreeSet::from_iter(pods.chain([&self.namespace])) {
+            for kind in NAMESPACED {
+                delete_all(kind, namespace)?;
+            }
         }
         self.lab.retry(|| self.delete_leftovers())?;
         for kind in [Kind::Node, Kind::CsiNode, Kind::StorageClass] {

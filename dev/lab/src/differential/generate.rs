@@ -39,7 +39,7 @@ impl Random {
     }
 }
 
-#[derive(Debug, PartialEq)]
+#[derive(Debug, Default, PartialEq)]
 pub(super) struct Node {
     pub(super) name: String,
     pub(super) zone: &'static str,

@@ -47,13 +47,17 @@ pub enum Finding {
     UnannouncedLoss,
     /// `tsunagu` crashed or rejected the dump of the cluster's objects.
     NoOutput,
+    /// The playground agreed with kubectl.
+    SameOutput,
+    /// The playground and kubectl had different exit codes or objects.
+    DifferentOutput,
     /// The lab could not run the seed.
     SetupError,
 }
 
 use Finding::*;
 
-const LABELS: [(Finding, &str); 17] = [
+const LABELS: [(Finding, &str); 19] = [
     (Safe, "safe, as predicted"),
     (Unsafe, "unsafe, as predicted"),
     (FalseSafe, "false safe"),
@@ -70,6 +74,8 @@ const LABELS: [(Finding, &str); 17] = [
     (AnnouncedLoss, "announced data loss"),
     (UnannouncedLoss, "unannounced data loss"),
     (NoOutput, "crash or input error"),
+    (SameOutput, "playground agrees"),
+    (DifferentOutput, "playground differs"),
     (SetupError, "setup error"),
 ];
 
@@ -78,7 +84,7 @@ impl Finding {
     pub(super) fn is_confirmation(self) -> bool {
         matches!(
             self,
-            Safe | Unsafe | FirstFixWorked | OtherFixWorked | AnnouncedLoss
+            Safe | Unsafe | FirstFixWorked | OtherFixWorked | AnnouncedLoss | SameOutput
         )
     }
 
@@ -115,7 +121,13 @@ impl Report {
     /// Whether every limit in `docs/lab.md` is met.
     #[must_use]
     pub fn passes(&self) -> bool {
-        let fatal = self.seeds(&[UnannouncedLoss, FalseSafe, FalseRecovery, NoOutput]);
+        let fatal = self.seeds(&[
+            UnannouncedLoss,
+            FalseSafe,
+            FalseRecovery,
+            NoOutput,
+            DifferentOutput,
+        ]);
         let within_limits = self
             .rates()
             .into_iter()

@@ -15,7 +15,7 @@ use yew::prelude::*;
 
 /// One animation. Times are in milliseconds since the click.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Cue {
+pub struct Cue {
     pub(crate) start: u32,
     pub(crate) duration: u32,
     pub(crate) effect: Effect,
@@ -37,7 +37,7 @@ pub(crate) enum Effect {
 
 /// What a token stands for. Each has its own shape and color.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Token {
+pub enum Token {
     /// A request, such as an attach.
     Request,
     /// A request that will be rejected.
@@ -52,8 +52,10 @@ pub(crate) enum Token {
 
 /// How a token follows its route.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Direction {
+pub enum Direction {
+    /// From the start to the end.
     Forward,
+    /// From the end to the start.
     Backward,
     /// To the end, and part of the way back.
     Bounce,
@@ -63,7 +65,9 @@ impl Cue {
     /// The part of a bounce that is spent on the way to the obstacle, in percent.
     const BOUNCE_AT: u32 = 65;
 
-    pub(crate) fn travel(
+    /// Sends a token through the elements that match the CSS selectors in `route`.
+    #[must_use]
+    pub fn travel(
         start: u32,
         duration: u32,
         token: Token,
@@ -116,15 +120,16 @@ impl Token {
 
 /// Properties for [`Motion`].
 #[derive(Clone, PartialEq, Properties)]
-pub(super) struct MotionProps {
+pub struct MotionProps {
     /// A new value stops the current cues, and plays these.
-    pub(super) run: usize,
-    pub(super) cues: Rc<[Cue]>,
+    pub run: usize,
+    /// The animations.
+    pub cues: Rc<[Cue]>,
 }
 
 /// The layer that covers a figure and holds its tokens. It must be a child of the figure's root.
 #[component]
-pub(super) fn Motion(props: &MotionProps) -> Html {
+pub fn Motion(props: &MotionProps) -> Html {
     let layer = use_node_ref();
     use_effect_with(props.run, {
         let (layer, cues) = (layer.clone(), props.cues.clone());

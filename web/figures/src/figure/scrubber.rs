@@ -10,21 +10,22 @@ use yew::prelude::*;
 
 /// Properties for [`Scrubber`].
 #[derive(Clone, PartialEq, Properties)]
-pub(crate) struct ScrubberProps {
-    pub(crate) lang: Lang,
+pub struct ScrubberProps {
+    /// The display language.
+    pub lang: Lang,
     /// The index of the moment that the figure shows.
-    pub(crate) position: usize,
+    pub position: usize,
     /// The index of the last moment. If it is 0, the scrubber only reserves its space.
-    pub(crate) last: usize,
+    pub last: usize,
     /// The time of the current moment.
-    pub(crate) time: AttrValue,
+    pub time: AttrValue,
     /// How long each moment is shown during playback, in milliseconds.
-    pub(crate) interval: u32,
+    pub interval: u32,
     /// Whether to highlight the button for the next moment as the suggested click.
     #[prop_or_default]
-    pub(crate) suggested: bool,
+    pub suggested: bool,
     /// Called with the index of the moment to show.
-    pub(crate) onseek: Callback<usize>,
+    pub onseek: Callback<usize>,
 }
 
 /// A slider through the moments of a simulation, with buttons to play it and to step forward.
@@ -32,7 +33,7 @@ pub(crate) struct ScrubberProps {
 /// Playback stops at the end, when the figure leaves the screen, and when anything else moves the
 /// clock.
 #[component]
-pub(crate) fn Scrubber(props: &ScrubberProps) -> Html {
+pub fn Scrubber(props: &ScrubberProps) -> Html {
     let ScrubberProps {
         lang,
         position,

@@ -54,10 +54,12 @@ pub fn chapter(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
             manifests,
             commands,
             dump,
+            source,
             ..
         } = observe(cluster);
         all.manifests.extend(manifests);
         all.dump = all.dump.or(dump);
+        all.source = all.source.or(source);
         let commands = commands.into_iter();
         all.commands
             .extend(commands.map(|(line, output)| (format!("{line} --context {context}"), output)));
@@ -70,6 +72,16 @@ pub fn chapter(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
 /// # Errors
 /// If the body is not a state of the figure.
 pub fn cluster(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
+    match slug {
+        outage::state::SLUG => Ok(Some(outage(&outage::state::LessonState::parse_permalink(
+            body,
+        )?))),
+        _ => storage(slug, body),
+    }
+}
+
+/// Like [`cluster`], but without the figure that needs the etcd simulator.
+pub(super) fn storage(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
     Ok(Some(match slug {
         rollout::SLUG => {
             let state = rollout::LessonState::parse_permalink(body)?;
@@ -85,7 +97,6 @@ pub fn cluster(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
             let history: Vec<Event> = clicks.flat_map(|click| click.apply(&mut world)).collect();
             terminal(&world, &history, &[volume, claim], &[Claims, Volumes, Pods])
         }
-        outage::state::SLUG => outage(&outage::state::LessonState::parse_permalink(body)?),
         _ => return Ok(None),
     }))
 }
@@ -181,6 +192,7 @@ fn terminal(
         commands: tables.chain(warnings).collect(),
         dump: (!is_empty).then(|| Dump::Cluster(Box::new(kubectl))),
         caveat: None,
+        source: Some((world.clone(), history.to_vec())),
     }
 }
 

@@ -4,7 +4,7 @@ use crate::lesson::{Lesson, RuleRow, island};
 use crate::lessons::LESSONS;
 use crate::paths::TO_ROOT;
 use crate::{SiteText, paths};
-use tsunagu_figures::volumes;
+use tsunagu_figures::{node_failure, pv_binding, reclaim, rollout, volumes};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::template::fill;
 use yew::prelude::*;
@@ -30,6 +30,7 @@ pub(super) fn front(root: &str, lang: Lang) -> Html {
                 </div>
             </div>
             { lesson_list(root, None, lang) }
+            { playground_card(root, false, lang) }
             { diagnosis_card(root, lang) }
         </>
     }
@@ -38,6 +39,14 @@ pub(super) fn front(root: &str, lang: Lang) -> Html {
 /// Renders the lesson with this index, followed by the list of all lessons.
 pub(super) fn lesson(index: usize, lang: Lang) -> Html {
     let lesson = &LESSONS[index];
+    let storage = [
+        volumes::FIGURE,
+        rollout::FIGURE,
+        node_failure::FIGURE,
+        pv_binding::FIGURE,
+        reclaim::FIGURE,
+    ];
+    let is_storage = storage.iter().any(|figure| figure.slug == lesson.slug);
     let [body, reference] = lesson.view(lang);
     let (number, count) = ((index + 1).to_string(), LESSONS.len().to_string());
     let position = fill(
@@ -50,6 +59,9 @@ pub(super) fn lesson(index: usize, lang: Lang) -> Html {
                 <p class="position">{ position }</p>
                 { heading(lesson.title(lang)) }
                 { body }
+                if is_storage || index + 1 == LESSONS.len() {
+                    { playground_card(TO_ROOT, is_storage, lang) }
+                }
                 if let Some(next) = LESSONS.get(index + 1) {
                     <a class="next-lesson" href={format!("{TO_ROOT}{}", paths::lesson(next.slug, lang))}>
                         <small>{ SiteText::NextLesson.text(lang) }</small>
@@ -134,6 +146,26 @@ fn lesson_list(root: &str, current: Option<usize>, lang: Lang) -> Html {
             <h2>{ SiteText::Lessons.text(lang) }</h2>
             { for LESSONS.iter().enumerate().map(card) }
         </nav>
+    }
+}
+
+pub(super) fn playground(lang: Lang) -> Html {
+    html! {
+        <>
+            <h1 class="visually-hidden">{ SiteText::Playground.text(lang) }</h1>
+            <p id="playground">{ SiteText::PlaygroundNotBuilt.text(lang) }</p>
+        </>
+    }
+}
+
+/// With `keeps_state`, `loader.js` adds the state of the page's figure to the link.
+fn playground_card(root: &str, keeps_state: bool, lang: Lang) -> Html {
+    let href = format!("{root}{}", paths::playground(lang));
+    html! {
+        <a class="next-lesson" {href} data-keeps-state={keeps_state.then_some("")}>
+            <strong>{ SiteText::TryPlayground.text(lang) }{ " →" }</strong>
+            <span>{ SiteText::PlaygroundLead.text(lang) }</span>
+        </a>
     }
 }
 

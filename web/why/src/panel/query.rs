@@ -1,9 +1,11 @@
 //! Parses and diagnoses the input in a web worker, so that a long input does not block typing.
 
+use super::markdown::render_parts;
 use super::quorum::quorum_permalink;
 use serde::{Deserialize, Serialize};
 use tsunagu_i18n::Lang;
-use tsunagu_why::{Diagnostics, LocalizedDiagnostic, Pictures};
+use tsunagu_playground::Question;
+use tsunagu_why::{Diagnostics, LocalizedDiagnostic, Pictures, ResourceType, Selection, Target};
 
 /// The maximum number of lines quoted per cause.
 const MAX_QUOTED_LINES: usize = 3;
@@ -67,6 +69,28 @@ pub fn respond(request: &str, text: &str) -> Option<String> {
         diagnostics,
     };
     serde_json::to_string(&analysis).ok()
+}
+
+/// Answers the JSON of a [`Question`] from the playground, in Markdown.
+#[must_use]
+pub fn answer(question: &str, lang: Lang) -> Option<String> {
+    let Question {
+        dump,
+        namespace,
+        objects,
+    } = serde_json::from_str(question).ok()?;
+    let target =
+        |(kind, name): (String, _)| Some(Target::Object(ResourceType::from_name(&kind)?, name));
+    let targets = Vec::from_iter(objects.into_iter().filter_map(target));
+    let state = tsunagu_kubectl::read(&dump);
+    let diagnostics = if targets.is_empty() {
+        tsunagu_why::diagnose_all(&state, lang)
+    } else {
+        tsunagu_why::diagnose_selection(&state, &Selection { namespace, targets }, lang).ok()?
+    };
+    let render =
+        |item: &LocalizedDiagnostic| render_parts(item, item.layout(lang).brief.iter(), &[], lang);
+    Some(Vec::from_iter(diagnostics.items.iter().map(render)).join("\n"))
 }
 
 /// Returns the input lines that support each cause, with credentials redacted.

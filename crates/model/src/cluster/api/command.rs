@@ -5,6 +5,7 @@ use super::id::{ClaimId, ClassId, PodId, VolumeId, WorkloadId};
 use super::object::TaintEffect;
 use super::operation::Operation;
 use super::quantity::Quantity;
+use super::scheduling::Taint;
 use super::spec::{
     ClaimRef, ClaimSpec, NodeSpec, PodSpec, StorageClass, VolumeSpec, WorkloadKind, WorkloadSpec,
 };
@@ -28,6 +29,8 @@ pub enum Command {
     ResizeClaimTemplate(WorkloadId, Quantity),
     /// Sets `allowVolumeExpansion` on a StorageClass.
     SetAllowVolumeExpansion(ClassId, bool),
+    /// Sets the `is-default-class` annotation of a StorageClass.
+    SetDefaultClass(ClassId, bool),
     /// Creates a StorageClass.
     CreateStorageClass(StorageClass),
     /// Creates a statically provisioned PV.
@@ -108,6 +111,8 @@ pub enum Command {
     TaintOutOfService(NodeId, TaintEffect),
     /// Removes the out-of-service taint.
     RemoveOutOfServiceTaint(NodeId),
+    /// Adds a taint to [`NodeSpec::taints`]. It affects only scheduling, whatever its effect.
+    AddTaint(NodeId, Taint),
     /// Removes the taints with this key from [`NodeSpec::taints`].
     RemoveTaint(NodeId, Arc<str>),
     /// Deletes the ResourceQuota with the given namespace and name, if it exists.

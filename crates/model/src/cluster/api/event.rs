@@ -135,6 +135,8 @@ pub enum EventKind {
     DefaultClassAssigned,
     /// A StorageClass was created.
     StorageClassCreated,
+    /// A StorageClass was marked as a default, or no longer is.
+    DefaultClassChanged,
     /// A PV was created.
     VolumeCreated,
     /// A pod was created.
@@ -288,6 +290,8 @@ pub enum EventKind {
     OutOfServiceTaintAdded,
     /// The out-of-service taint was removed from a node.
     OutOfServiceTaintRemoved,
+    /// Another taint was added to a node.
+    TaintAdded,
     /// Another taint was removed from a node.
     TaintRemoved,
     /// A ResourceQuota was deleted.

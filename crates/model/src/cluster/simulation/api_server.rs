@@ -8,6 +8,7 @@ use crate::cluster::api::id::{ClaimId, PodId, VolumeId, WorkloadId};
 use crate::cluster::api::object::{Node, TaintEffect, Workload};
 use crate::cluster::api::quantity::Quantity;
 use crate::cluster::api::rule::{Rejection, Rule};
+use crate::cluster::api::scheduling::Taint;
 use crate::cluster::api::spec::{ClaimSpec, NodeSpec, PodSpec, WorkloadKind, WorkloadSpec};
 use crate::cluster::state::world::{CallFault, EventLog, World, reject};
 use crate::names::{Name, NodeId};
@@ -30,6 +31,7 @@ impl World {
             Command::SetAllowVolumeExpansion(id, allow) => {
                 self.set_allow_volume_expansion(*id, *allow, log)
             }
+            Command::SetDefaultClass(id, value) => self.set_default_class(*id, *value, log),
             Command::CreateStorageClass(class) => self.create_storage_class(class, log),
             Command::CreateVolume(spec) => self.create_volume(spec, log),
             Command::DeleteVolume(id) => self.delete_volume(*id, log),
@@ -73,6 +75,7 @@ impl World {
                 self.set_out_of_service_taint(*id, Some(*effect), log)
             }
             Command::RemoveOutOfServiceTaint(id) => self.set_out_of_service_taint(*id, None, log),
+            Command::AddTaint(id, taint) => self.add_taint(*id, taint, log),
             Command::RemoveTaint(id, key) => self.remove_taint(*id, key, log),
             Command::DeleteQuota(namespace, name) => {
                 self.delete_quota(namespace, name, log);
@@ -456,6 +459,15 @@ impl World {
         };
         self.record_event(log, Actor::User, kind, ObjectRefs::node(id));
         self.request_reconcile();
+        self.bump_generation();
+        Ok(())
+    }
+
+    fn add_taint(&mut self, id: NodeId, taint: &Taint, log: &mut EventLog) -> ApiResult {
+        self.require_node(id)?;
+        self.nodes[id.index()].spec.taints.push(taint.clone());
+        let refs = ObjectRefs::node(id);
+        self.record_event(log, Actor::User, EventKind::TaintAdded, refs);
         self.bump_generation();
         Ok(())
     }

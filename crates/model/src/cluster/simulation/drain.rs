@@ -124,7 +124,17 @@ impl World {
     }
 
     /// Checks whether the eviction API admits evicting the pod now.
-    fn check_eviction(&self, id: PodId, budgets: &[DisruptionBudget]) -> Result<(), DrainBlocker> {
+    ///
+    /// # Errors
+    /// Returns the reason for which the API rejects the eviction.
+    ///
+    /// # Panics
+    /// If the ID is not from this cluster.
+    pub fn check_eviction(
+        &self,
+        id: PodId,
+        budgets: &[DisruptionBudget],
+    ) -> Result<(), DrainBlocker> {
         let pod = &self.pods[id.index()];
         // Budgets do not apply to pods that are not Running or are already Terminating.
         if pod.phase != PodPhase::Running || !pod.is_active() {

@@ -52,6 +52,21 @@ impl World {
         Ok(())
     }
 
+    pub(crate) fn set_default_class(
+        &mut self,
+        id: ClassId,
+        is_default: bool,
+        log: &mut EventLog,
+    ) -> ApiResult {
+        let Some(class) = self.classes.get_mut(id.index()) else {
+            return reject(Rule::StorageClassNotFound, ObjectRefs::default());
+        };
+        class.is_default = is_default;
+        let refs = ObjectRefs::default().with_name(&class.name);
+        self.record_event(log, Actor::User, EventKind::DefaultClassChanged, refs);
+        Ok(())
+    }
+
     pub(crate) fn create_volume(&mut self, spec: &VolumeSpec, log: &mut EventLog) -> ApiResult {
         self.require_driver(&spec.driver)?;
 

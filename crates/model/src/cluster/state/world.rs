@@ -142,6 +142,13 @@ impl World {
         self.placement = placement;
     }
 
+    /// Adds a CSI driver, unless one with its name exists.
+    pub fn install_driver(&mut self, driver: CsiDriver) {
+        if self.driver_named(&driver.name).is_none() {
+            self.drivers.push(driver);
+        }
+    }
+
     /// Returns the attach/detach controller.
     #[must_use]
     pub fn attach_detach(&self) -> &AttachDetachController {

@@ -1,0 +1,235 @@
+//! The inputs of a reader and their results. Undo, the clock and links all replay them.
+
+use crate::challenge::{Challenge, Progress};
+use crate::limits;
+use crate::shell::{Output, Shell};
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use miniz_oxide::{deflate, inflate};
+use serde::{Deserialize, Serialize};
+use std::rc::Rc;
+use tsunagu_i18n::Lang;
+use tsunagu_model::time::Millis;
+
+/// Something that the reader did.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub enum Input {
+    /// Ran a command line.
+    Run(String),
+    /// Saved the file with this name and these contents.
+    Save(String, String),
+}
+
+/// An input and its result.
+pub struct Entry {
+    /// What the reader did.
+    pub input: Input,
+    /// What it printed.
+    pub output: Output,
+    started_at: Millis,
+    after: Shell,
+}
+
+/// A point to which the clock can be dragged: a number of entries, and a time after the last.
+type Moment = (usize, Millis);
+
+/// A challenge, and everything that was done in it.
+#[derive(Clone)]
+pub struct Session {
+    challenge: Rc<Challenge>,
+    start: Rc<Shell>,
+    entries: Vec<Rc<Entry>>,
+    /// Sorted, and never empty.
+    moments: Vec<Moment>,
+    position: usize,
+    shell: Rc<Shell>,
+}
+
+impl Session {
+    /// Parses and starts a challenge.
+    ///
+    /// # Errors
+    /// As for [`Challenge::parse`] and [`Challenge::start`].
+    pub fn start(source: &str, lang: Lang) -> Result<Session, String> {
+        let challenge = Challenge::parse(source)?;
+        challenge
+            .start(lang)
+            .map(|start| Session::new(challenge, start))
+    }
+
+    /// Starts in the given state, without running the challenge's setup.
+    #[must_use]
+    pub fn new(challenge: Challenge, start: Shell) -> Session {
+        let start = Rc::new(start);
+        Session {
+            challenge: Rc::new(challenge),
+            entries: Vec::new(),
+            moments: vec![(0, start.cluster.world().now())],
+            position: 0,
+            shell: start.clone(),
+            start,
+        }
+    }
+
+    /// Replays the result of [`Session::encode`] on a new session. Returns `None` if it is damaged,
+    /// if it exceeds the [`limits`], or once `is_overdue`, which is called before each input.
+    pub fn replay(mut self, code: &str, is_overdue: impl Fn() -> bool) -> Option<Session> {
+        let compressed = URL_SAFE_NO_PAD.decode(code).ok()?;
+        let json = inflate::decompress_to_vec_zlib_with_limit(&compressed, 2 * limits::TEXT_BYTES);
+        let (inputs, end): (Vec<(Millis, Input)>, Millis) =
+            serde_json::from_slice(&json.ok()?).ok()?;
+        for (time, input) in inputs {
+            self.pass_time(|shell| shell.cluster.advance_to(time));
+            if self.is_full() || is_overdue() {
+                return None;
+            }
+            self.record(input);
+        }
+        self.pass_time(|shell| shell.cluster.advance_to(end));
+        Some(self)
+    }
+
+    /// Encodes the inputs up to the current moment, in characters that are safe in a URL.
+    #[must_use]
+    pub fn encode(&self) -> String {
+        let inputs = Vec::from_iter(self.entries().iter().map(|it| (it.started_at, &it.input)));
+        let json = serde_json::json!([inputs, self.now()]).to_string();
+        let compressed = deflate::compress_to_vec_zlib(json.as_bytes(), 6);
+        URL_SAFE_NO_PAD.encode(compressed)
+    }
+
+    /// Returns the challenge.
+    #[must_use]
+    pub fn challenge(&self) -> &Challenge {
+        &self.challenge
+    }
+
+    /// Returns the state at the current moment.
+    #[must_use]
+    pub fn shell(&self) -> &Shell {
+        &self.shell
+    }
+
+    /// Returns the entries up to the current moment.
+    #[must_use]
+    pub fn entries(&self) -> &[Rc<Entry>] {
+        &self.entries[..self.moments[self.position].0]
+    }
+
+    /// Checks the goal, if the challenge has one.
+    #[must_use]
+    pub fn progress(&self) -> Option<Progress> {
+        Some(
+            self.challenge
+                .goal
+                .as_ref()?
+                .check(&self.start, &self.shell),
+        )
+    }
+
+    /// Returns the simulated time since the end of the setup.
+    #[must_use]
+    pub fn elapsed(&self) -> Millis {
+        self.now() - self.moments[0].1
+    }
+
+    fn now(&self) -> Millis {
+        self.shell.cluster.world().now()
+    }
+
+    /// Returns whether one of the [`limits`] is reached, so that further inputs are ignored.
+    #[must_use]
+    pub fn is_full(&self) -> bool {
+        let size = |entry: &Rc<Entry>| match &entry.input {
+            Input::Run(text) | Input::Save(_, text) => text.len() + entry.output.text.len(),
+        };
+        self.entries().len() >= limits::INPUTS
+            || self.entries().iter().map(size).sum::<usize>() >= limits::TEXT_BYTES
+            || self.shell.cluster.is_exhausted()
+    }
+
+    /// Adds an input at the current moment, in place of everything after it.
+    pub fn push(&mut self, input: Input) {
+        if !self.is_full() {
+            let changes = self.shell.cluster.changes();
+            self.record(input);
+            self.pass_time(|shell| shell.catch_up(changes));
+        }
+    }
+
+    fn record(&mut self, input: Input) {
+        self.entries.truncate(self.entries().len());
+        self.moments.truncate(self.position + 1);
+        let started_at = self.now();
+        let shell = Rc::make_mut(&mut self.shell);
+        let output = match &input {
+            Input::Run(line) => shell.execute(line),
+            Input::Save(name, text) => {
+                shell.write_file(name, text);
+                Output::default()
+            }
+        };
+        let after = shell.clone();
+        self.entries.push(Rc::new(Entry {
+            input,
+            output,
+            started_at,
+            after,
+        }));
+        self.moments.push((self.entries.len(), self.now()));
+        self.position += 1;
+    }
+
+    /// Advances the clock from the last moment, and adds a moment for each event on the way.
+    fn pass_time(&mut self, advance: impl FnOnce(&mut Shell)) {
+        let before = self.now();
+        advance(Rc::make_mut(&mut self.shell));
+        let times = self.shell.cluster.events().map(|event| event.at);
+        let times = times.filter(|time| *time > before).chain([self.now()]);
+        self.moments
+            .extend(times.map(|time| (self.entries.len(), time)));
+        self.moments.dedup();
+        self.position = self.moments.len() - 1;
+    }
+
+    /// Returns the index of the current moment, and the highest one for [`Session::seek`].
+    #[must_use]
+    pub fn position(&self) -> (usize, usize) {
+        let last = self.moments.len() - 1;
+        let has_future = self.position == last && self.shell.cluster.next_wakeup().is_some();
+        (self.position, last + usize::from(has_future))
+    }
+
+    /// Goes to a moment. An index after the last one runs the cluster up to its next step.
+    pub fn seek(&mut self, position: usize) {
+        self.position = position.min(self.moments.len() - 1);
+        let mut shell = self
+            .entries()
+            .last()
+            .map_or(&*self.start, |it| &it.after)
+            .clone();
+        shell.cluster.advance_to(self.moments[self.position].1);
+        self.shell = Rc::new(shell);
+        if position > self.position
+            && let Some(next) = self.shell.cluster.next_wakeup()
+        {
+            self.pass_time(|shell| shell.cluster.advance_to(next));
+        }
+    }
+
+    /// Goes back to just before the last input.
+    pub fn undo(&mut self) {
+        let count = self.entries().len();
+        self.seek(
+            self.moments
+                .partition_point(|it| it.0 < count)
+                .saturating_sub(1),
+        );
+    }
+
+    /// Goes forward to the result of the next input.
+    pub fn redo(&mut self) {
+        let count = self.entries().len() + 1;
+        self.seek(self.moments.partition_point(|it| it.0 <= count) - 1);
+    }
+}

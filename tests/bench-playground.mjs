@@ -1,0 +1,57 @@
+// Times commands on 50 pods with a PVC each, from Enter until the page has been laid out again.
+import { serve } from './browser/server.mjs';
+import { launch, mounts, ready, renderWithoutYielding } from './browser/setup.mjs';
+
+const FRAME_MS = 1000 / 60;
+const RUNS = 15;
+const COMMANDS = [
+  'kubectl get pods -o wide',
+  'kubectl get pvc,pv',
+  'kubectl get pod db-7 -o yaml',
+  'kubectl describe pod db-7',
+  'kubectl delete pod db-7',
+  'kubectl scale statefulset db --replicas=49',
+  'kubectl cordon node-a',
+  'sim power-off node-a',
+];
+
+const [server, browser] = await Promise.all([serve(mounts), launch()]);
+const page = await browser.newPage({ viewport: { width: 1280, height: 900 } });
+await page.addInitScript(renderWithoutYielding);
+await page.goto(`${server.url}/page/en/playground/`);
+await ready(page);
+// Yew renders in a microtask, which runs between its listener and the last one.
+await page.evaluate(() => {
+  let start;
+  addEventListener('submit', () => (start = performance.now()), { capture: true });
+  addEventListener('submit', () => {
+    document.body.getBoundingClientRect();
+    window.result = {
+      time: performance.now() - start,
+      line: document.querySelector('.output > :last-child[data-status="success"] b')?.textContent,
+    };
+  });
+});
+
+async function run(command) {
+  await page.locator('.console input').fill(command);
+  await page.keyboard.press('Enter');
+  const { time, line } = await page.evaluate(() => window.result);
+  if (line !== `$ ${command}`) throw new Error(`${command} was not answered`);
+  return time;
+}
+
+await run('kubectl scale statefulset db --replicas=50');
+await run('kubectl rollout status statefulset db');
+for (const command of COMMANDS) {
+  const times = [];
+  for (let round = 0; round < RUNS; round++) {
+    times.push(await run(command));
+    await page.locator('[data-action="undo"]').click();
+  }
+  const median = times.sort((a, b) => a - b)[RUNS >> 1];
+  console.log(`${median.toFixed(1).padStart(6)} ms  ${command}`);
+  if (median > FRAME_MS) process.exitCode = 1;
+}
+console.log(`Medians of ${RUNS} runs. The budget is one frame, ${FRAME_MS.toFixed(1)} ms.`);
+await Promise.all([browser.close(), server.close()]);

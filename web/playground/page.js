@@ -1,0 +1,56 @@
+// Starts the playground on its page, and keeps its session in the URL fragment.
+const container = document.querySelector('#playground');
+const { lang } = document.documentElement;
+const asset = name => new URL(`../../${name}`, location).href;
+
+/** Runs in a worker, so that the diagnosis neither loads nor runs on the page's thread. */
+function serveDiagnoses(script, wasm, lang) {
+  let loading;
+  onmessage = async ({ data, ports: [port] }) => {
+    try {
+      if (typeof wasm_bindgen === 'undefined') importScripts(script);
+      await (loading ??= wasm_bindgen({ module_or_path: wasm }));
+      port.postMessage(wasm_bindgen.answer(data, lang));
+    } catch {
+      loading = undefined;
+      port.postMessage(undefined);
+    }
+  };
+}
+
+let worker;
+function diagnose(question) {
+  const args = JSON.stringify([asset('why-worker.js'), asset('why-worker_bg.wasm'), lang]);
+  const source = new Blob([`(${serveDiagnoses})(...${args})`], { type: 'text/javascript' });
+  worker ??= new Worker(URL.createObjectURL(source));
+  const { port1, port2 } = new MessageChannel();
+  worker.postMessage(question, [port2]);
+  return new Promise(resolve => (port1.onmessage = ({ data }) => resolve(data)));
+}
+
+const reportFailure = () => (document.querySelector('.load-failed').hidden = false);
+addEventListener('tsunagu:panic', reportFailure);
+try {
+  const [module, wasm] = await Promise.all([
+    import(asset('playground.js')),
+    fetch(asset('playground_bg.wasm')),
+  ]);
+  await module.default({ module_or_path: wasm });
+  const mount = new module.Mount(document.createElement('div'));
+  // Page translators replace text nodes that Yew still references.
+  mount.node.translate = false;
+  const onEvent = ({ type, state }) => {
+    if (type === 'step') history.replaceState(null, '', `#${state}`);
+    if (type !== 'ready' || !container.inert) return;
+    container.replaceChildren(mount.node);
+    container.inert = false;
+    const output = container.querySelector('.output');
+    output.scrollTop = output.scrollHeight;
+  };
+  const show = () => mount.show({ lang, state: location.hash.slice(1), diagnose }, onEvent);
+  addEventListener('hashchange', show);
+  show();
+} catch (error) {
+  reportFailure();
+  throw error;
+}

@@ -1,0 +1,68 @@
+//! The playground as a JavaScript module, for `page.js` and for the custom element. It has the same
+//! interface as the bundles of `tsunagu-embed`.
+
+use js_sys::{Function, JSON, Reflect};
+use tsunagu_i18n::Lang;
+use tsunagu_playground_page::{Playground, PlaygroundProps, STYLE};
+use wasm_bindgen::prelude::*;
+use web_sys::Element;
+use yew::{AppHandle, Callback, Renderer};
+
+/// A DOM node that renders a playground, or nothing.
+#[wasm_bindgen(getter_with_clone)]
+pub struct Mount {
+    /// The node.
+    #[wasm_bindgen(readonly)]
+    pub node: Element,
+    app: Option<AppHandle<Playground>>,
+}
+
+#[wasm_bindgen]
+impl Mount {
+    /// Creates an empty mount on `node`.
+    #[wasm_bindgen(constructor)]
+    #[must_use]
+    pub fn new(node: Element) -> Mount {
+        Mount { node, app: None }
+    }
+
+    /// Renders the playground, or restarts it with other [`PlaygroundProps`].
+    pub fn show(&mut self, attributes: &JsValue, on_event: Function) {
+        let get = |name: &str| Reflect::get(attributes, &name.into()).unwrap_or_default();
+        let text = |name| get(name).as_string().unwrap_or_default();
+        let props = PlaygroundProps {
+            lang: Lang::from_tag(&text("lang")),
+            challenge: text("challenge").into(),
+            state: text("state").into(),
+            diagnose: get("diagnose").dyn_into().ok(),
+            on_event: Callback::from(move |event: String| {
+                // The browser already reports exceptions thrown by a listener.
+                let _ = JSON::parse(&event).and_then(|it| on_event.call1(&JsValue::NULL, &it));
+            }),
+        };
+        match &mut self.app {
+            Some(app) => app.update(props),
+            None => {
+                self.app = Some(Renderer::with_root_and_props(self.node.clone(), props).render())
+            }
+        }
+    }
+
+    /// Removes the playground.
+    pub fn clear(&mut self) {
+        if let Some(app) = self.app.take() {
+            app.destroy();
+        }
+    }
+}
+
+/// Returns the CSS that the playground needs in addition to that of the figures.
+#[wasm_bindgen]
+#[must_use]
+pub fn style() -> String {
+    STYLE.into()
+}
+
+fn main() {
+    tsunagu_ui::report_panics();
+}

@@ -1,0 +1,212 @@
+//! The zones, nodes, pods and volumes. Every control runs a `sim` command.
+
+use crate::text::Text;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+use tsunagu_figures::figure::motion::{Cue, Direction, Token};
+use tsunagu_i18n::Lang;
+use tsunagu_model::cluster::{Event, EventKind, Node, Pod, PodId, Volume, VolumeId};
+use tsunagu_model::names::NodeId;
+use tsunagu_playground::Cluster;
+use tsunagu_ui::components::{Button, Disk, Switch};
+use yew::{Callback, Html, html};
+
+struct Picture<'a> {
+    cluster: &'a Cluster,
+    statuses: BTreeMap<[String; 3], String>,
+    onrun: &'a Callback<String>,
+    lang: Lang,
+}
+
+pub(crate) fn view(cluster: &Cluster, onrun: &Callback<String>, lang: Lang) -> Html {
+    let picture = Picture {
+        cluster,
+        statuses: cluster.statuses(),
+        onrun,
+        lang,
+    };
+    let mut zones: BTreeMap<_, Vec<Html>> = BTreeMap::new();
+    for (id, node) in cluster.world().nodes() {
+        let zone = node.spec.zone.as_ref().map_or("", |zone| zone.as_str());
+        zones.entry(zone).or_default().push(picture.node(id, node));
+    }
+    let unbound = cluster
+        .world()
+        .claims()
+        .filter(|(_, it)| !it.removed && !it.bound);
+    let driver = picture.switch(
+        Text::Driver,
+        !cluster.is_driver_failing(),
+        ["repair-driver", "fail-driver"],
+        "",
+    );
+    html! {
+        <div class="cluster">
+            for (zone, nodes) in zones {
+                <div class="area"><small>{ zone }</small>{ for nodes }</div>
+            }
+            <div class="area elsewhere">
+                <small>{ Text::Elsewhere.text(lang) }</small>
+                <div>
+                    { driver }
+                    { picture.contents(None) }
+                    for (_, claim) in unbound {
+                        <div class="object"><b>{ format!("PVC {}", claim.spec.name) }</b>{ " Pending" }</div>
+                    }
+                </div>
+            </div>
+        </div>
+    }
+}
+
+impl Picture<'_> {
+    fn status(&self, key: [&str; 3]) -> &str {
+        self.statuses
+            .get(&key.map(Into::into))
+            .map_or(Text::Deleted.text(self.lang), String::as_str)
+    }
+
+    fn run(&self, line: &str) -> Callback<()> {
+        let line = line.trim_end().trim_end_matches(" -n default").to_owned();
+        self.onrun.reform(move |()| line.clone())
+    }
+
+    /// `commands` turn the switch on and off.
+    fn switch(&self, label: Text, on: bool, commands: [&'static str; 2], operand: &str) -> Html {
+        let action = commands[usize::from(on)];
+        let ontoggle = self.run(&format!("sim {action} {operand}"));
+        html! { <Switch {action} {on} suggested=false {ontoggle}>{ label.text(self.lang) }</Switch> }
+    }
+
+    fn node(&self, id: NodeId, node: &Node) -> Html {
+        let name = node.spec.name.to_string();
+        let taints = node.spec.taints.iter().map(|taint| &*taint.key);
+        html! {
+            <div class="machine" role="group" aria-label={name.clone()} data-reachable={node.is_reachable().to_string()}>
+                <p>
+                    <b>{ &name }</b>{ " " }{ self.status(["Node", "", &name]) }
+                    for taint in taints.chain(node.out_of_service.map(|_| "out-of-service")) {
+                        <em>{ format!(" taint: {taint}") }</em>
+                    }
+                </p>
+                <div class="switches">
+                    { self.switch(Text::Power, node.powered, ["power-on", "power-off"], &name) }
+                    { self.switch(Text::Network, node.connected, ["connect", "disconnect"], &name) }
+                </div>
+                { self.contents(Some(id)) }
+            </div>
+        }
+    }
+
+    /// Renders the pods on a node and the volumes that are attached to it, or those without a node.
+    fn contents(&self, node: Option<NodeId>) -> Html {
+        let world = self.cluster.world();
+        let pods = world
+            .pods()
+            .filter(|(_, pod)| pod.node_id() == node && (!pod.removed || pod.process_running));
+        let volumes = world.volumes().filter(|&(id, volume)| {
+            let mut attachments = world.attachments_of(id).filter(|it| it.attached_in_backend);
+            match node {
+                Some(node) => attachments.any(|it| it.node == node),
+                None => {
+                    attachments.next().is_none()
+                        && (volume.exists() || !world.contents(id).is_empty())
+                }
+            }
+        });
+        let pods = pods.map(|(id, pod)| self.pod(id, pod));
+        pods.chain(volumes.map(|(id, volume)| self.volume(id, volume)))
+            .collect()
+    }
+
+    fn pod(&self, id: PodId, pod: &Pod) -> Html {
+        let (namespace, name) = (pod.spec.namespace.as_str(), pod.name.as_str());
+        let status = self.status(["Pod", namespace, name]);
+        html! {
+            <div key={format!("pod {}", id.index())} class="object" data-pod={id.index().to_string()} data-running={pod.process_running.to_string()}>
+                <p>
+                    <b>{ qualified(namespace, name) }</b>{ " " }
+                    if pod.removed {
+                        <em>{ Text::StillRunning.text(self.lang) }</em>
+                    } else if status == "Running" && !pod.process_running {
+                        { "Running " }<em>{ Text::Stopped.text(self.lang) }</em>
+                    } else {
+                        { status }
+                    }
+                </p>
+                if !pod.removed && pod.process_running && !pod.spec.claims.is_empty() {
+                    <Button action="write" onclick={self.run(&format!("sim write {name} -n {namespace}"))}>
+                        { Text::Write.text(self.lang) }
+                    </Button>
+                }
+            </div>
+        }
+    }
+
+    fn volume(&self, id: VolumeId, volume: &Volume) -> Html {
+        let (world, spec) = (self.cluster.world(), &volume.spec);
+        let (name, deleted) = (spec.name.to_string(), Text::Deleted.text(self.lang));
+        let is_destroyed = self.cluster.is_destroyed(id);
+        let status = if volume.exists() {
+            self.status(["PersistentVolume", "", &name])
+        } else {
+            deleted
+        };
+        let places: String = spec
+            .requirements()
+            .flat_map(|it| &it.values)
+            .map(|it| format!(" · {it}"))
+            .collect();
+        let claim = volume
+            .claim
+            .and_then(|id| world.claim(id))
+            .filter(|it| !it.removed);
+        html! {
+            <div key={format!("pv {}", id.index())} class="volume" data-volume={id.index().to_string()}>
+                <Disk volume={(!is_destroyed).then(|| name.clone())} empty={name} />
+                <div>
+                    if let Some(claim) = claim {
+                        <p>
+                            <b>{ "PVC " }{ qualified(claim.spec.namespace.as_str(), claim.spec.name.as_str()) }</b>
+                            if claim.deletion_requested_at.is_some() { <em>{ " Terminating" }</em> }
+                        </p>
+                    }
+                    <p>{ format!("{status} · {} · {}{places}", spec.size, spec.reclaim_policy) }</p>
+                    <p class="records">
+                        for record in world.contents(id) {
+                            <@{ if is_destroyed { "del" } else { "span" } }>{ record.as_str() }</@>
+                        }
+                        if world.contents(id).is_empty() { { Text::Empty.text(self.lang) } }
+                        if volume.damage().is_some() { <em>{ Text::Damaged.text(self.lang) }</em> }
+                    </p>
+                </div>
+            </div>
+        }
+    }
+}
+
+fn qualified(namespace: &str, name: &str) -> String {
+    format!("{namespace}/{name}")
+        .trim_start_matches("default/")
+        .into()
+}
+
+/// Shows data going from a pod to its volume, and a pod failing to get a volume.
+pub(crate) fn cues<'e>(events: impl Iterator<Item = &'e Event>) -> Rc<[Cue]> {
+    const MAX_CUES: usize = 4;
+    let cue = |event: &Event| {
+        let (token, direction) = match event.kind {
+            EventKind::WriteSynced => (Token::Data, Direction::Forward),
+            EventKind::MultiAttachByNode | EventKind::MultiAttachByPod => {
+                (Token::Rejected, Direction::Bounce)
+            }
+            _ => return None,
+        };
+        let route = [
+            format!("[data-pod='{}']", event.refs.pod?.index()),
+            format!("[data-volume='{}'] .disk", event.refs.volume?.index()),
+        ];
+        Some(Cue::travel(0, 600, token, &route, direction))
+    };
+    events.filter_map(cue).take(MAX_CUES).collect()
+}

@@ -1,0 +1,72 @@
+//! Operates the prompt in a browser. `tests/browser/playground.test.mjs` types on real keys.
+
+use crate::Playground;
+use gloo::utils::{body, document};
+use js_sys::Function;
+use std::time::Duration;
+use tsunagu_i18n::Lang;
+use wasm_bindgen::JsCast;
+use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
+use web_sys::{Element, HtmlInputElement};
+use yew::platform::time::sleep;
+
+wasm_bindgen_test_configure!(run_in_browser);
+
+const PRESS: &str = "key === 'Enter' ? this.form.requestSubmit() \
+    : this.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }))";
+
+async fn mount() -> Element {
+    let root = document().create_element("div").expect("a valid tag");
+    body().append_child(&root).expect("a valid child");
+    let props = yew::props!(crate::PlaygroundProps { lang: Lang::En });
+    yew::Renderer::<Playground>::with_root_and_props(root.clone(), props).render();
+    root
+}
+
+/// Waits for Yew, which spreads a slow render over several tasks.
+async fn find(root: &Element, selector: &str) -> Element {
+    for _ in 0..20 {
+        sleep(Duration::ZERO).await;
+    }
+    root.query_selector(selector)
+        .ok()
+        .flatten()
+        .expect(selector)
+}
+
+/// Presses a key with `text` in the prompt, and returns the new text.
+async fn press(root: &Element, text: &str, key: &str) -> String {
+    let input: HtmlInputElement = find(root, "form input").await.unchecked_into();
+    input.set_value(text);
+    Function::new_with_args("key", PRESS)
+        .call1(&input, &key.into())
+        .expect(key);
+    input.value()
+}
+
+#[wasm_bindgen_test]
+async fn a_command_prints_its_output_and_changes_the_picture() {
+    let root = mount().await;
+    assert_eq!(press(&root, "kubectl drain node-a", "Enter").await, "");
+    for (selector, expected) in [
+        (".output", "node/node-a drained"),
+        ("[aria-label=node-b]", "record-1"),
+    ] {
+        assert!(find(&root, selector).await.inner_html().contains(expected));
+    }
+}
+
+#[wasm_bindgen_test]
+async fn keys_complete_and_recall() {
+    let root = mount().await;
+    for (text, key, expected) in [
+        ("kubectl get pvc d", "Tab", "kubectl get pvc data-db-0 "),
+        ("kubectl cordon ", "Tab", "kubectl cordon node-"),
+        ("ls", "Enter", ""),
+        ("draft", "ArrowUp", "ls"),
+        ("ls", "ArrowUp", "ls"),
+        ("ls", "ArrowDown", "draft"),
+    ] {
+        assert_eq!(press(&root, text, key).await, expected);
+    }
+}

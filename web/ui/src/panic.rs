@@ -1,0 +1,18 @@
+//! Tells the page about a panic.
+
+use gloo::utils::window;
+use web_sys::{CustomEvent, CustomEventInit};
+
+/// Reports panics as a `tsunagu:panic` event, and then to the previous hook, such as that of the
+/// test runner.
+pub fn report_panics() {
+    let previous = std::panic::take_hook();
+    yew::set_custom_panic_hook(Box::new(move |panic| {
+        let init = CustomEventInit::new();
+        init.set_detail(&panic.to_string().into());
+        if let Ok(event) = CustomEvent::new_with_event_init_dict("tsunagu:panic", &init) {
+            let _ = window().dispatch_event(&event);
+        }
+        previous(panic);
+    }));
+}
