@@ -70,7 +70,11 @@ test('an edited file is applied, or its error has a line', { url }, async ({ pag
   assert.match(await type(page, 'kubectl apply -f app.yaml'), /app.yaml:6: unknown field/);
   await editor.fill(text.replace('replicas: 1', 'replicas: 2'));
   await click(page, 'apply');
-  assert.match(await type(page, 'ku\tge\tstat\t'), /db +2\/2/);
+  for (const prefix of ['ku', 'ge', 'stat']) {
+    await prompt(page).pressSequentially(prefix);
+    await page.keyboard.press('Tab');
+  }
+  assert.match(await type(page, ''), /db +2\/2/);
   await page.keyboard.press('Tab');
   assert.equal(await page.locator(':focus').innerText(), 'Run');
 });
@@ -117,7 +121,9 @@ for (const lesson of ['volumes', 'rollout', 'node-failure', 'pv-binding', 'recla
       assert.deepEqual(firstCells(await type(page, command)), firstCells(table));
       assert.match(
         await type(page, 'kubectl apply -f app.yaml'),
-        /^(Warning.*\n)*(\S+ unchanged\n)+$/,
+        lesson === 'reclaim'
+          ? /^persistentvolumeclaim\S+ created/
+          : /^(Warning.*\n)*(\S+ unchanged\n)+$/,
       );
     },
   );

@@ -263,11 +263,25 @@ pub(crate) enum Verb {
         #[arg(required = true, num_args = 1..=2)]
         node: Vec<String>,
     },
-    /// Delete a pod
-    Delete {
-        /// The pod: NAME, pod/NAME or pod NAME
+    /// Add a taint to a node, or remove one
+    Taint {
+        /// The node: NAME, node/NAME or node NAME
         #[arg(required = true, num_args = 1..=2)]
-        pod: Vec<String>,
+        node: Vec<String>,
+        /// KEY=VALUE:EFFECT, or KEY- to remove it
+        taint: String,
+        /// As in kubectl: replace a taint with the same key and effect
+        #[arg(long)]
+        overwrite: bool,
+    },
+    /// Delete a pod, PVC, PV, Deployment, StatefulSet or namespace
+    Delete {
+        /// The object: TYPE/NAME, TYPE NAME, or the name of a pod
+        #[arg(required = true, num_args = 1..=2)]
+        object: Vec<String>,
+        /// As in kubectl: orphan keeps the pods and PVCs of a StatefulSet
+        #[arg(long, value_parser = ["background", "orphan"], default_value = "background")]
+        cascade: String,
     },
     /// Change the replica count of a Deployment or StatefulSet
     Scale {
@@ -434,7 +448,9 @@ Examples:
 const WHAT_IF_EXAMPLES: &str = "\
 Examples:
   tsunagu what-if drain node-a
-  tsunagu what-if delete pod/web-0 -n shop
+  tsunagu what-if delete pvc/data-db-0 -n shop
+  tsunagu what-if delete namespace shop
+  tsunagu what-if taint node node-a maintenance:NoExecute
   tsunagu what-if scale deployment/web --replicas 2 -n shop
   tsunagu what-if lose zone zone-1 -o json
 

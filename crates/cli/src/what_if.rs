@@ -7,6 +7,7 @@ use crate::style::{BAD, BOLD, DIM, GOOD, VERBATIM};
 use crate::suggest::{did_you_mean, reference, similar_name, with_hint};
 use crate::{progress, source, wrap};
 use std::fmt::Write;
+use tsunagu_convert::request::{self, TaintChange};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::ObservedState;
 use tsunagu_kubectl::observed::Kind;
@@ -16,6 +17,15 @@ use tsunagu_what_if::{Action, DrainOptions, PodOutcome, RunOutcome, Verdict};
 /// The maximum number of pods listed per outcome in the text output. The loss of a zone can affect
 /// thousands.
 const MAX_LISTED_PODS: usize = 20;
+
+const DELETABLE: [Kind; 6] = [
+    Kind::Pod,
+    Kind::Pvc,
+    Kind::Pv,
+    Kind::Deployment,
+    Kind::StatefulSet,
+    Kind::Namespace,
+];
 
 /// Runs the command. The exit code reflects the verdict.
 pub(crate) fn what_if(args: &WhatIf) -> Result<Output, InputError> {
@@ -75,11 +85,17 @@ fn suggest_target(state: &ObservedState, action: &Action) -> Option<String> {
         Action::LoseZone(zone) => {
             return similar_name(zone, state.nodes.iter().filter_map(|node| node.zone()));
         }
-        Action::Drain(name, _) | Action::Cordon(name) | Action::LoseNode(name) => {
-            (Kind::Node, "", name)
+        Action::Drain(name, _)
+        | Action::Cordon(name)
+        | Action::LoseNode(name)
+        | Action::Taint { node: name, .. } => (Kind::Node, "", name),
+        Action::Delete {
+            namespace,
+            kind,
+            name,
+            ..
         }
-        Action::Delete { namespace, pod } => (Kind::Pod, namespace.as_str(), pod),
-        Action::Scale {
+        | Action::Scale {
             namespace,
             kind,
             name,
@@ -105,25 +121,31 @@ fn suggest_target(state: &ObservedState, action: &Action) -> Option<String> {
 fn parse_action(verb: &Verb, namespace: &str) -> Result<Action, InputError> {
     let (Verb::Drain { node: operands, .. }
     | Verb::Cordon { node: operands }
-    | Verb::Delete { pod: operands }
+    | Verb::Taint { node: operands, .. }
+    | Verb::Delete {
+        object: operands, ..
+    }
     | Verb::Scale {
         workload: operands, ..
     }
     | Verb::Lose { target: operands }) = verb;
-    let target = operands.join("/");
-    let (kind_name, name) = target.split_once('/').unwrap_or(("", &target));
-    let kind = Kind::from_name(kind_name);
-    let name = name.to_owned();
-    let namespace = namespace.to_owned();
-
-    // The kind may be omitted, as in `kubectl drain worker-1`.
-    let is_kind = |default_kind| kind_name.is_empty() || kind == default_kind;
     let usage_error = |expected: &str| {
         Err(InputError::new(
             operands.join(" "),
             format!("expected {expected}"),
         ))
     };
+    let (kind_name, name) = match request::parse_operands(operands).as_deref() {
+        Ok(&[(kind, Some(name))]) => (kind, name),
+        Ok(&[(name, None)]) => ("", name),
+        _ => return usage_error("one object"),
+    };
+    let kind = Kind::from_name(kind_name);
+    let name = name.to_owned();
+    let namespace = namespace.to_owned();
+
+    // The kind may be omitted, as in `kubectl drain worker-1`.
+    let is_kind = |default_kind| kind_name.is_empty() || kind == default_kind;
     match *verb {
         Verb::Drain {
             force,
@@ -141,10 +163,32 @@ fn parse_action(verb: &Verb, namespace: &str) -> Result<Action, InputError> {
         Verb::Cordon { .. } if is_kind(Kind::Node) => Ok(Action::Cordon(name)),
         Verb::Lose { .. } if is_kind(Kind::Node) => Ok(Action::LoseNode(name)),
         Verb::Lose { .. } if kind_name == "zone" => Ok(Action::LoseZone(name)),
-        Verb::Delete { .. } if is_kind(Kind::Pod) => Ok(Action::Delete {
-            namespace,
-            pod: name,
-        }),
+        Verb::Taint {
+            ref taint,
+            overwrite,
+            ..
+        } if is_kind(Kind::Node) => match TaintChange::parse(taint) {
+            Ok(change) => Ok(Action::Taint {
+                node: name,
+                change,
+                overwrite,
+            }),
+            Err(request::Error::Rejected(_)) => Err(InputError::new(
+                taint,
+                "expected KEY=VALUE:NoSchedule, KEY=VALUE:NoExecute or KEY-",
+            )),
+            Err(request::Error::NotSimulated(_)) => {
+                Err(InputError::new(taint, "this taint is not simulated"))
+            }
+        },
+        Verb::Delete { ref cascade, .. } if DELETABLE.into_iter().any(is_kind) => {
+            Ok(Action::Delete {
+                namespace,
+                kind: if is_kind(Kind::Pod) { Kind::Pod } else { kind },
+                name,
+                orphan: cascade == "orphan",
+            })
+        }
         Verb::Scale { replicas, .. } if matches!(kind, Kind::Deployment | Kind::StatefulSet) => {
             Ok(Action::Scale {
                 namespace,
@@ -153,9 +197,9 @@ fn parse_action(verb: &Verb, namespace: &str) -> Result<Action, InputError> {
                 replicas,
             })
         }
-        Verb::Drain { .. } | Verb::Cordon { .. } => usage_error("one node"),
+        Verb::Drain { .. } | Verb::Cordon { .. } | Verb::Taint { .. } => usage_error("one node"),
         Verb::Lose { .. } => usage_error("one node, or zone NAME"),
-        Verb::Delete { .. } => usage_error("pod/NAME"),
+        Verb::Delete { .. } => usage_error("a pod, PVC, PV, Deployment, StatefulSet or namespace"),
         Verb::Scale { .. } => usage_error("deployment/NAME or statefulset/NAME"),
     }
 }

@@ -72,6 +72,10 @@ pub enum Gap {
     DeletedVolume { volume: String },
     /// The Terminating pod counts against a ResourceQuota until the next resync.
     QuotaResync { pod: String },
+    /// A namespace is deleted, with objects of kinds that are never read.
+    NamespaceContents,
+    /// The out-of-service taint is added to a node whose machine may still run.
+    Fencing { node: String },
 }
 
 impl Gap {
@@ -212,6 +216,14 @@ impl Gap {
             Gap::DeletedVolume { volume } => localized!(
                 "PV {volume} は削除中のため、Pod が停止すると、再びアタッチできません。",
                 "PV {volume} is being deleted, and cannot be attached again once its pod has stopped."
+            ),
+            Gap::NamespaceContents => localized!(
+                "Namespace 内の Secret、VolumeSnapshot、カスタムリソースなども削除されます。これらは調べていません。",
+                "The namespace's Secrets, VolumeSnapshots, custom resources and other objects are deleted too. They were not examined."
+            ),
+            Gap::Fencing { node } => localized!(
+                "{node} の電源が切れているかどうかは、API からは分かりません。動いていると、この taint は書き込み中のボリュームをデタッチし、データを壊すおそれがあります。",
+                "The API does not show whether {node} is powered off. If it is running, this taint detaches volumes that are being written to, which can corrupt them."
             ),
             Gap::QuotaResync { pod } => localized!(
                 "ResourceQuota は、再同期されるまで Terminating の {pod} を数え続けます。再同期はシミュレーションの対象外です。",

@@ -2,7 +2,7 @@
 //!
 //! [`snapshot()`] converts everything that `tsunagu_kubectl` has read, an [`Index`] converts a
 //! [`Slice`] of it, and [`manifests`] converts objects that do not exist yet. [`coverage`] finds
-//! what the model leaves out.
+//! what the model leaves out, and [`request`] turns kubectl's changes into its commands.
 //!
 //! The other modules report results under the names of the input, for `why`, `what-if` and `check`
 //! alike: [`data_loss`] for volumes, [`text`] for sentences and [`shell`] for commands.
@@ -22,6 +22,7 @@
 pub mod coverage;
 pub mod data_loss;
 pub mod manifests;
+pub mod request;
 pub mod shell;
 mod snapshot;
 pub mod text;

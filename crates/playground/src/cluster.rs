@@ -9,7 +9,6 @@ pub(crate) mod validate;
 mod write;
 
 pub(crate) use read::Object;
-pub(crate) use write::Deletion;
 
 use crate::error::{Error, Result};
 use crate::json::JsonExt;
@@ -135,14 +134,30 @@ impl Cluster {
     /// Returns whether the storage behind a PV has been deleted, through this PV or another one.
     #[must_use]
     pub fn is_destroyed(&self, id: VolumeId) -> bool {
+        self.disk_events(id, EventKind::VolumeDeleted)
+            .next()
+            .is_some()
+    }
+
+    /// Returns the records that were written to the storage behind a PV, even if it is destroyed.
+    #[must_use]
+    pub fn records(&self, id: VolumeId) -> Vec<&Name> {
+        if !self.is_destroyed(id) {
+            return self.world.contents(id).iter().collect();
+        }
+        self.disk_events(id, EventKind::WriteSynced)
+            .filter_map(|event| event.refs.name.as_ref())
+            .collect()
+    }
+
+    fn disk_events(&self, id: VolumeId, kind: EventKind) -> impl Iterator<Item = &Event> {
         let disk = |id| {
             self.world
                 .volume(id)
                 .map(|it| (&it.spec.driver, &it.spec.handle))
         };
-        self.events().any(|event| {
-            event.kind == EventKind::VolumeDeleted && event.refs.volume.and_then(disk) == disk(id)
-        })
+        self.events()
+            .filter(move |event| event.kind == kind && event.refs.volume.and_then(disk) == disk(id))
     }
 
     /// Returns the number of changes that users have made.
@@ -299,7 +314,7 @@ impl Cluster {
             .filter(move |(key, _)| key.kind == kind && self.exists(key))
     }
 
-    /// Returns the existing objects in a namespace, owners first.
+    /// Returns the existing objects in a namespace.
     fn contents(&self, namespace: &str) -> impl Iterator<Item = &Key> {
         self.stored
             .keys()

@@ -1,6 +1,7 @@
 //! The ways in which a command can fail.
 
 use std::fmt::Display;
+use tsunagu_convert::request;
 use tsunagu_convert::text::{Text, localized};
 
 /// The reason why a command stopped.
@@ -15,6 +16,15 @@ pub(crate) enum Error {
 }
 
 pub(crate) type Result<T = ()> = std::result::Result<T, Error>;
+
+impl From<request::Error> for Error {
+    fn from(error: request::Error) -> Error {
+        match error {
+            request::Error::Rejected(message) => Error::Failed(message),
+            request::Error::NotSimulated(name) => Error::not_simulated(name),
+        }
+    }
+}
 
 impl Error {
     /// Creates an error that kubectl reports by itself.

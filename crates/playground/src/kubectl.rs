@@ -16,6 +16,7 @@ use crate::template::{self, Dialect};
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::fmt::Display;
+use tsunagu_convert::request::parse_operands;
 use tsunagu_model::cluster::Label;
 use tsunagu_model::time::Millis;
 
@@ -274,30 +275,12 @@ impl Process<'_> {
 impl Targets {
     /// Returns each selected type, with a name if one is given.
     fn parse(&self) -> Result<Vec<(Kind, Option<&str>)>> {
+        if self.operands.is_empty() && self.filename.is_empty() {
+            return Err(Error::client("you must specify the type of resource"));
+        }
         let mut parsed = Vec::new();
-        match &self.operands[..] {
-            [] if self.filename.is_empty() => {
-                return Err(Error::client("you must specify the type of resource"));
-            }
-            [types, names @ ..] if !types.contains('/') => {
-                let types = types.split(',').flat_map(|name| match name {
-                    "all" => vec!["po", "svc", "deploy", "rs", "sts"],
-                    _ => vec![name],
-                });
-                for kind in types.map(Kind::from_name) {
-                    let kind = kind?;
-                    parsed.extend(names.iter().map(|name| (kind, Some(name.as_str()))));
-                    parsed.extend(names.is_empty().then_some((kind, None)));
-                }
-            }
-            operands => {
-                for operand in operands {
-                    let (kind, name) = operand.split_once('/').ok_or_else(|| {
-                        Error::client("arguments must all be in resource/name form")
-                    })?;
-                    parsed.push((Kind::from_name(kind)?, Some(name)));
-                }
-            }
+        for (kind, name) in parse_operands(&self.operands)? {
+            parsed.push((Kind::from_name(kind)?, name));
         }
         let mut seen = BTreeSet::new();
         parsed.retain(|target| seen.insert(*target));

@@ -160,7 +160,7 @@ impl Session {
     fn record(&mut self, input: Input) {
         self.entries.truncate(self.entries().len());
         self.moments.truncate(self.position + 1);
-        let started_at = self.now();
+        let (started_at, changes) = (self.now(), self.shell.cluster.changes());
         let shell = Rc::make_mut(&mut self.shell);
         let output = match &input {
             Input::Run(line) => shell.execute(line),
@@ -170,6 +170,10 @@ impl Session {
             }
         };
         let after = shell.clone();
+        // The clock can be dragged into a command that only waits, such as `sleep`.
+        if after.cluster.changes() == changes {
+            self.add_moments(started_at);
+        }
         self.entries.push(Rc::new(Entry {
             input,
             output,
@@ -177,19 +181,27 @@ impl Session {
             after,
         }));
         self.moments.push((self.entries.len(), self.now()));
-        self.position += 1;
+        self.position = self.moments.len() - 1;
     }
 
     /// Advances the clock from the last moment, and adds a moment for each event on the way.
     fn pass_time(&mut self, advance: impl FnOnce(&mut Shell)) {
         let before = self.now();
         advance(Rc::make_mut(&mut self.shell));
+        self.add_moments(before);
+        self.moments.push((self.entries.len(), self.now()));
+        self.moments.dedup();
+        self.position = self.moments.len() - 1;
+    }
+
+    /// Adds a moment for each event between `start` and now.
+    fn add_moments(&mut self, start: Millis) {
+        let now = self.now();
         let times = self.shell.cluster.events().map(|event| event.at);
-        let times = times.filter(|time| *time > before).chain([self.now()]);
+        let times = times.filter(|time| start < *time && *time < now);
         self.moments
             .extend(times.map(|time| (self.entries.len(), time)));
         self.moments.dedup();
-        self.position = self.moments.len() - 1;
     }
 
     /// Returns the index of the current moment, and the highest one for [`Session::seek`].
@@ -219,17 +231,20 @@ impl Session {
 
     /// Goes back to just before the last input.
     pub fn undo(&mut self) {
-        let count = self.entries().len();
-        self.seek(
-            self.moments
-                .partition_point(|it| it.0 < count)
-                .saturating_sub(1),
-        );
+        let last = self.entries().len().checked_sub(1);
+        self.seek(last.map_or(0, |index| self.position_before(index)));
     }
 
     /// Goes forward to the result of the next input.
     pub fn redo(&mut self) {
-        let count = self.entries().len() + 1;
-        self.seek(self.moments.partition_point(|it| it.0 <= count) - 1);
+        self.seek(self.position_before(self.entries().len() + 1));
+    }
+
+    /// Returns the moment at which an entry started, or the last one if there is no such entry.
+    fn position_before(&self, index: usize) -> usize {
+        let start = self.entries.get(index).map(|it| (index, it.started_at));
+        self.moments
+            .partition_point(|it| start.is_none_or(|start| *it <= start))
+            - 1
     }
 }

@@ -11,7 +11,7 @@ use tsunagu_kubectl::observed::{
     Workload, fact,
 };
 use tsunagu_kubectl::parse::KubectlArgs;
-use tsunagu_model::cluster::PodImpact;
+use tsunagu_model::cluster::{PodImpact, Taint};
 
 /// The labels that mark a node that runs the API server or etcd.
 const CONTROL_PLANE_LABELS: [&str; 3] = [
@@ -48,7 +48,8 @@ pub(crate) fn input_gaps(observed: &ObservedState, action: &Action) -> Vec<Gap> 
         .volumes
         .iter()
         .any(|volume| volume.status.is(VolumeStatus::Bound));
-    if has_bound_volumes {
+    kinds.extend(action.removed_kind().filter(|it| *it != Kind::Namespace));
+    if has_bound_volumes || action.removed_kind().is_some() {
         kinds.push(Kind::Pvc);
     }
 
@@ -107,13 +108,23 @@ pub(crate) fn action_gaps<'s>(
     simulation: &Simulation<'s>,
 ) -> Vec<Gap> {
     let observed = index.observed;
-    let mut gaps = Vec::new();
+    let mut gaps = crate::deletion::gaps(index, target);
+    if action.removed_kind() == Some(Kind::Namespace) {
+        gaps.push(Gap::NamespaceContents);
+    }
+    if let (Some(taint), Action::Taint { node, .. }) = (action.disruptive_taint(), action)
+        && *taint.key == *Taint::OUT_OF_SERVICE
+    {
+        gaps.push(Gap::Fencing { node: node.clone() });
+    }
     if let Some(namespaces) = limited_scope(observed) {
         gaps.push(Gap::LimitedScope(namespaces));
     }
-    let creates_pods = !simulation.likely.pods.is_empty();
+    let creates_pods = !simulation.likely.pods.is_empty() && action.removed_kind().is_none();
     gaps.extend(policy_gaps(index, action, target, creates_pods));
-    gaps.extend(quota_contenders(index, target, simulation));
+    if action.removed_kind().is_none() {
+        gaps.extend(quota_contenders(index, target, simulation));
+    }
     if let Some(workload) = target.scaled {
         gaps.extend(scale_gaps(index, action, target, workload));
     }
@@ -366,9 +377,8 @@ fn outdated_volumes<'s>(
         let mut templates = set.claim_templates.iter();
         templates.any(|template| !pod.mounts(&format!("{}-{}", template.meta.name, pod.meta.name)))
     };
-    let is_replaced = |pod: &Pod| target.pods.iter().any(|other| std::ptr::eq(*other, pod));
     let mut pods = index.replicas(set.key()).iter();
-    let pod = pods.find(|pod| is_outdated(pod) && ordinal(pod) < below && !is_replaced(pod))?;
+    let pod = pods.find(|pod| is_outdated(pod) && ordinal(pod) < below && !target.stops(pod))?;
     Some(Gap::OutdatedVolumes {
         pod: pod.name().into(),
     })

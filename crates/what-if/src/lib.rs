@@ -5,6 +5,7 @@
 
 mod admission;
 mod assumptions;
+mod deletion;
 mod gaps;
 mod report;
 mod simulation;
@@ -15,14 +16,16 @@ use crate::text::Label;
 use admission::Admission;
 use report::Report;
 use serde::Serialize;
-use simulation::Simulation;
+use simulation::{Failure, Simulation};
 use std::collections::BTreeSet;
 use target::Target;
 use tsunagu_convert::Index;
 use tsunagu_convert::coverage::Gap;
+use tsunagu_convert::request::{self, TaintChange};
 use tsunagu_convert::text::{Text, localized};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::observed::{Kind, ObservedState};
+use tsunagu_model::cluster::{Taint, TaintEffect};
 
 /// An operation on a cluster, or a failure in it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,12 +34,25 @@ pub enum Action {
     Drain(String, DrainOptions),
     /// `kubectl cordon NODE`
     Cordon(String),
-    /// `kubectl delete pod`
+    /// `kubectl taint nodes`
+    Taint {
+        /// The node's name.
+        node: String,
+        /// The taint to add or remove.
+        change: TaintChange,
+        /// `--overwrite`
+        overwrite: bool,
+    },
+    /// `kubectl delete`
     Delete {
-        /// The pod's namespace, or empty to search all namespaces.
+        /// The object's namespace, or empty to search all namespaces.
         namespace: String,
-        /// The pod's name.
-        pod: String,
+        /// Pod, PVC, PV, Deployment, StatefulSet or Namespace.
+        kind: Kind,
+        /// The object's name.
+        name: String,
+        /// `--cascade=orphan`
+        orphan: bool,
     },
     /// `kubectl scale`
     Scale {
@@ -71,7 +87,8 @@ pub struct DrainOptions {
 #[serde(rename_all = "lowercase")]
 pub enum Verdict {
     /// The action completes, every pod that it stops is replaced by a running one, every pod that
-    /// it adds runs, and no data on a PV is lost.
+    /// it adds runs, and no data on a PV is lost. The pods of a deleted workload need no
+    /// replacement.
     Safe,
     /// It fails, loses data, or can leave a pod stuck.
     Unsafe,
@@ -102,7 +119,8 @@ pub struct WhatIf {
     pub blockers: Vec<String>,
     /// The pods that would stop or be added, worst first.
     pub pods: Vec<PodOutcome>,
-    /// For a cordon: the pods that keep running but might not be rescheduled if they stopped.
+    /// For a cordon or a NoSchedule taint: the pods that keep running but might not be rescheduled
+    /// if they stopped.
     pub stranded: Vec<PodOutcome>,
     /// What is missing from the input or not simulated. Empty if the verdict is safe.
     pub unknown: Vec<String>,
@@ -159,12 +177,14 @@ impl Action {
     /// Returns the object that the action applies to, as `kind/name`.
     fn object(&self) -> String {
         match self {
-            Action::Drain(name, _) | Action::Cordon(name) | Action::LoseNode(name) => {
-                Kind::Node.format_object(name)
-            }
+            Action::Drain(name, _)
+            | Action::Cordon(name)
+            | Action::LoseNode(name)
+            | Action::Taint { node: name, .. } => Kind::Node.format_object(name),
             Action::LoseZone(name) => format!("zone/{name}"),
-            Action::Delete { pod, .. } => Kind::Pod.format_object(pod),
-            Action::Scale { kind, name, .. } => kind.format_object(name),
+            Action::Delete { kind, name, .. } | Action::Scale { kind, name, .. } => {
+                kind.format_object(name)
+            }
         }
     }
 
@@ -174,6 +194,32 @@ impl Action {
             Action::Scale { replicas, .. } => Some(*replicas),
             _ => None,
         }
+    }
+
+    /// Returns the kind of the deleted object, unless it is a pod, which is expected to come back.
+    fn removed_kind(&self) -> Option<Kind> {
+        match self {
+            Action::Delete { kind, .. } if *kind != Kind::Pod => Some(*kind),
+            _ => None,
+        }
+    }
+
+    /// Returns the added taint, if it evicts pods or detaches volumes.
+    fn disruptive_taint(&self) -> Option<&Taint> {
+        let Action::Taint {
+            change: TaintChange::Add(taint),
+            ..
+        } = self
+        else {
+            return None;
+        };
+        (taint.effect == TaintEffect::NoExecute || *taint.key == *Taint::OUT_OF_SERVICE)
+            .then_some(taint)
+    }
+
+    fn only_affects_scheduling(&self) -> bool {
+        matches!(self, Action::Cordon(_) | Action::Taint { .. })
+            && self.disruptive_taint().is_none()
     }
 
     fn is_outage(&self) -> bool {
@@ -220,8 +266,8 @@ impl PodOutcome {
 /// Simulates an action. Incomplete input results in [`Verdict::Unknown`].
 ///
 /// # Errors
-/// Returns a message in `lang` if the input has no Kubernetes objects, or the action's target is
-/// missing or ambiguous.
+/// Returns a message in `lang` if the input has no Kubernetes objects, the action's target is
+/// missing or ambiguous, or the request is invalid.
 pub fn what_if(observed: &ObservedState, action: &Action, lang: Lang) -> Result<WhatIf, String> {
     if observed.is_empty() && observed.listed.is_empty() {
         let error = localized!(
@@ -246,7 +292,17 @@ fn predict(observed: &ObservedState, action: &Action, lang: Lang) -> Result<What
     let target = Target::resolve(&index, action)?;
     let simulation = match Simulation::run(&index, action, &target) {
         Ok(simulation) => simulation,
-        Err(gaps) => return Ok(incomplete_prediction(&gaps, lang)),
+        Err(Failure::Gaps(gaps)) => return Ok(incomplete_prediction(&gaps, lang)),
+        Err(Failure::Request(request::Error::NotSimulated(path))) => {
+            let object = action.object();
+            return Ok(incomplete_prediction(&[Gap::Field { object, path }], lang));
+        }
+        Err(Failure::Request(request::Error::Rejected(message))) => {
+            return Err(localized!(
+                "kubectl は失敗します: {message}",
+                "kubectl would fail with: {message}"
+            ));
+        }
     };
     let report = Report {
         index: &index,
@@ -263,7 +319,7 @@ fn predict(observed: &ObservedState, action: &Action, lang: Lang) -> Result<What
 fn incomplete_prediction(gaps: &[Gap], lang: Lang) -> WhatIf {
     let gaps: BTreeSet<&Gap> = gaps.iter().collect();
     WhatIf {
-        headline: incomplete_input_headline().get(lang).into(),
+        headline: inconclusive_headline(gaps.iter().copied()).get(lang).into(),
         unknown: gaps
             .iter()
             .map(|gap| gap.description().get(lang).into())
@@ -272,10 +328,16 @@ fn incomplete_prediction(gaps: &[Gap], lang: Lang) -> WhatIf {
     }
 }
 
-fn incomplete_input_headline() -> Text {
+fn inconclusive_headline<'g>(mut gaps: impl Iterator<Item = &'g Gap>) -> Text {
+    if gaps.all(Gap::is_omission) {
+        return localized!(
+            "判定不能: 入力が不完全です。",
+            "Inconclusive: the input is incomplete."
+        );
+    }
     localized!(
-        "判定不能: 入力が不完全です。",
-        "Inconclusive: the input is incomplete."
+        "判定不能: シミュレートできない要因があります。",
+        "Inconclusive: the result depends on something that is not simulated."
     )
 }
 

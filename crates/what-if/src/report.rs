@@ -15,7 +15,7 @@ use tsunagu_convert::data_loss::{Loss, rebind_instructions};
 use tsunagu_convert::text::describe_blocker;
 use tsunagu_convert::text::{Text, format_list, format_time_range, localized};
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::observed::Pod;
+use tsunagu_kubectl::observed::{Kind, Observation, Pod, VolumeStatus};
 use tsunagu_model::cluster::{
     Blocker, DrainBlocker, Eta, Impact, LossKind, Operator, PodImpact, Rule, WorkloadKind, World,
 };
@@ -55,12 +55,18 @@ impl Report<'_, '_> {
 
         // A cordon stops no pods, so it is always safe. The report lists the pods that might not be
         // rescheduled if they stopped later.
-        if let Action::Cordon(_) = self.action {
+        if self.action.only_affects_scheduling() {
             pods.retain(|pod| pod.run_outcome != RunOutcome::Yes);
-            let headline = localized!(
-                "安全: cordon で停止する Pod はありません。",
-                "Safe: cordoning a node does not stop any pods."
-            );
+            let headline = match self.action {
+                Action::Cordon(_) => localized!(
+                    "安全: cordon で停止する Pod はありません。",
+                    "Safe: cordoning a node does not stop any pods."
+                ),
+                _ => localized!(
+                    "安全: この taint の変更で停止する Pod はありません。",
+                    "Safe: this change of taints does not stop any pods."
+                ),
+            };
             return WhatIf {
                 verdict: Verdict::Safe,
                 headline: self.localize(&headline),
@@ -76,22 +82,14 @@ impl Report<'_, '_> {
         let blockers = [
             self.drain_rejections(),
             self.drain_blockers(),
+            self.storage_blockers(),
             self.scale_blockers(&pods),
         ]
         .concat();
         let (verdict, headline) = match self.unsafe_headline(&losses, &blockers, &pods) {
             Some(Text { ja, en }) => (Verdict::Unsafe, localized!("危険: {ja}", "Unsafe: {en}")),
             None if gaps.is_empty() => (Verdict::Safe, self.safe_headline(&pods)),
-            None if gaps.iter().all(Gap::is_omission) => {
-                (Verdict::Unknown, crate::incomplete_input_headline())
-            }
-            None => (
-                Verdict::Unknown,
-                localized!(
-                    "判定不能: シミュレートできない要因があります。",
-                    "Inconclusive: the result depends on something that is not simulated."
-                ),
-            ),
+            None => (Verdict::Unknown, crate::inconclusive_headline(gaps.iter())),
         };
 
         let overrides = self.target.overridden.iter().map(|(autoscaler, replicas)| {
@@ -140,7 +138,8 @@ impl Report<'_, '_> {
         impact: &'i Impact,
     ) -> impl Iterator<Item = &'i PodImpact> {
         let is_excluded = |pod: &Pod| match self.action {
-            Action::Cordon(_) => pod.controller().is_none(),
+            action if action.only_affects_scheduling() => pod.controller().is_none(),
+            action if action.removed_kind().is_some() => self.target.stops(pod),
             action => action.is_outage() && belongs_to_node(pod),
         };
         impact
@@ -466,6 +465,29 @@ impl Report<'_, '_> {
         messages.collect()
     }
 
+    /// Explains why a deleted PVC or PV would stay Terminating.
+    fn storage_blockers(&self) -> Vec<Text> {
+        let world = self.simulation.forecast.world();
+        let claims = self.simulation.likely.terminating_claims.iter();
+        let claims = claims.filter_map(|id| world.claim(*id)).map(|claim| {
+let (namespace, name) = (claim.spec.namespace.as_str(), claim.spec.name.as_str());
+let pods = self.index.consumers(namespace, name).map(Pod::name);
+let pods = format_list(&Vec::from_iter(pods));
+localized!("PVC {name} は、{pods} がなくなるまで Terminating のままになります。削除は取り消せず、新しい Pod はこの PVC を使えません。",
+"PVC {name} stays Terminating while it is used by {pods}. The deletion cannot be canceled, and no new pod can use the PVC.")
+});
+        let volume = self
+            .target
+            .volume
+            .filter(|it| it.status.is(VolumeStatus::Bound));
+        let volume = volume.map(|volume| {
+let name = &volume.meta.name;
+localized!("PV {name} は、PVC にバインドされている間 Terminating のままになります。削除は取り消せず、この PV は再アタッチできません。",
+"PV {name} stays Terminating while it is bound to its PVC. The deletion cannot be canceled, and the PV cannot be attached again.")
+});
+        claims.chain(volume).collect()
+    }
+
     /// Explains why a workload does not reach its replica count, unless a stuck pod already
     /// explains it.
     fn scale_blockers(&self, pods: &[PodOutcome]) -> Vec<Text> {
@@ -511,6 +533,9 @@ impl Report<'_, '_> {
             return Some(match self.action {
                 Action::Drain(..) => {
                     localized!("drain は完了しません。", "the drain would not complete.")
+                }
+                Action::Taint { .. } => {
+                    localized!("退避は完了しません。", "the eviction would not complete.")
                 }
                 Action::Delete { .. } => {
                     localized!("削除は完了しません。", "the deletion would not complete.")
@@ -560,7 +585,16 @@ impl Report<'_, '_> {
             .map(|latest| format!(" {}", format_time_range(0, latest, Lang::En)))
             .unwrap_or_default();
         let count = pods.len();
+        let (object, stopped) = (self.action.object(), self.target.pods.len());
         match pods {
+            [] if self.action.removed_kind() == Some(Kind::Pv) => localized!(
+                "安全: {object} のディスクは残ります (Retain)。再び使う場合に備え、先に PV のマニフェストを保存してください。",
+                "Safe: the disk of {object} would be kept (Retain). Save the PV's manifest first if you may need it again."
+            ),
+            [] if self.action.removed_kind().is_some() && stopped > 0 => localized!(
+                "安全: {object} の {stopped} 個の Pod は停止したままになりますが、削除される PV はありません。",
+                "Safe: {stopped} pod(s) of {object} would stop permanently, but no PV would be deleted."
+            ),
             [] => localized!(
                 "安全: 起動が必要になる Pod も、削除される PV もありません。",
                 "Safe: no pod would have to start, and no PV would be deleted."

@@ -4,8 +4,9 @@ use crate::Action;
 use crate::target::Target;
 use std::ptr;
 use tsunagu_convert::coverage::{Coverage, Gap};
+use tsunagu_convert::request::{self, DeleteOptions};
 use tsunagu_convert::{self as convert, Index, Slice};
-use tsunagu_kubectl::observed::{self, Pod};
+use tsunagu_kubectl::observed::{self, Kind, Pod};
 use tsunagu_model::cluster::observed::{ClaimOwner, ClusterSnapshot};
 use tsunagu_model::cluster::{
     Command, Disruption, DisruptionBudget, Forecast, Impact, Operation, PodId, PodPhase,
@@ -24,6 +25,12 @@ const MAX_PLACEMENTS: usize = 48;
 /// simulation gets fewer runs.
 const PLACEMENT_BUDGET: usize = 2000;
 
+/// The reason why an action cannot be simulated.
+pub(crate) enum Failure {
+    Gaps(Vec<Gap>),
+    Request(request::Error),
+}
+
 /// The results of simulating an action.
 pub(crate) struct Simulation<'s> {
     /// The simulated objects. A pod's position is its [`PodId`].
@@ -41,12 +48,11 @@ pub(crate) struct Simulation<'s> {
 }
 
 impl<'s> Simulation<'s> {
-    /// Simulates the action, or returns the gaps that make that impossible.
     pub(crate) fn run(
         index: &Index<'s>,
         action: &Action,
         target: &Target<'s>,
-    ) -> Result<Simulation<'s>, Vec<Gap>> {
+    ) -> Result<Simulation<'s>, Failure> {
         let active_pods = || index.observed.pods.iter().filter(|pod| !pod.is_finished());
         // Also simulate the unscheduled pods. They are already in the scheduler's queue, so they
         // may take the capacity that the action frees.
@@ -69,8 +75,16 @@ impl<'s> Simulation<'s> {
         action: &Action,
         target: &Target<'s>,
         pods: Vec<&'s Pod>,
-    ) -> Result<Simulation<'s>, Vec<Gap>> {
-        let slice = index.slice(pods, target.scaled);
+    ) -> Result<Simulation<'s>, Failure> {
+        let mut slice = index.slice(
+            pods,
+            &target.claims,
+            target.scaled.or(target.deleted_workload),
+        );
+        if let Some(volume) = target.volume {
+            slice.volumes.retain(|other| !ptr::eq(*other, volume));
+            slice.volumes.push(volume);
+        }
         let mut coverage = Coverage::new(index);
         for pod in &slice.pods {
             coverage.check_storage_is_complete(pod);
@@ -79,13 +93,14 @@ impl<'s> Simulation<'s> {
             coverage.check_volume_is_present(claim);
         }
         if !coverage.gaps.is_empty() {
-            return Err(coverage.gaps);
+            return Err(Failure::Gaps(coverage.gaps));
         }
 
-        let inconsistent = || vec![Gap::Inconsistent(action.object())];
+        let inconsistent = || Failure::Gaps(vec![Gap::Inconsistent(action.object())]);
         let state = initial_state(index, &slice, target).ok_or_else(inconsistent)?;
         let mut forecast = Forecast::from_snapshot(&state)
-            .map_err(|error| vec![Gap::Inconsistent(format!("{}/{}", error.kind, error.name))])?;
+            .map_err(|error| vec![Gap::Inconsistent(format!("{}/{}", error.kind, error.name))])
+            .map_err(Failure::Gaps)?;
         let unhealthy = find_unhealthy_pods(&forecast);
         for &id in &unhealthy {
             for operation in [Operation::Schedule(id), Operation::Start(id)] {
@@ -95,7 +110,8 @@ impl<'s> Simulation<'s> {
             }
         }
 
-        let disruption = disruption(index, &slice, &forecast, action, target);
+        let disruption =
+            disruption(index, &slice, &forecast, action, target).map_err(Failure::Request)?;
         let likely = forecast.impact(&disruption).map_err(|_| inconsistent())?;
         let runs =
             (PLACEMENT_BUDGET / slice.pods.len().max(likely.pods.len()).max(1)).min(MAX_PLACEMENTS);
@@ -170,9 +186,9 @@ fn initial_state<'s>(
     // If the action makes a Job fail, the Job's PVCs are garbage-collected. Simulate that by making
     // one of the stopped pods their owner.
     for (claim, converted) in slice.claims.iter().zip(&mut state.claims) {
-        let is_stopped = |pod: &Pod| target.pods.iter().any(|other| ptr::eq(*other, pod));
         let mut owners = index.owning_pods(claim).iter();
-        if let Some(pod) = owners.find(|pod| is_stopped(pod) && exhausts_job(index, pod, target)) {
+        if let Some(pod) = owners.find(|pod| target.stops(pod) && exhausts_job(index, pod, target))
+        {
             converted.owner = convert::name(&pod.meta.name).map(ClaimOwner::Pod);
         }
     }
@@ -225,7 +241,7 @@ fn disruption(
     forecast: &Forecast,
     action: &Action,
     target: &Target<'_>,
-) -> Disruption {
+) -> Result<Disruption, request::Error> {
     let world = forecast.world();
     let nodes = target
         .nodes
@@ -240,20 +256,35 @@ fn disruption(
             // A PDB with an outdated status is not simulated. It is reported as a gap instead.
             let budgets = covering_budgets(index, target)
                 .filter(|budget| !budget.is_status_outdated && !options.disable_eviction);
-            return Disruption {
+            return Ok(Disruption {
                 commands: nodes.map(Command::Cordon).collect(),
                 evictions: pods.collect(),
                 budgets: budgets
                     .filter_map(|budget| convert_budget(index, slice, budget))
                     .collect(),
-            };
+            });
         }
         // A cordon does not stop any pods. The simulation deletes the node's pods anyway, to find
         // those that could not be rescheduled.
-        Action::Cordon(_) | Action::Delete { .. } => nodes
+        Action::Cordon(_) => nodes
             .map(Command::Cordon)
             .chain(pods.map(Command::DeletePod))
             .collect(),
+        Action::Taint {
+            change, overwrite, ..
+        } => {
+            let mut commands = Vec::new();
+            for node in nodes {
+                commands.extend(change.commands(world, node, *overwrite)?);
+            }
+            if action.only_affects_scheduling() {
+                commands.extend(pods.map(Command::DeletePod));
+            }
+            commands
+        }
+        Action::Delete {
+            kind, name, orphan, ..
+        } => deletions(forecast, target, *kind, name, *orphan)?,
         Action::LoseNode(_) | Action::LoseZone(_) => nodes.map(Command::PowerOff).collect(),
         // The workload that is being scaled is always the first one in the simulation.
         Action::Scale { replicas, .. } => {
@@ -270,10 +301,41 @@ fn disruption(
             commands
         }
     };
-    Disruption {
+    Ok(Disruption {
         commands,
         ..Disruption::default()
+    })
+}
+
+/// Returns the commands that delete an object. Its dependents come first and are named explicitly,
+/// because the model knows only some owner references.
+fn deletions(
+    forecast: &Forecast,
+    target: &Target<'_>,
+    kind: Kind,
+    name: &str,
+    orphan: bool,
+) -> Result<Vec<Command>, request::Error> {
+    let options = DeleteOptions {
+        orphan,
+        force: false,
+    };
+    let delete = |kind, namespace, name: &str| {
+        let names = convert::name(namespace).zip(convert::name(name));
+        let names = names.ok_or(request::Error::NotSimulated("metadata.name".into()))?;
+        request::delete(forecast.world(), kind, &names.into(), options)
+    };
+    if matches!(kind, Kind::Pv | Kind::Namespace) {
+        return delete(kind, "default", name);
     }
+    let claims = target.claims.iter().map(|it| (Kind::Pvc, &it.meta));
+    let pods = target.pods.iter().map(|it| (Kind::Pod, &it.meta));
+    let workload = target.deleted_workload.map(|it| (kind, &it.meta));
+    let mut commands = Vec::new();
+    for (kind, meta) in claims.chain(pods).chain(workload) {
+        commands.extend(delete(kind, meta.namespace_or_default(), &meta.name)?);
+    }
+    Ok(commands)
 }
 
 /// Returns whether a PodDisruptionBudget selects a pod.

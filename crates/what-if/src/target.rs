@@ -5,8 +5,9 @@ use std::collections::HashSet;
 use tsunagu_convert::Index;
 use tsunagu_convert::text::{Text, localized};
 use tsunagu_kubectl::observed::{
-    Autoscaler, Kind, Node, Object, ObservedState, Pod, Workload, WorkloadKey,
+    Autoscaler, Claim, Kind, Node, Object, ObservedState, Pod, Volume, Workload, WorkloadKey,
 };
+use tsunagu_model::cluster::Taint;
 
 /// The objects that an action applies to.
 #[derive(Default)]
@@ -14,6 +15,11 @@ pub(crate) struct Target<'s> {
     pub(crate) nodes: Vec<&'s Node>,
     /// The pods that are deleted or evicted, or that lose their node.
     pub(crate) pods: Vec<&'s Pod>,
+    /// The PVCs that are deleted, directly or with their owner or namespace.
+    pub(crate) claims: Vec<&'s Claim>,
+    /// The PV that is deleted directly.
+    pub(crate) volume: Option<&'s Volume>,
+    pub(crate) deleted_workload: Option<&'s Workload>,
     pub(crate) scaled: Option<&'s Workload>,
     /// The autoscaler that overrides the requested replica count, and the count that it sets.
     pub(crate) overridden: Option<(&'s Autoscaler, u32)>,
@@ -54,7 +60,10 @@ impl<'s> Target<'s> {
         let nodes = observed.nodes.iter().filter(|node| node.status.is_some());
         let mut target = Target::default();
         match action {
-            Action::Drain(name, _) | Action::Cordon(name) | Action::LoseNode(name) => {
+            Action::Drain(name, _)
+            | Action::Cordon(name)
+            | Action::LoseNode(name)
+            | Action::Taint { node: name, .. } => {
                 target.nodes.push(find(nodes, Kind::Node, "", name)?)
             }
             Action::LoseZone(zone) => {
@@ -68,23 +77,19 @@ impl<'s> Target<'s> {
                     ));
                 }
             }
-            Action::Delete { namespace, pod } => {
-                target
-                    .pods
-                    .push(find(observed.pods.iter(), Kind::Pod, namespace, pod)?)
-            }
+            Action::Delete {
+                namespace,
+                kind,
+                name,
+                orphan,
+            } => target.add_deleted(index, *kind, namespace, name, *orphan)?,
             Action::Scale {
                 namespace,
                 kind,
                 name,
                 replicas,
             } => {
-                // Scaling needs the manifest. A table row does not include the strategy.
-                let manifests = observed
-                    .workloads(*kind)
-                    .iter()
-                    .filter(|object| object.strategy.is_some());
-                let workload = find(manifests, *kind, namespace, name)?;
+                let workload = find_workload(observed, *kind, namespace, name)?;
                 target.scaled = Some(workload);
                 target.overridden = find_override(observed, workload, *replicas);
             }
@@ -94,15 +99,43 @@ impl<'s> Target<'s> {
             .pods
             .iter()
             .filter(|pod| pod.node_name().is_some_and(|node| names.contains(node)));
-        target
-            .pods
-            .extend(on_nodes.filter(|pod| !belongs_to_node(pod)));
+        target.pods.extend(on_nodes.filter(|pod| {
+            match action.disruptive_taint() {
+                // A pod with a time limit stops too, only later.
+                Some(Taint { key, value, effect }) => pod
+                    .constraints
+                    .scheduling
+                    .toleration(key, value, *effect)
+                    .is_none_or(|it| it.seconds.is_some()),
+                None => !belongs_to_node(pod),
+            }
+        }));
         Ok(target)
+    }
+
+    pub(crate) fn stops(&self, pod: &Pod) -> bool {
+        self.pods.iter().any(|other| std::ptr::eq(*other, pod))
     }
 }
 
+/// Finds the manifest of a workload. A table row does not include the strategy.
+pub(crate) fn find_workload<'s>(
+    observed: &'s ObservedState,
+    kind: Kind,
+    namespace: &str,
+    name: &str,
+) -> Result<&'s Workload, Text> {
+    let workloads = observed.workloads(kind).iter();
+    find(
+        workloads.filter(|it| it.strategy.is_some()),
+        kind,
+        namespace,
+        name,
+    )
+}
+
 /// Returns the only object with this name. An empty namespace matches any namespace.
-fn find<'s, T: Object>(
+pub(crate) fn find<'s, T: Object>(
     objects: impl Iterator<Item = &'s T>,
     kind: Kind,
     namespace: &str,

@@ -4,6 +4,7 @@
 
 use serde_json::{Value, json};
 use std::fs;
+use tsunagu_convert::request::TaintChange;
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::observed::Kind;
 use tsunagu_kubectl::{ObservedState, read};
@@ -146,11 +147,17 @@ fn scale(namespace: &str, replicas: u32) -> Action {
     }
 }
 
-fn delete_web() -> Action {
+fn delete(kind: Kind, namespace: &str, name: &str) -> Action {
     Action::Delete {
-        namespace: "shop".into(),
-        pod: "web".into(),
+        namespace: namespace.into(),
+        kind,
+        name: name.into(),
+        orphan: false,
     }
+}
+
+fn delete_web() -> Action {
+    delete(Kind::Pod, "shop", "web")
 }
 
 fn predict(action: &Action, change: impl FnOnce(&mut Vec<Value>)) -> WhatIf {
@@ -324,10 +331,7 @@ fn a_pod_removed_by_a_scale_down_is_not_reported() {
 
 #[test]
 fn an_ambiguous_target_is_an_error() {
-    let delete = Action::Delete {
-        namespace: String::new(),
-        pod: "db-0".into(),
-    };
+    let delete = delete(Kind::Pod, "", "db-0");
     let error = what_if(&cluster(|_| ()), &delete, Lang::En).unwrap_err();
     assert_eq!(
         error,
@@ -1280,11 +1284,8 @@ fn scale_deployment(name: &str, replicas: u32) -> Action {
     }
 }
 
-fn delete(pod: &str) -> Action {
-    Action::Delete {
-        namespace: String::new(),
-        pod: pod.into(),
-    }
+fn delete_pod(pod: &str) -> Action {
+    delete(Kind::Pod, "", pod)
 }
 
 fn namespace(name: &str, labels: Value) -> Value {
@@ -1327,7 +1328,7 @@ fn a_replacement_must_meet_the_enforced_pod_security_level() {
     let predict = |level: &str, spec: Value, context: Value| {
         predict_fixture(
             "pod-security-enforced-later",
-            &delete("mariadb-0"),
+            &delete_pod("mariadb-0"),
             |items| {
                 let set = first(items, "StatefulSet");
                 set["status"] = Value::Null;
@@ -1417,7 +1418,11 @@ fn unknown_injected_containers_are_inconclusive_under_a_quota() {
 #[test]
 fn a_replacement_gets_the_pvc_of_a_new_volume_claim_template() {
     let predict = |change: fn(&mut Vec<Value>)| {
-        predict_fixture("new-claim-template-false-alarm", &delete("vault-0"), change)
+        predict_fixture(
+            "new-claim-template-false-alarm",
+            &delete_pod("vault-0"),
+            change,
+        )
     };
     // The pod returns to its node while its old volume is being detached.
     assert_verdict(predict(|_| ()), Verdict::Safe, "vault-0");
@@ -1452,10 +1457,14 @@ fn a_replica_without_the_new_volume_holds_up_a_scale_up() {
 
 #[test]
 fn a_pod_that_would_not_get_its_data_back_is_not_safe() {
-    assert_vault_is_inconclusive(&delete("vault-0"), "without its earlier data", |items| {
-        let templates = &mut first(items, "StatefulSet")["spec"]["volumeClaimTemplates"];
-        templates[0]["metadata"]["name"] = "renamed".into();
-    });
+    assert_vault_is_inconclusive(
+        &delete_pod("vault-0"),
+        "without its earlier data",
+        |items| {
+            let templates = &mut first(items, "StatefulSet")["spec"]["volumeClaimTemplates"];
+            templates[0]["metadata"]["name"] = "renamed".into();
+        },
+    );
     assert_vault_is_inconclusive(&scale_vault(2), "which is on PV old", |items| {
         let mut old = first(items, "PersistentVolume").clone();
         old["metadata"]["name"] = "old".into();
@@ -1488,4 +1497,112 @@ fn only_the_assumptions_that_could_change_the_verdict_are_stated() {
         !seen.contains("Pod Security") && seen.contains("changed: Secret."),
         "{seen}"
     );
+}
+
+/// Predicts a deletion in `shop`, whose PV has the given reclaim policy.
+fn deletion(kind: Kind, name: &str, policy: &str, change: impl FnOnce(&mut Vec<Value>)) -> WhatIf {
+    predict(&delete(kind, "shop", name), |items| {
+        items[VOLUME]["spec"]["persistentVolumeReclaimPolicy"] = policy.into();
+        change(items);
+    })
+}
+
+#[test]
+fn deleting_a_pvc_or_namespace_names_the_lost_pvs() {
+    let unused = |items: &mut Vec<Value>| items[POD]["spec"]["volumes"] = json!([]);
+    for (kind, name, in_use, if_unused) in [
+        (Kind::Pvc, "data-db-0", Verdict::Unsafe, Verdict::Safe),
+        (Kind::Namespace, "shop", Verdict::Unknown, Verdict::Unknown),
+    ] {
+        assert_eq!(deletion(kind, name, "Delete", |_| ()).deletes, ["pv/shop"]);
+        assert_eq!(deletion(kind, name, "Delete", unused).deletes, ["pv/shop"]);
+        assert_verdict(
+            deletion(kind, name, "Retain", |_| ()),
+            in_use,
+            r#""deletes": []"#,
+        );
+        assert_verdict(
+            deletion(kind, name, "Retain", unused),
+            if_unused,
+            "become Released",
+        );
+    }
+}
+
+#[test]
+fn deleting_a_workload_loses_only_the_pvcs_that_it_owns() {
+    let owned = |items: &mut Vec<Value>| {
+        items[POD]["spec"]["volumes"] = json!([]);
+        items[CLAIM]["metadata"]["ownerReferences"] =
+            json!([{"kind": "StatefulSet", "name": "db", "uid": "1"}]);
+    };
+    let kind = Kind::StatefulSet;
+    assert_verdict(
+        deletion(kind, "db", "Delete", |_| ()),
+        Verdict::Safe,
+        "1 pod(s)",
+    );
+    assert_eq!(deletion(kind, "db", "Delete", owned).deletes, ["pv/shop"]);
+}
+
+#[test]
+fn only_an_unused_retained_pv_is_safe_to_delete() {
+    let released = |items: &mut Vec<Value>| {
+        items[VOLUME]["status"]["phase"] = "Released".into();
+        items.truncate(VOLUME + 1);
+        items.drain(POD..VOLUME);
+    };
+    assert_verdict(
+        deletion(Kind::Pv, "shop", "Retain", |_| ()),
+        Verdict::Unsafe,
+        "stays Terminating",
+    );
+    assert_verdict(
+        deletion(Kind::Pv, "shop", "Retain", released),
+        Verdict::Safe,
+        "would be kept",
+    );
+    assert_verdict(
+        deletion(Kind::Pv, "shop", "Delete", released),
+        Verdict::Unknown,
+        "pv/shop",
+    );
+}
+
+#[test]
+fn a_taint_evicts_the_pods_that_do_not_tolerate_it() {
+    let out_of_service = "node.kubernetes.io/out-of-service:NoSchedule";
+    for (taint, tolerations, verdict, reason) in [
+        ("x:NoSchedule", json!([]), Verdict::Safe, "restricted to a"),
+        (
+            "x:NoExecute",
+            json!([]),
+            Verdict::Unsafe,
+            "db-0 would not run",
+        ),
+        (
+            "x:NoExecute",
+            json!([{"key": "x"}]),
+            Verdict::Safe,
+            "no pod",
+        ),
+        (
+            "x:NoExecute",
+            json!([{"key": "x", "tolerationSeconds": 9}]),
+            Verdict::Unknown,
+            "tolerationSeconds",
+        ),
+        (out_of_service, json!([]), Verdict::Unknown, "powered off"),
+    ] {
+        let action = Action::Taint {
+            node: "a".into(),
+            change: TaintChange::parse(taint).unwrap(),
+            overwrite: false,
+        };
+        let prediction = predict(&action, |items| {
+            items[VOLUME]["spec"]["nodeAffinity"]["required"] = racks(&["a"]);
+            items[POD]["spec"]["tolerations"] = tolerations;
+        });
+        assert_verdict(prediction, verdict, reason);
+    }
 }

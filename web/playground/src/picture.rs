@@ -110,7 +110,7 @@ impl Picture<'_> {
                 Some(node) => attachments.any(|it| it.node == node),
                 None => {
                     attachments.next().is_none()
-                        && (volume.exists() || !world.contents(id).is_empty())
+                        && (volume.exists() || !self.cluster.records(id).is_empty())
                 }
             }
         });
@@ -146,6 +146,7 @@ impl Picture<'_> {
     fn volume(&self, id: VolumeId, volume: &Volume) -> Html {
         let (world, spec) = (self.cluster.world(), &volume.spec);
         let (name, deleted) = (spec.name.to_string(), Text::Deleted.text(self.lang));
+        let records = self.cluster.records(id);
         let is_destroyed = self.cluster.is_destroyed(id);
         let status = if volume.exists() {
             self.status(["PersistentVolume", "", &name])
@@ -173,10 +174,10 @@ impl Picture<'_> {
                     }
                     <p>{ format!("{status} · {} · {}{places}", spec.size, spec.reclaim_policy) }</p>
                     <p class="records">
-                        for record in world.contents(id) {
+                        for record in &records {
                             <@{ if is_destroyed { "del" } else { "span" } }>{ record.as_str() }</@>
                         }
-                        if world.contents(id).is_empty() { { Text::Empty.text(self.lang) } }
+                        if records.is_empty() { { Text::Empty.text(self.lang) } }
                         if volume.damage().is_some() { <em>{ Text::Damaged.text(self.lang) }</em> }
                     </p>
                 </div>

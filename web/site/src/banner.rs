@@ -16,7 +16,7 @@ pub fn banner(root: &str, language_control: Html, lang: Lang) -> Html {
         <header class="banner">
             <Brand href={format!("{root}{}", paths::front(lang))} />
             { link(paths::front(lang) + "#lessons", SiteText::Lessons) }
-            { link(paths::playground(lang), SiteText::Playground) }
+            <a class="wide-only" href={format!("{root}{}", paths::playground(lang))}>{ SiteText::Playground.text(lang) }</a>
             { link(paths::diagnosis(lang), SiteText::DiagnosisLink) }
             { link(paths::error("index", lang), SiteText::ReferenceLink) }
             // The style sheet shows the label of the current theme.

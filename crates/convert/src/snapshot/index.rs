@@ -64,7 +64,7 @@ pub struct Slice<'s> {
     pub volumes: Vec<&'s Volume>,
     /// The nodes. Any other node that a pod or VolumeAttachment names counts as deleted.
     pub nodes: Vec<&'s Node>,
-    /// The workload that is being scaled, which may have no pods yet.
+    /// The workload that is being scaled or deleted, which may have no pods yet.
     pub scaled: Option<&'s Workload>,
 }
 
@@ -379,15 +379,24 @@ impl<'s> Index<'s> {
             .copied()
     }
 
-    /// Returns the slice with these pods, every pod that transitively shares a PVC or a workload
-    /// with them, their storage, and all nodes.
-    pub fn slice(&self, mut pod_queue: Vec<&'s Pod>, scaled: Option<&'s Workload>) -> Slice<'s> {
+    /// Returns the slice with these pods and PVCs, every pod that transitively shares a PVC or a
+    /// workload with them, their storage, and all nodes.
+    pub fn slice(
+        &self,
+        mut pod_queue: Vec<&'s Pod>,
+        claims: &[&'s Claim],
+        scaled: Option<&'s Workload>,
+    ) -> Slice<'s> {
         let mut slice = Slice {
             nodes: self.observed.nodes.iter().collect(),
             scaled,
             ..Slice::default()
         };
         let mut claim_queue: Vec<(&str, &str)> = Vec::new();
+        for claim in claims {
+            claim_queue.push((&claim.meta.namespace, claim.name()));
+            pod_queue.extend(self.consumers(&claim.meta.namespace, claim.name()));
+        }
         if let Some(workload) = scaled {
             pod_queue.extend(self.replicas(workload.key()));
             claim_queue.extend(self.claims_for(workload));

@@ -12,8 +12,10 @@ impl Cluster {
     pub(crate) fn import(world: World, history: Vec<Event>) -> (Cluster, Vec<Value>) {
         let mut cluster = Cluster::with_world(world.clone());
         let mut objects = Vec::new();
-        for (_, claim) in world.claims().filter(|(_, it)| !it.removed) {
+        // A deleted PVC is included, so that the reader can create it again.
+        for (_, claim) in world.claims() {
             let key = Kind::PersistentVolumeClaim.key(&claim.spec.namespace, &claim.spec.name);
+            objects.retain(|(earlier, _)| *earlier != key);
             objects.push((key, json!({"spec": claim_spec(&claim.spec)})));
         }
         for (_, pod) in world

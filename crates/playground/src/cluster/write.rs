@@ -10,11 +10,12 @@ use serde_json::{Value, json};
 use std::rc::Rc;
 use tsunagu_convert::manifests::drivers::DriverFamily;
 use tsunagu_convert::manifests::release::Resource;
+use tsunagu_convert::request::{self, DeleteOptions};
 use tsunagu_convert::text::localized;
-use tsunagu_kubectl::observed::NO_PROVISIONER;
+use tsunagu_kubectl::observed::{self, NO_PROVISIONER};
 use tsunagu_model::cluster::{
-    ClaimId, ClassId, Command, NoExecuteToleration, PodId, PodSpec, Rule, Taint, TaintEffect,
-    VolumeId, VolumeSpec, WorkloadId, WorkloadKind, WorkloadSpec,
+    ClaimId, ClassId, Command, NoExecuteToleration, PodSpec, Rule, Taint, TaintEffect, VolumeId,
+    VolumeSpec, WorkloadId, WorkloadKind, WorkloadSpec,
 };
 use tsunagu_model::names::{Name, NodeId};
 use tsunagu_printer::yaml::{remove_nulls, timestamp};
@@ -26,15 +27,6 @@ const LINKS: [&str; 4] = [
     "/metadata/ownerReferences",
     "/spec/claimRef/uid",
 ];
-
-/// The options of a deletion.
-#[derive(Clone, Copy, Default)]
-pub(crate) struct Deletion {
-    /// Removes a pod without waiting for its kubelet.
-    pub(crate) force: bool,
-    /// Keeps the pods of a workload.
-    pub(crate) orphan: bool,
-}
 
 impl Cluster {
     /// Runs a command on the object `key`, and words a rejection as the API server does.
@@ -127,6 +119,11 @@ impl Cluster {
             {
                 return Err(key.not_simulated("nodeName"));
             }
+            for (_, node) in self.world.nodes() {
+                for taint in &node.spec.taints {
+                    request::check_toleration(pod, &node.spec.name, taint)?;
+                }
+            }
             // The model does not tell the tolerations of these two taints apart.
             let toleration = scheduling.toleration(
                 Taint::OUT_OF_SERVICE,
@@ -159,8 +156,8 @@ impl Cluster {
             let location = ["nfs", "local", "hostPath", "nodeAffinity"].map(|it| &written[it]);
             spec.handle = json!(location).to_string().into();
         }
-        // The model finds data by its handle alone, wherever the disk is and even once it is
-        // deleted.
+        // The model finds data by its handle alone, wherever the disk is, and takes a deleted disk
+        // for an empty one.
         let is_misleading = self.world.volumes().any(|(id, other)| {
             (&other.spec.driver, &other.spec.handle) == (&spec.driver, &spec.handle)
                 && (other.spec.node_affinity != spec.node_affinity || self.is_destroyed(id))
@@ -376,47 +373,25 @@ impl Cluster {
     }
 
     /// Requests a deletion. Finalizers and kubelets may keep the object for longer.
-    pub(crate) fn delete(&mut self, key: &Key, Deletion { force, orphan }: Deletion) -> Result {
+    pub(crate) fn delete(&mut self, key: &Key, options: DeleteOptions) -> Result {
         key.kind.require(Verb::Delete)?;
-        // It may have disappeared together with an object that was deleted before it.
-        let Ok(index) = self.id(key, |index| index) else {
-            return Ok(());
-        };
-        let command = match key.kind {
-            Kind::Pod if force => Command::ForceDeletePod(PodId::from_index(index)),
-            Kind::Pod => Command::DeletePod(PodId::from_index(index)),
-            Kind::PersistentVolumeClaim => Command::DeleteClaim(ClaimId::from_index(index)),
-            Kind::PersistentVolume => Command::DeleteVolume(VolumeId::from_index(index)),
-            Kind::Node => Command::DeleteNode(NodeId::from_index(index)),
-            // Its ReplicaSets would remain, and the model has none without a Deployment.
-            Kind::Deployment if orphan => return Err(key.not_simulated("--cascade=orphan")),
-            Kind::Deployment | Kind::StatefulSet => Command::DeleteWorkload {
-                workload: WorkloadId::from_index(index),
-                orphan,
-            },
-            Kind::Namespace => return self.delete_namespace(key),
-            _ => {
-                self.stored.remove(key);
-                return Ok(());
+        let kind = observed::Kind::from_name(&key.kind.to_string());
+        let commands = request::delete(&self.world, kind, &key.names(), options)?;
+        for command in &commands {
+            self.execute(key, command)?;
+        }
+        if key.kind == Kind::Namespace {
+            // The model does not have the kinds without behavior.
+            for object in Vec::from_iter(self.contents(&key.name).cloned()) {
+                self.delete(&object, DeleteOptions::default())?;
             }
-        };
-        self.execute(key, &command)
-    }
-
-    fn delete_namespace(&mut self, key: &Key) -> Result {
-        if key.name == "default" {
-            return Err(key.error(
-                "Forbidden",
-                "is forbidden: this namespace may not be deleted",
-            ));
+            let now = timestamp(self.world.now());
+            self.stored_mut(key)
+                .manifest
+                .set("/metadata/deletionTimestamp", now);
+        } else if commands.is_empty() {
+            self.stored.remove(key);
         }
-        for object in Vec::from_iter(self.contents(&key.name).cloned()) {
-            self.delete(&object, Deletion::default())?;
-        }
-        let now = timestamp(self.world.now());
-        self.stored_mut(key)
-            .manifest
-            .set("/metadata/deletionTimestamp", now);
         Ok(())
     }
 }

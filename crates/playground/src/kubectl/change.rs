@@ -2,12 +2,13 @@
 
 use super::Process;
 use crate::args::{Delete, DryRun, Patch, PatchFormat};
-use crate::cluster::{Cluster, Deletion, Object, is_terminating, validate};
+use crate::cluster::{Cluster, Object, is_terminating, validate};
 use crate::error::{Error, Result};
 use crate::json::{JsonExt, merge};
 use crate::kind::{Key, Kind};
 use json_patch::PatchOperation;
 use serde_json::{Value, json};
+use tsunagu_convert::request::DeleteOptions;
 use tsunagu_printer::yaml::remove_nulls;
 
 impl Process<'_> {
@@ -148,7 +149,7 @@ impl Process<'_> {
     }
 
     pub(super) fn delete(&mut self, args: &Delete) -> Result {
-        let options = Deletion {
+        let options = DeleteOptions {
             force: args.force,
             orphan: args.cascade.as_deref() == Some("orphan"),
         };

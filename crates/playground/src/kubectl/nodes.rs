@@ -8,7 +8,8 @@ use crate::json::JsonExt;
 use crate::kind::{Key, Kind};
 use serde_json::Value;
 use std::collections::BTreeSet;
-use tsunagu_model::cluster::{Command, DrainBlocker, PodId, Taint, TaintEffect};
+use tsunagu_convert::request::TaintChange;
+use tsunagu_model::cluster::{Command, DrainBlocker, PodId};
 use tsunagu_model::names::NodeId;
 
 impl Process<'_> {
@@ -95,12 +96,14 @@ impl Process<'_> {
             return Err(Error::client("only node types are supported"));
         }
         let id = self.cluster.id(&node.key, NodeId::from_index)?;
-        let commands = changes
-            .iter()
-            .map(|it| taint_commands(id, node, it, overwrite));
-        for command in commands.collect::<Result<Vec<_>>>()?.concat() {
-            self.cluster.execute(&node.key, &command)?;
+        // kubectl sends all of the changes in one request.
+        let mut cluster = self.cluster.clone();
+        for change in changes {
+            for command in TaintChange::parse(change)?.commands(cluster.world(), id, overwrite)? {
+                cluster.execute(&node.key, &command)?;
+            }
         }
+        *self.cluster = cluster;
         let outcome = match changes {
             _ if overwrite => "modified",
             [change, ..] if change.ends_with('-') => "untainted",
@@ -130,59 +133,4 @@ fn check_drain(node: &Key, pods: &[Object], args: &Drain) -> Result {
         )));
     }
     Ok(())
-}
-
-/// Translates `KEY[=VALUE]:EFFECT`, or a removal `KEY[=VALUE][:EFFECT]-`.
-fn taint_commands(
-    id: NodeId,
-    node: &Object,
-    change: &str,
-    overwrite: bool,
-) -> Result<Vec<Command>> {
-    let text = change.strip_suffix('-').unwrap_or(change);
-    let (pair, effect) = text.split_once(':').unwrap_or((text, ""));
-    let (key, value) = pair.split_once('=').unwrap_or((pair, ""));
-    let is_out_of_service = key == Taint::OUT_OF_SERVICE;
-    let old = node
-        .manifest
-        .items("/spec/taints")
-        .iter()
-        .find(|taint| taint["key"] == key);
-    let exists = old.is_some_and(|old| effect.is_empty() || old["effect"] == effect);
-    let unsupported = Err(Error::not_simulated(format!("taint {change}")));
-    // The node lifecycle controller manages these.
-    if key.starts_with("node.kubernetes.io/") && !is_out_of_service {
-        return unsupported;
-    }
-    let remove = if is_out_of_service {
-        Command::RemoveOutOfServiceTaint(id)
-    } else {
-        Command::RemoveTaint(id, key.into())
-    };
-    if change.ends_with('-') {
-        let missing = || Error::client(format!("taint \"{text}\" not found"));
-        return exists.then(|| vec![remove]).ok_or_else(missing);
-    }
-    // The model evicts only for the out-of-service taint, and has one effect for each key.
-    let effect = match effect {
-        "NoSchedule" | "NoExecute" if old.is_some() && !exists => return unsupported,
-        "NoSchedule" if !key.is_empty() => TaintEffect::NoSchedule,
-        "NoExecute" if is_out_of_service => TaintEffect::NoExecute,
-        "NoExecute" | "PreferNoSchedule" => return unsupported,
-        _ => return Err(Error::client(format!("invalid taint spec: {change}"))),
-    };
-    if exists && !overwrite {
-        return Err(Error::client(format!(
-            "node {} already has {key} taint(s) with same effect(s) and --overwrite is false",
-            node.key.name
-        )));
-    }
-    if is_out_of_service {
-        return Ok(vec![Command::TaintOutOfService(id, effect)]);
-    }
-    let (key, value) = (key.into(), value.into());
-    Ok(vec![
-        remove,
-        Command::AddTaint(id, Taint { key, value, effect }),
-    ])
 }

@@ -157,7 +157,7 @@ impl Hypothesis {
             .copied()
             .chain(claims.iter().copied().flat_map(consumers))
             .chain(at_risk);
-        let mut slice = index.slice(wanted.collect(), None);
+        let mut slice = index.slice(wanted.collect(), &[], None);
         if slice.pods.len() > MAX_PODS {
             return None;
         }

@@ -39,9 +39,9 @@ fn choose_action(random: &mut Random, state: &State, namespace: &str) -> Option<
         effect: Effect::Command(format!("kubectl {arguments}{flags}")),
         arguments,
     };
-    // The width of each range is the probability of the action, in percent. If the guard of an
+    // The width of each range is the weight of the action. If the guard of an
     // action does not hold, the node is drained instead.
-    Some(match (random.0.u32(..100), pod) {
+    Some(match (random.0.u32(..150), pod) {
         (0..4, _) => kubectl(format!("cordon {}", node.name()), ""),
         (4..22, Some(pod)) => kubectl(format!("delete pod/{} -n {namespace}", pod.name()), ""),
         (22..42, _) => {
@@ -77,6 +77,31 @@ fn choose_action(random: &mut Random, state: &State, namespace: &str) -> Option<
             let arguments =
                 format!("scale statefulset/{name} --replicas {replicas} -n {namespace}");
             kubectl(arguments, "")
+        }
+        (100..130, _) => {
+            let kinds = [
+                Kind::Claim,
+                Kind::Volume,
+                Kind::Deployment,
+                Kind::StatefulSet,
+            ];
+            let object = random.choose(kinds.into_iter().flat_map(|kind| state.all(kind)))?;
+            let kind = object.key.kind.resource().kind.to_lowercase();
+            kubectl(
+                format!("delete {kind}/{} -n {namespace}", object.name()),
+                "",
+            )
+        }
+        (130..138, _) => kubectl(format!("delete namespace {namespace}"), ""),
+        (138..150, _) => {
+            let effect = random.pick(["NoSchedule", "NoExecute", "NoExecute"]);
+            kubectl(
+                format!(
+                    "taint node {} example.com/maintenance:{effect}",
+                    node.name()
+                ),
+                "",
+            )
         }
         _ => kubectl(format!("drain {}", node.name()), " --ignore-daemonsets"),
     })
@@ -126,31 +151,43 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
         .collect();
     let compare = |after: &State| {
         let harm = if succeeded {
-            find_harm(before, after)
+            find_harm(before, after, arguments.starts_with("delete namespace"))
         } else {
             Some("the command failed or hung".into())
         };
         let detail = format!("{query}: {}", harm.as_deref().unwrap_or("no harm"));
         Outcome::new(classify(verdict, &prediction, harm.is_some()), detail)
-            .with_losses(&after.deleted_since(before), &predicted_losses)
+            .with_losses(&lost_volumes(before, after), &predicted_losses)
     };
     trial.evaluate(compare).map(Some)
 }
 
+/// Returns the PVs that were deleted together with their data.
+fn lost_volumes(before: &State, after: &State) -> Vec<String> {
+    let mut deleted = after.deleted_since(before);
+    deleted.retain(|name| {
+        let volume = before.get(Kind::Volume, name.trim_start_matches("pv/"));
+        volume.is_none_or(|it| it.spec["persistentVolumeReclaimPolicy"] != "Retain")
+    });
+    deleted
+}
+
 /// Returns the first reason why the action was unsafe, or `None` if it was safe.
-fn find_harm(before: &State, after: &State) -> Option<String> {
-    let deleted = after
-        .deleted_since(before)
+fn find_harm(before: &State, after: &State, removes_all: bool) -> Option<String> {
+    let deleted = lost_volumes(before, after)
         .into_iter()
         .map(|volume| format!("{volume} was deleted"));
     let replaced = after
         .replaced_since(before)
         .into_iter()
         .map(|volume| format!("{volume} was replaced"));
-    let degraded = before
-        .apps()
-        .into_iter()
-        .filter(|app| after.degraded_since(before, app));
+    let degraded = before.apps().into_iter().filter(|app| {
+        // The pods of a deleted workload are meant to go.
+        if removes_all || (before.workload(app).is_some() && after.workload(app).is_none()) {
+            return after.pods(app).next().is_some();
+        }
+        after.degraded_since(before, app)
+    });
     deleted
         .chain(replaced)
         .chain(degraded.map(|app| format!("a pod of {app} is missing or not Ready")))

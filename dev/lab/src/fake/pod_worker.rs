@@ -20,6 +20,7 @@ const CONTAINER_DELAY: Duration = Duration::from_secs(1);
 const ACCELERATED_CONTAINER_DELAY: Duration = Duration::from_millis(100);
 /// `syncFrequency`: how often the volumes of a running pod are checked.
 const SYNC_FREQUENCY: Duration = Duration::from_secs(60);
+const ACCELERATED_SYNC_FREQUENCY: Duration = Duration::from_secs(1);
 /// The longest delay between two `FailedMount` events. The real kubelet backs off the mount itself
 /// for up to this long (`maxDurationBeforeRetry`). The fake retries on every sync, and backs off
 /// only the event.
@@ -152,6 +153,10 @@ impl PodWorker {
             .fakes
             .speed
             .limit(CONTAINER_DELAY, ACCELERATED_CONTAINER_DELAY);
+        let sync_frequency = self
+            .fakes
+            .speed
+            .limit(SYNC_FREQUENCY, ACCELERATED_SYNC_FREQUENCY);
         let delay_elapsed = self.since.elapsed() >= delay;
         Ok(match self.stage {
             Stage::Waiting | Stage::Starting if should_stop => Some(Stage::Stopped),
@@ -193,7 +198,7 @@ impl PodWorker {
                     .unwrap_or(1);
                 Some(Stage::Stopped)
             }
-            Stage::Running if self.since.elapsed() >= SYNC_FREQUENCY => {
+            Stage::Running if self.since.elapsed() >= sync_frequency => {
                 self.expand_file_systems().await?;
                 // Entering the stage again resets `since`, which schedules the next periodic sync.
                 Some(Stage::Running)

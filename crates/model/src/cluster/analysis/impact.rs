@@ -6,7 +6,7 @@ use super::forecast::{Eta, Forecast, HORIZON};
 use crate::Model;
 use crate::cluster::api::command::Command;
 use crate::cluster::api::event::EventKind;
-use crate::cluster::api::id::{PodId, VolumeId, WorkloadId};
+use crate::cluster::api::id::{ClaimId, PodId, VolumeId, WorkloadId};
 use crate::cluster::api::object::{Pod, VolumePhase};
 use crate::cluster::api::placement::Placement;
 use crate::cluster::api::rule::{Rejection, Rule};
@@ -37,6 +37,8 @@ pub struct Impact {
     pub pods: Vec<PodImpact>,
     /// Evictions and pod deletions that do not complete in at least one run.
     pub blocked: BTreeMap<PodId, DrainBlocker>,
+    /// Deleted PVCs that a pod still protects at the end of at least one run.
+    pub terminating_claims: BTreeSet<ClaimId>,
     /// If a scaled workload does not reach its replica count in some run, the final state of that
     /// run and the blockers.
     pub incomplete_scale: Option<(Arc<World>, Vec<Blocker>)>,
@@ -189,6 +191,11 @@ impl Impact {
                 && !end.pods[id.index()].removed
             {
                 self.blocked.insert(id, DrainBlocker::StuckTerminating);
+            }
+            if let Command::DeleteClaim(id) = *command
+                && !end.claims[id.index()].removed
+            {
+                self.terminating_claims.insert(id);
             }
             let Command::Scale(id, _) = *command else {
                 continue;

@@ -1,6 +1,7 @@
 //! Handles the API requests that create StorageClasses and create, change or delete PVs.
 //!
-//! Not modeled: deleting a StorageClass, or changing any field other than `allowVolumeExpansion`.
+//! Not modeled: deleting a StorageClass, or changing anything other than `allowVolumeExpansion`
+//! and whether it is the default.
 //! Unlike a real cluster, the model rejects an object that refers to an unknown driver.
 
 use crate::cluster::api::command::Actor;

@@ -77,7 +77,7 @@ solution:
   - kubectl rollout <restart|undo|status --timeout=3s> <deploy/web|sts/db>
   - kubectl <cordon|uncordon> node-<a|b|c|x>
   - kubectl drain node-<a|b|c> <|--force|--disable-eviction>
-  - kubectl taint node node-<a|b|c> <team=db:NoSchedule|team=web:NoSchedule --overwrite|team->
+  - kubectl taint node node-<a|b|c> <team=db:NoSchedule|team:NoExecute|team:NoExecute-|team=web:NoSchedule --overwrite|team->
   - kubectl patch pv <pv-1|pv-2|pv-3> -p '{"spec":{"persistentVolumeReclaimPolicy":"<Retain|Delete|Keep>"}}'
   - kubectl patch pv <pv-1|pv-2|archive> --type=json -p '[{"op":"test","path":"/status/phase","value":"Released"},{"op":"remove","path":"/spec/claimRef<|/uid>"}]'
   - kubectl patch pvc <data|archive|data-db-1> -p '{"spec":{<"resources":{"requests":{"storage":"2Gi"}}|"resources":{"requests":{"storage":"1Mi"}}|"storageClassName":"share">}}'
