@@ -1,6 +1,7 @@
-// Generates docs/demo.gif, the recording in the README.
+// Generates docs/demo.gif, the recording in the README, and docs/playground.png.
 //
-// Install ffmpeg and run `cargo xtask embed`. Then run `node tests/demo-recording.mjs`.
+// Install ffmpeg and run `cargo xtask build` and `cargo xtask embed`.
+// Then run `node tests/demo-recording.mjs`.
 import { execFileSync } from 'node:child_process';
 import { serve } from './browser/server.mjs';
 import { host, launch, mounts, ready, repoPath } from './browser/setup.mjs';
@@ -71,6 +72,15 @@ try {
   await hold(3);
   await click('node-b', 'start-pod', 'ReadWriteOnce allows only one node');
   await hold(5);
+
+  const playground = await browser.newPage({ viewport: { width: 1100, height: 900 } });
+  await playground.goto(`${server.url}/page/en/playground/#dead-node`);
+  await ready(playground);
+  for (const line of ['kubectl delete pod db-0 --force', 'kubectl get pods,nodes'])
+    await playground.locator('.console input').pressSequentially(`${line}\n`);
+  await playground
+    .locator('.playground')
+    .screenshot({ path: repoPath('docs/playground.png'), animations: 'disabled' });
 } finally {
   await browser.close();
   await server.close();

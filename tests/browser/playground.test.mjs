@@ -59,6 +59,7 @@ test('the picture takes clicks, and the clock plays and goes back', { url }, asy
   assert.match(await node(page, 'node-a').innerText(), /NotReady/);
   await click(page, 'play');
   await node(page, 'node-a').getByText('Terminating').waitFor();
+  await page.locator('[data-action="step"]:disabled').waitFor();
   await page.getByRole('slider').click({ position: { x: 2, y: 12 } });
   assert.doesNotMatch(await node(page, 'node-a').innerText(), /NotReady|record-2/);
 });
@@ -77,6 +78,16 @@ test('an edited file is applied, or its error has a line', { url }, async ({ pag
   assert.match(await type(page, ''), /db +2\/2/);
   await page.keyboard.press('Tab');
   assert.equal(await page.locator(':focus').innerText(), 'Run');
+});
+
+test('pasted lines run one by one, and Back returns to them', { url }, async ({ page }) => {
+  await page.locator('textarea').fill('kubectl cordon node-b\nkubectl cordon node-c');
+  for (const key of ['a', 'c']) await page.keyboard.press(`ControlOrMeta+${key}`);
+  await prompt(page).press('ControlOrMeta+v');
+  await page.getByRole('combobox').selectOption('dead-node');
+  assert.equal(await outcome(page), 'unsolved');
+  await page.goBack();
+  await page.getByText('node/node-c cordoned').waitFor();
 });
 
 test('why is loaded on demand, and its command works', {}, async ({ page, context }) => {

@@ -109,7 +109,7 @@ fn only_why_needs_the_catalog_to_simulate_input() {
 }
 
 #[test]
-fn only_the_diagnosis_page_uses_both_products() {
+fn only_the_diagnosis_page_and_the_playground_use_both_products() {
     let page = ["web/why"];
     assert_only_compiles(&page, false, &[SHARED, DEMO, INPUT, CLI]);
     let playground = ["web/playground"];

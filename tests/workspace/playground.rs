@@ -2,10 +2,10 @@
 
 use tsunagu_i18n::Lang;
 use tsunagu_playground::{CHALLENGES, Challenge, Progress, Status};
-use tsunagu_why::ManualStep;
+use tsunagu_why::{ManualStep, Selection, Target};
 
 #[test]
-fn the_first_fix_of_why_solves_each_incident() {
+fn every_fix_of_why_runs_and_the_first_solves_the_incident() {
     // In these challenges, nothing is stuck.
     let tasks = [
         "example",
@@ -14,23 +14,26 @@ fn the_first_fix_of_why_solves_each_incident() {
         "move-namespace",
         "expand-statefulset",
     ];
+    let selection = Selection {
+        namespace: Some("default".into()),
+        targets: vec![Target::All],
+    };
     for (name, source) in CHALLENGES.iter().filter(|it| !tasks.contains(&it.0)) {
         let challenge = Challenge::parse(source).unwrap();
         let start = challenge.start(Lang::En).unwrap();
-        let mut shell = start.clone();
-        let dump = shell.run("kubectl why").question.unwrap().dump;
-        let diagnostics = tsunagu_why::diagnose_all(&tsunagu_kubectl::read(&dump), Lang::En);
-        for step in &diagnostics.items[0].fixes[0].steps {
-            if step.manual == Some(ManualStep::PowerOff) {
-                shell.run("sim power-off node-a");
+        let state = tsunagu_kubectl::read(&start.clone().run("kubectl why").question.unwrap().dump);
+        let diagnostics = tsunagu_why::diagnose_selection(&state, &selection, Lang::En).unwrap();
+        let results = diagnostics.items[0].fixes.iter().map(|fix| {
+            let mut shell = start.clone();
+            for step in &fix.steps {
+                if step.manual == Some(ManualStep::PowerOff) {
+                    shell.run("sim power-off node-a");
+                }
+                let output = shell.run(step.command.as_deref().unwrap_or_default());
+                assert_eq!(output.status, Status::Success, "{name}: {}", output.text);
             }
-            let output = shell.run(step.command.as_deref().unwrap_or_default());
-            assert_eq!(output.status, Status::Success, "{name}: {}", output.text);
-        }
-        assert_eq!(
-            challenge.goal.unwrap().check(&start, &shell),
-            Progress::Solved,
-            "{name}"
-        );
+            challenge.goal.as_ref().unwrap().check(&start, &shell)
+        });
+        assert_eq!(Vec::from_iter(results)[0], Progress::Solved, "{name}");
     }
 }

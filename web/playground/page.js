@@ -49,6 +49,9 @@ try {
   };
   const show = () => mount.show({ lang, state: location.hash.slice(1), diagnose }, onEvent);
   addEventListener('hashchange', show);
+  // Choosing another challenge leaves the session in the history, for the back button.
+  const keepSession = ({ target }) => target.matches('select') && history.pushState(null, '');
+  container.addEventListener('change', keepSession, { capture: true });
   show();
 } catch (error) {
   reportFailure();

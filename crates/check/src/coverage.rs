@@ -90,8 +90,7 @@ fn has_storage_fields(custom: &Manifest) -> bool {
     })
 }
 
-/// Returns the fields of `manifests` that are not simulated. `all` contains their simulated
-/// objects.
+/// Returns the fields of `manifests` that are not simulated. `all` contains their simulated objects.
 pub(crate) fn detail_gaps<'m>(manifests: &'m [Manifest], all: &Group<'m>) -> Vec<Gap<'m>> {
     let current = by_key(&all.current);
     let defined: HashSet<_> = manifests.iter().map(object_key).collect();
@@ -113,8 +112,8 @@ pub(crate) fn detail_gaps<'m>(manifests: &'m [Manifest], all: &Group<'m>) -> Vec
     gaps
 }
 
-/// Returns the effects of an upgrade that are not simulated. `is_assumed_cluster` is true if no
-/// real cluster was given, in which case only the StorageClasses in the input are known.
+/// Returns the effects of an upgrade that are not simulated. `is_assumed_cluster` is true if no real
+/// cluster was given, in which case only the StorageClasses in the input are known.
 pub(crate) fn upgrade_gaps<'m>(all: &Group<'m>, is_assumed_cluster: bool) -> Vec<Gap<'m>> {
     let current = by_key(&all.current);
     let mut gaps = Vec::new();

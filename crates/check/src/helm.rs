@@ -65,8 +65,7 @@ pub(crate) fn is_deleted_after_run(manifest: &Manifest) -> bool {
         .any(|policy| policy == "hook-succeeded")
 }
 
-/// Returns whether Helm, Flux or Argo CD is told to keep an object that is removed from the
-/// release.
+/// Returns whether Helm, Flux or Argo CD is told to keep an object that is removed from the release.
 pub(crate) fn is_kept(manifest: &Manifest) -> bool {
     [
         (RESOURCE_POLICY, "keep"),

@@ -5,8 +5,8 @@
 //! stuck, a rejected change or a loss of data is reported as a finding.
 //!
 //! 1. `shared` adds to each application the storage that it uses from the others.
-//!    [`tsunagu_convert::manifests`] splits its manifests into groups that cannot affect each
-//!    other, builds a cluster for each group and converts its manifests.
+//!    [`tsunagu_convert::manifests`] splits its manifests into groups that cannot affect each other,
+//!    builds a cluster for each group and converts its manifests.
 //! 2. `scenario` searches for failures. It acts on the cluster with `run` and `drain`, and
 //!    `symptoms` reads the failures from the model. `immutable` and `mounts` inspect the manifests
 //!    directly for failures that the model cannot represent.
@@ -84,8 +84,7 @@ pub struct Checker<'a> {
 impl<'a> Checker<'a> {
     /// Creates a checker that reports in `lang`, and knows the storage that `applications` define.
     ///
-    /// `cluster` provides the nodes, StorageClasses, PVs and PVCs. Without it, a small one is
-    /// assumed.
+    /// `cluster` provides the nodes, StorageClasses, PVs and PVCs. Without it, a small one is assumed.
     #[must_use]
     pub fn new(
         applications: &[Application<'a>],
@@ -186,8 +185,8 @@ impl<'a> Checker<'a> {
         report
     }
 
-    /// Simulates one group, and adds the result to `report`. Returns each workload that uses a PV
-    /// of the input, with that PV.
+    /// Simulates one group, and adds the result to `report`. Returns each workload that uses a PV of
+    /// the input, with that PV.
     fn check_group<'m>(
         &self,
         group: &Group<'m>,

@@ -91,8 +91,8 @@ impl CheckReport {
             }));
     }
 
-    /// Replaces each file name and line for which `find` returns another, such as a line of
-    /// rendered output with its source.
+    /// Replaces each file name and line for which `find` returns another, such as a line of rendered
+    /// output with its source.
     pub fn relocate(&mut self, mut find: impl FnMut(&str, u32) -> Option<(String, u32)>) {
         let mut relocate = |file: &mut String, line: &mut u32| {
             if let Some(found) = find(file, *line) {
@@ -207,8 +207,8 @@ impl Finding {
 pub struct Location {
     /// The name of the file.
     pub file: String,
-    /// The 1-based line of the field or, if the field is not set, of its closest ancestor. It is 0
-    /// if only the file is known.
+    /// The 1-based line of the field or, if the field is not set, of its closest ancestor. It is 0 if
+    /// only the file is known.
     pub line: u32,
     /// The path of the field, such as `spec.strategy`.
     pub field: String,

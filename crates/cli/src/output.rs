@@ -26,8 +26,7 @@ pub(crate) const FAILED: u8 = 1;
 /// The exit code when the input cannot be read or the output cannot be written. clap uses the same
 /// code for usage errors.
 pub(crate) const INPUT_ERROR: u8 = 2;
-/// The exit code when `what-if` cannot tell whether an action is safe, or `check` can check
-/// nothing.
+/// The exit code when `what-if` cannot tell whether an action is safe, or `check` can check nothing.
 pub(crate) const INCONCLUSIVE: u8 = 3;
 
 /// Formats a value for `--json`.

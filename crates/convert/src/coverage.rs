@@ -72,6 +72,8 @@ pub enum Gap {
     DeletedVolume { volume: String },
     /// The Terminating pod counts against a ResourceQuota until the next resync.
     QuotaResync { pod: String },
+    /// The deleted PVC is named by `object`, which has no pod that protects it.
+    ClaimStillNeeded { claim: String, object: String },
     /// A namespace is deleted, with objects of kinds that are never read.
     NamespaceContents,
     /// The out-of-service taint is added to a node whose machine may still run.
@@ -216,6 +218,10 @@ impl Gap {
             Gap::DeletedVolume { volume } => localized!(
                 "PV {volume} は削除中のため、Pod が停止すると、再びアタッチできません。",
                 "PV {volume} is being deleted, and cannot be attached again once its pod has stopped."
+            ),
+            Gap::ClaimStillNeeded { claim, object } => localized!(
+                "{object} は PVC {claim} を参照しており、それなしでは起動できません。",
+                "{object} refers to PVC {claim}, and cannot start without it."
             ),
             Gap::NamespaceContents => localized!(
                 "Namespace 内の Secret、VolumeSnapshot、カスタムリソースなども削除されます。これらは調べていません。",

@@ -3,7 +3,7 @@
 use crate::shell::{RETAIN_PATCH, cluster_options, patch, safe_name};
 use crate::snapshot;
 use crate::text::{Text, localized};
-use tsunagu_kubectl::observed::{Claim, Kind, ObservedState, text};
+use tsunagu_kubectl::observed::{Claim, Kind, ObservedState, Owner, text};
 use tsunagu_kubectl::unnamed::{Unnamed, observed_name};
 use tsunagu_model::cluster::{DataLoss, LossKind, World};
 
@@ -181,13 +181,16 @@ pub fn rebind_instructions() -> Text {
     )
 }
 
-/// Returns whether a PVC belongs to a generic ephemeral volume.
+/// Returns whether a PVC belongs to a generic ephemeral volume. An ordinary PVC can have the same
+/// name, but is not owned by the pod.
 fn is_ephemeral(input: &ObservedState, claim: &Claim) -> bool {
     let mut pods = input
         .pods
         .iter()
         .filter(|pod| pod.meta.namespace == claim.meta.namespace);
-    pods.any(|pod| pod.ephemeral.contains(&claim.meta.name))
+    let is_owner =
+        |name| !claim.meta.has_manifest || claim.meta.owners.contains(&Owner::new(Kind::Pod, name));
+    pods.any(|pod| pod.ephemeral.contains(&claim.meta.name) && is_owner(pod.name()))
 }
 
 /// Returns whether a PVC that is not yet Terminating belongs to a StatefulSet with an unknown

@@ -60,7 +60,7 @@ pub struct DeleteOptions {
 /// Returns the commands for `kubectl delete`. There are none if `world` lacks the object.
 ///
 /// # Errors
-/// Fails for a protected namespace, and for orphaning the dependents of a Deployment or pod.
+/// Fails for a protected namespace, and for orphaning the dependents of anything but a StatefulSet.
 pub fn delete(
     world: &World,
     kind: Kind,
@@ -68,7 +68,7 @@ pub fn delete(
     DeleteOptions { force, orphan }: DeleteOptions,
 ) -> Result<Vec<Command>, Error> {
     Ok(Vec::from_iter(match kind {
-        Kind::Deployment | Kind::Pod if orphan => {
+        _ if orphan && kind != Kind::StatefulSet => {
             return Err(Error::NotSimulated("--cascade=orphan".into()));
         }
         Kind::Pod if force => world
@@ -131,6 +131,7 @@ impl TaintChange {
         let (pair, effect) = text.split_once(':').unwrap_or((text, ""));
         let (key, value) = pair.split_once('=').unwrap_or((pair, ""));
         let invalid = reject(&format!("invalid taint spec: {argument}"));
+        let is_allowed = |it: char| it.is_ascii_alphanumeric() || "-_./".contains(it);
         let is_managed = key.starts_with("node.kubernetes.io/") && key != Taint::OUT_OF_SERVICE;
         if is_managed || effect == "PreferNoSchedule" {
             return Err(Error::NotSimulated(format!("taint {argument}")));
@@ -142,7 +143,7 @@ impl TaintChange {
             _ => return invalid,
         };
         match effect {
-            _ if key.is_empty() => invalid,
+            _ if key.is_empty() || !key.chars().chain(value.chars()).all(is_allowed) => invalid,
             _ if argument.ends_with('-') => Ok(TaintChange::Remove(key.into(), effect)),
             Some(effect) => Ok(TaintChange::Add(Taint {
                 key: key.into(),

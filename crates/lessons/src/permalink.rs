@@ -109,7 +109,8 @@ pub fn decode(link: &str) -> Result<(&str, &str), LinkError> {
 }
 
 /// Returns the CRC-24 of `text` as six hexadecimal digits.
-fn checksum(text: &str) -> String {
+#[must_use]
+pub fn checksum(text: &str) -> String {
     let crc = Crc::<u32, NoTable>::new(&CRC_24_OPENPGP);
     format!("{:06x}", crc.checksum(text.as_bytes()))
 }

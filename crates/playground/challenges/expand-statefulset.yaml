@@ -37,7 +37,7 @@ setup:
   - kubectl apply -f app.yaml
   - sim write db-0
   - sim write db-1
-goal: {workload: db, gibibytes: 2}
+goal: {workload: db, minGibibytes: 2}
 hints:
   - en: '`volumeClaimTemplates` is immutable, but you can patch each PVC. Expanding the file system then takes about a minute.'
     ja: '`volumeClaimTemplates` は変更できないが、各 PVC は patch できる。ファイルシステムの拡張には 1 分ほどかかる。'

@@ -89,7 +89,7 @@ setup:
   - kubectl apply -f .before.yaml
   - sim write web-1
   - kubectl apply -f app.yaml
-goal: {workload: web, claims: 2}
+goal: {workload: web, minClaims: 2}
 hints:
   - en: Compare `kubectl describe pvc uploads` with `kubectl get storageclass`.
     ja: '`kubectl describe pvc uploads` と `kubectl get storageclass` を見比べよう。'

@@ -4,7 +4,8 @@ use clap::{ArgAction, Args, Parser, Subcommand, ValueEnum};
 use tsunagu_kubectl::selector::LabelSelector;
 use tsunagu_model::time::Millis;
 
-/// A shell with a simulated cluster. `COMMAND > FILE` saves output for the editor
+/// A shell with a simulated cluster. To edit an object, run `kubectl get TYPE NAME -o yaml > FILE`,
+/// and apply the file from the editor
 #[derive(Parser)]
 #[command(multicall = true, name = "")]
 pub(crate) enum Program {

@@ -5,10 +5,10 @@ use crate::json::JsonExt;
 use crate::kind::Kind;
 use crate::shell::{Shell, Status};
 use serde::Deserialize;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use tsunagu_convert::text::{Text, localized};
 use tsunagu_i18n::Lang;
-use tsunagu_model::cluster::{Damage, Event, EventKind, Pod, PodId, Quantity, WorkloadKind, World};
+use tsunagu_model::cluster::{Damage, Event, EventKind, Pod, PodId, Quantity, WorkloadKind};
 use tsunagu_model::names::Name;
 
 macro_rules! challenges {
@@ -87,9 +87,9 @@ pub struct Goal {
     image: Option<String>,
     /// How many PVCs each pod must mount at least.
     #[serde(default)]
-    claims: usize,
+    min_claims: usize,
     /// The minimum size of its PVCs and PVC templates, in GiB.
-    gibibytes: Option<u32>,
+    min_gibibytes: Option<u32>,
     /// A node on which its pods must not run.
     avoid_node: Option<String>,
 }
@@ -117,7 +117,8 @@ impl Challenge {
     /// Runs the setup on a new cluster.
     ///
     /// # Errors
-    /// Returns the first command that does not succeed, with its output.
+    /// Returns the first command that does not succeed, with its output. Also fails if the goal is
+    /// already reached.
     pub fn start(&self, lang: Lang) -> Result<Shell, String> {
         let mut shell = Shell::new(lang);
         for (name, text) in &self.files {
@@ -128,6 +129,9 @@ impl Challenge {
             if output.status != Status::Success {
                 return Err(format!("{line}: {}", output.text));
             }
+        }
+        if self.goal.as_ref().map(|goal| goal.check(&shell, &shell)) == Some(Progress::Solved) {
+            return Err("goal: it is already reached after the setup".into());
         }
         Ok(shell)
     }
@@ -146,13 +150,18 @@ impl Goal {
         if let Some(lost) = losses.reduce(|all, next| all.and(&next)) {
             return Progress::Lost(lost.get(now.lang).into());
         }
-        match self.check_workload(&now.cluster, &writes) {
+        match self.check_workload(&start.cluster, &now.cluster, &writes) {
             Ok(()) => Progress::Solved,
             Err(missing) => Progress::Unsolved(missing.get(now.lang).into()),
         }
     }
 
-    fn check_workload(&self, cluster: &Cluster, writes: &[&Event]) -> Result<(), Text> {
+    fn check_workload(
+        &self,
+        start: &Cluster,
+        cluster: &Cluster,
+        writes: &[&Event],
+    ) -> Result<(), Text> {
         let (name, namespace) = (
             &self.workload,
             self.namespace.as_deref().unwrap_or("default"),
@@ -196,11 +205,11 @@ impl Goal {
         }
         match writes
             .iter()
-            .find_map(|write| unreadable(world, write, &pods))
+            .find_map(|write| unreadable(start, cluster, write, &pods))
         {
             Some(record) => Err(localized!(
-                "{record} は残っているが、それを必要とする Pod にマウントされていない。",
-                "{record} still exists, but the pod that needs it does not mount it."
+                "{record} は残っているが、それを必要とする Pod の元のパスにマウントされていない。",
+                "{record} still exists, but the pod that needs it does not mount it at its original path."
             )),
             None => Ok(()),
         }
@@ -233,7 +242,7 @@ impl Goal {
                 "Pod {name} does not run {image}."
             ));
         }
-        if pod.spec.claims.len() < self.claims {
+        if pod.spec.claims.len() < self.min_claims {
             return Err(localized!(
                 "Pod {name} の PVC が足りない。",
                 "Pod {name} lacks one of its PVCs."
@@ -246,16 +255,19 @@ impl Goal {
             .filter_map(|it| world.claim(world.claim_named(namespace, it)?))
         {
             let name = &claim.spec.name;
-            if claim.deletion_requested_at.is_some() {
+            let volume = claim.volume.and_then(|id| world.volume(id));
+            if claim.deletion_requested_at.is_some()
+                || volume.is_some_and(|it| it.deletion_requested_at.is_some())
+            {
                 return Err(localized!(
-                    "PVC {name} が Terminating のままだ。",
-                    "PVC {name} is still Terminating."
+                    "PVC {name} かその PV が Terminating のままだ。",
+                    "PVC {name} or its PV is still Terminating."
                 ));
             }
             if let Some(size) = claim.capacity.as_ref().filter(|it| self.is_too_small(it)) {
                 return Err(localized!(
-                    "PVC {name} の容量はまだ {size} だ。",
-                    "PVC {name} still has a capacity of {size}."
+                    "PVC {name} の容量はまだ {size} だ。拡張には数分かかる。",
+                    "PVC {name} still has a capacity of {size}. An expansion takes a few minutes."
                 ));
             }
         }
@@ -263,8 +275,8 @@ impl Goal {
     }
 
     fn is_too_small(&self, size: &Quantity) -> bool {
-        self.gibibytes
-            .is_some_and(|min| *size < Quantity::from_gib(min.into()))
+        self.min_gibibytes
+            .is_some_and(|min| *size < Quantity::from_gib(min))
     }
 }
 
@@ -291,19 +303,45 @@ fn loss(cluster: &Cluster, write: &Event) -> Option<Text> {
     })
 }
 
-/// Returns a written record unless one of `pods` can read it. The record of a StatefulSet's pod
-/// belongs to the pod with the same name.
-fn unreadable<'e>(world: &World, write: &'e Event, pods: &[(PodId, &Pod)]) -> Option<&'e Name> {
+/// Returns a written record unless one of `pods` finds it where its writer did. The record of a
+/// StatefulSet's pod belongs to the pod with the same name.
+fn unreadable<'e>(
+    start: &Cluster,
+    now: &Cluster,
+    write: &'e Event,
+    pods: &[(PodId, &Pod)],
+) -> Option<&'e Name> {
+    let world = now.world();
     let (writer, record) = (world.pod(write.refs.pod?)?, write.refs.name.as_ref()?);
     let owner = writer.owner.and_then(|it| world.workload(it.workload));
-    let is_shared = owner.is_some_and(|it| it.spec.kind != WorkloadKind::StatefulSet);
+    let is_shared = owner.is_none_or(|it| it.spec.kind != WorkloadKind::StatefulSet);
+    let claim = world
+        .claims()
+        .find(|(_, it)| it.volume == write.refs.volume);
+    let original = claim.map_or(BTreeSet::new(), |(_, it)| {
+        mount_points(start, writer, &it.spec.name)
+    });
     let reads = |&(id, pod): &(PodId, &Pod)| {
-        let mut records = pod
-            .spec
-            .claims
-            .iter()
-            .filter_map(|it| world.visible_records(id, it));
-        (is_shared || pod.name == writer.name) && records.any(|it| it.contains(&record))
+        let has_record = |claim| {
+            world
+                .visible_records(id, claim)
+                .is_some_and(|it| it.contains(&record))
+                && mount_points(now, pod, claim).is_superset(&original)
+        };
+        (is_shared || pod.name == writer.name) && pod.spec.claims.iter().any(has_record)
     };
     (!pods.iter().any(reads)).then_some(record)
+}
+
+/// Returns the `mountPath` and `subPath` of each mount of a PVC in a pod.
+fn mount_points(cluster: &Cluster, pod: &Pod, claim: &Name) -> BTreeSet<[String; 2]> {
+    let stored = cluster.stored(&Kind::Pod.key(&pod.spec.namespace, &pod.name));
+    let items = |field| stored.manifest.items(field).iter();
+    let volumes = items("/spec/volumes")
+        .filter(|it| it.text("/persistentVolumeClaim/claimName") == claim.as_str());
+    items("/spec/containers")
+        .flat_map(|container| container.items("/volumeMounts"))
+        .filter(|mount| volumes.clone().any(|it| it["name"] == mount["name"]))
+        .map(|mount| ["/mountPath", "/subPath"].map(|field| mount.text(field).into()))
+        .collect()
 }

@@ -46,7 +46,7 @@ pub struct Cluster {
 #[derive(Clone, Default)]
 pub(crate) struct Stored {
     /// Null if nobody has written the object, as for a provisioned PV.
-    manifest: Value,
+    pub(crate) manifest: Value,
     pub(crate) last_applied: Value,
     created_at: Millis,
     /// The pod templates of a workload. The index is the model's revision.
@@ -93,7 +93,9 @@ impl Cluster {
             ..InitialState::default()
         };
         let mut cluster = Cluster::with_world(World::new(initial).expect("the names are distinct"));
-        for (key, class) in validate::read_file("", STORAGE_CLASSES, None).expect("they parse") {
+        for (key, class) in
+            validate::parse_manifests("", STORAGE_CLASSES, None).expect("they parse")
+        {
             cluster.create(&key, class).expect("the class is valid");
         }
         cluster
@@ -322,7 +324,7 @@ impl Cluster {
     }
 
     /// Returns a number that tells an object from an earlier one with its name, or `None` if it
-    /// does not exist. Kinds that cannot be written are not supported.
+    /// does not exist. The result is meaningless for a read-only kind, such as VolumeAttachment.
     pub(crate) fn instance(&self, key: &Key) -> Option<usize> {
         let [namespace, name] = &key.names();
         match key.kind {

@@ -121,7 +121,11 @@ impl Process<'_> {
             let text = read_file(self.files, name)?;
             bytes += text.len();
             check_size("-f", bytes, limits::FILE_BYTES)?;
-            objects.extend(validate::read_file(name, text, self.namespace.as_deref())?);
+            objects.extend(validate::parse_manifests(
+                name,
+                text,
+                self.namespace.as_deref(),
+            )?);
         }
         Ok(objects)
     }
@@ -278,6 +282,10 @@ impl Targets {
         if self.operands.is_empty() && self.filename.is_empty() {
             return Err(Error::client("you must specify the type of resource"));
         }
+        // Every type is combined with every name.
+        if self.operands.iter().flat_map(|it| it.split(',')).count() > limits::OBJECTS {
+            return Err(Error::client("too many types and names"));
+        }
         let mut parsed = Vec::new();
         for (kind, name) in parse_operands(&self.operands)? {
             parsed.push((Kind::from_name(kind)?, name));
@@ -305,7 +313,18 @@ impl Targets {
             let (field, value) = test
                 .split_once('=')
                 .ok_or_else(|| Error::client(format!("invalid selector: '{test}'")))?;
-            let path = format!("{{.{}}}", field.trim_end_matches('!'));
+            let name = field.trim_end_matches('!');
+            let is_supported = matches!(
+                (manifest.text("/kind"), name),
+                (_, "metadata.name" | "metadata.namespace")
+                    | ("Pod", "spec.nodeName" | "status.phase")
+                    | ("Event", "involvedObject.kind" | "involvedObject.name")
+                    | ("Event", "reason" | "type")
+            );
+            if !is_supported {
+                return Err(Error::not_simulated(format!("--field-selector {name}")));
+            }
+            let path = format!("{{.{name}}}");
             let actual = template::render(&path, manifest, Dialect::JsonPath)?;
             if (actual == value.trim_start_matches('=')) == field.ends_with('!') {
                 return Ok(false);

@@ -80,7 +80,8 @@ impl Session {
             serde_json::from_slice(&json.ok()?).ok()?;
         for (time, input) in inputs {
             self.pass_time(|shell| shell.cluster.advance_to(time));
-            if self.is_full() || is_overdue() {
+            let (Input::Run(line) | Input::Save(line, _)) = &input;
+            if self.is_full() || is_overdue() || line.len() > limits::FILE_BYTES {
                 return None;
             }
             self.record(input);
@@ -140,10 +141,13 @@ impl Session {
     /// Returns whether one of the [`limits`] is reached, so that further inputs are ignored.
     #[must_use]
     pub fn is_full(&self) -> bool {
-        let size = |entry: &Rc<Entry>| match &entry.input {
-            Input::Run(text) | Input::Save(_, text) => text.len() + entry.output.text.len(),
+        let size = |entry: &Rc<Entry>| {
+            let (Input::Run(text) | Input::Save(_, text)) = &entry.input;
+            text.len() + entry.output.text.len()
         };
-        self.entries().len() >= limits::INPUTS
+        let diagnoses = self.entries().iter().flat_map(|it| &it.output.question);
+        diagnoses.map(|it| it.dump.len()).sum::<usize>() >= limits::DUMP_BYTES
+            || self.entries().len() >= limits::INPUTS
             || self.entries().iter().map(size).sum::<usize>() >= limits::TEXT_BYTES
             || self.shell.cluster.is_exhausted()
     }
@@ -164,10 +168,7 @@ impl Session {
         let shell = Rc::make_mut(&mut self.shell);
         let output = match &input {
             Input::Run(line) => shell.execute(line),
-            Input::Save(name, text) => {
-                shell.write_file(name, text);
-                Output::default()
-            }
+            Input::Save(name, text) => shell.transact(|shell, _| shell.save(name, text)),
         };
         let after = shell.clone();
         // The clock can be dragged into a command that only waits, such as `sleep`.

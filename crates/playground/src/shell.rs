@@ -146,8 +146,24 @@ impl Shell {
 
     /// Runs a command line, and stops the clock when the command exits.
     pub(crate) fn execute(&mut self, line: &str) -> Output {
+        self.transact(|shell, streams| shell.interpret(line, streams))
+    }
+
+    /// Writes a file that may come from a link.
+    pub(crate) fn save(&mut self, name: &str, text: &str) -> Result {
+        check_size("file name", name.len(), limits::NAME_BYTES)?;
+        check_size(name, text.len(), limits::FILE_BYTES)?;
+        self.write_file(name, text);
+        Ok(())
+    }
+
+    /// Runs an action, and undoes it if it meets something that is not simulated.
+    pub(crate) fn transact(
+        &mut self,
+        action: impl FnOnce(&mut Shell, &mut Streams) -> Result,
+    ) -> Output {
         let (before, mut streams) = (self.clone(), Streams::default());
-        let result = self.interpret(line, &mut streams);
+        let result = action(self, &mut streams);
         let (status, last_line) = match result {
             Ok(()) if streams.errors.is_empty() => (Status::Success, String::new()),
             Ok(()) => (Status::Failure, String::new()),
@@ -186,17 +202,14 @@ impl Shell {
 
     fn interpret(&mut self, line: &str, streams: &mut Streams) -> Result {
         let (words, file) = split(line)?;
-        if words.is_empty() {
-            return Ok(());
-        }
         match Program::try_parse_from(&words) {
+            _ if words.is_empty() => {}
             Ok(program) => self.start(program, streams)?,
             Err(error) => streams.stdout = help_or_error(&error)?,
         }
         check_size("stdout", streams.stdout.len(), limits::TEXT_BYTES)?;
         if let Some(file) = file {
-            check_size(&file, streams.stdout.len(), limits::FILE_BYTES)?;
-            self.write_file(&file, &std::mem::take(&mut streams.stdout));
+            self.save(&file, &std::mem::take(&mut streams.stdout))?;
         }
         Ok(())
     }
@@ -295,7 +308,10 @@ impl Shell {
 
 pub(crate) fn read_file<'f>(files: &'f Files, name: &str) -> Result<&'f str> {
     if name == "-" || name == "." || name.contains("://") {
-        return Err(Error::not_simulated(format!("-f {name}")));
+        return Err(Error::NotSimulated(localized!(
+            "-f {name} (内容をエディターに貼り付け、そのファイルを指定する)",
+            "-f {name} (paste the manifests into the editor, and name that file)"
+        )));
     }
     let text = files.get(name.trim_start_matches("./"));
     Ok(text.ok_or_else(|| Error::client(format!("the path \"{name}\" does not exist")))?)
@@ -312,7 +328,9 @@ fn split(line: &str) -> Result<(Vec<String>, Option<String>)> {
             (Some('\''), _) => {}
             (_, '\\') => is_escaped = true,
             (None, '\'' | '"') => quote = Some(character),
-            (None, '>') if redirect.is_none() => redirect = Some(index),
+            (None, '>') if redirect.is_none() && !line[..index].ends_with(" 2") => {
+                redirect = Some(index)
+            }
             (None, '|' | '&' | ';' | '<' | '>') | (_, '$' | '`') => {
                 return Err(Error::NotSimulated(localized!(
                     "シェルの {character}",
@@ -355,7 +373,7 @@ fn help_or_error(error: &clap::Error) -> Result<String> {
         _ => return Err(Error::Failed(error.to_string())),
     };
     Err(Error::NotSimulated(localized!(
-        "{word} (使えるものは help と --help で表示)",
-        "{word} (see help or --help)"
+        "{word} (つづりを確認するか、help を参照)",
+        "{word} (check the spelling, or see help)"
     )))
 }

@@ -39,7 +39,7 @@ fn transcripts_match() {
         let (mut shell, mut actual) = (Shell::new(Lang::En), String::new());
         shell.write_file("app.yaml", APP);
         for line in fs::read_to_string(&path)
-            .unwrap()
+            .expect(name)
             .lines()
             .filter_map(|it| it.strip_prefix("$ "))
         {
@@ -130,10 +130,26 @@ fn a_replica_needs_its_own_data() {
 }
 
 #[test]
+fn the_data_must_be_mounted_where_it_was() {
+    let mut session = play("released-pv", &start("released-pv").challenge().solution);
+    let patch =
+        "[{op: add, path: /spec/template/spec/containers/0/volumeMounts/0/subPath, value: a}]";
+    session.push(Input::Run(format!(
+        "k patch deploy web --type=json -p '{patch}'"
+    )));
+    assert!(matches!(session.progress(), Some(Progress::Unsolved(it)) if it.contains("path")));
+}
+
+#[test]
 fn a_link_restores_every_moment() {
     let mut session = play(
         "example",
-        &["sim fail-driver", "k drain node-a", "sim power-off node-b"],
+        &[
+            "sim fail-driver",
+            "k drain node-a",
+            "sim power-off node-b",
+            "sleep 2m",
+        ],
     );
     session.push(Input::Save("new.yaml".into(), APP.into()));
     session.push(Input::Run("k apply -f new.yaml".into()));
@@ -141,7 +157,7 @@ fn a_link_restores_every_moment() {
         session.seek(position);
         let replay = start("example")
             .replay(&session.encode(), || false)
-            .unwrap();
+            .expect("a valid link");
         assert_eq!(dump(replay.shell()), dump(session.shell()), "{position}");
     }
     let link = session.encode();
@@ -168,6 +184,8 @@ fn a_session_stops_at_its_limits() {
     assert_eq!(long.entries().len(), limits::INPUTS);
     long.undo();
     assert!(!long.is_full());
+    long.push(Input::Save("a".into(), "\n".repeat(limits::FILE_BYTES + 1)));
+    assert_eq!(long.shell().files().count(), 1);
 }
 
 #[test]

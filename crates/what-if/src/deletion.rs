@@ -1,10 +1,14 @@
 //! The deletion of a PVC, PV, workload or namespace: what goes with it, and what cannot be seen.
 
 use crate::target::{Target, find, find_workload};
+use std::ptr;
+use tsunagu_convert::Index;
 use tsunagu_convert::coverage::Gap;
 use tsunagu_convert::text::Text;
-use tsunagu_convert::{Index, workload_key};
-use tsunagu_kubectl::observed::{Claim, Kind, Observation, Pod, VolumeStatus, Workload, text};
+use tsunagu_kubectl::observed::{
+    Claim, Kind, Meta, Observation, ObservedState, Owner, Volume, VolumeStatus, text,
+};
+use tsunagu_model::cluster::{DataLoss, LossKind, VolumePhase, World};
 use tsunagu_model::volume::ReclaimPolicy;
 
 /// The prefixes of the finalizers that the storage controllers remove once a volume is unused.
@@ -27,59 +31,127 @@ impl<'s> Target<'s> {
         orphan: bool,
     ) -> Result<(), Text> {
         let observed = index.observed;
-        match kind {
-            Kind::Pod => self
-                .pods
-                .push(find(observed.pods.iter(), kind, namespace, name)?),
-            Kind::Pvc => self
-                .claims
-                .push(find(observed.claims.iter(), kind, namespace, name)?),
-            Kind::Pv => self.volume = Some(find(observed.volumes.iter(), kind, "", name)?),
+        let meta = match kind {
+            Kind::Pod => {
+                &self
+                    .pods
+                    .push_mut(find(observed.pods.iter(), kind, namespace, name)?)
+                    .meta
+            }
+            Kind::Pvc => {
+                &self
+                    .claims
+                    .push_mut(find(observed.claims.iter(), kind, namespace, name)?)
+                    .meta
+            }
+            Kind::Pv => {
+                &self
+                    .volume
+                    .insert(find(observed.volumes.iter(), kind, "", name)?)
+                    .meta
+            }
             Kind::Namespace => {
                 if observed.objects().all(|(_, meta)| meta.namespace != name) {
                     find(observed.namespaces.iter(), kind, "", name)?;
                 }
                 self.pods.extend(observed.pods.in_namespace(name));
                 self.claims.extend(observed.claims.in_namespace(name));
+                return Ok(());
             }
             _ => {
-                let workload = find_workload(observed, kind, namespace, name)?;
-                self.deleted_workload = Some(workload);
-                if !orphan {
-                    self.add_dependents(index, workload);
-                }
+                &self
+                    .deleted_workload
+                    .insert(find_workload(observed, kind, namespace, name)?)
+                    .meta
+            }
+        };
+        if orphan {
+            return Ok(());
+        }
+        for (
+            dependent,
+            Meta {
+                namespace, name, ..
+            },
+        ) in dependents(observed, kind, meta)
+        {
+            match (kind, dependent) {
+                // The model deletes these by itself.
+                (Kind::Pod, Kind::Pvc) | (Kind::Deployment, Kind::ReplicaSet) => {}
+                (_, Kind::Pod) => self.pods.extend(observed.pods.get(namespace, name)),
+                (_, Kind::Pvc) => self.claims.extend(observed.claims.get(namespace, name)),
+                _ => self.other_dependents.push((dependent, name)),
             }
         }
         Ok(())
     }
 
-    fn add_dependents(&mut self, index: &Index<'s>, workload: &'s Workload) {
-        let (observed, (kind, namespace, name)) = (index.observed, workload.key());
-        let is_deleted = |owner: (Kind, &str)| match owner {
-            (Kind::ReplicaSet, set) if kind == Kind::Deployment => {
-                observed
-                    .replica_sets
-                    .get(namespace, set)
-                    .and_then(Workload::deployment)
-                    == Some(name)
-            }
-            _ => owner == (kind, name),
-        };
-        let owns_pod = |pod: &&Pod| match observed.controller_of(pod) {
-            Some(_) => pod.controller().is_some_and(is_deleted),
-            None => workload_key(pod) == Some(workload.key()),
-        };
-        let owns_claim = |claim: &&Claim| {
-            claim
-                .owner
-                .value()
-                .is_some_and(|it| is_deleted((it.kind, &it.name)))
-        };
-        self.pods
-            .extend(observed.pods.in_namespace(namespace).filter(owns_pod));
-        self.claims
-            .extend(observed.claims.in_namespace(namespace).filter(owns_claim));
+    /// Returns whether the action deletes a PV, its PVC, or a pod that mounts it.
+    fn affects(&self, volume: &Volume) -> bool {
+        self.volume
+            .is_some_and(|it| it.meta.name == volume.meta.name)
+            || volume.claim_ref().is_some_and(|(namespace, name)| {
+                self.claims
+                    .iter()
+                    .any(|it| it.meta.may_be_in(namespace) && it.name() == name)
+                    || self
+                        .pods
+                        .iter()
+                        .any(|it| it.meta.may_be_in(namespace) && it.mounts(name))
+            })
     }
+}
+
+/// Returns what an object owns, directly or not. One deleted owner is enough, because the input may
+/// not show whether the others still exist.
+fn dependents<'s>(
+    observed: &'s ObservedState,
+    kind: Kind,
+    root: &'s Meta,
+) -> Vec<(Kind, &'s Meta)> {
+    let mut others = Vec::from_iter(
+        observed
+            .objects()
+            .filter(|(_, it)| !ptr::eq(*it, root) && it.may_be_in(&root.namespace)),
+    );
+    let (mut found, mut next) = (vec![(kind, root)], 0);
+    while let Some(&(kind, deleted)) = found.get(next) {
+        let owner = Owner::new(kind, &deleted.name);
+        found.extend(others.extract_if(.., |(_, it)| {
+            it.may_be_in(&deleted.namespace) && it.owners.contains(&owner)
+        }));
+        next += 1;
+    }
+    found.split_off(1)
+}
+
+/// Returns the affected PVs whose deletion was already under way, which a simulation does not count
+/// as a loss.
+pub(crate) fn earlier_losses(
+    index: &Index<'_>,
+    target: &Target<'_>,
+    world: &World,
+) -> Vec<DataLoss> {
+    let losses = world.volumes().filter_map(|(id, simulated)| {
+        let volume = index
+            .observed
+            .volumes
+            .get("", simulated.spec.name.as_str())?;
+        let claim = volume
+            .claim_ref()
+            .and_then(|(namespace, name)| index.observed.claims.get(namespace, name));
+        let kind = match simulated.phase {
+            VolumePhase::Released | VolumePhase::Failed => LossKind::Deleted,
+            _ => claim?
+                .meta
+                .deletion_requested_at
+                .as_ref()
+                .map(|_| LossKind::PendingDeletion)?,
+        };
+        (!volume.reclaim.is(ReclaimPolicy::Retain) && target.affects(volume))
+            .then_some(DataLoss { volume: id, kind })
+    });
+    losses.collect()
 }
 
 /// Returns the gaps that concern the deleted workload, PVCs and PV.
@@ -102,30 +174,51 @@ pub(crate) fn gaps(index: &Index<'_>, target: &Target<'_>) -> Vec<Gap> {
             owner: owner.into(),
         });
     }
-    // A pod without a node does not protect its PVC, and then waits for one that is gone.
-    for claim in &target.claims {
-        let waiting = index
-            .consumers(&claim.meta.namespace, claim.name())
-            .filter(|pod| pod.node_name().is_none() && !target.stops(pod));
-        gaps.extend(waiting.map(|pod| Gap::Unhealthy(Kind::Pod.format_object(pod.name()))));
+    for (kind, name) in &target.other_dependents {
+        gaps.push(Gap::field(*kind, name, "metadata.ownerReferences"));
     }
-    // An unbound PV may still be attached, awaited by a PVC, or about to be reclaimed.
-    if let Some(volume) = target
-        .volume
-        .filter(|it| !it.status.is(VolumeStatus::Bound))
-    {
-        let name = volume.meta.name.as_str();
-        let mut claims = index.observed.claims.iter();
-        if !index.attachments(name).is_empty()
-            || claims.any(|claim| {
-                text(&claim.volume) == Some(name)
-                    || volume.claim_ref() == Some((&claim.meta.namespace, claim.name()))
-            })
-            || !(volume.reclaim.is(ReclaimPolicy::Retain)
-                || volume.status.is(VolumeStatus::Available))
-        {
-            gaps.push(Gap::Inconsistent(Kind::Pv.format_object(name)));
-        }
+    for claim in &target.claims {
+        gaps.extend(waiting_consumers(index, target, claim));
+    }
+    if target.volume.is_some() || target.deleted_workload.is_some() || !target.claims.is_empty() {
+        let volumes = index
+            .observed
+            .volumes
+            .iter()
+            .filter(|it| target.affects(it) && is_in_transition(index, it));
+        gaps.extend(volumes.map(|it| Gap::Inconsistent(Kind::Pv.format_object(&it.meta.name))));
     }
     gaps
+}
+
+/// Returns a gap for each unscheduled pod and idle Deployment or StatefulSet that needs a PVC.
+fn waiting_consumers(index: &Index<'_>, target: &Target<'_>, claim: &Claim) -> Vec<Gap> {
+    let (namespace, name) = (&claim.meta.namespace, claim.name());
+    let pods = index
+        .consumers(namespace, name)
+        .filter(|pod| pod.node_name().is_none() && !target.stops(pod));
+    let mut objects = Vec::from_iter(pods.map(|pod| Kind::Pod.format_object(pod.name())));
+    for kind in [Kind::Deployment, Kind::StatefulSet] {
+        let workloads = index.observed.workloads(kind).in_namespace(namespace);
+        let idle = workloads.filter(|it| it.replicas == 0 && it.template.mounts(name));
+        objects.extend(idle.map(|it| kind.format_object(&it.meta.name)));
+    }
+    let gap = |object| Gap::ClaimStillNeeded {
+        claim: name.into(),
+        object,
+    };
+    objects.into_iter().map(gap).collect()
+}
+
+/// Returns whether a PV is being deleted, detached or bound, or is awaited by a PVC.
+fn is_in_transition(index: &Index<'_>, volume: &Volume) -> bool {
+    let (name, claims) = (volume.meta.name.as_str(), &index.observed.claims);
+    let names_it = |claim: &Claim| text(&claim.volume) == Some(name);
+    let claim = volume
+        .claim_ref()
+        .and_then(|(namespace, name)| claims.get(namespace, name));
+    if volume.status.is(VolumeStatus::Bound) {
+        return volume.is_terminating() || !claim.is_some_and(names_it);
+    }
+    claim.is_some() || claims.iter().any(names_it) || !index.attachments(name).is_empty()
 }

@@ -49,6 +49,9 @@ pub(crate) fn input_gaps(observed: &ObservedState, action: &Action) -> Vec<Gap> 
         .iter()
         .any(|volume| volume.status.is(VolumeStatus::Bound));
     kinds.extend(action.removed_kind().filter(|it| *it != Kind::Namespace));
+    if action.removed_kind() == Some(Kind::Deployment) {
+        kinds.push(Kind::ReplicaSet);
+    }
     if has_bound_volumes || action.removed_kind().is_some() {
         kinds.push(Kind::Pvc);
     }

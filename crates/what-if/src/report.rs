@@ -7,7 +7,7 @@
 use crate::admission::{Admission, Review};
 use crate::simulation::Simulation;
 use crate::target::{Target, belongs_to_node};
-use crate::{Action, PodOutcome, RunOutcome, Verdict, WhatIf, gaps};
+use crate::{Action, PodOutcome, RunOutcome, Verdict, WhatIf, deletion, gaps};
 use std::collections::{BTreeSet, HashMap};
 use tsunagu_convert::Index;
 use tsunagu_convert::coverage::Gap;
@@ -53,8 +53,8 @@ impl Report<'_, '_> {
             (a.run_outcome, &a.namespace, &a.pod).cmp(&(b.run_outcome, &b.namespace, &b.pod))
         });
 
-        // A cordon stops no pods, so it is always safe. The report lists the pods that might not be
-        // rescheduled if they stopped later.
+        // A cordon or a NoSchedule taint stops no pods, so it is safe. The report lists the pods
+        // that might not be rescheduled if they stopped later.
         if self.action.only_affects_scheduling() {
             pods.retain(|pod| pod.run_outcome != RunOutcome::Yes);
             let headline = match self.action {
@@ -114,6 +114,7 @@ impl Report<'_, '_> {
                 .collect(),
             rebind_hint: self
                 .rebind_instructions(&losses)
+                .filter(|_| self.target.volume.is_none())
                 .map(|text| self.localize(&text)),
             blockers: self.localize_all(blockers),
             unknown: self.localize_all(gaps.iter().map(Gap::description)),
@@ -166,8 +167,16 @@ impl Report<'_, '_> {
             forecast,
             ..
         } = self.simulation;
-        let losses = likely.data_loss.union(&arbitrary.data_loss);
+        let mut losses = &likely.data_loss | &arbitrary.data_loss;
+        if self.action.removed_kind().is_some() {
+            for loss in deletion::earlier_losses(self.index, self.target, forecast.world()) {
+                if losses.iter().all(|it| it.volume != loss.volume) {
+                    losses.insert(loss);
+                }
+            }
+        }
         losses
+            .iter()
             .map(|loss| Loss::new(self.index.observed, forecast.world(), *loss))
             .filter(|loss| !loss.ephemeral)
             .collect()
@@ -469,23 +478,26 @@ impl Report<'_, '_> {
     fn storage_blockers(&self) -> Vec<Text> {
         let world = self.simulation.forecast.world();
         let claims = self.simulation.likely.terminating_claims.iter();
-        let claims = claims.filter_map(|id| world.claim(*id)).map(|claim| {
-let (namespace, name) = (claim.spec.namespace.as_str(), claim.spec.name.as_str());
-let pods = self.index.consumers(namespace, name).map(Pod::name);
-let pods = format_list(&Vec::from_iter(pods));
-localized!("PVC {name} は、{pods} がなくなるまで Terminating のままになります。削除は取り消せず、新しい Pod はこの PVC を使えません。",
-"PVC {name} stays Terminating while it is used by {pods}. The deletion cannot be canceled, and no new pod can use the PVC.")
-});
-        let volume = self
-            .target
-            .volume
-            .filter(|it| it.status.is(VolumeStatus::Bound));
-        let volume = volume.map(|volume| {
-let name = &volume.meta.name;
-localized!("PV {name} は、PVC にバインドされている間 Terminating のままになります。削除は取り消せず、この PV は再アタッチできません。",
-"PV {name} stays Terminating while it is bound to its PVC. The deletion cannot be canceled, and the PV cannot be attached again.")
-});
-        claims.chain(volume).collect()
+        let mut blockers = Vec::new();
+        for claim in claims.filter_map(|id| world.claim(*id)) {
+            let (namespace, name) = (claim.spec.namespace.as_str(), claim.spec.name.as_str());
+            let pods = self.index.consumers(namespace, name).map(Pod::name);
+            let pods = format_list(&Vec::from_iter(pods));
+            blockers.push(localized!(
+                "PVC {name} は、{pods} がなくなるまで Terminating のままになります。削除は取り消せず、新しい Pod はこの PVC を使えません。",
+                "PVC {name} stays Terminating while it is used by {pods}. The deletion cannot be canceled, and no new pod can use the PVC."
+            ));
+        }
+        if let Some(volume) = self.target.volume
+            && volume.status.is(VolumeStatus::Bound)
+        {
+            let name = &volume.meta.name;
+            blockers.push(localized!(
+                "PV {name} は、PVC にバインドされている間 Terminating のままになります。削除は取り消せず、この PV は再アタッチできません。",
+                "PV {name} stays Terminating while it is bound to its PVC. The deletion cannot be canceled, and the PV cannot be attached again."
+            ));
+        }
+        blockers
     }
 
     /// Explains why a workload does not reach its replica count, unless a stuck pod already
@@ -592,8 +604,8 @@ localized!("PV {name} は、PVC にバインドされている間 Terminating �
                 "Safe: the disk of {object} would be kept (Retain). Save the PV's manifest first if you may need it again."
             ),
             [] if self.action.removed_kind().is_some() && stopped > 0 => localized!(
-                "安全: {object} の {stopped} 個の Pod は停止したままになりますが、削除される PV はありません。",
-                "Safe: {stopped} pod(s) of {object} would stop permanently, but no PV would be deleted."
+                "安全: {object} の {stopped} 個の Pod は停止したままになりますが、永続データは失われません。",
+                "Safe: {stopped} pod(s) of {object} would stop permanently, but no persistent data would be lost."
             ),
             [] => localized!(
                 "安全: 起動が必要になる Pod も、削除される PV もありません。",

@@ -325,14 +325,15 @@ fn deletions(
         let names = names.ok_or(request::Error::NotSimulated("metadata.name".into()))?;
         request::delete(forecast.world(), kind, &names.into(), options)
     };
-    if matches!(kind, Kind::Pv | Kind::Namespace) {
+    if kind == Kind::Namespace {
         return delete(kind, "default", name);
     }
     let claims = target.claims.iter().map(|it| (Kind::Pvc, &it.meta));
     let pods = target.pods.iter().map(|it| (Kind::Pod, &it.meta));
     let workload = target.deleted_workload.map(|it| (kind, &it.meta));
+    let volume = target.volume.map(|it| (kind, &it.meta));
     let mut commands = Vec::new();
-    for (kind, meta) in claims.chain(pods).chain(workload) {
+    for (kind, meta) in claims.chain(pods).chain(workload).chain(volume) {
         commands.extend(delete(kind, meta.namespace_or_default(), &meta.name)?);
     }
     Ok(commands)

@@ -20,6 +20,8 @@ pub(crate) struct Target<'s> {
     /// The PV that is deleted directly.
     pub(crate) volume: Option<&'s Volume>,
     pub(crate) deleted_workload: Option<&'s Workload>,
+    /// The objects of other kinds that the garbage collector deletes, which is not simulated.
+    pub(crate) other_dependents: Vec<(Kind, &'s str)>,
     pub(crate) scaled: Option<&'s Workload>,
     /// The autoscaler that overrides the requested replica count, and the count that it sets.
     pub(crate) overridden: Option<(&'s Autoscaler, u32)>,

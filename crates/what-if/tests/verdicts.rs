@@ -1546,6 +1546,32 @@ fn deleting_a_workload_loses_only_the_pvcs_that_it_owns() {
 }
 
 #[test]
+fn a_deletion_follows_owners_through_other_objects() {
+    let prediction = deletion(Kind::StatefulSet, "db", "Delete", |items| {
+        let mut pod = stateless("helper", "a");
+        pod["metadata"]["ownerReferences"] = json!([{"kind": "Job", "name": "backup"}]);
+        let mut job = controller(&pod);
+        job["metadata"]["ownerReferences"] = json!([{"kind": "Pod", "name": "db-0"}]);
+        items[CLAIM]["metadata"]["ownerReferences"] = pod["metadata"]["ownerReferences"].take();
+        items.push(job);
+    });
+    assert_eq!(prediction.deletes, ["pv/shop"]);
+    assert_verdict(prediction, Verdict::Unsafe, "job/backup");
+}
+
+#[test]
+fn a_pv_is_named_although_its_pvc_is_terminating_or_named_like_an_ephemeral_one() {
+    for (dump, namespace) in [
+        ("dead-node-and-deleted-pvc", "dead-and-deleted-claim"),
+        ("ephemeral-name-conflict-sts-fix-incomplete", "ci"),
+    ] {
+        let action = delete(Kind::Namespace, "", namespace);
+        let prediction = what_if(&read(&recorded_dump(dump)), &action, Lang::En).unwrap();
+        assert_eq!(prediction.retain_commands.len(), 1, "{dump}");
+    }
+}
+
+#[test]
 fn only_an_unused_retained_pv_is_safe_to_delete() {
     let released = |items: &mut Vec<Value>| {
         items[VOLUME]["status"]["phase"] = "Released".into();
@@ -1564,7 +1590,7 @@ fn only_an_unused_retained_pv_is_safe_to_delete() {
     );
     assert_verdict(
         deletion(Kind::Pv, "shop", "Delete", released),
-        Verdict::Unknown,
+        Verdict::Unsafe,
         "pv/shop",
     );
 }

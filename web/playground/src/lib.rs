@@ -39,6 +39,9 @@ pub struct PlaygroundProps {
     /// A permalink code of the playground or of a lesson, or the name of a built-in challenge.
     #[prop_or_default]
     pub state: AttrValue,
+    /// Whether to show undo, redo and the link button.
+    #[prop_or(true)]
+    pub full: bool,
     /// Takes the JSON of a [`Question`](tsunagu_playground::Question), and returns a promise of the
     /// answer in Markdown. Without it, `kubectl why` is not available.
     #[prop_or_default]
@@ -127,7 +130,7 @@ pub fn Playground(props: &PlaygroundProps) -> Html {
                         <h2>{ title }</h2>
                     }
                     <Toolbar
-                        {lang} {code} full=true
+                        {lang} {code} full={props.full}
                         onundo={dispatch.reform(|()| Action::Undo)}
                         onredo={dispatch.reform(|()| Action::Redo)}
                         onreset={dispatch.reform(|()| Action::Seek(0))}
@@ -140,7 +143,7 @@ pub fn Playground(props: &PlaygroundProps) -> Html {
                 <div class="hints">{ hints(&state.name, challenge, lang) }</div>
                 { picture::view(shell.cluster(), &onrun, lang) }
                 <Scrubber
-                    {lang} {position} {last} interval=500
+                    {lang} {position} {last} interval=500 stops_at_end=true
                     time={tsunagu_cluster_text::format_duration(session.elapsed(), lang)}
                     suggested={position + 1 == last}
                     onseek={dispatch.reform(Action::Seek)}

@@ -34,6 +34,7 @@ impl Mount {
             lang: Lang::from_tag(&text("lang")),
             challenge: text("challenge").into(),
             state: text("state").into(),
+            full: get("full") != false,
             diagnose: get("diagnose").dyn_into().ok(),
             on_event: Callback::from(move |event: String| {
                 // The browser already reports exceptions thrown by a listener.

@@ -4,11 +4,11 @@
 use crate::text::Text;
 use crate::{PlaygroundProps, picture};
 use js_sys::Date;
-use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 use std::rc::Rc;
 use tsunagu_figures::figure::motion::Cue;
 use tsunagu_figures::terminal;
 use tsunagu_i18n::Lang;
+use tsunagu_lessons::permalink::checksum;
 use tsunagu_playground::{CHALLENGES, Challenge, Input, Session, Shell};
 use yew::Reducible;
 
@@ -69,10 +69,7 @@ impl State {
                 Shell::import(world, history, lang),
             )
         } else {
-            name = format!(
-                "{:x}",
-                BuildHasherDefault::<DefaultHasher>::new().hash_one(challenge)
-            );
+            name = checksum(challenge);
             Session::start(challenge, lang)?
         };
         // A link with another start belongs to another playground on the same page.

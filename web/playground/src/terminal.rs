@@ -6,17 +6,17 @@ use js_sys::{Function, Promise};
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
 use tsunagu_playground::{Entry, Input, Question, Session};
-use wasm_bindgen::JsValue;
+use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{Element, HtmlElement, HtmlInputElement};
+use web_sys::{ClipboardEvent, Element, HtmlElement, HtmlInputElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
 /// The commands that an empty prompt offers.
 const STARTERS: [&str; 4] = [
-    "kubectl get pods,pvc,pv",
-    "kubectl events",
+    "kubectl get po,pvc,pv",
     "kubectl why",
+    "kubectl events",
     "help",
 ];
 
@@ -49,7 +49,7 @@ pub(crate) fn Terminal(props: &TerminalProps) -> Html {
     let scroll = use_callback(log.clone(), |to_start: bool, log| {
         if let Some(log) = log.cast::<Element>() {
             let last = log.last_element_child().filter(|_| to_start);
-            let last = last.map(wasm_bindgen::JsCast::unchecked_into::<HtmlElement>);
+            let last = last.map(JsCast::unchecked_into::<HtmlElement>);
             log.set_scroll_top(last.map_or(log.scroll_height(), |it| it.offset_top()));
             log.set_scroll_left(0);
         }
@@ -58,6 +58,7 @@ pub(crate) fn Terminal(props: &TerminalProps) -> Html {
         scroll.emit(false)
     });
 
+    let is_full = session.is_full();
     let history = use_mut_ref(History::default);
     let onsubmit = {
         let (input, fill, onrun, history) = (
@@ -69,7 +70,7 @@ pub(crate) fn Terminal(props: &TerminalProps) -> Html {
         move |event: SubmitEvent| {
             event.prevent_default();
             let text = input.cast::<HtmlInputElement>().map(|it| it.value());
-            if let Some(text) = text.filter(|text| !text.trim().is_empty()) {
+            if let Some(text) = text.filter(|text| !is_full && !text.trim().is_empty()) {
                 history.take();
                 fill.emit(String::new());
                 onrun.emit(text);
@@ -128,12 +129,26 @@ pub(crate) fn Terminal(props: &TerminalProps) -> Html {
                 <input
                     ref={input} aria-label={Text::Command.text(lang)} enterkeyhint="send"
                     spellcheck="false" autocomplete="off" autocapitalize="off" autocorrect="off"
-                    {onkeydown} {oninput}
+                    {onkeydown} {oninput} onpaste={paste_lines(props.onrun.clone())}
                 />
                 <button class="button">{ Text::Run.text(lang) }</button>
             </form>
             <div class="offers">{ offers }</div>
         </div>
+    }
+}
+
+/// Runs several pasted lines one by one. The input element would join them into one command.
+fn paste_lines(onrun: Callback<String>) -> impl Fn(Event) {
+    move |event| {
+        let clipboard = event.unchecked_ref::<ClipboardEvent>().clipboard_data();
+        let text = clipboard.and_then(|it| it.get_data("text").ok());
+        if let Some(text) = text.filter(|it| it.trim().contains('\n')) {
+            event.prevent_default();
+            for line in text.replace("\\\n", "").trim().lines() {
+                onrun.emit(line.into());
+            }
+        }
     }
 }
 
@@ -175,7 +190,7 @@ fn head(line: &str) -> &str {
 }
 
 /// Extends the last word as far as it is unambiguous. Returns `None` on an empty line, or if
-/// nothing matches, so that Tab moves the focus.
+/// there is nothing to add, so that Tab moves the focus.
 fn complete(session: &Session, line: &str) -> Option<String> {
     let word = match &session.shell().complete(line)[..] {
         [only] => format!("{only} "),
@@ -186,7 +201,7 @@ fn complete(session: &Session, line: &str) -> Option<String> {
             .collect(),
         _ => return None,
     };
-    Some(format!("{}{word}", head(line)))
+    Some(format!("{}{word}", head(line))).filter(|it| it != line)
 }
 
 #[derive(PartialEq, Properties)]

@@ -103,8 +103,7 @@ impl Explainer<'_, '_> {
                 None => {
                     let (field, label) = unbound_field(claim, reason);
                     self.point_at_claim(claim, field, &label);
-                    // The model says that the StorageClass does not exist, which only a cluster
-                    // shows.
+                    // The model says that the StorageClass does not exist, which only a cluster shows.
                     if reason != Rule::StorageClassNotFound || !self.environment.is_assumed {
                         self.steps.push(cause.clone());
                     }

@@ -65,8 +65,8 @@ pub(super) fn version_labels(workload: &Manifest) -> Option<Mistake<'_>> {
     })
 }
 
-/// Returns the PVCs that nothing mounts after an upgrade, and whose workload gets an empty volume
-/// in their place.
+/// Returns the PVCs that nothing mounts after an upgrade, and whose workload gets an empty volume in
+/// their place.
 pub(super) fn abandoned_claims<'m>(all: &Group<'m>) -> Vec<Mistake<'m>> {
     let Some(previous) = &all.previous else {
         return Vec::new();
@@ -151,8 +151,7 @@ struct Upgrade<'m> {
 }
 
 impl Upgrade<'_> {
-    /// Returns whether the upgrade deletes a PVC, or those of a workload, which `pvc-deleted`
-    /// reports.
+    /// Returns whether the upgrade deletes a PVC, or those of a workload, which `pvc-deleted` reports.
     fn deletes_claims_of(&self, owner: &Manifest) -> bool {
         let is_removed = |old: &Manifest| {
             !self.current.contains_key(&object_key(old))
@@ -173,8 +172,8 @@ impl Upgrade<'_> {
     }
 
     /// Returns the mount of an empty volume with which `new` replaces a mount of `old`. It has the
-    /// same path or, if the workload keeps its name, is a new PVC at any path. If nothing is
-    /// mounted around that path any more, returns the container.
+    /// same path or, if the workload keeps its name, is a new PVC at any path. If nothing is mounted
+    /// around that path any more, returns the container.
     fn empty_mount(&self, new: &Manifest, old: &Manifest, mount: &Mount) -> Option<FieldPath> {
         let path = old.text(&mount.field.join("mountPath"));
         let is_ephemeral = |workload: &Manifest, entry: &FieldPath| {

@@ -176,8 +176,8 @@ impl Kustomizations {
         applications
     }
 
-    /// Renders the kustomizations in `directories` that are not among `done`. This is for those
-    /// that are deployed although another one builds on them.
+    /// Renders the kustomizations in `directories` that are not among `done`. This is for those that
+    /// are deployed although another one builds on them.
     pub(super) fn render_more(
         &self,
         mut directories: BTreeSet<PathBuf>,

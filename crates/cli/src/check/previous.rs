@@ -203,8 +203,8 @@ impl Upgrade<'_> {
     }
 }
 
-/// Returns the index of each installed application's successor. For files on the command line,
-/// which have no path, that is the application with the most objects in common.
+/// Returns the index of each installed application's successor. For files on the command line, which
+/// have no path, that is the application with the most objects in common.
 fn successors(
     installed: &[Application],
     current: &[Application],

@@ -1,5 +1,4 @@
-//! Runs the user's `helm` and `kubectl` with a timeout, and without plugins, a cluster or
-//! downloads.
+//! Runs the user's `helm` and `kubectl` with a timeout, and without plugins, a cluster or downloads.
 
 use super::application::{Application, display, read};
 use crate::args::Check;
@@ -127,8 +126,7 @@ pub(super) fn shell_path(path: &Path) -> String {
 }
 
 impl Application {
-    /// Adds the output of a tool, or records why there is none. `command` is what the user can run
-    /// then.
+    /// Adds the output of a tool, or records why there is none. `command` is what the user can run then.
     pub(super) fn add_rendered(
         &mut self,
         result: Result<String, RenderError>,

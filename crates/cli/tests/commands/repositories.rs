@@ -10,8 +10,8 @@ use std::path::Path;
 const WEB: &str = include_str!("../../../../docs/web.yaml");
 const CHART: &str = "apiVersion: v2\nname: web\nversion: 1.0.0\n";
 
-/// Runs `check` in a directory, with only the tools in its `bin`. Asserts the exit code, and
-/// returns the output.
+/// Runs `check` in a directory, with only the tools in its `bin`. Asserts the exit code, and returns
+/// the output.
 #[track_caller]
 fn check(root: impl AsRef<Path>, args: &str, codes: &[i32]) -> String {
     let mut command = cli(&["check"]);

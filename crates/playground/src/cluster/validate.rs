@@ -20,13 +20,14 @@ use tsunagu_model::cluster::{DisruptionBudget, Quantity, WorkloadSpec, World};
 use tsunagu_model::names::Name;
 
 /// The fields that would change the outcome, as `Type.field`, and that the parser does not report
-/// as unmodeled. They may be zero or false.
+/// as unmodeled. They may have their default values.
 const NOT_SIMULATED: &str = "\
-    DeploymentSpec.minReadySeconds DeploymentSpec.paused ObjectMeta.generateName \
+    Container.volumeDevices DeploymentSpec.minReadySeconds DeploymentSpec.paused \
+    ObjectMeta.generateName PersistentVolumeClaimSpec.volumeMode \
     PodAffinityTerm.namespaceSelector PodSpec.activeDeadlineSeconds PodSpec.priority \
     PodSpec.priorityClassName PodSpec.readinessGates PodSpec.runtimeClassName \
-    RollingUpdateStatefulSetStrategy.maxUnavailable StatefulSetSpec.minReadySeconds Volume.csi \
-    Volume.ephemeral";
+    PodSpec.serviceAccountName RollingUpdateStatefulSetStrategy.maxUnavailable \
+    StatefulSetSpec.minReadySeconds Volume.csi Volume.ephemeral";
 
 /// The values of the enumerations that the parser does not validate.
 const ENUMERATIONS: [(&str, &[&str]); 6] = [
@@ -45,7 +46,7 @@ const ENUMERATIONS: [(&str, &[&str]); 6] = [
 ];
 
 /// Returns the objects in a file. `namespace` is the argument of `-n`.
-pub(crate) fn read_file(
+pub(crate) fn parse_manifests(
     file: &str,
     text: &str,
     namespace: Option<&str>,
@@ -142,11 +143,13 @@ fn check_field(key: &Key, field: (&str, &str), value: &Value, path: &FieldPath) 
     let is_listed = NOT_SIMULATED
         .split(' ')
         .any(|it| it.split_once('.') == Some(field));
+    let is_default = value == 0 || value == false || value == "default" || value == "Filesystem";
     // `$` starts a directive of a strategic merge patch.
-    if name.starts_with('$') || (is_listed && value != 0 && value != false) {
+    if name.starts_with('$') || (is_listed && !is_default) {
         return Err(key.not_simulated(&path.to_string()));
     }
     let is_valid = match name {
+        "start" => value.as_u64().is_some_and(|it| i32::try_from(it).is_ok()),
         "replicas" | "partition" | "revisionHistoryLimit" => value.is_u64(),
         "allowVolumeExpansion" | "readOnly" => value.is_boolean(),
         "annotations" | "labels" | "matchLabels" | "nodeSelector" => value
@@ -263,13 +266,13 @@ pub(super) fn convert(key: &Key, value: &Value) -> Result<Option<Resource>> {
                 .chain(&workload.template.constraints.unmodeled)
                 .next()
         }
-        // They configure Pod Security admission.
+
         Spec::Namespace
             if value
                 .at("/metadata/labels/pod-security.kubernetes.io~1enforce")
                 .is_string() =>
         {
-            return Err(key.not_simulated("metadata.labels"));
+            return Err(key.not_simulated("Pod Security"));
         }
         _ => None,
     };
@@ -327,6 +330,15 @@ fn check_workload(key: &Key, spec: &Value) -> Result {
     let volumes = pod.items("/volumes").iter().map(|it| it.text("/name"));
     let templates = spec.items("/volumeClaimTemplates").iter();
     let names = Vec::from_iter(volumes.chain(templates.map(|it| it.text("/metadata/name"))));
+    let has_one_source = |volume: &Value| volume.as_object().is_none_or(|it| it.len() <= 2);
+    require(
+        pod.items("/volumes").iter().all(has_one_source),
+        &format!("{path}.volumes: Forbidden: may not specify more than 1 volume type"),
+    )?;
+    require(
+        key.kind == Kind::Pod || matches!(pod.text("/restartPolicy"), "" | "Always"),
+        &format!("{path}.restartPolicy: Unsupported value: must be \"Always\""),
+    )?;
     let containers = pod.items("/containers");
     require(
         !containers.is_empty(),

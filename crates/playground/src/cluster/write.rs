@@ -32,8 +32,12 @@ impl Cluster {
     /// Runs a command on the object `key`, and words a rejection as the API server does.
     pub(crate) fn execute(&mut self, key: &Key, command: &Command) -> Result {
         self.changes += 1;
-        self.apply(command).map_err(|rejection| match rejection.rule {
-            Rule::InvalidAccessModes => key.invalid("spec.accessModes: Invalid value: needs at least 1 mode, and no other with ReadWriteOncePod"),
+        let Err(rejection) = self.apply(command) else {
+            return Ok(());
+        };
+        Err(match rejection.rule {
+            Rule::InvalidAccessModes => key.invalid("spec.accessModes: Invalid value: needs at least 1 mode, and no other with \
+                 ReadWriteOncePod"),
             Rule::InvalidSize => key.invalid("storage: Invalid value: must be greater than zero"),
             Rule::UnboundClaimImmutable => key.invalid("spec: Forbidden: spec is immutable after creation except resources.requests and \
                  volumeAttributesClassName for bound claims"),
@@ -124,7 +128,7 @@ impl Cluster {
                     request::check_toleration(pod, &node.spec.name, taint)?;
                 }
             }
-            // The model does not tell the tolerations of these two taints apart.
+            // The model does not tell the tolerations for unreachable and out-of-service apart.
             let toleration = scheduling.toleration(
                 Taint::OUT_OF_SERVICE,
                 "nodeshutdown",
@@ -142,8 +146,12 @@ impl Cluster {
     fn install_driver(&mut self, name: &Name, provisioner: &str) -> Result {
         if self.world.drivers().iter().all(|it| it.name != *name) {
             let family = DriverFamily::of(name.as_str()).or(DriverFamily::of(provisioner));
-            let family =
-                family.ok_or_else(|| Error::not_simulated(format!("CSIDriver {provisioner}")))?;
+            let family = family.ok_or_else(|| {
+                Error::NotSimulated(localized!(
+                    "未知のプロビジョナー {provisioner} (disk.csi.example は使える)",
+                    "the unknown provisioner {provisioner} (try disk.csi.example)"
+                ))
+            })?;
             self.world.install_driver(family.driver(name.clone()));
         }
         Ok(())

@@ -15,7 +15,10 @@ use tsunagu_model::names::NodeId;
 impl Process<'_> {
     /// Cordons or uncordons nodes, and returns them.
     pub(super) fn cordon(&mut self, nodes: &Nodes, is_cordoned: bool) -> Result<Vec<Object>> {
-        let names = nodes.names.iter().map(|it| it.trim_start_matches("node/"));
+        let names = nodes.names.iter().map(|it| {
+            it.strip_prefix("nodes/")
+                .unwrap_or(it.trim_start_matches("node/"))
+        });
         let nodes = self.select(&Targets {
             operands: ["nodes"].into_iter().chain(names).map(Into::into).collect(),
             selector: nodes.selector.clone(),
@@ -49,14 +52,16 @@ impl Process<'_> {
 
     /// Evicts pods as their PodDisruptionBudgets allow, and waits until they are gone.
     fn evict(&mut self, pods: Vec<Object>, args: &Drain) -> Result {
-        let budgets = if args.disable_eviction {
-            Vec::new()
+        let (budgets, outcome) = if args.disable_eviction {
+            (Vec::new(), "deleted")
         } else {
-            self.cluster.budgets()
+            (self.cluster.budgets(), "evicted")
         };
         let (mut remaining, mut reported) = (Vec::new(), BTreeSet::new());
         for Object { key, .. } in pods {
-            self.print(format!("evicting pod {}/{}", key.namespace, key.name));
+            if !args.disable_eviction {
+                self.print(format!("evicting pod {}/{}", key.namespace, key.name));
+            }
             remaining.push((self.cluster.id(&key, PodId::from_index)?, key));
         }
         self.wait_until(args.timeout, |this| {
@@ -85,7 +90,7 @@ impl Process<'_> {
             }
             this.cluster.advance_to(this.cluster.world().now());
             for (_, key) in Vec::from_iter(remaining.extract_if(.., |(id, _)| is_gone(this, *id))) {
-                this.print(format!("{key} evicted"));
+                this.print(format!("{key} {outcome}"));
             }
             Ok(remaining.is_empty())
         })

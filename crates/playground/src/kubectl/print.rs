@@ -205,6 +205,10 @@ impl Process<'_> {
         } else {
             self.select(&targets.or_all())?
         };
+        if objects.is_empty() && !targets.operands.is_empty() {
+            self.warn_empty("resources", !targets.all_namespaces);
+            return Ok(());
+        }
         let unrelated = [
             Kind::ControllerRevision,
             Kind::Service,

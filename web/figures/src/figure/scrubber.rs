@@ -24,6 +24,9 @@ pub struct ScrubberProps {
     /// Whether to highlight the button for the next moment as the suggested click.
     #[prop_or_default]
     pub suggested: bool,
+    /// Whether the buttons do nothing at the last moment, instead of starting over.
+    #[prop_or_default]
+    pub stops_at_end: bool,
     /// Called with the index of the moment to show.
     pub onseek: Callback<usize>,
 }
@@ -72,6 +75,7 @@ pub fn Scrubber(props: &ScrubberProps) -> Html {
         }
     });
 
+    let is_stopped = props.stops_at_end && position == last;
     let onplay = {
         let seek = seek.clone();
         move |_: MouseEvent| match (is_playing, position < last) {
@@ -94,7 +98,7 @@ pub fn Scrubber(props: &ScrubberProps) -> Html {
     html! {
         <div class="scrubber" ref={root}>
             if last > 0 {
-                <button type="button" class="button" data-action="play" title={play} aria-label={play} onclick={onplay}>
+                <button type="button" class="button" data-action="play" title={play} aria-label={play} disabled={is_stopped} onclick={onplay}>
                     <Icon {shape} />
                 </button>
                 <input
@@ -113,6 +117,7 @@ pub fn Scrubber(props: &ScrubberProps) -> Html {
                     data-action="step"
                     title={step}
                     aria-label={step}
+                    disabled={is_stopped}
                     onclick={onstep}
                 >
                     <Icon shape={Shape::Step} />

@@ -79,14 +79,22 @@ pub fn answer(question: &str, lang: Lang) -> Option<String> {
         namespace,
         objects,
     } = serde_json::from_str(question).ok()?;
-    let target =
-        |(kind, name): (String, _)| Some(Target::Object(ResourceType::from_name(&kind)?, name));
-    let targets = Vec::from_iter(objects.into_iter().filter_map(target));
-    let state = tsunagu_kubectl::read(&dump);
-    let diagnostics = if targets.is_empty() {
-        tsunagu_why::diagnose_all(&state, lang)
-    } else {
-        tsunagu_why::diagnose_selection(&state, &Selection { namespace, targets }, lang).ok()?
+    let mut targets = Vec::new();
+    for (kind, name) in objects {
+        let Some(resource) = ResourceType::from_name(&kind) else {
+            return Some(format!("error: why does not support the type {kind}"));
+        };
+        targets.push(Target::Object(resource, name));
+    }
+    if targets.is_empty() {
+        targets.push(Target::All);
+    }
+    let (state, selection) = (
+        tsunagu_kubectl::read(&dump),
+        Selection { namespace, targets },
+    );
+    let Ok(diagnostics) = tsunagu_why::diagnose_selection(&state, &selection, lang) else {
+        return Some("No resources found".into());
     };
     let render =
         |item: &LocalizedDiagnostic| render_parts(item, item.layout(lang).brief.iter(), &[], lang);

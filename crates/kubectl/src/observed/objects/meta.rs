@@ -1,5 +1,6 @@
 //! Object metadata, and the trait and macro that all observed objects share.
 
+use crate::observed::values::Owner;
 use crate::observed::values::{Fact, Kind, ObservedTime};
 
 /// The metadata that all objects have.
@@ -15,6 +16,8 @@ pub struct Meta {
     pub creation_timestamp: ObservedTime,
     /// When its deletion was requested.
     pub deletion_requested_at: Option<Fact<ObservedTime>>,
+    /// The `ownerReferences` of its manifest.
+    pub owners: Vec<Owner>,
     /// The finalizers.
     pub finalizers: Option<Fact<Vec<String>>>,
     /// Whether the input has its `kubectl describe` output, including the `Events` section.

@@ -12,6 +12,9 @@ pub(super) fn read_meta(object: &YamlNode<'_>, meta: &mut Meta) {
         meta.has_manifest = true;
     }
     meta.deletion_requested_at = deletion_request(object);
+    let owners = owner_references(object).iter().filter_map(parse_owner);
+    meta.owners = owners.map(|owner| owner.value).collect();
+    meta.owners.shrink_to_fit();
     meta.finalizers = object
         .at(&["metadata", "finalizers"])
         .map(|field| Fact::new(strings(field, &[]), field.line));
