@@ -35,3 +35,9 @@ impl ModelInfo {
         }
     }
 }
+
+/// Returns the name of an event's variant in kebab-case, such as `already-attached`.
+fn event_kind(event: &impl std::fmt::Debug) -> String {
+    let debug = format!("{event:?}");
+    heck::AsKebabCase(debug.split([' ', '(']).next().unwrap_or_default()).to_string()
+}

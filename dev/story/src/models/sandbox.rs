@@ -12,9 +12,9 @@ use input::{Action, Given};
 use tsunagu_model::Model;
 use tsunagu_model::names::NodeId;
 use tsunagu_model::sandbox::{
-    Cascade, ClaimId, ClaimSpec, Command, FileServer, MountMethod, MountMode, MountPropagation,
-    MountTarget, Node, PodId, Pool, ReadyLocation, Rule, Runtime, SandboxId, Setup, ShutdownPolicy,
-    Template, VolumeId, VolumeSpec, World,
+    Cascade, ClaimId, ClaimSpec, Command, Event, FileServer, MountMethod, MountMode,
+    MountPropagation, MountTarget, Node, PodId, Pool, ReadyLocation, Rule, Runtime, SandboxId,
+    Setup, ShutdownPolicy, Template, VolumeId, VolumeSpec, World,
 };
 
 /// The maximum number of replicas in a pool, and of files on a volume.
@@ -225,6 +225,10 @@ impl ModelAdapter for Adapter {
 
     fn observe(world: &World, _: &Aliases<()>) -> Fact {
         facts::observe(world)
+    }
+
+    fn observe_events(_: &World, events: &[Event]) -> Fact {
+        Fact::texts(events.iter().map(super::event_kind))
     }
 }
 

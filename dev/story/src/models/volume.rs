@@ -111,6 +111,14 @@ impl ModelAdapter for Adapter {
     fn observe(world: &World, aliases: &Aliases<ClaimId>) -> Fact {
         facts::observe(world, aliases)
     }
+
+    fn observe_events(world: &World, events: &[Event]) -> Fact {
+        Fact::texts(
+            events
+                .iter()
+                .map(|event| facts::describe_event(world, event)),
+        )
+    }
 }
 
 /// Converts the StorageClasses and nodes of `given`.

@@ -64,6 +64,11 @@ pub(crate) trait ModelAdapter: Sized + 'static {
 
     /// Returns the facts that expectations are compared with.
     fn observe(world: &Self::World, aliases: &Aliases<Self::AliasId>) -> Fact;
+
+    /// Returns the fact `events` for the events of the latest step, if the model has that fact.
+    fn observe_events(_world: &Self::World, _events: &[<Self::World as Model>::Event]) -> Fact {
+        Fact::Absent
+    }
 }
 
 /// An action whose result can be named with `as`.

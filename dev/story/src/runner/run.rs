@@ -4,7 +4,7 @@ use super::adapter::{Aliases, Context, ModelAdapter};
 use super::report::Report;
 use super::scenario::{Scenario, Step};
 use crate::error::Result;
-use crate::expect::{Check, Matcher};
+use crate::expect::{Check, Fact, Matcher};
 use crate::limits::MAX_EVENTS;
 use std::any::Any;
 use tsunagu_model::{Model, Timeline};
@@ -130,13 +130,23 @@ impl<'a, M: ModelAdapter> Run<'a, M> {
         {
             self.aliases.insert(alias.clone(), id);
         }
+        if let Some(invariant) = self.timeline.now().violated_invariant() {
+            let message = format!("this step reveals a bug in the simulator: {invariant}");
+            return Err(step.location.error(message));
+        }
         Ok(())
     }
 
     fn check_facts(&self, expected: Option<&Matcher>, step: Option<usize>) -> Vec<Check> {
-        match expected {
-            Some(matcher) => matcher.check(&M::observe(self.timeline.now(), &self.aliases), step),
-            None => Vec::new(),
+        let Some(matcher) = expected else {
+            return Vec::new();
+        };
+        let world = self.timeline.now();
+        let mut facts = M::observe(world, &self.aliases);
+        if let (Fact::Record(fields), Some(last)) = (&mut facts, self.timeline.last()) {
+            let events = last.outcome.as_deref().unwrap_or_default();
+            fields.push(("events".to_owned(), M::observe_events(world, events)));
         }
+        matcher.check(&facts, step)
     }
 }

@@ -23,6 +23,8 @@ facts! {
         members: Count,
         /// The safety invariants that are violated.
         harms: Set<Literal<Keyword<Violation>>>,
+        /// The kinds of the events of the latest step, such as `cold-started`.
+        events: List<Name>,
     }
 
     struct ClaimFacts {

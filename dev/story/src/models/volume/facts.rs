@@ -3,13 +3,14 @@
 use super::input::VolumeName;
 use crate::expect::{ClaimName, ClassName, Fact, List, Literal, Map, NodeName, Number, facts};
 use crate::format::{Gibibytes, Keyword, Name, Set, Zone};
+use crate::models::event_kind;
 use crate::runner::Aliases;
 use crate::unit::Unit;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use tsunagu_model::names::{self, NodeId};
 use tsunagu_model::volume::{
-    AccessMode, ClaimId, ClaimPhase, PodRef, ReclaimPolicy, Volume, VolumePhase, World,
+    AccessMode, ClaimId, ClaimPhase, Event, PodRef, ReclaimPolicy, Volume, VolumePhase, World,
 };
 
 facts! {
@@ -18,6 +19,8 @@ facts! {
         claims: Map<ClaimName, ClaimFacts>,
         /// PVs, named `pv-1`, `pv-2` and so on in the order of provisioning.
         volumes: Map<Literal<VolumeName>, VolumeFacts>,
+        /// The events of the latest step, as [`describe_event`] writes them.
+        events: List<Literal<String>>,
     }
 
     struct ClaimFacts {
@@ -134,4 +137,42 @@ fn observe_volume(world: &World, volume: &Volume) -> Fact {
         ("storageClassName", Fact::optional(class_name)),
         ("concurrentWriters", Fact::Bool(concurrent_writers)),
     ])
+}
+
+/// Writes an event as its kind and what it is about, such as `detached pv-1 node-a`.
+pub(super) fn describe_event(world: &World, event: &Event) -> String {
+    let pvc = |&id| world.claim(id).map_or("", |claim| claim.spec.name.as_str());
+    let pv = |&id| world.volume(id).map_or("", |volume| volume.name.as_str());
+    let host = |&id| world.node(id).map_or("", |node| node.name.as_str());
+    let subject = match event {
+        Event::ClaimCreated { claim, .. }
+        | Event::WaitForFirstConsumer { claim }
+        | Event::NothingMounted { claim }
+        | Event::ClaimDeleted { claim } => pvc(claim).to_owned(),
+        Event::ClaimTerminating { claim, pods } => format!("{} pods={pods}", pvc(claim)),
+        Event::Provisioned { volume, claim, .. } | Event::Bound { volume, claim } => {
+            format!("{} {}", pv(volume), pvc(claim))
+        }
+        Event::Attached { volume, node }
+        | Event::AlreadyAttached { volume, node }
+        | Event::Detached { volume, node }
+        | Event::ForceDetached { volume, node } => format!("{} {}", pv(volume), host(node)),
+        Event::Mounted {
+            volume, node, pod, ..
+        }
+        | Event::AlreadyMounted { volume, node, pod }
+        | Event::PodConfirmed { volume, node, pod }
+        | Event::PodUnconfirmed { volume, node, pod }
+        | Event::Unmounted { volume, node, pod } => format!("{} {} {pod}", pv(volume), host(node)),
+        Event::ConcurrentWritersPossible {
+            volume,
+            pod,
+            conflicts,
+        } => format!("{} {pod} conflicts={conflicts}", pv(volume)),
+        Event::NothingAttached { volume }
+        | Event::Released { volume }
+        | Event::VolumeDeleted { volume }
+        | Event::MadeAvailable { volume } => pv(volume).to_owned(),
+    };
+    format!("{} {subject}", event_kind(event))
 }
