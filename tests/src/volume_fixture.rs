@@ -85,13 +85,6 @@ impl Fixture {
             .unwrap_or_else(|rejection| panic!("{line}: {}", rejection.rule().as_str()))
     }
 
-    /// Applies a command that must be rejected, and returns the slug of the rule.
-    #[track_caller]
-    pub fn rejected_by(&mut self, line: &str) -> &'static str {
-        let rejection = self.apply(line).expect_err(line);
-        rejection.rule().as_str()
-    }
-
     /// Parses and applies a command.
     pub fn apply(&mut self, line: &str) -> Result<Vec<Event>, Rejection> {
         let command = self.command(line)?;
@@ -183,14 +176,6 @@ impl Fixture {
             .iter()
             .map(|attachment| self.world.node(attachment.node).unwrap().name.as_str())
             .collect()
-    }
-
-    /// Returns the pods on `node` that mount the PVC's volume.
-    pub fn pods_on(&self, claim: &str, node: &str) -> Vec<&str> {
-        let attachment = self.volume_of(claim).attachment_on(self.node(node));
-        attachment.map_or(Vec::new(), |attachment| {
-            attachment.pods.iter().map(Name::as_str).collect()
-        })
     }
 
     /// Returns the names of the existing volumes, in creation order.

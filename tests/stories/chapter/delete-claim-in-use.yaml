@@ -19,6 +19,7 @@ steps:
       outcome: ok
       claims: {data: {phase: Terminating, volume: pv-1}}
       volumes: {pv-1: {phase: Bound, pods: {node-a: [web-1, web-2]}}}
+      events: [claim-terminating data pods=2]
   - mount: {claim: data, node: node-a, pod: web-3}
     expect: {outcome: claim-terminating}
   - unmount: {claim: data, node: node-a, pod: web-1}
@@ -30,6 +31,9 @@ steps:
       outcome: ok
       claims: {data: absent}
       volumes: {pv-1: {phase: Released, attached: [node-a]}}
+      events: [unmounted pv-1 node-a web-2, claim-deleted data, released pv-1]
+  - attach: {claim: data, node: node-a}
+    expect: {outcome: unknown-claim}
   - detach: {claim: data, node: node-a}
     expect: {outcome: ok}
 expect:

@@ -17,13 +17,14 @@ steps:
     expect:
       outcome: ok
       claims: {data: absent}
-      volumes: {pv-1: {phase: Released, attached: [node-a, node-b]}}
+      volumes: {pv-1: {phase: Released, claim: data, attached: [node-a, node-b]}}
   - detach: {claim: data, node: node-a}
     expect:
       outcome: ok
       volumes: {pv-1: {phase: Released, attached: [node-b]}}
+      events: [detached pv-1 node-a]
   - detach: {claim: data, node: node-b}
-    expect: {outcome: ok}
+    expect: {outcome: ok, events: [detached pv-1 node-b, volume-deleted pv-1]}
 expect:
   claims: {data: absent}
   volumes: {}

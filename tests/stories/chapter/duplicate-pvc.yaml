@@ -14,9 +14,12 @@ steps:
   - create-claim: {name: data, storageClassName: disk, storage: 40Gi, accessModes: [ReadWriteOnce]}
     expect:
       outcome: claim-exists
-      claims: {data: {volume: pv-1}}
-      volumes: {pv-2: absent}
+      claims: {data: {phase: Bound, volume: pv-1}}
+      volumes: {pv-1: {phase: Bound, storage: 20Gi}, pv-2: absent}
+  # The name can be reused once the PVC is deleted.
+  - delete-claim: {claim: data}
+  - create-claim: {name: data, storageClassName: disk, storage: 40Gi, accessModes: [ReadWriteOnce]}
 expect:
-  claims: {data: {phase: Bound, volume: pv-1}}
-  volumes: {pv-1: {storage: 20Gi}, pv-2: absent}
+  claims: {data: {phase: Bound, volume: pv-2}}
+  volumes: {pv-1: absent, pv-3: absent}
 because: claim-exists

@@ -27,6 +27,7 @@ steps:
     expect:
       outcome: ok
       volumes: {pv-1: {pods: {node-b: [web-1]}, unconfirmed: {node-a: [web-1, web-2]}, concurrentWriters: true}}
+      events: [mounted pv-1 node-b web-1, concurrent-writers-possible pv-1 web-1 conflicts=2]
   # node-a confirms that its pods have stopped, one at a time.
   - unmount: {claim: data, node: node-a, pod: web-1}
     expect:

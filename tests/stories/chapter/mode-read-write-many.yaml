@@ -23,6 +23,11 @@ steps:
       volumes: {pv-1: {attached: [node-a, node-b], pods: {node-a: [web-1, web-2], node-b: []}}}
   - mount: {claim: data, node: node-b, pod: web-3}
     expect: {outcome: ok}
+  # Pods with the same name on different nodes are different pods.
+  - mount: {claim: data, node: node-b, pod: web-1}
+    expect: {outcome: ok}
+  - unmount: {claim: data, node: node-b, pod: web-1}
+    expect: {volumes: {pv-1: {pods: {node-a: [web-1, web-2], node-b: [web-3]}}}}
   # Each node detaches independently.
   - detach: {claim: data, node: node-a}
     expect: {outcome: still-mounted}

@@ -22,6 +22,7 @@ steps:
     expect:
       outcome: ok
       volumes: {pv-1: {attached: [node-a]}}
+      events: [already-attached pv-1 node-a]
   - mount: {claim: data, node: node-a, pod: web-1}
     expect:
       outcome: ok
@@ -30,10 +31,16 @@ steps:
     expect:
       outcome: ok
       volumes: {pv-1: {pods: {node-a: [web-1]}}}
+      events: [already-mounted pv-1 node-a web-1]
   - unmount: {claim: data, node: node-b, pod: web-1}
     expect:
       outcome: ok
       volumes: {pv-1: {pods: {node-a: [web-1]}}}
+      events: [nothing-mounted data]
+  - detach: {claim: data, node: node-b}
+    expect: {events: [nothing-attached pv-1]}
+  - force-detach: {claim: data, node: node-b}
+    expect: {events: [nothing-attached pv-1]}
   - unmount-all: {claim: data}
     expect:
       outcome: ok
@@ -42,12 +49,15 @@ steps:
     expect:
       outcome: ok
       volumes: {pv-1: {attached: [node-a], pods: {}}}
+      events: [nothing-mounted data]
   - detach: {claim: data, node: node-a}
     expect:
       outcome: ok
       volumes: {pv-1: {attached: []}}
   - detach: {claim: data, node: node-a}
     expect: {outcome: ok}
+  - detach: {claim: data}
+    expect: {events: [nothing-attached pv-1]}
 expect:
   volumes: {pv-1: {phase: Bound, attached: []}}
 because: CSI, RPC interactions, idempotency

@@ -17,6 +17,8 @@ steps:
       volumes: {}
   - detach: {claim: data, node: node-a}
     expect: {outcome: not-provisioned}
+  - detach: {claim: data}
+    expect: {outcome: not-provisioned}
   - force-detach: {claim: data, node: node-a}
     expect: {outcome: not-provisioned}
   - attach: {claim: data, node: node-a}
