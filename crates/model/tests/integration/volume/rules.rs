@@ -1,5 +1,5 @@
-//! Triggers every rule in order of precedence, and checks that the earlier rule is reported when
-//! two reject a command.
+//! Triggers every rule in order of precedence, and checks the precedence of an unknown node. The
+//! other pairs of rules are in `tests/stories/volume/rule-precedence.yaml`.
 
 use tsunagu_model::Model;
 use tsunagu_model::names::NodeId;
@@ -138,32 +138,6 @@ fn every_rule_has_a_unique_slug_and_a_source() {
     }
 }
 
-/// Two rules that both reject a command. `later_only` is the same command without the cause of the
-/// earlier rule, so that the later rule is reported.
-struct Pair {
-    earlier: Rule,
-    later: Rule,
-    both: Case,
-    later_only: Case,
-}
-
-/// A command to reject, and the cluster in which it runs.
-struct Case {
-    topology: Topology,
-    setup: &'static [&'static str],
-    line: &'static str,
-}
-
-impl Case {
-    fn new(topology: Topology, setup: &'static [&'static str], line: &'static str) -> Case {
-        Case {
-            topology,
-            setup,
-            line,
-        }
-    }
-}
-
 const MOUNTED: &[&str] = &[
     "create-claim data immediate",
     "attach data node-a",
@@ -186,144 +160,7 @@ const TERMINATING_WFFC: &[&str] = &[
     "mount data node-a web-1",
     "delete-claim data",
 ];
-const RWOP_MOUNTED: &[&str] = &[
-    "create-claim data immediate ReadWriteOncePod",
-    "attach data node-a",
-    "mount data node-a web-1",
-];
-const RWOP_TERMINATING: &[&str] = &[
-    "create-claim data immediate ReadWriteOncePod",
-    "attach data node-a",
-    "mount data node-a web-1",
-    "delete-claim data",
-];
 const PENDING: &[&str] = &["create-claim data wffc"];
-
-#[test]
-fn earlier_of_two_violated_rules_is_reported() {
-    use Rule::{
-        AttachedElsewhere, ClaimExists, ClaimTerminating, InvalidSize, NotAttachedToNode,
-        NotProvisioned, NotReleased, ReadWriteOncePodConflict, UnknownStorageClass, UnknownVolume,
-        ZoneMismatch,
-    };
-
-    let pair = |earlier, later, both, later_only| Pair {
-        earlier,
-        later,
-        both,
-        later_only,
-    };
-    let pairs = [
-        pair(
-            UnknownStorageClass,
-            InvalidSize,
-            Case::new(
-                Topology::Flat,
-                &[],
-                "create-claim data gold ReadWriteOnce 0",
-            ),
-            Case::new(
-                Topology::Flat,
-                &[],
-                "create-claim data immediate ReadWriteOnce 0",
-            ),
-        ),
-        pair(
-            UnknownStorageClass,
-            ClaimExists,
-            Case::new(Topology::Flat, PENDING, "create-claim data gold"),
-            Case::new(Topology::Flat, PENDING, "create-claim data immediate"),
-        ),
-        pair(
-            InvalidSize,
-            ClaimExists,
-            Case::new(
-                Topology::Flat,
-                PENDING,
-                "create-claim data immediate ReadWriteOnce 0",
-            ),
-            Case::new(
-                Topology::Flat,
-                PENDING,
-                "create-claim data immediate ReadWriteOnce 20",
-            ),
-        ),
-        pair(
-            UnknownVolume,
-            NotReleased,
-            Case::new(
-                Topology::Flat,
-                &["create-claim data immediate", "delete-claim data"],
-                "clear-claim-ref pv-1",
-            ),
-            Case::new(
-                Topology::Flat,
-                &["create-claim data immediate"],
-                "clear-claim-ref pv-1",
-            ),
-        ),
-        pair(
-            ClaimTerminating,
-            ZoneMismatch,
-            Case::new(Topology::Zonal, TERMINATING_WFFC, "attach data node-b"),
-            Case::new(Topology::Zonal, MOUNTED_WFFC, "attach data node-b"),
-        ),
-        pair(
-            ClaimTerminating,
-            AttachedElsewhere,
-            Case::new(Topology::Flat, TERMINATING, "attach data node-b"),
-            Case::new(Topology::Flat, MOUNTED, "attach data node-b"),
-        ),
-        pair(
-            ClaimTerminating,
-            NotAttachedToNode,
-            Case::new(Topology::Flat, TERMINATING, "mount data node-b web-2"),
-            Case::new(Topology::Flat, MOUNTED, "mount data node-b web-2"),
-        ),
-        pair(
-            ClaimTerminating,
-            ReadWriteOncePodConflict,
-            Case::new(Topology::Flat, RWOP_TERMINATING, "mount data node-a web-2"),
-            Case::new(Topology::Flat, RWOP_MOUNTED, "mount data node-a web-2"),
-        ),
-        pair(
-            NotProvisioned,
-            NotAttachedToNode,
-            Case::new(Topology::Flat, PENDING, "mount data node-a web-1"),
-            Case::new(
-                Topology::Flat,
-                &["create-claim data immediate"],
-                "mount data node-a web-1",
-            ),
-        ),
-        pair(
-            ZoneMismatch,
-            AttachedElsewhere,
-            Case::new(Topology::Zonal, MOUNTED_WFFC, "attach data node-b"),
-            Case::new(Topology::Flat, MOUNTED_WFFC, "attach data node-b"),
-        ),
-        pair(
-            NotAttachedToNode,
-            ReadWriteOncePodConflict,
-            Case::new(Topology::Flat, RWOP_MOUNTED, "mount data node-b web-2"),
-            Case::new(Topology::Flat, RWOP_MOUNTED, "mount data node-a web-2"),
-        ),
-    ];
-    for Pair {
-        earlier,
-        later,
-        both,
-        later_only,
-    } in pairs
-    {
-        assert!(earlier < later);
-        for (rule, case) in [(earlier, both), (later, later_only)] {
-            let mut fixture = Fixture::with_commands(case.topology, case.setup);
-            let command = fixture.command(case.line).unwrap();
-            assert_rejected(&mut fixture, &command, rule);
-        }
-    }
-}
 
 /// Returns the commands that take both a PVC and a node.
 fn commands_on_node(fixture: &Fixture, node: NodeId) -> [Command; 5] {
