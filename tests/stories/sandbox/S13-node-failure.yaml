@@ -37,6 +37,7 @@ steps:
 expect:
   claims: {session-1: absent}
   pods: {warm-1: absent, warm-2: {workingVolume: data}}
-  volumes: {data: {writtenBy: [warm-1, warm-2], writers: [warm-2]}}
+  volumes: {data: {writtenBy: [warm-1, warm-2], writers: [warm-2], wiped: none}}
+  sandboxes: {warm-2: {claim: session-2}}
   harms: []
 because: kubernetes, Node Shutdowns

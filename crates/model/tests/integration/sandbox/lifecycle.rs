@@ -1,13 +1,12 @@
-//! Tests late binding with the default setup: the normal lifecycle, the warm pool, and pausing a
-//! session by deleting its SandboxClaim or by suspending its Sandbox.
+//! Tests late binding with the default setup, where the stories in `tests/stories/sandbox` cannot:
+//! the orchestrator's choice of steps, a pool that is still starting, and internal state.
 //!
 //! Late binding mounts the volume of a user's session into a sandbox that is already running. See
 //! `tsunagu_model::sandbox` for an overview.
 
 use tsunagu_model::Model;
 use tsunagu_model::sandbox::{
-    Cascade, ClaimId, Command, Event, PodId, ReadyLocation, Rule, SandboxOwner, SandboxPhase,
-    VolumeId, VolumePhase, WipeExtent, World, presets,
+    ClaimId, Command, Event, PodId, ReadyLocation, Rule, VolumeId, VolumePhase, World, presets,
 };
 
 fn apply_ok(world: &mut World, command: Command) -> Vec<Event> {
@@ -119,35 +118,6 @@ fn paused_session_resumes_in_another_pod_with_its_files() {
 }
 
 #[test]
-fn claim_that_loses_the_last_pool_member_starts_cold() {
-    let mut setup = presets::setup();
-    setup.pool.replicas = 1;
-    let mut world = World::new(setup);
-    world.run_until_stable();
-    apply_ok(&mut world, presets::claim(1));
-    apply_ok(&mut world, presets::claim(2));
-
-    let [first, second] = [0, 1].map(|index| world.claim_ids().nth(index).unwrap());
-    let pick = |claim| Command::PickSandbox { claim };
-    apply_ok(&mut world, pick(first));
-    apply_ok(&mut world, pick(second));
-    assert!(matches!(
-        apply_ok(&mut world, Command::AdoptSandbox { claim: second })[..],
-        [Event::SandboxAdopted { .. }]
-    ));
-    assert!(matches!(
-        apply_ok(&mut world, Command::AdoptSandbox { claim: first })[..],
-        [Event::AdoptionConflict { .. }]
-    ));
-    assert!(matches!(
-        apply_ok(&mut world, pick(first))[..],
-        [Event::ColdStarted { .. }]
-    ));
-    let cold = &world.sandboxes()[world.claims()[first.index()].sandbox.unwrap().index()];
-    assert_eq!((cold.name.as_str(), cold.warm), ("session-1", Some(false)));
-}
-
-#[test]
 fn claim_waits_for_a_starting_member() {
     let mut world = World::new(presets::setup());
     apply_ok(&mut world, Command::RefillPool);
@@ -160,62 +130,6 @@ fn claim_waits_for_a_starting_member() {
         "the pick is not due yet"
     );
     assert_rejected(&mut world, Command::PickSandbox { claim }, Rule::NotDue);
-}
-
-#[test]
-fn sandbox_is_suspended_only_after_the_unmount() {
-    let Session {
-        mut world,
-        claim,
-        pod: first,
-        ..
-    } = running_session();
-    let sandbox = world.claims()[claim.index()].sandbox.unwrap();
-    assert_rejected(&mut world, Command::Suspend { sandbox }, Rule::UnmountFirst);
-    apply_ok(&mut world, Command::StopAgent { pod: first });
-    let command = Command::Unmount {
-        pod: first,
-        lazy: false,
-    };
-    apply_ok(&mut world, command);
-    apply_ok(&mut world, Command::Suspend { sandbox });
-    world.run_until_stable();
-    assert!(
-        !world.pods()[first.index()].removed,
-        "the finalizer keeps the Pod object from being removed"
-    );
-    apply_ok(&mut world, Command::RemovePodFinalizer { pod: first });
-    world.run_until_stable();
-    assert!(world.pods()[first.index()].removed);
-}
-
-#[test]
-fn failed_pod_is_not_replaced() {
-    let mut world = presets::warm_world();
-    apply_ok(&mut world, presets::claim(1));
-    world.run_until_stable();
-    let claim = world.claim_ids().next().unwrap();
-    let pod = world.pod_of(claim).unwrap();
-    apply_ok(&mut world, Command::Evict { pod });
-    world.run_until_stable();
-    assert_eq!(world.pod_of(claim), Some(pod));
-}
-
-#[test]
-fn expired_sandbox_stays_expired_after_suspend() {
-    let mut world = presets::warm_world();
-    apply_ok(&mut world, presets::claim(1));
-    world.run_until_stable();
-    let sandbox = world.claims()[0].sandbox.unwrap();
-    apply_ok(&mut world, Command::ExpireSandbox { sandbox });
-    assert_eq!(
-        apply_ok(&mut world, Command::Suspend { sandbox }),
-        [Event::NothingToDo]
-    );
-    assert_eq!(
-        world.sandboxes()[sandbox.index()].phase,
-        SandboxPhase::Expired
-    );
 }
 
 #[test]
@@ -253,44 +167,6 @@ fn ready_file_on_a_volume_is_removed_with_the_other_files() {
             "{command:?}"
         );
     }
-}
-
-#[test]
-fn session_on_a_failed_node_moves_only_after_fencing() {
-    let Session {
-        mut world,
-        claim,
-        volume,
-        pod,
-    } = running_session();
-    let node = world.pods()[pod.index()].node.unwrap();
-    apply_ok(&mut world, Command::PowerOff { node });
-    let command = Command::DeleteClaim {
-        claim,
-        cascade: Cascade::Background,
-    };
-    apply_ok(&mut world, command);
-    assert_rejected(
-        &mut world,
-        Command::RemoveFinalizers { claim },
-        Rule::NodeNotFenced,
-    );
-    apply_ok(&mut world, Command::Fence { node });
-    apply_ok(&mut world, Command::RemoveFinalizers { claim });
-    world.run_until_stable();
-    apply_ok(&mut world, presets::claim(2));
-
-    let next_claim = world.claim_ids().last().unwrap();
-    start_session(&mut world, next_claim, volume);
-    let second = world.pod_of(next_claim).unwrap();
-    apply_ok(&mut world, Command::Write { pod: second });
-    let volume = &world.volumes()[volume.index()];
-    assert_eq!(volume.wiped, WipeExtent::None);
-    assert_eq!(volume.written_by, [pod, second]);
-    assert!(matches!(
-        world.sandboxes()[world.pods()[second.index()].sandbox.index()].owner,
-        SandboxOwner::Claim(_)
-    ));
 }
 
 #[test]
