@@ -511,8 +511,9 @@ fn format_history(commands: &[Command]) -> String {
     commands.iter().map(name_of).collect::<Vec<_>>().join(" ")
 }
 
-/// Returns the steps of the story that shows what happens without `guard`, starting at the claim.
-fn story_commands(guard: Rule) -> String {
+/// Reads the story that shows what happens without `guard`. Returns the first of its `harms`, and
+/// its steps starting at the claim.
+fn counterexample_in_story(guard: Rule) -> (String, String) {
     let path = format!(
         "{}/../../tests/stories/sandbox/guards/{}.yaml",
         env!("CARGO_MANIFEST_DIR"),
@@ -520,14 +521,15 @@ fn story_commands(guard: Rule) -> String {
     );
     let text = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
     let (_, rest) = text.split_once("steps:").unwrap();
-    let steps = rest.split("expect:").next().unwrap();
-    let commands = steps
+    let (steps, expect) = rest.split_once("expect:").unwrap();
+    let (_, harms) = expect.split_once("harms: [").unwrap();
+    let violation = harms.split([',', ']']).next().unwrap();
+    let commands: Vec<&str> = steps
         .lines()
-        .filter_map(|line| line.trim().strip_prefix("- ")?.split(':').next());
-    commands
+        .filter_map(|line| line.trim().strip_prefix("- ")?.split(':').next())
         .filter(|name| !["create-volume", "settle", "select-volume"].contains(name))
-        .collect::<Vec<_>>()
-        .join(" ")
+        .collect();
+    (violation.to_owned(), commands.join(" "))
 }
 
 #[test]
@@ -599,103 +601,6 @@ fn only_root_squash_protects_against_eviction() {
     assert_eq!((result.violation, result.states), (None, 15_956));
 }
 
-/// The first violation that occurs without a guard, and the shortest history that causes it.
-struct Counterexample {
-    guard: Rule,
-    violation: &'static str,
-    history: &'static str,
-}
-
-const COUNTEREXAMPLES: [Counterexample; Rule::GUARDS.len()] = [
-    Counterexample {
-        guard: Rule::ClaimFinalizer,
-        violation: "FilesWiped",
-        history: "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount delete-claim \
-                  collect-sandbox stop-containers begin-empty-dir-removal \
-                  finish-empty-dir-removal",
-    },
-    Counterexample {
-        guard: Rule::MountBeforeOwnership,
-        violation: "ForeignVolume",
-        history: "add-finalizer bind-mount",
-    },
-    Counterexample {
-        guard: Rule::PodUnprotected,
-        violation: "FilesWiped",
-        history: "create-claim pick-sandbox adopt-sandbox drain bind-mount stop-containers \
-                  begin-empty-dir-removal finish-empty-dir-removal",
-    },
-    Counterexample {
-        guard: Rule::MountOnRoot,
-        violation: "StaleReady",
-        history: "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount signal-ready",
-    },
-    Counterexample {
-        guard: Rule::MountPointOutside,
-        violation: "MountOutsidePod",
-        history: "create-claim tamper pick-sandbox adopt-sandbox add-finalizer bind-mount",
-    },
-    Counterexample {
-        guard: Rule::IncompatibleTemplate,
-        violation: "WorkingOutsideVolume",
-        history: "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount signal-ready \
-                  wake-agent",
-    },
-    Counterexample {
-        guard: Rule::AlreadyMounted,
-        violation: "StackedMounts",
-        history: "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount bind-mount",
-    },
-    Counterexample {
-        guard: Rule::VolumeHasLiveWriter,
-        violation: "ConcurrentWriters",
-        history: "create-claim create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount \
-                  pick-sandbox adopt-sandbox add-finalizer bind-mount",
-    },
-    Counterexample {
-        guard: Rule::SignalBeforeMount,
-        violation: "WorkingOutsideVolume",
-        history: "create-claim pick-sandbox adopt-sandbox signal-ready wake-agent",
-    },
-    Counterexample {
-        guard: Rule::ReadyOnVolume,
-        violation: "StaleReady",
-        history: "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount signal-ready",
-    },
-    Counterexample {
-        guard: Rule::StopWritersFirst,
-        violation: "ConcurrentWriters",
-        history: "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount signal-ready \
-                  wake-agent unmount delete-sandbox pick-sandbox adopt-sandbox add-finalizer \
-                  bind-mount",
-    },
-    Counterexample {
-        guard: Rule::FinalizerBeforeUnmount,
-        violation: "FilesWiped",
-        history: "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount delete-claim \
-                  remove-finalizers collect-sandbox stop-containers begin-empty-dir-removal \
-                  finish-empty-dir-removal",
-    },
-    Counterexample {
-        guard: Rule::UnmountFirst,
-        violation: "FilesWiped",
-        history: "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount drain \
-                  stop-containers begin-empty-dir-removal finish-empty-dir-removal",
-    },
-    Counterexample {
-        guard: Rule::NodeNotFenced,
-        violation: "FilesWiped",
-        history: "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount delete-claim \
-                  disconnect remove-finalizers restore-node collect-sandbox stop-containers \
-                  begin-empty-dir-removal finish-empty-dir-removal",
-    },
-    Counterexample {
-        guard: Rule::VolumeInUse,
-        violation: "DeletedWhileMounted",
-        history: "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount delete-volume",
-    },
-];
-
 /// Returns the first violation that occurs without `guard`, and the history that leads to it.
 fn first_violation_without(guard: Rule, setup: Setup) -> (String, String) {
     let mut world = initial_world_with(setup);
@@ -716,22 +621,12 @@ fn first_violation_without(guard: Rule, setup: Setup) -> (String, String) {
     let (violation, commands) = result
         .violation
         .unwrap_or_else(|| panic!("no violation occurs without {guard:?}"));
-    let violation = format!("{violation:?}");
-    (
-        violation.split('(').next().unwrap().to_owned(),
-        format_history(&commands),
-    )
+    (violation.as_str().to_owned(), format_history(&commands))
 }
 
 #[test]
 fn each_guard_is_needed() {
-    assert_eq!(COUNTEREXAMPLES.map(|example| example.guard), Rule::GUARDS);
-    for Counterexample {
-        guard,
-        violation,
-        history,
-    } in COUNTEREXAMPLES
-    {
+    for &guard in Rule::GUARDS.iter() {
         let mut setup = presets::setup();
         match guard {
             Rule::IncompatibleTemplate => setup.template.propagation = MountPropagation::None,
@@ -741,12 +636,7 @@ fn each_guard_is_needed() {
         }
         assert_eq!(
             first_violation_without(guard, setup),
-            (violation.to_owned(), history.to_owned()),
-            "{guard:?}"
-        );
-        assert_eq!(
-            story_commands(guard),
-            history,
+            counterexample_in_story(guard),
             "the story of {guard:?} is the shortest history"
         );
     }
@@ -759,7 +649,7 @@ fn each_part_of_the_template_is_needed() {
     without_force_shared.template.force_shared = false;
     let (violation, history) =
         first_violation_without(Rule::IncompatibleTemplate, without_force_shared);
-    assert_eq!(violation, "ReadyNotVisible");
+    assert_eq!(violation, "ready-not-visible");
     assert_eq!(
         history,
         "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount signal-ready"
@@ -771,7 +661,7 @@ fn each_part_of_the_template_is_needed() {
     }
     let (violation, history) =
         first_violation_without(Rule::IncompatibleTemplate, with_private_mounts);
-    assert_eq!(violation, "WorkingOutsideVolume");
+    assert_eq!(violation, "working-outside-volume");
     assert_eq!(
         history,
         "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount signal-ready wake-agent"
