@@ -13,8 +13,8 @@ use tsunagu_model::Model;
 use tsunagu_model::names::Name;
 use tsunagu_model::sandbox::{
     ClaimId, ClaimSpec, Command, Event, FileOwner, MountMethod, MountMode, MountPropagation,
-    MountTarget, ObjectRefs, PodId, ReadyLocation, Rejection, Rule, SandboxId, TamperAction,
-    Template, VolumeId, VolumeSpec, World, presets,
+    MountTarget, ObjectRefs, PodId, ReadyLocation, Rejection, Rule, SandboxId, Setup, TamperAction,
+    VolumeId, VolumeSpec, World, presets,
 };
 use tsunagu_model::testing::Explorable;
 
@@ -22,34 +22,26 @@ fn name(text: &str) -> Name {
     Name::new(text).unwrap()
 }
 
-fn claim_id(world: &World, text: &str) -> ClaimId {
-    world.claim_named(&name(text)).unwrap()
-}
-
-/// The state after a sequence of commands.
-struct Fixture {
-    world: World,
-}
-
-impl Fixture {
-    fn after(commands: &[Command]) -> Fixture {
-        Fixture::with_world(presets::warm_world(), commands)
-    }
-
-    fn with_world(world: World, commands: &[Command]) -> Fixture {
-        let mut fixture = Fixture { world };
-        for command in commands {
-            fixture.apply(command.clone());
-        }
-        fixture
-    }
-
-    #[track_caller]
-    fn apply(&mut self, command: Command) {
-        self.world
-            .apply(&command)
+#[track_caller]
+fn apply_all(world: &mut World, commands: &[Command]) {
+    for command in commands {
+        world
+            .apply(command)
             .unwrap_or_else(|rejection| panic!("{command:?}: {rejection:?}"));
     }
+}
+
+fn settled(setup: Setup) -> World {
+    let mut world = World::new(setup);
+    world.run_until_stable();
+    world
+}
+
+/// Returns the state of the example after these commands.
+fn after(commands: &[Command]) -> World {
+    let mut world = presets::warm_world();
+    apply_all(&mut world, commands);
+    world
 }
 
 // IDs are allocated sequentially, so the first object of each kind always has the same ID.
@@ -58,13 +50,31 @@ const POD: PodId = presets::POD;
 const SANDBOX: SandboxId = presets::SANDBOX;
 const VOLUME: VolumeId = presets::VOLUME;
 
-fn bind_mount() -> Command {
-    Command::BindMount {
-        pod: POD,
-        volume: VOLUME,
-        mode: MountMode::ReadWrite,
-        target: MountTarget::Subdirectory,
+fn bypass(guard: Rule) -> Command {
+    Command::BypassGuard {
+        guard,
+        bypass: true,
     }
+}
+
+fn select_volume(claim: ClaimId) -> Command {
+    Command::SelectVolume {
+        claim,
+        volume: VOLUME,
+    }
+}
+
+fn mount(pod: PodId, mode: MountMode, target: MountTarget) -> Command {
+    Command::BindMount {
+        pod,
+        volume: VOLUME,
+        mode,
+        target,
+    }
+}
+
+fn bind_mount() -> Command {
+    mount(POD, MountMode::ReadWrite, MountTarget::Subdirectory)
 }
 
 fn signal_ready() -> Command {
@@ -79,10 +89,7 @@ fn protected_session() -> Vec<Command> {
     vec![
         presets::claim(1),
         presets::volume(1),
-        Command::SelectVolume {
-            claim: CLAIM,
-            volume: VOLUME,
-        },
+        select_volume(CLAIM),
         Command::Settle,
         Command::AddFinalizer { pod: POD },
     ]
@@ -100,124 +107,83 @@ fn working_session() -> Vec<Command> {
 
 /// Returns a scenario that triggers `rule`. There is no wildcard arm, so a new rule does not
 /// compile until it has a scenario.
-fn scenario(rule: Rule) -> (Fixture, Command) {
+fn scenario(rule: Rule) -> (World, Command) {
     let node = presets::warm_world().node_ids().next().unwrap();
-    let with_template = |template: Template, commands: &[Command]| {
+    let without_nodes = || {
         let mut setup = presets::setup();
-        setup.template = template;
-        let mut world = World::new(setup);
-        world.run_until_stable();
-        Fixture::with_world(world, commands)
+        setup.nodes.clear();
+        settled(setup)
     };
     let after_session = |mut session: Vec<Command>, commands: &[Command]| {
         session.extend_from_slice(commands);
-        Fixture::after(&session)
+        after(&session)
     };
     match rule {
-        Rule::UnknownClaim => (
-            Fixture::after(&[]),
-            Command::RemoveFinalizers { claim: CLAIM },
-        ),
+        Rule::UnknownClaim => (after(&[]), Command::RemoveFinalizers { claim: CLAIM }),
         Rule::UnknownSandbox => (
-            Fixture::with_world(World::new(presets::setup()), &[]),
+            World::new(presets::setup()),
             Command::Suspend { sandbox: SANDBOX },
         ),
         Rule::UnknownPod => (
-            Fixture::with_world(World::new(presets::setup()), &[]),
+            World::new(presets::setup()),
             Command::AddFinalizer { pod: POD },
         ),
-        Rule::UnknownVolume => (
-            Fixture::after(&[presets::claim(1)]),
-            Command::SelectVolume {
-                claim: CLAIM,
-                volume: VOLUME,
-            },
-        ),
-        Rule::UnknownNode => {
-            let mut setup = presets::setup();
-            setup.nodes.clear();
-            (
-                Fixture::with_world(World::new(setup), &[]),
-                Command::PowerOff { node },
-            )
-        }
-        Rule::ClaimExists => (Fixture::after(&[presets::claim(1)]), presets::claim(1)),
-        Rule::VolumeExists => (Fixture::after(&[presets::volume(1)]), presets::volume(1)),
-        Rule::NotDue => (Fixture::after(&[]), Command::StopContainers { pod: POD }),
+        Rule::UnknownVolume => (after(&[presets::claim(1)]), select_volume(CLAIM)),
+        Rule::UnknownNode => (without_nodes(), Command::PowerOff { node }),
+        Rule::ClaimExists => (after(&[presets::claim(1)]), presets::claim(1)),
+        Rule::VolumeExists => (after(&[presets::volume(1)]), presets::volume(1)),
+        Rule::NotDue => (after(&[]), Command::StopContainers { pod: POD }),
         Rule::PodTerminating => {
-            let fixture = Fixture::after(&[Command::DeletePod {
+            let world = after(&[Command::DeletePod {
                 pod: POD,
                 force: false,
             }]);
-            (fixture, Command::AddFinalizer { pod: POD })
+            (world, Command::AddFinalizer { pod: POD })
         }
-        Rule::PvcNotBound => (Fixture::after(&[presets::volume(1)]), bind_mount()),
+        Rule::PvcNotBound => (after(&[presets::volume(1)]), bind_mount()),
         Rule::NodeUnreachable => (
             after_session(protected_session(), &[Command::Disconnect { node }]),
             bind_mount(),
         ),
-        Rule::NodeStillReachable => (Fixture::after(&[]), Command::Fence { node }),
-        Rule::PodNotScheduled => {
-            // Without nodes, the pod is never scheduled.
-            let mut setup = presets::setup();
-            setup.nodes.clear();
-            (
-                Fixture::with_world(World::new(setup), &[Command::Settle]),
-                signal_ready(),
-            )
-        }
+        Rule::NodeStillReachable => (after(&[]), Command::Fence { node }),
+        // Without nodes, the pod is never scheduled.
+        Rule::PodNotScheduled => (without_nodes(), signal_ready()),
         Rule::StorageUnreachable => (
             after_session(protected_session(), &[Command::StorageDown]),
             bind_mount(),
         ),
-        Rule::AgentNotRunning => (
-            Fixture::after(&protected_session()),
-            Command::Write { pod: POD },
-        ),
+        Rule::AgentNotRunning => (after(&protected_session()), Command::Write { pod: POD }),
         Rule::StaleHandle => {
-            let bypass = Command::BypassGuard {
-                guard: Rule::VolumeInUse,
-                bypass: true,
-            };
-            let fixture = after_session(
+            let world = after_session(
                 working_session(),
-                &[bypass, Command::DeleteVolume { volume: VOLUME }],
+                &[
+                    bypass(Rule::VolumeInUse),
+                    Command::DeleteVolume { volume: VOLUME },
+                ],
             );
-            (fixture, Command::Write { pod: POD })
+            (world, Command::Write { pod: POD })
         }
         Rule::ReadOnly => {
-            let (mode, target) = (MountMode::ReadOnly, MountTarget::Subdirectory);
-            let read_only_mount = Command::BindMount {
-                pod: POD,
-                volume: VOLUME,
-                mode,
-                target,
-            };
-            let fixture = after_session(
+            let read_only_mount = mount(POD, MountMode::ReadOnly, MountTarget::Subdirectory);
+            let world = after_session(
                 protected_session(),
                 &[read_only_mount, signal_ready(), Command::Settle],
             );
-            (fixture, Command::Write { pod: POD })
+            (world, Command::Write { pod: POD })
         }
         Rule::PermissionDenied => (
-            Fixture::after(&working_session()),
+            after(&working_session()),
             Command::UnmountInside { pod: POD },
         ),
-        Rule::Busy => {
-            let bypass = Command::BypassGuard {
-                guard: Rule::StopWritersFirst,
-                bypass: true,
-            };
-            (
-                after_session(working_session(), &[bypass]),
-                Command::Unmount {
-                    pod: POD,
-                    lazy: false,
-                },
-            )
-        }
+        Rule::Busy => (
+            after_session(working_session(), &[bypass(Rule::StopWritersFirst)]),
+            Command::Unmount {
+                pod: POD,
+                lazy: false,
+            },
+        ),
         Rule::NotVisible => (
-            Fixture::after(&protected_session()),
+            after(&protected_session()),
             Command::RemoveFiles { pod: POD },
         ),
         Rule::ClaimFinalizer => {
@@ -225,10 +191,10 @@ fn scenario(rule: Rule) -> (Fixture, Command) {
                 finalizer: false,
                 ..ClaimSpec::new(name("session-1"))
             };
-            (Fixture::after(&[]), Command::CreateClaim { spec })
+            (after(&[]), Command::CreateClaim { spec })
         }
         Rule::MountBeforeOwnership => (
-            Fixture::after(&[
+            after(&[
                 presets::volume(1),
                 Command::Settle,
                 Command::AddFinalizer { pod: POD },
@@ -239,20 +205,12 @@ fn scenario(rule: Rule) -> (Fixture, Command) {
             let mut commands = protected_session();
             // Omit the last command, which adds the pod's finalizer.
             commands.pop();
-            (Fixture::after(&commands), bind_mount())
+            (after(&commands), bind_mount())
         }
-        Rule::MountOnRoot => {
-            let (mode, target) = (MountMode::ReadWrite, MountTarget::Root);
-            (
-                Fixture::after(&protected_session()),
-                Command::BindMount {
-                    pod: POD,
-                    volume: VOLUME,
-                    mode,
-                    target,
-                },
-            )
-        }
+        Rule::MountOnRoot => (
+            after(&protected_session()),
+            mount(POD, MountMode::ReadWrite, MountTarget::Root),
+        ),
         Rule::MountPointOutside => (
             after_session(
                 protected_session(),
@@ -263,65 +221,53 @@ fn scenario(rule: Rule) -> (Fixture, Command) {
             ),
             bind_mount(),
         ),
-        Rule::IncompatibleTemplate => (
-            with_template(
-                Template {
-                    propagation: MountPropagation::None,
-                    ..Template::LATE_BINDING
-                },
-                &protected_session(),
-            ),
-            bind_mount(),
-        ),
-        Rule::AlreadyMounted => (Fixture::after(&mounted_session()), bind_mount()),
+        Rule::IncompatibleTemplate => {
+            let mut setup = presets::setup();
+            setup.template.propagation = MountPropagation::None;
+            let mut world = settled(setup);
+            apply_all(&mut world, &protected_session());
+            (world, bind_mount())
+        }
+        Rule::AlreadyMounted => (after(&mounted_session()), bind_mount()),
         Rule::VolumeHasLiveWriter => {
-            let mut fixture = Fixture::after(&mounted_session());
-            fixture.apply(presets::claim(2));
-            let claim = claim_id(&fixture.world, "session-2");
-            fixture.apply(Command::SelectVolume {
-                claim,
-                volume: VOLUME,
-            });
-            fixture.apply(Command::Settle);
-            let pod = fixture.world.pod_of(claim).unwrap();
-            fixture.apply(Command::AddFinalizer { pod });
-            let (mode, target) = (MountMode::ReadWrite, MountTarget::Subdirectory);
+            let mut world = after(&mounted_session());
+            apply_all(&mut world, &[presets::claim(2)]);
+            let claim = world.claim_named(&name("session-2")).unwrap();
+            apply_all(&mut world, &[select_volume(claim)]);
+            apply_all(&mut world, &[Command::Settle]);
+            let pod = world.pod_of(claim).unwrap();
+            apply_all(&mut world, &[Command::AddFinalizer { pod }]);
             (
-                fixture,
-                Command::BindMount {
-                    pod,
-                    volume: VOLUME,
-                    mode,
-                    target,
-                },
+                world,
+                mount(pod, MountMode::ReadWrite, MountTarget::Subdirectory),
             )
         }
-        Rule::SignalBeforeMount => (Fixture::after(&protected_session()), signal_ready()),
+        Rule::SignalBeforeMount => (after(&protected_session()), signal_ready()),
         Rule::ReadyOnVolume => (
-            Fixture::after(&mounted_session()),
+            after(&mounted_session()),
             Command::SignalReady {
                 pod: POD,
                 location: ReadyLocation::Volume,
             },
         ),
         Rule::StopWritersFirst => (
-            Fixture::after(&working_session()),
+            after(&working_session()),
             Command::Unmount {
                 pod: POD,
                 lazy: true,
             },
         ),
         Rule::FinalizerBeforeUnmount => (
-            Fixture::after(&mounted_session()),
+            after(&mounted_session()),
             Command::RemoveFinalizers { claim: CLAIM },
         ),
-        Rule::UnmountFirst => (Fixture::after(&mounted_session()), Command::Drain { node }),
+        Rule::UnmountFirst => (after(&mounted_session()), Command::Drain { node }),
         Rule::NodeNotFenced => (
             after_session(mounted_session(), &[Command::PowerOff { node }]),
             Command::RemoveFinalizers { claim: CLAIM },
         ),
         Rule::VolumeInUse => (
-            Fixture::after(&mounted_session()),
+            after(&mounted_session()),
             Command::DeleteVolume { volume: VOLUME },
         ),
     }
@@ -330,24 +276,17 @@ fn scenario(rule: Rule) -> (Fixture, Command) {
 #[test]
 fn every_rule_is_triggered_and_guards_can_be_bypassed() {
     for rule in Rule::ALL {
-        let (mut fixture, command) = scenario(*rule);
-        let before = fixture.world.clone();
-        let result = fixture
-            .world
-            .apply(&command)
-            .map_err(|rejection| rejection.rule);
+        let (mut world, command) = scenario(*rule);
+        let before = world.clone();
+        let result = world.apply(&command).map_err(|rejection| rejection.rule);
         assert_eq!(result, Err(*rule), "{command:?}");
         assert_eq!(
-            fixture.world, before,
+            world, before,
             "a rejected command changed the state: {command:?}"
         );
         if rule.is_guard() {
-            fixture.apply(Command::BypassGuard {
-                guard: *rule,
-                bypass: true,
-            });
-            let events = fixture
-                .world
+            apply_all(&mut world, &[bypass(*rule)]);
+            let events = world
                 .apply(&command)
                 .unwrap_or_else(|rejection| panic!("{rule:?}: {rejection:?}"));
             assert_eq!(events[0], Event::GuardBypassed { guard: *rule });
@@ -380,17 +319,14 @@ fn every_rule_has_a_slug_that_matches_its_name_and_a_source() {
 fn bind_mount_is_rejected_in_order_of_precedence() {
     let mut setup = presets::setup();
     setup.template.propagation = MountPropagation::None;
-    let mut fixture = Fixture::with_world(World::new(setup), &[Command::Settle]);
-    let node = fixture.world.node_ids().next().unwrap();
+    let mut world = settled(setup);
+    let node = world.node_ids().next().unwrap();
     let spec = ClaimSpec {
         finalizer: false,
         ..ClaimSpec::new(name("session-1"))
     };
-    for command in [
-        Command::BypassGuard {
-            guard: Rule::ClaimFinalizer,
-            bypass: true,
-        },
+    let causes = [
+        bypass(Rule::ClaimFinalizer),
         Command::CreateClaim { spec },
         Command::BypassGuard {
             guard: Rule::ClaimFinalizer,
@@ -403,22 +339,11 @@ fn bind_mount_is_rejected_in_order_of_precedence() {
             pod: POD,
             action: TamperAction::Symlink,
         },
-    ] {
-        fixture.apply(command);
-    }
+    ];
+    apply_all(&mut world, &causes);
 
-    let mount_on_root = Command::BindMount {
-        pod: POD,
-        volume: VOLUME,
-        mode: MountMode::ReadWrite,
-        target: MountTarget::Root,
-    };
-    let rejecting_rule =
-        |fixture: &Fixture, command: &Command| fixture.world.decide(command).unwrap_err().rule;
-    let bypass = |guard| Command::BypassGuard {
-        guard,
-        bypass: true,
-    };
+    let mount_on_root = mount(POD, MountMode::ReadWrite, MountTarget::Root);
+    let rejecting_rule = |world: &World, command: &Command| world.decide(command).unwrap_err().rule;
     let fixes = [
         (Rule::UnknownVolume, vec![presets::volume(1)]),
         (
@@ -428,13 +353,7 @@ fn bind_mount_is_rejected_in_order_of_precedence() {
         (Rule::NodeUnreachable, vec![Command::RestoreNode { node }]),
         (Rule::StorageUnreachable, vec![Command::StorageUp]),
         (Rule::ClaimFinalizer, vec![bypass(Rule::ClaimFinalizer)]),
-        (
-            Rule::MountBeforeOwnership,
-            vec![Command::SelectVolume {
-                claim: CLAIM,
-                volume: VOLUME,
-            }],
-        ),
+        (Rule::MountBeforeOwnership, vec![select_volume(CLAIM)]),
         (
             Rule::PodUnprotected,
             vec![Command::AddFinalizer { pod: POD }],
@@ -443,26 +362,15 @@ fn bind_mount_is_rejected_in_order_of_precedence() {
         (Rule::MountOnRoot, vec![]),
     ];
     for (rule, fix) in fixes {
-        assert_eq!(rejecting_rule(&fixture, &mount_on_root), rule);
-        for command in fix {
-            fixture.apply(command);
-        }
+        assert_eq!(rejecting_rule(&world, &mount_on_root), rule);
+        apply_all(&mut world, &fix);
     }
-    for (rule, fix) in [
-        (Rule::MountPointOutside, bypass(Rule::MountPointOutside)),
-        (
-            Rule::IncompatibleTemplate,
-            bypass(Rule::IncompatibleTemplate),
-        ),
-    ] {
-        assert_eq!(rejecting_rule(&fixture, &bind_mount()), rule);
-        fixture.apply(fix);
+    for rule in [Rule::MountPointOutside, Rule::IncompatibleTemplate] {
+        assert_eq!(rejecting_rule(&world, &bind_mount()), rule);
+        apply_all(&mut world, &[bypass(rule)]);
     }
-    fixture.apply(bind_mount());
-    assert_eq!(
-        rejecting_rule(&fixture, &bind_mount()),
-        Rule::AlreadyMounted
-    );
+    apply_all(&mut world, &[bind_mount()]);
+    assert_eq!(rejecting_rule(&world, &bind_mount()), Rule::AlreadyMounted);
 }
 
 /// Like [`super::assert_well_formed`], but also rejects any `?`, which stands for a missing name.
@@ -497,16 +405,10 @@ fn walk(mut observe: impl FnMut(&World, Result<&[Event], &Rejection>)) {
             MountPropagation::HostToContainer
         };
         setup.template.privileged = round % 4 == 3;
-        let mut world = World::new(setup);
-        world.run_until_stable();
+        let mut world = settled(setup);
         if round % 4 > 0 {
             for &guard in Rule::GUARDS.iter() {
-                world
-                    .apply(&Command::BypassGuard {
-                        guard,
-                        bypass: true,
-                    })
-                    .unwrap();
+                world.apply(&bypass(guard)).unwrap();
             }
         }
         if round % 2 > 0 {
@@ -649,9 +551,9 @@ fn rules_and_labels_render_in_both_languages() {
     for lang in Lang::ALL {
         for rule in Rule::ALL {
             assert_well_formed(messages::rule(*rule, lang), lang);
-            let (fixture, command) = scenario(*rule);
-            let rejection = fixture.world.decide(&command).unwrap_err();
-            assert_well_formed(&messages::rejection(&fixture.world, &rejection, lang), lang);
+            let (world, command) = scenario(*rule);
+            let rejection = world.decide(&command).unwrap_err();
+            assert_well_formed(&messages::rejection(&world, &rejection, lang), lang);
         }
         for path in TerminationPath::ALL {
             assert_well_formed(messages::termination_path(path, lang), lang);
