@@ -12,3 +12,10 @@ pub mod volume_fixture;
 pub fn is_full_run() -> bool {
     std::env::var_os("TSUNAGU_FULL").is_some_and(|value| value == "1")
 }
+
+/// Returns the name of an enum's variant, for counting the kinds of events that a test covers.
+#[must_use]
+pub fn variant_name(value: &impl std::fmt::Debug) -> String {
+    let debug = format!("{value:?}");
+    debug.split(['(', ' ']).next().unwrap().to_owned()
+}

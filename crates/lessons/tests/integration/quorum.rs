@@ -11,6 +11,7 @@ use tsunagu_model::quorum::{
 use tsunagu_model::testing::Explorable;
 use tsunagu_model::time::Millis;
 use tsunagu_tests::placements::{member, mesh};
+use tsunagu_tests::variant_name;
 
 /// A cluster of voting members and learners. Each member and each link is a failure domain, with a
 /// name such as `m1` or `1-2`.
@@ -315,11 +316,6 @@ fn random_command(world: &World, random: u64) -> Command {
         replicate_to: Some(Members::singleton(chosen)),
     });
     commands[(random >> 33) as usize % commands.len()].clone()
-}
-
-fn variant_name(event: &Event) -> String {
-    let debug = format!("{event:?}");
-    debug.split(['(', ' ']).next().unwrap().to_owned()
 }
 
 /// Applies 2000 random candidate commands under every combination of settings.

@@ -11,7 +11,7 @@ use crate::names::{Name, NodeId, Zone};
 ///
 /// Events refer to objects by ID. An ID can be looked up in the [`World`](super::World) even after
 /// its object has been deleted.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, strum::EnumCount)]
 pub enum Event {
     /// A PVC was created.
     ClaimCreated {

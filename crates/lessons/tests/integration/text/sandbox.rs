@@ -17,6 +17,7 @@ use tsunagu_model::sandbox::{
     VolumeId, VolumeSpec, World, presets,
 };
 use tsunagu_model::testing::Explorable;
+use tsunagu_tests::variant_name;
 
 fn name(text: &str) -> Name {
     Name::new(text).unwrap()
@@ -519,25 +520,16 @@ fn random_walk_keeps_invariants_and_rejections_render_in_both_languages() {
     const EVENT_KINDS: usize = 58;
     const VIOLATION_KINDS: usize = 11;
     let (mut events, mut violations) = (BTreeSet::new(), BTreeSet::new());
-    let variant_name = |debug: String| debug.split([' ', '(']).next().unwrap().to_owned();
     walk(|world, outcome| {
         match outcome {
-            Ok(emitted) => {
-                events.extend(
-                    emitted
-                        .iter()
-                        .map(|event| variant_name(format!("{event:?}"))),
-                );
-            }
+            Ok(emitted) => events.extend(emitted.iter().map(variant_name)),
             Err(rejection) => {
                 for lang in Lang::ALL {
                     assert_well_formed(&messages::rejection(world, rejection, lang), lang);
                 }
             }
         }
-        for violation in world.violations() {
-            violations.insert(variant_name(format!("{violation:?}")));
-        }
+        violations.extend(world.violations().iter().map(variant_name));
     });
     assert_eq!(
         (events.len(), violations.len()),

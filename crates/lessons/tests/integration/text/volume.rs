@@ -6,6 +6,7 @@
 
 use super::assert_well_formed;
 use std::collections::{BTreeMap, BTreeSet};
+use strum::EnumCount;
 use tsunagu_i18n::{Lang, Tone};
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::permalink::text::{invalid_link, unknown_lesson};
@@ -16,6 +17,7 @@ use tsunagu_model::volume::{
     AccessMode, Event, InitialState, ReclaimPolicy, Rejection, Rule, VolumeBindingMode, World,
 };
 use tsunagu_model::{Model, Step, Timeline};
+use tsunagu_tests::variant_name;
 use tsunagu_tests::volume_fixture::{Fixture, Topology};
 
 /// Click sequences that reach interesting states. Each is extended with every pair of clicks.
@@ -78,41 +80,12 @@ fn for_each_state(mut observe: impl FnMut(&Timeline<World, InitialState>)) {
     }
 }
 
-/// The number of variants of [`Event`].
-const EVENT_VARIANTS: usize = 21;
-
-fn event_name(event: &Event) -> &'static str {
-    match event {
-        Event::ClaimCreated { .. } => "ClaimCreated",
-        Event::WaitForFirstConsumer { .. } => "WaitForFirstConsumer",
-        Event::Provisioned { .. } => "Provisioned",
-        Event::Bound { .. } => "Bound",
-        Event::Attached { .. } => "Attached",
-        Event::AlreadyAttached { .. } => "AlreadyAttached",
-        Event::Mounted { .. } => "Mounted",
-        Event::AlreadyMounted { .. } => "AlreadyMounted",
-        Event::ConcurrentWritersPossible { .. } => "ConcurrentWritersPossible",
-        Event::PodConfirmed { .. } => "PodConfirmed",
-        Event::Unmounted { .. } => "Unmounted",
-        Event::NothingMounted { .. } => "NothingMounted",
-        Event::Detached { .. } => "Detached",
-        Event::ForceDetached { .. } => "ForceDetached",
-        Event::PodUnconfirmed { .. } => "PodUnconfirmed",
-        Event::NothingAttached { .. } => "NothingAttached",
-        Event::ClaimTerminating { .. } => "ClaimTerminating",
-        Event::ClaimDeleted { .. } => "ClaimDeleted",
-        Event::Released { .. } => "Released",
-        Event::VolumeDeleted { .. } => "VolumeDeleted",
-        Event::MadeAvailable { .. } => "MadeAvailable",
-    }
-}
-
 #[test]
 fn page_events_render_in_both_languages() {
     let mut covered = BTreeSet::new();
     let mut check = |world: &World, events: &[Event]| {
         for event in events {
-            covered.insert(event_name(event));
+            covered.insert(variant_name(event));
             for lang in Lang::ALL {
                 assert_well_formed(&volume::event(world, event, lang), lang);
                 assert_well_formed(&volume::events(world, events, lang), lang);
@@ -137,10 +110,10 @@ fn page_events_render_in_both_languages() {
     let model_only = ["AlreadyMounted", "PodConfirmed"];
     assert_eq!(
         covered.len(),
-        EVENT_VARIANTS - model_only.len(),
+        Event::COUNT - model_only.len(),
         "covered: {covered:?}"
     );
-    assert!(model_only.iter().all(|name| !covered.contains(name)));
+    assert!(model_only.iter().all(|name| !covered.contains(*name)));
 }
 
 #[test]
@@ -186,7 +159,11 @@ fn model_only_events_render() {
     let repeated = fixture.apply_ok("mount data node-a web-1");
     fixture.apply_ok("force-detach data");
     let confirmed = fixture.apply_ok("unmount data node-a web-1");
-    let names: Vec<&str> = repeated.iter().chain(&confirmed).map(event_name).collect();
+    let names: Vec<_> = repeated
+        .iter()
+        .chain(&confirmed)
+        .map(variant_name)
+        .collect();
     assert_eq!(names, ["AlreadyMounted", "PodConfirmed", "Unmounted"]);
     for event in repeated.iter().chain(&confirmed) {
         for lang in Lang::ALL {
