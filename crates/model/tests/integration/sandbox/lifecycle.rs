@@ -5,8 +5,9 @@
 //! `tsunagu_model::sandbox` for an overview.
 
 use tsunagu_model::Model;
+use tsunagu_model::sandbox::presets::{POD, SESSION, VOLUME};
 use tsunagu_model::sandbox::{
-    ClaimId, Command, Event, PodId, ReadyLocation, Rule, VolumeId, VolumePhase, World, presets,
+    ClaimId, Command, Event, ReadyLocation, Rule, VolumeId, VolumePhase, World, presets,
 };
 
 fn apply_ok(world: &mut World, command: Command) -> Vec<Event> {
@@ -53,23 +54,13 @@ fn pause_session(world: &mut World, claim: ClaimId) -> Vec<&'static str> {
     steps
 }
 
-/// A cluster with one session, and the IDs of the session's objects.
-struct Session {
-    world: World,
-    claim: ClaimId,
-    volume: VolumeId,
-    pod: PodId,
-}
-
 /// Returns a running session that has written one line to its volume.
-fn running_session() -> Session {
+fn running_session() -> World {
     let mut world = presets::warm_world();
     apply_ok(&mut world, presets::claim(1));
     apply_ok(&mut world, presets::volume(1));
-    let claim = world.claim_ids().next().unwrap();
-    let volume = world.volume_ids().next().unwrap();
     assert_eq!(
-        start_session(&mut world, claim, volume),
+        start_session(&mut world, SESSION, VOLUME),
         [
             "select-volume",
             "add-finalizer",
@@ -77,24 +68,14 @@ fn running_session() -> Session {
             "signal-ready"
         ]
     );
-    let pod = world.pod_of(claim).unwrap();
-    apply_ok(&mut world, Command::Write { pod });
-    Session {
-        world,
-        claim,
-        volume,
-        pod,
-    }
+    apply_ok(&mut world, Command::Write { pod: POD });
+    world
 }
 
 #[test]
 fn paused_session_resumes_in_another_pod_with_its_files() {
-    let Session {
-        mut world,
-        claim,
-        volume,
-        pod: first,
-    } = running_session();
+    let mut world = running_session();
+    let (claim, volume, first) = (SESSION, VOLUME, POD);
     assert_eq!(world.sandboxes().len(), 3, "the pool was refilled");
     assert_eq!(
         pause_session(&mut world, claim),
@@ -134,12 +115,8 @@ fn claim_waits_for_a_starting_member() {
 
 #[test]
 fn ready_file_on_a_volume_is_removed_with_the_other_files() {
-    let Session {
-        mut world,
-        volume,
-        pod,
-        ..
-    } = running_session();
+    let mut world = running_session();
+    let (pod, volume) = (POD, VOLUME);
     for guard in [Rule::ReadyOnVolume, Rule::VolumeInUse, Rule::UnmountFirst] {
         apply_ok(
             &mut world,
@@ -171,12 +148,8 @@ fn ready_file_on_a_volume_is_removed_with_the_other_files() {
 
 #[test]
 fn blocked_file_removal_completes_when_storage_recovers() {
-    let Session {
-        mut world,
-        volume,
-        pod,
-        ..
-    } = running_session();
+    let mut world = running_session();
+    let (pod, volume) = (POD, VOLUME);
     apply_ok(&mut world, Command::StorageDown);
     apply_ok(&mut world, Command::RemoveFiles { pod });
     assert_eq!(world.volume(volume).files(), 1);
@@ -191,12 +164,8 @@ fn blocked_file_removal_completes_when_storage_recovers() {
 
 #[test]
 fn blocked_write_that_fails_unblocks_the_agent() {
-    let Session {
-        mut world,
-        volume,
-        pod,
-        ..
-    } = running_session();
+    let mut world = running_session();
+    let (pod, volume) = (POD, VOLUME);
     apply_ok(&mut world, Command::StorageDown);
     apply_ok(&mut world, Command::Write { pod });
     apply_ok(
