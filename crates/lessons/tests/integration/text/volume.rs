@@ -116,6 +116,7 @@ fn page_events_render_in_both_languages() {
     assert!(model_only.iter().all(|name| !covered.contains(*name)));
 }
 
+/// The other rejections need input that only a story can provide, not the controls on the page.
 #[test]
 fn page_rejections_render_in_both_languages() {
     let mut covered = BTreeMap::new();
@@ -124,6 +125,7 @@ fn page_rejections_render_in_both_languages() {
             for lang in Lang::ALL {
                 assert_well_formed(&volume::rejection(timeline.now(), rejection, lang), lang);
             }
+            assert_ne!(*rejection, Rejection::UnknownClaim { claim: None });
             *covered.entry(World::slug(rejection)).or_insert(0) += 1;
         }
     });
@@ -337,22 +339,4 @@ fn language_is_selected_by_tag() {
     for (tag, lang) in tags {
         assert_eq!(Lang::from_tag(tag), lang, "{tag:?}");
     }
-}
-
-/// These rejections need input that only a story can provide, not the controls on the page.
-#[test]
-fn page_never_triggers_story_only_rejections() {
-    for_each_state(|timeline| {
-        let rejection = timeline.last().and_then(|step| step.rejection());
-        let story_only = matches!(
-            rejection,
-            Some(
-                Rejection::UnknownStorageClass { .. }
-                    | Rejection::InvalidSize { .. }
-                    | Rejection::UnknownClaim { claim: None }
-                    | Rejection::UnknownNode { .. }
-            )
-        );
-        assert!(!story_only, "{rejection:?}");
-    });
 }
