@@ -14,7 +14,7 @@ use tsunagu_model::cluster::{
 };
 use tsunagu_model::names::Name;
 use tsunagu_model::time::Millis;
-use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
+use tsunagu_model::volume::ReclaimPolicy;
 
 /// The figure's name in permalinks.
 pub const SLUG: &str = "reclaim";
@@ -62,13 +62,8 @@ const SETTLE_TIME: Millis = Millis::minutes(5);
 #[must_use]
 pub fn world() -> World {
     let class = StorageClass {
-        name: Name::new_unchecked("standard"),
-        driver: Name::new_unchecked("disk"),
-        binding_mode: VolumeBindingMode::Immediate,
-        reclaim_policy: ReclaimPolicy::Delete,
-        allow_volume_expansion: false,
         is_default: true,
-        allowed_topologies: Vec::new(),
+        ..StorageClass::new(Name::new_unchecked("standard"), Name::new_unchecked("disk"))
     };
     let node = NodeSpec {
         capacity: 10,
@@ -116,17 +111,8 @@ pub fn replay(actions: &[UserAction]) -> World {
 
 fn claim_spec() -> ClaimSpec {
     ClaimSpec {
-        namespace: Name::new_unchecked("default"),
-        name: Name::new_unchecked(CLAIM_NAME),
         class: Some(Name::new_unchecked("standard")),
-        size: Quantity::from_gib(10),
-        access_modes: AccessMode::ReadWriteOnce.into(),
-        block: false,
-        data_source: None,
-        explicitly_no_class: false,
-        attributes_class: None,
-        selector: Vec::new(),
-        volume_name: None,
+        ..ClaimSpec::new(Name::new_unchecked(CLAIM_NAME), Quantity::from_gib(10))
     }
 }
 

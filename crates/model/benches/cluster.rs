@@ -15,7 +15,7 @@ use tsunagu_model::cluster::{
 };
 use tsunagu_model::names::{Name, NodeId, Zone};
 use tsunagu_model::time::Millis;
-use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
+use tsunagu_model::volume::VolumeBindingMode;
 
 const NODES: u32 = 100;
 const STATEFUL_SETS: u32 = 20;
@@ -102,13 +102,8 @@ fn initial_world() -> World {
         ..NodeSpec::new(name(&format!("node-{index}")))
     };
     let class = StorageClass {
-        name: name("disk"),
-        driver: name("disk"),
         binding_mode: VolumeBindingMode::WaitForFirstConsumer,
-        reclaim_policy: ReclaimPolicy::Delete,
-        allow_volume_expansion: false,
-        is_default: false,
-        allowed_topologies: Vec::new(),
+        ..StorageClass::new(name("disk"), name("disk"))
     };
 
     let initial_state = InitialState {
@@ -119,17 +114,8 @@ fn initial_world() -> World {
     };
     let mut world = World::new(initial_state).unwrap();
     let claim = ClaimSpec {
-        namespace: name("default"),
-        name: name("data"),
         class: Some(name("disk")),
-        size: Quantity::from_gib(10),
-        access_modes: AccessMode::ReadWriteOnce.into(),
-        block: false,
-        data_source: None,
-        explicitly_no_class: false,
-        attributes_class: None,
-        selector: Vec::new(),
-        volume_name: None,
+        ..ClaimSpec::new(name("data"), Quantity::from_gib(10))
     };
 
     for index in 0..STATEFUL_SETS + DEPLOYMENTS {
@@ -143,13 +129,12 @@ fn initial_world() -> World {
             (kind, 10, Vec::new())
         };
         let spec = WorkloadSpec {
-            kind,
-            replicas,
-            template: PodSpec::new(name(&format!("set-{index}")), Vec::new()),
             claim_templates,
-            when_scaled: ReclaimPolicy::Retain,
-            when_deleted: ReclaimPolicy::Retain,
-            stateful_set_policy: Default::default(),
+            ..WorkloadSpec::new(
+                kind,
+                replicas,
+                PodSpec::new(name(&format!("set-{index}")), Vec::new()),
+            )
         };
         world.apply(&Command::CreateWorkload(spec)).unwrap();
     }

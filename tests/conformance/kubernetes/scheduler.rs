@@ -10,7 +10,7 @@ use tsunagu_model::cluster::{
     Rule, StorageClass, VolumeLimit, VolumeSpec, World,
 };
 use tsunagu_model::names::{Name, NodeId};
-use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
+use tsunagu_model::volume::VolumeBindingMode;
 
 fn name(value: &Value) -> Name {
     Name::new(text(value)).unwrap_or_else(|error| panic!("invalid name {value}: {error:?}"))
@@ -26,31 +26,20 @@ fn node(name: &str) -> NodeSpec {
 
 fn class(name: &str, driver: &str, binding_mode: VolumeBindingMode) -> StorageClass {
     StorageClass {
-        name: parse_name(name),
-        driver: parse_name(driver),
         binding_mode,
-        reclaim_policy: ReclaimPolicy::Delete,
-        allow_volume_expansion: false,
-        is_default: false,
-        allowed_topologies: Vec::new(),
+        ..StorageClass::new(parse_name(name), parse_name(driver))
     }
 }
 
 fn volume(pv: &Value) -> VolumeSpec {
     VolumeSpec {
-        name: name(&pv["name"]),
-        driver: parse_name(pv["driver"].as_str().unwrap_or("drv-a")),
         handle: text(&pv["handle"]).into(),
-        class: None,
-        size: Quantity::from_gib(1),
-        access_modes: AccessMode::ReadWriteOnce.into(),
-        block: false,
-        attributes_class: None,
-        claim_ref: None,
-        node_affinity: None,
         labels: labels(&pv["labels"]),
-        reclaim_policy: ReclaimPolicy::Delete,
-        read_only: false,
+        ..VolumeSpec::new(
+            name(&pv["name"]),
+            parse_name(pv["driver"].as_str().unwrap_or("drv-a")),
+            Quantity::from_gib(1),
+        )
     }
 }
 
@@ -62,16 +51,10 @@ fn claim(claim: &Value) -> ClaimSpec {
     };
     ClaimSpec {
         namespace: optional_name(&claim["ns"]).unwrap_or_else(|| parse_name("default")),
-        name: name(&claim["name"]),
         class: optional_name(&claim["class"]),
-        size: Quantity::from_gib(1),
         access_modes,
-        block: false,
-        data_source: None,
-        explicitly_no_class: false,
-        attributes_class: None,
-        selector: Vec::new(),
         volume_name: optional_name(&claim["pv"]),
+        ..ClaimSpec::new(name(&claim["name"]), Quantity::from_gib(1))
     }
 }
 

@@ -15,7 +15,6 @@ use tsunagu_model::cluster::{
 use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::quorum::{self, Domains, Event, Settings, WritePause};
 use tsunagu_model::time::{Millis, TimingCase};
-use tsunagu_model::volume::ReclaimPolicy;
 use tsunagu_model::{Model, sandbox};
 
 /// How long to keep simulating after the failed domains are restored.
@@ -501,12 +500,11 @@ fn workload_spec(workload: &AppSpec, claim_names: Vec<Name>) -> WorkloadSpec {
         Vec::new()
     };
     WorkloadSpec {
-        kind,
-        replicas: workload.replicas,
-        template: PodSpec::new(workload.name.clone(), claim_names),
         claim_templates,
-        when_deleted: ReclaimPolicy::Retain,
-        stateful_set_policy: Default::default(),
-        when_scaled: ReclaimPolicy::Retain,
+        ..WorkloadSpec::new(
+            kind,
+            workload.replicas,
+            PodSpec::new(workload.name.clone(), claim_names),
+        )
     }
 }

@@ -434,13 +434,10 @@ impl Request {
     #[must_use]
     pub fn cluster(&self) -> World {
         let class = |name, driver| StorageClass {
-            name: Name::new_unchecked(name),
-            driver: Name::new_unchecked(driver),
             binding_mode: self.binding_mode(),
             reclaim_policy: ReclaimPolicy::Retain,
-            allow_volume_expansion: false,
             is_default: name == "standard",
-            allowed_topologies: Vec::new(),
+            ..StorageClass::new(Name::new_unchecked(name), Name::new_unchecked(driver))
         };
         // Provisioned volumes are accessible from every node.
         let disk = CsiDriver {
@@ -484,17 +481,12 @@ impl Request {
             SelectorOption::Ssd => vec![Requirement::from_label(Label::new("disk", "ssd"))],
         };
         ClaimSpec {
-            namespace: Name::new_unchecked("default"),
-            name: Name::new_unchecked(self.value_of(Field::Name)),
             class: class.map(Name::new_unchecked),
             explicitly_no_class: class.is_none(),
-            size,
             access_modes: self.modes,
             block: matches!(self.option(Field::VolumeMode), VolumeModeOption::Block),
-            data_source: None,
-            attributes_class: None,
             selector,
-            volume_name: None,
+            ..ClaimSpec::new(Name::new_unchecked(self.value_of(Field::Name)), size)
         }
     }
 }
@@ -508,14 +500,8 @@ impl StaticVolume {
             None => Vec::new(),
         };
         VolumeSpec {
-            name: Name::new_unchecked(self.name),
-            driver: Name::new_unchecked("disk"),
-            handle: self.name.into(),
             class: self.class.map(Name::new_unchecked),
-            size: self.quantity(),
             access_modes: AccessModes::from_slice(self.modes),
-            block: false,
-            attributes_class: None,
             claim_ref: self.claim.map(|name| ClaimRef {
                 namespace: Name::new_unchecked("default"),
                 name: Name::new_unchecked(name),
@@ -523,7 +509,11 @@ impl StaticVolume {
             node_affinity: terms_for_any_label(optional_label(HOSTNAME, self.node)),
             labels: optional_label("disk", self.disk),
             reclaim_policy: ReclaimPolicy::Retain,
-            read_only: false,
+            ..VolumeSpec::new(
+                Name::new_unchecked(self.name),
+                Name::new_unchecked("disk"),
+                self.quantity(),
+            )
         }
     }
 

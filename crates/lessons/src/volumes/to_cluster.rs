@@ -59,13 +59,9 @@ fn empty_cluster(initial_state: &volume::InitialState) -> World {
         ..CsiDriver::disk(Name::new_unchecked("disk"))
     };
     let class = |class: &volume::StorageClass| StorageClass {
-        name: class.name.clone(),
-        driver: driver.name.clone(),
         binding_mode: class.binding_mode,
         reclaim_policy: class.reclaim_policy,
-        allow_volume_expansion: false,
-        is_default: false,
-        allowed_topologies: Vec::new(),
+        ..StorageClass::new(class.name.clone(), driver.name.clone())
     };
     let node = |node: &volume::Node| NodeSpec {
         zone: node.zone.clone(),
@@ -103,36 +99,27 @@ impl ClusterBuilder<'_> {
             let zones = volume.zone.iter();
             let zone_labels = zones.map(|zone| Label::new(ZONE, zone.as_str()));
             self.apply(&Command::CreateVolume(VolumeSpec {
-                name: volume.name.clone(),
-                driver: Name::new_unchecked("disk"),
-                handle: volume.name.as_str().into(),
                 class: Some(spec.class.clone()),
-                size: size.clone(),
                 access_modes: volume.mode.into(),
-                block: false,
-                attributes_class: None,
                 claim_ref: Some(ClaimRef {
                     namespace: namespace.clone(),
                     name: spec.name.clone(),
                 }),
                 node_affinity: terms_for_any_label(zone_labels.collect()),
-                labels: Vec::new(),
                 reclaim_policy: volume.reclaim,
-                read_only: false,
+                ..VolumeSpec::new(
+                    volume.name.clone(),
+                    Name::new_unchecked("disk"),
+                    size.clone(),
+                )
             }));
         }
         self.apply(&Command::CreateClaim(ClaimSpec {
             namespace,
-            name: spec.name.clone(),
             class: Some(spec.class.clone()),
-            size,
             access_modes: spec.mode.into(),
-            block: false,
-            data_source: None,
-            explicitly_no_class: false,
-            attributes_class: None,
-            selector: Vec::new(),
             volume_name: volume.map(|volume| volume.name.clone()),
+            ..ClaimSpec::new(spec.name.clone(), size)
         }));
         self.apply(&Command::Settle(SETTLE_TIME));
     }

@@ -16,7 +16,7 @@ use crate::cluster::state::world::World;
 use crate::names::Name;
 use crate::time::{Millis, TimingCase};
 use crate::variants::variants;
-use crate::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
+use crate::volume::{AccessMode, VolumeBindingMode};
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 use strum::{IntoStaticStr, VariantArray};
@@ -233,13 +233,8 @@ fn settle(mut world: World) -> World {
 #[must_use]
 pub fn storage_class() -> StorageClass {
     StorageClass {
-        name: Name::new_unchecked("disk"),
-        driver: Name::new_unchecked("disk"),
         binding_mode: VolumeBindingMode::WaitForFirstConsumer,
-        reclaim_policy: ReclaimPolicy::Delete,
-        allow_volume_expansion: false,
-        is_default: false,
-        allowed_topologies: Vec::new(),
+        ..StorageClass::new(Name::new_unchecked("disk"), Name::new_unchecked("disk"))
     }
 }
 
@@ -247,17 +242,8 @@ pub fn storage_class() -> StorageClass {
 #[must_use]
 pub fn claim(name: &str) -> ClaimSpec {
     ClaimSpec {
-        namespace: Name::new_unchecked("default"),
-        name: Name::new_unchecked(name),
         class: Some(Name::new_unchecked("disk")),
-        size: Quantity::from_gib(20),
-        access_modes: AccessModes::from(AccessMode::ReadWriteOnce),
-        block: false,
-        data_source: None,
-        explicitly_no_class: false,
-        attributes_class: None,
-        selector: Vec::new(),
-        volume_name: None,
+        ..ClaimSpec::new(Name::new_unchecked(name), Quantity::from_gib(20))
     }
 }
 
@@ -328,13 +314,8 @@ fn build_world(workload: Workload, options: WorldOptions) -> World {
     };
     let create_workload = |kind, template, claim_templates| {
         Command::CreateWorkload(WorkloadSpec {
-            kind,
-            replicas: 1,
-            template,
             claim_templates,
-            when_scaled: ReclaimPolicy::Retain,
-            when_deleted: ReclaimPolicy::Retain,
-            stateful_set_policy: Default::default(),
+            ..WorkloadSpec::new(kind, 1, template)
         })
     };
 

@@ -48,7 +48,6 @@
 //! are NotReady, no pods are evicted ([`Rule::EvictionStopped`]). Add a Ready node unless the
 //! snapshot contains every node of the cluster.
 
-use super::access_modes::AccessModes;
 use super::object::{DriverCall, PodPhase, ReplicaSet, TaintEffect, VolumePhase};
 use super::quantity::Quantity;
 use super::quota::ResourceQuota;
@@ -59,7 +58,6 @@ use super::spec::{
 use super::timings::Timings;
 use crate::names::Name;
 use crate::time::{Millis, TimingCase};
-use crate::volume::{AccessMode, ReclaimPolicy};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
@@ -205,22 +203,11 @@ impl Volume {
     #[must_use]
     pub fn bound(name: Name, driver: Name, namespace: Name, claim: Name) -> Volume {
         let spec = VolumeSpec {
-            handle: name.as_str().into(),
-            name,
-            driver,
-            class: None,
-            size: Quantity::from_gib(1),
-            access_modes: AccessMode::ReadWriteOnce.into(),
-            block: false,
-            attributes_class: None,
             claim_ref: Some(ClaimRef {
                 namespace,
                 name: claim,
             }),
-            node_affinity: None,
-            labels: Vec::new(),
-            reclaim_policy: ReclaimPolicy::Delete,
-            read_only: false,
+            ..VolumeSpec::new(name, driver, Quantity::from_gib(1))
         };
 
         Volume {
@@ -280,16 +267,7 @@ impl Claim {
     pub fn pending(namespace: Name, name: Name) -> Claim {
         let spec = ClaimSpec {
             namespace,
-            name,
-            class: None,
-            explicitly_no_class: false,
-            size: Quantity::from_gib(1),
-            access_modes: AccessModes::from(AccessMode::ReadWriteOnce),
-            block: false,
-            data_source: None,
-            attributes_class: None,
-            selector: Vec::new(),
-            volume_name: None,
+            ..ClaimSpec::new(name, Quantity::from_gib(1))
         };
         Claim {
             spec,

@@ -213,6 +213,22 @@ pub struct StorageClass {
     pub allowed_topologies: Vec<Label>,
 }
 
+impl StorageClass {
+    /// Creates a StorageClass with the API's defaults, such as `Immediate` and `Delete`.
+    #[must_use]
+    pub fn new(name: Name, driver: Name) -> StorageClass {
+        StorageClass {
+            name,
+            driver,
+            binding_mode: VolumeBindingMode::Immediate,
+            reclaim_policy: ReclaimPolicy::Delete,
+            allow_volume_expansion: false,
+            is_default: false,
+            allowed_topologies: Vec::new(),
+        }
+    }
+}
+
 /// The properties with which a node registers.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct NodeSpec {
@@ -293,6 +309,28 @@ pub struct VolumeSpec {
     pub read_only: bool,
 }
 
+impl VolumeSpec {
+    /// Creates an unreserved ReadWriteOnce PV with the `Delete` policy. Its handle is its name.
+    #[must_use]
+    pub fn new(name: Name, driver: Name, size: Quantity) -> VolumeSpec {
+        VolumeSpec {
+            handle: name.as_str().into(),
+            name,
+            driver,
+            class: None,
+            size,
+            access_modes: AccessMode::ReadWriteOnce.into(),
+            block: false,
+            attributes_class: None,
+            claim_ref: None,
+            node_affinity: None,
+            labels: Vec::new(),
+            reclaim_policy: ReclaimPolicy::Delete,
+            read_only: false,
+        }
+    }
+}
+
 /// A reference to a PVC by name, without a UID.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ClaimRef {
@@ -331,6 +369,24 @@ pub struct ClaimSpec {
 }
 
 impl ClaimSpec {
+    /// Creates a ReadWriteOnce PVC in the `default` namespace, for the default StorageClass.
+    #[must_use]
+    pub fn new(name: Name, size: Quantity) -> ClaimSpec {
+        ClaimSpec {
+            namespace: Name::new_unchecked("default"),
+            name,
+            class: None,
+            explicitly_no_class: false,
+            size,
+            access_modes: AccessMode::ReadWriteOnce.into(),
+            block: false,
+            data_source: None,
+            attributes_class: None,
+            selector: Vec::new(),
+            volume_name: None,
+        }
+    }
+
     /// Validates the PVC as the API server does.
     ///
     /// # Errors
@@ -439,6 +495,20 @@ pub struct WorkloadSpec {
 }
 
 impl WorkloadSpec {
+    /// Creates a workload without volume claim templates, and with the API's default policies.
+    #[must_use]
+    pub fn new(kind: WorkloadKind, replicas: u32, template: PodSpec) -> WorkloadSpec {
+        WorkloadSpec {
+            kind,
+            replicas,
+            template,
+            claim_templates: Vec::new(),
+            when_scaled: ReclaimPolicy::Retain,
+            when_deleted: ReclaimPolicy::Retain,
+            stateful_set_policy: StatefulSetPolicy::default(),
+        }
+    }
+
     /// Returns the ordinals of the pods that a StatefulSet should have (`podInOrdinalRange`).
     pub(crate) fn ordinals(&self) -> Range<u32> {
         let start = self.stateful_set_policy.start_ordinal;

@@ -15,35 +15,22 @@ fn name(text: &str) -> Name {
 
 fn volume(volume_name: &str, size_gib: u32, reclaim_policy: ReclaimPolicy) -> VolumeSpec {
     VolumeSpec {
-        name: name(volume_name),
-        driver: name("share"),
-        handle: volume_name.into(),
-        class: None,
-        size: Quantity::from_gib(size_gib),
         access_modes: AccessMode::ReadWriteMany.into(),
-        block: false,
-        attributes_class: None,
-        claim_ref: None,
-        node_affinity: None,
-        labels: Vec::new(),
-        read_only: false,
         reclaim_policy,
+        ..VolumeSpec::new(
+            name(volume_name),
+            name("share"),
+            Quantity::from_gib(size_gib),
+        )
     }
 }
 
 fn claim(claim_name: &str, size_gib: u32, volume_name: Option<&str>) -> ClaimSpec {
     ClaimSpec {
-        namespace: name("default"),
-        name: name(claim_name),
-        class: None,
         explicitly_no_class: true,
-        size: Quantity::from_gib(size_gib),
         access_modes: AccessMode::ReadWriteMany.into(),
-        block: false,
-        attributes_class: None,
-        selector: Vec::new(),
-        data_source: None,
         volume_name: volume_name.map(name),
+        ..ClaimSpec::new(name(claim_name), Quantity::from_gib(size_gib))
     }
 }
 

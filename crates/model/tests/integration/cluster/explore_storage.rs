@@ -7,12 +7,11 @@
 use super::explorer::{Counts, Search, assert_counts, explore};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
-    AccessModes, ClaimId, ClaimSpec, Command, CsiDriver, EventKind, InitialState, NodeSpec, PodId,
-    PodSpec, Quantity, StorageClass, VolumePhase, VolumeSpec, World,
+    ClaimId, ClaimSpec, Command, CsiDriver, EventKind, InitialState, NodeSpec, PodId, PodSpec,
+    Quantity, StorageClass, VolumePhase, VolumeSpec, World,
 };
 use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::time::Millis;
-use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
 
 const NODE_A: NodeId = NodeId::from_index(0);
 const DATA: ClaimId = ClaimId::from_index(0);
@@ -24,17 +23,9 @@ fn name(text: &str) -> Name {
 
 fn claim(claim_name: &str, data_source: Option<Name>) -> ClaimSpec {
     ClaimSpec {
-        namespace: name("default"),
-        name: name(claim_name),
         class: Some(name("disk")),
-        size: Quantity::from_gib(2),
-        access_modes: AccessModes::from(AccessMode::ReadWriteOnce),
-        block: false,
         data_source,
-        explicitly_no_class: false,
-        attributes_class: None,
-        selector: Vec::new(),
-        volume_name: None,
+        ..ClaimSpec::new(name(claim_name), Quantity::from_gib(2))
     }
 }
 
@@ -42,32 +33,16 @@ fn claim(claim_name: &str, data_source: Option<Name>) -> ClaimSpec {
 /// it, then lets the cluster settle.
 fn initial_world() -> World {
     let class = StorageClass {
-        name: name("disk"),
-        driver: name("disk"),
-        binding_mode: VolumeBindingMode::Immediate,
-        reclaim_policy: ReclaimPolicy::Delete,
         allow_volume_expansion: true,
-        is_default: false,
-        allowed_topologies: Vec::new(),
+        ..StorageClass::new(name("disk"), name("disk"))
     };
     let node = NodeSpec {
         capacity: 10,
         ..NodeSpec::new(name("node-a"))
     };
     let volume = VolumeSpec {
-        name: name("existing-pv"),
-        driver: name("disk"),
-        handle: "existing-pv".into(),
         class: Some(name("disk")),
-        size: Quantity::from_gib(2),
-        access_modes: AccessModes::from(AccessMode::ReadWriteOnce),
-        block: false,
-        attributes_class: None,
-        claim_ref: None,
-        node_affinity: None,
-        labels: Vec::new(),
-        reclaim_policy: ReclaimPolicy::Delete,
-        read_only: false,
+        ..VolumeSpec::new(name("existing-pv"), name("disk"), Quantity::from_gib(2))
     };
 
     let mut world = World::new(InitialState {

@@ -469,15 +469,8 @@ fn workload(
         let message = format!("`replicas` must be at most {MAX_REPLICAS}");
         return Err(replicas.location.error(message));
     }
-    Ok(model::WorkloadSpec {
-        kind,
-        replicas: replicas.map_or(1, |replicas| replicas.value),
-        template,
-        claim_templates: Vec::new(),
-        when_scaled: ReclaimPolicy::Retain,
-        when_deleted: ReclaimPolicy::Retain,
-        stateful_set_policy: Default::default(),
-    })
+    let replicas = replicas.map_or(1, |replicas| replicas.value);
+    Ok(model::WorkloadSpec::new(kind, replicas, template))
 }
 
 with_pod_template! {

@@ -449,19 +449,13 @@ impl World {
             _ => self.choose_topology(claim).into_iter().collect(),
         };
         let spec = VolumeSpec {
-            handle: name.as_str().into(),
-            name,
-            driver: class.driver.clone(),
             class: Some(class.name.clone()),
-            size: claim.spec.size.clone(),
             access_modes: claim.spec.access_modes,
             block: claim.spec.block,
             attributes_class: claim.spec.attributes_class.clone(),
-            claim_ref: None,
             node_affinity: terms_for_any_label(topologies),
-            labels: Vec::new(),
             reclaim_policy: class.reclaim_policy,
-            read_only: false,
+            ..VolumeSpec::new(name, class.driver.clone(), claim.spec.size.clone())
         };
 
         let volume = VolumeId(self.volumes.len() as u32);

@@ -68,13 +68,9 @@ fn crowded_cluster(rng: &mut Rng) -> World {
     let initial = InitialState {
         nodes: (0..NODES).map(node).collect(),
         classes: vec![StorageClass {
-            name: driver.clone(),
-            driver: driver.clone(),
             binding_mode: VolumeBindingMode::WaitForFirstConsumer,
-            reclaim_policy: ReclaimPolicy::Delete,
-            allow_volume_expansion: false,
             is_default: true,
-            allowed_topologies: Vec::new(),
+            ..StorageClass::new(driver.clone(), driver.clone())
         }],
         drivers: vec![CsiDriver::disk(driver)],
         ..InitialState::default()
@@ -164,13 +160,9 @@ fn create_workload(index: u32, rng: &mut Rng) -> Vec<Command> {
         _ => {}
     }
     commands.push(Command::CreateWorkload(WorkloadSpec {
-        kind,
-        replicas: 2 + rng.below(4),
-        template,
         claim_templates,
         when_scaled: ReclaimPolicy::Delete,
-        when_deleted: ReclaimPolicy::Retain,
-        stateful_set_policy: Default::default(),
+        ..WorkloadSpec::new(kind, 2 + rng.below(4), template)
     }));
     commands
 }
