@@ -75,6 +75,6 @@ pub use api::spec::{
     PodId, ReadyLocation, Runtime, SandboxId, ShutdownPolicy, TamperAction, Template, VolumeId,
     VolumeSpec,
 };
-pub use state::violation::{VIOLATION_SLUGS, Violation};
+pub use state::violation::Violation;
 pub use state::visibility::MountView;
 pub use state::world::{Setup, World};

@@ -12,5 +12,6 @@ pub use matcher::Check;
 pub(crate) use matcher::{FieldMatcher, Matcher};
 pub(crate) use pattern::{
     ClaimName, ClassName, Count, DomainName, Expect, ExpectBlock, List, Literal, Map, MemberName,
-    NodeName, Number, Pattern, Scope, Time, compile_field, facts, is_expected_unknown, non_null,
+    NodeName, Number, Pattern, Scope, Time, Variant, compile_field, facts, is_expected_unknown,
+    non_null,
 };

@@ -5,7 +5,7 @@ use super::layout::{Connectivity, Layout, MachineRole};
 use super::report::{OutageReport, Risk, is_owned_by};
 use super::sessions::SessionStatus;
 use alloc::vec::Vec;
-use strum::IntoStaticStr;
+use strum::{IntoStaticStr, VariantNames};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{self, Command, TaintEffect, VolumeId, WorkloadId};
 use tsunagu_model::names::NodeId;
@@ -13,7 +13,7 @@ use tsunagu_model::quorum::{self, MemberId};
 use tsunagu_model::time::Millis;
 
 /// A step of the runbook.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, IntoStaticStr)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, IntoStaticStr, VariantNames)]
 pub enum RunbookStep {
     /// Quorum is lost, but the failed voting members will return. Wait, and do not force anything.
     #[strum(serialize = "wait-for-quorum")]

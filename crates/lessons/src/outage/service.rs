@@ -3,12 +3,12 @@
 use super::report::{LoadBalancerReport, OutageReport, value_at};
 use super::rule::Rule;
 use super::simulation::Endpoint;
-use strum::{IntoStaticStr, VariantArray};
+use strum::{IntoStaticStr, VariantArray, VariantNames};
 use tsunagu_model::time::Millis;
 use tsunagu_model::variants;
 
 /// The availability of one workload through one load balancer.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr, VariantNames)]
 pub enum Availability {
     /// All requests succeed.
     #[strum(serialize = "all")]

@@ -3,7 +3,7 @@
 //! A session is an agent that runs in a sandbox pod and works on a volume on the file server.
 
 use super::layout::{Layout, MachineRole};
-use strum::IntoStaticStr;
+use strum::{IntoStaticStr, VariantNames};
 use tsunagu_model::Model;
 use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::sandbox::{
@@ -11,7 +11,7 @@ use tsunagu_model::sandbox::{
 };
 
 /// The status of a session.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, IntoStaticStr, VariantNames)]
 pub enum SessionStatus {
     /// The agent is working on its volume, even if its node is unreachable.
     #[strum(serialize = "working")]

@@ -1,7 +1,7 @@
 //! The serde types from which each model builds its `expect` block.
 
 use super::matcher::{FieldMatcher, Matcher};
-use crate::error::{Location, Result};
+use crate::error::{Location, Result, unknown};
 use crate::format::{Duration, Gibibytes, Name, Names, Quantity, Set};
 use crate::unit::Unit;
 use crate::yaml::Spanned;
@@ -199,6 +199,20 @@ impl<'de, T: Deserialize<'de>> Deserialize<'de> for Literal<T> {
 
 impl<T: DeserializeOwned> Pattern for Literal<T> {
     fn compile(&self, _: Location, _: &Scope<'_>) -> Result<Matcher> {
+        Ok(Matcher::Text(self.0.clone()))
+    }
+}
+
+/// Matches exactly this string, which must be the name of a variant of the simulator's enum `T`.
+#[derive(Deserialize)]
+#[serde(transparent)]
+pub(crate) struct Variant<T>(String, PhantomData<T>);
+
+impl<T: strum::VariantNames> Pattern for Variant<T> {
+    fn compile(&self, location: Location, _: &Scope<'_>) -> Result<Matcher> {
+        if !T::VARIANTS.contains(&self.0.as_str()) {
+            return Err(location.error(unknown("value", &self.0, T::VARIANTS.iter().copied())));
+        }
         Ok(Matcher::Text(self.0.clone()))
     }
 }

@@ -10,7 +10,7 @@ use crate::time::Millis;
 use alloc::string::String;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
-use strum::IntoStaticStr;
+use strum::{IntoStaticStr, VariantNames};
 
 /// A Node object and the machine behind it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -449,7 +449,7 @@ impl Claim {
 }
 
 /// A condition of a PVC that is being expanded.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, IntoStaticStr, VariantNames)]
 pub enum ResizeCondition {
     /// The driver is expanding the volume.
     #[strum(serialize = "Resizing")]

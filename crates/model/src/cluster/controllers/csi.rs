@@ -17,7 +17,7 @@ use crate::cluster::state::world::World;
 use crate::names::NodeId;
 use crate::variants::variants;
 use alloc::vec::Vec;
-use strum::{IntoStaticStr, VariantArray};
+use strum::{IntoStaticStr, VariantArray, VariantNames};
 
 pub use access_mode::CsiAccessMode;
 
@@ -47,7 +47,7 @@ pub enum Rpc {
 }
 
 /// The gRPC status code of a call.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr, VariantNames)]
 pub enum Code {
     /// The call succeeded, or its work was already done.
     #[strum(serialize = "OK")]

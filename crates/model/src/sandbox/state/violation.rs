@@ -48,9 +48,6 @@ pub enum Violation {
     EmptyDirStuck(PodId),
 }
 
-/// The names of all violations in stories.
-pub const VIOLATION_SLUGS: &[&str] = Violation::VARIANTS;
-
 impl Violation {
     /// Returns the violation's name in stories.
     #[must_use]

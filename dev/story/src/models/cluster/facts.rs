@@ -10,15 +10,15 @@
 //! The data on a volume is modeled as a list of *records*: names that pods have written to it.
 
 use super::objects::LabelText;
-use crate::expect::{Count, Fact, List, Literal, Map, Time, facts};
+use crate::expect::{Count, Fact, List, Literal, Map, Time, Variant, facts};
 use crate::format::{Keyword, Name, Quantity, Set, vocabulary};
 use crate::runner::Aliases;
 use crate::unit::Unit;
 use serde::Deserialize;
-use tsunagu_model::cluster::csi::VolumeState;
+use tsunagu_model::cluster::csi::{Code, CsiAccessMode, VolumeState};
 use tsunagu_model::cluster::{
-    Blocker, Claim, ClaimId, EVENT_TTL, Node, Pod, PodId, PodPhase, Resolution, Rule, Volume,
-    VolumeId, VolumePhase, Workload, WorkloadId, World,
+    Blocker, Claim, ClaimId, EVENT_TTL, Node, Pod, PodId, PodPhase, ResizeCondition, Resolution,
+    Rule, Volume, VolumeId, VolumePhase, Workload, WorkloadId, World,
 };
 use tsunagu_model::names::NodeId;
 
@@ -78,7 +78,7 @@ facts! {
         visible_multi_attach_events: Count,
         blocked_by: RuleSlug,
         why: List<RuleSlug>,
-        code: Literal<GrpcCode>,
+        code: Variant<Code>,
         recovers_in: Time,
     }
 
@@ -95,12 +95,12 @@ facts! {
         /// The StorageClass, including one that was assigned by default.
         storage_class_name: Name,
         /// The progress of volume expansion.
-        condition: Literal<ResizeCondition>,
+        condition: Variant<ResizeCondition>,
         /// The `volume.kubernetes.io/selected-node` annotation.
         selected_node: Name,
         blocked_by: RuleSlug,
         why: List<RuleSlug>,
-        code: Literal<GrpcCode>,
+        code: Variant<Code>,
         recovers_in: Time,
     }
 
@@ -122,7 +122,7 @@ facts! {
         /// The CSI lifecycle state on each node where it is not `CREATED`.
         csi: Map<Name, Literal<CsiState>>,
         /// The CSI access mode, or `absent` if the PV's access modes have no equivalent.
-        csi_mode: Literal<CsiAccessMode>,
+        csi_mode: Variant<CsiAccessMode>,
         /// The rule that prevents the volume from being deleted.
         deletion_blocked_by: RuleSlug,
         /// The records on the disk.
@@ -143,7 +143,7 @@ facts! {
         ready: Count,
         blocked_by: RuleSlug,
         why: List<RuleSlug>,
-        code: Literal<GrpcCode>,
+        code: Variant<Code>,
         recovers_in: Time,
     }
 }
@@ -175,24 +175,6 @@ enum PvPhase {
 }
 
 #[derive(Deserialize)]
-enum ResizeCondition {
-    Resizing,
-    ControllerResizeError,
-    FileSystemResizePending,
-}
-
-#[derive(Deserialize)]
-#[serde(rename_all = "SCREAMING_SNAKE_CASE")]
-enum GrpcCode {
-    InvalidArgument,
-    DeadlineExceeded,
-    NotFound,
-    ResourceExhausted,
-    FailedPrecondition,
-    OutOfRange,
-}
-
-#[derive(Deserialize)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 enum CsiState {
     NodeReady,
@@ -200,16 +182,6 @@ enum CsiState {
     Published,
     #[serde(rename = "none")]
     None,
-}
-
-#[derive(Deserialize)]
-#[serde(rename_all = "SCREAMING_SNAKE_CASE")]
-enum CsiAccessMode {
-    SingleNodeWriter,
-    MultiNodeReaderOnly,
-    MultiNodeMultiWriter,
-    SingleNodeSingleWriter,
-    SingleNodeMultiWriter,
 }
 
 #[derive(Deserialize)]

@@ -1,12 +1,11 @@
 //! The facts of the `outage` model, which are the values that a story can assert on. They
 //! describe the outage that was simulated last.
 
-use crate::expect::{Count, Fact, List, Literal, Map, Time, facts};
+use crate::expect::{Count, Fact, List, Map, Time, Variant, facts};
 use crate::format::{Name, Set};
-use serde::Deserialize;
 use tsunagu_lessons::outage::{
     AtCheckpoints, Availability, Layout, LoadBalancerReport, MachineRole, OutageReport, Recovery,
-    RunbookStep, SessionReport, VolumeReport, WorkloadReport, World,
+    Risk, RunbookStep, SessionReport, SessionStatus, VolumeReport, WorkloadReport, World,
 };
 use tsunagu_model::names::NodeId;
 use tsunagu_model::time::Millis;
@@ -24,7 +23,7 @@ facts! {
         /// The agent sessions, named `session-1`, `session-2` and so on.
         sessions: Map<Name, SessionFacts>,
         /// The recommended recovery steps, in order.
-        steps: List<Literal<RecoveryStep>>,
+        steps: List<Variant<RunbookStep>>,
         /// The nodes that should get the `out-of-service` taint.
         taints: Set<Name>,
     }
@@ -47,11 +46,11 @@ facts! {
 
     struct TrafficFacts {
         /// Immediately after the failure.
-        first: Literal<ServedRequests>,
+        first: Variant<Availability>,
         /// During the outage.
-        during_outage: Literal<ServedRequests>,
+        during_outage: Variant<Availability>,
         /// After the outage.
-        end: Literal<ServedRequests>,
+        end: Variant<Availability>,
         /// The rule that explains `duringOutage`.
         why: Name,
     }
@@ -79,59 +78,17 @@ facts! {
         /// The nodes that Kubernetes considers the volume attached to.
         attached: Phases<Set<Name>>,
         /// The risk to its data.
-        risk: Phases<Literal<VolumeRisk>>,
+        risk: Phases<Variant<Risk>>,
     }
 
     struct SessionFacts {
         /// The node on which the session ran before the outage.
         node: Name,
         /// The status of the session.
-        status: Phases<Literal<SessionStatus>>,
+        status: Phases<Variant<SessionStatus>>,
         /// The rule of the `sandbox` model that blocks it.
         why: Phases<Name>,
     }
-}
-
-#[derive(Deserialize)]
-#[serde(rename_all = "kebab-case")]
-enum ServedRequests {
-    All,
-    Some,
-    None,
-}
-
-#[derive(Deserialize)]
-#[serde(rename_all = "kebab-case")]
-enum VolumeRisk {
-    None,
-    OnUnreachableNode,
-    StorageDown,
-    UnflushedWritesLost,
-    ConcurrentWriters,
-}
-
-#[derive(Deserialize)]
-#[serde(rename_all = "kebab-case")]
-enum SessionStatus {
-    Working,
-    Hung,
-    ApiUnavailable,
-    Resumable,
-    ResumableAfterFencing,
-    Blocked,
-    Pending,
-}
-
-#[derive(Deserialize)]
-#[serde(rename_all = "kebab-case")]
-enum RecoveryStep {
-    WaitForQuorum,
-    RestoreQuorum,
-    BypassLoadBalancers,
-    Taint,
-    DoNotTaint,
-    RepairStorage,
-    CheckFilesystem,
 }
 
 pub(super) fn observe(world: &World) -> Fact {

@@ -1,10 +1,12 @@
 //! The facts of the `quorum` model: the values that a story can assert on with `expect`.
 
-use crate::expect::{Count, DomainName, Fact, List, Literal, Map, MemberName, Time, facts};
+use crate::expect::{
+    Count, DomainName, Fact, List, Literal, Map, MemberName, Time, Variant, facts,
+};
 use crate::format::{Keyword, Name, Set, vocabulary};
 use serde::Deserialize;
 use tsunagu_model::quorum::{
-    ClusterFunction, DomainKind, Domains, MemberId, Members, Role, World, quorum,
+    ClusterFunction, DomainKind, Domains, MemberId, Members, Role, World, WritePause, quorum,
 };
 use tsunagu_model::time::Millis;
 
@@ -13,7 +15,7 @@ facts! {
         /// The leader, or `absent` if no leader has a quorum.
         leader: MemberName,
         /// How the last step affected the leadership, or `absent` without a leader.
-        write_pause: Literal<WritePause>,
+        write_pause: Variant<WritePause>,
         /// How long writes were unavailable. The durations are `never` without a leader.
         outage: OutageFacts,
         /// The voting members that can reach a quorum.
@@ -89,17 +91,6 @@ facts! {
         /// Whether it serves writes and consistent reads.
         serving: bool,
     }
-}
-
-// The slugs of `tsunagu_model::quorum::WritePause`, which documents each case.
-#[derive(Deserialize)]
-#[serde(rename_all = "kebab-case")]
-enum WritePause {
-    Kept,
-    Free,
-    LeaseBlocked,
-    QuorumRestored,
-    Disrupted,
 }
 
 #[derive(Deserialize)]

@@ -3,13 +3,13 @@
 //!
 //! Here, a claim is a SandboxClaim, not a PVC. See [`tsunagu_model::sandbox`] for the other terms.
 
-use crate::expect::{ClaimName, Count, Fact, List, Literal, Map, NodeName, facts};
-use crate::format::{Keyword, Name, Set, Vocabulary};
+use crate::expect::{ClaimName, Count, Fact, List, Literal, Map, NodeName, Variant, facts};
+use crate::format::{Keyword, Name, Set};
 use serde::Deserialize;
 use std::collections::BTreeSet;
 use tsunagu_model::sandbox::{
     Agent, Claim, ContainerState, Cwd, EmptyDirRemoval, FileOwner, MountView, PodId, Sandbox,
-    SandboxOwner, SandboxPhase, VIOLATION_SLUGS, Volume, VolumeId, VolumePhase, WipeExtent, World,
+    SandboxOwner, SandboxPhase, Violation, Volume, VolumeId, VolumePhase, WipeExtent, World,
 };
 
 facts! {
@@ -21,8 +21,9 @@ facts! {
         volumes: Map<Name, VolumeFacts>,
         /// The number of unclaimed sandboxes in the pool.
         members: Count,
-        /// The safety invariants that are violated.
-        harms: Set<Literal<Keyword<Violation>>>,
+        /// The safety invariants that are violated, such as `files-wiped`. Stories name only the
+        /// kind of violation, not the affected pod or volume.
+        harms: Set<Variant<Violation>>,
         /// The kinds of the events of the latest step, such as `cold-started`.
         events: List<Name>,
     }
@@ -147,19 +148,6 @@ enum WipedData {
     None,
     Partial,
     All,
-}
-
-/// A marker type that restricts the values of `harms` to the names in [`VIOLATION_SLUGS`], such as
-/// `files-wiped`. Stories name only the kind of violation, not the affected pod or volume.
-struct Violation;
-
-impl Vocabulary for Violation {
-    fn keywords() -> Vec<(&'static str, Violation)> {
-        VIOLATION_SLUGS
-            .iter()
-            .map(|slug| (*slug, Violation))
-            .collect()
-    }
 }
 
 pub(super) fn observe(world: &World) -> Fact {

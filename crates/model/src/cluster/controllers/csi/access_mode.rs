@@ -8,11 +8,11 @@
 use crate::cluster::api::access_modes::AccessModes;
 use crate::cluster::api::rule::Rule;
 use crate::volume::AccessMode;
-use strum::IntoStaticStr;
+use strum::{IntoStaticStr, VariantNames};
 
 /// A CSI access mode. SINGLE_NODE_READER_ONLY and MULTI_NODE_SINGLE_WRITER are omitted, because
 /// Kubernetes never requests them.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr, VariantNames)]
 pub enum CsiAccessMode {
     /// Read-write on one node. The specification allows one pod on that node, but Kubernetes allows
     /// any number.
