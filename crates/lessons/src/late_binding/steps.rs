@@ -23,27 +23,21 @@ use tsunagu_model::sandbox::{
 #[derive(
     Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, IntoStaticStr,
 )]
+#[strum(serialize_all = "kebab-case")]
 pub enum GuideStep {
     /// Creates the SandboxClaim with a finalizer.
-    #[strum(serialize = "claim-finalizer")]
     ClaimFinalizer,
     /// Adds a finalizer to the pod.
-    #[strum(serialize = "pod-finalizer")]
     PodFinalizer,
     /// Mounts the volume into the running pod.
-    #[strum(serialize = "mount")]
     Mount,
     /// Writes `.ready`, which signals the agent to start.
-    #[strum(serialize = "ready")]
     Ready,
     /// Stops the agent at the end of the session. The guide omits this step.
-    #[strum(serialize = "stop-agent")]
     StopAgent,
     /// Runs `umount -l`, as the guide does.
-    #[strum(serialize = "unmount")]
     Unmount,
     /// Removes the finalizers, so that the pod is deleted.
-    #[strum(serialize = "release")]
     Release,
 }
 

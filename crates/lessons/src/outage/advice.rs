@@ -14,13 +14,12 @@ use tsunagu_model::time::Millis;
 
 /// A step of the runbook.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, IntoStaticStr, VariantNames)]
+#[strum(serialize_all = "kebab-case")]
 pub enum RunbookStep {
     /// Quorum is lost, but the failed voting members will return. Wait, and do not force anything.
-    #[strum(serialize = "wait-for-quorum")]
     WaitForQuorum,
     /// Quorum is permanently lost. Make sure that the failed members are shut down, then start a
     /// new etcd cluster from a surviving member.
-    #[strum(serialize = "restore-quorum")]
     RestoreQuorum {
         /// The surviving member to restore from.
         from: MemberId,
@@ -29,11 +28,9 @@ pub enum RunbookStep {
     },
     /// All load balancers are down. Route users and kubelets to the API servers and pods some other
     /// way.
-    #[strum(serialize = "bypass-load-balancers")]
     BypassLoadBalancers,
     /// The node is shut down. Verify this, then add the out-of-service taint. Remove the taint
     /// after the node has recovered.
-    #[strum(serialize = "taint")]
     Taint {
         /// The node to taint.
         node: NodeId,
@@ -43,16 +40,13 @@ pub enum RunbookStep {
         sessions: Vec<usize>,
     },
     /// The node is unreachable but still running. Do not taint it or force delete its pods.
-    #[strum(serialize = "do-not-taint")]
     DoNotTaint(NodeId),
     /// A storage backend is down. Bring it back, because its volumes cannot be attached elsewhere.
-    #[strum(serialize = "repair-storage")]
     RepairStorage {
         /// The index of the storage backend among the machines.
         machine: usize,
     },
     /// Check the volume's filesystem before trusting its contents.
-    #[strum(serialize = "check-filesystem")]
     CheckFilesystem(VolumeId),
 }
 

@@ -12,20 +12,17 @@ use tsunagu_model::variants;
 
 /// The role of a machine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, VariantNames, VariantArray)]
+#[strum(serialize_all = "kebab-case")]
 pub enum MachineRole {
     /// A control plane node in kubeadm's stacked topology: an etcd voting member, an API server
     /// that uses only that member, and the controllers.
-    #[strum(serialize = "control-plane")]
     ControlPlane,
     /// A worker node.
-    #[strum(serialize = "node")]
     Node,
     /// A load balancer. It receives user traffic, and kubelets reach the API servers through it.
-    #[strum(serialize = "load-balancer")]
     LoadBalancer,
     /// The storage backend of a site. The first one in the layout also serves the volumes of the
     /// agent sessions (see [`Layout::sessions`]).
-    #[strum(serialize = "storage")]
     Storage,
 }
 

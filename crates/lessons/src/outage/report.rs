@@ -118,21 +118,17 @@ pub struct VolumeReport {
 
 /// The risk to a volume's data, from least to most severe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, VariantNames)]
+#[strum(serialize_all = "kebab-case")]
 pub enum Risk {
     /// There is no risk.
-    #[strum(serialize = "none")]
     None,
     /// The volume is attached to an unreachable node. A force detach may interrupt a writer.
-    #[strum(serialize = "on-unreachable-node")]
     OnUnreachableNode,
     /// The storage backend is down, so the volume cannot be read or written.
-    #[strum(serialize = "storage-down")]
     StorageDown,
     /// The volume was detached from a writer, and unflushed writes are lost.
-    #[strum(serialize = "unflushed-writes-lost")]
     UnflushedWritesLost,
     /// Two writers wrote to the volume at the same time.
-    #[strum(serialize = "concurrent-writers")]
     ConcurrentWriters,
 }
 

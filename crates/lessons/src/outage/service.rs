@@ -9,15 +9,13 @@ use tsunagu_model::variants;
 
 /// The availability of one workload through one load balancer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr, VariantNames)]
+#[strum(serialize_all = "kebab-case")]
 pub enum Availability {
     /// All requests succeed.
-    #[strum(serialize = "all")]
     All,
     /// Some requests succeed.
-    #[strum(serialize = "some")]
     Some(Rule),
     /// No request succeeds.
-    #[strum(serialize = "none")]
     None(Rule),
 }
 

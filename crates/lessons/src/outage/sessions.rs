@@ -12,27 +12,21 @@ use tsunagu_model::sandbox::{
 
 /// The status of a session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, IntoStaticStr, VariantNames)]
+#[strum(serialize_all = "kebab-case")]
 pub enum SessionStatus {
     /// The agent is working on its volume, even if its node is unreachable.
-    #[strum(serialize = "working")]
     Working,
     /// The agent is running but blocked on the file server.
-    #[strum(serialize = "hung")]
     Hung,
     /// The session has stopped, and cannot be resumed while the API is not writable.
-    #[strum(serialize = "api-unavailable")]
     ApiUnavailable,
     /// The session has stopped, and can be resumed in the same sandbox or in another one.
-    #[strum(serialize = "resumable")]
     Resumable,
     /// The session can resume once its unreachable node is fenced. Until then, this rule blocks it.
-    #[strum(serialize = "resumable-after-fencing")]
     ResumableAfterFencing(Rule),
     /// The session has stopped, and this rule blocks it.
-    #[strum(serialize = "blocked")]
     Blocked(Rule),
     /// Nothing blocks the session, but its new sandbox is not ready yet.
-    #[strum(serialize = "pending")]
     Pending,
 }
 

@@ -35,24 +35,19 @@ use tsunagu_model::variants;
 #[derive(
     Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, VariantArray,
 )]
+#[strum(serialize_all = "kebab-case")]
 pub enum Preset {
     /// Two members in site A behind one switch and one UPS, and one in site B, connected by a VPN.
-    #[strum(serialize = "two-sites")]
     TwoSites,
     /// Two sites, with both members of site A on one hypervisor.
-    #[strum(serialize = "shared-hypervisor")]
     SharedHypervisor,
     /// Three VMs on one hypervisor behind one switch.
-    #[strum(serialize = "one-hypervisor")]
     OneHypervisor,
     /// One member in each of three sites, with a link between every pair.
-    #[strum(serialize = "three-sites")]
     ThreeSites,
     /// One member in each of three sites, with all traffic routed through site A.
-    #[strum(serialize = "hub-and-spoke")]
     HubAndSpoke,
     /// Three sites, with a fourth member in site A.
-    #[strum(serialize = "four-voters")]
     FourVoters,
 }
 

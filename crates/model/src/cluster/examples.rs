@@ -40,13 +40,10 @@ pub use crate::cluster::analysis::forecast::HORIZON;
 )]
 pub enum Workload {
     /// A Deployment with the default strategy.
-    #[strum(serialize = "Deployment")]
     Deployment,
     /// A StatefulSet.
-    #[strum(serialize = "StatefulSet")]
     StatefulSet,
     /// A bare pod, which no controller replaces.
-    #[strum(serialize = "Pod")]
     Pod,
 }
 

@@ -84,30 +84,23 @@ impl MemberId {
     VariantNames,
     VariantArray,
 )]
+#[strum(serialize_all = "kebab-case")]
 pub enum DomainKind {
     /// A building, region or zone.
-    #[strum(serialize = "site")]
     Site,
     /// A machine or a hypervisor.
-    #[strum(serialize = "host")]
     Host,
     /// A rack.
-    #[strum(serialize = "rack")]
     Rack,
     /// A power feed, UPS or PDU.
-    #[strum(serialize = "power")]
     Power,
     /// A switch or other network equipment inside a site.
-    #[strum(serialize = "switch")]
     Switch,
     /// A storage array.
-    #[strum(serialize = "storage")]
     Storage,
     /// A leased line, tunnel or uplink between sites.
-    #[strum(serialize = "link")]
     Link,
     /// A software version, certificate or configuration that several members share.
-    #[strum(serialize = "software")]
     Software,
 }
 

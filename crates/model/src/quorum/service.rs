@@ -40,30 +40,23 @@ pub const CACHED_READS: Timing = Timing::secs(30, 35, 40);
 
 /// A function that a Kubernetes cluster provides.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, VariantNames, VariantArray)]
+#[strum(serialize_all = "kebab-case")]
 pub enum ClusterFunction {
     /// Running pods keep running.
-    #[strum(serialize = "running-pods")]
     RunningPods,
     /// Crashed containers are restarted on their node.
-    #[strum(serialize = "container-restarts")]
     ContainerRestarts,
     /// Service addresses and cluster DNS keep working with their last known state.
-    #[strum(serialize = "existing-services")]
     ExistingServices,
     /// Creating pods, scaling and rollouts.
-    #[strum(serialize = "new-pods")]
     NewPods,
     /// Endpoints are updated as pods start, stop or fail.
-    #[strum(serialize = "endpoint-updates")]
     EndpointUpdates,
     /// Failed nodes are detected and their pods are replaced.
-    #[strum(serialize = "node-failures")]
     NodeFailures,
     /// Volumes are attached, detached and provisioned.
-    #[strum(serialize = "volume-operations")]
     VolumeOperations,
     /// Certificates and tokens are renewed.
-    #[strum(serialize = "credential-renewal")]
     CredentialRenewal,
 }
 

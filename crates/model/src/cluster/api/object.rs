@@ -452,13 +452,10 @@ impl Claim {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, IntoStaticStr, VariantNames)]
 pub enum ResizeCondition {
     /// The driver is expanding the volume.
-    #[strum(serialize = "Resizing")]
     Resizing,
     /// The driver failed to expand the volume.
-    #[strum(serialize = "ControllerResizeError")]
     ControllerResizeError,
     /// The filesystem still has to be expanded on the node.
-    #[strum(serialize = "FileSystemResizePending")]
     FileSystemResizePending,
 }
 

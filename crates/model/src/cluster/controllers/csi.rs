@@ -48,44 +48,35 @@ pub enum Rpc {
 
 /// The gRPC status code of a call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr, VariantNames)]
+#[strum(serialize_all = "SCREAMING_SNAKE_CASE")]
 pub enum Code {
     /// The call succeeded, or its work was already done.
-    #[strum(serialize = "OK")]
     Ok = 0,
     /// The driver does not support the requested parameters.
-    #[strum(serialize = "INVALID_ARGUMENT")]
     InvalidArgument = 3,
     /// The call timed out, and its effect is unknown.
-    #[strum(serialize = "DEADLINE_EXCEEDED")]
     DeadlineExceeded = 4,
     /// The volume, node or data source does not exist.
-    #[strum(serialize = "NOT_FOUND")]
     NotFound = 5,
     /// A limit was reached, or there is no capacity in the requested topology.
-    #[strum(serialize = "RESOURCE_EXHAUSTED")]
     ResourceExhausted = 8,
     /// The volume is in a state that does not allow the call.
-    #[strum(serialize = "FAILED_PRECONDITION")]
     FailedPrecondition = 9,
     /// The requested size is not supported.
-    #[strum(serialize = "OUT_OF_RANGE")]
     OutOfRange = 11,
 }
 
 /// The lifecycle state of a volume on a node, as named in the figures of the CSI specification.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr)]
+#[strum(serialize_all = "SCREAMING_SNAKE_CASE")]
 pub enum VolumeState {
     /// The volume exists.
-    #[strum(serialize = "CREATED")]
     Created,
     /// The volume is attached to the node.
-    #[strum(serialize = "NODE_READY")]
     NodeReady,
     /// The volume is staged on the node.
-    #[strum(serialize = "VOL_READY")]
     VolReady,
     /// The volume is mounted into a pod.
-    #[strum(serialize = "PUBLISHED")]
     Published,
 }
 

@@ -20,13 +20,10 @@ const LARGE_CLUSTER_THRESHOLD: u32 = 50;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr)]
 pub enum ZoneState {
     /// At most two nodes, or fewer than 55% of the nodes, are NotReady.
-    #[strum(serialize = "Normal")]
     Normal,
     /// More than two nodes, and at least 55% of the nodes, are NotReady.
-    #[strum(serialize = "PartialDisruption")]
     PartialDisruption,
     /// All nodes are NotReady.
-    #[strum(serialize = "FullDisruption")]
     FullDisruption,
 }
 

@@ -24,14 +24,11 @@ ids! {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
 pub enum MountPropagation {
     /// No mounts propagate (`rprivate`).
-    #[strum(serialize = "None")]
     None,
     /// The node's mounts propagate to the container (`rslave`).
-    #[strum(serialize = "HostToContainer")]
     HostToContainer,
     /// The container's mounts also propagate to the node (`rshared`). Kubernetes allows this only
     /// for privileged containers, and gVisor not at all.
-    #[strum(serialize = "Bidirectional")]
     Bidirectional,
 }
 
@@ -105,13 +102,10 @@ impl Template {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
 pub enum ShutdownPolicy {
     /// The claim is retained, and the controller deletes its sandbox.
-    #[strum(serialize = "Retain")]
     Retain,
     /// The claim is deleted in the background.
-    #[strum(serialize = "Delete")]
     Delete,
     /// The claim is deleted in the foreground.
-    #[strum(serialize = "DeleteForeground")]
     DeleteForeground,
 }
 
@@ -241,15 +235,13 @@ impl MountMode {
 
 /// The path at which the daemon is asked to mount.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
+#[strum(serialize_all = "kebab-case")]
 pub enum MountTarget {
     /// `user_data` in the emptyDir.
-    #[strum(serialize = "subdirectory")]
     Subdirectory,
     /// The emptyDir itself.
-    #[strum(serialize = "root")]
     Root,
     /// A path that escapes the emptyDir through `..`.
-    #[strum(serialize = "host-path")]
     HostPath,
 }
 
@@ -266,17 +258,15 @@ impl MountTarget {
 
 /// Where the orchestrator writes `.ready`, the file that signals to the agent that it may start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
+#[strum(serialize_all = "kebab-case")]
 pub enum ReadyLocation {
     /// In the emptyDir, as a local file.
-    #[strum(serialize = "directory")]
     Directory,
     /// On the volume, through the node's own mount. It is visible immediately, but also remains for
     /// the next session.
-    #[strum(serialize = "volume")]
     Volume,
     /// On the volume, from another client. The node's negative lookup cache hides it for about 30 s
     /// after the agent's first check.
-    #[strum(serialize = "server")]
     Server,
 }
 
@@ -315,15 +305,13 @@ impl Cascade {
 
 /// What the agent can do to the mount point while it has permission to change it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
+#[strum(serialize_all = "kebab-case")]
 pub enum TamperAction {
     /// Replaces it with a symbolic link.
-    #[strum(serialize = "symlink")]
     Symlink,
     /// Replaces it with a directory that the agent owns.
-    #[strum(serialize = "own-directory")]
     OwnDirectory,
     /// Removes it.
-    #[strum(serialize = "remove")]
     Remove,
 }
 

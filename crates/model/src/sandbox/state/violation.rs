@@ -12,39 +12,29 @@ use strum::{IntoStaticStr, VariantNames};
 
 /// A violated safety invariant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr, VariantNames)]
+#[strum(serialize_all = "kebab-case")]
 pub enum Violation {
     /// The kubelet deleted some or all files of a volume.
-    #[strum(serialize = "files-wiped")]
     FilesWiped(VolumeId),
     /// A volume was deleted while it was mounted.
-    #[strum(serialize = "deleted-while-mounted")]
     DeletedWhileMounted(VolumeId),
     /// Two pods can write to a volume that should be exclusive.
-    #[strum(serialize = "concurrent-writers")]
     ConcurrentWriters(VolumeId),
     /// A pod sees a volume that does not belong to its session.
-    #[strum(serialize = "foreign-volume")]
     ForeignVolume(PodId),
     /// A second mount is stacked on top of the first.
-    #[strum(serialize = "stacked-mounts")]
     StackedMounts(PodId),
     /// A volume is mounted at an unintended path on the node.
-    #[strum(serialize = "mount-outside-pod")]
     MountOutsidePod(PodId),
     /// The agent was signaled that its volume is ready, but its working directory is outside it.
-    #[strum(serialize = "working-outside-volume")]
     WorkingOutsideVolume(PodId),
     /// The agent was signaled but cannot see `.ready`, so it waits forever.
-    #[strum(serialize = "ready-not-visible")]
     ReadyNotVisible(PodId),
     /// `.ready` is on the volume, where the next session will also find it.
-    #[strum(serialize = "stale-ready")]
     StaleReady(VolumeId),
     /// A session's work was deleted along with the emptyDir.
-    #[strum(serialize = "work-lost")]
     WorkLost(PodId),
     /// The kubelet cannot remove the emptyDir, because it contains a mount.
-    #[strum(serialize = "empty-dir-stuck")]
     EmptyDirStuck(PodId),
 }
 

@@ -13,22 +13,18 @@ use strum::{IntoStaticStr, VariantNames};
 /// A CSI access mode. SINGLE_NODE_READER_ONLY and MULTI_NODE_SINGLE_WRITER are omitted, because
 /// Kubernetes never requests them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr, VariantNames)]
+#[strum(serialize_all = "SCREAMING_SNAKE_CASE")]
 pub enum CsiAccessMode {
     /// Read-write on one node. The specification allows one pod on that node, but Kubernetes allows
     /// any number.
-    #[strum(serialize = "SINGLE_NODE_WRITER")]
     SingleNodeWriter = 1,
     /// Read-only on multiple nodes.
-    #[strum(serialize = "MULTI_NODE_READER_ONLY")]
     MultiNodeReaderOnly = 3,
     /// Read-write on multiple nodes.
-    #[strum(serialize = "MULTI_NODE_MULTI_WRITER")]
     MultiNodeMultiWriter = 5,
     /// Read-write by one pod.
-    #[strum(serialize = "SINGLE_NODE_SINGLE_WRITER")]
     SingleNodeSingleWriter = 6,
     /// Read-write by any number of pods on one node.
-    #[strum(serialize = "SINGLE_NODE_MULTI_WRITER")]
     SingleNodeMultiWriter = 7,
 }
 
