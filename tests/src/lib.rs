@@ -3,6 +3,7 @@
 
 pub mod fix_search;
 pub mod placements;
+pub mod text;
 pub mod volume_fixture;
 
 /// Returns `true` if long-running tests should run in their full form.

@@ -186,23 +186,6 @@ fn every_rule_is_triggered() {
     assert!(missing.is_empty(), "rules not covered: {missing:?}");
 }
 
-#[test]
-fn rules_have_unique_slugs_and_sources() {
-    let slugs: BTreeSet<_> = Rule::ALL.iter().map(|rule| rule.as_str()).collect();
-    assert_eq!(slugs.len(), Rule::ALL.len());
-    for rule in Rule::ALL {
-        let source = rule.source();
-        assert!(
-            !source.document.is_empty() && !source.location.is_empty(),
-            "{rule:?} has no source"
-        );
-    }
-    assert!(
-        Rule::ALL.is_sorted(),
-        "the list must be in order of precedence"
-    );
-}
-
 fn assert_well_formed(text: &str, lang: Lang) {
     let is_japanese = |c: char| matches!(c, '\u{3040}'..='\u{30ff}' | '\u{4e00}'..='\u{9fff}');
     assert!(!text.trim().is_empty(), "empty message in {}", lang.tag());

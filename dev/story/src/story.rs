@@ -12,6 +12,7 @@ use std::fmt;
 use std::fs::File;
 use std::io::Read;
 use std::path::Path;
+use tsunagu_model::{Model, Timeline};
 
 /// A story that has been parsed and is ready to run.
 pub struct Story {
@@ -53,6 +54,18 @@ impl Story {
         self.scenario
             .report(&self.file)
             .map_err(|error| error.in_file(&self.file))
+    }
+
+    /// Runs the story and returns its timeline, or `None` if its simulator is not `W`.
+    ///
+    /// # Errors
+    /// See [`Story::run`].
+    pub fn timeline<W: Model + 'static>(&self) -> Result<Option<Timeline<W>>, Error> {
+        let timeline = self
+            .scenario
+            .timeline()
+            .map_err(|error| error.in_file(&self.file))?;
+        Ok(timeline.downcast().ok().map(|timeline| *timeline))
     }
 
     /// Returns the typed scenario if the story's model is `M`.

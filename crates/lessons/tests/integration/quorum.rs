@@ -1,12 +1,11 @@
-//! Triggers every `quorum` rule in order of precedence, and tests elections, replication and the
-//! example placements.
+//! Tests replication and the example placements. The other cases are in `tests/stories/quorum`.
 
 use std::collections::BTreeSet;
 use tsunagu_lessons::permalink;
 use tsunagu_lessons::quorum::{Plan, Preset, SLUG};
 use tsunagu_model::Model;
 use tsunagu_model::quorum::{
-    ClusterFunction, Command, DomainKind, Domains, Event, MemberId, Members, Rule, Settings, World,
+    ClusterFunction, Command, DomainKind, Domains, Event, MemberId, Members, Settings, World,
 };
 use tsunagu_model::testing::Explorable;
 use tsunagu_model::time::Millis;
@@ -89,66 +88,6 @@ fn write_replicated_to(number: usize, replicas: &[usize]) -> Command {
         via: member(number),
         replicate_to: Some(replicas.iter().copied().map(member).collect()),
     }
-}
-
-/// Returns a scenario that triggers `rule`, and the next rule in precedence. There is no wildcard
-/// arm, so a new rule does not compile until it has a scenario and a position.
-fn scenario(rule: Rule) -> (Fixture, Command, Option<Rule>) {
-    let mut fixture = Fixture::new(3, 0);
-    let (command, next) = match rule {
-        Rule::UnknownDomain => (Command::Fail(Domains::EMPTY), Some(Rule::UnknownMember)),
-        Rule::UnknownMember => (write(9), Some(Rule::MemberDown)),
-        Rule::MemberDown => {
-            fixture.fail(&["m2"]);
-            (write(2), Some(Rule::LearnerOnlyReads))
-        }
-        Rule::LearnerOnlyReads => {
-            fixture = Fixture::new(3, 1);
-            (write(4), Some(Rule::NoLeader))
-        }
-        Rule::NoLeader => {
-            fixture.fail(&["m2", "m3"]);
-            (write(1), Some(Rule::LeaderUnreachable))
-        }
-        Rule::LeaderUnreachable => {
-            fixture.fail(&["1-2"]);
-            (write(2), Some(Rule::NotAVoter))
-        }
-        Rule::NotAVoter => {
-            fixture = Fixture::new(3, 1);
-            (Command::MoveLeader(member(4)), None)
-        }
-    };
-    (fixture, command, next)
-}
-
-#[test]
-fn every_rule_is_triggered_in_order_of_precedence() {
-    let mut triggered = Vec::new();
-    let mut next = Some(Rule::UnknownDomain);
-    while let Some(rule) = next {
-        let (mut fixture, command, successor) = scenario(rule);
-        let decided = fixture.world.decide(&command);
-        assert_eq!(
-            decided.map_err(|rejection| rejection.rule()),
-            Err(rule),
-            "{command:?}"
-        );
-        assert_eq!(fixture.rejected_by(&command), rule.as_str());
-        triggered.push(rule);
-        next = successor;
-    }
-    assert_eq!(
-        triggered,
-        Rule::ALL,
-        "Rule::ALL lists every rule in order of precedence"
-    );
-    assert!(Rule::ALL.is_sorted(), "rules are ordered by precedence");
-    let slugs: BTreeSet<&str> = Rule::ALL.iter().map(|rule| rule.as_str()).collect();
-    assert_eq!(slugs.len(), Rule::ALL.len());
-    let has_source =
-        |rule: &Rule| !rule.source().document.is_empty() && !rule.source().location.is_empty();
-    assert!(Rule::ALL.iter().all(has_source));
 }
 
 /// Site A has m1 and m2, and site B has m3. Writes that were replicated only within site A are lost

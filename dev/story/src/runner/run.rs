@@ -14,6 +14,9 @@ pub(crate) trait Runnable: Any + Send + Sync {
     /// Runs the story once for each configuration in [`ModelAdapter::VARIANTS`], such as typical or
     /// latest timing. A check passes only if it passes in every run.
     fn report(&self, file: &str) -> Result<Report>;
+
+    /// Runs the first variant, and returns its [`Timeline`].
+    fn timeline(&self) -> Result<Box<dyn Any>>;
 }
 
 /// The result of running one variant.
@@ -54,6 +57,10 @@ impl<M: ModelAdapter> Runnable for Scenario<M> {
             setup_len: self.setup.len(),
             checks,
         })
+    }
+
+    fn timeline(&self) -> Result<Box<dyn Any>> {
+        Ok(Box::new(self.trace(0)?.timeline))
     }
 }
 

@@ -7,5 +7,6 @@
 mod binary;
 mod errors;
 mod mutation;
+mod rules;
 mod stories;
 mod support;

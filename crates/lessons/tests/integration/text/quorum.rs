@@ -1,7 +1,6 @@
 //! Checks that every rejection, rule and state of `quorum` renders in both languages, with
 //! the names that it refers to.
 
-use super::assert_well_formed;
 use std::collections::BTreeSet;
 use tsunagu_i18n::{Lang, Tone};
 use tsunagu_lessons::quorum::Preset;
@@ -11,6 +10,7 @@ use tsunagu_model::quorum::{
     ClusterFunction, Command, DomainKind, Domains, PlacementChange, Rejection, Rule, World,
 };
 use tsunagu_tests::placements::member;
+use tsunagu_tests::text::assert_well_formed;
 
 fn rejections() -> Vec<Rejection> {
     let m1 = member(1);

@@ -4,7 +4,6 @@
 //! "The page" is the `volumes` figure, whose buttons can trigger only some of the model's events
 //! and rejections. The others are reached directly or through a story (a scenario file).
 
-use super::assert_well_formed;
 use std::collections::{BTreeMap, BTreeSet};
 use strum::EnumCount;
 use tsunagu_i18n::{Lang, Tone};
@@ -17,6 +16,7 @@ use tsunagu_model::volume::{
     AccessMode, Event, InitialState, ReclaimPolicy, Rejection, Rule, VolumeBindingMode, World,
 };
 use tsunagu_model::{Model, Step, Timeline};
+use tsunagu_tests::text::assert_well_formed;
 use tsunagu_tests::variant_name;
 use tsunagu_tests::volume_fixture::{Fixture, Topology};
 
