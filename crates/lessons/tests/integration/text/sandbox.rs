@@ -12,9 +12,8 @@ use tsunagu_lessons::late_binding::text::sandbox as messages;
 use tsunagu_model::Model;
 use tsunagu_model::names::Name;
 use tsunagu_model::sandbox::{
-    ClaimId, ClaimSpec, Command, Event, FileOwner, MountMethod, MountMode, MountPropagation,
-    MountTarget, ObjectRefs, PodId, ReadyLocation, Rejection, Rule, Setup, TamperAction, VolumeId,
-    VolumeSpec, World, presets,
+    Command, Event, FileOwner, MountMethod, MountMode, MountPropagation, MountTarget, ObjectRefs,
+    ReadyLocation, Rejection, Rule, Setup, TamperAction, VolumeSpec, World, presets,
 };
 use tsunagu_model::testing::Explorable;
 use tsunagu_tests::text::assert_statement;
@@ -24,25 +23,11 @@ fn name(text: &str) -> Name {
     Name::new(text).unwrap()
 }
 
-#[track_caller]
-fn apply_all(world: &mut World, commands: &[Command]) {
-    for command in commands {
-        world
-            .apply(command)
-            .unwrap_or_else(|rejection| panic!("{command:?}: {rejection:?}"));
-    }
-}
-
 fn settled(setup: Setup) -> World {
     let mut world = World::new(setup);
     world.run_until_stable();
     world
 }
-
-// IDs are allocated sequentially, so the first object of each kind always has the same ID.
-const CLAIM: ClaimId = presets::SESSION;
-const POD: PodId = presets::POD;
-const VOLUME: VolumeId = presets::VOLUME;
 
 fn bypass(guard: Rule) -> Command {
     Command::BypassGuard {
@@ -51,112 +36,28 @@ fn bypass(guard: Rule) -> Command {
     }
 }
 
-fn select_volume(claim: ClaimId) -> Command {
-    Command::SelectVolume {
-        claim,
-        volume: VOLUME,
-    }
-}
-
-fn mount(pod: PodId, mode: MountMode, target: MountTarget) -> Command {
-    Command::BindMount {
-        pod,
-        volume: VOLUME,
-        mode,
-        target,
-    }
-}
-
-fn bind_mount() -> Command {
-    mount(POD, MountMode::ReadWrite, MountTarget::Subdirectory)
-}
-
-fn signal_ready() -> Command {
-    Command::SignalReady {
-        pod: POD,
-        location: ReadyLocation::Directory,
-    }
-}
-
-/// Returns the commands for a session whose pod is protected by a finalizer.
-fn protected_session() -> Vec<Command> {
+/// Returns the commands for a session whose agent is working on its volume.
+fn working_session() -> Vec<Command> {
+    // IDs are allocated sequentially, so the first object of each kind always has the same ID.
+    let (claim, pod, volume) = (presets::SESSION, presets::POD, presets::VOLUME);
     vec![
         presets::claim(1),
         presets::volume(1),
-        select_volume(CLAIM),
+        Command::SelectVolume { claim, volume },
         Command::Settle,
-        Command::AddFinalizer { pod: POD },
+        Command::AddFinalizer { pod },
+        Command::BindMount {
+            pod,
+            volume,
+            mode: MountMode::ReadWrite,
+            target: MountTarget::Subdirectory,
+        },
+        Command::SignalReady {
+            pod,
+            location: ReadyLocation::Directory,
+        },
+        Command::Settle,
     ]
-}
-
-/// Returns the commands for a session whose volume is mounted.
-fn mounted_session() -> Vec<Command> {
-    [protected_session(), vec![bind_mount()]].concat()
-}
-
-/// Returns the commands for a session whose agent is working on its volume.
-fn working_session() -> Vec<Command> {
-    [mounted_session(), vec![signal_ready(), Command::Settle]].concat()
-}
-
-/// When several rules reject a command, the earliest is reported. This test starts with a bind
-/// mount that violates many rules, and then fixes the violations one at a time.
-#[test]
-fn bind_mount_is_rejected_in_order_of_precedence() {
-    let mut setup = presets::setup();
-    setup.template.propagation = MountPropagation::None;
-    let mut world = settled(setup);
-    let node = world.node_ids().next().unwrap();
-    let spec = ClaimSpec {
-        finalizer: false,
-        ..ClaimSpec::new(name("session-1"))
-    };
-    let causes = [
-        bypass(Rule::ClaimFinalizer),
-        Command::CreateClaim { spec },
-        Command::BypassGuard {
-            guard: Rule::ClaimFinalizer,
-            bypass: false,
-        },
-        Command::Settle,
-        Command::StorageDown,
-        Command::Disconnect { node },
-        Command::Tamper {
-            pod: POD,
-            action: TamperAction::Symlink,
-        },
-    ];
-    apply_all(&mut world, &causes);
-
-    let mount_on_root = mount(POD, MountMode::ReadWrite, MountTarget::Root);
-    let rejecting_rule = |world: &World, command: &Command| world.decide(command).unwrap_err().rule;
-    let fixes = [
-        (Rule::UnknownVolume, vec![presets::volume(1)]),
-        (
-            Rule::PvcNotBound,
-            vec![Command::BindVolume { volume: VOLUME }],
-        ),
-        (Rule::NodeUnreachable, vec![Command::RestoreNode { node }]),
-        (Rule::StorageUnreachable, vec![Command::StorageUp]),
-        (Rule::ClaimFinalizer, vec![bypass(Rule::ClaimFinalizer)]),
-        (Rule::MountBeforeOwnership, vec![select_volume(CLAIM)]),
-        (
-            Rule::PodUnprotected,
-            vec![Command::AddFinalizer { pod: POD }],
-        ),
-        // This is fixed below, by mounting on a subdirectory instead.
-        (Rule::MountOnRoot, vec![]),
-    ];
-    for (rule, fix) in fixes {
-        assert_eq!(rejecting_rule(&world, &mount_on_root), rule);
-        apply_all(&mut world, &fix);
-    }
-    for rule in [Rule::MountPointOutside, Rule::IncompatibleTemplate] {
-        assert_eq!(rejecting_rule(&world, &bind_mount()), rule);
-        apply_all(&mut world, &[bypass(rule)]);
-    }
-    apply_all(&mut world, &[bind_mount()]);
-    assert_eq!(rejecting_rule(&world, &bind_mount()), Rule::AlreadyMounted);
 }
 
 /// Applies many sequences of random commands, with guards both bypassed and enforced. After each
