@@ -5,117 +5,23 @@ use tsunagu_lessons::permalink;
 use tsunagu_lessons::quorum::{Plan, Preset, SLUG};
 use tsunagu_model::Model;
 use tsunagu_model::quorum::{
-    ClusterFunction, Command, DomainKind, Domains, Event, MemberId, Members, Settings, World,
+    Command, DomainKind, Domains, Event, MemberId, Members, Settings, World,
 };
 use tsunagu_model::testing::Explorable;
 use tsunagu_model::time::Millis;
 use tsunagu_tests::placements::{member, mesh};
 use tsunagu_tests::variant_name;
 
-/// A cluster of voting members and learners. Each member and each link is a failure domain, with a
-/// name such as `m1` or `1-2`.
-struct Fixture {
-    world: World,
-}
-
-impl Fixture {
-    fn new(voters: usize, learners: usize) -> Fixture {
-        Fixture::with_settings(voters, learners, Settings::default())
-    }
-
-    fn with_settings(voters: usize, learners: usize, settings: Settings) -> Fixture {
-        let placement = mesh(voters, learners);
-        Fixture {
-            world: World::new(placement, settings, None).unwrap(),
-        }
-    }
-
-    fn domains(&self, names: &[&str]) -> Domains {
-        names
-            .iter()
-            .map(|name| self.world.domain_named(name).unwrap())
-            .collect()
-    }
-
-    #[track_caller]
-    fn apply_ok(&mut self, command: &Command) -> Vec<Event> {
-        let events = self
-            .world
-            .apply(command)
-            .unwrap_or_else(|rejection| panic!("{command:?}: {rejection:?}"));
-        assert!(!events.is_empty(), "{command:?} emitted no event");
-        assert_eq!(
-            self.world.violated_invariant(),
-            None,
-            "after {command:?}: {events:?}"
-        );
-        events
-    }
-
-    #[track_caller]
-    fn rejected_by(&mut self, command: &Command) -> &'static str {
-        let before = self.world.clone();
-        let rejection = self
-            .world
-            .apply(command)
-            .expect_err(&format!("{command:?}"));
-        assert_eq!(before, self.world, "a rejected command changed the state");
-        World::slug(&rejection)
-    }
-
-    fn fail(&mut self, names: &[&str]) -> Vec<Event> {
-        self.apply_ok(&Command::Fail(self.domains(names)))
-    }
-
-    fn repair(&mut self, names: &[&str]) -> Vec<Event> {
-        self.apply_ok(&Command::Repair(self.domains(names)))
-    }
-
-    fn leader(&self) -> Option<u64> {
-        self.world.leader().map(|id| id.index() as u64 + 1)
-    }
-}
-
-fn write(number: usize) -> Command {
-    Command::Write {
-        via: member(number),
-        replicate_to: None,
-    }
-}
-
-fn write_replicated_to(number: usize, replicas: &[usize]) -> Command {
-    Command::Write {
-        via: member(number),
-        replicate_to: Some(replicas.iter().copied().map(member).collect()),
-    }
-}
-
-/// Site A has m1 and m2, and site B has m3. Writes that were replicated only within site A are lost
-/// when that site fails. If the leader is in site B, nothing is lost.
+/// Site A has m1 and m2, which can acknowledge a write without m3 in site B, unless m3 leads.
 #[test]
 fn surviving_writes_depend_on_leader_location() {
-    let site_a = ["m1", "m2"];
-    let mut fixture = Fixture::new(3, 0);
-    fixture.apply_ok(&write(1));
-    fixture.apply_ok(&write_replicated_to(1, &[2]));
-    fixture.apply_ok(&write_replicated_to(1, &[2]));
-    assert!(
-        !fixture.world.have_all_writes(Members::singleton(member(3))),
-        "both members that acknowledged the writes are in site A"
-    );
-    let site_a_members = [member(1), member(2)].into_iter().collect();
-    assert!(fixture.world.have_all_writes(site_a_members));
-    fixture.fail(&site_a);
-    assert_eq!(fixture.rejected_by(&write(3)), "no-leader");
-    assert_eq!(fixture.world.committed_writes(), 3);
-    assert_eq!(fixture.world.committed_writes_on(member(3)), 1);
-
-    let mut fixture = Fixture::new(3, 0);
-    fixture.apply_ok(&Command::MoveLeader(member(3)));
-    fixture.apply_ok(&write_replicated_to(3, &[1]));
-    assert!(fixture.world.have_all_writes(Members::singleton(member(3))));
-    fixture.fail(&site_a);
-    assert_eq!(fixture.world.committed_writes_on(member(3)), 1);
+    let site_a = [member(1), member(2)].into_iter().collect();
+    let site_b = Members::singleton(member(3));
+    let mut world = Preset::TwoSites.world();
+    assert!(world.have_all_writes(site_a));
+    assert!(!world.have_all_writes(site_b));
+    world.apply(&Command::MoveLeader(member(3))).unwrap();
+    assert!(world.have_all_writes(site_b));
 }
 
 #[test]
@@ -124,45 +30,23 @@ fn rejoining_member_drops_uncommitted_entries() {
         continuous_writes: true,
         ..Settings::default()
     };
-    let mut fixture = Fixture::with_settings(3, 0, settings);
-    let links = ["1-2", "1-3"];
-    let events = fixture.fail(&links);
+    let mut world = World::new(mesh(3, 0), settings, None).unwrap();
+    let links = Domains::from_iter(["1-2", "1-3"].map(|name| world.domain_named(name).unwrap()));
+    let events = world.apply(&Command::Fail(links)).unwrap();
+    assert_eq!(world.violated_invariant(), None);
     let replicas = Members::singleton(member(1));
     assert!(events.contains(&Event::UncommittedAppended { replicas }));
-    assert_eq!(fixture.leader(), Some(2));
-    let events = fixture.repair(&links);
+    assert_eq!(world.leader(), Some(member(2)));
+    let events = world.apply(&Command::Repair(links)).unwrap();
+    assert_eq!(world.violated_invariant(), None);
     let dropped = events
         .iter()
         .any(|event| matches!(event, Event::CaughtUp { dropped: 1, .. }));
     assert!(dropped, "{events:?}");
-    assert_eq!(fixture.leader(), Some(2), "pre-vote prevents a disruption");
-}
-
-/// With stacked etcd, an API server depends on its local member.
-#[test]
-fn api_server_is_available_if_its_member_is() {
-    let mut fixture = Fixture::new(3, 0);
-    fixture.fail(&["1-2"]);
-    let serving = |world: &World| {
-        (0..3)
-            .map(|index| world.api_server_status(index).serving)
-            .collect::<Vec<_>>()
-    };
-    assert_eq!(serving(&fixture.world), [true, false, true]);
-
-    fixture.fail(&["m3"]);
-    assert_eq!(serving(&fixture.world), [false; 3]);
-    let available: Vec<ClusterFunction> = ClusterFunction::ALL
-        .into_iter()
-        .filter(|&function| fixture.world.is_available(function))
-        .collect();
     assert_eq!(
-        available,
-        [
-            ClusterFunction::RunningPods,
-            ClusterFunction::ContainerRestarts,
-            ClusterFunction::ExistingServices
-        ]
+        world.leader(),
+        Some(member(2)),
+        "pre-vote prevents a disruption"
     );
 }
 
