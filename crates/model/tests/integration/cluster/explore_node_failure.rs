@@ -2,7 +2,7 @@
 //! faults and user actions at every point. The cluster has two nodes and a single-replica workload
 //! whose volume can be attached to only one node at a time.
 
-use super::explorer::{Actions, Counts, Exploration, Search, assert_counts, explore};
+use super::explorer::{Actions, Counts, Exploration, Search, explore};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::examples::{self, Workload};
 use tsunagu_model::cluster::{Command, Damage, EventKind, PodId, TaintEffect, World};
@@ -113,16 +113,13 @@ fn settled_world(force_detach: ForceDetach) -> World {
 #[test]
 fn invariants_hold_with_any_two_faults_or_user_actions() {
     let result = explore(settled_world(ForceDetach::Enabled), &search(all_actions, 2));
-    assert_counts(
-        "all actions, at most 2",
-        &result,
-        &Counts {
-            states: 13_100,
-            transitions: 16_716,
-            truncated: 0,
-        },
-    );
-    for kind in [
+    let expected = Counts {
+        states: 13_100,
+        transitions: 16_716,
+        truncated: 0,
+    };
+    assert_eq!(result.counts, expected);
+    result.assert_occurred(&[
         EventKind::MultiAttachByNode,
         EventKind::MultiAttachByPod,
         EventKind::ForceDetaching,
@@ -132,12 +129,7 @@ fn invariants_hold_with_any_two_faults_or_user_actions() {
         EventKind::ProcessOrphaned,
         EventKind::ConcurrentWriters,
         EventKind::DetachedWhileWriting,
-    ] {
-        assert!(
-            result.event_kinds.contains(&kind),
-            "{kind:?} never occurred"
-        );
-    }
+    ]);
 
     // In these states, a volume is detached from a node where it is still mounted, which the CSI
     // specification does not allow. The count is pinned to detect changes in the model.
@@ -155,15 +147,12 @@ fn invariants_hold_with_any_two_faults_or_user_actions() {
 fn single_fault_during_startup_allows_two_writers() {
     let start = unsettled_world(ForceDetach::Enabled);
     let result = explore(start, &search(all_actions, 1));
-    assert_counts(
-        "from the start, 1 action",
-        &result,
-        &Counts {
-            states: 2301,
-            transitions: 2764,
-            truncated: 0,
-        },
-    );
+    let expected = Counts {
+        states: 2301,
+        transitions: 2764,
+        truncated: 0,
+    };
+    assert_eq!(result.counts, expected);
     assert_eq!(
         history_to_two_writers(&result),
         Some(&vec![Command::Disconnect(NODE_A)])
@@ -211,11 +200,7 @@ fn single_action_causes_damage_only_with_late_timing() {
                 .then_some((Damage::DetachedWhileMounted, taint));
             assert_eq!(result.damage, Vec::from_iter(damage));
             if workload == Workload::Deployment {
-                assert_counts(
-                    &format!("all actions, {timing_case:?}, at most 1"),
-                    &result,
-                    &counts,
-                );
+                assert_eq!(result.counts, counts, "{timing_case:?}");
             }
         }
     }
@@ -241,7 +226,7 @@ fn single_writer_without_force_detach() {
             truncated: 0,
         }
     };
-    assert_counts("force detach disabled, 3 actions", &result, &expected);
+    assert_eq!(result.counts, expected);
     assert_eq!(result.damage, []);
     assert!(!result.event_kinds.contains(&EventKind::ForceDetaching));
     assert_eq!(
@@ -258,15 +243,12 @@ fn force_detach_timeout_alone_allows_two_writers() {
         settled_world(ForceDetach::Enabled),
         &search(non_forcing_actions, 2),
     );
-    assert_counts(
-        "non-forcing, 2 actions",
-        &two_faults,
-        &Counts {
-            states: 1894,
-            transitions: 2415,
-            truncated: 0,
-        },
-    );
+    let expected = Counts {
+        states: 1894,
+        transitions: 2415,
+        truncated: 0,
+    };
+    assert_eq!(two_faults.counts, expected);
     assert_eq!(two_faults.damage, []);
     let three_faults = explore(
         settled_world(ForceDetach::Enabled),
@@ -285,7 +267,7 @@ fn force_detach_timeout_alone_allows_two_writers() {
             truncated: 0,
         }
     };
-    assert_counts("force detach enabled, 3 actions", &three_faults, &expected);
+    assert_eq!(three_faults.counts, expected);
     let faults = vec![
         Command::PowerOff(NODE_A),
         Command::PowerOn(NODE_A),

@@ -1,7 +1,7 @@
 //! Explores statically provisioned PVs and their PVCs in every order of creation, deletion, release
 //! and use, with user actions at every point. See `explorer.rs` for the bounds of the search.
 
-use super::explorer::{Counts, Search, assert_counts, explore};
+use super::explorer::{Counts, Search, explore};
 use tsunagu_model::cluster::{
     Claim, ClaimSpec, Command, CsiDriver, EventKind, InitialState, NodeSpec, PodSpec, Quantity,
     VolumePhase, VolumeSpec, World,
@@ -165,7 +165,7 @@ fn bindings_stay_consistent_in_every_interleaving() {
         check: check_invariants,
     };
     let result = explore(initial_world(), &search);
-    for kind in [
+    result.assert_occurred(&[
         EventKind::Bound,
         EventKind::ClaimPending,
         EventKind::ClaimLost,
@@ -177,19 +177,11 @@ fn bindings_stay_consistent_in_every_interleaving() {
         EventKind::VolumeObjectDeleted,
         EventKind::Mounted,
         EventKind::Finished,
-    ] {
-        assert!(
-            result.event_kinds.contains(&kind),
-            "{kind:?} never occurred"
-        );
-    }
-    assert_counts(
-        "static volumes, 4 actions",
-        &result,
-        &Counts {
-            states: 18_880,
-            transitions: 31_367,
-            truncated: 152,
-        },
-    );
+    ]);
+    let expected = Counts {
+        states: 18_880,
+        transitions: 31_367,
+        truncated: 152,
+    };
+    assert_eq!(result.counts, expected);
 }

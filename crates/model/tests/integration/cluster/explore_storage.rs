@@ -4,7 +4,7 @@
 //!
 //! The search starts with a statically provisioned PV, a PVC bound to it, and a pod that uses it.
 
-use super::explorer::{Counts, Search, assert_counts, explore};
+use super::explorer::{Counts, Search, explore};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
     ClaimId, ClaimSpec, Command, CsiDriver, EventKind, InitialState, NodeSpec, PodId, PodSpec,
@@ -160,19 +160,14 @@ fn stored_data_survives_every_interleaving() {
         check: check_invariants,
     };
     let result = explore(initial_world(), &search);
-    assert_counts("storage", &result, &expected);
-    for kind in [
+    assert_eq!(result.counts, expected);
+    result.assert_occurred(&[
         EventKind::FileSystemResized,
         EventKind::Provisioned,
         EventKind::VolumeDeleted,
         EventKind::WritesFlushed,
         EventKind::WritesLost,
-    ] {
-        assert!(
-            result.event_kinds.contains(&kind),
-            "{kind:?} never occurred"
-        );
-    }
+    ]);
     assert_eq!(result.damage, []);
     assert_eq!(
         result.detached_while_mounted, 0,

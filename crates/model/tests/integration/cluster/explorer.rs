@@ -6,7 +6,7 @@
 //!
 //! A history is a sequence of commands from the initial state. It has at most
 //! [`Search::max_actions`] user actions and faults, and lasts at most [`HORIZON`]. The histories
-//! that reach the time limit are counted in [`Exploration::truncated`].
+//! that reach the time limit are counted in [`Counts::truncated`].
 
 use std::collections::hash_map::DefaultHasher;
 use std::collections::{BTreeSet, HashMap, VecDeque};
@@ -39,10 +39,7 @@ pub(crate) struct Search {
 /// The result of a search.
 #[derive(Default)]
 pub(crate) struct Exploration {
-    pub(crate) states: usize,
-    pub(crate) transitions: usize,
-    /// The number of histories that were truncated at the horizon.
-    pub(crate) truncated: usize,
+    pub(crate) counts: Counts,
     pub(crate) event_kinds: BTreeSet<EventKind>,
     /// The number of states in which a disk was detached from a node where a pod still mounts it.
     /// The CSI state diagram has no such state.
@@ -52,11 +49,22 @@ pub(crate) struct Exploration {
     pub(crate) damage: Vec<(Damage, Vec<Command>)>,
 }
 
-/// The expected size of a search.
-#[derive(Debug, PartialEq, Eq)]
+impl Exploration {
+    /// Asserts that each of these kinds of events occurred in some history.
+    #[track_caller]
+    pub(crate) fn assert_occurred(&self, kinds: &[EventKind]) {
+        for kind in kinds {
+            assert!(self.event_kinds.contains(kind), "{kind:?} never occurred");
+        }
+    }
+}
+
+/// The size of a search.
+#[derive(Debug, Default, PartialEq, Eq)]
 pub(crate) struct Counts {
     pub(crate) states: usize,
     pub(crate) transitions: usize,
+    /// The number of histories that were truncated at the horizon.
     pub(crate) truncated: usize,
 }
 
@@ -88,7 +96,7 @@ pub(crate) fn explore(start: World, search: &Search) -> Exploration {
         path,
     }) = queue.pop_front()
     {
-        result.states += 1;
+        result.counts.states += 1;
         assert_eq!(world.violated_invariant(), None);
         result.detached_while_mounted += usize::from(is_outside_csi_diagram(&world));
         let due = world.due_actions();
@@ -100,7 +108,7 @@ pub(crate) fn explore(start: World, search: &Search) -> Exploration {
         if due.is_empty() {
             match world.next_wakeup() {
                 Some(time) if time - start_time <= HORIZON => commands.push((Command::Tick, 0)),
-                Some(_) => result.truncated += 1,
+                Some(_) => result.counts.truncated += 1,
                 None => assert_quiescent(&world),
             }
         }
@@ -121,7 +129,7 @@ pub(crate) fn explore(start: World, search: &Search) -> Exploration {
                 continue;
             };
 
-            result.transitions += 1;
+            result.counts.transitions += 1;
             assert_eq!(
                 world.decide(&command).as_ref(),
                 Ok(&events),
@@ -314,19 +322,4 @@ fn is_force_detach(command: &Command) -> bool {
         Command::RunController(ControllerAction::CompleteCall(call)) => !call.verify_safe_to_detach,
         _ => false,
     }
-}
-
-/// Prints the size of the search and compares it with the expected counts.
-#[track_caller]
-pub(crate) fn assert_counts(name: &str, result: &Exploration, expected: &Counts) {
-    println!(
-        "{name}: {} states, {} transitions, {} histories truncated at the horizon",
-        result.states, result.transitions, result.truncated
-    );
-    let actual = Counts {
-        states: result.states,
-        transitions: result.transitions,
-        truncated: result.truncated,
-    };
-    assert_eq!(&actual, expected, "{name}");
 }
