@@ -5,52 +5,22 @@ use tsunagu_model::cluster::csi::{Code, CsiAccessMode, Rpc, VolumeState};
 use tsunagu_model::cluster::{AccessModes, Rule};
 use tsunagu_model::volume::AccessMode;
 
-/// A set of access modes, and the CSI mode that a driver receives without and with the
-/// SINGLE_NODE_MULTI_WRITER capability.
-struct Mapping {
-    modes: &'static [&'static str],
-    without_capability: CsiAccessMode,
-    with_capability: CsiAccessMode,
+/// Returns the CSI mode that a driver receives without and with the SINGLE_NODE_MULTI_WRITER
+/// capability. Sets that are not listed have no CSI equivalent.
+fn expected_csi_modes(modes: &[AccessMode]) -> Option<[CsiAccessMode; 2]> {
+    use AccessMode::{ReadOnlyMany, ReadWriteMany, ReadWriteOnce, ReadWriteOncePod};
+    use CsiAccessMode as Csi;
+    match modes {
+        [ReadWriteOnce] => Some([Csi::SingleNodeWriter, Csi::SingleNodeMultiWriter]),
+        [ReadWriteOncePod] => Some([Csi::SingleNodeWriter, Csi::SingleNodeSingleWriter]),
+        [ReadOnlyMany] => Some([Csi::MultiNodeReaderOnly; 2]),
+        [ReadWriteMany]
+        | [ReadWriteOnce, ReadWriteMany]
+        | [ReadOnlyMany, ReadWriteMany]
+        | [ReadWriteOnce, ReadOnlyMany, ReadWriteMany] => Some([Csi::MultiNodeMultiWriter; 2]),
+        _ => None,
+    }
 }
-
-/// Sets that are not listed have no CSI equivalent.
-const MAPPINGS: [Mapping; 7] = [
-    Mapping {
-        modes: &["ReadWriteOnce"],
-        without_capability: CsiAccessMode::SingleNodeWriter,
-        with_capability: CsiAccessMode::SingleNodeMultiWriter,
-    },
-    Mapping {
-        modes: &["ReadWriteOncePod"],
-        without_capability: CsiAccessMode::SingleNodeWriter,
-        with_capability: CsiAccessMode::SingleNodeSingleWriter,
-    },
-    Mapping {
-        modes: &["ReadOnlyMany"],
-        without_capability: CsiAccessMode::MultiNodeReaderOnly,
-        with_capability: CsiAccessMode::MultiNodeReaderOnly,
-    },
-    Mapping {
-        modes: &["ReadWriteMany"],
-        without_capability: CsiAccessMode::MultiNodeMultiWriter,
-        with_capability: CsiAccessMode::MultiNodeMultiWriter,
-    },
-    Mapping {
-        modes: &["ReadWriteOnce", "ReadWriteMany"],
-        without_capability: CsiAccessMode::MultiNodeMultiWriter,
-        with_capability: CsiAccessMode::MultiNodeMultiWriter,
-    },
-    Mapping {
-        modes: &["ReadOnlyMany", "ReadWriteMany"],
-        without_capability: CsiAccessMode::MultiNodeMultiWriter,
-        with_capability: CsiAccessMode::MultiNodeMultiWriter,
-    },
-    Mapping {
-        modes: &["ReadWriteOnce", "ReadOnlyMany", "ReadWriteMany"],
-        without_capability: CsiAccessMode::MultiNodeMultiWriter,
-        with_capability: CsiAccessMode::MultiNodeMultiWriter,
-    },
-];
 
 /// Returns every subset of the access modes, starting with the empty one.
 fn access_mode_sets() -> impl Iterator<Item = Vec<AccessMode>> {
@@ -65,18 +35,10 @@ fn access_mode_sets() -> impl Iterator<Item = Vec<AccessMode>> {
 #[test]
 fn access_modes_map_to_at_most_one_csi_mode() {
     for modes in access_mode_sets() {
-        let names: Vec<&str> = modes.iter().map(|mode| mode.as_str()).collect();
-        let found = MAPPINGS.iter().find(|mapping| {
-            mapping.modes.len() == names.len()
-                && mapping.modes.iter().all(|name| names.contains(name))
-        });
         let csi_mode = |multi_writer| AccessModes::from_slice(&modes).to_csi(multi_writer);
-        match found {
-            Some(mapping) => assert_eq!(
-                (csi_mode(false), csi_mode(true)),
-                (Ok(mapping.without_capability), Ok(mapping.with_capability))
-            ),
-            None => assert_eq!(csi_mode(false), Err(Rule::AccessModesConflict), "{names:?}"),
+        match expected_csi_modes(&modes) {
+            Some(expected) => assert_eq!([csi_mode(false), csi_mode(true)], expected.map(Ok)),
+            None => assert_eq!(csi_mode(false), Err(Rule::AccessModesConflict), "{modes:?}"),
         }
     }
 }
