@@ -51,6 +51,29 @@ impl Row<'_> {
         self.compare(key, self.result[key].clone(), modeled);
     }
 
+    /// Compares the number of files in the listing under `key` with the modeled number.
+    pub(crate) fn compare_files(&mut self, key: &'static str, modeled: u32) {
+        self.compare(key, count_files(&self.result[key], ""), modeled);
+    }
+
+    /// Compares whether the command under `key` exited with `code`.
+    pub(crate) fn compare_exit(&mut self, key: &'static str, code: i32, modeled: bool) {
+        self.compare(key, self.result[key]["rc"] == code, modeled);
+    }
+
+    /// Compares the result of the write under `key`, by the name that the harness uses.
+    pub(crate) fn compare_write(&mut self, key: &'static str, modeled: &str) {
+        let is_denied = self.result[key] == "EACCES";
+        let measured = if is_denied { "permission-denied" } else { "ok" };
+        self.compare(key, measured, modeled);
+    }
+
+    /// Compares the result of the unmount under `key`, by the name that the harness uses.
+    pub(crate) fn compare_umount(&mut self, key: &'static str, modeled: &str) {
+        let is_busy = self.result[key] == "EBUSY";
+        self.compare(key, if is_busy { "busy" } else { "ok" }, modeled);
+    }
+
     /// Compares the removal error under `key` with the modeled result.
     pub(crate) fn compare_removal(&mut self, key: &'static str, modeled: &str) {
         self.compare(key, removal_result(&self.result[key]), modeled);
@@ -363,12 +386,7 @@ fn replay_busy(id: &str, row: &mut Row<'_>) {
     if !id.contains("idle") {
         harness.start_agent(pod);
     }
-    let measured = if row.result["umount2"] == "EBUSY" {
-        "busy"
-    } else {
-        "ok"
-    };
-    row.compare("umount2", measured, harness.umount());
+    row.compare_umount("umount2", harness.umount());
     row.compare_field("container_sees_volume_after", harness.sees_volume());
 }
 
@@ -530,11 +548,7 @@ fn replay_rm_with_slave_propagation(row: &mut Row<'_>) {
         "busy",
         harness.tamper(TamperAction::Remove),
     );
-    row.compare(
-        "volume",
-        count_files(&row.result["volume"], ""),
-        harness.files_left(volume),
-    );
+    row.compare_files("volume", harness.files_left(volume));
     row.compare_field("host_mount_left", harness.mount_count());
 }
 
@@ -565,11 +579,7 @@ fn replay_rmdir_with_private_propagation(id: &str, row: &mut Row<'_>) {
         .unwrap_or(&row.result["host_mount_left"]);
     row.compare("host mounts left", left.clone(), harness.mount_count());
     if row.result["volume"].is_array() {
-        row.compare(
-            "volume",
-            count_files(&row.result["volume"], ""),
-            harness.files_left(volume),
-        );
+        row.compare_files("volume", harness.files_left(volume));
     }
     if row.result.get("host_then_writes_to_user_data").is_some() {
         harness.signal_ready(ReadyLocation::Volume);

@@ -44,11 +44,7 @@ pub(crate) fn replay_nfs(id: &str, row: &mut Row<'_>) {
             };
             harness.bind_mount_with(volume, mode, target);
             row.compare_removal("removeall", harness.remove_empty_dir());
-            row.compare(
-                "server_files_after",
-                count_files(&row.result["server_files_after"], ""),
-                harness.files_left(volume),
-            );
+            row.compare_files("server_files_after", harness.files_left(volume));
         }
         "RM-bindsub" | "RM-bindtwice" => replay_subdirectory_removal(kind, row),
         "STACK" | "STACK-bind" => replay_stack(kind, row),
@@ -59,12 +55,7 @@ pub(crate) fn replay_nfs(id: &str, row: &mut Row<'_>) {
             if kind != "BUSY-idle" {
                 harness.start_agent(harness.pod);
             }
-            let measured = if row.result["umount2"] == "EBUSY" {
-                "busy"
-            } else {
-                "ok"
-            };
-            row.compare("umount2", measured, harness.umount());
+            row.compare_umount("umount2", harness.umount());
             row.compare_field("container_still_sees", harness.sees_volume());
         }
         "LAZY" => {
@@ -141,17 +132,9 @@ fn replay_deleted_export(harness: &mut Harness, row: &mut Row<'_>) {
         row.result["create"] == "ERR ENOENT",
         create == "stale-handle",
     );
-    row.compare(
-        "umount_busy",
-        row.result["umount_busy"]["rc"] == EBUSY,
-        harness.umount() == "busy",
-    );
+    row.compare_exit("umount_busy", EBUSY, harness.umount() == "busy");
     row.compare_removal("removeall", harness.remove_empty_dir());
-    row.compare(
-        "umount_after_exit",
-        row.result["umount_after_exit"]["rc"] == 0,
-        harness.umount() == "ok",
-    );
+    row.compare_exit("umount_after_exit", 0, harness.umount() == "ok");
 }
 
 fn replay_stack(kind: &str, row: &mut Row<'_>) {
@@ -192,15 +175,6 @@ fn umount_three_times(harness: &mut Harness) -> Value {
     json!(results)
 }
 
-/// Converts a measured write result to the name that the harness uses.
-fn write_result(value: &Value) -> &'static str {
-    if *value == "EACCES" {
-        "permission-denied"
-    } else {
-        "ok"
-    }
-}
-
 fn replay_root_squash(root_squash: bool, row: &mut Row<'_>) {
     let options = HostOptions {
         root_squash,
@@ -215,13 +189,11 @@ fn replay_root_squash(root_squash: bool, row: &mut Row<'_>) {
         .bind_mount(volume)
         .iter()
         .any(|event| matches!(event, Event::ChownDenied { .. }));
-    row.compare("chown", row.result["chown"]["rc"] == 1, chown_denied);
+    row.compare_exit("chown", 1, chown_denied);
     if root_squash {
         harness.start_agent(harness.pod);
-        let create = write_result(&row.result["uid1000_create_root_owned_export"]);
-        row.compare(
+        row.compare_write(
             "uid1000_create_root_owned_export",
-            create,
             harness.write(harness.pod),
         );
     }
@@ -232,10 +204,8 @@ fn replay_root_squash(root_squash: bool, row: &mut Row<'_>) {
     let volume = harness.create_volume("a", 4);
     harness.bind_mount(volume);
     harness.start_agent(harness.pod);
-    let create = write_result(&row.result["uid1000_create_export_owned_by_1000"]);
-    row.compare(
+    row.compare_write(
         "uid1000_create_export_owned_by_1000",
-        create,
         harness.write(harness.pod),
     );
     row.compare_removal("removeall_as_root", harness.remove_empty_dir());
@@ -270,11 +240,7 @@ fn replay_server_down(harness: &mut Harness, row: &mut Row<'_>) {
         row.result["mount_new_while_down"]["rc"] != 0,
         mount == "storage-unreachable",
     );
-    row.compare(
-        "umount_l",
-        row.result["umount_l"]["rc"] == 0,
-        harness.umount_lazy() == "ok",
-    );
+    row.compare_exit("umount_l", 0, harness.umount_lazy() == "ok");
     row.compare_field("mounts_after", harness.mount_count());
     harness.apply(Command::StorageUp);
     let queued = row.result["server_files"]
@@ -443,10 +409,8 @@ fn replay_permissions(row: &mut Row<'_>) {
         root_squash: true,
         ..HostOptions::default()
     });
-    let measured = write_result(&row.result["after_mount_volume_root_owned"]);
-    row.compare(
+    row.compare_write(
         "after_mount_volume_root_owned",
-        measured,
         root_owned.write(root_owned.pod),
     );
 
@@ -466,16 +430,8 @@ fn replay_permissions(row: &mut Row<'_>) {
     let pod = chowned.pod;
     chowned.apply(Command::RestartContainer { pod });
     chowned.apply(Command::WakeAgent { pod });
-    row.compare(
-        "after_umount_new_file",
-        write_result(&row.result["after_umount_new_file"]),
-        chowned.write(pod),
-    );
-    row.compare(
-        "uid1000_in_root_made_dir",
-        write_result(&row.result["uid1000_in_root_made_dir"]),
-        chowned.write(pod),
-    );
+    row.compare_write("after_umount_new_file", chowned.write(pod));
+    row.compare_write("uid1000_in_root_made_dir", chowned.write(pod));
     let rename_after_umount = chowned.tamper(TamperAction::OwnDirectory);
     row.compare(
         "rename",
