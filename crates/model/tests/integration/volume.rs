@@ -2,4 +2,3 @@
 
 mod edge_cases;
 mod exploration;
-mod rules;

@@ -4,7 +4,9 @@
 //! A pod is *unconfirmed* if its volume was force-detached before its node confirmed that the pod
 //! had stopped, so it may still be writing.
 
-use tsunagu_model::volume::{ClaimPhase, Command, Event, Rejection, VolumeId};
+use tsunagu_model::Model;
+use tsunagu_model::names::NodeId;
+use tsunagu_model::volume::{ClaimPhase, Command, Event, Rejection, Rule, VolumeId, World};
 use tsunagu_tests::volume_fixture::{Fixture, Topology, name};
 
 #[test]
@@ -93,4 +95,59 @@ fn deleted_volume_has_no_writers_and_is_remembered_by_its_claim() {
     };
     assert_eq!(fixture.world.claim(claim).unwrap().phase, deleted);
     assert_eq!(fixture.world.volume(volume).unwrap().unconfirmed, []);
+}
+
+#[test]
+fn unknown_claim_precedes_unknown_node() {
+    let mut fixture = Fixture::with_commands(Topology::Flat, &["create-claim data wffc"]);
+    let claim = fixture.claim("data");
+    // This node does not exist in a two-node cluster.
+    let node = NodeId::from_index(2);
+    let commands = [
+        Command::Attach { claim, node },
+        Command::Mount {
+            claim,
+            node,
+            pod: name("web-2"),
+        },
+        Command::Unmount {
+            claim,
+            node,
+            pod: name("web-2"),
+        },
+        Command::Detach {
+            claim,
+            node: Some(node),
+        },
+        Command::ForceDetach {
+            claim,
+            node: Some(node),
+        },
+    ];
+    let assert_rejected = |world: &World, rule| {
+        for command in &commands {
+            let mut after = world.clone();
+            let rejection = after.apply(command).unwrap_err();
+            assert_eq!((rejection.rule(), &after), (rule, world), "{command:?}");
+            assert_eq!(world.decide(command), Err(rejection));
+        }
+    };
+    assert_rejected(&fixture.world, Rule::UnknownNode);
+    fixture.apply_ok("delete-claim data");
+    assert_rejected(&fixture.world, Rule::UnknownClaim);
+}
+
+#[test]
+fn unknown_name_is_included_in_the_rejection() {
+    let fixture = Fixture::new(Topology::Flat);
+    let claim = name("data");
+    assert_eq!(
+        fixture.world.claim_named(&claim),
+        Err(Rejection::UnknownClaim { claim: Some(claim) })
+    );
+    let node = name("node-z");
+    assert_eq!(
+        fixture.world.node_named(&node),
+        Err(Rejection::UnknownNode { node: Some(node) })
+    );
 }
