@@ -1,20 +1,11 @@
 //! Tests of how a cause is chosen from all the evidence, and of the fixes that can be pasted.
 
+use crate::support::{diagnose, report};
 use strum::VariantArray;
 use tsunagu_catalog::{catalog, common_errors};
-use tsunagu_i18n::Lang;
-use tsunagu_kubectl::read;
-use tsunagu_why::{Cause, Diagnostics, LocalizedDiagnostic, diagnose_all};
+use tsunagu_why::{Cause, LocalizedDiagnostic};
 
 const DENIED: &str = "mkdir: cannot create directory '/data/db': Permission denied\n";
-
-fn report(input: &str) -> Diagnostics {
-    diagnose_all(&read(input), Lang::En)
-}
-
-fn diagnose(input: &str) -> LocalizedDiagnostic {
-    report(input).items.remove(0)
-}
 
 fn yaml(diagnostic: &LocalizedDiagnostic) -> String {
     let steps = diagnostic.fixes[0].steps.iter();

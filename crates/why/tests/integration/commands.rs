@@ -1,6 +1,6 @@
 //! Tests that suggested commands are safe to paste into a terminal that has access to a cluster.
 
-use crate::support::warnings;
+use crate::support::{diagnose, report, warnings};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
 use tsunagu_why::{LocalizedFix, Resolution, diagnose_all};
@@ -22,7 +22,7 @@ Warning  FailedAttachVolume  16m  attachdetach-controller  Multi-Attach error fo
 
 /// Returns the commands of the first diagnostic's fixes, followed by the next steps.
 fn commands(text: &str) -> String {
-    let diagnostics = diagnose_all(&read(text), Lang::En);
+    let diagnostics = report(text);
     let fixes = diagnostics.items[0]
         .fixes
         .iter()
@@ -47,7 +47,7 @@ fn names_from_the_input_cannot_inject_shell_syntax() {
 
 /// Returns whether the first diagnostic has fixes, all of which warn about the cluster.
 fn warns_about_cluster(text: &str, reason: &str) -> bool {
-    let fixes = diagnose_all(&read(text), Lang::En).items.remove(0).fixes;
+    let fixes = diagnose(text).fixes;
     let warns = |fix: &LocalizedFix| warnings(fix).iter().any(|text| text.contains(reason));
     !fixes.is_empty() && fixes.iter().all(warns)
 }

@@ -1,10 +1,13 @@
 //! Properties of every diagnostic, whatever its cause.
 
-use crate::support::{Case, Completeness, Grade, Input, all_cases, case, cases};
+use crate::support::{
+    Case, Completeness, Grade, Input, all_cases, case, cases, diagnose, diagnose_case,
+    first_diagnostic, report,
+};
 use std::sync::LazyLock;
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
-use tsunagu_why::{Cause, Diagnostics, LocalizedDiagnostic, Resolution, diagnose_all};
+use tsunagu_why::{Cause, Diagnostics, Resolution, diagnose_all};
 
 /// One input of a case, and its diagnostics.
 struct DiagnosedInput {
@@ -124,7 +127,7 @@ fn rounds_until_correct(case: &Case, mut text: String) -> Option<usize> {
         if case.grade(&text, Completeness::Partial) == Grade::Correct {
             return Some(round);
         }
-        for step in diagnose_all(&read(&text), Lang::En).next_steps {
+        for step in report(&text).next_steps {
             text += &format!("\n$\n{}\n$\n", recorded_output(case, &step.command));
         }
     }
@@ -166,7 +169,7 @@ db-1   1/1     Running   0          9d
 NAME        STATUS   VOLUME   CAPACITY   ACCESS MODES   STORAGECLASS   AGE
 data-db-0   Bound    pv-0     1Gi        RWO            disk           9d
 ";
-    let items = diagnose_all(&read(input), Lang::En).items;
+    let items = report(input).items;
     let [summary] = &items[..] else {
         panic!("{items:#?}");
     };
@@ -194,7 +197,7 @@ fn a_problem_is_reported_once() {
         "field/E06",
         "synthetic/only-node-has-control-plane-taint",
     ] {
-        let items = diagnose_all(&read(&case(name).text()), Lang::En).items;
+        let items = diagnose_case(name).items;
         assert_eq!(items.len(), 1, "{name}: {items:#?}");
     }
 }
@@ -221,12 +224,12 @@ fn merged_diagnostics_name_every_object() {
 #[test]
 fn a_pending_pvc_is_merged_only_with_a_pvc_of_the_same_storage_class() {
     let input = case("field/C01").text();
-    let items = diagnose_all(&read(&input), Lang::En).items;
+    let items = report(&input).items;
     assert_eq!(items.len(), 1, "{items:#?}");
     assert_eq!(items[0].also_affected, ["pvc/meter-store-history"]);
 
     let (before, after) = input.rsplit_once("gp2").unwrap();
-    let items = diagnose_all(&read(&format!("{before}nfs{after}")), Lang::En).items;
+    let items = report(&format!("{before}nfs{after}")).items;
     assert_eq!(items.len(), 2, "{items:#?}");
 }
 
@@ -234,7 +237,7 @@ fn a_pending_pvc_is_merged_only_with_a_pvc_of_the_same_storage_class() {
 fn a_failed_modification_is_not_reported_as_an_expansion() {
     let input = "Warning  VolumeModifyFailed  5s  external-resizer disk.csi.example  \
                  rpc error: code = Internal desc = the tier is locked\n";
-    let items = diagnose_all(&read(input), Lang::En).items;
+    let items = report(input).items;
     assert_eq!(items[0].cause, Cause::DriverError);
     assert!(items[0].headline.starts_with("Modification"), "{items:#?}");
 }
@@ -252,15 +255,9 @@ fn a_job_pod_or_a_pod_on_a_not_ready_node_is_not_presumed_to_keep_running() {
 
 #[test]
 fn a_suggested_dump_uses_the_namespace_of_the_pvc() {
-    let diagnostics = diagnose_all(&read(&case("field/D14").text()), Lang::En);
+    let diagnostics = diagnose_case("field/D14");
     let command = &diagnostics.next_steps[0].command;
     assert!(command.contains(" -n vault"), "{command}");
-}
-
-/// Returns the first English diagnostic of a case.
-fn first_diagnostic(name: &str) -> LocalizedDiagnostic {
-    let mut items = diagnose_all(&read(&case(name).text()), Lang::En).items;
-    items.remove(0)
 }
 
 #[test]
@@ -300,7 +297,7 @@ fn fixes_are_optional_only_if_no_action_is_needed() {
 #[test]
 fn an_unknown_unmount_error_is_quoted_without_a_question_about_taints() {
     let input = "UnmountVolume.TearDown failed for volume \"data\" : the widget is bent\n";
-    let diagnostics = diagnose_all(&read(input), Lang::En);
+    let diagnostics = report(input);
     assert_eq!(diagnostics.items[0].resolution, Resolution::Unknown);
     assert!(!diagnostics.next_steps.is_empty());
     let text = format!("{diagnostics:#?}");
@@ -329,7 +326,7 @@ fn pvs_conflict_even_if_their_zone_keys_differ() {
         "topology.kubernetes.io/zone in [eu-west-1a]",
         "topology.ebs.csi.aws.com/zone in [eu-west-1a]",
     );
-    let item = diagnose_all(&read(&input), Lang::En).items.remove(0);
+    let item = diagnose(&input);
     assert_eq!(item.fixes.len(), 2, "{item:#?}");
     for fix in &item.fixes {
         assert!(!fix.description.contains("dd a node"), "{fix:#?}");
@@ -341,7 +338,7 @@ fn pvs_with_overlapping_zones_need_a_node_in_the_common_zone() {
     let input = case("synthetic/pvs-in-two-zones-describe")
         .text()
         .replace("[eu-west-1a]", "[eu-west-1a, eu-west-1c]");
-    let item = diagnose_all(&read(&input), Lang::En).items.remove(0);
+    let item = diagnose(&input);
     assert!(
         item.headline.contains("only in eu-west-1c, where"),
         "{item:#?}"
@@ -362,7 +359,7 @@ fn pods_that_lack_pvcs_with_their_own_names_are_not_merged() {
         )
     };
     let input = ["redis", "mysql"].map(event).concat();
-    let items = diagnose_all(&read(&input), Lang::En).items;
+    let items = report(&input).items;
     assert_eq!(items.len(), 2, "{items:#?}");
     for name in ["PVC redis", "PVC mysql"] {
         assert!(
@@ -375,7 +372,7 @@ fn pods_that_lack_pvcs_with_their_own_names_are_not_merged() {
 #[test]
 fn the_next_step_says_why_an_existing_pv_matters() {
     for name in ["field/A28", "field/C07"] {
-        let steps = diagnose_all(&read(&case(name).text()), Lang::En).next_steps;
+        let steps = diagnose_case(name).next_steps;
         assert!(steps[0].topic.contains("the fix is different"), "{name}");
     }
 }

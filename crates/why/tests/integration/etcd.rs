@@ -1,10 +1,9 @@
 //! Tests the diagnosis of etcd clusters whose quorum is lost, at risk or unknown.
 
-use crate::support::case;
+use crate::support::{case, report};
 use Member::{Down, Follower, Leader, Leaderless};
-use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
-use tsunagu_why::{Cause, Resolution, diagnose_all};
+use tsunagu_why::{Cause, Resolution};
 
 #[derive(Clone, Copy, PartialEq)]
 enum Member {
@@ -34,7 +33,7 @@ fn diagnose(members: &[Member]) -> (Cause, Resolution, String) {
         };
         rows += &format!("{address}, {id}, 3.5.21, 20 kB, {is_leader}, false, 2, 4, 4, {error}\n");
     }
-    let diagnostics = diagnose_all(&read(&(errors + &rows)), Lang::En);
+    let diagnostics = report(&(errors + &rows));
     let diagnostic = &diagnostics.items[0];
     let json = serde_json::to_string(diagnostic).unwrap();
     (diagnostic.cause, diagnostic.resolution, json)
@@ -111,7 +110,7 @@ fd422379fda50e48, started, etcd-c, https://10.0.0.3:2380, https://10.0.0.3:2379,
 $ etcdctl endpoint health
 https://10.0.0.1:2379 is healthy: successfully committed proposal: took = 2.1ms
 ";
-    let diagnostics = diagnose_all(&read(input), Lang::En);
+    let diagnostics = report(input);
     let diagnostic = &diagnostics.items[0];
     assert_eq!(diagnostic.resolution, Resolution::Unknown);
     assert!(diagnostic.fixes.is_empty(), "{diagnostic:#?}");
@@ -134,7 +133,7 @@ fn unreachable_members_are_joined_with_or() {
 
 /// Returns the diagnostics and the next steps for an input as JSON.
 fn to_json(input: &str) -> String {
-    serde_json::to_string(&diagnose_all(&read(input), Lang::En)).expect("serializable")
+    serde_json::to_string(&report(input)).expect("serializable")
 }
 
 #[test]
@@ -161,7 +160,7 @@ fn elections_that_fail_for_minutes_at_one_term_are_a_lost_quorum() {
     assert!(text.contains("10.9.0.12:2380 or 10.9.0.13:2380"), "{text}");
 
     let with_error = format!("{log}\netcdserver: no leader\n");
-    let diagnostic = &diagnose_all(&read(&with_error), Lang::En).items[0];
+    let diagnostic = &report(&with_error).items[0];
     assert_eq!(diagnostic.resolution, Resolution::NeedsAction);
     assert_eq!(diagnostic.rule.as_deref(), Some("etcd-no-leader"));
     assert_eq!(diagnostic.fixes.len(), 1);
@@ -175,7 +174,7 @@ fn elections_that_fail_for_minutes_at_one_term_are_a_lost_quorum() {
         log.replace("T10:40:03", "T10:10:09"),
         log.replacen("at term 9", "at term 8", 3),
     ] {
-        let diagnostic = &diagnose_all(&read(&log), Lang::En).items[0];
+        let diagnostic = &report(&log).items[0];
         assert_eq!(diagnostic.resolution, Resolution::Unknown);
     }
 }

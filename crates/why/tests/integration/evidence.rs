@@ -1,25 +1,18 @@
 //! Tests that "healthy", "not a storage problem", "resolves on its own" and "will not recover" each
 //! need evidence.
 
+use crate::support::{diagnose_one, report};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
-use tsunagu_why::{Cause, LocalizedDiagnostic, Resolution, diagnose_all, diagnose_objects};
+use tsunagu_why::{Cause, Resolution, diagnose_objects};
 
 const PODS: &str = "NAME  READY  STATUS  RESTARTS  AGE\n";
 const RUNNING: &str = "NAME  READY  STATUS  RESTARTS  AGE\nweb-0  1/1  Running  0  2h\n\n";
 
-/// Returns the only diagnostic for an input.
-#[track_caller]
-fn diagnose(input: &str) -> LocalizedDiagnostic {
-    let mut diagnostics = diagnose_all(&read(input), Lang::En).items;
-    assert_eq!(diagnostics.len(), 1, "{diagnostics:#?}");
-    diagnostics.remove(0)
-}
-
 #[test]
 fn a_deleted_pod_that_remains_after_its_containers_exit_is_stuck_unmounting() {
     let dump = include_str!("../fixtures/dumps/unmount-stuck.yaml");
-    let early = diagnose(dump);
+    let early = diagnose_one(dump);
     assert_eq!(
         (early.object.as_str(), early.resolution),
         ("pod/db-0", Resolution::Unknown)
@@ -29,7 +22,7 @@ fn a_deleted_pod_that_remains_after_its_containers_exit_is_stuck_unmounting() {
     assert_eq!(by_name.items, [early]);
 
     // Later node heartbeats make the dump appear to be taken four minutes later.
-    let later = diagnose(&dump.replace(
+    let later = diagnose_one(&dump.replace(
         "lastHeartbeatTime: '2026-12-25T11:40",
         "lastHeartbeatTime: '2026-12-25T11:44",
     ));
@@ -42,7 +35,7 @@ fn a_deleted_pod_that_remains_after_its_containers_exit_is_stuck_unmounting() {
 #[test]
 fn an_outdated_failed_create_event_is_not_conclusive() {
     assert_eq!(
-        diagnose(include_str!("../fixtures/dumps/stale-event.yaml")).resolution,
+        diagnose_one(include_str!("../fixtures/dumps/stale-event.yaml")).resolution,
         Resolution::Healthy
     );
     let event = |age| {
@@ -51,14 +44,14 @@ fn an_outdated_failed_create_event_is_not_conclusive() {
         )
     };
     assert_eq!(
-        ["2m", "50m"].map(|age| diagnose(&event(age)).resolution),
+        ["2m", "50m"].map(|age| diagnose_one(&event(age)).resolution),
         [Resolution::NeedsAction, Resolution::Unknown]
     );
     let recovered = format!(
         "{}NAME  READY  UP-TO-DATE  AVAILABLE  AGE\nweb  1/1  1  1  2h\n\n{PODS}web-5c547db8d7-ff89r  1/1  Running  0  40m\n",
         event("50m")
     );
-    assert_eq!(diagnose(&recovered).resolution, Resolution::Healthy);
+    assert_eq!(diagnose_one(&recovered).resolution, Resolution::Healthy);
 }
 
 #[test]
@@ -78,16 +71,19 @@ lastTimestamp: '2026-01-01T00:00:00Z'
 "
         )
     };
-    assert_eq!(diagnose(&event("cnfk2")).resolution, Resolution::Unknown);
     assert_eq!(
-        diagnose(&(event("cnfk2") + &event("f95lf"))).resolution,
+        diagnose_one(&event("cnfk2")).resolution,
+        Resolution::Unknown
+    );
+    assert_eq!(
+        diagnose_one(&(event("cnfk2") + &event("f95lf"))).resolution,
         Resolution::NeedsAction
     );
 }
 
 #[test]
 fn a_pv_of_another_class_is_neither_the_cause_nor_the_fix() {
-    let diagnostic = diagnose(include_str!("../fixtures/dumps/unrelated-volume.yaml"));
+    let diagnostic = diagnose_one(include_str!("../fixtures/dumps/unrelated-volume.yaml"));
     assert_eq!(
         (diagnostic.resolution, diagnostic.cause),
         (Resolution::NeedsAction, Cause::StorageClassNotFound)
@@ -103,7 +99,7 @@ fn one_running_pod_does_not_make_the_rest_healthy() {
     let healthy = format!(
         "{RUNNING}NAME  READY  AGE\nweb  1/1  2h\n\n{PODS}backup-x7k2p  0/1  Completed  0  1h\n"
     );
-    assert_eq!(diagnose(&healthy).resolution, Resolution::Healthy);
+    assert_eq!(diagnose_one(&healthy).resolution, Resolution::Healthy);
 
     for (extra, object) in [
         ("NAME  READY  AGE\nweb  1/3  2h", "statefulset/web"),
@@ -141,7 +137,7 @@ fn one_running_pod_does_not_make_the_rest_healthy() {
             "pod/web-0",
         ),
     ] {
-        let diagnostic = diagnose(&format!("{RUNNING}{extra}\n"));
+        let diagnostic = diagnose_one(&format!("{RUNNING}{extra}\n"));
         assert_eq!(
             (diagnostic.object.as_str(), diagnostic.resolution),
             (object, Resolution::Unknown),
@@ -153,7 +149,7 @@ fn one_running_pod_does_not_make_the_rest_healthy() {
 #[test]
 fn the_events_of_a_deleted_pod_do_not_make_a_healthy_list_inconclusive() {
     let event = "1m  Normal  Started  pod/db-0  Started container db\n";
-    let diagnostic = diagnose(&format!("$ kubectl get pods\n{RUNNING}{event}"));
+    let diagnostic = diagnose_one(&format!("$ kubectl get pods\n{RUNNING}{event}"));
     assert_eq!(diagnostic.resolution, Resolution::Healthy);
 }
 
@@ -167,7 +163,7 @@ fn a_pvc_without_a_status_is_reported_after_any_number_of_bound_ones() {
         volume("data").repeat(300),
         volume("logs")
     );
-    let diagnostics = diagnose_all(&read(&input), Lang::En).items;
+    let diagnostics = report(&input).items;
     assert!(
         diagnostics.iter().any(|item| item.object == "pvc/logs"),
         "{diagnostics:#?}"
@@ -197,7 +193,7 @@ fn the_beta_annotation_overrides_storage_class_name() {
 
 #[test]
 fn storage_is_ruled_out_only_by_another_cause() {
-    let cause = |input: &str| diagnose(&format!("{input}\n")).cause;
+    let cause = |input: &str| diagnose_one(&format!("{input}\n")).cause;
 
     let unrelated_to_storage = [
         "db-0  0/1  ImagePullBackOff  0  1h",
@@ -230,7 +226,7 @@ fn an_error_is_permanent_only_after_it_has_repeated() {
                 "Warning  FailedMount  {age}  kubelet  MountVolume.SetUp failed for volume \"v\" : {error}\n"
             )
         };
-        diagnose(&ages.iter().map(event).collect::<String>()).resolution
+        diagnose_one(&ages.iter().map(event).collect::<String>()).resolution
     };
     for error in [
         "mount failed: exit status 32",
@@ -252,7 +248,7 @@ fn an_error_is_permanent_only_after_it_has_repeated() {
 #[test]
 fn a_slow_detach_is_reported_as_failed_only_after_a_long_time() {
     let resolution = |age| {
-        diagnose(&format!(
+        diagnose_one(&format!(
             "NAME  READY  STATUS  AGE  NODE\ndb-0  0/1  ContainerCreating  {age}  b\n\n\
              NAME  STATUS  ROLES\na  Ready  <none>\nb  Ready  <none>\n\n\
              NAME  ATTACHER  PV  NODE  ATTACHED\ncsi-1  disk  v  a  true\n\n\
@@ -274,11 +270,11 @@ fn a_slow_detach_is_reported_as_failed_only_after_a_long_time() {
 
 #[test]
 fn the_usual_duration_is_mentioned_only_if_the_wait_is_known_to_be_short() {
-    let outlook = |age| diagnose(&format!("data  Pending  fast  {age}\n")).outlook;
+    let outlook = |age| diagnose_one(&format!("data  Pending  fast  {age}\n")).outlook;
     assert!(outlook("3s").contains("usually"));
     assert!(outlook("61m").contains("61m") && !outlook("61m").contains("usually"));
     let manifest = "apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata:\n  name: data\n  creationTimestamp: 2025-03-14T17:27:32Z\nstatus:\n  phase: Pending\n";
-    assert!(!diagnose(manifest).outlook.contains("usually"));
+    assert!(!diagnose_one(manifest).outlook.contains("usually"));
 }
 
 #[test]
@@ -295,12 +291,12 @@ fn a_missing_secret_does_not_hide_a_storage_error() {
         )
     };
     assert_eq!(
-        ["5s", "57m"].map(|age| diagnose(&secret(age)).cause),
+        ["5s", "57m"].map(|age| diagnose_one(&secret(age)).cause),
         [Cause::NotStorage, Cause::Unknown]
     );
     for age in ["5s", "57m"] {
         let diagnostic =
-            diagnose(&(secret(age) + &event("1m", "data", "mount failed: exit status 32")));
+            diagnose_one(&(secret(age) + &event("1m", "data", "mount failed: exit status 32")));
         assert_eq!(
             (diagnostic.resolution, diagnostic.cause),
             (Resolution::NeedsAction, Cause::MountFailed)
@@ -311,7 +307,7 @@ fn a_missing_secret_does_not_hide_a_storage_error() {
 #[test]
 fn a_scheduler_event_is_conclusive_only_if_it_is_recent_and_repeated() {
     let resolution = |age| {
-        diagnose(&format!(
+        diagnose_one(&format!(
             "Warning  FailedScheduling  {age}  default-scheduler  0/3 nodes are available: 3 Insufficient cpu.\n"
         ))
         .resolution
@@ -329,7 +325,7 @@ fn a_scheduler_event_is_conclusive_only_if_it_is_recent_and_repeated() {
 #[test]
 fn a_new_pod_with_an_unrecognized_warning_is_inconclusive() {
     let resolution = |extra| {
-        diagnose(&format!(
+        diagnose_one(&format!(
             "LAST SEEN  TYPE  REASON  OBJECT  MESSAGE\n20s  Normal  Scheduled  pod/web  Successfully assigned a/web to n\n{extra}\n$\n"
         ))
         .resolution
@@ -352,7 +348,7 @@ fn incomplete_list_is_never_healthy() {
   "kind": "List"
 }
 "#;
-    let resolution = |input: &str| diagnose_all(&read(input), Lang::En).items[0].resolution;
+    let resolution = |input: &str| report(input).items[0].resolution;
     assert_eq!(resolution(list), Resolution::Healthy);
     let (truncated, _) = list.split_once("  ],").expect("the end of the items");
     assert_eq!(resolution(truncated), Resolution::Unknown);

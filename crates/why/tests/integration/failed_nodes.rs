@@ -1,9 +1,7 @@
 //! Tests the wording of diagnostics about failed nodes, unmounts and detaches.
 
-use crate::support::{case, diagnose_case, first_diagnostic, instructions};
-use tsunagu_i18n::Lang;
-use tsunagu_kubectl::read;
-use tsunagu_why::{Diagnostics, LocalizedDiagnostic, ManualStep, diagnose_all};
+use crate::support::{case, diagnose_case, first_diagnostic, instructions, report};
+use tsunagu_why::{Diagnostics, LocalizedDiagnostic, ManualStep};
 
 #[test]
 fn a_rollback_is_conditional_if_the_old_pod_may_have_been_evicted() {
@@ -97,7 +95,7 @@ NAME                   READY   STATUS        RESTARTS   AGE   IP       NODE
 web-5d8969f84c-88hdt   1/1     Terminating   0          9d    <none>   n1
 $
 ";
-    let items = diagnose_all(&read(&input), Lang::En).items;
+    let items = report(&input).items;
     let work = |item: &LocalizedDiagnostic| item.fixes[0].manual_work();
     let work: Vec<_> = items.iter().map(work).collect();
     assert_eq!(work, [vec![ManualStep::StartNode], vec![]], "{items:#?}");

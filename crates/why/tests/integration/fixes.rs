@@ -5,25 +5,16 @@
 //! To remove something from a dump, the tests rename it to something that the parser ignores:
 //! `kind: Hidden` for an object, and `other: field` or `unrelated:` for a field.
 
-use crate::support::{all_cases, case, fixture_files, instructions, recorded_dump, warnings};
+use crate::support::{
+    all_cases, case, diagnose, diagnose_object, fixture_files, instructions, recorded_dump, report,
+    warnings,
+};
 use std::collections::BTreeSet;
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
-use tsunagu_why::{LocalizedDiagnostic, LocalizedFix, ManualStep, diagnose_all, diagnose_objects};
+use tsunagu_why::{LocalizedDiagnostic, LocalizedFix, ManualStep, diagnose_all};
 
 const RETAIN: &str = r#""persistentVolumeReclaimPolicy":"Retain""#;
-
-fn diagnose(input: &str) -> LocalizedDiagnostic {
-    diagnose_all(&read(input), Lang::En).items.remove(0)
-}
-
-/// Diagnoses one object, such as `pod/db-0`.
-fn diagnose_object(input: &str, object: &str) -> LocalizedDiagnostic {
-    diagnose_objects(&read(input), &[object], Lang::En)
-        .unwrap()
-        .items
-        .remove(0)
-}
 
 fn command_lines(fix: &LocalizedFix) -> Vec<&str> {
     fix.commands.iter().map(String::as_str).collect()
@@ -687,7 +678,7 @@ fn repairing_the_driver_is_suggested_if_another_pod_cannot_unmount_the_volume() 
         "rwop-holder-cannot-unmount",
         "terminating-pvc-cannot-unmount",
     ] {
-        for diagnostic in diagnose_all(&read(&recorded_dump(case)), Lang::En).items {
+        for diagnostic in report(&recorded_dump(case)).items {
             let fix = &diagnostic.fixes[0];
             assert!(
                 fix.manual_work().contains(&ManualStep::RepairDriver),
@@ -1024,7 +1015,7 @@ fn a_terminating_pv_is_reported_next_to_the_pod_that_waits_for_it() {
         name,
         &format!("{name}    deletionTimestamp: '2026-12-25T11:38:30Z'\n"),
     );
-    let diagnostics = diagnose_all(&read(&input), Lang::En).items;
+    let diagnostics = report(&input).items;
     assert!(
         diagnostics
             .iter()
@@ -1141,7 +1132,7 @@ fn a_bare_pod_that_two_steps_delete_is_saved_first_and_deleted_once() {
 fn a_pv_at_risk_on_a_dead_node_appears_only_in_the_fixes_that_affect_it() {
     // The PV of the Terminating PVC deadsts/data-db-0, whose pod is on the dead node.
     const VOLUME: &str = "pvc-2f9914c7-f8fe-454e-b8f3-d6a3a5427ed6";
-    let diagnostics = diagnose_all(&read(&recorded_dump("unrelated-namespaces")), Lang::En).items;
+    let diagnostics = report(&recorded_dump("unrelated-namespaces")).items;
     let fixes_in = |namespace: &str| {
         let found = diagnostics
             .iter()

@@ -1,10 +1,10 @@
 //! Tests of how the catalog of known errors is applied to an input.
 
-use crate::support::{all_cases, cases_in, warnings};
+use crate::support::{all_cases, cases_in, diagnose_object, diagnose_one, report, warnings};
 use tsunagu_catalog::catalog;
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
-use tsunagu_why::{Cause, LocalizedDiagnostic, Resolution, diagnose_all, diagnose_objects};
+use tsunagu_why::{Cause, Resolution, diagnose_objects};
 
 const NFS_ERROR: &str = "MountVolume.SetUp failed for volume \"data\" : mount failed: exit status 32 \
     Mounting arguments: -t nfs 10.0.0.5:/export /mnt Output: mount: /mnt: bad option; for several \
@@ -25,20 +25,9 @@ NAME   STATUS    VOLUME   CAPACITY   ACCESS MODES   STORAGECLASS   AGE
 data   Pending                                      nfs            20m
 ";
 
-fn diagnose(input: &str) -> Vec<LocalizedDiagnostic> {
-    diagnose_all(&read(input), Lang::En).items
-}
-
-/// Returns the only diagnostic of an input.
-fn diagnose_one(input: &str) -> LocalizedDiagnostic {
-    let mut diagnostics = diagnose(input);
-    assert_eq!(diagnostics.len(), 1, "{input}\n{diagnostics:#?}");
-    diagnostics.remove(0)
-}
-
 /// Returns the IDs of the catalog rules that an input triggers.
 fn rules(input: &str) -> Vec<String> {
-    let diagnostics = diagnose(input).into_iter();
+    let diagnostics = report(input).items.into_iter();
     diagnostics
         .filter_map(|diagnostic| diagnostic.rule)
         .collect()
@@ -49,7 +38,7 @@ fn every_example_is_diagnosed_by_its_rule_when_pasted_alone() {
     let mut misses = Vec::new();
     for rule in catalog().rules().iter().filter(|rule| !rule.simulated) {
         for example in &rule.examples {
-            let diagnostics = diagnose(&format!("{example}\n"));
+            let diagnostics = report(&format!("{example}\n")).items;
             let is_complete = diagnostics.first().is_some_and(|diagnostic| {
                 diagnostic.rule.as_ref() == Some(&rule.id)
                     && diagnostic.confirm.is_some()
@@ -80,7 +69,7 @@ fn every_example_is_diagnosed_by_its_rule_when_pasted_alone() {
 fn public_reports_get_their_root_cause() {
     let mut summary = String::new();
     for case in cases_in("field") {
-        let diagnostics = diagnose(&case.text());
+        let diagnostics = report(&case.text()).items;
         let Some(diagnostic) = diagnostics.first() else {
             summary += &format!("{}: nothing\n", case.name);
             continue;
@@ -197,7 +186,7 @@ fn log_of_an_application_explains_only_its_own_pod() {
     );
     let observed = read(&input);
     let named = diagnose_objects(&observed, &["pod/db-0", "pod/web-0"], Lang::En).unwrap();
-    for diagnostics in [diagnose(&input), named.items] {
+    for diagnostics in [report(&input).items, named.items] {
         let causes: Vec<_> = diagnostics
             .iter()
             .map(|diagnostic| (diagnostic.object.as_str(), diagnostic.cause))
@@ -248,7 +237,7 @@ fn unknown_error_gets_the_meaning_of_its_grpc_code_and_a_command_for_the_driver_
     let input = "Warning  FailedAttachVolume  5s (x9 over 20m)  attachdetach-controller  \
         AttachVolume.Attach failed for volume \"pvc-1\" : rpc error: code = AlreadyExists desc = \
         ebs.csi.aws.com could not frobnicate the widget\n";
-    let diagnostics = diagnose_all(&read(input), Lang::En);
+    let diagnostics = report(input);
     let diagnostic = &diagnostics.items[0];
     assert_eq!(
         (diagnostic.cause, &diagnostic.rule),
@@ -390,11 +379,7 @@ fn volume_error_is_not_mistaken_for_a_line_of_the_etcd_log() {
 
 #[test]
 fn crashing_pod_is_not_explained_by_the_logs_of_something_else() {
-    let rule = |log: &str| {
-        let observed = read(&format!("{CRASHING_POD}{log}"));
-        let mut named = diagnose_objects(&observed, &["pod/web-0"], Lang::En).unwrap();
-        named.items.remove(0).rule
-    };
+    let rule = |log: &str| diagnose_object(&format!("{CRASHING_POD}{log}"), "pod/web-0").rule;
     assert!(rule(&format!("\n{LOST_AND_FOUND}")).is_some());
     assert_eq!(rule(PROVISIONER_LOG), None);
     for source in ["deploy/other -n shop", "-l app=db -n other"] {
@@ -482,7 +467,7 @@ api-0   1/1     Terminating   0          9d    10.0.0.1   worker-3
 db-0    1/1     Terminating   0          9d    10.0.0.2   worker-3
 web-0   1/1     Terminating   0          9d    10.0.0.3   worker-4
 ";
-    let diagnostics = diagnose(input);
+    let diagnostics = report(input).items;
     let groups: Vec<_> = diagnostics
         .iter()
         .map(|diagnostic| {
@@ -618,7 +603,7 @@ fn sandbox_errors_and_logs_are_classified_by_the_same_storage_keywords() {
             Failed to create pod sandbox: rpc error: code = Unknown desc =";
         diagnose_one(&format!("{event} {error}\n")).cause
     };
-    let log = |error: &str| diagnose(&format!("$ kubectl logs web-0\nERROR {error}\n"));
+    let log = |error: &str| report(&format!("$ kubectl logs web-0\nERROR {error}\n")).items;
     for (error, is_storage) in [
         ("failed to remount the root", true),
         ("failed to prepare the Disk", true),
@@ -656,7 +641,7 @@ fn known_unmount_error_of_an_unnamed_pod_has_no_next_step() {
         [/pods/c9ae/mount]: kubernetes.io/csi: failed to open volume data file \
         [/pods/c9ae/vol_data.json]: open /pods/c9ae/vol_data.json: no such file or directory";
     assert_eq!(rules(input), ["kubelet-volume-data-file-missing"]);
-    assert!(diagnose_all(&read(input), Lang::En).next_steps.is_empty());
+    assert!(report(input).next_steps.is_empty());
 }
 
 #[test]
@@ -699,7 +684,7 @@ fn unknown_error_is_classified_by_the_failed_operation_and_has_a_next_step() {
             Resize,
         ),
     ] {
-        let diagnostics = diagnose_all(&read(&format!("{input}\n")), Lang::En);
+        let diagnostics = report(&format!("{input}\n"));
         let actual: Vec<_> = diagnostics
             .items
             .iter()
@@ -713,7 +698,7 @@ fn unknown_error_is_classified_by_the_failed_operation_and_has_a_next_step() {
         "level=debug msg=\"could not find volume in cache, creating volume\"",
         "Error creating user",
     ] {
-        assert!(diagnose(&format!("{input}\n")).is_empty(), "{input}");
+        assert!(report(&format!("{input}\n")).items.is_empty(), "{input}");
     }
 }
 
@@ -727,7 +712,8 @@ $ kubectl get pods
 NAME    READY   STATUS    RESTARTS   AGE
 web-0   0/1     Pending   0          10s
 ";
-    let causes: Vec<_> = diagnose(input)
+    let causes: Vec<_> = report(input)
+        .items
         .iter()
         .map(|diagnostic| diagnostic.cause)
         .collect();
@@ -737,10 +723,10 @@ web-0   0/1     Pending   0          10s
 #[test]
 fn klog_severity_decides_whether_a_line_is_an_error() {
     let log = |severity| format!("{severity}0424 08:40:25.014427 1 main.go:7] volume is bent\n");
-    assert_eq!(diagnose(&log('E')).len(), 1);
-    assert_eq!(diagnose(&log('I')).len(), 0);
+    assert_eq!(report(&log('E')).items.len(), 1);
+    assert_eq!(report(&log('I')).items.len(), 0);
     let routine = "I0424 08:40:25.014427 1 mount_linux.go:243] Cannot run systemd-run\n";
-    assert_eq!(diagnose(routine).len(), 0);
+    assert_eq!(report(routine).items.len(), 0);
 }
 
 #[test]
@@ -766,7 +752,7 @@ fn next_step_for_an_in_tree_attach_error_describes_the_pod() {
     let error = "AttachVolume.Attach failed for volume \"pvc-1\" : \
         Code=\"AttachDiskWhileBeingDetached\" Message=\"Cannot attach data disk 'a' to VM 'b' \
         because the disk is currently being detached or the last detach operation failed.\"\n";
-    let diagnostics = diagnose_all(&read(error), Lang::En);
+    let diagnostics = report(error);
     assert_eq!(diagnostics.next_steps[0].command, "kubectl describe pod");
 }
 
@@ -833,7 +819,7 @@ fn the_logs_of_a_csi_driver_are_not_suggested_for_an_in_tree_plugin() {
             "Warning  VolumeResizeFailed  26s  volume_expand  error expanding volume \"shop/data\" \
              of plugin \"kubernetes.io/aws-ebs\": {status}the widget is bent\n"
         );
-        let text = format!("{:?}", diagnose_all(&read(&input), Lang::En));
+        let text = format!("{:?}", report(&input));
         assert_eq!(text.contains("ebs-csi-controller"), expected, "{text}");
     }
 }

@@ -1,9 +1,8 @@
 //! Tests the diagnosis of output that was wrapped, cut off or combined when it was pasted.
 
-use crate::support::{case, diagnose_case};
-use tsunagu_i18n::Lang;
+use crate::support::{case, diagnose_case, report};
 use tsunagu_kubectl::read;
-use tsunagu_why::{Resolution, diagnose_all};
+use tsunagu_why::Resolution;
 
 #[test]
 fn a_younger_pod_in_a_later_table_does_not_hide_the_rest_of_that_table() {
@@ -16,7 +15,7 @@ NAME                   READY   STATUS              RESTARTS   AGE
 web-7f5b9c6d88-m4wkr   1/1     Running             0          47m
 db-0                   0/1     ContainerCreating   0          3h
 ";
-    let items = diagnose_all(&read(input), Lang::En).items;
+    let items = report(input).items;
     assert_eq!(items[0].object, "pod/db-0");
     assert_eq!(items[0].resolution, Resolution::Unknown);
 }

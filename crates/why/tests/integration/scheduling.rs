@@ -1,14 +1,11 @@
 //! Tests the explanations and fixes for pods that cannot be scheduled.
 
-use crate::support::case;
-use tsunagu_i18n::Lang;
-use tsunagu_kubectl::read;
-use tsunagu_why::diagnose_all;
+use crate::support::{case, report};
 
 /// Asserts that the diagnosis of `input` contains `expected` and does not contain `unexpected`.
 #[track_caller]
 fn assert_says(input: &str, expected: &str, unexpected: &str) {
-    let output = serde_json::to_string_pretty(&diagnose_all(&read(input), Lang::En)).unwrap();
+    let output = serde_json::to_string_pretty(&report(input)).unwrap();
     assert!(
         output.contains(expected) && !output.contains(unexpected),
         "{output}"

@@ -7,7 +7,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
-use tsunagu_why::{Diagnostics, LocalizedDiagnostic, LocalizedFix, diagnose_all};
+use tsunagu_why::{Diagnostics, LocalizedDiagnostic, LocalizedFix, diagnose_all, diagnose_objects};
 
 const FIXTURES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/fixtures");
 
@@ -101,9 +101,33 @@ pub(crate) fn case(name: &str) -> Case {
     Case::load(Path::new(&format!("{FIXTURES}/{name}.txt")))
 }
 
+/// Diagnoses an input, in English.
+pub(crate) fn report(input: &str) -> Diagnostics {
+    diagnose_all(&read(input), Lang::En)
+}
+
+/// Returns the first diagnostic of an input.
+pub(crate) fn diagnose(input: &str) -> LocalizedDiagnostic {
+    report(input).items.remove(0)
+}
+
+/// Returns the only diagnostic of an input.
+#[track_caller]
+pub(crate) fn diagnose_one(input: &str) -> LocalizedDiagnostic {
+    let mut diagnostics = report(input).items;
+    assert_eq!(diagnostics.len(), 1, "{input}\n{diagnostics:#?}");
+    diagnostics.remove(0)
+}
+
+/// Diagnoses one object, such as `pod/db-0`.
+pub(crate) fn diagnose_object(input: &str, object: &str) -> LocalizedDiagnostic {
+    let mut diagnostics = diagnose_objects(&read(input), &[object], Lang::En).unwrap();
+    diagnostics.items.remove(0)
+}
+
 /// Diagnoses the fixture with the given name, in English.
 pub(crate) fn diagnose_case(name: &str) -> Diagnostics {
-    diagnose_all(&read(&case(name).text()), Lang::En)
+    report(&case(name).text())
 }
 
 /// Returns the first diagnostic of [`diagnose_case`].
@@ -172,11 +196,7 @@ impl Case {
     }
 
     pub(crate) fn grade(&self, text: &str, completeness: Completeness) -> Grade {
-        grade(
-            &self.expected,
-            &diagnose_all(&read(text), Lang::En),
-            completeness,
-        )
+        grade(&self.expected, &report(text), completeness)
     }
 
     /// Returns the diagnostic for the blocked object of the case. If several objects are healthy,

@@ -1,9 +1,7 @@
 //! Tests that fixes guard against the loss of volumes that the input does not show.
 
-use crate::support::instructions;
-use tsunagu_i18n::Lang;
-use tsunagu_kubectl::read;
-use tsunagu_why::{LocalizedFix, ManualStep, diagnose_objects};
+use crate::support::{diagnose_object, instructions, report};
+use tsunagu_why::{LocalizedFix, ManualStep};
 
 /// A pod on a dead node. The PVs reveal a second namespace, whose PVC is not shown.
 const ONE_NAMESPACE: &str = "\
@@ -37,8 +35,7 @@ $
 
 /// Returns the fix for `pod/db-0` whose instructions contains `phrase`.
 fn fix(input: &str, phrase: &str) -> LocalizedFix {
-    let mut diagnostics = diagnose_objects(&read(input), &["pod/db-0"], Lang::En).unwrap();
-    let mut fixes = diagnostics.items.remove(0).fixes.into_iter();
+    let mut fixes = diagnose_object(input, "pod/db-0").fixes.into_iter();
     fixes
         .find(|fix| instructions(fix).contains(phrase))
         .unwrap()
@@ -70,7 +67,7 @@ fn a_bypassed_scheduler_is_only_likely_if_the_input_does_not_show_the_pvc() {
     let event = "Warning  FailedMount  9s (x40 over 9m)  kubelet  Unable to attach or mount \
         volumes: unmounted volumes=[d], unattached volumes=[], failed to process volumes=[d]: \
         error processing PVC shop/data: PVC is not bound";
-    let diagnostics = tsunagu_why::diagnose_all(&read(event), Lang::En);
+    let diagnostics = report(event);
     let text = format!("{diagnostics:?}");
     assert!(text.contains("likely because the pod bypasses"), "{text}");
     assert!(text.contains("kubectl describe pvc data -n shop"), "{text}");
