@@ -102,6 +102,11 @@ impl Message {
         message
     }
 
+    /// Returns whether the scheduler gives this reason for ruling out a node.
+    pub fn reports(&self, reason: FilterReason) -> bool {
+        reasons(&self.text).iter().any(|given| given.kind == reason)
+    }
+
     /// Returns the value of a placeholder, unless it is empty.
     pub fn get(&self, name: &str) -> Option<&str> {
         self.captures

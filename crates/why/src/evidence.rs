@@ -165,9 +165,7 @@ impl<'s> Evidence<'s> {
             Subject::Volume(volume) => {
                 volume.status.is(VolumeStatus::Terminating)
                     || self.stale_attachment(volume).is_some()
-                    || self
-                        .latest_event(volume, &[MessageKind::DeleteFailed])
-                        .is_some()
+                    || self.has_event(volume, MessageKind::DeleteFailed)
             }
         }
     }
@@ -252,40 +250,32 @@ impl<'s> Evidence<'s> {
         self.latest_event_matching(object, |event| kinds.contains(&event.message.kind))
     }
 
+    /// Returns whether an object has an event with this kind of message.
+    pub(crate) fn has_event(&self, object: &impl Object, kind: MessageKind) -> bool {
+        self.latest_event(object, &[kind]).is_some()
+    }
+
     /// Returns `event` and the events that report the same error for the same pod or PVC during the
     /// current incident.
     ///
     /// Kubernetes records a repeated error as separate events if its message changes, for example
     /// because it contains a request ID. The result is not deduplicated.
     pub(crate) fn occurrences<'a>(&'a self, event: &'a Event) -> Vec<&'a Event> {
-        let Event {
-            namespace,
-            name,
-            message,
-            ..
-        } = event;
-        let pod = self
-            .observed
-            .pods
-            .get(namespace, name)
-            .filter(|_| event.kind == Kind::Pod);
-        let claim = self
-            .observed
-            .claims
-            .get(namespace, name)
-            .filter(|_| event.kind == Kind::Pvc);
-
-        let events = pod
-            .into_iter()
-            .flat_map(|pod| self.events_of(pod))
-            .chain(claim.into_iter().flat_map(|claim| self.events_of(claim)));
+        let (namespace, name, message) = (&event.namespace, &event.name, &event.message);
+        let mut occurrences: Vec<&Event> = match event.kind {
+            Kind::Pod if let Some(pod) = self.observed.pods.get(namespace, name) => {
+                self.events_of(pod).collect()
+            }
+            Kind::Pvc if let Some(claim) = self.observed.claims.get(namespace, name) => {
+                self.events_of(claim).collect()
+            }
+            _ => Vec::new(),
+        };
         let is_same_error = |other: &Message| {
             (other.kind, other.fault, other.get("volume"))
                 == (message.kind, message.fault, message.get("volume"))
         };
-        let mut occurrences: Vec<&Event> = events
-            .filter(|other| is_same_error(&other.message))
-            .collect();
+        occurrences.retain(|other| is_same_error(&other.message));
 
         // Keep only the occurrences of the current incident. A gap of more than
         // `REPEAT_INTERVAL_SECS` separates it from earlier ones.

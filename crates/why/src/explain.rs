@@ -265,22 +265,16 @@ fn waiting_since(evidence: &Evidence<'_>, subject: Subject<'_>) -> Option<Observ
     match subject {
         // A pod that has timed out has waited for at least `MOUNT_TIMEOUT_SECS`. If `since` is more
         // recent than that, the input does not show when the wait began.
-        Subject::Pod(pod) if evidence.latest_event(pod, &[MountTimeout]).is_some() => {
+        Subject::Pod(pod) if evidence.has_event(pod, MountTimeout) => {
             (since.min_age_secs >= Some(MOUNT_TIMEOUT_SECS)).then_some(since)
         }
         // Do not count the time that the PVC spent waiting for a pod.
-        Subject::Claim(claim)
-            if evidence
-                .latest_event(claim, &[WaitForFirstConsumer])
-                .is_some() =>
-        {
-            evidence
-                .events_of(claim)
-                .filter(|event| matches!(event.message.kind, ExternalProvisioning | Provisioning))
-                .map(|event| event.first_seen)
-                .max_by_key(|time| time.min_age_secs)
-                .or(Some(since))
-        }
+        Subject::Claim(claim) if evidence.has_event(claim, WaitForFirstConsumer) => evidence
+            .events_of(claim)
+            .filter(|event| matches!(event.message.kind, ExternalProvisioning | Provisioning))
+            .map(|event| event.first_seen)
+            .max_by_key(|time| time.min_age_secs)
+            .or(Some(since)),
         _ => Some(since),
     }
 }
@@ -699,11 +693,7 @@ fn status_headline(evidence: &Evidence<'_>, subject: Subject<'_>, resolution: Re
                 "{name} はまだスケジュールされていません。",
                 "{object} has not been scheduled yet."
             ),
-            PodLifecycle::Terminating
-                if evidence
-                    .latest_event(pod, &[MessageKind::UnmountFailed])
-                    .is_some() =>
-            {
+            PodLifecycle::Terminating if evidence.has_event(pod, MessageKind::UnmountFailed) => {
                 localized!(
                     "{name} のボリュームのアンマウントに失敗しました。",
                     "A volume of {object} failed to unmount."

@@ -25,7 +25,7 @@ use crate::evidence::{Evidence, KnownError, Subject};
 use tsunagu_catalog::{Driver, Persistence};
 use tsunagu_kubectl::Lines;
 use tsunagu_kubectl::message::{Fault, Message, MessageKind};
-use tsunagu_kubectl::observed::{Event, Kind, Meta, Object, ObservedState};
+use tsunagu_kubectl::observed::{Event, Kind, Object, ObservedState};
 use tsunagu_kubectl::unnamed::observed_name;
 use tsunagu_model::cluster::{Goal, Operation, Timings};
 
@@ -400,25 +400,16 @@ impl HypothesisBuilder<'_> {
     /// Records that a finalizer blocks the deletion of an object. Built-in finalizers, such as
     /// those for snapshots, are usually removed within a minute.
     fn add_finalizer_failure<T: Object>(&mut self, operation: Operation, object: &T) {
-        let Meta {
-            name,
-            deletion_requested_at,
-            ..
-        } = object.meta();
-        let recent = deletion_requested_at
-            .as_ref()
-            .and_then(|since| since.value.max_age_secs())
-            .is_some_and(|age| age < BUILTIN_FINALIZER_SECS);
-        let builtin = object
-            .meta()
-            .foreign_finalizers()
-            .is_some_and(|finalizers| {
-                finalizers
-                    .split(", ")
-                    .all(|name| name.contains("kubernetes.io/"))
-            });
-        let persistent =
-            !(recent && builtin) || self.assume_likely(Question::Blocked(T::KIND, name.clone()));
+        let meta = object.meta();
+        let age = meta.max_deletion_age_secs();
+        let recent = age.is_some_and(|age| age < BUILTIN_FINALIZER_SECS);
+        let builtin = meta.foreign_finalizers().is_some_and(|finalizers| {
+            finalizers
+                .split(", ")
+                .all(|name| name.contains("kubernetes.io/"))
+        });
+        let persistent = !(recent && builtin)
+            || self.assume_likely(Question::Blocked(T::KIND, meta.name.clone()));
         self.add_failure(operation, Symptom::State, persistent);
     }
 

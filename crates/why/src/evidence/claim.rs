@@ -44,12 +44,7 @@ impl Evidence<'_> {
         match claim.status.value() {
             Some(ClaimStatus::Terminating) => ClaimState::Terminating,
             Some(ClaimStatus::Lost) => ClaimState::Lost,
-            None if self
-                .latest_event(claim, &[MessageKind::ClaimLost])
-                .is_some() =>
-            {
-                ClaimState::Lost
-            }
+            None if self.has_event(claim, MessageKind::ClaimLost) => ClaimState::Lost,
             _ if self.is_unbound(claim) => ClaimState::Pending,
             _ => self
                 .expansion(claim)

@@ -50,9 +50,7 @@ impl Evidence<'_> {
             // The pod's own conditions and events show that its node is unreachable.
             let unreachable = pod.status.is(PodStatus::Running)
                 && pod.node_unreachable.is_some()
-                && self
-                    .latest_event(pod, &[MessageKind::NodeNotReady])
-                    .is_some();
+                && self.has_event(pod, MessageKind::NodeNotReady);
             if health == NodeHealth::Unknown && unreachable {
                 return (name.into(), NodeHealth::NotReady);
             }

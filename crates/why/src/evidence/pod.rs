@@ -364,11 +364,9 @@ impl<'s> Evidence<'s> {
 
         // If this is the only unscheduled pod and the scheduler reports unbound PVCs, assume that
         // the Pending PVCs are its own. The other pods are scheduled, so they do not use them.
-        let unbound = self.scheduler_message(pod).is_some_and(|(message, _)| {
-            reasons(&message.text)
-                .iter()
-                .any(|reason| reason.kind == FilterReason::Unbound)
-        });
+        let unbound = self
+            .scheduler_message(pod)
+            .is_some_and(|(message, _)| message.reports(FilterReason::Unbound));
         if unbound
             && self.lifecycle(pod) == PodLifecycle::Unscheduled
             && others.all(|other| self.lifecycle(other) != PodLifecycle::Unscheduled)

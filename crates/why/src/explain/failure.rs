@@ -240,11 +240,7 @@ impl<'a> DiagnosticBuilder<'a> {
             self.diagnostic.cause = Cause::Unknown;
             return;
         };
-        let message = &event.message.text;
-        let has_affinity_conflict = reasons(message)
-            .iter()
-            .any(|reason| reason.kind == FilterReason::VolumeAffinity);
-        self.diagnostic.cause = if has_affinity_conflict {
+        self.diagnostic.cause = if event.message.reports(FilterReason::VolumeAffinity) {
             self.add_reason(
                 localized!(
                     "PV のノードアフィニティと競合しています。Pod は PV と同じゾーンのノードでしか実行できません。",
@@ -254,7 +250,7 @@ impl<'a> DiagnosticBuilder<'a> {
                 &[event.lines],
             );
             Cause::ZoneConflict
-        } else if rules_out_storage(message) {
+        } else if rules_out_storage(&event.message.text) {
             Cause::NotStorage
         } else {
             Cause::Unknown

@@ -394,9 +394,7 @@ impl<'a> DiagnosticBuilder<'a> {
     fn earlier_affinity_conflict(&self, pod: &Pod) -> Option<Lines> {
         let event = self.evidence.latest_event_matching(pod, |event| {
             event.message.kind == MessageKind::Unschedulable
-                && reasons(&event.message.text)
-                    .iter()
-                    .any(|reason| reason.kind == FilterReason::VolumeAffinity)
+                && event.message.reports(FilterReason::VolumeAffinity)
         });
         event.map(|event| event.lines)
     }

@@ -8,7 +8,7 @@ use crate::hypothesis::Symptom;
 use crate::simulation::Objects;
 use tsunagu_catalog::ImpliedAction;
 use tsunagu_convert::text::{Text, localized};
-use tsunagu_kubectl::message::{Fault, FilterReason, Message, MessageKind, reasons};
+use tsunagu_kubectl::message::{Fault, FilterReason, Message, MessageKind};
 use tsunagu_kubectl::observed::{Observation, PodStatus};
 use tsunagu_model::cluster::{Blocker, Command, Goal, Operation, PodId};
 
@@ -163,9 +163,7 @@ fn repair_instruction(operation: Operation, message: &Message, objects: &Objects
         .is_some_and(PodStatus::is_image_failure);
     let cannot_pull_image = message.kind == MessageKind::ImageFailed
         || (matches!(operation, Operation::Start(_)) && has_image_status);
-    let is_driver_missing = reasons(&message.text)
-        .iter()
-        .any(|reason| reason.kind == FilterReason::DriverMissing);
+    let is_driver_missing = message.reports(FilterReason::DriverMissing);
     match (operation, message.kind, message.fault) {
         _ if let Some((kind, key)) = message.missing_key() => localized!(
             "{kind} にキー {key} を追加するか、Pod が参照するキーを修正します。",

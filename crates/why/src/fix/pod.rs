@@ -1020,9 +1020,7 @@ impl Context<'_> {
         let id = blocker.refs.pod?;
         let pod = self.representative_pod(id)?;
         let (message, _) = self.outcome.hypothesis.message(Kind::Pod, pod.name())?;
-        let is_reported = reasons(&message.text)
-            .iter()
-            .any(|reason| reason.kind == FilterReason::VolumeAffinity);
+        let is_reported = message.reports(FilterReason::VolumeAffinity);
         self.full_selector(id)
             .into_iter()
             .find(|label| is_zone_key(&label.key))

@@ -100,10 +100,7 @@ impl HypothesisBuilder<'_> {
                 consumer.claims = Some(assumed(name.to_owned()).into_iter().collect());
             }
             let bypasses_scheduler = self.evidence.lifecycle(&consumer) == PodLifecycle::Scheduled
-                && self
-                    .evidence
-                    .latest_event(&consumer, &[MessageKind::Scheduled])
-                    .is_none();
+                && !self.evidence.has_event(&consumer, MessageKind::Scheduled);
             let pod = if bypasses_scheduler {
                 self.add_neighbor(&consumer)
             } else {

@@ -257,11 +257,7 @@ impl HypothesisBuilder<'_> {
                     .insert((name.into(), node.into()), when);
             }
             if let Some(error) = &attachment.detach_error {
-                let age = attachment
-                    .meta
-                    .deletion_requested_at
-                    .as_ref()
-                    .and_then(|since| since.value.max_age_secs());
+                let age = attachment.meta.max_deletion_age_secs();
                 let persistent = age.is_none_or(|age| age > FIRST_ATTEMPT_SECS)
                     || self.assume_likely(Question::DetachFails);
                 self.add_failure(

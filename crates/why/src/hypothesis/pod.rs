@@ -148,11 +148,7 @@ impl HypothesisBuilder<'_> {
 
     /// Handles a Terminating pod on a reachable node, whose unmount may be failing.
     fn handle_terminating_pod(&mut self, pod: &Pod, id: PodId) {
-        let deletion_age = pod
-            .meta
-            .deletion_requested_at
-            .as_ref()
-            .and_then(|deleted| deleted.value.max_age_secs());
+        let deletion_age = pod.meta.max_deletion_age_secs();
         let max_termination_secs = self.allow_grace_period(pod) + self.release_secs();
         let may_be_overdue = deletion_age.is_none_or(|age| age > max_termination_secs);
         let unmount_start = unmounting_since(pod);

@@ -5,7 +5,7 @@ use super::objects::{assume, assumed, observed_or_default};
 use super::question::Question;
 use super::{HypothesisBuilder, MAX_NEIGHBORS, SLOW_CALL_SECS};
 use tsunagu_convert::affinity;
-use tsunagu_kubectl::message::{Fault, FilterReason, MessageKind, reasons};
+use tsunagu_kubectl::message::{Fault, FilterReason, MessageKind};
 use tsunagu_kubectl::observed::{
     AccessModeList, Claim, ClaimStatus, Event, Fact, Kind, NO_PROVISIONER, Observation,
     ObservedTime, Parsed, Size, StorageClass, Volume, VolumeMode, VolumeStatus, fact, non_empty,
@@ -540,10 +540,7 @@ impl HypothesisBuilder<'_> {
             self.evidence
                 .events_of(pod)
                 .filter(|event| event.message.kind == MessageKind::Unschedulable)
-                .filter(|event| {
-                    let mut reported = reasons(&event.message.text).into_iter();
-                    reported.any(|reason| reason.kind == FilterReason::Unbound)
-                })
+                .filter(|event| event.message.reports(FilterReason::Unbound))
                 .filter_map(|event| event.first_seen.min_age_secs)
                 .max()
         };

@@ -329,10 +329,7 @@ pub(super) fn diagnose_pod(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
         return report_not_ready_node(pod, node);
     }
 
-    let started = pod.status.is_some()
-        && evidence
-            .latest_event(pod, &[MessageKind::Started])
-            .is_some();
+    let started = pod.status.is_some() && evidence.has_event(pod, MessageKind::Started);
     let confirmed = pod.ready.is_some()
         || started
         || evidence.observed.has_all_events(Kind::Pod, &pod.meta.name);

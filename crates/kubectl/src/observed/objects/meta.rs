@@ -44,6 +44,11 @@ impl Meta {
         }
     }
 
+    /// The maximum number of seconds since its deletion was requested, if that is known.
+    pub fn max_deletion_age_secs(&self) -> Option<u64> {
+        self.deletion_requested_at.as_ref()?.value.max_age_secs()
+    }
+
     /// Returns its finalizers as a comma-separated list, or `None` if there are none. The PVC and
     /// PV protection finalizers are omitted, because Kubernetes removes them automatically.
     pub fn foreign_finalizers(&self) -> Option<String> {
