@@ -25,7 +25,7 @@ use tsunagu_convert::text::{Text, format_object, format_time_range, localized, s
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::Lines;
 use tsunagu_kubectl::message::MessageKind;
-use tsunagu_kubectl::observed::{Claim, Fact, Kind, ObservedTime, TextFact, lines};
+use tsunagu_kubectl::observed::{Claim, Fact, Kind, ObservedState, ObservedTime, TextFact, lines};
 use tsunagu_kubectl::unnamed::{Unnamed, is_unnamed, observed_name};
 use tsunagu_model::cluster::{Blocker, Operation, Rule};
 use tsunagu_model::time::Millis;
@@ -96,7 +96,7 @@ pub(crate) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagn
 /// stayed attached to a Ready node and the input shows no error.
 fn unmount_step(outcome: &Outcome) -> Option<NextStep> {
     let blocker = outcome.root_blocker()?;
-    let failure = outcome.hypothesis.failure(blocker.refs.operation?)?;
+    let failure = outcome.failure(blocker)?;
     let node = outcome.node(blocker.refs.node?);
     let is_unexplained = matches!(failure.operation, Operation::Detach(_))
         && matches!(failure.symptom, Symptom::State);
@@ -763,7 +763,10 @@ fn has_provisioning_failed(evidence: &Evidence<'_>, claim: &Claim) -> bool {
 /// Builds a diagnostic from a chain of blockers.
 struct DiagnosticBuilder<'a> {
     evidence: &'a Evidence<'a>,
+    observed: &'a ObservedState,
     outcome: &'a Outcome,
+    /// The objects from which the simulation started, including those that are only assumed.
+    cluster: &'a ObservedState,
     /// The kind of the blocked object.
     kind: Kind,
     name: &'a str,
@@ -787,7 +790,9 @@ impl DiagnosticBuilder<'_> {
         let namespace_flag = namespace_option(&subject.meta().namespace);
         let mut builder = DiagnosticBuilder {
             evidence,
+            observed: evidence.observed,
             outcome,
+            cluster: &outcome.hypothesis.cluster,
             kind: subject.kind(),
             name: name(subject),
             namespace: &subject.meta().namespace,
@@ -877,7 +882,7 @@ impl DiagnosticBuilder<'_> {
         };
         let name = self.name;
         let subject = self.subject();
-        let quotas = &self.evidence.observed.quotas;
+        let quotas = &self.observed.quotas;
         let line = quotas
             .get("", quota.as_str())
             .map_or(0, |quota| quota.meta.line);

@@ -4,7 +4,7 @@
 //! depends on facts that the input lacks, each of which is represented by a [`Question`].
 
 use crate::evidence::{Evidence, Subject};
-use crate::hypothesis::{Hypothesis, Question, Symptom};
+use crate::hypothesis::{Failure, Hypothesis, Question, Symptom};
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 use tsunagu_convert as convert;
@@ -172,8 +172,7 @@ impl Outcome {
         self.hypothesis
             .cluster
             .pods
-            .iter()
-            .nth(id.index())
+            .at(id.index())
             .map_or(Unnamed::NextPod.name(), Pod::name)
     }
 
@@ -185,13 +184,15 @@ impl Outcome {
         })
     }
 
+    /// Returns the failing operation that a blocker refers to.
+    pub(crate) fn failure(&self, blocker: &Blocker) -> Option<&Failure> {
+        self.hypothesis.failure(blocker.refs.operation?)
+    }
+
     /// Returns whether a blocker is a failure that was only hypothesized, with no evidence in the
     /// input.
     pub(crate) fn is_unobserved(&self, blocker: &Blocker) -> bool {
-        let failure = blocker
-            .refs
-            .operation
-            .and_then(|operation| self.hypothesis.failure(operation));
+        let failure = self.failure(blocker);
         failure.is_some_and(|failure| matches!(failure.symptom, Symptom::Unobserved))
     }
 
@@ -216,7 +217,7 @@ impl Outcome {
         // Ignore PVs that were provisioned during the simulation.
         let lookup = |name, rule| {
             let id = self.world.volume_named(name)?;
-            let volume = self.hypothesis.cluster.volumes.iter().nth(id.index())?;
+            let volume = self.hypothesis.cluster.volumes.at(id.index())?;
             Some((id, volume, rule))
         };
         let is_unbound = |id: &ClaimId| {
@@ -269,13 +270,9 @@ impl Outcome {
     /// during the simulation has default values, with a placeholder name if it is a pod or a PV.
     pub(crate) fn objects(&self, refs: &ObjectRefs) -> Objects {
         let cluster = &self.hypothesis.cluster;
-        let pod = refs.pod.and_then(|id| cluster.pods.iter().nth(id.index()));
-        let claim = refs
-            .claim
-            .and_then(|id| cluster.claims.iter().nth(id.index()));
-        let volume = refs
-            .volume
-            .and_then(|id| cluster.volumes.iter().nth(id.index()));
+        let pod = refs.pod.and_then(|id| cluster.pods.at(id.index()));
+        let claim = refs.claim.and_then(|id| cluster.claims.at(id.index()));
+        let volume = refs.volume.and_then(|id| cluster.volumes.at(id.index()));
         let mut objects = Objects {
             pod: pod.cloned().unwrap_or_default(),
             claim: claim.cloned().unwrap_or_default(),
@@ -293,7 +290,7 @@ impl Outcome {
     /// one that has only a name, taken from a pod or a VolumeAttachment that refers to it.
     pub(crate) fn node(&self, id: NodeId) -> Node {
         let cluster = &self.hypothesis.cluster;
-        if let Some(node) = cluster.nodes.iter().nth(id.index()) {
+        if let Some(node) = cluster.nodes.at(id.index()) {
             return node.clone();
         }
         let pod_nodes = cluster.pods.iter().filter_map(Pod::node_name);

@@ -2,7 +2,7 @@
 
 use crate::evidence::workload_of;
 use tsunagu_convert as convert;
-use tsunagu_kubectl::observed::{Claim, Kind, Object, ObservedState, Pod, text};
+use tsunagu_kubectl::observed::{Claim, Kind, Object, ObservedState, Pod, Workload, text};
 use tsunagu_model::cluster::{ClaimId, Command, PodId, World};
 use tsunagu_model::names::Name;
 
@@ -32,6 +32,11 @@ impl ObjectRef {
             namespace => namespace,
         };
         convert::name(namespace).zip(convert::name(&self.name))
+    }
+
+    /// Looks up the object as a workload in the input.
+    pub(crate) fn find_workload<'s>(&self, input: &'s ObservedState) -> Option<&'s Workload> {
+        input.workloads(self.kind).get(&self.namespace, &self.name)
     }
 
     /// Looks up the object as a pod in a simulated cluster.

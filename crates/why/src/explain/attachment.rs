@@ -242,9 +242,7 @@ impl DiagnosticBuilder<'_> {
 
     /// Returns the input lines of the first simulated pod.
     fn first_pod_lines(&self) -> Lines {
-        self.outcome
-            .hypothesis
-            .cluster
+        self.cluster
             .pods
             .iter()
             .next()
@@ -253,7 +251,7 @@ impl DiagnosticBuilder<'_> {
 
     /// Returns the input line of the VolumeAttachment of `volume` on `node`.
     pub(super) fn attachment_lines(&self, volume: &str, node: &str) -> Lines {
-        let mut attachments = self.outcome.hypothesis.cluster.attachments.iter();
+        let mut attachments = self.cluster.attachments.iter();
         attachments
             .find(|attachment| {
                 text(&attachment.volume) == Some(volume) && text(&attachment.node) == Some(node)
@@ -303,8 +301,6 @@ impl DiagnosticBuilder<'_> {
             ),
         };
         let node_lines = self
-            .outcome
-            .hypothesis
             .cluster
             .pods
             .get("", name)
@@ -339,7 +335,7 @@ impl DiagnosticBuilder<'_> {
     /// If the diagnosed pod has several PVCs and its event is about `volume`, returns the PVC that
     /// is bound to that volume.
     fn claim_to_name(&self, volume: &str) -> Option<&str> {
-        let observed = self.evidence.observed;
+        let observed = self.observed;
         let pod = observed.pods.get(self.namespace, self.name)?;
         let (message, _) = self.outcome.hypothesis.message(Kind::Pod, self.name)?;
         if pod.claim_names().count() < 2 || message.get("volume") != Some(volume) {
@@ -361,7 +357,7 @@ impl DiagnosticBuilder<'_> {
             .message(Kind::Pod, name)
             .map(|(message, _)| message);
         let is_running = |pod: &str| {
-            let pod = self.evidence.observed.pods.get("", pod);
+            let pod = self.observed.pods.get("", pod);
             pod.is_some_and(|pod| pod.status.is(PodStatus::Running))
         };
         match message.map(|message| (message.kind, message.pods().first().copied())) {

@@ -188,7 +188,7 @@ impl DiagnosticBuilder<'_> {
     /// Explains a PVC for which no volume is provisioned, because its StorageClass is missing,
     /// unset or has no provisioner.
     fn explain_not_provisioned(&mut self, rule: Rule, claim: &Claim, source_lines: &[Lines]) {
-        let observed = self.evidence.observed;
+        let observed = self.observed;
         let name = claim.name();
         let class = text(&claim.class).unwrap_or_default();
         let involved = [(Kind::StorageClass, class)];
@@ -301,7 +301,7 @@ impl DiagnosticBuilder<'_> {
     /// Lists the Pending PVCs other than `name` whose StorageClass does not exist either, and
     /// that have no earlier PV to return to.
     fn add_claims_with_missing_class(&mut self, name: &str) {
-        let observed = self.evidence.observed;
+        let observed = self.observed;
         let is_missing = |class: &&str| {
             observed.would_list(Kind::StorageClass, class)
                 && observed.classes.get("", class).is_none()
@@ -374,7 +374,7 @@ impl DiagnosticBuilder<'_> {
             );
         }
 
-        let observed = self.evidence.observed.volumes.get("", volume_name);
+        let observed = self.observed.volumes.get("", volume_name);
         let reason = if released && observed.is_none_or(|volume| volume.status.is_none()) {
             localized!(
                 "Released の PV は、同じ名前で再作成した PVC にも、UID が異なるためバインドされません。",
@@ -543,13 +543,7 @@ impl DiagnosticBuilder<'_> {
     fn explain_first_consumer(&mut self, claim: &Claim, source_lines: &[Lines]) {
         let name = claim.name();
         let class = non_empty(&claim.class).unwrap_or(Unnamed::Class.name());
-        let consumer = self
-            .outcome
-            .hypothesis
-            .cluster
-            .pods
-            .iter()
-            .find(|pod| pod.mounts(name));
+        let consumer = self.cluster.pods.iter().find(|pod| pod.mounts(name));
         if let Some((pod, node)) = consumer.and_then(|pod| Some((pod, pod.node_name()?))) {
             let pod_name = pod.name();
             let event_lines = self.message_lines(Kind::Pod, pod_name);
@@ -648,14 +642,7 @@ impl DiagnosticBuilder<'_> {
     /// Explains a Terminating PVC that pods still use.
     fn explain_claim_in_use(&mut self, claim: &Claim, source_lines: &[Lines]) {
         let name = claim.name();
-        let consumers = || {
-            self.outcome
-                .hypothesis
-                .cluster
-                .pods
-                .iter()
-                .filter(|pod| pod.mounts(name))
-        };
+        let consumers = || self.cluster.pods.iter().filter(|pod| pod.mounts(name));
         let names: Vec<_> = consumers().map(Pod::name).collect();
         let pods = format_pods(&names);
         let names = format_list(&names);

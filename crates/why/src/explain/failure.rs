@@ -39,11 +39,7 @@ fn is_unknown_error(message: &Message) -> bool {
 impl<'a> DiagnosticBuilder<'a> {
     /// Appends the explanation of a failed operation. Returns `false` if `blocker` is not one.
     pub(super) fn explain_failure(&mut self, blocker: &Blocker, objects: &Objects) -> bool {
-        let Some(failure) = blocker
-            .refs
-            .operation
-            .and_then(|operation| self.outcome.hypothesis.failure(operation))
-        else {
+        let Some(failure) = self.outcome.failure(blocker) else {
             return false;
         };
         match (&failure.symptom, failure.operation) {
@@ -229,7 +225,6 @@ impl<'a> DiagnosticBuilder<'a> {
     /// latest message, because the autoscaler's scale-up event does not include one.
     fn explain_scale_up(&mut self, pod: &Pod) {
         let observed_pod = self
-            .evidence
             .observed
             .pods
             .get(&pod.meta.namespace, observed_name(pod.name()));
@@ -920,7 +915,7 @@ impl<'a> DiagnosticBuilder<'a> {
             "通常であれば、すでにデタッチが完了しているはずです。デタッチに数分かかるストレージでなければ、対処しない限り復旧しません。",
             "Detaching would normally have finished by now. Unless your storage system takes several minutes to detach a volume, this will not recover without action."
         ));
-        let mut pods = self.outcome.hypothesis.cluster.pods.iter();
+        let mut pods = self.cluster.pods.iter();
         if let Some(old_pod) = pods.find(|pod| {
             pod.node_name() == Some(node)
                 && (pod.is_finished() || pod.meta.deletion_requested_at.is_some())

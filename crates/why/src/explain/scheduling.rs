@@ -70,7 +70,7 @@ impl<'a> DiagnosticBuilder<'a> {
     /// Explains a pod that is waiting for one of its PVCs to be created or bound.
     fn explain_unbound_claim(&mut self, rule: Rule, pod: &Pod) {
         let name = pod.name();
-        let pods = &self.evidence.observed.pods;
+        let pods = &self.observed.pods;
         let observed_pod = pods.get(self.namespace, observed_name(name));
         if observed_pod.is_some_and(|pod| self.evidence.awaits_ephemeral_claim(pod)) {
             self.diagnostic.finding = localized!(
@@ -200,7 +200,7 @@ impl<'a> DiagnosticBuilder<'a> {
 
         // For each node, the number of VolumeAttachments and the input lines of the first one.
         let mut nodes = BTreeMap::new();
-        for attachment in self.evidence.observed.attachments.iter() {
+        for attachment in self.observed.attachments.iter() {
             let (count, _) = nodes
                 .entry(text(&attachment.node))
                 .or_insert((0, lines(&attachment.node)));
@@ -244,7 +244,7 @@ impl<'a> DiagnosticBuilder<'a> {
     /// namespace.
     fn claims_of(&self, pod: &Pod) -> Vec<&'a Claim> {
         pod.claim_names()
-            .filter_map(|name| self.outcome.hypothesis.cluster.claims.get("", name))
+            .filter_map(|name| self.cluster.claims.get("", name))
             .collect()
     }
 
@@ -421,7 +421,7 @@ impl<'a> DiagnosticBuilder<'a> {
             _ if unavailable.is_not_ready() => {
                 let hypothesis = &self.outcome.hypothesis;
                 let has_affinity = hypothesis.cluster.volumes.iter().any(|volume| {
-                    let observed = self.evidence.observed.volumes.get("", &volume.meta.name);
+                    let observed = self.observed.volumes.get("", &volume.meta.name);
                     observed.is_some_and(|volume| volume.topology.is_some())
                 });
                 // A cause that depends on an open question is qualified by the caller.
@@ -469,7 +469,6 @@ impl<'a> DiagnosticBuilder<'a> {
     fn add_node_selector_reasons(&mut self, pod: &Pod) {
         let name = pod.name();
         let observed_pod = self
-            .evidence
             .observed
             .pods
             .get(&pod.meta.namespace, observed_name(name));
@@ -566,7 +565,7 @@ impl<'a> DiagnosticBuilder<'a> {
 
     /// Adds a reason if a PV's node affinity requires a hostname that no listed node has.
     fn add_missing_node_reason(&mut self, affinity: &Topology) {
-        let observed = self.evidence.observed;
+        let observed = self.observed;
         let has_hostname = |node: &Node, hostname: &String| {
             let mut labels = node.labels.iter();
             node.meta.name == *hostname
@@ -608,8 +607,6 @@ impl<'a> DiagnosticBuilder<'a> {
             &source_lines,
         );
         let class = self
-            .outcome
-            .hypothesis
             .cluster
             .classes
             .get("", class_name)
@@ -646,7 +643,7 @@ impl<'a> DiagnosticBuilder<'a> {
                 "StorageClass {class_name} cannot provision a volume in the topology of any node where Pod {name} can run."
             ),
         );
-        let observed_class = self.evidence.observed.classes.get("", class_name);
+        let observed_class = self.observed.classes.get("", class_name);
         match observed_class.and_then(|class| class.topology.as_ref()) {
             Some(allowed) => {
                 let topology = format_topology(allowed);
@@ -715,13 +712,13 @@ impl<'a> DiagnosticBuilder<'a> {
     /// Explains a pod whose PVC does not exist, and suggests a PVC with the same or a similar name.
     fn explain_missing_claim(&mut self, pod: &Pod) {
         let name = pod.name();
-        let observed = self.evidence.observed;
+        let observed = self.observed;
         let namespace_flag = &self.namespace_flag;
         self.set_next_step(
             format!("kubectl get pvc{namespace_flag}"),
             localized!("どの PVC が存在するか", "which PVCs exist"),
         );
-        let claims = &self.outcome.hypothesis.cluster.claims;
+        let claims = &self.cluster.claims;
         let claim = pod
             .claim_names()
             .find(|name| claims.get("", name).is_none())

@@ -7,7 +7,7 @@ use tsunagu_convert::{Index, workload_key};
 use tsunagu_kubectl::observed::{
     Claim, Kind, Observation, ObservedState, Owner, Pod, Volume, text,
 };
-use tsunagu_model::cluster::{ClaimId, DataLoss, PodId};
+use tsunagu_model::cluster::{self, ClaimId, DataLoss, PodId};
 
 /// The input, and the simulated outcome that is to be fixed.
 #[derive(Clone, Copy)]
@@ -37,8 +37,7 @@ impl<'a> Context<'a> {
     pub(super) fn pod(&self, id: PodId) -> Option<&'a Pod> {
         let pods = &self.cluster().pods;
         let pod = self.outcome.world.pod(id)?;
-        pods.iter()
-            .nth(id.index())
+        pods.at(id.index())
             .or_else(|| pods.get(pod.spec.namespace.as_str(), pod.name.as_str()))
     }
 
@@ -48,25 +47,27 @@ impl<'a> Context<'a> {
         let claims = &self.cluster().claims;
         let spec = &self.outcome.world.claim(id)?.spec;
         claims
-            .iter()
-            .nth(id.index())
+            .at(id.index())
             .or_else(|| claims.get(spec.namespace.as_str(), spec.name.as_str()))
+    }
+
+    /// Returns each pod at the start of the simulation, with its entry in [`Self::cluster`].
+    pub(super) fn initial_pods(
+        &self,
+    ) -> impl Iterator<Item = ((PodId, &'a cluster::Pod), &'a Pod)> + use<'a> {
+        let before = self.outcome.forecast.world();
+        before.pods().zip(self.cluster().pods.iter())
+    }
+
+    /// Returns the simulated workload that owns a pod.
+    pub(super) fn workload_id(&self, id: PodId) -> Option<cluster::WorkloadId> {
+        Some(self.outcome.world.pod(id)?.owner?.workload)
     }
 
     /// Returns the pods that belonged to a simulated pod's workload when the simulation started.
     pub(super) fn replicas(&self, id: PodId) -> impl Iterator<Item = (PodId, &'a Pod)> + use<'a> {
-        let workload = self
-            .outcome
-            .world
-            .pod(id)
-            .and_then(|pod| pod.owner)
-            .map(|owner| owner.workload);
-        let pods = self
-            .outcome
-            .forecast
-            .world()
-            .pods()
-            .zip(self.cluster().pods.iter());
+        let workload = self.workload_id(id);
+        let pods = self.initial_pods();
         pods.filter(move |((_, pod), _)| {
             pod.owner
                 .is_some_and(|owner| Some(owner.workload) == workload)
@@ -107,7 +108,7 @@ impl<'a> Context<'a> {
     pub(super) fn input_owner(&self, pod: &Pod) -> Option<Option<&'a Owner>> {
         self.input
             .pods
-            .get(&pod.meta.namespace, &pod.meta.name)?
+            .counterpart(pod)?
             .owner
             .value()
             .map(Option::as_ref)
@@ -117,7 +118,7 @@ impl<'a> Context<'a> {
     pub(super) fn is_unbound(&self, claim: &Claim) -> bool {
         self.input
             .claims
-            .get(&claim.meta.namespace, &claim.meta.name)
+            .counterpart(claim)
             .is_some_and(|claim| text(&claim.volume) == Some(""))
     }
 
@@ -129,7 +130,7 @@ impl<'a> Context<'a> {
             .volume(loss.volume)?
             .claim
             .and_then(|id| self.claim(id));
-        let volume = self.cluster().volumes.iter().nth(loss.volume.index());
+        let volume = self.cluster().volumes.at(loss.volume.index());
         if claim.is_some_and(|claim| self.is_unbound(claim))
             && !volume.is_some_and(Volume::is_released)
         {

@@ -89,7 +89,7 @@ fn gaps(index: &Index<'_>, outcome: &Outcome, actions: &[Action]) -> Vec<Gap> {
         if !needs_scheduling {
             continue;
         }
-        let observed = index.observed.pods.get(&pod.meta.namespace, &pod.meta.name);
+        let observed = index.observed.pods.counterpart(pod);
         match observed.filter(|pod| pod.constraints.from_manifest) {
             None => coverage.gaps.push(Gap::NoManifests),
             Some(pod) if deleted && pod.controller().is_some() => coverage.check_replacement(pod),

@@ -36,10 +36,9 @@ impl Context<'_> {
     /// Appends the fixes for a persistently failing operation to `plans`. Returns `false` if
     /// `blocker` does not refer to such an operation.
     pub(super) fn propose_for_failure(&self, blocker: &Blocker, plans: &mut Vec<Plan>) -> bool {
-        let Some(failure) = blocker
-            .refs
-            .operation
-            .and_then(|operation| self.outcome.hypothesis.failure(operation))
+        let Some(failure) = self
+            .outcome
+            .failure(blocker)
             .filter(|failure| failure.persistent)
         else {
             return false;
@@ -103,10 +102,7 @@ impl Context<'_> {
             return None;
         };
         let world = &self.outcome.world;
-        let replicas = world
-            .workload(world.pod(id)?.owner?.workload)?
-            .spec
-            .replicas;
+        let replicas = world.workload(self.workload_id(id)?)?.spec.replicas;
         let pod = self.pod(id).filter(|pod| self.input_owner(pod).is_some())?;
         let workload = self.workload(pod)?;
         repair.prepend([Action::Scale(workload.clone(), 0).without_command()]);

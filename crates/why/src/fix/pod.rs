@@ -265,9 +265,7 @@ impl Context<'_> {
     fn roll_back(&self) -> Option<Plan> {
         let world = &self.outcome.world;
         let waiting = self.waiting_pod()?;
-        let current = world
-            .workload(world.pod(waiting)?.owner?.workload)?
-            .revision;
+        let current = world.workload(self.workload_id(waiting)?)?.revision;
         let (_, working) = self.replicas(waiting).find(|(id, _)| {
             world.pod(*id).is_some_and(|pod| {
                 pod.ready && pod.owner.is_some_and(|owner| owner.revision != current)
@@ -331,11 +329,7 @@ impl Context<'_> {
             .map(|pod| &pod.meta)
             .chain(cluster.claims.iter().map(|claim| &claim.meta))
             .next()?;
-        let quotas = self
-            .input
-            .quotas
-            .iter()
-            .filter(|quota| quota.meta.namespace == first.namespace);
+        let quotas = self.input.quotas.in_namespace(&first.namespace);
         let names: Vec<&str> = quotas.map(|quota| quota.meta.name.as_str()).collect();
         // The new limits are up to the user, so the simulation removes the quotas instead.
         let remove_quota = |quota: &&str| {
@@ -461,10 +455,7 @@ impl Context<'_> {
                     "この PVC を DaemonSet {set} から削除します。すべてのノードで共有するボリュームには ReadWriteMany が必要です。",
                     "Remove this PVC from DaemonSet {set}. A volume that is shared by all nodes must be ReadWriteMany."
                 ),
-                [Action::manual(Command::Scale(
-                    self.outcome.world.pod(id)?.owner?.workload,
-                    0,
-                ))],
+                [Action::manual(Command::Scale(self.workload_id(id)?, 0))],
             ),
             (_, Some(workload)) if is_same_workload => self.stop_sharing(workload, waiting, id)?,
             (_, Some(workload)) => {
@@ -519,8 +510,7 @@ impl Context<'_> {
         if kind == Kind::Deployment && owner(waiting)?.revision != owner(holder)?.revision {
             return Some(use_recreate_strategy(workload));
         }
-        let workloads = self.input.workloads(kind);
-        let manifest = workloads.get(&workload.object.namespace, &workload.object.name);
+        let manifest = workload.object.find_workload(self.input);
         if manifest.is_some_and(|manifest| manifest.meta.has_manifest && manifest.replicas <= 1) {
             return None;
         }
@@ -553,11 +543,7 @@ impl Context<'_> {
         let template_pod = self.representative_pod(pod)?;
         let owner = self
             .workload(template_pod)
-            .and_then(|WorkloadRef { object, .. }| {
-                self.input
-                    .workloads(object.kind)
-                    .get(&object.namespace, &object.name)
-            });
+            .and_then(|workload| workload.object.find_workload(self.input));
         let template = owner.map_or(template_pod, |owner| &owner.template);
         let keys = template
             .selector
@@ -622,10 +608,9 @@ impl Context<'_> {
 
     /// Returns one of the [`Context::holders`] that belongs to another workload.
     fn foreign_holder(&self, blocker: &Blocker) -> Option<PodId> {
-        let workload = |id| Some(self.outcome.world.pod(id)?.owner?.workload);
-        let own = workload(blocker.refs.pod?);
+        let own = self.workload_id(blocker.refs.pod?);
         self.holders(blocker)
-            .find(|id| own.is_none() || workload(*id) != own)
+            .find(|id| own.is_none() || self.workload_id(*id) != own)
     }
 
     /// Removes as few `nodeSelector` keys as possible, so that the pod can run on a node with

@@ -318,15 +318,11 @@ impl Context<'_> {
     /// changes, which the user has to review first.
     fn omit_commands_if_paused(&self, plan: &mut Plan) {
         for PlannedStep { action, risks, .. } in &mut plan.steps {
-            let Some(ObjectRef {
-                kind,
-                namespace,
-                name,
-            }) = action.rollout_target()
-            else {
+            let Some(target) = action.rollout_target() else {
                 continue;
             };
-            let workload = self.input.workloads(*kind).get(namespace, name);
+            let name = &target.name;
+            let workload = target.find_workload(self.input);
             if workload.is_some_and(|workload| workload.paused) {
                 risks.push(Risk {
                     kind: RiskKind::SideEffect,
@@ -347,10 +343,7 @@ impl Context<'_> {
             .iter()
             .filter_map(|action| action.inner().workload())
             .find_map(|object| {
-                let workload = self
-                    .input
-                    .workloads(object.kind)
-                    .get(&object.namespace, &object.name)?;
+                let workload = object.find_workload(self.input)?;
                 Some((
                     format_object(object.kind, &object.name),
                     workload.operator()?,
@@ -498,7 +491,7 @@ impl Context<'_> {
     /// Recreates the pods without a controller that disappear as a side effect.
     fn restore_pods(&self, plan: &mut Plan, after: &World) {
         let before = self.outcome.forecast.world();
-        for ((id, old), pod) in before.pods().zip(self.cluster().pods.iter()) {
+        for ((id, old), pod) in self.initial_pods() {
             let object = ObjectRef::from_object(pod);
             // Assume that a Terminating pod on an unreachable node was evicted, and that any other
             // Terminating pod was deleted on purpose.
@@ -545,12 +538,7 @@ impl Context<'_> {
 
     /// Returns the scheduled pods that no longer exist in `after`.
     pub(super) fn terminated_pods(&self, after: &World) -> impl Iterator<Item = &Pod> {
-        let pods = self
-            .outcome
-            .forecast
-            .world()
-            .pods()
-            .zip(self.cluster().pods.iter());
+        let pods = self.initial_pods();
         pods.filter(|((id, old), _)| {
             old.node_id().is_some() && after.pod(*id).is_some_and(|pod| pod.removed)
         })

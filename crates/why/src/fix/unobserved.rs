@@ -71,7 +71,7 @@ impl Context<'_> {
     /// Returns whether stopping a pod may release a PVC or PV whose status is not in the input.
     fn may_release_unobserved_storage(&self, pod: &Pod, plan: &Plan, after: &World) -> bool {
         let input = self.input;
-        match input.pods.get(&pod.meta.namespace, &pod.meta.name) {
+        match input.pods.counterpart(pod) {
             Some(observed) if observed.claims.is_some() => observed.claim_names().any(|name| {
                 !plan.retains_volume_of(pod, name)
                     && !self.is_storage_observed(observed, name)
@@ -106,10 +106,8 @@ impl Context<'_> {
     /// Returns whether the input shows another pod that uses a PVC of `pod` and that the fix leaves
     /// running. That pod keeps the PVC from being deleted.
     fn stays_in_use(&self, pod: &Pod, claim_name: &str, after: &World) -> bool {
-        let before = self.outcome.forecast.world();
-        let ids = before.pods().map(|(id, _)| id);
-        ids.zip(self.cluster().pods.iter()).any(|(id, other)| {
-            let observed = self.input.pods.get(&other.meta.namespace, &other.meta.name);
+        self.initial_pods().any(|((id, _), other)| {
+            let observed = self.input.pods.counterpart(other);
             other.meta.namespace == pod.meta.namespace
                 && observed.is_some_and(|observed| observed.mounts(claim_name))
                 && after

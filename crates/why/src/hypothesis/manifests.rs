@@ -265,9 +265,7 @@ fn originals<'a, 's, T: Object + 'a>(
     copies: impl Iterator<Item = &'a T>,
     input: &'s Table<T>,
 ) -> Option<Vec<&'s T>> {
-    copies
-        .map(|copy| input.get(&copy.meta().namespace, &copy.meta().name))
-        .collect()
+    copies.map(|copy| input.counterpart(copy)).collect()
 }
 
 /// Moves or inserts the objects in `first` at the front of `all`.

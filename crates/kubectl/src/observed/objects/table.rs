@@ -86,6 +86,16 @@ impl<T: Object> Table<T> {
         self.find(namespace, name).map(|index| &self.objects[index])
     }
 
+    /// Returns the object with the namespace and name of `other`.
+    pub fn counterpart(&self, other: &T) -> Option<&T> {
+        self.get(&other.meta().namespace, &other.meta().name)
+    }
+
+    /// Returns the object at a position in input order.
+    pub fn at(&self, index: usize) -> Option<&T> {
+        self.objects.get(index)
+    }
+
     /// Returns the object with this name for modification.
     pub fn get_mut(&mut self, namespace: &str, name: &str) -> Option<&mut T> {
         self.find(namespace, name)
