@@ -429,6 +429,16 @@ impl Diagnostic {
         }
     }
 
+    /// Creates a diagnostic for an object that has no problem.
+    pub(crate) fn healthy(object: String, finding: Text) -> Diagnostic {
+        Diagnostic::new(object, Resolution::Healthy, Cause::Healthy, finding)
+    }
+
+    /// Creates a diagnostic for which the input shows neither a cause nor a resolution.
+    pub(crate) fn unknown(object: String, finding: Text) -> Diagnostic {
+        Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, finding)
+    }
+
     /// Returns whether one of the reasons involves an object, given as `kind/name`.
     pub(crate) fn mentions(&self, object: &str) -> bool {
         let mut objects = self.reasons.iter().flat_map(|reason| &reason.objects);

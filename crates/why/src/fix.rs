@@ -98,13 +98,13 @@ pub(crate) fn tentative_fixes(index: &Index<'_>, outcome: &Outcome) -> Vec<Fix> 
         .filter(|fix| !fix.actions.iter().all(is_harmless))
     {
         let main = fix.main_step();
-        fix.steps[main].risks.push(Risk {
-            kind: RiskKind::WrongTarget,
-            message: localized!(
-                "先に診断を確認してください。",
-                "Confirm the diagnosis first."
-            ),
-        });
+        let message = localized!(
+            "先に診断を確認してください。",
+            "Confirm the diagnosis first."
+        );
+        fix.steps[main]
+            .risks
+            .push(RiskKind::WrongTarget.risk(message));
     }
     wait.into_iter().chain(fixes).collect()
 }
@@ -217,25 +217,20 @@ impl Candidate {
 fn loss_risk(loss: &Loss, actions: &[Action]) -> Risk<Text> {
     let Text { ja, en } = loss.subject();
     let assigns_volume = |action: &Action| matches!(action.inner(), Action::AssignReleased(_));
-    let (kind, message) = match loss.kind {
-        LossKind::Replaced if actions.iter().any(assigns_volume) => (
-            RiskKind::DataLoss,
-            localized!(
+    match loss.kind {
+        LossKind::Replaced if actions.iter().any(assigns_volume) => {
+            RiskKind::DataLoss.risk(localized!(
                 "Pod は {ja} のデータを使えません。",
                 "The pod does not get the data on {en}."
-            ),
-        ),
-        LossKind::Replaced => (
-            RiskKind::DataLoss,
-            localized!(
-                "この対処により、Pod は {ja} のデータがない空のボリュームで起動します。",
-                "The pod gets an empty volume instead of the data on {en}."
-            ),
-        ),
-        LossKind::ConcurrentWriters => (RiskKind::Corruption, loss.description()),
-        _ => (RiskKind::DataLoss, loss.description()),
-    };
-    Risk { kind, message }
+            ))
+        }
+        LossKind::Replaced => RiskKind::DataLoss.risk(localized!(
+            "この対処により、Pod は {ja} のデータがない空のボリュームで起動します。",
+            "The pod gets an empty volume instead of the data on {en}."
+        )),
+        LossKind::ConcurrentWriters => RiskKind::Corruption.risk(loss.description()),
+        _ => RiskKind::DataLoss.risk(loss.description()),
+    }
 }
 
 /// Returns the last step of a fix after which the workload may not recover.
@@ -251,10 +246,7 @@ fn diagnose_again(trial: &Trial) -> Option<Step<Text>> {
             "Run the diagnosis again. This alone is probably not enough for the workload to recover."
         ),
     };
-    Some(Step {
-        is_main: false,
-        ..Step::manual(ManualStep::DiagnoseAgain, instruction)
-    })
+    Some(Step::supporting(ManualStep::DiagnoseAgain, instruction))
 }
 
 /// If restarting a node and fencing it need the same other steps, merges the two fixes into one that
@@ -514,10 +506,7 @@ impl Context<'_> {
         let downtime = self.disruptions(&actions, &trial).into_iter();
         let mut risks = std::mem::take(&mut plan.risks);
         risks.extend(losses.iter().map(|loss| loss_risk(loss, &actions)));
-        risks.extend(downtime.map(|message| Risk {
-            kind: RiskKind::Downtime,
-            message,
-        }));
+        risks.extend(downtime.map(|message| RiskKind::Downtime.risk(message)));
         risks.extend(self.unassigned_predecessors(&actions));
         risks.dedup();
         if confidence == Confidence::Tentative {
@@ -582,13 +571,11 @@ impl Context<'_> {
             }
         }
         let (ja, en) = (format_list(&names), format_english_list(&names));
-        (!names.is_empty()).then(|| Risk {
-            kind: RiskKind::DataLoss,
-            message: localized!(
-                "以前のインストールのデータが Released の PV({ja})にあるようです。別のボリュームを得た Pod は、そのデータなしで起動します。",
-                "The data of an earlier installation appears to be on Released PVs ({en}). A pod that gets another volume starts without it."
-            ),
-        })
+        let message = localized!(
+            "以前のインストールのデータが Released の PV({ja})にあるようです。別のボリュームを得た Pod は、そのデータなしで起動します。",
+            "The data of an earlier installation appears to be on Released PVs ({en}). A pod that gets another volume starts without it."
+        );
+        (!names.is_empty()).then(|| RiskKind::DataLoss.risk(message))
     }
 
     /// Returns warnings about the pods that a fix stops or restarts.

@@ -117,7 +117,7 @@ fn report_limit(count: usize) -> Option<Diagnostic> {
             "ほかの Pod を診断するには、名前を指定してください。",
             "To diagnose another pod, specify its name."
         );
-        Diagnostic::new("pods".into(), Resolution::Unknown, Cause::Unknown, summary)
+        Diagnostic::unknown("pods".into(), summary)
             .with_outlook(outlook)
     })
 }

@@ -16,13 +16,17 @@ pub(crate) struct ObjectRef {
 }
 
 impl ObjectRef {
+    pub(crate) fn new(kind: Kind, namespace: &str, name: &str) -> ObjectRef {
+        ObjectRef {
+            kind,
+            namespace: namespace.into(),
+            name: name.into(),
+        }
+    }
+
     pub(crate) fn from_object<T: Object>(object: &T) -> ObjectRef {
         let meta = object.meta();
-        ObjectRef {
-            kind: T::KIND,
-            namespace: meta.namespace.clone(),
-            name: meta.name.clone(),
-        }
+        ObjectRef::new(T::KIND, &meta.namespace, &meta.name)
     }
 
     /// Returns the namespace and name that the object has in the simulator.
@@ -81,11 +85,7 @@ impl VolumeRef {
     pub(crate) fn new(name: &str, namespace: &str, claim: &str) -> VolumeRef {
         VolumeRef {
             name: name.into(),
-            claim: ObjectRef {
-                kind: Kind::Pvc,
-                namespace: namespace.into(),
-                name: claim.into(),
-            },
+            claim: ObjectRef::new(Kind::Pvc, namespace, claim),
         }
     }
 }

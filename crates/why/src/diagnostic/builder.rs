@@ -1,6 +1,6 @@
 //! Builder-style methods that fill in a [`Diagnostic`].
 
-use super::{Diagnostic, Fix, ManualStep, NextStep, Reason, Risk, RiskKind};
+use super::{Diagnostic, Fix, ManualStep, NextStep, Reason, RiskKind};
 use tsunagu_convert::shell::is_safe;
 use tsunagu_convert::text::Text;
 use tsunagu_kubectl::Lines;
@@ -38,10 +38,9 @@ impl Diagnostic {
     ) -> Diagnostic {
         let mut fix = Fix::manual(ManualStep::Other, description);
         fix.steps[0].command = command.filter(|command| is_safe(command));
-        fix.steps[0].risks.extend(data_loss.map(|message| Risk {
-            kind: RiskKind::DataLoss,
-            message,
-        }));
+        fix.steps[0]
+            .risks
+            .extend(data_loss.map(|message| RiskKind::DataLoss.risk(message)));
         self.fixes.push(fix);
         self
     }

@@ -104,6 +104,16 @@ pub enum RiskKind {
     SideEffect,
 }
 
+impl RiskKind {
+    /// Creates a risk of this kind.
+    pub(crate) fn risk<T>(self, message: T) -> Risk<T> {
+        Risk {
+            kind: self,
+            message,
+        }
+    }
+}
+
 /// What the user has to do in a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
@@ -162,6 +172,14 @@ impl Step<Text> {
             is_main: true,
             manual: Some(kind),
             ..Step::default()
+        }
+    }
+
+    /// Creates a step without a command that does not itself address a cause.
+    pub(crate) fn supporting(kind: ManualStep, instruction: Text) -> Step<Text> {
+        Step {
+            is_main: false,
+            ..Step::manual(kind, instruction)
         }
     }
 }

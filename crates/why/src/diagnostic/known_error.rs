@@ -304,10 +304,7 @@ fn can_stop(rule: &Rule, diagnostic: &Diagnostic, input: &ObservedState) -> bool
 
 /// Returns the warning about the action that a rule's fix implies, if that can lose data.
 pub(crate) fn implied_risk(rule: &Rule) -> Option<Risk<Text>> {
-    Some(Risk {
-        kind: RiskKind::DataLoss,
-        message: translated(rule.implies?.risk()?),
-    })
+    Some(RiskKind::DataLoss.risk(translated(rule.implies?.risk()?)))
 }
 
 impl LocalizedFix {
@@ -428,10 +425,11 @@ impl Placeholders {
             }
         }));
         let risky = rule.steps().position(|step| step.risky).unwrap_or(0);
-        steps[risky].risks.extend(rule.risk.iter().map(|text| Risk {
-            kind: RiskKind::SideEffect,
-            message: translated(text),
-        }));
+        steps[risky].risks.extend(
+            rule.risk
+                .iter()
+                .map(|text| RiskKind::SideEffect.risk(translated(text))),
+        );
         steps
     }
 

@@ -607,11 +607,11 @@ impl<'a> Context<'a> {
         if old_claim.is_some_and(|claim| !self.is_unbound(claim)) {
             return Some(Plan::from_actions([]));
         }
-        let claim = ObjectRef {
-            kind: observed::Kind::Pvc,
-            namespace: pod.namespace.to_string(),
-            name: missing.to_string(),
-        };
+        let claim = ObjectRef::new(
+            observed::Kind::Pvc,
+            pod.namespace.as_str(),
+            missing.as_str(),
+        );
         let create = [Action::CreateMissingClaim(claim.clone())];
         let observed_pod = self.pod(blocker.refs.pod?);
         if observed_pod.is_some_and(|pod| pod.ephemeral.contains(&claim.name)) {

@@ -157,11 +157,7 @@ impl<'a> Context<'a> {
             return None;
         }
         Some(WorkloadRef {
-            object: ObjectRef {
-                kind,
-                namespace: namespace.into(),
-                name: name.into(),
-            },
+            object: ObjectRef::new(kind, namespace, name),
             pod: ObjectRef::from_object(pod),
         })
     }

@@ -50,10 +50,8 @@ pub(crate) fn complete(diagnostic: &Diagnostic, input: &ObservedState) -> Vec<Fi
                 "もう一度診断します。ここまでの手順でデータは保護されますが、復旧するとは限りません。",
                 "Run the diagnosis again. The steps above protect the data, but may not be enough to recover."
             );
-            fix.steps.push(Step {
-                is_main: false,
-                ..Step::manual(ManualStep::DiagnoseAgain, instruction)
-            });
+            fix.steps
+                .push(Step::supporting(ManualStep::DiagnoseAgain, instruction));
         }
         fixes.insert(0, fix);
     }
@@ -106,11 +104,7 @@ fn follow_rule(
             Some(policy) if policy.is(ReclaimPolicy::Retain) => {}
             Some(policy) if policy.is(ReclaimPolicy::Delete) => {
                 precautions.push(Action::RetainClaims(WorkloadRef {
-                    object: ObjectRef {
-                        kind: Kind::StatefulSet,
-                        namespace: pod.meta.namespace.clone(),
-                        name: name.into(),
-                    },
+                    object: ObjectRef::new(Kind::StatefulSet, &pod.meta.namespace, name),
                     pod: ObjectRef::from_object(pod),
                 }));
             }
@@ -152,10 +146,7 @@ fn replace_pod(pod: &Pod) -> Step<Text> {
         "Pod テンプレートを変更した場合は、Pod {name} を削除します。StatefulSet は、Ready でない Pod を置き換えません。",
         "If you changed the pod template, delete Pod {name}. A StatefulSet does not replace a pod that is not Ready."
     );
-    Step {
-        is_main: false,
-        ..Step::manual(ManualStep::Other, instruction)
-    }
+    Step::supporting(ManualStep::Other, instruction)
 }
 
 /// Returns the steps that give a PVC the Released PV that an earlier PVC of its name had. There are

@@ -6,8 +6,8 @@
 use super::script::{Instruction, PlannedStep};
 use super::simulation::{Simulation, mounts};
 use super::{Context, Intent, Plan, reclaim, script};
+use crate::diagnostic::RiskKind;
 use crate::diagnostic::action::{Action, ClaimEdit, Manifest, ObjectRef, PodEdit, VolumeRef};
-use crate::diagnostic::{Risk, RiskKind};
 use std::cell::LazyCell;
 use tsunagu_convert::data_loss::Loss;
 use tsunagu_convert::shell::namespace_option;
@@ -42,7 +42,9 @@ impl Context<'_> {
         self.omit_commands_if_operator_managed(&mut plan);
         self.omit_commands_if_finalizer_blocks(&mut plan);
         let terminating = self.terminating_claim_warnings(&plan.actions(), &after);
-        plan.risks.extend(terminating.into_iter().map(data_loss));
+        for warning in terminating {
+            plan.risks.push(RiskKind::DataLoss.risk(warning));
+        }
 
         // Raise quotas first, so that they cannot block a later step. The simulation represents
         // raising a quota as deleting it.
@@ -305,7 +307,7 @@ impl Context<'_> {
 
         let steps: Vec<Action> = input.claims.iter().filter_map(retain).collect();
         if !steps.is_empty() {
-            plan.risks.push(data_loss(localized!(
+            plan.risks.push(RiskKind::DataLoss.risk(localized!(
                 "Retain にした PV を再バインドするまで、その Pod は空のボリュームで起動するか、Pending のままになります。",
                 "Until you rebind a retained PV, its pod starts with an empty volume or remains Pending."
             )));
@@ -324,13 +326,11 @@ impl Context<'_> {
             let name = &target.name;
             let workload = target.find_workload(self.input);
             if workload.is_some_and(|workload| workload.paused) {
-                risks.push(Risk {
-                    kind: RiskKind::SideEffect,
-                    message: localized!(
-                        "Deployment {name} は一時停止中です。保留中の変更を確認してから、再開(rollout resume)してください。",
-                        "Deployment {name} is paused. Review its pending changes, then resume it with \"kubectl rollout resume\"."
-                    ),
-                });
+                let message = localized!(
+                    "Deployment {name} は一時停止中です。保留中の変更を確認してから、再開(rollout resume)してください。",
+                    "Deployment {name} is paused. Review its pending changes, then resume it with \"kubectl rollout resume\"."
+                );
+                risks.push(RiskKind::SideEffect.risk(message));
                 *action = action.clone().without_command();
             }
         }
@@ -461,13 +461,10 @@ impl Context<'_> {
                     object.clone(),
                     ClaimEdit::Rebind,
                 ))]);
-                plan.risks.push(Risk {
-                    kind: RiskKind::SideEffect,
-                    message: localized!(
-                        "StatefulSet が PVC {name} を再作成しない場合は、{file} から作成してください。",
-                        "If no StatefulSet recreates PVC {name}, create it from {file}."
-                    ),
-                });
+                plan.risks.push(RiskKind::SideEffect.risk(localized!(
+                    "StatefulSet が PVC {name} を再作成しない場合は、{file} から作成してください。",
+                    "If no StatefulSet recreates PVC {name}, create it from {file}."
+                )));
             }
             plan.push(Action::AwaitClaim(object));
         }
@@ -551,13 +548,6 @@ impl Context<'_> {
             pod.meta.may_be_in(&other.meta.namespace)
                 && pod.claim_names().any(|claim| other.mounts(claim))
         })
-    }
-}
-
-fn data_loss(message: Text) -> Risk<Text> {
-    Risk {
-        kind: RiskKind::DataLoss,
-        message,
     }
 }
 

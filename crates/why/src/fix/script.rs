@@ -130,13 +130,11 @@ impl<'a> Script<'a> {
             let has_no_namespace =
                 namespaced_target(action).is_some_and(|o| o.namespace.is_empty());
             if has_command && has_no_namespace && !std::mem::replace(&mut lacks_namespace, true) {
-                risks.push(Risk {
-                    kind: RiskKind::WrongTarget,
-                    message: localized!(
-                        "対象が現在の Namespace にない場合は、各コマンドに -n を付けてください。",
-                        "Add -n to the commands unless the objects are in your current namespace."
-                    ),
-                });
+                let message = localized!(
+                    "対象が現在の Namespace にない場合は、各コマンドに -n を付けてください。",
+                    "Add -n to the commands unless the objects are in your current namespace."
+                );
+                risks.push(RiskKind::WrongTarget.risk(message));
             }
             steps.extend(before.into_iter().flatten().map(|step| Step {
                 is_precaution: step.manual.is_some()
@@ -582,29 +580,23 @@ fn fencing(action: &Action) -> Option<(&str, Risk<Text>)> {
     else {
         return None;
     };
-    let risk = Risk {
-        kind: RiskKind::Corruption,
-        message: localized!(
-            "{node} がまだ動いていると、2 つの Pod が同じボリュームに書き込み、データが壊れるおそれがあります。",
-            "If {node} is still running, two pods will write to one volume and can corrupt it."
-        ),
-    };
-    Some((node, risk))
+    let message = localized!(
+        "{node} がまだ動いていると、2 つの Pod が同じボリュームに書き込み、データが壊れるおそれがあります。",
+        "If {node} is still running, two pods will write to one volume and can corrupt it."
+    );
+    Some((node, RiskKind::Corruption.risk(message)))
 }
 
 fn power_off(node: &str, follows_restart: bool) -> Step<Text> {
-    Step {
-        instruction: if follows_restart {
-            localized!(
-                "再起動できない場合は、電源を切ります。",
-                "Otherwise, power it off."
-            )
-        } else {
-            localized!("{node} の電源を切ります。", "Power off {node}.")
-        },
-        manual: Some(ManualStep::PowerOff),
-        ..Step::default()
-    }
+    let instruction = if follows_restart {
+        localized!(
+            "再起動できない場合は、電源を切ります。",
+            "Otherwise, power it off."
+        )
+    } else {
+        localized!("{node} の電源を切ります。", "Power off {node}.")
+    };
+    Step::supporting(ManualStep::PowerOff, instruction)
 }
 
 /// Returns the namespaced object that the commands of an action read or change, if any.

@@ -6,8 +6,8 @@
 
 use super::Context;
 use super::plan::Plan;
+use crate::diagnostic::RiskKind;
 use crate::diagnostic::action::{Action, VolumeRef};
-use crate::diagnostic::{Risk, RiskKind};
 use tsunagu_convert::text::localized;
 use tsunagu_kubectl::observed::{Claim, ClaimStatus, Kind, Observation, ObservedState, Pod, text};
 use tsunagu_model::cluster::World;
@@ -31,13 +31,11 @@ impl Context<'_> {
         if let Some(step) = steps.find(|step| step.action.stops_all_pods_on_node())
             && !has_all_claims(self.input)
         {
-            step.risks.push(Risk {
-                kind: RiskKind::SideEffect,
-                message: localized!(
-                    "ノードの Pod が所有する PVC(エフェメラルボリュームなど)は、Pod とともに削除されます。",
-                    "PVCs that the node's pods own, such as ephemeral volumes, are deleted with them."
-                ),
-            });
+            let message = localized!(
+                "ノードの Pod が所有する PVC(エフェメラルボリュームなど)は、Pod とともに削除されます。",
+                "PVCs that the node's pods own, such as ephemeral volumes, are deleted with them."
+            );
+            step.risks.push(RiskKind::SideEffect.risk(message));
             return plan.review(Action::ReviewDeletions(None));
         }
         let pods = || self.terminated_pods(after);

@@ -3,7 +3,7 @@
 
 use crate::diagnostic::{
     Cause, Diagnostics, LocalizedDiagnostic, LocalizedFix, LocalizedReason, MANIFESTS, ManualStep,
-    Risk, RiskKind, Step,
+    RiskKind, Step,
 };
 use crate::simulation::Resolution;
 use tsunagu_check::text::Label;
@@ -192,10 +192,7 @@ fn fix(suggestion: &Suggestion, lang: Lang) -> LocalizedFix {
     LocalizedFix {
         description: suggestion.description.clone() + localized!("。", ".").get(lang),
         steps: vec![Step {
-            risks: vec![Risk {
-                kind: RiskKind::SideEffect,
-                message: suggestion.caveats(lang),
-            }],
+            risks: vec![RiskKind::SideEffect.risk(suggestion.caveats(lang))],
             instruction: None,
             is_main: true,
             is_precaution: false,

@@ -81,12 +81,7 @@ fn summarize(mut pods: Vec<Diagnostic>, claims: Vec<Diagnostic>) -> Option<Diagn
         "ストレージの問題は見つかりませんでした。",
         "No storage problem was found."
     );
-    let mut summary = Diagnostic::new(
-        Target::All.to_string(),
-        Resolution::Healthy,
-        Cause::Healthy,
-        headline,
-    );
+    let mut summary = Diagnostic::healthy(Target::All.to_string(), headline);
     let namespaces: HashSet<&String> = pods
         .iter()
         .chain(&claims)
@@ -260,7 +255,7 @@ fn report_claims_without_status(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
             )
         };
         let object = Kind::Pvc.format_object(name);
-        let mut diagnostic = Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, summary)
+        let mut diagnostic = Diagnostic::unknown(object, summary)
             .with_outlook(Text::default())
             .with_reason(reason, &[], &[(line, line)])
             .with_next_step(
@@ -298,7 +293,7 @@ pub(super) fn diagnose_pod(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
             "The state of Pod {name} cannot be determined from the input."
         );
         let command = format!("kubectl describe pod {name}{namespace_flag}");
-        let diagnostic = Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, summary)
+        let diagnostic = Diagnostic::unknown(object, summary)
             .with_outlook(Text::default())
             .with_next_step(
                 command,
@@ -341,12 +336,11 @@ pub(super) fn diagnose_pod(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
         "{name} は実行中で、ボリュームを待っていません。",
         "Pod {name} is running and is not waiting for a volume."
     );
-    let diagnostic = Diagnostic::new(object, Resolution::Healthy, Cause::Healthy, summary)
-        .with_reason(
-            localized!("コンテナは起動済みです。", "Its containers have started."),
-            &[],
-            &[(line, line)],
-        );
+    let diagnostic = Diagnostic::healthy(object, summary).with_reason(
+        localized!("コンテナは起動済みです。", "Its containers have started."),
+        &[],
+        &[(line, line)],
+    );
     match warning {
         Some(event) => diagnostic.with_reason(
             localized!(
@@ -371,7 +365,7 @@ fn report_not_ready_node(pod: &Pod, node: &Node) -> Diagnostic {
         "{name} は Running と表示されていますが、{node} は NotReady です。",
         "Pod {name} is shown as Running, but {node} is NotReady."
     );
-    Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, summary)
+    Diagnostic::unknown(object, summary)
         .with_outlook(Text::default())
         .with_reason(
             localized!(
@@ -397,7 +391,7 @@ fn report_unconfirmed(pod: &Pod) -> Diagnostic {
         "{name} は実行中のようです。",
         "Pod {name} appears to be running."
     );
-    Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, summary)
+    Diagnostic::unknown(object, summary)
         .with_outlook(localized!(
             "現在も実行中かどうかは、入力からは分かりません。",
             "The input does not confirm that it is still running."
@@ -464,12 +458,7 @@ pub(super) fn report_not_blocked(kind: Kind, name: &str, status: Option<String>)
         "{name} は {status} で、ブロックされていません。",
         "{subject} is {status} and is not blocked."
     );
-    Diagnostic::new(
-        kind.format_object(name),
-        Resolution::Healthy,
-        Cause::Healthy,
-        summary,
-    )
+    Diagnostic::healthy(kind.format_object(name), summary)
 }
 
 /// Reports a healthy, bound PVC.
@@ -479,13 +468,7 @@ pub(super) fn report_bound_claim(claim: &Claim) -> Diagnostic {
         "PVC {name} は PV にバインドされています。",
         "PVC {name} is bound to a PV."
     );
-    Diagnostic::new(
-        Kind::Pvc.format_object(&claim.meta.name),
-        Resolution::Healthy,
-        Cause::Healthy,
-        summary,
-    )
-    .with_reason(
+    Diagnostic::healthy(Kind::Pvc.format_object(&claim.meta.name), summary).with_reason(
         localized!("ステータスは Bound です。", "Its status is Bound."),
         &[],
         &[lines(&claim.status)],

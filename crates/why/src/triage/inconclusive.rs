@@ -1,11 +1,10 @@
 //! Diagnoses objects that are not known to be blocked, but are not known to be healthy either.
 
 use super::{MAX_DIAGNOSTICS, with_namespace};
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::known_error::uncertain_outlook;
-use crate::diagnostic::{Cause, Diagnostic};
 use crate::evidence::{Evidence, PodLifecycle, Subject, is_driver_name, workload_of};
 use crate::hypothesis::SLOW_CALL_SECS;
-use crate::simulation::Resolution;
 use std::collections::HashSet;
 use tsunagu_convert::shell::namespace_option;
 use tsunagu_convert::text::{Text, format_kind, format_object, localized, status_sentence};
@@ -429,7 +428,7 @@ pub(super) fn inconclusive(
         namespace_option(&meta.namespace)
     );
     let object = kind.format_object(&meta.name);
-    let diagnostic = Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, summary);
+    let diagnostic = Diagnostic::unknown(object, summary);
     let kind = format_kind(kind);
     with_namespace(meta, diagnostic)
         .with_outlook(Text::default())

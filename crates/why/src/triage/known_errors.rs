@@ -48,12 +48,7 @@ fn report(evidence: &Evidence<'_>, finding: &Finding<'_>) -> Diagnostic {
     let mut finding = finding.clone();
     finding.may_be_stale |=
         evidence.observed.all_events_complete && finding.is_from_ready_pod(evidence);
-    let mut diagnostic = Diagnostic::new(
-        finding.object(),
-        Resolution::Unknown,
-        Cause::Unknown,
-        Text::default(),
-    );
+    let mut diagnostic = Diagnostic::unknown(finding.object(), Text::default());
     diagnostic.namespace = finding.namespace.into();
     set_root_cause(&mut diagnostic, &finding);
     diagnostic

@@ -2,10 +2,9 @@
 //! for what the user cannot get.
 
 use super::unknown_error::reports_error;
-use crate::diagnostic::{Cause, Diagnostic, Fix, ManualStep, NextStep};
+use crate::diagnostic::{Diagnostic, Fix, ManualStep, NextStep};
 use crate::evidence::{Evidence, PodLifecycle, Subject};
 use crate::quote::quote;
-use crate::simulation::Resolution;
 use tsunagu_catalog::{Pattern, normalize};
 use tsunagu_convert::text::localized;
 use tsunagu_kubectl::observed::{FreeText, ObservedState};
@@ -84,18 +83,13 @@ pub(super) fn diagnose_api_server(observed: &ObservedState) -> Option<Diagnostic
         "The input does not show whether etcd or its disk is the cause. Also check the address in your kubeconfig."
     );
     let error = quote(&redact(&entry.unredacted));
-    let mut diagnostic = Diagnostic::new(
-        API_SERVER.into(),
-        Resolution::Unknown,
-        Cause::Unknown,
-        headline,
-    )
-    .with_outlook(outlook)
-    .with_reason(
-        localized!("メッセージ: {error}", "Message: {error}"),
-        &[],
-        &[entry.lines],
-    );
+    let mut diagnostic = Diagnostic::unknown(API_SERVER.into(), headline)
+        .with_outlook(outlook)
+        .with_reason(
+            localized!("メッセージ: {error}", "Message: {error}"),
+            &[],
+            &[entry.lines],
+        );
     diagnostic.next_steps.push(NextStep {
         command: "crictl ps -a --name 'etcd|kube-apiserver'".into(),
         topic: localized!(
