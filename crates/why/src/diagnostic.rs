@@ -136,6 +136,16 @@ pub(crate) struct Reason {
     pub(crate) lines: Vec<Lines>,
 }
 
+impl Reason {
+    pub(crate) fn new(message: Text) -> Reason {
+        Reason {
+            message,
+            objects: Vec::new(),
+            lines: Vec::new(),
+        }
+    }
+}
+
 /// A command whose output answers a question that the input leaves open.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct NextStep {

@@ -71,7 +71,7 @@ pub(crate) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagn
     if let Some(most_likely) = diagnosis.outcomes.first() {
         if let Some(note) = usual_causes::usual_causes(evidence, subject, most_likely, &diagnostic)
         {
-            diagnostic = diagnostic.with_reason(note, &[], &[]);
+            diagnostic = diagnostic.with_reason(note);
         }
         fix::qualify_recovery(&evidence.index, most_likely, &mut diagnostic);
         fix::announce_data_loss(&evidence.index, most_likely, &mut diagnostic);
@@ -350,7 +350,7 @@ fn with_worst_case(
         ..certain
     };
     match reason {
-        Some(reason) => diagnostic.with_reason(reason, &[], &[]),
+        Some(reason) => diagnostic.with_reason(reason),
         None => diagnostic,
     }
 }
@@ -399,7 +399,7 @@ fn explain_conclusive<'d>(
             "{ja}は、入力からは分かりません。対処する前に確認してください。",
             "The input does not show {en}. Check this before you apply a fix."
         );
-        diagnostic = diagnostic.with_reason(caveat, &[], &[]);
+        diagnostic = diagnostic.with_reason(caveat);
     }
     (diagnostic, questions)
 }
@@ -667,7 +667,7 @@ fn status_diagnostic(
             (reason, subject.meta().line)
         }
     };
-    diagnostic.with_reason(reason, &[], &[(line, line)])
+    diagnostic.with_reason(reason).citing(&[(line, line)])
 }
 
 /// Returns a headline that states only the status of an object.
@@ -760,6 +760,32 @@ fn has_provisioning_failed(evidence: &Evidence<'_>, claim: &Claim) -> bool {
     })
 }
 
+/// A reason to which evidence can be added. It is `None` for a duplicate, which is left unchanged.
+struct AddedReason<'a>(Option<&'a mut Reason>);
+
+impl AddedReason<'_> {
+    /// Sets the objects involved. Objects that the input does not name are omitted.
+    fn about(mut self, objects: &[(Kind, &str)]) -> Self {
+        if let Some(reason) = &mut self.0 {
+            reason.objects = objects
+                .iter()
+                .filter(|(_, name)| !observed_name(name).is_empty())
+                .map(|(kind, name)| kind.format_object(name))
+                .collect();
+        }
+        self
+    }
+
+    /// Adds supporting input lines.
+    fn citing(self, lines: &[Lines]) {
+        if let Some(reason) = self.0 {
+            reason.lines.extend(lines);
+            reason.lines.sort_unstable();
+            reason.lines.dedup();
+        }
+    }
+}
+
 /// Builds a diagnostic from a chain of blockers.
 struct DiagnosticBuilder<'a> {
     evidence: &'a Evidence<'a>,
@@ -821,11 +847,9 @@ impl DiagnosticBuilder<'_> {
             if !is_explained {
                 let [ja, en] =
                     [Lang::Ja, Lang::En].map(|lang| messages::rule(blocker.rule, lang).into());
-                builder.add_reason(
-                    Text { ja, en },
-                    &[],
-                    &[objects.pod.lines(), lines(&objects.claim.status)],
-                );
+                builder
+                    .add_reason(Text { ja, en })
+                    .citing(&[objects.pod.lines(), lines(&objects.claim.status)]);
             }
         }
 
@@ -898,11 +922,9 @@ impl DiagnosticBuilder<'_> {
             "ResourceQuota {quota} が、新しい Pod かその PVC を拒否します。",
             "ResourceQuota {quota} rejects the new pod or its PVCs."
         );
-        self.add_reason(
-            reason,
-            &[(Kind::ResourceQuota, quota.as_str())],
-            &[(line, line)],
-        );
+        self.add_reason(reason)
+            .about(&[(Kind::ResourceQuota, quota.as_str())])
+            .citing(&[(line, line)]);
         true
     }
 
@@ -922,7 +944,7 @@ impl DiagnosticBuilder<'_> {
                     "Pod のボリュームはマウント済みです。最新のイベント: {text}",
                     "The pod's volumes are mounted. Latest event: {text}"
                 );
-                self.add_reason(reason, &[], &[event.lines]);
+                self.add_reason(reason).citing(&[event.lines]);
             }
             Subject::Claim(claim)
                 if let Some(Fact { value: node, line }) = &claim.selected_node
@@ -936,7 +958,7 @@ impl DiagnosticBuilder<'_> {
                     "スケジューラーはノード {node} を選択しましたが、ボリュームはまだプロビジョニングされていません。",
                     "The scheduler has selected node {node}, but no volume has been provisioned."
                 );
-                self.add_reason(reason, &[], &[(*line, *line)]);
+                self.add_reason(reason).citing(&[(*line, *line)]);
             }
             Subject::Claim(claim)
                 if let Some(event) = newest(evidence.events_of(claim))
@@ -944,7 +966,7 @@ impl DiagnosticBuilder<'_> {
             {
                 let text = quote(&event.message.text);
                 let reason = localized!("最新のイベント: {text}", "Latest event: {text}");
-                self.add_reason(reason, &[], &[event.lines]);
+                self.add_reason(reason).citing(&[event.lines]);
             }
             _ => {}
         }
@@ -959,28 +981,25 @@ impl DiagnosticBuilder<'_> {
         let text = quote(&message.text);
         match message.kind {
             MessageKind::Other => {}
-            MessageKind::Scheduled => self.add_reason(
-                localized!(
+            MessageKind::Scheduled => {
+                let reason = localized!(
                     "スケジュールされたばかりで、未解決のエラーは入力にありません。",
                     "It was scheduled recently, and the input shows no unresolved errors."
-                ),
-                &[],
-                &[source_lines],
-            ),
+                );
+                self.add_reason(reason).citing(&[source_lines]);
+            }
             MessageKind::Unschedulable => self.add_scheduler_reasons(self.name),
-            MessageKind::MountTimeout => self.add_reason(
-                localized!(
+            MessageKind::MountTimeout => {
+                let reason = localized!(
                     "kubelet はボリュームのアタッチまたはマウントの待機中にタイムアウトし、再試行しています。",
                     "The kubelet timed out waiting for the pod's volumes to attach or mount, and is retrying."
-                ),
-                &[],
-                &[source_lines],
-            ),
-            _ => self.add_reason(
-                localized!("最新のイベント: {text}", "Latest event: {text}"),
-                &[],
-                &[source_lines],
-            ),
+                );
+                self.add_reason(reason).citing(&[source_lines]);
+            }
+            _ => {
+                self.add_reason(localized!("最新のイベント: {text}", "Latest event: {text}"))
+                    .citing(&[source_lines]);
+            }
         }
     }
 
@@ -1040,39 +1059,18 @@ impl DiagnosticBuilder<'_> {
         }
     }
 
-    /// Appends a step to the causal chain, unless it is already there. Objects that the input does
-    /// not name are omitted.
-    fn add_reason(&mut self, message: Text, objects: &[(Kind, &str)], lines: &[Lines]) {
+    /// Appends a step to the causal chain, unless it is already there.
+    fn add_reason(&mut self, message: Text) -> AddedReason<'_> {
         let reasons = &mut self.diagnostic.reasons;
-        if reasons.iter().any(|reason| reason.message == message) {
-            return;
-        }
-
-        let objects = objects
-            .iter()
-            .filter(|(_, name)| !observed_name(name).is_empty())
-            .map(|(kind, name)| kind.format_object(name))
-            .collect();
-        let mut lines = lines.to_vec();
-        lines.sort_unstable();
-        lines.dedup();
-        reasons.push(Reason {
-            message,
-            objects,
-            lines,
-        });
+        let is_new = reasons.iter().all(|reason| reason.message != message);
+        AddedReason(is_new.then(|| reasons.push_mut(Reason::new(message))))
     }
 
     /// Adds supporting input lines to the latest reason. Use this instead of adding a redundant
     /// reason. Returns `false` if there is no reason yet.
     fn cite(&mut self, lines: &[Lines]) -> bool {
-        let Some(reason) = self.diagnostic.reasons.last_mut() else {
-            return false;
-        };
-        reason.lines.extend(lines);
-        reason.lines.sort_unstable();
-        reason.lines.dedup();
-        true
+        AddedReason(self.diagnostic.reasons.last_mut()).citing(lines);
+        !self.diagnostic.reasons.is_empty()
     }
 
     /// Replaces the default outlook if the problem will not recover without action.

@@ -13,17 +13,24 @@ impl Diagnostic {
     }
 
     /// Appends a step to the causal chain.
-    pub(crate) fn with_reason(
-        mut self,
-        message: Text,
-        objects: &[String],
-        lines: &[Lines],
-    ) -> Diagnostic {
-        self.reasons.push(Reason {
-            message,
-            objects: objects.to_vec(),
-            lines: lines.to_vec(),
-        });
+    pub(crate) fn with_reason(mut self, message: Text) -> Diagnostic {
+        self.reasons.push(Reason::new(message));
+        self
+    }
+
+    /// Sets the objects that the latest reason involves.
+    pub(crate) fn about(mut self, objects: &[String]) -> Diagnostic {
+        if let Some(reason) = self.reasons.last_mut() {
+            reason.objects = objects.to_vec();
+        }
+        self
+    }
+
+    /// Sets the input lines that support the latest reason.
+    pub(crate) fn citing(mut self, lines: &[Lines]) -> Diagnostic {
+        if let Some(reason) = self.reasons.last_mut() {
+            reason.lines = lines.to_vec();
+        }
         self
     }
 

@@ -40,14 +40,13 @@ impl DiagnosticBuilder<'_> {
                 let old = self.outcome.other_objects(blocker).pod;
                 let deployment =
                     Vec::from_iter(workload_key(&old).map(|(kind, _, name)| (kind, name)));
-                self.add_reason(
-                    localized!(
-                        "ローリングアップデートは、新しい Pod が Ready になるまで古い Pod を残します。",
-                        "A rolling update keeps the old pod until the new one is Ready."
-                    ),
-                    &deployment,
-                    &[old.lines(), lines(&old.owner)],
+                let reason = localized!(
+                    "ローリングアップデートは、新しい Pod が Ready になるまで古い Pod を残します。",
+                    "A rolling update keeps the old pod until the new one is Ready."
                 );
+                self.add_reason(reason)
+                    .about(&deployment)
+                    .citing(&[old.lines(), lines(&old.owner)]);
             }
             Rule::TerminationUnconfirmed | Rule::StillInUse | Rule::OperationPending
                 if awaiting_detach =>
@@ -59,14 +58,13 @@ impl DiagnosticBuilder<'_> {
                         "{subject} is waiting for its volume to be detached from {node}."
                     ),
                 );
-                self.add_reason(
-                    localized!(
-                        "{node} は到達可能で、ボリュームを解放している途中です。",
-                        "{node} is reachable and is releasing the volume."
-                    ),
-                    &[(Kind::Node, node)],
-                    &[lines(&objects.node.status)],
+                let reason = localized!(
+                    "{node} は到達可能で、ボリュームを解放している途中です。",
+                    "{node} is reachable and is releasing the volume."
                 );
+                self.add_reason(reason)
+                    .about(&[(Kind::Node, node)])
+                    .citing(&[lines(&objects.node.status)]);
             }
             Rule::TerminationUnconfirmed => self.explain_terminating_pod(objects),
             Rule::OperationPending
@@ -83,14 +81,14 @@ impl DiagnosticBuilder<'_> {
                         "{subject} cannot be deleted until it is detached from {node}."
                     ),
                 );
-                self.add_reason(
-                    localized!(
-                        "まだノードにアタッチされています。",
-                        "It is still attached to a node."
-                    ),
-                    &[(Kind::Node, node)],
-                    &[self.attachment_lines(volume, node)],
+                let cited = [self.attachment_lines(volume, node)];
+                let reason = localized!(
+                    "まだノードにアタッチされています。",
+                    "It is still attached to a node."
                 );
+                self.add_reason(reason)
+                    .about(&[(Kind::Node, node)])
+                    .citing(&cited);
             }
             _ => return false,
         }
@@ -126,7 +124,9 @@ impl DiagnosticBuilder<'_> {
                 "Pod {other} is not running, but the volume stays attached as long as that pod exists."
             ),
         };
-        self.add_reason(reason, &involved, &[objects.pod.lines()]);
+        self.add_reason(reason)
+            .about(&involved)
+            .citing(&[objects.pod.lines()]);
     }
 
     /// Explains a pod that is terminating on a reachable node.
@@ -154,7 +154,9 @@ impl DiagnosticBuilder<'_> {
                 "Pod {pod} was deleted and is terminating on {node}."
             )
         };
-        self.add_reason(reason, &involved, &[objects.pod.lines()]);
+        self.add_reason(reason)
+            .about(&involved)
+            .citing(&[objects.pod.lines()]);
     }
 
     /// Explains a pod whose startup is in progress and has reported no errors.
@@ -177,14 +179,13 @@ impl DiagnosticBuilder<'_> {
             || self.first_pod_lines(),
             |attachment| lines(&attachment.attached),
         );
-        self.add_reason(
-            localized!(
-                "エラーは報告されていません。",
-                "No errors have been reported."
-            ),
-            &[(Kind::Node, node)],
-            &[source_lines],
+        let reason = localized!(
+            "エラーは報告されていません。",
+            "No errors have been reported."
         );
+        self.add_reason(reason)
+            .about(&[(Kind::Node, node)])
+            .citing(&[source_lines]);
     }
 
     /// Explains a pod on a node from which its PV is not accessible.
@@ -205,14 +206,13 @@ impl DiagnosticBuilder<'_> {
             lines(&objects.pod.node),
             self.message_lines(Kind::Pod, name),
         ];
-        self.add_reason(
-            localized!(
-                "{name} は、PV が許可するゾーンやノードの外に割り当てられました。",
-                "{subject} was assigned to a node that does not match the node affinity of its PV."
-            ),
-            &[(Kind::Node, node), (Kind::Pv, volume)],
-            &source_lines,
+        let reason = localized!(
+            "{name} は、PV が許可するゾーンやノードの外に割り当てられました。",
+            "{subject} was assigned to a node that does not match the node affinity of its PV."
         );
+        self.add_reason(reason)
+            .about(&[(Kind::Node, node), (Kind::Pv, volume)])
+            .citing(&source_lines);
     }
 
     /// Explains a PV that cannot be attached because it is marked for deletion.
@@ -227,17 +227,16 @@ impl DiagnosticBuilder<'_> {
                 "PV {volume}, which {subject} uses, is marked for deletion, so it can no longer be attached."
             ),
         );
-        self.add_reason(
-            localized!(
-                "PV は削除されましたが、Terminating のまま残っています。",
-                "The PV was deleted and is still Terminating."
-            ),
-            &[(Kind::Pv, volume)],
-            &[
+        let reason = localized!(
+            "PV は削除されましたが、Terminating のまま残っています。",
+            "The PV was deleted and is still Terminating."
+        );
+        self.add_reason(reason)
+            .about(&[(Kind::Pv, volume)])
+            .citing(&[
                 lines(&objects.volume.meta.deletion_requested_at),
                 (objects.volume.meta.line, objects.volume.meta.line),
-            ],
-        );
+            ]);
     }
 
     /// Returns the input lines of the first simulated pod.
@@ -314,16 +313,14 @@ impl DiagnosticBuilder<'_> {
             },
             self.attachment_lines(&objects.volume.meta.name, &attached_node),
         ];
-        self.add_reason(
-            reason,
-            &[
+        self.add_reason(reason)
+            .about(&[
                 (Kind::Pod, name),
                 (Kind::Node, node),
                 (Kind::Pv, &objects.volume.meta.name),
                 (Kind::Node, &attached_node),
-            ],
-            &source_lines,
-        );
+            ])
+            .citing(&source_lines);
     }
 
     /// Returns whether a pod is only inferred to be on `node`, because no other node is NotReady.
@@ -414,7 +411,9 @@ impl DiagnosticBuilder<'_> {
                 "While Pod {pod} is Terminating, Kubernetes considers any volumes that it mounts to be in use."
             )
         };
-        self.add_reason(reason, &[(Kind::Pod, pod)], &[objects.pod.lines()]);
+        self.add_reason(reason)
+            .about(&[(Kind::Pod, pod)])
+            .citing(&[objects.pod.lines()]);
     }
 
     /// Appends the explanation of a blocker whose node is NotReady, out of service or deleted.
@@ -576,27 +575,25 @@ impl DiagnosticBuilder<'_> {
                 lines(&objects.pod.node),
                 self.attachment_lines(&objects.volume.meta.name, node),
             ];
-            self.add_reason(
-                localized!(
-                    "{node} はすでに存在しません。ボリュームは、そのノードの Pod が削除されてから 6 分後に強制デタッチされます。残っている Pod は、1 分ほどでガベージコレクションされます。",
-                    "{node} no longer exists. Any pods that remain on it are garbage-collected within about a minute. The volume is force-detached 6 minutes after its pod is deleted."
-                ),
-                &involved,
-                &source_lines,
+            let reason = localized!(
+                "{node} はすでに存在しません。ボリュームは、そのノードの Pod が削除されてから 6 分後に強制デタッチされます。残っている Pod は、1 分ほどでガベージコレクションされます。",
+                "{node} no longer exists. Any pods that remain on it are garbage-collected within about a minute. The volume is force-detached 6 minutes after its pod is deleted."
             );
+            self.add_reason(reason)
+                .about(&involved)
+                .citing(&source_lines);
             return;
         }
         if let Some(taint) = objects.node.out_of_service_taint()
             && self.diagnostic.resolution != Resolution::NeedsAction
         {
-            self.add_reason(
-                localized!(
-                    "{node} には out-of-service taint があるため、Kubernetes は通常の 6 分のタイムアウトを待たずにボリュームを強制デタッチします。",
-                    "{node} has the out-of-service taint, so Kubernetes will force-detach the volume without waiting for the usual 6-minute timeout."
-                ),
-                &involved,
-                &[(taint.line, taint.line)],
+            let reason = localized!(
+                "{node} には out-of-service taint があるため、Kubernetes は通常の 6 分のタイムアウトを待たずにボリュームを強制デタッチします。",
+                "{node} has the out-of-service taint, so Kubernetes will force-detach the volume without waiting for the usual 6-minute timeout."
             );
+            self.add_reason(reason)
+                .about(&involved)
+                .citing(&[(taint.line, taint.line)]);
             return;
         }
         let reason = if blocker.refs.pod.is_none() {
@@ -620,7 +617,9 @@ impl DiagnosticBuilder<'_> {
                 "{node} is unreachable, so its kubelet cannot confirm that Pod {pod} has terminated."
             )
         };
-        self.add_reason(reason, &involved, &[lines(&objects.node.status)]);
+        self.add_reason(reason)
+            .about(&involved)
+            .citing(&[lines(&objects.node.status)]);
     }
 }
 

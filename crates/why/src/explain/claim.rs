@@ -46,14 +46,11 @@ impl DiagnosticBuilder<'_> {
                         "The volume for PVC {name} is being provisioned."
                     ),
                 );
-                self.add_reason(
-                    localized!(
-                        "エラーは報告されていません。",
-                        "No errors have been reported."
-                    ),
-                    &[],
-                    &source_lines,
+                let reason = localized!(
+                    "エラーは報告されていません。",
+                    "No errors have been reported."
                 );
+                self.add_reason(reason).citing(&source_lines);
             }
             Rule::SelectorUnsupported => {
                 let assumes_default_class = !claim.classless
@@ -70,14 +67,12 @@ impl DiagnosticBuilder<'_> {
                     )
                 };
                 self.set_claim_cause(Cause::ProvisioningFailed, headline);
-                self.add_reason(
-                    localized!(
-                        "selector を指定した PVC は、ラベルが一致する既存の PV にしかバインドできません。",
-                        "A PVC with a selector can bind only to an existing PV with matching labels."
-                    ),
-                    &[],
-                    &[event_lines, lines(&claim.selector)],
+                let reason = localized!(
+                    "selector を指定した PVC は、ラベルが一致する既存の PV にしかバインドできません。",
+                    "A PVC with a selector can bind only to an existing PV with matching labels."
                 );
+                self.add_reason(reason)
+                    .citing(&[event_lines, lines(&claim.selector)]);
             }
             Rule::ClaimInUse => self.explain_claim_in_use(claim, &source_lines),
             Rule::FileSystemResizePending if blocker.resolution.is_never() => {
@@ -88,14 +83,11 @@ impl DiagnosticBuilder<'_> {
                     Cause::Resize,
                     localized!("PVC {name} は拡張中です。", "PVC {name} is being expanded."),
                 );
-                self.add_reason(
-                    localized!(
-                        "容量がまだ要求サイズに達していません。",
-                        "Its capacity has not yet reached the requested size."
-                    ),
-                    &[],
-                    &[lines(&claim.request)],
+                let reason = localized!(
+                    "容量がまだ要求サイズに達していません。",
+                    "Its capacity has not yet reached the requested size."
                 );
+                self.add_reason(reason).citing(&[lines(&claim.request)]);
             }
             Rule::VolumeBound => self.explain_bound_volume(objects),
             _ => return false,
@@ -114,14 +106,11 @@ impl DiagnosticBuilder<'_> {
                 "PVC {name} requests PV {wanted} in spec.volumeName, but that PV does not exist."
             ),
         );
-        self.add_reason(
-            localized!(
-                "volumeName を指定した PVC は、ほかの PV にはバインドされません。",
-                "A PVC that sets volumeName cannot bind to any other PV."
-            ),
-            &[],
-            &[lines(&claim.volume)],
+        let reason = localized!(
+            "volumeName を指定した PVC は、ほかの PV にはバインドされません。",
+            "A PVC that sets volumeName cannot bind to any other PV."
         );
+        self.add_reason(reason).citing(&[lines(&claim.volume)]);
     }
 
     /// Explains a PVC whose filesystem cannot be resized because no pod mounts it.
@@ -142,14 +131,11 @@ impl DiagnosticBuilder<'_> {
             "対処しない限り、拡張は完了しません。",
             "The resize will not complete without action."
         ));
-        self.add_reason(
-            localized!(
-                "ボリューム自体は拡張済みですが、ノード上でのファイルシステムの拡張が完了していません。",
-                "The volume has already been expanded, but its filesystem still has to be resized on a node."
-            ),
-            &[],
-            &[lines(&claim.request)],
+        let reason = localized!(
+            "ボリューム自体は拡張済みですが、ノード上でのファイルシステムの拡張が完了していません。",
+            "The volume has already been expanded, but its filesystem still has to be resized on a node."
         );
+        self.add_reason(reason).citing(&[lines(&claim.request)]);
     }
 
     /// Explains a Terminating PV that is still bound to a PVC.
@@ -167,22 +153,19 @@ impl DiagnosticBuilder<'_> {
             "PV はまだ PVC {claim} にバインドされています。",
             "The PV is still bound to PVC {claim}."
         ));
-        self.add_reason(
-            localized!(
-                "PV は削除が要求されていますが、PVC {claim} が削除されるまで pv-protection ファイナライザーにより残ります。",
-                "The PV is marked for deletion, but the pv-protection finalizer keeps it until PVC {claim} is deleted."
-            ),
-            &[(Kind::Pvc, claim)],
-            &[lines(&objects.volume.claim)],
+        let reason = localized!(
+            "PV は削除が要求されていますが、PVC {claim} が削除されるまで pv-protection ファイナライザーにより残ります。",
+            "The PV is marked for deletion, but the pv-protection finalizer keeps it until PVC {claim} is deleted."
         );
-        self.add_reason(
-            localized!(
-                "すでにボリュームを使用している Pod は動き続けます。",
-                "Pods that already use the volume continue to run."
-            ),
-            &[],
-            &[lines(&objects.volume.status)],
+        self.add_reason(reason)
+            .about(&[(Kind::Pvc, claim)])
+            .citing(&[lines(&objects.volume.claim)]);
+        let reason = localized!(
+            "すでにボリュームを使用している Pod は動き続けます。",
+            "Pods that already use the volume continue to run."
         );
+        self.add_reason(reason)
+            .citing(&[lines(&objects.volume.status)]);
     }
 
     /// Explains a PVC for which no volume is provisioned, because its StorageClass is missing,
@@ -201,14 +184,13 @@ impl DiagnosticBuilder<'_> {
                         "PVC {name} requests StorageClass {class}, which does not exist."
                     ),
                 );
-                self.add_reason(
-                    localized!(
-                        "StorageClass {class} が見つからないため、ボリュームを動的にプロビジョニングできません。",
-                        "Without StorageClass {class}, no volume can be dynamically provisioned."
-                    ),
-                    &involved,
-                    source_lines,
+                let reason = localized!(
+                    "StorageClass {class} が見つからないため、ボリュームを動的にプロビジョニングできません。",
+                    "Without StorageClass {class}, no volume can be dynamically provisioned."
                 );
+                self.add_reason(reason)
+                    .about(&involved)
+                    .citing(source_lines);
                 self.add_claims_with_missing_class(name);
             }
             Rule::NoStorageClass => {
@@ -231,14 +213,11 @@ impl DiagnosticBuilder<'_> {
                     ),
                 };
                 self.set_claim_cause(Cause::NoStorageClass, headline);
-                self.add_reason(
-                    localized!(
-                        "StorageClass のない PVC にはボリュームがプロビジョニングされないため、一致する PV が用意されるまで Pending のままです。",
-                        "No volume is provisioned for a PVC without a StorageClass, so the PVC stays Pending until a matching PV is available."
-                    ),
-                    &[],
-                    source_lines,
+                let reason = localized!(
+                    "StorageClass のない PVC にはボリュームがプロビジョニングされないため、一致する PV が用意されるまで Pending のままです。",
+                    "No volume is provisioned for a PVC without a StorageClass, so the PVC stays Pending until a matching PV is available."
                 );
+                self.add_reason(reason).citing(source_lines);
             }
             _ => {
                 self.set_claim_cause(
@@ -248,14 +227,13 @@ impl DiagnosticBuilder<'_> {
                         "No available PV matches PVC {name}."
                     ),
                 );
-                self.add_reason(
-                    localized!(
-                        "StorageClass {class} は動的プロビジョニングを行いません。",
-                        "StorageClass {class} does not provision volumes dynamically."
-                    ),
-                    &involved,
-                    source_lines,
+                let reason = localized!(
+                    "StorageClass {class} は動的プロビジョニングを行いません。",
+                    "StorageClass {class} does not provision volumes dynamically."
                 );
+                self.add_reason(reason)
+                    .about(&involved)
+                    .citing(source_lines);
             }
         }
 
@@ -267,14 +245,13 @@ impl DiagnosticBuilder<'_> {
         if let Some(volume) = volume_of_other_class {
             let pv = &volume.meta.name;
             let other = text(&volume.class).unwrap_or_default();
-            self.add_reason(
-                localized!(
-                    "PV {pv} は Available ですが、storageClassName が「{class}」ではなく「{other}」なのでバインドできません。",
-                    "PV {pv} is Available but cannot bind: its storageClassName is \"{other}\", not \"{class}\"."
-                ),
-                &[(Kind::Pv, pv)],
-                &[lines(&volume.class)],
+            let reason = localized!(
+                "PV {pv} は Available ですが、storageClassName が「{class}」ではなく「{other}」なのでバインドできません。",
+                "PV {pv} is Available but cannot bind: its storageClassName is \"{other}\", not \"{class}\"."
             );
+            self.add_reason(reason)
+                .about(&[(Kind::Pv, pv)])
+                .citing(&[lines(&volume.class)]);
         }
         if observed.lists(Kind::Pv) {
             return;
@@ -323,14 +300,11 @@ impl DiagnosticBuilder<'_> {
         let (names, source_lines): (Vec<_>, Vec<_>) = others.take(MAX_LISTED_CLAIMS).unzip();
         if !names.is_empty() {
             let names = names.join(", ");
-            self.add_reason(
-                localized!(
-                    "{names} も、StorageClass が存在しないため Pending です。",
-                    "A missing StorageClass also blocks {names}."
-                ),
-                &[],
-                &source_lines,
+            let reason = localized!(
+                "{names} も、StorageClass が存在しないため Pending です。",
+                "A missing StorageClass also blocks {names}."
             );
+            self.add_reason(reason).citing(&source_lines);
         }
     }
 
@@ -367,11 +341,8 @@ impl DiagnosticBuilder<'_> {
         // If there is an earlier reason, it already explains the symptom, so add the lines to it.
         let has_earlier_reason = self.cite(source_lines);
         if !has_earlier_reason {
-            self.add_reason(
-                localized!("PVC {name} は Pending です。", "PVC {name} is Pending."),
-                &[],
-                source_lines,
-            );
+            let reason = localized!("PVC {name} は Pending です。", "PVC {name} is Pending.");
+            self.add_reason(reason).citing(source_lines);
         }
 
         let observed = self.observed.volumes.get("", volume_name);
@@ -402,20 +373,19 @@ impl DiagnosticBuilder<'_> {
         } else {
             source_lines[0]
         };
-        self.add_reason(reason, &[(Kind::Pv, volume_name)], &[reason_lines]);
+        self.add_reason(reason)
+            .about(&[(Kind::Pv, volume_name)])
+            .citing(&[reason_lines]);
 
         if let Some((message, event_lines)) = self.outcome.hypothesis.message(Kind::Pvc, name)
             && message.kind == MessageKind::ClassMissing
             && let Some(class) = message.get("class")
         {
-            self.add_reason(
-                localized!(
-                    "イベントには StorageClass {class} が見つからないとありますが、既存の PV へのバインドに StorageClass オブジェクトは必要ありません。",
-                    "An event reports that StorageClass {class} was not found, but a PVC does not need that object to bind to an existing PV."
-                ),
-                &[],
-                &[event_lines],
+            let reason = localized!(
+                "イベントには StorageClass {class} が見つからないとありますが、既存の PV へのバインドに StorageClass オブジェクトは必要ありません。",
+                "An event reports that StorageClass {class} was not found, but a PVC does not need that object to bind to an existing PV."
             );
+            self.add_reason(reason).citing(&[event_lines]);
         }
     }
 
@@ -513,22 +483,18 @@ impl DiagnosticBuilder<'_> {
                 "Pod {pod} is waiting for PVC {claim}, which is not bound, likely because the pod bypasses the scheduler with spec.nodeName."
             ),
         );
-        self.add_reason(
-            localized!(
-                "kubelet が PVC {claim} は未バインドだと報告しています。PVC が未バインドのまま Pod がノードに割り当てられているため、スケジューラーを経由していないと考えられます。",
-                "The kubelet reports that PVC {claim} is not bound. The pod is on a node anyway, which suggests that it bypassed the scheduler."
-            ),
-            &[(Kind::Pvc, claim)],
-            &[event_lines],
+        let reason = localized!(
+            "kubelet が PVC {claim} は未バインドだと報告しています。PVC が未バインドのまま Pod がノードに割り当てられているため、スケジューラーを経由していないと考えられます。",
+            "The kubelet reports that PVC {claim} is not bound. The pod is on a node anyway, which suggests that it bypassed the scheduler."
         );
-        self.add_reason(
-            localized!(
-                "WaitForFirstConsumer の PVC は、スケジューラーがノードを選択するまでバインドされません。",
-                "If the PVC uses WaitForFirstConsumer, it cannot bind until the scheduler selects a node for it."
-            ),
-            &[],
-            &[],
+        self.add_reason(reason)
+            .about(&[(Kind::Pvc, claim)])
+            .citing(&[event_lines]);
+        let reason = localized!(
+            "WaitForFirstConsumer の PVC は、スケジューラーがノードを選択するまでバインドされません。",
+            "If the PVC uses WaitForFirstConsumer, it cannot bind until the scheduler selects a node for it."
         );
+        self.add_reason(reason);
         self.set_next_step(
             format!("kubectl describe pvc {claim}{}", self.namespace_flag),
             localized!(
@@ -562,22 +528,20 @@ impl DiagnosticBuilder<'_> {
                     "Pod {pod_name} is waiting for PVC {name}, which uses WaitForFirstConsumer and never binds because the pod bypasses the scheduler."
                 ),
             );
-            self.add_reason(
-                localized!(
-                    "{pod_name} は spec.nodeName で {node} に直接割り当てられています。",
-                    "Pod {pod_name} is assigned directly to {node} by spec.nodeName."
-                ),
-                &[(Kind::Node, node)],
-                &[lines(&pod.node), event_lines],
+            let reason = localized!(
+                "{pod_name} は spec.nodeName で {node} に直接割り当てられています。",
+                "Pod {pod_name} is assigned directly to {node} by spec.nodeName."
             );
-            self.add_reason(
-                localized!(
-                    "PVC {name} のノードを選択できるのはスケジューラーだけです。",
-                    "Only the scheduler can select a node for PVC {name}."
-                ),
-                &[(Kind::Pvc, name)],
-                source_lines,
+            self.add_reason(reason)
+                .about(&[(Kind::Node, node)])
+                .citing(&[lines(&pod.node), event_lines]);
+            let reason = localized!(
+                "PVC {name} のノードを選択できるのはスケジューラーだけです。",
+                "Only the scheduler can select a node for PVC {name}."
             );
+            self.add_reason(reason)
+                .about(&[(Kind::Pvc, name)])
+                .citing(source_lines);
             return;
         }
 
@@ -594,14 +558,13 @@ impl DiagnosticBuilder<'_> {
             )
         };
         self.set_cause(Cause::WaitsForFirstConsumer, headline);
-        self.add_reason(
-            localized!(
-                "StorageClass {class} は WaitForFirstConsumer のため、Pod がスケジュールされるまでボリュームをプロビジョニングしません。",
-                "StorageClass {class} uses WaitForFirstConsumer, so no volume is provisioned until a pod is scheduled."
-            ),
-            &[(Kind::StorageClass, class), (Kind::Pod, pod)],
-            source_lines,
+        let reason = localized!(
+            "StorageClass {class} は WaitForFirstConsumer のため、Pod がスケジュールされるまでボリュームをプロビジョニングしません。",
+            "StorageClass {class} uses WaitForFirstConsumer, so no volume is provisioned until a pod is scheduled."
         );
+        self.add_reason(reason)
+            .about(&[(Kind::StorageClass, class), (Kind::Pod, pod)])
+            .citing(source_lines);
         if consumer.is_none() {
             self.set_stuck_outlook(localized!(
                 "この PVC を使う Pod を作成すると、数秒で Bound になります。",
@@ -629,14 +592,13 @@ impl DiagnosticBuilder<'_> {
                 "PVC {name} has lost its volume: PV {volume} no longer exists."
             ),
         );
-        self.add_reason(
-            localized!(
-                "PVC {name} は Lost です。実行中の Pod は動き続けることがありますが、新しい Pod は起動しません。",
-                "PVC {name} is Lost. Running pods may keep working, but new pods will not start."
-            ),
-            &[(Kind::Pvc, name), (Kind::Pv, volume)],
-            &[event_lines, (claim.meta.line, claim.meta.line)],
+        let reason = localized!(
+            "PVC {name} は Lost です。実行中の Pod は動き続けることがありますが、新しい Pod は起動しません。",
+            "PVC {name} is Lost. Running pods may keep working, but new pods will not start."
         );
+        self.add_reason(reason)
+            .about(&[(Kind::Pvc, name), (Kind::Pv, volume)])
+            .citing(&[event_lines, (claim.meta.line, claim.meta.line)]);
     }
 
     /// Explains a Terminating PVC that pods still use.
@@ -661,32 +623,23 @@ impl DiagnosticBuilder<'_> {
             "PVC を使用している Pod がまだあります。",
             "A pod is still using the PVC."
         ));
-        self.add_reason(
-            localized!(
-                "PVC {name} は削除されましたが、使用中の間は pvc-protection ファイナライザーにより残ります。",
-                "PVC {name} is marked for deletion, but the pvc-protection finalizer prevents its removal while a pod uses it."
-            ),
-            &[],
-            source_lines,
+        let reason = localized!(
+            "PVC {name} は削除されましたが、使用中の間は pvc-protection ファイナライザーにより残ります。",
+            "PVC {name} is marked for deletion, but the pvc-protection finalizer prevents its removal while a pod uses it."
         );
-        self.add_reason(
-            localized!(
-                "{names} が spec.volumes でこの PVC を参照しています。",
-                "The PVC is referenced in spec.volumes of {pods}."
-            ),
-            &objects,
-            &pod_lines,
+        self.add_reason(reason).citing(source_lines);
+        let reason = localized!(
+            "{names} が spec.volumes でこの PVC を参照しています。",
+            "The PVC is referenced in spec.volumes of {pods}."
         );
+        self.add_reason(reason).about(&objects).citing(&pod_lines);
         if let Some(pod) = finished {
             let finished_name = pod.name();
-            self.add_reason(
-                localized!(
-                    "{finished_name} は終了済みですが、終了した Pod も PVC を使用中とみなされます。",
-                    "Pod {finished_name} has terminated, but a terminated pod still counts as using the PVC."
-                ),
-                &[],
-                &[pod.lines()],
+            let reason = localized!(
+                "{finished_name} は終了済みですが、終了した Pod も PVC を使用中とみなされます。",
+                "Pod {finished_name} has terminated, but a terminated pod still counts as using the PVC."
             );
+            self.add_reason(reason).citing(&[pod.lines()]);
         }
     }
 }

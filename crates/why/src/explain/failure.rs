@@ -143,22 +143,16 @@ impl<'a> DiagnosticBuilder<'a> {
         for step in &mut self.diagnostic.next_steps {
             step.reads_logs = log_option.is_some();
         }
-        self.add_reason(
-            status_sentence(Kind::Pod, name, &status),
-            &[],
-            &[pod.lines()],
-        );
+        self.add_reason(status_sentence(Kind::Pod, name, &status))
+            .citing(&[pod.lines()]);
         let (cause, verdict) = if status.is_image_or_memory_failure() {
             (Cause::NotStorage, Text::default())
         } else if let Some(&Fact { value: error, line }) = self.evidence.io_error(pod) {
-            self.add_reason(
-                localized!(
-                    "ログに I/O エラーがあります: {error}",
-                    "The logs show an I/O error: {error}"
-                ),
-                &[],
-                &[(line, line)],
+            let reason = localized!(
+                "ログに I/O エラーがあります: {error}",
+                "The logs show an I/O error: {error}"
             );
+            self.add_reason(reason).citing(&[(line, line)]);
             (
                 Cause::Unknown,
                 localized!(
@@ -211,14 +205,13 @@ impl<'a> DiagnosticBuilder<'a> {
             "{node} がボリュームをアンマウントできていません。",
             "The kubelet on {node} cannot unmount the volume."
         ));
-        self.add_reason(
-            localized!(
-                "{pod} のコンテナは終了済みです。kubelet はアンマウントが終わるまで Pod を削除せず、エラーは kubelet のログにのみ出力されます。",
-                "The containers of Pod {pod} have exited. The kubelet removes a pod only after unmounting its volumes, and reports unmount errors only in its own log."
-            ),
-            &[(Kind::Node, node)],
-            &[objects.pod.lines()],
+        let reason = localized!(
+            "{pod} のコンテナは終了済みです。kubelet はアンマウントが終わるまで Pod を削除せず、エラーは kubelet のログにのみ出力されます。",
+            "The containers of Pod {pod} have exited. The kubelet removes a pod only after unmounting its volumes, and reports unmount errors only in its own log."
         );
+        self.add_reason(reason)
+            .about(&[(Kind::Node, node)])
+            .citing(&[objects.pod.lines()]);
     }
 
     /// Sets the cause for a pod that is waiting for a new node. It comes from the scheduler's
@@ -236,14 +229,11 @@ impl<'a> DiagnosticBuilder<'a> {
             return;
         };
         self.diagnostic.cause = if event.message.reports(FilterReason::VolumeAffinity) {
-            self.add_reason(
-                localized!(
-                    "PV のノードアフィニティと競合しています。Pod は PV と同じゾーンのノードでしか実行できません。",
-                    "The scheduler reports a volume node affinity conflict. The pod can run only on a node in the same zone as the PV."
-                ),
-                &[],
-                &[event.lines],
+            let reason = localized!(
+                "PV のノードアフィニティと競合しています。Pod は PV と同じゾーンのノードでしか実行できません。",
+                "The scheduler reports a volume node affinity conflict. The pod can run only on a node in the same zone as the PV."
             );
+            self.add_reason(reason).citing(&[event.lines]);
             Cause::ZoneConflict
         } else if rules_out_storage(&event.message.text) {
             Cause::NotStorage
@@ -293,11 +283,9 @@ impl<'a> DiagnosticBuilder<'a> {
             "自動的に再試行されますが、原因を解消しない限り復旧しません。",
             "Kubernetes retries the operation, but this will not recover until the cause is fixed."
         ));
-        self.add_reason(
-            reason,
-            &[(Kind::Pv, volume), (Kind::Node, node)],
-            &[source_lines],
-        );
+        self.add_reason(reason)
+            .about(&[(Kind::Pv, volume), (Kind::Node, node)])
+            .citing(&[source_lines]);
         if message.kind == MessageKind::ScaleUp {
             self.explain_scale_up(&objects.pod);
         }
@@ -687,14 +675,12 @@ impl<'a> DiagnosticBuilder<'a> {
             }
         };
         self.set_claim_cause(explanation.cause, explanation.headline);
-        self.add_reason(
-            explanation.reason,
-            &[(
+        self.add_reason(explanation.reason)
+            .about(&[(
                 Kind::StorageClass,
                 text(&objects.claim.class).unwrap_or_default(),
-            )],
-            &[source_lines],
-        );
+            )])
+            .citing(&[source_lines]);
     }
 
     /// Explains a pod that is rejected by a scheduler filter that the model does not implement.
@@ -747,14 +733,13 @@ impl<'a> DiagnosticBuilder<'a> {
                     "Pod {name} is waiting for lower-priority pods to be preempted from {node}."
                 ),
             );
-            self.add_reason(
-                localized!(
-                    "{node} が {name} の候補ノード(nominatedNodeName)です。",
-                    "{node} is the nominated node for Pod {name}."
-                ),
-                &[(Kind::Node, node)],
-                &[lines(&pod.nominated)],
+            let reason = localized!(
+                "{node} が {name} の候補ノード(nominatedNodeName)です。",
+                "{node} is the nominated node for Pod {name}."
             );
+            self.add_reason(reason)
+                .about(&[(Kind::Node, node)])
+                .citing(&[lines(&pod.nominated)]);
             return;
         }
 
@@ -825,7 +810,7 @@ impl<'a> DiagnosticBuilder<'a> {
             )
         };
         self.set_cause(Cause::NotStorage, headline);
-        self.add_reason(reason, &[], &[source_lines]);
+        self.add_reason(reason).citing(&[source_lines]);
     }
 
     /// Explains a deletion that is blocked by a finalizer.
@@ -849,14 +834,12 @@ impl<'a> DiagnosticBuilder<'a> {
             ),
         };
         self.set_cause(Cause::Finalizer, headline);
-        self.add_reason(
-            localized!(
-                "ファイナライザーを追加したコントローラーがそれを取り除くまで、{name} は削除されません。",
-                "{subject} is not deleted until the responsible controller removes the finalizer."
-            ),
-            &[],
-            &[(meta.line, meta.line), lines(&meta.finalizers)],
+        let reason = localized!(
+            "ファイナライザーを追加したコントローラーがそれを取り除くまで、{name} は削除されません。",
+            "{subject} is not deleted until the responsible controller removes the finalizer."
         );
+        self.add_reason(reason)
+            .citing(&[(meta.line, meta.line), lines(&meta.finalizers)]);
     }
 
     /// Explains a volume that has stayed attached to a reachable node for too long.
@@ -893,14 +876,11 @@ impl<'a> DiagnosticBuilder<'a> {
                     "{subject} is attached to {other}, but has not been detached from {node}."
                 ),
             );
-            self.add_reason(
-                localized!(
-                    "ReadWriteOnce のボリュームが 2 つのノードにアタッチされています。",
-                    "A ReadWriteOnce volume is attached to two nodes."
-                ),
-                &nodes,
-                &source_lines,
+            let reason = localized!(
+                "ReadWriteOnce のボリュームが 2 つのノードにアタッチされています。",
+                "A ReadWriteOnce volume is attached to two nodes."
             );
+            self.add_reason(reason).about(&nodes).citing(&source_lines);
             return;
         }
 
@@ -921,24 +901,22 @@ impl<'a> DiagnosticBuilder<'a> {
                 && (pod.is_finished() || pod.meta.deletion_requested_at.is_some())
         }) {
             let other = old_pod.name();
-            self.add_reason(
-                localized!(
-                    "{other} の終了に十分な時間が経過しましたが、ボリュームはまだデタッチされていません。",
-                    "Pod {other} has had enough time to terminate, but the volume is still attached."
-                ),
-                &[(Kind::Pod, other)],
-                &[old_pod.lines()],
+            let reason = localized!(
+                "{other} の終了に十分な時間が経過しましたが、ボリュームはまだデタッチされていません。",
+                "Pod {other} has had enough time to terminate, but the volume is still attached."
             );
+            self.add_reason(reason)
+                .about(&[(Kind::Pod, other)])
+                .citing(&[old_pod.lines()]);
         }
         if objects.node.is_ready() {
-            self.add_reason(
-                localized!(
-                    "{node} は Ready なので、強制デタッチは行われません。",
-                    "{node} is Ready, so the volume will never be force-detached from it."
-                ),
-                &[(Kind::Node, node)],
-                &[lines(&objects.node.status)],
+            let reason = localized!(
+                "{node} は Ready なので、強制デタッチは行われません。",
+                "{node} is Ready, so the volume will never be force-detached from it."
             );
+            self.add_reason(reason)
+                .about(&[(Kind::Node, node)])
+                .citing(&[lines(&objects.node.status)]);
         }
     }
 }

@@ -119,15 +119,14 @@ impl<'a> DiagnosticBuilder<'a> {
                 "Pod {name} cannot be scheduled because PVC {claim_name} is unbound."
             )
         };
-        self.add_reason(
-            reason,
-            &[(Kind::Pvc, claim_name)],
-            &[
-                self.message_lines(Kind::Pod, name),
-                lines(&claim.status),
-                pod.lines(),
-            ],
-        );
+        let cited = [
+            self.message_lines(Kind::Pod, name),
+            lines(&claim.status),
+            pod.lines(),
+        ];
+        self.add_reason(reason)
+            .about(&[(Kind::Pvc, claim_name)])
+            .citing(&cited);
     }
 
     /// Explains a pod that cannot be scheduled because one of its PVCs is Terminating.
@@ -143,14 +142,13 @@ impl<'a> DiagnosticBuilder<'a> {
                 "Pod {name} references PVC {claim}, which is being deleted."
             ),
         );
-        self.add_reason(
-            localized!(
-                "Terminating の PVC を使う新しい Pod はスケジュールされません。",
-                "A new pod cannot be scheduled while its PVC is Terminating."
-            ),
-            &[(Kind::Pvc, claim)],
-            &[source_lines, (terminating.meta.line, terminating.meta.line)],
+        let reason = localized!(
+            "Terminating の PVC を使う新しい Pod はスケジュールされません。",
+            "A new pod cannot be scheduled while its PVC is Terminating."
         );
+        self.add_reason(reason)
+            .about(&[(Kind::Pvc, claim)])
+            .citing(&[source_lines, (terminating.meta.line, terminating.meta.line)]);
         self.set_next_step(
             format!("kubectl describe pvc {claim}{}", self.namespace_flag),
             localized!(
@@ -172,14 +170,13 @@ impl<'a> DiagnosticBuilder<'a> {
             ),
         );
         let claim = self.find_claim(pod, |claim| claim.modes.is(AccessMode::ReadWriteOncePod));
-        self.add_reason(
-            localized!(
-                "ReadWriteOncePod の PVC は、同時に 1 つの Pod しか使用できません。",
-                "Only one pod at a time can use a ReadWriteOncePod PVC."
-            ),
-            &[(Kind::Pvc, claim.name())],
-            &[source_lines, lines(&claim.modes)],
+        let reason = localized!(
+            "ReadWriteOncePod の PVC は、同時に 1 つの Pod しか使用できません。",
+            "Only one pod at a time can use a ReadWriteOncePod PVC."
         );
+        self.add_reason(reason)
+            .about(&[(Kind::Pvc, claim.name())])
+            .citing(&[source_lines, lines(&claim.modes)]);
         if blocker.refs.other_pod.is_some() {
             self.explain_read_write_once_pod(&self.outcome.other_objects(blocker));
         }
@@ -209,27 +206,23 @@ impl<'a> DiagnosticBuilder<'a> {
         let most_attached = nodes.into_iter().max_by_key(|(_, (count, _))| *count);
         if let Some((Some(node), (count, source_lines))) = most_attached {
             let volumes = if count == 1 { "volume" } else { "volumes" };
-            self.add_reason(
-                localized!(
-                    "{node} には {count} 個のボリュームがアタッチされています。",
-                    "{node} has {count} {volumes} attached."
-                ),
-                &[(Kind::Node, node)],
-                &[source_lines],
+            let reason = localized!(
+                "{node} には {count} 個のボリュームがアタッチされています。",
+                "{node} has {count} {volumes} attached."
             );
+            self.add_reason(reason)
+                .about(&[(Kind::Node, node)])
+                .citing(&[source_lines]);
         }
         let at_max_size = self.evidence.latest_event_matching(pod, |event| {
             event.message.text.contains("max node group size reached")
         });
         if let Some(event) = at_max_size {
-            self.add_reason(
-                localized!(
-                    "ノードグループが最大サイズに達しているため、上限を引き上げない限り、オートスケーラーはそのグループにノードを追加しません。",
-                    "A node group is at its maximum size, so the autoscaler will not add a node to it unless you raise that limit."
-                ),
-                &[],
-                &[event.lines],
+            let reason = localized!(
+                "ノードグループが最大サイズに達しているため、上限を引き上げない限り、オートスケーラーはそのグループにノードを追加しません。",
+                "A node group is at its maximum size, so the autoscaler will not add a node to it unless you raise that limit."
             );
+            self.add_reason(reason).citing(&[event.lines]);
         }
         self.set_next_step(
             "kubectl describe csinode".into(),
@@ -297,24 +290,20 @@ impl<'a> DiagnosticBuilder<'a> {
             .collect::<Vec<_>>()
             .join(", ");
         if !summary.is_empty() {
-            self.add_reason(
-                localized!(
-                    "スケジューラーの報告: {summary}",
-                    "The scheduler reports: {summary}"
-                ),
-                &[(Kind::Pod, pod)],
-                &[source_lines],
+            let reason = localized!(
+                "スケジューラーの報告: {summary}",
+                "The scheduler reports: {summary}"
             );
+            self.add_reason(reason)
+                .about(&[(Kind::Pod, pod)])
+                .citing(&[source_lines]);
         }
         if self.evidence.is_cordon_outdated(message) {
-            self.add_reason(
-                localized!(
-                    "入力には cordon されたノードがないため、この報告は古い可能性があります。",
-                    "No node in the input is cordoned, so this report may be out of date."
-                ),
-                &[],
-                &[source_lines],
+            let reason = localized!(
+                "入力には cordon されたノードがないため、この報告は古い可能性があります。",
+                "No node in the input is cordoned, so this report may be out of date."
             );
+            self.add_reason(reason).citing(&[source_lines]);
         }
     }
 
@@ -356,14 +345,11 @@ impl<'a> DiagnosticBuilder<'a> {
             self.explain_affinity_conflict(blocker, pod);
         } else if may_involve_storage || earlier_conflict.is_some() {
             if let Some(source_lines) = earlier_conflict {
-                self.add_reason(
-                    localized!(
-                        "以前には PV のノードアフィニティとの競合が報告されています。この Pod はボリュームのゾーンまたはノードでしか実行できないため、そこに条件を満たすノードが必要です。",
-                        "An earlier attempt reported a volume node affinity conflict. The pod can run only in the zone or on the node of its volume, so it needs a suitable node there."
-                    ),
-                    &[],
-                    &[source_lines],
+                let reason = localized!(
+                    "以前には PV のノードアフィニティとの競合が報告されています。この Pod はボリュームのゾーンまたはノードでしか実行できないため、そこに条件を満たすノードが必要です。",
+                    "An earlier attempt reported a volume node affinity conflict. The pod can run only in the zone or on the node of its volume, so it needs a suitable node there."
                 );
+                self.add_reason(reason).citing(&[source_lines]);
             }
             self.set_cause(
                 Cause::Unknown,
@@ -442,11 +428,10 @@ impl<'a> DiagnosticBuilder<'a> {
                     "{node} が復帰しない場合、対処しない限り復旧しません。",
                     "This will not recover without action, unless {node} comes back."
                 ));
-                self.add_reason(
-                    localized!("{node} は NotReady です。", "{node} is NotReady."),
-                    &[(Kind::Node, node)],
-                    &[source_lines],
-                );
+                let reason = localized!("{node} は NotReady です。", "{node} is NotReady.");
+                self.add_reason(reason)
+                    .about(&[(Kind::Node, node)])
+                    .citing(&[source_lines]);
             }
             _ => {
                 self.set_cause(
@@ -456,11 +441,9 @@ impl<'a> DiagnosticBuilder<'a> {
                         "The PV used by Pod {name} is accessible from {node}, but that node is unschedulable."
                     ),
                 );
-                self.add_reason(
-                    describe_cordon(unavailable),
-                    &[(Kind::Node, node)],
-                    &[source_lines],
-                );
+                self.add_reason(describe_cordon(unavailable))
+                    .about(&[(Kind::Node, node)])
+                    .citing(&[source_lines]);
             }
         }
     }
@@ -474,14 +457,11 @@ impl<'a> DiagnosticBuilder<'a> {
             .get(&pod.meta.namespace, observed_name(name));
         for entry in observed_pod.into_iter().flat_map(|pod| &pod.selector) {
             let label = format!("{}={}", entry.value.0, entry.value.1);
-            self.add_reason(
-                localized!(
-                    "{name} の nodeSelector は、ラベル {label} を持つノードを要求しています。",
-                    "The nodeSelector of Pod {name} requires a node with the label {label}."
-                ),
-                &[],
-                &[(entry.line, entry.line)],
+            let reason = localized!(
+                "{name} の nodeSelector は、ラベル {label} を持つノードを要求しています。",
+                "The nodeSelector of Pod {name} requires a node with the label {label}."
             );
+            self.add_reason(reason).citing(&[(entry.line, entry.line)]);
         }
     }
 
@@ -499,25 +479,26 @@ impl<'a> DiagnosticBuilder<'a> {
             match volume.and_then(|volume| volume.topology.as_ref()) {
                 Some(affinity) => {
                     let topology = format_topology(affinity);
-                    self.add_reason(
-                        localized!(
-                            "PVC {claim} の PV は、ノードアフィニティにより {topology} に限定されています。",
-                            "The PV bound to PVC {claim} is restricted to {topology} by its node affinity."
-                        ),
-                        &[(Kind::Pvc, claim)],
-                        &[(affinity.line, affinity.line)],
+                    let reason = localized!(
+                        "PVC {claim} の PV は、ノードアフィニティにより {topology} に限定されています。",
+                        "The PV bound to PVC {claim} is restricted to {topology} by its node affinity."
                     );
+                    self.add_reason(reason)
+                        .about(&[(Kind::Pvc, claim)])
+                        .citing(&[(affinity.line, affinity.line)]);
                     self.add_missing_node_reason(affinity);
                     topologies.push(affinity);
                 }
-                None => self.add_reason(
-                    localized!(
+                None => {
+                    let cited = [lines(&bound.volume), self.message_lines(Kind::Pod, name)];
+                    let reason = localized!(
                         "PVC {claim} はすでに PV にバインドされており、PV は別のゾーンやノードに移動できません。",
                         "PVC {claim} is already bound, and its PV cannot move to another zone or node."
-                    ),
-                    &[(Kind::Pvc, claim)],
-                    &[lines(&bound.volume), self.message_lines(Kind::Pod, name)],
-                ),
+                    );
+                    self.add_reason(reason)
+                        .about(&[(Kind::Pvc, claim)])
+                        .citing(&cited);
+                }
             }
         }
         let mut places: Vec<String> = topologies.iter().copied().map(format_topology).collect();
@@ -580,14 +561,11 @@ impl<'a> DiagnosticBuilder<'a> {
                 .iter()
                 .any(|node| has_hostname(node, hostname))
         {
-            self.add_reason(
-                localized!(
-                    "入力のノードの一覧に、{hostname} という名前のノードはありません。",
-                    "The input lists no node named {hostname}."
-                ),
-                &[],
-                &[],
+            let reason = localized!(
+                "入力のノードの一覧に、{hostname} という名前のノードはありません。",
+                "The input lists no node named {hostname}."
             );
+            self.add_reason(reason);
         }
     }
 
@@ -598,14 +576,13 @@ impl<'a> DiagnosticBuilder<'a> {
         let claim_name = claim.name();
         let class_name = non_empty(&claim.class).unwrap_or(Unnamed::Class.name());
         let source_lines = [self.message_lines(Kind::Pod, name), lines(&claim.status)];
-        self.add_reason(
-            localized!(
-                "スケジューラーは、PVC {claim_name} 用の PV を利用できるノードを見つけられませんでした。",
-                "The scheduler found no node where a PV is available for PVC {claim_name}."
-            ),
-            &[(Kind::Pvc, claim_name)],
-            &source_lines,
+        let reason = localized!(
+            "スケジューラーは、PVC {claim_name} 用の PV を利用できるノードを見つけられませんでした。",
+            "The scheduler found no node where a PV is available for PVC {claim_name}."
         );
+        self.add_reason(reason)
+            .about(&[(Kind::Pvc, claim_name)])
+            .citing(&source_lines);
         let class = self
             .cluster
             .classes
@@ -624,14 +601,13 @@ impl<'a> DiagnosticBuilder<'a> {
             // Omit this reason if the StorageClass is only assumed to have no provisioner.
             let question = Question::ClassProvisions(class_name.into());
             if self.outcome.hypothesis.answer_to(&question).is_none() {
-                self.add_reason(
-                    localized!(
-                        "StorageClass {class_name} は動的プロビジョニングを行いません。",
-                        "StorageClass {class_name} does not provision volumes dynamically."
-                    ),
-                    &involved,
-                    &[lines(&class.provisioner), lines(&claim.class)],
+                let reason = localized!(
+                    "StorageClass {class_name} は動的プロビジョニングを行いません。",
+                    "StorageClass {class_name} does not provision volumes dynamically."
                 );
+                self.add_reason(reason)
+                    .about(&involved)
+                    .citing(&[lines(&class.provisioner), lines(&claim.class)]);
             }
             return;
         }
@@ -647,14 +623,13 @@ impl<'a> DiagnosticBuilder<'a> {
         match observed_class.and_then(|class| class.topology.as_ref()) {
             Some(allowed) => {
                 let topology = format_topology(allowed);
-                self.add_reason(
-                    localized!(
-                        "StorageClass {class_name} の allowedTopologies は {topology} だけを許可しています。",
-                        "StorageClass {class_name} provisions volumes only in {topology} (allowedTopologies)."
-                    ),
-                    &involved,
-                    &[(allowed.line, allowed.line)],
+                let reason = localized!(
+                    "StorageClass {class_name} の allowedTopologies は {topology} だけを許可しています。",
+                    "StorageClass {class_name} provisions volumes only in {topology} (allowedTopologies)."
                 );
+                self.add_reason(reason)
+                    .about(&involved)
+                    .citing(&[(allowed.line, allowed.line)]);
             }
             None => self.set_next_step(
                 format!("kubectl get storageclass {class_name} -o yaml"),
@@ -706,7 +681,9 @@ impl<'a> DiagnosticBuilder<'a> {
                 "Pod {other} is already using PVC {claim}."
             )
         };
-        self.add_reason(reason, &[(Kind::Pod, other)], &[holder.pod.lines()]);
+        self.add_reason(reason)
+            .about(&[(Kind::Pod, other)])
+            .citing(&[holder.pod.lines()]);
     }
 
     /// Explains a pod whose PVC does not exist, and suggests a PVC with the same or a similar name.
@@ -741,14 +718,14 @@ impl<'a> DiagnosticBuilder<'a> {
             )
         };
         self.set_cause(Cause::ClaimMissing, headline);
-        self.add_reason(
-            localized!(
-                "Pod の Namespace に PVC {claim} が見つかりません。",
-                "PVC {claim} was not found in the pod's namespace."
-            ),
-            &[(Kind::Pvc, claim)],
-            &[self.message_lines(Kind::Pod, name), lines(&mount)],
+        let cited = [self.message_lines(Kind::Pod, name), lines(&mount)];
+        let reason = localized!(
+            "Pod の Namespace に PVC {claim} が見つかりません。",
+            "PVC {claim} was not found in the pod's namespace."
         );
+        self.add_reason(reason)
+            .about(&[(Kind::Pvc, claim)])
+            .citing(&cited);
 
         let in_other_namespace = observed
             .claims
@@ -763,25 +740,21 @@ impl<'a> DiagnosticBuilder<'a> {
         if let Some(other) = in_other_namespace {
             let namespace = &other.namespace;
             let source_lines = (other.line, other.line);
-            self.add_reason(
-                localized!(
-                    "同じ名前の PVC が Namespace {namespace} にありますが、Pod は別の Namespace の PVC を使用できません。",
-                    "Namespace {namespace} has a PVC with that name, but a pod cannot use a PVC from another namespace."
-                ),
-                &[],
-                &[source_lines],
+            let reason = localized!(
+                "同じ名前の PVC が Namespace {namespace} にありますが、Pod は別の Namespace の PVC を使用できません。",
+                "Namespace {namespace} has a PVC with that name, but a pod cannot use a PVC from another namespace."
             );
+            self.add_reason(reason).citing(&[source_lines]);
         } else if let Some(other) = similar {
             let other_name = &other.name;
             let source_lines = (other.line, other.line);
-            self.add_reason(
-                localized!(
-                    "名前の似た PVC があります: {other_name}",
-                    "A PVC with a similar name exists: {other_name}."
-                ),
-                &[(Kind::Pvc, other_name)],
-                &[source_lines],
+            let reason = localized!(
+                "名前の似た PVC があります: {other_name}",
+                "A PVC with a similar name exists: {other_name}."
             );
+            self.add_reason(reason)
+                .about(&[(Kind::Pvc, other_name)])
+                .citing(&[source_lines]);
         }
     }
 }

@@ -21,11 +21,7 @@ impl Diagnostic {
         if let Some(meaning) = code.and_then(|code| explain_code(code, operation)) {
             reason = reason.and(&meaning);
         }
-        self.reasons.push(Reason {
-            message: reason,
-            objects: Vec::new(),
-            lines: Vec::new(),
-        });
+        self.reasons.push(Reason::new(reason));
         self.log_step = log_step(operation, code, driver);
     }
 }

@@ -111,7 +111,10 @@ fn deleted_volumes(
             "PV {name} はすでに解放されており、ファイナライザーが取り除かれるとすぐになくなります。",
             "PV {name} has been released, and disappears as soon as its last finalizer is removed."
         );
-        diagnostic = diagnostic.with_reason(reason, &objects, &[(deleted.line, deleted.line)]);
+        diagnostic = diagnostic
+            .with_reason(reason)
+            .about(&objects)
+            .citing(&[(deleted.line, deleted.line)]);
         if !volume.reclaim.is(ReclaimPolicy::Retain) {
             diagnostic.deletes.push(Kind::Pv.format_object(name));
             diagnostic.alert = localized!(
@@ -155,7 +158,10 @@ fn with_stranded_volume(
     };
     let mut diagnostic = match diagnostic.filter(needs_attention) {
         Some(blocked) if blocked.mentions(&objects[1]) => blocked,
-        Some(blocked) => blocked.with_reason(finding, &objects, &[lines(&volume.status)]),
+        Some(blocked) => blocked
+            .with_reason(finding)
+            .about(&objects)
+            .citing(&[lines(&volume.status)]),
         None => {
             let stranded = Diagnostic {
                 object: objects[0].clone(),
@@ -215,7 +221,9 @@ pub(super) fn report_released(volume: &Volume) -> Diagnostic {
         finding,
     )
     .with_outlook(outlook)
-    .with_reason(reason, objects, &[lines(&volume.status)]);
+    .with_reason(reason)
+    .about(objects)
+    .citing(&[lines(&volume.status)]);
     let steps = [
         localized!(
             "データが必要であれば、spec.volumeName にこの PV を指定した新しい PVC を作成します。",
@@ -278,7 +286,8 @@ fn with_terminating_namespace(
         );
         let deleted = Diagnostic::new(object, Resolution::Unknown, Cause::ClaimDeleted, finding)
             .with_outlook(Text::default())
-            .with_reason(reason, &[], &[lines(&namespace.terminating)]);
+            .with_reason(reason)
+            .citing(&[lines(&namespace.terminating)]);
         return diagnostic.or(Some(deleted));
     }
     let volumes = || precautions.iter().filter_map(Action::volume);
@@ -307,6 +316,9 @@ fn with_terminating_namespace(
             .map(|pv| Kind::Pv.format_object(&pv.name))
             .collect(),
         precautions: precautions.clone(),
-        ..diagnostic.with_reason(reason, &objects, &[lines(&namespace.terminating)])
+        ..diagnostic
+            .with_reason(reason)
+            .about(&objects)
+            .citing(&[lines(&namespace.terminating)])
     })
 }

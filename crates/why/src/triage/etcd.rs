@@ -93,7 +93,7 @@ impl<'a> Voters<'a> {
         };
         let Text { ja, en } = format_alternatives(&unreachable);
         let reason = localized!("{ja} に到達できません。", "etcdctl cannot reach {en}.");
-        diagnostic.with_reason(reason, &[], &source_lines)
+        diagnostic.with_reason(reason).citing(&source_lines)
     }
 
     /// Adds the endpoints that have no leader, if any, as a reason of `diagnostic`, and the fix for
@@ -112,7 +112,8 @@ impl<'a> Voters<'a> {
             "Check that the members can reach each other on the peer port (2380 by default). Look at the network, firewall rules and peer certificates."
         );
         diagnostic
-            .with_reason(reason, &[], &source_lines)
+            .with_reason(reason)
+            .citing(&source_lines)
             .with_manual_fix(fix, None, None)
     }
 }
@@ -148,7 +149,7 @@ fn cite_learner(etcd: &Etcd, diagnostic: Diagnostic) -> Diagnostic {
         "learner メンバーは投票しないため、数に含めていません。",
         "Learner members are not counted, because they do not vote."
     );
-    diagnostic.with_reason(reason, &[], &[(line, line)])
+    diagnostic.with_reason(reason).citing(&[(line, line)])
 }
 
 /// Diagnoses a member that disagrees with the rest of the cluster about its identity or its data.
@@ -229,7 +230,8 @@ fn diagnose_member_mismatch(etcd: &Etcd) -> Option<Diagnostic> {
         "This fix discards the data of one member. If you choose the wrong member, you lose data that you need, so take a snapshot of each member first."
     );
     let mut diagnostic = report(Resolution::NeedsAction, Cause::MemberMismatch, summary)
-        .with_reason(reason, &[], &[source_lines])
+        .with_reason(reason)
+        .citing(&[source_lines])
         .with_manual_fix(replacement, None, Some(warning));
     let review = Step {
         is_main: false,
@@ -251,7 +253,7 @@ fn diagnose_member_mismatch(etcd: &Etcd) -> Option<Diagnostic> {
             "クラスター ID が {id} のメンバー: {ja}",
             "Members with cluster ID {id}: {en}."
         );
-        diagnostic = diagnostic.with_reason(reason, &[], &lines);
+        diagnostic = diagnostic.with_reason(reason).citing(&lines);
     }
     if !etcd.competing_leaders.is_empty() {
         let leaders = etcd.competing_leaders.join(", ");
@@ -259,7 +261,7 @@ fn diagnose_member_mismatch(etcd: &Etcd) -> Option<Diagnostic> {
             "複数のメンバーが、自身がリーダーであると報告しています: {leaders}",
             "More than one member reports that it is the leader: {leaders}."
         );
-        diagnostic = diagnostic.with_reason(reason, &[], &[]);
+        diagnostic = diagnostic.with_reason(reason);
     }
     if !etcd.mentioned_members.is_empty() {
         let members = etcd.mentioned_members.join(", ");
@@ -267,7 +269,7 @@ fn diagnose_member_mismatch(etcd: &Etcd) -> Option<Diagnostic> {
             "ログにあるメンバーの名前または ID: {members}",
             "Member names or IDs in the log: {members}."
         );
-        diagnostic = diagnostic.with_reason(reason, &[], &[]);
+        diagnostic = diagnostic.with_reason(reason);
     }
     Some(diagnostic)
 }
@@ -365,14 +367,11 @@ fn report_no_leader(endpoint: &Endpoint) -> Diagnostic {
         "etcd cannot accept writes: {address} responds, but there is no leader."
     );
     let diagnostic = report(Resolution::NeedsAction, Cause::QuorumLost, summary)
-        .with_reason(
-            localized!(
-                "過半数のメンバーがそろわず、クォーラムを失っています。",
-                "Quorum is lost: a majority of the members is not available."
-            ),
-            &[],
-            &[(endpoint.line, endpoint.line)],
-        )
+        .with_reason(localized!(
+            "過半数のメンバーがそろわず、クォーラムを失っています。",
+            "Quorum is lost: a majority of the members is not available."
+        ))
+        .citing(&[(endpoint.line, endpoint.line)])
         .with_manual_fix(
             localized!(
                 "停止しているメンバーを起動します。",
@@ -449,7 +448,7 @@ fn report_quorum_lost(voters: &Voters<'_>, leaderless: Option<&Endpoint>) -> Dia
     } else {
         let line = leaderless.map_or(0, |endpoint| endpoint.line);
         let reason = localized!("リーダーがいません。", "There is no leader.");
-        diagnostic.with_reason(reason, &[], &[(line, line)])
+        diagnostic.with_reason(reason).citing(&[(line, line)])
     };
 
     let restart = localized!(
@@ -517,14 +516,11 @@ fn diagnose_rejected_reconfiguration(etcd: &Etcd) -> Option<Diagnostic> {
             "何も変更されていません。",
             "Nothing was changed."
         ))
-        .with_reason(
-            localized!(
-                "変更後のメンバーでは、クォーラムを満たせません。",
-                "The remaining members would not form a quorum."
-            ),
-            &[],
-            &[source_lines],
-        )
+        .with_reason(localized!(
+            "変更後のメンバーでは、クォーラムを満たせません。",
+            "The remaining members would not form a quorum."
+        ))
+        .citing(&[source_lines])
         .with_next_step(
             "etcdctl member list".into(),
             localized!(
@@ -562,14 +558,11 @@ fn diagnose_unstarted_member(etcd: &Etcd, total: usize) -> Option<Diagnostic> {
         (Resolution::Unknown, Cause::QuorumAtRisk, fix, Some(command))
     };
     let diagnostic = report(resolution, cause, summary)
-        .with_reason(
-            localized!(
-                "起動していないメンバーも、クォーラムの計算に含まれます。",
-                "An unstarted member still counts toward the quorum size."
-            ),
-            &[],
-            &[(unstarted.line, unstarted.line)],
-        )
+        .with_reason(localized!(
+            "起動していないメンバーも、クォーラムの計算に含まれます。",
+            "An unstarted member still counts toward the quorum size."
+        ))
+        .citing(&[(unstarted.line, unstarted.line)])
         .with_manual_fix(fix, command, None);
     Some(with_status_check(diagnostic))
 }
@@ -590,11 +583,9 @@ fn diagnose_stalled_elections(etcd: &Etcd) -> Option<Diagnostic> {
         "リーダー選出を繰り返していますが、リーダーが決まりません。",
         "It keeps starting elections, but no leader is elected."
     );
-    let diagnostic = report(Resolution::NeedsAction, Cause::QuorumLost, summary).with_reason(
-        reason,
-        &[],
-        &elections.lines.map(|line| (line, line)),
-    );
+    let diagnostic = report(Resolution::NeedsAction, Cause::QuorumLost, summary)
+        .with_reason(reason)
+        .citing(&elections.lines.map(|line| (line, line)));
     let (peers, lines): (Vec<&str>, Vec<Lines>) = elections
         .unreachable_peers
         .iter()
@@ -602,7 +593,7 @@ fn diagnose_stalled_elections(etcd: &Etcd) -> Option<Diagnostic> {
         .unzip();
     let Text { ja, en } = format_alternatives(&peers);
     let reason = localized!("{ja} に到達できません。", "It cannot reach {en}.");
-    let diagnostic = diagnostic.with_reason(reason, &[], &lines);
+    let diagnostic = diagnostic.with_reason(reason).citing(&lines);
     let fix = localized!(
         "停止しているメンバーを既存のデータのまま起動します。動作している場合は、メンバー同士がピアポート(デフォルトは 2380)で通信できるかを確認します。",
         "Start the members that are down, with their existing data. If they are running, check that they can reach each other on the peer port (2380 by default)."
@@ -626,11 +617,9 @@ fn diagnose_open_election(etcd: &Etcd) -> Option<Diagnostic> {
         "メンバーがリーダー選出を開始しましたが、リーダーが選出されたことを示すログがありません。",
         "A member started a leader election, but the log does not show that a leader was elected."
     );
-    let diagnostic = report(Resolution::Unknown, Cause::QuorumLost, summary).with_reason(
-        reason,
-        &[],
-        &[source_lines],
-    );
+    let diagnostic = report(Resolution::Unknown, Cause::QuorumLost, summary)
+        .with_reason(reason)
+        .citing(&[source_lines]);
     Some(with_status_check(diagnostic))
 }
 
@@ -645,11 +634,9 @@ fn diagnose_timeout(etcd: &Etcd) -> Option<Diagnostic> {
         "クォーラムを失っているか、応答が遅すぎます。",
         "Either quorum is lost, or the members are too slow."
     );
-    let diagnostic = report(Resolution::Unknown, Cause::QuorumLost, summary).with_reason(
-        reason,
-        &[],
-        &[source_lines],
-    );
+    let diagnostic = report(Resolution::Unknown, Cause::QuorumLost, summary)
+        .with_reason(reason)
+        .citing(&[source_lines]);
     Some(with_status_check(diagnostic))
 }
 
@@ -667,11 +654,9 @@ fn diagnose_unknown_health(voters: &Voters<'_>) -> Option<Diagnostic> {
             "ほかのメンバーは入力に含まれていません。",
             "The input does not show the other members."
         );
-        let diagnostic = report(Resolution::Unknown, Cause::QuorumLost, summary).with_reason(
-            reason,
-            &[],
-            &source_lines,
-        );
+        let diagnostic = report(Resolution::Unknown, Cause::QuorumLost, summary)
+            .with_reason(reason)
+            .citing(&source_lines);
         return Some(with_status_check(diagnostic));
     }
     if voters.listed == 0 && voters.endpoints.is_empty() {
@@ -748,7 +733,8 @@ fn diagnose_stale_member(evidence: &Evidence<'_>, etcd: &Etcd) -> Option<Diagnos
         "Remove {name} with \"etcdctl member remove\". Its ID is in the first column of the member list."
     );
     let diagnostic = report(Resolution::NeedsAction, Cause::MemberMismatch, summary)
-        .with_reason(reason, &[], &[(stale.line, stale.line)])
+        .with_reason(reason)
+        .citing(&[(stale.line, stale.line)])
         .with_manual_fix(fix, Some("etcdctl member list".into()), None);
     Some(diagnostic)
 }

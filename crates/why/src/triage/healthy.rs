@@ -115,7 +115,10 @@ fn summarize(mut pods: Vec<Diagnostic>, claims: Vec<Diagnostic>) -> Option<Diagn
         let source_lines: Vec<_> = status_reasons
             .flat_map(|reason| reason.lines.clone())
             .collect();
-        summary = summary.with_reason(reason, &objects, &source_lines);
+        summary = summary
+            .with_reason(reason)
+            .about(&objects)
+            .citing(&source_lines);
     }
     Some(summary)
 }
@@ -257,7 +260,8 @@ fn report_claims_without_status(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
         let object = Kind::Pvc.format_object(name);
         let mut diagnostic = Diagnostic::unknown(object, summary)
             .with_outlook(Text::default())
-            .with_reason(reason, &[], &[(line, line)])
+            .with_reason(reason)
+            .citing(&[(line, line)])
             .with_next_step(
                 format!("kubectl get pvc {name}{}", namespace_option(namespace)),
                 localized!("PVC {name} のステータス", "the status of PVC {name}"),
@@ -306,7 +310,7 @@ pub(super) fn diagnose_pod(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
             "ステータス「{status}」は、途中で切れているか、認識できない値です。",
             "Its status, \"{status}\", is truncated or not recognized."
         );
-        return diagnostic.with_reason(reason, &[], &[lines(&pod.status)]);
+        return diagnostic.with_reason(reason).citing(&[lines(&pod.status)]);
     }
 
     let warning = evidence.latest_event_matching(pod, is_volume_warning);
@@ -336,20 +340,19 @@ pub(super) fn diagnose_pod(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
         "{name} は実行中で、ボリュームを待っていません。",
         "Pod {name} is running and is not waiting for a volume."
     );
-    let diagnostic = Diagnostic::healthy(object, summary).with_reason(
-        localized!("コンテナは起動済みです。", "Its containers have started."),
-        &[],
-        &[(line, line)],
-    );
+    let diagnostic = Diagnostic::healthy(object, summary)
+        .with_reason(localized!(
+            "コンテナは起動済みです。",
+            "Its containers have started."
+        ))
+        .citing(&[(line, line)]);
     match warning {
-        Some(event) => diagnostic.with_reason(
-            localized!(
+        Some(event) => diagnostic
+            .with_reason(localized!(
                 "イベントに残っているボリュームの警告は、もう解消しています。",
                 "Its events still include a volume warning, which has been resolved."
-            ),
-            &[],
-            &[event.lines],
-        ),
+            ))
+            .citing(&[event.lines]),
         None => diagnostic,
     }
 }
@@ -367,14 +370,11 @@ fn report_not_ready_node(pod: &Pod, node: &Node) -> Diagnostic {
     );
     Diagnostic::unknown(object, summary)
         .with_outlook(Text::default())
-        .with_reason(
-            localized!(
-                "到達できないノードの Pod は、Running のまま表示されます。",
-                "Pods on an unreachable node continue to show their last reported status."
-            ),
-            &[],
-            &[source_lines],
-        )
+        .with_reason(localized!(
+            "到達できないノードの Pod は、Running のまま表示されます。",
+            "Pods on an unreachable node continue to show their last reported status."
+        ))
+        .citing(&[source_lines])
         .with_next_step(
             format!("kubectl get pod{namespace_flag} -o wide"),
             localized!("{node} にある Pod", "which pods are on {node}"),
@@ -396,11 +396,11 @@ fn report_unconfirmed(pod: &Pod) -> Diagnostic {
             "現在も実行中かどうかは、入力からは分かりません。",
             "The input does not confirm that it is still running."
         ))
-        .with_reason(
-            localized!("コンテナは起動済みです。", "Its containers have started."),
-            &[],
-            &[(line, line)],
-        )
+        .with_reason(localized!(
+            "コンテナは起動済みです。",
+            "Its containers have started."
+        ))
+        .citing(&[(line, line)])
         .with_next_step(
             format!("kubectl get pod {name}{namespace_flag} -o wide"),
             localized!(
@@ -432,14 +432,11 @@ fn diagnose_recent_move(evidence: &Evidence<'_>, pod: &Pod, warning: &Event) -> 
             "ボリュームが以前のノードからデタッチされたかどうかは、まだ分かりません。",
             "The input does not show whether the volume has been detached from the old node."
         ))
-        .with_reason(
-            localized!(
-                "ボリュームは少し前まで、別のノードにアタッチされていました。",
-                "The volume was recently reported as attached to another node."
-            ),
-            &[],
-            &[warning.lines],
-        )
+        .with_reason(localized!(
+            "ボリュームは少し前まで、別のノードにアタッチされていました。",
+            "The volume was recently reported as attached to another node."
+        ))
+        .citing(&[warning.lines])
         .with_next_step(
             "kubectl get volumeattachments".into(),
             localized!(
@@ -468,9 +465,10 @@ pub(super) fn report_bound_claim(claim: &Claim) -> Diagnostic {
         "PVC {name} は PV にバインドされています。",
         "PVC {name} is bound to a PV."
     );
-    Diagnostic::healthy(Kind::Pvc.format_object(&claim.meta.name), summary).with_reason(
-        localized!("ステータスは Bound です。", "Its status is Bound."),
-        &[],
-        &[lines(&claim.status)],
-    )
+    Diagnostic::healthy(Kind::Pvc.format_object(&claim.meta.name), summary)
+        .with_reason(localized!(
+            "ステータスは Bound です。",
+            "Its status is Bound."
+        ))
+        .citing(&[lines(&claim.status)])
 }

@@ -390,7 +390,7 @@ fn diagnose_volume_warning<T: Object>(evidence: &Evidence<'_>, object: &T) -> Op
             "Pod のコンテナは起動もしているため、このエラーはすでに解消している可能性があります。",
             "A container in the pod has also started, so this error may already be resolved."
         );
-        diagnostic = diagnostic.with_reason(reason, &[], &[started.lines]);
+        diagnostic = diagnostic.with_reason(reason).citing(&[started.lines]);
     }
     Some(diagnostic)
 }
@@ -432,7 +432,8 @@ pub(super) fn inconclusive(
     let kind = format_kind(kind);
     with_namespace(meta, diagnostic)
         .with_outlook(Text::default())
-        .with_reason(reason, &[], &[source_lines])
+        .with_reason(reason)
+        .citing(&[source_lines])
         .with_next_step(
             command,
             localized!(

@@ -45,7 +45,7 @@ pub(super) fn use_log(evidence: &Evidence<'_>, diagnostic: &mut Diagnostic) -> O
     // An application can log anything, including passwords, so the line is cited but not quoted.
     if last.log_source.is_none() && !diagnostic.cites(last.lines) {
         let reason = localized!("ログにエラーがあります。", "Its log has an error.");
-        *diagnostic = diagnostic.clone().with_reason(reason, &[], &[last.lines]);
+        *diagnostic = diagnostic.clone().with_reason(reason).citing(&[last.lines]);
     }
     let instruction = localized!(
         "ログのエラーは、既知のストレージのエラーではありません。パスが含まれていれば、Pod の volumeMounts と比べてください。",
@@ -85,11 +85,8 @@ pub(super) fn diagnose_api_server(observed: &ObservedState) -> Option<Diagnostic
     let error = quote(&redact(&entry.unredacted));
     let mut diagnostic = Diagnostic::unknown(API_SERVER.into(), headline)
         .with_outlook(outlook)
-        .with_reason(
-            localized!("メッセージ: {error}", "Message: {error}"),
-            &[],
-            &[entry.lines],
-        );
+        .with_reason(localized!("メッセージ: {error}", "Message: {error}"))
+        .citing(&[entry.lines]);
     diagnostic.next_steps.push(NextStep {
         command: "crictl ps -a --name 'etcd|kube-apiserver'".into(),
         topic: localized!(

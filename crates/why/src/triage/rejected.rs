@@ -55,7 +55,9 @@ pub(super) fn diagnose_resize(evidence: &Evidence<'_>, claim: &Claim) -> Option<
     let Some(error) = evidence.match_event(event) else {
         return Some(
             diagnostic
-                .with_reason(reason, &objects, &[event.lines])
+                .with_reason(reason)
+                .about(&objects)
+                .citing(&[event.lines])
                 .with_manual_fix(fix, None, None),
         );
     };
@@ -208,11 +210,9 @@ fn report_failed_creation(latest: &Event, repeated: bool) -> Diagnostic {
         Resolution::Unknown
     };
     let reason = localized!("API サーバーのエラー: {error}", "API server error: {error}");
-    let mut diagnostic = Diagnostic::new(object, resolution, cause, summary).with_reason(
-        reason,
-        &[],
-        &[latest.lines],
-    );
+    let mut diagnostic = Diagnostic::new(object, resolution, cause, summary)
+        .with_reason(reason)
+        .citing(&[latest.lines]);
     diagnostic.namespace.clone_from(&latest.namespace);
     if !ongoing {
         return diagnostic

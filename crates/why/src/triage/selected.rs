@@ -398,7 +398,7 @@ fn summarize(
             "Objects checked in namespace {namespace}: {count}"
         ),
     };
-    let mut diagnostic = Diagnostic::healthy(name.clone(), summary).with_reason(reason, &[], &[]);
+    let mut diagnostic = Diagnostic::healthy(name.clone(), summary).with_reason(reason);
     diagnostic.namespace = namespace.into();
 
     let caveat = if lacks_pods {

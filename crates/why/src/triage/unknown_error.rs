@@ -206,7 +206,8 @@ fn report(
     };
     let mut diagnostic =
         Diagnostic::new(kind.format_object(""), Resolution::Unknown, cause, headline)
-            .with_reason(reason, &[], &[lines])
+            .with_reason(reason)
+            .citing(&[lines])
             .with_next_step(command.into(), topic);
     diagnostic.add_unknown_error(
         operation,
