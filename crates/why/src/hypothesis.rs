@@ -290,6 +290,11 @@ impl HypothesisBuilder<'_> {
         }
     }
 
+    /// Like `add_possible_failure`, if the question is only whether anything blocks an object.
+    fn add_possible_blocker(&mut self, operation: Operation, kind: Kind, name: &str) {
+        self.add_possible_failure(operation, Question::Blocked(kind, name.into()));
+    }
+
     /// Returns whether the error in an event may have cleared, or may clear on a retry.
     fn may_be_transient(
         &self,
@@ -391,7 +396,7 @@ impl HypothesisBuilder<'_> {
         if !persistent && event.is_outdated() {
             // The error has cleared, and the event is so old that a retry would have succeeded by
             // now. If the operation is still blocked, the cause is something else.
-            self.add_possible_failure(operation, Question::Blocked(event.kind, event.name.clone()));
+            self.add_possible_blocker(operation, event.kind, &event.name);
             return;
         }
         self.add_classified_failure(operation, event.into(), persistent, known_error);

@@ -1,14 +1,14 @@
 //! Builds hypotheses for a pod whose volume is attached to another node, and for a PV that cannot
 //! be detached or deleted.
 
-use super::objects::{assume, assumed, observed_or_default};
+use super::objects::{assume, assumed};
 use super::pod::unmounting_since;
 use super::question::Question;
 use super::{HypothesisBuilder, MAX_NEIGHBORS, PERSISTENT_ERROR_SECS, SLOW_CALL_SECS, Symptom};
 use crate::evidence::{NodeHealth, PodLifecycle, infer_owner, may_finish};
 use tsunagu_kubectl::message::MessageKind;
 use tsunagu_kubectl::observed::{
-    AccessModeList, Event, Kind, ObservedTime, Owner, Pod, Volume, VolumeStatus, non_empty,
+    Event, Kind, ObservedTime, Owner, Pod, Volume, VolumeStatus, non_empty,
 };
 use tsunagu_kubectl::unnamed::Unnamed;
 use tsunagu_model::cluster::attach::MAX_WAIT_FOR_UNMOUNT;
@@ -51,10 +51,7 @@ impl HypothesisBuilder<'_> {
         let evidence = self.evidence;
         let own_node = pod.node_name().unwrap_or_default();
         let (claim, volume) = self.add_referenced_volume(id, volume);
-        assume(
-            &mut self.volume(volume).modes,
-            AccessModeList::of([AccessMode::ReadWriteOnce]),
-        );
+        assume(&mut self.volume(volume).modes, AccessMode::ReadWriteOnce);
         let attached_node = evidence
             .attachment_to_other_node(&self.volume(volume).meta.name, own_node)
             .and_then(|attachment| non_empty(&attachment.node));
@@ -183,7 +180,7 @@ impl HypothesisBuilder<'_> {
         if !self.assume_likely(Question::PodRuns(name.clone())) {
             return None;
         }
-        let holder = observed_or_default(&observed.pods, self.namespace, &name);
+        let holder = self.pod_named(&name);
         Some((holder, PodLifecycle::Running))
     }
 

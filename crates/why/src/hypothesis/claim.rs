@@ -1,7 +1,7 @@
 //! Builds hypotheses for a PVC that is Pending, Terminating, Lost or being expanded, and for the
 //! pods that use it.
 
-use super::objects::{assume, assumed, observed_or_default, symptom_from_status};
+use super::objects::{assume, assumed, symptom_from_status};
 use super::question::Question;
 use super::{HypothesisBuilder, SLOW_CALL_SECS, Symptom};
 use crate::evidence::{ClaimState, Expansion, PodLifecycle};
@@ -39,7 +39,7 @@ impl HypothesisBuilder<'_> {
                 .collect();
         };
         let consumer = |name: &String| {
-            let mut pod = observed_or_default(&self.observed.pods, self.namespace, name);
+            let mut pod = self.pod_named(name);
             pod.meta.line = used_by.line;
             pod
         };
@@ -48,11 +48,7 @@ impl HypothesisBuilder<'_> {
 
     /// Returns a placeholder for a consumer that the input does not name.
     fn unknown_consumer(&self) -> Pod {
-        observed_or_default(
-            &self.observed.pods,
-            self.namespace,
-            Unnamed::OtherPod.name(),
-        )
+        self.pod_named(Unnamed::OtherPod.name())
     }
 
     /// Adds the Pending PVC that is being diagnosed. With `WaitForFirstConsumer` binding, also adds
@@ -84,11 +80,7 @@ impl HypothesisBuilder<'_> {
             .find(|pod| !pod.is_finished());
         if consumer.is_none() {
             if let Some(pod_name) = event.and_then(|event| event.message.get("pod")) {
-                consumer = Some(observed_or_default(
-                    &self.observed.pods,
-                    self.namespace,
-                    pod_name,
-                ));
+                consumer = Some(self.pod_named(pod_name));
             } else if event_may_be_outdated {
                 let is_used = self.assume_unlikely(Question::ClaimUsed(name.into()));
                 consumer = is_used.then(|| self.unknown_consumer());
@@ -142,10 +134,7 @@ impl HypothesisBuilder<'_> {
                 if has_unknown_consumer {
                     consumers.push(self.unknown_consumer());
                 } else {
-                    self.add_possible_failure(
-                        Operation::FinalizeClaim(id),
-                        Question::Blocked(Kind::Pvc, name.into()),
-                    );
+                    self.add_possible_blocker(Operation::FinalizeClaim(id), Kind::Pvc, name);
                 }
             }
         }
@@ -244,10 +233,7 @@ impl HypothesisBuilder<'_> {
             if has_unknown_consumer {
                 consumers.push(self.unknown_consumer());
             } else if may_have_failed {
-                self.add_possible_failure(
-                    Operation::Expand(id),
-                    Question::Blocked(Kind::Pvc, name.into()),
-                );
+                self.add_possible_blocker(Operation::Expand(id), Kind::Pvc, name);
             }
         }
         if let Some(consumer) = consumers.first() {

@@ -7,7 +7,7 @@ use crate::evidence::{NodeHealth, PodLifecycle, infer_owner};
 use tsunagu_convert::affinity;
 use tsunagu_kubectl::message::Message;
 use tsunagu_kubectl::observed::{
-    Attachment, Claim, ClaimStatus, Fact, Kind, Node, NodeStatus, Object, Observation,
+    Attachment, Claim, ClaimStatus, Fact, Kind, Meta, Node, NodeStatus, Object, Observation,
     ObservedTime, Owner, Pod, Table, Volume, VolumeStatus, fact, non_empty, text,
 };
 use tsunagu_kubectl::unnamed::Unnamed;
@@ -28,6 +28,12 @@ pub(super) fn assume<T: PartialEq>(field: &mut Option<Fact<T>>, value: impl Into
     if field.value() != Some(&value) {
         *field = assumed(value);
     }
+}
+
+/// Marks an object as being deleted, unless it already is. Returns when that was requested.
+fn assume_deleted(meta: &mut Meta) -> &mut Fact<ObservedTime> {
+    let unknown = Fact::new(ObservedTime::default(), 0);
+    meta.deletion_requested_at.get_or_insert(unknown)
 }
 
 /// Returns an object from the input, or else a default object with only its name set.
@@ -67,6 +73,11 @@ impl HypothesisBuilder<'_> {
 
     pub(super) fn node(&mut self, id: NodeId) -> &mut Node {
         &mut self.hypothesis.cluster.nodes[id.index()]
+    }
+
+    /// Returns a pod from the input, or else one with only its name set.
+    pub(super) fn pod_named(&self, name: &str) -> Pod {
+        observed_or_default(&self.observed.pods, self.namespace, name)
     }
 
     /// Adds a pod. `node` is empty if it is not scheduled.
@@ -126,10 +137,7 @@ impl HypothesisBuilder<'_> {
             PodLifecycle::Terminating => {
                 pod.running.get_or_insert(true);
                 pod.terminal = None;
-                let deleted = pod.meta.deletion_requested_at.get_or_insert(Fact {
-                    value: ObservedTime::default(),
-                    line: 0,
-                });
+                let deleted = assume_deleted(&mut pod.meta);
                 deleted.value.min_age_secs.get_or_insert(0);
             }
             PodLifecycle::Finished | PodLifecycle::Stopped => pod.terminal = Some(true),
@@ -176,10 +184,7 @@ impl HypothesisBuilder<'_> {
             .as_ref()
             .map_or(claim.meta.line, |status| status.line);
         if claim.status.is(ClaimStatus::Terminating) {
-            claim.meta.deletion_requested_at = claim
-                .meta
-                .deletion_requested_at
-                .or(assumed(ObservedTime::default()));
+            assume_deleted(&mut claim.meta);
         }
         assume(&mut claim.status, status);
         ClaimId::from_index(self.hypothesis.cluster.claims.insert(claim))
@@ -222,10 +227,7 @@ impl HypothesisBuilder<'_> {
         }
         let mut volume = observed_or_default(&self.observed.volumes, "", name);
         if volume.status.is(VolumeStatus::Terminating) {
-            volume.meta.deletion_requested_at = volume
-                .meta
-                .deletion_requested_at
-                .or(assumed(ObservedTime::default()));
+            assume_deleted(&mut volume.meta);
         }
         // Assume that the claimRef is to this namespace, unless both namespaces are known and
         // differ.

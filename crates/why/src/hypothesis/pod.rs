@@ -8,9 +8,8 @@ use crate::evidence::{NodeHealth, PodLifecycle};
 use std::cmp;
 use tsunagu_kubectl::message::{Fault, Message, MessageKind};
 use tsunagu_kubectl::observed::{
-    AccessModeList, Claim, ClaimStatus, Event, Fact, Kind, NodeStatus, NodeTaint, OUT_OF_SERVICE,
-    Observation, ObservedEffect, ObservedTime, Pod, PodStatus, is_multi_node, lines, non_empty,
-    text,
+    Claim, ClaimStatus, Event, Fact, Kind, NodeStatus, NodeTaint, OUT_OF_SERVICE, Observation,
+    ObservedEffect, ObservedTime, Pod, PodStatus, is_multi_node, lines, non_empty, text,
 };
 use tsunagu_kubectl::unnamed::Unnamed;
 use tsunagu_model::cluster::{Operation, PodId};
@@ -170,10 +169,7 @@ impl HypothesisBuilder<'_> {
                 self.add_persistent_failure(Operation::Unmount(id), Symptom::State);
             }
         } else if may_be_overdue || is_unmount_age_uncertain {
-            self.add_possible_failure(
-                Operation::Unmount(id),
-                Question::Blocked(Kind::Pod, pod.name().into()),
-            );
+            self.add_possible_blocker(Operation::Unmount(id), Kind::Pod, pod.name());
         }
     }
 
@@ -467,10 +463,7 @@ impl HypothesisBuilder<'_> {
         // Nothing suggests that an attachment to another node blocks these volumes. Treat them as
         // ReadWriteMany, so that the simulation does not report a Multi-Attach error.
         for volume in self.add_volumes_of(id) {
-            assume(
-                &mut self.volume(volume).modes,
-                AccessModeList::of([AccessMode::ReadWriteMany]),
-            );
+            assume(&mut self.volume(volume).modes, AccessMode::ReadWriteMany);
         }
         if attached && !attaching {
             self.assume_attached(id);
@@ -479,10 +472,7 @@ impl HypothesisBuilder<'_> {
         // from the node.
         let topology_checked = scheduled.is_some() || !self.node(node).labels.is_empty();
         if !(is_on_track && has_all_events && topology_checked) {
-            self.add_possible_failure(
-                Operation::Start(id),
-                Question::Blocked(Kind::Pod, pod.name().into()),
-            );
+            self.add_possible_blocker(Operation::Start(id), Kind::Pod, pod.name());
         }
     }
 

@@ -1,7 +1,7 @@
 //! Builds hypotheses for an unscheduled pod. The scheduler's message implies the state of the PVCs
 //! and nodes that are not in the input.
 
-use super::objects::{assume, assumed, observed_or_default};
+use super::objects::{assume, assumed};
 use super::question::Question;
 use super::{HypothesisBuilder, PERSISTENT_ERROR_SECS, Symptom};
 use crate::evidence::{NodeHealth, PodLifecycle, Subject, may_finish};
@@ -9,8 +9,8 @@ use tsunagu_convert::{affinity, is_accessible};
 use tsunagu_kubectl::Lines;
 use tsunagu_kubectl::message::{FilterReason, Message, MessageKind, reasons};
 use tsunagu_kubectl::observed::{
-    AccessModeList, ClaimStatus, Kind, Node, NodeStatus, Observation, ObservedTime, Pod, PodStatus,
-    VolumeStatus, non_empty, text,
+    ClaimStatus, Kind, Node, NodeStatus, Observation, ObservedTime, Pod, PodStatus, VolumeStatus,
+    non_empty, text,
 };
 use tsunagu_kubectl::unnamed::{Unnamed, is_unnamed, observed_name};
 use tsunagu_model::cluster::{ClaimId, HOSTNAME, Operation, PodId, VolumeId};
@@ -58,10 +58,7 @@ impl HypothesisBuilder<'_> {
             let age = pod.meta.creation_timestamp.max_age_secs();
             if age.is_none_or(|age| age > PERSISTENT_ERROR_SECS) {
                 // The preempted pods may be stuck terminating.
-                self.add_possible_failure(
-                    schedule,
-                    Question::Blocked(Kind::Pod, pod.name().into()),
-                );
+                self.add_possible_blocker(schedule, Kind::Pod, pod.name());
             }
             let persistent = false;
             self.add_failure(schedule, Symptom::State, persistent);
@@ -82,7 +79,7 @@ impl HypothesisBuilder<'_> {
         {
             // Even if the model finds a node, the real scheduler may reject it for a reason that is
             // not modeled.
-            self.add_possible_failure(schedule, Question::Blocked(Kind::Pod, pod.name().into()));
+            self.add_possible_blocker(schedule, Kind::Pod, pod.name());
         }
         id
     }
@@ -323,14 +320,8 @@ impl HypothesisBuilder<'_> {
         let name = name.unwrap_or(Unnamed::Claim.name().into());
         self.mount(id, &name);
         let (claim, volume) = self.add_bound_claim(&name, None);
-        assume(
-            &mut self.claim(claim).modes,
-            AccessModeList::of([AccessMode::ReadWriteOncePod]),
-        );
-        assume(
-            &mut self.volume(volume).modes,
-            AccessModeList::of([AccessMode::ReadWriteOncePod]),
-        );
+        assume(&mut self.claim(claim).modes, AccessMode::ReadWriteOncePod);
+        assume(&mut self.volume(volume).modes, AccessMode::ReadWriteOncePod);
 
         let may_hold = |other: &Pod| {
             other.name() != pod.name()
@@ -356,7 +347,7 @@ impl HypothesisBuilder<'_> {
         let holder = match &holders[..] {
             [holder] => holder.clone(),
             [] if evidence.all_consumers_known(self.namespace) => return false,
-            _ => observed_or_default(&observed.pods, self.namespace, Unnamed::OtherPod.name()),
+            _ => self.pod_named(Unnamed::OtherPod.name()),
         };
 
         let terminating = evidence.lifecycle(&holder) == PodLifecycle::Terminating;

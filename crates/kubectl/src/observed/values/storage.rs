@@ -22,6 +22,12 @@ pub enum VolumeMode {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AccessModeList(Vec<Parsed<AccessMode>>);
 
+impl From<AccessMode> for AccessModeList {
+    fn from(mode: AccessMode) -> AccessModeList {
+        AccessModeList::of([mode])
+    }
+}
+
 impl AccessModeList {
     /// Creates a list of exactly these modes.
     pub fn of(modes: impl IntoIterator<Item = AccessMode>) -> Self {
