@@ -1,7 +1,7 @@
 //! Plans for a PVC that is not bound or is stuck Terminating. If a plan requires the user to
 //! create an object, the simulation assumes that the object is configured correctly.
 
-use super::simulation::{satisfying_label, working_class};
+use super::simulation::{matching_claim, satisfying_label, working_class};
 use super::{Context, Intent, Plan, reclaim};
 use crate::diagnostic::RiskKind;
 use crate::diagnostic::action::{Action, ClaimEdit, Manifest, ObjectRef, VolumeRef};
@@ -648,16 +648,15 @@ impl<'a> Context<'a> {
         };
         let deleting =
             volume.status.is(VolumeStatus::Released) && !volume.reclaim.is(ReclaimPolicy::Retain);
-        let volume = volume.meta.name.clone();
+        let is_released = volume.is_released();
+        let volume = &volume.meta.name;
+        let reference = VolumeRef::new(volume, &claim.namespace, &claim.name);
         if deleting {
             let description = localized!(
                 "PV {volume} を再バインドします。この PV は削除中ですが、まだ PVC {missing} のデータが残っている可能性があります。",
                 "Rebind PV {volume}. The PV is being deleted, but may still hold the data from PVC {missing}."
             );
-            let retain = Action::RetainVolume(VolumeRef {
-                name: volume,
-                claim,
-            });
+            let retain = Action::RetainVolume(reference);
             let actions = [retain]
                 .into_iter()
                 .chain(create.map(Action::without_command));
@@ -670,23 +669,15 @@ impl<'a> Context<'a> {
             "PVC {missing} を再作成し、データが残っている PV {volume} に再バインドします。",
             "Recreate PVC {missing} and rebind it to PV {volume}, which still has its data."
         );
-        if self.cluster().volumes.get("", &volume).is_none() {
+        if self.cluster().volumes.get("", volume).is_none() {
             let manual_steps = create.map(Action::without_command);
             return Some(Plan {
                 notes: vec![super::rebind_instructions()],
                 ..Plan::new(description, manual_steps)
             });
         }
-        let reference = VolumeRef {
-            name: volume,
-            claim,
-        };
+
         // The PV is Available if an earlier attempt has already removed the UID from its `claimRef`.
-        let is_released = self
-            .input
-            .volumes
-            .get("", &reference.name)
-            .is_some_and(observed::Volume::is_released);
         let reclaim = is_released.then(|| Action::ReclaimVolume(reference.clone()));
         let rebind = Action::RebindReleased(reference);
         // The PVC is created first, so that the PV is unchanged if that fails.
@@ -765,21 +756,7 @@ impl<'a> Context<'a> {
             && claim_ref
                 .is_some_and(|other| other.namespace == spec.namespace && other.name == spec.name);
         if volume.is_unclaimed() || is_reserved {
-            let VolumeSpec {
-                class,
-                size,
-                access_modes,
-                block,
-                ..
-            } = volume.spec.clone();
-            let matching = ClaimSpec {
-                class,
-                size,
-                access_modes,
-                block,
-                selector: Vec::new(),
-                ..spec.clone()
-            };
+            let matching = matching_claim(spec.clone(), &volume.spec);
             // For a Released PV, this plan follows the one above, which may be sufficient.
             let description = if is_released {
                 localized!(
@@ -1006,34 +983,24 @@ fn new_model_name() -> Option<Name> {
 
 /// Returns the command that creates a PV to which `claim` can bind.
 fn matching_volume(claim: &ClaimSpec) -> Option<Command> {
-    let ClaimSpec {
-        class,
-        size,
-        access_modes,
-        block,
-        volume_name: volume,
-        selector,
-        namespace,
-        name: claim,
-        ..
-    } = claim.clone();
-    let labels = selector
+    let labels = claim
+        .selector
         .iter()
         .filter(|requirement| !requirement.matches(&[]))
         .map(satisfying_label)
         .collect();
     let defaults = Volume::bound(
-        volume.or(new_model_name())?,
+        claim.volume_name.clone().or(new_model_name())?,
         name(Unnamed::Driver.name())?,
-        namespace,
-        claim,
+        claim.namespace.clone(),
+        claim.name.clone(),
     )
     .spec;
     Some(Command::CreateVolume(VolumeSpec {
-        class,
-        size,
-        access_modes,
-        block,
+        class: claim.class.clone(),
+        size: claim.size.clone(),
+        access_modes: claim.access_modes,
+        block: claim.block,
         labels,
         claim_ref: None,
         ..defaults

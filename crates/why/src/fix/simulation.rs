@@ -430,22 +430,9 @@ impl<'a> Simulation<'a> {
     fn rebind_released(&mut self, pv: &VolumeRef) -> Option<()> {
         let id = self.before.volume_named(&name(&pv.name)?)?;
         let (namespace, claim) = pv.claim.model_name()?;
-        let VolumeSpec {
-            name,
-            class,
-            size,
-            access_modes,
-            block,
-            ..
-        } = self.before.volume(id)?.spec.clone();
-        let spec = ClaimSpec {
-            class,
-            size,
-            access_modes,
-            block,
-            ..observed::Claim::bound(namespace, claim, name).spec
-        };
-        self.apply(Command::CreateClaim(spec))
+        let volume = &self.before.volume(id)?.spec;
+        let spec = observed::Claim::bound(namespace, claim, volume.name.clone()).spec;
+        self.apply(Command::CreateClaim(matching_claim(spec, volume)))
     }
 
     /// Waits until a PVC is deleted, then recreates it.
@@ -512,6 +499,18 @@ fn apply_edit(spec: &PodSpec, edit: &PodEdit) -> PodSpec {
         }
     }
     spec
+}
+
+/// Changes a PVC so that it requests exactly what `volume` offers.
+pub(super) fn matching_claim(claim: ClaimSpec, volume: &VolumeSpec) -> ClaimSpec {
+    ClaimSpec {
+        class: volume.class.clone(),
+        size: volume.size.clone(),
+        access_modes: volume.access_modes,
+        block: volume.block,
+        selector: Vec::new(),
+        ..claim
+    }
 }
 
 /// Returns a label that satisfies an `In` or `Exists` requirement.
