@@ -1,9 +1,11 @@
 //! Resource kinds and the names that kubectl accepts for them.
 
 use crate::unnamed::observed_name;
+use strum::IntoStaticStr;
 
 /// The kinds of objects that the parser recognizes.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr)]
+#[strum(serialize_all = "lowercase")]
 pub enum Kind {
     /// A pod.
     Pod,
@@ -34,17 +36,20 @@ pub enum Kind {
     /// A Job.
     Job,
     /// A PodDisruptionBudget.
+    #[strum(serialize = "pdb")]
     DisruptionBudget,
     /// A ResourceQuota.
     ResourceQuota,
     /// A LimitRange.
     LimitRange,
     /// A HorizontalPodAutoscaler.
+    #[strum(serialize = "hpa")]
     Autoscaler,
     /// A Namespace.
     Namespace,
     /// Any other kind, or an unknown one.
     #[default]
+    #[strum(serialize = "object")]
     Other,
 }
 
@@ -96,28 +101,7 @@ impl Kind {
 
     /// Returns the name of the kind for use in kubectl commands.
     #[must_use]
-    pub const fn short_name(self) -> &'static str {
-        match self {
-            Kind::Pod => "pod",
-            Kind::Pvc => "pvc",
-            Kind::Pv => "pv",
-            Kind::Node => "node",
-            Kind::StorageClass => "storageclass",
-            Kind::VolumeAttachment => "volumeattachment",
-            Kind::CsiNode => "csinode",
-            Kind::CsiDriver => "csidriver",
-            Kind::Event => "event",
-            Kind::Deployment => "deployment",
-            Kind::ReplicaSet => "replicaset",
-            Kind::StatefulSet => "statefulset",
-            Kind::DaemonSet => "daemonset",
-            Kind::Job => "job",
-            Kind::DisruptionBudget => "pdb",
-            Kind::ResourceQuota => "resourcequota",
-            Kind::LimitRange => "limitrange",
-            Kind::Autoscaler => "hpa",
-            Kind::Namespace => "namespace",
-            Kind::Other => "object",
-        }
+    pub fn short_name(self) -> &'static str {
+        self.into()
     }
 }
