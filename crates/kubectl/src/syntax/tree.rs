@@ -129,6 +129,15 @@ impl<'t> YamlNode<'t> {
         self.at(path).map_or(&[], YamlNode::list)
     }
 
+    /// Reads each item of the sequence at a path, and skips those that cannot be read.
+    pub(crate) fn read_list<T>(
+        &self,
+        path: &[&str],
+        read: impl FnMut(&Self) -> Option<T>,
+    ) -> Vec<T> {
+        self.list_at(path).iter().filter_map(read).collect()
+    }
+
     /// The entries of a mapping. Empty for any other value.
     pub(crate) fn pairs(&self) -> &[Entry<'t>] {
         match &self.value {

@@ -15,8 +15,7 @@ pub(super) fn read_node(manifest: &YamlNode<'_>, node: &mut Node) {
     node.labels = string_pairs(manifest, &["metadata", "labels"])
         .map(|label| label.value)
         .collect();
-    let taints = manifest.list_at(&["spec", "taints"]);
-    node.taints = Some(taints.iter().filter_map(parse_taint).collect());
+    node.taints = Some(manifest.read_list(&["spec", "taints"], parse_taint));
 
     let cordoned = manifest.bool_at(&["spec", "unschedulable"]) == Some(true);
     let ready = condition(manifest, "Ready");
@@ -34,12 +33,9 @@ pub(super) fn read_node(manifest: &YamlNode<'_>, node: &mut Node) {
         allocatable.default_to(&defaults);
         allocatable
     });
-    node.volumes_in_use = manifest.at(&["status"]).map(|status| {
-        let volumes = status.list_at(&["volumesInUse"]).iter();
-        volumes
-            .filter_map(|volume| text_fact(volume, &[]))
-            .collect()
-    });
+    node.volumes_in_use = manifest
+        .at(&["status"])
+        .map(|status| status.read_list(&["volumesInUse"], |volume| text_fact(volume, &[])));
 }
 
 fn parse_taint(entry: &YamlNode<'_>) -> Option<Fact<NodeTaint>> {
@@ -53,12 +49,9 @@ fn parse_taint(entry: &YamlNode<'_>) -> Option<Fact<NodeTaint>> {
 
 /// Reads a CSINode into the node of the same name.
 pub(super) fn read_csi_node(manifest: &YamlNode<'_>, node: &mut Node) {
-    let drivers = manifest
-        .list_at(&["spec", "drivers"])
-        .iter()
-        .filter_map(|driver| {
-            let name = driver.text_at(&["name"])?.to_owned();
-            Some((name, driver.parsed_at(&["allocatable", "count"])))
-        });
-    node.drivers = Some(Fact::new(drivers.collect(), manifest.line));
+    let drivers = manifest.read_list(&["spec", "drivers"], |driver| {
+        let name = driver.text_at(&["name"])?.to_owned();
+        Some((name, driver.parsed_at(&["allocatable", "count"])))
+    });
+    node.drivers = Some(Fact::new(drivers, manifest.line));
 }

@@ -27,11 +27,8 @@ pub(super) fn read_spec(manifest: &YamlNode<'_>, pod: &mut Pod, extra_label: Opt
     pod.selector = string_pairs(manifest, &["spec", "nodeSelector"]).collect();
     pod.scheduler = text_fact(manifest, &["spec", "schedulerName"]);
     pod.gates = manifest.at(&["spec", "schedulingGates"]).map(|gates| {
-        let names = gates
-            .list()
-            .iter()
-            .filter_map(|gate| gate.text_at(&["name"]));
-        Fact::new(names.map(Into::into).collect(), gates.line)
+        let names = gates.read_list(&[], |gate| gate.text_at(&["name"]).map(Into::into));
+        Fact::new(names, gates.line)
     });
     read_volumes(manifest.list_at(&["spec", "volumes"]), pod);
 }

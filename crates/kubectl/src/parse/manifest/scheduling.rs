@@ -34,23 +34,11 @@ impl SchedulingReader<'_> {
         Scheduling {
             host_ports: host_ports(spec),
             node_affinity: required.map(|terms| terms.list().iter().map(node_term).collect()),
-            preferred_nodes: spec
-                .list_at(&["affinity", "nodeAffinity", PREFERRED])
-                .iter()
-                .filter_map(preferred)
-                .collect(),
-            tolerations: spec
-                .list_at(&["tolerations"])
-                .iter()
-                .filter_map(toleration)
-                .collect(),
+            preferred_nodes: spec.read_list(&["affinity", "nodeAffinity", PREFERRED], preferred),
+            tolerations: spec.read_list(&["tolerations"], toleration),
             pod_affinity: self.affinity_terms(spec, "podAffinity"),
             pod_anti_affinity: self.affinity_terms(spec, "podAntiAffinity"),
-            spread: spec
-                .list_at(&["topologySpreadConstraints"])
-                .iter()
-                .filter_map(|item| self.spread(item))
-                .collect(),
+            spread: spec.read_list(&["topologySpreadConstraints"], |item| self.spread(item)),
             never_preempts: spec.text_at(&["preemptionPolicy"]) == Some("Never"),
             labels: self.labels,
             ..Scheduling::default()
@@ -79,10 +67,7 @@ impl SchedulingReader<'_> {
                 topology_key: term.text_at(&["topologyKey"])?.into(),
             })
         };
-        spec.list_at(&["affinity", field, REQUIRED])
-            .iter()
-            .filter_map(read)
-            .collect()
+        spec.read_list(&["affinity", field, REQUIRED], read)
     }
 
     /// Reads a topology spread constraint. Returns `None` for one that only affects scoring.

@@ -14,10 +14,7 @@ pub(super) fn terms(field: &YamlNode<'_>) -> Vec<NodeSelectorTerm> {
 
 /// Parses the `matchLabels` and `matchExpressions` of a selector.
 pub(super) fn selector(field: &YamlNode<'_>) -> Vec<Requirement> {
-    let expressions = field
-        .list_at(&["matchExpressions"])
-        .iter()
-        .filter_map(|expression| requirement(expression, "key"));
+    let expressions = field.read_list(&["matchExpressions"], |item| requirement(item, "key"));
     labels(field.at(&["matchLabels"]))
         .into_iter()
         .map(Requirement::from_label)
@@ -42,12 +39,7 @@ pub(super) fn requirement(expression: &YamlNode<'_>, key_field: &str) -> Option<
         operator: Operator::ALL
             .into_iter()
             .find(|known| known.as_str() == operator)?,
-        values: expression
-            .list_at(&["values"])
-            .iter()
-            .filter_map(YamlNode::text)
-            .map(Into::into)
-            .collect(),
+        values: expression.read_list(&["values"], |value| value.text().map(Into::into)),
     })
 }
 

@@ -49,11 +49,9 @@ pub(super) fn read_workload(manifest: &YamlNode<'_>, kind: Kind, workload: &mut 
         .as_ref()
         .map(|hash| Label::new(REVISION_LABEL, hash));
     pod::read_spec(template, &mut workload.template, revision_label);
-    workload.claim_templates = manifest
-        .list_at(&["spec", "volumeClaimTemplates"])
-        .iter()
-        .filter_map(|template| claim_template(template, &workload.meta.namespace))
-        .collect();
+    workload.claim_templates = manifest.read_list(&["spec", "volumeClaimTemplates"], |template| {
+        claim_template(template, &workload.meta.namespace)
+    });
 }
 
 /// Returns the update strategy, with percentages resolved against `replicas`.
