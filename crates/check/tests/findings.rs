@@ -6,7 +6,9 @@ use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::fs;
 use std::path::{Path, PathBuf};
-use tsunagu_check::{Application, Certainty, CheckReport, CheckRule, Severity, Step, check};
+use tsunagu_check::{
+    Application, Certainty, CheckReport, CheckRule, Finding, Severity, Step, check,
+};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::{read, unapplied};
 use tsunagu_why::{Cause, Resolution, diagnose_all};
@@ -77,6 +79,10 @@ impl Input {
         self.check_in(Lang::En)
     }
 
+    fn findings(&self) -> Vec<Finding> {
+        self.check().findings
+    }
+
     fn rules(&self) -> Vec<CheckRule> {
         let report = self.check();
         assert!(report.checked > 0, "nothing was simulated");
@@ -100,11 +106,17 @@ fn stream(objects: &[Value]) -> String {
         .collect()
 }
 
-/// Returns `object` with the field at a JSON pointer set to `value`.
-fn with(mut object: Value, pointer: &str, value: Value) -> Value {
-    let keys = pointer.split('/').skip(1).map(|key| key.replace("~1", "/"));
-    *keys.fold(&mut object, |parent, key| &mut parent[key]) = value;
-    object
+trait With {
+    /// Returns the object with the field at a JSON pointer set to `value`.
+    fn with(self, pointer: &str, value: impl Into<Value>) -> Value;
+}
+
+impl With for Value {
+    fn with(mut self, pointer: &str, value: impl Into<Value>) -> Value {
+        let keys = pointer.split('/').skip(1).map(|key| key.replace("~1", "/"));
+        *keys.fold(&mut self, |parent, key| &mut parent[key]) = value.into();
+        self
+    }
 }
 
 fn claim(name: &str) -> Value {
@@ -145,11 +157,7 @@ fn container(workload: &mut Value) -> &mut Value {
 
 /// Returns a Deployment with the Recreate strategy.
 fn recreate_deployment(name: &str, claim: &str) -> Value {
-    with(
-        deployment(name, claim),
-        "/spec/strategy/type",
-        json!("Recreate"),
-    )
+    deployment(name, claim).with("/spec/strategy/type", "Recreate")
 }
 
 /// Returns a Job that is a Helm hook for `events`.
@@ -250,12 +258,8 @@ fn every_rule_is_documented() {
 
 #[test]
 fn a_failure_is_certain_only_if_no_placement_avoids_it() {
-    let certainty = |objects: &[Value]| Input::of(objects).check().findings[0].certainty;
-    let replicas = with(
-        recreate_deployment("web", "data"),
-        "/spec/replicas",
-        json!(9),
-    );
+    let certainty = |objects: &[Value]| Input::of(objects).findings()[0].certainty;
+    let replicas = recreate_deployment("web", "data").with("/spec/replicas", 9);
     assert_eq!(
         certainty(&[claim("data"), replicas.clone()]),
         Certainty::CanFail
@@ -263,20 +267,16 @@ fn a_failure_is_certain_only_if_no_placement_avoids_it() {
 
     let term = json!([{"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"app": "web"}}}]);
     let field = "/spec/template/spec/affinity/podAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution";
-    let apart = with(deployment("web", "data"), field, term);
+    let apart = deployment("web", "data").with(field, term);
     assert_eq!(certainty(&[claim("data"), apart]), Certainty::WillFail);
 }
 
 #[test]
 fn a_change_that_does_not_help_is_not_suggested() {
     let fixes = |mode: &str| {
-        let claim = with(claim("data"), "/spec/accessModes", json!([mode]));
-        let web = with(
-            recreate_deployment("web", "data"),
-            "/spec/replicas",
-            json!(2),
-        );
-        let findings = Input::of(&[claim, web]).check().findings;
+        let claim = claim("data").with("/spec/accessModes", json!([mode]));
+        let web = recreate_deployment("web", "data").with("/spec/replicas", 2);
+        let findings = Input::of(&[claim, web]).findings();
         Vec::from_iter(findings[0].fixes.iter().map(|fix| fix.description.clone()))
     };
     assert_eq!(
@@ -291,10 +291,8 @@ fn a_change_that_does_not_help_is_not_suggested() {
 
 #[test]
 fn a_fix_lists_the_failure_that_occurs_once_it_is_applied() {
-    let classless = with(claim("data"), "/spec/storageClassName", json!(""));
-    let findings = Input::of(&[classless, deployment("web", "data")])
-        .check()
-        .findings;
+    let classless = claim("data").with("/spec/storageClassName", "");
+    let findings = Input::of(&[classless, deployment("web", "data")]).findings();
     assert_eq!(
         findings[0].fixes[0].reveals,
         [CheckRule::RollingUpdateDeadlock]
@@ -303,7 +301,7 @@ fn a_fix_lists_the_failure_that_occurs_once_it_is_applied() {
 
 #[test]
 fn a_null_storage_class_is_the_default_one() {
-    let claim = with(claim("data"), "/spec/storageClassName", Value::Null);
+    let claim = claim("data").with("/spec/storageClassName", Value::Null);
     assert_eq!(
         Input::of(&[claim, recreate_deployment("web", "data")]).rules(),
         []
@@ -313,11 +311,8 @@ fn a_null_storage_class_is_the_default_one() {
 #[test]
 fn an_annotation_suppresses_one_rule_on_one_object() {
     let ignoring = |rule: &str| {
-        let web = with(
-            deployment("web", "data"),
-            "/metadata/annotations/tsunagu~1ignore",
-            json!(rule),
-        );
+        let web =
+            deployment("web", "data").with("/metadata/annotations/tsunagu~1ignore", json!(rule));
         Input::of(&[claim("data"), web, claim("logs"), deployment("api", "logs")]).check()
     };
     let report = ignoring("rolling-update-deadlock");
@@ -336,8 +331,8 @@ fn an_annotation_suppresses_one_rule_on_one_object() {
 
 #[test]
 fn a_failure_on_storage_outside_the_input_states_its_assumption() {
-    let in_class = with(claim("data"), "/spec/storageClassName", json!("fast"));
-    let bound = with(claim("data"), "/spec/volumeName", json!("existing"));
+    let in_class = claim("data").with("/spec/storageClassName", "fast");
+    let bound = claim("data").with("/spec/volumeName", "existing");
     let inputs = [
         (vec![], "PVC data, which is not in the input"),
         (
@@ -358,19 +353,15 @@ fn a_failure_on_storage_outside_the_input_states_its_assumption() {
             [CheckRule::RollingUpdateDeadlock],
             "{reason}"
         );
-        let assumption = input.check().findings.remove(0).assumption.unwrap();
+        let assumption = input.findings().remove(0).assumption.unwrap();
         assert!(assumption.contains(reason), "{assumption}");
     }
 }
 
 #[test]
 fn custom_and_misspelled_kinds_are_listed_as_not_checked() {
-    let custom = with(
-        deployment("web", "data"),
-        "/apiVersion",
-        json!("apps.example.com/v1"),
-    );
-    let misspelled = with(deployment("api", "data"), "/kind", json!("Deploymnet"));
+    let custom = deployment("web", "data").with("/apiVersion", "apps.example.com/v1");
+    let misspelled = deployment("api", "data").with("/kind", "Deploymnet");
     let input = Input::of(&[claim("data"), custom, misspelled]);
     let objects = Vec::from_iter(
         input
@@ -384,24 +375,16 @@ fn custom_and_misspelled_kinds_are_listed_as_not_checked() {
 
 #[test]
 fn too_many_pods_are_reported_instead_of_simulated() {
-    let web = with(
-        recreate_deployment("web", "data"),
-        "/spec/replicas",
-        json!(u32::MAX),
-    );
+    let web = recreate_deployment("web", "data").with("/spec/replicas", u32::MAX);
     let input = Input::of(&[claim("data"), web]);
-    assert_eq!((input.check().findings, input.check().checked), (vec![], 0));
+    assert_eq!((input.findings(), input.check().checked), (vec![], 0));
     assert!(input.not_checked().contains("more than 100 pods"));
 }
 
 #[test]
 fn the_assumed_cluster_has_the_nodes_that_the_manifests_select() {
     let selecting = |name, selector| {
-        with(
-            recreate_deployment(name, "data"),
-            "/spec/template/spec/nodeSelector",
-            selector,
-        )
+        recreate_deployment(name, "data").with("/spec/template/spec/nodeSelector", selector)
     };
     let pinned = selecting(
         "web",
@@ -423,14 +406,14 @@ fn the_assumed_cluster_has_the_nodes_that_the_manifests_select() {
 
 #[test]
 fn objects_without_a_namespace_use_the_release_namespace() {
-    let in_shop = with(claim("data"), "/metadata/namespace", json!("shop"));
+    let in_shop = claim("data").with("/metadata/namespace", "shop");
     let input = Input::of(&[in_shop, deployment("web", "data")]);
-    assert_eq!(input.check().findings[0].namespace, "shop");
+    assert_eq!(input.findings()[0].namespace, "shop");
     let elsewhere = Input {
         namespace: Some("other"),
         ..input
     };
-    let finding = elsewhere.check().findings.remove(0);
+    let finding = elsewhere.findings().remove(0);
     assert_eq!(finding.namespace, "other");
     assert!(
         finding
@@ -448,8 +431,7 @@ fn hooks_run_in_helms_order() {
             recreate_deployment("web", "data"),
             hook(events, "data"),
         ])
-        .check()
-        .findings;
+        .findings();
         Vec::from_iter(findings.iter().map(|finding| (finding.rule, finding.when)))
     };
     assert_eq!(
@@ -471,7 +453,7 @@ fn hooks_run_in_helms_order() {
 fn removing_a_mounted_pvc_from_the_release_deletes_it() {
     let input = Input::of(&[recreate_deployment("web", "data")])
         .upgrading(&[claim("data"), recreate_deployment("web", "data")]);
-    let findings = input.check().findings;
+    let findings = input.findings();
     assert_eq!(
         (findings[0].rule, &*findings[0].location.file),
         (CheckRule::PvcDeleted, "old.yaml")
@@ -483,11 +465,11 @@ fn removing_a_mounted_pvc_from_the_release_deletes_it() {
 }
 
 fn stateful_set(replicas: Option<u32>) -> Value {
-    let mut set = with(deployment("db", ""), "/kind", json!("StatefulSet"));
+    let mut set = deployment("db", "").with("/kind", "StatefulSet");
     set["spec"]["template"]["spec"]["volumes"] = Value::Null;
     set["spec"]["volumeClaimTemplates"] = json!([claim("data")]);
     set["spec"]["persistentVolumeClaimRetentionPolicy"] = json!({"whenScaled": "Delete"});
-    with(set, "/spec/replicas", json!(replicas))
+    set.with("/spec/replicas", json!(replicas))
 }
 
 #[test]
@@ -501,8 +483,7 @@ fn handing_replicas_to_an_autoscaler_can_delete_pvcs() {
     let release = [stateful_set(None), autoscaler];
     let findings = Input::of(&release)
         .upgrading(&[stateful_set(Some(3))])
-        .check()
-        .findings;
+        .findings();
     assert_eq!(
         findings[0].message,
         "The upgrade can delete PVCs data-db-1, data-db-2 and everything stored on them"
@@ -514,20 +495,13 @@ fn handing_replicas_to_an_autoscaler_can_delete_pvcs() {
 fn scaling_to_zero_is_not_suggested_if_it_deletes_pvcs() {
     let fix_count = |when_scaled: &str| {
         let volumes = json!([{"name": "dumps", "persistentVolumeClaim": {"claimName": "dumps"}}]);
-        let set = with(
-            stateful_set(Some(2)),
-            "/spec/template/spec/volumes",
-            volumes,
-        );
-        let mut set = with(
-            set,
+        let set = stateful_set(Some(2)).with("/spec/template/spec/volumes", volumes);
+        let mut set = set.with(
             "/spec/persistentVolumeClaimRetentionPolicy/whenScaled",
             json!(when_scaled),
         );
         container(&mut set)["volumeMounts"] = json!([{"name": "dumps", "mountPath": "/dumps"}]);
-        Input::of(&[claim("dumps"), set]).check().findings[0]
-            .fixes
-            .len()
+        Input::of(&[claim("dumps"), set]).findings()[0].fixes.len()
     };
     assert_eq!([fix_count("Retain"), fix_count("Delete")], [1, 0]);
 }
@@ -536,16 +510,9 @@ fn scaling_to_zero_is_not_suggested_if_it_deletes_pvcs() {
 fn removing_a_namespace_deletes_even_a_kept_pvc() {
     let namespace =
         json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "default"}});
-    let kept = with(
-        claim("data"),
-        "/metadata/annotations/helm.sh~1resource-policy",
-        json!("keep"),
-    );
+    let kept = claim("data").with("/metadata/annotations/helm.sh~1resource-policy", "keep");
     let previous = [namespace, kept];
-    let findings = Input::of(&previous[1..])
-        .upgrading(&previous)
-        .check()
-        .findings;
+    let findings = Input::of(&previous[1..]).upgrading(&previous).findings();
     assert_eq!(
         (&*findings[0].object, findings[0].rule),
         ("namespace/default", CheckRule::PvcDeleted)
@@ -555,34 +522,24 @@ fn removing_a_namespace_deletes_even_a_kept_pvc() {
 
 #[test]
 fn omitting_the_namespace_or_expanding_a_pvc_is_a_safe_upgrade() {
-    let in_shop = with(claim("data"), "/metadata/namespace", json!("shop"));
+    let in_shop = claim("data").with("/metadata/namespace", "shop");
     assert_eq!(
         Input::of(&[claim("data")]).upgrading(&[in_shop]).rules(),
         []
     );
 
-    let small = with(claim("data"), "/spec/storageClassName", json!("gp3"));
-    let large = with(
-        small.clone(),
-        "/spec/resources/requests/storage",
-        json!("2Gi"),
-    );
-    let class = with(
-        class("gp3", "ebs.csi.aws.com"),
-        "/allowVolumeExpansion",
-        json!(true),
-    );
+    let small = claim("data").with("/spec/storageClassName", "gp3");
+    let large = small
+        .clone()
+        .with("/spec/resources/requests/storage", "2Gi");
+    let class = class("gp3", "ebs.csi.aws.com").with("/allowVolumeExpansion", true);
     assert_eq!(Input::of(&[class, large]).upgrading(&[small]).rules(), []);
 }
 
 #[test]
 fn a_changed_job_is_reported_without_its_env_values_unless_it_has_a_ttl() {
     let job = |password: &str, ttl: Option<u32>| {
-        let mut job = with(
-            hook("", "data"),
-            "/spec/ttlSecondsAfterFinished",
-            json!(ttl),
-        );
+        let mut job = hook("", "data").with("/spec/ttlSecondsAfterFinished", json!(ttl));
         container(&mut job)["env"] = json!([{"name": "KEY", "value": password}]);
         [claim("data"), job]
     };
@@ -601,9 +558,7 @@ fn a_changed_job_is_reported_without_its_env_values_unless_it_has_a_ttl() {
 
 #[test]
 fn the_fix_for_a_pre_install_hook_keeps_its_other_events() {
-    let findings = Input::of(&[claim("data"), hook("pre-install,pre-delete", "data")])
-        .check()
-        .findings;
+    let findings = Input::of(&[claim("data"), hook("pre-install,pre-delete", "data")]).findings();
     assert_eq!(
         findings[0].fixes[0].edits[0].value.as_deref(),
         Some("\"post-install,pre-delete\"")
@@ -612,12 +567,8 @@ fn the_fix_for_a_pre_install_hook_keeps_its_other_events() {
 
 #[test]
 fn steps_after_a_suppressed_install_failure_are_listed_as_not_checked() {
-    let classless = with(claim("data"), "/spec/storageClassName", json!(""));
-    let ignored = with(
-        classless,
-        "/metadata/annotations/tsunagu~1ignore",
-        json!("unbound-pvc"),
-    );
+    let classless = claim("data").with("/spec/storageClassName", "");
+    let ignored = classless.with("/metadata/annotations/tsunagu~1ignore", "unbound-pvc");
     let not_checked = Input::of(&[ignored, deployment("web", "data")]).not_checked();
     assert!(not_checked.contains("were not simulated"), "{not_checked}");
 }
@@ -650,11 +601,7 @@ fn a_pod_does_not_wait_for_a_volume_that_it_never_mounts() {
     assert_eq!(objects, ["deployment/web"]);
 
     // The scheduler enforces ReadWriteOncePod for every volume in the pod spec.
-    let single_pod = with(
-        claim("data"),
-        "/spec/accessModes",
-        json!(["ReadWriteOncePod"]),
-    );
+    let single_pod = claim("data").with("/spec/accessModes", ["ReadWriteOncePod"]);
     let input = Input::of(&[single_pod, unmounted(deployment("web", "data"))]);
     assert_eq!(input.rules(), [CheckRule::RollingUpdateDeadlock]);
 }
@@ -663,30 +610,19 @@ fn a_pod_does_not_wait_for_a_volume_that_it_never_mounts() {
 fn an_unused_volume_does_not_hide_a_deadlock_on_a_mounted_one() {
     let volume = |name| json!({"name": name, "persistentVolumeClaim": {"claimName": name}});
     let volumes = json!([volume("archive"), volume("data")]);
-    let web = with(
-        deployment("web", "data"),
-        "/spec/template/spec/volumes",
-        volumes,
-    );
-    let findings = Input::of(&[claim("archive"), claim("data"), web])
-        .check()
-        .findings;
+    let web = deployment("web", "data").with("/spec/template/spec/volumes", volumes);
+    let findings = Input::of(&[claim("archive"), claim("data"), web]).findings();
     assert_eq!(findings[0].claim.as_deref(), Some("data"));
 }
 
 #[test]
 fn a_container_must_use_a_pvc_as_its_volume_mode_requires() {
-    let block = with(claim("data"), "/spec/volumeMode", json!("Block"));
+    let block = claim("data").with("/spec/volumeMode", "Block");
     let mounting = recreate_deployment("web", "data");
     let mut raw = mounting.clone();
     *container(&mut raw) = json!({"volumeDevices": [{"name": "data", "devicePath": "/dev/xvda"}]});
-    let set = with(
-        stateful_set(None),
-        "/spec/volumeClaimTemplates",
-        json!([block]),
-    );
-    let ephemeral = with(
-        mounting.clone(),
+    let set = stateful_set(None).with("/spec/volumeClaimTemplates", json!([block]));
+    let ephemeral = mounting.clone().with(
         "/spec/template/spec/volumes",
         json!([{"name": "data", "ephemeral": {"volumeClaimTemplate": {"spec": block["spec"]}}}]),
     );
@@ -706,21 +642,17 @@ fn a_container_must_use_a_pvc_as_its_volume_mode_requires() {
 
 #[test]
 fn regional_disks_are_detected_only_from_storage_classes_in_the_manifests() {
-    let zonal = with(
-        class("disk", "disk.csi.azure.com"),
-        "/volumeBindingMode",
-        json!("Immediate"),
-    );
-    let regional = with(zonal.clone(), "/parameters/skuName", json!("Premium_ZRS"));
-    let in_east = |workload| {
+    let zonal = class("disk", "disk.csi.azure.com").with("/volumeBindingMode", "Immediate");
+    let regional = zonal.clone().with("/parameters/skuName", "Premium_ZRS");
+    let in_east = |workload: Value| {
         let selector = json!({"topology.kubernetes.io/zone": "east"});
-        with(workload, "/spec/template/spec/nodeSelector", selector)
+        workload.with("/spec/template/spec/nodeSelector", selector)
     };
     let web = in_east(recreate_deployment("web", "data"));
 
     let input = Input::of(&[zonal, claim("data"), web.clone()]);
     assert_eq!(input.rules(), [CheckRule::VolumeNodeAffinityConflict]);
-    assert_eq!(input.check().findings[0].assumption, None);
+    assert_eq!(input.findings()[0].assumption, None);
 
     let input = Input::of(&[regional.clone(), claim("data"), web.clone()]);
     assert_eq!(input.rules(), []);
@@ -735,10 +667,7 @@ fn regional_disks_are_detected_only_from_storage_classes_in_the_manifests() {
 
     // The parameters of a cluster's StorageClass are not read.
     let cluster = [node("a", "east"), node("b", "west"), regional];
-    let findings = Input::of(&[claim("data"), web])
-        .on(&cluster)
-        .check()
-        .findings;
+    let findings = Input::of(&[claim("data"), web]).on(&cluster).findings();
     let note = findings[0].assumption.as_deref().unwrap();
     assert!(note.contains("parameters of StorageClass disk"), "{note}");
 }
@@ -752,11 +681,8 @@ fn a_regional_disk_is_accessible_only_from_the_allowed_zones() {
         regional["volumeBindingMode"] = json!(binding);
         regional["allowedTopologies"] =
             json!([{"matchLabelExpressions": [{"key": key, "values": ["east", "west"]}]}]);
-        let web = with(
-            recreate_deployment("web", "data"),
-            "/spec/template/spec/nodeSelector",
-            json!({key: zone}),
-        );
+        let web = recreate_deployment("web", "data")
+            .with("/spec/template/spec/nodeSelector", json!({key: zone}));
         Input::of(&[regional, claim("data"), web]).rules()
     };
     assert_eq!(rules("Immediate", "east"), []);
@@ -774,11 +700,10 @@ fn a_regional_disk_is_accessible_only_from_the_allowed_zones() {
 #[test]
 fn the_newest_default_class_of_a_cluster_applies() {
     let rules = |disk_year: u32| {
-        let created_in = |class, year: u32| {
-            with(
-                class,
+        let created_in = |class: Value, year: u32| {
+            class.with(
                 "/metadata/creationTimestamp",
-                json!(format!("{year}-01-01T00:00:00Z")),
+                format!("{year}-01-01T00:00:00Z"),
             )
         };
         let cluster = [
@@ -824,20 +749,12 @@ fn a_pvc_that_exists_in_the_cluster_is_updated() {
             .to_owned();
     let cluster = read(&dump);
     let existing = cluster.claims.iter().next().unwrap();
-    let shrunk = with(
-        claim(&existing.meta.name),
-        "/spec/resources/requests/storage",
-        json!("1Mi"),
-    );
+    let shrunk = claim(&existing.meta.name).with("/spec/resources/requests/storage", "1Mi");
     let input = Input {
         cluster: Some(dump.clone()),
-        ..Input::of(&[with(
-            shrunk,
-            "/metadata/namespace",
-            json!(existing.meta.namespace),
-        )])
+        ..Input::of(&[shrunk.with("/metadata/namespace", json!(existing.meta.namespace))])
     };
-    let findings = input.check().findings;
+    let findings = input.findings();
     assert_eq!(
         Vec::from_iter(findings.iter().map(|finding| (finding.rule, finding.when))),
         [(CheckRule::ResizeRejected, Step::Upgrade)]
@@ -871,7 +788,7 @@ fn why_reports_the_same_findings() {
         let reported: BTreeSet<_> = reported
             .map(|item| item.object.replace("pvc/", "persistentvolumeclaim/"))
             .collect();
-        let findings = input.check().findings;
+        let findings = input.findings();
         let expected: BTreeSet<_> = findings
             .iter()
             .map(|finding| finding.object.clone())
@@ -899,7 +816,7 @@ fn why_reports_a_very_large_release_as_not_checked() {
 
 #[test]
 fn why_reports_an_invalid_manifest() {
-    let web = with(deployment("web", "data"), "/spec/replicas", json!("many"));
+    let web = deployment("web", "data").with("/spec/replicas", "many");
     let items = diagnose_all(&read(&stream(&[claim("data"), web])), Lang::En).items;
     assert_eq!(
         items[0].reasons[0].message,
@@ -916,7 +833,7 @@ fn keeping_the_old_pvc_name_is_suggested_only_if_the_mount_path_is_unchanged() {
     };
     let first_fix = |path| {
         let input = Input::of(&release("new", path)).upgrading(&release("old", "/db"));
-        input.check().findings[0].fixes[0].description.clone()
+        input.findings()[0].fixes[0].description.clone()
     };
     assert_eq!(first_fix("/db"), "Keep the name old for the PVC");
     assert_eq!(first_fix("/cache"), "Tell Helm to keep the PVC");
@@ -968,10 +885,8 @@ fn a_well_known_class_decides_how_its_volumes_behave() {
         ),
         ("nfs-client", vec![]),
     ] {
-        let claim = with(claim("data"), "/spec/storageClassName", json!(class));
-        let findings = Input::of(&[claim, deployment("web", "data")])
-            .check()
-            .findings;
+        let claim = claim("data").with("/spec/storageClassName", json!(class));
+        let findings = Input::of(&[claim, deployment("web", "data")]).findings();
         assert_eq!(
             Vec::from_iter(findings.iter().map(|found| (found.rule, found.severity))),
             expected
@@ -1033,14 +948,11 @@ fn storage_fields_are_compared_with_the_schema() {
             "its own name",
         ),
     ] {
-        let findings = Input::of(&[with(object, pointer, value)]).check().findings;
+        let findings = Input::of(&[object.with(pointer, value)]).findings();
         assert_eq!(findings.len(), 1, "{pointer}");
         assert!(findings[0].location.label.ends_with(label), "{findings:?}");
     }
-    assert_eq!(
-        Input::of(&[with(web(), "/spec/colour", json!("red"))]).rules(),
-        []
-    );
+    assert_eq!(Input::of(&[web().with("/spec/colour", "red")]).rules(), []);
 }
 
 #[test]
@@ -1117,7 +1029,7 @@ fn a_pvc_that_a_custom_resource_uses_is_not_offered_as_the_right_spelling() {
 
 #[test]
 fn a_pv_for_one_pvc_does_not_tie_the_other_workloads_together() {
-    let large = with(deployment("api", "logs"), "/spec/replicas", json!(1000));
+    let large = deployment("api", "logs").with("/spec/replicas", 1000);
     let mut input = Input::load("tests/fixtures/basic/safe-empty-class-with-volume".as_ref());
     input.manifests += &stream(&[
         claim("logs"),
