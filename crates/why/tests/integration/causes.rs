@@ -1,6 +1,6 @@
 //! Tests of how a cause is chosen from all the evidence, and of the fixes that can be pasted.
 
-use crate::support::{diagnose, report};
+use crate::support::{assert_contains, diagnose, report};
 use strum::VariantArray;
 use tsunagu_catalog::{catalog, common_errors};
 use tsunagu_why::{Cause, LocalizedDiagnostic};
@@ -90,11 +90,7 @@ fn a_family_says_which_operation_of_which_driver_failed() {
         diagnostic.rule.as_deref(),
         Some("csi-certificate-untrusted")
     );
-    assert!(
-        diagnostic.headline.contains("Provisioning failed (Hetzner"),
-        "{}",
-        diagnostic.headline
-    );
+    assert_contains(&diagnostic.headline, "Provisioning failed (Hetzner");
 }
 
 #[test]

@@ -1,13 +1,8 @@
 //! Tests the explanations and fixes for PVCs and PVs.
 
-use crate::support::warnings;
+use crate::support::{assert_contains, assert_starts_with, warnings};
 use crate::support::{diagnose_case, first_diagnostic};
 use tsunagu_why::Resolution;
-
-#[track_caller]
-fn assert_contains(text: &str, fragment: &str) {
-    assert!(text.contains(fragment), "{text}");
-}
 
 #[test]
 fn the_namespace_is_named_only_if_the_name_is_ambiguous() {
@@ -107,8 +102,5 @@ fn the_next_step_for_an_ephemeral_pvc_that_does_not_exist_inspects_the_pod() {
 #[test]
 fn a_pending_resize_does_not_imply_that_a_pod_uses_the_pvc() {
     let item = first_diagnostic("synthetic/filesystem-expansion-pending-pods-not-shown");
-    assert!(
-        item.outlook.starts_with("If a pod is using PVC index,"),
-        "{item:#?}"
-    );
+    assert_starts_with(&item.outlook, "If a pod is using PVC index,");
 }

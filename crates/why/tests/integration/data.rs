@@ -1,6 +1,6 @@
 //! Tests that every PVC gets its own data back, and that data at risk is never reported as healthy.
 
-use crate::support::{instructions, recorded_dump, warnings};
+use crate::support::{assert_contains, assert_starts_with, instructions, recorded_dump, warnings};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
 use tsunagu_why::{Cause, LocalizedDiagnostic, Severity, diagnose_all, diagnose_objects};
@@ -106,7 +106,7 @@ $
             (diagnostic.severity(), diagnostic.cause),
             (Severity::Unknown, Cause::ReleasedPv)
         );
-        assert!(diagnostic.headline.contains("pv-1"), "{diagnostic:#?}");
+        assert_contains(&diagnostic.headline, "pv-1");
     }
 }
 
@@ -127,11 +127,7 @@ fn a_terminating_namespace_takes_its_volumes_with_it() {
     assert_eq!(severity, Severity::Unknown);
     for object in ["", "pod/etl-step", "pvc/workspace"] {
         let diagnostic = only_answer(&input, object);
-        assert!(
-            diagnostic
-                .headline
-                .starts_with("Data will be lost: namespace staging")
-        );
+        assert_starts_with(&diagnostic.headline, "Data will be lost: namespace staging");
         assert_eq!(diagnostic.deletes.len(), 1);
         assert!(
             diagnostic.fixes[0].commands[0].contains(RETAIN),
@@ -150,10 +146,7 @@ fn a_released_volume_that_is_being_deleted_is_retained_first() {
         "pv/pvc-75b9538d-49ae-48bb-83b2-9f7d3ad08a25",
     ] {
         let diagnostic = only_answer(&input, object);
-        assert!(
-            diagnostic.headline.starts_with("Data will be lost"),
-            "{diagnostic:#?}"
-        );
+        assert_starts_with(&diagnostic.headline, "Data will be lost");
         let fix = &diagnostic.fixes[0];
         assert!(fix.commands[0].contains(RETAIN) && fix.description.contains("volumeHandle"));
     }
@@ -284,10 +277,7 @@ fn the_user_chooses_between_released_volumes_of_one_name() {
 fn a_released_volume_that_is_due_for_deletion_is_retained_first() {
     let dump = released_pair("Delete", [("c", "pv-0", ""), ("d", "pv-0", "")]);
     let diagnostic = only_answer(&dump, "pv/pv-1");
-    assert!(
-        diagnostic.outlook.contains("about to be deleted"),
-        "{diagnostic:#?}"
-    );
+    assert_contains(&diagnostic.outlook, "about to be deleted");
     assert!(diagnostic.fixes[0].commands[0].contains(RETAIN));
 }
 
@@ -328,10 +318,7 @@ fn a_reserved_volume_that_is_too_small_is_not_replaced_silently() {
         .replacen("phase: Released", "phase: Available", 1)
         .replacen("storage: 8Gi", "storage: 1Gi", 1);
     let diagnostic = only_answer(&dump, "pod/kafka-0");
-    assert!(
-        diagnostic.headline.contains("events-disk-0, is too small"),
-        "{diagnostic:#?}"
-    );
+    assert_contains(&diagnostic.headline, "events-disk-0, is too small");
     let mut creations = diagnostic
         .fixes
         .iter()

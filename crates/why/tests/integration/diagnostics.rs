@@ -1,8 +1,8 @@
 //! Properties of every diagnostic, whatever its cause.
 
 use crate::support::{
-    Case, Completeness, Grade, Input, all_cases, case, cases, diagnose, diagnose_case,
-    first_diagnostic, report,
+    Case, Completeness, Grade, Input, all_cases, assert_contains, assert_starts_with, case, cases,
+    diagnose, diagnose_case, first_diagnostic, report,
 };
 use std::sync::LazyLock;
 use tsunagu_i18n::Lang;
@@ -239,7 +239,7 @@ fn a_failed_modification_is_not_reported_as_an_expansion() {
                  rpc error: code = Internal desc = the tier is locked\n";
     let items = report(input).items;
     assert_eq!(items[0].cause, Cause::DriverError);
-    assert!(items[0].headline.starts_with("Modification"), "{items:#?}");
+    assert_starts_with(&items[0].headline, "Modification");
 }
 
 #[test]
@@ -249,7 +249,7 @@ fn a_job_pod_or_a_pod_on_a_not_ready_node_is_not_presumed_to_keep_running() {
         "synthetic/multi-attach-old-pod-hidden-by-grep",
     ] {
         let items = diagnose_all(&read(&case(name).text()), Lang::En).items;
-        assert!(items[0].outlook.starts_with("If Pod"), "{items:#?}");
+        assert_starts_with(&items[0].outlook, "If Pod");
     }
 }
 
@@ -264,7 +264,7 @@ fn a_suggested_dump_uses_the_namespace_of_the_pvc() {
 fn a_volume_on_an_out_of_service_node_may_go_to_the_replacement_of_its_pod() {
     let item = first_diagnostic("synthetic/out-of-service-taint-just-added-describe");
     assert_eq!(item.resolution, Resolution::Unknown);
-    assert!(item.outlook.contains("gets the volume first"), "{item:#?}");
+    assert_contains(&item.outlook, "gets the volume first");
 }
 
 #[test]
@@ -339,14 +339,8 @@ fn pvs_with_overlapping_zones_need_a_node_in_the_common_zone() {
         .text()
         .replace("[eu-west-1a]", "[eu-west-1a, eu-west-1c]");
     let item = diagnose(&input);
-    assert!(
-        item.headline.contains("only in eu-west-1c, where"),
-        "{item:#?}"
-    );
-    assert!(
-        item.fixes[0].description.starts_with("Add a node"),
-        "{item:#?}"
-    );
+    assert_contains(&item.headline, "only in eu-west-1c, where");
+    assert_starts_with(&item.fixes[0].description, "Add a node");
     assert_eq!(item.fixes[0].risks().count(), 0, "{item:#?}");
 }
 

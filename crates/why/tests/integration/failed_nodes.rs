@@ -1,12 +1,14 @@
 //! Tests the wording of diagnostics about failed nodes, unmounts and detaches.
 
-use crate::support::{case, diagnose_case, first_diagnostic, instructions, report};
+use crate::support::{
+    assert_contains, case, diagnose_case, first_diagnostic, instructions, report,
+};
 use tsunagu_why::{Diagnostics, LocalizedDiagnostic, ManualStep};
 
 #[test]
 fn a_rollback_is_conditional_if_the_old_pod_may_have_been_evicted() {
     let item = first_diagnostic("synthetic/multi-attach-old-pod-hidden-by-grep");
-    assert!(item.outlook.contains("Running or Terminating"), "{item:#?}");
+    assert_contains(&item.outlook, "Running or Terminating");
     let description = instructions(&item.fixes[0]);
     assert!(
         description.contains("If Pod forum-6c8d7f9b54-q2xzt is still running"),
@@ -17,10 +19,7 @@ fn a_rollback_is_conditional_if_the_old_pod_may_have_been_evicted() {
 #[test]
 fn an_inferred_node_is_not_stated_as_a_fact() {
     let item = first_diagnostic("reported/multi-attach-with-dead-node");
-    assert!(
-        item.headline.contains("likely still attached to edge-1"),
-        "{item:#?}"
-    );
+    assert_contains(&item.headline, "likely still attached to edge-1");
     assert!(
         item.reasons[0]
             .message
@@ -45,7 +44,7 @@ fn an_overdue_detach_may_be_a_failing_unmount() {
         let Diagnostics {
             items, next_steps, ..
         } = diagnose_case(name);
-        assert!(items[0].outlook.contains("unmount or detach"), "{name}");
+        assert_contains(&items[0].outlook, "unmount or detach");
         assert_eq!(next_steps[0].command, "kubectl describe volumeattachment");
         assert_eq!(next_steps[1].command, "kubectl get node node-a -o yaml");
     }

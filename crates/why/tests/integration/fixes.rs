@@ -6,8 +6,8 @@
 //! `kind: Hidden` for an object, and `other: field` or `unrelated:` for a field.
 
 use crate::support::{
-    all_cases, case, diagnose, diagnose_object, fixture_files, instructions, recorded_dump, report,
-    warnings,
+    all_cases, assert_contains, assert_starts_with, case, diagnose, diagnose_object, fixture_files,
+    instructions, recorded_dump, report, warnings,
 };
 use std::collections::BTreeSet;
 use tsunagu_i18n::Lang;
@@ -30,6 +30,11 @@ fn retain_count(fix: &LocalizedFix) -> usize {
 /// Returns whether a warning of a fix contains `fragment`.
 fn warns(fix: &LocalizedFix, fragment: &str) -> bool {
     warnings(fix).iter().any(|risk| risk.contains(fragment))
+}
+
+#[track_caller]
+fn assert_warns(fix: &LocalizedFix, fragment: &str) {
+    assert!(warns(fix, fragment), "no {fragment} in {fix:#?}");
 }
 
 /// Returns whether a note of a fix contains `fragment`.
@@ -125,11 +130,7 @@ fn without_the_statefulset_its_pvc_is_not_deleted() {
 #[test]
 fn a_terminating_pvc_on_an_unreachable_node_is_retained_and_rebound() {
     let diagnostic = diagnose(&recorded_dump("dead-node-and-deleted-pvc"));
-    assert!(
-        diagnostic.headline.starts_with("Data will be lost"),
-        "{}",
-        diagnostic.headline
-    );
+    assert_starts_with(&diagnostic.headline, "Data will be lost");
     assert_eq!(
         diagnostic.deletes,
         ["pv/pvc-89785c64-7e61-4beb-9836-3d3a26a96eb1"]
@@ -160,7 +161,7 @@ fn a_terminating_pvc_on_an_unreachable_node_is_retained_and_rebound() {
             "taint nodes node-a",
         ],
     );
-    assert!(warns(taint, "two pods will write"));
+    assert_warns(taint, "two pods will write");
 }
 
 #[test]
@@ -210,7 +211,7 @@ fn a_running_pod_with_a_terminating_pvc_is_not_healthy() {
     );
     let last = diagnostic.fixes.last().unwrap();
     assert_eq!(last.deletes, diagnostic.deletes);
-    assert!(warns(last, "empty volume"));
+    assert_warns(last, "empty volume");
 }
 
 #[test]
@@ -252,7 +253,7 @@ fn scaling_to_zero_protects_the_volumes_of_every_replica() {
         let fix = scale(policy);
         assert_commands(&fix, &[RETAIN, r#""whenScaled":"Retain""#, "scale"]);
         assert_eq!(retain_count(&fix), 3);
-        assert!(instructions(&fix).contains("whenScaled"), "{fix:#?}");
+        assert_contains(&instructions(&fix), "whenScaled");
         assert!(fix.deletes.is_empty() && warns(&fix, "stops all pods of StatefulSet db until"));
     }
     assert_commands(&scale("whenScaled: Retain"), &["scale"]);
@@ -268,10 +269,7 @@ fn scaling_to_zero_protects_the_volumes_of_every_replica() {
     let diagnostic = diagnose(&from_one);
     let fix = fix_with(&diagnostic, "--replicas=0");
     assert_commands(fix, &[RETAIN, r#""whenScaled":"Retain""#, "scale"]);
-    assert!(
-        warns(fix, "stops all pods of StatefulSet db until"),
-        "{fix:#?}"
-    );
+    assert_warns(fix, "stops all pods of StatefulSet db until");
 }
 
 #[test]
@@ -303,7 +301,7 @@ fn a_paused_deployment_gets_no_rollout_commands() {
         diagnostic.fixes.iter().all(|fix| fix.commands.is_empty()),
         "{diagnostic:#?}"
     );
-    assert!(warns(&diagnostic.fixes[0], "paused"), "{diagnostic:#?}");
+    assert_warns(&diagnostic.fixes[0], "paused");
 }
 
 #[test]
@@ -335,10 +333,7 @@ status:
             .all(|line| line.contains(RETAIN)),
         "{fix:#?}"
     );
-    assert!(
-        instructions(fix).contains("ResourceQuota (team)"),
-        "{fix:#?}"
-    );
+    assert_contains(&instructions(fix), "ResourceQuota (team)");
 }
 
 #[test]
@@ -706,7 +701,7 @@ fn a_new_node_can_satisfy_a_negated_node_affinity() {
 fn making_room_on_a_node_is_not_reported_as_adding_one() {
     let case = case("recorded/too-many-volumes-on-node");
     let fix = &diagnose(case.section("yaml").unwrap()).fixes[0];
-    assert!(fix.description.starts_with("Make room on"), "{fix:#?}");
+    assert_starts_with(&fix.description, "Make room on");
     assert_eq!(fix.manual_work(), [ManualStep::Other]);
 }
 
@@ -833,7 +828,7 @@ fn waiting_is_the_first_fix_if_a_job_holds_the_volume() {
         let fixes = diagnose(input).fixes;
         assert!(fixes[0].description.starts_with(start), "{fixes:#?}");
         assert_eq!(fixes[0].risks().count(), 0);
-        assert!(instructions(&fixes[1]).contains("same node"), "{fixes:#?}");
+        assert_contains(&instructions(&fixes[1]), "same node");
     }
     let daemon = diagnose(
         &recorded
@@ -1002,10 +997,7 @@ fn rebinding_is_not_suggested_if_the_template_no_longer_matches_the_pv() {
     let diagnostic = diagnose(&recorded_dump("template-larger-than-pv"));
     assert_commands(&diagnostic.fixes[0], &[RETAIN]);
     assert_commands(&diagnostic.fixes[1], &[RETAIN, "delete pod db-0"]);
-    assert!(
-        warns(&diagnostic.fixes[1], "empty volume"),
-        "{diagnostic:#?}"
-    );
+    assert_warns(&diagnostic.fixes[1], "empty volume");
 }
 
 #[test]
@@ -1101,10 +1093,7 @@ fn a_fix_that_leaves_a_pvc_terminating_warns_about_it() {
         &format!("{metadata}    deletionTimestamp: '2026-12-25T11:38:30Z'\n"),
     );
     let diagnostic = diagnose_object(&input, "pod/web-56d598486-pwdfn");
-    assert!(
-        warns(fix_with(&diagnostic, "rollout undo"), "remains Terminating"),
-        "{diagnostic:#?}"
-    );
+    assert_warns(fix_with(&diagnostic, "rollout undo"), "remains Terminating");
 }
 
 #[test]
@@ -1167,10 +1156,7 @@ fn a_pv_at_risk_on_a_dead_node_appears_only_in_the_fixes_that_affect_it() {
 fn a_new_pv_needs_labels_only_if_the_pvc_has_a_selector() {
     let input = case("recorded/static-pv-too-small").text();
     let fix = &diagnose(&input).fixes[0];
-    assert!(
-        instructions(fix).contains("If the PVC has a selector"),
-        "{fix:#?}"
-    );
+    assert_contains(&instructions(fix), "If the PVC has a selector");
 }
 
 #[test]

@@ -1,6 +1,8 @@
 //! Tests of how the catalog of known errors is applied to an input.
 
-use crate::support::{all_cases, cases_in, diagnose_object, diagnose_one, report, warnings};
+use crate::support::{
+    all_cases, assert_contains, cases_in, diagnose_object, diagnose_one, report, warnings,
+};
 use tsunagu_catalog::catalog;
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
@@ -136,7 +138,7 @@ fn pods_with_the_same_root_cause_share_one_diagnostic() {
     let diagnostic = diagnose_one(&input);
     assert_eq!(diagnostic.object, "pod/web-0");
     assert_eq!(diagnostic.also_affected, ["pod/web-1", "pod/web-2"]);
-    assert!(diagnostic.outlook.contains("Pods web-1 and web-2"));
+    assert_contains(&diagnostic.outlook, "Pods web-1 and web-2");
 }
 
 #[test]
@@ -291,7 +293,7 @@ fn error_with_a_long_waiting_period_is_not_permanent_after_an_hour() {
         is pending\n";
     let diagnostic = diagnose_one(input);
     assert_eq!(diagnostic.resolution, Resolution::Unknown);
-    assert!(diagnostic.outlook.contains("hours"), "{diagnostic:#?}");
+    assert_contains(&diagnostic.outlook, "hours");
 }
 
 #[test]

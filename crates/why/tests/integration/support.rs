@@ -145,6 +145,16 @@ pub(crate) fn warnings(fix: &LocalizedFix) -> Vec<&str> {
     fix.risks().map(|risk| risk.message.as_str()).collect()
 }
 
+#[track_caller]
+pub(crate) fn assert_contains(text: &str, part: &str) {
+    assert!(text.contains(part), "no {part:?} in {text:?}");
+}
+
+#[track_caller]
+pub(crate) fn assert_starts_with(text: &str, start: &str) {
+    assert!(text.starts_with(start), "no leading {start:?} in {text:?}");
+}
+
 impl Case {
     /// Reads a fixture file.
     pub(crate) fn load(file: &Path) -> Case {
