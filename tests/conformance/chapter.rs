@@ -8,11 +8,11 @@
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::fmt::Display;
+use std::str::FromStr;
 use tsunagu_model::Model;
 use tsunagu_model::names::{Name, NodeId, Zone};
 use tsunagu_model::volume::{
-    AccessMode, ClaimId, ClaimSpec, Command, Node, ReclaimPolicy, Rejection, StorageClass, Volume,
-    VolumeBindingMode, VolumePhase, World,
+    ClaimId, ClaimSpec, Command, Node, Rejection, StorageClass, Volume, VolumePhase, World,
 };
 
 const BUILT_IN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/chapter.jsonl");
@@ -88,16 +88,8 @@ fn initial_world(trace: &Value) -> World {
         .iter()
         .map(|class| StorageClass {
             name: name(&class["name"]),
-            binding_mode: parse_enum(
-                &VolumeBindingMode::ALL,
-                VolumeBindingMode::as_str,
-                &class["binding"],
-            ),
-            reclaim_policy: parse_enum(
-                &ReclaimPolicy::ALL,
-                ReclaimPolicy::as_str,
-                &class["reclaim"],
-            ),
+            binding_mode: parse_enum(&class["binding"]),
+            reclaim_policy: parse_enum(&class["reclaim"]),
         });
     let nodes = trace["nodes"].as_array().unwrap().iter();
     let nodes = nodes.map(|node| Node {
@@ -123,7 +115,7 @@ fn parse_command(world: &World, step: &Value) -> Result<Command, Rejection> {
             name: name(&step["claim"]),
             class: name(&step["class"]),
             size_gib: u32::try_from(step["size_gib"].as_u64().unwrap()).unwrap(),
-            mode: parse_enum(&AccessMode::ALL, AccessMode::as_str, &step["mode"]),
+            mode: parse_enum(&step["mode"]),
             zone: zone(&step["zone"]),
         }),
         "attach" => {
@@ -239,11 +231,10 @@ fn sort_sets(mut volume: Value) -> Value {
     volume
 }
 
-/// Returns the variant in `all` whose name is `value`.
-fn parse_enum<T: Copy>(all: &[T], as_str: fn(T) -> &'static str, value: &Value) -> T {
-    *all.iter()
-        .find(|&&item| *value == as_str(item))
-        .unwrap_or_else(|| panic!("unknown value {value}"))
+/// Returns the variant whose name is `value`.
+fn parse_enum<T: FromStr>(value: &Value) -> T {
+    let variant = value.as_str().unwrap().parse();
+    variant.unwrap_or_else(|_| panic!("unknown value {value}"))
 }
 
 fn name(value: &Value) -> Name {
