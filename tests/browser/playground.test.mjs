@@ -59,7 +59,7 @@ test('the picture takes clicks, and the clock plays and goes back', { url }, asy
   assert.match(await node(page, 'node-a').innerText(), /NotReady/);
   await click(page, 'play');
   await node(page, 'node-a').getByText('Terminating').waitFor();
-  await page.locator('[data-action="step"]:disabled').waitFor();
+  await page.locator('[data-action="step"][aria-disabled]').waitFor();
   await page.getByRole('slider').click({ position: { x: 2, y: 12 } });
   assert.doesNotMatch(await node(page, 'node-a').innerText(), /NotReady|record-2/);
 });

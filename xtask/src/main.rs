@@ -80,7 +80,7 @@ fn build() -> Result<()> {
     run("cp -R dist/why/. dist/page")?;
     run("cargo run --example prerender-why dist/page")?;
     let site = workspace_root().join("dist/page");
-    preview::build_playground("web", &site)?;
+    preview::build_playground("web", "lessons", &site)?;
     run("cargo run --example prerender-playground dist/page")?;
     optimize_wasm(&site)
 }
@@ -89,7 +89,7 @@ fn build() -> Result<()> {
 fn build_preview() -> Result<()> {
     let site = preview::build_lessons("dist/page")?;
     preview::build_diagnosis(&site)?;
-    preview::build_playground("preview", &site)?;
+    preview::build_playground("preview", "lessons", &site)?;
     // Without `--package`, Cargo selects the same features as for `cargo test --workspace`, so the
     // two share their build.
     run("cargo run --example prerender-site dist/page")?;
@@ -113,7 +113,7 @@ fn build_embed(profile: &str) -> Result<()> {
              --no-default-features --features {bundle}"
         ))?;
     }
-    preview::build_playground(profile, &out)?;
+    preview::build_playground(profile, "", &out)?;
     // wasm-pack's .gitignore ignores everything, so users could not commit a copy of the directory.
     fs::remove_file(out.join(".gitignore")).context("cannot remove wasm-pack's .gitignore")?;
     run("cargo run --example prerender-embed dist/embed")?;

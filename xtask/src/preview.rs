@@ -68,9 +68,10 @@ pub(crate) fn build_diagnosis(site: &Path) -> Result<()> {
     DIAGNOSIS.build(site)
 }
 
-/// Adds the playground's module to the site or the embed, which share it.
-pub(crate) fn build_playground(profile: &str, directory: &Path) -> Result<()> {
-    build_modules(PLAYGROUND, &[("playground", "web")], profile, directory)
+/// Adds the playground's module, with these Cargo features, to the site or the embed.
+pub(crate) fn build_playground(profile: &str, features: &str, directory: &Path) -> Result<()> {
+    let package = format!("{PLAYGROUND} --features={features}");
+    build_modules(&package, &[("playground", "web")], profile, directory)
 }
 
 fn build_modules(
@@ -162,7 +163,7 @@ pub(crate) fn serve(listener: TcpListener) -> Result<()> {
         move || {
             let result = build_diagnosis(&site).and_then(|()| {
                 println!("\nThe diagnosis page is ready at http://{address}/why.html\n");
-                build_playground("preview", &site)?;
+                build_playground("preview", "lessons", &site)?;
                 prerender(PLAYGROUND, "prerender-playground", &site)?;
                 prerender(DIAGNOSIS.package, "prerender-why", &site)
             });

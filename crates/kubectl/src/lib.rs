@@ -28,3 +28,4 @@ pub use observed::ObservedState;
 pub use parse::{Resource, read, read_from};
 pub use redact::redact;
 pub use syntax::lines::Lines;
+pub use syntax::time::parse_age;

@@ -1,6 +1,7 @@
 //! The commands and flags that are simulated. The doc comments are their `--help`.
 
 use clap::{ArgAction, Args, Parser, Subcommand, ValueEnum};
+use tsunagu_kubectl::parse_age;
 use tsunagu_kubectl::selector::LabelSelector;
 use tsunagu_model::time::Millis;
 
@@ -254,12 +255,8 @@ pub(crate) struct Drain {
 
 /// Parses a number of seconds, or a duration such as `1m30s`.
 fn duration(text: &str) -> Result<Millis, &'static str> {
-    let seconds = text.parse().map(jiff::SignedDuration::from_secs);
-    let millis = seconds
-        .or_else(|_| text.parse())
-        .ok()
-        .and_then(|it| it.as_millis().try_into().ok());
-    millis
-        .map(Millis)
+    let seconds = text.parse().ok().or_else(|| parse_age(text));
+    seconds
+        .map(|it: u64| Millis(it.saturating_mul(1000)))
         .ok_or("expected a duration such as 30s or 5m")
 }

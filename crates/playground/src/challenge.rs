@@ -342,6 +342,8 @@ fn mount_points(cluster: &Cluster, pod: &Pod, claim: &Name) -> BTreeSet<[String;
     items("/spec/containers")
         .flat_map(|container| container.items("/volumeMounts"))
         .filter(|mount| volumes.clone().any(|it| it["name"] == mount["name"]))
-        .map(|mount| ["/mountPath", "/subPath"].map(|field| mount.text(field).into()))
+        .map(|mount| {
+            ["/mountPath", "/subPath"].map(|field| mount.text(field).trim_end_matches('/').into())
+        })
         .collect()
 }

@@ -80,6 +80,7 @@ impl Session {
             serde_json::from_slice(&json.ok()?).ok()?;
         for (time, input) in inputs {
             self.pass_time(|shell| shell.cluster.advance_to(time));
+            // A line is shown even if the shell refuses it as too long.
             let (Input::Run(line) | Input::Save(line, _)) = &input;
             if self.is_full() || is_overdue() || line.len() > limits::FILE_BYTES {
                 return None;
@@ -232,8 +233,9 @@ impl Session {
 
     /// Goes back to just before the last input.
     pub fn undo(&mut self) {
-        let last = self.entries().len().checked_sub(1);
-        self.seek(last.map_or(0, |index| self.position_before(index)));
+        // The clock may have been dragged into an input that is not shown yet.
+        let starts = (0..self.entries.len()).map(|index| self.position_before(index));
+        self.seek(starts.filter(|it| *it < self.position).max().unwrap_or(0));
     }
 
     /// Goes forward to the result of the next input.

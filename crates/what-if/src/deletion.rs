@@ -1,6 +1,8 @@
-//! The deletion of a PVC, PV, workload or namespace: what goes with it, and what cannot be seen.
+//! What is deleted together with an object, and what the simulation cannot tell about that.
 
+use crate::simulation::Simulation;
 use crate::target::{Target, find, find_workload};
+use std::collections::HashSet;
 use std::ptr;
 use tsunagu_convert::Index;
 use tsunagu_convert::coverage::Gap;
@@ -19,6 +21,13 @@ const STORAGE_FINALIZERS: [&str; 5] = [
     "external-attacher/",
     "external-provisioner.volume.kubernetes.io/",
 ];
+
+/// The kind, namespace and name of an object.
+type Key<'s> = (Kind, &'s str, &'s str);
+
+fn key(kind: Kind, meta: &Meta) -> Key<'_> {
+    (kind, &meta.namespace, &meta.name)
+}
 
 impl<'s> Target<'s> {
     /// Adds a deleted object, and the pods and PVCs that are deleted with it.
@@ -76,7 +85,7 @@ impl<'s> Target<'s> {
         ) in dependents(observed, kind, meta)
         {
             match (kind, dependent) {
-                // The model deletes these by itself.
+                // The model deletes these by itself, and `unsimulated_dependents` finds the rest.
                 (Kind::Pod, Kind::Pvc) | (Kind::Deployment, Kind::ReplicaSet) => {}
                 (_, Kind::Pod) => self.pods.extend(observed.pods.get(namespace, name)),
                 (_, Kind::Pvc) => self.claims.extend(observed.claims.get(namespace, name)),
@@ -154,8 +163,12 @@ pub(crate) fn earlier_losses(
     losses.collect()
 }
 
-/// Returns the gaps that concern the deleted workload, PVCs and PV.
-pub(crate) fn gaps(index: &Index<'_>, target: &Target<'_>) -> Vec<Gap> {
+/// Returns the gaps that concern the objects that an action deletes.
+pub(crate) fn gaps(
+    index: &Index<'_>,
+    target: &Target<'_>,
+    simulation: &Simulation<'_>,
+) -> Vec<Gap> {
     let mut gaps = Vec::new();
     let workload = target.deleted_workload.map(|it| (it.key().0, &it.meta));
     let claims = target.claims.iter().map(|it| (Kind::Pvc, &it.meta));
@@ -180,15 +193,76 @@ pub(crate) fn gaps(index: &Index<'_>, target: &Target<'_>) -> Vec<Gap> {
     for claim in &target.claims {
         gaps.extend(waiting_consumers(index, target, claim));
     }
-    if target.volume.is_some() || target.deleted_workload.is_some() || !target.claims.is_empty() {
-        let volumes = index
-            .observed
-            .volumes
-            .iter()
-            .filter(|it| target.affects(it) && is_in_transition(index, it));
-        gaps.extend(volumes.map(|it| Gap::Inconsistent(Kind::Pv.format_object(&it.meta.name))));
+
+    // An owner that is not read, such as a ConfigMap, may itself belong to the workload.
+    if let Some((_, workload)) = workload {
+        for Claim { meta, .. } in index.observed.claims.in_namespace(&workload.namespace) {
+            if meta.owners.iter().any(|it| it.kind == Kind::Other) {
+                gaps.push(Gap::field(
+                    Kind::Pvc,
+                    &meta.name,
+                    "metadata.ownerReferences",
+                ));
+            }
+        }
+    }
+
+    let deleted = simulated_deletions(simulation);
+    gaps.extend(unsimulated_dependents(index.observed, &deleted));
+    let loses_claim = |volume: &&Volume| {
+        volume.status.is(VolumeStatus::Bound)
+            && volume
+                .claim_ref()
+                .is_some_and(|(namespace, name)| deleted.contains(&(Kind::Pvc, namespace, name)))
+    };
+    for volume in index
+        .observed
+        .volumes
+        .iter()
+        .filter(loses_claim)
+        .chain(target.volume)
+    {
+        if is_in_transition(index, volume) {
+            gaps.push(Gap::Inconsistent(Kind::Pv.format_object(&volume.meta.name)));
+        }
     }
     gaps
+}
+
+/// Returns the pods and PVCs that are deleted in any simulation run, whatever the action.
+fn simulated_deletions<'s>(simulation: &Simulation<'s>) -> HashSet<Key<'s>> {
+    let mut deleted = HashSet::new();
+    for impact in [&simulation.likely, &simulation.arbitrary] {
+        let pods = impact
+            .removed_pods
+            .iter()
+            .filter_map(|id| simulation.pod(*id));
+        deleted.extend(pods.map(|it| key(Kind::Pod, &it.meta)));
+        let claims = impact.deleted_claims.iter();
+        let claims = claims.filter_map(|id| simulation.slice.claims.get(id.index()));
+        deleted.extend(claims.map(|it| key(Kind::Pvc, &it.meta)));
+    }
+    deleted
+}
+
+/// Returns a gap for each object that loses an owner and outlives it in the simulation, unless the
+/// input shows that it has another one.
+fn unsimulated_dependents(observed: &ObservedState, deleted: &HashSet<Key<'_>>) -> Vec<Gap> {
+    let remaining = || {
+        observed
+            .objects()
+            .filter(|&(kind, it)| !deleted.contains(&key(kind, it)))
+    };
+    let survivors: HashSet<Key<'_>> = remaining().map(|(kind, it)| key(kind, it)).collect();
+    let has_owner_in = |meta: &Meta, objects: &HashSet<Key<'_>>| {
+        meta.owners
+            .iter()
+            .any(|it| objects.contains(&(it.kind, &meta.namespace, &it.name)))
+    };
+    remaining()
+        .filter(|(_, it)| has_owner_in(it, deleted) && !has_owner_in(it, &survivors))
+        .map(|(kind, it)| Gap::field(kind, &it.name, "metadata.ownerReferences"))
+        .collect()
 }
 
 /// Returns a gap for each unscheduled pod and idle Deployment or StatefulSet that needs a PVC.

@@ -111,8 +111,9 @@ pub(crate) fn action_gaps<'s>(
     simulation: &Simulation<'s>,
 ) -> Vec<Gap> {
     let observed = index.observed;
-    let mut gaps = crate::deletion::gaps(index, target);
+    let mut gaps = crate::deletion::gaps(index, target, simulation);
     if action.removed_kind() == Some(Kind::Namespace) {
+        gaps.retain(|gap| !matches!(gap, Gap::ClaimStillNeeded { .. }));
         gaps.push(Gap::NamespaceContents);
     }
     if let (Some(taint), Action::Taint { node, .. }) = (action.disruptive_taint(), action)

@@ -1546,6 +1546,17 @@ fn deleting_a_workload_loses_only_the_pvcs_that_it_owns() {
 }
 
 #[test]
+fn stopping_a_pod_that_owns_another_is_not_safe() {
+    for action in [drain_action("a"), scale("shop", 0)] {
+        let mut worker = stateless("worker", "b");
+        worker["metadata"]["ownerReferences"] = json!([{"kind": "Pod", "name": "db-0"}]);
+        let state = read(&dump(&[objects(|_| ()), vec![worker]].concat()));
+        let prediction = what_if(&state, &action, Lang::En).unwrap();
+        assert_verdict(prediction, Verdict::Unknown, "pod/worker: metadata.owner");
+    }
+}
+
+#[test]
 fn a_deletion_follows_owners_through_other_objects() {
     let prediction = deletion(Kind::StatefulSet, "db", "Delete", |items| {
         let mut pod = stateless("helper", "a");

@@ -249,8 +249,8 @@ fn diagnose_again(trial: &Trial) -> Option<Step<Text>> {
     Some(Step::supporting(ManualStep::DiagnoseAgain, instruction))
 }
 
-/// If restarting a node and fencing it need the same other steps, merges the two fixes into one that
-/// tries the restart first.
+/// If restarting a node and fencing it need the same other steps, merges the two fixes into one
+/// that tries the restart first.
 fn merge_restart_with_fencing(candidates: &mut Vec<Candidate>) {
     let find = |restart: &Candidate| {
         let mut actions = restart.protected.actions();

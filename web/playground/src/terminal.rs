@@ -145,7 +145,8 @@ fn paste_lines(onrun: Callback<String>) -> impl Fn(Event) {
         let text = clipboard.and_then(|it| it.get_data("text").ok());
         if let Some(text) = text.filter(|it| it.trim().contains('\n')) {
             event.prevent_default();
-            for line in text.replace("\\\n", "").trim().lines() {
+            let text = text.replace('\r', "").replace("\\\n", "");
+            for line in text.lines().filter(|it| !it.trim().is_empty()) {
                 onrun.emit(line.into());
             }
         }

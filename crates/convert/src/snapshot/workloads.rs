@@ -10,7 +10,6 @@ use tsunagu_kubectl::observed::{self, Kind, Observation, Pod, WorkloadKey};
 use tsunagu_model::cluster::observed::{Claim, Owner, Workload};
 use tsunagu_model::cluster::{ClaimSpec, PodSpec, WorkloadKind, WorkloadSpec};
 use tsunagu_model::names::Name;
-use tsunagu_model::volume::ReclaimPolicy;
 
 /// The maximum replica count of a workload that can be simulated.
 const MAX_REPLICAS: u32 = 5000;
@@ -358,13 +357,8 @@ fn new_workload(
     claim_templates: Vec<ClaimSpec>,
 ) -> Workload {
     let spec = WorkloadSpec {
-        kind,
-        replicas,
-        template,
         claim_templates,
-        when_scaled: ReclaimPolicy::Retain,
-        when_deleted: ReclaimPolicy::Retain,
-        stateful_set_policy: Default::default(),
+        ..WorkloadSpec::new(kind, replicas, template)
     };
     Workload {
         spec,

@@ -6,7 +6,7 @@ use jiff::fmt::rfc2822::DateTimeParser;
 use jiff::tz::Offset;
 
 /// Parses a value of kubectl's `AGE` column, such as `5m38s` or `4d15h`, into seconds.
-pub(crate) fn parse_age(text: &str) -> Option<u64> {
+pub fn parse_age(text: &str) -> Option<u64> {
     let mut seconds = None;
     for part in text.split_inclusive(|c: char| !c.is_ascii_digit()) {
         let (count, unit) = part.split_at_checked(part.len() - 1)?;

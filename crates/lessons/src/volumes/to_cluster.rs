@@ -1,9 +1,9 @@
 //! Converts a state of the `volumes` lesson into a full cluster, in which controllers perform the
 //! lesson's manual steps.
 //!
-//! The cluster has the same PVC, PV, attachments and pods. If the last step was a rejected attach or
-//! mount, it also has the pod that the step was meant for. It has no unconfirmed pods: those are the
-//! ones that Kubernetes no longer knows about.
+//! The cluster has the same PVC, PV, attachments and pods. If the last step was a rejected attach
+//! or mount, it also has the pod that the step was meant for. It has no unconfirmed pods: those are
+//! the ones that Kubernetes no longer knows about.
 
 use super::{History, latest_claim, rejected_pod};
 use alloc::vec::Vec;

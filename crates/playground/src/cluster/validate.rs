@@ -26,8 +26,9 @@ const NOT_SIMULATED: &str = "\
     ObjectMeta.generateName PersistentVolumeClaimSpec.volumeMode \
     PodAffinityTerm.namespaceSelector PodSpec.activeDeadlineSeconds PodSpec.priority \
     PodSpec.priorityClassName PodSpec.readinessGates PodSpec.runtimeClassName \
-    PodSpec.serviceAccountName RollingUpdateStatefulSetStrategy.maxUnavailable \
-    StatefulSetSpec.minReadySeconds Volume.csi Volume.ephemeral";
+    PodSpec.serviceAccount PodSpec.serviceAccountName \
+    RollingUpdateStatefulSetStrategy.maxUnavailable StatefulSetSpec.minReadySeconds Volume.csi \
+    Volume.ephemeral";
 
 /// The values of the enumerations that the parser does not validate.
 const ENUMERATIONS: [(&str, &[&str]); 6] = [
@@ -143,7 +144,10 @@ fn check_field(key: &Key, field: (&str, &str), value: &Value, path: &FieldPath) 
     let is_listed = NOT_SIMULATED
         .split(' ')
         .any(|it| it.split_once('.') == Some(field));
-    let is_default = value == 0 || value == false || value == "default" || value == "Filesystem";
+    let is_default = match name {
+        "serviceAccount" | "serviceAccountName" => value == "default",
+        _ => value == 0 || value == false || value == "Filesystem",
+    };
     // `$` starts a directive of a strategic merge patch.
     if name.starts_with('$') || (is_listed && !is_default) {
         return Err(key.not_simulated(&path.to_string()));

@@ -205,7 +205,7 @@ impl Process<'_> {
         } else {
             self.select(&targets.or_all())?
         };
-        if objects.is_empty() && !targets.operands.is_empty() {
+        if objects.is_empty() && self.streams.errors.is_empty() && !targets.operands.is_empty() {
             self.warn_empty("resources", !targets.all_namespaces);
             return Ok(());
         }

@@ -265,9 +265,9 @@ impl LocalizedFix {
         self.steps.iter().filter_map(Step::work).collect()
     }
 
-    /// Returns whether the fix can stop the pods of every namespace on a node. The risk of data loss
-    /// is assessed only for the pods in the input, so such a fix is unsafe to suggest if the input
-    /// is limited to some namespaces. Always `false` for a deserialized fix.
+    /// Returns whether the fix can stop the pods of every namespace on a node. The risk of data
+    /// loss is assessed only for the pods in the input, so such a fix is unsafe to suggest if the
+    /// input is limited to some namespaces. Always `false` for a deserialized fix.
     #[must_use]
     pub fn affects_whole_node(&self) -> bool {
         self.actions.iter().any(Action::affects_whole_node)

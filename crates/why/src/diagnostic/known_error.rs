@@ -281,8 +281,8 @@ pub(crate) fn steps(
     names.steps(rule, input)
 }
 
-/// Returns whether the input confirms that the failing pod has a controller that brings it back with
-/// its PVCs, so that a command that stops it may name it.
+/// Returns whether the input confirms that the failing pod has a controller that brings it back
+/// with its PVCs, so that a command that stops it may name it.
 fn can_stop(rule: &Rule, diagnostic: &Diagnostic, input: &ObservedState) -> bool {
     let subject = Subject::find(input, &diagnostic.namespace, &diagnostic.object);
     let Some(Subject::Pod(pod)) = subject.filter(|_| !is_driver_name(&diagnostic.object)) else {

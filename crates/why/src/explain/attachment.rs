@@ -399,7 +399,8 @@ impl DiagnosticBuilder<'_> {
     /// Adds a reason that says whether a Terminating pod keeps its volumes attached.
     fn add_terminating_reason(&mut self, objects: &Objects) {
         let pod = objects.pod.name();
-        // The attach/detach controller treats a deleted pod without running containers as terminated.
+        // The attach/detach controller treats a deleted pod without running containers as
+        // terminated.
         let reason = if objects.pod.running == Some(false) {
             localized!(
                 "{pod} には実行中のコンテナがないため、この Pod がボリュームのデタッチを妨げることはありません。",

@@ -291,8 +291,8 @@ impl<'a> DiagnosticBuilder<'a> {
         }
     }
 
-    /// If `message` is about an image that cannot be pulled, returns the latest event that says why.
-    /// The kubelet's back-off events do not include the error.
+    /// If `message` is about an image that cannot be pulled, returns the latest event that says
+    /// why. The kubelet's back-off events do not include the error.
     fn image_pull_error(&self, message: &Message, pod: &Pod) -> Option<&'a Event> {
         if message.kind != MessageKind::ImageFailed {
             return None;

@@ -677,7 +677,8 @@ impl<'a> Context<'a> {
             });
         }
 
-        // The PV is Available if an earlier attempt has already removed the UID from its `claimRef`.
+        // The PV is Available if an earlier attempt has already removed the UID from its
+        // `claimRef`.
         let reclaim = is_released.then(|| Action::ReclaimVolume(reference.clone()));
         let rebind = Action::RebindReleased(reference);
         // The PVC is created first, so that the PV is unchanged if that fails.
@@ -734,8 +735,8 @@ impl<'a> Context<'a> {
         if self.index.has_other_owner(observed_volume, claim) {
             return;
         }
-        // `reclaim_own_volume` handles the PV of an earlier PVC with the same name, unless there are
-        // several.
+        // `reclaim_own_volume` handles the PV of an earlier PVC with the same name, unless there
+        // are several.
         if is_released && self.reclaim_own_volume().is_none() {
             let description = localized!(
                 "PV {name} を、そのデータごと PVC {claim_name} に割り当てます。",

@@ -123,7 +123,8 @@ impl<'a> Context<'a> {
     }
 
     /// Converts a simulated data loss for reporting. Returns `None` if the input shows that the
-    /// PVC is unbound and has no Released PV, because its volume then exists only in the simulation.
+    /// PVC is unbound and has no Released PV, because its volume then exists only in the
+    /// simulation.
     pub(super) fn loss(&self, loss: DataLoss) -> Option<Loss> {
         let before = self.outcome.forecast.world();
         let claim = before

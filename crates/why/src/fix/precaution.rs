@@ -138,8 +138,8 @@ fn review_deletions(
         .then(|| Action::ReviewDeletions(Some(diagnostic.namespace.clone())))
 }
 
-/// Returns the step that makes a StatefulSet apply a new template to a pod that is not Ready. It has
-/// no command, because the user decides whether the template is changed.
+/// Returns the step that makes a StatefulSet apply a new template to a pod that is not Ready. It
+/// has no command, because the user decides whether the template is changed.
 fn replace_pod(pod: &Pod) -> Step<Text> {
     let name = pod.name();
     let instruction = localized!(

@@ -413,7 +413,8 @@ impl<'a> Script<'a> {
     }
 
     /// Returns the step that checks that a PVC is still the old one, which is either Terminating or
-    /// owned by a pod. Reserving the PV of the recreated PVC would put that PVC into the Lost phase.
+    /// owned by a pod. Reserving the PV of the recreated PVC would put that PVC into the Lost
+    /// phase.
     fn check_old_claim(&self, object: &ObjectRef) -> Option<Step<Text>> {
         let claim = self.input.claims.get(&object.namespace, &object.name);
         let is_owned = claim.is_some_and(|claim| {

@@ -24,8 +24,8 @@ fn has_all_claims(observed: &ObservedState) -> bool {
 }
 
 impl Context<'_> {
-    /// Starts a plan with a read-only check if it stops pods that may use a PVC or PV that is not in
-    /// the input. `after` is the state in which the plan ends.
+    /// Starts a plan with a read-only check if it stops pods that may use a PVC or PV that is not
+    /// in the input. `after` is the state in which the plan ends.
     pub(super) fn check_unobserved_storage(&self, plan: &mut Plan, after: &World) {
         let mut steps = plan.steps.iter_mut();
         if let Some(step) = steps.find(|step| step.action.stops_all_pods_on_node())

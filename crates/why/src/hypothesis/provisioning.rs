@@ -151,7 +151,8 @@ impl HypothesisBuilder<'_> {
         Some(())
     }
 
-    /// Returns whether a StorageClass has a PV that is not named `pvc-<UID>`, as provisioned ones are.
+    /// Returns whether a StorageClass has a PV that is not named `pvc-<UID>`, as provisioned ones
+    /// are.
     fn has_static_volumes(&self, class: &str) -> bool {
         let mut volumes = self.observed.volumes.iter();
         volumes.any(|volume| {
@@ -421,8 +422,8 @@ impl HypothesisBuilder<'_> {
         };
         let name = &class.meta.name;
         // If the provisioner is unknown, guess from the names of the StorageClass and its PVs
-        // whether provisioning is static. If the StorageClass is unknown too, assume local PVs, which
-        // are the usual cause of this message.
+        // whether provisioning is static. If the StorageClass is unknown too, assume local PVs,
+        // which are the usual cause of this message.
         let looks_static =
             is_unnamed(name) || name.contains("local") || self.has_static_volumes(name);
         let provisions = match text(&class.provisioner) {

@@ -11,8 +11,8 @@ use tsunagu_kubectl::observed::{Claim, ClaimStatus, Kind, Observation, Volume, l
 use tsunagu_kubectl::unnamed::Unnamed;
 use tsunagu_model::volume::ReclaimPolicy;
 
-/// Adds the threats to the data of an object to its diagnostic. `diagnostic` is `None` if the object
-/// is not blocked, and stays so unless it is a PVC whose data is threatened.
+/// Adds the threats to the data of an object to its diagnostic. `diagnostic` is `None` if the
+/// object is not blocked, and stays so unless it is a PVC whose data is threatened.
 pub(super) fn check(
     evidence: &Evidence<'_>,
     subject: Subject<'_>,
@@ -63,7 +63,8 @@ fn retain(volume: &Volume, claim: &Claim) -> Option<Action> {
     (!volume.reclaim.is(ReclaimPolicy::Retain)).then_some(Action::RetainVolume(reference))
 }
 
-/// Returns the step that keeps a Released PV from being deleted, if the input shows that it would be.
+/// Returns the step that keeps a Released PV from being deleted, if the input shows that it would
+/// be.
 fn retain_released(volume: &Volume) -> Option<Action> {
     let reference = VolumeRef::new(&volume.meta.name, "", Unnamed::Claim.name());
     (volume.reclaim.is(ReclaimPolicy::Delete)).then_some(Action::RetainVolume(reference))

@@ -20,7 +20,8 @@ const API_SERVER_ERRORS: [&str; 4] = [
 /// The `object` of the diagnostic about an unreachable API server.
 pub(crate) const API_SERVER: &str = "apiserver";
 
-/// If the input has the log of a failing pod, points to its last error instead of asking for the log.
+/// If the input has the log of a failing pod, points to its last error instead of asking for the
+/// log.
 pub(super) fn use_log(evidence: &Evidence<'_>, diagnostic: &mut Diagnostic) -> Option<()> {
     let observed = evidence.observed;
     if !super::has_no_cause(diagnostic) {

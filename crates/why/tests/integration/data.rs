@@ -216,7 +216,8 @@ $
     }
 }
 
-/// The edit restores the template of the running pods, so the real controller replaced none of them.
+/// The edit restores the template of the running pods, so the real controller replaced none of
+/// them.
 #[test]
 fn a_reserved_volume_does_not_depend_on_a_rollout() {
     let diagnostic = only_answer(&recorded_dump("rollout-and-deleted-pvc"), "pod/db-2");

@@ -16,7 +16,8 @@ use std::marker::PhantomData;
 
 /// An expected value, as written in a story.
 pub(crate) trait Pattern: DeserializeOwned {
-    /// Whether the value is written as a list. serde would also fill a struct from one, by position.
+    /// Whether the value is written as a list. serde would also fill a struct from one, by
+    /// position.
     const IS_LIST: bool = false;
 
     /// Validates the names and ranges in the value, which is at `location`.

@@ -48,6 +48,9 @@ pub fn Scrubber(props: &ScrubberProps) -> Html {
     // The position that playback has asked for last, or `None` while it is paused.
     let requested = use_state(|| None);
     let is_playing = *requested == Some(position) && position < last;
+    // `disabled` would take the keyboard focus away from the button.
+    let disabled = (props.stops_at_end && position == last).then_some("true");
+    let restart = if props.stops_at_end { last } else { 0 };
     let seek = {
         let (requested, onseek) = (requested.setter(), props.onseek.clone());
         Callback::from(move |(position, keeps_playing): (usize, bool)| {
@@ -75,20 +78,24 @@ pub fn Scrubber(props: &ScrubberProps) -> Html {
         }
     });
 
-    let is_stopped = props.stops_at_end && position == last;
     let onplay = {
         let seek = seek.clone();
         move |_: MouseEvent| match (is_playing, position < last) {
             (true, _) => requested.set(None),
             (false, true) => requested.set(Some(position)),
-            (false, false) => seek.emit((0, true)),
+            (false, false) => seek.emit((restart, true)),
         }
     };
     let oninput = seek.reform(|event: InputEvent| {
         let slider: HtmlInputElement = event.target_unchecked_into();
         (slider.value_as_number() as usize, false)
     });
-    let onstep = seek.reform(move |_: MouseEvent| ((position + 1) % (last + 1), false));
+    let next = if position < last {
+        position + 1
+    } else {
+        restart
+    };
+    let onstep = seek.reform(move |_: MouseEvent| (next, false));
     let (play, shape) = if is_playing {
         (Label::Pause.text(lang), Shape::Pause)
     } else {
@@ -98,7 +105,7 @@ pub fn Scrubber(props: &ScrubberProps) -> Html {
     html! {
         <div class="scrubber" ref={root}>
             if last > 0 {
-                <button type="button" class="button" data-action="play" title={play} aria-label={play} disabled={is_stopped} onclick={onplay}>
+                <button type="button" class="button" data-action="play" title={play} aria-label={play} aria-disabled={disabled} onclick={onplay}>
                     <Icon {shape} />
                 </button>
                 <input
@@ -117,7 +124,7 @@ pub fn Scrubber(props: &ScrubberProps) -> Html {
                     data-action="step"
                     title={step}
                     aria-label={step}
-                    disabled={is_stopped}
+                    aria-disabled={disabled}
                     onclick={onstep}
                 >
                     <Icon shape={Shape::Step} />

@@ -37,6 +37,10 @@ pub struct Impact {
     pub pods: Vec<PodImpact>,
     /// Evictions and pod deletions that do not complete in at least one run.
     pub blocked: BTreeMap<PodId, DrainBlocker>,
+    /// Pods that existed before the action and are removed in at least one run.
+    pub removed_pods: BTreeSet<PodId>,
+    /// PVCs that existed before the action and are Terminating or gone after at least one run.
+    pub deleted_claims: BTreeSet<ClaimId>,
     /// Deleted PVCs that a pod still protects at the end of at least one run.
     pub terminating_claims: BTreeSet<ClaimId>,
     /// If a scaled workload does not reach its replica count in some run, the final state of that
@@ -173,6 +177,12 @@ impl Impact {
     /// Merges the data loss, released PVs and incomplete actions of one run.
     fn record_run(&mut self, before: &World, end: &Arc<World>, disruption: &Disruption) {
         self.data_loss.extend(end.data_loss_since(before));
+        let pods = before.pods().map(|(id, _)| id);
+        self.removed_pods
+            .extend(pods.filter(|id| end.pods[id.index()].removed));
+        let claims = before.claims().map(|(id, _)| id);
+        self.deleted_claims
+            .extend(claims.filter(|id| end.claims[id.index()].deletion_requested_at.is_some()));
         let blocked = |&id: &PodId| Some((id, end.drain_blocker(id, &disruption.budgets)?));
         self.blocked
             .extend(disruption.evictions.iter().filter_map(blocked));
