@@ -9,16 +9,16 @@ use std::path::{Path, PathBuf};
 use tsunagu_lab::Binaries;
 use tsunagu_lab::differential::{self, Finding, Options, Report};
 
-/// A PodDisruptionBudget blocks the drain.
-const UNSAFE_DRAIN: u32 = 212;
+/// A PV is deleted while it is bound.
+const UNSAFE: u32 = 44;
 /// A PVC refers to a StorageClass that does not exist.
 const CLASS_TYPO: u32 = 10144;
 /// A Deployment is reinstalled over its Released PV.
 const REINSTALL: u32 = 239;
 /// The PVC of a pod on a powered-off node was deleted.
 const POWERED_OFF_NODE: u32 = 228;
-/// A Deployment is scaled to zero.
-const SAFE_SCALE: u32 = 16;
+/// A Deployment is deleted.
+const SAFE: u32 = 42;
 
 /// A fake binary with fixed output. It exits with 0, which for `what-if` means that the action is
 /// safe. Its output is a `why` diagnosis in which the only fix deletes all data.
@@ -46,17 +46,11 @@ fn run(binary: PathBuf, name: &str, seeds: &[u32]) -> Report {
 #[test]
 #[ignore = "needs a control plane: cargo xtask test cluster"]
 fn the_control_plane_confirms_verdicts_and_fixes() {
-    let seeds = [
-        UNSAFE_DRAIN,
-        CLASS_TYPO,
-        REINSTALL,
-        POWERED_OFF_NODE,
-        SAFE_SCALE,
-    ];
+    let seeds = [UNSAFE, CLASS_TYPO, REINSTALL, POWERED_OFF_NODE, SAFE];
     let report = run(env!("CARGO_BIN_EXE_tsunagu").into(), "differential", &seeds);
     assert!(report.passes(), "{report}");
-    assert_eq!(report.seeds(&[Finding::Safe]), [SAFE_SCALE], "{report}");
-    assert_eq!(report.seeds(&[Finding::Unsafe]), [UNSAFE_DRAIN], "{report}");
+    assert_eq!(report.seeds(&[Finding::Safe]), [SAFE], "{report}");
+    assert_eq!(report.seeds(&[Finding::Unsafe]), [UNSAFE], "{report}");
     let fixed = report.seeds(&[Finding::FirstFixWorked, Finding::OtherFixWorked]);
     assert_eq!(fixed, [POWERED_OFF_NODE, REINSTALL, CLASS_TYPO], "{report}");
 }
@@ -69,13 +63,9 @@ fn slow_wrong_predictions_are_caught() {
     fs::write(&binary, FAKE_BINARY).expect("the script should be written");
     fs::set_permissions(&binary, fs::Permissions::from_mode(0o755))
         .expect("the script should be made executable");
-    let report = run(binary, "differential-fake", &[UNSAFE_DRAIN, CLASS_TYPO]);
+    let report = run(binary, "differential-fake", &[UNSAFE, CLASS_TYPO]);
     assert!(!report.passes(), "{report}");
-    assert_eq!(
-        report.seeds(&[Finding::FalseSafe]),
-        [UNSAFE_DRAIN],
-        "{report}"
-    );
+    assert_eq!(report.seeds(&[Finding::FalseSafe]), [UNSAFE], "{report}");
     assert_eq!(
         report.seeds(&[Finding::FirstFixFailed]),
         [CLASS_TYPO],

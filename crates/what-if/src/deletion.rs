@@ -210,7 +210,7 @@ pub(crate) fn gaps(
     let deleted = simulated_deletions(simulation);
     gaps.extend(unsimulated_dependents(index.observed, &deleted));
     let loses_claim = |volume: &&Volume| {
-        volume.status.is(VolumeStatus::Bound)
+        (volume.status.is(VolumeStatus::Bound) || volume.is_terminating())
             && volume
                 .claim_ref()
                 .is_some_and(|(namespace, name)| deleted.contains(&(Kind::Pvc, namespace, name)))
@@ -261,6 +261,9 @@ fn unsimulated_dependents(observed: &ObservedState, deleted: &HashSet<Key<'_>>) 
     };
     remaining()
         .filter(|(_, it)| has_owner_in(it, deleted) && !has_owner_in(it, &survivors))
+        // The garbage collector removes references to owners that are gone, so an unread one
+        // exists.
+        .filter(|(_, it)| it.owners.iter().all(|owner| owner.kind != Kind::Other))
         .map(|(kind, it)| Gap::field(kind, &it.name, "metadata.ownerReferences"))
         .collect()
 }
@@ -292,7 +295,10 @@ fn is_in_transition(index: &Index<'_>, volume: &Volume) -> bool {
         .claim_ref()
         .and_then(|(namespace, name)| claims.get(namespace, name));
     if volume.status.is(VolumeStatus::Bound) {
-        return volume.is_terminating() || !claim.is_some_and(names_it);
+        return !claim.is_some_and(names_it);
     }
-    claim.is_some() || claims.iter().any(names_it) || !index.attachments(name).is_empty()
+    volume.is_terminating()
+        || claim.is_some()
+        || claims.iter().any(names_it)
+        || !index.attachments(name).is_empty()
 }

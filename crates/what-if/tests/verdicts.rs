@@ -1557,6 +1557,15 @@ fn stopping_a_pod_that_owns_another_is_not_safe() {
 }
 
 #[test]
+fn releasing_a_terminating_pv_is_not_safe() {
+    let prediction = deletion(Kind::Pvc, "data-db-0", "Retain", |items| {
+        items[POD]["spec"]["volumes"] = json!([]);
+        items[VOLUME]["metadata"]["deletionTimestamp"] = "2026-12-25T11:44:05Z".into();
+    });
+    assert_verdict(prediction, Verdict::Unknown, "pv/shop");
+}
+
+#[test]
 fn a_deletion_follows_owners_through_other_objects() {
     let prediction = deletion(Kind::StatefulSet, "db", "Delete", |items| {
         let mut pod = stateless("helper", "a");
