@@ -51,7 +51,7 @@ impl Mount {
     #[must_use]
     pub fn new(node: Element) -> Mount {
         static PANIC_HOOK: Once = Once::new();
-        PANIC_HOOK.call_once(tsunagu_ui::report_panics);
+        PANIC_HOOK.call_once(|| yew::set_custom_panic_hook(tsunagu_ui::panic_hook()));
         Mount {
             app: Renderer::<Root>::with_root(node.clone()).render(),
             node,

@@ -65,5 +65,5 @@ pub fn style() -> String {
 }
 
 fn main() {
-    tsunagu_ui::report_panics();
+    yew::set_custom_panic_hook(tsunagu_ui::panic_hook());
 }

@@ -10,7 +10,7 @@ pub mod style;
 mod text;
 
 pub use history::{fragment, replace_url};
-pub use panic::report_panics;
+pub use panic::panic_hook;
 pub use text::inline_code;
 
 pub use label::Label;
