@@ -30,9 +30,9 @@ const write = (path, text) => {
   writeFileSync(join(book, path), text);
 };
 
-/** Returns the first code block of docs/embedding.md that contains `text`. */
-const documented = text =>
-  readFileSync(repoPath('docs/embedding.md'), 'utf8')
+/** Returns the first code block of a page in docs/ that contains `text`. */
+const documented = (text, page = 'embedding') =>
+  readFileSync(repoPath(`docs/${page}.md`), 'utf8')
     .split(/^```.*\n/m)
     // After splitting at the fences, the code blocks are at the odd indices.
     .find((block, index) => index % 2 && block.includes(text));
@@ -47,6 +47,11 @@ const packages = [
 run('npm', ['install', '--no-audit', '--no-fund', ...packages], options);
 
 write('docs/index.md', `# Volumes\n\n${documented("'tsunagu-embed/vue'")}`);
+write('docs/exercise.md', documented('my-challenge', 'playground'));
+write(
+  'docs/my-challenge.yaml',
+  readFileSync(repoPath('crates/playground/challenges/wrong-zone.yaml')),
+);
 run(tool('vitepress'), ['build', 'docs', '--base', '/book/'], options);
 mounts.unshift({ at: '/book/', from: join(book, 'docs/.vitepress/dist') });
 
@@ -78,6 +83,15 @@ test(
     assert.match(await page.locator('tsunagu-demo .lesson-container').innerText(), /node-a/),
 );
 
+test(
+  "an author's challenge works in the built book",
+  { url: '/book/exercise.html' },
+  async ({ page }) => {
+    await page.locator('.console input').pressSequentially('kubectl rollout undo deploy/web\n');
+    await page.locator('[data-outcome="solved"]').waitFor();
+  },
+);
+
 test('the element works in a built Vite app', { url: '/app/' }, ({ page }) => attachTwice(page));
 
 for (const [name, directory] of [
@@ -96,7 +110,9 @@ for (const [name, directory] of [
 
 nodeTest('the types accept every figure, and reject mistakes', async () => {
   const { bundleOf } = await import(join(installed, 'prerendered.js'));
-  const figures = Object.fromEntries([...bundleOf.keys()].map(figure => [figure, true]));
+  const figures = Object.fromEntries(
+    [...bundleOf.keys(), 'playground'].map(figure => [figure, true]),
+  );
   write(
     'usage.ts',
     `import { h } from 'vue';

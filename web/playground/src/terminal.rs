@@ -97,6 +97,7 @@ pub(crate) fn Terminal(props: &TerminalProps) -> Html {
     let offers: Html = if line.is_empty() {
         STARTERS
             .iter()
+            .filter(|it| props.diagnose.is_some() || **it != "kubectl why")
             .map(|it| offer(it, (*it).into(), &props.onrun))
             .collect()
     } else {
