@@ -10,7 +10,7 @@ use proptest::prelude::*;
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
-use tsunagu_kubectl::etcdctl::output::{self, MemberRow, Output, ParseError, StatusRow};
+use tsunagu_parser::etcdctl::output::{self, MemberRow, Output, ParseError, StatusRow};
 
 const BUILT_IN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/etcdctl");
 const FORMATS: [&str; 6] = ["default", "fields", "json-hex", "json", "simple", "table"];

@@ -17,7 +17,7 @@ const SHARED: &[&str] = &[
 ];
 const DEMO: &[&str] = &["crates/lessons", "web/figures", "web/site", "web/embed"];
 /// The crates that turn input into a simulated cluster, without the catalog.
-const INPUT: &[&str] = &["crates/kubectl", "crates/convert", "crates/playground"];
+const INPUT: &[&str] = &["crates/parser", "crates/convert", "crates/playground"];
 const CLI: &[&str] = &[
     "crates/catalog",
     "crates/check",

@@ -4,14 +4,14 @@
 use crate::support::cluster_stories;
 use std::collections::{BTreeMap, BTreeSet};
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::read;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
     ClaimRef, Command, Eta, Event, Forecast, Goal, Rule, TaintEffect, WorkloadKind, World,
 };
 use tsunagu_model::names::Name;
 use tsunagu_model::time::{Millis, TimingCase};
-use tsunagu_printer::Kubectl;
+use tsunagu_parser::read;
+use tsunagu_printer::Printer;
 use tsunagu_tests::fix_search;
 use tsunagu_why::{Cause, LocalizedDiagnostic, Resolution, diagnose_all, diagnose_objects};
 
@@ -41,24 +41,24 @@ const UNOBSERVABLE: [(&str, &str); 6] = [
 /// Returns the `kubectl` output for the state in two formats: `yaml`, and `text` (tables,
 /// `kubectl describe` and events).
 fn kubectl_outputs(world: &World, history: &[Event]) -> [(&'static str, String); 2] {
-    let kubectl = Kubectl::new(world, history);
+    let printer = Printer::new(world, history);
     let get = "$ kubectl get pods,pvc,pv,storageclasses,nodes,volumeattachments";
     let pods = world
         .pods()
         .filter(|(_, pod)| !pod.removed)
-        .filter_map(|(_, pod)| kubectl.describe_pod(&pod.spec.namespace, &pod.name));
+        .filter_map(|(_, pod)| printer.describe_pod(&pod.spec.namespace, &pod.name));
     let claims = world
         .claims()
-        .filter_map(|(_, claim)| kubectl.describe_claim(&claim.spec.namespace, &claim.spec.name));
+        .filter_map(|(_, claim)| printer.describe_claim(&claim.spec.namespace, &claim.spec.name));
     let described = pods.chain(claims).collect::<Vec<_>>().join("\n");
     let yaml = format!(
         "{get},csinodes,csidrivers,events -A -o yaml\n{}",
-        kubectl.yaml().unwrap()
+        printer.yaml().unwrap()
     );
     let text = format!(
         "{get} -A -o wide\n{}\n{described}\n{}$\n",
-        kubectl.get(),
-        kubectl.events()
+        printer.get(),
+        printer.events()
     );
     [("yaml", yaml), ("text", text)]
 }
@@ -321,7 +321,7 @@ fn the_scheduler_event_names_a_lost_pvc_and_its_pv() {
         .for_each(&mut apply);
     apply(&short_wait);
 
-    let events = Kubectl::new(&world, &history).events();
+    let events = Printer::new(&world, &history).events();
     let expected = r#""uid-cleared" bound to non-existent persistentvolume "pv-b""#;
     assert!(events.contains(expected), "{events}");
 }

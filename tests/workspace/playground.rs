@@ -21,7 +21,7 @@ fn every_fix_of_why_runs_and_the_first_solves_the_incident() {
     for (name, source) in CHALLENGES.iter().filter(|it| !tasks.contains(&it.0)) {
         let challenge = Challenge::parse(source).unwrap();
         let start = challenge.start(Lang::En).unwrap();
-        let state = tsunagu_kubectl::read(&start.clone().run("kubectl why").question.unwrap().dump);
+        let state = tsunagu_parser::read(&start.clone().run("kubectl why").question.unwrap().dump);
         let diagnostics = tsunagu_why::diagnose_selection(&state, &selection, Lang::En).unwrap();
         let results = diagnostics.items[0].fixes.iter().map(|fix| {
             let mut shell = start.clone();

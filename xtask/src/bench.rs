@@ -25,7 +25,7 @@ const BENCHMARKS: [Benchmark; 11] = [
     Benchmark {
         name: "redact",
         description: "The redaction of credentials in very long lines",
-        run: || run("cargo bench --package tsunagu-kubectl --bench redact"),
+        run: || run("cargo bench --package tsunagu-parser --bench redact"),
     },
     Benchmark {
         name: "check",

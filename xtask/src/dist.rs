@@ -36,7 +36,7 @@ const LIBRARIES: [&str; 12] = [
     "cluster-text",
     "printer",
     "lessons",
-    "kubectl",
+    "parser",
     "convert",
     "catalog",
     "check",

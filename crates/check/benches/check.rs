@@ -9,7 +9,7 @@ use std::process::ExitCode;
 use std::time::{Duration, Instant};
 use tsunagu_check::{Application, check};
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::unapplied;
+use tsunagu_parser::unapplied;
 
 /// The number of workloads in each run, and its time limit in milliseconds, if it has one. The
 /// first run is the size of a typical Helm chart.

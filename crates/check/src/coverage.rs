@@ -8,9 +8,9 @@ use tsunagu_convert::manifests::environment::volume_driver;
 use tsunagu_convert::manifests::gap::Gap;
 use tsunagu_convert::manifests::group::{self, Group, by_key, is_simulated, object_key};
 use tsunagu_convert::text::{Text, localized};
-use tsunagu_kubectl::observed::{Observation, StorageClass, Volume, Workload};
-use tsunagu_kubectl::unapplied::{Controller, FieldPath, Manifest, Spec};
 use tsunagu_model::volume::{AccessMode, ReclaimPolicy};
+use tsunagu_parser::observed::{Observation, StorageClass, Volume, Workload};
+use tsunagu_parser::unapplied::{Controller, FieldPath, Manifest, Spec};
 
 /// Keys that show that a custom resource has storage.
 const STORAGE_KEYS: [&str; 6] = [

@@ -3,12 +3,12 @@
 use crate::problem::{BudgetCause, Problem, Pvc, Symptom};
 use crate::run::{Run, SETTLE_TIME};
 use tsunagu_convert::is_zone_key;
-use tsunagu_kubectl::unapplied::Manifest;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
     Command, DisruptionBudget, DrainBlocker, Node, Pod, PodId, PodSpec, Rule,
 };
 use tsunagu_model::names::{Name, NodeId};
+use tsunagu_parser::unapplied::Manifest;
 
 /// Each PodDisruptionBudget, with its manifest.
 pub(crate) type Budgets<'m> = [(&'m Manifest, DisruptionBudget)];

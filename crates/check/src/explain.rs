@@ -12,10 +12,10 @@ use tsunagu_convert::manifests::group;
 use tsunagu_convert::manifests::release::{ClaimSource, Release};
 use tsunagu_convert::text::{Text, localized};
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::observed::Kind;
-use tsunagu_kubectl::unapplied::{FieldPath, Manifest, Spec};
 use tsunagu_model::cluster::Rule;
 use tsunagu_model::names::Name;
+use tsunagu_parser::observed::Kind;
+use tsunagu_parser::unapplied::{FieldPath, Manifest, Spec};
 
 /// Describes a failure. The caller adds its fixes.
 pub(crate) fn finding(

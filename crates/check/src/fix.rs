@@ -14,11 +14,11 @@ use tsunagu_convert::manifests::mounts;
 use tsunagu_convert::manifests::release::Release;
 use tsunagu_convert::text::{Text, localized};
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::observed::Observation;
-use tsunagu_kubectl::unapplied::{Controller, FieldPath, Manifest, Spec, string_literal};
 use tsunagu_model::cluster::{HOSTNAME, Quantity, Rule};
 use tsunagu_model::names::Name;
 use tsunagu_model::volume::ReclaimPolicy;
+use tsunagu_parser::observed::Observation;
+use tsunagu_parser::unapplied::{Controller, FieldPath, Manifest, Spec, string_literal};
 
 /// The maximum number of fields that a suggestion reverts.
 const MAX_REVERTED_FIELDS: usize = 4;

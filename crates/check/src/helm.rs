@@ -3,7 +3,7 @@
 //! Source: Helm 3 and 4, `pkg/action/hooks.go` and `Client.Update` in `pkg/kube/client.go`.
 
 use crate::report::Step;
-use tsunagu_kubectl::unapplied::{FieldPath, Manifest};
+use tsunagu_parser::unapplied::{FieldPath, Manifest};
 
 /// Lists the events, such as `pre-install`, at which a hook runs.
 pub(crate) const HOOK: &str = "helm.sh/hook";

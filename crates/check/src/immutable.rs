@@ -12,9 +12,9 @@ use crate::problem::{Change, format_modes, format_volume_mode};
 use std::collections::{BTreeMap, BTreeSet};
 use tsunagu_convert::manifests::environment::{ASSUMED_CLASS, UNKNOWN_STORAGE};
 use tsunagu_convert::manifests::group::{Group, object_key};
-use tsunagu_kubectl::unapplied::{FieldPath, Manifest, string_literal};
 use tsunagu_model::cluster::{Claim, ClaimSpec, Quantity, World};
 use tsunagu_model::names::Name;
+use tsunagu_parser::unapplied::{FieldPath, Manifest, string_literal};
 
 /// Returns the paths at and below which a kind is immutable.
 fn immutable_fields(kind: &str) -> &'static [&'static str] {

@@ -46,8 +46,8 @@ use tsunagu_convert::manifests::group::{self, Group};
 use tsunagu_convert::manifests::release::Release;
 use tsunagu_convert::text::localized;
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::ObservedState;
-use tsunagu_kubectl::unapplied::{Manifest, Spec};
+use tsunagu_parser::ObservedState;
+use tsunagu_parser::unapplied::{Manifest, Spec};
 
 /// Manifests that are applied together, such as a chart or a kustomization.
 #[derive(Clone, Copy, Debug, Default)]

@@ -13,7 +13,7 @@ use std::collections::HashSet;
 use tsunagu_convert::manifests::group::{self, Group, object_key};
 use tsunagu_convert::text::Text;
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::unapplied::{FieldPath, Manifest};
+use tsunagu_parser::unapplied::{FieldPath, Manifest};
 
 /// A mistake in one field.
 pub(crate) struct Mistake<'m> {

@@ -5,7 +5,7 @@ use crate::report::{Certainty, CheckRule, Step};
 use tsunagu_convert::manifests::environment::Assumption;
 use tsunagu_convert::manifests::gap::Gap;
 use tsunagu_convert::manifests::group::object_key;
-use tsunagu_kubectl::unapplied::Manifest;
+use tsunagu_parser::unapplied::Manifest;
 
 /// The combined result of all simulations of a group of manifests.
 #[derive(Default)]

@@ -5,10 +5,10 @@ use tsunagu_convert::manifests::gap::Gap;
 use tsunagu_convert::manifests::group::object_key;
 use tsunagu_convert::manifests::mounts::Mount;
 use tsunagu_convert::text::Text;
-use tsunagu_kubectl::unapplied::{FieldPath, Manifest};
 use tsunagu_model::cluster::{AccessModes, Claim, ClaimSpec, Quantity, Rule, World};
 use tsunagu_model::names::Name;
 use tsunagu_model::volume::{AccessMode, ReclaimPolicy};
+use tsunagu_parser::unapplied::{FieldPath, Manifest};
 
 /// A problem with one object, and the first step at which it occurs.
 #[derive(Clone)]

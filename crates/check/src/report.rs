@@ -7,7 +7,7 @@ use strum::{EnumMessage, EnumString, IntoStaticStr, VariantArray};
 use tsunagu_convert::manifests::gap::Gap;
 use tsunagu_convert::text::localized;
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::unapplied::{FieldPath, Manifest};
+use tsunagu_parser::unapplied::{FieldPath, Manifest};
 
 /// The annotation that lists the rules to suppress for an object, separated by commas.
 pub const IGNORE_ANNOTATION: &str = "tsunagu/ignore";

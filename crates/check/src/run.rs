@@ -8,7 +8,6 @@ use crate::{helm, immutable};
 use std::sync::Arc;
 use tsunagu_convert::manifests::group::object_key;
 use tsunagu_convert::manifests::release::{Object, Release, Resource};
-use tsunagu_kubectl::unapplied::{Controller, Manifest, Spec};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
     ClaimId, ClaimSpec, ClassId, Command, Label, NODE_NAME_FIELD, NodeSelectorTerm, Placement,
@@ -16,6 +15,7 @@ use tsunagu_model::cluster::{
 };
 use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::time::Millis;
+use tsunagu_parser::unapplied::{Controller, Manifest, Spec};
 
 /// How long the controllers run after a change. A pod that is not Ready by then counts as stuck.
 pub(crate) const SETTLE_TIME: Millis = Millis::hours(3);

@@ -19,10 +19,10 @@ use tsunagu_convert::manifests::group::{self, Group, object_key};
 use tsunagu_convert::manifests::mounts;
 use tsunagu_convert::manifests::release::{Release, Resource};
 use tsunagu_convert::text::{Text, localized};
-use tsunagu_kubectl::observed::{Observation, VolumeMode, non_empty};
-use tsunagu_kubectl::unapplied::{Controller, Manifest, Spec};
 use tsunagu_model::cluster::{Command, Placement, WorkloadId, World};
 use tsunagu_model::names::NodeId;
+use tsunagu_parser::observed::{Observation, VolumeMode, non_empty};
+use tsunagu_parser::unapplied::{Controller, Manifest, Spec};
 
 /// The maximum number of pods in a group. The time to simulate one grows faster than its size.
 const MAX_PODS: usize = 100;

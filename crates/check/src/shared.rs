@@ -6,9 +6,9 @@ use std::path::Path;
 use tsunagu_convert::manifests::environment::Assumption;
 use tsunagu_convert::manifests::group::{self, ObjectKey, object_key};
 use tsunagu_convert::text::localized;
-use tsunagu_kubectl::ObservedState;
-use tsunagu_kubectl::observed::{Claim, Kind, non_empty, text};
-use tsunagu_kubectl::unapplied::{FieldPath, Manifest, Spec};
+use tsunagu_parser::ObservedState;
+use tsunagu_parser::observed::{Claim, Kind, non_empty, text};
+use tsunagu_parser::unapplied::{FieldPath, Manifest, Spec};
 
 /// A way to refer to an object.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]

@@ -14,12 +14,12 @@ use tsunagu_convert::manifests::release::{ClaimSource, Release};
 use tsunagu_convert::manifests::{group, mounts};
 use tsunagu_convert::text::describe_blocker;
 use tsunagu_convert::text::localized;
-use tsunagu_kubectl::unapplied::{Manifest, string_literal};
 use tsunagu_model::cluster::{
     Blocker, Claim, ClaimId, ClaimSpec, Pod, PodId, Quantity, Rule, Volume, WorkloadKind,
 };
 use tsunagu_model::names::Name;
 use tsunagu_model::volume::AccessMode;
+use tsunagu_parser::unapplied::{Manifest, string_literal};
 
 impl<'m> Run<'m> {
     pub(crate) fn pod_ref(&self, id: PodId) -> Option<PodRef<'m>> {

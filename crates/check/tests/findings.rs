@@ -10,7 +10,7 @@ use tsunagu_check::{
     Application, Certainty, CheckReport, CheckRule, Finding, Severity, Step, check,
 };
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::{read, unapplied};
+use tsunagu_parser::{read, unapplied};
 use tsunagu_why::{Cause, Resolution, diagnose_all};
 
 /// The inputs of one check, as text.

@@ -5,8 +5,8 @@ use clap::{Args, CommandFactory, Parser, Subcommand, ValueEnum};
 use clap_complete::Shell;
 use std::path::PathBuf;
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::selector::LabelSelector;
 use tsunagu_model::names::Name;
+use tsunagu_parser::selector::LabelSelector;
 
 /// The largest replica count that `what-if scale` simulates.
 const MAX_REPLICAS: i64 = 500;

@@ -23,7 +23,7 @@ use rayon::prelude::*;
 use std::io::{self, IsTerminal};
 use std::path::PathBuf;
 use tsunagu_check::{CheckReport, Checker};
-use tsunagu_kubectl::ObservedState;
+use tsunagu_parser::ObservedState;
 
 /// Runs the command.
 pub(crate) fn check(args: &Check) -> Result<Output, InputError> {

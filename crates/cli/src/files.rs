@@ -11,7 +11,7 @@ use std::fmt;
 use std::fs::File;
 use std::io::{self, BufRead, BufReader, Cursor, IsTerminal, Read};
 use std::path::{Path, PathBuf};
-use tsunagu_kubectl::Lines;
+use tsunagu_parser::Lines;
 use walkdir::DirEntry;
 
 /// The path that stands for standard input.

@@ -8,10 +8,10 @@ use std::fmt::Display;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::ObservedState;
-use tsunagu_kubectl::observed::Kind;
 use tsunagu_live::text as messages;
 use tsunagu_live::{Cluster, Reading, Recording, Source};
+use tsunagu_parser::ObservedState;
+use tsunagu_parser::observed::Kind;
 
 /// The progress message while objects are requested.
 pub(crate) const READING: &str = "Reading the cluster";
@@ -115,7 +115,7 @@ pub(crate) fn from_files(paths: &[PathBuf]) -> Result<Loaded, InputError> {
     let mut state = if paths.len() == 1 && Recording::is_recording(&input.text) {
         parse_recording(last, &io::read_to_string(reader).map_err(read_error)?)?.latest()
     } else {
-        tsunagu_kubectl::read_from(reader).map_err(read_error)?
+        tsunagu_parser::read_from(reader).map_err(read_error)?
     };
     state.has_incomplete_document |= input.lacks_objects;
     Ok(Loaded {

@@ -9,8 +9,8 @@ use crate::{progress, source, wrap};
 use std::fmt::Write;
 use tsunagu_convert::request::{self, TaintChange};
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::ObservedState;
-use tsunagu_kubectl::observed::Kind;
+use tsunagu_parser::ObservedState;
+use tsunagu_parser::observed::Kind;
 use tsunagu_what_if::text::{Label, more_pods, namespaces_in_input};
 use tsunagu_what_if::{Action, DrainOptions, PodOutcome, RunOutcome, Verdict};
 

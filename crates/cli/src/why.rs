@@ -17,8 +17,8 @@ use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::io::{self, IsTerminal};
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::ObservedState;
 use tsunagu_live::{Reading, WideningReason, is_cluster_scoped};
+use tsunagu_parser::ObservedState;
 use tsunagu_why::{Diagnostics, Resolution, Selection, Target, diagnose_all, diagnose_selection};
 
 /// Runs the command on the given files or, if there are none, on the cluster.

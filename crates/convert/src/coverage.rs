@@ -1,17 +1,17 @@
 //! Finds what the simulation does not cover when a pod is replaced or created.
 //!
-//! The allowlist in `tsunagu_kubectl` finds the unmodeled fields of a single manifest. This module
+//! The allowlist in `tsunagu_parser` finds the unmodeled fields of a single manifest. This module
 //! collects them from all objects that a pod depends on, and also finds the gaps that arise only
 //! from a combination of objects.
 
 use crate::snapshot::{Index, is_accessible, workload_key};
 use crate::text::{Text, localized};
-use tsunagu_kubectl::observed::{
+use tsunagu_model::cluster::{Requirement, TaintEffect};
+use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
+use tsunagu_parser::observed::{
     Claim, ClaimStatus, Kind, Node, Observation, PER_POD_LABELS, Pod, StorageClass, Volume,
     non_empty, text,
 };
-use tsunagu_model::cluster::{Requirement, TaintEffect};
-use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
 
 /// A reason why a prediction cannot be trusted. Objects are written as `kind/name`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -3,9 +3,9 @@
 use crate::shell::{RETAIN_PATCH, cluster_options, patch, safe_name};
 use crate::snapshot;
 use crate::text::{Text, localized};
-use tsunagu_kubectl::observed::{Claim, Kind, ObservedState, Owner, text};
-use tsunagu_kubectl::unnamed::{Unnamed, observed_name};
 use tsunagu_model::cluster::{DataLoss, LossKind, World};
+use tsunagu_parser::observed::{Claim, Kind, ObservedState, Owner, text};
+use tsunagu_parser::unnamed::{Unnamed, observed_name};
 
 /// The loss or corruption of the data on one PV.
 #[derive(Clone, Debug, PartialEq, Eq)]

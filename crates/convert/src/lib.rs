@@ -1,6 +1,6 @@
 //! Turns observed objects and manifests into a simulated cluster.
 //!
-//! [`snapshot()`] converts everything that `tsunagu_kubectl` has read, an [`Index`] converts a
+//! [`snapshot()`] converts everything that `tsunagu_parser` has read, an [`Index`] converts a
 //! [`Slice`] of it, and [`manifests`] converts objects that do not exist yet. [`coverage`] finds
 //! what the model leaves out, and [`request`] turns kubectl's changes into its commands.
 //!
@@ -10,7 +10,7 @@
 //! ```
 //! use tsunagu_model::cluster::World;
 //!
-//! let observed = tsunagu_kubectl::read(
+//! let observed = tsunagu_parser::read(
 //!     "NAME     STATUS   ROLES    AGE   VERSION\n\
 //!      node-a   Ready    <none>   9d    v1.34.3\n",
 //! );

@@ -1,9 +1,9 @@
 //! Interprets kubectl's operands and changes as commands of the model, for the playground and
 //! `what-if` alike.
 
-use tsunagu_kubectl::observed::Kind;
 use tsunagu_model::cluster::{Command, PodSpec, Taint, TaintEffect, World};
 use tsunagu_model::names::{Name, NodeId};
+use tsunagu_parser::observed::Kind;
 
 /// The reason why a request has no commands.
 #[derive(Clone, Debug, PartialEq, Eq)]

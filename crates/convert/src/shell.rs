@@ -1,7 +1,7 @@
 //! Builds suggested commands and checks that they are safe to paste into a shell.
 
 use crate::text::{Text, localized};
-use tsunagu_kubectl::observed::{ClusterAmbiguity, ObservedState};
+use tsunagu_parser::observed::{ClusterAmbiguity, ObservedState};
 
 /// The options of the commands that [`is_safe`] accepts.
 const OPTIONS: &[&str] = &[

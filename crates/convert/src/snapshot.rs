@@ -22,14 +22,14 @@ pub(crate) use objects::driver_name;
 use objects::{NOW, model_time};
 use std::collections::{HashMap, HashSet};
 use std::ptr;
-use tsunagu_kubectl::observed::{self, NO_PROVISIONER, Observation, ObservedState, text};
-use tsunagu_kubectl::unnamed::Unnamed;
 use tsunagu_model::cluster::observed::{Attachment, Claim, ClaimOwner, ClusterSnapshot, Node, Pod};
 use tsunagu_model::cluster::{
     ClaimRef, CsiDriver, Forecast, MultiNodeSupport, PodId, PodPhase, StorageClass, VolumePhase,
 };
 use tsunagu_model::names::Name;
 use tsunagu_model::time::Millis;
+use tsunagu_parser::observed::{self, NO_PROVISIONER, Observation, ObservedState, text};
+use tsunagu_parser::unnamed::Unnamed;
 use workloads::add_workloads;
 
 /// The driver name for volumes without a CSI driver.
@@ -281,7 +281,7 @@ mod tests {
     #[test]
     fn only_a_single_node_volume_is_limited_to_one_attachment_in_the_backend() {
         for (modes, expected) in [("RWO", Some(false)), ("RWX", None), ("ROX", None)] {
-            let observed = tsunagu_kubectl::read(&format!(
+            let observed = tsunagu_parser::read(&format!(
                 "\
 NAME   ACCESS MODES   RECLAIM POLICY   STATUS
 pv-1   {modes}            Retain           Available

@@ -2,9 +2,9 @@
 
 use std::fmt::Display;
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::observed::Kind;
-use tsunagu_kubectl::unnamed::Unnamed;
 use tsunagu_model::cluster::{Blocker, Resolution, World};
+use tsunagu_parser::observed::Kind;
+use tsunagu_parser::unnamed::Unnamed;
 
 /// Builds a `Text` from two format strings, Japanese first.
 #[macro_export]

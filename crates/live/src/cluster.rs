@@ -17,8 +17,8 @@ use std::io::ErrorKind;
 use std::path::Path;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use tokio::time::timeout;
-use tsunagu_kubectl::ObservedState;
-use tsunagu_kubectl::observed::Kind;
+use tsunagu_parser::ObservedState;
+use tsunagu_parser::observed::Kind;
 
 /// The number of objects per list page, the same as kubectl's default.
 const PAGE_SIZE: u32 = 500;

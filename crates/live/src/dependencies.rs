@@ -17,8 +17,8 @@ use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::convert::identity;
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::ObservedState;
-use tsunagu_kubectl::observed::{
+use tsunagu_parser::ObservedState;
+use tsunagu_parser::observed::{
     Claim, ClaimStatus, Kind, Node, Observation, Pod, Volume, is_multi_node, non_empty, text,
 };
 use tsunagu_why::{Cause, Diagnostics, Resolution, diagnose_objects};

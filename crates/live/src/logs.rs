@@ -17,11 +17,11 @@ use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
 use tsunagu_catalog::{Confidence, Fault, Operation, catalog};
-use tsunagu_kubectl::observed::{
+use tsunagu_parser::observed::{
     Claim, Fact, FreeText, Kind, LogSource, Observation, PodStatus, non_empty,
 };
-use tsunagu_kubectl::parse::log_markers;
-use tsunagu_kubectl::{ObservedState, redact};
+use tsunagu_parser::parse::log_markers;
+use tsunagu_parser::{ObservedState, redact};
 use tsunagu_why::{Cause, Diagnostics, LocalizedDiagnostic, Resolution};
 
 /// The maximum number of objects for which logs are looked up.
@@ -405,7 +405,7 @@ fn driver_entries(driver: &Driver, log: &Log, text: &str) -> Vec<String> {
 /// Splits the log of an application into messages. A stack trace, for example, is one message.
 fn application_entries(log: &Log, text: &str) -> Vec<String> {
     let [start, end] = log_markers(&log.namespace, &log.pod);
-    let parsed = tsunagu_kubectl::read(&format!("{start}\n{text}\n{end}\n"));
+    let parsed = tsunagu_parser::read(&format!("{start}\n{text}\n{end}\n"));
     let entries = parsed.free_text.into_iter();
     entries.map(|entry| entry.unredacted).collect()
 }
@@ -415,7 +415,7 @@ fn application_entries(log: &Log, text: &str) -> Vec<String> {
 fn record_io_error(state: &mut ObservedState, log: &Log, text: &str) {
     let same_name = state.pods.iter().filter(|pod| pod.meta.name == log.pod);
     if same_name.count() == 1
-        && let Some(error) = tsunagu_kubectl::read(text).io_errors.into_values().next()
+        && let Some(error) = tsunagu_parser::read(text).io_errors.into_values().next()
     {
         // Line 0 means that there is no input line to cite.
         let error = Fact::new(error.value, 0);

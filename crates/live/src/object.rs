@@ -4,8 +4,8 @@ use crate::cluster::by_name;
 use kube::api::{ApiResource, DynamicObject, GroupVersionKind};
 use serde_json::{Map, Value};
 use std::sync::LazyLock;
-use tsunagu_kubectl::Resource;
-use tsunagu_kubectl::observed::Kind;
+use tsunagu_parser::Resource;
+use tsunagu_parser::observed::Kind;
 
 /// A kind of object that is listed and watched.
 pub(crate) struct WatchedKind {
@@ -192,7 +192,7 @@ fn retain_fields(value: &mut Value, fields: &Value) {
 /// Redacts every string: error messages and volume handles can contain credentials.
 fn redact(value: &mut Value) {
     match value {
-        Value::String(text) => *text = tsunagu_kubectl::redact(text),
+        Value::String(text) => *text = tsunagu_parser::redact(text),
         Value::Array(items) => items.iter_mut().for_each(redact),
         Value::Object(map) => map.values_mut().for_each(redact),
         _ => {}

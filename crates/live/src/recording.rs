@@ -11,8 +11,8 @@ use std::borrow::{Borrow, Cow};
 use std::collections::{BTreeMap, HashSet, VecDeque};
 use std::fmt::Write;
 use std::sync::Arc;
-use tsunagu_kubectl::observed::Kind;
-use tsunagu_kubectl::{ObservedState, Resource};
+use tsunagu_parser::observed::Kind;
+use tsunagu_parser::{ObservedState, Resource};
 
 /// The maximum number of changes, each about 2 kB. Older changes are folded into the initial state.
 const MAX_CHANGES: usize = 30_000;

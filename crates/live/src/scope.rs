@@ -7,8 +7,8 @@
 //! were read.
 
 use crate::cluster::{Cluster, Reading};
-use tsunagu_kubectl::ObservedState;
-use tsunagu_kubectl::observed::Kind;
+use tsunagu_parser::ObservedState;
+use tsunagu_parser::observed::Kind;
 use tsunagu_why::{Diagnostics, LocalizedDiagnostic, Target};
 
 /// Why all namespaces were read although only one was requested.
@@ -102,7 +102,7 @@ mod tests {
 
     #[test]
     fn the_restart_of_a_node_that_has_probably_failed_needs_all_namespaces() {
-        let mut state = tsunagu_kubectl::read(
+        let mut state = tsunagu_parser::read(
             "\
 Name:           db-0
 Namespace:      shop

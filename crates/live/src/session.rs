@@ -15,7 +15,7 @@ use tokio::sync::{Notify, watch};
 use tokio::task::spawn_blocking;
 use tokio::time::{sleep, timeout};
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::ObservedState;
+use tsunagu_parser::ObservedState;
 use tsunagu_why::{LocalizedDiagnostic, NodeOverview};
 
 /// How often to diagnose again without a change, because a diagnosis also depends on the time.

@@ -118,7 +118,7 @@ impl Tracker {
 #[cfg(test)]
 mod tests {
     use super::{Tracker, TransitionKind};
-    use tsunagu_kubectl::read;
+    use tsunagu_parser::read;
     use tsunagu_why::diagnose_all;
 
     #[test]

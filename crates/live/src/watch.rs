@@ -14,7 +14,7 @@ use std::convert::identity;
 use std::pin::pin;
 use std::time::Duration;
 use tokio::time::{Instant, sleep, timeout};
-use tsunagu_kubectl::observed::Kind;
+use tsunagu_parser::observed::Kind;
 
 /// How long the API server is asked to keep a watch open. A dead connection looks like an idle
 /// cluster, so the only proof that a watch works is that the server ends it on time.

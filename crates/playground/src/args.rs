@@ -1,9 +1,9 @@
 //! The commands and flags that are simulated. The doc comments are their `--help`.
 
 use clap::{ArgAction, Args, Parser, Subcommand, ValueEnum};
-use tsunagu_kubectl::parse_age;
-use tsunagu_kubectl::selector::LabelSelector;
 use tsunagu_model::time::Millis;
+use tsunagu_parser::parse_age;
+use tsunagu_parser::selector::LabelSelector;
 
 /// A shell with a simulated cluster. To edit an object, run `kubectl get TYPE NAME -o yaml > FILE`,
 /// and apply the file from the editor

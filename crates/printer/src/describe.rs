@@ -1,6 +1,6 @@
 //! The output of `kubectl describe`.
 
-use crate::Kubectl;
+use crate::Printer;
 use crate::fields::{
     CLAIM_KIND, GRACE_PERIOD, POD_KIND, claim_capacity, claim_modes, claim_phase, condition_status,
     is_running, name_or_empty, pod_phase, resize_condition, volume_mode,
@@ -17,7 +17,7 @@ const FIRST_NODE_ADDRESS: Ipv4Addr = Ipv4Addr::new(10, 0, 0, 1);
 const CLAIM_VOLUME_TYPE: &str =
     "PersistentVolumeClaim (a reference to a PersistentVolumeClaim in the same namespace)";
 
-impl Kubectl {
+impl Printer {
     /// Returns the output of `kubectl describe pod`, or `None` if there is no such pod.
     #[must_use]
     pub fn describe_pod(&self, namespace: &Name, name: &Name) -> Option<String> {

@@ -1,6 +1,6 @@
 //! The tables of `kubectl get`.
 
-use crate::Kubectl;
+use crate::Printer;
 use crate::events::{EventRow, WARNING};
 use crate::fields::{
     CLAIM_KIND, POD_KIND, VOLUME_KIND, attachment_name, claim_capacity, claim_modes, claim_status,
@@ -36,7 +36,7 @@ pub enum Resource {
 }
 
 impl Resource {
-    /// Returns the usual arguments of `kubectl get` for [`Kubectl::list`].
+    /// Returns the usual arguments of `kubectl get` for [`Printer::list`].
     #[must_use]
     pub const fn arguments(self) -> &'static str {
         match self {
@@ -106,7 +106,7 @@ impl Table {
     }
 }
 
-impl Kubectl {
+impl Printer {
     /// Returns the output of `kubectl get events -A`.
     #[must_use]
     pub fn events(&self) -> String {

@@ -24,9 +24,9 @@ use tsunagu_model::cluster::{EVENT_TTL, Event, WorkloadKind, World};
 use tsunagu_model::names::Name;
 use tsunagu_model::time::Millis;
 
-/// A snapshot of a simulated cluster and its events.
+/// Prints a snapshot of a simulated cluster and its events as `kubectl` would.
 #[derive(Debug)]
-pub struct Kubectl {
+pub struct Printer {
     snapshot: ClusterSnapshot,
     events: Vec<EventRow>,
     /// The scheduler's message for each unschedulable pod, by namespace and name.
@@ -34,16 +34,16 @@ pub struct Kubectl {
     unschedulable: yaml::SchedulerMessages,
 }
 
-impl Kubectl {
+impl Printer {
     /// Captures the current state of `world`. `history` is every event that has occurred in it.
     #[must_use]
-    pub fn new(world: &World, history: &[Event]) -> Kubectl {
+    pub fn new(world: &World, history: &[Event]) -> Printer {
         let events = history
             .iter()
             .flat_map(|event| to_event_rows(world, event))
             .filter(|row| row.at + EVENT_TTL > world.now())
             .collect();
-        Kubectl {
+        Printer {
             snapshot: world.to_snapshot(),
             events,
             #[cfg(feature = "yaml")]

@@ -2,7 +2,7 @@
 //!
 //! In the manifests, a null value stands for an omitted field.
 
-use crate::Kubectl;
+use crate::Printer;
 use crate::events::{EventRow, rpc_error, unschedulable_message};
 use crate::fields::{
     self, CLAIM_KIND, GRACE_PERIOD, POD_KIND, VOLUME_KIND, attachment_name, claim_capacity,
@@ -42,7 +42,7 @@ pub(crate) fn scheduler_messages(world: &World) -> SchedulerMessages {
         .collect()
 }
 
-impl Kubectl {
+impl Printer {
     /// Returns the output of `kubectl get -A -o yaml` for
     /// `pods,pvc,pv,storageclasses,nodes,csinodes,csidrivers,volumeattachments,events`.
     ///
@@ -63,7 +63,7 @@ impl Kubectl {
         serde_saphyr::to_string(&list(kinds.map(|kind| self.manifests(kind)).concat()))
     }
 
-    /// Returns the objects of a kind such as `Pod`, or none if [`Kubectl::yaml`] omits that kind.
+    /// Returns the objects of a kind such as `Pod`, or none if [`Printer::yaml`] omits that kind.
     #[must_use]
     pub fn manifests(&self, kind: &str) -> Vec<Value> {
         let snapshot = &self.snapshot;

@@ -7,8 +7,8 @@ use std::collections::BTreeSet;
 use tsunagu_convert::shell::cluster_warning;
 use tsunagu_convert::text::{Text, format_kind, format_list, localized};
 use tsunagu_convert::workload_key;
-use tsunagu_kubectl::observed::{Kind, Pod};
 use tsunagu_model::cluster::{Eta, PodImpact};
+use tsunagu_parser::observed::{Kind, Pod};
 
 impl Report<'_, '_> {
     pub(crate) fn assumptions(&self, verdict: Verdict, pods: &[PodOutcome]) -> Vec<Text> {

@@ -7,11 +7,11 @@ use std::ptr;
 use tsunagu_convert::Index;
 use tsunagu_convert::coverage::Gap;
 use tsunagu_convert::text::Text;
-use tsunagu_kubectl::observed::{
-    Claim, Kind, Meta, Observation, ObservedState, Owner, Volume, VolumeStatus, text,
-};
 use tsunagu_model::cluster::{DataLoss, LossKind, VolumePhase, World};
 use tsunagu_model::volume::ReclaimPolicy;
+use tsunagu_parser::observed::{
+    Claim, Kind, Meta, Observation, ObservedState, Owner, Volume, VolumeStatus, text,
+};
 
 /// The prefixes of the finalizers that the storage controllers remove once a volume is unused.
 const STORAGE_FINALIZERS: [&str; 5] = [

@@ -6,12 +6,12 @@ use crate::simulation::{Simulation, covering_budgets};
 use crate::target::{Target, autoscalers, find_override};
 use tsunagu_convert::coverage::{Coverage, Gap};
 use tsunagu_convert::{Index, ordinal, workload_key};
-use tsunagu_kubectl::observed::{
+use tsunagu_model::cluster::{PodImpact, Taint};
+use tsunagu_parser::observed::{
     ClusterAmbiguity, Kind, Node, Observation, ObservedState, Pod, ResourceQuota, VolumeStatus,
     Workload, fact,
 };
-use tsunagu_kubectl::parse::KubectlArgs;
-use tsunagu_model::cluster::{PodImpact, Taint};
+use tsunagu_parser::parse::KubectlArgs;
 
 /// The labels that mark a node that runs the API server or etcd.
 const CONTROL_PLANE_LABELS: [&str; 3] = [

@@ -24,8 +24,8 @@ use tsunagu_convert::coverage::Gap;
 use tsunagu_convert::request::{self, TaintChange};
 use tsunagu_convert::text::{Text, localized};
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::observed::{Kind, ObservedState};
 use tsunagu_model::cluster::{Taint, TaintEffect};
+use tsunagu_parser::observed::{Kind, ObservedState};
 
 /// An operation on a cluster, or a failure in it.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -15,11 +15,11 @@ use tsunagu_convert::data_loss::{Loss, rebind_instructions};
 use tsunagu_convert::text::describe_blocker;
 use tsunagu_convert::text::{Text, format_list, format_time_range, localized};
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::observed::{Kind, Observation, Pod, VolumeStatus};
 use tsunagu_model::cluster::{
     Blocker, DrainBlocker, Eta, Impact, LossKind, Operator, PodImpact, Rule, WorkloadKind, World,
 };
 use tsunagu_model::time::Millis;
+use tsunagu_parser::observed::{Kind, Observation, Pod, VolumeStatus};
 
 /// Builds the [`WhatIf`] for a simulated action.
 pub(crate) struct Report<'a, 's> {

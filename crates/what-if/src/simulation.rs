@@ -6,13 +6,13 @@ use std::ptr;
 use tsunagu_convert::coverage::{Coverage, Gap};
 use tsunagu_convert::request::{self, DeleteOptions};
 use tsunagu_convert::{self as convert, Index, Slice};
-use tsunagu_kubectl::observed::{self, Kind, Pod};
 use tsunagu_model::cluster::observed::{ClaimOwner, ClusterSnapshot};
 use tsunagu_model::cluster::{
     Command, Disruption, DisruptionBudget, Forecast, Impact, Operation, PodId, PodPhase,
     PodSelector,
 };
 use tsunagu_model::time::Millis;
+use tsunagu_parser::observed::{self, Kind, Pod};
 
 /// The default of kube-controller-manager's `--horizontal-pod-autoscaler-sync-period`.
 const AUTOSCALER_SYNC_PERIOD: Millis = Millis::secs(15);

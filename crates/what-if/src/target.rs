@@ -4,10 +4,10 @@ use crate::Action;
 use std::collections::HashSet;
 use tsunagu_convert::Index;
 use tsunagu_convert::text::{Text, localized};
-use tsunagu_kubectl::observed::{
+use tsunagu_model::cluster::Taint;
+use tsunagu_parser::observed::{
     Autoscaler, Claim, Kind, Node, Object, ObservedState, Pod, Volume, Workload, WorkloadKey,
 };
-use tsunagu_model::cluster::Taint;
 
 /// The objects that an action applies to.
 #[derive(Default)]

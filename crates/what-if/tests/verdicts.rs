@@ -6,8 +6,8 @@ use serde_json::{Value, json};
 use std::fs;
 use tsunagu_convert::request::TaintChange;
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::observed::Kind;
-use tsunagu_kubectl::{ObservedState, read};
+use tsunagu_parser::observed::Kind;
+use tsunagu_parser::{ObservedState, read};
 use tsunagu_what_if::{Action, DrainOptions, RunOutcome, Verdict, WhatIf, what_if};
 use tsunagu_why::{Resolution, storage_diagnostics};
 

@@ -10,7 +10,7 @@ mod support;
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::read;
+use tsunagu_parser::read;
 use tsunagu_why::diagnose_all;
 
 const INPUT_BYTES: usize = 10_000_000;

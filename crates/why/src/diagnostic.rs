@@ -18,8 +18,8 @@ use tsunagu_check::Finding;
 use tsunagu_convert::shell::is_safe;
 use tsunagu_convert::text::{Text, format_time_range, localized};
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::unnamed::is_unnamed;
-use tsunagu_kubectl::{Lines, ObservedState};
+use tsunagu_parser::unnamed::is_unnamed;
+use tsunagu_parser::{Lines, ObservedState};
 
 /// The `object` of a diagnostic about unapplied manifests as a whole.
 pub(crate) const MANIFESTS: &str = "manifests";

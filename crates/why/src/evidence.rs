@@ -23,12 +23,12 @@ use std::collections::BTreeMap;
 use topology::TopologyIndex;
 use tsunagu_catalog::{Surroundings, catalog};
 use tsunagu_convert::Index;
-use tsunagu_kubectl::message::{Message, MessageKind};
-use tsunagu_kubectl::observed::{
+use tsunagu_parser::message::{Message, MessageKind};
+use tsunagu_parser::observed::{
     Attachment, Claim, Event, Kind, Meta, Object, Observation, ObservedState, ObservedTime, Pod,
     REPEAT_INTERVAL_SECS, Volume, VolumeStatus, Workload, is_multi_node, text,
 };
-use tsunagu_kubectl::unnamed::Unnamed;
+use tsunagu_parser::unnamed::Unnamed;
 
 /// How many of the newest events of each message kind are kept per object.
 const MAX_SIMILAR_EVENTS: usize = 16;

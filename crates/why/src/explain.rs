@@ -23,12 +23,12 @@ use tsunagu_cluster_text as messages;
 use tsunagu_convert::shell::namespace_option;
 use tsunagu_convert::text::{Text, format_object, format_time_range, localized, status_sentence};
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::Lines;
-use tsunagu_kubectl::message::MessageKind;
-use tsunagu_kubectl::observed::{Claim, Fact, Kind, ObservedState, ObservedTime, TextFact, lines};
-use tsunagu_kubectl::unnamed::{Unnamed, is_unnamed, observed_name};
 use tsunagu_model::cluster::{Blocker, Operation, Rule};
 use tsunagu_model::time::Millis;
+use tsunagu_parser::Lines;
+use tsunagu_parser::message::MessageKind;
+use tsunagu_parser::observed::{Claim, Fact, Kind, ObservedState, ObservedTime, TextFact, lines};
+use tsunagu_parser::unnamed::{Unnamed, is_unnamed, observed_name};
 use tsunagu_printer::age;
 
 /// The line range of a value that does not come from the input.

@@ -38,8 +38,8 @@ use tsunagu_convert::data_loss::{Loss, rebind_instructions};
 use tsunagu_convert::text::{
     Text, format_english_list, format_list, format_object, format_pods, localized,
 };
-use tsunagu_kubectl::observed::{ClaimStatus, Kind, Observation};
 use tsunagu_model::cluster::{Eta, Goal, LossKind, PodId};
+use tsunagu_parser::observed::{ClaimStatus, Kind, Observation};
 
 /// The maximum number of causes that one fix may address.
 const MAX_CAUSES: usize = 3;

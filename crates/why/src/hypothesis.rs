@@ -23,11 +23,11 @@ pub(crate) use question::Question;
 
 use crate::evidence::{Evidence, KnownError, Subject};
 use tsunagu_catalog::{Driver, Persistence};
-use tsunagu_kubectl::Lines;
-use tsunagu_kubectl::message::{Fault, Message, MessageKind};
-use tsunagu_kubectl::observed::{Event, Kind, Object, ObservedState};
-use tsunagu_kubectl::unnamed::observed_name;
 use tsunagu_model::cluster::{Goal, Operation, Timings};
+use tsunagu_parser::Lines;
+use tsunagu_parser::message::{Fault, Message, MessageKind};
+use tsunagu_parser::observed::{Event, Kind, Object, ObservedState};
+use tsunagu_parser::unnamed::observed_name;
 
 /// The maximum number of questions for which both answers are simulated. If another question comes
 /// up, the diagnosis is reported as unknown.

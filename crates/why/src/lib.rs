@@ -1,6 +1,6 @@
 //! Diagnoses pods, PVCs and PVs that are stuck on storage.
 //!
-//! The input is the observed state that `tsunagu_kubectl` parses. A diagnosis goes through these
+//! The input is the observed state that `tsunagu_parser` parses. A diagnosis goes through these
 //! stages:
 //!
 //! 1. `evidence` derives the current state of each object from its fields and events, and matches

@@ -11,7 +11,7 @@ mod tests;
 use isolate::isolate;
 use shorten::shorten;
 use tsunagu_catalog::{Pattern, normalize};
-use tsunagu_kubectl::redact;
+use tsunagu_parser::redact;
 
 /// Quotes the message in `text`, without credentials.
 pub(crate) fn quote(text: &str) -> String {

@@ -1,8 +1,8 @@
 //! Selects objects the way kubectl's arguments do: by type and name, by namespace or by label.
 
 use std::fmt;
-use tsunagu_kubectl::observed::{Kind, Owner};
-use tsunagu_kubectl::selector::LabelSelector;
+use tsunagu_parser::observed::{Kind, Owner};
+use tsunagu_parser::selector::LabelSelector;
 
 /// The objects to diagnose.
 #[derive(Clone, Debug, Default)]

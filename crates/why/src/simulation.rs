@@ -8,9 +8,6 @@ use crate::hypothesis::{Failure, Hypothesis, Question, Symptom};
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 use tsunagu_convert as convert;
-use tsunagu_kubectl::message::{FilterReason, reasons};
-use tsunagu_kubectl::observed::{Claim, Kind, Node, Pod, Volume, non_empty};
-use tsunagu_kubectl::unnamed::{Unnamed, is_unnamed};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
     self, Blocker, ClaimId, Command, Eta, Forecast, Goal, HORIZON, ObjectRefs, Rule, VolumeId,
@@ -18,6 +15,9 @@ use tsunagu_model::cluster::{
 };
 use tsunagu_model::names::NodeId;
 use tsunagu_model::time::Millis;
+use tsunagu_parser::message::{FilterReason, reasons};
+use tsunagu_parser::observed::{Claim, Kind, Node, Pod, Volume, non_empty};
+use tsunagu_parser::unnamed::{Unnamed, is_unnamed};
 
 /// The simulated time that lets every controller reconcile once, but is too short for any call to a
 /// CSI driver to complete.

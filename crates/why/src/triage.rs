@@ -19,7 +19,7 @@ use crate::simulation::Resolution;
 use known_errors::finding;
 use std::collections::HashMap;
 use tsunagu_convert::text::localized;
-use tsunagu_kubectl::observed::{
+use tsunagu_parser::observed::{
     Claim, ClaimStatus, Kind, Meta, Observation, ObservedState, Pod, text,
 };
 

@@ -16,7 +16,7 @@ use tsunagu_why::Cause;
 
 /// Returns the diagnosed cause for the state in a permalink code.
 fn cause(code: &str) -> Option<Cause> {
-    let state = tsunagu_kubectl::read(&output(code)?);
+    let state = tsunagu_parser::read(&output(code)?);
     let diagnostics = tsunagu_why::diagnose_all(&state, tsunagu_i18n::Lang::En);
     assert_eq!(diagnostics.unparsed_lines, [], "{code}");
     diagnostics.items.first().map(|diagnostic| diagnostic.cause)
@@ -135,7 +135,7 @@ fn fix_for_a_bare_pod_deletes_it_instead_of_scaling_down() {
             UserAction::Attach(NODE_B),
         ],
     );
-    let state = tsunagu_kubectl::read(&expect_output(&code));
+    let state = tsunagu_parser::read(&expect_output(&code));
     let diagnostics = tsunagu_why::diagnose_all(&state, tsunagu_i18n::Lang::En);
     assert!(
         diagnostics.items[0].fixes[1]

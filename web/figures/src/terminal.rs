@@ -12,7 +12,7 @@ pub use sandbox_quorum::sandbox_quorum;
 use tsunagu_i18n::texts;
 use tsunagu_lessons::permalink::{self, LinkError};
 use tsunagu_model::cluster::{Event, World};
-use tsunagu_printer::Kubectl;
+use tsunagu_printer::Printer;
 
 /// The manifests and commands for one state of a figure.
 #[derive(Debug, Default)]
@@ -32,7 +32,7 @@ pub struct Terminal {
 /// The source of the input for the diagnosis page. Only that page includes the code to render it.
 #[derive(Debug)]
 enum Dump {
-    Cluster(Box<Kubectl>),
+    Cluster(Box<Printer>),
     Commands,
 }
 
@@ -75,7 +75,7 @@ impl Terminal {
     #[must_use]
     pub fn dump(&self) -> Option<String> {
         let transcript = match self.dump.as_ref()? {
-            Dump::Cluster(kubectl) => cluster::dump(kubectl),
+            Dump::Cluster(printer) => cluster::dump(printer),
             Dump::Commands => {
                 let commands = self.commands.iter();
                 commands

@@ -7,9 +7,9 @@ use crate::report::CheckRule;
 use tsunagu_convert::manifests::environment::ASSUMED_CLASS;
 use tsunagu_convert::manifests::mounts::Mount;
 use tsunagu_convert::text::{Text, localized};
-use tsunagu_kubectl::unapplied::FieldPath;
 use tsunagu_model::cluster::Rule;
 use tsunagu_model::names::Name;
+use tsunagu_parser::unapplied::FieldPath;
 
 impl Explainer<'_, '_> {
     pub(super) fn invalid(&mut self, claim: &Pvc, reason: Rule) -> Text {

@@ -5,7 +5,7 @@ use crate::helm;
 use crate::problem::Contention;
 use crate::report::Step;
 use tsunagu_convert::text::{Text, localized};
-use tsunagu_kubectl::unapplied::FieldPath;
+use tsunagu_parser::unapplied::FieldPath;
 
 impl Explainer<'_, '_> {
     fn add_holder_step(&mut self, Contention { holder, claim, .. }: &Contention<'_>) {

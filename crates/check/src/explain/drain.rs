@@ -3,8 +3,8 @@
 use super::{Explainer, describe};
 use crate::problem::{BudgetCause, PodRef, Pvc};
 use tsunagu_convert::text::{Text, localized};
-use tsunagu_kubectl::unapplied::{FieldPath, Manifest};
 use tsunagu_model::names::Name;
+use tsunagu_parser::unapplied::{FieldPath, Manifest};
 
 impl Explainer<'_, '_> {
     /// Explains why a pod cannot be rescheduled after `node` is drained, and returns the summary.

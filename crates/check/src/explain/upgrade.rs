@@ -4,8 +4,8 @@ use super::{Explainer, class_of, describe};
 use crate::problem::{Change, Pvc};
 use crate::{helm, immutable};
 use tsunagu_convert::text::{Text, format_list, localized};
-use tsunagu_kubectl::unapplied::Spec;
 use tsunagu_model::cluster::{Quantity, Rule};
+use tsunagu_parser::unapplied::Spec;
 
 impl Explainer<'_, '_> {
     /// Explains an update that changes immutable fields, and returns the finding's message.

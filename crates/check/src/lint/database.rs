@@ -7,8 +7,8 @@ use crate::report::{Certainty, CheckRule, Step};
 use std::path::Path;
 use tsunagu_convert::manifests::{group, mounts};
 use tsunagu_convert::text::localized;
-use tsunagu_kubectl::unapplied::{Controller, FieldPath, Manifest, Spec};
 use tsunagu_model::cluster::WorkloadKind;
+use tsunagu_parser::unapplied::{Controller, FieldPath, Manifest, Spec};
 
 /// A row of `databases.txt`, for one version of an image.
 #[derive(Debug, PartialEq)]

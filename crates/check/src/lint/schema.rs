@@ -4,8 +4,8 @@ use super::{Mistake, misspelling_of};
 use crate::explain::describe;
 use crate::report::{Certainty, CheckRule};
 use tsunagu_convert::text::{Text, localized};
-use tsunagu_kubectl::schema::{Fields, SCHEMA};
-use tsunagu_kubectl::unapplied::{FieldPath, Manifest, Shape, Spec};
+use tsunagu_parser::schema::{Fields, SCHEMA};
+use tsunagu_parser::unapplied::{FieldPath, Manifest, Shape, Spec};
 
 /// The fields of a workload at and below which everything concerns storage.
 const STORAGE_FIELDS: [&str; 10] = [

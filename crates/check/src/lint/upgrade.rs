@@ -10,7 +10,7 @@ use std::path::Path;
 use tsunagu_convert::manifests::group::{self, Group, object_key};
 use tsunagu_convert::manifests::mounts::{self, Mount};
 use tsunagu_convert::text::localized;
-use tsunagu_kubectl::unapplied::{FieldPath, Manifest};
+use tsunagu_parser::unapplied::{FieldPath, Manifest};
 
 /// The labels that Helm's conventions, old and new, give the version of a chart or application.
 const VERSION_LABELS: [&str; 3] = ["helm.sh/chart", "chart", "app.kubernetes.io/version"];

@@ -8,9 +8,9 @@ use crate::report::{CheckRule, Step};
 use std::collections::{BTreeMap, HashSet};
 use tsunagu_convert::manifests::{group, mounts};
 use tsunagu_convert::text::{format_list, localized};
-use tsunagu_kubectl::ObservedState;
-use tsunagu_kubectl::unapplied::{Controller, FieldPath, Manifest, Spec, string_literal};
 use tsunagu_model::cluster::HOSTNAME;
+use tsunagu_parser::ObservedState;
+use tsunagu_parser::unapplied::{Controller, FieldPath, Manifest, Spec, string_literal};
 
 /// Returns the first mount or device for each volume name that the pod does not define.
 pub(super) fn mounts_without_volume(workload: &Manifest) -> Vec<Mistake<'_>> {

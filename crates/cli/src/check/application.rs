@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 use std::{env, fs, io};
 use tsunagu_check::{Location, NotChecked, Scope};
-use tsunagu_kubectl::unapplied::{self, Manifest, Spec};
+use tsunagu_parser::unapplied::{self, Manifest, Spec};
 
 /// The size above which a file in a directory, or the output of a tool, is not read.
 const MAX_FILE_BYTES: u64 = 64 << 20;

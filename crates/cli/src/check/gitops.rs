@@ -9,7 +9,7 @@ use super::application::{Application, Origin, read};
 use super::helm::{CHART_FILE, Release};
 use serde_json::Value;
 use std::path::{Path, PathBuf};
-use tsunagu_kubectl::unapplied::{FieldPath, Manifest};
+use tsunagu_parser::unapplied::{FieldPath, Manifest};
 
 /// What a HelmRelease, Flux Kustomization or Application deploys.
 #[derive(Default)]

@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use tsunagu_check::Scope;
 use tsunagu_convert::text::localized;
-use tsunagu_kubectl::unapplied::{FieldPath, Manifest};
+use tsunagu_parser::unapplied::{FieldPath, Manifest};
 
 /// The names of the file that makes a directory a kustomization.
 pub(super) const FILE_NAMES: [&str; 3] =

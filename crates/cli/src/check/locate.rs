@@ -5,7 +5,7 @@ use super::helm::CHART_FILE;
 use std::borrow::Cow;
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
-use tsunagu_kubectl::unapplied::{self, Manifest};
+use tsunagu_parser::unapplied::{self, Manifest};
 
 /// The text of each input, by the file name in its manifests.
 pub(super) struct SourceMap<'a> {

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use tsunagu_check::Scope;
 use tsunagu_convert::manifests::{group, mounts};
 use tsunagu_convert::text::localized;
-use tsunagu_kubectl::unapplied::{Manifest, Spec};
+use tsunagu_parser::unapplied::{Manifest, Spec};
 
 /// Returns one application for each folder. A file that redefines an object of its folder is an
 /// alternative version, and so is an application of its own.

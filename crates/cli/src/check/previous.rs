@@ -8,7 +8,7 @@ use std::path::PathBuf;
 use tsunagu_check::Scope;
 use tsunagu_convert::manifests::group;
 use tsunagu_convert::text::{Text, localized};
-use tsunagu_kubectl::unapplied::{Manifest, Spec};
+use tsunagu_parser::unapplied::{Manifest, Spec};
 
 /// Sets the `previous` manifests of the `current` applications, which were loaded from `paths`.
 ///

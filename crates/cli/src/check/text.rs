@@ -196,7 +196,7 @@ fn quote<'a>(
             .message(wrap_note(&format!("{field}: {label}")));
         return vec![Origin::path(file).into(), message.into()];
     };
-    let text = tsunagu_kubectl::redact(&text).to_string();
+    let text = tsunagu_parser::redact(&text).to_string();
     let annotation = kind.span(field_span(&text, field)).label(label);
     vec![
         Snippet::source(text)

@@ -108,7 +108,7 @@ fn summarize(output: &str) -> Option<String> {
         .iter()
         .find_map(|prefix| Some(output.split_once(prefix)?.1));
     let error = start.unwrap_or(output).split("Use --debug").next()?;
-    let redacted = tsunagu_kubectl::redact(error).replace(char::is_control, " ");
+    let redacted = tsunagu_parser::redact(error).replace(char::is_control, " ");
     let line = Vec::from_iter(redacted.split_whitespace()).join(" ");
     match line.char_indices().nth_back(MAX_ERROR_LENGTH) {
         Some((start, _)) => Some(format!("…{}", &line[start..])),

@@ -9,7 +9,7 @@ use super::{
 use std::fs::File;
 use std::io::{self, BufReader, ErrorKind, Read};
 use std::path::{Component, Path};
-use tsunagu_kubectl::parse::log_markers;
+use tsunagu_parser::parse::log_markers;
 use walkdir::WalkDir;
 
 /// The maximum number of files and directories in a bundle.

@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 use std::ffi::OsStr;
 use std::path::Path;
-use tsunagu_kubectl::observed::Kind;
+use tsunagu_parser::observed::Kind;
 
 /// The maximum indentation of a top-level field. kubectl indents JSON by four spaces, and the other
 /// supported formats use fewer.
@@ -209,7 +209,7 @@ mod tests {
     fn a_bare_array_gets_its_kind_from_its_path() {
         let array = "[\n  {\n    \"metadata\": {\"name\": \"web-0\"}\n  }\n]";
         let list = relevant_objects("b/cluster-resources/pods/shop.json", array.into());
-        let state = tsunagu_kubectl::read(&list.unwrap_or_default());
+        let state = tsunagu_parser::read(&list.unwrap_or_default());
         assert_eq!(
             state.pods.get("", "web-0").map(|pod| pod.meta.line),
             Some(2)

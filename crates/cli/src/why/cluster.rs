@@ -5,10 +5,10 @@ use crate::files::InputError;
 use crate::progress;
 use crate::source::{self, to_input_error};
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::ObservedState;
-use tsunagu_kubectl::observed::Kind;
 use tsunagu_live::text as messages;
 use tsunagu_live::{Cluster, LogReport, Reading};
+use tsunagu_parser::ObservedState;
+use tsunagu_parser::observed::Kind;
 use tsunagu_why::{ResourceType, Target};
 
 /// Connects to the cluster and reads its objects. If the only target is a pod, reads just that pod

@@ -4,8 +4,8 @@ use crate::args::Why;
 use crate::files::{InputError, STDIN, has_known_extension};
 use crate::suggest::{did_you_mean, reference, similar_name, with_hint};
 use std::path::{Path, PathBuf};
-use tsunagu_kubectl::ObservedState;
-use tsunagu_kubectl::observed::Kind;
+use tsunagu_parser::ObservedState;
+use tsunagu_parser::observed::Kind;
 use tsunagu_why::{ResourceType, Target};
 
 /// The positional arguments and the label selector.

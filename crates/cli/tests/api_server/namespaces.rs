@@ -4,9 +4,9 @@ use crate::server::{Fault, Server};
 use crate::support::{code, err, out};
 use crate::{application, node, object, pod};
 use serde_json::{Value, json};
-use tsunagu_kubectl::ObservedState;
-use tsunagu_kubectl::observed::Kind;
 use tsunagu_live::Cluster;
+use tsunagu_parser::ObservedState;
+use tsunagu_parser::observed::Kind;
 
 const LONG_AGO: &str = "2020-01-02T00:00:00Z";
 

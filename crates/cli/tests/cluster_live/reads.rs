@@ -7,8 +7,8 @@ use std::fs;
 use std::io::{BufRead, BufReader};
 use std::process::Stdio;
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::ObservedState;
 use tsunagu_live::Cluster;
+use tsunagu_parser::ObservedState;
 use tsunagu_why::diagnose_objects;
 
 impl TestEnv {

@@ -4,11 +4,11 @@
 //! Source: the capability table at <https://kubernetes-csi.github.io/docs/drivers.html>, and the
 //! CSIDriver object that each project ships.
 
-use tsunagu_kubectl::observed::NO_PROVISIONER;
-use tsunagu_kubectl::unapplied::{FieldPath, Manifest};
 use tsunagu_model::cluster::{CsiDriver, MultiNodeSupport};
 use tsunagu_model::names::Name;
 use tsunagu_model::volume::VolumeBindingMode;
+use tsunagu_parser::observed::NO_PROVISIONER;
+use tsunagu_parser::unapplied::{FieldPath, Manifest};
 
 /// A synthetic driver name for a StorageClass that provisions regional disks on Google Cloud. Such
 /// a disk is replicated only to zones that the StorageClass allows.

@@ -8,14 +8,14 @@ use super::nodes::{self, NodeConstraints};
 use crate::snapshot::{self, Index, Slice, is_zone_key};
 use crate::text::{Text, localized};
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::observed::{
-    self, Kind, NO_PROVISIONER, Observation, ObservedState, VolumeStatus, non_empty, text,
-};
-use tsunagu_kubectl::unapplied::{Manifest, Spec};
 use tsunagu_model::cluster::observed::{Claim, ClusterSnapshot, Volume};
 use tsunagu_model::cluster::{StorageClass, VolumePhase, World, ZONE};
 use tsunagu_model::names::Name;
 use tsunagu_model::volume::{ReclaimPolicy, VolumeBindingMode};
+use tsunagu_parser::observed::{
+    self, Kind, NO_PROVISIONER, Observation, ObservedState, VolumeStatus, non_empty, text,
+};
+use tsunagu_parser::unapplied::{Manifest, Spec};
 
 /// The model's name for the default StorageClass of the assumed cluster, and for its driver.
 pub const ASSUMED_CLASS: &str = "assumed-default";

@@ -2,7 +2,7 @@
 
 use super::group::object_key;
 use crate::text::Text;
-use tsunagu_kubectl::unapplied::{FieldPath, Manifest};
+use tsunagu_parser::unapplied::{FieldPath, Manifest};
 
 /// A field that is not simulated, and the reason.
 #[derive(Clone)]

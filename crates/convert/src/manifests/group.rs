@@ -2,9 +2,9 @@
 //! grows linearly.
 
 use std::collections::{HashMap, HashSet};
-use tsunagu_kubectl::observed::{Claim, StorageClass, Volume, Workload, non_empty};
-use tsunagu_kubectl::unapplied::{Controller, FieldPath, Manifest, Spec};
 use tsunagu_model::cluster::{PodSelector, Requirement, SelectorKey};
+use tsunagu_parser::observed::{Claim, StorageClass, Volume, Workload, non_empty};
+use tsunagu_parser::unapplied::{Controller, FieldPath, Manifest, Spec};
 
 const CLAIM: &str = "PersistentVolumeClaim";
 const VOLUME: &str = "PersistentVolume";

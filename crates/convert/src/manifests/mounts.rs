@@ -8,7 +8,7 @@
 //! `pkg/kubelet/volumemanager/populator`.
 
 use super::group;
-use tsunagu_kubectl::unapplied::{FieldPath, Manifest, Spec};
+use tsunagu_parser::unapplied::{FieldPath, Manifest, Spec};
 
 /// An entry in the `volumeMounts` or `volumeDevices` of a container that refers to a PVC.
 #[derive(Clone)]

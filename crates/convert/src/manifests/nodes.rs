@@ -4,10 +4,10 @@
 use crate::snapshot::{self, affinity, is_accessible, is_zone_key};
 use std::collections::HashMap;
 use std::sync::Arc;
-use tsunagu_kubectl::observed::{self, ObservedState, Pod, StorageClass, Volume};
 use tsunagu_model::cluster::observed::Node;
 use tsunagu_model::cluster::{HOSTNAME, Label, NODE_NAME_FIELD, Operator, Requirement, ZONE};
 use tsunagu_model::names::{Name, Zone};
+use tsunagu_parser::observed::{self, ObservedState, Pod, StorageClass, Volume};
 
 /// The name and zone of each node of the assumed cluster.
 const ASSUMED_NODES: [(&str, &str); 3] = [

@@ -9,14 +9,14 @@ use super::group::{self, budget_selector, object_key, referenced_claims};
 use super::mounts;
 use crate::snapshot;
 use std::sync::Arc;
-use tsunagu_kubectl::observed::{self, Observation, Size, non_empty};
-use tsunagu_kubectl::unapplied::{Autoscaler, Controller, FieldPath, Manifest, Spec};
 use tsunagu_model::cluster::{
     AccessModes, ClaimSpec, DisruptionBudget, PodSpec, Quantity, StorageClass, VolumeSpec,
     WorkloadSpec, World,
 };
 use tsunagu_model::names::Name;
 use tsunagu_model::volume::ReclaimPolicy;
+use tsunagu_parser::observed::{self, Observation, Size, non_empty};
+use tsunagu_parser::unapplied::{Autoscaler, Controller, FieldPath, Manifest, Spec};
 
 /// The objects of one version of a group, in the order in which Helm creates their kinds.
 pub struct Release<'m> {

@@ -5,12 +5,12 @@ use super::workload_key;
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::ptr;
 use std::sync::Mutex;
-use tsunagu_kubectl::message::MessageKind;
-use tsunagu_kubectl::observed::{
+use tsunagu_model::cluster::ResourceList;
+use tsunagu_parser::message::MessageKind;
+use tsunagu_parser::observed::{
     Attachment, Claim, Kind, Node, Observation, ObservedState, ObservedTime, Pod, Volume,
     VolumeStatus, Workload, WorkloadKey, text,
 };
-use tsunagu_model::cluster::ResourceList;
 
 /// The observed state, with reverse lookups for its references.
 pub struct Index<'s> {

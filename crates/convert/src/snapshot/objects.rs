@@ -1,10 +1,6 @@
 //! Converts individual objects to the model's types.
 
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
-use tsunagu_kubectl::observed::{
-    self, AccessModeList, ClaimStatus, Fact, Kind, NOT_READY, OUT_OF_SERVICE, Object, Observation,
-    ObservedEffect, Owner, Parsed, PodStatus, Size, UNREACHABLE, VolumeMode, VolumeStatus, text,
-};
 use tsunagu_model::cluster::observed::{Claim, ClaimOwner, ClaimPhase, Node, Pod, Volume};
 use tsunagu_model::cluster::{
     AccessModes, ClaimRef, Label, NodeSelectorTerm, Operator, PodPhase, PodSpec, Requirement,
@@ -13,6 +9,10 @@ use tsunagu_model::cluster::{
 use tsunagu_model::names::{Name, Zone};
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
+use tsunagu_parser::observed::{
+    self, AccessModeList, ClaimStatus, Fact, Kind, NOT_READY, OUT_OF_SERVICE, Object, Observation,
+    ObservedEffect, Owner, Parsed, PodStatus, Size, UNREACHABLE, VolumeMode, VolumeStatus, text,
+};
 
 /// The simulated time at which the input was captured. It is large enough that any age can be
 /// subtracted from it.

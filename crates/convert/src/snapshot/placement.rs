@@ -5,13 +5,13 @@ use super::objects::{self, driver_name, name, namespace};
 use super::{Index, Slice};
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
-use tsunagu_kubectl::observed::{Node, Pod, text};
 use tsunagu_model::cluster::observed::{self, ClusterSnapshot};
 use tsunagu_model::cluster::{
     Background, BackgroundPod, HostPort, Label, PodPhase, PodSelector, PodSpec, ResourceQuota,
     Scheduling, SelectorKey, VolumeLimit,
 };
 use tsunagu_model::time::Millis;
+use tsunagu_parser::observed::{Node, Pod, text};
 
 /// Decides which pods outside a simulation can affect where the simulated ones are scheduled.
 #[derive(Default)]
@@ -158,7 +158,7 @@ impl<'s> Index<'s> {
     /// Converts the ResourceQuotas. `snapshot` must already contain the simulated pods and PVCs.
     /// Their usage is subtracted from `status.used`, because the simulator counts it itself.
     pub(super) fn convert_quotas(&self, snapshot: &ClusterSnapshot) -> Vec<ResourceQuota> {
-        let convert = |quota: &tsunagu_kubectl::observed::ResourceQuota| {
+        let convert = |quota: &tsunagu_parser::observed::ResourceQuota| {
             let mut converted = ResourceQuota {
                 namespace: namespace(quota)?,
                 name: name(&quota.meta.name)?,

@@ -6,8 +6,8 @@
 
 use super::Index;
 use std::sync::Arc;
-use tsunagu_kubectl::observed::{Kind, Pod, Workload, text};
 use tsunagu_model::cluster::{Label, NODE_NAME_FIELD, NodeSelectorTerm, Requirement, Toleration};
+use tsunagu_parser::observed::{Kind, Pod, Workload, text};
 
 impl Index<'_> {
     /// Returns the pod that would replace `pod`, with the same name. If the input has no template

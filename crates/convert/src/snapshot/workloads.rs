@@ -6,10 +6,10 @@ use super::objects::{self, name};
 use super::{Index, Slice};
 use std::cmp::Reverse;
 use std::collections::HashMap;
-use tsunagu_kubectl::observed::{self, Kind, Observation, Pod, WorkloadKey};
 use tsunagu_model::cluster::observed::{Claim, Owner, Workload};
 use tsunagu_model::cluster::{ClaimSpec, PodSpec, WorkloadKind, WorkloadSpec};
 use tsunagu_model::names::Name;
+use tsunagu_parser::observed::{self, Kind, Observation, Pod, WorkloadKey};
 
 /// The maximum replica count of a workload that can be simulated.
 const MAX_REPLICAS: u32 = 5000;

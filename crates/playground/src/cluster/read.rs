@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use tsunagu_model::cluster::{DisruptionBudget, Pod, Workload};
 use tsunagu_model::time::Millis;
 use tsunagu_printer::yaml::timestamp;
-use tsunagu_printer::{Kubectl, age, template_hash};
+use tsunagu_printer::{Printer, age, template_hash};
 
 /// The fields that come from the model for every kind, and that requests cannot set.
 pub(super) const READ_ONLY: [&str; 4] = [
@@ -48,7 +48,7 @@ impl Cluster {
     /// Returns the STATUS column of each node, pod and PV, by kind, namespace and name.
     #[must_use]
     pub fn statuses(&self) -> BTreeMap<[String; 3], String> {
-        let (printer, mut statuses) = (Kubectl::new(&self.world, &[]), BTreeMap::new());
+        let (printer, mut statuses) = (Printer::new(&self.world, &[]), BTreeMap::new());
         for kind in ["Node", "Pod", "PersistentVolume"] {
             for mut row in printer.rows(kind).into_iter().map(BTreeMap::from_iter) {
                 let mut cell = |header| row.remove(header).unwrap_or_default();
@@ -93,7 +93,7 @@ impl Cluster {
     /// Returns the objects of a kind that the printer knows.
     fn printed(&self, kind: Kind, name: Option<&str>) -> Vec<Object> {
         let history = self.events().take_while(|_| kind == Kind::Event);
-        let mut printer = Kubectl::new(&self.world, &Vec::from_iter(history.cloned()));
+        let mut printer = Printer::new(&self.world, &Vec::from_iter(history.cloned()));
         if let Some(name) = name {
             printer.retain_named(name);
         }

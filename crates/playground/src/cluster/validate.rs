@@ -13,11 +13,11 @@ use std::sync::Arc;
 use tsunagu_convert::Index;
 use tsunagu_convert::manifests::environment::Environment;
 use tsunagu_convert::manifests::release::{Release, Resource};
-use tsunagu_kubectl::ObservedState;
-use tsunagu_kubectl::schema::SCHEMA;
-use tsunagu_kubectl::unapplied::{self, FieldPath, Manifest, Spec};
 use tsunagu_model::cluster::{DisruptionBudget, Quantity, WorkloadSpec, World};
 use tsunagu_model::names::Name;
+use tsunagu_parser::ObservedState;
+use tsunagu_parser::schema::SCHEMA;
+use tsunagu_parser::unapplied::{self, FieldPath, Manifest, Spec};
 
 /// The fields that would change the outcome, as `Type.field`, and that the parser does not report
 /// as unmodeled. They may have their default values.

@@ -12,12 +12,12 @@ use tsunagu_convert::manifests::drivers::DriverFamily;
 use tsunagu_convert::manifests::release::Resource;
 use tsunagu_convert::request::{self, DeleteOptions};
 use tsunagu_convert::text::localized;
-use tsunagu_kubectl::observed::{self, NO_PROVISIONER};
 use tsunagu_model::cluster::{
     ClaimId, ClassId, Command, NoExecuteToleration, PodSpec, Rule, Taint, TaintEffect, VolumeId,
     VolumeSpec, WorkloadId, WorkloadKind, WorkloadSpec,
 };
 use tsunagu_model::names::{Name, NodeId};
+use tsunagu_parser::observed::{self, NO_PROVISIONER};
 use tsunagu_printer::yaml::{remove_nulls, timestamp};
 
 /// The fields that tie an object to others. The model cannot create an object that has them.

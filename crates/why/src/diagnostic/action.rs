@@ -2,9 +2,9 @@
 
 use crate::evidence::workload_of;
 use tsunagu_convert as convert;
-use tsunagu_kubectl::observed::{Claim, Kind, Object, ObservedState, Pod, Workload, text};
 use tsunagu_model::cluster::{ClaimId, Command, PodId, World};
 use tsunagu_model::names::Name;
+use tsunagu_parser::observed::{Claim, Kind, Object, ObservedState, Pod, Workload, text};
 
 /// A namespaced object, named as in the input.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -3,7 +3,7 @@
 use super::{Diagnostic, Fix, ManualStep, NextStep, Reason, RiskKind};
 use tsunagu_convert::shell::is_safe;
 use tsunagu_convert::text::Text;
-use tsunagu_kubectl::Lines;
+use tsunagu_parser::Lines;
 
 impl Diagnostic {
     /// Replaces the outlook, the sentence that states whether and when the problem resolves.

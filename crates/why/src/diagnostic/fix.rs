@@ -6,7 +6,7 @@ use tsunagu_catalog::Rule;
 use tsunagu_convert::shell::cluster_warning;
 use tsunagu_convert::text::Text;
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::ObservedState;
+use tsunagu_parser::ObservedState;
 
 /// A suggested fix, in both languages.
 #[derive(Clone, Debug, Default)]

@@ -13,8 +13,8 @@ use tsunagu_catalog::{
 use tsunagu_convert::shell::{is_object_name, with_cluster_options};
 use tsunagu_convert::text::{Text, localized};
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::observed::{Fact, Kind, Observation, ObservedState, non_empty};
 use tsunagu_model::cluster::{self, Command};
+use tsunagu_parser::observed::{Fact, Kind, Observation, ObservedState, non_empty};
 
 /// Converts a text of the catalog.
 pub(crate) fn translated(translation: &Translation) -> Text {

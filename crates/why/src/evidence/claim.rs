@@ -1,11 +1,11 @@
 //! Determines the lifecycle state of a PVC.
 
 use super::Evidence;
-use tsunagu_kubectl::message::MessageKind;
-use tsunagu_kubectl::observed::{
+use tsunagu_model::cluster::ResizeCondition;
+use tsunagu_parser::message::MessageKind;
+use tsunagu_parser::observed::{
     Claim, ClaimStatus, Event, Fact, Kind, Node, Observation, ObservedState, Size, text,
 };
-use tsunagu_model::cluster::ResizeCondition;
 
 /// The number of seconds without a new `ExternalProvisioning` event after which a PVC of unknown
 /// status is assumed to be bound.
@@ -267,7 +267,7 @@ mod tests {
 
     #[test]
     fn a_pvc_of_another_replica_or_pod_is_not_suggested() {
-        let observed = tsunagu_kubectl::read(
+        let observed = tsunagu_parser::read(
             "\
 apiVersion: v1
 kind: List
@@ -290,7 +290,7 @@ items:
 
     #[test]
     fn only_a_pending_pvc_is_guessed_to_be_the_unbound_pvc_of_a_pod() {
-        let observed = tsunagu_kubectl::read(
+        let observed = tsunagu_parser::read(
             "\
 NAME   READY   STATUS    RESTARTS   AGE
 new    0/1     Pending   0          5m

@@ -7,9 +7,9 @@ use tsunagu_catalog::{
     Confidence, Context, Driver, Match, Operation, Pattern, Rule, catalog, normalize,
 };
 use tsunagu_convert::shell::{is_object_name, is_plain};
-use tsunagu_kubectl::message::{Fault, Message, MessageKind};
-use tsunagu_kubectl::observed::{Event, Fact, FreeText, Kind, non_empty};
-use tsunagu_kubectl::{Lines, redact};
+use tsunagu_parser::message::{Fault, Message, MessageKind};
+use tsunagu_parser::observed::{Event, Fact, FreeText, Kind, non_empty};
+use tsunagu_parser::{Lines, redact};
 
 /// How many bytes on each side of the matching phrase are searched for credentials.
 const REDACTION_MARGIN: usize = 8192;

@@ -1,11 +1,11 @@
 //! Determines the health of a node.
 
 use super::{Evidence, PodLifecycle};
-use tsunagu_kubectl::Lines;
-use tsunagu_kubectl::message::MessageKind;
-use tsunagu_kubectl::observed::{Kind, Observation, Pod, PodStatus, lines, text};
-use tsunagu_kubectl::unnamed::observed_name;
 use tsunagu_model::cluster::NoExecuteToleration;
+use tsunagu_parser::Lines;
+use tsunagu_parser::message::MessageKind;
+use tsunagu_parser::observed::{Kind, Observation, Pod, PodStatus, lines, text};
+use tsunagu_parser::unnamed::observed_name;
 
 /// The age in seconds below which the deletion of a pod counts as recent.
 const RECENT_DELETION_SECS: u64 = 60;

@@ -3,9 +3,9 @@
 use super::{Evidence, NodeHealth};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
-use tsunagu_kubectl::Lines;
-use tsunagu_kubectl::message::{FilterReason, Message, MessageKind, reasons};
-use tsunagu_kubectl::observed::{
+use tsunagu_parser::Lines;
+use tsunagu_parser::message::{FilterReason, Message, MessageKind, reasons};
+use tsunagu_parser::observed::{
     Claim, Event, Fact, Kind, Node, Observation, ObservedState, Owner, Pod, PodStatus, non_empty,
     text,
 };

@@ -2,8 +2,8 @@
 
 use std::collections::HashMap;
 use tsunagu_convert::AffinityScope;
-use tsunagu_kubectl::observed::{ObservedState, Pod};
 use tsunagu_model::cluster::{PodSelector, SelectorKey};
+use tsunagu_parser::observed::{ObservedState, Pod};
 
 /// The pods in the input, indexed by their labels, anti-affinity terms and use of host ports.
 #[derive(Default)]

@@ -6,11 +6,11 @@ use crate::hypothesis::Question;
 use crate::simulation::{Objects, Resolution};
 use tsunagu_convert::text::{Text, localized};
 use tsunagu_convert::workload_key;
-use tsunagu_kubectl::Lines;
-use tsunagu_kubectl::message::MessageKind;
-use tsunagu_kubectl::observed::{Kind, Observation, PodStatus, lines, text};
-use tsunagu_kubectl::unnamed::is_unnamed;
 use tsunagu_model::cluster::{Blocker, Rule};
+use tsunagu_parser::Lines;
+use tsunagu_parser::message::MessageKind;
+use tsunagu_parser::observed::{Kind, Observation, PodStatus, lines, text};
+use tsunagu_parser::unnamed::is_unnamed;
 
 impl DiagnosticBuilder<'_> {
     /// Appends the explanation of an attachment blocker. Returns `false` if `blocker` is not one.

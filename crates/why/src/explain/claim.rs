@@ -6,14 +6,14 @@ use crate::fix::reclaim;
 use crate::hypothesis::Question;
 use crate::simulation::{Objects, Resolution};
 use tsunagu_convert::text::{Text, format_list, format_pods, localized};
-use tsunagu_kubectl::Lines;
-use tsunagu_kubectl::message::{Fault, MessageKind};
-use tsunagu_kubectl::observed::{
+use tsunagu_model::cluster::{Blocker, Rule};
+use tsunagu_parser::Lines;
+use tsunagu_parser::message::{Fault, MessageKind};
+use tsunagu_parser::observed::{
     Claim, ClaimStatus, Kind, Observation, Pod, TextFact, Volume, VolumeStatus, lines, non_empty,
     text,
 };
-use tsunagu_kubectl::unnamed::Unnamed;
-use tsunagu_model::cluster::{Blocker, Rule};
+use tsunagu_parser::unnamed::Unnamed;
 
 /// The maximum number of other PVCs that are listed as having the same problem.
 const MAX_LISTED_CLAIMS: usize = 5;

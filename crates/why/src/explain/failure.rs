@@ -8,15 +8,13 @@ use crate::hypothesis::{Failure, Symptom};
 use crate::quote::quote;
 use crate::simulation::{Objects, Resolution};
 use tsunagu_convert::text::{Text, format_object, localized, status_sentence};
-use tsunagu_kubectl::Lines;
-use tsunagu_kubectl::message::{
+use tsunagu_model::cluster::{Blocker, Operation};
+use tsunagu_parser::Lines;
+use tsunagu_parser::message::{
     Fault, FilterReason, Message, MessageKind, reasons, rules_out_storage,
 };
-use tsunagu_kubectl::observed::{
-    Event, Fact, Kind, Meta, Observation, Pod, PodStatus, lines, text,
-};
-use tsunagu_kubectl::unnamed::{Unnamed, observed_name};
-use tsunagu_model::cluster::{Blocker, Operation};
+use tsunagu_parser::observed::{Event, Fact, Kind, Meta, Observation, Pod, PodStatus, lines, text};
+use tsunagu_parser::unnamed::{Unnamed, observed_name};
 
 /// The cause of a failure, with the text that presents it.
 struct Explanation {

@@ -5,8 +5,8 @@ use crate::diagnostic::NextStep;
 use crate::hypothesis::Question;
 use tsunagu_convert::shell::{is_safe, namespace_option};
 use tsunagu_convert::text::{Text, format_object, localized};
-use tsunagu_kubectl::observed::{Kind, ObservedState};
-use tsunagu_kubectl::unnamed::Unnamed;
+use tsunagu_parser::observed::{Kind, ObservedState};
+use tsunagu_parser::unnamed::Unnamed;
 
 /// The maximum number of questions that are listed in [`NextStep::topic`].
 const MAX_TOPICS: usize = 2;

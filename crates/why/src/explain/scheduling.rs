@@ -8,16 +8,16 @@ use crate::simulation::Objects;
 use std::collections::BTreeMap;
 use tsunagu_convert::is_same_topology;
 use tsunagu_convert::text::{Text, localized};
-use tsunagu_kubectl::Lines;
-use tsunagu_kubectl::message::{
-    FilterReason, Message, MessageKind, ReportedReason, reasons, rules_out_storage,
-};
-use tsunagu_kubectl::observed::{
-    Claim, ClaimStatus, Kind, Node, Observation, Pod, Topology, lines, non_empty, text,
-};
-use tsunagu_kubectl::unnamed::{Unnamed, is_unnamed, observed_name};
 use tsunagu_model::cluster::{Blocker, HOSTNAME, Rule};
 use tsunagu_model::volume::AccessMode;
+use tsunagu_parser::Lines;
+use tsunagu_parser::message::{
+    FilterReason, Message, MessageKind, ReportedReason, reasons, rules_out_storage,
+};
+use tsunagu_parser::observed::{
+    Claim, ClaimStatus, Kind, Node, Observation, Pod, Topology, lines, non_empty, text,
+};
+use tsunagu_parser::unnamed::{Unnamed, is_unnamed, observed_name};
 
 impl<'a> DiagnosticBuilder<'a> {
     /// Appends the explanation of a scheduling failure. Returns `false` if `blocker` is not one.

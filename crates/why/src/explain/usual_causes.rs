@@ -7,12 +7,12 @@ use crate::evidence::{Evidence, Subject};
 use crate::hypothesis::Question;
 use crate::simulation::{Outcome, Resolution};
 use tsunagu_convert::text::{Text, localized};
-use tsunagu_kubectl::message::{MessageKind, reasons};
-use tsunagu_kubectl::observed::{
+use tsunagu_parser::message::{MessageKind, reasons};
+use tsunagu_parser::observed::{
     Claim, ClaimStatus, Event, Kind, Meta, Observation, ObservedState, VolumeStatus, non_empty,
     text,
 };
-use tsunagu_kubectl::unnamed::{is_unnamed, observed_name};
+use tsunagu_parser::unnamed::{is_unnamed, observed_name};
 
 /// Returns a note on the usual causes of a diagnostic, or `None` if it needs none.
 pub(super) fn usual_causes(

@@ -9,11 +9,6 @@ use crate::evidence::similar_claim;
 use std::fmt::Display;
 use tsunagu_convert::text::{Text, format_list, format_object, format_pods, localized};
 use tsunagu_convert::{name, name_ordinal};
-use tsunagu_kubectl::observed::{
-    self, Claim, ClaimStatus, Fact, Observation, Pod, PodStatus, StorageClass, VolumeMode,
-    VolumeStatus, is_multi_node, non_empty, text,
-};
-use tsunagu_kubectl::unnamed::{Unnamed, is_unnamed};
 use tsunagu_model::cluster::observed::{Node, Volume};
 use tsunagu_model::cluster::{
     self, Blocker, ClaimId, ClaimSpec, Command, Goal, Operation, PodSpec, Rule, VolumeId,
@@ -22,6 +17,11 @@ use tsunagu_model::cluster::{
 use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{ReclaimPolicy, VolumeBindingMode};
+use tsunagu_parser::observed::{
+    self, Claim, ClaimStatus, Fact, Observation, Pod, PodStatus, StorageClass, VolumeMode,
+    VolumeStatus, is_multi_node, non_empty, text,
+};
+use tsunagu_parser::unnamed::{Unnamed, is_unnamed};
 
 /// The largest edit distance at which a StorageClass name counts as a typo of another.
 const MAX_TYPO_DISTANCE: usize = 2;

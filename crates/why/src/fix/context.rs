@@ -4,10 +4,8 @@ use crate::diagnostic::action::{ObjectRef, WorkloadRef};
 use crate::simulation::Outcome;
 use tsunagu_convert::data_loss::Loss;
 use tsunagu_convert::{Index, workload_key};
-use tsunagu_kubectl::observed::{
-    Claim, Kind, Observation, ObservedState, Owner, Pod, Volume, text,
-};
 use tsunagu_model::cluster::{self, ClaimId, DataLoss, PodId};
+use tsunagu_parser::observed::{Claim, Kind, Observation, ObservedState, Owner, Pod, Volume, text};
 
 /// The input, and the simulated outcome that is to be fixed.
 #[derive(Clone, Copy)]

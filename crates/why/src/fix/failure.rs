@@ -8,9 +8,9 @@ use crate::hypothesis::Symptom;
 use crate::simulation::Objects;
 use tsunagu_catalog::ImpliedAction;
 use tsunagu_convert::text::{Text, localized};
-use tsunagu_kubectl::message::{Fault, FilterReason, Message, MessageKind};
-use tsunagu_kubectl::observed::{Observation, PodStatus};
 use tsunagu_model::cluster::{Blocker, Command, Goal, Operation, PodId};
+use tsunagu_parser::message::{Fault, FilterReason, Message, MessageKind};
+use tsunagu_parser::observed::{Observation, PodStatus};
 
 /// Terms in an expansion error that suggest that the driver cannot expand an attached volume.
 const OFFLINE_EXPANSION_TERMS: [&str; 6] = [

@@ -12,9 +12,6 @@ use std::collections::BTreeSet;
 use tsunagu_convert::shell::cluster_options;
 use tsunagu_convert::text::{Text, format_object, localized};
 use tsunagu_convert::{is_same_topology, is_zone_key, name};
-use tsunagu_kubectl::message::{FilterReason, reasons};
-use tsunagu_kubectl::observed::{Kind, Pod};
-use tsunagu_kubectl::unnamed::{Unnamed, is_unnamed, observed_name};
 use tsunagu_model::cluster::observed::Node;
 use tsunagu_model::cluster::{
     Blocker, Command, Goal, HOSTNAME, Label, NodeSpec, Operation, Operator, PodId, PodPhase,
@@ -22,6 +19,9 @@ use tsunagu_model::cluster::{
 };
 use tsunagu_model::names::NodeId;
 use tsunagu_model::volume::AccessMode;
+use tsunagu_parser::message::{FilterReason, reasons};
+use tsunagu_parser::observed::{Kind, Pod};
+use tsunagu_parser::unnamed::{Unnamed, is_unnamed, observed_name};
 
 /// The maximum number of unavailable nodes for which a plan is proposed.
 const MAX_NODES: usize = 4;

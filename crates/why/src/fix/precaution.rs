@@ -10,8 +10,8 @@ use tsunagu_catalog::{ImpliedAction, Rule};
 use tsunagu_convert::Index;
 use tsunagu_convert::shell::{RETAIN_PATCH, cluster_options, patch, safe_name};
 use tsunagu_convert::text::{Text, localized};
-use tsunagu_kubectl::observed::{ClaimStatus, Kind, Observation, ObservedState, Pod, non_empty};
 use tsunagu_model::volume::ReclaimPolicy;
+use tsunagu_parser::observed::{ClaimStatus, Kind, Observation, ObservedState, Pod, non_empty};
 
 /// Returns the fixes of a diagnostic, with the text of its catalog rule and with its precautions.
 pub(crate) fn complete(diagnostic: &Diagnostic, input: &ObservedState) -> Vec<Fix> {

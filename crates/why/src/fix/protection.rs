@@ -12,10 +12,10 @@ use std::cell::LazyCell;
 use tsunagu_convert::data_loss::Loss;
 use tsunagu_convert::shell::namespace_option;
 use tsunagu_convert::text::{Text, format_object, localized};
-use tsunagu_kubectl::observed::{Claim, ClaimStatus, Kind, Observation, Pod, Volume, non_empty};
-use tsunagu_kubectl::unnamed::{Unnamed, is_unnamed};
 use tsunagu_model::cluster::{Command, Goal, PodId, VolumeId, World};
 use tsunagu_model::volume::ReclaimPolicy;
+use tsunagu_parser::observed::{Claim, ClaimStatus, Kind, Observation, Pod, Volume, non_empty};
+use tsunagu_parser::unnamed::{Unnamed, is_unnamed};
 
 impl Context<'_> {
     /// Returns the plan with its protective steps, or `None` if the simulator rejects it.

@@ -7,9 +7,9 @@ use super::Context;
 use super::simulation::{are_related, losses_between, mounts};
 use crate::diagnostic::action::Action;
 use std::collections::BTreeSet;
-use tsunagu_kubectl::observed::Meta;
-use tsunagu_kubectl::unnamed::{Unnamed, observed_name};
 use tsunagu_model::cluster::{ClaimId, Command, DataLoss, Goal, LossKind, Pod, PodId, World};
+use tsunagu_parser::observed::Meta;
+use tsunagu_parser::unnamed::{Unnamed, observed_name};
 
 impl Context<'_> {
     /// Returns the data losses in `after` that are relevant to a fix with these actions.

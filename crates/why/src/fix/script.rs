@@ -11,9 +11,9 @@ use tsunagu_convert::shell::{RETAIN_PATCH, cluster_options, is_plain, patch, saf
 use tsunagu_convert::text::{
     Text, format_english_list, format_kind, format_list, format_object, localized,
 };
-use tsunagu_kubectl::observed::{Kind, OUT_OF_SERVICE, Observation, ObservedState};
-use tsunagu_kubectl::unnamed::is_unnamed;
 use tsunagu_model::cluster::{Command, HOSTNAME, Operation};
+use tsunagu_parser::observed::{Kind, OUT_OF_SERVICE, Observation, ObservedState};
+use tsunagu_parser::unnamed::is_unnamed;
 
 /// The change to a Deployment's manifest, for a fix that is too uncertain to have a command.
 const RECREATE_STRATEGY: &str = "spec:\n  strategy:\n    type: Recreate\n    rollingUpdate: null";

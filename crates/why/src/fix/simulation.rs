@@ -8,7 +8,6 @@ use crate::simulation::Outcome;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use tsunagu_convert::name;
-use tsunagu_kubectl::unnamed::Unnamed;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
     Claim, ClaimRef, ClaimSpec, Command, DataLoss, Eta, Goal, HOSTNAME, Label, LossKind, Pod,
@@ -18,6 +17,7 @@ use tsunagu_model::cluster::{
 use tsunagu_model::names::Name;
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{ReclaimPolicy, VolumeBindingMode};
+use tsunagu_parser::unnamed::Unnamed;
 
 /// How long the simulation continues after a fix. The longest sequence of controller actions, an
 /// eviction followed by a force detach, takes 12 minutes.

@@ -9,9 +9,9 @@ use super::plan::Plan;
 use crate::diagnostic::RiskKind;
 use crate::diagnostic::action::{Action, VolumeRef};
 use tsunagu_convert::text::localized;
-use tsunagu_kubectl::observed::{Claim, ClaimStatus, Kind, Observation, ObservedState, Pod, text};
 use tsunagu_model::cluster::World;
 use tsunagu_model::volume::ReclaimPolicy;
+use tsunagu_parser::observed::{Claim, ClaimStatus, Kind, Observation, ObservedState, Pod, text};
 
 /// Returns whether the input is known to have the PVCs of all namespaces. Pasted output never is,
 /// because nothing shows whether a list was filtered by name, by label or with `grep`.

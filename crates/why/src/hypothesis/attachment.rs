@@ -6,15 +6,15 @@ use super::pod::unmounting_since;
 use super::question::Question;
 use super::{HypothesisBuilder, MAX_NEIGHBORS, PERSISTENT_ERROR_SECS, SLOW_CALL_SECS, Symptom};
 use crate::evidence::{NodeHealth, PodLifecycle, infer_owner, may_finish};
-use tsunagu_kubectl::message::MessageKind;
-use tsunagu_kubectl::observed::{
-    Event, Kind, ObservedTime, Owner, Pod, Volume, VolumeStatus, non_empty,
-};
-use tsunagu_kubectl::unnamed::Unnamed;
 use tsunagu_model::cluster::attach::MAX_WAIT_FOR_UNMOUNT;
 use tsunagu_model::cluster::{Operation, PodId, VolumeId};
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::AccessMode;
+use tsunagu_parser::message::MessageKind;
+use tsunagu_parser::observed::{
+    Event, Kind, ObservedTime, Owner, Pod, Volume, VolumeStatus, non_empty,
+};
+use tsunagu_parser::unnamed::Unnamed;
 
 /// A pod that is waiting for a volume that is attached to another node.
 struct HeldVolume<'s> {

@@ -5,10 +5,10 @@ use super::objects::{assume, assumed, symptom_from_status};
 use super::question::Question;
 use super::{HypothesisBuilder, SLOW_CALL_SECS, Symptom};
 use crate::evidence::{ClaimState, Expansion, PodLifecycle};
-use tsunagu_kubectl::message::{Fault, MessageKind};
-use tsunagu_kubectl::observed::{Claim, ClaimStatus, Fact, Kind, Pod, fact, non_empty};
-use tsunagu_kubectl::unnamed::{Unnamed, observed_name};
 use tsunagu_model::cluster::{ClaimId, Operation, ResizeCondition, VolumeId};
+use tsunagu_parser::message::{Fault, MessageKind};
+use tsunagu_parser::observed::{Claim, ClaimStatus, Fact, Kind, Pod, fact, non_empty};
+use tsunagu_parser::unnamed::{Unnamed, observed_name};
 
 impl HypothesisBuilder<'_> {
     /// Adds the PVC that is being diagnosed.

@@ -8,13 +8,13 @@ use super::pod::unmounting_since;
 use super::{Failure, Hypothesis, MAX_NEIGHBORS, SLOW_CALL_SECS, Symptom};
 use std::collections::HashSet;
 use tsunagu_convert::{Index, Slice};
-use tsunagu_kubectl::observed::{
+use tsunagu_model::cluster::observed::ClusterSnapshot;
+use tsunagu_model::cluster::{Operation, PodId};
+use tsunagu_parser::observed::{
     Claim, ClaimStatus, Kind, Object, Observation, ObservedState, Pod, PodStatus, Table, Volume,
     VolumeStatus, non_empty, text,
 };
-use tsunagu_kubectl::unnamed::is_unnamed;
-use tsunagu_model::cluster::observed::ClusterSnapshot;
-use tsunagu_model::cluster::{Operation, PodId};
+use tsunagu_parser::unnamed::is_unnamed;
 
 /// The maximum number of pods in a rebuilt hypothesis. With more, it would be too slow to simulate
 /// every fix for every pod.

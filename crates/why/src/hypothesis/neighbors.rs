@@ -10,11 +10,11 @@ use std::hash::Hash;
 use tsunagu_convert::{
     AffinityScope, Index, affinity, is_accessible, is_same_topology, ordinal, workload_key,
 };
-use tsunagu_kubectl::observed::{
+use tsunagu_model::cluster::{HOSTNAME, Operator, PodId, Requirement, VolumeId, WorkloadKind};
+use tsunagu_parser::observed::{
     Kind, Node, Observation, Owner, Pod, Volume, Workload, is_multi_node, text,
 };
-use tsunagu_kubectl::unnamed::{Unnamed, is_unnamed};
-use tsunagu_model::cluster::{HOSTNAME, Operator, PodId, Requirement, VolumeId, WorkloadKind};
+use tsunagu_parser::unnamed::{Unnamed, is_unnamed};
 
 /// The size of the sample of nodes that the pod fits on, and of the sample of unschedulable nodes.
 const MAX_NODES: usize = 3;

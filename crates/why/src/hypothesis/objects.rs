@@ -5,16 +5,16 @@ use super::question::Question;
 use super::{FIRST_ATTEMPT_SECS, HypothesisBuilder, MAX_NEIGHBORS, Symptom};
 use crate::evidence::{NodeHealth, PodLifecycle, infer_owner};
 use tsunagu_convert::affinity;
-use tsunagu_kubectl::message::Message;
-use tsunagu_kubectl::observed::{
-    Attachment, Claim, ClaimStatus, Fact, Kind, Meta, Node, NodeStatus, Object, Observation,
-    ObservedTime, Owner, Pod, Table, Volume, VolumeStatus, fact, non_empty, text,
-};
-use tsunagu_kubectl::unnamed::Unnamed;
 use tsunagu_model::cluster::{
     ClaimId, HOSTNAME, Label, NodeSelectorTerm, Operation, PodId, Requirement, VolumeId,
 };
 use tsunagu_model::names::NodeId;
+use tsunagu_parser::message::Message;
+use tsunagu_parser::observed::{
+    Attachment, Claim, ClaimStatus, Fact, Kind, Meta, Node, NodeStatus, Object, Observation,
+    ObservedTime, Owner, Pod, Table, Volume, VolumeStatus, fact, non_empty, text,
+};
+use tsunagu_parser::unnamed::Unnamed;
 
 /// Wraps an assumed value as a fact. Its line number is 0, because it is not from the input.
 pub(super) fn assumed<T>(value: T) -> Option<Fact<T>> {

@@ -6,16 +6,16 @@ use super::question::Question;
 use super::{HypothesisBuilder, MAX_NEIGHBORS, SLOW_CALL_SECS, Symptom};
 use crate::evidence::{NodeHealth, PodLifecycle};
 use std::cmp;
-use tsunagu_kubectl::message::{Fault, Message, MessageKind};
-use tsunagu_kubectl::observed::{
-    Claim, ClaimStatus, Event, Fact, Kind, NodeStatus, NodeTaint, OUT_OF_SERVICE, Observation,
-    ObservedEffect, ObservedTime, Pod, PodStatus, is_multi_node, lines, non_empty, text,
-};
-use tsunagu_kubectl::unnamed::Unnamed;
 use tsunagu_model::cluster::{Operation, PodId};
 use tsunagu_model::names::NodeId;
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
+use tsunagu_parser::message::{Fault, Message, MessageKind};
+use tsunagu_parser::observed::{
+    Claim, ClaimStatus, Event, Fact, Kind, NodeStatus, NodeTaint, OUT_OF_SERVICE, Observation,
+    ObservedEffect, ObservedTime, Pod, PodStatus, is_multi_node, lines, non_empty, text,
+};
+use tsunagu_parser::unnamed::Unnamed;
 
 /// The number of seconds after which a pod that has not started is considered slow. Includes the
 /// image pull.

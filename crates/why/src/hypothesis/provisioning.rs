@@ -5,17 +5,17 @@ use super::objects::{assume, assumed, observed_or_default};
 use super::question::Question;
 use super::{HypothesisBuilder, MAX_NEIGHBORS, SLOW_CALL_SECS};
 use tsunagu_convert::affinity;
-use tsunagu_kubectl::message::{Fault, FilterReason, MessageKind};
-use tsunagu_kubectl::observed::{
+use tsunagu_model::cluster::{ClaimId, HOSTNAME, Label, Operation, Requirement, VolumeId};
+use tsunagu_model::time::Millis;
+use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
+use tsunagu_parser::message::{Fault, FilterReason, MessageKind};
+use tsunagu_parser::observed::{
     AccessModeList, Claim, ClaimStatus, Event, Fact, Kind, NO_PROVISIONER, Observation,
     ObservedTime, Parsed, Size, StorageClass, Volume, VolumeMode, VolumeStatus, fact, non_empty,
     text,
 };
-use tsunagu_kubectl::parse::KubectlArgs;
-use tsunagu_kubectl::unnamed::{Unnamed, is_unnamed, observed_name};
-use tsunagu_model::cluster::{ClaimId, HOSTNAME, Label, Operation, Requirement, VolumeId};
-use tsunagu_model::time::Millis;
-use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
+use tsunagu_parser::parse::KubectlArgs;
+use tsunagu_parser::unnamed::{Unnamed, is_unnamed, observed_name};
 
 /// The number of seconds within which the PV controller is expected to bind a matching PV, or a
 /// provisioner to report that it has started.

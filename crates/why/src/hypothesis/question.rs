@@ -1,6 +1,6 @@
 //! The questions that the input may leave unanswered. A hypothesis is built for each answer.
 
-use tsunagu_kubectl::observed::Kind;
+use tsunagu_parser::observed::Kind;
 
 /// A yes-or-no question, with the name of the object that it is about.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -6,16 +6,16 @@ use super::question::Question;
 use super::{HypothesisBuilder, PERSISTENT_ERROR_SECS, Symptom};
 use crate::evidence::{NodeHealth, PodLifecycle, Subject, may_finish};
 use tsunagu_convert::{affinity, is_accessible};
-use tsunagu_kubectl::Lines;
-use tsunagu_kubectl::message::{FilterReason, Message, MessageKind, reasons};
-use tsunagu_kubectl::observed::{
-    ClaimStatus, Kind, Node, NodeStatus, Observation, ObservedTime, Pod, PodStatus, VolumeStatus,
-    non_empty, text,
-};
-use tsunagu_kubectl::unnamed::{Unnamed, is_unnamed, observed_name};
 use tsunagu_model::cluster::{ClaimId, HOSTNAME, Operation, PodId, VolumeId};
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
+use tsunagu_parser::Lines;
+use tsunagu_parser::message::{FilterReason, Message, MessageKind, reasons};
+use tsunagu_parser::observed::{
+    ClaimStatus, Kind, Node, NodeStatus, Observation, ObservedTime, Pod, PodStatus, VolumeStatus,
+    non_empty, text,
+};
+use tsunagu_parser::unnamed::{Unnamed, is_unnamed, observed_name};
 
 /// The number of seconds within which a running scheduler is expected to process a new pod.
 const SCHEDULER_LATENCY_SECS: u64 = 10;

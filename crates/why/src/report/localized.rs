@@ -8,7 +8,7 @@ use crate::selection::{ResourceType, Selection, Target};
 use crate::triage;
 use tsunagu_convert::shell::with_cluster_options;
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::observed::ObservedState;
+use tsunagu_parser::observed::ObservedState;
 
 /// Diagnoses every blocked object, in one language. For manifests that have not been applied,
 /// reports the findings of [`check`](tsunagu_check::check).

@@ -4,8 +4,8 @@ use crate::diagnostic::LocalizedDiagnostic;
 use std::collections::{HashMap, HashSet};
 use tsunagu_convert::text::localized;
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::message::MessageKind;
-use tsunagu_kubectl::observed::{Kind, ObservedState};
+use tsunagu_parser::message::MessageKind;
+use tsunagu_parser::observed::{Kind, ObservedState};
 
 /// Adds the namespace to the headline of each diagnostic whose object the input shows
 /// in several namespaces.

@@ -5,8 +5,8 @@ use crate::simulation::Resolution;
 use tsunagu_catalog::Operation;
 use tsunagu_convert::shell::namespace_option;
 use tsunagu_convert::text::localized;
-use tsunagu_kubectl::observed::{Kind, Object, ObservedState, Table};
-use tsunagu_kubectl::parse::KubectlArgs;
+use tsunagu_parser::observed::{Kind, Object, ObservedState, Table};
+use tsunagu_parser::parse::KubectlArgs;
 
 /// Returns the commands to suggest for a diagnostic.
 ///

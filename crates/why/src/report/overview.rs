@@ -4,7 +4,7 @@
 use super::picture::{NodeState, PodPicture, PodState};
 use std::collections::BTreeMap;
 use tsunagu_convert::Index;
-use tsunagu_kubectl::observed::{
+use tsunagu_parser::observed::{
     Kind, Observation, ObservedState, Pod, PodStatus, is_multi_node, text,
 };
 

@@ -11,11 +11,11 @@ use crate::evidence::{Evidence, Subject};
 use crate::fix;
 use crate::simulation::{Diagnosis, Outcome, Resolution};
 use serde::{Deserialize, Serialize};
-use tsunagu_kubectl::observed::{Kind, Observation, ObservedState, PodStatus, text};
-use tsunagu_kubectl::unnamed::{is_unnamed, observed_name};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{Command, PodId, PodPhase, VolumeId, World};
 use tsunagu_model::time::Millis;
+use tsunagu_parser::observed::{Kind, Observation, ObservedState, PodStatus, text};
+use tsunagu_parser::unnamed::{is_unnamed, observed_name};
 
 /// A set of nodes, with the volume that a pod is waiting for and the pods that use or need it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

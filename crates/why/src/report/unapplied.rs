@@ -10,8 +10,8 @@ use tsunagu_check::text::Label;
 use tsunagu_check::{Application, CheckReport, CheckRule, Finding, Severity, Suggestion, check};
 use tsunagu_convert::text::localized;
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::observed::{Fact, ObservedState};
-use tsunagu_kubectl::unapplied::Spec;
+use tsunagu_parser::observed::{Fact, ObservedState};
+use tsunagu_parser::unapplied::Spec;
 
 /// The maximum number of entries in each reported list: findings, errors and unchecked objects.
 const MAX_ENTRIES: usize = 50;

@@ -7,9 +7,9 @@ use crate::evidence::{Evidence, Subject};
 use crate::fix;
 use crate::simulation::Resolution;
 use tsunagu_convert::text::{Text, format_english_list, format_list, localized};
-use tsunagu_kubectl::observed::{Claim, ClaimStatus, Kind, Observation, Volume, lines, non_empty};
-use tsunagu_kubectl::unnamed::Unnamed;
 use tsunagu_model::volume::ReclaimPolicy;
+use tsunagu_parser::observed::{Claim, ClaimStatus, Kind, Observation, Volume, lines, non_empty};
+use tsunagu_parser::unnamed::Unnamed;
 
 /// Adds the threats to the data of an object to its diagnostic. `diagnostic` is `None` if the
 /// object is not blocked, and stays so unless it is a PVC whose data is threatened.

@@ -5,9 +5,9 @@ use crate::diagnostic::{Cause, Diagnostic, ManualStep, Step};
 use crate::evidence::{Evidence, NodeHealth};
 use crate::simulation::Resolution;
 use tsunagu_convert::text::{Text, format_english_list, localized};
-use tsunagu_kubectl::Lines;
-use tsunagu_kubectl::etcdctl::{Endpoint, Etcd, Symptom};
 use tsunagu_model::quorum::quorum;
+use tsunagu_parser::Lines;
+use tsunagu_parser::etcdctl::{Endpoint, Etcd, Symptom};
 
 /// The object that every diagnostic in this module is about.
 const OBJECT: &str = "etcd";

@@ -8,8 +8,8 @@ use crate::simulation::Resolution;
 use std::collections::BTreeSet;
 use tsunagu_catalog::Operation;
 use tsunagu_convert::text::{format_english_list, format_list, format_pods, localized};
-use tsunagu_kubectl::message::MessageKind;
-use tsunagu_kubectl::observed::{ClaimStatus, Kind, Observation, non_empty};
+use tsunagu_parser::message::MessageKind;
+use tsunagu_parser::observed::{ClaimStatus, Kind, Observation, non_empty};
 
 /// The maximum number of input messages that a merged diagnostic cites.
 const MAX_CITED_MESSAGES: usize = 5;

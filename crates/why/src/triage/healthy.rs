@@ -8,8 +8,8 @@ use crate::simulation::Resolution;
 use std::collections::HashSet;
 use tsunagu_convert::shell::namespace_option;
 use tsunagu_convert::text::{Text, format_object, localized};
-use tsunagu_kubectl::message::MessageKind;
-use tsunagu_kubectl::observed::{
+use tsunagu_parser::message::MessageKind;
+use tsunagu_parser::observed::{
     Claim, ClaimStatus, ClusterAmbiguity, Event, Kind, Node, Observation, ObservedState, Pod,
     PodStatus, VolumeStatus, lines,
 };

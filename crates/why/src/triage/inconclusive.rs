@@ -8,9 +8,9 @@ use crate::hypothesis::SLOW_CALL_SECS;
 use std::collections::HashSet;
 use tsunagu_convert::shell::namespace_option;
 use tsunagu_convert::text::{Text, format_kind, format_object, localized, status_sentence};
-use tsunagu_kubectl::Lines;
-use tsunagu_kubectl::message::MessageKind;
-use tsunagu_kubectl::observed::{
+use tsunagu_parser::Lines;
+use tsunagu_parser::message::MessageKind;
+use tsunagu_parser::observed::{
     Attachment, Claim, Event, Kind, Meta, Object, Observation, Owner, Pod, PodStatus, Volume,
     VolumeStatus, Workload, lines, text,
 };

@@ -7,8 +7,8 @@ use crate::evidence::{Evidence, PodLifecycle, Subject};
 use crate::quote::quote;
 use tsunagu_catalog::{Pattern, normalize};
 use tsunagu_convert::text::localized;
-use tsunagu_kubectl::observed::{FreeText, ObservedState};
-use tsunagu_kubectl::redact;
+use tsunagu_parser::observed::{FreeText, ObservedState};
+use tsunagu_parser::redact;
 
 /// How kubectl and the kubelet report that they cannot connect to the API server.
 const API_SERVER_ERRORS: [&str; 4] = [

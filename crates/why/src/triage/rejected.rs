@@ -6,9 +6,9 @@ use crate::evidence::{Evidence, newest, workload_of};
 use crate::simulation::Resolution;
 use tsunagu_convert::shell::namespace_option;
 use tsunagu_convert::text::{Text, format_object, localized};
-use tsunagu_kubectl::message::MessageKind;
-use tsunagu_kubectl::observed::{Claim, Event, Kind, non_empty};
-use tsunagu_kubectl::unnamed::Unnamed;
+use tsunagu_parser::message::MessageKind;
+use tsunagu_parser::observed::{Claim, Event, Kind, non_empty};
+use tsunagu_parser::unnamed::Unnamed;
 
 /// The longest delay between retries of a workload controller, in seconds (client-go
 /// `DefaultTypedControllerRateLimiter`).

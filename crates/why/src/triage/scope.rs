@@ -2,7 +2,7 @@
 
 use crate::evidence::{Evidence, Subject, workload_of};
 use crate::selection::{ResourceType, Target};
-use tsunagu_kubectl::observed::{
+use tsunagu_parser::observed::{
     Kind, Meta, Node, Observation, ObservedState, Owner, Pod, Volume, Workload,
 };
 

@@ -14,7 +14,7 @@ use crate::simulation::Resolution;
 use std::cell::OnceCell;
 use std::collections::HashSet;
 use tsunagu_convert::text::{Text, localized};
-use tsunagu_kubectl::observed::{Kind, Node, ObservedState, Pod, Workload, lines, text};
+use tsunagu_parser::observed::{Kind, Node, ObservedState, Pod, Workload, lines, text};
 
 const DISK_PRESSURE_TAINT: &str = "node.kubernetes.io/disk-pressure";
 

@@ -10,10 +10,10 @@ use crate::quote::{quote, separate_hints};
 use crate::simulation::Resolution;
 use tsunagu_catalog::Operation;
 use tsunagu_convert::text::{Text, localized};
-use tsunagu_kubectl::Lines;
-use tsunagu_kubectl::message::{Message, MessageKind};
-use tsunagu_kubectl::observed::{Event, Kind};
-use tsunagu_kubectl::parse::klog_severity;
+use tsunagu_parser::Lines;
+use tsunagu_parser::message::{Message, MessageKind};
+use tsunagu_parser::observed::{Event, Kind};
+use tsunagu_parser::parse::klog_severity;
 
 /// How many of the last log entries are searched.
 const MAX_ENTRIES: usize = 1000;

@@ -2,7 +2,7 @@
 
 use crate::support::{diagnose, report, warnings};
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::read;
+use tsunagu_parser::read;
 use tsunagu_why::{LocalizedFix, Resolution, diagnose_all};
 
 /// Pod `new` cannot attach a volume that the Terminating pod `old` still uses. The input does not

@@ -3,7 +3,7 @@
 use crate::support::{Grade, Input, all_cases, case, cases, grade, is_full_run};
 use std::collections::BTreeMap;
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::read;
+use tsunagu_parser::read;
 use tsunagu_why::{Resolution, diagnose_all, pictures};
 
 /// A deterministic pseudorandom number generator (SplitMix64).

@@ -2,7 +2,7 @@
 
 use crate::support::{assert_contains, assert_starts_with, instructions, recorded_dump, warnings};
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::read;
+use tsunagu_parser::read;
 use tsunagu_why::{Cause, LocalizedDiagnostic, Severity, diagnose_all, diagnose_objects};
 
 const RETAIN: &str = r#""persistentVolumeReclaimPolicy":"Retain""#;

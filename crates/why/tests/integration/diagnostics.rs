@@ -6,7 +6,7 @@ use crate::support::{
 };
 use std::sync::LazyLock;
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::read;
+use tsunagu_parser::read;
 use tsunagu_why::{Cause, Diagnostics, Resolution, diagnose_all};
 
 /// One input of a case, and its diagnostics.

@@ -2,7 +2,7 @@
 
 use crate::support::{case, report};
 use Member::{Down, Follower, Leader, Leaderless};
-use tsunagu_kubectl::read;
+use tsunagu_parser::read;
 use tsunagu_why::{Cause, Resolution};
 
 #[derive(Clone, Copy, PartialEq)]

@@ -3,7 +3,7 @@
 
 use crate::support::{diagnose_one, report};
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::read;
+use tsunagu_parser::read;
 use tsunagu_why::{Cause, Resolution, diagnose_objects};
 
 const PODS: &str = "NAME  READY  STATUS  RESTARTS  AGE\n";

@@ -1,8 +1,8 @@
 //! Tests that normal states, which resemble failures, are not reported as those failures.
 
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::observed::Kind;
-use tsunagu_kubectl::read;
+use tsunagu_parser::observed::Kind;
+use tsunagu_parser::read;
 use tsunagu_why::diagnose_all;
 
 #[test]

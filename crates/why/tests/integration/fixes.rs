@@ -11,7 +11,7 @@ use crate::support::{
 };
 use std::collections::BTreeSet;
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::read;
+use tsunagu_parser::read;
 use tsunagu_why::{LocalizedDiagnostic, LocalizedFix, ManualStep, diagnose_all};
 
 const RETAIN: &str = r#""persistentVolumeReclaimPolicy":"Retain""#;

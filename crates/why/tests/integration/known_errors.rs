@@ -5,7 +5,7 @@ use crate::support::{
 };
 use tsunagu_catalog::catalog;
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::read;
+use tsunagu_parser::read;
 use tsunagu_why::{Cause, Resolution, diagnose_objects};
 
 const NFS_ERROR: &str = "MountVolume.SetUp failed for volume \"data\" : mount failed: exit status 32 \

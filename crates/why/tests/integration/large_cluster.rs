@@ -5,7 +5,7 @@
 
 use serde_json::{Value, json};
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::read;
+use tsunagu_parser::read;
 use tsunagu_why::{LocalizedDiagnostic, Resolution, diagnose_all};
 
 const NODES: usize = 200;

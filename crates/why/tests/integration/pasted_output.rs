@@ -1,7 +1,7 @@
 //! Tests the diagnosis of output that was wrapped, cut off or combined when it was pasted.
 
 use crate::support::{case, diagnose_case, report};
-use tsunagu_kubectl::read;
+use tsunagu_parser::read;
 use tsunagu_why::Resolution;
 
 #[test]

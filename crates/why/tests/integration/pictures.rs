@@ -3,7 +3,7 @@
 
 use crate::support::{Input, case, cases};
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::read;
+use tsunagu_parser::read;
 use tsunagu_why::{NodePicture, NodeState, Picture, Pictures, PodState, diagnose_all, pictures};
 
 fn pictures_of(text: &str) -> Vec<Pictures> {

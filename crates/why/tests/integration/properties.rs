@@ -4,8 +4,8 @@ use crate::support::{Case, all_cases, cases, fixture_files, sample};
 use serde_json::json;
 use tsunagu_convert::workload_key;
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::observed::Kind;
-use tsunagu_kubectl::{ObservedState, read};
+use tsunagu_parser::observed::Kind;
+use tsunagu_parser::{ObservedState, read};
 use tsunagu_what_if::{Action, DrainOptions, Verdict, what_if};
 use tsunagu_why::{
     Cause, LocalizedDiagnostic, Resolution, ResourceType, Selection, Target, diagnose_all,

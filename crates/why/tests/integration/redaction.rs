@@ -1,7 +1,7 @@
 //! Tests that credentials in the input do not reach a diagnostic.
 
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::read;
+use tsunagu_parser::read;
 use tsunagu_why::diagnose_all;
 
 #[test]

@@ -10,7 +10,7 @@ use crate::support::Case;
 use std::fmt::{self, Display};
 use std::path::Path;
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::{Lines, read};
+use tsunagu_parser::{Lines, read};
 use tsunagu_why::{Diagnostics, LocalizedDiagnostic, LocalizedFix, diagnose_all};
 
 #[test]

@@ -6,7 +6,7 @@ use serde_json::Value;
 use std::fs;
 use std::path::{Path, PathBuf};
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::read;
+use tsunagu_parser::read;
 use tsunagu_why::{Diagnostics, LocalizedDiagnostic, LocalizedFix, diagnose_all, diagnose_objects};
 
 const FIXTURES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/fixtures");

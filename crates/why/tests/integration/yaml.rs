@@ -4,7 +4,7 @@
 use crate::support::fixture_files;
 use std::fs;
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::read;
+use tsunagu_parser::read;
 use tsunagu_why::{Cause, Resolution, diagnose_all};
 
 #[test]

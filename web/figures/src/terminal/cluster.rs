@@ -13,7 +13,7 @@ use tsunagu_model::cluster::{Command, Event, World};
 use tsunagu_model::names::Name;
 use tsunagu_model::time::{Millis, TimingCase};
 use tsunagu_printer::Resource::{Attachments, Claims, Nodes, Pods, Volumes};
-use tsunagu_printer::{Kubectl, Resource, manifest};
+use tsunagu_printer::{Printer, Resource, manifest};
 
 /// The [`Observe`](super::Observe) function of [`CHAPTER`](crate::CHAPTER).
 ///
@@ -174,23 +174,23 @@ fn terminal(
     manifests: &[Manifest],
     resources: &[Resource],
 ) -> Terminal {
-    let kubectl = Kubectl::new(world, history);
+    let printer = Printer::new(world, history);
     let get = |arguments: &str, output| (format!("kubectl get {arguments}"), output);
     let tables = resources
         .iter()
-        .map(|&resource| get(resource.arguments(), kubectl.list(resource)));
-    let warnings = kubectl
+        .map(|&resource| get(resource.arguments(), printer.list(resource)));
+    let warnings = printer
         .warnings()
         .map(|output| get("events --field-selector type=Warning", output));
-    let ClusterSnapshot { pods, claims, .. } = kubectl.snapshot();
+    let ClusterSnapshot { pods, claims, .. } = printer.snapshot();
     let is_empty = pods.iter().all(|pod| pod.removed) && claims.is_empty();
     Terminal {
         manifests: manifests
             .iter()
-            .filter_map(|manifest| manifest(kubectl.snapshot()))
+            .filter_map(|manifest| manifest(printer.snapshot()))
             .collect(),
         commands: tables.chain(warnings).collect(),
-        dump: (!is_empty).then(|| Dump::Cluster(Box::new(kubectl))),
+        dump: (!is_empty).then(|| Dump::Cluster(Box::new(printer))),
         caveat: None,
         source: Some((world.clone(), history.to_vec())),
     }
@@ -238,11 +238,11 @@ fn node(cluster: &ClusterSnapshot) -> Option<String> {
 
 /// Renders `kubectl get` for the storage-related objects, and `kubectl describe` for the unhealthy
 /// ones.
-pub(super) fn dump(kubectl: &Kubectl) -> String {
-    let ClusterSnapshot { pods, claims, .. } = kubectl.snapshot();
+pub(super) fn dump(printer: &Printer) -> String {
+    let ClusterSnapshot { pods, claims, .. } = printer.snapshot();
     let mut text = format!(
         "$ kubectl get pods,pvc,pv,storageclasses,nodes,volumeattachments -A -o wide\n{}",
-        kubectl.get()
+        printer.get()
     );
     let mut describe = |kind: &str, name: &Name, description: Option<String>| {
         let description = description.unwrap_or_default();
@@ -256,7 +256,7 @@ pub(super) fn dump(kubectl: &Kubectl) -> String {
             describe(
                 "pod",
                 &pod.spec.name,
-                kubectl.describe_pod(&pod.spec.namespace, &pod.spec.name),
+                printer.describe_pod(&pod.spec.namespace, &pod.spec.name),
             );
         }
     }
@@ -266,7 +266,7 @@ pub(super) fn dump(kubectl: &Kubectl) -> String {
             describe(
                 "pvc",
                 &spec.name,
-                kubectl.describe_claim(&spec.namespace, &spec.name),
+                printer.describe_claim(&spec.namespace, &spec.name),
             );
         }
     }

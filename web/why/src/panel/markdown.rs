@@ -121,7 +121,7 @@ mod tests {
     fn the_risk_of_a_rule_precedes_its_fix_in_markdown_and_on_the_page() {
         let rule = tsunagu_catalog::catalog().rule("mountpoint-s3-write-not-allowed");
         let example = &rule.expect("the rule should exist").examples[0];
-        let diagnostic = &diagnose_all(&tsunagu_kubectl::read(example), Lang::En).items[0];
+        let diagnostic = &diagnose_all(&tsunagu_parser::read(example), Lang::En).items[0];
         let fix = diagnostic.fixes[0].clone();
         let page = yew::ServerRenderer::<FixView>::with_props(|| FixProps { fix });
         for text in [render(diagnostic, &[], Lang::En), block_on(page.render())] {

@@ -54,7 +54,7 @@ impl Analysis {
 /// Handles a JSON request about `text` and returns the JSON response.
 #[must_use]
 pub fn respond(request: &str, text: &str) -> Option<String> {
-    let state = tsunagu_kubectl::read(text);
+    let state = tsunagu_parser::read(text);
     let WorkerRequest { lang, selected } = serde_json::from_str(request).ok()?;
     let diagnostics = tsunagu_why::diagnose_all(&state, Lang::from_tag(&lang));
     let diagnostic = diagnostics.items.get(selected);
@@ -90,7 +90,7 @@ pub fn answer(question: &str, lang: Lang) -> Option<String> {
         targets.push(Target::All);
     }
     let (state, selection) = (
-        tsunagu_kubectl::read(&dump),
+        tsunagu_parser::read(&dump),
         Selection { namespace, targets },
     );
     let Ok(diagnostics) = tsunagu_why::diagnose_selection(&state, &selection, lang) else {
@@ -106,7 +106,7 @@ fn quotes(text: &str, diagnostic: &LocalizedDiagnostic) -> Vec<Vec<String>> {
     let lines: Vec<&str> = text.lines().collect();
     let quote = |number: u32| {
         let line = lines.get((number as usize).checked_sub(1)?)?;
-        let redacted = tsunagu_kubectl::redact(line.trim());
+        let redacted = tsunagu_parser::redact(line.trim());
         let quote: String = redacted.chars().take(MAX_QUOTED_CHARS).collect();
         // A line of a manifest, such as `spec:`, is ambiguous without its number.
         Some(if diagnostic.is_about_manifests() {

@@ -1,12 +1,12 @@
 //! Converts the etcd members in the input into a state of the `quorum` lesson.
 
-use tsunagu_kubectl::ObservedState;
 use tsunagu_lessons::quorum::Plan;
 use tsunagu_model::quorum::{
     self, Command, Dependencies, Domain, DomainId, DomainKind, Domains, Link, Member, MemberId,
     Numbered, Placement, ProcessState, Settings,
 };
 use tsunagu_model::time::Millis;
+use tsunagu_parser::ObservedState;
 use tsunagu_why::{Cause, LocalizedDiagnostic, Resolution};
 
 /// Returns the permalink code that shows the user's etcd cluster in the `quorum` lesson.
@@ -164,7 +164,7 @@ fn broken_links(observed: &ObservedState, members: &[Member], network: DomainId)
 mod tests {
     use super::quorum_permalink;
     use tsunagu_i18n::Lang;
-    use tsunagu_kubectl::read;
+    use tsunagu_parser::read;
     use tsunagu_why::diagnose_all;
 
     #[test]

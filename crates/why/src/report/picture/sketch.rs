@@ -4,8 +4,8 @@
 use super::{Frame, NodePicture, NodeState, Picture, Pictures, PodPicture, PodState};
 use crate::diagnostic::{Cause, LocalizedDiagnostic};
 use crate::simulation::Resolution;
-use tsunagu_kubectl::message::{Message, MessageKind};
-use tsunagu_kubectl::observed::{Kind, Observation, ObservedState, Pod, PodStatus, text};
+use tsunagu_parser::message::{Message, MessageKind};
+use tsunagu_parser::observed::{Kind, Observation, ObservedState, Pod, PodStatus, text};
 
 /// Where the volume is.
 #[derive(Clone, Copy, PartialEq)]

@@ -5,7 +5,7 @@ use crate::diagnostic::{Cause, Diagnostic};
 use crate::evidence::{Evidence, PodLifecycle, Subject, workload_of};
 use crate::simulation::Resolution;
 use tsunagu_catalog::Operation;
-use tsunagu_kubectl::observed::{Kind, Observation, PodStatus};
+use tsunagu_parser::observed::{Kind, Observation, PodStatus};
 
 /// How a finding relates to the existing diagnostics. Each `usize` is an index into them.
 pub(super) enum Placement {

@@ -3,7 +3,7 @@
 use std::hint::black_box;
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
-use tsunagu_kubectl::redact;
+use tsunagu_parser::redact;
 
 /// The time limit for one line. A quadratic implementation would take up to a minute.
 const BUDGET: Duration = Duration::from_secs(1);

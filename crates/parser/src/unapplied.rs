@@ -5,7 +5,7 @@
 //! caller can point at a field, compare two versions, or try out an edit.
 //!
 //! ```
-//! use tsunagu_kubectl::unapplied::{self, FieldPath};
+//! use tsunagu_parser::unapplied::{self, FieldPath};
 //!
 //! let text = "apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata:\n  name: data\n";
 //! let manifests = unapplied::parse("pvc.yaml", text).manifests;

@@ -8,7 +8,7 @@
 //! NAME    READY   STATUS    RESTARTS   AGE
 //! web-0   0/1     Pending   0          5m
 //! ";
-//! let observed = tsunagu_kubectl::read(table);
+//! let observed = tsunagu_parser::read(table);
 //! assert!(observed.pods.get("", "web-0").is_some());
 //! ```
 
