@@ -1,5 +1,5 @@
 // Draws the image that a link preview shows for each lesson, from its card on the front page.
-// Run `cargo xtask build --preview` first. The images are written to web/site/previews/.
+// Run `cargo xtask build --dev` first. The images are written to web/site/previews/.
 import { launch, mounts, repoPath } from './browser/setup.mjs';
 import { serve } from './browser/server.mjs';
 

@@ -1,7 +1,7 @@
 // Runs the browser test suites in parallel. The last line of output is `N passed, M failed`.
 // `node run.mjs element` runs only the files whose name contains "element".
 // Firefox, mdBook and the size budgets are tested only with TSUNAGU_FULL=1.
-// `--dist` and `--preview` select the suites in those directories instead of `browser`.
+// `--dist` and `--serve` select the suites in those directories instead of `browser`.
 import { readdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { basename } from 'node:path';
@@ -14,7 +14,7 @@ const SUITE_TIMEOUT_MS = 60 * 60_000;
 const SLOW_SUITES = ['figures.test.mjs', 'hosts.test.mjs', 'why.test.mjs'];
 
 const { values, positionals } = parseArgs({
-  options: { dist: { type: 'boolean' }, preview: { type: 'boolean' } },
+  options: { dist: { type: 'boolean' }, serve: { type: 'boolean' } },
   allowPositionals: true,
 });
 const [group = 'browser'] = Object.keys(values);

@@ -22,7 +22,7 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/setup
-      - run: cargo xtask test
+      - run: .ci/run
       - if: failure()
         uses: actions/upload-artifact@v4
         with:

@@ -232,7 +232,7 @@ nodeTest('the figures keep their download budgets', { skip: !isFullRun }, () => 
     const budget = { [bundleOf.get('volumes')]: 200_000, playground: 700_000 }[bundle] ?? 350_000;
     const files = [
       'tsunagu.js',
-      'early-clicks.js',
+      'early-input.js',
       'prerendered.js',
       `${bundle}.js`,
       `${bundle}_bg.wasm`,

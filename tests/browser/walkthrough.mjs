@@ -1,4 +1,4 @@
-// A smoke test of every part of the site, shared by the tests of the release and preview builds.
+// A smoke test of every part of the site, shared by the tests of the release and of `serve`.
 import assert from 'node:assert/strict';
 import { example, knownError, readDiagnosis } from './diagnosis.mjs';
 import { lesson, ready } from './harness.mjs';

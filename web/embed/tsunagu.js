@@ -1,5 +1,5 @@
 // The <tsunagu-demo> custom element, which embeds a lesson in any page. See docs/embedding.md.
-import { recordClicks, replayClicks } from './early-clicks.js';
+import { recordInput, replayInput } from './early-input.js';
 import { bundleOf, markup, style } from './prerendered.js';
 
 const sheet = new CSSStyleSheet();
@@ -68,7 +68,7 @@ class TsunaguDemo extends HTMLElement {
   #mount;
   #mountedBundle;
   #link = ''; // the last permalink in the host page's URL
-  #stopRecording; // set while the prerendered markup is shown
+  #stopRecording; // set while the prerendered markup accepts input
 
   constructor() {
     super();
@@ -86,7 +86,7 @@ class TsunaguDemo extends HTMLElement {
     this.#link = location.hash.slice(1);
     addEventListener('hashchange', this.#onHashChange);
     if (!this.#root.childElementCount) this.#showPrerendered();
-    this.#stopRecording ??= recordClicks(this.#root);
+    this.#updateRecording();
     viewportObserver.observe(this);
   }
 
@@ -104,7 +104,8 @@ class TsunaguDemo extends HTMLElement {
   attributeChangedCallback(name, oldValue, newValue) {
     if (oldValue === newValue) return;
     if (!this.#mount) {
-      if (oldValue === null || !this.isConnected) return;
+      if (!this.isConnected) return;
+      if (oldValue === null) return this.#updateRecording();
       this.#showPrerendered();
       viewportObserver.observe(this); // the previous download may have failed
     } else if (this.#bundle === this.#mountedBundle) {
@@ -146,10 +147,20 @@ class TsunaguDemo extends HTMLElement {
   #reveal() {
     if (!this.#mount || this.#mount.node.parentNode) return;
     this.#root.replaceChildren(this.#mount.node);
-    const clicks = this.#stopRecording();
+    replayInput(this.#root, this.#takeInput());
+  }
+
+  /** The prerendered markup shows the initial state, so its input does not apply to another one. */
+  #updateRecording() {
+    if (this.#attributes.state) this.#takeInput();
+    else this.#stopRecording ??= recordInput(this.#root);
+  }
+
+  /** Stops recording, and returns the input to the prerendered markup. */
+  #takeInput() {
+    const input = this.#stopRecording?.() ?? [];
     this.#stopRecording = undefined;
-    // The prerendered markup shows the initial state, so its clicks do not apply to another one.
-    if (!this.#attributes.state) replayClicks(this.#root, clicks);
+    return input;
   }
 
   /** Opens a permalink to this figure, as written by its copy-link button. */
@@ -158,6 +169,7 @@ class TsunaguDemo extends HTMLElement {
     if (lessonOf(link) !== this.#attributes.lesson) return;
     this.#link = link;
     if (this.#mount) this.#showLesson();
+    else this.#updateRecording();
   };
 
   #unmount() {
@@ -190,9 +202,8 @@ class TsunaguDemo extends HTMLElement {
   #showPrerendered() {
     const { lesson, lang } = this.#attributes;
     this.#root.innerHTML = markup[`${lesson}.${lang}`] ?? '<slot></slot>';
-    // Discard any clicks on the previous markup.
-    this.#stopRecording?.();
-    this.#stopRecording = recordClicks(this.#root);
+    this.#takeInput(); // it was meant for the previous markup
+    this.#updateRecording();
   }
 
   #showLesson() {

@@ -1,4 +1,4 @@
-// Starts the figures of a page. It is inlined after `early-clicks.js`, whose functions it uses.
+// Starts the figures of a page. It is inlined after `early-input.js`, whose functions it uses.
 // `src/island.rs` describes the URL fragment.
 
 /** Returns the figure whose permalink code is last in the fragment. */
@@ -14,15 +14,23 @@ function showLinkedFigure() {
   linkedFigure()?.scrollIntoView();
 }
 
+/** Keeps the input to a figure until it is ready. */
+function keepEarlyInput(figure) {
+  const stopRecording = recordInput(figure);
+  const replay = () => replayInput(figure, stopRecording());
+  figure.addEventListener('ready', replay);
+  // The prerendered markup shows the opening state, so its input does not apply to another one.
+  const stopIfLinked = () => {
+    if (!location.hash.includes(`.${figure.id}.`)) return;
+    stopRecording();
+    figure.removeEventListener('ready', replay);
+  };
+  stopIfLinked();
+  addEventListener('hashchange', stopIfLinked);
+}
+
 async function start(script, wasm) {
-  for (const figure of document.querySelectorAll('.figure')) {
-    const stopRecording = recordClicks(figure);
-    figure.addEventListener('ready', () => {
-      const clicks = stopRecording();
-      // The prerendered markup shows the opening state, so its clicks do not apply to another one.
-      if (!location.hash.includes(`.${figure.id}.`)) replayClicks(figure, clicks);
-    });
-  }
+  document.querySelectorAll('.figure').forEach(keepEarlyInput);
   const playground = document.querySelector('[data-keeps-state]');
   for (const type of ['pointerdown', 'focus', 'click']) {
     playground?.addEventListener(type, () => {

@@ -2,6 +2,7 @@
 
 use crate::process::run;
 use crate::tools::Requirement;
+use crate::web::{Profile, build_embed, build_site};
 use anyhow::{Result, bail, ensure};
 
 struct Benchmark {
@@ -52,8 +53,8 @@ const BENCHMARKS: [Benchmark; 11] = [
         description: "Clicks and startup of the embedded demo in Chrome",
         run: || {
             Requirement::install_all(&BROWSER)?;
-            crate::embed()?;
-            crate::build()?;
+            build_embed(Profile::Web)?;
+            build_site(Profile::Web)?;
             run("node tests/bench.mjs")
         },
     },
@@ -62,7 +63,7 @@ const BENCHMARKS: [Benchmark; 11] = [
         description: "The diagnosis page in Chrome",
         run: || {
             Requirement::install_all(&BROWSER)?;
-            crate::build()?;
+            build_site(Profile::Web)?;
             run("node tests/bench-why.mjs")
         },
     },
@@ -71,7 +72,7 @@ const BENCHMARKS: [Benchmark; 11] = [
         description: "Commands on 50 pods in Chrome",
         run: || {
             Requirement::install_all(&BROWSER)?;
-            crate::build()?;
+            build_site(Profile::Web)?;
             run("node tests/bench-playground.mjs")
         },
     },
@@ -139,7 +140,7 @@ fn help() -> String {
         name, description, ..
     } in BENCHMARKS
     {
-        help += &format!("\n  {name:9}{description}");
+        help += &format!("\n  {name:12}{description}");
     }
     help
 }

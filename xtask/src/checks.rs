@@ -1,8 +1,4 @@
-//! `cargo xtask test`: every check that CI runs.
-//!
-//! The checks run in a build stage and a test stage. With `--full`, two more stages build and test
-//! the release files. Each stage consists of lanes, which are sequences of checks. The lanes run in
-//! parallel, because link-time optimization and the end-to-end tests leave cores idle.
+//! `cargo xtask test` and `cargo xtask lint`: every check that CI runs.
 
 use crate::process::{self, workspace_root};
 use crate::tools::Requirement;
@@ -85,10 +81,27 @@ impl Check {
 /// Checks that run one after another.
 type Lane = &'static [Check];
 
-const NATIVE_BUILD: Lane = &[
-    Check::new("fmt", "cargo fmt --all --check"),
-    Check::new("compile", "cargo test --workspace --no-run --locked"),
-];
+/// The checks of one xtask command.
+pub(crate) struct Suite {
+    usage: &'static str,
+    /// The stages run one after another, and the lanes of a stage in parallel.
+    stages: &'static [&'static [Lane]],
+}
+
+pub(crate) const TEST: Suite = Suite {
+    usage: "test [--full] [CHECK…]",
+    stages: &[
+        &[BUILD],
+        &[BROWSER, CLUSTER, TIMEOUTS, NATIVE],
+        &[RELEASE, PACKAGES],
+        &[DIST, SERVE],
+    ],
+};
+
+pub(crate) const LINT: Suite = Suite {
+    usage: "lint [CHECK…]",
+    stages: &[&[LINTS]],
+};
 
 const WASM_PACK_TEST: &[Requirement] = &[
     Requirement::WasmPack,
@@ -96,27 +109,30 @@ const WASM_PACK_TEST: &[Requirement] = &[
     Requirement::ChromeDriver,
 ];
 
-/// By default, these share one unoptimized build. With `--full`, the tests run exactly as in the
-/// README, and the site and the embed are built as they are released.
-const WASM_BUILD: Lane = &[
+/// With `--full`, the site and the embed are optimized as for a release.
+const BUILD: Lane = &[
+    Check::new("page", "cargo xtask build")
+        .short_args("--dev")
+        .requires(&[Requirement::Trunk]),
+    Check::new("embed", "cargo xtask embed").short_args("--dev"),
+    // `--profile dev` reuses the build of the pages.
     Check::tests(
         "wasm",
         "wasm-pack test --headless --chrome --mode no-install web/embed",
     )
-    .short_args("--profile preview")
+    .short_args("--profile dev")
     .requires(WASM_PACK_TEST),
     Check::tests(
         "prompt",
-        "wasm-pack test --headless --chrome --mode no-install web/playground --lib",
+        "wasm-pack test --headless --chrome --mode no-install web/playground --lib --profile dev",
     )
-    .short_args("--profile preview")
     .requires(WASM_PACK_TEST),
-    Check::new("page", "cargo xtask build")
-        .short_args("--preview")
-        .full_requires(&[Requirement::Trunk]),
-    Check::new("embed", "cargo xtask embed")
-        .short_args("--preview")
-        .requires(&[Requirement::WasmPack]),
+    Check::new(
+        "no-std",
+        "cargo check --package tsunagu-lessons --target thumbv7em-none-eabi",
+    )
+    .requires(&[Requirement::BareMetalTarget]),
+    Check::new("compile", "cargo test --workspace --no-run --locked"),
 ];
 
 /// With `--full`, this also tests Firefox, mdBook and the size budgets.
@@ -143,36 +159,26 @@ const TIMEOUTS: Lane = &[Check::tests(
 .depends_on(&["compile"])
 .full_only()];
 
-/// This and [`LINTS`] are CPU-bound, and run at low priority to keep the end-to-end tests
-/// responsive.
 const NATIVE: Lane =
-    &[Check::tests("test", "nice cargo test --workspace --no-fail-fast").depends_on(&["compile"])];
+    &[Check::tests("test", "cargo test --workspace --no-fail-fast").depends_on(&["compile"])];
 
 const LINTS: Lane = &[
+    Check::new("fmt", "cargo fmt --all --check"),
     Check::new(
         "prettier",
-        "nice node tests/node_modules/.bin/prettier --check {tests,web}/**/*.{js,mjs,ts} web/**/*.css",
+        "node tests/node_modules/.bin/prettier --check {tests,web}/**/*.{js,mjs,ts} web/**/*.css",
     )
     .requires(&[Requirement::NodePackages]),
     Check::new(
         "clippy",
-        "nice cargo clippy --workspace --all-targets -- -D warnings",
+        "cargo clippy --workspace --all-targets -- -D warnings",
     ),
-    Check::new("doc", "nice cargo doc --workspace --no-deps"),
-    Check::new(
-        "no-std",
-        "nice cargo check --package tsunagu-lessons --target thumbv7em-none-eabi",
-    )
-    .requires(&[Requirement::BareMetalTarget]),
+    Check::new("doc", "cargo doc --workspace --no-deps"),
 ];
 
 /// Builds the release files. This replaces `dist/embed`, so it cannot run alongside [`BROWSER`].
 const RELEASE: Lane = &[Check::new("release", "cargo xtask dist")
-    .requires(&[
-        Requirement::Trunk,
-        Requirement::WasmPack,
-        Requirement::BundleLicenses,
-    ])
+    .requires(&[Requirement::Trunk, Requirement::BundleLicenses])
     .full_only()];
 
 const PACKAGES: Lane = &[
@@ -188,17 +194,14 @@ const DIST: Lane = &[Check::tests("dist", "node tests/run.mjs --dist")
     .requires(&[Requirement::NodePackages, Requirement::Chrome])
     .full_only()];
 
-/// Runs `cargo xtask serve` as it runs in a fresh clone.
-const PREVIEW: Lane = &[Check::tests("preview", "node tests/run.mjs --preview")
-    .requires(&[Requirement::NodePackages, Requirement::Chrome])
+/// Runs `cargo xtask serve`, and edits a file.
+const SERVE: Lane = &[Check::tests("serve", "node tests/run.mjs --serve")
+    .requires(&[
+        Requirement::Trunk,
+        Requirement::NodePackages,
+        Requirement::Chrome,
+    ])
     .full_only()];
-
-const STAGES: [&[Lane]; 4] = [
-    &[NATIVE_BUILD, WASM_BUILD],
-    &[BROWSER, CLUSTER, TIMEOUTS, NATIVE, LINTS],
-    &[RELEASE, PACKAGES, PREVIEW],
-    &[DIST],
-];
 
 /// The numbers of passed and failed tests. A check that is not a test suite, such as `clippy`,
 /// counts as one test.
@@ -216,102 +219,105 @@ struct Outcome {
     summary: String,
 }
 
-/// Runs the checks named in `args`, or all of them. A failure does not stop the other checks.
-///
-/// `--full` adds the slow checks, runs the exploration and fuzz tests in their long form, and tests
-/// optimized WebAssembly. The last line of output is `N passed, M failed`.
-///
-/// # Errors
-/// If a name is unknown, a required tool cannot be installed, or a command cannot be started.
-pub(crate) fn run(args: &[&str]) -> Result<ExitCode> {
-    if args.iter().any(|arg| matches!(*arg, "--help" | "-h")) {
-        let names = |full_only| {
-            let checks = all_checks().filter(|check| check.full_only == full_only);
+impl Suite {
+    /// Runs the checks named in `args`, or all of them. A failure does not stop the other checks.
+    ///
+    /// `--full` adds the slow checks, runs the exploration and fuzz tests in their long form, and tests
+    /// optimized WebAssembly. The last line of output is `N passed, M failed`.
+    ///
+    /// # Errors
+    /// If a name is unknown, a required tool cannot be installed, or a command cannot be started.
+    pub(crate) fn run(&self, args: &[&str]) -> Result<ExitCode> {
+        if args.iter().any(|arg| matches!(*arg, "--help" | "-h")) {
+            println!("Usage: cargo xtask {}\n\nChecks:", self.usage);
+            for check in self.checks() {
+                let note = if check.full_only {
+                    " (only by name or with --full)"
+                } else {
+                    ""
+                };
+                println!("  {:10}{}{note}", check.name, check.command);
+            }
+            return Ok(ExitCode::SUCCESS);
+        }
+        let full = args.contains(&"--full");
+        let names: Vec<&str> = args
+            .iter()
+            .copied()
+            .filter(|arg| *arg != "--full")
+            .collect();
+        let selected = self.select(&names, full)?;
+        let mut requirements = Vec::new();
+        for check in self.checks().filter(|check| selected.contains(&check.name)) {
+            requirements.extend(check.requires);
+            if full {
+                requirements.extend(check.full_requires);
+            }
+        }
+        Requirement::install_all(&requirements)?;
+
+        let run_lane = |lane: Lane, earlier: &[Outcome]| -> Result<Vec<Outcome>> {
+            let checks = lane.iter().filter(|check| selected.contains(&check.name));
             checks
-                .map(|check| check.name)
-                .collect::<Vec<_>>()
-                .join(", ")
-        };
-        println!("Usage: cargo xtask test [--full] [CHECK…]\n");
-        println!("Checks: {}", names(false));
-        println!("Only by name or with --full: {}", names(true));
-        return Ok(ExitCode::SUCCESS);
-    }
-    let full = args.contains(&"--full");
-    let names: Vec<&str> = args
-        .iter()
-        .copied()
-        .filter(|arg| *arg != "--full")
-        .collect();
-    let selected = select(&names, full)?;
-    for check in all_checks().filter(|check| selected.contains(&check.name)) {
-        Requirement::install_all(check.requires)?;
-        if full {
-            Requirement::install_all(check.full_requires)?;
-        }
-    }
-
-    let run_lane = |lane: Lane, earlier: &[Outcome]| -> Result<Vec<Outcome>> {
-        let checks = lane.iter().filter(|check| selected.contains(&check.name));
-        checks
-            .map(
-                |check| match skip(check, earlier, names.contains(&check.name)) {
-                    Some(outcome) => Ok(outcome),
-                    None => run_check(check, full),
-                },
-            )
-            .collect()
-    };
-    let mut outcomes = Vec::new();
-    for lanes in STAGES {
-        let results: Vec<_> = thread::scope(|scope| {
-            let threads: Vec<_> = lanes
-                .iter()
-                .map(|lane| scope.spawn(|| run_lane(lane, &outcomes)))
-                .collect();
-            threads
-                .into_iter()
-                .map(|thread| thread.join().expect("a lane panicked"))
+                .map(
+                    |check| match skip(check, earlier, names.contains(&check.name)) {
+                        Some(outcome) => Ok(outcome),
+                        None => run_check(check, full),
+                    },
+                )
                 .collect()
-        });
-        for result in results {
-            outcomes.extend(result?);
-        }
-    }
-
-    println!();
-    for outcome in &outcomes {
-        println!("{}", outcome.summary);
-    }
-    let passed: u32 = outcomes.iter().map(|outcome| outcome.counts.passed).sum();
-    let failed: u32 = outcomes.iter().map(|outcome| outcome.counts.failed).sum();
-    println!("\n{passed} passed, {failed} failed");
-    Ok(ExitCode::from(u8::from(failed > 0)))
-}
-
-fn all_checks() -> impl Iterator<Item = &'static Check> {
-    STAGES.into_iter().flatten().copied().flatten()
-}
-
-/// Returns the given check names plus their dependencies, or the default ones if none is given.
-fn select(names: &[&str], full: bool) -> Result<Vec<&'static str>> {
-    let known: Vec<&str> = all_checks().map(|check| check.name).collect();
-    if names.is_empty() {
-        let checks = all_checks().filter(|check| full || !check.full_only);
-        return Ok(checks.map(|check| check.name).collect());
-    }
-    let mut selected = Vec::new();
-    for name in names {
-        let Some(check) = all_checks().find(|check| check.name == *name) else {
-            bail!(
-                "unknown check `{name}`; expected one of {}",
-                known.join(", ")
-            );
         };
-        selected.extend(check.depends_on);
-        selected.push(check.name);
+        let mut outcomes = Vec::new();
+        for lanes in self.stages {
+            let results: Vec<_> = thread::scope(|scope| {
+                let threads: Vec<_> = lanes
+                    .iter()
+                    .map(|lane| scope.spawn(|| run_lane(lane, &outcomes)))
+                    .collect();
+                threads
+                    .into_iter()
+                    .map(|thread| thread.join().expect("a lane panicked"))
+                    .collect()
+            });
+            for result in results {
+                outcomes.extend(result?);
+            }
+        }
+
+        println!();
+        for outcome in &outcomes {
+            println!("{}", outcome.summary);
+        }
+        let passed: u32 = outcomes.iter().map(|outcome| outcome.counts.passed).sum();
+        let failed: u32 = outcomes.iter().map(|outcome| outcome.counts.failed).sum();
+        println!("\n{passed} passed, {failed} failed");
+        Ok(ExitCode::from(u8::from(failed > 0)))
     }
-    Ok(selected)
+
+    fn checks(&self) -> impl Iterator<Item = &'static Check> {
+        self.stages.iter().copied().flatten().copied().flatten()
+    }
+
+    /// Returns the given check names plus their dependencies, or the default ones if none is given.
+    fn select(&self, names: &[&str], full: bool) -> Result<Vec<&'static str>> {
+        let known: Vec<&str> = self.checks().map(|check| check.name).collect();
+        if names.is_empty() {
+            let checks = self.checks().filter(|check| full || !check.full_only);
+            return Ok(checks.map(|check| check.name).collect());
+        }
+        let mut selected = Vec::new();
+        for name in names {
+            let Some(check) = self.checks().find(|check| check.name == *name) else {
+                bail!(
+                    "unknown check `{name}`; expected one of {}",
+                    known.join(", ")
+                );
+            };
+            selected.extend(check.depends_on);
+            selected.push(check.name);
+        }
+        Ok(selected)
+    }
 }
 
 /// Returns the outcome of a check that cannot run, or `None` if it can.
@@ -475,21 +481,21 @@ mod tests {
 
     #[test]
     fn selecting_a_check_adds_only_its_dependencies() -> Result<()> {
-        assert_eq!(select(&["fmt"], false)?, ["fmt"]);
+        assert_eq!(LINT.select(&["fmt"], false)?, ["fmt"]);
         assert_eq!(
-            select(&["browser"], false)?,
+            TEST.select(&["browser"], false)?,
             ["compile", "page", "embed", "browser"]
         );
-        assert!(select(&["fnt"], false).is_err());
+        assert!(TEST.select(&["fmt"], false).is_err());
         Ok(())
     }
 
     #[test]
     fn slow_checks_run_only_by_name_or_with_full() -> Result<()> {
         for name in ["cluster", "timeouts", "dist"] {
-            assert!(!select(&[], false)?.contains(&name));
-            assert!(select(&[], true)?.contains(&name));
-            assert!(select(&[name], false)?.contains(&name));
+            assert!(!TEST.select(&[], false)?.contains(&name));
+            assert!(TEST.select(&[], true)?.contains(&name));
+            assert!(TEST.select(&[name], false)?.contains(&name));
         }
         Ok(())
     }

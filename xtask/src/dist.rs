@@ -3,6 +3,7 @@
 use crate::files::{copy, copy_into, empty_dir, read, write};
 use crate::process::{command, output, run_command, workspace_root};
 use crate::tools::Requirement;
+use crate::web::{Profile, build_embed, build_site};
 use anyhow::{Context, Result, bail, ensure};
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
@@ -197,7 +198,7 @@ fn npm() -> Result<()> {
         read("web/embed/package.json")?.contains(&format!(r#""version": "{VERSION}""#)),
         "the version in web/embed/package.json must be {VERSION}, as in Cargo.toml"
     );
-    crate::embed()?;
+    build_embed(Profile::Web)?;
     let stage = stage("npm", "web/embed")?;
     bundle_licenses("web/playground", &stage.join("THIRDPARTY-playground.yml"))?;
     run_command(command("cp -R dist/embed/.").arg(&stage))?;
@@ -207,7 +208,7 @@ fn npm() -> Result<()> {
 }
 
 fn site() -> Result<()> {
-    crate::build()?;
+    build_site(Profile::Web)?;
     // The diagnosis page depends on every crate that the lessons depend on.
     let stage = stage(&format!("tsunagu-site-{VERSION}"), "web/why")?;
     run_command(command("cp -R dist/page/.").arg(&stage))?;

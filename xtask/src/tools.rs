@@ -2,17 +2,17 @@
 
 use crate::process::{command, output, run, run_command, workspace_root};
 use anyhow::{Context, Result, bail, ensure};
+use std::collections::BTreeSet;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 /// Something that a command needs besides Rust.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Requirement {
     WasmTarget,
     /// A target without `std`. Compiling for it proves that a crate is `no_std`.
     BareMetalTarget,
-    /// Trunk, with wasm-bindgen and the wasm target.
     Trunk,
     /// wasm-pack, with wasm-bindgen and the wasm target.
     WasmPack,
@@ -30,26 +30,46 @@ impl Requirement {
     /// Installs those of `requirements` that are missing.
     ///
     /// # Errors
-    /// Returns an error if a requirement cannot be installed.
+    /// If a requirement cannot be installed. Everything that the user has to install is reported
+    /// at once, before anything is compiled.
     pub(crate) fn install_all(requirements: &[Requirement]) -> Result<()> {
+        let requirements = BTreeSet::from_iter(requirements);
+        let missing: Vec<String> = requirements
+            .iter()
+            .filter_map(|requirement| requirement.ensure_system_package().err())
+            .map(|error| format!("{error:#}"))
+            .collect();
+        ensure!(missing.is_empty(), "{}", missing.join("\n\n"));
         requirements
             .iter()
             .try_for_each(|requirement| requirement.install())
+    }
+
+    fn ensure_system_package(self) -> Result<()> {
+        match self {
+            Requirement::NodePackages => check_node(),
+            Requirement::Chrome => CHROME.install(),
+            Requirement::ChromeDriver => CHROMEDRIVER.install(),
+            Requirement::Firefox => FIREFOX.install(),
+            _ => Ok(()),
+        }
     }
 
     fn install(self) -> Result<()> {
         match self {
             Requirement::WasmTarget => install_target("wasm32-unknown-unknown"),
             Requirement::BareMetalTarget => install_target("thumbv7em-none-eabi"),
-            Requirement::Trunk => install_wasm_tool(&TRUNK),
-            Requirement::WasmPack => install_wasm_tool(&WASM_PACK),
+            Requirement::Trunk => TRUNK.install(),
+            Requirement::WasmPack => {
+                Requirement::WasmTarget.install()?;
+                WASM_BINDGEN.install()?;
+                WASM_PACK.install()
+            }
             Requirement::MdBook => MDBOOK.install(),
             Requirement::CargoDeny => CARGO_DENY.install(),
             Requirement::BundleLicenses => BUNDLE_LICENSES.install(),
             Requirement::NodePackages => install_node_packages(),
-            Requirement::Chrome => CHROME.install(),
-            Requirement::ChromeDriver => CHROMEDRIVER.install(),
-            Requirement::Firefox => FIREFOX.install(),
+            Requirement::Chrome | Requirement::ChromeDriver | Requirement::Firefox => Ok(()),
         }
     }
 }
@@ -115,13 +135,18 @@ impl CargoTool {
         Ok(cache_dir()?.join(format!("{}-{}", self.package, self.version()?)))
     }
 
-    fn is_installed(&self) -> bool {
-        self.prefix()
-            .is_ok_and(|prefix| prefix.join("bin").join(self.binary).exists())
+    /// Returns whether the pinned version is in the cache or on the user's `PATH`.
+    fn is_installed(&self) -> Result<bool> {
+        let (version, cached) = (
+            self.version()?,
+            self.prefix()?.join("bin").join(self.binary),
+        );
+        let is_pinned = |text: String| text.split(' ').any(|word| word == version);
+        Ok(cached.exists() || output(&format!("{} --version", self.binary)).is_some_and(is_pinned))
     }
 
     fn install(&self) -> Result<()> {
-        if self.is_installed() {
+        if self.is_installed()? {
             return Ok(());
         }
         let prefix = self.prefix()?;
@@ -216,7 +241,12 @@ impl SystemTool {
     }
 
     fn install(&self) -> Result<()> {
-        if self.find().is_some() {
+        if let Some(path) = self.find() {
+            let variable = self.variable;
+            ensure!(
+                which::which(&path).is_ok(),
+                "{variable} is {path:?}, which is not a program"
+            );
             return Ok(());
         }
         let apt_install = format!("apt-get install --yes --quiet {}", self.debian_packages);
@@ -256,17 +286,6 @@ pub(crate) fn environment() -> Vec<(&'static str, OsString)> {
     browsers.chain([("PATH", path)]).collect()
 }
 
-/// Returns whether the pinned version of the wasm-bindgen CLI is in the cache.
-pub(crate) fn has_wasm_bindgen() -> bool {
-    WASM_BINDGEN.is_installed()
-}
-
-fn install_wasm_tool(tool: &CargoTool) -> Result<()> {
-    Requirement::WasmTarget.install()?;
-    WASM_BINDGEN.install()?;
-    tool.install()
-}
-
 fn install_target(target: &str) -> Result<()> {
     let libraries = output(&format!("rustc --print target-libdir --target {target}"));
     if libraries.is_some_and(|directory| Path::new(&directory).exists()) {
@@ -278,18 +297,20 @@ fn install_target(target: &str) -> Result<()> {
     })
 }
 
-fn install_node_packages() -> Result<()> {
-    let version =
-        output("node --version").context("Node was not found; install version 20 or later")?;
-    let major = version
-        .trim_start_matches('v')
-        .split('.')
-        .next()
-        .and_then(|major| major.parse().ok());
+fn check_node() -> Result<()> {
+    let version = output("node --print process.versions.node");
+    let major = version.and_then(|version| version.split('.').next()?.parse::<u32>().ok());
     ensure!(
-        major.is_some_and(|major: u32| major >= 20),
-        "Node {version} is too old; install version 20 or later"
+        major >= Some(20) && which::which("npm").is_ok(),
+        "Node 20 or later with npm was not found. Install it.\n  \
+         Debian 13: sudo apt-get install --yes nodejs npm\n  \
+         macOS:     brew install node\n  \
+         With nvm:  nvm install --lts"
     );
+    Ok(())
+}
+
+fn install_node_packages() -> Result<()> {
     let modified = |path| {
         fs::metadata(workspace_root().join(path))
             .and_then(|file| file.modified())

@@ -27,6 +27,9 @@ use yew::prelude::*;
 /// The CSS, which must follow that of the figures.
 pub const STYLE: &str = include_str!("playground.css");
 
+/// The script that starts the playground on its page of the site.
+pub const LOADER: &str = include_str!("../loader.js");
+
 /// Properties for [`Playground`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct PlaygroundProps {

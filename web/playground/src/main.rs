@@ -1,4 +1,4 @@
-//! The playground as a JavaScript module, for `page.js` and for the custom element. It has the same
+//! The playground as a JavaScript module, for `loader.js` and for the custom element. It has the same
 //! interface as the bundles of `tsunagu-embed`.
 
 use js_sys::{Function, JSON, Reflect};

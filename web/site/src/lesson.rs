@@ -108,7 +108,7 @@ pub(crate) fn island(figure: &'static Figure, observe: Option<Observe>, lang: La
     html! {
         // Page translators replace text nodes that Yew still references.
         <div class="figure" id={figure.slug} translate="no" tabindex="-1">
-            <Island {figure} {observe} {lang} />
+            <div class="prerendered"><Island {figure} {observe} {lang} /></div>
         </div>
     }
 }

@@ -4,6 +4,7 @@ mod content;
 
 use crate::banner::{PREFERENCES_SCRIPT, banner, language_link};
 use crate::lessons::LESSONS;
+use crate::paths::TO_ROOT;
 use crate::{SiteText, paths};
 use std::slice;
 use tsunagu_figures::prerender::render;
@@ -15,7 +16,7 @@ use yew::prelude::*;
 
 /// The script that starts the figures of a page.
 const LOADER: &str = concat!(
-    include_str!("../../embed/early-clicks.js"),
+    include_str!("../../embed/early-input.js"),
     include_str!("../loader.js")
 );
 
@@ -28,14 +29,14 @@ pub enum Page {
     Lesson(usize),
     /// The rules of the simulators, with their sources.
     Rules,
-    /// The frame of the playground, which `prerender-playground` fills in.
+    /// The playground. Only [`Site::render_playground`] includes its application.
     Playground,
 }
 
 /// What the pages of one build have in common.
 #[derive(Clone, Copy, Debug)]
 pub struct Site<'a> {
-    /// The project's `index.html`, with its `<!-- head -->` and `<!-- body -->` comments.
+    /// The project's `index.html`, with its [`Site::MARKERS`].
     pub template: &'a str,
     /// The absolute URL of the site's root with a trailing slash, if it is known.
     pub base_url: Option<&'a str>,
@@ -62,6 +63,12 @@ impl Page {
             Page::Rules => paths::rules(lang),
             Page::Playground => paths::playground(lang),
         }
+    }
+
+    /// Returns the path of the HTML file, relative to the root of the site.
+    #[must_use]
+    pub fn file(self, lang: Lang) -> String {
+        self.path(lang) + "index.html"
     }
 
     /// Returns the URL of the preview image, relative to the root of the site.
@@ -107,22 +114,68 @@ impl Page {
 }
 
 impl Site<'_> {
+    /// The parts of the template that [`Site::fill`] replaces.
+    pub const MARKERS: [&'static str; 3] = [r#"lang="en""#, "<!-- head -->", "<!-- body -->"];
+
     /// Returns the HTML of a page at [`Page::path`].
     #[must_use]
     pub fn render(self, page: Page, lang: Lang) -> String {
         let root = "../".repeat(page.path(lang).matches('/').count());
-        self.document(page, &root, lang)
+        let (head, body) = self.parts(page, &root, Html::default(), lang);
+        self.fill(&lang_attribute(lang), &head, body)
     }
 
     /// Returns the HTML at the root of the site. It is the English front page, from which
     /// `preferences.js` redirects a reader who prefers Japanese.
     #[must_use]
     pub fn render_root(self) -> String {
-        let html = self.document(Page::Front, "./", Lang::En);
-        html.replacen("<html ", "<html data-root ", 1)
+        let (head, body) = self.parts(Page::Front, "./", Html::default(), Lang::En);
+        self.fill(r#"lang="en" data-root"#, &head, body)
     }
 
-    fn document(self, page: Page, root: &str, lang: Lang) -> String {
+    /// Returns the HTML of [`Page::Playground`] around the application, with its CSS and its
+    /// loader. They are arguments because the lessons do not depend on the playground.
+    #[must_use]
+    pub fn render_playground(self, app: Html, style: &str, loader: &str, lang: Lang) -> String {
+        let (head, body) = self.parts(Page::Playground, TO_ROOT, app, lang);
+        let script = self.script(loader, &format!("{TO_ROOT}playground"));
+        let head = format!("{head}<style>{}</style>{script}", minify(style));
+        self.fill(&lang_attribute(lang), &head, body)
+    }
+
+    /// Returns the HTML that stands in for a page while `cargo xtask serve` builds it.
+    #[must_use]
+    pub fn render_placeholder(self) -> String {
+        let head = format!("<title>Tsunagu</title><style>{PAGE_STYLE}</style>");
+        let notice =
+            |lang: Lang| html! { <p lang={lang.tag()}>{ SiteText::NotBuilt.text(lang) }</p> };
+        let body =
+            html! { <main class="page"><h1>{ "Tsunagu" }</h1>{ for Lang::ALL.map(notice) }</main> };
+        self.fill(&lang_attribute(Lang::En), &head, body)
+    }
+
+    /// Returns the template with these attributes of `<html>`, additions to the head, and body.
+    #[must_use]
+    pub fn fill(self, attributes: &str, head: &str, body: Html) -> String {
+        let [attributes_marker, head_marker, body_marker] = Site::MARKERS;
+        self.template
+            .replacen(attributes_marker, attributes, 1)
+            .replacen(head_marker, head, 1)
+            .replacen(body_marker, &render(body), 1)
+    }
+
+    /// Returns the `<script>` that loads a WebAssembly module. `loader` is JavaScript that defines
+    /// `start(scriptUrl, wasmUrl)`, and `module` is a relative URL without an extension.
+    #[must_use]
+    pub fn script(self, loader: &str, module: &str) -> String {
+        let version = self.version;
+        format!(
+            r#"<script type="module">{loader}start("{module}.js?{version}", "{module}_bg.wasm?{version}");</script>"#
+        )
+    }
+
+    /// Returns the head and the body of a page.
+    fn parts(self, page: Page, root: &str, playground: Html, lang: Lang) -> (String, Html) {
         let (bundle, module) = page.figures().unzip();
         let style = stylesheet(bundle.map_or(&[], slice::from_ref))
             + PAGE_STYLE
@@ -133,10 +186,7 @@ impl Site<'_> {
             minify(&style)
         );
         if let Some(module) = module {
-            let (url, version) = (format!("{root}site-{module}"), self.version);
-            head += &format!(
-                r#"<script type="module">{LOADER}start("{url}.js?{version}", "{url}_bg.wasm?{version}");</script>"#
-            );
+            head += &self.script(LOADER, &format!("{root}site-{module}"));
         }
 
         let other = lang.other();
@@ -144,9 +194,9 @@ impl Site<'_> {
             Page::Front => content::front(root, lang),
             Page::Lesson(index) => content::lesson(index, lang),
             Page::Rules => content::rules(lang),
-            Page::Playground => content::playground(lang),
+            Page::Playground => content::playground(playground, lang),
         };
-        let body = render(html! {
+        let body = html! {
             <div class={classes!("page", matches!(page, Page::Front | Page::Playground).then_some("wide"))}>
                 { banner(root, language_link(format!("{root}{}", page.path(other)), other), lang) }
                 <main>
@@ -159,15 +209,8 @@ impl Site<'_> {
                     { content }
                 </main>
             </div>
-        });
-        self.template
-            .replacen(
-                r#"<html lang="en""#,
-                &format!(r#"<html lang="{}""#, lang.tag()),
-                1,
-            )
-            .replacen("<!-- head -->", &head, 1)
-            .replacen("<!-- body -->", &body, 1)
+        };
+        (head, body)
     }
 
     /// Returns the title, the description, the translations and the preview image. Their URLs are
@@ -215,4 +258,8 @@ impl Site<'_> {
 "#
         ))
     }
+}
+
+fn lang_attribute(lang: Lang) -> String {
+    format!(r#"lang="{}""#, lang.tag())
 }

@@ -5,6 +5,9 @@ use tsunagu_i18n::Lang;
 /// The relative path from a lesson or a page of the reference to the root.
 pub const TO_ROOT: &str = "../../";
 
+/// The file of the diagnosis page, which serves both languages.
+pub const DIAGNOSIS: &str = "why.html";
+
 /// Returns the front page.
 #[must_use]
 pub fn front(lang: Lang) -> String {
@@ -32,7 +35,7 @@ pub fn playground(lang: Lang) -> String {
 /// Returns the diagnosis page. A permalink code as its fragment prefills the input.
 #[must_use]
 pub fn diagnosis(lang: Lang) -> String {
-    format!("why.html?lang={}", lang.tag())
+    format!("{DIAGNOSIS}?lang={}", lang.tag())
 }
 
 /// Returns a page of the error reference. `name` is the ID of a rule, or `index`.

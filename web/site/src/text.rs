@@ -23,9 +23,9 @@ texts! {
         PlaygroundLead:
             "シミュレートしたクラスターを kubectl で操作し、10 件の障害をデータを失わずに解決する。",
             "Type kubectl at a simulated cluster, and solve ten incidents without losing data.";
-        PlaygroundNotBuilt:
-            "プレイグラウンドはまだビルドされていない。cargo xtask serve のビルドが終わってから再読み込みしよう。",
-            "The playground has not been built yet. Reload once cargo xtask serve has finished building.";
+        NotBuilt:
+            "このページはビルド中です。完了すると自動的に表示されます。レッスンはすでに使えます。",
+            "This page is still being built, and will appear when it is ready. The lessons already work.";
         DiagnosisLink: "診断", "Diagnose";
         DiagnosisTitle: "Pod が動かないとき", "Is your pod stuck?";
         DiagnosisLead:

@@ -1,25 +1,23 @@
 //! The diagnosis page. If the URL fragment is the permalink code of a figure, the input is
 //! prefilled with the terminal output for that state.
 
+#[cfg(not(target_arch = "wasm32"))]
+mod prerender;
+
+#[cfg(not(target_arch = "wasm32"))]
+pub use prerender::prerender;
+
 use crate::panel::DiagnosisPanel;
 use crate::text::PageText;
 use gloo::events::EventListener;
-use gloo::utils::{document, document_element, head, window};
-use tsunagu_figures::style::stylesheet;
-use tsunagu_figures::{BUNDLES, terminal};
+use gloo::utils::{document, document_element, window};
+use tsunagu_figures::terminal;
 use tsunagu_i18n::Lang;
 use tsunagu_site::SiteText;
 use tsunagu_site::banner::banner;
 use tsunagu_ui::fragment;
-use tsunagu_ui::style::PAGE_STYLE;
 use yew::Renderer;
 use yew::prelude::*;
-
-/// Returns the CSS of the page, including that of the figures in a diagnosis.
-#[must_use]
-pub fn style() -> String {
-    stylesheet(&BUNDLES) + PAGE_STYLE + tsunagu_diagnosis_view::STYLE
-}
 
 /// Replaces the prerendered loading message with the page.
 ///
@@ -29,17 +27,13 @@ pub fn start() {
     let mount_point = document()
         .get_element_by_id("tsunagu")
         .expect("the page should contain #tsunagu");
-    if mount_point.first_element_child().is_none() {
-        // The page was not prerendered. This fails only for an invalid position.
-        let _ = head().insert_adjacent_html("beforeend", &format!("<style>{}</style>", style()));
-    }
     mount_point.set_inner_html("");
     Renderer::<Page>::with_root(mount_point).render();
 }
 
 /// Renders the header, followed by `content`. The language switch is a button instead of a link, so
 /// that the input is kept.
-pub fn layout(content: Html, onlang: &Callback<Lang>, lang: Lang) -> Html {
+fn layout(content: Html, onlang: &Callback<Lang>, lang: Lang) -> Html {
     let other = lang.other();
     let switch = html! {
         <button type="button" data-control="lang" lang={other.tag()} onclick={onlang.reform(move |_| other)}>

@@ -8,6 +8,7 @@ mod rule;
 
 use tsunagu_catalog::text::Label;
 use tsunagu_catalog::{Rule, catalog};
+use tsunagu_figures::prerender::render;
 use tsunagu_i18n::Lang;
 use tsunagu_site::banner::{PREFERENCES_SCRIPT, banner, language_link};
 use tsunagu_site::paths::{self, TO_ROOT};
@@ -22,9 +23,17 @@ const ICON: &str = "data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg'
     viewBox='0 0 32 32'%3E%3Cpath d='M8 8v16M24 8v16M8 16h16' fill='none' \
     stroke='%233a5fcd' stroke-width='4' stroke-linecap='round'/%3E%3C/svg%3E";
 
+/// Returns the contents of every file of the reference, after its path from the root of the site.
+pub fn files() -> impl Iterator<Item = (String, String)> {
+    let pages = pages().map(|page| {
+        let html = render(html! { <ReferencePage ..page /> });
+        (page.path(), format!("<!doctype html>{html}"))
+    });
+    pages.chain(assets().map(|(path, contents)| (path.to_owned(), contents)))
+}
+
 /// Returns the path and the contents of each file that the pages share.
-#[must_use]
-pub fn assets() -> [(&'static str, String); 3] {
+fn assets() -> [(&'static str, String); 3] {
     let style = include_str!("reference/reference.css");
     [
         (
@@ -40,7 +49,7 @@ pub fn assets() -> [(&'static str, String); 3] {
 }
 
 /// Returns every page of the reference.
-pub fn pages() -> impl Iterator<Item = ReferencePageProps> {
+fn pages() -> impl Iterator<Item = ReferencePageProps> {
     Lang::ALL.into_iter().flat_map(|lang| {
         let rules = catalog().pages().map(Some);
         rules
@@ -51,11 +60,11 @@ pub fn pages() -> impl Iterator<Item = ReferencePageProps> {
 
 /// Properties for [`ReferencePage`].
 #[derive(Clone, Copy, Properties)]
-pub struct ReferencePageProps {
+struct ReferencePageProps {
     /// The display language.
-    pub lang: Lang,
+    lang: Lang,
     /// The rule to show, or `None` for the index.
-    pub rule: Option<&'static Rule>,
+    rule: Option<&'static Rule>,
 }
 
 impl PartialEq for ReferencePageProps {
@@ -66,8 +75,7 @@ impl PartialEq for ReferencePageProps {
 
 impl ReferencePageProps {
     /// Returns the path of the file, relative to the root of the site.
-    #[must_use]
-    pub fn path(&self) -> String {
+    fn path(&self) -> String {
         let name = self.rule.map_or("index", |rule| &rule.id);
         paths::error(name, self.lang)
     }
@@ -80,7 +88,7 @@ impl ReferencePageProps {
 
 /// A whole page of the reference, without the doctype.
 #[component]
-pub fn ReferencePage(page: &ReferencePageProps) -> Html {
+fn ReferencePage(page: &ReferencePageProps) -> Html {
     let lang = page.lang;
     let (title, description, content) = match page.rule {
         Some(rule) => (
@@ -106,7 +114,7 @@ pub fn ReferencePage(page: &ReferencePageProps) -> Html {
                 <link rel="icon" href={ICON} />
                 <link rel="stylesheet" href="../reference.css" />
                 <script src="../preferences.js" />
-                <script type="module" src="../reference.js" />
+                <script src="../reference.js" />
             </head>
             <body data-copied={tsunagu_ui::Label::Copied.text(lang)}>
                 <div class="page">
@@ -132,7 +140,6 @@ fn diagnosis_link(lang: Lang) -> Html {
 mod tests {
     use super::*;
     use std::collections::BTreeSet;
-    use tsunagu_figures::prerender::render;
 
     #[test]
     fn every_lesson_of_a_rule_exists() {

@@ -149,11 +149,11 @@ fn lesson_list(root: &str, current: Option<usize>, lang: Lang) -> Html {
     }
 }
 
-pub(super) fn playground(lang: Lang) -> Html {
+pub(super) fn playground(app: Html, lang: Lang) -> Html {
     html! {
         <>
             <h1 class="visually-hidden">{ SiteText::Playground.text(lang) }</h1>
-            <p id="playground">{ SiteText::PlaygroundNotBuilt.text(lang) }</p>
+            <div id="playground" inert=true><div class="prerendered">{ app }</div></div>
         </>
     }
 }

@@ -1,11 +1,12 @@
-// The controls of the error reference. Its pages are complete without this script.
+// The controls of the error reference. Its pages are complete without this script. It runs before
+// the body is parsed, so that it misses no click.
 
-for (const button of document.querySelectorAll('[data-action="copy-command"]')) {
-  button.addEventListener('click', async () => {
-    await navigator.clipboard.writeText(button.previousElementSibling.textContent);
-    button.ariaLabel = button.dataset.note = document.body.dataset.copied;
-  });
-}
+addEventListener('click', async ({ target }) => {
+  const button = target.closest('[data-action="copy-command"]');
+  if (!button) return;
+  await navigator.clipboard.writeText(button.previousElementSibling.textContent);
+  button.ariaLabel = button.dataset.note = document.body.dataset.copied;
+});
 
 /**
  * Whether a row contains every word of the query, or the query is an error message that matches one
@@ -21,7 +22,7 @@ function matches(row, query) {
 }
 
 /** Shows the rules of the selected driver that match the text filter. */
-function applyFilters() {
+function applyFilters(filters) {
   // NFKC turns the full-width letters of a Japanese input method into ASCII.
   const { value } = filters.querySelector('input');
   const query = value.normalize('NFKC').toLowerCase().replace(/\\+"/g, '"').replace(/\s+/g, ' ');
@@ -38,9 +39,13 @@ function applyFilters() {
   filters.querySelector('[role="status"] span').textContent = shown.length;
 }
 
-const filters = document.querySelector('.filters');
-if (filters) {
-  filters.addEventListener('input', applyFilters);
+addEventListener('DOMContentLoaded', () => {
+  const filters = document.querySelector('.filters');
+  if (!filters) return;
+  const apply = () => applyFilters(filters);
+  // The reader may have used the filters while the list was still arriving.
+  apply();
+  filters.addEventListener('input', apply);
   // After the back button, the browser restores the controls without an `input` event.
-  addEventListener('pageshow', () => setTimeout(applyFilters));
-}
+  addEventListener('pageshow', () => setTimeout(apply));
+});

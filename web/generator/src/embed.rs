@@ -1,7 +1,8 @@
-//! Prerenders the initial state of each figure for the custom element, so that it is in the HTML
-//! before any script runs. The argument is the output directory.
+//! Everything in the embed.
 
-use std::{env, error::Error, fs, path::Path};
+use crate::output::Output;
+use crate::wasm;
+use anyhow::Result;
 use tsunagu_figures::BUNDLES;
 use tsunagu_figures::figure::FigureView;
 use tsunagu_figures::prerender::render;
@@ -9,26 +10,49 @@ use tsunagu_figures::style::{minify, stylesheet};
 use tsunagu_i18n::Lang;
 use yew::html;
 
-fn main() -> Result<(), Box<dyn Error>> {
-    let dir = env::args()
-        .nth(1)
-        .ok_or("usage: prerender-embed DIRECTORY")?;
-    write_embed_assets(Path::new(&dir))
+/// The files that are copied from `web/embed`.
+const ASSETS: [&str; 9] = [
+    "tsunagu.js",
+    "tsunagu.d.ts",
+    "early-input.js",
+    "vue.js",
+    "vue.d.ts",
+    "Tsunagu.vue",
+    "index.html",
+    "frame.js",
+    "package.json",
+];
+
+/// Builds the embed into an empty directory.
+pub(crate) fn build(profile: &str, output: &Output) -> Result<()> {
+    for bundle in BUNDLES {
+        for module in wasm::compile("tsunagu-embed", bundle.name, profile)? {
+            module.write(bundle.name, output)?;
+        }
+    }
+    for module in wasm::compile("tsunagu-playground-page", "", profile)? {
+        module.write(&module.name, output)?;
+    }
+    for asset in ASSETS {
+        output.copy("web/embed", asset)?;
+    }
+    prerender(output)
 }
 
-/// Writes the `prerendered.js` module, and an HTML snippet for each figure in `snippets/`.
-fn write_embed_assets(dir: &Path) -> Result<(), Box<dyn Error>> {
-    let snippets = dir.join("snippets");
-    fs::create_dir_all(&snippets)?;
-    fs::write(dir.join("tsunagu.css"), stylesheet(&BUNDLES))?;
+/// Writes the initial state of each figure to `prerendered.js` and to a snippet in `snippets/`, so
+/// that a host can have it in its HTML before any script runs.
+fn prerender(output: &Output) -> Result<()> {
+    output.write("tsunagu.css", stylesheet(&BUNDLES))?;
     let mut markup = serde_json::Map::new();
     for figure in BUNDLES.iter().flat_map(|bundle| bundle.figures) {
         for lang in Lang::ALL {
             let figures = std::slice::from_ref(figure);
-            let html = render(html! { <FigureView {figures} slug={figure.slug} {lang} /> });
+            let html = render(html! {
+                <div class="prerendered"><FigureView {figures} slug={figure.slug} {lang} /></div>
+            });
             let (slug, lang) = (figure.slug, lang.tag());
-            fs::write(
-                snippets.join(format!("{slug}.{lang}.html")),
+            output.write(
+                &format!("snippets/{slug}.{lang}.html"),
                 snippet(slug, lang, &html),
             )?;
             markup.insert(format!("{slug}.{lang}"), html.into());
@@ -51,8 +75,7 @@ fn write_embed_assets(dir: &Path) -> Result<(), Box<dyn Error>> {
          export const style = {style};\n\n\
          export const markup = {markup};\n"
     );
-    fs::write(dir.join("prerendered.js"), module)?;
-    Ok(())
+    output.write("prerendered.js", module)
 }
 
 /// Returns the snippet as a single line that starts with a script tag, which Markdown passes

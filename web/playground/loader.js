@@ -30,12 +30,19 @@ function diagnose(question) {
 
 const reportFailure = () => (document.querySelector('.load-failed').hidden = false);
 addEventListener('tsunagu:panic', reportFailure);
-try {
-  const [module, wasm] = await Promise.all([
-    import(asset('playground.js')),
-    fetch(asset('playground_bg.wasm')),
-  ]);
-  await module.default({ module_or_path: wasm });
+
+async function start(script, wasm) {
+  try {
+    const [module, response] = await Promise.all([import(script), fetch(wasm)]);
+    await module.default({ module_or_path: response });
+    render(module);
+  } catch (error) {
+    reportFailure();
+    throw error;
+  }
+}
+
+function render(module) {
   const mount = new module.Mount(document.createElement('div'));
   // Page translators replace text nodes that Yew still references.
   mount.node.translate = false;
@@ -53,7 +60,4 @@ try {
   const keepSession = ({ target }) => target.matches('select') && history.pushState(null, '');
   container.addEventListener('change', keepSession, { capture: true });
   show();
-} catch (error) {
-  reportFailure();
-  throw error;
 }

@@ -1,0 +1,98 @@
+//! Everything in the site.
+//!
+//! If `TSUNAGU_SITE_URL` is the URL at which the site will be published, the metadata gets absolute
+//! URLs and a sitemap is written.
+
+use crate::output::Output;
+use crate::wasm;
+use anyhow::{Result, ensure};
+use std::env;
+use tsunagu_i18n::Lang;
+use tsunagu_site::page::{Page, Site};
+use tsunagu_site::paths;
+
+/// The packages whose binaries are the modules of the site, each with its Cargo features.
+const PACKAGES: &[(&str, &str)] = &[
+    ("tsunagu-site", ""),
+    #[cfg(feature = "apps")]
+    ("tsunagu-why-page", ""),
+    #[cfg(feature = "apps")]
+    ("tsunagu-playground-page", "lessons"),
+];
+
+/// Builds the site into a directory in which Trunk has put the template, `index.html`.
+pub(crate) fn build(profile: &str, output: &Output) -> Result<()> {
+    let (template, base_url) = (template(output)?, base_url()?);
+    let mut version = 0;
+    for (package, features) in PACKAGES {
+        for module in wasm::compile(package, features, profile)? {
+            module.write(&module.name, output)?;
+            version ^= module.hash;
+        }
+    }
+    let site = Site {
+        template: &template,
+        base_url: base_url.as_deref(),
+        version: &format!("{version:x}"),
+    };
+
+    for lang in Lang::ALL {
+        for page in Page::all().filter(|page| *page != Page::Playground) {
+            output.write(&page.file(lang), site.render(page, lang))?;
+            output.copy("web/site", &page.preview(lang))?;
+        }
+    }
+    output.write("index.html", site.render_root())?;
+    if let Some(sitemap) = site.sitemap() {
+        output.write("sitemap.xml", sitemap)?;
+    }
+    write_apps(site, output)
+}
+
+/// Writes the playground, the diagnosis page and the error reference.
+#[cfg(feature = "apps")]
+fn write_apps(site: Site, output: &Output) -> Result<()> {
+    use tsunagu_playground_page::{LOADER, Playground, STYLE};
+    use tsunagu_why_page::{page, reference};
+
+    for lang in Lang::ALL {
+        let app = yew::html! { <Playground {lang} /> };
+        let html = site.render_playground(app, STYLE, LOADER, lang);
+        output.write(&Page::Playground.file(lang), html)?;
+    }
+    output.write(paths::DIAGNOSIS, page::prerender(site))?;
+    reference::files().try_for_each(|(path, contents)| output.write(&path, contents))
+}
+
+/// Writes a placeholder for each page that the header links to.
+#[cfg(not(feature = "apps"))]
+fn write_apps(site: Site, output: &Output) -> Result<()> {
+    let placeholder = site.render_placeholder();
+    for lang in Lang::ALL {
+        output.write(&Page::Playground.file(lang), &placeholder)?;
+        output.write(&paths::error("index", lang), &placeholder)?;
+    }
+    output.write(paths::DIAGNOSIS, placeholder)
+}
+
+/// Returns Trunk's copy of `index.html`, to which `trunk serve` adds its script for reloading.
+fn template(output: &Output) -> Result<String> {
+    let html = String::from_utf8(output.read("index.html")?)?;
+    for marker in Site::MARKERS {
+        ensure!(html.contains(marker), "index.html must contain `{marker}`");
+    }
+    // Trunk leaves the element that it has skipped in place.
+    let lines = html.split_inclusive('\n');
+    Ok(lines.filter(|line| !line.contains("data-trunk")).collect())
+}
+
+/// Returns `TSUNAGU_SITE_URL` with one trailing slash, if it is set.
+fn base_url() -> Result<Option<String>> {
+    let url = env::var("TSUNAGU_SITE_URL").unwrap_or_default();
+    let is_absolute = url.starts_with("https://") || url.starts_with("http://");
+    ensure!(
+        url.is_empty() || (is_absolute && !url.contains(['?', '#', ' ', '<', '"'])),
+        "TSUNAGU_SITE_URL must look like https://example.com/tsunagu/, not `{url}`"
+    );
+    Ok(is_absolute.then(|| format!("{}/", url.trim_end_matches('/'))))
+}

@@ -1,0 +1,89 @@
+//! Compiles WebAssembly modules and generates their JavaScript bindings.
+
+use crate::output::{Output, WORKSPACE_ROOT};
+use anyhow::{Context, Result, ensure};
+use serde::Deserialize;
+use std::fs;
+use std::hash::{DefaultHasher, Hasher};
+use std::path::PathBuf;
+use std::process::{Command, Stdio};
+use wasm_bindgen_cli_support::Bindgen;
+
+/// A module as Cargo has built it.
+pub(crate) struct Module {
+    /// The name of the Cargo target. A module named `*-worker` gets a classic script for a web
+    /// worker, and all others get an ES module.
+    pub(crate) name: String,
+    /// A hash of the contents.
+    pub(crate) hash: u64,
+    path: PathBuf,
+}
+
+/// A line of Cargo's JSON output.
+#[derive(Deserialize)]
+struct Message {
+    #[serde(default)]
+    filenames: Vec<PathBuf>,
+}
+
+/// Compiles a package with only these features, and returns a module for each of its binaries, or
+/// for its `cdylib`.
+pub(crate) fn compile(package: &str, features: &str, profile: &str) -> Result<Vec<Module>> {
+    let cargo = Command::new(env!("CARGO"))
+        .args(["build", "--package", package, "--profile", profile])
+        .args(["--no-default-features", "--features", features])
+        .args(["--target", "wasm32-unknown-unknown"])
+        .args(["--message-format", "json-render-diagnostics"])
+        .current_dir(WORKSPACE_ROOT)
+        .stderr(Stdio::inherit())
+        .output()
+        .context("cannot start cargo")?;
+    ensure!(cargo.status.success(), "cannot compile {package}");
+
+    let mut paths = Vec::new();
+    for message in serde_json::Deserializer::from_slice(&cargo.stdout).into_iter::<Message>() {
+        paths.extend(message?.filenames);
+    }
+    paths.retain(|path| path.extension().is_some_and(|it| it == "wasm"));
+    paths.into_iter().map(Module::open).collect()
+}
+
+impl Module {
+    fn open(path: PathBuf) -> Result<Module> {
+        let mut hasher = DefaultHasher::new();
+        hasher.write(&fs::read(&path)?);
+        let name = path.file_stem().unwrap_or_default();
+        Ok(Module {
+            name: name.to_string_lossy().into_owned(),
+            hash: hasher.finish(),
+            path,
+        })
+    }
+
+    /// Writes `NAME.js` and `NAME_bg.wasm`.
+    pub(crate) fn write(&self, name: &str, output: &Output) -> Result<()> {
+        // wasm-bindgen takes seconds, and most edits leave most modules as they are.
+        let cache = self.path.with_file_name("bindgen").join(name);
+        let stamp = cache.join(format!("{:x}", self.hash));
+        if !stamp.exists() {
+            if cache.exists() {
+                fs::remove_dir_all(&cache)?;
+            }
+            let is_worker = self.name.ends_with("-worker");
+            Bindgen::new()
+                .input_path(&self.path)
+                .out_name(name)
+                .web(!is_worker)?
+                .no_modules(is_worker)?
+                // Function names would take up a quarter of the download.
+                .remove_name_section(true)
+                .remove_producers_section(true)
+                .demangle(false)
+                .generate(&cache)
+                .with_context(|| format!("cannot generate the bindings of {name}"))?;
+            fs::write(stamp, "")?;
+        }
+        output.copy(&cache, &format!("{name}.js"))?;
+        output.copy(&cache, &format!("{name}_bg.wasm"))
+    }
+}

@@ -1,0 +1,38 @@
+//! The HTML that is shown until the module has loaded.
+
+use super::layout;
+use tsunagu_figures::BUNDLES;
+use tsunagu_figures::style::{minify, stylesheet};
+use tsunagu_i18n::Lang;
+use tsunagu_site::SiteText;
+use tsunagu_site::banner::PREFERENCES_SCRIPT;
+use tsunagu_site::page::Site;
+use tsunagu_ui::style::PAGE_STYLE;
+use yew::prelude::*;
+
+/// Returns the HTML of the page, with a loading message in each language. The input is not
+/// prerendered, because text typed into it would be lost.
+#[must_use]
+pub fn prerender(site: Site) -> String {
+    let description = Lang::ALL
+        .map(|lang| SiteText::DiagnosisLead.text(lang))
+        .join(" ");
+    let style = minify(&(stylesheet(&BUNDLES) + PAGE_STYLE + tsunagu_diagnosis_view::STYLE));
+    let script = site.script(include_str!("../../loader.js"), "./why-page");
+    let head = format!(
+        "<title>Tsunagu</title><meta name=\"description\" content=\"{description}\">\
+         <style>{style}</style><script>{PREFERENCES_SCRIPT}</script>{script}"
+    );
+    let loading = |lang: Lang| {
+        html! {
+            <div lang={lang.tag()}>
+                { layout(Html::default(), &Callback::noop(), lang) }
+                <noscript><p class="notice">{ SiteText::NoScript.text(lang) }</p></noscript>
+                <p class="notice load-failed" role="alert" hidden=true>{ SiteText::LoadFailed.text(lang) }</p>
+                <p class="page loading">{ SiteText::Loading.text(lang) }</p>
+            </div>
+        }
+    };
+    let body = html! { <div id="tsunagu" translate="no">{ for Lang::ALL.map(loading) }</div> };
+    site.fill(r#"lang="ja" data-any-lang"#, &head, body)
+}

@@ -1,0 +1,113 @@
+//! Builds and serves the site with Trunk, and builds the embed. `web/generator` writes both.
+
+use crate::dist::LICENSES;
+use crate::files::{copy_into, empty_dir};
+use crate::process::{command, run, run_command, workspace_root};
+use crate::tools::Requirement;
+use anyhow::{Context, Result};
+use std::env;
+use std::fs::File;
+use std::net::{TcpListener, TcpStream};
+use std::os::unix::process::CommandExt;
+use std::path::{Path, PathBuf};
+use std::time::SystemTime;
+
+/// The environment variable in which [`serve`] passes the server's address to [`trunk_hook`].
+const SERVER_ADDRESS: &str = "TSUNAGU_SERVER_ADDRESS";
+
+/// The Cargo profile of the WebAssembly modules.
+#[derive(Clone, Copy)]
+pub(crate) enum Profile {
+    /// Quick to compile.
+    Dev,
+    /// Optimized for size.
+    Web,
+}
+
+/// What the generator builds.
+#[derive(Clone, Copy)]
+enum Product {
+    Site,
+    /// The site, with placeholders for everything but the lessons.
+    Lessons,
+    Embed,
+}
+
+/// Replaces this process with `trunk serve` on the first free port from 8080.
+pub(crate) fn serve() -> Result<()> {
+    Requirement::install_all(&[Requirement::Trunk])?;
+    let address = (8080..8100)
+        .find_map(|port| TcpListener::bind(("127.0.0.1", port)).ok())
+        .context("ports 8080 to 8099 are all in use")?
+        .local_addr()?;
+    // It has its own directory, so that it can keep running during the tests.
+    let error = command("trunk serve --skip-version-check --dist dist/serve --port")
+        .arg(address.port().to_string())
+        .env(SERVER_ADDRESS, address.to_string())
+        .exec();
+    Err(error).context("cannot start trunk")
+}
+
+/// Builds `dist/page/`.
+pub(crate) fn build_site(profile: Profile) -> Result<()> {
+    Requirement::install_all(&[Requirement::Trunk])?;
+    match profile {
+        Profile::Dev => run("trunk build --skip-version-check"),
+        Profile::Web => run("trunk build --skip-version-check --release"),
+    }
+}
+
+/// Builds `dist/embed/`.
+pub(crate) fn build_embed(profile: Profile) -> Result<()> {
+    let directory = empty_dir("dist/embed")?;
+    generate(Product::Embed, profile, &directory)?;
+    copy_into(&directory, &LICENSES)?;
+    println!("\nBuilt dist/embed/. See docs/embedding.md for how to use it.");
+    Ok(())
+}
+
+/// Builds the site into Trunk's staging directory.
+pub(crate) fn trunk_hook() -> Result<()> {
+    let directory: PathBuf = env::var_os("TRUNK_STAGING_DIR")
+        .context("this command is Trunk's hook; run `cargo xtask build` instead")?
+        .into();
+    let profile = match env::var("TRUNK_PROFILE").as_deref() {
+        Ok("release") => Profile::Web,
+        _ => Profile::Dev,
+    };
+    let Ok(address) = env::var(SERVER_ADDRESS) else {
+        return generate(Product::Site, profile, &directory);
+    };
+
+    if TcpStream::connect(&address).is_ok() {
+        println!("\nThe demo is at http://{address}/ (press Ctrl-C to stop).\n");
+        generate(Product::Site, profile, &directory)?;
+        println!(
+            "\nThe whole site is ready at http://{address}/, and is rebuilt after each edit.\n"
+        );
+    } else {
+        // Trunk starts its server after the first build, so that one has only the lessons.
+        // Touching a file that Trunk watches starts the second.
+        generate(Product::Lessons, profile, &directory)?;
+        File::open(workspace_root().join("index.html"))
+            .and_then(|file| file.set_modified(SystemTime::now()))
+            .context("cannot touch index.html")?;
+    }
+    Ok(())
+}
+
+fn generate(product: Product, profile: Profile, directory: &Path) -> Result<()> {
+    Requirement::install_all(&[Requirement::WasmTarget])?;
+    let args = match product {
+        Product::Site => "-- site",
+        Product::Lessons => "--no-default-features -- site",
+        Product::Embed => "--no-default-features -- embed",
+    };
+    let profile = match profile {
+        Profile::Dev => "dev",
+        Profile::Web => "web",
+    };
+    // Without `--package`, Cargo selects the same features of the dependencies for each product.
+    let line = format!("cargo run --bin tsunagu-generator {args} {profile}");
+    run_command(command(&line).arg(directory))
+}
