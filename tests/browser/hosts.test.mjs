@@ -165,21 +165,6 @@ test('works in the VitePress dev server', { allowedErrors: /\b404\b/ }, async ({
   assert.equal(await lesson(page).outcome(), 'attached-elsewhere');
 });
 
-for (const [resource, pattern] of [
-  ['the wasm', /\.wasm$/],
-  ['any script', /tsunagu\.js$/],
-]) {
-  test(`clicks before ${resource} has loaded are replayed`, {}, async ({ page }) => {
-    const release = await delayRequests(page, pattern);
-    await page.goto(`${site().url}/plain/`, { waitUntil: 'commit' });
-    const demo = lesson(page, 'tsunagu-demo');
-    await demo.choose('mode', 'ReadWriteMany');
-    await demo.clickOnNode('node-b', 'attach');
-    release();
-    await demo.find('[data-node="node-b"][data-attached="true"]').waitFor();
-  });
-}
-
 test(
   'if the wasm fails to load, the prerendered lesson stays and an alert offers a retry',
   { allowedErrors: /wasm|ERR_FAILED/i },

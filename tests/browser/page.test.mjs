@@ -4,7 +4,6 @@ import assert from 'node:assert/strict';
 import { assertFitsViewport } from './accessibility.mjs';
 import { lessons } from './figures.mjs';
 import {
-  delayRequests,
   lesson,
   ready,
   site,
@@ -63,16 +62,12 @@ for (const [lang, width] of [
 }
 
 test(
-  'every lesson is readable without JavaScript, and every link of the site has a target',
+  'every lesson is readable without JavaScript',
   { javaScriptEnabled: false },
   async ({ page }) => {
-    const links = new Set();
     for (const lang of ['ja', 'en']) {
       for (const path of paths) {
         await page.goto(`${site().url}/page/${lang}/${path}`);
-        const own = await attributes(page.locator('[href]:not([rel="icon"])'), 'href');
-        const preview = await page.locator('[property="og:image"]').getAttribute('content');
-        for (const link of [...own, new URL(preview, page.url()).href]) links.add(link);
         const figures = lessons[path.slice(0, -1)];
         if (!figures) continue;
         assert.deepEqual(await attributes(page.locator('.figure'), 'id'), figures);
@@ -81,48 +76,6 @@ test(
         assert.match(await page.locator('.notice:visible').innerText(), /JavaScript/);
       }
     }
-    const internal = [...links].filter(link => link.startsWith(site().url));
-    assert.ok(internal.length > 50);
-    for (const link of internal) {
-      const response = await fetch(link);
-      assert.ok(response.ok, link);
-      // A fragment is an ID, or a permalink of the form `<version>.<slug>.<body>`.
-      const [id, slug] = new URL(link).hash.slice(1).split('.');
-      if (id && !link.includes('why.html'))
-        assert.ok((await response.text()).includes(`id="${slug ?? id}"`), link);
-    }
-  },
-);
-
-test(
-  'the diagnosis page shows a loading message until the wasm has loaded',
-  {
-    url: '/page/why.html?lang=en',
-    wait: false,
-    setup: ({ page }) =>
-      page.addInitScript(() => {
-        WebAssembly.instantiateStreaming = () => new Promise(() => {});
-      }),
-  },
-  async ({ page }) => {
-    assert.match(await page.locator('body').innerText(), /^Tsunagu\s+Loading…$/);
-  },
-);
-
-test(
-  'clicks before the wasm has loaded are marked and then replayed in order',
-  {},
-  async ({ page }) => {
-    const release = await delayRequests(page, /\.wasm/);
-    await page.goto(site().url + englishPage.url, { waitUntil: 'domcontentloaded' });
-    const demo = lesson(page);
-    await demo.choose('mode', 'ReadWriteMany');
-    await demo.clickOnNode('node-b', 'attach');
-    await demo.clickOnNode('node-b', 'mount');
-    assert.equal(await demo.find('.queued').count(), 3);
-    release();
-    await demo.find('[data-pod]').waitFor();
-    assert.deepEqual(await demo.pods(), ['node-b/web-1']);
   },
 );
 

@@ -36,6 +36,7 @@ test('a pasted error leads to its rule, and from there to the index', why, async
   assert.equal(await tab.evaluate(() => navigator.clipboard.readText()), nfs.confirm.command);
 
   await tab.getByRole('link', { name: 'All errors' }).click();
+  await tab.waitForURL('**/index.html');
   await tab.getByLabel('Driver').selectOption({ label: 'NFS' });
   const drivers = (await listed(tab)).map(id => withCauses.find(({ rule }) => rule === id).driver);
   assert.deepEqual([...new Set(drivers)], ['nfs']);

@@ -20,7 +20,7 @@ const contentTypes = {
 /**
  * Serves each request from the first of `mounts` that matches its path. A mount has a path prefix
  * (`at`), a directory or an object that maps file names to contents (`from`), and optional
- * response `headers`.
+ * response `headers`. With `pause`, a response stops `before` a text, `until` a promise resolves.
  *
  * `isolated` turns on cross-origin isolation, which improves the page's timer resolution from
  * 100 µs to 5 µs for the benchmarks. `brotli` compresses the responses.
@@ -44,7 +44,15 @@ export async function serve(mounts, { isolated = false, brotli = false } = {}) {
     }
     headers['content-type'] = contentTypes[extname(file.name)] ?? 'application/octet-stream';
     if (brotli) headers['content-encoding'] = 'br';
-    response.writeHead(200, headers).end(brotli ? compress(path, file.bytes) : file.bytes);
+    response.writeHead(200, headers);
+    let body = brotli ? compress(path, file.bytes) : file.bytes;
+    if (mount.pause) {
+      const offset = body.indexOf(mount.pause.before);
+      response.write(body.slice(0, offset));
+      body = body.slice(offset);
+      await mount.pause.until;
+    }
+    response.end(body);
   });
   await new Promise(resolve => server.listen(0, '127.0.0.1', resolve));
   return {

@@ -1,26 +1,41 @@
-// Tests that `cargo xtask serve` builds and serves the site without Trunk, as in a fresh clone.
-import assert from 'node:assert/strict';
+// `cargo xtask serve`, from its first build to the rebuild after an edit.
 import { spawn } from 'node:child_process';
-import { binaryPath, test } from '../browser/harness.mjs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { binaryPath, mounts, repoPath, site, test } from '../browser/harness.mjs';
 import { startTwoPods, walkThroughSite } from '../browser/walkthrough.mjs';
-import { waitForOutput } from '../dist/support.mjs';
+import { temporaryDirectory, waitForOutput } from '../dist/support.mjs';
+
+const timeout = 45 * 60_000;
 
 test(
-  'the lessons work as soon as the address is printed, and the other pages follow',
-  { locale: 'en', timeout: 45 * 60_000 },
-  async ({ page, context, t }) => {
+  'the lessons work first, the other pages follow, and an edit appears in the browser',
+  // Trunk's script for reloading cannot connect to the test's own server.
+  { locale: 'en', timeout, allowedErrors: /WebSocket/ },
+  async ({ page, t }) => {
     const server = spawn(binaryPath('xtask'), ['serve']);
     t.after(() => server.kill());
-    const finished = waitForOutput(server, /The whole site is ready|Error: .*/);
+    // This is how Trunk reports the end of a build.
+    const built = waitForOutput(server, /The whole site is ready[^]*success/);
     const [, address] = await waitForOutput(server, /The demo is at (\S+) /);
-    // If this shows the placeholder, it must turn into the diagnosis page by itself.
-    const diagnosis = await context.newPage();
-    await diagnosis.goto(`${address}why.html`);
-    await page.goto(address);
-    await startTwoPods(page);
 
-    assert.equal((await finished)[0], 'The whole site is ready');
-    await diagnosis.locator('#why-field').waitFor();
+    // Test a copy of the first build, because the second may replace it at any moment.
+    const first = temporaryDirectory();
+    cpSync(repoPath('dist/serve'), first, { recursive: true, filter: path => !path.endsWith('.stage') });
+    mounts.unshift({ at: '/first/', from: first });
+    await page.goto(`${site().url}/first/`);
+    await startTwoPods(page);
+    await page.getByRole('link', { name: 'Diagnose', exact: true }).click();
+    await page.getByText('still being built').waitFor();
+
+    await built;
+    await page.goto(address);
     await walkThroughSite(page);
+
+    await page.goto(`${address}en/reclaim/`);
+    const article = repoPath('web/site/articles/reclaim.en.md');
+    const original = readFileSync(article, 'utf8');
+    t.after(() => writeFileSync(article, original));
+    writeFileSync(article, `${original}\nAdded by serve.test.mjs.\n`);
+    await page.getByText('Added by serve.test.mjs.').waitFor({ timeout });
   },
 );

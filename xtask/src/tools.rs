@@ -176,6 +176,8 @@ impl CargoTool {
             .arg(&prefix);
         install
             .env("CARGO_PROFILE_DEV_DEBUG", "0")
+            // Users cannot act on the report about the dependencies of wasm-bindgen's test server.
+            .env("CARGO_FUTURE_INCOMPAT_REPORT_FREQUENCY", "never")
             .env_remove("CARGO_TARGET_DIR");
         run_command(&mut install)
     }
@@ -320,7 +322,7 @@ fn install_node_packages() -> Result<()> {
     if modified("tests/node_modules/.package-lock.json") >= modified("tests/package-lock.json") {
         return Ok(());
     }
-    run("npm ci --prefix tests --no-audit --no-fund")
+    run("npm ci --prefix tests --no-audit --no-fund --ignore-scripts")
 }
 
 fn cache_dir() -> Result<PathBuf> {

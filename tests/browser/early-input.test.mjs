@@ -1,0 +1,154 @@
+// On a slow connection, input to a prerendered page takes effect, or its control is visibly not
+// ready. Each test holds back a response.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { knownError } from './diagnosis.mjs';
+import { lessons } from './figures.mjs';
+import { delayRequests, host, lesson, mounts, ready, repoPath, site, test } from './harness.mjs';
+
+const WASM = /\.wasm/;
+const read = path => readFileSync(repoPath(path), 'utf8');
+const embedded = slug => host(`${slug}.html`, read(`dist/embed/snippets/${slug}.en.html`));
+const volumes = { site: '/page/en/volumes/', embed: embedded('volumes') };
+
+/** Opens a page without the responses that match `pattern`. Returns a function that sends them. */
+async function openSlowly(page, url, pattern) {
+  const release = await delayRequests(page, pattern);
+  await page.goto(site().url + url, { waitUntil: 'commit' });
+  return release;
+}
+
+/** Opens a page of which only the HTML before `text` arrives, until the result is called. */
+async function openPartly(page, file, text) {
+  let release;
+  const pause = { before: text, until: new Promise(resolve => (release = resolve)) };
+  mounts.unshift({ at: `/page/${file}`, from: { 'index.html': read(`dist/page/${file}`) }, pause });
+  await page.goto(`${site().url}/page/${file}`, { waitUntil: 'commit' });
+  mounts.shift();
+  return release;
+}
+
+/** Waits until every control of a figure is dimmed and ignores the mouse, or until none does. */
+async function waitForDimmed(figure, expected) {
+  await figure.page().waitForFunction(
+    ([figure, expected]) => {
+      const controls = [...figure.querySelectorAll('button, input, select, textarea, summary')];
+      const matches = control => {
+        const { filter, pointerEvents } = getComputedStyle(control.closest('label') ?? control);
+        return (filter.includes('opacity') && pointerEvents === 'none') === expected;
+      };
+      return controls.length > 0 && controls.every(matches);
+    },
+    [await figure.elementHandle(), expected],
+  );
+}
+
+const permalink = figure => figure.locator('[data-permalink]').getAttribute('data-permalink');
+
+for (const [slug, figures] of Object.entries(lessons)) {
+  test(`${slug}: each kind of control does the same before and after loading`, { reducedMotion: 'reduce' }, async ({ page }) => {
+    const url = `/page/en/${slug}/`;
+    let compared = 0;
+    for (const kind of ['button.suggested', 'label:has([type="radio"]:not(:checked))', '[type="range"]']) {
+      const useControls = async () => {
+        const used = [];
+        for (const figure of figures.map(id => page.locator(`#${id}`))) {
+          const [control] = await figure.locator(`${kind}:visible`).all();
+          await control?.click();
+          if (control) used.push(figure);
+        }
+        return used;
+      };
+      await page.goto(site().url + url);
+      await ready(page);
+      const expected = await Promise.all((await useControls()).map(permalink));
+      if (!expected.length) continue;
+
+      const release = await openSlowly(page, url, WASM);
+      await page.waitForLoadState('domcontentloaded');
+      await useControls();
+      release();
+      for (const code of expected) await page.locator(`[data-ready] [data-permalink="${code}"]`).waitFor();
+      compared += expected.length;
+    }
+    assert.ok(compared >= figures.length);
+  });
+}
+
+for (const [name, url] of Object.entries(volumes)) {
+  test(`${name}: clicks and keys are marked and replayed in order, and the focus stays`, {}, async ({ page }) => {
+    const release = await openSlowly(page, url, WASM);
+    const demo = lesson(page);
+    await demo.choose('mode', 'ReadWriteMany');
+    await demo.clickOnNode('node-b', 'attach');
+    await demo.clickOnNode('node-b', 'mount');
+    await page.keyboard.press('Enter');
+    await demo.find('[data-action="detach"]').focus();
+    assert.equal(await demo.find('.queued').count(), 3);
+    release();
+    await ready(page);
+    await demo.find('[data-action="detach"]:focus').waitFor();
+    assert.deepEqual(await demo.pods(), ['node-b/web-1', 'node-b/web-2']);
+    assert.equal(await demo.chosen('mode'), 'ReadWriteMany');
+  });
+
+  test(`${name}: a figure that will open a permalink is not ready`, { url }, async ({ page }) => {
+    const demo = lesson(page);
+    await demo.clickOnNode('node-b', 'attach');
+    const link = `${url}?again#${await permalink(demo.root)}`;
+    const release = await openSlowly(page, link, WASM);
+    await page.waitForLoadState('domcontentloaded');
+    await waitForDimmed(demo.root, true);
+    release();
+    await ready(page);
+    await waitForDimmed(demo.root, false);
+    assert.equal(await demo.attached('node-b'), true);
+  });
+}
+
+for (const [name, url, pattern] of [
+  ['an embedded figure is not ready without its script', volumes.embed, /tsunagu\.js/],
+  ['the playground is not ready without its module', '/page/en/playground/', WASM],
+]) {
+  test(name, {}, async ({ page }) => {
+    const release = await openSlowly(page, url, pattern);
+    await waitForDimmed(page.locator('.lesson'), true);
+    release();
+    await ready(page);
+    await waitForDimmed(page.locator('.lesson'), false);
+  });
+}
+
+test('a panel that was closed before loading stays closed', {}, async ({ page }) => {
+  const release = await openSlowly(page, volumes.site, WASM);
+  await page.locator('#sharing summary').click();
+  release();
+  await page.locator('#sharing[data-ready] details:not([open])').waitFor();
+});
+
+test('the diagnosis page has no controls without its module, and keeps text for its worker', {}, async ({ page }) => {
+  const releaseWorker = await delayRequests(page, /why-worker/);
+  const release = await openSlowly(page, '/page/why.html?lang=en', /why-page/);
+  await page.waitForLoadState('domcontentloaded');
+  assert.match(await page.locator('body').innerText(), /^Tsunagu\s+Loading…$/);
+  release();
+  await page.locator('#why-field').fill(knownError);
+  releaseWorker();
+  await page.getByRole('link', { name: 'nfs-client-missing' }).waitFor();
+});
+
+test('the filters of the index apply to the rows that arrive later', {}, async ({ page }) => {
+  const release = await openPartly(page, 'errors/en/index.html', '<section id="nfs"');
+  await page.getByLabel('Driver').selectOption('nfs');
+  await page.getByLabel('Filter').pressSequentially('client-missing');
+  release();
+  await page.getByText('Errors shown: 1', { exact: true }).waitFor();
+  assert.ok(await page.locator('[data-rule="nfs-client-missing"]').isVisible());
+});
+
+test('a command can be copied as soon as it is shown', { permissions: ['clipboard-read', 'clipboard-write'] }, async ({ page }) => {
+  const release = await openPartly(page, 'errors/en/nfs-client-missing.html', '</main>');
+  await page.getByRole('button', { name: 'Copy' }).first().click();
+  release();
+  await page.getByRole('button', { name: 'Copied' }).waitFor();
+});
