@@ -6,7 +6,6 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: tsunagu
-# Only "tsunagu watch" uses the verb "watch".
 rules:
   - apiGroups: [""]
     resources:
@@ -18,22 +17,22 @@ rules:
       - persistentvolumes
       - pods
       - resourcequotas
-    verbs: [list, watch]
+    verbs: [list]
   - apiGroups: [apps]
     resources: [daemonsets, deployments, replicasets, statefulsets]
-    verbs: [list, watch]
+    verbs: [list]
   - apiGroups: [autoscaling]
     resources: [horizontalpodautoscalers]
-    verbs: [list, watch]
+    verbs: [list]
   - apiGroups: [batch]
     resources: [jobs]
-    verbs: [list, watch]
+    verbs: [list]
   - apiGroups: [policy]
     resources: [poddisruptionbudgets]
-    verbs: [list, watch]
+    verbs: [list]
   - apiGroups: [storage.k8s.io]
     resources: [csidrivers, csinodes, storageclasses, volumeattachments]
-    verbs: [list, watch]
+    verbs: [list]
 ---
 # Optional: lets "tsunagu why" read the log of a crashing pod or a failing CSI driver. Logs can
 # contain sensitive data, so consider binding this role only in some namespaces:

@@ -48,7 +48,7 @@ test('every command has a man page and completions', () => {
   const complete = `source completions/tsunagu.bash; COMP_WORDS=(tsunagu ''); COMP_CWORD=1
     _tsunagu tsunagu '' tsunagu; echo "\${COMPREPLY[@]}"`;
   const completions = run('bash', ['-c', complete], { cwd: directory }).split(/\s/);
-  for (const command of ['why', 'check', 'explain', 'watch', 'what-if']) {
+  for (const command of ['why', 'check', 'explain', 'what-if']) {
     assert.ok(pages.includes(`tsunagu-${command}.1`), command);
     assert.ok(completions.includes(command), command);
   }

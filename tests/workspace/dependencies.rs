@@ -25,7 +25,6 @@ const CLI: &[&str] = &[
     "crates/why",
     "crates/live",
     "web/diagnosis-view",
-    "web/watch",
     "crates/cli",
 ];
 

@@ -11,8 +11,8 @@ struct Benchmark {
     run: fn() -> Result<()>,
 }
 
-/// All benchmarks. Those that need no browser or control plane come first.
-const BENCHMARKS: [Benchmark; 11] = [
+/// All benchmarks. Those that need no browser come first.
+const BENCHMARKS: [Benchmark; 10] = [
     Benchmark {
         name: "cluster",
         description: "One simulated day of a cluster with 1,000 pods",
@@ -74,14 +74,6 @@ const BENCHMARKS: [Benchmark; 11] = [
             Requirement::install_all(&BROWSER)?;
             build_site(Profile::Web)?;
             run("node tests/bench-playground.mjs")
-        },
-    },
-    Benchmark {
-        name: "watch",
-        description: "`watch` on 5,000 pods in a real API server (see docs/lab.md)",
-        run: || {
-            Requirement::install_all(&BROWSER)?;
-            cli_bench("watch")
         },
     },
 ];

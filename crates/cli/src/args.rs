@@ -54,12 +54,6 @@ pub(crate) enum Command {
     /// Exit codes: 0 success, 2 unknown rule or usage error.
     #[command(after_help = EXPLAIN_EXAMPLES)]
     Explain(Explain),
-    /// Show a live view of a cluster's volumes and stuck workloads in the browser
-    ///
-    /// The cluster is never modified. Changes are recorded, so you can inspect earlier states and
-    /// simulate each fix. Press Ctrl-C to stop.
-    #[command(after_help = WATCH_EXAMPLES)]
-    Watch(Watch),
     /// Predict whether a drain, deletion, scaling or node failure is safe
     ///
     /// The action is simulated; the cluster is never modified.
@@ -161,7 +155,7 @@ pub(crate) struct Check {
     #[arg(short, long)]
     pub(crate) verbose: bool,
     /// Use the nodes, StorageClasses, PVs and PVCs in the output of kubectl get
-    /// no,sc,csidrivers,pv,pvc -A -o yaml, or in a `watch` recording
+    /// no,sc,csidrivers,pv,pvc -A -o yaml
     #[arg(long = "cluster", value_name = "DUMP", conflicts_with_all = ["context", "kubeconfig"])]
     pub(crate) dump: Option<PathBuf>,
     #[command(flatten)]
@@ -195,40 +189,13 @@ pub(crate) struct Explain {
 }
 
 #[derive(Args, Debug)]
-pub(crate) struct Watch {
-    /// A saved recording to view instead of a cluster
-    #[arg(conflicts_with_all = ["namespace", "all_namespaces", "context", "kubeconfig", "save"])]
-    pub(crate) file: Option<PathBuf>,
-    #[command(flatten)]
-    pub(crate) cluster: ClusterArgs,
-    /// Watch all namespaces
-    #[arg(short = 'A', long, conflicts_with = "namespace")]
-    pub(crate) all_namespaces: bool,
-    /// Instead of serving a web page, print a line when an object gets stuck (+), its diagnosis
-    /// changes (~) or it is no longer stuck (-)
-    #[arg(long, conflicts_with = "port")]
-    pub(crate) plain: bool,
-    /// Save the recording every minute and on exit; the file must not already exist
-    #[arg(long, value_name = "FILE")]
-    pub(crate) save: Option<PathBuf>,
-    /// The port to listen on at 127.0.0.1; 0 picks a free port
-    #[arg(long, default_value_t = 0)]
-    pub(crate) port: u16,
-    /// Print the URL without opening a browser
-    #[arg(long)]
-    pub(crate) no_open: bool,
-    #[command(flatten)]
-    pub(crate) language: LangArgs,
-}
-
-#[derive(Args, Debug)]
 pub(crate) struct WhatIf {
     #[command(subcommand)]
     pub(crate) verb: Verb,
     #[command(flatten)]
     pub(crate) cluster: ClusterArgs,
-    /// Read the output of kubectl get -o yaml, a directory or .tar.gz of it, or a `watch` recording
-    /// instead of the cluster; - for standard input
+    /// Read the output of kubectl get -o yaml, or a directory or .tar.gz of it, instead of the
+    /// cluster; - for standard input
     #[arg(long, global = true, value_name = "FILE")]
     pub(crate) from: Option<PathBuf>,
     #[command(flatten)]
@@ -410,7 +377,6 @@ Examples:
   tsunagu check .
   tsunagu explain nfs-client-missing
   tsunagu what-if drain node-a
-  tsunagu watch -n shop
   tsunagu help why";
 
 const WHY_EXAMPLES: &str = "\
@@ -438,12 +404,6 @@ Examples:
   tsunagu explain ebs.csi.aws.com
   tsunagu explain nfs-client-missing
   tsunagu explain nfs-client-missing --lang ja -o json";
-
-const WATCH_EXAMPLES: &str = "\
-Examples:
-  tsunagu watch -n shop
-  tsunagu watch -A --plain --save night.jsonl
-  tsunagu watch night.jsonl";
 
 const WHAT_IF_EXAMPLES: &str = "\
 Examples:

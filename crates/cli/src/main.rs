@@ -1,7 +1,6 @@
-//! `tsunagu`: diagnoses stuck volumes, checks manifests, watches a cluster and predicts the effect
-//! of an action.
+//! `tsunagu`: diagnoses stuck volumes, checks manifests and predicts the effect of an action.
 //!
-//! Each command returns an [`Output`], which `main` prints. Only `watch` also writes while it runs.
+//! Each command returns an [`Output`], which `main` prints.
 
 mod args;
 mod check;
@@ -12,7 +11,6 @@ mod progress;
 mod source;
 mod style;
 mod suggest;
-mod watch;
 mod what_if;
 mod why;
 mod wrap;
@@ -41,7 +39,6 @@ fn main() -> ExitCode {
         Command::Why(args) => why::why(&args),
         Command::Check(args) => check::check(&args),
         Command::Explain(args) => explain::explain(&args),
-        Command::Watch(args) => source::block_on(watch::watch(&args)),
         Command::WhatIf(args) => what_if::what_if(&args),
         Command::Completions { shell } => Ok(completions(shell)),
         Command::Man { directory } => clap_mangen::generate_to(Cli::command(), &directory)

@@ -1,4 +1,4 @@
-//! Loads the observed state from a cluster, a recording or kubectl output.
+//! Loads the observed state from a cluster or from kubectl output.
 
 use crate::args::ClusterArgs;
 use crate::files::{Input, InputError, Locations, STDIN};
@@ -9,7 +9,7 @@ use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 use tsunagu_i18n::Lang;
 use tsunagu_live::text as messages;
-use tsunagu_live::{Cluster, Reading, Recording, Source};
+use tsunagu_live::{Cluster, Reading, Source};
 use tsunagu_parser::ObservedState;
 use tsunagu_parser::observed::Kind;
 
@@ -20,10 +20,7 @@ pub(crate) const READING: &str = "Reading the cluster";
 pub(crate) fn block_on<T>(
     future: impl Future<Output = Result<T, InputError>>,
 ) -> Result<T, InputError> {
-    // Keep the blocking pool small to limit memory use. A thread that has diagnosed a large cluster
-    // retains the memory that it allocated.
     let runtime = tokio::runtime::Builder::new_current_thread()
-        .max_blocking_threads(3)
         .enable_all()
         .build();
     let runtime = runtime.map_err(|error| InputError::new("tsunagu", error))?;
@@ -89,12 +86,6 @@ pub(crate) fn forbidden_notice(source: &Source, lang: Lang) -> String {
     }
 }
 
-/// Parses a recording. `file` is used only in the error message.
-pub(crate) fn parse_recording(file: &Path, text: &str) -> Result<Recording, InputError> {
-    Recording::parse(text)
-        .map_err(|error| InputError::new(file.display().to_string(), format!("{error:#}")))
-}
-
 /// The result of [`from_files`].
 pub(crate) struct Loaded {
     pub(crate) state: ObservedState,
@@ -103,8 +94,7 @@ pub(crate) struct Loaded {
     pub(crate) notice: String,
 }
 
-/// Combines files, directories and archives into one observed state. A recording yields its latest
-/// state.
+/// Combines files, directories and archives into one observed state.
 pub(crate) fn from_files(paths: &[PathBuf]) -> Result<Loaded, InputError> {
     let input = Input::read(paths)?;
     let _stage = progress::stage("Parsing the input");
@@ -112,11 +102,7 @@ pub(crate) fn from_files(paths: &[PathBuf]) -> Result<Loaded, InputError> {
     let read_error = |error| InputError::new(last.display().to_string(), error);
     let unread = input.unread.unwrap_or_else(|| Box::new(io::empty()));
     let reader = input.text.as_bytes().chain(unread);
-    let mut state = if paths.len() == 1 && Recording::is_recording(&input.text) {
-        parse_recording(last, &io::read_to_string(reader).map_err(read_error)?)?.latest()
-    } else {
-        tsunagu_parser::read_from(reader).map_err(read_error)?
-    };
+    let mut state = tsunagu_parser::read_from(reader).map_err(read_error)?;
     state.has_incomplete_document |= input.lacks_objects;
     Ok(Loaded {
         state,

@@ -224,8 +224,7 @@ impl<'s> Index<'s> {
                 is_attached |= converted.attached;
                 converted.detach_requested_at = claims.get(&converted.volume).and_then(|claim| {
                     let pods = consumers.get(&(&converted.node, &claim.namespace, &claim.name));
-                    let released = self.released_at(observed).map(model_time);
-                    unneeded_since(pods.map_or(&[], Vec::as_slice), released)
+                    unneeded_since(pods?)
                 });
                 attachments.push(converted);
             }
@@ -245,17 +244,14 @@ fn convert_attachment(observed: &observed::Attachment) -> Option<Attachment> {
 }
 
 /// Returns when a volume was last needed on a node where `pods` mount it, or `None` if it is still
-/// needed or the time is unknown. This is the deletion time of a terminating pod, or else
-/// `released`, the time when the last such pod was observed to be deleted.
-fn unneeded_since(pods: &[&Pod], released: Option<Millis>) -> Option<Millis> {
+/// needed or the time is unknown. This is the deletion time of a terminating pod.
+fn unneeded_since(pods: &[&Pod]) -> Option<Millis> {
     let needs_volume =
         |pod: &&Pod| pod.deletion_requested_at.is_none() || pod.phase == PodPhase::Running;
     if pods.iter().any(needs_volume) {
         return None;
     }
-    pods.first()
-        .and_then(|pod| pod.deletion_requested_at)
-        .or(released)
+    pods.first()?.deletion_requested_at
 }
 
 /// Returns the ID that an observed pod has in the simulation.

@@ -1,8 +1,6 @@
 //! Connects to the API server and lists objects.
 
-use crate::Time;
-use crate::object::{Object, WATCHED, WatchedKind};
-use crate::recording::{Recording, Source};
+use crate::object::{ApiKind, KINDS, Object};
 use anyhow::{Context, Result, bail, ensure};
 use futures::future;
 use http::StatusCode;
@@ -11,7 +9,7 @@ use kube::config::{KubeConfigOptions, Kubeconfig, KubeconfigError};
 use kube::core::DynamicResourceScope;
 use kube::{Client, Config, Resource};
 use serde::de::DeserializeOwned;
-use std::convert::identity;
+use std::borrow::Borrow;
 use std::fmt::Debug;
 use std::io::ErrorKind;
 use std::path::Path;
@@ -29,15 +27,22 @@ const LIST_TIMEOUT: Duration = Duration::from_secs(60);
 /// How many times a list may start over because its continue token has expired.
 const MAX_LIST_RESTARTS: u32 = 2;
 /// The largest clock skew that is ignored, in milliseconds.
-const MAX_IGNORED_SKEW: Time = 3000;
+const MAX_IGNORED_SKEW: i64 = 3000;
 
 /// A connection to a cluster whose API server has responded.
-#[derive(Clone)]
 pub struct Cluster {
     pub(crate) client: Client,
     source: Source,
-    /// How far the server's clock is ahead of the local clock, in milliseconds.
-    skew: Time,
+    clock: Clock,
+}
+
+/// The cluster's clock, from which the ages of its objects and events are computed.
+enum Clock {
+    /// The local clock, plus how far the server is ahead of it in milliseconds.
+    Local {
+        skew: i64,
+    },
+    Fixed(SystemTime),
 }
 
 /// The state of a cluster at one point in time.
@@ -49,11 +54,41 @@ pub struct Reading {
     pub source: Source,
 }
 
-/// The result of a list request.
-pub(crate) struct List<T> {
-    pub(crate) items: Vec<T>,
-    /// The `resourceVersion` from which a watch continues the list.
-    pub(crate) version: Option<String>,
+/// The cluster and scope of a [`Reading`].
+#[derive(Clone, Debug, Default)]
+pub struct Source {
+    /// The name of the kubeconfig context, if one was specified.
+    context: Option<String>,
+    /// The path of the kubeconfig, if one was specified.
+    kubeconfig: Option<String>,
+    /// The namespace, or `None` for all namespaces.
+    pub namespace: Option<String>,
+    /// The resources that the user may not list, such as `nodes`.
+    pub forbidden: Vec<String>,
+}
+
+impl Source {
+    /// Returns the kinds that the user may list.
+    pub(crate) fn allowed_kinds(&self) -> impl Iterator<Item = &'static ApiKind> {
+        KINDS
+            .iter()
+            .filter(|kind| !self.forbidden.iter().any(|name| name == kind.plural))
+    }
+
+    /// Builds the observed state from the resources that are in scope. See
+    /// [`ObservedState::from_resources`].
+    pub(crate) fn observe(
+        &self,
+        resources: impl Iterator<Item = impl Borrow<tsunagu_parser::Resource>>,
+        listed: &[Kind],
+        now: i64,
+    ) -> ObservedState {
+        let scope = self.namespace.as_deref();
+        let mut state = ObservedState::from_resources(resources, listed, scope, now);
+        state.context.clone_from(&self.context);
+        state.kubeconfig.clone_from(&self.kubeconfig);
+        state
+    }
 }
 
 impl Cluster {
@@ -62,33 +97,35 @@ impl Cluster {
     /// # Errors
     /// If the configuration cannot be loaded or the API server does not respond.
     pub async fn connect(kubeconfig: Option<&Path>, context: Option<&str>) -> Result<Cluster> {
-        let explicit_context = context.is_some();
-        let (config, context) = load_config(kubeconfig, context).await?;
+        let config = load_config(kubeconfig, context).await?;
         let address = config.cluster_url.clone();
-        let kubeconfig = kubeconfig.map(|path| path.display().to_string());
-        let source = Source {
-            context,
-            explicit_context,
-            kubeconfig,
-            ..Source::default()
-        };
-        let mut cluster = Cluster {
-            client: config.try_into()?,
-            source,
-            skew: 0,
-        };
-
-        let date = cluster
-            .ping(CONNECT_TIMEOUT)
+        let client = config.try_into()?;
+        let date = server_time(&client)
             .await
             .with_context(|| format!("cannot connect to {address}"))?;
         // Ignore a small skew: the `Date` header has a resolution of one second, and the response
         // took time to arrive.
-        cluster.skew = date
-            .map(|date| date - cluster.now())
+        let skew = date
+            .map(|date| unix_millis(date) - unix_millis(SystemTime::now()))
             .filter(|skew| skew.abs() > MAX_IGNORED_SKEW)
             .unwrap_or(0);
-        Ok(cluster)
+        let source = Source {
+            context: context.map(Into::into),
+            kubeconfig: kubeconfig.map(|path| path.display().to_string()),
+            ..Source::default()
+        };
+        Ok(Cluster {
+            client,
+            source,
+            clock: Clock::Local { skew },
+        })
+    }
+
+    /// Stops the clock at `now`, so that all reads report the same ages, however long they take.
+    #[must_use]
+    pub fn with_fixed_clock(mut self, now: SystemTime) -> Cluster {
+        self.clock = Clock::Fixed(now);
+        self
     }
 
     /// Returns the default namespace of the context.
@@ -97,28 +134,17 @@ impl Cluster {
         self.client.default_namespace()
     }
 
-    /// Returns the current time according to the cluster's clock.
-    pub(crate) fn now(&self) -> Time {
-        unix_millis(SystemTime::now()) + self.skew
-    }
-
-    /// Pings the API server and returns its time from the `Date` header, if present.
-    pub(crate) async fn ping(&self, limit: Duration) -> Result<Option<Time>> {
-        let request = http::Request::get("/version").body(Vec::new().into())?;
-        let response = with_timeout(limit, self.client.send(request))
-            .await?
-            .map_err(root_cause)?;
-        let date = response
-            .headers()
-            .get(http::header::DATE)
-            .and_then(|date| date.to_str().ok());
-        Ok(date
-            .and_then(|date| httpdate::parse_http_date(date).ok())
-            .map(unix_millis))
+    /// Returns the current time according to the cluster's clock, in Unix seconds.
+    pub(crate) fn now(&self) -> i64 {
+        let millis = match self.clock {
+            Clock::Local { skew } => unix_millis(SystemTime::now()) + skew,
+            Clock::Fixed(time) => unix_millis(time),
+        };
+        millis / 1000
     }
 
     /// Returns the API of a kind. `namespace` is ignored if the kind is cluster-scoped.
-    pub(crate) fn api<K>(&self, kind: &WatchedKind, namespace: Option<&str>) -> Api<K>
+    fn api<K>(&self, kind: &ApiKind, namespace: Option<&str>) -> Api<K>
     where
         K: Resource<DynamicType = ApiResource, Scope = DynamicResourceScope>,
     {
@@ -136,51 +162,23 @@ impl Cluster {
     /// # Errors
     /// If a request fails, or if the user may not list pods.
     pub async fn read(&self, namespace: Option<&str>) -> Result<Reading> {
-        let (source, lists) = self.list_all(namespace, |object| object.resource).await?;
-        let listed: Vec<Kind> = source.allowed_kinds().map(WatchedKind::kind).collect();
-        // Each resource is freed as soon as the state has a copy of it.
-        let resources = lists.into_iter().flat_map(|list| list.items);
-        let removed = std::iter::empty();
-        let state = source.observe(resources, removed, &listed, self.now());
-        Ok(Reading { state, source })
-    }
-
-    /// Like [`Self::read`], but starts a recording that [`Session::follow`](crate::Session::follow)
-    /// can continue.
-    ///
-    /// # Errors
-    /// As for [`Self::read`].
-    pub async fn record(&self, namespace: Option<&str>) -> Result<Recording> {
-        let (source, lists) = self.list_all(namespace, identity).await?;
-        let versions = source
-            .allowed_kinds()
-            .zip(&lists)
-            .filter_map(|(kind, list)| Some((kind.kind(), list.version.clone()?)))
-            .collect();
-        let objects = lists.into_iter().flat_map(|list| list.items).collect();
-        let mut recording = Recording::new(source, self.now(), objects);
-        recording.versions = versions;
-        Ok(recording)
-    }
-
-    /// Returns one list for each of the [`Source::allowed_kinds`].
-    async fn list_all<T>(
-        &self,
-        namespace: Option<&str>,
-        transform: fn(Object) -> T,
-    ) -> Result<(Source, Vec<List<T>>)> {
-        let requests = WATCHED
-            .iter()
-            .map(|kind| self.list_if_allowed(kind, namespace, ListParams::default(), transform));
+        let requests = KINDS.iter().map(|kind| {
+            self.list_if_allowed(kind, namespace, ListParams::default(), |object| {
+                object.resource
+            })
+        });
         let mut source = self.source_for(namespace);
         let mut lists = Vec::new();
-        for (kind, list) in WATCHED.iter().zip(future::join_all(requests).await) {
+        for (kind, list) in KINDS.iter().zip(future::join_all(requests).await) {
             match list? {
                 Some(list) => lists.push(list),
                 None => source.forbidden.push(kind.plural.into()),
             }
         }
-        Ok((source, lists))
+        let listed: Vec<Kind> = source.allowed_kinds().map(ApiKind::kind).collect();
+        // Each resource is freed as soon as the state has a copy of it.
+        let state = source.observe(lists.into_iter().flatten(), &listed, self.now());
+        Ok(Reading { state, source })
     }
 
     /// Returns the [`Source`] for a new read of one namespace, or of all namespaces.
@@ -192,40 +190,19 @@ impl Cluster {
     }
 
     /// Lists the objects of a kind that match `params`, and applies `transform` to each.
-    pub(crate) async fn list<T>(
+    ///
+    /// Returns `None` if the user may not list the kind. For pods, it returns an error instead,
+    /// because there is nothing to diagnose without them.
+    pub(crate) async fn list_if_allowed<T>(
         &self,
-        kind: &WatchedKind,
+        kind: &ApiKind,
         namespace: Option<&str>,
         mut params: ListParams,
         transform: fn(Object) -> T,
-    ) -> Result<List<T>> {
+    ) -> Result<Option<Vec<T>>> {
         params.field_selector = params.field_selector.or(kind.scope_selector(namespace));
         let api = self.api::<DynamicObject>(kind, namespace);
-        list_pages(api, params, |item| kind.convert(item).map(transform)).await
-    }
-
-    /// Returns the current `resourceVersion` of a kind's collection.
-    pub(crate) async fn latest_version(
-        &self,
-        kind: &WatchedKind,
-        namespace: Option<&str>,
-    ) -> Result<Option<String>> {
-        let api = self.api::<PartialObjectMeta<DynamicObject>>(kind, namespace);
-        let params = ListParams::default().limit(1);
-        let page = with_timeout(LIST_TIMEOUT, api.list(&params)).await??;
-        Ok(page.metadata.resource_version)
-    }
-
-    /// Like [`Self::list`], but returns `None` if the user may not list the kind. For pods, it
-    /// returns an error instead, because there is nothing to diagnose without them.
-    pub(crate) async fn list_if_allowed<T>(
-        &self,
-        kind: &WatchedKind,
-        namespace: Option<&str>,
-        params: ListParams,
-        transform: fn(Object) -> T,
-    ) -> Result<Option<List<T>>> {
-        match self.list(kind, namespace, params, transform).await {
+        match list_pages(api, params, |item| kind.convert(item).map(transform)).await {
             Ok(list) => Ok(Some(list)),
             Err(error) if has_code(&error, StatusCode::FORBIDDEN) && kind.kind() != Kind::Pod => {
                 Ok(None)
@@ -240,18 +217,28 @@ impl Cluster {
     /// # Errors
     /// If a request fails for another reason, or if `kind` is [`Kind::Other`].
     pub async fn names(&self, kind: Kind, namespace: Option<&str>) -> Result<Option<Vec<String>>> {
-        let kind = WatchedKind::of(kind).context("cannot list objects of an unknown kind")?;
+        let kind = ApiKind::of(kind).context("cannot list objects of an unknown kind")?;
         let params = ListParams {
             field_selector: kind.scope_selector(namespace),
             ..ListParams::default()
         };
         let api = self.api::<PartialObjectMeta<DynamicObject>>(kind, namespace);
         match list_pages(api, params, |item| item.metadata.name).await {
-            Ok(names) => Ok(Some(names.items)),
+            Ok(names) => Ok(Some(names)),
             Err(error) if has_code(&error, StatusCode::FORBIDDEN) => Ok(None),
             Err(error) => Err(root_cause(error).context(format!("cannot list {}", kind.plural))),
         }
     }
+}
+
+/// Checks that the API server responds, and returns the time in its `Date` header, if present.
+async fn server_time(client: &Client) -> Result<Option<SystemTime>> {
+    let request = http::Request::get("/version").body(Vec::new().into())?;
+    let response = with_timeout(CONNECT_TIMEOUT, client.send(request))
+        .await?
+        .map_err(root_cause)?;
+    let date = response.headers().get(http::header::DATE);
+    Ok(date.and_then(|date| httpdate::parse_http_date(date.to_str().ok()?).ok()))
 }
 
 /// Lists objects page by page, and keeps only what `convert` returns for each.
@@ -259,7 +246,7 @@ async fn list_pages<K: Clone + Debug + DeserializeOwned + Resource, T>(
     api: Api<K>,
     params: ListParams,
     convert: impl Fn(K) -> Option<T>,
-) -> Result<List<T>> {
+) -> Result<Vec<T>> {
     let mut params = params.limit(PAGE_SIZE);
     let mut items = Vec::new();
     let mut restarts = 0;
@@ -280,8 +267,7 @@ async fn list_pages<K: Clone + Debug + DeserializeOwned + Resource, T>(
         items.extend(page.items.into_iter().filter_map(&convert));
         params.continue_token = page.metadata.continue_.filter(|token| !token.is_empty());
         if params.continue_token.is_none() {
-            let version = page.metadata.resource_version;
-            return Ok(List { items, version });
+            return Ok(items);
         }
     }
 }
@@ -313,9 +299,9 @@ pub(crate) fn has_code(error: &anyhow::Error, code: StatusCode) -> bool {
     matches!(error.downcast_ref(), Some(kube::Error::Api(status)) if status.code == code)
 }
 
-/// Loads the client configuration, and returns it with the name of its context. Falls back to the
-/// in-cluster configuration if there is no kubeconfig and none was requested.
-async fn load_config(kubeconfig: Option<&Path>, context: Option<&str>) -> Result<(Config, String)> {
+/// Loads the client configuration. Falls back to the in-cluster configuration if there is no
+/// kubeconfig and none was requested.
+async fn load_config(kubeconfig: Option<&Path>, context: Option<&str>) -> Result<Config> {
     const HINT: &str = "To use a cluster, set KUBECONFIG or pass --kubeconfig, as for kubectl.\n\
         To use a saved file instead, see --help.";
     let file = match kubeconfig.map_or_else(Kubeconfig::read, Kubeconfig::read_from) {
@@ -325,7 +311,7 @@ async fn load_config(kubeconfig: Option<&Path>, context: Option<&str>) -> Result
                 && context.is_none()
                 && let Ok(config) = Config::incluster()
             {
-                return Ok((config, "in-cluster".into()));
+                return Ok(config);
             }
             match error {
                 KubeconfigError::ReadConfig(error, path) if error.kind() == ErrorKind::NotFound => {
@@ -348,11 +334,10 @@ async fn load_config(kubeconfig: Option<&Path>, context: Option<&str>) -> Result
         Some(name) => bail!("the kubeconfig has no context named {name}\n{choices}"),
     };
     let options = KubeConfigOptions {
-        context: Some(context.clone()),
+        context: Some(context),
         ..KubeConfigOptions::default()
     };
-    let config = Config::from_custom_kubeconfig(file, &options).await?;
-    Ok((config, context))
+    Ok(Config::from_custom_kubeconfig(file, &options).await?)
 }
 
 /// Keeps only the root cause, because each layer of the client repeats the message of the layer
@@ -361,7 +346,7 @@ pub(crate) fn root_cause(error: impl Into<anyhow::Error>) -> anyhow::Error {
     anyhow::Error::msg(error.into().root_cause().to_string())
 }
 
-fn unix_millis(time: SystemTime) -> Time {
+fn unix_millis(time: SystemTime) -> i64 {
     time.duration_since(UNIX_EPOCH)
-        .map_or(0, |elapsed| elapsed.as_millis() as Time)
+        .map_or(0, |elapsed| elapsed.as_millis() as i64)
 }

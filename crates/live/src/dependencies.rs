@@ -5,9 +5,8 @@
 //! kind counts as listed only if all of its objects were read. Otherwise, the diagnosis treats an
 //! object that was not read as unknown instead of missing.
 
-use crate::cluster::{Cluster, Reading, by_name, escape_field_value};
-use crate::object::{Key, Object, WATCHED, WatchedKind};
-use crate::recording::Source;
+use crate::cluster::{Cluster, Reading, Source, by_name, escape_field_value};
+use crate::object::{ApiKind, KINDS, Key, Object};
 use anyhow::Result;
 use futures::future::try_join_all;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::LabelSelector;
@@ -47,7 +46,7 @@ impl Query {
             Query::Name(name) => by_name(name),
             Query::Labels(selector) => all.labels(selector),
             Query::InvolvedObject(kind, name) => {
-                let kind = WatchedKind::of(*kind).map_or("", |kind| kind.name);
+                let kind = ApiKind::of(*kind).map_or("", |kind| kind.name);
                 all.fields(&format!(
                     "involvedObject.kind={kind},involvedObject.name={}",
                     escape_field_value(name)
@@ -145,7 +144,7 @@ impl Cluster {
             }
         }
         // Report the kinds in the same order as a full read.
-        let position = |plural: &String| WATCHED.iter().position(|kind| kind.plural == plural);
+        let position = |plural: &String| KINDS.iter().position(|kind| kind.plural == plural);
         reader.source.forbidden.sort_by_key(position);
         Ok(Reading {
             state,
@@ -216,22 +215,21 @@ impl Reader<'_> {
             if query == Query::All {
                 self.objects.retain(|key, _| key.kind != kind);
             }
-            let items = list.items.into_iter();
             self.objects
-                .extend(items.map(|object| (object.key.clone(), object)));
+                .extend(list.into_iter().map(|object| (object.key.clone(), object)));
             self.done.add(kind, query);
         }
         Ok(has_requests)
     }
 
     fn state(&self) -> ObservedState {
-        let kinds = WATCHED.iter().map(WatchedKind::kind);
+        let kinds = KINDS.iter().map(ApiKind::kind);
         let listed: Vec<Kind> = kinds
             .filter(|kind| self.done.contains(*kind, &Query::All))
             .collect();
         let resources = self.objects.values().map(|object| &object.resource);
         let now = self.cluster.now();
-        let mut state = self.source.observe(resources, [].into_iter(), &listed, now);
+        let mut state = self.source.observe(resources, &listed, now);
         for query in self.done.0.get(&Kind::Event).into_iter().flatten() {
             if let Query::InvolvedObject(kind, name) = query {
                 state.complete_events.insert((*kind, name.clone()));
@@ -345,7 +343,7 @@ impl Reader<'_> {
     /// The last step: all objects, as in a full read.
     fn all_objects(&self, _: &ObservedState, _: &Pod) -> Queries {
         let mut queries = Queries::default();
-        queries.list(WATCHED.iter().map(WatchedKind::kind));
+        queries.list(KINDS.iter().map(ApiKind::kind));
         queries
     }
 

@@ -7,8 +7,8 @@ use std::sync::LazyLock;
 use tsunagu_parser::Resource;
 use tsunagu_parser::observed::Kind;
 
-/// A kind of object that is listed and watched.
-pub(crate) struct WatchedKind {
+/// A kind of object that is read from the API server.
+pub(crate) struct ApiKind {
     group: &'static str,
     pub(crate) name: &'static str,
     pub(crate) plural: &'static str,
@@ -16,7 +16,7 @@ pub(crate) struct WatchedKind {
 }
 
 /// The kinds that a diagnosis uses. `deploy/rbac.yaml` must allow each of them.
-pub(crate) static WATCHED: [WatchedKind; 19] = [
+pub(crate) static KINDS: [ApiKind; 19] = [
     namespaced("", "Pod", "pods"),
     namespaced("", "PersistentVolumeClaim", "persistentvolumeclaims"),
     namespaced("", "Event", "events"),
@@ -42,8 +42,8 @@ pub(crate) static WATCHED: [WatchedKind; 19] = [
     cluster_scoped("storage.k8s.io", "CSIDriver", "csidrivers"),
 ];
 
-const fn namespaced(group: &'static str, name: &'static str, plural: &'static str) -> WatchedKind {
-    WatchedKind {
+const fn namespaced(group: &'static str, name: &'static str, plural: &'static str) -> ApiKind {
+    ApiKind {
         group,
         name,
         plural,
@@ -51,12 +51,8 @@ const fn namespaced(group: &'static str, name: &'static str, plural: &'static st
     }
 }
 
-const fn cluster_scoped(
-    group: &'static str,
-    name: &'static str,
-    plural: &'static str,
-) -> WatchedKind {
-    WatchedKind {
+const fn cluster_scoped(group: &'static str, name: &'static str, plural: &'static str) -> ApiKind {
+    ApiKind {
         group,
         name,
         plural,
@@ -64,9 +60,9 @@ const fn cluster_scoped(
     }
 }
 
-impl WatchedKind {
-    pub(crate) fn of(kind: Kind) -> Option<&'static WatchedKind> {
-        WATCHED.iter().find(|watched| watched.kind() == kind)
+impl ApiKind {
+    pub(crate) fn of(kind: Kind) -> Option<&'static ApiKind> {
+        KINDS.iter().find(|known| known.kind() == kind)
     }
 
     pub(crate) fn kind(&self) -> Kind {
@@ -100,7 +96,7 @@ impl WatchedKind {
 }
 
 /// Identifies an object in a cluster.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Key {
     pub(crate) kind: Kind,
     /// Empty for a cluster-scoped object.
@@ -108,7 +104,7 @@ pub(crate) struct Key {
     pub(crate) name: String,
 }
 
-/// One version of an object.
+/// A trimmed and redacted object.
 #[derive(Debug)]
 pub(crate) struct Object {
     pub(crate) key: Key,
@@ -119,7 +115,7 @@ pub(crate) struct Object {
 
 impl Object {
     /// Filters and redacts an object. Returns `None` if it is of no use for a diagnosis.
-    pub(crate) fn new(mut value: Value) -> Option<Object> {
+    fn new(mut value: Value) -> Option<Object> {
         retain_fields(&mut value, &FIELDS);
         redact(&mut value);
         let text = |pointer| value.pointer(pointer).and_then(Value::as_str);
@@ -138,9 +134,8 @@ impl Object {
     }
 }
 
-/// The fields to retain: only those that `tsunagu_why` reads. Users may share recordings, and
-/// a pod's environment or a driver's parameters may contain secrets. Heartbeats are dropped too, so
-/// that they do not count as changes.
+/// The fields to retain: only those that `tsunagu_why` reads. A pod's environment or a driver's
+/// parameters may contain secrets.
 static FIELDS: LazyLock<Value> = LazyLock::new(|| {
     let mut fields = Value::Object(Map::new());
     for line in include_str!("fields.txt").lines() {
@@ -196,5 +191,50 @@ fn redact(value: &mut Value) {
         Value::Array(items) => items.iter_mut().for_each(redact),
         Value::Object(map) => map.values_mut().for_each(redact),
         _ => {}
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Object;
+    use serde_json::json;
+
+    #[test]
+    fn the_environment_arguments_and_annotations_are_dropped() {
+        let container =
+            json!({"env": [{"name": "PASSWORD", "value": "hunter2"}], "args": ["hunter2"]});
+        let pod = json!({
+            "kind": "Pod",
+            "metadata": {"name": "a", "annotations": {"note": "hunter2"}},
+            "spec": {"containers": [container], "template": {"spec": {"containers": [container]}}},
+            "status": {"phase": "Pending"},
+        });
+        let json = Object::new(pod).expect("a valid pod").json;
+        assert!(!json.contains("hunter2"), "{json}");
+    }
+
+    #[test]
+    fn credentials_in_messages_and_volume_handles_are_redacted() {
+        let error =
+            "MountVolume.SetUp failed for volume \"v\" : mount -o user=bob,password=hunter2";
+        for object in [
+            json!({"kind": "Event", "metadata": {"name": "e"}, "message": error}),
+            json!({
+                "kind": "VolumeAttachment",
+                "metadata": {"name": "a"},
+                "status": {"attachError": {"message": error}},
+            }),
+            json!({
+                "kind": "PersistentVolume",
+                "metadata": {"name": "v"},
+                "spec": {"csi": {"volumeHandle": "smb://bob:hunter2@files"}},
+            }),
+        ] {
+            let json = Object::new(object).expect("a relevant object").json;
+            assert!(
+                json.contains("[REDACTED]") && !json.contains("hunter2"),
+                "{json}"
+            );
+        }
     }
 }

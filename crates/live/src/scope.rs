@@ -3,13 +3,12 @@
 //! A node can run pods from any namespace, and tainting or restarting the node removes those pods.
 //! If one of them is the last user of a Terminating PVC, the PVC is then deleted, and its PV may be
 //! deleted too. A suggested fix includes steps that protect such PVs, but it cannot protect a PV
-//! that was never read. A fix that affects a whole node is therefore offered only if all namespaces
-//! were read.
+//! that was never read. A fix that affects a whole node therefore needs all namespaces.
 
 use crate::cluster::{Cluster, Reading};
 use tsunagu_parser::ObservedState;
 use tsunagu_parser::observed::Kind;
-use tsunagu_why::{Diagnostics, LocalizedDiagnostic, Target};
+use tsunagu_why::{Diagnostics, Target};
 
 /// Why all namespaces were read although only one was requested.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -80,29 +79,14 @@ fn bare_names(targets: &[Target]) -> impl Iterator<Item = &str> {
     })
 }
 
-/// Removes the fixes that affect a whole node if `state` has only one namespace. Returns whether
-/// any were removed.
-pub(crate) fn withhold_node_wide_fixes(
-    diagnosis: &mut LocalizedDiagnostic,
-    state: &ObservedState,
-) -> bool {
-    let must_withhold =
-        state.scope.is_some() && diagnosis.fixes.iter().any(|fix| fix.affects_whole_node());
-    if must_withhold {
-        diagnosis.fixes.retain(|fix| !fix.affects_whole_node());
-    }
-    must_withhold
-}
-
 #[cfg(test)]
 mod tests {
-    use super::withhold_node_wide_fixes;
     use tsunagu_i18n::Lang;
-    use tsunagu_why::{Resolution, storage_diagnostics};
+    use tsunagu_why::{Resolution, diagnose_all};
 
     #[test]
     fn the_restart_of_a_node_that_has_probably_failed_needs_all_namespaces() {
-        let mut state = tsunagu_parser::read(
+        let state = tsunagu_parser::read(
             "\
 Name:           db-0
 Namespace:      shop
@@ -116,13 +100,9 @@ Events:
   Warning  NodeNotReady  25m  node-controller  Node is not ready
 ",
         );
-        let mut diagnosis = storage_diagnostics(&state, Lang::En).remove(0);
+        let diagnosis = &diagnose_all(&state, Lang::En).items[0];
         assert_eq!(diagnosis.resolution, Resolution::Unknown);
-        assert!(!withhold_node_wide_fixes(&mut diagnosis, &state));
         assert!(diagnosis.fixes[0].description.contains("Restart node-a"));
-
-        state.scope = Some("shop".into());
-        assert!(withhold_node_wide_fixes(&mut diagnosis, &state));
-        assert_eq!(diagnosis.fixes, []);
+        assert!(diagnosis.fixes[0].affects_whole_node());
     }
 }

@@ -1,18 +1,6 @@
-//! Messages about the connection to a cluster, and about what could not be read from it.
+//! Messages about what a read of a cluster did not find or could not access.
 
 use tsunagu_i18n::Lang;
-
-/// Formats the number of pods, PVCs and PVs that are waiting.
-#[must_use]
-pub fn waiting(count: usize, lang: Lang) -> String {
-    match (lang, count) {
-        (Lang::Ja, 0) => "ストレージ待ちのオブジェクトはありません".into(),
-        (Lang::Ja, _) => format!("{count} 件が待機中です"),
-        (Lang::En, 0) => "Nothing is waiting for storage".into(),
-        (Lang::En, 1) => "1 object is waiting".into(),
-        (Lang::En, _) => format!("{count} objects are waiting"),
-    }
-}
 
 /// Reports that there is nothing to diagnose in a namespace or in the whole cluster.
 #[must_use]
@@ -22,7 +10,8 @@ pub fn empty(namespace: Option<&str>, lang: Lang) -> String {
             format!("Namespace {name} には、実行中または待機中のオブジェクトがありません。")
         }
         (Lang::En, Some(name)) => format!("Nothing is running or waiting in namespace {name}."),
-        (_, None) => waiting(0, lang),
+        (Lang::Ja, None) => "ストレージ待ちのオブジェクトはありません".into(),
+        (Lang::En, None) => "Nothing is waiting for storage".into(),
     }
 }
 
@@ -35,26 +24,6 @@ pub fn forbidden(resources: &[String], lang: Lang) -> String {
             "You do not have permission to list: {}",
             resources.join(", ")
         ),
-    }
-}
-
-/// Reports that the connection to the cluster has been lost since the given time of day.
-#[must_use]
-pub fn disconnected(since: &str, reason: &str, lang: Lang) -> String {
-    match lang {
-        Lang::Ja => {
-            format!("{since} からクラスターに接続できません（{reason}）。再接続しています。")
-        }
-        Lang::En => format!("No connection to the cluster since {since} ({reason}). Retrying."),
-    }
-}
-
-/// Reports that the cluster is reachable, but the diagnosis was last updated at `since`.
-#[must_use]
-pub fn catching_up(since: &str, lang: Lang) -> String {
-    match lang {
-        Lang::Ja => format!("クラスターと同期しています。最新の診断は {since} のものです。"),
-        Lang::En => format!("Catching up with the cluster. The latest diagnosis is from {since}."),
     }
 }
 

@@ -10,8 +10,6 @@ texts! {
         RunsMaybe: "場合による", "might not run";
         OutcomeUnknown: "判定不能", "unknown";
         RunsEventually: "起動する", "would run";
-        DataLoss: "データ損失", "data loss";
-        Blocked: "完了しない", "blocked";
         KeepData: "データを残すには、先に次を実行", "To keep the data, run this first";
         CompleteDump:
             "必要なリソースをすべて含むダンプは、tsunagu what-if --help のコマンドで作れます。",

@@ -9,7 +9,7 @@ use tsunagu_i18n::Lang;
 use tsunagu_parser::observed::Kind;
 use tsunagu_parser::{ObservedState, read};
 use tsunagu_what_if::{Action, DrainOptions, RunOutcome, Verdict, WhatIf, what_if};
-use tsunagu_why::{Resolution, storage_diagnostics};
+use tsunagu_why::{Resolution, diagnose_all};
 
 /// Returns a `kubectl get -o yaml` dump of a real control plane.
 fn recorded_dump(name: &str) -> String {
@@ -343,7 +343,7 @@ fn an_ambiguous_target_is_an_error() {
 fn pods_with_the_same_name_are_distinguished_by_namespace() {
     let observed =
         cluster(|items| items[NODE_A]["status"]["conditions"][0]["status"] = "Unknown".into());
-    let [diagnostic] = &storage_diagnostics(&observed, Lang::En)[..] else {
+    let [diagnostic] = &diagnose_all(&observed, Lang::En).items[..] else {
         panic!("expected exactly one diagnostic")
     };
     assert_eq!(
@@ -825,7 +825,7 @@ fn a_diagnosis_is_inconclusive_if_recovery_depends_on_an_unmodeled_field() {
             items[POD]["spec"]["schedulerName"] = scheduler.into();
         });
         assert_eq!(
-            storage_diagnostics(&observed, Lang::En)[0].resolution,
+            diagnose_all(&observed, Lang::En).items[0].resolution,
             resolution,
             "{scheduler}"
         );

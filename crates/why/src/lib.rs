@@ -30,9 +30,8 @@ pub use diagnostic::{
     LocalizedNextStep, LocalizedReason, ManualStep, Risk, RiskKind, Step,
 };
 pub use report::{
-    Frame, Layout, NodeOverview, NodePicture, NodeState, Part, Picture, Pictures, PodPicture,
-    PodState, Severity, VolumeOverview, diagnose_all, diagnose_objects, diagnose_selection,
-    overview, pictures, storage_diagnostics,
+    Frame, Layout, NodePicture, NodeState, Part, Picture, Pictures, PodPicture, PodState, Severity,
+    diagnose_all, diagnose_objects, diagnose_selection, pictures,
 };
 pub use selection::{ResourceType, Selection, Target};
 pub use simulation::Resolution;

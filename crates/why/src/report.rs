@@ -1,16 +1,14 @@
-//! Renders the results: localized diagnostics, diagrams and a cluster overview.
+//! Renders the results: localized diagnostics and diagrams.
 
 mod layout;
 mod localized;
 mod namespace;
 mod next_step;
-mod overview;
 mod picture;
 mod unapplied;
 
 pub use layout::{Layout, Part, Severity};
-pub use localized::{diagnose_all, diagnose_objects, diagnose_selection, storage_diagnostics};
-pub use overview::{NodeOverview, VolumeOverview, overview};
+pub use localized::{diagnose_all, diagnose_objects, diagnose_selection};
 pub use picture::{
     Frame, NodePicture, NodeState, Picture, Pictures, PodPicture, PodState, pictures,
 };

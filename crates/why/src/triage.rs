@@ -13,7 +13,7 @@ pub(crate) mod selected;
 mod unknown_error;
 
 use crate::diagnostic::{Cause, Diagnostic};
-use crate::evidence::{Evidence, PodLifecycle, Subject};
+use crate::evidence::{Evidence, Subject};
 use crate::explain;
 use crate::simulation::Resolution;
 use known_errors::finding;
@@ -37,7 +37,7 @@ pub(crate) fn diagnostics(observed: &ObservedState) -> Vec<Diagnostic> {
         .iter()
         .partition(|pod| pod.claims.as_ref().is_some_and(Vec::is_empty));
     let pods = may_have_claims.into_iter().chain(without_claims);
-    diagnostics.extend(diagnose_blocked(&evidence, pods, MAX_DIAGNOSTICS));
+    diagnostics.extend(diagnose_blocked(&evidence, pods));
 
     let blocked_count = observed
         .pods
@@ -87,23 +87,6 @@ pub(crate) fn diagnostics(observed: &ObservedState) -> Vec<Diagnostic> {
 /// Returns whether a diagnostic has neither a cause nor a known error.
 fn has_no_cause(diagnostic: &Diagnostic) -> bool {
     diagnostic.cause == Cause::Unknown && diagnostic.known_error.is_none()
-}
-
-/// Diagnoses every object that is blocked on storage, with no limit on the count.
-pub(crate) fn storage_diagnostics(observed: &ObservedState) -> Vec<Diagnostic> {
-    let evidence = Evidence::new(observed);
-    let pods = observed.pods.iter().filter(|pod| {
-        pod.claim_names().next().is_some() && evidence.lifecycle(pod) != PodLifecycle::Failing
-    });
-    let mut diagnostics = diagnose_blocked(&evidence, pods, usize::MAX);
-    diagnostics.retain(|diagnostic| {
-        diagnostic.resolution != Resolution::Healthy
-            && diagnostic.cause != Cause::WaitsForFirstConsumer
-    });
-    // Discard the returned diagnostics, which are for errors that do not block any object.
-    known_errors::explain(&evidence, &finding::find(&evidence), &mut diagnostics);
-    sort_by_severity(&mut diagnostics);
-    diagnostics
 }
 
 /// Returns a notice if `count` blocked pods are more than can be diagnosed.
@@ -202,11 +185,10 @@ fn with_namespace(object: &Meta, diagnostic: Diagnostic) -> Diagnostic {
 fn diagnose_blocked<'s>(
     evidence: &Evidence<'s>,
     pods: impl Iterator<Item = &'s Pod>,
-    limit: usize,
 ) -> Vec<Diagnostic> {
     let (blocked_pods, mut diagnostics): (Vec<&Pod>, Vec<Diagnostic>) = pods
         .filter_map(|pod| Some((pod, diagnose(evidence, Subject::Pod(pod))?)))
-        .take(limit)
+        .take(MAX_DIAGNOSTICS)
         .unzip();
 
     // Maps each object that a diagnostic mentions to the namespaces in which it is mentioned.
@@ -244,7 +226,7 @@ fn diagnose_blocked<'s>(
         .filter(is_unmentioned)
         .filter_map(|claim| diagnose(evidence, claim))
         .filter(|diagnostic| !is_covered_by_pod(diagnostic, &blocked_pods));
-    diagnostics.extend(claim_diagnostics.take(limit));
+    diagnostics.extend(claim_diagnostics.take(MAX_DIAGNOSTICS));
 
     // Report a Terminating PV separately, even if the diagnostic of a pod mentions it.
     let volume_diagnostics = evidence
@@ -253,7 +235,7 @@ fn diagnose_blocked<'s>(
         .iter()
         .filter(|volume| is_unmentioned(&Subject::Volume(volume)) || volume.is_terminating())
         .filter_map(|volume| diagnose(evidence, Subject::Volume(volume)));
-    diagnostics.extend(volume_diagnostics.take(limit));
+    diagnostics.extend(volume_diagnostics.take(MAX_DIAGNOSTICS));
     diagnostics
 }
 

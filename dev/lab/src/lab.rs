@@ -61,12 +61,6 @@ impl Lab {
         Ok(lab)
     }
 
-    /// Starts only etcd and the API server. No controller runs, so objects and their statuses stay
-    /// as written.
-    pub fn api_server(binaries: &Binaries) -> Result<Lab> {
-        Lab::start_api_server(binaries, Flags::default())
-    }
-
     fn start_api_server(binaries: &Binaries, flags: Flags) -> Result<Lab> {
         let mut control_plane = ControlPlane::new(binaries, flags)?;
         control_plane.start(ETCD)?;

@@ -1,8 +1,8 @@
-//! The parts of a diagnosis that both the diagnosis page and `tsunagu watch` display.
+//! Renders the parts of a diagnosis.
 
 mod playback;
 
-pub use playback::{TimelineView, pod_picture};
+pub use playback::TimelineView;
 
 use tsunagu_catalog::text as reference;
 use tsunagu_check::Finding;
@@ -19,8 +19,7 @@ use yew::prelude::*;
 pub const STYLE: &str = include_str!("why.css");
 
 /// Returns the icon for a [`Resolution`].
-#[must_use]
-pub fn resolution_icon(resolution: Resolution) -> Shape {
+fn resolution_icon(resolution: Resolution) -> Shape {
     match resolution {
         Resolution::NeedsAction => Shape::Cross,
         Resolution::SelfResolving => Shape::Clock,
@@ -78,17 +77,13 @@ pub fn finding_rule(finding: &Finding, lang: Lang) -> Html {
     }
 }
 
-/// Renders the ID of the rule that identified the root cause, as a link if `url` is set.
-pub fn rule_id(id: &str, url: Option<String>, lang: Lang) -> Html {
+/// Renders the ID of the rule that identified the root cause, as a link to `url`.
+pub fn rule_id(id: &str, url: String, lang: Lang) -> Html {
     html! {
         <p class="rule-id">
             { reference::Label::KnownError.text(lang) }{ " " }
-            if let Some(url) = url {
-                // A new tab, because leaving the page would discard the reader's input.
-                <a href={url} target="_blank"><code>{ id }</code></a>
-            } else {
-                <code>{ id }</code>
-            }
+            // A new tab, because leaving the page would discard the reader's input.
+            <a href={url} target="_blank"><code>{ id }</code></a>
         </p>
     }
 }
@@ -104,8 +99,6 @@ pub struct Extras<'a> {
     pub figure: Html,
     /// Renders what follows the steps of the fix with this index, such as a preview.
     pub after_fix: &'a dyn Fn(usize) -> Html,
-    /// Whether the details start out open.
-    pub is_expanded: bool,
 }
 
 /// Renders the evidence and the best fix, followed by the collapsed details.
@@ -133,7 +126,7 @@ pub fn answer(diagnostic: &LocalizedDiagnostic, extras: &Extras<'_>, lang: Lang)
             { extras.figure.clone() }
             { for actions.iter().map(part) }
             if !details.is_empty() {
-                <details class="more" open={extras.is_expanded}>
+                <details class="more">
                     <summary>{ diagnostic.details_label(lang) }</summary>
                     { for details.iter().map(part) }
                 </details>

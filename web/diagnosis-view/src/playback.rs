@@ -155,8 +155,7 @@ async fn play_frames(times: Vec<u64>, time: UseStateSetter<u64>, scrubbed: Rc<Re
 }
 
 /// Converts a pod of a diagnosis for the [`Pods`](components::Pods) component.
-#[must_use]
-pub fn pod_picture(pod: &PodPicture) -> components::PodPicture {
+fn pod_picture(pod: &PodPicture) -> components::PodPicture {
     components::PodPicture {
         name: pod.name.clone(),
         state: match pod.state {

@@ -1,5 +1,4 @@
-//! The Yew components and stylesheets that the lessons, the diagnosis page and `tsunagu watch`
-//! share.
+//! The Yew components and stylesheets that the lessons and the diagnosis page share.
 
 pub mod clipboard;
 pub mod components;

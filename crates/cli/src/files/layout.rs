@@ -44,11 +44,10 @@ pub(crate) fn is_manifest(path: &Path) -> bool {
     extension.and_then(Content::from_extension) == Some(Content::Objects)
 }
 
-/// Returns whether a name ends in the extension of a [`Content`] type, in `.gz`, or in `.jsonl`,
-/// which is the format of `tsunagu watch --save`.
+/// Returns whether a name ends in the extension of a [`Content`] type or in `.gz`.
 pub(crate) fn has_known_extension(name: &str) -> bool {
     name.rsplit_once('.').is_some_and(|(_, extension)| {
-        matches!(extension, "gz" | "jsonl") || Content::from_extension(extension).is_some()
+        extension == "gz" || Content::from_extension(extension).is_some()
     })
 }
 

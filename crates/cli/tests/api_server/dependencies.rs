@@ -11,8 +11,6 @@ use tsunagu_i18n::Lang;
 use tsunagu_live::Cluster;
 use tsunagu_why::{Diagnostics, diagnose_objects};
 
-/// How many times both reads are repeated if their diagnoses differ.
-const MAX_RETRIES: usize = 10;
 /// Without `TSUNAGU_FULL=1`, only one in this many fixtures is used.
 const SAMPLE_STRIDE: usize = 5;
 
@@ -62,25 +60,16 @@ async fn recorded_pods_get_the_same_diagnosis_as_from_a_full_read() {
     let mut differences = Vec::new();
     for path in fixtures().into_iter().step_by(stride) {
         let objects = objects_in(&path).unwrap_or_default();
-        server.state().date = objects
-            .iter()
-            .filter_map(latest_timestamp)
-            .max()
-            .map(|time| UNIX_EPOCH + Duration::from_secs(time.as_second() as u64));
+        let latest = objects.iter().filter_map(latest_timestamp).max();
+        let seconds = latest.map_or(0, |time| time.as_second() as u64);
+        let now = UNIX_EPOCH + Duration::from_secs(seconds);
         server.state().objects.clone_from(&objects);
         let kubeconfig = server.kubeconfig();
         let cluster = Cluster::connect(Some(&kubeconfig), None).await.unwrap();
+        // A diagnosis contains ages, so no time may pass between the two reads.
+        let cluster = cluster.with_fixed_clock(now);
         for pod in objects.iter().filter(|object| object["kind"] == "Pod") {
-            let [mut full, mut partial] = diagnose(&cluster, pod).await;
-            // Time passes between the two reads, so the ages in their diagnoses can differ. Retry
-            // with a new connection, which resets the client's clock to the server's fixed date.
-            for _ in 0..MAX_RETRIES {
-                if full == partial {
-                    break;
-                }
-                let cluster = Cluster::connect(Some(&kubeconfig), None).await.unwrap();
-                [full, partial] = diagnose(&cluster, pod).await;
-            }
+            let [full, partial] = diagnose(&cluster, pod).await;
             compared += 1;
             with_risks += usize::from(
                 full.items[0]

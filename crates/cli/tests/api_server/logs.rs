@@ -84,7 +84,6 @@ fn server_with_driver(mut objects: Vec<Value>, state: Value, logs: &[(&str, &str
 }
 
 /// Returns a server with the crashing pod `db`, and the pod `one` whose volume fails to attach.
-#[cfg(unix)]
 pub(crate) fn server_with_failures() -> Server {
     let objects = [crashing("db").into(), failing("one", Operation::Attach)].concat();
     server_with_driver(objects, json!({"running": {}}), &[])
@@ -223,7 +222,7 @@ fn a_node_plugin_that_cannot_start_explains_a_failed_mount_on_its_node() {
 
 /// Asserts that if two log requests fail with `fault`, `why` prints `notice` only once and still
 /// prints a diagnosis.
-pub(crate) fn assert_log_notice(fault: Fault, notice: &str) {
+fn assert_log_notice(fault: Fault, notice: &str) {
     let server = Server::start([crashing_database(), crashing("other").into()].concat());
     server.inject(move |request| (request.resource == "pods/log").then_some(fault));
     let output = server.cli(&["why", "-n", "shop"]).output().unwrap();
@@ -239,6 +238,14 @@ pub(crate) fn assert_log_notice(fault: Fault, notice: &str) {
 fn forbidden_logs_are_reported_once() {
     let notice = "You do not have permission to read pod logs in: shop\n";
     assert_log_notice(Fault::Status(403), notice);
+}
+
+/// `cargo xtask test timeouts` runs this.
+#[test]
+#[ignore = "waits for a real timeout"]
+fn a_stalled_log_is_reported() {
+    let notice = "Some logs could not be read (the request timed out).\n";
+    assert_log_notice(Fault::Stall, notice);
 }
 
 #[test]

@@ -1,27 +1,24 @@
 //! Tests the requests of the CLI against a fake API server.
 //!
-//! Set `TSUNAGU_FULL=1` to use every fixture instead of a sample, and to also wait for the longest
-//! timeout of `watch`.
+//! Set `TSUNAGU_FULL=1` to use every fixture instead of a sample.
 // Any error should fail the test, so helpers may unwrap.
 #![allow(clippy::unwrap_used)]
 
 mod dependencies;
 mod logs;
 mod namespaces;
+mod permissions;
 mod server;
 #[allow(dead_code, reason = "this suite needs only some of the helpers")]
 #[path = "../commands/support.rs"]
 mod support;
-#[cfg(unix)]
-mod timeouts;
-#[cfg(unix)]
-mod watch;
 mod what_if;
 
 use serde_json::{Value, json};
 use server::{Fault, Server};
-use std::time::{Duration, Instant};
+use std::time::{Duration, Instant, UNIX_EPOCH};
 use support::{code, err, out};
+use tsunagu_live::Cluster;
 
 /// Returns whether the slow tests run in their long form.
 fn is_full_run() -> bool {
@@ -106,16 +103,6 @@ fn container(name: &str, state: Value) -> Value {
     status
 }
 
-/// Polls until `condition` holds. The timeout is generous to allow for a busy machine.
-#[track_caller]
-fn wait_until(mut condition: impl FnMut() -> bool) {
-    let start = Instant::now();
-    while !condition() {
-        assert!(start.elapsed() < Duration::from_secs(90), "timed out");
-        std::thread::sleep(Duration::from_millis(50));
-    }
-}
-
 /// Returns a server with three pages of pods, of which only the last pod is stuck.
 fn server_with_three_pages() -> Server {
     let done = json!({"spec": {}, "status": {"phase": "Succeeded"}});
@@ -197,4 +184,17 @@ fn a_missing_kubeconfig_or_context_is_explained() {
         assert_eq!(code(&output), 2);
         assert!(err(&output).contains(expected), "{}", err(&output));
     }
+}
+
+#[tokio::test]
+async fn a_read_uses_the_clock_of_the_server() {
+    const DATE: u64 = 1_600_000_000;
+    let server = Server::start(Vec::new());
+    server.state().date = Some(UNIX_EPOCH + Duration::from_secs(DATE));
+    let start = Instant::now();
+    let kubeconfig = server.kubeconfig();
+    let cluster = Cluster::connect(Some(&kubeconfig), None).await.unwrap();
+    let now = cluster.read(None).await.unwrap().state.now.unwrap() as u64;
+    let end = DATE + start.elapsed().as_secs_f64().ceil() as u64;
+    assert!((DATE..=end).contains(&now), "{now}");
 }

@@ -56,24 +56,6 @@ fn a_fix_for_a_failed_node_protects_the_data_of_other_namespaces() {
     }
 }
 
-#[cfg(unix)]
-#[test]
-fn watch_shows_a_fix_for_a_failed_node_only_with_all_namespaces() {
-    use crate::watch::Watch;
-    const NOTICE: &str = "Fixes that affect a whole node are not shown";
-    let server = server_with_failed_node();
-
-    let page = Watch::start(server.cli(&["watch", "-n", "shop"])).page();
-    assert!(page.contains("pod/web") && page.contains(NOTICE), "{page}");
-    for fix in ["kubectl taint", "--force", "Restart"] {
-        assert!(!page.contains(fix), "{fix}: {page}");
-    }
-
-    let page = Watch::start(server.cli(&["watch", "-A"])).page();
-    assert_retains_before_taint(&page);
-    assert!(!page.contains(NOTICE), "{page}");
-}
-
 #[test]
 fn nodes_and_volumes_are_found_whatever_the_namespace() {
     let server = Server::start(
@@ -106,14 +88,13 @@ fn a_running_pod_is_not_healthy_if_its_volume_is_being_deleted() {
     assert!(out(&output).starts_with('✗'), "{}", out(&output));
 }
 
-/// Returns the state of `shop` as read by `why -n`, `why pod/web` and `watch`.
-async fn read_in_every_way(server: &Server) -> [ObservedState; 3] {
+/// Returns the state of `shop` as read by `why -n` and `why pod/web`.
+async fn read_in_both_ways(server: &Server) -> [ObservedState; 2] {
     let kubeconfig = server.kubeconfig();
     let cluster = Cluster::connect(Some(&kubeconfig), None).await.unwrap();
     [
         cluster.read(Some("shop")).await.unwrap().state,
         cluster.read_pod("shop", "web").await.unwrap().state,
-        cluster.record(Some("shop")).await.unwrap().latest(),
     ]
 }
 
@@ -123,14 +104,14 @@ async fn every_read_has_its_own_namespace_unless_that_is_forbidden() {
     let fields = json!({"metadata": {"labels": {"team": "a"}}, "status": {"phase": "Terminating"}});
     server.create(object("Namespace", "shop", fields.clone()));
     server.create(object("Namespace", "other", fields));
-    for state in read_in_every_way(&server).await {
+    for state in read_in_both_ways(&server).await {
         let [shop] = state.namespaces.iter().as_slice() else {
             panic!("{:?}", state.namespaces)
         };
         assert!(shop.is_terminating() && shop.label("team") == Some("a"));
     }
     server.inject(|request| (request.resource == "namespaces").then_some(Fault::Status(403)));
-    for state in read_in_every_way(&server).await {
+    for state in read_in_both_ways(&server).await {
         assert!(state.namespaces.is_empty() && !state.pods.is_empty());
     }
 }
@@ -142,7 +123,7 @@ async fn a_requested_volume_is_found_although_it_is_bound_in_another_namespace()
     claim["status"] = json!({"phase": "Pending"});
     let others = ["db", "unrelated"].map(application_elsewhere).concat();
     let server = Server::start([&others[..], &[pod("web"), claim, node("node-a")]].concat());
-    for state in read_in_every_way(&server).await {
+    for state in read_in_both_ways(&server).await {
         let names = Vec::from_iter(state.volumes.iter().map(|volume| &volume.meta.name));
         assert_eq!(names, ["pv-of-db"]);
         assert!(!state.has_all_events(Kind::Pv, "pv-of-db") && !state.lacks_claim("other", "db"));

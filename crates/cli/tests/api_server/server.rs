@@ -1,4 +1,4 @@
-//! A fake API server that lists, watches and serves logs, records each request, and injects faults.
+//! A fake API server that serves lists and logs, records each request, and injects faults.
 
 use crate::support;
 use serde_json::{Value, json};
@@ -7,17 +7,10 @@ use std::io::{self, BufRead, BufReader, Write};
 use std::net::{TcpListener, TcpStream};
 use std::path::PathBuf;
 use std::process::Command;
-use std::sync::mpsc::{self, Receiver, RecvTimeoutError, Sender};
 use std::sync::{Arc, Mutex, MutexGuard};
-use std::time::{Duration, Instant, SystemTime};
+use std::time::SystemTime;
 use std::{fs, thread};
 use tempfile::TempDir;
-
-/// How often an open watch looks for new events.
-const WATCH_POLL_INTERVAL: Duration = Duration::from_millis(50);
-/// The fraction of `timeoutSeconds` after which the server closes a watch. This speeds up the
-/// tests. It must be above one half, or the CLI treats the watch as closed early.
-const WATCH_DURATION_FACTOR: f64 = 0.6;
 
 /// A request, parsed into the attributes that RBAC rules match on, and its query parameters.
 #[derive(Clone, Debug, Default)]
@@ -50,7 +43,6 @@ impl Request {
         let (verb, resource, name) = match rest {
             ["pods", name, "log"] => ("get", "pods/log", *name),
             ["version"] => ("get", "version", ""),
-            [resource] if query.contains_key("watch") => ("watch", *resource, ""),
             [resource] => ("list", *resource, ""),
             _ => panic!("unexpected request: {target}"),
         };
@@ -97,12 +89,8 @@ impl Request {
 pub(crate) enum Fault {
     /// Responds with this HTTP status code.
     Status(u16),
-    /// Ends a watch with a 410 Gone error event, as if its `resourceVersion` were too old.
-    Expired,
-    /// Sends the headers and then nothing, until [`Server::finish_requests`].
+    /// Sends the headers and then nothing, until the client disconnects.
     Stall,
-    /// Sends nothing, until [`Server::finish_requests`].
-    Hang,
 }
 
 type Faults = Box<dyn FnMut(&Request) -> Option<Fault> + Send>;
@@ -110,10 +98,6 @@ type Faults = Box<dyn FnMut(&Request) -> Option<Fault> + Send>;
 #[derive(Default)]
 pub(crate) struct State {
     pub(crate) objects: Vec<Value>,
-    /// The watch events. The `resourceVersion` of each is its position, counted from 1.
-    events: Vec<Value>,
-    /// The maximum number of events that one watch request delivers.
-    pub(crate) events_per_watch: Option<usize>,
     /// The logs, by `pod/container`, with `/previous` appended for the previous container.
     pub(crate) logs: HashMap<String, String>,
     pub(crate) requests: Vec<Request>,
@@ -122,16 +106,12 @@ pub(crate) struct State {
     /// The time to report instead of the current one.
     pub(crate) date: Option<SystemTime>,
     faults: Option<Faults>,
-    /// The number of requests that got a fault.
-    pub(crate) faults_injected: usize,
-    /// The resource of each request, and a sender that ends the request when it is dropped.
-    finishers: Vec<(String, Sender<()>)>,
 }
 
 pub(crate) struct Server {
     state: Arc<Mutex<State>>,
-    /// A directory for the files of a test, which is deleted with the server.
-    pub(crate) directory: TempDir,
+    /// The directory of the kubeconfig, which is deleted with the server.
+    directory: TempDir,
 }
 
 impl Server {
@@ -174,22 +154,8 @@ impl Server {
         self.state().faults = Some(Box::new(faults));
     }
 
-    /// Ends all open requests for a resource: watches, and requests that stall or hang. The CLI
-    /// then sends its next request immediately, instead of after a timeout.
-    pub(crate) fn finish_requests(&self, resource: &str) {
-        self.state()
-            .finishers
-            .retain(|(other, _)| other != resource);
-    }
-
-    /// Adds an object and notifies the watches.
-    pub(crate) fn create(&self, mut object: Value) {
-        let mut state = self.state();
-        object["metadata"]["resourceVersion"] = (state.events.len() + 1).to_string().into();
-        state
-            .events
-            .push(json!({"type": "ADDED", "object": object}));
-        state.objects.push(object);
+    pub(crate) fn create(&self, object: Value) {
+        self.state().objects.push(object);
     }
 
     pub(crate) fn requests(&self, predicate: impl Fn(&Request) -> bool) -> Vec<Request> {
@@ -201,15 +167,11 @@ impl Server {
     /// Returns a command that runs the binary against this server.
     pub(crate) fn cli(&self, args: &[&str]) -> Command {
         let mut command = support::cli(args);
-        self.configure(&mut command);
-        command
-    }
-
-    pub(crate) fn configure(&self, command: &mut Command) {
         command.env("KUBECONFIG", self.kubeconfig());
         for name in ["HTTPS_PROXY", "https_proxy"] {
             command.env_remove(name);
         }
+        command
     }
 }
 
@@ -227,37 +189,21 @@ fn respond(shared: &Mutex<State>, mut stream: &TcpStream) -> io::Result<()> {
     let mut state = shared.lock().unwrap();
     state.requests.push(request.clone());
     let fault = state.faults.as_mut().and_then(|faults| faults(&request));
-    state.faults_injected += usize::from(fault.is_some());
-    let (finisher, finished) = mpsc::channel();
-    state.finishers.push((request.resource.clone(), finisher));
     let date = httpdate::fmt_http_date(state.date.unwrap_or_else(SystemTime::now));
     let head = |code| format!("HTTP/1.1 {code} -\r\nDate: {date}\r\nConnection: close\r\n\r\n");
     let status = |code| json!({"kind": "Status", "status": "Failure", "code": code, "message": format!("injected {code}")});
     let response = match fault {
         Some(Fault::Status(code)) => format!("{}{}", head(code), status(code)),
-        Some(Fault::Expired) => {
-            let event = json!({"type": "ERROR", "object": status(410)});
-            format!("{}{event}\n", head(200))
-        }
-        Some(Fault::Hang) => String::new(),
         None if request.verb == "list" => format!("{}{}", head(200), state.list(&request)),
         None if request.resource == "pods/log" => head(200) + &state.log(&request),
         Some(Fault::Stall) | None => head(200),
     };
     drop(state);
     stream.write_all(response.as_bytes())?;
-    match fault {
-        Some(Fault::Stall) => {
-            let _ = finished.recv();
-            Ok(())
-        }
-        Some(Fault::Hang) => {
-            let _ = finished.recv();
-            stream.write_all(head(200).as_bytes())
-        }
-        None if request.verb == "watch" => watch(shared, &request, stream, &finished),
-        _ => Ok(()),
+    if matches!(fault, Some(Fault::Stall)) {
+        io::copy(&mut stream, &mut io::sink())?;
     }
+    Ok(())
 }
 
 impl State {
@@ -284,36 +230,7 @@ impl State {
             .collect();
         let next = selected.next().map(|(position, _)| position.to_string());
         self.objects_sent += items.len();
-        let metadata = json!({"resourceVersion": self.events.len().to_string(), "continue": next});
+        let metadata = json!({"continue": next});
         json!({"apiVersion": "v1", "kind": "List", "metadata": metadata, "items": items})
     }
-}
-
-/// Streams the events after the requested `resourceVersion`.
-fn watch(
-    state: &Mutex<State>,
-    request: &Request,
-    mut stream: &TcpStream,
-    finished: &Receiver<()>,
-) -> io::Result<()> {
-    let mut position: usize = request.param("resourceVersion").parse().unwrap();
-    let duration = Duration::from_secs(request.param("timeoutSeconds").parse().unwrap());
-    let limit = state.lock().unwrap().events_per_watch;
-    let end = limit.map_or(usize::MAX, |limit| position + limit);
-    let started = Instant::now();
-    while started.elapsed() < duration.mul_f64(WATCH_DURATION_FACTOR) {
-        let mut events = state.lock().unwrap().events[position..].to_vec();
-        events.truncate(end - position);
-        position += events.len();
-        for event in events
-            .iter()
-            .filter(|event| request.selects(&event["object"]))
-        {
-            writeln!(stream, "{event}")?;
-        }
-        if finished.recv_timeout(WATCH_POLL_INTERVAL) == Err(RecvTimeoutError::Disconnected) {
-            break;
-        }
-    }
-    Ok(())
 }

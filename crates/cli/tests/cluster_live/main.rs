@@ -1,4 +1,4 @@
-//! Tests `why`, `check`, `what-if` and `watch` on a real control plane. Run with
+//! Tests `why`, `check` and `what-if` on a real control plane. Run with
 //! `cargo xtask test cluster`.
 //!
 //! All tests share one cluster. Each has its own namespace, and a zone of the same name with two
@@ -12,7 +12,6 @@ mod reads;
 #[allow(dead_code, reason = "this suite needs only some of the helpers")]
 #[path = "../commands/support.rs"]
 mod support;
-mod watch;
 mod what_if;
 mod why;
 

@@ -4,8 +4,7 @@ use crate::{LAB, TestEnv, eventually, on_node, support};
 use serde_json::Value::Null;
 use serde_json::{Value, json};
 use std::fs;
-use std::io::{BufRead, BufReader};
-use std::process::Stdio;
+use std::time::SystemTime;
 use tsunagu_i18n::Lang;
 use tsunagu_live::Cluster;
 use tsunagu_parser::ObservedState;
@@ -21,12 +20,13 @@ impl TestEnv {
             .unwrap();
         let diagnose = |state| diagnose_objects(&state, &[&format!("pod/{pod}")], Lang::En).ok();
         let count = |state: &ObservedState| state.objects().count() + state.events.len();
-        // The cluster and the ages in the diagnosis can change between the reads.
+        // The controllers can change the objects between the reads.
         eventually(|| {
             let (partial, full) = runtime.block_on(async {
                 let cluster = Cluster::connect(Some(LAB.kubeconfig()), None)
                     .await
-                    .unwrap();
+                    .unwrap()
+                    .with_fixed_clock(SystemTime::now());
                 let partial = cluster.read_pod(&self.name, pod).await.unwrap();
                 let full = cluster.read(Some(&self.name)).await.unwrap();
                 (partial.state, full.state)
@@ -87,10 +87,6 @@ fn the_cluster_role_is_enough_for_every_command() {
     let kubeconfig = LAB.kubeconfig().with_file_name("reader");
     fs::write(&kubeconfig, config.to_string()).unwrap();
 
-    let args = ["watch", "--plain", "-n", &env.name];
-    let mut watch = support::cli(&args);
-    watch.env("KUBECONFIG", &kubeconfig).stdout(Stdio::piped());
-    let mut watch = crate::watch::KillOnDrop(watch.spawn().unwrap());
     let (_, output) = env.tsunagu(&kubeconfig, &format!("what-if cordon {}", env.node_a));
     assert_eq!(support::err(&output), "");
 
@@ -103,19 +99,4 @@ fn the_cluster_role_is_enough_for_every_command() {
     let (json, output) = env.tsunagu(&kubeconfig, &format!("why {pod}"));
     assert_eq!(json["diagnoses"][0]["cause"], "held-by-running-pod");
     assert_eq!(support::err(&output), "");
-
-    // `watch` reports nothing unless all of its watches work.
-    let (sender, lines) = std::sync::mpsc::channel();
-    let stdout = BufReader::new(watch.0.stdout.take().unwrap());
-    std::thread::spawn(move || {
-        stdout
-            .lines()
-            .try_for_each(|line| sender.send(line.unwrap()))
-    });
-    eventually(|| {
-        lines
-            .try_iter()
-            .find(|line| line.contains(pod))
-            .ok_or(pod.into())
-    });
 }

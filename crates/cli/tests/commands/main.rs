@@ -31,15 +31,7 @@ fn completions_cover_the_visible_commands_in_every_shell() {
     for shell in ["bash", "elvish", "fish", "powershell", "zsh"] {
         let output = run(&["completions", shell]);
         assert_eq!((code(&output), err(&output)), (0, ""), "{shell}");
-        for word in [
-            "why",
-            "check",
-            "explain",
-            "what-if",
-            "watch",
-            "completions",
-            "json",
-        ] {
+        for word in ["why", "check", "explain", "what-if", "completions", "json"] {
             assert!(
                 out(&output).contains(word),
                 "{shell} completions lack {word}"
@@ -91,7 +83,6 @@ fn help_goes_to_stdout_and_usage_errors_to_stderr() {
         &["help", "why"],
         &["explain", "--help"],
         &["what-if", "--help"],
-        &["watch", "-h"],
     ] {
         let output = run(args);
         assert_eq!((code(&output), err(&output)), (0, ""), "{args:?}");
@@ -104,7 +95,6 @@ fn help_goes_to_stdout_and_usage_errors_to_stderr() {
     for args in [
         &[][..],
         &["what-if"],
-        &["watch", "a", "b"],
         &["nothing"],
         &["run", "-"],
         &["why", "--lang", "de"],

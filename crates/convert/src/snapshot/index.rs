@@ -369,16 +369,6 @@ impl<'s> Index<'s> {
             .map_or(&[], |(_, pods)| pods)
     }
 
-    /// Returns when the last pod that used a VolumeAttachment was observed to be deleted.
-    pub fn released_at(&self, attachment: &Attachment) -> Option<ObservedTime> {
-        let volume = text(&attachment.volume)?;
-        let node = text(&attachment.node)?;
-        self.observed
-            .released
-            .get(&(volume.into(), node.into()))
-            .copied()
-    }
-
     /// Returns the slice with these pods and PVCs, every pod that transitively shares a PVC or a
     /// workload with them, their storage, and all nodes.
     pub fn slice(

@@ -5,7 +5,7 @@ use super::objects::{
     LimitRange, Meta, Namespace, Node, Pod, ResourceQuota, StorageClass, Table, Volume, Workload,
 };
 use super::unapplied::Manifest;
-use super::values::{ClaimStatus, Fact, Kind, Observation, ObservedTime, VolumeStatus};
+use super::values::{ClaimStatus, Fact, Kind, Observation, VolumeStatus};
 use crate::etcdctl::Etcd;
 use crate::syntax::lines::Lines;
 use std::cmp::Reverse;
@@ -81,9 +81,6 @@ pub struct ObservedState {
     pub forbidden: Vec<Kind>,
     /// Whether a YAML or JSON document is truncated, malformed or too large to be read completely.
     pub has_incomplete_document: bool,
-    /// When the last pod that used a PV left a node, keyed by PV and node name. No object records
-    /// this, so it is known only from a watch.
-    pub released: HashMap<(String, String), ObservedTime>,
     /// The events, in input order.
     pub events: Vec<Event>,
     /// The kinds for which the input has a complete list. An object that is not in such a list does

@@ -5,14 +5,14 @@ use super::manifest;
 use crate::message::MessageKind;
 use crate::observed::{
     Attachment, Autoscaler, Claim, DisruptionBudget, Driver, Event, Kind, LimitRange, Namespace,
-    Node, Object, Observation, ObservedState, ObservedTime, Pod, ResourceQuota, StorageClass,
-    Table, Volume, VolumeStatus, Workload, text,
+    Node, Object, Observation, ObservedState, Pod, ResourceQuota, StorageClass, Table, Volume,
+    VolumeStatus, Workload, text,
 };
 use crate::syntax::yaml::{parse_json, replace_unsupported};
 use std::borrow::Borrow;
 use std::collections::HashSet;
 
-/// One parsed object. A watcher keeps these so that it only has to parse what has changed.
+/// One parsed object.
 #[derive(Clone, Debug)]
 pub struct Resource(ResourceData);
 
@@ -71,13 +71,11 @@ impl Resource {
 
 impl ObservedState {
     /// Builds the state of a cluster at `now`, in Unix seconds. `resources` has every object of the
-    /// `listed` kinds. `removed` has the objects whose deletion was observed, in order, each with
-    /// its Unix time. If `scope` is a namespace, a PV that is bound in another one is left out,
+    /// `listed` kinds. If `scope` is a namespace, a PV that is bound in another one is left out,
     /// unless a PVC names it in `spec.volumeName`.
     #[must_use]
-    pub fn from_resources<'r>(
+    pub fn from_resources(
         resources: impl Iterator<Item = impl Borrow<Resource>>,
-        removed: impl Iterator<Item = (i64, &'r Resource)>,
         listed: &[Kind],
         scope: Option<&str>,
         now: i64,
@@ -131,25 +129,6 @@ impl ObservedState {
         for csi_node in csi_nodes {
             if let Some(node) = observed.nodes.get_mut("", &csi_node.meta.name) {
                 node.drivers = csi_node.drivers;
-            }
-        }
-
-        // Record when the last pod that used each PV was removed from each node.
-        for (removed_at, Resource(data)) in removed {
-            let ResourceData::Pod(pod) = data else {
-                continue;
-            };
-            for claim in pod.claims.iter().flatten() {
-                let volume = observed
-                    .claims
-                    .get(&pod.meta.namespace, &claim.value)
-                    .and_then(|claim| text(&claim.volume));
-                if let Some((volume, node)) = volume.zip(text(&pod.node)) {
-                    observed.released.insert(
-                        (volume.into(), node.into()),
-                        ObservedTime::from_age(Some(now.abs_diff(removed_at))),
-                    );
-                }
             }
         }
 

@@ -276,8 +276,6 @@ impl HypothesisBuilder<'_> {
     fn add_pending_detach(&mut self, held: &HeldVolume<'_>, holder: Option<(&Pod, PodId)>) {
         let evidence = self.evidence;
         let volume_name = self.volume(held.volume).meta.name.clone();
-        let key = (volume_name.clone(), held.node.clone());
-        let released_at = self.observed.released.get(&key).copied();
 
         // The controller attaches the volume to the new node only after it has tried to detach it
         // from the old one. If it is still attached there long afterward, the detach is failing.
@@ -298,35 +296,27 @@ impl HypothesisBuilder<'_> {
         let may_be_unreachable = true;
         let holder_pod = holder.map(|(pod, _)| pod);
         if !self.resolve_node_reachability(&held.node, holder_pod, may_be_unreachable) {
-            self.add_force_detach(held, released_at);
+            self.add_force_detach(held);
         } else if let Some(requested_at) = detach_requested_at
             && requested_at.min_age_secs <= Some(PERSISTENT_ERROR_SECS)
         {
             self.add_requested_detach(held.volume, requested_at);
         } else {
-            self.add_unobserved_detach(held, holder, released_at, new_attachment.is_some());
+            self.add_unobserved_detach(held, holder, new_attachment.is_some());
         }
     }
 
     /// Handles a volume on an unreachable node, which the controller force detaches after a
-    /// timeout. `released_at` is when the last pod that used the volume left that node, which is
-    /// known only if the cluster was being watched.
-    fn add_force_detach(&mut self, held: &HeldVolume<'_>, released_at: Option<ObservedTime>) {
+    /// timeout.
+    fn add_force_detach(&mut self, held: &HeldVolume<'_>) {
         let timeout_secs = MAX_WAIT_FOR_UNMOUNT.as_secs_ceil();
         let max_wait_secs = held
             .event
             .and_then(|event| event.last_seen.max_age_secs())
             .or(held.pod.meta.creation_timestamp.max_age_secs());
-        if released_at.is_none() {
-            // The controller's timer may have been running for as long as the pod has been waiting.
-            self.hypothesis.head_start_secs +=
-                max_wait_secs.unwrap_or(timeout_secs).min(timeout_secs);
-        }
-        let waited_secs = match released_at {
-            Some(released_at) => released_at.min_age_secs,
-            None if held.was_in_use() => None,
-            None => max_wait_secs,
-        };
+        // The controller's timer may have been running for as long as the pod has been waiting.
+        self.hypothesis.head_start_secs += max_wait_secs.unwrap_or(timeout_secs).min(timeout_secs);
+        let waited_secs = max_wait_secs.filter(|_| !held.was_in_use());
         if waited_secs.is_some_and(|secs| secs > timeout_secs + SLOW_CALL_SECS) {
             self.add_possible_failure(Operation::Detach(held.volume), Question::DetachFails);
         }
@@ -351,7 +341,6 @@ impl HypothesisBuilder<'_> {
         &mut self,
         held: &HeldVolume<'_>,
         holder: Option<(&Pod, PodId)>,
-        released_at: Option<ObservedTime>,
         attach_attempted: bool,
     ) {
         let evidence = self.evidence;
@@ -365,7 +354,7 @@ impl HypothesisBuilder<'_> {
             terminating_pod.map_or(0, |pod| self.allow_grace_period(pod)) + self.release_secs();
 
         let holder_pod = holder.map(|(pod, _)| pod);
-        let since = self.waiting_since(held, holder_pod, released_at, expected_secs);
+        let since = self.waiting_since(held, holder_pod, expected_secs);
         let waited_secs = since.min_age_secs.unwrap_or(0);
         let unmounting_secs = terminating_pod
             .and_then(|pod| unmounting_since(pod)?.min_age_secs)
@@ -422,7 +411,6 @@ impl HypothesisBuilder<'_> {
         &self,
         held: &HeldVolume<'_>,
         holder: Option<&Pod>,
-        released_at: Option<ObservedTime>,
         expected_secs: u64,
     ) -> ObservedTime {
         let evidence = self.evidence;
@@ -443,17 +431,11 @@ impl HypothesisBuilder<'_> {
         let created_at = Some(held.pod.meta.creation_timestamp)
             .filter(|created| !held.was_in_use() || created.min_age_secs <= Some(expected_secs));
         // Use the first of these times that the input shows.
-        [
-            deleted_at,
-            released_at,
-            first_error_at,
-            killed_at,
-            created_at,
-        ]
-        .into_iter()
-        .flatten()
-        .find(|since| since.min_age_secs.is_some())
-        .unwrap_or_default()
+        [deleted_at, first_error_at, killed_at, created_at]
+            .into_iter()
+            .flatten()
+            .find(|since| since.min_age_secs.is_some())
+            .unwrap_or_default()
     }
 
     /// Adds the PV that is being diagnosed, which cannot be detached or deleted.

@@ -252,12 +252,6 @@ impl HypothesisBuilder<'_> {
                 continue;
             };
             *self.attach(id, node) = (*attachment).clone();
-            if let Some(when) = self.evidence.index.released_at(attachment) {
-                self.hypothesis
-                    .cluster
-                    .released
-                    .insert((name.into(), node.into()), when);
-            }
             if let Some(error) = &attachment.detach_error {
                 let age = attachment.meta.max_deletion_age_secs();
                 let persistent = age.is_none_or(|age| age > FIRST_ATTEMPT_SECS)

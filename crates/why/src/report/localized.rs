@@ -64,13 +64,6 @@ pub fn diagnose_objects(
     diagnose_selection(observed, &selection, lang).map_err(Target::clone)
 }
 
-/// Diagnoses every blocked PVC, PV and pod with a PVC. Problems that will not recover without
-/// action come first.
-#[must_use]
-pub fn storage_diagnostics(observed: &ObservedState, lang: Lang) -> Vec<LocalizedDiagnostic> {
-    Diagnostics::new(&triage::storage_diagnostics(observed), observed, lang).items
-}
-
 impl Diagnostics {
     fn new(items: &[Diagnostic], observed: &ObservedState, lang: Lang) -> Diagnostics {
         let mut steps: Vec<LocalizedNextStep> = Vec::new();

@@ -114,9 +114,9 @@ impl<'a> KnownErrors<'a> {
         if self.findings.is_empty() {
             return selected;
         }
-        let all_blocked = self.all_blocked.get_or_init(|| {
-            diagnose_blocked(evidence, evidence.observed.pods.iter(), MAX_DIAGNOSTICS)
-        });
+        let all_blocked = self
+            .all_blocked
+            .get_or_init(|| diagnose_blocked(evidence, evidence.observed.pods.iter()));
         let is_healthy = |diagnostic: &Diagnostic| diagnostic.resolution == Resolution::Healthy;
         let unhealthy = || selected.iter().filter(|diagnostic| !is_healthy(diagnostic));
         let others = all_blocked
@@ -322,7 +322,7 @@ fn diagnose_blocked_by_nodes<'s>(
         let name = object.strip_prefix("node/");
         name.is_some_and(|name| names.contains(name))
     };
-    let mut diagnostics = diagnose_blocked(evidence, candidates.iter().copied(), MAX_DIAGNOSTICS);
+    let mut diagnostics = diagnose_blocked(evidence, candidates.iter().copied());
     diagnostics.retain(|diagnostic| mentioned_objects(diagnostic).any(is_selected));
     if diagnostics.is_empty() {
         let attachments = observed

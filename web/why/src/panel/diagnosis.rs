@@ -80,7 +80,6 @@ pub(super) fn DiagnosisView(props: &DiagnosisViewProps) -> Html {
             });
             preview.unwrap_or_default()
         },
-        is_expanded: false,
     };
 
     html! {
@@ -259,5 +258,5 @@ fn reference_link(page: &str, id: &str, lang: Lang) -> Html {
     } else {
         format!("#{id}")
     };
-    rule_id(id, Some(paths::error(page, lang) + &anchor), lang)
+    rule_id(id, paths::error(page, lang) + &anchor, lang)
 }

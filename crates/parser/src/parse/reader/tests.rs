@@ -36,7 +36,6 @@ fn summary(text: &str, batch_bytes: usize) -> String {
     state.unredacted_input.clear();
     let sorted = (
         BTreeMap::from_iter(state.io_errors.drain()),
-        BTreeMap::from_iter(state.released.drain()),
         BTreeSet::from_iter(state.complete_events.drain()),
     );
     format!("{state:?}\n{sorted:?}")
