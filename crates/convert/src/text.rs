@@ -105,26 +105,9 @@ pub fn within(seconds: u64, lang: Lang) -> String {
 /// Returns the name of a kind as it is written in a sentence, such as `PVC` or `StatefulSet`.
 pub fn format_kind(kind: Kind) -> &'static str {
     match kind {
-        Kind::Pod => "Pod",
         Kind::Pvc => "PVC",
         Kind::Pv => "PV",
-        Kind::Node => "Node",
-        Kind::StorageClass => "StorageClass",
-        Kind::VolumeAttachment => "VolumeAttachment",
-        Kind::CsiNode => "CSINode",
-        Kind::CsiDriver => "CSIDriver",
-        Kind::Event => "Event",
-        Kind::Deployment => "Deployment",
-        Kind::ReplicaSet => "ReplicaSet",
-        Kind::StatefulSet => "StatefulSet",
-        Kind::DaemonSet => "DaemonSet",
-        Kind::Job => "Job",
-        Kind::DisruptionBudget => "PodDisruptionBudget",
-        Kind::ResourceQuota => "ResourceQuota",
-        Kind::LimitRange => "LimitRange",
-        Kind::Autoscaler => "HorizontalPodAutoscaler",
-        Kind::Namespace => "Namespace",
-        other => other.short_name(),
+        _ => kind.api().map_or(kind.short_name(), |api| api.name),
     }
 }
 

@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use std::fmt::{self, Display};
 use std::sync::LazyLock;
 use tsunagu_model::names::Name;
+use tsunagu_parser::observed::ApiKind;
 
 /// A kind that `kubectl get` can list.
 #[derive(
@@ -20,6 +21,7 @@ use tsunagu_model::names::Name;
     Deserialize,
     strum::Display,
     strum::EnumString,
+    strum::IntoStaticStr,
 )]
 pub(crate) enum Kind {
     Deployment,
@@ -46,9 +48,6 @@ pub(crate) enum Kind {
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub(crate) struct KindInfo {
-    group: String,
-    pub(crate) names: Vec<String>,
-    pub(crate) namespaced: bool,
     pub(crate) verbs: Vec<Verb>,
     pub(crate) required: Vec<String>,
     pub(crate) defaults: BTreeMap<String, Value>,
@@ -96,14 +95,14 @@ impl Kind {
     pub(crate) fn from_name(text: &str) -> Result<Kind> {
         let lowercase = text.to_lowercase();
         let (name, group) = lowercase.split_once('.').unwrap_or((&lowercase, ""));
-        let is_match = |kind: &Kind| {
-            let info = kind.info();
-            info.names.iter().any(|other| other == name)
-                && info.group.starts_with(group.trim_start_matches("v1."))
-        };
-        Kind::all()
-            .find(is_match)
+        ApiKind::from_name(name)
+            .filter(|api| api.group.starts_with(group.trim_start_matches("v1.")))
+            .and_then(|api| api.name.parse().ok())
             .ok_or_else(|| Error::not_simulated(format!("resource type \"{text}\"")))
+    }
+
+    pub(crate) fn api(self) -> &'static ApiKind {
+        ApiKind::from_name(self.into()).expect("the parser lists every kind")
     }
 
     pub(crate) fn info(self) -> &'static KindInfo {
@@ -111,23 +110,23 @@ impl Kind {
     }
 
     pub(crate) fn api_version(self) -> String {
-        format!("{}/v1", self.info().group)
+        format!("{}/v1", self.api().group)
             .trim_start_matches('/')
             .into()
     }
 
     /// Returns a name such as `deployment.apps`.
     pub(crate) fn singular(self) -> String {
-        self.with_group(&self.info().names[0])
+        self.with_group(&self.api().name.to_lowercase())
     }
 
     /// Returns a name such as `deployments.apps`.
     pub(crate) fn plural(self) -> String {
-        self.with_group(&self.info().names[1])
+        self.with_group(self.api().aliases[0])
     }
 
     fn with_group(self, name: &str) -> String {
-        format!("{name}.{}", self.info().group)
+        format!("{name}.{}", self.api().group)
             .trim_end_matches('.')
             .into()
     }
@@ -146,7 +145,7 @@ impl Kind {
 
     /// Returns the key of an object. A cluster-scoped kind ignores `namespace`.
     pub(crate) fn key(self, namespace: impl Display, name: impl Display) -> Key {
-        let namespace = self.info().namespaced.then(|| namespace.to_string());
+        let namespace = self.api().namespaced.then(|| namespace.to_string());
         Key {
             kind: self,
             namespace: namespace.unwrap_or_default(),

@@ -1,7 +1,7 @@
-# What the API server and kubectl know about each kind. Fields are given as JSON pointers.
+# How the playground treats each kind. Fields are given as JSON pointers.
+# Names, groups and scopes are in crates/parser/src/observed/values/kind.rs.
 # Source: the output of kubectl against Kubernetes 1.34.
 #
-# names      the singular, the plural and any short name
 # verbs      the requests that are simulated, apart from reading
 # required   the fields that an object must have
 # defaults   the values of omitted fields
@@ -13,8 +13,6 @@
 # describe   the template between the metadata and the events. `.cells` has the cells by header
 
 Pod:
-  names: [pod, pods, po]
-  namespaced: true
   verbs: [create, update, delete]
   simulated: [/spec/nodeName, /metadata/ownerReferences]
   updates:
@@ -42,8 +40,6 @@ Pod:
     Node-Selectors: {.spec.nodeSelector}
 
 PersistentVolumeClaim:
-  names: [persistentvolumeclaim, persistentvolumeclaims, pvc]
-  namespaced: true
   verbs: [create, update, delete]
   required: [/spec/accessModes, /spec/resources/requests/storage]
   defaults: {/spec/volumeMode: Filesystem}
@@ -79,7 +75,6 @@ PersistentVolumeClaim:
     {end}
 
 PersistentVolume:
-  names: [persistentvolume, persistentvolumes, pv]
   verbs: [create, update, delete]
   required: [/spec/accessModes]
   defaults:
@@ -119,8 +114,6 @@ PersistentVolume:
       Path: {.path}{end}
 
 StorageClass:
-  group: storage.k8s.io
-  names: [storageclass, storageclasses, sc]
   verbs: [create, update]
   defaults: {/reclaimPolicy: Delete, /volumeBindingMode: Immediate}
   updates:
@@ -141,8 +134,6 @@ StorageClass:
     VolumeBindingMode: {.volumeBindingMode}
 
 VolumeAttachment:
-  group: storage.k8s.io
-  names: [volumeattachment, volumeattachments]
   columns: [ATTACHER, PV, NODE, ATTACHED, AGE]
   describe: |
     Spec:
@@ -155,7 +146,6 @@ VolumeAttachment:
       Detach Error: {.status.detachError.message}
 
 Node:
-  names: [node, nodes, 'no']
   verbs: [update, delete]
   simulated: [/spec]
   updates: {/metadata/annotations: allowed, /spec/unschedulable: allowed}
@@ -170,21 +160,14 @@ Node:
     Non-terminated Pods: {.cells.pods[*]}
 
 CSINode:
-  group: storage.k8s.io
-  names: [csinode, csinodes]
   columns: [AGE]
   describe: 'Drivers: {.spec.drivers[*].name}'
 
 CSIDriver:
-  group: storage.k8s.io
-  names: [csidriver, csidrivers]
   columns: ['ATTACHREQUIRED={.spec.attachRequired}', AGE]
   describe: 'Attach Required: {.spec.attachRequired}'
 
 Deployment:
-  group: apps
-  names: [deployment, deployments, deploy]
-  namespaced: true
   verbs: [create, update, delete]
   required: [/spec/selector]
   defaults: {/spec/replicas: 1, /spec/revisionHistoryLimit: 10, /spec/strategy/type: RollingUpdate}
@@ -225,9 +208,6 @@ Deployment:
     {end}
 
 StatefulSet:
-  group: apps
-  names: [statefulset, statefulsets, sts]
-  namespaced: true
   verbs: [create, update, delete]
   required: [/spec/selector]
   defaults:
@@ -252,24 +232,15 @@ StatefulSet:
   describe: *workload
 
 ReplicaSet:
-  group: apps
-  names: [replicaset, replicasets, rs]
-  namespaced: true
   columns: ['DESIRED={.spec.replicas}', 'CURRENT={.status.replicas}', 'READY={.status.readyReplicas}', AGE]
   wide: *wide
   describe: *workload
 
 ControllerRevision:
-  group: apps
-  names: [controllerrevision, controllerrevisions]
-  namespaced: true
   columns: ['CONTROLLER=statefulset.apps/{.metadata.ownerReferences[0].name}', 'REVISION={.revision}', AGE]
   describe: 'Revision: {.revision}'
 
 PodDisruptionBudget:
-  group: policy
-  names: [poddisruptionbudget, poddisruptionbudgets, pdb]
-  namespaced: true
   verbs: [create, update, delete]
   updates: &anything {'': allowed, /metadata/finalizers: notSimulated, /metadata/ownerReferences: notSimulated}
   columns:
@@ -287,15 +258,12 @@ PodDisruptionBudget:
       Desired: {.status.desiredHealthy}
 
 Namespace:
-  names: [namespace, namespaces, ns]
   verbs: [create, update, delete]
   updates: *anything
   columns: ['STATUS={.status.phase}', AGE]
   describe: 'Status: {.status.phase}'
 
 Service:
-  names: [service, services, svc]
-  namespaced: true
   verbs: [create, update, delete]
   defaults: {/spec/type: ClusterIP}
   updates: *anything
@@ -304,16 +272,12 @@ Service:
   describe: 'Selector: {.spec.selector}'
 
 ConfigMap:
-  names: [configmap, configmaps, cm]
-  namespaced: true
   verbs: [create, update, delete]
   updates: *anything
   columns: [AGE]
   describe: 'Data: {.data}'
 
 Secret:
-  names: [secret, secrets]
-  namespaced: true
   verbs: [create, update, delete]
   defaults: {/type: Opaque}
   updates: *anything
@@ -321,7 +285,5 @@ Secret:
   describe: 'Type: {.type}'
 
 Event:
-  names: [event, events, ev]
-  namespaced: true
   columns: [LAST SEEN, TYPE, REASON, OBJECT, 'MESSAGE={.message}']
   describe: 'Message: {.message}'

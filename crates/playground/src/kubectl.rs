@@ -146,7 +146,7 @@ impl Process<'_> {
                         "name cannot be provided when a selector is specified",
                     ));
                 }
-                Some(_) if targets.all_namespaces && kind.info().namespaced => {
+                Some(_) if targets.all_namespaces && kind.api().namespaced => {
                     return Err(Error::client(
                         "a resource cannot be retrieved by name across all namespaces",
                     ));

@@ -292,12 +292,8 @@ impl Shell {
             (.., Some(kind)) => names(kind, ""),
             // Each kind is offered once: by its plural, or else by its short name.
             _ => Kind::all()
-                .filter_map(|kind| {
-                    kind.info().names[1..]
-                        .iter()
-                        .find(|it| it.starts_with(partial))
-                        .cloned()
-                })
+                .filter_map(|kind| kind.api().aliases.iter().find(|it| it.starts_with(partial)))
+                .map(ToString::to_string)
                 .collect(),
         };
         words.retain(|word| word.starts_with(partial) && word != previous);

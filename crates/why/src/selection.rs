@@ -1,7 +1,7 @@
 //! Selects objects the way kubectl's arguments do: by type and name, by namespace or by label.
 
 use std::fmt;
-use tsunagu_parser::observed::{Kind, Owner};
+use tsunagu_parser::observed::{ApiKind, Kind, Owner};
 use tsunagu_parser::selector::LabelSelector;
 
 /// The objects to diagnose.
@@ -74,12 +74,11 @@ impl ResourceType {
     pub fn from_name(name: &str) -> Option<ResourceType> {
         let name = name.to_ascii_lowercase();
         let (name, group) = name.split_once('.').unwrap_or((&name, ""));
-        let resource = match name {
-            "cronjob" | "cronjobs" | "cj" => ResourceType::CronJob,
-            "replicationcontroller" | "replicationcontrollers" | "rc" => {
-                ResourceType::ReplicationController
-            }
-            _ => ResourceType::Kind(Kind::from_name(name)),
+        let api = ApiKind::from_name(name)?;
+        let resource = match api.name {
+            "CronJob" => ResourceType::CronJob,
+            "ReplicationController" => ResourceType::ReplicationController,
+            _ => ResourceType::Kind(api.kind),
         };
         let is_built_in = matches!(group.trim_start_matches("v1."), "" | "apps" | "batch");
         (is_built_in && ResourceType::ALL.contains(&resource)).then_some(resource)

@@ -58,7 +58,7 @@ impl Cluster {
     pub(crate) fn create(&mut self, key: &Key, mut manifest: Value) -> Result {
         key.kind.require(Verb::Create)?;
         let namespace = Kind::Namespace.key("", &key.namespace);
-        if key.kind.info().namespaced && is_terminating(&self.get(&namespace)?.manifest) {
+        if key.kind.api().namespaced && is_terminating(&self.get(&namespace)?.manifest) {
             return Err(key.error(
                 "Forbidden",
                 "is forbidden: its namespace is being terminated",

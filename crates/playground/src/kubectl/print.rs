@@ -22,7 +22,7 @@ impl Process<'_> {
             }
             return self.print_as(&args.output, objects, matches!(parsed[..], [(_, Some(_))]));
         }
-        let has_namespace = parsed.iter().any(|(kind, _)| kind.info().namespaced);
+        let has_namespace = parsed.iter().any(|(kind, _)| kind.api().namespaced);
         if args.watch {
             self.watch(&targets, &mut objects)?;
         } else if objects.is_empty() && self.streams.errors.is_empty() && !targets.ignore_not_found
@@ -218,7 +218,7 @@ impl Process<'_> {
         let kinds = || Kind::all().filter(|kind| !unrelated.contains(kind));
         let items = kinds().flat_map(|kind| self.cluster.list(kind));
         let list = yaml::list(items.map(|object| object.manifest).collect());
-        let types = Vec::from_iter(kinds().map(|kind| kind.info().names[1].as_str())).join(",");
+        let types = Vec::from_iter(kinds().map(|kind| kind.api().aliases[0])).join(",");
         self.streams.question = Some(Question {
             dump: format!("$ kubectl get {types} -A -o json\n{list:#}\n$ "),
             namespace: (!targets.all_namespaces).then(|| self.namespace().into()),
@@ -243,7 +243,7 @@ fn format_table(objects: &[Object], args: &Get, kinds: &[Kind]) -> Result<String
     let kind = objects[0].key.kind;
     let mut columns = Vec::new();
     columns.extend(
-        (args.targets.all_namespaces && kinds.iter().any(|it| it.info().namespaced))
+        (args.targets.all_namespaces && kinds.iter().any(|it| it.api().namespaced))
             .then_some("NAMESPACE"),
     );
     columns.extend((kind != Kind::Event).then_some("NAME"));

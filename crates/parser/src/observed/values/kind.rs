@@ -67,28 +67,14 @@ impl Kind {
     #[must_use]
     pub fn from_name(name: &str) -> Kind {
         let name = name.split('.').next().unwrap_or_default();
-        match name.to_ascii_lowercase().as_str() {
-            "pod" | "pods" | "po" => Kind::Pod,
-            "persistentvolumeclaim" | "persistentvolumeclaims" | "pvc" => Kind::Pvc,
-            "persistentvolume" | "persistentvolumes" | "pv" => Kind::Pv,
-            "node" | "nodes" | "no" => Kind::Node,
-            "storageclass" | "storageclasses" | "sc" => Kind::StorageClass,
-            "volumeattachment" | "volumeattachments" => Kind::VolumeAttachment,
-            "csinode" | "csinodes" => Kind::CsiNode,
-            "csidriver" | "csidrivers" => Kind::CsiDriver,
-            "event" | "events" | "ev" => Kind::Event,
-            "deployment" | "deployments" | "deploy" => Kind::Deployment,
-            "replicaset" | "replicasets" | "rs" => Kind::ReplicaSet,
-            "statefulset" | "statefulsets" | "sts" => Kind::StatefulSet,
-            "daemonset" | "daemonsets" | "ds" => Kind::DaemonSet,
-            "job" | "jobs" => Kind::Job,
-            "poddisruptionbudget" | "poddisruptionbudgets" | "pdb" => Kind::DisruptionBudget,
-            "resourcequota" | "resourcequotas" | "quota" => Kind::ResourceQuota,
-            "limitrange" | "limitranges" | "limits" => Kind::LimitRange,
-            "horizontalpodautoscaler" | "horizontalpodautoscalers" | "hpa" => Kind::Autoscaler,
-            "namespace" | "namespaces" | "ns" => Kind::Namespace,
-            _ => Kind::Other,
-        }
+        ApiKind::from_name(name).map_or(Kind::Other, |api| api.kind)
+    }
+
+    /// Returns its names and scope, or `None` for [`Kind::Other`].
+    pub fn api(self) -> Option<&'static ApiKind> {
+        KINDS
+            .iter()
+            .find(|it| it.kind == self && self != Kind::Other)
     }
 
     /// Formats an object reference, such as `pod/web-0`, or `pod/?` if the name is unknown.
@@ -105,3 +91,57 @@ impl Kind {
         self.into()
     }
 }
+
+/// A built-in kind, as `kubectl api-resources` lists it.
+#[derive(Debug)]
+pub struct ApiKind {
+    /// [`Kind::Other`] if the parser does not read it.
+    pub kind: Kind,
+    /// The API group, such as `apps`. Empty for the core group.
+    pub group: &'static str,
+    /// The `kind` of a manifest, such as `StatefulSet`. In lowercase, it is the singular.
+    pub name: &'static str,
+    /// The plural and then any short name, such as `["statefulsets", "sts"]`.
+    pub aliases: &'static [&'static str],
+    /// Whether its objects are in a namespace.
+    pub namespaced: bool,
+}
+
+impl ApiKind {
+    /// Looks up a name or alias without a group, ignoring case. Returns `None` if it is unknown.
+    pub fn from_name(name: &str) -> Option<&'static ApiKind> {
+        let is_match = |other: &&str| other.eq_ignore_ascii_case(name);
+        KINDS
+            .iter()
+            .find(|it| is_match(&it.name) || it.aliases.iter().any(is_match))
+    }
+}
+
+#[rustfmt::skip]
+static KINDS: &[ApiKind] = &[
+    ApiKind { kind: Kind::Pod, group: "", name: "Pod", aliases: &["pods", "po"], namespaced: true },
+    ApiKind { kind: Kind::Pvc, group: "", name: "PersistentVolumeClaim", aliases: &["persistentvolumeclaims", "pvc"], namespaced: true },
+    ApiKind { kind: Kind::Event, group: "", name: "Event", aliases: &["events", "ev"], namespaced: true },
+    ApiKind { kind: Kind::Deployment, group: "apps", name: "Deployment", aliases: &["deployments", "deploy"], namespaced: true },
+    ApiKind { kind: Kind::StatefulSet, group: "apps", name: "StatefulSet", aliases: &["statefulsets", "sts"], namespaced: true },
+    ApiKind { kind: Kind::ReplicaSet, group: "apps", name: "ReplicaSet", aliases: &["replicasets", "rs"], namespaced: true },
+    ApiKind { kind: Kind::DaemonSet, group: "apps", name: "DaemonSet", aliases: &["daemonsets", "ds"], namespaced: true },
+    ApiKind { kind: Kind::Job, group: "batch", name: "Job", aliases: &["jobs"], namespaced: true },
+    ApiKind { kind: Kind::DisruptionBudget, group: "policy", name: "PodDisruptionBudget", aliases: &["poddisruptionbudgets", "pdb"], namespaced: true },
+    ApiKind { kind: Kind::ResourceQuota, group: "", name: "ResourceQuota", aliases: &["resourcequotas", "quota"], namespaced: true },
+    ApiKind { kind: Kind::LimitRange, group: "", name: "LimitRange", aliases: &["limitranges", "limits"], namespaced: true },
+    ApiKind { kind: Kind::Autoscaler, group: "autoscaling", name: "HorizontalPodAutoscaler", aliases: &["horizontalpodautoscalers", "hpa"], namespaced: true },
+    ApiKind { kind: Kind::Namespace, group: "", name: "Namespace", aliases: &["namespaces", "ns"], namespaced: false },
+    ApiKind { kind: Kind::Node, group: "", name: "Node", aliases: &["nodes", "no"], namespaced: false },
+    ApiKind { kind: Kind::Pv, group: "", name: "PersistentVolume", aliases: &["persistentvolumes", "pv"], namespaced: false },
+    ApiKind { kind: Kind::VolumeAttachment, group: "storage.k8s.io", name: "VolumeAttachment", aliases: &["volumeattachments"], namespaced: false },
+    ApiKind { kind: Kind::StorageClass, group: "storage.k8s.io", name: "StorageClass", aliases: &["storageclasses", "sc"], namespaced: false },
+    ApiKind { kind: Kind::CsiNode, group: "storage.k8s.io", name: "CSINode", aliases: &["csinodes"], namespaced: false },
+    ApiKind { kind: Kind::CsiDriver, group: "storage.k8s.io", name: "CSIDriver", aliases: &["csidrivers"], namespaced: false },
+    ApiKind { kind: Kind::Other, group: "apps", name: "ControllerRevision", aliases: &["controllerrevisions"], namespaced: true },
+    ApiKind { kind: Kind::Other, group: "", name: "Service", aliases: &["services", "svc"], namespaced: true },
+    ApiKind { kind: Kind::Other, group: "", name: "ConfigMap", aliases: &["configmaps", "cm"], namespaced: true },
+    ApiKind { kind: Kind::Other, group: "", name: "Secret", aliases: &["secrets"], namespaced: true },
+    ApiKind { kind: Kind::Other, group: "batch", name: "CronJob", aliases: &["cronjobs", "cj"], namespaced: true },
+    ApiKind { kind: Kind::Other, group: "", name: "ReplicationController", aliases: &["replicationcontrollers", "rc"], namespaced: true },
+];
