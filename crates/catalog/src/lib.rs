@@ -21,11 +21,10 @@ pub use matcher::{Catalog, Context, Match, Surroundings, mentions_driver_call};
 pub use pattern::{Pattern, normalize};
 pub use rule::{
     Confidence, Confirm, Driver, Fault, ImpliedAction, Operation, Persistence, Rule, Step,
-    Translation,
 };
 
 use std::sync::LazyLock;
-use tsunagu_i18n::Lang;
+use tsunagu_i18n::{Lang, Text};
 
 /// Returns the built-in catalog, which is loaded on first use.
 pub fn catalog() -> &'static Catalog {
@@ -42,18 +41,6 @@ pub fn catalog() -> &'static Catalog {
 pub fn common_errors() -> impl Iterator<Item = &'static Rule> {
     let ids = include_str!("../common.txt").lines();
     ids.filter_map(|id| catalog().rule(id))
-}
-
-// These are not in `rule`, because the build script compiles that module without `tsunagu_i18n`.
-impl Translation {
-    /// Returns the text in `lang`.
-    #[must_use]
-    pub fn get(&self, lang: Lang) -> &str {
-        match lang {
-            Lang::Ja => &self.ja,
-            Lang::En => &self.en,
-        }
-    }
 }
 
 impl Driver {
@@ -81,9 +68,9 @@ impl Confirm {
 impl ImpliedAction {
     /// Returns the warning to show if the input does not rule it out.
     #[must_use]
-    pub fn risk(self) -> Option<&'static Translation> {
-        static WHEN_SCALED: LazyLock<Translation> = LazyLock::new(|| {
-            Translation {
+    pub fn risk(self) -> Option<&'static Text> {
+        static WHEN_SCALED: LazyLock<Text> = LazyLock::new(|| {
+            Text {
             en: "Scaling down a StatefulSet with whenScaled: Delete deletes its PVCs, so check that first.".into(),
             ja: "whenScaled: Delete の StatefulSet は、スケールダウンすると PVC が削除されるため、先に確認してください。".into(),
         }

@@ -4,6 +4,7 @@ use crate::pattern::Pattern;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use strum::{IntoStaticStr, VariantArray};
+use tsunagu_i18n::Text;
 
 /// A known error: the file `rules/DRIVER/ID.yaml`, or one of the `causes` in such a file.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -50,9 +51,9 @@ pub struct Rule {
     #[serde(default)]
     pub overrides: Vec<String>,
     /// One sentence that describes what failed, and why.
-    pub summary: Translation,
+    pub summary: Text,
     /// How the error arises, and what else can cause the same message.
-    pub explanation: Translation,
+    pub explanation: Text,
     /// How to confirm the cause.
     pub confirm: Confirm,
     /// What to change.
@@ -64,7 +65,7 @@ pub struct Rule {
     #[serde(default)]
     pub values: BTreeMap<String, Pattern>,
     /// The side effects of the fix.
-    pub risk: Option<Translation>,
+    pub risk: Option<Text>,
     /// A known action that the fix can involve.
     pub implies: Option<ImpliedAction>,
     /// The name of the lesson that explains the background.
@@ -143,14 +144,14 @@ pub(crate) struct Cause {
     cleared_by: Vec<Pattern>,
     #[serde(default)]
     overrides: Vec<String>,
-    summary: Option<Translation>,
+    summary: Option<Text>,
     confirm: Option<Confirm>,
     fix: Option<Step>,
     #[serde(default)]
     then: Vec<Step>,
     #[serde(default)]
     values: BTreeMap<String, Pattern>,
-    risk: Option<Translation>,
+    risk: Option<Text>,
     implies: Option<ImpliedAction>,
     #[serde(default)]
     sources: Vec<String>,
@@ -260,16 +261,6 @@ impl Driver {
     pub(crate) fn is_named_in(&self, text: &str) -> bool {
         self.provisioners.iter().any(|name| text.contains(name))
     }
-}
-
-/// Plain text in both languages.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Translation {
-    /// The English text.
-    pub en: String,
-    /// The Japanese text.
-    pub ja: String,
 }
 
 /// A read-only command, and what to look for in its output.

@@ -7,7 +7,7 @@ use tsunagu_convert::manifests::drivers::{DriverFamily, is_in_tree_disk, regiona
 use tsunagu_convert::manifests::environment::volume_driver;
 use tsunagu_convert::manifests::gap::Gap;
 use tsunagu_convert::manifests::group::{self, Group, by_key, is_simulated, object_key};
-use tsunagu_convert::text::{Text, localized};
+use tsunagu_i18n::{Text, localized};
 use tsunagu_model::volume::{AccessMode, ReclaimPolicy};
 use tsunagu_parser::observed::{Observation, StorageClass, Volume, Workload};
 use tsunagu_parser::unapplied::{Controller, FieldPath, Manifest, Spec};

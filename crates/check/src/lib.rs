@@ -44,8 +44,7 @@ use tsunagu_convert::manifests::environment::Environment;
 
 use tsunagu_convert::manifests::group::{self, Group};
 use tsunagu_convert::manifests::release::Release;
-use tsunagu_convert::text::localized;
-use tsunagu_i18n::Lang;
+use tsunagu_i18n::{Lang, localized};
 use tsunagu_parser::ObservedState;
 use tsunagu_parser::unapplied::{Manifest, Spec};
 

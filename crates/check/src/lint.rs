@@ -11,8 +11,7 @@ use crate::fix::Candidate;
 use crate::report::{Certainty, CheckRule, Finding, Location, Severity, Step};
 use std::collections::HashSet;
 use tsunagu_convert::manifests::group::{self, Group, object_key};
-use tsunagu_convert::text::Text;
-use tsunagu_i18n::Lang;
+use tsunagu_i18n::{Lang, Text};
 use tsunagu_parser::unapplied::{FieldPath, Manifest};
 
 /// A mistake in one field.

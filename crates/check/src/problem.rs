@@ -4,7 +4,7 @@ use crate::report::{Certainty, CheckRule, Step};
 use tsunagu_convert::manifests::gap::Gap;
 use tsunagu_convert::manifests::group::object_key;
 use tsunagu_convert::manifests::mounts::Mount;
-use tsunagu_convert::text::Text;
+use tsunagu_i18n::Text;
 use tsunagu_model::cluster::{AccessModes, Claim, ClaimSpec, Quantity, Rule, World};
 use tsunagu_model::names::Name;
 use tsunagu_model::volume::{AccessMode, ReclaimPolicy};

@@ -5,8 +5,7 @@ use std::collections::HashSet;
 use std::fmt;
 use strum::{EnumMessage, EnumString, IntoStaticStr, VariantArray};
 use tsunagu_convert::manifests::gap::Gap;
-use tsunagu_convert::text::localized;
-use tsunagu_i18n::Lang;
+use tsunagu_i18n::{Lang, localized};
 use tsunagu_parser::unapplied::{FieldPath, Manifest};
 
 /// The annotation that lists the rules to suppress for an object, separated by commas.

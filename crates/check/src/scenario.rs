@@ -18,7 +18,7 @@ use tsunagu_convert::manifests::gap::Gap;
 use tsunagu_convert::manifests::group::{self, Group, object_key};
 use tsunagu_convert::manifests::mounts;
 use tsunagu_convert::manifests::release::{Release, Resource};
-use tsunagu_convert::text::{Text, localized};
+use tsunagu_i18n::{Text, localized};
 use tsunagu_model::cluster::{Command, Placement, WorkloadId, World};
 use tsunagu_model::names::NodeId;
 use tsunagu_parser::observed::{Observation, VolumeMode, non_empty};

@@ -5,7 +5,7 @@ use std::collections::{HashMap, HashSet};
 use std::path::Path;
 use tsunagu_convert::manifests::environment::Assumption;
 use tsunagu_convert::manifests::group::{self, ObjectKey, object_key};
-use tsunagu_convert::text::localized;
+use tsunagu_i18n::localized;
 use tsunagu_parser::ObservedState;
 use tsunagu_parser::observed::{Claim, Kind, non_empty, text};
 use tsunagu_parser::unapplied::{FieldPath, Manifest, Spec};

@@ -13,7 +13,7 @@ use tsunagu_convert::manifests::gap::Gap;
 use tsunagu_convert::manifests::release::{ClaimSource, Release};
 use tsunagu_convert::manifests::{group, mounts};
 use tsunagu_convert::text::describe_blocker;
-use tsunagu_convert::text::localized;
+use tsunagu_i18n::localized;
 use tsunagu_model::cluster::{
     Blocker, Claim, ClaimId, ClaimSpec, Pod, PodId, Quantity, Rule, Volume, WorkloadKind,
 };

@@ -2,8 +2,7 @@
 
 use crate::report::{CheckReport, Scope};
 
-use tsunagu_convert::text::{Text, localized};
-use tsunagu_i18n::{Lang, texts};
+use tsunagu_i18n::{Lang, Text, localized, texts};
 
 texts! {
     /// A heading or fixed sentence in a report.

@@ -5,7 +5,8 @@
 //! from a combination of objects.
 
 use crate::snapshot::{Index, is_accessible, workload_key};
-use crate::text::{Text, localized};
+use crate::text::describe_unnamed;
+use tsunagu_i18n::{Text, localized};
 use tsunagu_model::cluster::{Requirement, TaintEffect};
 use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
 use tsunagu_parser::observed::{
@@ -109,7 +110,7 @@ impl Gap {
 
     /// Describes the gap to the user.
     pub fn description(&self) -> Text {
-        match self {
+        describe_unnamed(match self {
             Gap::MissingKind(kind) => {
                 let kind = crate::text::format_kind(*kind);
                 localized!(
@@ -235,7 +236,7 @@ impl Gap {
                 "ResourceQuota は、再同期されるまで Terminating の {pod} を数え続けます。再同期はシミュレーションの対象外です。",
                 "{pod} is Terminating but counts against the ResourceQuota until the next quota resync, which is not simulated."
             ),
-        }
+        })
     }
 }
 

@@ -2,7 +2,7 @@
 
 use crate::shell::{RETAIN_PATCH, cluster_options, patch, safe_name};
 use crate::snapshot;
-use crate::text::{Text, localized};
+use tsunagu_i18n::{Text, localized};
 use tsunagu_model::cluster::{DataLoss, LossKind, World};
 use tsunagu_parser::observed::{Claim, Kind, ObservedState, Owner, text};
 use tsunagu_parser::unnamed::{Unnamed, observed_name};

@@ -1,6 +1,6 @@
 //! Builds suggested commands and checks that they are safe to paste into a shell.
 
-use crate::text::{Text, localized};
+use tsunagu_i18n::{Text, localized};
 use tsunagu_parser::observed::{ClusterAmbiguity, ObservedState};
 
 /// The options of the commands that [`is_safe`] accepts.

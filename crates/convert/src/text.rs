@@ -1,71 +1,10 @@
 //! Sentences in Japanese and English.
 
 use std::fmt::Display;
-use tsunagu_i18n::Lang;
+use tsunagu_i18n::{Lang, Text, localized};
 use tsunagu_model::cluster::{Blocker, Resolution, World};
 use tsunagu_parser::observed::Kind;
 use tsunagu_parser::unnamed::Unnamed;
-
-/// Builds a `Text` from two format strings, Japanese first.
-#[macro_export]
-macro_rules! localized {
-    ($ja:literal, $en:literal $(,)?) => {
-        $crate::text::Text::new(format!($ja), format!($en))
-    };
-}
-pub use localized;
-
-/// A message in both Japanese and English.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Text {
-    /// The Japanese text.
-    pub ja: String,
-    /// The English text.
-    pub en: String,
-}
-
-impl Text {
-    /// Creates a text in which each [`Unnamed`] object is described by its role.
-    pub fn new(ja: String, en: String) -> Text {
-        Text {
-            ja: describe_unnamed(ja, Lang::Ja),
-            en: describe_unnamed(en, Lang::En),
-        }
-    }
-
-    /// Appends another sentence.
-    pub fn and(self, next: &Text) -> Text {
-        Text {
-            ja: self.ja + &next.ja,
-            en: format!("{} {}", self.en, next.en).trim().into(),
-        }
-    }
-
-    /// Capitalizes the first letter of the English text.
-    pub fn capitalized(mut self) -> Text {
-        if let Some(first) = self.en.get_mut(..1) {
-            first.make_ascii_uppercase();
-        }
-        self
-    }
-
-    /// Lowercases the first letter of the English text.
-    pub fn uncapitalized(mut self) -> Text {
-        if let Some(first) = self.en.get_mut(..1) {
-            first.make_ascii_lowercase();
-        }
-        self
-    }
-
-    /// Returns the text in `lang`.
-    #[must_use]
-    pub fn get(&self, lang: Lang) -> &str {
-        match lang {
-            Lang::Ja => &self.ja,
-            Lang::En => &self.en,
-        }
-    }
-}
 
 /// Times are rounded up to a multiple of this, because the simulation is not more precise.
 const PRECISION_SECS: u64 = 5;
@@ -119,10 +58,10 @@ pub fn format_object(kind: Kind, name: &str) -> String {
 /// Returns a sentence that states the status of an object.
 pub fn status_sentence(kind: Kind, name: &str, status: impl Display) -> Text {
     let object = format_object(kind, name);
-    localized!(
+    describe_unnamed(localized!(
         "{object} のステータスは {status} です。",
         "The status of {object} is {status}."
-    )
+    ))
 }
 
 /// The number of names that a list shows before it counts the rest.
@@ -165,8 +104,8 @@ pub fn describe_blocker(world: &World, blocker: &Blocker) -> Text {
         resolution: Resolution::WithNext,
         ..blocker.clone()
     };
-    let describe = |lang| tsunagu_cluster_text::blocker(world, &untimed, lang);
-    Text::new(describe(Lang::Ja), describe(Lang::En))
+    let [ja, en] = Lang::ALL.map(|lang| tsunagu_cluster_text::blocker(world, &untimed, lang));
+    describe_unnamed(Text { ja, en })
 }
 
 /// Returns the kind that a sentence may put before the name of an object in this role, and the
@@ -192,8 +131,16 @@ fn description(role: Unnamed, lang: Lang) -> (&'static str, &'static str) {
     (kind, if lang == Lang::Ja { ja } else { en })
 }
 
-/// Replaces the reserved name of each [`Unnamed`] object in a message with its description.
-fn describe_unnamed(mut message: String, lang: Lang) -> String {
+/// Replaces the reserved name of each [`Unnamed`] object with its role, such as `the pod`. The role
+/// is capitalized only at the start of `text`, so call this before joining sentences.
+pub fn describe_unnamed(text: Text) -> Text {
+    Text {
+        ja: replace_unnamed(text.ja, Lang::Ja),
+        en: replace_unnamed(text.en, Lang::En),
+    }
+}
+
+fn replace_unnamed(mut message: String, lang: Lang) -> String {
     while let Some((before, role, mut after)) = Unnamed::split_once(&message) {
         let (kind, words) = description(role, lang);
         let mut before = before.strip_suffix(kind).unwrap_or(before);

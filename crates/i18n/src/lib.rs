@@ -7,20 +7,22 @@
 //! use tsunagu_i18n::{Lang, template, texts};
 //!
 //! texts! {
-//!     enum Text {
+//!     enum Label {
 //!         Attached: "{node} にアタッチした", "Attached to {node}";
 //!     }
 //! }
-//! let text = template::fill(Text::Attached.text(Lang::En), &[("node", "node-a")]);
+//! let text = template::fill(Label::Attached.text(Lang::En), &[("node", "node-a")]);
 //! assert_eq!(text, "Attached to node-a");
 //! ```
 #![no_std]
 
 extern crate alloc;
 
+mod localized;
 pub mod template;
 mod texts;
 
+pub use localized::Text;
 use strum::IntoStaticStr;
 
 /// A display language.

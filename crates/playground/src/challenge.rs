@@ -6,8 +6,7 @@ use crate::kind::Kind;
 use crate::shell::{Shell, Status};
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
-use tsunagu_convert::text::{Text, localized};
-use tsunagu_i18n::Lang;
+use tsunagu_i18n::{Lang, Text, localized};
 use tsunagu_model::cluster::{Damage, Event, EventKind, Pod, PodId, Quantity, WorkloadKind};
 use tsunagu_model::names::Name;
 
@@ -33,14 +32,14 @@ pub const CHALLENGES: [(&str, &str); 11] = challenges![
     "expand-statefulset",
 ];
 
-/// A starting state, and what to achieve from it.
+/// A starting state, and what to achieve from it. In its texts, backticks mark code.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Challenge {
     /// A few words that name the incident.
-    pub title: Translated,
+    pub title: Text,
     /// The situation and the task.
-    pub description: Translated,
+    pub description: Text,
     /// The contents of the files, by name.
     pub files: BTreeMap<String, String>,
     /// The commands that lead to the starting state.
@@ -49,32 +48,13 @@ pub struct Challenge {
     pub goal: Option<Goal>,
     /// Hints, from the vaguest to the most specific.
     #[serde(default)]
-    pub hints: Vec<Translated>,
+    pub hints: Vec<Text>,
     /// Commands that reach the goal.
     #[serde(default)]
     pub solution: Vec<String>,
     /// Plausible commands that lose data.
     #[serde(default)]
     pub mistake: Vec<String>,
-}
-
-/// A text in both languages. Backticks mark code.
-#[derive(Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Translated {
-    en: String,
-    ja: String,
-}
-
-impl Translated {
-    /// Returns the text in `lang`.
-    #[must_use]
-    pub fn get(&self, lang: Lang) -> &str {
-        match lang {
-            Lang::En => &self.en,
-            Lang::Ja => &self.ja,
-        }
-    }
 }
 
 /// A workload that must be rolled out, and must read every record that the setup wrote.

@@ -2,7 +2,7 @@
 
 use std::fmt::Display;
 use tsunagu_convert::request;
-use tsunagu_convert::text::{Text, localized};
+use tsunagu_i18n::{Text, localized};
 
 /// The reason why a command stopped.
 #[derive(Debug)]

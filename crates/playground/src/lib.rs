@@ -25,7 +25,7 @@ mod session;
 mod shell;
 mod template;
 
-pub use challenge::{CHALLENGES, Challenge, Goal, Progress, Translated};
+pub use challenge::{CHALLENGES, Challenge, Goal, Progress};
 pub use cluster::{Cluster, STORAGE_CLASSES};
 pub use session::{Entry, Input, Session};
 pub use shell::{Output, Question, Shell, Status};

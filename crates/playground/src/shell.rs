@@ -11,8 +11,7 @@ use clap::{CommandFactory, Parser};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::rc::Rc;
-use tsunagu_convert::text::localized;
-use tsunagu_i18n::Lang;
+use tsunagu_i18n::{Lang, localized};
 use tsunagu_model::cluster::{Command, Event, World};
 use tsunagu_model::time::Millis;
 

@@ -5,8 +5,9 @@ use crate::target::autoscalers;
 use crate::{PodOutcome, Verdict, gaps};
 use std::collections::BTreeSet;
 use tsunagu_convert::shell::cluster_warning;
-use tsunagu_convert::text::{Text, format_kind, format_list, localized};
+use tsunagu_convert::text::{format_kind, format_list};
 use tsunagu_convert::workload_key;
+use tsunagu_i18n::{Text, localized};
 use tsunagu_model::cluster::{Eta, PodImpact};
 use tsunagu_parser::observed::{Kind, Pod};
 

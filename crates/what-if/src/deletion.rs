@@ -6,7 +6,7 @@ use std::collections::HashSet;
 use std::ptr;
 use tsunagu_convert::Index;
 use tsunagu_convert::coverage::Gap;
-use tsunagu_convert::text::Text;
+use tsunagu_i18n::Text;
 use tsunagu_model::cluster::{DataLoss, LossKind, VolumePhase, World};
 use tsunagu_model::volume::ReclaimPolicy;
 use tsunagu_parser::observed::{

@@ -22,8 +22,7 @@ use target::Target;
 use tsunagu_convert::Index;
 use tsunagu_convert::coverage::Gap;
 use tsunagu_convert::request::{self, TaintChange};
-use tsunagu_convert::text::{Text, localized};
-use tsunagu_i18n::Lang;
+use tsunagu_i18n::{Lang, Text, localized};
 use tsunagu_model::cluster::{Taint, TaintEffect};
 use tsunagu_parser::observed::{Kind, ObservedState};
 

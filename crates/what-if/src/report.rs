@@ -12,9 +12,8 @@ use std::collections::{BTreeSet, HashMap};
 use tsunagu_convert::Index;
 use tsunagu_convert::coverage::Gap;
 use tsunagu_convert::data_loss::{Loss, rebind_instructions};
-use tsunagu_convert::text::describe_blocker;
-use tsunagu_convert::text::{Text, format_list, format_time_range, localized};
-use tsunagu_i18n::Lang;
+use tsunagu_convert::text::{describe_blocker, describe_unnamed, format_list, format_time_range};
+use tsunagu_i18n::{Lang, Text, localized};
 use tsunagu_model::cluster::{
     Blocker, DrainBlocker, Eta, Impact, LossKind, Operator, PodImpact, Rule, WorkloadKind, World,
 };
@@ -125,7 +124,7 @@ impl Report<'_, '_> {
     }
 
     fn localize(&self, text: &Text) -> String {
-        text.get(self.lang).into()
+        describe_unnamed(text.clone()).get(self.lang).into()
     }
 
     fn localize_all(&self, texts: impl IntoIterator<Item = Text>) -> Vec<String> {

@@ -3,7 +3,7 @@
 use crate::Action;
 use std::collections::HashSet;
 use tsunagu_convert::Index;
-use tsunagu_convert::text::{Text, localized};
+use tsunagu_i18n::{Text, localized};
 use tsunagu_model::cluster::Taint;
 use tsunagu_parser::observed::{
     Autoscaler, Claim, Kind, Node, Object, ObservedState, Pod, Volume, Workload, WorkloadKey,

@@ -10,14 +10,15 @@ pub use fix::{LocalizedFix, ManualStep, Risk, RiskKind, Step};
 
 use crate::evidence::KnownError;
 use crate::simulation::Resolution;
+use crate::text::localized;
 use action::Action;
 use serde::{Deserialize, Serialize};
 use strum::{IntoStaticStr, VariantArray};
 use tsunagu_catalog::{Rule, catalog};
 use tsunagu_check::Finding;
 use tsunagu_convert::shell::is_safe;
-use tsunagu_convert::text::{Text, format_time_range, localized};
-use tsunagu_i18n::Lang;
+use tsunagu_convert::text::format_time_range;
+use tsunagu_i18n::{Lang, Text};
 use tsunagu_parser::unnamed::is_unnamed;
 use tsunagu_parser::{Lines, ObservedState};
 

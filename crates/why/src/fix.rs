@@ -28,6 +28,7 @@ use crate::diagnostic::action::Action;
 use crate::diagnostic::{Diagnostic, Fix, ManualStep, Risk, RiskKind, Step};
 use crate::hypothesis::Question;
 use crate::simulation::{Outcome, Resolution};
+use crate::text::localized;
 use context::Context;
 use plan::{Intent, Plan};
 use script::Script;
@@ -35,9 +36,8 @@ use simulation::{Trial, mounts};
 use std::collections::BTreeSet;
 use tsunagu_convert::Index;
 use tsunagu_convert::data_loss::{Loss, rebind_instructions};
-use tsunagu_convert::text::{
-    Text, format_english_list, format_list, format_object, format_pods, localized,
-};
+use tsunagu_convert::text::{format_english_list, format_list, format_object, format_pods};
+use tsunagu_i18n::Text;
 use tsunagu_model::cluster::{Eta, Goal, LossKind, PodId};
 use tsunagu_parser::observed::{ClaimStatus, Kind, Observation};
 

@@ -2,6 +2,14 @@
 
 use tsunagu_i18n::{Lang, texts};
 
+/// [`tsunagu_i18n::localized!`] for a diagnosis, in which any object may be unnamed.
+macro_rules! localized {
+    ($($texts:tt)*) => {
+        tsunagu_convert::text::describe_unnamed(tsunagu_i18n::localized!($($texts)*))
+    };
+}
+pub(crate) use localized;
+
 texts! {
     /// A label that contains no names from the user's input.
     #[allow(missing_docs, reason = "the texts document the variants")]

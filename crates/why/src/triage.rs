@@ -16,9 +16,9 @@ use crate::diagnostic::{Cause, Diagnostic};
 use crate::evidence::{Evidence, Subject};
 use crate::explain;
 use crate::simulation::Resolution;
+use crate::text::localized;
 use known_errors::finding;
 use std::collections::HashMap;
-use tsunagu_convert::text::localized;
 use tsunagu_parser::observed::{
     Claim, ClaimStatus, Kind, Meta, Observation, ObservedState, Pod, text,
 };

@@ -6,7 +6,7 @@ use crate::problem::{Mismatch, PodRef, Pvc, format_modes, format_volume_mode};
 use crate::report::CheckRule;
 use tsunagu_convert::manifests::environment::ASSUMED_CLASS;
 use tsunagu_convert::manifests::mounts::Mount;
-use tsunagu_convert::text::{Text, localized};
+use tsunagu_i18n::{Text, localized};
 use tsunagu_model::cluster::Rule;
 use tsunagu_model::names::Name;
 use tsunagu_parser::unapplied::FieldPath;

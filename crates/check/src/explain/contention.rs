@@ -4,7 +4,7 @@ use super::{Explainer, describe, file_share_note};
 use crate::helm;
 use crate::problem::Contention;
 use crate::report::Step;
-use tsunagu_convert::text::{Text, localized};
+use tsunagu_i18n::{Text, localized};
 use tsunagu_parser::unapplied::FieldPath;
 
 impl Explainer<'_, '_> {

@@ -2,7 +2,7 @@
 
 use super::{Explainer, describe};
 use crate::problem::{BudgetCause, PodRef, Pvc};
-use tsunagu_convert::text::{Text, localized};
+use tsunagu_i18n::{Text, localized};
 use tsunagu_model::names::Name;
 use tsunagu_parser::unapplied::{FieldPath, Manifest};
 

@@ -3,7 +3,8 @@
 use super::{Explainer, class_of, describe};
 use crate::problem::{Change, Pvc};
 use crate::{helm, immutable};
-use tsunagu_convert::text::{Text, format_list, localized};
+use tsunagu_convert::text::format_list;
+use tsunagu_i18n::{Text, localized};
 use tsunagu_model::cluster::{Quantity, Rule};
 use tsunagu_parser::unapplied::Spec;
 

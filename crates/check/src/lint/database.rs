@@ -6,7 +6,7 @@ use crate::fix;
 use crate::report::{Certainty, CheckRule, Step};
 use std::path::Path;
 use tsunagu_convert::manifests::{group, mounts};
-use tsunagu_convert::text::localized;
+use tsunagu_i18n::localized;
 use tsunagu_model::cluster::WorkloadKind;
 use tsunagu_parser::unapplied::{Controller, FieldPath, Manifest, Spec};
 

@@ -3,7 +3,7 @@
 use super::{Mistake, misspelling_of};
 use crate::explain::describe;
 use crate::report::{Certainty, CheckRule};
-use tsunagu_convert::text::{Text, localized};
+use tsunagu_i18n::{Text, localized};
 use tsunagu_parser::schema::{Fields, SCHEMA};
 use tsunagu_parser::unapplied::{FieldPath, Manifest, Shape, Spec};
 

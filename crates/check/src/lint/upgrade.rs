@@ -9,7 +9,7 @@ use std::collections::{HashMap, HashSet};
 use std::path::Path;
 use tsunagu_convert::manifests::group::{self, Group, object_key};
 use tsunagu_convert::manifests::mounts::{self, Mount};
-use tsunagu_convert::text::localized;
+use tsunagu_i18n::localized;
 use tsunagu_parser::unapplied::{FieldPath, Manifest};
 
 /// The labels that Helm's conventions, old and new, give the version of a chart or application.

@@ -13,7 +13,7 @@ use rayon::prelude::*;
 use std::collections::{BTreeSet, HashSet};
 use std::path::{Path, PathBuf};
 use tsunagu_check::Scope;
-use tsunagu_convert::text::localized;
+use tsunagu_i18n::localized;
 
 /// The name of standard input in locations.
 const STDIN_NAME: &str = "<stdin>";

@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use tsunagu_check::Scope;
-use tsunagu_convert::text::localized;
+use tsunagu_i18n::localized;
 use tsunagu_parser::unapplied::{FieldPath, Manifest};
 
 /// The names of the file that makes a directory a kustomization.

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, HashSet};
 use std::path::{Path, PathBuf};
 use tsunagu_check::Scope;
 use tsunagu_convert::manifests::{group, mounts};
-use tsunagu_convert::text::localized;
+use tsunagu_i18n::localized;
 use tsunagu_parser::unapplied::{Manifest, Spec};
 
 /// Returns one application for each folder. A file that redefines an object of its folder is an

@@ -7,7 +7,7 @@ use std::mem::discriminant;
 use std::path::PathBuf;
 use tsunagu_check::Scope;
 use tsunagu_convert::manifests::group;
-use tsunagu_convert::text::{Text, localized};
+use tsunagu_i18n::{Text, localized};
 use tsunagu_parser::unapplied::{Manifest, Spec};
 
 /// Sets the `previous` manifests of the `current` applications, which were loaded from `paths`.

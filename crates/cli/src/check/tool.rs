@@ -9,7 +9,7 @@ use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 use std::time::Duration;
 use tempfile::NamedTempFile;
 use tsunagu_check::Scope;
-use tsunagu_convert::text::{Text, localized};
+use tsunagu_i18n::{Text, localized};
 use wait_timeout::ChildExt;
 
 /// Neither tool has an offline mode, so they get a proxy on a port where nothing can listen.

@@ -6,8 +6,7 @@ use super::drivers::{
 use super::group::{self, referenced_claims};
 use super::nodes::{self, NodeConstraints};
 use crate::snapshot::{self, Index, Slice, is_zone_key};
-use crate::text::{Text, localized};
-use tsunagu_i18n::Lang;
+use tsunagu_i18n::{Lang, Text, localized};
 use tsunagu_model::cluster::observed::{Claim, ClusterSnapshot, Volume};
 use tsunagu_model::cluster::{StorageClass, VolumePhase, World, ZONE};
 use tsunagu_model::names::Name;

@@ -1,7 +1,7 @@
 //! A part of the manifests that is not simulated, and so is neither a finding nor a pass.
 
 use super::group::object_key;
-use crate::text::Text;
+use tsunagu_i18n::Text;
 use tsunagu_parser::unapplied::{FieldPath, Manifest};
 
 /// A field that is not simulated, and the reason.

@@ -11,7 +11,7 @@ use std::rc::Rc;
 use tsunagu_convert::manifests::drivers::DriverFamily;
 use tsunagu_convert::manifests::release::Resource;
 use tsunagu_convert::request::{self, DeleteOptions};
-use tsunagu_convert::text::localized;
+use tsunagu_i18n::localized;
 use tsunagu_model::cluster::{
     ClaimId, ClassId, Command, NoExecuteToleration, PodSpec, Rule, Taint, TaintEffect, VolumeId,
     VolumeSpec, WorkloadId, WorkloadKind, WorkloadSpec,

@@ -2,7 +2,7 @@
 
 use super::{Diagnostic, Fix, ManualStep, NextStep, Reason, RiskKind};
 use tsunagu_convert::shell::is_safe;
-use tsunagu_convert::text::Text;
+use tsunagu_i18n::Text;
 use tsunagu_parser::Lines;
 
 impl Diagnostic {

@@ -4,8 +4,7 @@ use super::action::Action;
 use serde::{Deserialize, Serialize};
 use tsunagu_catalog::Rule;
 use tsunagu_convert::shell::cluster_warning;
-use tsunagu_convert::text::Text;
-use tsunagu_i18n::Lang;
+use tsunagu_i18n::{Lang, Text};
 use tsunagu_parser::ObservedState;
 
 /// A suggested fix, in both languages.

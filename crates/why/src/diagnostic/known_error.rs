@@ -6,23 +6,14 @@ use super::{
     RiskKind, Step,
 };
 use crate::evidence::{KnownError, Source, Subject, infer_owner, is_driver_name, workload_of};
+use crate::text::localized;
 use tsunagu_catalog::{
-    Confidence, Driver, Fault, ImpliedAction, Operation, Persistence, Rule, Translation, catalog,
-    text,
+    Confidence, Driver, Fault, ImpliedAction, Operation, Persistence, Rule, catalog, text,
 };
 use tsunagu_convert::shell::{is_object_name, with_cluster_options};
-use tsunagu_convert::text::{Text, localized};
-use tsunagu_i18n::Lang;
+use tsunagu_i18n::{Lang, Text};
 use tsunagu_model::cluster::{self, Command};
 use tsunagu_parser::observed::{Fact, Kind, Observation, ObservedState, non_empty};
-
-/// Converts a text of the catalog.
-pub(crate) fn translated(translation: &Translation) -> Text {
-    Text {
-        ja: translation.ja.clone(),
-        en: translation.en.clone(),
-    }
-}
 
 /// Converts the instruction of a step in the catalog.
 pub(crate) fn instruction(step: &tsunagu_catalog::Step) -> Text {
@@ -98,7 +89,7 @@ impl Diagnostic {
     /// Makes a known error the root cause: sets the headline, and adds the quoted message to the
     /// causal chain.
     pub(crate) fn set_known_error(&mut self, error: KnownError, objects: Vec<String>) {
-        let summary = stage(&error).and(&translated(&error.rule().summary));
+        let summary = stage(&error).and(&error.rule().summary);
         let object = &self.object;
         let Text { ja, en } = &summary;
         // An object whose name is not in the input appears as `pod/?`.
@@ -304,7 +295,7 @@ fn can_stop(rule: &Rule, diagnostic: &Diagnostic, input: &ObservedState) -> bool
 
 /// Returns the warning about the action that a rule's fix implies, if that can lose data.
 pub(crate) fn implied_risk(rule: &Rule) -> Option<Risk<Text>> {
-    Some(RiskKind::DataLoss.risk(translated(rule.implies?.risk()?)))
+    Some(RiskKind::DataLoss.risk(rule.implies?.risk()?.clone()))
 }
 
 impl LocalizedFix {
@@ -428,7 +419,7 @@ impl Placeholders {
         steps[risky].risks.extend(
             rule.risk
                 .iter()
-                .map(|text| RiskKind::SideEffect.risk(translated(text))),
+                .map(|text| RiskKind::SideEffect.risk(text.clone())),
         );
         steps
     }

@@ -7,7 +7,9 @@ use crate::evidence::{failed_operation, is_driver_name, mentions_storage};
 use crate::hypothesis::{Failure, Symptom};
 use crate::quote::quote;
 use crate::simulation::{Objects, Resolution};
-use tsunagu_convert::text::{Text, format_object, localized, status_sentence};
+use crate::text::localized;
+use tsunagu_convert::text::{format_object, status_sentence};
+use tsunagu_i18n::Text;
 use tsunagu_model::cluster::{Blocker, Operation};
 use tsunagu_parser::Lines;
 use tsunagu_parser::message::{

@@ -3,8 +3,10 @@
 
 use crate::diagnostic::NextStep;
 use crate::hypothesis::Question;
+use crate::text::localized;
 use tsunagu_convert::shell::{is_safe, namespace_option};
-use tsunagu_convert::text::{Text, format_object, localized};
+use tsunagu_convert::text::format_object;
+use tsunagu_i18n::Text;
 use tsunagu_parser::observed::{Kind, ObservedState};
 use tsunagu_parser::unnamed::Unnamed;
 
@@ -286,7 +288,7 @@ impl Question {
             (Self::ClaimUsed(claim), true) => format!("A pod is probably using PVC {claim}."),
             _ => format!("It is likely that {en}."),
         };
-        Text::new(format!("{ja}可能性が高いです。"), en)
+        localized!("{ja}可能性が高いです。", "{en}")
     }
 
     /// Returns the kubectl query that answers the question.

@@ -2,8 +2,9 @@
 //! its driver.
 
 use crate::diagnostic::{Diagnostic, NextStep, Reason};
+use crate::text::localized;
 use tsunagu_catalog::{Driver, Operation};
-use tsunagu_convert::text::{Text, localized};
+use tsunagu_i18n::Text;
 
 impl Diagnostic {
     /// Reports that an error is not in the catalog of known errors, and explains its gRPC status

@@ -6,7 +6,8 @@ use crate::diagnostic::{Cause, Diagnostic};
 use crate::evidence::{Evidence, Subject};
 use crate::hypothesis::Question;
 use crate::simulation::{Outcome, Resolution};
-use tsunagu_convert::text::{Text, localized};
+use crate::text::localized;
+use tsunagu_i18n::Text;
 use tsunagu_parser::message::{MessageKind, reasons};
 use tsunagu_parser::observed::{
     Claim, ClaimStatus, Event, Kind, Meta, Observation, ObservedState, VolumeStatus, non_empty,

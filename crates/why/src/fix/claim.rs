@@ -6,9 +6,11 @@ use super::{Context, Intent, Plan, reclaim};
 use crate::diagnostic::RiskKind;
 use crate::diagnostic::action::{Action, ClaimEdit, Manifest, ObjectRef, VolumeRef};
 use crate::evidence::similar_claim;
+use crate::text::localized;
 use std::fmt::Display;
-use tsunagu_convert::text::{Text, format_list, format_object, format_pods, localized};
+use tsunagu_convert::text::{format_list, format_object, format_pods};
 use tsunagu_convert::{name, name_ordinal};
+use tsunagu_i18n::Text;
 use tsunagu_model::cluster::observed::{Node, Volume};
 use tsunagu_model::cluster::{
     self, Blocker, ClaimId, ClaimSpec, Command, Goal, Operation, PodSpec, Rule, VolumeId,

@@ -4,9 +4,10 @@ use super::simulation::{Simulation, are_related};
 use crate::diagnostic::action::Action;
 use crate::diagnostic::{Cause, Diagnostic, Fix};
 use crate::simulation::{Outcome, Resolution};
+use crate::text::localized;
 use tsunagu_convert::Index;
 use tsunagu_convert::coverage::{Coverage, Gap};
-use tsunagu_convert::text::{Text, localized};
+use tsunagu_i18n::Text;
 
 /// Removes the recovery time of a fix if the simulation does not cover the pods that start after
 /// it. Adds a note unless the only reason is incomplete input, which is normal for pasted output.

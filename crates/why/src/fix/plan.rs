@@ -2,10 +2,9 @@
 
 use super::script::{Instruction, PlannedStep};
 use crate::diagnostic::action::{Action, Manifest};
-use crate::diagnostic::known_error::translated;
 use crate::diagnostic::{Risk, RiskKind};
 use tsunagu_catalog::Rule;
-use tsunagu_convert::text::Text;
+use tsunagu_i18n::Text;
 
 /// How a plan is intended to treat existing data.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -130,7 +129,7 @@ impl Plan {
     /// Combines two plans into one that runs `next` afterwards.
     pub(super) fn then(mut self, mut next: Plan) -> Plan {
         let risk = next.rule.and_then(|rule| rule.risk.as_ref());
-        next.warn_about(RiskKind::SideEffect, risk.map(translated));
+        next.warn_about(RiskKind::SideEffect, risk.cloned());
         self.steps.extend(next.steps);
         self.risks.extend(next.risks);
         self.notes.extend(next.notes);

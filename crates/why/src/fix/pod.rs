@@ -8,10 +8,12 @@ use super::{Context, Intent, Plan, script};
 use crate::diagnostic::RiskKind;
 use crate::diagnostic::action::{Action, Manifest, ObjectRef, PodEdit, WorkloadRef};
 use crate::hypothesis::Question;
+use crate::text::localized;
 use std::collections::BTreeSet;
 use tsunagu_convert::shell::cluster_options;
-use tsunagu_convert::text::{Text, format_object, localized};
+use tsunagu_convert::text::format_object;
 use tsunagu_convert::{is_same_topology, is_zone_key, name};
+use tsunagu_i18n::Text;
 use tsunagu_model::cluster::observed::Node;
 use tsunagu_model::cluster::{
     Blocker, Command, Goal, HOSTNAME, Label, NodeSpec, Operation, Operator, PodId, PodPhase,
@@ -941,7 +943,8 @@ impl Context<'_> {
             [only] => (*only).to_owned(),
             [others @ .., last] => format!("{} or {last}", others.join(", ")),
         };
-        Text::new(ja.join("、"), en)
+        let ja = ja.join("、");
+        localized!("{ja}", "{en}")
     }
 
     /// Adds a node that meets the requirements of both the blocked pod and its volumes. Returns

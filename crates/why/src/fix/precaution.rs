@@ -6,10 +6,11 @@ use crate::diagnostic::action::{Action, ObjectRef, VolumeRef, WorkloadRef};
 use crate::diagnostic::known_error;
 use crate::diagnostic::{Diagnostic, Fix, ManualStep, Step};
 use crate::evidence::Subject;
+use crate::text::localized;
 use tsunagu_catalog::{ImpliedAction, Rule};
 use tsunagu_convert::Index;
 use tsunagu_convert::shell::{RETAIN_PATCH, cluster_options, patch, safe_name};
-use tsunagu_convert::text::{Text, localized};
+use tsunagu_i18n::Text;
 use tsunagu_model::volume::ReclaimPolicy;
 use tsunagu_parser::observed::{ClaimStatus, Kind, Observation, ObservedState, Pod, non_empty};
 

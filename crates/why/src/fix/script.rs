@@ -7,10 +7,10 @@
 use super::scope::mentioned;
 use crate::diagnostic::action::{Action, ClaimEdit, Manifest, ObjectRef, PodEdit, VolumeRef};
 use crate::diagnostic::{ManualStep, Risk, RiskKind, Step};
+use crate::text::localized;
 use tsunagu_convert::shell::{RETAIN_PATCH, cluster_options, is_plain, patch, safe_name};
-use tsunagu_convert::text::{
-    Text, format_english_list, format_kind, format_list, format_object, localized,
-};
+use tsunagu_convert::text::{format_english_list, format_kind, format_list, format_object};
+use tsunagu_i18n::Text;
 use tsunagu_model::cluster::{Command, HOSTNAME, Operation};
 use tsunagu_parser::observed::{Kind, OUT_OF_SERVICE, Observation, ObservedState};
 use tsunagu_parser::unnamed::is_unnamed;

@@ -8,7 +8,7 @@ use super::Context;
 use super::plan::Plan;
 use crate::diagnostic::RiskKind;
 use crate::diagnostic::action::{Action, VolumeRef};
-use tsunagu_convert::text::localized;
+use crate::text::localized;
 use tsunagu_model::cluster::World;
 use tsunagu_model::volume::ReclaimPolicy;
 use tsunagu_parser::observed::{Claim, ClaimStatus, Kind, Observation, ObservedState, Pod, text};

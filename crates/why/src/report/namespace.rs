@@ -1,8 +1,8 @@
 //! Names the namespace of a diagnosed object if another namespace has an object of the same name.
 
 use crate::diagnostic::LocalizedDiagnostic;
+use crate::text::localized;
 use std::collections::{HashMap, HashSet};
-use tsunagu_convert::text::localized;
 use tsunagu_i18n::Lang;
 use tsunagu_parser::message::MessageKind;
 use tsunagu_parser::observed::{Kind, ObservedState};

@@ -2,9 +2,9 @@
 
 use crate::diagnostic::{Diagnostic, NextStep};
 use crate::simulation::Resolution;
+use crate::text::localized;
 use tsunagu_catalog::Operation;
 use tsunagu_convert::shell::namespace_option;
-use tsunagu_convert::text::localized;
 use tsunagu_parser::observed::{Kind, Object, ObservedState, Table};
 use tsunagu_parser::parse::KubectlArgs;
 

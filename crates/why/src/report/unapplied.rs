@@ -6,9 +6,9 @@ use crate::diagnostic::{
     RiskKind, Step,
 };
 use crate::simulation::Resolution;
+use crate::text::localized;
 use tsunagu_check::text::Label;
 use tsunagu_check::{Application, CheckReport, CheckRule, Finding, Severity, Suggestion, check};
-use tsunagu_convert::text::localized;
 use tsunagu_i18n::Lang;
 use tsunagu_parser::observed::{Fact, ObservedState};
 use tsunagu_parser::unapplied::Spec;

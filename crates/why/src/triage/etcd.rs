@@ -4,7 +4,9 @@
 use crate::diagnostic::{Cause, Diagnostic, ManualStep, Step};
 use crate::evidence::{Evidence, NodeHealth};
 use crate::simulation::Resolution;
-use tsunagu_convert::text::{Text, format_english_list, localized};
+use crate::text::localized;
+use tsunagu_convert::text::format_english_list;
+use tsunagu_i18n::Text;
 use tsunagu_model::quorum::quorum;
 use tsunagu_parser::Lines;
 use tsunagu_parser::etcdctl::{Endpoint, Etcd, Symptom};
@@ -124,7 +126,8 @@ fn format_alternatives(addresses: &[&str]) -> Text {
         [] | [_] => addresses.concat(),
         [others @ .., last] => format!("{} or {last}", others.join(", ")),
     };
-    Text::new(addresses.join("、"), en)
+    let ja = addresses.join("、");
+    Text { ja, en }
 }
 
 /// Returns the input line that shows a symptom.

@@ -5,9 +5,10 @@ use crate::diagnostic::{Cause, Diagnostic, ManualStep, Step};
 use crate::evidence::{Evidence, Subject, newest};
 use crate::fix;
 use crate::simulation::Resolution;
+use crate::text::localized;
 use std::collections::BTreeSet;
 use tsunagu_catalog::Operation;
-use tsunagu_convert::text::{format_english_list, format_list, format_pods, localized};
+use tsunagu_convert::text::{format_english_list, format_list, format_pods};
 use tsunagu_parser::message::MessageKind;
 use tsunagu_parser::observed::{ClaimStatus, Kind, Observation, non_empty};
 

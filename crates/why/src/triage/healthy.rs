@@ -5,9 +5,11 @@ use crate::diagnostic::{Cause, Diagnostic, NextStep};
 use crate::evidence::{Evidence, PodLifecycle};
 use crate::selection::Target;
 use crate::simulation::Resolution;
+use crate::text::localized;
 use std::collections::HashSet;
 use tsunagu_convert::shell::namespace_option;
-use tsunagu_convert::text::{Text, format_object, localized};
+use tsunagu_convert::text::format_object;
+use tsunagu_i18n::Text;
 use tsunagu_parser::message::MessageKind;
 use tsunagu_parser::observed::{
     Claim, ClaimStatus, ClusterAmbiguity, Event, Kind, Node, Observation, ObservedState, Pod,

@@ -5,9 +5,11 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::known_error::uncertain_outlook;
 use crate::evidence::{Evidence, PodLifecycle, Subject, is_driver_name, workload_of};
 use crate::hypothesis::SLOW_CALL_SECS;
+use crate::text::localized;
 use std::collections::HashSet;
 use tsunagu_convert::shell::namespace_option;
-use tsunagu_convert::text::{Text, format_kind, format_object, localized, status_sentence};
+use tsunagu_convert::text::{format_kind, format_object, status_sentence};
+use tsunagu_i18n::Text;
 use tsunagu_parser::Lines;
 use tsunagu_parser::message::MessageKind;
 use tsunagu_parser::observed::{

@@ -16,7 +16,7 @@ use crate::simulation::Resolution;
 use finding::Finding;
 use placement::{Placement, failing_operation, place, supersedes};
 use tsunagu_catalog::{Operation, Persistence};
-use tsunagu_convert::text::Text;
+use tsunagu_i18n::Text;
 
 /// Adds each finding to the diagnostic that it explains. Returns new diagnostics for the findings
 /// that do not belong to an existing one.

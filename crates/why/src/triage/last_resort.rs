@@ -5,8 +5,8 @@ use super::unknown_error::reports_error;
 use crate::diagnostic::{Diagnostic, Fix, ManualStep, NextStep};
 use crate::evidence::{Evidence, PodLifecycle, Subject};
 use crate::quote::quote;
+use crate::text::localized;
 use tsunagu_catalog::{Pattern, normalize};
-use tsunagu_convert::text::localized;
 use tsunagu_parser::observed::{FreeText, ObservedState};
 use tsunagu_parser::redact;
 

@@ -4,8 +4,10 @@
 use crate::diagnostic::{Cause, Diagnostic, Fix, ManualStep};
 use crate::evidence::{Evidence, newest, workload_of};
 use crate::simulation::Resolution;
+use crate::text::localized;
 use tsunagu_convert::shell::namespace_option;
-use tsunagu_convert::text::{Text, format_object, localized};
+use tsunagu_convert::text::format_object;
+use tsunagu_i18n::Text;
 use tsunagu_parser::message::MessageKind;
 use tsunagu_parser::observed::{Claim, Event, Kind, non_empty};
 use tsunagu_parser::unnamed::Unnamed;

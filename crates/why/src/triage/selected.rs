@@ -11,9 +11,10 @@ use crate::diagnostic::{Cause, Diagnostic};
 use crate::evidence::{Evidence, PodLifecycle, Subject};
 use crate::selection::{Selection, Target};
 use crate::simulation::Resolution;
+use crate::text::localized;
 use std::cell::OnceCell;
 use std::collections::HashSet;
-use tsunagu_convert::text::{Text, localized};
+use tsunagu_i18n::Text;
 use tsunagu_parser::observed::{Kind, Node, ObservedState, Pod, Workload, lines, text};
 
 const DISK_PRESSURE_TAINT: &str = "node.kubernetes.io/disk-pressure";

@@ -8,8 +8,9 @@ use crate::evidence::{
 };
 use crate::quote::{quote, separate_hints};
 use crate::simulation::Resolution;
+use crate::text::localized;
 use tsunagu_catalog::Operation;
-use tsunagu_convert::text::{Text, localized};
+use tsunagu_i18n::Text;
 use tsunagu_parser::Lines;
 use tsunagu_parser::message::{Message, MessageKind};
 use tsunagu_parser::observed::{Event, Kind};
