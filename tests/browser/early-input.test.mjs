@@ -46,51 +46,64 @@ async function waitForDimmed(figure, expected) {
 const permalink = figure => figure.locator('[data-permalink]').getAttribute('data-permalink');
 
 for (const [slug, figures] of Object.entries(lessons)) {
-  test(`${slug}: each kind of control does the same before and after loading`, { reducedMotion: 'reduce' }, async ({ page }) => {
-    const url = `/page/en/${slug}/`;
-    let compared = 0;
-    for (const kind of ['button.suggested', 'label:has([type="radio"]:not(:checked))', '[type="range"]']) {
-      const useControls = async () => {
-        const used = [];
-        for (const figure of figures.map(id => page.locator(`#${id}`))) {
-          const [control] = await figure.locator(`${kind}:visible`).all();
-          await control?.click();
-          if (control) used.push(figure);
-        }
-        return used;
-      };
-      await page.goto(site().url + url);
-      await ready(page);
-      const expected = await Promise.all((await useControls()).map(permalink));
-      if (!expected.length) continue;
+  test(
+    `${slug}: each kind of control does the same before and after loading`,
+    { reducedMotion: 'reduce' },
+    async ({ page }) => {
+      const url = `/page/en/${slug}/`;
+      let compared = 0;
+      for (const kind of [
+        'button.suggested',
+        'label:has([type="radio"]:not(:checked))',
+        '[type="range"]',
+      ]) {
+        const useControls = async () => {
+          const used = [];
+          for (const figure of figures.map(id => page.locator(`#${id}`))) {
+            const [control] = await figure.locator(`${kind}:visible`).all();
+            await control?.click();
+            if (control) used.push(figure);
+          }
+          return used;
+        };
+        await page.goto(site().url + url);
+        await ready(page);
+        const expected = await Promise.all((await useControls()).map(permalink));
+        if (!expected.length) continue;
 
-      const release = await openSlowly(page, url, WASM);
-      await page.waitForLoadState('domcontentloaded');
-      await useControls();
-      release();
-      for (const code of expected) await page.locator(`[data-ready] [data-permalink="${code}"]`).waitFor();
-      compared += expected.length;
-    }
-    assert.ok(compared >= figures.length);
-  });
+        const release = await openSlowly(page, url, WASM);
+        await page.waitForLoadState('domcontentloaded');
+        await useControls();
+        release();
+        for (const code of expected)
+          await page.locator(`[data-ready] [data-permalink="${code}"]`).waitFor();
+        compared += expected.length;
+      }
+      assert.ok(compared >= figures.length);
+    },
+  );
 }
 
 for (const [name, url] of Object.entries(volumes)) {
-  test(`${name}: clicks and keys are marked and replayed in order, and the focus stays`, {}, async ({ page }) => {
-    const release = await openSlowly(page, url, WASM);
-    const demo = lesson(page);
-    await demo.choose('mode', 'ReadWriteMany');
-    await demo.clickOnNode('node-b', 'attach');
-    await demo.clickOnNode('node-b', 'mount');
-    await page.keyboard.press('Enter');
-    await demo.find('[data-action="detach"]').focus();
-    assert.equal(await demo.find('.queued').count(), 3);
-    release();
-    await ready(page);
-    await demo.find('[data-action="detach"]:focus').waitFor();
-    assert.deepEqual(await demo.pods(), ['node-b/web-1', 'node-b/web-2']);
-    assert.equal(await demo.chosen('mode'), 'ReadWriteMany');
-  });
+  test(
+    `${name}: clicks and keys are marked and replayed in order, and the focus stays`,
+    {},
+    async ({ page }) => {
+      const release = await openSlowly(page, url, WASM);
+      const demo = lesson(page);
+      await demo.choose('mode', 'ReadWriteMany');
+      await demo.clickOnNode('node-b', 'attach');
+      await demo.clickOnNode('node-b', 'mount');
+      await page.keyboard.press('Enter');
+      await demo.find('[data-action="detach"]').focus();
+      assert.equal(await demo.find('.queued').count(), 3);
+      release();
+      await ready(page);
+      await demo.find('[data-action="detach"]:focus').waitFor();
+      assert.deepEqual(await demo.pods(), ['node-b/web-1', 'node-b/web-2']);
+      assert.equal(await demo.chosen('mode'), 'ReadWriteMany');
+    },
+  );
 
   test(`${name}: a figure that will open a permalink is not ready`, { url }, async ({ page }) => {
     const demo = lesson(page);
@@ -126,16 +139,20 @@ test('a panel that was closed before loading stays closed', {}, async ({ page })
   await page.locator('#sharing[data-ready] details:not([open])').waitFor();
 });
 
-test('the diagnosis page has no controls without its module, and keeps text for its worker', {}, async ({ page }) => {
-  const releaseWorker = await delayRequests(page, /why-worker/);
-  const release = await openSlowly(page, '/page/why.html?lang=en', /why-page/);
-  await page.waitForLoadState('domcontentloaded');
-  assert.match(await page.locator('body').innerText(), /^Tsunagu\s+Loading…$/);
-  release();
-  await page.locator('#why-field').fill(knownError);
-  releaseWorker();
-  await page.getByRole('link', { name: 'nfs-client-missing' }).waitFor();
-});
+test(
+  'the diagnosis page has no controls without its module, and keeps text for its worker',
+  {},
+  async ({ page }) => {
+    const releaseWorker = await delayRequests(page, /why-worker/);
+    const release = await openSlowly(page, '/page/why.html?lang=en', /why-page/);
+    await page.waitForLoadState('domcontentloaded');
+    assert.match(await page.locator('body').innerText(), /^Tsunagu\s+Loading…$/);
+    release();
+    await page.locator('#why-field').fill(knownError);
+    releaseWorker();
+    await page.getByRole('link', { name: 'nfs-client-missing' }).waitFor();
+  },
+);
 
 test('the filters of the index apply to the rows that arrive later', {}, async ({ page }) => {
   const release = await openPartly(page, 'errors/en/index.html', '<section id="nfs"');
@@ -146,9 +163,13 @@ test('the filters of the index apply to the rows that arrive later', {}, async (
   assert.ok(await page.locator('[data-rule="nfs-client-missing"]').isVisible());
 });
 
-test('a command can be copied as soon as it is shown', { permissions: ['clipboard-read', 'clipboard-write'] }, async ({ page }) => {
-  const release = await openPartly(page, 'errors/en/nfs-client-missing.html', '</main>');
-  await page.getByRole('button', { name: 'Copy' }).first().click();
-  release();
-  await page.getByRole('button', { name: 'Copied' }).waitFor();
-});
+test(
+  'a command can be copied as soon as it is shown',
+  { permissions: ['clipboard-read', 'clipboard-write'] },
+  async ({ page }) => {
+    const release = await openPartly(page, 'errors/en/nfs-client-missing.html', '</main>');
+    await page.getByRole('button', { name: 'Copy' }).first().click();
+    release();
+    await page.getByRole('button', { name: 'Copied' }).waitFor();
+  },
+);

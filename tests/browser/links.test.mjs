@@ -15,7 +15,8 @@ const pages = new Map(
 
 /** Returns the URLs of a page's links, assets, preview image and module. */
 function linksOf(file, html) {
-  const pattern = /<\w[^<>]* (?:href|src|property="og:image" content)="([^"]*)"|start\("(.+)", "(.+)"\)/g;
+  const pattern =
+    /<\w[^<>]* (?:href|src|property="og:image" content)="([^"]*)"|start\("(.+)", "(.+)"\)/g;
   const links = [...html.matchAll(pattern)].flatMap(([, ...urls]) => urls.filter(Boolean));
   return links.map(link => new URL(link, base + file));
 }

@@ -3,14 +3,7 @@
 import assert from 'node:assert/strict';
 import { assertFitsViewport } from './accessibility.mjs';
 import { lessons } from './figures.mjs';
-import {
-  lesson,
-  ready,
-  site,
-  takeLayoutShifts,
-  test,
-  recordLayoutShifts,
-} from './harness.mjs';
+import { lesson, ready, site, takeLayoutShifts, test, recordLayoutShifts } from './harness.mjs';
 
 const japanesePage = { url: '/page/ja/volumes/?theme=light' };
 const englishPage = { url: '/page/en/volumes/', reducedMotion: 'reduce' };

@@ -20,7 +20,10 @@ test(
 
     // Test a copy of the first build, because the second may replace it at any moment.
     const first = temporaryDirectory();
-    cpSync(repoPath('dist/serve'), first, { recursive: true, filter: path => !path.endsWith('.stage') });
+    cpSync(repoPath('dist/serve'), first, {
+      recursive: true,
+      filter: path => !path.endsWith('.stage'),
+    });
     mounts.unshift({ at: '/first/', from: first });
     await page.goto(`${site().url}/first/`);
     await startTwoPods(page);

@@ -12,10 +12,14 @@ const SHARED: &[&str] = &[
     "crates/i18n",
     "crates/cluster-text",
     "crates/printer",
-    "web/gloo",
-    "web/ui",
 ];
-const DEMO: &[&str] = &["crates/lessons", "web/figures", "web/site", "web/embed"];
+const DEMO: &[&str] = &[
+    "crates/lessons",
+    "web/ui",
+    "web/figures",
+    "web/site",
+    "web/embed",
+];
 /// The crates that turn input into a simulated cluster, without the catalog.
 const INPUT: &[&str] = &["crates/parser", "crates/convert", "crates/playground"];
 const CLI: &[&str] = &[
@@ -24,7 +28,6 @@ const CLI: &[&str] = &[
     "crates/what-if",
     "crates/why",
     "crates/live",
-    "web/diagnosis-view",
     "crates/cli",
 ];
 
@@ -96,7 +99,7 @@ fn the_demo_is_built_and_tested_without_the_parser_or_the_diagnosis() {
 }
 
 #[test]
-fn the_cli_depends_on_no_lesson() {
+fn the_cli_depends_on_no_lesson_and_nothing_under_web() {
     assert_only_compiles(CLI, false, &[SHARED, INPUT, CLI]);
 }
 
@@ -113,7 +116,16 @@ fn only_the_diagnosis_page_and_the_playground_use_both_products() {
     assert_only_compiles(&page, false, &[SHARED, DEMO, INPUT, CLI]);
     let playground = ["web/playground"];
     assert_only_compiles(&playground, true, &[SHARED, DEMO, INPUT]);
-    let products = [SHARED, DEMO, INPUT, CLI, &page, &playground].concat();
+    let products = [
+        SHARED,
+        DEMO,
+        INPUT,
+        CLI,
+        &page,
+        &playground,
+        &["web/generator"],
+    ]
+    .concat();
     for member in WORKSPACE.keys().map(String::as_str) {
         let is_for_development =
             matches!(member.split('/').next(), Some("dev" | "tests" | "xtask"));

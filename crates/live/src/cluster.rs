@@ -1,10 +1,10 @@
 //! Connects to the API server and lists objects.
 
-use crate::object::{ApiKind, KINDS, Object};
+use crate::object::Object;
 use anyhow::{Context, Result, bail, ensure};
 use futures::future;
 use http::StatusCode;
-use kube::api::{Api, ApiResource, DynamicObject, ListParams, PartialObjectMeta};
+use kube::api::{Api, ApiResource, DynamicObject, GroupVersionKind, ListParams, PartialObjectMeta};
 use kube::config::{KubeConfigOptions, Kubeconfig, KubeconfigError};
 use kube::core::DynamicResourceScope;
 use kube::{Client, Config, Resource};
@@ -16,7 +16,7 @@ use std::path::Path;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use tokio::time::timeout;
 use tsunagu_parser::ObservedState;
-use tsunagu_parser::observed::Kind;
+use tsunagu_parser::observed::{ApiKind, Kind};
 
 /// The number of objects per list page, the same as kubectl's default.
 const PAGE_SIZE: u32 = 500;
@@ -70,9 +70,7 @@ pub struct Source {
 impl Source {
     /// Returns the kinds that the user may list.
     pub(crate) fn allowed_kinds(&self) -> impl Iterator<Item = &'static ApiKind> {
-        KINDS
-            .iter()
-            .filter(|kind| !self.forbidden.iter().any(|name| name == kind.plural))
+        ApiKind::parsed().filter(|kind| !self.forbidden.iter().any(|name| name == kind.plural()))
     }
 
     /// Builds the observed state from the resources that are in scope. See
@@ -148,11 +146,11 @@ impl Cluster {
     where
         K: Resource<DynamicType = ApiResource, Scope = DynamicResourceScope>,
     {
+        let gvk = GroupVersionKind::gvk(kind.group, "v1", kind.name);
+        let resource = ApiResource::from_gvk_with_plural(&gvk, kind.plural());
         match namespace.filter(|_| kind.namespaced) {
-            Some(namespace) => {
-                Api::namespaced_with(self.client.clone(), namespace, &kind.resource())
-            }
-            None => Api::all_with(self.client.clone(), &kind.resource()),
+            Some(namespace) => Api::namespaced_with(self.client.clone(), namespace, &resource),
+            None => Api::all_with(self.client.clone(), &resource),
         }
     }
 
@@ -162,20 +160,20 @@ impl Cluster {
     /// # Errors
     /// If a request fails, or if the user may not list pods.
     pub async fn read(&self, namespace: Option<&str>) -> Result<Reading> {
-        let requests = KINDS.iter().map(|kind| {
+        let requests = ApiKind::parsed().map(|kind| {
             self.list_if_allowed(kind, namespace, ListParams::default(), |object| {
                 object.resource
             })
         });
         let mut source = self.source_for(namespace);
         let mut lists = Vec::new();
-        for (kind, list) in KINDS.iter().zip(future::join_all(requests).await) {
+        for (kind, list) in ApiKind::parsed().zip(future::join_all(requests).await) {
             match list? {
                 Some(list) => lists.push(list),
-                None => source.forbidden.push(kind.plural.into()),
+                None => source.forbidden.push(kind.plural().into()),
             }
         }
-        let listed: Vec<Kind> = source.allowed_kinds().map(ApiKind::kind).collect();
+        let listed: Vec<Kind> = source.allowed_kinds().map(|api| api.kind).collect();
         // Each resource is freed as soon as the state has a copy of it.
         let state = source.observe(lists.into_iter().flatten(), &listed, self.now());
         Ok(Reading { state, source })
@@ -200,14 +198,18 @@ impl Cluster {
         mut params: ListParams,
         transform: fn(Object) -> T,
     ) -> Result<Option<Vec<T>>> {
-        params.field_selector = params.field_selector.or(kind.scope_selector(namespace));
+        params.field_selector = params.field_selector.or(scope_selector(kind, namespace));
         let api = self.api::<DynamicObject>(kind, namespace);
-        match list_pages(api, params, |item| kind.convert(item).map(transform)).await {
+        match list_pages(api, params, |item| {
+            Object::from_item(kind, item).map(transform)
+        })
+        .await
+        {
             Ok(list) => Ok(Some(list)),
-            Err(error) if has_code(&error, StatusCode::FORBIDDEN) && kind.kind() != Kind::Pod => {
+            Err(error) if has_code(&error, StatusCode::FORBIDDEN) && kind.kind != Kind::Pod => {
                 Ok(None)
             }
-            Err(error) => Err(root_cause(error).context(format!("cannot list {}", kind.plural))),
+            Err(error) => Err(root_cause(error).context(format!("cannot list {}", kind.plural()))),
         }
     }
 
@@ -217,18 +219,25 @@ impl Cluster {
     /// # Errors
     /// If a request fails for another reason, or if `kind` is [`Kind::Other`].
     pub async fn names(&self, kind: Kind, namespace: Option<&str>) -> Result<Option<Vec<String>>> {
-        let kind = ApiKind::of(kind).context("cannot list objects of an unknown kind")?;
+        let kind = kind
+            .api()
+            .context("cannot list objects of an unknown kind")?;
         let params = ListParams {
-            field_selector: kind.scope_selector(namespace),
+            field_selector: scope_selector(kind, namespace),
             ..ListParams::default()
         };
         let api = self.api::<PartialObjectMeta<DynamicObject>>(kind, namespace);
         match list_pages(api, params, |item| item.metadata.name).await {
             Ok(names) => Ok(Some(names)),
             Err(error) if has_code(&error, StatusCode::FORBIDDEN) => Ok(None),
-            Err(error) => Err(root_cause(error).context(format!("cannot list {}", kind.plural))),
+            Err(error) => Err(root_cause(error).context(format!("cannot list {}", kind.plural()))),
         }
     }
+}
+
+/// Returns the field selector that limits a read of one namespace to its own Namespace object.
+fn scope_selector(kind: &ApiKind, namespace: Option<&str>) -> Option<String> {
+    by_name(namespace.filter(|_| kind.kind == Kind::Namespace)?).field_selector
 }
 
 /// Checks that the API server responds, and returns the time in its `Date` header, if present.

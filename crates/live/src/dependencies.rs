@@ -6,7 +6,7 @@
 //! object that was not read as unknown instead of missing.
 
 use crate::cluster::{Cluster, Reading, Source, by_name, escape_field_value};
-use crate::object::{ApiKind, KINDS, Key, Object};
+use crate::object::{Key, Object};
 use anyhow::Result;
 use futures::future::try_join_all;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::LabelSelector;
@@ -18,7 +18,8 @@ use std::convert::identity;
 use tsunagu_i18n::Lang;
 use tsunagu_parser::ObservedState;
 use tsunagu_parser::observed::{
-    Claim, ClaimStatus, Kind, Node, Observation, Pod, Volume, is_multi_node, non_empty, text,
+    ApiKind, Claim, ClaimStatus, Kind, Node, Observation, Pod, Volume, is_multi_node, non_empty,
+    text,
 };
 use tsunagu_why::{Cause, Diagnostics, Resolution, diagnose_objects};
 
@@ -46,7 +47,7 @@ impl Query {
             Query::Name(name) => by_name(name),
             Query::Labels(selector) => all.labels(selector),
             Query::InvolvedObject(kind, name) => {
-                let kind = ApiKind::of(*kind).map_or("", |kind| kind.name);
+                let kind = kind.api().map_or("", |kind| kind.name);
                 all.fields(&format!(
                     "involvedObject.kind={kind},involvedObject.name={}",
                     escape_field_value(name)
@@ -144,7 +145,7 @@ impl Cluster {
             }
         }
         // Report the kinds in the same order as a full read.
-        let position = |plural: &String| KINDS.iter().position(|kind| kind.plural == plural);
+        let position = |plural: &String| ApiKind::parsed().position(|kind| kind.plural() == plural);
         reader.source.forbidden.sort_by_key(position);
         Ok(Reading {
             state,
@@ -188,11 +189,11 @@ impl Reader<'_> {
     async fn fetch(&mut self, mut queries: Queries) -> Result<bool> {
         let mut requests = Vec::new();
         for kind in self.source.allowed_kinds() {
-            let mut wanted = queries.0.remove(&kind.kind()).unwrap_or_default();
+            let mut wanted = queries.0.remove(&kind.kind).unwrap_or_default();
             if wanted.contains(&Query::All) || wanted.len() > MAX_QUERIES_PER_KIND {
                 wanted = [Query::All].into();
             }
-            let is_done = |query: &Query| self.done.contains(kind.kind(), query);
+            let is_done = |query: &Query| self.done.contains(kind.kind, query);
             wanted.retain(|query| !is_done(&Query::All) && !is_done(query));
             requests.extend(wanted.into_iter().map(|query| (kind, query)));
         }
@@ -206,12 +207,17 @@ impl Reader<'_> {
         let has_requests = !requests.is_empty();
         for ((kind, query), list) in requests.into_iter().zip(lists) {
             let Some(list) = list else {
-                if !self.source.forbidden.iter().any(|name| name == kind.plural) {
-                    self.source.forbidden.push(kind.plural.into());
+                if !self
+                    .source
+                    .forbidden
+                    .iter()
+                    .any(|name| name == kind.plural())
+                {
+                    self.source.forbidden.push(kind.plural().into());
                 }
                 continue;
             };
-            let kind = kind.kind();
+            let kind = kind.kind;
             if query == Query::All {
                 self.objects.retain(|key, _| key.kind != kind);
             }
@@ -223,7 +229,7 @@ impl Reader<'_> {
     }
 
     fn state(&self) -> ObservedState {
-        let kinds = KINDS.iter().map(ApiKind::kind);
+        let kinds = ApiKind::parsed().map(|api| api.kind);
         let listed: Vec<Kind> = kinds
             .filter(|kind| self.done.contains(*kind, &Query::All))
             .collect();
@@ -343,7 +349,7 @@ impl Reader<'_> {
     /// The last step: all objects, as in a full read.
     fn all_objects(&self, _: &ObservedState, _: &Pod) -> Queries {
         let mut queries = Queries::default();
-        queries.list(KINDS.iter().map(ApiKind::kind));
+        queries.list(ApiKind::parsed().map(|api| api.kind));
         queries
     }
 

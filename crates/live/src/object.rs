@@ -1,99 +1,10 @@
-//! The kinds that are read and the fields that are retained.
+//! Trims and redacts the objects that are read.
 
-use crate::cluster::by_name;
-use kube::api::{ApiResource, DynamicObject, GroupVersionKind};
+use kube::api::DynamicObject;
 use serde_json::{Map, Value};
 use std::sync::LazyLock;
 use tsunagu_parser::Resource;
-use tsunagu_parser::observed::Kind;
-
-/// A kind of object that is read from the API server.
-pub(crate) struct ApiKind {
-    group: &'static str,
-    pub(crate) name: &'static str,
-    pub(crate) plural: &'static str,
-    pub(crate) namespaced: bool,
-}
-
-/// The kinds that a diagnosis uses. `deploy/rbac.yaml` must allow each of them.
-pub(crate) static KINDS: [ApiKind; 19] = [
-    namespaced("", "Pod", "pods"),
-    namespaced("", "PersistentVolumeClaim", "persistentvolumeclaims"),
-    namespaced("", "Event", "events"),
-    namespaced("apps", "Deployment", "deployments"),
-    namespaced("apps", "StatefulSet", "statefulsets"),
-    namespaced("apps", "ReplicaSet", "replicasets"),
-    namespaced("apps", "DaemonSet", "daemonsets"),
-    namespaced("batch", "Job", "jobs"),
-    namespaced("policy", "PodDisruptionBudget", "poddisruptionbudgets"),
-    namespaced("", "ResourceQuota", "resourcequotas"),
-    namespaced("", "LimitRange", "limitranges"),
-    namespaced(
-        "autoscaling",
-        "HorizontalPodAutoscaler",
-        "horizontalpodautoscalers",
-    ),
-    cluster_scoped("", "Namespace", "namespaces"),
-    cluster_scoped("", "Node", "nodes"),
-    cluster_scoped("", "PersistentVolume", "persistentvolumes"),
-    cluster_scoped("storage.k8s.io", "VolumeAttachment", "volumeattachments"),
-    cluster_scoped("storage.k8s.io", "StorageClass", "storageclasses"),
-    cluster_scoped("storage.k8s.io", "CSINode", "csinodes"),
-    cluster_scoped("storage.k8s.io", "CSIDriver", "csidrivers"),
-];
-
-const fn namespaced(group: &'static str, name: &'static str, plural: &'static str) -> ApiKind {
-    ApiKind {
-        group,
-        name,
-        plural,
-        namespaced: true,
-    }
-}
-
-const fn cluster_scoped(group: &'static str, name: &'static str, plural: &'static str) -> ApiKind {
-    ApiKind {
-        group,
-        name,
-        plural,
-        namespaced: false,
-    }
-}
-
-impl ApiKind {
-    pub(crate) fn of(kind: Kind) -> Option<&'static ApiKind> {
-        KINDS.iter().find(|known| known.kind() == kind)
-    }
-
-    pub(crate) fn kind(&self) -> Kind {
-        Kind::from_name(self.plural)
-    }
-
-    /// Returns the field selector that limits a read of one namespace to its own Namespace object.
-    pub(crate) fn scope_selector(&self, namespace: Option<&str>) -> Option<String> {
-        by_name(namespace.filter(|_| self.kind() == Kind::Namespace)?).field_selector
-    }
-
-    pub(crate) fn resource(&self) -> ApiResource {
-        ApiResource::from_gvk_with_plural(
-            &GroupVersionKind::gvk(self.group, "v1", self.name),
-            self.plural,
-        )
-    }
-
-    /// Converts an object of this kind. Returns `None` if it is of no use for a diagnosis.
-    pub(crate) fn convert(&self, mut object: DynamicObject) -> Option<Object> {
-        object.metadata.managed_fields = None;
-        let fields = object.data.as_object_mut()?;
-        // List items do not include their kind.
-        fields.insert("kind".into(), self.name.into());
-        fields.insert(
-            "metadata".into(),
-            serde_json::to_value(object.metadata).ok()?,
-        );
-        Object::new(object.data)
-    }
-}
+use tsunagu_parser::observed::{ApiKind, Kind};
 
 /// Identifies an object in a cluster.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -114,6 +25,15 @@ pub(crate) struct Object {
 }
 
 impl Object {
+    /// Like [`Object::new`], for an item of a list, which does not include its kind.
+    pub(crate) fn from_item(kind: &ApiKind, mut item: DynamicObject) -> Option<Object> {
+        item.metadata.managed_fields = None;
+        let fields = item.data.as_object_mut()?;
+        fields.insert("kind".into(), kind.name.into());
+        fields.insert("metadata".into(), serde_json::to_value(item.metadata).ok()?);
+        Object::new(item.data)
+    }
+
     /// Filters and redacts an object. Returns `None` if it is of no use for a diagnosis.
     fn new(mut value: Value) -> Option<Object> {
         retain_fields(&mut value, &FIELDS);

@@ -122,7 +122,7 @@ impl Kind {
 
     /// Returns a name such as `deployments.apps`.
     pub(crate) fn plural(self) -> String {
-        self.with_group(self.api().aliases[0])
+        self.with_group(self.api().plural())
     }
 
     fn with_group(self, name: &str) -> String {

@@ -309,7 +309,7 @@ fn every_figure_is_in_exactly_one_bundle() {
 /// An undefined property yields no color: a box turns black and a badge loses its background.
 #[test]
 fn every_used_css_custom_property_is_defined() {
-    let sheet = stylesheet(&BUNDLES) + PAGE_STYLE + tsunagu_diagnosis_view::STYLE;
+    let sheet = stylesheet(&BUNDLES) + PAGE_STYLE + include_str!("../../../web/why/src/why.css");
     for kind in ["default", "tsunagu"] {
         let uses: Vec<&str> = sheet.split(&format!("var(--{kind}-")).skip(1).collect();
         assert!(uses.len() > 10, "{kind}");

@@ -8,5 +8,9 @@ mod panel;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod reference;
 mod text;
+mod view;
 
 pub use panel::{answer, respond};
+
+/// The CSS of a diagnosis, and of the page around it.
+pub const STYLE: &str = include_str!("why.css");

@@ -38,7 +38,7 @@ fn assets() -> [(&'static str, String); 3] {
     [
         (
             "errors/reference.css",
-            [BASE_STYLE, PAGE_STYLE, tsunagu_diagnosis_view::STYLE, style].concat(),
+            [BASE_STYLE, PAGE_STYLE, crate::STYLE, style].concat(),
         ),
         (
             "errors/reference.js",

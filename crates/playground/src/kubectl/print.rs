@@ -218,7 +218,7 @@ impl Process<'_> {
         let kinds = || Kind::all().filter(|kind| !unrelated.contains(kind));
         let items = kinds().flat_map(|kind| self.cluster.list(kind));
         let list = yaml::list(items.map(|object| object.manifest).collect());
-        let types = Vec::from_iter(kinds().map(|kind| kind.api().aliases[0])).join(",");
+        let types = Vec::from_iter(kinds().map(|kind| kind.api().plural())).join(",");
         self.streams.question = Some(Question {
             dump: format!("$ kubectl get {types} -A -o json\n{list:#}\n$ "),
             namespace: (!targets.all_namespaces).then(|| self.namespace().into()),

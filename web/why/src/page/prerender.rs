@@ -17,7 +17,7 @@ pub fn prerender(site: Site) -> String {
     let description = Lang::ALL
         .map(|lang| SiteText::DiagnosisLead.text(lang))
         .join(" ");
-    let style = minify(&(stylesheet(&BUNDLES) + PAGE_STYLE + tsunagu_diagnosis_view::STYLE));
+    let style = minify(&(stylesheet(&BUNDLES) + PAGE_STYLE + crate::STYLE));
     let script = site.script(include_str!("../../loader.js"), "./why-page");
     let head = format!(
         "<title>Tsunagu</title><meta name=\"description\" content=\"{description}\">\

@@ -2,7 +2,7 @@
 
 use super::{deadlock, markdown};
 use crate::text::PageText;
-use tsunagu_diagnosis_view::{
+use crate::view::{
     Extras, TimelineView, answer, assumptions, finding_rule, headline, rule_id, slug,
 };
 use tsunagu_i18n::Lang;

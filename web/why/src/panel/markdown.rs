@@ -114,7 +114,7 @@ mod tests {
 
     #[component]
     fn FixView(FixProps { fix }: &FixProps) -> Html {
-        tsunagu_diagnosis_view::steps(fix, Lang::En)
+        crate::view::steps(fix, Lang::En)
     }
 
     #[test]

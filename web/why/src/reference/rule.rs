@@ -1,9 +1,9 @@
 //! The reference page for one rule in the catalog of known errors.
 
 use super::{diagnosis_link, site_url};
+use crate::view::steps;
 use tsunagu_catalog::text::{Label, operation, persistence};
 use tsunagu_catalog::{Rule, catalog};
-use tsunagu_diagnosis_view::steps;
 use tsunagu_i18n::Lang;
 use tsunagu_site::lesson::Lesson;
 use tsunagu_site::lessons::LESSONS;

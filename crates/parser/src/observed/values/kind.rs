@@ -72,9 +72,7 @@ impl Kind {
 
     /// Returns its names and scope, or `None` for [`Kind::Other`].
     pub fn api(self) -> Option<&'static ApiKind> {
-        KINDS
-            .iter()
-            .find(|it| it.kind == self && self != Kind::Other)
+        ApiKind::parsed().find(|it| it.kind == self)
     }
 
     /// Formats an object reference, such as `pod/web-0`, or `pod/?` if the name is unknown.
@@ -108,6 +106,17 @@ pub struct ApiKind {
 }
 
 impl ApiKind {
+    /// Returns the kinds that the parser reads. The CLI lists them all, so `deploy/rbac.yaml` must
+    /// allow each.
+    pub fn parsed() -> impl Iterator<Item = &'static ApiKind> {
+        KINDS.iter().filter(|it| it.kind != Kind::Other)
+    }
+
+    /// Returns the name of the resource, such as `statefulsets`.
+    pub fn plural(&self) -> &'static str {
+        self.aliases[0]
+    }
+
     /// Looks up a name or alias without a group, ignoring case. Returns `None` if it is unknown.
     pub fn from_name(name: &str) -> Option<&'static ApiKind> {
         let is_match = |other: &&str| other.eq_ignore_ascii_case(name);

@@ -2,7 +2,7 @@
 
 mod playback;
 
-pub use playback::TimelineView;
+pub(crate) use playback::TimelineView;
 
 use tsunagu_catalog::text as reference;
 use tsunagu_check::Finding;
@@ -14,9 +14,6 @@ use tsunagu_why::{
     Layout, LocalizedDiagnostic, LocalizedFix, LocalizedReason, Part, Resolution, Severity, Step,
 };
 use yew::prelude::*;
-
-/// The CSS of a diagnosis and its input. Must follow [`tsunagu_ui::style::PAGE_STYLE`].
-pub const STYLE: &str = include_str!("why.css");
 
 /// Returns the icon for a [`Resolution`].
 fn resolution_icon(resolution: Resolution) -> Shape {
@@ -32,7 +29,7 @@ fn resolution_icon(resolution: Resolution) -> Shape {
 ///
 /// In a diagnostic about unapplied manifests, `outlook` lists the assumptions of the simulation
 /// instead. It is omitted here and rendered by [`assumptions`].
-pub fn headline(diagnostic: &LocalizedDiagnostic) -> Html {
+pub(crate) fn headline(diagnostic: &LocalizedDiagnostic) -> Html {
     let shape = match diagnostic.severity() {
         // A problem in a manifest is shown as a failure even if it is not certain to occur.
         _ if diagnostic.finding.is_some() => Shape::Cross,
@@ -54,7 +51,7 @@ pub fn headline(diagnostic: &LocalizedDiagnostic) -> Html {
 }
 
 /// Renders what the simulation assumed, if the diagnostic is about manifests.
-pub fn assumptions(diagnostic: &LocalizedDiagnostic) -> Html {
+pub(crate) fn assumptions(diagnostic: &LocalizedDiagnostic) -> Html {
     html! {
         if diagnostic.is_about_manifests() {
             <p class="assumptions">{ &diagnostic.outlook }</p>
@@ -64,7 +61,7 @@ pub fn assumptions(diagnostic: &LocalizedDiagnostic) -> Html {
 
 /// Renders the certainty and the rule ID of a problem in a manifest. Unlike in [`rule_id`], the ID
 /// is not a link, because the error reference has no pages for these rules.
-pub fn finding_rule(finding: &Finding, lang: Lang) -> Html {
+pub(crate) fn finding_rule(finding: &Finding, lang: Lang) -> Html {
     let certainty = match finding.severity {
         tsunagu_check::Severity::Error => Label::WillFail,
         _ => Label::CanFail,
@@ -78,7 +75,7 @@ pub fn finding_rule(finding: &Finding, lang: Lang) -> Html {
 }
 
 /// Renders the ID of the rule that identified the root cause, as a link to `url`.
-pub fn rule_id(id: &str, url: String, lang: Lang) -> Html {
+pub(crate) fn rule_id(id: &str, url: String, lang: Lang) -> Html {
     html! {
         <p class="rule-id">
             { reference::Label::KnownError.text(lang) }{ " " }
@@ -89,20 +86,20 @@ pub fn rule_id(id: &str, url: String, lang: Lang) -> Html {
 }
 
 /// A line of evidence, and its position in the chain of causes.
-pub type NumberedReason<'a> = (usize, &'a LocalizedReason);
+pub(crate) type NumberedReason<'a> = (usize, &'a LocalizedReason);
 
 /// What a page adds to the parts of an answer.
-pub struct Extras<'a> {
+pub(crate) struct Extras<'a> {
     /// Renders lines of evidence.
-    pub evidence: &'a dyn Fn(&[NumberedReason<'_>]) -> Html,
+    pub(crate) evidence: &'a dyn Fn(&[NumberedReason<'_>]) -> Html,
     /// What follows the key evidence, such as a diagram.
-    pub figure: Html,
+    pub(crate) figure: Html,
     /// Renders what follows the steps of the fix with this index, such as a preview.
-    pub after_fix: &'a dyn Fn(usize) -> Html,
+    pub(crate) after_fix: &'a dyn Fn(usize) -> Html,
 }
 
 /// Renders the evidence and the best fix, followed by the collapsed details.
-pub fn answer(diagnostic: &LocalizedDiagnostic, extras: &Extras<'_>, lang: Lang) -> Html {
+pub(crate) fn answer(diagnostic: &LocalizedDiagnostic, extras: &Extras<'_>, lang: Lang) -> Html {
     let part = |part: &Part<'_>| match part {
         Part::Evidence(reasons) => (extras.evidence)(reasons),
         Part::Heading(label) => html! { <h3>{ label.text(lang) }</h3> },
@@ -141,7 +138,7 @@ fn risk(text: &str, lang: Lang) -> Html {
 }
 
 /// Renders the steps of a fix and its expected duration.
-pub fn steps(fix: &LocalizedFix, lang: Lang) -> Html {
+pub(crate) fn steps(fix: &LocalizedFix, lang: Lang) -> Html {
     let step = |step: &Step<Option<String>, String>| {
         let risks = Html::from_iter(step.risks.iter().map(|found| risk(&found.message, lang)));
         let instruction = html! { <p class="instruction">{ fix.instruction(step) }</p> };
@@ -174,7 +171,7 @@ pub fn steps(fix: &LocalizedFix, lang: Lang) -> Html {
 }
 
 /// Returns the name of a value as it appears in `tsunagu why --json`.
-pub fn slug(value: impl serde::Serialize) -> String {
+pub(crate) fn slug(value: impl serde::Serialize) -> String {
     serde_json::to_string(&value)
         .unwrap_or_default()
         .replace('"', "")

@@ -17,29 +17,29 @@ const FRAME_DURATION: Duration = Duration::from_millis(800);
 
 /// Properties for [`TimelineView`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct TimelineViewProps {
+pub(crate) struct TimelineViewProps {
     /// The display language.
-    pub lang: Lang,
+    pub(crate) lang: Lang,
     /// The current state.
-    pub now: Picture,
+    pub(crate) now: Picture,
     /// The predicted future states.
     #[prop_or_default]
-    pub frames: Vec<Frame>,
+    pub(crate) frames: Vec<Frame>,
     /// Whether the state will not change without action.
     #[prop_or_default]
-    pub never_recovers: bool,
+    pub(crate) never_recovers: bool,
     /// The minimum length of the timeline in seconds, so that several timelines share one scale.
     #[prop_or_default]
-    pub span: u64,
+    pub(crate) span: u64,
     /// Whether to start playing on mount.
     #[prop_or_default]
-    pub play: bool,
+    pub(crate) play: bool,
 }
 
 /// Draws the nodes, volume and pods of a diagnosis. If there are predicted frames, a slider selects
 /// the time that is shown.
 #[component]
-pub fn TimelineView(props: &TimelineViewProps) -> Html {
+pub(crate) fn TimelineView(props: &TimelineViewProps) -> Html {
     let TimelineViewProps {
         lang,
         now,
