@@ -1,8 +1,8 @@
-// Measures click latency against a minimal Vue version of the lesson
-// (tests/hosts/vitepress/docs/components/Twin.vue), and the element's startup time. The exit code
-// is 1 if the median click is slower than in Vue, or if a startup budget is missed.
+// Measures the start-up and the clicks of the chapter's demo in a VitePress page, and those of a
+// minimal Vue version (tests/hosts/vitepress/docs/components/Twin.vue) in its place. The exit code
+// is 1 if a budget is missed.
 import { build } from './hosts/build.mjs';
-import { demo, host, launch, mounts, ready as waitUntilReady } from './browser/setup.mjs';
+import { demo, host, launch, mounts } from './browser/setup.mjs';
 import { serve } from './browser/server.mjs';
 
 const CLICKS = 500;
@@ -11,8 +11,8 @@ const WARMUP_CLICKS = 50;
 const BLOCKS = 5;
 const COLD_STARTS = 15;
 const THROTTLED_STARTS = 5;
-const FIRST_CLICK_BUDGET_MS = 15;
-const READY_BUDGET_MS = 150;
+/** The largest allowed ratio of each median to that of the Vue baseline. */
+const BUDGETS = { click: 1, 'first click': 2, 'ready after first byte': 1.5 };
 /** Lighthouse's "slow 4G": a round trip of 150 ms, 1.6 Mbit/s down and 750 kbit/s up. */
 const SLOW_4G = {
   offline: false,
@@ -24,18 +24,24 @@ const SLOW_4G = {
 mounts.unshift({ at: '/book/', from: build('vitepress') });
 const site = await serve(mounts, { isolated: true, brotli: true });
 const browser = await launch();
-const tsunagu = { url: host('bench.html', demo()), selector: 'tsunagu-demo' };
-const vue = { url: '/book/parts/twin', selector: '.twin' };
+const subjects = [
+  { url: '/book/parts/bench-tsunagu', selector: 'tsunagu-demo', event: 'tsunagu:ready' },
+  { url: '/book/parts/bench-vue', selector: '.twin', event: 'twin:ready' },
+].map(subject => ({
+  ...subject,
+  times: Object.fromEntries(Object.keys(BUDGETS).map(name => [name, []])),
+}));
 
-const open = async ({ url, selector }) => {
-  const context = await browser.newContext({ viewport: { width: 688, height: 900 } });
-  const page = await context.newPage();
-  await page.addInitScript(() =>
-    addEventListener('tsunagu:ready', () => (window.readyAt = performance.now())),
-  );
+/** Opens a page with an empty cache. Its `readyTime` resolves to the time since the first byte. */
+const open = async ({ url, event }) => {
+  const page = await browser.newPage({ viewport: { width: 688, height: 900 } });
+  await page.addInitScript(event => {
+    const elapsed = () =>
+      performance.now() - performance.getEntriesByType('navigation')[0].responseStart;
+    window.readyTime = new Promise(resolve => addEventListener(event, () => resolve(elapsed())));
+  }, event);
   await page.goto(site.url + url);
-  await page.locator(selector).waitFor();
-  if (selector === tsunagu.selector) await waitUntilReady(page);
+  await page.evaluate(() => window.readyTime);
   await page.waitForTimeout(100);
   return page;
 };
@@ -109,80 +115,43 @@ async function measureThrottledStart(url) {
   return time;
 }
 
-const quantile = (times, fraction) =>
-  [...times].sort((a, b) => a - b)[Math.min(times.length - 1, Math.floor(times.length * fraction))];
-const ms = time => `${time.toFixed(3)} ms`;
+const median = times => times.toSorted((a, b) => a - b)[times.length >> 1];
 
-const subjects = [tsunagu, vue];
-const times = new Map(subjects.map(subject => [subject, []]));
-const openPages = new Map();
-for (const subject of subjects) openPages.set(subject, await open(subject));
-// Warm up, then alternate so that background load affects both alike.
-for (const subject of subjects) await measureClicks(openPages.get(subject), subject, WARMUP_CLICKS);
+// The subjects alternate, so that background load affects both alike.
+for (const subject of subjects) {
+  subject.page = await open(subject);
+  await measureClicks(subject.page, subject, WARMUP_CLICKS);
+}
 for (let block = 0; block < BLOCKS; block++) {
+  for (const subject of subjects)
+    subject.times.click.push(...(await measureClicks(subject.page, subject, CLICKS / BLOCKS)));
+}
+for (let round = 0; round < COLD_STARTS; round++) {
   for (const subject of subjects) {
-    const samples = await measureClicks(openPages.get(subject), subject, CLICKS / BLOCKS);
-    times.get(subject).push(...samples);
+    const page = await open(subject);
+    subject.times['first click'].push(...(await measureClicks(page, subject, 1)));
+    subject.times['ready after first byte'].push(await page.evaluate(() => window.readyTime));
+    await page.close();
   }
 }
-
-const firstClickTimes = [];
-const readyTimes = [];
-for (let round = 0; round < COLD_STARTS; round++) {
-  const page = await open(tsunagu);
-  firstClickTimes.push(...(await measureClicks(page, tsunagu, 1)));
-  readyTimes.push(
-    await page.evaluate(
-      () => window.readyAt - performance.getEntriesByType('navigation')[0].responseStart,
-    ),
+for (const [name, budget] of Object.entries(BUDGETS)) {
+  const [tsunagu, vue] = subjects.map(({ times }) => median(times[name]));
+  const isMet = tsunagu / vue <= budget;
+  if (!isMet) process.exitCode = 1;
+  console.log(
+    `${name}: ${tsunagu.toFixed(2)} ms, Vue ${vue.toFixed(2)} ms, ` +
+      `ratio ${(tsunagu / vue).toFixed(2)}, budget ${budget} ${isMet ? 'met' : 'MISSED'}`,
   );
-  await page.context().close();
 }
-const throttledTimes = new Map();
-for (const [name, url] of Object.entries({ embed: tsunagu.url, page: '/page/en/' })) {
-  const samples = [];
+
+for (const [name, url] of Object.entries({
+  embed: host('bench.html', demo()),
+  page: '/page/en/',
+})) {
+  const times = [];
   for (let round = 0; round < THROTTLED_STARTS; round++)
-    samples.push(await measureThrottledStart(url));
-  throttledTimes.set(name, samples);
+    times.push(await measureThrottledStart(url));
+  console.log(`first working click on 4G, ${name}: ${Math.round(median(times))} ms`);
 }
 await browser.close();
 await site.close();
-
-const ratio = quantile(times.get(tsunagu), 0.5) / quantile(times.get(vue), 0.5);
-const verdict = isMet => {
-  if (!isMet) process.exitCode = 1;
-  return isMet ? 'met' : 'MISSED';
-};
-const latencyRow = (name, samples) => [
-  name,
-  ...[0.1, 0.5, 0.99].map(fraction => ms(quantile(samples, fraction))),
-  '',
-];
-const startupRow = (name, samples, budget) => {
-  const median = quantile(samples, 0.5);
-  return [
-    name,
-    ms(quantile(samples, 0.1)),
-    ms(median),
-    ms(Math.max(...samples)),
-    `${budget} ms ${verdict(median < budget)}`,
-  ];
-};
-const rows = [
-  ['', 'p10', 'p50', 'p99', 'budget'],
-  latencyRow('click, Tsunagu', times.get(tsunagu)),
-  latencyRow('click, Vue baseline', times.get(vue)),
-  ['ratio of medians', '', ratio.toFixed(2), '', `1 ${verdict(ratio <= 1)}`],
-  startupRow('first click', firstClickTimes, FIRST_CLICK_BUDGET_MS),
-  startupRow('ready after first byte', readyTimes, READY_BUDGET_MS),
-  ...[...throttledTimes].map(([name, samples]) =>
-    latencyRow(`first working click on 4G, ${name}`, samples),
-  ),
-];
-const widths = rows[0].map((_, column) => Math.max(...rows.map(row => row[column].length)));
-for (const row of rows) {
-  const cells = row.map((cell, column) =>
-    column ? cell.padStart(widths[column]) : cell.padEnd(widths[column]),
-  );
-  console.log(cells.join('  '));
-}

@@ -14,6 +14,11 @@ test(
   async ({ page, t }) => {
     const server = spawn(binaryPath('xtask'), ['serve']);
     t.after(() => server.kill());
+    // Trunk survives a failed build. Stopping it fails the test with its output.
+    waitForOutput(server, /hook call .* bad status/).then(
+      () => server.kill(),
+      () => {},
+    );
     // This is how Trunk reports the end of a build.
     const built = waitForOutput(server, /The whole site is ready[^]*success/);
     const [, address] = await waitForOutput(server, /The demo is at (\S+) /);
@@ -37,8 +42,10 @@ test(
     await page.goto(`${address}en/reclaim/`);
     const article = repoPath('web/site/articles/reclaim.en.md');
     const original = readFileSync(article, 'utf8');
-    t.after(() => writeFileSync(article, original));
-    writeFileSync(article, `${original}\nAdded by serve.test.mjs.\n`);
-    await page.getByText('Added by serve.test.mjs.').waitFor({ timeout });
+    process.on('exit', () => writeFileSync(article, original));
+    for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(1));
+    const edit = `Added by serve.test.mjs at ${Date.now()}.`;
+    writeFileSync(article, `${original}\n${edit}\n`);
+    await page.getByText(edit).waitFor({ timeout });
   },
 );

@@ -222,8 +222,8 @@ struct Outcome {
 impl Suite {
     /// Runs the checks named in `args`, or all of them. A failure does not stop the other checks.
     ///
-    /// `--full` adds the slow checks, runs the exploration and fuzz tests in their long form, and tests
-    /// optimized WebAssembly. The last line of output is `N passed, M failed`.
+    /// `--full` adds the slow checks, runs the exploration and fuzz tests in their long form, and
+    /// tests optimized WebAssembly. The last line of output is `N passed, M failed`.
     ///
     /// # Errors
     /// If a name is unknown, a required tool cannot be installed, or a command cannot be started.

@@ -1,16 +1,14 @@
 //! Builds and serves the site with Trunk, and builds the embed. `web/generator` writes both.
 
 use crate::dist::LICENSES;
-use crate::files::{copy_into, empty_dir};
-use crate::process::{command, run, run_command, workspace_root};
+use crate::files::{copy_into, empty_dir, read, write};
+use crate::process::{command, run, run_command};
 use crate::tools::Requirement;
 use anyhow::{Context, Result};
 use std::env;
-use std::fs::File;
 use std::net::{TcpListener, TcpStream};
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
-use std::time::SystemTime;
 
 /// The environment variable in which [`serve`] passes the server's address to [`trunk_hook`].
 const SERVER_ADDRESS: &str = "TSUNAGU_SERVER_ADDRESS";
@@ -87,11 +85,9 @@ pub(crate) fn trunk_hook() -> Result<()> {
         );
     } else {
         // Trunk starts its server after the first build, so that one has only the lessons.
-        // Touching a file that Trunk watches starts the second.
+        // Rewriting a file that Trunk watches starts the second.
         generate(Product::Lessons, profile, &directory)?;
-        File::open(workspace_root().join("index.html"))
-            .and_then(|file| file.set_modified(SystemTime::now()))
-            .context("cannot touch index.html")?;
+        write("index.html", &read("index.html")?)?;
     }
     Ok(())
 }

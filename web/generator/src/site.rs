@@ -52,12 +52,12 @@ pub(crate) fn build(profile: &str, output: &Output) -> Result<()> {
 /// Writes the playground, the diagnosis page and the error reference.
 #[cfg(feature = "apps")]
 fn write_apps(site: Site, output: &Output) -> Result<()> {
-    use tsunagu_playground_page::{LOADER, Playground, STYLE};
+    use tsunagu_playground_page::{Playground, START_SCRIPT, STYLE};
     use tsunagu_why_page::{page, reference};
 
     for lang in Lang::ALL {
         let app = yew::html! { <Playground {lang} /> };
-        let html = site.render_playground(app, STYLE, LOADER, lang);
+        let html = site.render_playground(app, STYLE, START_SCRIPT, lang);
         output.write(&Page::Playground.file(lang), html)?;
     }
     output.write(paths::DIAGNOSIS, page::prerender(site))?;

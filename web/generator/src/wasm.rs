@@ -5,7 +5,7 @@ use anyhow::{Context, Result, ensure};
 use serde::Deserialize;
 use std::fs;
 use std::hash::{DefaultHasher, Hasher};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use wasm_bindgen_cli_support::Bindgen;
 
@@ -14,9 +14,11 @@ pub(crate) struct Module {
     /// The name of the Cargo target. A module named `*-worker` gets a classic script for a web
     /// worker, and all others get an ES module.
     pub(crate) name: String,
-    /// A hash of the contents.
+    /// A hash of the module and of the options for its bindings.
     pub(crate) hash: u64,
-    path: PathBuf,
+    bytes: Vec<u8>,
+    /// The directory of the bindings. They take seconds, and most edits change few modules.
+    cache: PathBuf,
 }
 
 /// A line of Cargo's JSON output.
@@ -45,45 +47,49 @@ pub(crate) fn compile(package: &str, features: &str, profile: &str) -> Result<Ve
         paths.extend(message?.filenames);
     }
     paths.retain(|path| path.extension().is_some_and(|it| it == "wasm"));
-    paths.into_iter().map(Module::open).collect()
+    paths
+        .iter()
+        .map(|path| Module::open(path, features))
+        .collect()
 }
 
 impl Module {
-    fn open(path: PathBuf) -> Result<Module> {
+    fn open(path: &Path, features: &str) -> Result<Module> {
+        let bytes = fs::read(path)?;
         let mut hasher = DefaultHasher::new();
-        hasher.write(&fs::read(&path)?);
-        let name = path.file_stem().unwrap_or_default();
+        hasher.write(&bytes);
+        hasher.write(include_bytes!("wasm.rs"));
+        let name = path.file_stem().unwrap_or_default().to_string_lossy();
         Ok(Module {
-            name: name.to_string_lossy().into_owned(),
+            cache: path.with_file_name(format!("bindgen/{name}+{features}")),
+            name: name.into_owned(),
             hash: hasher.finish(),
-            path,
+            bytes,
         })
     }
 
     /// Writes `NAME.js` and `NAME_bg.wasm`.
     pub(crate) fn write(&self, name: &str, output: &Output) -> Result<()> {
-        // wasm-bindgen takes seconds, and most edits leave most modules as they are.
-        let cache = self.path.with_file_name("bindgen").join(name);
-        let stamp = cache.join(format!("{:x}", self.hash));
+        let cache = &self.cache;
+        let stamp = cache.join(format!("{name}-{:x}", self.hash));
         if !stamp.exists() {
             if cache.exists() {
-                fs::remove_dir_all(&cache)?;
+                fs::remove_dir_all(cache)?;
             }
             let is_worker = self.name.ends_with("-worker");
             Bindgen::new()
-                .input_path(&self.path)
-                .out_name(name)
+                .input_bytes(name, self.bytes.clone())
                 .web(!is_worker)?
                 .no_modules(is_worker)?
                 // Function names would take up a quarter of the download.
                 .remove_name_section(true)
                 .remove_producers_section(true)
                 .demangle(false)
-                .generate(&cache)
+                .generate(cache)
                 .with_context(|| format!("cannot generate the bindings of {name}"))?;
             fs::write(stamp, "")?;
         }
-        output.copy(&cache, &format!("{name}.js"))?;
-        output.copy(&cache, &format!("{name}_bg.wasm"))
+        output.copy(cache, &format!("{name}.js"))?;
+        output.copy(cache, &format!("{name}_bg.wasm"))
     }
 }

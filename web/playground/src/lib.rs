@@ -28,7 +28,7 @@ use yew::prelude::*;
 pub const STYLE: &str = include_str!("playground.css");
 
 /// The script that starts the playground on its page of the site.
-pub const LOADER: &str = include_str!("../loader.js");
+pub const START_SCRIPT: &str = include_str!("../start.js");
 
 /// Properties for [`Playground`].
 #[derive(Clone, PartialEq, Properties)]

@@ -1,5 +1,5 @@
-//! The playground as a JavaScript module, for `loader.js` and for the custom element. It has the same
-//! interface as the bundles of `tsunagu-embed`.
+//! The playground as a JavaScript module, for `start.js` and for the custom element. It has the
+//! same interface as the bundles of `tsunagu-embed`.
 
 use js_sys::{Function, JSON, Reflect};
 use tsunagu_i18n::Lang;

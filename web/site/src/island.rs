@@ -43,7 +43,7 @@ pub fn start(figures: &'static [Figure], observe: Option<Observe>) {
     }
 }
 
-/// Replaces the prerendered markup, and tells `loader.js`.
+/// Replaces the prerendered markup, and tells `start.js`.
 fn reveal(container: &Element, root: &Element) {
     container.replace_children_with_node_1(root);
     // These fail only for invalid names.

@@ -15,9 +15,9 @@ use tsunagu_ui::style::PAGE_STYLE;
 use yew::prelude::*;
 
 /// The script that starts the figures of a page.
-const LOADER: &str = concat!(
+const START_SCRIPT: &str = concat!(
     include_str!("../../embed/early-input.js"),
-    include_str!("../loader.js")
+    include_str!("../start.js")
 );
 
 /// A page, which exists in each language.
@@ -134,11 +134,11 @@ impl Site<'_> {
     }
 
     /// Returns the HTML of [`Page::Playground`] around the application, with its CSS and its
-    /// loader. They are arguments because the lessons do not depend on the playground.
+    /// script. They are arguments because the lessons do not depend on the playground.
     #[must_use]
-    pub fn render_playground(self, app: Html, style: &str, loader: &str, lang: Lang) -> String {
+    pub fn render_playground(self, app: Html, style: &str, start: &str, lang: Lang) -> String {
         let (head, body) = self.parts(Page::Playground, TO_ROOT, app, lang);
-        let script = self.script(loader, &format!("{TO_ROOT}playground"));
+        let script = self.script(start, &format!("{TO_ROOT}playground"));
         let head = format!("{head}<style>{}</style>{script}", minify(style));
         self.fill(&lang_attribute(lang), &head, body)
     }
@@ -164,13 +164,14 @@ impl Site<'_> {
             .replacen(body_marker, &render(body), 1)
     }
 
-    /// Returns the `<script>` that loads a WebAssembly module. `loader` is JavaScript that defines
-    /// `start(scriptUrl, wasmUrl)`, and `module` is a relative URL without an extension.
+    /// Returns the `<script>` that loads a WebAssembly module. `start` is JavaScript that defines
+    /// `start(scriptUrl, wasmUrl)` with the functions of `load.js`, and `module` is a relative URL
+    /// without an extension.
     #[must_use]
-    pub fn script(self, loader: &str, module: &str) -> String {
-        let version = self.version;
+    pub fn script(self, start: &str, module: &str) -> String {
+        let (load, version) = (include_str!("../load.js"), self.version);
         format!(
-            r#"<script type="module">{loader}start("{module}.js?{version}", "{module}_bg.wasm?{version}");</script>"#
+            r#"<script type="module">{load}{start}start("{module}.js?{version}", "{module}_bg.wasm?{version}");</script>"#
         )
     }
 
@@ -186,7 +187,7 @@ impl Site<'_> {
             minify(&style)
         );
         if let Some(module) = module {
-            head += &self.script(LOADER, &format!("{root}site-{module}"));
+            head += &self.script(START_SCRIPT, &format!("{root}site-{module}"));
         }
 
         let other = lang.other();

@@ -158,7 +158,7 @@ pub(super) fn playground(app: Html, lang: Lang) -> Html {
     }
 }
 
-/// With `keeps_state`, `loader.js` adds the state of the page's figure to the link.
+/// With `keeps_state`, `start.js` adds the state of the page's figure to the link.
 fn playground_card(root: &str, keeps_state: bool, lang: Lang) -> Html {
     let href = format!("{root}{}", paths::playground(lang));
     html! {

@@ -18,7 +18,7 @@ pub fn prerender(site: Site) -> String {
         .map(|lang| SiteText::DiagnosisLead.text(lang))
         .join(" ");
     let style = minify(&(stylesheet(&BUNDLES) + PAGE_STYLE + crate::STYLE));
-    let script = site.script(include_str!("../../loader.js"), "./why-page");
+    let script = site.script("const start = load;", "./why-page");
     let head = format!(
         "<title>Tsunagu</title><meta name=\"description\" content=\"{description}\">\
          <style>{style}</style><script>{PREFERENCES_SCRIPT}</script>{script}"

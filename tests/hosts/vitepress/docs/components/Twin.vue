@@ -1,7 +1,9 @@
 <script setup>
 // A minimal Vue version of the lesson's two node cards. tests/bench.mjs uses it as the baseline for
-// click latency.
-import { computed, reactive } from 'vue'
+// start-up and clicks.
+import { computed, onMounted, reactive } from 'vue'
+
+onMounted(() => dispatchEvent(new Event('twin:ready')))
 
 const nodes = ['node-a', 'node-b']
 const state = reactive({ attached: null, pods: {}, outcome: 'ok', log: ['pv-1 を作った'] })

@@ -28,21 +28,9 @@ function diagnose(question) {
   return new Promise(resolve => (port1.onmessage = ({ data }) => resolve(data)));
 }
 
-const reportFailure = () => (document.querySelector('.load-failed').hidden = false);
-addEventListener('tsunagu:panic', reportFailure);
-
 async function start(script, wasm) {
-  try {
-    const [module, response] = await Promise.all([import(script), fetch(wasm)]);
-    await module.default({ module_or_path: response });
-    render(module);
-  } catch (error) {
-    reportFailure();
-    throw error;
-  }
-}
-
-function render(module) {
+  addEventListener('tsunagu:panic', reportFailure);
+  const module = await load(script, wasm);
   const mount = new module.Mount(document.createElement('div'));
   // Page translators replace text nodes that Yew still references.
   mount.node.translate = false;

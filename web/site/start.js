@@ -41,13 +41,5 @@ async function start(script, wasm) {
   // After a reload or the back button, the browser restores the position itself.
   if (performance.getEntriesByType('navigation')[0]?.type === 'navigate') showLinkedFigure();
   addEventListener('hashchange', showLinkedFigure);
-
-  try {
-    // Both downloads start at once, which saves a round trip.
-    const [module, response] = await Promise.all([import(script), fetch(wasm)]);
-    await module.default({ module_or_path: response });
-  } catch (error) {
-    document.querySelector('.load-failed').hidden = false;
-    throw error;
-  }
+  await load(script, wasm);
 }
