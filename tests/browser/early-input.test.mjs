@@ -2,6 +2,7 @@
 // ready. Each test holds back a response.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
+import { markup } from '../../dist/embed/prerendered.js';
 import { knownError } from './diagnosis.mjs';
 import { lessons } from './figures.mjs';
 import { delayRequests, host, lesson, mounts, ready, repoPath, site, test } from './harness.mjs';
@@ -52,11 +53,7 @@ for (const [slug, figures] of Object.entries(lessons)) {
     async ({ page }) => {
       const url = `/page/en/${slug}/`;
       let compared = 0;
-      for (const kind of [
-        'button.suggested',
-        'label:has([type="radio"]:not(:checked))',
-        '[type="range"]',
-      ]) {
+      for (const kind of ['button.suggested', 'label:has([type="radio"]:not(:checked))']) {
         const useControls = async () => {
           const used = [];
           for (const figure of figures.map(id => page.locator(`#${id}`))) {
@@ -131,6 +128,34 @@ for (const [name, url, pattern] of [
     await waitForDimmed(page.locator('.lesson'), false);
   });
 }
+
+test(
+  'a click follows its control through a change of layout and of language',
+  {},
+  async ({ page }) => {
+    const url = embedded('quorum');
+    const useControls = async () => {
+      await page.locator('label:has([data-value="four-voters"])').click();
+      await page.locator('button[data-domain="host-3"]').click();
+    };
+    await page.goto(site().url + url);
+    await ready(page);
+    await useControls();
+    const expected = await permalink(page);
+
+    const release = await openSlowly(page, url, WASM);
+    await page.waitForLoadState('domcontentloaded');
+    await useControls();
+    await page.locator('tsunagu-demo').evaluate(demo => (demo.lang = 'ja'));
+    release();
+    await page.locator(`[data-permalink="${expected}"]`).waitFor();
+  },
+);
+
+test('no figure opens with a control that a click cannot replay', {}, async ({ page }) => {
+  await page.setContent(Object.values(markup).join(''));
+  assert.equal(await page.locator('input:not([type="radio"]), select, textarea').count(), 0);
+});
 
 test('a panel that was closed before loading stays closed', {}, async ({ page }) => {
   const release = await openSlowly(page, volumes.site, WASM);

@@ -10,7 +10,7 @@ const timeout = 45 * 60_000;
 test(
   'the lessons work first, the other pages follow, and an edit appears in the browser',
   // Trunk's script for reloading cannot connect to the test's own server.
-  { locale: 'en', timeout, allowedErrors: /WebSocket/ },
+  { locale: 'en', timeout, allowedErrors: /__trunk_address__/ },
   async ({ page, t }) => {
     const server = spawn(binaryPath('xtask'), ['serve']);
     t.after(() => server.kill());

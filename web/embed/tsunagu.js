@@ -106,7 +106,7 @@ class TsunaguDemo extends HTMLElement {
     if (!this.#mount) {
       if (!this.isConnected) return;
       if (oldValue === null) return this.#updateRecording();
-      this.#showPrerendered();
+      this.#showPrerendered(name === 'lesson' ? [] : this.#takeInput());
       viewportObserver.observe(this); // the previous download may have failed
     } else if (this.#bundle === this.#mountedBundle) {
       this.#showLesson();
@@ -151,9 +151,9 @@ class TsunaguDemo extends HTMLElement {
   }
 
   /** The prerendered markup shows the initial state, so its input does not apply to another one. */
-  #updateRecording() {
+  #updateRecording(earlierInput) {
     if (this.#attributes.state) this.#takeInput();
-    else this.#stopRecording ??= recordInput(this.#root);
+    else this.#stopRecording ??= recordInput(this.#root, earlierInput);
   }
 
   /** Stops recording, and returns the input to the prerendered markup. */
@@ -199,11 +199,11 @@ class TsunaguDemo extends HTMLElement {
   }
 
   /** Shows the prerendered initial state, or the element's children if the lesson is unknown. */
-  #showPrerendered() {
+  #showPrerendered(earlierInput) {
     const { lesson, lang } = this.#attributes;
     this.#root.innerHTML = markup[`${lesson}.${lang}`] ?? '<slot></slot>';
     this.#takeInput(); // it was meant for the previous markup
-    this.#updateRecording();
+    this.#updateRecording(earlierInput);
   }
 
   #showLesson() {

@@ -115,16 +115,14 @@ const BUILD: Lane = &[
         .short_args("--dev")
         .requires(&[Requirement::Trunk]),
     Check::new("embed", "cargo xtask embed").short_args("--dev"),
-    // `--profile dev` reuses the build of the pages.
     Check::tests(
         "wasm",
         "wasm-pack test --headless --chrome --mode no-install web/embed",
     )
-    .short_args("--profile dev")
     .requires(WASM_PACK_TEST),
     Check::tests(
         "prompt",
-        "wasm-pack test --headless --chrome --mode no-install web/playground --lib --profile dev",
+        "wasm-pack test --headless --chrome --mode no-install web/playground --lib",
     )
     .requires(WASM_PACK_TEST),
     Check::new(
