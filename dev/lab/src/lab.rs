@@ -131,8 +131,7 @@ impl Lab {
     }
 
     /// Creates a kubeconfig for a user with the `edit` role in one namespace, who cannot read
-    /// nodes, PVs, VolumeAttachments or StorageClasses. The namespace is created if needed. Does
-    /// not work with [`Lab::api_server`].
+    /// nodes, PVs, VolumeAttachments or StorageClasses. The namespace is created if needed.
     pub fn namespaced_kubeconfig(&self, namespace: &str) -> Result<PathBuf> {
         let key = Kind::Namespace.named(namespace);
         self.block_on(self.api.ensure(&key, json!({})))?;
