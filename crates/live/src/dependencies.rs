@@ -371,8 +371,7 @@ impl Reader<'_> {
             namespace: self.namespace.into(),
             name: name.into(),
         };
-        let object: serde_json::Value = serde_json::from_str(&self.objects.get(&key)?.json).ok()?;
-        let selector = LabelSelector::deserialize(&object["spec"]["selector"]).ok()?;
+        let selector = LabelSelector::deserialize(&self.objects.get(&key)?.selector).ok()?;
         Some(Selector::try_from(selector).ok()?.to_string())
     }
 }

@@ -19,8 +19,8 @@ pub(crate) struct Key {
 #[derive(Debug)]
 pub(crate) struct Object {
     pub(crate) key: Key,
-    /// The retained fields as JSON.
-    pub(crate) json: Box<str>,
+    /// The value of `spec.selector`, or null.
+    pub(crate) selector: Value,
     pub(crate) resource: Resource,
 }
 
@@ -35,9 +35,8 @@ impl Object {
     }
 
     /// Filters and redacts an object. Returns `None` if it is of no use for a diagnosis.
-    fn new(mut value: Value) -> Option<Object> {
-        retain_fields(&mut value, &FIELDS);
-        redact(&mut value);
+    fn new(value: Value) -> Option<Object> {
+        let value = trim(value);
         let text = |pointer| value.pointer(pointer).and_then(Value::as_str);
         let namespace = text("/metadata/namespace").unwrap_or_default();
         let key = Key {
@@ -45,13 +44,19 @@ impl Object {
             namespace: namespace.into(),
             name: text("/metadata/name")?.into(),
         };
-        let json = value.to_string();
         Some(Object {
             key,
-            resource: Resource::from_json(&json)?,
-            json: json.into(),
+            resource: Resource::from_json(&value.to_string())?,
+            selector: value["spec"]["selector"].clone(),
         })
     }
+}
+
+/// Returns only the [`FIELDS`] of an object, redacted.
+fn trim(mut object: Value) -> Value {
+    retain_fields(&mut object, &FIELDS);
+    redact(&mut object);
+    object
 }
 
 /// The fields to retain: only those that `tsunagu_why` reads. A pod's environment or a driver's
@@ -116,7 +121,7 @@ fn redact(value: &mut Value) {
 
 #[cfg(test)]
 mod tests {
-    use super::Object;
+    use super::trim;
     use serde_json::json;
 
     #[test]
@@ -129,7 +134,7 @@ mod tests {
             "spec": {"containers": [container], "template": {"spec": {"containers": [container]}}},
             "status": {"phase": "Pending"},
         });
-        let json = Object::new(pod).expect("a valid pod").json;
+        let json = trim(pod).to_string();
         assert!(!json.contains("hunter2"), "{json}");
     }
 
@@ -150,7 +155,7 @@ mod tests {
                 "spec": {"csi": {"volumeHandle": "smb://bob:hunter2@files"}},
             }),
         ] {
-            let json = Object::new(object).expect("a relevant object").json;
+            let json = trim(object).to_string();
             assert!(
                 json.contains("[REDACTED]") && !json.contains("hunter2"),
                 "{json}"

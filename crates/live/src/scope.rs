@@ -78,31 +78,3 @@ fn bare_names(targets: &[Target]) -> impl Iterator<Item = &str> {
         _ => None,
     })
 }
-
-#[cfg(test)]
-mod tests {
-    use tsunagu_i18n::Lang;
-    use tsunagu_why::{Resolution, diagnose_all};
-
-    #[test]
-    fn the_restart_of_a_node_that_has_probably_failed_needs_all_namespaces() {
-        let state = tsunagu_parser::read(
-            "\
-Name:           db-0
-Namespace:      shop
-Node:           node-a/10.0.0.1
-Status:         Terminating (lasts 20m)
-Controlled By:  StatefulSet/db
-Volumes:
-  data:
-    ClaimName:  data
-Events:
-  Warning  NodeNotReady  25m  node-controller  Node is not ready
-",
-        );
-        let diagnosis = &diagnose_all(&state, Lang::En).items[0];
-        assert_eq!(diagnosis.resolution, Resolution::Unknown);
-        assert!(diagnosis.fixes[0].description.contains("Restart node-a"));
-        assert!(diagnosis.fixes[0].affects_whole_node());
-    }
-}

@@ -10,8 +10,8 @@ pub fn empty(namespace: Option<&str>, lang: Lang) -> String {
             format!("Namespace {name} には、実行中または待機中のオブジェクトがありません。")
         }
         (Lang::En, Some(name)) => format!("Nothing is running or waiting in namespace {name}."),
-        (Lang::Ja, None) => "ストレージ待ちのオブジェクトはありません".into(),
-        (Lang::En, None) => "Nothing is waiting for storage".into(),
+        (Lang::Ja, None) => "クラスターには、実行中または待機中のオブジェクトがありません。".into(),
+        (Lang::En, None) => "Nothing is running or waiting in the cluster.".into(),
     }
 }
 

@@ -2,9 +2,7 @@
 
 use crate::api::{Api, JsonExt, Kind};
 use crate::binaries::Binaries;
-use crate::control_plane::{
-    API_SERVER, CONTROLLER_MANAGER, ControlPlane, ETCD, Flags, SCHEDULER, Speed,
-};
+use crate::control_plane::{API_SERVER, CONTROLLER_MANAGER, ControlPlane, ETCD, Flags, SCHEDULER};
 use crate::fake::{Call, Fakes, Power, lock};
 use anyhow::{Context, Result, anyhow, ensure};
 use kube::api::DeleteParams;
@@ -13,7 +11,7 @@ use serde_json::json;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
-use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
+use std::sync::{Arc, Mutex, MutexGuard};
 use std::thread;
 use std::time::{Duration, Instant};
 use tokio::runtime::{self, Runtime};
@@ -33,11 +31,10 @@ pub(crate) const WAIT_TIMEOUT: Duration = Duration::from_secs(240);
 pub struct Lab {
     runtime: Runtime,
     api: Api,
-    fakes: OnceLock<Arc<Fakes>>,
+    pub(crate) fakes: Arc<Fakes>,
     control_plane: Mutex<ControlPlane>,
     kubeconfig: PathBuf,
     kubectl: PathBuf,
-    speed: Speed,
 }
 
 impl Lab {
@@ -48,7 +45,7 @@ impl Lab {
     pub fn start(binaries: &Binaries) -> Result<Lab> {
         let lab = Lab::empty(binaries, Flags::default())?;
         for (driver, _) in drivers()? {
-            lab.block_on(lab.fakes().add_driver(&driver))?;
+            lab.block_on(lab.fakes.add_driver(&driver))?;
         }
         lab.apply(include_str!("classes.yaml"))?;
         for (node, zone) in [
@@ -61,7 +58,8 @@ impl Lab {
         Ok(lab)
     }
 
-    fn start_api_server(binaries: &Binaries, flags: Flags) -> Result<Lab> {
+    /// Starts the control plane, without nodes or CSI drivers.
+    pub(crate) fn empty(binaries: &Binaries, flags: Flags) -> Result<Lab> {
         let mut control_plane = ControlPlane::new(binaries, flags)?;
         control_plane.start(ETCD)?;
         control_plane.start(API_SERVER)?;
@@ -71,26 +69,20 @@ impl Lab {
             .enable_all()
             .build()?;
         let api = runtime.block_on(connect(&kubeconfig))?;
+        let fakes = runtime.block_on(async { Fakes::start(api.clone(), flags.speed) });
         let kubectl = binaries.path("kubectl");
         let lab = Lab {
             runtime,
             api,
-            fakes: OnceLock::new(),
+            fakes,
             control_plane: Mutex::new(control_plane),
             kubeconfig,
             kubectl,
-            speed: flags.speed,
         };
         // An empty patch succeeds once the API server has created the `default` namespace.
         let namespace = Kind::Namespace.named("default");
         lab.retry(|| Ok(lab.block_on(lab.api.patch(&namespace, json!({})))?))?;
         lab.wait_for("get --raw /readyz", "ok")?;
-        Ok(lab)
-    }
-
-    /// Starts the full control plane, without nodes or CSI drivers.
-    pub(crate) fn empty(binaries: &Binaries, flags: Flags) -> Result<Lab> {
-        let lab = Lab::start_api_server(binaries, flags)?;
         lab.control_plane().start(CONTROLLER_MANAGER)?;
         lab.control_plane().start(SCHEDULER)?;
 
@@ -106,7 +98,7 @@ impl Lab {
             },
         }});
         lab.block_on(lab.api.create(&probe, deployment))?;
-        let pods = || lab.fakes().cache.all(Kind::Pod);
+        let pods = || lab.fakes.cache.all(Kind::Pod);
         lab.retry(|| {
             pods()
                 .find(|pod| !pod.condition("PodScheduled").is_null())
@@ -219,14 +211,14 @@ impl Lab {
             limits,
             ..NodeSpec::new(parse_name(name)?)
         };
-        self.block_on(self.fakes().add_node(spec, node_drivers))?;
+        self.block_on(self.fakes.add_node(spec, node_drivers))?;
         self.wait_until_untainted(name)
     }
 
     /// Powers a machine off or on, or disconnects it. An unreachable node becomes `NotReady` after
     /// 40 to 60 seconds.
     pub fn set_power(&self, node: &str, power: Power) -> Result<()> {
-        self.fakes().set_power(node, power)
+        self.fakes.set_power(node, power)
     }
 
     /// Makes the driver fail `call` for `object` until [`Lab::clear_failure`] is called.
@@ -255,18 +247,11 @@ impl Lab {
     /// observed it.
     pub(crate) fn wait_until_untainted(&self, name: &str) -> Result<()> {
         self.retry(|| {
-            let node = self.fakes().cache.get(&Kind::Node.named(name));
+            let node = self.fakes.cache.get(&Kind::Node.named(name));
             let is_untainted = node.is_some_and(|node| node.spec["taints"].items().len() == 0);
             ensure!(is_untainted, "{name} is not schedulable");
             Ok(())
         })
-    }
-
-    /// Returns the fakes, starting them on first use.
-    pub(crate) fn fakes(&self) -> &Arc<Fakes> {
-        let _guard = self.runtime.enter();
-        self.fakes
-            .get_or_init(|| Fakes::start(self.api.clone(), self.speed))
     }
 
     pub(crate) fn control_plane(&self) -> MutexGuard<'_, ControlPlane> {

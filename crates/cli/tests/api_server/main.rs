@@ -186,6 +186,29 @@ fn a_missing_kubeconfig_or_context_is_explained() {
     }
 }
 
+/// `cargo xtask test timeouts` runs this.
+#[test]
+#[ignore = "waits for a real timeout"]
+fn a_server_that_never_responds_is_reported() {
+    let server = Server::start(Vec::new());
+    server.inject(|_| Some(Fault::Hang));
+    let output = server.cli(&["why"]).output().unwrap();
+    assert_eq!(code(&output), 2);
+    for expected in ["cannot connect to http://127.0.0.1", "timed out"] {
+        assert!(err(&output).contains(expected), "{}", err(&output));
+    }
+}
+
+#[test]
+fn only_a_cluster_without_pods_is_called_empty() {
+    for (objects, is_empty) in [(Vec::new(), true), (application("web").into(), false)] {
+        let server = Server::start(objects);
+        let output = server.cli(&["why", "-A"]).output().unwrap();
+        let notice = "Nothing is running or waiting in the cluster.";
+        assert_eq!(err(&output).contains(notice), is_empty, "{}", err(&output));
+    }
+}
+
 #[tokio::test]
 async fn a_read_uses_the_clock_of_the_server() {
     const DATE: u64 = 1_600_000_000;

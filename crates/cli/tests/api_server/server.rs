@@ -91,6 +91,8 @@ pub(crate) enum Fault {
     Status(u16),
     /// Sends the headers and then nothing, until the client disconnects.
     Stall,
+    /// Sends nothing, until the client disconnects.
+    Hang,
 }
 
 type Faults = Box<dyn FnMut(&Request) -> Option<Fault> + Send>;
@@ -194,13 +196,14 @@ fn respond(shared: &Mutex<State>, mut stream: &TcpStream) -> io::Result<()> {
     let status = |code| json!({"kind": "Status", "status": "Failure", "code": code, "message": format!("injected {code}")});
     let response = match fault {
         Some(Fault::Status(code)) => format!("{}{}", head(code), status(code)),
+        Some(Fault::Hang) => String::new(),
         None if request.verb == "list" => format!("{}{}", head(200), state.list(&request)),
         None if request.resource == "pods/log" => head(200) + &state.log(&request),
         Some(Fault::Stall) | None => head(200),
     };
     drop(state);
     stream.write_all(response.as_bytes())?;
-    if matches!(fault, Some(Fault::Stall)) {
+    if matches!(fault, Some(Fault::Stall | Fault::Hang)) {
         io::copy(&mut stream, &mut io::sink())?;
     }
     Ok(())

@@ -12,7 +12,7 @@ use crate::support::{
 use std::collections::BTreeSet;
 use tsunagu_i18n::Lang;
 use tsunagu_parser::read;
-use tsunagu_why::{LocalizedDiagnostic, LocalizedFix, ManualStep, diagnose_all};
+use tsunagu_why::{LocalizedDiagnostic, LocalizedFix, ManualStep, Resolution, diagnose_all};
 
 const RETAIN: &str = r#""persistentVolumeReclaimPolicy":"Retain""#;
 
@@ -1168,4 +1168,26 @@ fn the_logs_of_a_crashing_init_container_are_requested() {
             .contains("kubectl logs crm-0 -n biz --all-containers --ignore-errors"),
         "{diagnostics:#?}"
     );
+}
+
+#[test]
+fn the_restart_of_a_node_that_has_probably_failed_affects_the_whole_node() {
+    let state = read(
+        "\
+Name:           db-0
+Namespace:      shop
+Node:           node-a/10.0.0.1
+Status:         Terminating (lasts 20m)
+Controlled By:  StatefulSet/db
+Volumes:
+  data:
+    ClaimName:  data
+Events:
+  Warning  NodeNotReady  25m  node-controller  Node is not ready
+",
+    );
+    let diagnosis = &diagnose_all(&state, Lang::En).items[0];
+    assert_eq!(diagnosis.resolution, Resolution::Unknown);
+    assert_contains(&diagnosis.fixes[0].description, "Restart node-a");
+    assert!(diagnosis.fixes[0].affects_whole_node());
 }

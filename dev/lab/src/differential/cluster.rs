@@ -67,9 +67,9 @@ pub(super) fn start(binaries: &Binaries) -> Result<Lab> {
     };
     let lab = Lab::empty(binaries, flags)?;
     for (driver, _) in drivers()? {
-        lab.block_on(lab.fakes().add_driver(&driver))?;
+        lab.block_on(lab.fakes.add_driver(&driver))?;
     }
-    lab.block_on(lab.fakes().api.create(
+    lab.block_on(lab.fakes.api.create(
         &Kind::PriorityClass.named(HIGH_PRIORITY),
         json!({"value": 1000}),
     ))?;
@@ -114,7 +114,7 @@ impl<'a> Cluster<'a> {
     pub(super) fn new(lab: &'a Lab, namespace: String) -> Cluster<'a> {
         Cluster {
             lab,
-            api: &lab.fakes().api,
+            api: &lab.fakes.api,
             namespace,
             manifests: Vec::new(),
             transcript: String::new(),
@@ -129,7 +129,7 @@ impl<'a> Cluster<'a> {
     }
 
     pub(super) fn state(&self) -> State {
-        State::read(&self.lab.fakes().cache)
+        State::read(&self.lab.fakes.cache)
     }
 
     pub(super) fn list(&self, kind: Kind, namespace: &str) -> Result<Vec<Value>> {
@@ -153,7 +153,7 @@ impl<'a> Cluster<'a> {
                 ..NodeSpec::new(parse_name(&node.name)?)
             };
             self.lab
-                .block_on(self.lab.fakes().add_node(spec, node_drivers))?;
+                .block_on(self.lab.fakes.add_node(spec, node_drivers))?;
         }
 
         for node in nodes {
@@ -387,7 +387,7 @@ impl<'a> Cluster<'a> {
     /// Whether the node lifecycle controller has yet to notice that a node went down or came back.
     fn is_node_change_pending(&self, state: &State) -> bool {
         state.all(Kind::Node).any(|node| {
-            let powered_on = self.lab.fakes().power(node.name()) == Some(Power::On);
+            let powered_on = self.lab.fakes.power(node.name()) == Some(Power::On);
             let is_ready = node.has_condition("Ready");
             let is_tainted = has_no_execute_taint(node, "node.kubernetes.io/unreachable");
             if powered_on {
@@ -504,7 +504,7 @@ impl<'a> Cluster<'a> {
     /// Deletes everything but the Namespace and its Events, which no later test case reads.
     pub(super) fn reset(&mut self) -> Result<()> {
         self.clear_driver_errors()?;
-        self.lab.fakes().remove_machines();
+        self.lab.fakes.remove_machines();
         let delete_all =
             |kind, namespace: &str| self.lab.block_on(self.api.delete_all(kind, namespace));
         let state = self.state();

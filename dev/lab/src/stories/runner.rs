@@ -73,7 +73,7 @@ pub(super) fn run(lab: &Lab, number: usize, script: &Script) -> Result<Recording
     let runner = Runner {
         lab,
         script,
-        cache: lab.fakes().cache.clone(),
+        cache: lab.fakes.cache.clone(),
         names: Names::new(number, script),
         world: script.typical().start().clone(),
         start: Instant::now(),
@@ -100,7 +100,7 @@ struct Runner<'s> {
 impl Runner<'_> {
     /// Creates the objects that exist before the first action.
     async fn set_up(&self) -> Result<()> {
-        let fakes = self.lab.fakes();
+        let fakes = &self.lab.fakes;
         let final_state = self.script.typical().now();
         let templates = final_state
             .workloads()
@@ -291,7 +291,7 @@ impl Runner<'_> {
     }
 
     async fn execute(&self, action: Action) -> Result<()> {
-        let fakes = self.lab.fakes();
+        let fakes = &self.lab.fakes;
         // The admission plugins see a new StorageClass only after a delay. Also, the newer of two
         // default StorageClasses wins, and timestamps have a resolution of one second.
         let pause = match &action {
