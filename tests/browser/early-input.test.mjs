@@ -102,6 +102,32 @@ for (const [name, url] of Object.entries(volumes)) {
     },
   );
 
+  for (const [device, press, lift] of [
+    ['mouse', page => page.mouse.down(), page => page.mouse.up()],
+    ['key', page => page.keyboard.down('Space'), page => page.keyboard.up('Space')],
+  ]) {
+    test(`${name}: a ${device} press that outlasts the loading counts`, {}, async ({ page }) => {
+      // Yew creates the live figure outside the document, where no locator can see it.
+      await page.addInitScript(() => {
+        const { setAttribute } = Element.prototype;
+        Element.prototype.setAttribute = function (name, value) {
+          if (name === 'data-lesson' && value === 'volumes') window.hasRendered = true;
+          setAttribute.call(this, name, value);
+        };
+      });
+      const release = await openSlowly(page, url, WASM);
+      const demo = lesson(page);
+      const attach = demo.find('[data-node="node-b"] [data-action="attach"]');
+      await attach.hover();
+      await attach.focus();
+      await press(page);
+      release();
+      await page.waitForFunction(() => window.hasRendered);
+      await lift(page);
+      await demo.find('[data-node="node-b"][data-attached="true"]').waitFor();
+    });
+  }
+
   test(`${name}: a figure that will open a permalink is not ready`, { url }, async ({ page }) => {
     const demo = lesson(page);
     await demo.clickOnNode('node-b', 'attach');
@@ -155,6 +181,16 @@ test(
 test('no figure opens with a control that a click cannot replay', {}, async ({ page }) => {
   await page.setContent(Object.values(markup).join(''));
   assert.equal(await page.locator('input:not([type="radio"]), select, textarea').count(), 0);
+});
+
+test('the focus stays in the figure that was used last', {}, async ({ page }) => {
+  const release = await openSlowly(page, volumes.site, WASM);
+  for (const action of ['attach', 'mount', 'mount'])
+    await lesson(page).clickOnNode('node-b', action);
+  await page.locator('#sharing .transcript').click();
+  release();
+  await page.locator('#volumes[data-ready] [data-pod="web-2"]').waitFor();
+  await page.locator('#sharing[data-ready] .transcript:focus').waitFor();
 });
 
 test('a panel that was closed before loading stays closed', {}, async ({ page }) => {

@@ -5,7 +5,6 @@
 const CONTROLS = 'button, input[type="radio"], summary';
 /** The attributes that name the object of a control, on the control or on an ancestor. */
 const OBJECTS = ['data-node', 'data-volume', 'data-member', 'data-domain', 'data-part'];
-const EVENTS = ['click', 'focusin'];
 
 /** Identifies a control by what it does, because an earlier click may have moved it. */
 function keyOf(control) {
@@ -20,41 +19,58 @@ function keyOf(control) {
 }
 
 const findAll = (root, key) =>
-  [...root.querySelectorAll(CONTROLS)].filter(control => keyOf(control) === key);
+  [...root.querySelectorAll(key.split(',')[0])].filter(control => keyOf(control) === key);
+
+/** Returns a step that calls `method` on the counterpart of `control` in the live figure. */
+function stepOf(root, control, method) {
+  const key = keyOf(control);
+  return { method, key, index: findAll(root, key).indexOf(control) };
+}
 
 /**
- * Starts recording the input to the controls inside `root`, an element or a shadow root, after any
+ * Starts recording the clicks on the controls inside `root`, an element or a shadow root, after any
  * earlier `steps`. A clicked control gets the class `queued`.
  *
- * Returns a function that stops the recording and returns the steps, for `replayInput`.
+ * Returns a function that stops the recording and returns the steps, for `replaceFigure`.
  */
 export function recordInput(root, steps = []) {
-  const record = ({ type, target }) => {
+  const record = ({ target }) => {
     const control = target.closest(CONTROLS);
     if (!control) return;
-    const key = keyOf(control);
-    steps.push({ type, key, index: findAll(root, key).indexOf(control) });
-    if (type === 'click') (control.closest('label') ?? control).classList.add('queued');
+    steps.push(stepOf(root, control, 'click'));
+    (control.closest('label') ?? control).classList.add('queued');
   };
 
   const figure = root.querySelector('.prerendered');
   figure?.classList.add('recording');
-  for (const type of EVENTS) figure?.addEventListener(type, record);
+  figure?.addEventListener('click', record);
   return () => {
     figure?.classList.remove('recording');
-    for (const type of EVENTS) figure?.removeEventListener(type, record);
+    figure?.removeEventListener('click', record);
     return steps;
   };
 }
 
-/** Repeats steps in the live figure inside `root`, except on controls that no longer exist. */
-export async function replayInput(root, steps) {
-  const hasLostFocus = document.activeElement === document.body;
-  for (const { type, key, index } of steps) {
+/**
+ * Calls `action` as soon as nothing is pressed in the prerendered figure inside `root`. A browser
+ * fires no click for an element that is replaced while it is pressed.
+ */
+export function whenReleased(root, action) {
+  if (!root.querySelector('.prerendered :active')) return action();
+  requestAnimationFrame(() => whenReleased(root, action));
+}
+
+/**
+ * Replaces the contents of `root` with the `live` figure at once. Then repeats `steps`, except on
+ * controls that an earlier step has removed, and restores the focus.
+ */
+export async function replaceFigure(root, live, steps) {
+  const focused = root.getRootNode().activeElement;
+  if (focused !== root && root.contains(focused)) steps.push(stepOf(root, focused, 'focus'));
+  root.replaceChildren(live);
+  for (const { method, key, index } of steps) {
     // Let Yew render the result of the previous step.
     await new Promise(resolve => setTimeout(resolve));
-    const control = findAll(root, key)[index];
-    if (hasLostFocus) control?.focus({ preventScroll: true });
-    if (type === 'click') control?.click();
+    findAll(root, key)[index]?.[method]({ preventScroll: true });
   }
 }

@@ -1,5 +1,5 @@
 // The <tsunagu-demo> custom element, which embeds a lesson in any page. See docs/embedding.md.
-import { recordInput, replayInput } from './early-input.js';
+import { recordInput, replaceFigure, whenReleased } from './early-input.js';
 import { bundleOf, markup, style } from './prerendered.js';
 
 const sheet = new CSSStyleSheet();
@@ -146,8 +146,7 @@ class TsunaguDemo extends HTMLElement {
   /** Replaces the prerendered markup. Doing so before Yew has finished would shift the layout. */
   #reveal() {
     if (!this.#mount || this.#mount.node.parentNode) return;
-    this.#root.replaceChildren(this.#mount.node);
-    replayInput(this.#root, this.#takeInput());
+    replaceFigure(this.#root, this.#mount.node, this.#takeInput());
   }
 
   /** The prerendered markup shows the initial state, so its input does not apply to another one. */
@@ -208,8 +207,10 @@ class TsunaguDemo extends HTMLElement {
 
   #showLesson() {
     this.#mount.show(this.#attributes, ({ type, ...detail }) => {
-      if (type === 'ready') this.#reveal();
-      this.#emit(type, detail);
+      whenReleased(this.#root, () => {
+        if (type === 'ready') this.#reveal();
+        this.#emit(type, detail);
+      });
     });
   }
 

@@ -14,23 +14,25 @@ function showLinkedFigure() {
   linkedFigure()?.scrollIntoView();
 }
 
-/** Keeps the input to a figure until it is ready. */
-function keepEarlyInput(figure) {
+/** Records the input to a prerendered figure, and replaces it when its island has rendered. */
+function awaitIsland(figure) {
   const stopRecording = recordInput(figure);
-  const replay = () => replayInput(figure, stopRecording());
-  figure.addEventListener('ready', replay);
   // The prerendered markup shows the opening state, so its input does not apply to another one.
-  const stopIfLinked = () => {
-    if (!location.hash.includes(`.${figure.id}.`)) return;
-    stopRecording();
-    figure.removeEventListener('ready', replay);
+  const discardIfLinked = () => {
+    if (location.hash.includes(`.${figure.id}.`)) stopRecording().length = 0;
   };
-  stopIfLinked();
-  addEventListener('hashchange', stopIfLinked);
+  discardIfLinked();
+  addEventListener('hashchange', discardIfLinked);
+  figure.addEventListener('rendered', ({ detail: island }) => {
+    whenReleased(figure, () => {
+      replaceFigure(figure, island, stopRecording());
+      figure.dataset.ready = '';
+    });
+  });
 }
 
 async function start(script, wasm) {
-  document.querySelectorAll('.figure').forEach(keepEarlyInput);
+  document.querySelectorAll('.figure').forEach(awaitIsland);
   const playground = document.querySelector('[data-keeps-state]');
   for (const type of ['pointerdown', 'focus', 'click']) {
     playground?.addEventListener(type, () => {

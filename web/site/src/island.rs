@@ -12,7 +12,7 @@ use tsunagu_figures::terminal::Observe;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink;
 use tsunagu_ui::{fragment, replace_url};
-use web_sys::Element;
+use web_sys::{CustomEvent, CustomEventInit, Element};
 use yew::Renderer;
 use yew::prelude::*;
 
@@ -43,12 +43,13 @@ pub fn start(figures: &'static [Figure], observe: Option<Observe>) {
     }
 }
 
-/// Replaces the prerendered markup, and tells `start.js`.
+/// Passes `root` to `start.js`, which puts it in the place of the prerendered markup.
 fn reveal(container: &Element, root: &Element) {
-    container.replace_children_with_node_1(root);
-    // These fail only for invalid names.
-    let _ = container.set_attribute("data-ready", "");
-    let _ = Event::new("ready").map(|event| container.dispatch_event(&event));
+    let init = CustomEventInit::new();
+    init.set_detail(root);
+    // These fail only for an invalid name.
+    let event = CustomEvent::new_with_event_init_dict("rendered", &init);
+    let _ = event.map(|event| container.dispatch_event(&event));
 }
 
 /// Properties for [`Island`].
