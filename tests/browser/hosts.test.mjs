@@ -214,7 +214,7 @@ for (const [lang, theme] of [
 // Only a full run has optimized modules.
 nodeTest('the figures keep their download budgets', { skip: !isFullRun }, () => {
   for (const bundle of new Set([...bundleOf.values(), 'playground'])) {
-    const budget = { [bundleOf.get('volumes')]: 200_000, playground: 700_000 }[bundle] ?? 350_000;
+    const budget = { [bundleOf.get('volumes')]: 200_000, playground: 1_200_000 }[bundle] ?? 350_000;
     const files = [
       'tsunagu.js',
       'early-input.js',

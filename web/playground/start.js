@@ -1,7 +1,6 @@
 // Starts the playground on its page, and keeps its session in the URL fragment.
 const container = document.querySelector('#playground');
 const { lang } = document.documentElement;
-const asset = name => new URL(`../../${name}`, location).href;
 
 /** Runs in a worker, so that the diagnosis neither loads nor runs on the page's thread. */
 function serveDiagnoses(script, wasm, lang) {
@@ -19,8 +18,9 @@ function serveDiagnoses(script, wasm, lang) {
 }
 
 let worker;
-function diagnose(question) {
-  const args = JSON.stringify([asset('why-worker.js'), asset('why-worker_bg.wasm'), lang]);
+/** `urls` are those of the worker's script and module. */
+function diagnose(urls, question) {
+  const args = JSON.stringify([...urls, lang]);
   const source = new Blob([`(${serveDiagnoses})(...${args})`], { type: 'text/javascript' });
   worker ??= new Worker(URL.createObjectURL(source));
   const { port1, port2 } = new MessageChannel();
@@ -42,7 +42,12 @@ async function start(script, wasm) {
     const output = container.querySelector('.output');
     output.scrollTop = output.scrollHeight;
   };
-  const show = () => mount.show({ lang, state: location.hash.slice(1), diagnose }, onEvent);
+  // The worker's files are next to the playground's, and have the same version.
+  const urls = [script, wasm].map(
+    url => new URL(url.replace('playground', 'why-worker'), location),
+  );
+  const attributes = { lang, diagnose: question => diagnose(urls, question) };
+  const show = () => mount.show({ ...attributes, state: location.hash.slice(1) }, onEvent);
   addEventListener('hashchange', show);
   // Choosing another challenge leaves the session in the history, for the back button.
   const keepSession = ({ target }) => target.matches('select') && history.pushState(null, '');

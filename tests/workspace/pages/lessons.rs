@@ -127,6 +127,7 @@ const SITE: Site = Site {
     template: include_str!("../../../index.html"),
     base_url: None,
     version: "1",
+    playground: None,
 };
 
 /// Returns each lesson with its page, in each language.

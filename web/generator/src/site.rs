@@ -8,24 +8,37 @@ use crate::wasm;
 use anyhow::{Result, ensure};
 use std::env;
 use tsunagu_i18n::Lang;
-use tsunagu_site::page::{Page, Site};
+use tsunagu_site::page::{App, Page, Site};
 use tsunagu_site::paths;
 
-/// The packages whose binaries are the modules of the site, each with its Cargo features.
-const PACKAGES: &[(&str, &str)] = &[
-    ("tsunagu-site", ""),
+/// The packages whose binaries are the modules of the site.
+const PACKAGES: &[&str] = &[
+    "tsunagu-site",
     #[cfg(feature = "apps")]
-    ("tsunagu-why-page", ""),
+    "tsunagu-why-page",
     #[cfg(feature = "apps")]
-    ("tsunagu-playground-page", "lessons"),
+    "tsunagu-playground-page",
 ];
+
+#[cfg(feature = "apps")]
+const PLAYGROUND: Option<App> = {
+    use tsunagu_playground_page::{Playground, START_SCRIPT, STYLE};
+    Some(App {
+        view: |lang| yew::html! { <Playground {lang} /> },
+        style: STYLE,
+        start_script: START_SCRIPT,
+    })
+};
+
+#[cfg(not(feature = "apps"))]
+const PLAYGROUND: Option<App> = None;
 
 /// Builds the site into a directory in which Trunk has put the template, `index.html`.
 pub(crate) fn build(profile: &str, output: &Output) -> Result<()> {
     let (template, base_url) = (template(output)?, base_url()?);
     let mut version = 0;
-    for (package, features) in PACKAGES {
-        for module in wasm::compile(package, features, profile)? {
+    for package in PACKAGES {
+        for module in wasm::compile(package, "", profile)? {
             module.write(&module.name, output)?;
             version ^= module.hash;
         }
@@ -34,10 +47,11 @@ pub(crate) fn build(profile: &str, output: &Output) -> Result<()> {
         template: &template,
         base_url: base_url.as_deref(),
         version: &format!("{version:x}"),
+        playground: PLAYGROUND,
     };
 
     for lang in Lang::ALL {
-        for page in Page::all().filter(|page| *page != Page::Playground) {
+        for page in Page::all() {
             output.write(&page.file(lang), site.render(page, lang))?;
             output.copy("web/site", &page.preview(lang))?;
         }
@@ -46,30 +60,23 @@ pub(crate) fn build(profile: &str, output: &Output) -> Result<()> {
     if let Some(sitemap) = site.sitemap() {
         output.write("sitemap.xml", sitemap)?;
     }
-    write_apps(site, output)
+    write_diagnosis(site, output)
 }
 
-/// Writes the playground, the diagnosis page and the error reference.
+/// Writes the diagnosis page and the error reference.
 #[cfg(feature = "apps")]
-fn write_apps(site: Site, output: &Output) -> Result<()> {
-    use tsunagu_playground_page::{Playground, START_SCRIPT, STYLE};
+fn write_diagnosis(site: Site, output: &Output) -> Result<()> {
     use tsunagu_why_page::{page, reference};
 
-    for lang in Lang::ALL {
-        let app = yew::html! { <Playground {lang} /> };
-        let html = site.render_playground(app, STYLE, START_SCRIPT, lang);
-        output.write(&Page::Playground.file(lang), html)?;
-    }
     output.write(paths::DIAGNOSIS, page::prerender(site))?;
     reference::files().try_for_each(|(path, contents)| output.write(&path, contents))
 }
 
-/// Writes a placeholder for each page that the header links to.
+/// Writes placeholders for the diagnosis page and the index of the error reference.
 #[cfg(not(feature = "apps"))]
-fn write_apps(site: Site, output: &Output) -> Result<()> {
+fn write_diagnosis(site: Site, output: &Output) -> Result<()> {
     let placeholder = site.render_placeholder();
     for lang in Lang::ALL {
-        output.write(&Page::Playground.file(lang), &placeholder)?;
         output.write(&paths::error("index", lang), &placeholder)?;
     }
     output.write(paths::DIAGNOSIS, placeholder)

@@ -63,8 +63,7 @@ impl State {
         let mut session = if let Some((_, source)) = CHALLENGES.iter().find(|it| it.0 == name) {
             Session::start(source, lang)?
         } else if challenge.is_empty() {
-            let lesson = cfg!(feature = "lessons").then(|| terminal::storage_cluster(linked));
-            let (world, history) = lesson.flatten().ok_or(invalid)?;
+            let (world, history) = terminal::storage_cluster(linked).ok_or(invalid)?;
             Session::new(
                 Challenge::parse(include_str!("lesson.yaml"))?,
                 Shell::import(world, history, lang),

@@ -4,7 +4,6 @@ mod content;
 
 use crate::banner::{PREFERENCES_SCRIPT, banner, language_link};
 use crate::lessons::LESSONS;
-use crate::paths::TO_ROOT;
 use crate::{SiteText, paths};
 use std::slice;
 use tsunagu_figures::prerender::render;
@@ -29,7 +28,7 @@ pub enum Page {
     Lesson(usize),
     /// The rules of the simulators, with their sources.
     Rules,
-    /// The playground. Only [`Site::render_playground`] includes its application.
+    /// The playground.
     Playground,
 }
 
@@ -42,6 +41,19 @@ pub struct Site<'a> {
     pub base_url: Option<&'a str>,
     /// Changes with the WebAssembly modules, so that a browser does not use cached ones.
     pub version: &'a str,
+    /// The application on [`Page::Playground`]. Without it, the page says that it is being built.
+    pub playground: Option<App>,
+}
+
+/// An application that fills a page. The caller supplies it, because the lessons do not depend on it.
+#[derive(Clone, Copy, Debug)]
+pub struct App {
+    /// Renders its opening state.
+    pub view: fn(Lang) -> Html,
+    /// Its CSS.
+    pub style: &'static str,
+    /// The JavaScript that starts it, as for [`Site::script`].
+    pub start_script: &'static str,
 }
 
 impl Page {
@@ -121,7 +133,7 @@ impl Site<'_> {
     #[must_use]
     pub fn render(self, page: Page, lang: Lang) -> String {
         let root = "../".repeat(page.path(lang).matches('/').count());
-        let (head, body) = self.parts(page, &root, Html::default(), lang);
+        let (head, body) = self.parts(page, &root, lang);
         self.fill(&lang_attribute(lang), &head, body)
     }
 
@@ -129,18 +141,8 @@ impl Site<'_> {
     /// `preferences.js` redirects a reader who prefers Japanese.
     #[must_use]
     pub fn render_root(self) -> String {
-        let (head, body) = self.parts(Page::Front, "./", Html::default(), Lang::En);
+        let (head, body) = self.parts(Page::Front, "./", Lang::En);
         self.fill(r#"lang="en" data-root"#, &head, body)
-    }
-
-    /// Returns the HTML of [`Page::Playground`] around the application, with its CSS and its
-    /// script. They are arguments because the lessons do not depend on the playground.
-    #[must_use]
-    pub fn render_playground(self, app: Html, style: &str, start: &str, lang: Lang) -> String {
-        let (head, body) = self.parts(Page::Playground, TO_ROOT, app, lang);
-        let script = self.script(start, &format!("{TO_ROOT}playground"));
-        let head = format!("{head}<style>{}</style>{script}", minify(style));
-        self.fill(&lang_attribute(lang), &head, body)
     }
 
     /// Returns the HTML that stands in for a page while `cargo xtask serve` builds it.
@@ -176,36 +178,36 @@ impl Site<'_> {
     }
 
     /// Returns the head and the body of a page.
-    fn parts(self, page: Page, root: &str, playground: Html, lang: Lang) -> (String, Html) {
+    fn parts(self, page: Page, root: &str, lang: Lang) -> (String, Html) {
         let (bundle, module) = page.figures().unzip();
+        let app = self.playground.filter(|_| page == Page::Playground);
         let style = stylesheet(bundle.map_or(&[], slice::from_ref))
             + PAGE_STYLE
-            + include_str!("../lesson.css");
+            + include_str!("../lesson.css")
+            + app.map_or("", |app| app.style);
+        let script = module
+            .map(|module| self.script(START_SCRIPT, &format!("{root}site-{module}")))
+            .or(app.map(|app| self.script(app.start_script, &format!("{root}playground"))));
         let mut head = self.metadata(page, root, lang);
         head += &format!(
             "<style>{}</style><script>{PREFERENCES_SCRIPT}</script>",
             minify(&style)
         );
-        if let Some(module) = module {
-            head += &self.script(START_SCRIPT, &format!("{root}site-{module}"));
-        }
+        head += script.as_deref().unwrap_or_default();
 
         let other = lang.other();
         let content = match page {
             Page::Front => content::front(root, lang),
             Page::Lesson(index) => content::lesson(index, lang),
             Page::Rules => content::rules(lang),
-            Page::Playground => content::playground(playground, lang),
+            Page::Playground => content::playground(app.map(|app| (app.view)(lang)), lang),
         };
         let body = html! {
             <div class={classes!("page", matches!(page, Page::Front | Page::Playground).then_some("wide"))}>
                 { banner(root, language_link(format!("{root}{}", page.path(other)), other), lang) }
                 <main>
-                    if page != Page::Rules {
-                        <noscript><p class="notice">{ SiteText::NoScript.text(lang) }</p></noscript>
-                        <p class="notice load-failed" role="alert" hidden=true>
-                            { SiteText::LoadFailed.text(lang) }
-                        </p>
+                    if script.is_some() {
+                        { script_notices(lang) }
                     }
                     { content }
                 </main>
@@ -258,6 +260,16 @@ impl Site<'_> {
 {urls}</urlset>
 "#
         ))
+    }
+}
+
+/// Renders the notices of a page whose [`Site::script`] is disabled or cannot load its module.
+pub fn script_notices(lang: Lang) -> Html {
+    html! {
+        <>
+            <noscript><p class="notice">{ SiteText::NoScript.text(lang) }</p></noscript>
+            <p class="notice load-failed" role="alert" hidden=true>{ SiteText::LoadFailed.text(lang) }</p>
+        </>
     }
 }
 

@@ -13,4 +13,5 @@ mod view;
 pub use panel::{answer, respond};
 
 /// The CSS of a diagnosis, and of the page around it.
-pub const STYLE: &str = include_str!("why.css");
+#[cfg(not(target_arch = "wasm32"))]
+const STYLE: &str = include_str!("why.css");

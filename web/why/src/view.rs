@@ -10,9 +10,7 @@ use tsunagu_convert::text::within;
 use tsunagu_i18n::Lang;
 use tsunagu_ui::components::{Command, Icon, Shape};
 use tsunagu_why::text::Label;
-use tsunagu_why::{
-    Layout, LocalizedDiagnostic, LocalizedFix, LocalizedReason, Part, Resolution, Severity, Step,
-};
+use tsunagu_why::{LocalizedDiagnostic, LocalizedFix, Resolution, Severity, Step};
 use yew::prelude::*;
 
 /// Returns the icon for a [`Resolution`].
@@ -82,53 +80,6 @@ pub(crate) fn rule_id(id: &str, url: String, lang: Lang) -> Html {
             // A new tab, because leaving the page would discard the reader's input.
             <a href={url} target="_blank"><code>{ id }</code></a>
         </p>
-    }
-}
-
-/// A line of evidence, and its position in the chain of causes.
-pub(crate) type NumberedReason<'a> = (usize, &'a LocalizedReason);
-
-/// What a page adds to the parts of an answer.
-pub(crate) struct Extras<'a> {
-    /// Renders lines of evidence.
-    pub(crate) evidence: &'a dyn Fn(&[NumberedReason<'_>]) -> Html,
-    /// What follows the key evidence, such as a diagram.
-    pub(crate) figure: Html,
-    /// Renders what follows the steps of the fix with this index, such as a preview.
-    pub(crate) after_fix: &'a dyn Fn(usize) -> Html,
-}
-
-/// Renders the evidence and the best fix, followed by the collapsed details.
-pub(crate) fn answer(diagnostic: &LocalizedDiagnostic, extras: &Extras<'_>, lang: Lang) -> Html {
-    let part = |part: &Part<'_>| match part {
-        Part::Evidence(reasons) => (extras.evidence)(reasons),
-        Part::Heading(label) => html! { <h3>{ label.text(lang) }</h3> },
-        Part::Paragraph(text) => html! { <p class="about-error">{ text }</p> },
-        Part::Confirmation(confirm) => html! {
-            <div class="confirm">
-                <p>{ &confirm.instruction }</p>
-                <Command {lang} line={confirm.command.clone()} />
-            </div>
-        },
-        Part::Fix(index, fix) => html! {
-            <div class="fix">{ steps(fix, lang) }{ (extras.after_fix)(*index) }</div>
-        },
-    };
-    let Layout { brief, details } = diagnostic.layout(lang);
-    let has_evidence = matches!(brief.first(), Some(Part::Evidence(_)));
-    let (evidence, actions) = brief.split_at(has_evidence.into());
-    html! {
-        <>
-            { for evidence.iter().map(part) }
-            { extras.figure.clone() }
-            { for actions.iter().map(part) }
-            if !details.is_empty() {
-                <details class="more">
-                    <summary>{ diagnostic.details_label(lang) }</summary>
-                    { for details.iter().map(part) }
-                </details>
-            }
-        </>
     }
 }
 

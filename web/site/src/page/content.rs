@@ -149,11 +149,15 @@ fn lesson_list(root: &str, current: Option<usize>, lang: Lang) -> Html {
     }
 }
 
-pub(super) fn playground(app: Html, lang: Lang) -> Html {
+pub(super) fn playground(app: Option<Html>, lang: Lang) -> Html {
     html! {
         <>
             <h1 class="visually-hidden">{ SiteText::Playground.text(lang) }</h1>
-            <div id="playground" inert=true><div class="prerendered">{ app }</div></div>
+            if let Some(app) = app {
+                <div id="playground" inert=true><div class="prerendered">{ app }</div></div>
+            } else {
+                <p class="notice">{ SiteText::NotBuilt.text(lang) }</p>
+            }
         </>
     }
 }

@@ -6,7 +6,7 @@ use tsunagu_figures::style::{minify, stylesheet};
 use tsunagu_i18n::Lang;
 use tsunagu_site::SiteText;
 use tsunagu_site::banner::PREFERENCES_SCRIPT;
-use tsunagu_site::page::Site;
+use tsunagu_site::page::{Site, script_notices};
 use tsunagu_ui::style::PAGE_STYLE;
 use yew::prelude::*;
 
@@ -27,8 +27,7 @@ pub fn prerender(site: Site) -> String {
         html! {
             <div lang={lang.tag()}>
                 { layout(Html::default(), &Callback::noop(), lang) }
-                <noscript><p class="notice">{ SiteText::NoScript.text(lang) }</p></noscript>
-                <p class="notice load-failed" role="alert" hidden=true>{ SiteText::LoadFailed.text(lang) }</p>
+                { script_notices(lang) }
                 <p class="page loading">{ SiteText::Loading.text(lang) }</p>
             </div>
         }

@@ -2,15 +2,15 @@
 
 use super::{deadlock, markdown};
 use crate::text::PageText;
-use crate::view::{
-    Extras, TimelineView, answer, assumptions, finding_rule, headline, rule_id, slug,
-};
+use crate::view::{TimelineView, assumptions, finding_rule, headline, rule_id, slug, steps};
 use tsunagu_i18n::Lang;
 use tsunagu_site::paths;
 use tsunagu_ui::clipboard;
 use tsunagu_ui::components::{Command, Icon, Shape};
 use tsunagu_why::text::Label;
-use tsunagu_why::{LocalizedDiagnostic, LocalizedNextStep, LocalizedReason, Pictures, Resolution};
+use tsunagu_why::{
+    Layout, LocalizedDiagnostic, LocalizedNextStep, LocalizedReason, Part, Pictures, Resolution,
+};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -44,44 +44,11 @@ pub(super) fn DiagnosisView(props: &DiagnosisViewProps) -> Html {
     let DiagnosisViewProps {
         lang,
         diagnostic,
-        pictures,
-        figure,
         next_steps,
-        highlighted,
-        onhighlight,
+        ..
     } = props;
     let lang = *lang;
-    let span = pictures.as_ref().map_or(0, longest_timeline);
     let finding = diagnostic.finding.as_ref();
-    let extras = Extras {
-        evidence: &|reasons| cause_list(reasons, *highlighted, onhighlight),
-        figure: html! {
-            <>
-                if let Some(pictures) = pictures {
-                    <TimelineView
-                        {lang}
-                        now={pictures.now.clone()}
-                        frames={pictures.without_action.clone()}
-                        never_recovers={diagnostic.resolution == Resolution::NeedsAction}
-                        {span}
-                    />
-                }
-                { figure.clone() }
-            </>
-        },
-        after_fix: &|index| {
-            let preview = pictures.as_ref().and_then(|pictures| {
-                let frames = pictures.fixes.get(index).filter(|frames| !frames.is_empty())?;
-                Some(html! {
-                    <Preview key={diagnostic.fixes[index].description.clone()} {lang}>
-                        <TimelineView {lang} now={pictures.now.clone()} frames={frames.clone()} {span} play=true />
-                    </Preview>
-                })
-            });
-            preview.unwrap_or_default()
-        },
-    };
-
     html! {
         <article
             class="diagnosis"
@@ -95,7 +62,7 @@ pub(super) fn DiagnosisView(props: &DiagnosisViewProps) -> Html {
                 { reference_link(page, diagnostic.rule.as_deref().unwrap_or(page), lang) }
             }
             { finding.map(|finding| finding_rule(finding, lang)) }
-            { answer(diagnostic, &extras, lang) }
+            { answer(props) }
             { assumptions(diagnostic) }
             { finding.map(|finding| deadlock::view(finding, lang)) }
             if !next_steps.is_empty() {
@@ -109,6 +76,59 @@ pub(super) fn DiagnosisView(props: &DiagnosisViewProps) -> Html {
                 <CopyMarkdown {lang} text={markdown::render(diagnostic, next_steps, lang)} />
             </div>
         </article>
+    }
+}
+
+/// Renders the evidence, the diagrams and the best fix, followed by the collapsed details.
+fn answer(props: &DiagnosisViewProps) -> Html {
+    let (diagnostic, pictures, lang) = (&props.diagnostic, props.pictures.as_ref(), props.lang);
+    let span = pictures.map_or(0, longest_timeline);
+    let preview = |index: usize| {
+        let (now, frames) = (&pictures?.now, pictures?.fixes.get(index)?);
+        (!frames.is_empty()).then(|| html! {
+            <Preview key={diagnostic.fixes[index].description.clone()} {lang}>
+                <TimelineView {lang} now={now.clone()} frames={frames.clone()} {span} play=true />
+            </Preview>
+        })
+    };
+    let part = |part: &Part<'_>| match part {
+        Part::Evidence(reasons) => cause_list(reasons, props.highlighted, &props.onhighlight),
+        Part::Heading(label) => html! { <h3>{ label.text(lang) }</h3> },
+        Part::Paragraph(text) => html! { <p class="about-error">{ text }</p> },
+        Part::Confirmation(confirm) => html! {
+            <div class="confirm">
+                <p>{ &confirm.instruction }</p>
+                <Command {lang} line={confirm.command.clone()} />
+            </div>
+        },
+        Part::Fix(index, fix) => html! {
+            <div class="fix">{ steps(fix, lang) }{ preview(*index) }</div>
+        },
+    };
+    let Layout { brief, details } = diagnostic.layout(lang);
+    let has_evidence = matches!(brief.first(), Some(Part::Evidence(_)));
+    let (evidence, actions) = brief.split_at(has_evidence.into());
+    html! {
+        <>
+            { for evidence.iter().map(part) }
+            if let Some(pictures) = pictures {
+                <TimelineView
+                    {lang}
+                    now={pictures.now.clone()}
+                    frames={pictures.without_action.clone()}
+                    never_recovers={diagnostic.resolution == Resolution::NeedsAction}
+                    {span}
+                />
+            }
+            { props.figure.clone() }
+            { for actions.iter().map(part) }
+            if !details.is_empty() {
+                <details class="more">
+                    <summary>{ diagnostic.details_label(lang) }</summary>
+                    { for details.iter().map(part) }
+                </details>
+            }
+        </>
     }
 }
 

@@ -43,9 +43,8 @@ addEventListener('DOMContentLoaded', () => {
   const filters = document.querySelector('.filters');
   if (!filters) return;
   const apply = () => applyFilters(filters);
-  // The reader may have used the filters while the list was still arriving.
-  apply();
   filters.addEventListener('input', apply);
-  // After the back button, the browser restores the controls without an `input` event.
+  // The reader may have used the filters while the list was still arriving, and after the back
+  // button, the browser restores them without an `input` event.
   addEventListener('pageshow', () => setTimeout(apply));
 });
