@@ -1,6 +1,6 @@
 //! `cargo xtask dist`: builds the files of a release. See docs/releasing.md.
 
-use crate::files::{copy, copy_into, empty_dir, read, write};
+use crate::files::{LICENSES, copy, copy_into, empty_dir, read, write};
 use crate::process::{command, output, run_command, workspace_root};
 use crate::tools::Requirement;
 use crate::web::{Profile, build_embed, build_site};
@@ -28,7 +28,6 @@ const PARTS: [&str; 4] = ["cli", "krew", "npm", "site"];
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 const RELEASE_DIR: &str = "dist/release";
 const KREW_MANIFEST: &str = "why.yaml";
-pub(crate) const LICENSES: [&str; 2] = ["LICENSE-APACHE", "LICENSE-MIT"];
 
 /// The crates that can be published, without their `tsunagu-` prefix.
 const LIBRARIES: [&str; 12] = [

@@ -6,6 +6,9 @@ use anyhow::{Context, Result};
 use std::fs;
 use std::path::{Path, PathBuf};
 
+/// The files that accompany everything that is distributed.
+pub(crate) const LICENSES: [&str; 2] = ["LICENSE-APACHE", "LICENSE-MIT"];
+
 /// Creates an empty directory, replacing any existing one, and returns its absolute path.
 pub(crate) fn empty_dir(path: impl AsRef<Path>) -> Result<PathBuf> {
     let path = workspace_root().join(path);

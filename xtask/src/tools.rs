@@ -168,16 +168,15 @@ impl CargoTool {
         }
 
         println!("Compiling {package} {version}. This takes a few minutes the first time.");
-        // A debug build compiles in a quarter of the time and is fast enough.
-        let mut install = command(&format!("cargo install --debug {}", self.options));
+        // A debug build compiles in a quarter of the time and is fast enough. It is quiet because
+        // users cannot act on Cargo's warnings about a tool's dependencies.
+        let mut install = command(&format!("cargo install --quiet --debug {}", self.options));
         install
             .arg(format!("{package}@{version}"))
             .arg("--root")
             .arg(&prefix);
         install
             .env("CARGO_PROFILE_DEV_DEBUG", "0")
-            // Users cannot act on the report about the dependencies of wasm-bindgen's test server.
-            .env("CARGO_FUTURE_INCOMPAT_REPORT_FREQUENCY", "never")
             .env_remove("CARGO_TARGET_DIR");
         run_command(&mut install)
     }

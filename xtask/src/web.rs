@@ -1,7 +1,6 @@
 //! Builds and serves the site with Trunk, and builds the embed. `web/generator` writes both.
 
-use crate::dist::LICENSES;
-use crate::files::{copy_into, empty_dir, read, write};
+use crate::files::{LICENSES, copy_into, empty_dir, write};
 use crate::process::{command, run, run_command};
 use crate::tools::Requirement;
 use anyhow::{Context, Result};
@@ -85,9 +84,9 @@ pub(crate) fn trunk_hook() -> Result<()> {
         );
     } else {
         // Trunk starts its server after the first build, so that one has only the lessons.
-        // Rewriting a file that Trunk watches starts the second.
+        // Writing to a directory that Trunk watches starts the second.
         generate(Product::Lessons, profile, &directory)?;
-        write("index.html", &read("index.html")?)?;
+        write("web/.rebuild", &address)?;
     }
     Ok(())
 }
