@@ -193,6 +193,29 @@ test('the focus stays in the figure that was used last', {}, async ({ page }) =>
   await page.locator('#sharing[data-ready] .transcript:focus').waitFor();
 });
 
+test('a replayed click does not bring back a reader who has moved on', {}, async ({ page }) => {
+  for (const focused of ['.quiz', '.next-lesson']) {
+    const release = await openSlowly(page, '/page/en/node-failure/', WASM);
+    await page.locator('[data-action="guess"]').first().click();
+    const next = page.locator('.next-lesson').first();
+    await (focused === '.quiz' ? next.scrollIntoViewIfNeeded() : next.focus());
+    release();
+    await page.locator('[data-role="guess"]').waitFor();
+    await page.locator(`${focused}:focus`).waitFor();
+    assert.ok((await page.locator('.quiz').boundingBox()).y < 0);
+  }
+});
+
+test('a press that was abandoned does not hold back a figure', {}, async ({ page }) => {
+  const release = await openSlowly(page, volumes.site, WASM);
+  await page.locator('#volumes summary').focus();
+  await page.keyboard.down('Space');
+  await page.keyboard.press('Tab');
+  await page.keyboard.up('Space');
+  release();
+  await ready(page);
+});
+
 test('a panel that was closed before loading stays closed', {}, async ({ page }) => {
   const release = await openSlowly(page, volumes.site, WASM);
   await page.locator('#sharing summary').click();

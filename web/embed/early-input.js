@@ -21,10 +21,10 @@ function keyOf(control) {
 const findAll = (root, key) =>
   [...root.querySelectorAll(key.split(',')[0])].filter(control => keyOf(control) === key);
 
-/** Returns a step that calls `method` on the counterpart of `control` in the live figure. */
-function stepOf(root, control, method) {
+/** Returns what finds the counterpart of `control` in the live figure. */
+function locate(root, control) {
   const key = keyOf(control);
-  return { method, key, index: findAll(root, key).indexOf(control) };
+  return { key, index: findAll(root, key).indexOf(control) };
 }
 
 /**
@@ -37,7 +37,7 @@ export function recordInput(root, steps = []) {
   const record = ({ target }) => {
     const control = target.closest(CONTROLS);
     if (!control) return;
-    steps.push(stepOf(root, control, 'click'));
+    steps.push(locate(root, control));
     (control.closest('label') ?? control).classList.add('queued');
   };
 
@@ -56,7 +56,8 @@ export function recordInput(root, steps = []) {
  * fires no click for an element that is replaced while it is pressed.
  */
 export function whenReleased(root, action) {
-  if (!root.querySelector('.prerendered :active')) return action();
+  // Chromium leaves an element active if it loses the focus while a key is down.
+  if (!root.querySelector('.prerendered :active:is(:hover, :focus)')) return action();
   requestAnimationFrame(() => whenReleased(root, action));
 }
 
@@ -66,11 +67,14 @@ export function whenReleased(root, action) {
  */
 export async function replaceFigure(root, live, steps) {
   const focused = root.getRootNode().activeElement;
-  if (focused !== root && root.contains(focused)) steps.push(stepOf(root, focused, 'focus'));
+  const hadFocus = focused !== root && root.contains(focused);
+  if (hadFocus) steps.push({ ...locate(root, focused), focusOnly: true });
   root.replaceChildren(live);
-  for (const { method, key, index } of steps) {
+  for (const { key, index, focusOnly } of steps) {
     // Let Yew render the result of the previous step.
     await new Promise(resolve => setTimeout(resolve));
-    findAll(root, key)[index]?.[method]({ preventScroll: true });
+    const control = findAll(root, key)[index];
+    if (hadFocus) control?.focus({ preventScroll: true });
+    if (!focusOnly) control?.click();
   }
 }

@@ -4,7 +4,7 @@ use tsunagu_i18n::Lang;
 use tsunagu_lessons::node_failure::Guess;
 use tsunagu_lessons::node_failure::text::{self as messages, Label};
 use tsunagu_ui::components::{Icon, Shape};
-use web_sys::HtmlElement;
+use web_sys::{FocusOptions, HtmlElement};
 use yew::prelude::*;
 
 /// Properties for [`Quiz`].
@@ -35,9 +35,14 @@ pub(super) fn Quiz(props: &QuizProps) -> Html {
     let button = |guess: Guess| {
         let group = group.clone();
         let onclick = props.onguess.reform(move |_: MouseEvent| {
-            // The button is about to be removed, so move the keyboard focus to its parent.
-            if let Some(group) = group.cast::<HtmlElement>() {
-                let _ = group.focus();
+            // The button is about to be removed, so its parent takes over the keyboard focus. If
+            // the click is replayed after loading, the reader may have moved on.
+            if let Some(group) = group.cast::<HtmlElement>()
+                && group.matches(":focus-within") == Ok(true)
+            {
+                let options = FocusOptions::new();
+                options.set_prevent_scroll(true);
+                let _ = group.focus_with_options(&options);
             }
             guess
         });

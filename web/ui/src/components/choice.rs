@@ -55,6 +55,8 @@ pub fn Choice(props: &ChoiceProps) -> Html {
             >
                 <input
                     type="radio"
+                    // After the back button, a browser would check it without a click.
+                    autocomplete="off"
                     name={group.to_string()}
                     data-value={&option.value}
                     checked={index == *chosen}
