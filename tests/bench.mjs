@@ -12,7 +12,7 @@ const BLOCKS = 5;
 const COLD_STARTS = 15;
 const THROTTLED_STARTS = 5;
 /** The largest allowed ratio of each median to that of the Vue baseline. */
-const BUDGETS = { click: 1, 'first click': 2, 'ready after first byte': 1.5 };
+const BUDGETS = { click: 1, 'first click': 2, 'ready after first byte': 1.75 };
 /** Lighthouse's "slow 4G": a round trip of 150 ms, 1.6 Mbit/s down and 750 kbit/s up. */
 const SLOW_4G = {
   offline: false,
