@@ -18,7 +18,7 @@ const HELP: &str = "\
 Usage: cargo xtask COMMAND
 
 Commands:
-  serve                   Serve the site, starting with the lessons, and rebuild it after each edit
+  serve                   Serve the site on the first free port from 8080, and rebuild it after each edit
   build [--dev]           Build the site into dist/page/; --dev skips optimization
   embed [--dev]           Build the embeddable component into dist/embed/; likewise
   dist [PART…]            Build the release files into dist/release/ (see --help)
@@ -50,7 +50,10 @@ fn main() -> Result<ExitCode> {
         ["cluster", ref args @ ..] => cluster(args)?,
         ["bench", ref names @ ..] => bench::run_all(names)?,
         [] | ["help" | "--help" | "-h"] | [_, "--help" | "-h"] => println!("{HELP}"),
-        _ => bail!("unknown command `{}`\n\n{HELP}", args.join(" ")),
+        _ => bail!(
+            "unknown command or option in `{}`\n\n{HELP}",
+            args.join(" ")
+        ),
     }
     Ok(ExitCode::SUCCESS)
 }
