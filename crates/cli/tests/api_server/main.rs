@@ -192,7 +192,7 @@ fn a_missing_kubeconfig_or_context_is_explained() {
 fn a_server_that_never_responds_is_reported() {
     let server = Server::start(Vec::new());
     server.inject(|_| Some(Fault::Hang));
-    let output = server.cli(&["why"]).output().unwrap();
+    let output = server.cli(&["why", "-A"]).output().unwrap();
     assert_eq!(code(&output), 2);
     for expected in ["cannot connect to http://127.0.0.1", "timed out"] {
         assert!(err(&output).contains(expected), "{}", err(&output));
