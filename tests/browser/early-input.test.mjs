@@ -206,6 +206,18 @@ test('a replayed click does not bring back a reader who has moved on', {}, async
   }
 });
 
+test('on a slow device, each replayed click waits for the one before', {}, async ({ page }) => {
+  // This undoes `renderWithoutYielding`.
+  await page.addInitScript(() => (Date.now = () => new Date().getTime()));
+  const release = await openSlowly(page, '/page/en/node-failure/', WASM);
+  await page.locator('[data-action="guess"][data-value="never"]').click();
+  await page.locator('[data-action="guess"]').first().click();
+  const client = await page.context().newCDPSession(page);
+  await client.send('Emulation.setCPUThrottlingRate', { rate: 8 });
+  release();
+  await page.locator('.quiz:focus [data-role="guess"][data-correct="true"]').waitFor();
+});
+
 test('a press that was abandoned does not hold back a figure', {}, async ({ page }) => {
   const release = await openSlowly(page, volumes.site, WASM);
   await page.locator('#volumes summary').focus();

@@ -61,6 +61,15 @@ export function whenReleased(root, action) {
   requestAnimationFrame(() => whenReleased(root, action));
 }
 
+/** Waits for Yew, which continues in a timer whenever it has been rendering for 16 ms. */
+async function rendered() {
+  let start;
+  do {
+    start = performance.now();
+    await new Promise(resolve => setTimeout(resolve));
+  } while (performance.now() - start >= 15);
+}
+
 /**
  * Replaces the contents of `root` with the `live` figure at once. Then repeats `steps`, except on
  * controls that an earlier step has removed, and restores the focus.
@@ -71,8 +80,7 @@ export async function replaceFigure(root, live, steps) {
   if (hadFocus) steps.push({ ...locate(root, focused), focusOnly: true });
   root.replaceChildren(live);
   for (const { key, index, focusOnly } of steps) {
-    // Let Yew render the result of the previous step.
-    await new Promise(resolve => setTimeout(resolve));
+    await rendered();
     const control = findAll(root, key)[index];
     if (hadFocus) control?.focus({ preventScroll: true });
     if (!focusOnly) control?.click();
