@@ -371,7 +371,8 @@ impl Reader<'_> {
             namespace: self.namespace.into(),
             name: name.into(),
         };
-        let selector = LabelSelector::deserialize(&self.objects.get(&key)?.selector).ok()?;
+        let object: serde_json::Value = serde_json::from_str(&self.objects.get(&key)?.json).ok()?;
+        let selector = LabelSelector::deserialize(&object["spec"]["selector"]).ok()?;
         Some(Selector::try_from(selector).ok()?.to_string())
     }
 }

@@ -19,8 +19,8 @@ pub(crate) struct Key {
 #[derive(Debug)]
 pub(crate) struct Object {
     pub(crate) key: Key,
-    /// The value of `spec.selector`, or null.
-    pub(crate) selector: Value,
+    /// The retained fields as JSON.
+    pub(crate) json: Box<str>,
     pub(crate) resource: Resource,
 }
 
@@ -35,8 +35,9 @@ impl Object {
     }
 
     /// Filters and redacts an object. Returns `None` if it is of no use for a diagnosis.
-    fn new(value: Value) -> Option<Object> {
-        let value = trim(value);
+    fn new(mut value: Value) -> Option<Object> {
+        retain_fields(&mut value, &FIELDS);
+        redact(&mut value);
         let text = |pointer| value.pointer(pointer).and_then(Value::as_str);
         let namespace = text("/metadata/namespace").unwrap_or_default();
         let key = Key {
@@ -44,19 +45,13 @@ impl Object {
             namespace: namespace.into(),
             name: text("/metadata/name")?.into(),
         };
+        let json = value.to_string();
         Some(Object {
             key,
-            resource: Resource::from_json(&value.to_string())?,
-            selector: value["spec"]["selector"].clone(),
+            resource: Resource::from_json(&json)?,
+            json: json.into(),
         })
     }
-}
-
-/// Returns only the [`FIELDS`] of an object, redacted.
-fn trim(mut object: Value) -> Value {
-    retain_fields(&mut object, &FIELDS);
-    redact(&mut object);
-    object
 }
 
 /// The fields to retain: only those that `tsunagu_why` reads. A pod's environment or a driver's
@@ -121,7 +116,7 @@ fn redact(value: &mut Value) {
 
 #[cfg(test)]
 mod tests {
-    use super::trim;
+    use super::Object;
     use serde_json::json;
 
     #[test]
@@ -134,7 +129,7 @@ mod tests {
             "spec": {"containers": [container], "template": {"spec": {"containers": [container]}}},
             "status": {"phase": "Pending"},
         });
-        let json = trim(pod).to_string();
+        let json = Object::new(pod).expect("a valid pod").json;
         assert!(!json.contains("hunter2"), "{json}");
     }
 
@@ -155,7 +150,7 @@ mod tests {
                 "spec": {"csi": {"volumeHandle": "smb://bob:hunter2@files"}},
             }),
         ] {
-            let json = trim(object).to_string();
+            let json = Object::new(object).expect("a relevant object").json;
             assert!(
                 json.contains("[REDACTED]") && !json.contains("hunter2"),
                 "{json}"
