@@ -101,6 +101,7 @@ pub(crate) fn mistakes<'m>(
     }: &Checker<'_>,
 ) -> Vec<Mistake<'m>> {
     let mut mistakes: Vec<_> = manifests.iter().flat_map(schema::invalid_fields).collect();
+    let cluster = environment.index.observed;
     // A field that is in the wrong place is missing from the right one, which is no second mistake.
     let invalid: HashSet<_> = mistakes
         .iter()
@@ -110,12 +111,19 @@ pub(crate) fn mistakes<'m>(
         if !invalid.contains(&object_key(workload)) {
             mistakes.extend(volumes::mounts_without_volume(workload));
             mistakes.extend(volumes::invalid_entries(workload));
-            mistakes.extend(database::mistakes(workload, manifests));
+            let is_new_disk = |claim: &str| {
+                !bindings
+                    .iter()
+                    .any(|(user, _)| std::ptr::eq(*user, workload))
+                    && cluster.claims.get(workload.namespace(), claim).is_none()
+                    && database::definition(workload, claim, &all.current)
+                        .is_some_and(|claim| environment.provisions_disk(claim, &all.current))
+            };
+            mistakes.extend(database::mistakes(workload, manifests, is_new_disk));
         }
         mistakes.extend(volumes::duplicate_claim(workload));
         mistakes.extend(upgrade::version_labels(workload));
     }
-    let cluster = environment.index.observed;
     mistakes.extend(volumes::misspelled_claims(
         manifests,
         &shared.imported_claims,
@@ -125,6 +133,17 @@ pub(crate) fn mistakes<'m>(
         mistakes.extend(volumes::unpinned_host_paths(bindings));
     }
     mistakes.extend(upgrade::abandoned_claims(all));
+    // Each of these mistakes leaves a PVC unused, and explains why.
+    let explains_it = |mistake: &Mistake<'_>| {
+        use CheckRule::*;
+        matches!(
+            mistake.rule,
+            InvalidField | MissingPvc | DataNotOnVolume | PvcAbandoned
+        )
+    };
+    if !mistakes.iter().any(explains_it) {
+        mistakes.extend(volumes::unused_claims(manifests, &shared.imported_claims));
+    }
     mistakes
 }
 

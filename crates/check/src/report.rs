@@ -57,6 +57,14 @@ impl CheckReport {
         self.checked_workloads_with_pvcs == 0 && self.not_checked.iter().any(may_have_pvcs)
     }
 
+    /// Returns whether a file could not be parsed, or an application could not be rendered in full.
+    #[must_use]
+    pub fn is_incomplete(&self) -> bool {
+        let is_unloaded =
+            |entry: &NotChecked| matches!(entry.scope, Scope::File | Scope::Application);
+        self.not_checked.iter().any(is_unloaded)
+    }
+
     /// Appends the report of another application. The result is unsorted.
     #[must_use]
     pub fn merge(mut self, other: CheckReport) -> CheckReport {
@@ -504,6 +512,10 @@ pub enum CheckRule {
     VersionLabelInTemplate,
     /// An upgrade replaces a PVC with an empty volume, and leaves the data behind.
     PvcAbandoned,
+    /// No container mounts a PVC.
+    UnusedPvc,
+    /// The data directory of PostgreSQL is the root of a disk, which is not empty.
+    PostgresOnVolumeRoot,
 }
 
 impl Step {

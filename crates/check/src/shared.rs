@@ -29,7 +29,8 @@ enum Reference<'a> {
 pub(crate) struct SharedStorage<'a> {
     /// The objects, each with the name of its application.
     objects: HashMap<Reference<'a>, Vec<(&'a str, &'a Manifest)>>,
-    /// The names of the PVCs that some application mounts without defining them.
+    /// The names of the PVCs that some application mounts without defining them, or that a custom
+    /// resource refers to.
     pub(crate) imported_claims: HashSet<&'a str>,
     /// The names of the PVCs in the installed version of any application.
     pub(crate) installed_claims: HashSet<&'a str>,
@@ -54,6 +55,7 @@ impl<'a> SharedStorage<'a> {
                     .map(|(_, name)| name)
                     .filter(|name| !own.contains(name)),
             );
+            imported_claims.extend(application.manifests.iter().flat_map(custom_references));
             installed_claims.extend(claim_names(application.previous.unwrap_or_default()));
 
             let claims = application.manifests.iter().flat_map(group::claims);
@@ -210,6 +212,17 @@ fn unambiguous(definitions: Vec<&Manifest>) -> Option<&Manifest> {
         .iter()
         .all(|other| content(other) == content(first))
         .then_some(first)
+}
+
+/// Returns the values in a custom resource that may be names of PVCs.
+pub(crate) fn custom_references(manifest: &Manifest) -> impl Iterator<Item = &str> {
+    let leaves = matches!(manifest.spec, Spec::Custom).then(|| manifest.leaves(&"spec".into()));
+    leaves.into_iter().flatten().filter_map(|(field, _)| {
+        let path = field.to_string().to_lowercase();
+        manifest
+            .text(&field)
+            .filter(|_| path.contains("claim") || path.contains("pvc"))
+    })
 }
 
 fn claim_names(manifests: &[Manifest]) -> HashSet<&str> {

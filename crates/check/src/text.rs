@@ -29,6 +29,17 @@ pub fn rendered_from(source: &str, lang: Lang) -> String {
         .into()
 }
 
+/// Refers to the fix that was printed for an earlier `object`.
+#[must_use]
+pub fn same_fix(description: &str, object: &str, lang: Lang) -> String {
+    localized!(
+        "{description}（上記の {object} と同じ変更）",
+        "{description}, as shown above for {object}"
+    )
+    .get(lang)
+    .into()
+}
+
 /// Names one object, and counts the `others`.
 #[must_use]
 pub fn and_more(object: &str, others: usize, lang: Lang) -> String {

@@ -591,7 +591,7 @@ fn a_pod_does_not_wait_for_a_volume_that_it_never_mounts() {
         workload
     };
     let input = Input::of(&[claim("data"), unmounted(deployment("web", "data"))]);
-    assert_eq!(input.rules(), []);
+    assert_eq!(input.rules(), [CheckRule::UnusedPvc]);
     assert!(input.not_checked().contains("No container mounts PVC data"));
 
     // The volume is attached nevertheless, which blocks a pod that does mount it.
@@ -603,7 +603,7 @@ fn a_pod_does_not_wait_for_a_volume_that_it_never_mounts() {
     // The scheduler enforces ReadWriteOncePod for every volume in the pod spec.
     let single_pod = claim("data").with("/spec/accessModes", ["ReadWriteOncePod"]);
     let input = Input::of(&[single_pod, unmounted(deployment("web", "data"))]);
-    assert_eq!(input.rules(), [CheckRule::RollingUpdateDeadlock]);
+    assert_eq!(input.rules()[0], CheckRule::RollingUpdateDeadlock);
 }
 
 #[test]
@@ -1009,11 +1009,9 @@ fn a_data_directory_follows_the_image_and_its_configuration() {
         let mut db = recreate_deployment("db", "data");
         *container(&mut db) = settings;
         let expected = Vec::from_iter(is_lost.then_some(CheckRule::DataNotOnVolume));
-        assert_eq!(
-            Input::of(&[claim("data"), db]).rules(),
-            expected,
-            "{image} at {path}"
-        );
+        let mut rules = Input::of(&[claim("data"), db]).rules();
+        rules.retain(|rule| *rule != CheckRule::PostgresOnVolumeRoot);
+        assert_eq!(rules, expected, "{image} at {path}");
     }
 }
 
@@ -1038,4 +1036,88 @@ fn a_pv_for_one_pvc_does_not_tie_the_other_workloads_together() {
         deployment("wiki", "wiki"),
     ]);
     assert_eq!(input.rules(), [CheckRule::RollingUpdateDeadlock]);
+}
+
+#[test]
+fn a_pvc_is_unused_unless_something_mounts_or_names_it() {
+    let rules = |other: Value| {
+        Input::of(&[
+            claim("data"),
+            claim("cache"),
+            recreate_deployment("web", "data"),
+            other,
+        ])
+        .rules()
+    };
+    let named = |kind| json!({"apiVersion": "v1", "kind": kind, "metadata": {"name": "cache"}});
+    assert_eq!(rules(named("Service")), [CheckRule::UnusedPvc]);
+    assert_eq!(
+        rules(named("ConfigMap").with("/data/runner", "claim = 'cache'")),
+        []
+    );
+    assert_eq!(rules(named("Backup").with("/spec/sourcePVC", "cache")), []);
+    assert_eq!(Input::of(&[claim("data")]).rules(), []);
+
+    let mut set = stateful_set(None);
+    container(&mut set)["volumeMounts"] = Value::Null;
+    assert_eq!(Input::of(&[set]).rules(), [CheckRule::UnusedPvc]);
+}
+
+#[test]
+fn a_duplicate_key_is_reported_only_if_it_discards_storage() {
+    let web = include_str!("../../../docs/web.yaml").to_owned() + "  strategy: {type: Recreate}\n";
+    let mounts = "          volumeMounts:\n";
+    let first_mount = format!("{mounts}            - {{name: data, mountPath: /old}}\n{mounts}");
+    for (from, to, field) in [
+        ("---\n", "", Some("kind")),
+        (
+            mounts,
+            &first_mount,
+            Some("spec.template.spec.containers[0].volumeMounts"),
+        ),
+        (
+            "  accessModes:",
+            "  accessModes: [ReadWriteMany]\n  accessModes:",
+            Some("spec.accessModes"),
+        ),
+        (
+            "  accessModes:",
+            "  accessModes: [ReadWriteOnce]\n  accessModes:",
+            None,
+        ),
+        ("metadata:\n", "metadata:\n  labels: {a: b, a: c}\n", None),
+    ] {
+        assert!(web.contains(from), "{from}");
+        let input = Input {
+            manifests: web.replacen(from, to, 1),
+            ..Input::default()
+        };
+        let fields = Vec::from_iter(
+            input
+                .findings()
+                .into_iter()
+                .map(|finding| finding.location.field),
+        );
+        assert_eq!(fields, Vec::from_iter(field), "{to}");
+    }
+}
+
+#[test]
+fn postgres_cannot_initialize_the_root_of_a_disk() {
+    let root = json!({"name": "data", "mountPath": "/var/lib/postgresql/data"});
+    for (class, mount, fails) in [
+        ("longhorn", root.clone(), true),
+        ("longhorn", root.clone().with("/subPath", "pgdata"), false),
+        ("local-path", root.clone(), false),
+        ("nfs-client", root.clone(), false),
+    ] {
+        let mut db = recreate_deployment("db", "data");
+        *container(&mut db) = json!({"image": "postgres:16", "volumeMounts": [mount]});
+        let rules = Input::of(&[claim("data").with("/spec/storageClassName", class), db]).rules();
+        assert_eq!(
+            rules.contains(&CheckRule::PostgresOnVolumeRoot),
+            fails,
+            "{class} {mount}"
+        );
+    }
 }

@@ -14,6 +14,7 @@
 //! ```
 
 pub use crate::observed::unapplied::{
-    Autoscaler, Budget, Controller, FieldPath, IntOrPercent, Manifest, Shape, Spec, string_literal,
+    Autoscaler, Budget, Controller, Discarded, FieldPath, IntOrPercent, Manifest, Shape, Spec,
+    string_literal,
 };
 pub use crate::parse::unapplied::{ManifestError, ManifestFile, parse};

@@ -1,4 +1,5 @@
-//! Finds the well-known databases whose data is not on their PVC, or is shared by two pods.
+//! Finds the well-known databases whose data is not on their PVC, is shared by two pods, or cannot
+//! be initialized.
 
 use super::Mistake;
 use crate::explain::describe;
@@ -8,6 +9,7 @@ use std::path::Path;
 use tsunagu_convert::manifests::{group, mounts};
 use tsunagu_i18n::localized;
 use tsunagu_model::cluster::WorkloadKind;
+use tsunagu_parser::observed::Claim;
 use tsunagu_parser::unapplied::{Controller, FieldPath, Manifest, Spec};
 
 /// A row of `databases.txt`, for one version of an image.
@@ -95,8 +97,31 @@ enum DataLocation {
     Container(String),
 }
 
-/// Returns the mistakes of the database servers in a workload.
-pub(super) fn mistakes<'m>(workload: &'m Manifest, manifests: &'m [Manifest]) -> Vec<Mistake<'m>> {
+/// Returns the PVC or volume claim template behind the PVC `name` of a workload.
+pub(super) fn definition<'m>(
+    workload: &'m Manifest,
+    name: &str,
+    manifests: &[&'m Manifest],
+) -> Option<&'m Claim> {
+    let key = ("PersistentVolumeClaim", workload.namespace(), name);
+    let objects = manifests
+        .iter()
+        .filter(|other| group::object_key(other) == key);
+    let is_template =
+        |claim: &&Claim| name.starts_with(&format!("{}-{}-", claim.meta.name, workload.name()));
+    let mut claims = objects.flat_map(|object| group::claims(object));
+    claims
+        .next()
+        .or_else(|| group::claims(workload).find(is_template))
+}
+
+/// Returns the mistakes of the database servers in a workload. `is_new_disk` tells whether the PVC
+/// with some name gets a newly formatted disk.
+pub(super) fn mistakes<'m>(
+    workload: &'m Manifest,
+    manifests: &'m [Manifest],
+    is_new_disk: impl Fn(&str) -> bool,
+) -> Vec<Mistake<'m>> {
     let controller = match &workload.spec {
         Spec::Workload(Controller::Job | Controller::CronJob, _) => return Vec::new(),
         Spec::Workload(controller, spec) if group::has_storage(spec) => controller,
@@ -121,13 +146,16 @@ pub(super) fn mistakes<'m>(workload: &'m Manifest, manifests: &'m [Manifest]) ->
         }) {
             return None;
         }
-        match server.data_location()? {
-            DataLocation::Mount(entry) => server.concurrent_writers(&entry),
-            DataLocation::Container(directory) => server.data_not_on_volume(&directory),
-        }
+        Some(match server.data_location()? {
+            DataLocation::Mount(entry) => [
+                server.concurrent_writers(&entry),
+                server.on_volume_root(&entry, &is_new_disk),
+            ],
+            DataLocation::Container(directory) => [server.data_not_on_volume(&directory), None],
+        })
     };
     let containers = workload.items(controller.template_path().join("spec.containers"));
-    containers.filter_map(mistake).collect()
+    containers.filter_map(mistake).flatten().flatten().collect()
 }
 
 impl<'m> Server<'m> {
@@ -319,10 +347,15 @@ impl<'m> Server<'m> {
                 "no PVC is mounted at {path}"
             ),
         };
+        let (ja, en) = if self.needs_empty_directory() && path == directory {
+            (" subPath を指定して", " with a subPath")
+        } else {
+            ("", "")
+        };
         // This is not an edit, because the manifest does not show what the PVC already holds.
         let note = localized!(
-            "Pod を変更するとデータが失われるため、先にバックアップしてください。次に、{path} に PVC をマウントして復元します。イメージの更新でディレクトリが変わった場合は、データを移行するまで以前のバージョンを使ってください。",
-            "Back up the database first, because any change to the pod loses it. Then mount a PVC at {path}, and restore. If a new image version moved the directory, keep the old version until you have migrated the data."
+            "Pod を変更するとデータが失われるため、先にバックアップしてください。次に、{path} に{ja} PVC をマウントして復元します。イメージの更新でディレクトリが変わった場合は、データを移行するまで以前のバージョンを使ってください。",
+            "Back up the database first, because any change to the pod loses it. Then mount a PVC at {path}{en}, and restore. If a new image version moved the directory, keep the old version until you have migrated the data."
         );
         Some(Mistake {
             note: Some(note),
@@ -335,6 +368,65 @@ impl<'m> Server<'m> {
                 "No configuration outside the input moves the data directory. If one does, suppress the rule."
             )),
             ..Mistake::new(CheckRule::DataNotOnVolume, workload, field, message, label)
+        })
+    }
+
+    /// Returns whether the image runs `initdb`, which refuses a directory that has any entry.
+    ///
+    /// Source: PostgreSQL, `create_data_directory` in `src/bin/initdb/initdb.c`.
+    fn needs_empty_directory(&self) -> bool {
+        self.image.programs == "postgres"
+    }
+
+    /// Describes a data directory that is the root of a new file system.
+    fn on_volume_root(
+        &self,
+        entry: &FieldPath,
+        is_new_disk: impl Fn(&str) -> bool,
+    ) -> Option<Mistake<'m>> {
+        let (workload, directory) = (self.workload, self.directory()?);
+        let claim = mounts::claim_of(workload, entry)?;
+        let is_root = Path::new(self.text(entry, "mountPath")?) == Path::new(directory)
+            && ["subPath", "subPathExpr"]
+                .iter()
+                .all(|key| self.text(entry, key).is_none());
+        // An init container may remove the directory.
+        let is_handled = || {
+            workload
+                .leaves(&"spec".into())
+                .values()
+                .any(|text| text.contains("lost+found"))
+        };
+        if !self.needs_empty_directory() || !is_root || is_handled() || !is_new_disk(&claim) {
+            return None;
+        }
+        let object = describe(workload);
+        let message = localized!(
+            "PVC {claim} のルートには lost+found があるため、{object} はデータベースを初期化できません",
+            "{object} cannot initialize its database, because the root of PVC {claim} contains lost+found"
+        );
+        let label = localized!(
+            "initdb には空のディレクトリが必要です",
+            "initdb needs an empty directory"
+        );
+        Some(Mistake {
+            claim: Some(claim),
+            assumption: Some(localized!(
+                "ボリュームは新しい ext4 のディスクだと想定しています。異なる場合は、このルールを抑制してください。",
+                "The volume is a new disk with ext4. If not, suppress the rule."
+            )),
+            // This is not an edit, because the manifest does not show whether the volume is new.
+            note: Some(localized!(
+                "新しいボリュームの場合に限り、このマウントに subPath: pgdata を追加するか、PGDATA をサブディレクトリにしてください。どちらも既存のデータベースを隠すため、PostgreSQL は空の状態で起動します。",
+                "For a new volume only, add subPath: pgdata to this mount, or set PGDATA to a subdirectory. Either hides an existing database, so that PostgreSQL starts empty."
+            )),
+            ..Mistake::new(
+                CheckRule::PostgresOnVolumeRoot,
+                workload,
+                entry.join("mountPath"),
+                message,
+                label,
+            )
         })
     }
 

@@ -21,18 +21,18 @@ const STORAGE_FIELDS: [&str; 10] = [
     "volumes",
 ];
 
-/// Returns the storage fields of an object that are unknown, in the wrong place, of the wrong type
-/// or invalid.
+/// Returns the storage fields of an object that are unknown, in the wrong place, of the wrong
+/// type, invalid or replaced by a duplicate key.
 pub(super) fn invalid_fields(manifest: &Manifest) -> Vec<Mistake<'_>> {
     let mut walk = Walk {
         manifest,
         mistakes: Vec::new(),
     };
     if !matches!(manifest.spec, Spec::Custom) {
-        let is_storage =
-            manifest.kind().starts_with("PersistentVolume") || manifest.kind() == "StorageClass";
+        let is_storage = is_storage_kind(manifest.kind());
         walk.visit(&FieldPath::default(), manifest.kind(), is_storage);
     }
+    walk.mistakes.extend(duplicate_key(manifest));
     // A required field is usually missing because of one of the mistakes above.
     if let Spec::Invalid(field, reason) = &manifest.spec
         && walk.mistakes.is_empty()
@@ -41,6 +41,71 @@ pub(super) fn invalid_fields(manifest: &Manifest) -> Vec<Mistake<'_>> {
         walk.mistakes.push(rejected(manifest, field.clone(), label));
     }
     walk.mistakes
+}
+
+fn is_storage_kind(kind: &str) -> bool {
+    kind.starts_with("PersistentVolume") || kind == "StorageClass"
+}
+
+/// Returns the first duplicate key that discards a storage object or field. Other duplicates, such
+/// as labels, are common in charts that work.
+fn duplicate_key(manifest: &Manifest) -> Option<Mistake<'_>> {
+    let (all, kind) = (&manifest.discarded, FieldPath::from("kind"));
+    let earlier_object = all.iter().find(|value| value.field == kind);
+    let mut kinds = all.iter().filter_map(|value| value.leaves.get(&kind));
+    let is_storage = match earlier_object {
+        Some(_) => kinds.any(|kind| is_storage_kind(kind)),
+        None if matches!(manifest.spec, Spec::Custom) => return None,
+        None => is_storage_kind(manifest.kind()),
+    };
+    let concerns_storage = |field: &FieldPath| {
+        let has_key = |keys: &[&str]| field.keys().any(|key| keys.contains(&key));
+        (is_storage || has_key(&STORAGE_FIELDS)) && !has_key(&["labels", "annotations"])
+    };
+    let lost = all.iter().find(|value| {
+        let kept = manifest.leaves(&value.field);
+        let mut leaves = value.leaves.iter();
+        leaves.any(|(field, text)| concerns_storage(field) && kept.get(field) != Some(text))
+    })?;
+    let field = &earlier_object.unwrap_or(lost).field;
+    let (object, key) = (describe(manifest), field.keys().last()?);
+    let (message, note) = match earlier_object {
+        Some(_) => (
+            localized!(
+                "{object} の前に区切りの --- がないため、その前のオブジェクトは作成されません",
+                "The object before {object} is never created, because no --- separator follows it"
+            ),
+            localized!(
+                "オブジェクトの間に --- の行を追加してください。",
+                "Add a line with --- between the objects."
+            ),
+        ),
+        None => (
+            localized!(
+                "{object} のキー {key} が重複しているため、最初の値は効果がありません",
+                "{object} has the key {key} twice, so its first value has no effect"
+            ),
+            localized!(
+                "2 つの値を 1 つのキーにまとめてください。",
+                "Merge the two values under one key."
+            ),
+        ),
+    };
+    let label = localized!(
+        "重複したキーが、前の {key} を置き換えます",
+        "this duplicate key replaces an earlier {key}"
+    );
+    Some(Mistake {
+        certainty: Certainty::WillFail,
+        note: Some(note),
+        ..Mistake::new(
+            CheckRule::InvalidField,
+            manifest,
+            field.clone(),
+            message,
+            label,
+        )
+    })
 }
 
 /// Creates the mistake for a field because of which the API server rejects an object.

@@ -5,6 +5,7 @@ use super::{Mistake, misspelling_of};
 use crate::explain::describe;
 use crate::fix::{Candidate, set};
 use crate::report::{CheckRule, Step};
+use crate::shared::custom_references;
 use std::collections::{BTreeMap, HashSet};
 use tsunagu_convert::manifests::{group, mounts};
 use tsunagu_convert::text::format_list;
@@ -162,14 +163,11 @@ pub(super) fn misspelled_claims<'m>(
         .collect();
     // A StatefulSet or a custom resource may create or use a PVC too.
     let is_claimed_elsewhere = |name: &str| {
-        manifests.iter().any(|other| match &other.spec {
-            Spec::Workload(_, workload) => workload.creates_claim(name),
-            Spec::Custom => other.leaves(&"spec".into()).iter().any(|(field, value)| {
-                let field = field.to_string().to_lowercase();
-                value == name && (field.contains("claim") || field.contains("pvc"))
-            }),
-            _ => false,
-        })
+        is_created_by_template(name, manifests)
+            || manifests
+                .iter()
+                .flat_map(custom_references)
+                .any(|other| other == name)
     };
     let mut unused = Vec::from_iter(defined.difference(&used).copied());
     unused.retain(|(_, name)| !imported.contains(name));
@@ -210,6 +208,98 @@ pub(super) fn misspelled_claims<'m>(
         })
     };
     references.into_iter().filter_map(mistake).collect()
+}
+
+/// Returns whether a StatefulSet would create or adopt the PVC `name`.
+fn is_created_by_template(name: &str, manifests: &[Manifest]) -> bool {
+    let creates =
+        |other: &Manifest| matches!(&other.spec, Spec::Workload(_, set) if set.creates_claim(name));
+    manifests.iter().any(creates)
+}
+
+/// Returns the PVCs and volume claim templates that no container mounts. The PVCs in `imported` are
+/// used by other applications or by custom resources.
+pub(super) fn unused_claims<'m>(
+    manifests: &'m [Manifest],
+    imported: &HashSet<&str>,
+) -> Vec<Mistake<'m>> {
+    let workloads = Vec::from_iter(
+        manifests
+            .iter()
+            .filter(|each| matches!(each.spec, Spec::Workload(..))),
+    );
+    let mounts = manifests.iter().flat_map(mounts::mounts);
+    let mut seen = HashSet::<String>::from_iter(mounts.map(|mount| mount.claim));
+    seen.extend(manifests.iter().flat_map(custom_references).map(Into::into));
+    // A program that starts pods of its own, such as a CI runner, gets the name as a setting.
+    let is_a_setting = |name: &str| {
+        manifests.iter().any(|other| {
+            let fields = match other.spec {
+                Spec::Workload(..) => {
+                    Vec::from_iter(mounts::containers(other).iter().flat_map(|container| {
+                        ["args", "command", "env"].map(|key| container.join(key))
+                    }))
+                }
+                _ if other.kind() == "ConfigMap" => vec!["data".into()],
+                _ => return false,
+            };
+            let mut values = fields
+                .iter()
+                .flat_map(|field| other.leaves(field).into_values());
+            values.any(|text| {
+                text.split(|c: char| !c.is_alphanumeric() && !"-./".contains(c))
+                    .any(|word| word == name)
+            })
+        })
+    };
+    let mut unused = Vec::new();
+    for &workload in &workloads {
+        for template in workload.items("spec.volumeClaimTemplates".into()) {
+            let metadata = template.join("metadata");
+            unused.extend(
+                mounts::claim_of(workload, &metadata)
+                    .map(|claim| (workload, metadata.join("name"), claim)),
+            );
+        }
+        unused.extend(
+            group::claim_name_fields(workload)
+                .map(|(field, claim)| (workload, field, claim.into())),
+        );
+    }
+    // Without any workload, the PVCs are evidently meant for something outside the application.
+    for claim in manifests.iter().filter(|_| !workloads.is_empty()) {
+        let name = claim.name();
+        if matches!(claim.spec, Spec::Claim(_))
+            && !imported.contains(name)
+            && !is_created_by_template(name, manifests)
+        {
+            unused.push((claim, "metadata.name".into(), name.into()));
+        }
+    }
+    unused.retain(|(.., claim)| seen.insert(claim.clone()) && !is_a_setting(claim));
+    let mistake = |(object, field, claim): (&'m Manifest, FieldPath, String)| {
+        let message = localized!(
+            "PVC {claim} をマウントするコンテナがないため、データは保存されません",
+            "No container mounts PVC {claim}, so no data is stored on it"
+        );
+        let label = localized!(
+            "どの volumeMounts からも参照されていません",
+            "no entry in volumeMounts refers to this"
+        );
+        Mistake {
+            claim: Some(claim),
+            assumption: Some(localized!(
+                "入力にないものがこの PVC を使っていないと想定しています。異なる場合は、このルールを抑制してください。",
+                "Nothing outside the input uses this PVC. If something does, suppress the rule."
+            )),
+            note: Some(localized!(
+                "アプリケーションがデータを書き込む場所にマウントしてください。Pod を変更するとコンテナ内のデータは失われるため、先にバックアップしてください。",
+                "Mount it where the application writes its data. Back that data up first, because any change to the pod loses what is in its containers."
+            )),
+            ..Mistake::new(CheckRule::UnusedPvc, object, field, message, label)
+        }
+    };
+    unused.into_iter().map(mistake).collect()
 }
 
 /// Returns whether `name` has all the hyphen-separated words of `other`, apart from those that

@@ -10,7 +10,7 @@ use tsunagu_i18n::{Lang, Text, localized};
 use tsunagu_model::cluster::observed::{Claim, ClusterSnapshot, Volume};
 use tsunagu_model::cluster::{StorageClass, VolumePhase, World, ZONE};
 use tsunagu_model::names::Name;
-use tsunagu_model::volume::{ReclaimPolicy, VolumeBindingMode};
+use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
 use tsunagu_parser::observed::{
     self, Kind, NO_PROVISIONER, Observation, ObservedState, VolumeStatus, non_empty, text,
 };
@@ -90,6 +90,23 @@ impl<'c> Environment<'c> {
             None if self.is_assumed => ASSUMED_CLASS,
             None => "",
         }
+    }
+
+    /// Returns whether a PVC gets a newly formatted disk, rather than a directory, a file share or an
+    /// existing PV. A provisioner that is not well known is assumed to provide disks.
+    pub fn provisions_disk(&self, claim: &observed::Claim, manifests: &[&Manifest]) -> bool {
+        let name = non_empty(&claim.class);
+        let provisioner = match find_class(self.index.observed, manifests, name) {
+            Some(class) => text(&class.provisioner),
+            None => name.and_then(known_class).map(|class| class.provisioner),
+        };
+        let modes = claim.modes.value();
+        let is_shared = modes.is_some_and(|modes| modes.contains(AccessMode::ReadWriteMany));
+        let is_directory = matches!(
+            provisioner.and_then(DriverFamily::of),
+            Some(DriverFamily::FileShare | DriverFamily::Local | DriverFamily::Static)
+        );
+        !(is_shared || is_directory || claim.classless) && non_empty(&claim.volume).is_none()
     }
 
     /// Returns the PVs of the real cluster that a new PVC could bind to.

@@ -6,5 +6,5 @@ mod spec;
 
 pub use field_path::FieldPath;
 pub(crate) use field_path::Segment;
-pub use manifest::{Manifest, Shape, string_literal};
+pub use manifest::{Discarded, Manifest, Shape, string_literal};
 pub use spec::{Autoscaler, Budget, Controller, IntOrPercent, Spec};

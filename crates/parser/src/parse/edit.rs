@@ -46,6 +46,7 @@ impl Manifest {
                 Spec::Invalid(..) => self.spec.clone(),
                 _ => read_spec(&root),
             },
+            discarded: self.discarded.clone(),
             root,
         })
     }

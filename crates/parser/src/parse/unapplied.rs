@@ -2,10 +2,10 @@
 
 use super::manifest::read_spec;
 use crate::observed::Fact;
-use crate::observed::unapplied::{Controller, FieldPath, IntOrPercent, Manifest, Spec};
+use crate::observed::unapplied::{Controller, Discarded, FieldPath, IntOrPercent, Manifest, Spec};
 use crate::syntax::document::{Document, split_concatenated};
 use crate::syntax::tree::{Value, YamlNode, parse_scalar};
-use crate::syntax::yaml::{Loader, SyntaxError, replace_unsupported};
+use crate::syntax::yaml::{Duplicates, Loader, SyntaxError, replace_unsupported};
 use std::fmt;
 use std::ops::Range;
 use std::sync::Arc;
@@ -65,9 +65,9 @@ pub fn parse(file: &str, text: &str) -> ManifestFile {
         text: &text,
     };
     let mut parsed = ManifestFile::default();
-    let roots = parse_documents(&text).unwrap_or_else(|error| {
+    let (roots, duplicates) = parse_documents(&text).unwrap_or_else(|error| {
         parsed.errors.push(source.syntax_error(error));
-        Vec::new()
+        Default::default()
     });
     for root in roots {
         let truncated = false;
@@ -77,7 +77,10 @@ pub fn parse(file: &str, text: &str) -> ManifestFile {
             let is_empty_list = node.text_at(&["kind"]) == Some("List");
             if node.value != Value::Null && !is_empty_list {
                 match read_manifest(file.clone(), node) {
-                    Ok(manifest) => parsed.manifests.push(manifest),
+                    Ok(manifest) => parsed.manifests.push(Manifest {
+                        discarded: Discarded::find(node, &FieldPath::default(), &duplicates),
+                        ..manifest
+                    }),
                     Err(error) => parsed.errors.push(source.field_error(error)),
                 }
             }
@@ -108,7 +111,12 @@ fn read_manifest(file: Arc<str>, node: &YamlNode<'_>) -> Result<Manifest, FieldE
         metadata.insert_if_missing("name", prefix.trim_end_matches(['-', '.']));
     }
     let spec = read_spec(&root);
-    let mut manifest = Manifest { file, spec, root };
+    let mut manifest = Manifest {
+        file,
+        spec,
+        discarded: Vec::new(),
+        root,
+    };
     match validate(&manifest) {
         Err(error) if error.is_storage_mistake => {
             manifest.spec = Spec::Invalid(error.field, error.message);
@@ -119,10 +127,10 @@ fn read_manifest(file: Arc<str>, node: &YamlNode<'_>) -> Result<Manifest, FieldE
 }
 
 /// Parses YAML documents, or JSON values that follow each other without a `---`.
-fn parse_documents(text: &str) -> Result<Vec<YamlNode<'_>>, SyntaxError> {
+fn parse_documents(text: &str) -> Result<(Vec<YamlNode<'_>>, Duplicates), SyntaxError> {
     let mut loader = Loader::default();
     let error = match loader.parse_stream(text, 1) {
-        Ok(documents) => return Ok(documents),
+        Ok(documents) => return Ok((documents, loader.duplicates)),
         Err(error) => error,
     };
     let is_json_stream = text.trim_start().starts_with('{') && !text.contains("\n---");
@@ -135,7 +143,7 @@ fn parse_documents(text: &str) -> Result<Vec<YamlNode<'_>>, SyntaxError> {
         documents.extend(loader.parse_stream(value, line)?);
         line += value.matches('\n').count() as u32;
     }
-    Ok(documents)
+    Ok((documents, loader.duplicates))
 }
 
 /// The text of a file, in which errors are located.

@@ -55,10 +55,15 @@ impl Parsed<'_> {
     }
 }
 
+/// The values that a duplicate key replaces, by the line and name of the key that is kept.
+pub(crate) type Duplicates = HashMap<(u32, String), Vec<YamlNode<'static>>>;
+
 /// Parses the documents of one input, which share a budget for alias expansion.
 #[derive(Default)]
 pub(crate) struct Loader {
     alias_bytes: usize,
+    /// The duplicate keys in the streams that were parsed successfully.
+    pub(crate) duplicates: Duplicates,
 }
 
 impl Loader {
@@ -116,10 +121,12 @@ impl Loader {
         while let Some((event, line)) = builder.next_event() {
             documents.extend(builder.build_node(event, line, 0));
         }
-        builder
-            .unrepresentable
-            .or(builder.error)
-            .map_or(Ok(documents), Err)
+        if let Some(error) = builder.unrepresentable.or(builder.error) {
+            return Err(error);
+        }
+        let duplicates = builder.duplicates;
+        self.duplicates.extend(duplicates);
+        Ok(documents)
     }
 
     fn builder<'t>(
@@ -142,6 +149,7 @@ impl Loader {
             alias_bytes: &mut self.alias_bytes,
             error: None,
             unrepresentable: None,
+            duplicates: Duplicates::new(),
             skipped_lines: Vec::new(),
             scalar_lines: Vec::new(),
         }
@@ -212,6 +220,7 @@ struct TreeBuilder<'l, 't> {
     error: Option<SyntaxError>,
     /// The first alias that cannot be expanded, or key that is a mapping or sequence.
     unrepresentable: Option<SyntaxError>,
+    duplicates: Duplicates,
     skipped_lines: Vec<u32>,
     scalar_lines: Vec<Range<u32>>,
 }
@@ -343,16 +352,17 @@ impl<'t> TreeBuilder<'_, 't> {
 
     /// Keeps the last value of each key, as kubectl does.
     fn remove_duplicates(&mut self, entries: &mut Vec<Entry<'t>>) {
-        let last_index: HashMap<_, _> = entries
-            .iter()
-            .map(|(key, _)| key.clone())
-            .zip(0_usize..)
+        let last: HashMap<_, _> = (entries.iter().enumerate())
+            .map(|(index, (key, value))| (key.clone(), (index, value.line)))
             .collect();
         let mut indices = 0..;
         entries.retain(|(key, value)| {
-            let is_last = last_index.get(key).copied() == indices.next();
+            let (index, line) = last[key];
+            let is_last = Some(index) == indices.next();
             if !is_last {
                 self.skipped_lines.push(value.line);
+                let replaced = self.duplicates.entry((line, key.to_string()));
+                replaced.or_default().push(value.to_static());
             }
             is_last
         });

@@ -126,6 +126,8 @@ fn cause(rule: CheckRule) -> Cause {
         CheckRule::ConcurrentWriters
         | CheckRule::DataNotOnVolume
         | CheckRule::UnpinnedHostPath
+        | CheckRule::UnusedPvc
+        | CheckRule::PostgresOnVolumeRoot
         | CheckRule::PvcAbandoned => Cause::FailsInContainer,
         CheckRule::VolumeModeMismatch | CheckRule::DuplicatePvc => Cause::MountFailed,
         CheckRule::BudgetBlocksDrain => Cause::DrainBlocked,

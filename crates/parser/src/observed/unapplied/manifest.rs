@@ -3,6 +3,7 @@
 use super::field_path::Segment;
 use super::{FieldPath, Spec};
 use crate::syntax::tree::{Value, YamlNode};
+use crate::syntax::yaml::Duplicates;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -13,7 +14,53 @@ pub struct Manifest {
     pub file: Arc<str>,
     /// The parsed, kind-specific content of the object.
     pub spec: Spec,
+    /// The values that are discarded because their key occurs again. Only
+    /// [`parse`](crate::unapplied::parse) records them.
+    pub discarded: Vec<Discarded>,
     pub(crate) root: YamlNode<'static>,
+}
+
+/// A value that a later occurrence of its key replaces.
+#[derive(Clone, Debug)]
+pub struct Discarded {
+    /// The path of the key.
+    pub field: FieldPath,
+    /// The content of the value, in the form of [`Manifest::leaves`].
+    pub leaves: BTreeMap<FieldPath, String>,
+}
+
+impl Discarded {
+    /// Returns the `duplicates` that occurred below `node`, which is at `path`.
+    pub(crate) fn find(
+        node: &YamlNode<'_>,
+        path: &FieldPath,
+        duplicates: &Duplicates,
+    ) -> Vec<Self> {
+        let mut found = Vec::new();
+        if duplicates.is_empty() {
+            return found;
+        }
+        for (index, item) in node.list().iter().enumerate() {
+            found.extend(Self::find(item, &path.clone().index(index), duplicates));
+        }
+        for (key, kept) in node.pairs() {
+            let field = path.clone().key(key);
+            for value in duplicates
+                .get(&(kept.line, key.to_string()))
+                .into_iter()
+                .flatten()
+            {
+                let mut leaves = BTreeMap::new();
+                collect_leaves(value, field.clone(), &mut leaves);
+                found.push(Discarded {
+                    field: field.clone(),
+                    leaves,
+                });
+            }
+            found.extend(Self::find(kept, &field, duplicates));
+        }
+        found
+    }
 }
 
 /// The type of a field's value.
