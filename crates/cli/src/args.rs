@@ -44,7 +44,7 @@ pub(crate) enum Command {
     /// To suppress a finding, annotate its object with tsunagu/ignore: RULE.
     ///
     /// Exit codes: 0 no findings, 1 findings, 2 usage error or no readable input, 3 no workload or
-    /// release could be checked.
+    /// release could be checked or, with --strict, something could not be loaded.
     #[command(after_help = CHECK_EXAMPLES)]
     Check(Check),
     /// Describe a known error: its cause, how to confirm it, and how to fix it
@@ -145,7 +145,11 @@ pub(crate) struct Check {
     /// The release name with which charts are rendered
     #[arg(long, value_name = "NAME")]
     pub(crate) release_name: Option<String>,
-    /// Fetch remote kustomize resources, and run helm dependency build where it is needed
+    /// Exit with code 3 if any file or application cannot be loaded
+    #[arg(long)]
+    pub(crate) strict: bool,
+    /// Download remote kustomize resources and missing subcharts; only for repositories that you
+    /// trust
     #[arg(long)]
     pub(crate) allow_downloads: bool,
     /// The time limit for each run of helm or kubectl

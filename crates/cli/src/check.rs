@@ -1,6 +1,7 @@
 //! `tsunagu check`: finds the storage failures in manifests before they are applied.
 
 mod application;
+mod chart;
 mod gitops;
 mod helm;
 mod input;
@@ -8,6 +9,7 @@ mod kustomize;
 mod locate;
 mod plain;
 mod previous;
+mod repository;
 mod sarif;
 mod text;
 mod tool;
@@ -37,6 +39,7 @@ pub(crate) fn check(args: &Check) -> Result<Output, InputError> {
         .not_checked
         .extend(all().flat_map(|application| application.not_checked.clone()));
     let mut sources = SourceMap::new(all());
+    helm::replace_placeholder_name(&mut report, &sources, lang);
     report.relocate(|file, line| sources.source(file, line));
     report.sort_and_deduplicate();
     let stdout = match args.format {
@@ -47,7 +50,7 @@ pub(crate) fn check(args: &Check) -> Result<Output, InputError> {
     };
     let code = if report.failure_count() > 0 {
         FAILED
-    } else if report.is_inconclusive() {
+    } else if report.is_inconclusive() || args.strict && report.is_incomplete() {
         INCONCLUSIVE
     } else {
         0
@@ -84,6 +87,11 @@ fn load(args: &Check) -> Result<(Vec<Application>, Vec<Application>), InputError
             "--values needs an existing file",
         ));
     }
+    let inputs = || paths.iter().chain(&args.previous);
+    for path in inputs().chain(&args.values).chain(&args.dump) {
+        repository::reject_link(path)?;
+    }
+    repository::confine_to(inputs().filter_map(|path| input::extent(path)));
     let mut current = input::load(paths, args)?;
     let is_chart = |application: &Application| matches!(application.origin, Origin::Chart(_));
     if !args.values.is_empty() && !current.iter().any(is_chart) {

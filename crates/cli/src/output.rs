@@ -3,6 +3,7 @@
 use crate::files::InputError;
 use crate::style::BAD;
 use crate::wrap;
+use anstream::adapter::strip_str;
 use console::Term;
 use serde::Serialize;
 use std::io::{ErrorKind, Write};
@@ -36,6 +37,48 @@ pub(crate) fn to_json(value: &impl Serialize) -> Result<String, InputError> {
     Ok(json + "\n")
 }
 
+/// Replaces the control characters, apart from those that are `kept`, with their JSON escapes.
+pub(crate) fn escape_controls(text: &str, kept: &[char]) -> String {
+    let mut escaped = String::with_capacity(text.len());
+    for c in text.chars() {
+        if c.is_control() && !kept.contains(&c) {
+            escaped += &format!("\\u{:04x}", u32::from(c));
+        } else {
+            escaped.push(c);
+        }
+    }
+    escaped
+}
+
+/// Keeps text from the input from acting as a command to a terminal or a CI runner. GitHub Actions
+/// obeys `::name` at the start of a line, and several runners obey `##[` or `##name[` anywhere.
+/// JSON keeps its meaning.
+fn sanitize(text: &str) -> String {
+    let sanitize_line = |line: &str| {
+        let line = escape_controls(line, &['\n', '\t', '\x1b']);
+        let plain = strip_str(&line).to_string();
+        let start = plain.trim_start();
+        // `::: ` introduces a second file in a diagnostic.
+        let is_command = start.starts_with("::") && !start.starts_with("::: ")
+            || plain.split("##").skip(1).any(|rest| {
+                rest.trim_start_matches(|c: char| c == '#' || c.is_ascii_alphabetic())
+                    .starts_with('[')
+            });
+        let has_only_styles = line.split('\x1b').skip(1).all(|rest| {
+            let parameters = rest.strip_prefix('[').unwrap_or_default();
+            parameters
+                .trim_start_matches(|c: char| c.is_ascii_digit() || c == ';')
+                .starts_with('m')
+        });
+        if is_command || !has_only_styles {
+            plain.replace("::", r"\u003a:").replace('#', r"\u0023")
+        } else {
+            line
+        }
+    };
+    text.split_inclusive('\n').map(sanitize_line).collect()
+}
+
 impl Output {
     pub(crate) fn from_stdout(text: impl Into<String>) -> Output {
         Output {
@@ -57,10 +100,10 @@ impl Output {
     pub(crate) fn print(self) -> ExitCode {
         let stderr = wrap::wrap(&self.stderr, wrap::width_of(&Term::stderr()));
         // A failure to write to standard error cannot be reported anywhere.
-        let _ = anstream::stderr().write_all(stderr.as_bytes());
+        let _ = anstream::stderr().write_all(sanitize(&stderr).as_bytes());
         let mut out = anstream::stdout().lock();
         match out
-            .write_all(self.stdout.as_bytes())
+            .write_all(sanitize(&self.stdout).as_bytes())
             .and_then(|()| out.flush())
         {
             Err(error) if error.kind() != ErrorKind::BrokenPipe => {

@@ -1,15 +1,12 @@
 //! The manifests of one application, and what could not be loaded of it.
 
-use crate::files;
+use crate::output::escape_controls;
 use std::collections::HashMap;
+use std::env;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
-use std::{env, fs, io};
 use tsunagu_check::{Location, NotChecked, Scope};
 use tsunagu_parser::unapplied::{self, Manifest, Spec};
-
-/// The size above which a file in a directory, or the output of a tool, is not read.
-const MAX_FILE_BYTES: u64 = 64 << 20;
 
 /// A chart, a kustomization, a GitOps release or a set of plain manifests.
 #[derive(Default)]
@@ -70,7 +67,7 @@ impl Application {
     ) -> &mut NotChecked {
         self.not_checked.push_mut(NotChecked {
             object: String::new(),
-            reason: reason.to_string(),
+            reason: escape_controls(&reason.to_string(), &[]),
             location: Location {
                 file: file.into(),
                 ..Location::default()
@@ -100,28 +97,11 @@ impl Application {
     }
 }
 
-/// Formats a canonical path, relative to the working directory if it is inside it.
+/// Formats a canonical path on one line, relative to the working directory if it is inside it.
 pub(super) fn display(path: &Path) -> String {
     static CURRENT: LazyLock<PathBuf> = LazyLock::new(|| env::current_dir().unwrap_or_default());
     match path.strip_prefix(&*CURRENT).unwrap_or(path) {
         path if path.as_os_str().is_empty() => ".".into(),
-        path => path.display().to_string(),
+        path => escape_controls(&path.to_string_lossy(), &[]),
     }
-}
-
-/// Reads a file that the user did not name, and which therefore may be anything.
-pub(super) fn read(path: &Path) -> io::Result<String> {
-    match fs::metadata(path)? {
-        file if !file.is_file() => Err(io::Error::other("not a regular file")),
-        file if file.len() > MAX_FILE_BYTES => Err(io::ErrorKind::FileTooLarge.into()),
-        _ => fs::read(path).map(files::decode),
-    }
-}
-
-/// Parses a configuration file such as `Chart.yaml`. Returns `None` if it is empty or invalid.
-pub(super) fn read_document(path: &Path) -> Option<Manifest> {
-    unapplied::parse("", &read(path).ok()?)
-        .manifests
-        .into_iter()
-        .next()
 }

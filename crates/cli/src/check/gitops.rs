@@ -5,8 +5,10 @@
 //! Source: <https://fluxcd.io/flux/components/helm/helmreleases/> and
 //! <https://argo-cd.readthedocs.io/en/stable/user-guide/helm/>.
 
-use super::application::{Application, Origin, read};
-use super::helm::{CHART_FILE, Release};
+use super::application::{Application, Origin};
+use super::chart::CHART_FILE;
+use super::helm::Release;
+use super::repository::{GIT, read, resolve};
 use serde_json::Value;
 use std::path::{Path, PathBuf};
 use tsunagu_parser::unapplied::{FieldPath, Manifest};
@@ -226,11 +228,11 @@ impl<'a> Reader<'a> {
             .flat_map(Path::canonicalize)
             .take_while(|root| root.parent().is_some())
         {
-            match root.join(path).canonicalize() {
+            match resolve(&root.join(path)) {
                 Ok(found) if found.starts_with(&root) && path.is_relative() => {
                     return Some((root, found));
                 }
-                _ if root.join(".git").exists() => break,
+                _ if root.join(GIT).exists() => break,
                 _ => {}
             }
         }

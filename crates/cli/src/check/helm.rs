@@ -1,20 +1,24 @@
 //! Renders charts with `helm template`.
 
-use super::application::{Application, Origin, read_document};
+use super::application::{Application, Origin};
+use super::chart::{Copier, STAND_IN_TEMPLATE, mentions_pvc};
+use super::locate::{SourceMap, template_at};
+use super::repository;
 use super::tool::{self, RenderError, shell_path};
 use crate::args::Check;
-use std::path::{Path, PathBuf};
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::{self, Path, PathBuf};
 use std::process::Command;
-use std::{fs, io};
+use tsunagu_check::{CheckReport, Scope};
+use tsunagu_convert::manifests::group;
+use tsunagu_i18n::{Lang, localized};
+use tsunagu_parser::unapplied::{Manifest, Spec};
 
-use walkdir::WalkDir;
-
-/// The file that makes a directory a chart.
-pub(super) const CHART_FILE: &str = "Chart.yaml";
-/// The directories of a chart that only Helm can interpret.
-pub(super) const CHART_DIRECTORIES: [&str; 4] = ["templates", "charts", "crds", "files"];
-/// How deeply `file://` dependencies can be nested. This also ends a cycle.
-const MAX_DEPTH: u8 = 4;
+/// The release name with which Helm renders a chart unless it is given one.
+pub(super) const PLACEHOLDER_NAME: &str = "release-name";
+/// Starts the line in which Helm names the template of a document.
+pub(super) const SOURCE_COMMENT: &str = "# Source: ";
 
 /// A chart and the options to render it with. Later values take precedence.
 #[derive(Clone, Default, PartialEq, Eq, Hash)]
@@ -29,124 +33,177 @@ pub(super) struct Release {
     pub(super) overrides: Vec<String>,
 }
 
-/// Returns whether a chart only provides templates to others.
-pub(super) fn is_library(chart: &Path) -> bool {
-    read_document(&chart.join(CHART_FILE))
-        .is_some_and(|chart| chart.text(&"type".into()) == Some("library"))
-}
-
 impl Release {
     /// Renders the chart as the application `name`.
     pub(super) fn render(&self, name: String, args: &Check) -> Application {
         let mut application = Application::new(name, Origin::Chart(self.chart.clone()));
         application.namespace = self.namespace.clone();
-        let result = self.template_with_dependencies(args);
-        let chart = shell_path(&self.chart);
-        let command = if matches!(result, Err(RenderError::MissingDependency)) {
-            format!("helm dependency build {chart}")
-        } else if self.values.is_empty() && self.overrides.is_empty() {
-            let values = args
-                .values
-                .iter()
-                .map(|path| format!(" -f {}", shell_path(path)));
-            format!(
-                "helm template {chart}{} | tsunagu check -",
-                String::from_iter(values)
-            )
-        } else {
-            format!("helm template {chart} -f RELEASE_VALUES | tsunagu check -")
-        };
+        let mut copier = Copier::default();
+        let result = self.template(&mut copier, args);
+        if let Ok(output) = &result {
+            report_missing_subcharts(&mut application, output, args.language.lang());
+        }
+        let command = (copier.is_complete && copier.refused.is_empty()).then(|| self.command(args));
         application.add_rendered(result, command, args);
+        for (path, error) in &copier.refused {
+            application.skip(Scope::File, path, error);
+        }
+        for path in &copier.libraries {
+            let reason = localized!(
+                "公開されたバージョンの代わりに、このライブラリチャートを使いました。",
+                "This library chart was used in place of its published version."
+            );
+            application.skip(Scope::Field, path, reason.get(args.language.lang()));
+        }
+        if copier.mentions_pvc {
+            self.report_disabled_storage(&mut application, args.language.lang());
+        }
         application
     }
 
-    fn template_with_dependencies(&self, args: &Check) -> Result<String, RenderError> {
-        let lacks_dependency =
-            |result: &Result<_, _>| matches!(result, Err(RenderError::MissingDependency));
-        let mut result = self.template(&self.chart, args);
-        if lacks_dependency(&result) && !local_dependencies(&self.chart).is_empty() {
-            let copy = tempfile::tempdir()?;
-            copy_with_dependencies(&self.chart, copy.path(), MAX_DEPTH)?;
-            result = self.template(copy.path(), args);
-        }
-        if lacks_dependency(&result) && args.allow_downloads {
-            tool::run(
-                Command::new("helm")
-                    .args(["dependency", "build"])
-                    .arg(&self.chart),
-                args,
-            )?;
-            return self.template(&self.chart, args);
-        }
-        result
+    /// Returns the command with which the user can render and check the release.
+    fn command(&self, args: &Check) -> String {
+        let values = if self.values.is_empty() && self.overrides.is_empty() {
+            String::from_iter(
+                args.values
+                    .iter()
+                    .map(|path| format!(" -f {}", shell_path(path))),
+            )
+        } else {
+            " -f RELEASE_VALUES".into()
+        };
+        format!(
+            "helm template {}{values} | tsunagu check -",
+            shell_path(&self.chart)
+        )
     }
 
-    fn template(&self, chart: &Path, args: &Check) -> Result<String, RenderError> {
+    fn template(&self, copier: &mut Copier, args: &Check) -> Result<String, RenderError> {
+        let directory = tool::private_directory()?;
+        let chart = directory.path().join("chart");
+        copier.copy(&self.chart, &chart, 0, args)?;
         let mut helm = Command::new("helm");
-        helm.args(["template", "--skip-tests"]);
+        // A schema can refer to any file or URL.
+        helm.args(["template", "--skip-tests", "--skip-schema-validation"]);
         let namespace = self.namespace.as_ref().or(args.cluster.namespace.as_ref());
         helm.args(namespace.map(|name| format!("--namespace={name}")));
-        let mut files = Vec::new();
-        for values in &self.values {
-            let path = files.push_mut(tempfile::NamedTempFile::new()?).path();
-            fs::write(path, values)?;
+        for (index, values) in self.values.iter().enumerate() {
+            let path = directory.path().join(format!("values-{index}.yaml"));
+            fs::write(&path, values)?;
             helm.arg("--values").arg(path);
         }
         for path in &args.values {
-            helm.arg("--values").arg(path);
+            helm.arg("--values").arg(path::absolute(path)?);
         }
         // The name comes from the repository, so it must not be taken for an option.
         helm.args(&self.overrides)
             .arg("--")
             .args(&self.name)
             .arg(chart);
-        tool::run(&mut helm, args)
+        tool::run(&mut helm, args).map_err(|error| match error {
+            // This is how Helm reports `required` and `fail`.
+            RenderError::Failed(reason) if reason.get(Lang::En).contains("execution error at") => {
+                let advice = localized!(
+                    "（チャートに必要な値は --values で指定します）",
+                    "(set what the chart needs with --values)"
+                );
+                RenderError::Failed(reason.and(&advice))
+            }
+            // The chart may use the named templates or default values of a subchart.
+            RenderError::Failed(reason) if copier.has_stand_ins && !args.allow_downloads => {
+                let missing = localized!(
+                    "（サブチャートがないためかもしれません）",
+                    "(perhaps because a subchart is missing)."
+                );
+                RenderError::Refused(reason.and(&missing).and(&tool::download_advice()))
+            }
+            error => error,
+        })
+    }
+
+    /// Records the workloads that have no PVC, although their template could give them one.
+    fn report_disabled_storage(&self, application: &mut Application, lang: Lang) {
+        let has_storage = |object: &Manifest| match &object.spec {
+            Spec::Workload(_, workload) => group::has_storage(workload),
+            spec => matches!(spec, Spec::Claim(_)),
+        };
+        let could_have_storage = |workload: &Manifest| {
+            let output = &application.texts[&*workload.file];
+            let template = template_at(output, workload.line_of(&"kind".into()))?;
+            let text = repository::read(&self.chart.join(template.split_once('/')?.1)).ok()?;
+            Some(mentions_pvc(&text))
+        };
+        // The mention may be in a named template, which any workload can include.
+        let has_none = !application.manifests.iter().any(has_storage);
+        let workloads = application.manifests.iter().filter(|object| {
+            matches!(object.spec, Spec::Workload(..))
+                && !has_storage(object)
+                && (has_none || could_have_storage(object) == Some(true))
+        });
+        let reason = localized!(
+            "チャートに PVC のテンプレートがありますが、この values では永続化が無効です。--values で有効にしてください。",
+            "The chart has templates for a PVC, but persistence is off with these values. Enable it with --values."
+        );
+        for workload in Vec::from_iter(workloads.cloned()) {
+            application.skip_object(Scope::Object, &workload, reason.get(lang));
+        }
     }
 }
 
-/// Returns the directories of the dependencies with a `file://` repository.
-fn local_dependencies(chart: &Path) -> Vec<PathBuf> {
-    let mut directories = Vec::new();
-    for file in [CHART_FILE, "requirements.yaml"]
-        .iter()
-        .filter_map(|name| read_document(&chart.join(name)))
-    {
-        directories.extend(file.items("dependencies".into()).filter_map(|entry| {
-            let path = file
-                .text(&entry.join("repository"))?
-                .strip_prefix("file://")?;
-            chart.join(path).canonicalize().ok()
-        }));
+/// Records the enabled subcharts for which the `output` of Helm has a stand-in.
+fn report_missing_subcharts(application: &mut Application, output: &str, lang: Lang) {
+    let names = output.lines().filter_map(|line| {
+        let subchart = line
+            .strip_prefix(SOURCE_COMMENT)?
+            .strip_suffix(STAND_IN_TEMPLATE)?;
+        Path::new(subchart).file_name()?.to_str()
+    });
+    let names = Vec::from_iter(BTreeSet::from_iter(names)).join(", ");
+    if !names.is_empty() {
+        let reason = localized!(
+            "入力にないサブチャート（{names}）を除いてレンダリングしました。",
+            "Rendered without the subcharts that are not in the input: {names}."
+        );
+        let name = application.name.clone();
+        application.skip(
+            Scope::Application,
+            &name,
+            reason.and(&tool::download_advice()).get(lang),
+        );
     }
-    directories.retain(|directory| directory.join(CHART_FILE).is_file());
-    directories.sort();
-    directories.dedup();
-    directories
 }
 
-/// Does what `helm dependency build` does for local dependencies, but leaves the chart unchanged.
-fn copy_with_dependencies(chart: &Path, target: &Path, depth: u8) -> io::Result<()> {
-    for entry in WalkDir::new(chart)
-        .follow_links(true)
-        .into_iter()
-        .filter_entry(|entry| entry.file_name() != ".git")
+/// Makes the fixes for templates work under any release name.
+pub(super) fn replace_placeholder_name(
+    report: &mut CheckReport,
+    sources: &SourceMap<'_>,
+    lang: Lang,
+) {
+    const EXPRESSION: &str = "{{ .Release.Name }}";
+    for fix in report
+        .findings
+        .iter_mut()
+        .flat_map(|finding| &mut finding.fixes)
     {
-        let entry = entry?;
-        let copy = target.join(entry.path().strip_prefix(chart).map_err(io::Error::other)?);
-        if entry.file_type().is_dir() {
-            fs::create_dir_all(copy)?;
-        } else if entry.file_type().is_file() {
-            fs::copy(entry.path(), copy)?;
+        let mut is_in_longer_name = false;
+        for edit in &mut fix.edits {
+            if let Some(value) = edit
+                .value
+                .as_mut()
+                .filter(|value| value.contains(PLACEHOLDER_NAME))
+                && sources.is_from_template(&edit.file, edit.line)
+            {
+                is_in_longer_name |= value.contains(&format!("{PLACEHOLDER_NAME}-"));
+                *value = value.replace(PLACEHOLDER_NAME, EXPRESSION);
+                fix.description = fix.description.replace(PLACEHOLDER_NAME, EXPRESSION);
+            }
+        }
+        if is_in_longer_name {
+            let caveat = localized!(
+                "チャートが fullname などの名前付きテンプレートで名前を作る場合は、それを使ってください。",
+                " If the chart builds the name with a named template such as fullname, use that instead."
+            );
+            fix.cost += caveat.get(lang);
         }
     }
-    for (index, dependency) in local_dependencies(chart).iter().enumerate() {
-        if depth > 0 && !dependency.starts_with(chart.join("charts")) {
-            copy_with_dependencies(
-                dependency,
-                &target.join(format!("charts/{index}")),
-                depth - 1,
-            )?;
-        }
-    }
-    Ok(())
 }

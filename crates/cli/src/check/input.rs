@@ -1,26 +1,41 @@
 //! Finds the applications in files, directories and standard input.
 
 use super::application::{Application, Origin, display};
-use super::helm::{self, CHART_DIRECTORIES, CHART_FILE, Release};
+use super::chart::{self, CHART_DIRECTORIES, CHART_FILE};
+use super::helm::Release;
 use super::kustomize::{self, Kustomizations};
+use super::repository::{self, DEFAULT_EXCLUDES};
 use super::{gitops, plain};
 use crate::args::Check;
 use crate::files::{self, InputError};
+use crate::output::escape_controls;
 use crate::progress;
-use ignore::WalkBuilder;
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
 use rayon::prelude::*;
 use std::collections::{BTreeSet, HashSet};
+use std::env;
 use std::path::{Path, PathBuf};
+use std::rc::Rc;
 use tsunagu_check::Scope;
 use tsunagu_i18n::localized;
 
 /// The name of standard input in locations.
-const STDIN_NAME: &str = "<stdin>";
-/// The directories that are never searched.
-const DEFAULT_EXCLUDES: [&str; 4] = [".git", ".terraform", ".venv", "node_modules"];
+pub(super) const STDIN_NAME: &str = "<stdin>";
+/// The files that list what is not searched.
+const IGNORE_FILES: [&str; 2] = [".gitignore", ".ignore"];
 /// The most GitOps releases that are rendered, since each can define more.
 const MAX_RELEASES: usize = 1000;
+
+/// Returns the canonical path that a path on the command line gives access to.
+pub(super) fn extent(path: &Path) -> Option<PathBuf> {
+    if path.as_os_str() == files::STDIN {
+        return Some(repository::git_root(&env::current_dir().ok()?)?.into());
+    }
+    if is_chart_file(path) || is_kustomization_file(path) {
+        return Path::new(".").join(path.parent()?).canonicalize().ok();
+    }
+    path.canonicalize().ok()
+}
 
 /// Loads the applications at `paths`. The files among them are one application.
 ///
@@ -34,7 +49,7 @@ pub(super) fn load(paths: &[PathBuf], args: &Check) -> Result<Vec<Application>, 
             let root = path
                 .canonicalize()
                 .map_err(|error| InputError::new(name_of(path), error))?;
-            found.extend(walk(&root, excludes(args)?, &mut named));
+            found.extend(walk(&root, &excludes(args)?, &mut named));
             continue;
         }
         match files::read_text(path) {
@@ -85,7 +100,7 @@ fn name_of(path: &Path) -> String {
     if path.as_os_str() == files::STDIN {
         STDIN_NAME.into()
     } else {
-        path.display().to_string()
+        escape_controls(&path.to_string_lossy(), &[])
     }
 }
 
@@ -118,36 +133,54 @@ fn excludes(args: &Check) -> Result<Gitignore, InputError> {
 
 /// Returns the YAML and JSON files below `root`, apart from those that belong to a chart. What
 /// cannot be listed is recorded in `errors`.
-fn walk(root: &Path, excludes: Gitignore, errors: &mut Application) -> Vec<PathBuf> {
-    let is_in_git = root.ancestors().any(|path| path.join(".git").exists());
-    let mut walker = WalkBuilder::new(root);
-    walker
-        .hidden(false)
-        .parents(is_in_git)
-        .require_git(is_in_git);
-    let base = root.to_owned();
-    walker.filter_entry(move |entry| {
-        let (path, is_dir) = (
-            entry.path(),
-            entry.file_type().is_some_and(|kind| kind.is_dir()),
-        );
-        let is_excluded = |path: &Path| excludes.matched(path, is_dir).is_ignore();
-        let is_in_chart = CHART_DIRECTORIES.iter().any(|name| path.ends_with(name))
-            && path.with_file_name(CHART_FILE).is_file();
-        !is_in_chart
-            && !is_excluded(display(path).as_ref())
-            && !path.strip_prefix(&base).is_ok_and(is_excluded)
-    });
-    let mut paths = Vec::new();
-    for entry in walker.build() {
-        match entry {
-            Ok(entry) => paths.push(entry.into_path()),
-            Err(error) => _ = errors.skip(Scope::File, &display(root), error),
+///
+/// The walker of the `ignore` crate is not used, because it opens ignore files wherever they lead.
+fn walk(root: &Path, excludes: &Gitignore, errors: &mut Application) -> Vec<PathBuf> {
+    let patterns =
+        |directory: &Path| Rc::new(repository::ignore_patterns(directory, &IGNORE_FILES));
+    let top = repository::git_root(root).unwrap_or(root);
+    let parents = root
+        .ancestors()
+        .skip(1)
+        .take_while(|path| path.starts_with(top));
+    // Each path comes with the patterns of the directories above it, innermost first.
+    let mut pending = vec![(root.to_owned(), Vec::from_iter(parents.map(patterns)))];
+    let mut files = Vec::new();
+    while let Some((path, mut ignored)) = pending.pop() {
+        if !path.is_dir() {
+            files.extend(
+                (files::is_manifest(&path) || is_kustomization_file(&path)).then_some(path),
+            );
+            continue;
+        }
+        let entries = repository::list(&path).unwrap_or_else(|error| {
+            errors.skip(Scope::File, &display(&path), error);
+            Vec::new()
+        });
+        if path.is_symlink() {
+            continue;
+        }
+        ignored.insert(0, patterns(&path));
+        for entry in entries {
+            let is_dir = entry.is_dir();
+            let is_excluded = |path: &Path| excludes.matched(path, is_dir).is_ignore();
+            let mut matches = ignored
+                .iter()
+                .map(|patterns| patterns.matched(&entry, is_dir));
+            let is_in_chart = CHART_DIRECTORIES.iter().any(|name| entry.ends_with(name))
+                && path.join(CHART_FILE).is_file();
+            if !is_in_chart
+                && !matches
+                    .find(|found| !found.is_none())
+                    .is_some_and(|found| found.is_ignore())
+                && !is_excluded(display(&entry).as_ref())
+                && !entry.strip_prefix(root).is_ok_and(is_excluded)
+            {
+                pending.push((entry, ignored.clone()));
+            }
         }
     }
-    paths
-        .retain(|path| (files::is_manifest(path) || is_kustomization_file(path)) && !path.is_dir());
-    paths
+    files
 }
 
 /// Fails unless there is an object, or something that may contain one once it is rendered.
@@ -189,7 +222,7 @@ impl Charts<'_> {
     /// Adds the GitOps releases in `applications`, and the `charts` that none of them deploys.
     fn render(&mut self, mut charts: Vec<PathBuf>, applications: &mut Vec<Application>) {
         let mut releases = self.render_releases(applications);
-        charts.retain(|chart| !helm::is_library(chart) && !self.is_deployed(chart));
+        charts.retain(|chart| !chart::is_library(chart) && !self.is_deployed(chart));
         let with_defaults = |chart: PathBuf| {
             let (directory, name) = (display(&chart), self.args.release_name.clone());
             let release = Release {

@@ -2,17 +2,20 @@
 //!
 //! Source of the field names: `api/types/kustomization.go` in kustomize v5.
 
-use super::application::{Application, Origin, display, read_document};
+use super::application::{Application, Origin, display};
 use super::plain;
+use super::repository::{self, GIT};
 use super::tool::{self, RenderError, shell_path};
 use crate::args::Check;
+use percent_encoding::percent_decode_str;
 use rayon::prelude::*;
+use serde_json::Value;
+use serde_saphyr::{DuplicateKeyPolicy, MergeKeyPolicy};
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::{Path, PathBuf};
+use std::path::{Component, Path, PathBuf};
 use std::process::Command;
 use tsunagu_check::Scope;
-use tsunagu_i18n::localized;
-use tsunagu_parser::unapplied::{FieldPath, Manifest};
+use tsunagu_i18n::{Text, localized};
 
 /// The names of the file that makes a directory a kustomization.
 pub(super) const FILE_NAMES: [&str; 3] =
@@ -39,6 +42,9 @@ const OTHER_FIELDS: [&str; 7] = [
     "validators",
 ];
 
+/// The fields whose entries configure a plugin, which can read any file below the kustomization.
+const PLUGIN_FIELDS: [&str; 3] = ["generators", "transformers", "validators"];
+
 /// What a kustomization file refers to. The paths are canonical.
 #[derive(Default)]
 struct Kustomization {
@@ -50,7 +56,8 @@ struct Kustomization {
     is_component: bool,
     has_patches: bool,
     has_remote_input: bool,
-    has_charts: bool,
+    /// Why it must not be passed to kustomize.
+    refusal: Option<Text>,
 }
 
 impl Kustomization {
@@ -58,62 +65,161 @@ impl Kustomization {
         let file = FILE_NAMES
             .iter()
             .map(|name| directory.join(name))
-            .find(|path| path.is_file())?;
-        let Some(document) = read_document(&file) else {
-            // kubectl reports what is wrong with it.
-            return Some(Kustomization {
-                file,
-                ..Kustomization::default()
-            });
+            .find(|path| path.exists())?;
+        let document = match parse(&file) {
+            Ok(document) => document,
+            Err(error) => {
+                return Some(Kustomization {
+                    refusal: Some(refuse(&display(&file), &error)),
+                    file,
+                    ..Kustomization::default()
+                });
+            }
         };
         let all = references(
             &document,
             &[&RESOURCE_FIELDS[..], &PATCH_FIELDS, &OTHER_FIELDS].concat(),
         );
         let local = |paths: &[&str]| {
-            Vec::from_iter(
-                paths
-                    .iter()
-                    .flat_map(|path| directory.join(path).canonicalize()),
-            )
+            let paths = paths.iter().map(|path| join(directory, path));
+            Vec::from_iter(paths.flat_map(|path| repository::resolve(&path)))
         };
-        let has = |field: &str| document.items(field.into()).next().is_some();
-        let is_remote = |path: &&str| {
-            path.contains("://") || path.starts_with("git@") || path.starts_with("github.com")
+        let has = |fields: &[&str]| {
+            entries(&document, fields)
+                .iter()
+                .any(|entry| !entry.is_null())
+        };
+        let refusal = if has(&["helmCharts", "helmChartInflationGenerator"]) {
+            Some(localized!(
+                "kustomization の helmCharts にはプラグインが必要ですが、プラグインは実行しません。",
+                "The helmCharts of a kustomization need a plugin, and plugins are never run."
+            ))
+        } else if has(&PLUGIN_FIELDS) && directory.join(GIT).is_dir() {
+            Some(localized!(
+                "リポジトリのルートにある generators と transformers は {GIT} を読めるため、実行しません。",
+                "Generators and transformers at the root of a repository can read {GIT}, so they are not run."
+            ))
+        } else {
+            all.iter()
+                .find_map(|reference| inspect(directory, reference))
         };
         Some(Kustomization {
             file,
-            namespace: document.text(&"namespace".into()).map(Into::into),
+            namespace: document["namespace"].as_str().map(Into::into),
             resources: local(&references(&document, &RESOURCE_FIELDS)),
             inputs: local(&all),
-            is_component: document.kind() == "Component",
-            has_patches: PATCH_FIELDS.into_iter().any(has),
-            has_remote_input: all.iter().any(is_remote),
-            has_charts: has("helmCharts"),
+            is_component: document["kind"] == "Component",
+            has_patches: has(&PATCH_FIELDS),
+            has_remote_input: all.iter().any(|reference| is_remote(reference)),
+            refusal,
         })
     }
 }
 
-/// Returns the paths and URLs in some fields of a kustomization.
-fn references<'m>(document: &'m Manifest, fields: &[&str]) -> Vec<&'m str> {
-    let mut found = Vec::new();
-    for field in fields.iter().map(|&field| FieldPath::from(field)) {
-        for entry in document.items(field.clone()).chain([field]) {
-            // A generator's file may be written as `KEY=PATH`.
-            let files = document
-                .items(entry.join("files"))
-                .filter_map(|file| document.text(&file));
-            found.extend(files.filter_map(|file| file.splitn(2, '=').last()));
-            let paths = document.items(entry.join("envs")).chain([
-                entry.join("env"),
-                entry.join("path"),
-                entry,
-            ]);
-            found.extend(paths.filter_map(|path| document.text(&path)));
+/// Parses a kustomization file. Fails on the YAML 1.1 features with which kustomize could see other
+/// references than the result has.
+fn parse(file: &Path) -> Result<Value, String> {
+    let text = repository::read(file).map_err(|error| error.to_string())?;
+    if text.contains(['\u{85}', '\u{2028}', '\u{2029}']) {
+        return Err("Unicode line separators are not supported".into());
+    }
+    let options = serde_saphyr::options! {
+        duplicate_keys: DuplicateKeyPolicy::LastWins,
+        merge_keys: MergeKeyPolicy::Error,
+        with_snippet: false,
+    };
+    serde_saphyr::from_str_with_options(&text, options).map_err(|error| error.to_string())
+}
+
+fn refuse(subject: &str, error: &str) -> Text {
+    let subject = tsunagu_parser::redact(subject);
+    localized!(
+        "レンダリングしません: {subject}: {error}",
+        "Not rendered: {subject}: {error}"
+    )
+}
+
+/// Returns why a reference is not safe to follow. A URL is not quoted, so that nobody copies it.
+fn inspect(directory: &Path, reference: &str) -> Option<Text> {
+    if let Some(error) = repository::refusal(&join(directory, reference)) {
+        return Some(refuse(reference, &error.to_string()));
+    }
+    if !is_remote(reference) {
+        return None;
+    }
+    let url = percent_decode_str(reference)
+        .decode_utf8_lossy()
+        .to_lowercase();
+    if ["=-", "@-", "://-"].iter().any(|start| url.contains(start)) {
+        return Some(localized!(
+            "リモートリソースの URL の一部が Git のオプションとして解釈され、コマンドを実行するおそれがあります。レンダリングしないでください。",
+            "Git would take a part of a remote resource's URL for an option, which can run a command. Do not render it."
+        ));
+    }
+    let url = url.trim_start_matches("git::");
+    let is_http = ["https://", "http://", "github.com"]
+        .iter()
+        .any(|start| url.starts_with(start));
+    (!is_http).then(|| {
+        localized!(
+            "リモートリソースは HTTP(S) でのみダウンロードします。",
+            "Remote resources are downloaded only over HTTP(S)."
+        )
+    })
+}
+
+/// Returns whether a reference is a URL, rather than a path or an inline patch.
+fn is_remote(reference: &str) -> bool {
+    let start = reference
+        .split(char::is_whitespace)
+        .next()
+        .unwrap_or_default()
+        .to_lowercase();
+    let is_scp_like = start.contains('@') && (start.contains(':') || start.starts_with("git@"));
+    (start.contains("://") || is_scp_like || start.starts_with("github.com"))
+        && !start.starts_with(['{', '[', '#'])
+}
+
+/// Joins paths as kustomize does, which applies `..` before it follows any link.
+fn join(directory: &Path, reference: &str) -> PathBuf {
+    let mut path = PathBuf::new();
+    for component in directory.join(reference).components() {
+        match component {
+            Component::ParentDir => _ = path.pop(),
+            _ => path.push(component),
         }
     }
-    // A patch can also be written inline.
-    found.retain(|text| !text.contains('\n'));
+    path
+}
+
+/// Returns the values of some keys of a mapping, with lists flattened. kustomize ignores the case of
+/// a key.
+fn entries<'v>(mapping: &'v Value, keys: &[&str]) -> Vec<&'v Value> {
+    let mut found = Vec::new();
+    for wanted in keys {
+        for (key, value) in mapping.as_object().into_iter().flatten() {
+            if key.to_uppercase() == wanted.to_uppercase() {
+                found.extend(
+                    value
+                        .as_array()
+                        .map_or(std::slice::from_ref(value), Vec::as_slice),
+                );
+            }
+        }
+    }
+    found
+}
+
+/// Returns the paths, URLs and inline patches in some fields of a kustomization.
+fn references<'v>(document: &'v Value, fields: &[&str]) -> Vec<&'v str> {
+    let mut found = Vec::new();
+    for entry in entries(document, fields) {
+        let texts = |keys| entries(entry, keys).into_iter().filter_map(Value::as_str);
+        // A generator's file may be written as `KEY=PATH`.
+        found.extend(texts(&["files"]).filter_map(|file| file.splitn(2, '=').last()));
+        found.extend(texts(&["envs", "env", "path"]).chain(entry.as_str()));
+    }
+    found.retain(|text| !text.is_empty());
     found
 }
 
@@ -226,14 +332,17 @@ impl Kustomizations {
 
     fn render_one(&self, directory: &PathBuf, args: &Check) -> Application {
         let all = self.closure(directory);
-        let mut manual = format!("kubectl kustomize {}", shell_path(directory));
-        let result = if all.iter().any(|each| each.has_charts) {
-            manual += " --enable-helm";
-            Err(RenderError::Other(localized!(
-                "kustomization の helmCharts にはプラグインが必要です。次を実行してください。",
-                "The helmCharts of a kustomization need a plugin. Run:"
-            )))
-        } else if !args.allow_downloads && all.iter().any(|each| each.has_remote_input) {
+        let has_remote_input = all.iter().any(|each| each.has_remote_input);
+        // What a remote resource refers to is unknown, so it is not safe to render by hand.
+        let manual = (!has_remote_input).then(|| {
+            format!(
+                "kubectl kustomize {} | tsunagu check -",
+                shell_path(directory)
+            )
+        });
+        let result = if let Some(reason) = all.iter().find_map(|each| each.refusal.clone()) {
+            Err(RenderError::Refused(reason))
+        } else if !args.allow_downloads && has_remote_input {
             Err(RenderError::NeedsDownload)
         } else {
             tool::run(
@@ -244,7 +353,7 @@ impl Kustomizations {
         let inputs = all.iter().rev().flat_map(|each| each.inputs.clone());
         let origin = Origin::Kustomization(self.0[directory].file.clone(), inputs.collect());
         let mut application = Application::new(display(directory), origin);
-        application.add_rendered(result, manual + " | tsunagu check -", args);
+        application.add_rendered(result, manual, args);
         application
     }
 }

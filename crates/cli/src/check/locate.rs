@@ -1,7 +1,10 @@
 //! Maps the lines of rendered manifests back to their source files.
 
-use super::application::{Application, Origin, display, read};
-use super::helm::CHART_FILE;
+use super::application::{Application, Origin, display};
+use super::chart::CHART_FILE;
+use super::helm::SOURCE_COMMENT;
+use super::input::STDIN_NAME;
+use super::repository::read;
 use std::borrow::Cow;
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
@@ -39,10 +42,15 @@ impl<'a> SourceMap<'a> {
 
     /// Returns the chart template that a line of `helm template` output was rendered from.
     pub(super) fn helm_template(&self, file: &str, line: u32) -> Option<String> {
-        let document = document_at(self.texts.get(file)?.1, line);
-        document
-            .lines()
-            .find_map(|line| Some(line.strip_prefix("# Source: ")?.into()))
+        template_at(self.texts.get(file)?.1, line)
+    }
+
+    /// Returns whether a line was rendered from a template for this check, rather than committed.
+    pub(super) fn is_from_template(&self, file: &str, line: u32) -> bool {
+        let is_chart =
+            |(application, _): &(&Application, _)| matches!(application.origin, Origin::Chart(_));
+        self.texts.get(file).is_some_and(is_chart)
+            || file == STDIN_NAME && self.helm_template(file, line).is_some()
     }
 
     /// Returns the source of a rendered line, with line 0 if only the file is known.
@@ -115,6 +123,13 @@ impl<'a> SourceMap<'a> {
         })?;
         has_value(source).then(|| (source.file.to_string(), source.line_of(&field)))
     }
+}
+
+/// Returns the template behind a 1-based line of `helm template` output, such as `web/templates/a.yaml`.
+pub(super) fn template_at(text: &str, line: u32) -> Option<String> {
+    document_at(text, line)
+        .lines()
+        .find_map(|line| Some(line.strip_prefix(SOURCE_COMMENT)?.into()))
 }
 
 /// Returns the YAML document that contains a 1-based line.

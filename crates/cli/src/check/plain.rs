@@ -1,6 +1,7 @@
 //! Loads the plain manifests that are found in a directory tree.
 
-use super::application::{Application, Origin, display, read};
+use super::application::{Application, Origin, display};
+use super::repository::read;
 use crate::args::Check;
 use rayon::prelude::*;
 use std::collections::{BTreeMap, HashSet};

@@ -1,6 +1,7 @@
 //! Decides which application each object of `--previous` belongs to.
 
 use super::application::{Application, Origin, display};
+use super::helm::PLACEHOLDER_NAME;
 use crate::args::Check;
 use std::collections::{HashMap, HashSet};
 use std::mem::discriminant;
@@ -187,7 +188,7 @@ impl Upgrade<'_> {
         let has_default_name = |each: &Application| {
             each.manifests
                 .iter()
-                .any(|object| object.name().contains("release-name"))
+                .any(|object| object.name().contains(PLACEHOLDER_NAME))
         };
         let has_other_name = |new: &Application| match (&old.origin, &new.origin) {
             (Origin::Files, Origin::Chart(_)) => has_default_name(new) && !has_default_name(old),

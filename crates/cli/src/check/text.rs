@@ -6,7 +6,9 @@ use crate::style::{BAD, BOLD, DIM, VERBATIM};
 use crate::wrap;
 use annotate_snippets::{AnnotationKind, Element, Group, Level, Origin, Renderer, Snippet};
 use console::Term;
+use std::collections::HashMap;
 use std::fmt::Write;
+use std::hash::Hash;
 use std::ops::Range;
 use std::path::Path;
 use tsunagu_check::text::{self as messages, Label};
@@ -23,6 +25,7 @@ const NOTE_INDENT: usize = 16;
 pub(super) fn render(report: &CheckReport, sources: &SourceMap<'_>, args: &Check) -> String {
     let lang = args.language.lang();
     let (mut findings, mut text) = (String::new(), String::new());
+    let mut printed_fixes = HashMap::new();
     for finding in &report.findings {
         if finding.severity == Severity::Note && !args.verbose {
             let Finding {
@@ -38,7 +41,9 @@ pub(super) fn render(report: &CheckReport, sources: &SourceMap<'_>, args: &Check
             );
             continue;
         }
-        let rendered = render_finding(finding, sources, args);
+        let first = *printed_fixes.entry(fix_key(finding)).or_insert(finding);
+        let same_fix = (!args.verbose && !std::ptr::eq(first, finding)).then_some(&*first.object);
+        let rendered = render_finding(finding, same_fix, sources, args);
         let (headline, details) = rendered.split_once('\n').unwrap_or((&rendered, ""));
         let _ = writeln!(findings, "{}\n{details}\n", wrap_headline(headline));
     }
@@ -70,6 +75,22 @@ pub(super) fn render(report: &CheckReport, sources: &SourceMap<'_>, args: &Check
     findings + &wrap::for_stdout(&text)
 }
 
+/// Returns a value that is equal for two findings if their best fixes differ only in which of the
+/// two objects they change.
+fn fix_key(finding: &Finding) -> Option<impl Eq + Hash> {
+    let fix = finding.fixes.first()?;
+    let edits = fix.edits.iter().map(|edit| {
+        let other = (edit.object != finding.object).then_some(&edit.object);
+        (other, &edit.parent, &edit.key, &edit.value)
+    });
+    Some((
+        &fix.description,
+        &fix.cost,
+        &fix.reveals,
+        Vec::from_iter(edits),
+    ))
+}
+
 /// Cuts a list off after `limit` entries, unless `--verbose` is given, and says how many follow.
 fn shorten(mut entries: Vec<String>, limit: usize, args: &Check) -> Vec<String> {
     if !args.verbose && entries.len() > limit {
@@ -95,7 +116,13 @@ fn wrap_note(note: &str) -> String {
 }
 
 /// Renders a finding with its best fix or, with `--verbose`, with its steps and all fixes.
-fn render_finding(finding: &Finding, sources: &SourceMap<'_>, args: &Check) -> String {
+/// `same_fix` is the object for which that fix has already been printed.
+fn render_finding(
+    finding: &Finding,
+    same_fix: Option<&str>,
+    sources: &SourceMap<'_>,
+    args: &Check,
+) -> String {
     let (lang, location) = (args.language.lang(), &finding.location);
     let level = match finding.severity {
         Severity::Error => Level::ERROR,
@@ -156,6 +183,10 @@ fn render_finding(finding: &Finding, sources: &SourceMap<'_>, args: &Check) -> S
 
     let count = if args.verbose { usize::MAX } else { 1 };
     let fixes = finding.fixes.iter().take(count).map(|fix| {
+        if let Some(object) = same_fix {
+            let reference = messages::same_fix(&fix.description, object, lang);
+            return Group::with_title(Level::HELP.secondary_title(wrap_note(&reference)));
+        }
         let yaml = Level::NOTE.no_name().message(fix.yaml(lang));
         Level::HELP
             .secondary_title(wrap_note(&fix.description))

@@ -86,15 +86,26 @@ fn charts_kustomizations_and_gitops_releases_are_rendered() {
         "in: overlays/dev, overlays/prod\n",
         "type: {{ include",
         "in: clusters (Application file), clusters (HelmRelease quoted)\n",
-        "helm dependency build ./charts/remote\n",
+        "subcharts that are not in the input: db.",
         "2 findings. Checked 7 of 7",
-        "Not checked: 1 application.",
+        "Not checked: 1 application, 1 field.",
     ] {
         assert!(support::out(&output).contains(part), "{part}: {output:?}");
     }
     let codes = ["charts/web", "charts/web --values charts/web/rolling.yaml"]
         .map(|args| support::code(&check(args)));
     assert_eq!(codes, [0, 1]);
+
+    for (chart, code, part) in [
+        ("disabled-dependency", 1, "on an assumed cluster.\n"),
+        ("duplicate-keys", 1, "no --- separator"),
+        ("persistence-off", 0, "persistence is off"),
+        ("release-name", 1, "app: {{ .Release.Name }}"),
+    ] {
+        let output = check(&format!("../charts/{chart}"));
+        assert_eq!(support::code(&output), code, "{output:?}");
+        assert!(support::out(&output).contains(part), "{part}: {output:?}");
+    }
 }
 
 #[test]

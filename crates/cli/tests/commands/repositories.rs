@@ -4,7 +4,10 @@ use crate::support::{cli, code, err, out, tree};
 use regex::Regex;
 use serde::Deserialize;
 use std::fs;
+use std::io::Read;
+use std::os::unix::fs::symlink;
 use std::path::Path;
+use std::process::{Command, Stdio};
 
 /// A PVC and a Deployment whose rolling update can deadlock.
 const WEB: &str = include_str!("../../../../docs/web.yaml");
@@ -164,7 +167,10 @@ fn a_remote_resource_is_fetched_only_on_request_and_hides_no_local_one() {
             "resources: [https://example.com/a.yaml]",
         ),
         ("web.yaml", WEB),
-        ("bin/kubectl", "#!/bin/sh\n/bin/cat web.yaml; : > ran"),
+        (
+            "bin/kubectl",
+            "#!/bin/sh\ncd \"$2\"; /bin/cat web.yaml; : > ran",
+        ),
     ]);
     assert_contains(
         &check(&root, ".", &[1]),
@@ -210,4 +216,171 @@ fn removing_a_gitops_object_is_reported_although_its_files_remain() {
     ]);
     let warns = |args| check(&root, args, &[1]).contains("can delete the PVCs");
     assert!(warns("new --previous old") && !warns("old --previous old"));
+}
+
+/// A `kubectl` or `helm` that leaves a file beside itself, and prints nothing.
+const RECORDER: &str = "#!/bin/sh\n: > \"$0.ran\"";
+
+#[test]
+fn an_unsafe_kustomization_never_reaches_kubectl_and_gets_no_command() {
+    for (text, reason) in [
+        ("resources: ['https://example.com/a/b?ref=-x']", "option"),
+        ("components: ['github.com/a/b?version=%2Dx']", "option"),
+        ("Bases: ['ssh://-x/a/b']", "option"),
+        ("resources: ['file:///a/b']", "HTTP(S)"),
+        ("resources: ['me@example.com:a/b']", "HTTP(S)"),
+        ("resources: [../../outside/web.yaml]", "outside the"),
+        ("RESOURCES: [missing/../link]", "outside the"),
+        ("patches: [{path: link/web.yaml}]", "outside the"),
+        (
+            "secretGenerator: [{files: [a=../.git/config]}]",
+            "outside the",
+        ),
+        ("<<: {resources: [link]}", "Not rendered"),
+        ("#\u{2028}resources: [link]", "Not rendered"),
+        ("helmCharts: [{name: a}]", "plugin"),
+    ] {
+        let root = tree(&[
+            ("repo/.git/config", ""),
+            ("repo/kustomization.yaml", "resources: [base]"),
+            ("repo/base/kustomization.yaml", text),
+            ("outside/web.yaml", WEB),
+            ("bin/kubectl", RECORDER),
+        ]);
+        symlink("../../outside", root.path().join("repo/base/link")).unwrap();
+        let output = check(&root, "repo --allow-downloads", &[3]);
+        assert_contains(&output, &[reason]);
+        assert!(!output.contains("kubectl"), "{output}");
+        assert!(!root.path().join("bin/kubectl.ran").exists(), "{text}");
+    }
+}
+
+#[test]
+fn nothing_is_read_through_a_link_that_leaves_the_repository() {
+    let argo = "{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: a}, spec: {source: {path: other}}}";
+    let chart = format!("{CHART}dependencies: [{{name: web, repository: 'file://../../other'}}]");
+    let root = tree(&[
+        ("repo/.git/config", "marker"),
+        ("repo/argo.yaml", argo),
+        ("repo/chart/Chart.yaml", &chart),
+        ("repo/inside.txt", "inside"),
+        ("other/Chart.yaml", CHART),
+        ("other/web.yaml", &WEB.replace("web", "marker")),
+        // Fails with what it can read of the chart, which is its last argument.
+        (
+            "bin/helm",
+            "#!/bin/sh\nfor last; do :; done; /bin/cat $last/*.txt $last/charts/*/web.yaml >&2; exit 1",
+        ),
+    ]);
+    for (link, target) in [
+        ("web.yaml", "../other/web.yaml"),
+        ("other", "../other"),
+        (".gitignore", "/dev/zero"),
+        ("chart/a.txt", "../inside.txt"),
+        ("chart/b.txt", "../../other/web.yaml"),
+        ("chart/c.txt", "../.git/config"),
+    ] {
+        symlink(target, root.path().join("repo").join(link)).unwrap();
+    }
+    let text = check(&root, "repo --verbose", &[3]);
+    assert_contains(
+        &text,
+        &[
+            "failed: inside",
+            "repo/web.yaml",
+            "repo/other",
+            "b.txt",
+            "c.txt",
+            "../../other",
+        ],
+    );
+    assert!(
+        !text.contains("marker") && !text.contains("helm template"),
+        "{text}"
+    );
+    assert_contains(&check(&root, "repo/other/web.yaml", &[2]), &["leads out"]);
+    assert_contains(&check(&root, "repo other/web.yaml", &[1]), &["marker"]);
+}
+
+#[test]
+fn a_tool_inherits_neither_the_environment_nor_the_working_directory() {
+    let root = tree(&[
+        ("Chart.yaml", CHART),
+        (
+            "bin/helm",
+            "#!/bin/sh\necho [$CARGO_MANIFEST_DIR] $GIT_ALLOW_PROTOCOL Chart.* >&2; exit 1",
+        ),
+    ]);
+    assert_contains(&check(&root, ".", &[3]), &["[] none Chart.*"]);
+    assert_contains(
+        &check(&root, ". --allow-downloads", &[3]),
+        &["[] https Chart.*"],
+    );
+}
+
+#[test]
+fn the_children_of_a_tool_end_with_it_or_with_tsunagu() {
+    for (rest, is_killed) in [("exit 1", false), ("wait", true)] {
+        let script = format!("#!/bin/sh\nexec 3> \"$0.fifo\"; /bin/sleep 6000 & echo >&3; {rest}");
+        let root = tree(&[("web/Chart.yaml", CHART), ("bin/helm", &script)]);
+        let path = root.path().join("bin/helm.fifo");
+        Command::new("mkfifo").arg(&path).status().unwrap();
+        let mut command = cli(&["check", ".", "--render-timeout", "6000"]);
+        command
+            .current_dir(&root)
+            .env("PATH", root.path().join("bin"))
+            .env("TMPDIR", root.path());
+        let mut tsunagu = command.stdout(Stdio::null()).spawn().unwrap();
+        let mut fifo = fs::File::open(path).unwrap();
+        fifo.read_exact(&mut [0]).unwrap();
+        if is_killed {
+            tsunagu.kill().unwrap();
+        }
+        tsunagu.wait().unwrap();
+        // This blocks for as long as `sleep` has the pipe open.
+        assert_eq!(fifo.read(&mut [0]).unwrap(), 0);
+    }
+}
+
+#[test]
+fn a_name_cannot_inject_a_command_for_a_ci_runner_or_a_terminal() {
+    let broken = "apiVersion: v1\nkind: Pod\n a: b";
+    let root = tree(&[
+        ("a\n::error::b\r\x1b[2J.yaml", WEB),
+        ("::error::c.yaml", broken),
+        ("##[error]d.yaml", broken),
+    ]);
+    for format in ["text", "json", "sarif"] {
+        let text = check(&root, &format!(". -o {format}"), &[1]);
+        let is_command = |line: &str| line.trim_start().starts_with("::") || line.contains("##[");
+        assert!(
+            !text.lines().any(is_command) && !text.contains(['\r', '\x1b']),
+            "{text}"
+        );
+    }
+    let report: serde_json::Value = serde_json::from_str(&check(&root, ". --json", &[1])).unwrap();
+    assert_eq!(
+        report["not_checked"][0]["location"]["file"],
+        "##[error]d.yaml"
+    );
+}
+
+#[test]
+fn strict_fails_if_an_application_cannot_be_loaded() {
+    let recreate = format!("{WEB}  strategy: {{type: Recreate}}\n");
+    let root = tree(&[("good/web.yaml", &recreate), ("chart/Chart.yaml", CHART)]);
+    check(&root, ".", &[0]);
+    check(&root, ". --strict", &[3]);
+    check(&root, "good --strict", &[0]);
+}
+
+#[test]
+fn a_fix_that_findings_share_is_printed_once() {
+    let root = tree(&[
+        ("a/web.yaml", WEB),
+        ("b/api.yaml", &WEB.replace("web", "api")),
+    ]);
+    let text = check(&root, ".", &[1]);
+    assert_eq!(text.matches("type: Recreate").count(), 1, "{text}");
+    assert_contains(&text, &["as shown above for deployment/web"]);
 }

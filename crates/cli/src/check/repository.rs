@@ -1,0 +1,115 @@
+//! Confines what `check` reads to the repositories of the paths on the command line.
+//!
+//! A repository may be a stranger's, so every path that is found in one goes through [`resolve`].
+
+use crate::files::{self, InputError};
+use ignore::gitignore::{Gitignore, GitignoreBuilder};
+use std::path::{Path, PathBuf};
+use std::sync::OnceLock;
+use std::{fs, io};
+
+/// The directories that are never searched or copied.
+pub(super) const DEFAULT_EXCLUDES: [&str; 4] = [GIT, ".terraform", ".venv", "node_modules"];
+/// Marks the root of a repository. It is not a part of it, because it can contain credentials.
+pub(super) const GIT: &str = ".git";
+/// The size above which a file in a directory, or the output of a tool, is not read.
+pub(super) const MAX_FILE_BYTES: u64 = 64 << 20;
+
+/// The canonical paths below which files can be read. Until they are set, none can.
+static ROOTS: OnceLock<Vec<PathBuf>> = OnceLock::new();
+
+/// Allows reading the Git repository around each path or, if there is none, the path itself.
+pub(super) fn confine_to(paths: impl Iterator<Item = PathBuf>) {
+    let root = |path: PathBuf| git_root(&path).unwrap_or(&path).to_owned();
+    ROOTS.get_or_init(|| paths.map(root).collect());
+}
+
+/// Returns the root of the Git repository around a canonical path.
+pub(super) fn git_root(path: &Path) -> Option<&Path> {
+    path.ancestors().find(|path| path.join(GIT).exists())
+}
+
+/// Fails if a path on the command line leaves a Git repository through a link. A pull request can
+/// replace the path that a CI job names with such a link.
+pub(super) fn reject_link(named: &Path) -> Result<(), InputError> {
+    let leaves = |link: &Path| {
+        let directory = Path::new(".").join(link.parent()?).canonicalize().ok()?;
+        Some(!is_within(
+            &link.canonicalize().ok()?,
+            git_root(&directory)?,
+        ))
+    };
+    match named
+        .ancestors()
+        .find(|path| path.is_symlink() && leaves(path) == Some(true))
+    {
+        Some(link) => Err(InputError::new(
+            link.to_string_lossy(),
+            "the link leads out of its repository",
+        )),
+        None => Ok(()),
+    }
+}
+
+fn is_within(path: &Path, root: &Path) -> bool {
+    path.strip_prefix(root)
+        .is_ok_and(|rest| !rest.iter().any(|name| name.eq_ignore_ascii_case(GIT)))
+}
+
+/// Returns the canonical form of a path.
+///
+/// # Errors
+/// [`io::ErrorKind::PermissionDenied`] if it is outside the repositories, or is neither a regular
+/// file nor a directory.
+pub(super) fn resolve(path: &Path) -> io::Result<PathBuf> {
+    let path = path.canonicalize()?;
+    let reason = if !ROOTS
+        .get()
+        .into_iter()
+        .flatten()
+        .any(|root| is_within(&path, root))
+    {
+        "outside the repository and the paths on the command line"
+    } else if !path.is_file() && !path.is_dir() {
+        "not a regular file"
+    } else {
+        return Ok(path);
+    };
+    Err(io::Error::new(io::ErrorKind::PermissionDenied, reason))
+}
+
+/// Returns why [`resolve`] refuses a path that exists.
+pub(super) fn refusal(path: &Path) -> Option<io::Error> {
+    resolve(path)
+        .err()
+        .filter(|error| error.kind() == io::ErrorKind::PermissionDenied)
+}
+
+/// Reads a file that the user did not name, and which therefore may be anything.
+pub(super) fn read(path: &Path) -> io::Result<String> {
+    let path = resolve(path)?;
+    if fs::metadata(&path)?.len() > MAX_FILE_BYTES {
+        return Err(io::ErrorKind::FileTooLarge.into());
+    }
+    fs::read(path).map(files::decode)
+}
+
+/// Returns the entries of a directory.
+pub(super) fn list(directory: &Path) -> io::Result<Vec<PathBuf>> {
+    let entries = fs::read_dir(resolve(directory)?)?;
+    entries
+        .map(|entry| Ok(directory.join(entry?.file_name())))
+        .collect()
+}
+
+/// Reads the files with these `names` in a directory as `.gitignore` patterns.
+pub(super) fn ignore_patterns(directory: &Path, names: &[&str]) -> Gitignore {
+    let mut builder = GitignoreBuilder::new(directory);
+    for text in names.iter().flat_map(|name| read(&directory.join(name))) {
+        for line in text.lines() {
+            // Git skips an invalid pattern too.
+            let _ = builder.add_line(None, line);
+        }
+    }
+    builder.build().unwrap_or_else(|_| Gitignore::empty())
+}
