@@ -111,7 +111,7 @@ impl Copier {
                         write_chart(&subchart, name, &[])?;
                         fs::write(subchart.join(STAND_IN_TEMPLATE), "# Not downloaded")?;
                     }
-                    // Helm applies `alias` and `condition` only to a subchart whose version matches.
+                    // Helm applies `alias` and `condition` only if the version matches.
                     dependency["version"] = "*".into();
                     is_changed = true;
                 }

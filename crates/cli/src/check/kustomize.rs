@@ -192,8 +192,8 @@ fn join(directory: &Path, reference: &str) -> PathBuf {
     path
 }
 
-/// Returns the values of some keys of a mapping, with lists flattened. kustomize ignores the case of
-/// a key.
+/// Returns the values of some keys of a mapping, with lists flattened. kustomize ignores the case
+/// of a key.
 fn entries<'v>(mapping: &'v Value, keys: &[&str]) -> Vec<&'v Value> {
     let mut found = Vec::new();
     for wanted in keys {

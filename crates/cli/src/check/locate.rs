@@ -125,7 +125,8 @@ impl<'a> SourceMap<'a> {
     }
 }
 
-/// Returns the template behind a 1-based line of `helm template` output, such as `web/templates/a.yaml`.
+/// Returns the template behind a 1-based line of `helm template` output, such as
+/// `web/templates/a.yaml`.
 pub(super) fn template_at(text: &str, line: u32) -> Option<String> {
     document_at(text, line)
         .lines()

@@ -384,3 +384,14 @@ fn a_fix_that_findings_share_is_printed_once() {
     assert_eq!(text.matches("type: Recreate").count(), 1, "{text}");
     assert_contains(&text, &["as shown above for deployment/web"]);
 }
+
+#[test]
+fn a_generator_is_not_run_where_it_can_read_the_git_directory() {
+    let root = tree(&[
+        (".git/config", ""),
+        ("kustomization.yaml", "generators: [read.yaml]"),
+        ("bin/kubectl", RECORDER),
+    ]);
+    assert_contains(&check(&root, ".", &[3]), &["can read .git"]);
+    assert!(!root.path().join("bin/kubectl.ran").exists());
+}

@@ -92,8 +92,8 @@ impl<'c> Environment<'c> {
         }
     }
 
-    /// Returns whether a PVC gets a newly formatted disk, rather than a directory, a file share or an
-    /// existing PV. A provisioner that is not well known is assumed to provide disks.
+    /// Returns whether a PVC gets a newly formatted disk, rather than a directory, a file share or
+    /// an existing PV. An unknown provisioner is assumed to provide disks.
     pub fn provisions_disk(&self, claim: &observed::Claim, manifests: &[&Manifest]) -> bool {
         let name = non_empty(&claim.class);
         let provisioner = match find_class(self.index.observed, manifests, name) {
