@@ -34,6 +34,7 @@ risk:
 sources:
   - https://github.com/hetznercloud/csi-driver/issues/308
   - https://github.com/kubernetes/kubernetes/issues/97054
+  - https://github.com/kubernetes-sigs/aws-ebs-csi-driver/blob/429e202e589798e55c0f8ddcc81b2850b7f000d0/charts/aws-ebs-csi-driver/CHANGELOG.md
 examples:
   - >-
     The CSIDriver "csi.example.com" is invalid: spec.fsGroupPolicy: Invalid value: "File": field is

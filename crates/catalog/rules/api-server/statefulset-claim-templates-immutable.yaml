@@ -44,6 +44,7 @@ sources:
   - https://github.com/bitnami/charts/issues/21787
   - https://github.com/timescale/helm-charts/issues/120
   - https://github.com/kubernetes/kubernetes/issues/69041
+  - https://github.com/prometheus-operator/prometheus-operator/blob/14e14f790145bbbf23c2f56a3923dcf297d194fc/Documentation/platform/storage.md
 examples:
   - >-
     StatefulSet.apps "db" is invalid: spec: Forbidden: updates to statefulset spec for fields other

@@ -39,6 +39,7 @@ sources:
   - https://github.com/kubernetes/kubernetes/issues/80472
   - https://github.com/rook/rook/issues/16155
   - https://github.com/openshift/library-go/pull/1348
+  - https://github.com/rook/rook/blob/d0c3b9ce6d64ff0c47074437aab7314b7adf7f2c/Documentation/Storage-Configuration/Block-Storage-RBD/rbd-qos.md
 examples:
   - >-
     The StorageClass "standard" is invalid: parameters: Forbidden: updates to parameters are

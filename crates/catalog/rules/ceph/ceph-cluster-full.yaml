@@ -26,15 +26,19 @@ confirm:
     detail shows the pool that reached its quota.
   ja: Rook の toolbox か Ceph のホストで実行し、%USE を確認します。満杯の OSD がなければ、ceph health detail でクォータに達したプールがわかります。
 fix:
-  en: Pause the writers, then raise the full ratio slightly in the Rook toolbox.
-  ja: 書き込みを止めてから、Rook の toolbox で full の比率を少し上げます。
-  command: ceph osd set-full-ratio 0.96
+  en: In the Rook toolbox, note the current full_ratio, which is 0.95 by default.
+  ja: Rook の toolbox で、現在の full_ratio (デフォルトは 0.95) を控えます。
+  command: ceph osd dump | grep full_ratio
 then:
+  - en: Pause the writers, then raise the ratio slightly, such as from 0.95 to 0.96.
+    ja: 書き込みを止めてから、0.95 から 0.96 のように比率を少し上げます。
+    risky: true
+    command: ceph osd set-full-ratio NEW_RATIO
   - en: Add OSDs, or back up and remove unneeded data.
     ja: OSD を追加するか、不要なデータをバックアップしてから削除します。
-  - en: Restore the previous ratio, 0.95 by default.
-    ja: 比率を元の値 (デフォルトは 0.95) に戻します。
-    command: ceph osd set-full-ratio 0.95
+  - en: Restore the ratio that you noted.
+    ja: 比率を、控えておいた値に戻します。
+    command: ceph osd set-full-ratio OLD_RATIO
 risk:
   en: >-
     If writers keep running after you raise the ratio, an OSD can fill completely and never start

@@ -35,6 +35,7 @@ sources:
   - https://github.com/ceph/ceph/blob/005504b159778a1f78926f8d1d995aca1abea542/doc/rados/operations/health-checks.rst
   - https://github.com/rook/rook/issues/11130
   - https://github.com/rook/rook/issues/9885
+  - https://github.com/kubernetes-sigs/cri-tools/blob/ba03eabc14500ba95be34f9cb7149c0f7de6ce33/cmd/crictl/image.go
 examples:
   - >-
     HEALTH_WARN 1 nearfull osd(s); 11 pool(s) nearfull

@@ -35,9 +35,14 @@ then:
   - en: Otherwise, copy every monitor's directory from dataDirHostPath or its PVC to a safe place.
     ja: そうでない場合は、すべてのモニターのディレクトリを、dataDirHostPath または PVC から安全な場所にコピーします。
   - en: >-
-      Then restore quorum with the rook-ceph kubectl plugin. HEALTHY_MON is a healthy monitor's
-      letter.
-    ja: その後、kubectl の rook-ceph プラグインでクォーラムを復旧します。HEALTHY_MON は正常なモニターを表す英字です。
+      In each running monitor's pod, run this with its letter as MON_ID. Of the monitors that
+      respond, choose the one with the highest election_epoch.
+    ja: 稼働中の各モニターの Pod で、MON_ID をそのモニターの英字にして実行します。応答したモニターのうち、election_epoch が最大のものを選びます。
+    command: ceph daemon mon.MON_ID mon_status
+  - en: >-
+      Then, with the toolbox running, restore quorum with the rook-ceph kubectl plugin. HEALTHY_MON
+      is the chosen monitor's letter.
+    ja: その後、toolbox を起動した状態で、kubectl の rook-ceph プラグインでクォーラムを復旧します。HEALTHY_MON は選んだモニターを表す英字です。
     risky: true
     command: kubectl rook-ceph mons restore-quorum HEALTHY_MON
 risk:
@@ -48,6 +53,7 @@ sources:
   - https://github.com/google/leveldb/issues/402
   - https://github.com/rook/rook/blob/d0c3b9ce6d64ff0c47074437aab7314b7adf7f2c/Documentation/Storage-Configuration/Advanced/ceph-mon-health.md
   - https://github.com/rook/rook/blob/d0c3b9ce6d64ff0c47074437aab7314b7adf7f2c/Documentation/Troubleshooting/disaster-recovery.md
+  - https://github.com/rook/kubectl-rook-ceph/blob/1aa96dc4c30fdd44768e1117490e28e02764e37e/docs/mons.md
 examples:
   - >-
     error opening mon data directory at '/var/lib/ceph/mon/ceph-a': (22) Invalid argument

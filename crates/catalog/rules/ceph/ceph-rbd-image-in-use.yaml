@@ -55,6 +55,7 @@ sources:
   - https://github.com/ceph/ceph-csi/blob/52fcb7b00c3d586c12c05593b1c73ad2c42b171f/internal/rbd/controllerserver.go
   - https://github.com/rook/rook/issues/720
   - https://github.com/rook/rook/issues/2553
+  - https://github.com/ceph/ceph/blob/005184df8d1dac86d31e8872ed3436c9b8aa53ad/doc/man/8/rbd.rst
 examples:
   - >-
     MountVolume.MountDevice failed for volume "pvc-df5f" : rpc error: code = Internal desc = rbd

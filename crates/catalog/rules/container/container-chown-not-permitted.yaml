@@ -107,6 +107,7 @@ sources:
   - https://github.com/RsyncProject/rsync/blob/7c20b077c980036a19587701cec320cc88e42a4a/rsync.c
   - https://github.com/git/git/blob/1a3e64c6c4a623626ff0687008732a8e007e2a1c/config.c
   - https://github.com/grafana/helm-charts/issues/3699
+  - https://github.com/coreutils/coreutils/blob/aa0c0de3508e9150eb0ea610f696ee353dd9353d/src/chown.c
 examples:
   - >-
     chown: changing ownership of '/var/lib/mysql/ibdata1': Operation not permitted

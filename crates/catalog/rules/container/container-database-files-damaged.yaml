@@ -116,6 +116,7 @@ sources:
   - https://github.com/cloudnative-pg/cloudnative-pg/issues/8410
   - https://github.com/postgres/postgres/blob/07374f7fa1a0b1ee09c5ec91d7dc8b2732f330bf/doc/src/sgml/ref/pg_resetwal.sgml
   - https://github.com/redis/redis/pull/10061
+  - https://github.com/redis/redis-doc/blob/1044224477fceacc5af56a636b0a7495d19e533c/docs/management/persistence.md
 examples:
   - >-
     PANIC: could not locate a valid checkpoint record
@@ -166,9 +167,12 @@ causes:
       ja: Redis を停止し、データディレクトリ全体をバックアップします。
     then:
       - en: >-
-          In a pod that mounts the volume, repair the file, and then start Redis. From Redis 7, FILE
-          is the .manifest file in appendonlydir.
-        ja: ボリュームをマウントした Pod でファイルを修復してから、Redis を起動します。Redis 7 以降では、FILE は appendonlydir にある .manifest ファイルです。
+          In a pod that mounts the volume, find where the damage starts. From Redis 7, FILE is the
+          .manifest file in appendonlydir.
+        ja: ボリュームをマウントした Pod で、破損が始まる位置を調べます。Redis 7 以降では、FILE は appendonlydir にある .manifest ファイルです。
+        command: redis-check-aof FILE
+      - en: If you can accept losing the rest of the file, repair it, and then start Redis.
+        ja: それ以降の内容を失ってもよい場合は、ファイルを修復してから Redis を起動します。
         risky: true
         command: redis-check-aof --fix FILE
     risk:

@@ -133,6 +133,8 @@ sources:
   - https://github.com/jenkinsci/jenkins/blob/ff9430ee1dc6e319349a488650d914444fe141f3/core/src/main/resources/hudson/util/NoHomeDir/index.properties
   - https://github.com/nats-io/nats-server/blob/1787eee035cf0253c201fa0f05afad92b6f296dc/server/jetstream.go
   - https://github.com/prometheus/prometheus/blob/v2.45.0/promql/query_logger.go
+  - https://github.com/coreutils/coreutils/blob/aa0c0de3508e9150eb0ea610f696ee353dd9353d/src/chown.c
+  - https://github.com/prometheus-operator/prometheus-operator/blob/14e14f790145bbbf23c2f56a3923dcf297d194fc/Documentation/platform/storage.md
 examples:
   - >-
     ArgumentError: Path "/usr/share/logstash/data" must be a writable directory. It is not writable.

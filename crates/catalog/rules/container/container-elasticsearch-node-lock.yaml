@@ -44,6 +44,7 @@ sources:
   - https://github.com/elastic/cloud-on-k8s/issues/7082
   - https://github.com/elastic/helm-charts/issues/359
   - https://github.com/bitnami/charts/issues/17834
+  - https://github.com/elastic/elasticsearch/blob/0050493f79adcafe15440ce0b3e8db5d2466feae/docs/reference/setup/install/docker.asciidoc
 examples:
   - >-
     java.lang.IllegalStateException: failed to obtain node locks, tried

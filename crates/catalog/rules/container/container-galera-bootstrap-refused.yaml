@@ -43,8 +43,10 @@ then:
         bootstrap:
           forceBootstrap: true
           bootstrapFromNode: MEMBER
-  - en: Once all members have joined, upgrade again without galera.bootstrap.
-    ja: すべてのメンバーが参加したら、galera.bootstrap を外して再度アップグレードします。
+  - en: >-
+      Once all members have joined, upgrade again without galera.bootstrap. Keep the passwords and
+      podManagementPolicy: Parallel.
+    ja: すべてのメンバーが参加したら、galera.bootstrap を外して再度アップグレードします。パスワードと podManagementPolicy の Parallel はそのままにします。
 risk:
   en: >-
     Bootstrapping an outdated member loses transactions. If another member is running, only turn off
@@ -54,6 +56,7 @@ sources:
   - https://github.com/bitnami/charts/issues/2260
   - https://github.com/bitnami/bitnami-docker-mariadb-galera/issues/52
   - https://github.com/bitnami/charts/blob/5165628ae06697f8f68a670bef7739d93c4b7f44/bitnami/mariadb-galera/README.md
+  - https://github.com/bitnami/charts/blob/00bc54b5440bbc3cae1771f0f61d6aa7065c13ec/bitnami/mariadb-galera/README.md
 examples:
   - >-
     [ERROR] WSREP: It may not be safe to bootstrap the cluster from this node. It was not the last

@@ -85,6 +85,7 @@ sources:
   - https://github.com/zalando/postgres-operator/issues/1491
   - https://github.com/cloudnative-pg/cloudnative-pg/issues/7150
   - https://github.com/CrunchyData/postgres-operator/issues/3271
+  - https://github.com/kubernetes-sigs/cri-tools/blob/ba03eabc14500ba95be34f9cb7149c0f7de6ce33/cmd/crictl/image.go
 examples:
   - >-
     FATAL: could not write lock file "postmaster.pid": No space left on device

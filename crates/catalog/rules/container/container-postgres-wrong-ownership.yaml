@@ -38,11 +38,18 @@ then:
       spec:
         securityContext:
           runAsUser: UID
+risk:
+  en: >-
+    Change the owner only of a directory that this application alone uses, never of a system
+    directory.
+  ja: 所有者を変更するのは、このアプリケーション専用のディレクトリだけにしてください。システムディレクトリは変更しないでください。
 implies: change-pod-template
 sources:
   - https://github.com/bitnami/charts/issues/33703
   - https://github.com/bitnami/charts/issues/17080
   - https://github.com/docker-library/postgres/issues/361
+  - https://github.com/docker-library/postgres/blob/6edb0a8c4def40c371514b34aef9037ec82d9110/docker-entrypoint.sh
+  - https://github.com/bitnami/containers/blob/000878e8697840a5b56c25e70512ffcc94df3e7c/bitnami/postgresql/README.md
 examples:
   - >-
     FATAL: data directory "/bitnami/postgresql/data" has wrong ownership

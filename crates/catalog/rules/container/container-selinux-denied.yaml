@@ -50,6 +50,7 @@ sources:
   - https://github.com/k3s-io/k3s-selinux/issues/52
   - https://github.com/rancher/local-path-provisioner/issues/362
   - https://github.com/kubernetes/kubernetes/issues/699
+  - https://github.com/SELinuxProject/selinux/blob/64c49eb31cdfa4336b1c71e09b13b8b08435cc59/python/semanage/semanage-fcontext.8
 examples:
   - >-
     avc: denied { setattr } for pid=109647 comm=chmod name=pgdata dev="nvme0n1p2"

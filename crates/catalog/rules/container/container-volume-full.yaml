@@ -107,6 +107,7 @@ sources:
   - https://github.com/VictoriaMetrics/VictoriaMetrics/blob/b7ef6cc3ed35c607e053a8b7755fc3b896a10eaa/app/vmstorage/vmstorage.go
   - https://github.com/ClickHouse/ClickHouse/issues/11247
   - https://github.com/minio/minio/issues/20353
+  - https://github.com/kubernetes-sigs/cri-tools/blob/ba03eabc14500ba95be34f9cb7149c0f7de6ce33/cmd/crictl/image.go
 examples:
   - >-
     java.io.IOException: No space left on device

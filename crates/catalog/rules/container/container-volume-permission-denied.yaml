@@ -268,6 +268,15 @@ sources:
   - https://github.com/tektoncd/catalog/issues/1154
   - https://github.com/grafana/loki/issues/2018
   - https://github.com/jupyterhub/zero-to-jupyterhub-k8s/issues/2337
+  - https://github.com/coreutils/coreutils/blob/aa0c0de3508e9150eb0ea610f696ee353dd9353d/src/chown.c
+  - https://github.com/prometheus-operator/prometheus-operator/blob/14e14f790145bbbf23c2f56a3923dcf297d194fc/Documentation/platform/storage.md
+  - https://github.com/elastic/elasticsearch/blob/0050493f79adcafe15440ce0b3e8db5d2466feae/docs/reference/setup/install/docker.asciidoc
+  - https://github.com/bitnami/containers/blob/000878e8697840a5b56c25e70512ffcc94df3e7c/bitnami/postgresql/README.md
+  - https://github.com/grafana/grafana/blob/0d2bb8f792e2eedb66932e853ad1f18ca15b99c6/packaging/docker/README.md
+  - https://github.com/jenkinsci/docker/blob/ab3f5e0a80d666b1d554c2b7cad38b5c5ee35f1c/README.md
+  - https://github.com/grafana/loki/blob/0230065a10abdce767a9c3b84a9e43cdf61a1b87/cmd/loki/Dockerfile
+  - https://github.com/microsoft/mssql-docker/blob/d7e572d6c8b761ec855c9337a08e0d88b0a5002a/linux/preview/examples/mssql-server-linux-non-root/Dockerfile
+  - https://github.com/openshift/openshift-docs/blob/0e80a7a2a162a4cf93cb3d108af87c452936d542/modules/images-create-guide-openshift.adoc
 examples:
   - >-
     Failed opening the temp RDB file temp-60.rdb (in server root dir /data) for saving: Permission
@@ -343,9 +352,11 @@ causes:
       ja: ディレクトリをグループ 0 の所有にします。ノードか NFS サーバーで実行するか、イメージ内のディレクトリであれば Dockerfile で実行します。
       command: chgrp -R 0 DIRECTORY
     then:
-      - en: Let the group write. Leave runAsUser and fsGroup unset, because OpenShift assigns them.
-        ja: グループに書き込みを許可します。runAsUser と fsGroup は OpenShift が割り当てるため、設定しません。
-        command: chmod -R g+rwX DIRECTORY
+      - en: >-
+          Give the group the owner's permissions. Leave runAsUser and fsGroup unset, because
+          OpenShift assigns them.
+        ja: グループに所有者と同じ権限を与えます。runAsUser と fsGroup は OpenShift が割り当てるため、設定しません。
+        command: chmod -R g=u DIRECTORY
     risk:
       en: >-
         Change the owner only of a directory that this application alone uses, never of a system

@@ -156,6 +156,7 @@ causes:
       - https://github.com/Azure/AKS/issues/2797
       - https://github.com/kubernetes-sigs/cloud-provider-azure/issues/1742
       - https://github.com/andyzhangx/demo/blob/a5bc48e/issues/azuredisk-issues.md
+      - https://github.com/MicrosoftDocs/SupportArticles-docs/blob/16edcd96fdb14ca37ba40e5d89d494240df44777/support/azure/azure-kubernetes/availability-performance/cluster-node-virtual-machine-failed-state.md
     examples:
       - >-
         AttachVolume.Attach failed for volume "pvc-1f0c" : Attach timeout for volume

@@ -99,10 +99,12 @@ causes:
       - en: If it stays attached, take a snapshot. VOLUME_ID is in the message.
         ja: アタッチが残る場合は、スナップショットを取ります。VOLUME_ID はメッセージにあります。
         command: aws ec2 create-snapshot --volume-id VOLUME_ID
-      - en: Detach the volume.
-        ja: ボリュームをデタッチします。
+      - en: >-
+          Detach it from OTHER_INSTANCE_ID, the old instance that aws ec2 describe-volumes shows
+          under Attachments.
+        ja: aws ec2 describe-volumes の Attachments に表示される古いインスタンス OTHER_INSTANCE_ID からデタッチします。
         risky: true
-        command: aws ec2 detach-volume --volume-id VOLUME_ID
+        command: aws ec2 detach-volume --volume-id VOLUME_ID --instance-id OTHER_INSTANCE_ID
     risk:
       en: >-
         Detaching a mounted volume can corrupt it. First make sure that the other machine has
@@ -112,6 +114,7 @@ causes:
       - https://github.com/kubernetes/kubernetes/issues/45726
       - https://github.com/kubernetes/kubernetes/issues/47959
       - https://github.com/kubernetes/kubernetes/issues/15073
+      - https://docs.aws.amazon.com/cli/v1/reference/ec2/detach-volume.html
     examples:
       - >-
         Error attaching EBS volume "vol-0abc" to instance "i-0def": VolumeInUse: vol-0abc is already
@@ -208,6 +211,7 @@ causes:
       - https://github.com/kubernetes/kubernetes/issues/57497
       - https://github.com/kubernetes/kubernetes/issues/44536
       - https://github.com/kubernetes/cloud-provider-openstack/issues/737
+      - https://github.com/openstack/python-openstackclient/blob/5b7da4b49fd4cbc69bdfd86438dcc14e9894219a/openstackclient/compute/v2/server.py
     examples:
       - >-
         AttachVolume.Attach failed for volume "pvc-1f0c" : disk 4e41d530 is attached to a different
@@ -249,6 +253,7 @@ causes:
       ja: マウント中のボリュームをデタッチすると、破損することがあります。先に、相手のマシンがアンマウント済みか停止済みであることを確認してください。
     sources:
       - https://github.com/digitalocean/csi-digitalocean/blob/0711283d/driver/controller.go
+      - https://docs.digitalocean.com/reference/doctl/reference/compute/volume-action/detach/
     examples:
       - >-
         AttachVolume.Attach failed for volume "pvc-1f0c" : rpc error: code = FailedPrecondition desc
@@ -286,11 +291,11 @@ causes:
       ja: 別のノードでボリュームを使っている Pod を停止し、数分待ちます。
     then:
       - en: >-
-          If it stays attached, take a snapshot, and detach it. The message names the VM, disk and
-          zone.
-        ja: アタッチが残る場合は、スナップショットを取ってからデタッチします。VM、ディスク、ゾーンはメッセージにあります。
+          If it stays attached, take a snapshot, and detach it. The message names the disk, the VM
+          and its zone. For a regional disk, add --disk-scope regional.
+        ja: アタッチが残る場合は、スナップショットを取ってからデタッチします。ディスク、VM、VM のゾーンはメッセージにあります。リージョンディスクでは --disk-scope regional を追加します。
         risky: true
-        command: gcloud compute instances detach-disk OTHER_VM --disk DISK_NAME --zone DISK_ZONE
+        command: gcloud compute instances detach-disk OTHER_VM --disk DISK_NAME --zone VM_ZONE
     risk:
       en: >-
         Detaching a mounted volume can corrupt it. First make sure that the other machine has
@@ -300,6 +305,7 @@ causes:
       - https://github.com/openshift/release/issues/7550
       - https://github.com/kubernetes/kubernetes/issues/48968
       - https://github.com/kubernetes/kubernetes/issues/14642
+      - https://cloud.google.com/sdk/gcloud/reference/compute/instances/detach-disk
     examples:
       - >-
         AttachVolume.Attach failed for volume "pvc-1f0c" : GCE 200 -
@@ -334,8 +340,9 @@ causes:
     then:
       - en: >-
           If it stays attached, detach it. This provider has no volume snapshots, so first copy the
-          data if the other machine still runs.
-        ja: アタッチが残る場合は、デタッチします。このプロバイダーにはボリュームのスナップショットがないため、相手のマシンが動いていれば先にデータをコピーします。
+          data if the other machine still runs. The command detaches it from any machine, so check
+          the volume list again just before you run it.
+        ja: アタッチが残る場合は、デタッチします。このプロバイダーにはボリュームのスナップショットがないため、相手のマシンが動いていれば先にデータをコピーします。このコマンドはアタッチ先を問わずデタッチするため、実行の直前にボリュームの一覧をもう一度確認します。
         risky: true
         command: hcloud volume detach VOLUME_ID
     risk:
@@ -346,6 +353,7 @@ causes:
     sources:
       - https://github.com/hetznercloud/csi-driver/issues/1155
       - https://github.com/hetznercloud/csi-driver/blob/53ead0b/internal/driver/controller.go
+      - https://github.com/hetznercloud/cli/blob/1255e9561567b72f85c2b2c6ca471cea6699ddbc/internal/cmd/volume/detach.go
     examples:
       - >-
         AttachVolume.Attach failed for volume "pvc-1f0c" : rpc error: code = FailedPrecondition desc
@@ -372,8 +380,9 @@ causes:
     then:
       - en: >-
           If it stays attached, detach it. This provider has no volume snapshots, so first copy the
-          data if the other machine still runs.
-        ja: アタッチが残る場合は、デタッチします。このプロバイダーにはボリュームのスナップショットがないため、相手のマシンが動いていれば先にデータをコピーします。
+          data if the other machine still runs. The command detaches it from any machine, so check
+          the volume list again just before you run it.
+        ja: アタッチが残る場合は、デタッチします。このプロバイダーにはボリュームのスナップショットがないため、相手のマシンが動いていれば先にデータをコピーします。このコマンドはアタッチ先を問わずデタッチするため、実行の直前にボリュームの一覧をもう一度確認します。
         risky: true
         command: linode-cli volumes detach VOLUME_ID
     risk:
@@ -383,6 +392,8 @@ causes:
       ja: マウント中のボリュームをデタッチすると、破損することがあります。先に、相手のマシンがアンマウント済みか停止済みであることを確認してください。
     sources:
       - https://github.com/linode/linode-blockstorage-csi-driver/blob/def6be4/internal/driver/errors.go
+      - https://techdocs.akamai.com/linode-api/reference/post-detach-volume
+      - https://github.com/linode/docs/blob/03cd38e3da0f13bd832a5a42c960c4b7a26d67a0/docs/products/storage/block-storage/guides/attach-and-detach/index.md
     examples:
       - >-
         AttachVolume.Attach failed for volume "pvc-1f0c" : rpc error: code = AlreadyExists desc =

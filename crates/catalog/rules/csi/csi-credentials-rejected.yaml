@@ -260,6 +260,7 @@ causes:
       - https://github.com/kubernetes-sigs/aws-ebs-csi-driver/issues/1010
       - https://github.com/namespacelabs/foundation/issues/801
       - https://github.com/awslabs/amazon-eks-irsa-cfn/pull/18
+      - https://github.com/awsdocs/amazon-eks-user-guide/blob/4d52b4d05e3478582e7d10a73cbd9ba9194dd5f7/latest/ug/manage-access/aws-access/service-accounts.adoc
     examples:
       - >-
         failed to provision volume with StorageClass "gp3": rpc error: code = Internal desc = Could
@@ -457,11 +458,11 @@ causes:
       command: eksctl utils associate-iam-oidc-provider --cluster CLUSTER_NAME --approve
     then:
       - en: >-
-          Make the role trust the service account. OIDC_ISSUER is the cluster's issuer URL without
-          https://.
-        ja: ロールがサービスアカウントを信頼するようにします。OIDC_ISSUER は、クラスターの発行者 URL から https:// を除いたものです。
+          Make the role trust the driver's service accounts. OIDC_ISSUER is the cluster's issuer URL
+          without https://.
+        ja: ロールがドライバーのサービスアカウントを信頼するようにします。OIDC_ISSUER は、クラスターの発行者 URL から https:// を除いたものです。
         risky: true
-        command: aws iam update-assume-role-policy --role-name ROLE_NAME --policy-document '{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Principal":{"Federated":"arn:aws:iam::ACCOUNT_ID:oidc-provider/OIDC_ISSUER"},"Action":"sts:AssumeRoleWithWebIdentity","Condition":{"StringEquals":{"OIDC_ISSUER:aud":"sts.amazonaws.com","OIDC_ISSUER:sub":"system:serviceaccount:kube-system:efs-csi-controller-sa"}}}]}'
+        command: aws iam update-assume-role-policy --role-name ROLE_NAME --policy-document '{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Principal":{"Federated":"arn:aws:iam::ACCOUNT_ID:oidc-provider/OIDC_ISSUER"},"Action":"sts:AssumeRoleWithWebIdentity","Condition":{"StringLike":{"OIDC_ISSUER:aud":"sts.amazonaws.com","OIDC_ISSUER:sub":"system:serviceaccount:kube-system:efs-csi-*"}}}]}'
     risk:
       en: >-
         update-assume-role-policy replaces the whole trust policy. If anything else uses the role,
@@ -471,6 +472,7 @@ causes:
       - https://github.com/kubernetes-sigs/aws-efs-csi-driver/issues/359
       - https://github.com/kubernetes-sigs/aws-efs-csi-driver/blob/a4fc67600be60d0f8350dc9459e55ff04e9aa944/docs/iam-policy-create.md
       - https://github.com/kubernetes-sigs/aws-efs-csi-driver/blob/a4fc67600be60d0f8350dc9459e55ff04e9aa944/pkg/driver/controller.go
+      - https://github.com/awsdocs/amazon-eks-user-guide/blob/4d52b4d05e3478582e7d10a73cbd9ba9194dd5f7/latest/ug/storage/efs-csi.adoc
     examples:
       - >-
         failed to provision volume with StorageClass "efs-sc": rpc error: code = Internal desc =
@@ -682,6 +684,7 @@ causes:
       - https://github.com/Azure/AKS/issues/371
       - https://github.com/microsoft/openshift-container-platform/issues/193
       - https://github.com/MicrosoftDocs/azure-docs/issues/47380
+      - https://github.com/MicrosoftDocs/azure-aks-docs/blob/201f0dd7de0b925af52472c236fd7c429fcb7bce/articles/aks/update-credentials.md
     examples:
       - >-
         failed to provision volume with StorageClass "managed-csi": rpc error: code = Internal desc
@@ -1213,6 +1216,7 @@ causes:
       - https://github.com/aws/secrets-store-csi-driver-provider-aws/blob/a74182c/README.md
       - https://github.com/aws/secrets-store-csi-driver-provider-aws/issues/17
       - https://github.com/namespacelabs/foundation/issues/801
+      - https://github.com/awsdocs/amazon-eks-user-guide/blob/4d52b4d05e3478582e7d10a73cbd9ba9194dd5f7/latest/ug/manage-access/aws-access/service-accounts.adoc
     examples:
       - >-
         MountVolume.SetUp failed for volume "secrets" : rpc error: code = Unknown desc = failed to
@@ -1269,13 +1273,15 @@ causes:
     risk:
       en: >-
         The command replaces the role's service accounts and namespaces. List any existing ones too,
-        separated by commas.
-      ja: このコマンドは、ロールのサービスアカウントと Namespace を置き換えます。既存のものもカンマ区切りで指定してください。
+        separated by commas. It also clears bound_service_account_namespace_selector unless you pass
+        it again.
+      ja: このコマンドは、ロールのサービスアカウントと Namespace を置き換えます。既存のものもカンマ区切りで指定してください。bound_service_account_namespace_selector も、再度指定しないと消去されます。
     sources:
       - https://github.com/hashicorp/vault-csi-provider/issues/112
       - https://github.com/hashicorp/vault-csi-provider/issues/93
       - https://github.com/hashicorp/vault-csi-provider/issues/217
       - https://github.com/hashicorp/vault-plugin-auth-kubernetes/issues/49
+      - https://github.com/hashicorp/vault-plugin-auth-kubernetes/blob/4b6181768f9ab0d48150ed35e5a9400771af8a24/path_role.go
     examples:
       - >-
         MountVolume.SetUp failed for volume "secrets" : rpc error: code = Unknown desc = failed to

@@ -42,6 +42,7 @@ risk:
 sources:
   - https://github.com/longhorn/longhorn/issues/3172
   - https://github.com/kubernetes-sigs/vsphere-csi-driver/issues/191
+  - https://github.com/kubernetes-csi/node-driver-registrar/blob/3482d444dd9ff8c0101b95833ec8a9ded3ec1992/README.md
 examples:
   - >-
     AttachVolume.Attach failed for volume "pvc-f4d9" : CSINode worker-3 does not contain driver

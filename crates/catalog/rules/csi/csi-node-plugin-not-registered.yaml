@@ -42,6 +42,7 @@ sources:
   - https://github.com/democratic-csi/democratic-csi/issues/270
   - https://github.com/kubernetes-sigs/vsphere-csi-driver/issues/124
   - https://github.com/canonical/microk8s/issues/5125
+  - https://github.com/kubernetes-csi/node-driver-registrar/blob/3482d444dd9ff8c0101b95833ec8a9ded3ec1992/README.md
 examples:
   - >-
     MountVolume.MountDevice failed for volume "data" : kubernetes.io/csi: attacher.MountDevice

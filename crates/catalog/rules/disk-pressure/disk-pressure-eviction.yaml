@@ -56,6 +56,7 @@ sources:
   - https://github.com/kubernetes/kubernetes/issues/127548
   - https://github.com/k3s-io/k3s/issues/888
   - https://github.com/kubernetes/kubernetes/issues/45558
+  - https://github.com/kubernetes-sigs/cri-tools/blob/ba03eabc14500ba95be34f9cb7149c0f7de6ce33/cmd/crictl/image.go
 examples:
   - >-
     The node was low on resource: ephemeral-storage. Container app was using 92Ki, which exceeds its

@@ -56,6 +56,7 @@ sources:
   - https://github.com/kubernetes/kubernetes/issues/127548
   - https://github.com/kubernetes/kubernetes/issues/48701
   - https://github.com/kubernetes/kubernetes/issues/35017
+  - https://github.com/kubernetes-sigs/cri-tools/blob/ba03eabc14500ba95be34f9cb7149c0f7de6ce33/cmd/crictl/image.go
 examples:
   - >-
     storage-loki-0 Bound pvc-03d3 10Gi RWO openebs-hostpath 10d Normal NodeHasDiskPressure kubelet

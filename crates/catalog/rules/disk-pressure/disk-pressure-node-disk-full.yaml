@@ -63,6 +63,7 @@ sources:
   - https://github.com/k3s-io/k3s/issues/888
   - https://github.com/kubernetes/website/blob/000467288703108f29268f8221eb193b705d9547/content/en/docs/concepts/scheduling-eviction/node-pressure-eviction.md
   - https://github.com/moby/moby/issues/45760
+  - https://github.com/kubernetes-sigs/cri-tools/blob/ba03eabc14500ba95be34f9cb7149c0f7de6ce33/cmd/crictl/image.go
 examples:
   - >-
     failed to pull and unpack image "registry.example.com/python:latest": failed to extract layer

@@ -52,6 +52,7 @@ sources:
   - https://github.com/canonical/microk8s/issues/29
   - https://github.com/kubernetes/kubernetes/issues/54058
   - https://github.com/kubernetes/minikube/issues/7073
+  - https://github.com/kubernetes-sigs/cri-tools/blob/ba03eabc14500ba95be34f9cb7149c0f7de6ce33/cmd/crictl/image.go
 examples:
   - >-
     0/1 nodes are available: 1 node(s) had untolerated taint {node.kubernetes.io/disk-pressure: }.

@@ -29,7 +29,7 @@ confirm:
 fix:
   en: Run microk8s stop on the node, and back up the datastore.
   ja: ノードで microk8s stop を実行し、データストアをバックアップします。
-  command: tar -cf dqlite-backup.tar /var/snap/microk8s/current/var/kubernetes/backend
+  command: tar --backup=numbered -cf dqlite-backup.tar /var/snap/microk8s/current/var/kubernetes/backend
 then:
   - en: >-
       If the other nodes have quorum, rejoin this one as a new node. Otherwise, stop every node and

@@ -41,12 +41,13 @@ fix:
     Check the clock, and back up the certificates. k3s and RKE2 renew expired ones when you restart
     them.
   ja: 時刻を確認し、証明書をバックアップします。k3s と RKE2 は、再起動時に期限切れの証明書を更新します。
-  command: cp -a /etc/kubernetes/pki /etc/kubernetes/pki.bak
+  command: date +/etc/kubernetes/pki.bak-%s | xargs cp -a /etc/kubernetes/pki
 then:
   - en: >-
-      With kubeadm, renew expired certificates, and restart the control plane pods. If an address or
-      the CA is wrong, reissue the certificate from the existing etcd CA instead.
-    ja: kubeadm では、期限切れの証明書を更新し、コントロールプレーンの Pod を再起動します。アドレスや CA が誤っている場合は、代わりに既存の etcd CA から証明書を再発行します。
+      With kubeadm, renew the certificates on each control plane node. Restart its control plane
+      pods by moving their manifests out of /etc/kubernetes/manifests for 20 seconds. If an address
+      or the CA is wrong, reissue the certificate from the existing etcd CA instead.
+    ja: kubeadm では、各コントロールプレーンノードで証明書を更新します。マニフェストを /etc/kubernetes/manifests の外に 20 秒間移して、コントロールプレーンの Pod を再起動します。アドレスや CA が誤っている場合は、代わりに既存の etcd CA から証明書を再発行します。
     command: kubeadm certs renew all
 risk:
   en: Keep the CA unchanged, and restart one member at a time to keep quorum.
@@ -57,6 +58,7 @@ sources:
   - https://github.com/etcd-io/etcd/issues/8268
   - https://github.com/etcd-io/etcd/issues/14324
   - https://github.com/etcd-io/etcd/issues/15740
+  - https://kubernetes.io/docs/reference/setup-tools/kubeadm/generated/kubeadm_certs/kubeadm_certs_renew_all
 examples:
   - >-
     {"level":"warn","caller":"embed/config_logging.go:169","msg":"rejected

@@ -74,10 +74,11 @@ then:
     ja: 過半数が正常であれば、メンバーを外して etcdctl member add を実行し、表示された設定で起動します。
     command: etcdctl member remove MEMBER_ID
   - en: >-
-      Otherwise, stop all members and API servers, and restore a snapshot. Start this member, and
-      add any others again. This needs a recent etcd 3.5 or later.
-    ja: そうでなければ、すべてのメンバーと API サーバーを停止し、スナップショットを復元します。このメンバーを起動し、ほかのメンバーがあれば追加し直します。etcd 3.5 の新しいリリース以降が必要です。
-    command: etcdutl snapshot restore SNAPSHOT_FILE --bump-revision 1000000000 --mark-compacted --data-dir DATA_DIRECTORY --name NAME --initial-cluster NAME=PEER_URL --initial-advertise-peer-urls PEER_URL
+      Otherwise, stop all members and API servers, and restore a snapshot. Start this member. Then
+      move aside the data of any others, and add them again one at a time. This needs etcd 3.5.10 or
+      later.
+    ja: そうでなければ、すべてのメンバーと API サーバーを停止し、スナップショットを復元します。このメンバーを起動し、ほかのメンバーがあれば、データを退避してから 1 台ずつ追加し直します。etcd 3.5.10 以降が必要です。
+    command: etcdutl snapshot restore SNAPSHOT_FILE --bump-revision 1000000000 --mark-compacted --data-dir DATA_DIRECTORY --name NAME --initial-cluster NAME=PEER_URL --initial-cluster-token etcd-restored --initial-advertise-peer-urls PEER_URL
 risk:
   en: Restoring loses all changes since the snapshot. A single member's data may be the only copy.
   ja: 復元すると、スナップショット以降の変更はすべて失われます。単一メンバーのデータは唯一のコピーであることがあります。
@@ -94,6 +95,10 @@ sources:
   - https://github.com/etcd-io/etcd/blob/005ef87b2f8a219630d1761cb67c90ae31fe9db7/server/embed/etcd.go
   - https://github.com/etcd-io/website/blob/824597935df6e95992ef61c07e3222f4f796ca6c/content/en/docs/v3.6/op-guide/data_corruption.md
   - https://github.com/k3s-io/k3s/issues/3174
+  - https://github.com/etcd-io/website/blob/824597935df6e95992ef61c07e3222f4f796ca6c/content/en/docs/v3.6/op-guide/runtime-configuration.md
+  - https://github.com/k3s-io/docs/blob/1097d66ea040d83b59a294b369051c556afaa9c8/docs/cli/etcd-snapshot.md
+  - https://github.com/k3s-io/docs/blob/0c96e6d767cc3919f52e5c2669381474abf0d151/docs/datastore/ha-embedded.md
+  - https://github.com/rancher/rke2-docs/blob/073b30daa2955751f1844ba7711f776de14bab2e/docs/datastore/backup_restore.md
 examples:
   - >-
     panic: failed to recover v3 backend from snapshot
@@ -122,12 +127,17 @@ causes:
     fix:
       en: Stop k3s and back up its data. On RKE2, write rke2 for k3s.
       ja: k3s を停止し、データをバックアップします。RKE2 では k3s を rke2 に読み替えます。
-      command: cp -a /var/lib/rancher/k3s/server /var/lib/rancher/k3s/server.bak
+      command: date +/var/lib/rancher/k3s/server.bak-%s | xargs cp -a /var/lib/rancher/k3s/server
     then:
-      - en: If most servers are healthy, delete this Node, move server/db aside, and join it again.
-        ja: 過半数のサーバーが正常であれば、この Node を削除し、server/db を退避してから参加させ直します。
-      - en: Otherwise, stop every server, and restore a file from server/db/snapshots on one.
-        ja: そうでなければ、すべてのサーバーを停止し、1 台で server/db/snapshots のファイルを復元します。
+      - en: >-
+          If most servers are healthy, delete this Node, move server/db aside, and join it again
+          with --server set to a healthy server. With --cluster-init instead, it starts a separate,
+          empty cluster.
+        ja: 過半数のサーバーが正常であれば、この Node を削除し、server/db を退避してから、--server に正常なサーバーを指定して参加させ直します。--cluster-init のままでは、空の別クラスターが起動します。
+      - en: >-
+          Otherwise, stop every server, and restore a file from server/db/snapshots on the first
+          server. Give its full path. If S3 backups are configured, add --etcd-s3=false.
+        ja: そうでなければ、すべてのサーバーを停止し、最初のサーバーで server/db/snapshots のファイルをフルパスで指定して復元します。S3 へのバックアップを設定している場合は、--etcd-s3=false を追加します。
         command: k3s server --cluster-reset --cluster-reset-restore-path=SNAPSHOT_FILE
       - en: Start that server. On the others, move server/db aside and start them.
         ja: そのサーバーを起動します。ほかのサーバーでは server/db を退避してから起動します。

@@ -33,6 +33,7 @@ sources:
   - https://github.com/etcd-io/etcd/issues/8260
   - https://github.com/etcd-io/etcd/pull/13530
   - https://github.com/etcd-io/etcd/issues/7551
+  - https://github.com/etcd-io/website/blob/824597935df6e95992ef61c07e3222f4f796ca6c/content/en/docs/v3.6/op-guide/maintenance.md
 examples:
   - >-
     Failed to defragment etcd member[127.0.0.1:2379] (context deadline exceeded)

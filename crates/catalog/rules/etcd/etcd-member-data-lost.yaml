@@ -34,7 +34,7 @@ fix:
     If the wrong volume or --data-dir is in use, correct that instead. Otherwise, save a snapshot
     from a healthy majority.
   ja: ボリュームや --data-dir が誤っている場合は、それを修正します。それ以外の場合は、過半数が正常な状態でスナップショットを保存します。
-  command: etcdctl snapshot save backup.db
+  command: date +backup-%s.db | xargs etcdctl snapshot save
 then:
   - en: Stop the failing member, and move its data aside.
     ja: 問題のメンバーを停止し、データを退避します。
@@ -56,6 +56,8 @@ sources:
   - https://github.com/etcd-io/etcd/issues/5664
   - https://github.com/etcd-io/etcd/blob/c34dc7ee0048fd2bcc44d50beff002e5e8069b69/server/etcdserver/bootstrap.go
   - https://github.com/etcd-io/website/blob/824597935df6e95992ef61c07e3222f4f796ca6c/content/en/docs/v3.6/op-guide/runtime-configuration.md
+  - https://github.com/etcd-io/website/blob/824597935df6e95992ef61c07e3222f4f796ca6c/content/en/docs/v3.6/op-guide/data_corruption.md
+  - https://github.com/etcd-io/etcd/blob/c34dc7ee0048fd2bcc44d50beff002e5e8069b69/client/v3/snapshot/v3_snapshot.go
 examples:
   - >-
     {"level":"fatal","msg":"discovery failed","error":"member 8e9e05c52164694d has already been

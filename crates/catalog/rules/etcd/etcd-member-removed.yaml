@@ -25,7 +25,7 @@ confirm:
 fix:
   en: Check that a majority is healthy, and save a snapshot from a healthy member.
   ja: 過半数が正常であることを確認し、正常なメンバーからスナップショットを保存します。
-  command: etcdctl snapshot save backup.db
+  command: date +backup-%s.db | xargs etcdctl snapshot save
 then:
   - en: Stop the failing member, and move its data aside.
     ja: 問題のメンバーを停止し、データを退避します。
@@ -44,6 +44,8 @@ lesson: quorum
 sources:
   - https://github.com/etcd-io/etcd/blob/c34dc7ee0048fd2bcc44d50beff002e5e8069b69/server/etcdserver/server.go
   - https://github.com/etcd-io/website/blob/824597935df6e95992ef61c07e3222f4f796ca6c/content/en/docs/v3.6/op-guide/runtime-configuration.md
+  - https://github.com/etcd-io/website/blob/824597935df6e95992ef61c07e3222f4f796ca6c/content/en/docs/v3.6/op-guide/data_corruption.md
+  - https://github.com/etcd-io/etcd/blob/c34dc7ee0048fd2bcc44d50beff002e5e8069b69/client/v3/snapshot/v3_snapshot.go
 examples:
   - >-
     {"level":"warn","msg":"server error","error":"the member has been permanently removed from the

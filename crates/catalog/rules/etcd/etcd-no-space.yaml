@@ -36,7 +36,7 @@ fix:
 then:
   - en: Save a snapshot.
     ja: スナップショットを保存します。
-    command: etcdctl snapshot save backup.db
+    command: date +backup-%s.db | xargs etcdctl snapshot save
   - en: Discard old revisions.
     ja: 古いリビジョンを破棄します。
     command: >-
@@ -57,6 +57,7 @@ sources:
   - https://github.com/etcd-io/website/blob/824597935df6e95992ef61c07e3222f4f796ca6c/content/en/docs/v3.6/op-guide/maintenance.md
   - https://github.com/etcd-io/etcd/blob/c34dc7ee0048fd2bcc44d50beff002e5e8069b69/server/etcdserver/api/etcdhttp/health.go
   - https://github.com/k3s-io/k3s/issues/4787
+  - https://github.com/etcd-io/etcd/blob/c34dc7ee0048fd2bcc44d50beff002e5e8069b69/client/v3/snapshot/v3_snapshot.go
 examples:
   - >-
     Error from server: etcdserver: mvcc: database space exceeded

@@ -38,7 +38,7 @@ fix:
     If the member should be running, start it and open ports 2379 and 2380. Otherwise, save a
     snapshot.
   ja: 動作しているはずのメンバーであれば、起動してポート 2379 と 2380 を開放します。そうでなければ、スナップショットを保存します。
-  command: etcdctl snapshot save backup.db
+  command: date +backup-%s.db | xargs etcdctl snapshot save
 then:
   - en: >-
       Remove the member whose node is gone or was rebuilt, and join the node again. etcdctl member
@@ -63,6 +63,7 @@ sources:
   - https://github.com/k3s-io/k3s/pull/4025
   - https://github.com/rancher/rancher/issues/45242
   - https://github.com/siderolabs/talos/issues/5794
+  - https://github.com/etcd-io/etcd/blob/c34dc7ee0048fd2bcc44d50beff002e5e8069b69/client/v3/snapshot/v3_snapshot.go
 examples:
   - >-
     error execution phase check-etcd: etcd cluster is not healthy: dial tcp 10.0.0.12:2379: connect:

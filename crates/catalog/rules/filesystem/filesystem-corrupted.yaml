@@ -80,6 +80,8 @@ sources:
   - https://github.com/kubernetes-sigs/azuredisk-csi-driver/pull/1728
   - https://github.com/tytso/e2fsprogs/blob/a9f482e55f3ca384226e76fceb15f274698cce93/lib/ext2fs/ext2_err.et.in
   - https://github.com/kubernetes/utils/issues/141
+  - https://github.com/tytso/e2fsprogs/blob/a9f482e55f3ca384226e76fceb15f274698cce93/e2fsck/e2fsck.8.in
+  - https://github.com/tytso/xfsprogs/blob/9fcc120ad51ce23bae8bcdc78654082b9bd08679/man/man8/xfs_repair.8
 examples:
   - >-
     MountVolume.MountDevice failed for volume "data" : rpc error: code = Internal desc = 'fsck'

@@ -46,6 +46,8 @@ sources:
   - https://github.com/dell/csm/issues/896
   - https://github.com/democratic-csi/democratic-csi/issues/392
   - https://github.com/piraeusdatastore/piraeus-operator/issues/335
+  - https://github.com/longhorn/website/blob/0f622500d3b8233f6f160932851f7189e3f8ba0e/content/kb/troubleshooting-volume-filesystem-corruption.md
+  - https://github.com/tytso/e2fsprogs/blob/a9f482e55f3ca384226e76fceb15f274698cce93/e2fsck/e2fsck.8.in
 examples:
   - >-
     NodeExpandVolume.NodeExpandVolume failed for volume "data" : resize of device /dev/sdb failed:

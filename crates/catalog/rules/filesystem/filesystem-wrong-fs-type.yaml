@@ -48,6 +48,8 @@ sources:
   - https://github.com/longhorn/website/blob/0f622500d3b8233f6f160932851f7189e3f8ba0e/content/kb/troubleshooting-mount-failure-with-xfs-filesystem.md
   - https://github.com/hetznercloud/csi-driver/issues/286
   - https://github.com/kubernetes-sigs/vsphere-csi-driver/issues/2808
+  - https://github.com/longhorn/website/blob/0f622500d3b8233f6f160932851f7189e3f8ba0e/content/kb/troubleshooting-volume-filesystem-corruption.md
+  - https://github.com/tytso/e2fsprogs/blob/a9f482e55f3ca384226e76fceb15f274698cce93/e2fsck/e2fsck.8.in
 examples:
   - >-
     mount: /var/lib/kubelet/plugins/kubernetes.io/csi/pv/data/globalmount: wrong fs type, bad

@@ -52,6 +52,7 @@ sources:
   - https://github.com/kubernetes/kubernetes/issues/87491
   - https://github.com/kubernetes-retired/external-storage/issues/1128
   - https://github.com/GoogleCloudPlatform/gcs-fuse-csi-driver/issues/113
+  - https://github.com/util-linux/util-linux/blob/0284eb3a8a6505dd9745b042089046ad368bfe74/sys-utils/umount.8.adoc
 examples:
   - >-
     MountVolume.SetUp failed for volume "data" : stat

@@ -75,6 +75,7 @@ causes:
     sources:
       - https://github.com/siderolabs/talos/issues/14216
       - https://github.com/siderolabs/talos/issues/13053
+      - https://github.com/siderolabs/talos/blob/0b339a9dc508327347777619749ff1e2c3e47f37/cmd/talosctl/cmd/talos/reboot.go
     examples:
       - >-
         error mounting "/var/mnt/data" to rootfs at "/var/mnt/data": MS_BIND: no space left on

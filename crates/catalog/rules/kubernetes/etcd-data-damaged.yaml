@@ -29,7 +29,7 @@ fix:
     Save a snapshot from a healthy member, whose client URL is ENDPOINT. Add your certificate
     options.
   ja: 正常なメンバー (クライアント URL は ENDPOINT) からスナップショットを保存します。証明書のオプションを加えてください。
-  command: etcdctl --endpoints=ENDPOINT snapshot save etcd-backup.db
+  command: date +etcd-backup-%s.db | xargs etcdctl --endpoints=ENDPOINT snapshot save
 then:
   - en: If a majority is healthy, stop the damaged member, and move its data directory aside.
     ja: 過半数が正常であれば、破損したメンバーを停止し、そのデータディレクトリを退避します。
@@ -52,6 +52,7 @@ lesson: quorum
 sources:
   - https://github.com/etcd-io/website/blob/824597935df6e95992ef61c07e3222f4f796ca6c/content/en/docs/v3.6/op-guide/data_corruption.md
   - https://github.com/etcd-io/website/blob/824597935df6e95992ef61c07e3222f4f796ca6c/content/en/docs/v3.6/op-guide/recovery.md
+  - https://github.com/etcd-io/etcd/blob/c34dc7ee0048fd2bcc44d50beff002e5e8069b69/client/v3/snapshot/v3_snapshot.go
 examples:
   - >-
     panic: freepages: failed to get all reachable pages (page 12: multiple references)

@@ -27,7 +27,7 @@ fix:
     Save a snapshot from a healthy member, whose client URL is ENDPOINT. Add your certificate
     options.
   ja: 正常なメンバー (クライアント URL は ENDPOINT) からスナップショットを保存します。証明書のオプションを加えてください。
-  command: etcdctl --endpoints=ENDPOINT snapshot save etcd-backup.db
+  command: date +etcd-backup-%s.db | xargs etcdctl --endpoints=ENDPOINT snapshot save
 then:
   - en: >-
       Start the members that are down. To replace one whose data is lost, run etcdctl member remove
@@ -40,6 +40,7 @@ lesson: quorum
 sources:
   - https://github.com/etcd-io/website/blob/824597935df6e95992ef61c07e3222f4f796ca6c/content/en/docs/v3.6/faq.md
   - https://github.com/etcd-io/website/blob/824597935df6e95992ef61c07e3222f4f796ca6c/content/en/docs/v3.6/op-guide/runtime-configuration.md
+  - https://github.com/etcd-io/etcd/blob/c34dc7ee0048fd2bcc44d50beff002e5e8069b69/client/v3/snapshot/v3_snapshot.go
 examples:
   - >-
     etcdserver: re-configuration failed due to not enough started members

@@ -43,6 +43,7 @@ sources:
   - https://github.com/rancher/local-path-provisioner/issues/33
   - https://github.com/SUSE/elemental/issues/480
   - https://github.com/k3s-io/k3s/issues/1821
+  - https://github.com/SELinuxProject/selinux/blob/64c49eb31cdfa4336b1c71e09b13b8b08435cc59/python/semanage/semanage-fcontext.8
 examples:
   - >-
     mkdir: can't create directory '/opt/local-path-provisioner/pvc-1b88_test': Permission denied

@@ -23,9 +23,9 @@ confirm:
   ja: 表示されるボリュームがすべて不要であることを確認します。
 fix:
   en: >-
-    If the removal was an accident, leave the flag and finalizers alone, and roll back to the
-    REVISION that helm list -a -n longhorn-system shows.
-  ja: 誤って削除した場合は、フラグとファイナライザーには触れず、helm list -a -n longhorn-system に表示される REVISION にロールバックします。
+    If the removal was an accident, leave the flag and finalizers alone, and roll back to the last
+    REVISION that helm history longhorn -n longhorn-system shows.
+  ja: 誤って削除した場合は、フラグとファイナライザーには触れず、helm history longhorn -n longhorn-system に表示される最後の REVISION にロールバックします。
   command: helm rollback longhorn REVISION -n longhorn-system
 then:
   - en: >-

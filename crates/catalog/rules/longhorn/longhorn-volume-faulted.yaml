@@ -33,9 +33,11 @@ fix:
     salvages the volume.
   ja: レプリカのノードとディスクを復旧し、満杯のディスクには空きを作ります。通常は、これで Longhorn がボリュームをサルベージします。
 then:
-  - en: If it stays faulted, first copy the replica on each node to another disk.
-    ja: faulted のままなら、まず各ノードのレプリカを別のディスクにコピーします。
-    command: sudo cp -a -t BACKUP_DIRECTORY /var/lib/longhorn/replicas/PV_NAME-*
+  - en: >-
+      If it stays faulted, first copy the replica on each node to another disk. Adjust the path if
+      the Longhorn disk is elsewhere.
+    ja: faulted のままなら、まず各ノードのレプリカを別のディスクにコピーします。Longhorn のディスクが別の場所にある場合は、パスを変更します。
+    command: sudo cp -a --backup=numbered -t BACKUP_DIRECTORY /var/lib/longhorn/replicas/PV_NAME-*
   - en: >-
       In the Longhorn UI, choose Salvage and the replica that failed last. If none survives, restore
       a backup to a new volume.
@@ -54,6 +56,7 @@ sources:
   - https://github.com/longhorn/longhorn/issues/1988
   - https://github.com/longhorn/longhorn/issues/7629
   - https://github.com/longhorn/longhorn/issues/2222
+  - https://github.com/longhorn/website/blob/0f622500d3b8233f6f160932851f7189e3f8ba0e/content/docs/1.12.0/advanced-resources/data-recovery/export-from-replica.md
 examples:
   - >-
     AttachVolume.Attach failed for volume "pvc-01c3" : rpc error: code = Aborted desc = volume

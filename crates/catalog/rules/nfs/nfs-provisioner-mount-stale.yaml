@@ -49,6 +49,7 @@ lesson: volumes
 sources:
   - https://github.com/ehough/docker-nfs-server/issues/25
   - https://github.com/olli-ai/glusterfs-subdir-external-provisioner/issues/3
+  - https://github.com/util-linux/util-linux/blob/0284eb3a8a6505dd9745b042089046ad368bfe74/sys-utils/umount.8.adoc
 examples:
   - >-
     failed to provision volume with StorageClass "nfs": unable to create directory to provision new

@@ -71,6 +71,7 @@ sources:
   - https://github.com/kubernetes/kubernetes/issues/54601
   - https://github.com/kubernetes-retired/nfs-provisioner/issues/39
   - https://github.com/kubevirt/kubevirt/issues/6731
+  - https://github.com/coreutils/coreutils/blob/aa0c0de3508e9150eb0ea610f696ee353dd9353d/src/chown.c
 examples:
   - >-
     StorageClass: nfs-client chown: changing ownership of '/var/lib/postgresql/data': Operation not

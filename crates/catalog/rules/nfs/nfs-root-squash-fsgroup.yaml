@@ -57,6 +57,7 @@ sources:
   - https://github.com/kubernetes-csi/csi-driver-nfs/issues/894
   - https://github.com/kubernetes/kubernetes/issues/90123
   - https://github.com/nextcloud/helm/issues/588
+  - https://github.com/coreutils/coreutils/blob/aa0c0de3508e9150eb0ea610f696ee353dd9353d/src/chown.c
 examples:
   - >-
     MountVolume.SetUp failed for volume "data" : applyFSGroup failed for vol

@@ -50,6 +50,7 @@ sources:
   - https://github.com/kubernetes/kubernetes/issues/71584
   - https://github.com/kubernetes/kubernetes/issues/31272
   - https://github.com/olli-ai/glusterfs-subdir-external-provisioner/issues/3
+  - https://github.com/util-linux/util-linux/blob/0284eb3a8a6505dd9745b042089046ad368bfe74/sys-utils/umount.8.adoc
 examples:
   - >-
     ls: cannot access '/data': Stale file handle

@@ -39,6 +39,7 @@ risk:
 lesson: volumes
 sources:
   - https://github.com/kubernetes-retired/external-storage/issues/1128
+  - https://github.com/util-linux/util-linux/blob/0284eb3a8a6505dd9745b042089046ad368bfe74/sys-utils/umount.8.adoc
 examples:
   - >-
     error while creating mount source path

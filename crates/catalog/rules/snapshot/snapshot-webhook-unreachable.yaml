@@ -22,11 +22,12 @@ confirm:
   ja: エラー中の Service が存在し、その Pod が Ready であることを確認します。
 fix:
   en: >-
-    With external-snapshotter v8 or later, or if the webhook was uninstalled, save its
-    ValidatingWebhookConfiguration and then delete it. Otherwise, restore the webhook's pod,
-    certificate or network path.
-  ja: external-snapshotter v8 以降の場合や Webhook をアンインストール済みの場合は、ValidatingWebhookConfiguration を保存してから削除します。それ以外の場合は、Webhook の Pod、証明書、ネットワーク経路を復旧します。
-  command: kubectl delete validatingwebhookconfiguration CONFIGURATION_NAME
+    external-snapshotter v8.2 removed the webhook (see its changelog at
+    https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/CHANGELOG/CHANGELOG-8.2.md
+    for the effects). With that version or later, or if the webhook was uninstalled, save the
+    leftover ValidatingWebhookConfiguration and then delete it. Otherwise, restore the webhook's
+    pod, certificate or network path.
+  ja: この Webhook は external-snapshotter v8.2 で廃止されました。影響は変更履歴 https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/CHANGELOG/CHANGELOG-8.2.md を参照してください。v8.2 以降の場合や Webhook をアンインストール済みの場合は、残っている ValidatingWebhookConfiguration を保存してから削除します。それ以外の場合は、Webhook の Pod、証明書、ネットワーク経路を復旧します。
 risk:
   en: >-
     Deleting the ValidatingWebhookConfiguration can let the API server accept invalid snapshot

@@ -17,8 +17,11 @@ confirm:
   en: Check the PVC's AGE. A PVC that is older than the restore confirms the cause.
   ja: PVC が復元より前から存在することを確認します。
 fix:
-  en: Restore the namespace SOURCE into a new namespace, TARGET.
-  ja: Namespace SOURCE を、新しい Namespace TARGET に復元します。
+  en: >-
+    Check that the backup holds a snapshot or file copy of the volume. Without one, a restored
+    Retain PV points to the original disk. Then restore the namespace SOURCE into a new namespace,
+    TARGET.
+  ja: バックアップにボリュームのスナップショットかファイルのコピーがあることを確認します。ない場合、復元された Retain の PV は元のディスクを指します。その後、Namespace SOURCE を、新しい Namespace TARGET に復元します。
   command: velero restore create --from-backup BACKUP_NAME --include-namespaces SOURCE --namespace-mappings SOURCE:TARGET
 then:
   - en: >-
@@ -32,6 +35,7 @@ risk:
   ja: 復元したワークロードは元のものと並行して動き、同じ外部サービスに接続することがあります。データを書き戻すと、新しいデータが上書きされます。
 sources:
   - https://github.com/vmware-tanzu/velero/blob/d30d389b56068eebd675d9953492183cb7b58a78/pkg/restore/restore.go
+  - https://github.com/vmware-tanzu/velero/blob/10fce5e0cdfbd3662ce49d93afc0d1a42b4092de/site/content/docs/v1.15/restore-reference.md
 examples:
   - >-
     could not restore, PersistentVolumeClaim "data" already exists. Warning: the in-cluster version
