@@ -34,6 +34,9 @@ fix:
 risk:
   en: Do not delete the PVC to get past this error. That can destroy its data.
   ja: このエラーを回避するために PVC を削除しないでください。データが失われるおそれがあります。
+values:
+  # Only the JSON form of the diff is certain to list the current value first.
+  CURRENT_CLASS: '- "StorageClassName": "*"'
 lesson: reclaim
 sources:
   - https://github.com/ceph/ceph-csi/blob/52fcb7b00c3d586c12c05593b1c73ad2c42b171f/vendor/k8s.io/kubernetes/pkg/apis/core/validation/validation.go
@@ -44,6 +47,9 @@ examples:
     Error: UPGRADE FAILED: cannot patch "data" with kind PersistentVolumeClaim:
     PersistentVolumeClaim "data" is invalid: spec: Forbidden: spec is immutable after creation
     except resources.requests for bound claims
+  - >-
+    spec is immutable after creation except resources.requests and volumeAttributesClassName for
+    bound claims - "StorageClassName": "fast", + "StorageClassName": null,
 near_misses:
   - >-
     Job.batch "migrate" is invalid: spec.template: field is immutable

@@ -3,7 +3,7 @@ operation: use-volume
 persistence: permanent
 confidence: likely
 patterns:
-  - 'could not change permissions of directory*Operation not permitted'
+  - 'could not change permissions of *Operation not permitted'
   - 'chmod: changing permissions of*Operation not permitted'
   - 'chown: changing ownership of*Operation not permitted'
   - 'data directory*has wrong ownership'

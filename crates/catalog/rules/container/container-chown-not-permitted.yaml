@@ -11,6 +11,7 @@ patterns:
   - 'chown /*operation not permitted'
   - 'chmod: *Operation not permitted'
   - 'could not change permissions of directory'
+  - 'could not change permissions of "*Operation not permitted'
   - 'operation not permitted, chmod'
   - 'chmod /*operation not permitted'
   - 'rsync: *chown "*Operation not permitted'
@@ -131,6 +132,9 @@ causes:
     clues:
       - 'smb.csi.k8s.io'
       - 'type cifs'
+      # initdb and Git have just created these files, so the filesystem must impose another owner.
+      - 'could not change permissions of "'
+      - 'config.lock failed: Operation not permitted'
     summary:
       en: >-
         Changing the owner or mode failed, likely because an SMB share takes both from its mount
@@ -139,8 +143,8 @@ causes:
     fix:
       en: >-
         Add the application's user and group IDs to the PV's mountOptions. Then stop all pods that
-        use the volume, and start them again.
-      ja: PV の mountOptions にアプリケーションのユーザー ID とグループ ID を追加します。その後、ボリュームを使うすべての Pod を停止してから起動し直します。
+        use the volume, and start them again. For a database, use block storage instead.
+      ja: PV の mountOptions にアプリケーションのユーザー ID とグループ ID を追加します。その後、ボリュームを使うすべての Pod を停止してから起動し直します。データベースには、代わりにブロックストレージを使います。
       yaml: |
         # PersistentVolume
         spec:
@@ -152,6 +156,11 @@ causes:
       - >-
         chown: changing ownership of '/var/lib/mysql/': Operation not permitted provisioner:
         smb.csi.k8s.io
+      - >-
+        initdb: error: could not change permissions of "/data/pg/postgresql.conf": Operation not
+        permitted
+      - >-
+        error: chmod on /data/repo/.git/config.lock failed: Operation not permitted
   - id: container-chown-postgres
     title: 'could not change permissions of directory "…": Operation not permitted'
     clues:
