@@ -83,12 +83,54 @@ pub struct Elections {
     pub stalled_secs: u64,
     /// The addresses of the peers that the member has failed to reach since they began.
     pub unreachable_peers: Vec<Fact<String>>,
+    /// The peers that the member has asked for their votes.
+    pub voters: Vec<Voter>,
     /// The 1-based input lines of the first and the latest election.
     pub lines: [u32; 2],
     /// The term of the latest election.
     term: u64,
     /// The Unix time of the first election at that term.
     term_start: Option<i64>,
+    /// The ID of the first member that asked for votes.
+    candidate: Option<u64>,
+}
+
+/// A member that a candidate has asked for its vote.
+#[derive(Clone, Debug)]
+pub struct Voter {
+    /// The member ID.
+    pub id: u64,
+    /// The 1-based input lines of the first and the latest request.
+    pub lines: [u32; 2],
+    /// Whether it has granted or rejected any of the requests.
+    pub has_answered: bool,
+}
+
+impl Elections {
+    /// Reads a request for a vote, such as `1a [logterm: 2, index: 9] sent MsgVote request to 2b`,
+    /// or an answer, such as `1a received MsgPreVoteResp from 2b` (etcd-io/raft, raft.go).
+    fn read_vote(&mut self, action: &str, line: u32) -> Option<()> {
+        let last_id = |text: &str| u64::from_str_radix(text.rsplit([' ', '"']).next()?, 16).ok();
+        let request = action.split_once(" [logterm: ");
+        let (start, _) = request.or_else(|| action.split_once(" received Msg"))?;
+        let (candidate, id) = (last_id(start)?, last_id(action)?);
+        // The logs of several members may be concatenated.
+        if *self.candidate.get_or_insert(candidate) != candidate {
+            return None;
+        }
+        let has_room = self.voters.len() < MAX_MENTIONED_MEMBERS;
+        match self.voters.iter_mut().find(|voter| voter.id == id) {
+            Some(voter) if request.is_some() => voter.lines[1] = line,
+            Some(voter) => voter.has_answered = true,
+            None if has_room && id != candidate => self.voters.push(Voter {
+                id,
+                lines: [line; 2],
+                has_answered: request.is_none(),
+            }),
+            None => {}
+        }
+        Some(())
+    }
 }
 
 /// A problem that a log line or an error message indicates.
@@ -165,7 +207,7 @@ const MEMBER_PREFIXES: &[&str] = &[
     "\"name\":\"",
 ];
 
-/// The maximum length of [`Etcd::mentioned_members`] and [`Elections::unreachable_peers`].
+/// The maximum length of [`Etcd::mentioned_members`] and of the lists in [`Elections`].
 const MAX_MENTIONED_MEMBERS: usize = 20;
 
 /// Everything that the input shows about etcd.
@@ -319,7 +361,7 @@ impl Etcd {
         true
     }
 
-    /// Reads a log line that starts or ends an election. Returns `false` for any other line.
+    /// Reads a log line that is part of an election. Returns `false` for any other line.
     fn read_election(&mut self, text: &str, line: u32) -> bool {
         let Some((action, rest)) = text.split_once(" at term") else {
             return false;
@@ -329,7 +371,8 @@ impl Etcd {
             .split(|c: char| !c.is_ascii_digit())
             .next();
         let term = digits.and_then(|digits| digits.parse().ok()).unwrap_or(0);
-        if action.ends_with("is starting a new election") {
+        let is_request = action.contains("Vote request to ");
+        if is_request || action.ends_with("is starting a new election") {
             // A later term has had a leader already, so the log is not in chronological order.
             if term < self.leader_term {
                 return true;
@@ -341,7 +384,12 @@ impl Etcd {
                 lines: [line; 2],
                 ..Elections::default()
             });
-            if elections.term != term {
+            if is_request {
+                elections.term = elections.term.max(term);
+                elections.read_vote(action, line);
+                return true;
+            }
+            if elections.term != term || elections.term_start.is_none() {
                 (elections.term, elections.term_start) = (term, time);
             }
             elections.lines[1] = line;
@@ -349,6 +397,10 @@ impl Etcd {
                 .zip(elections.term_start)
                 .and_then(|(time, start)| u64::try_from(time - start).ok())
                 .unwrap_or(0);
+        } else if let Some(elections) = &mut self.open_elections
+            && action.contains("VoteResp ")
+        {
+            elections.read_vote(action, line);
         } else if action.ends_with(" became leader")
             || action.contains(" elected leader ")
             || action.contains(" changed leader ")
@@ -367,7 +419,8 @@ impl Etcd {
     /// Records the peer in a log line that reports a failed probe, if an election is open.
     fn add_unreachable_peer(&mut self, text: &str, line: u32) {
         if let Some(elections) = &mut self.open_elections
-            && let Some((_, error)) = text.split_once("prober detected unhealthy status")
+            && let Some((_, error)) = (text.split_once("prober detected unhealthy status"))
+                .or_else(|| text.split_once("health check for peer "))
             && let Some((_, rest)) = error.split_once("dial tcp ")
             && let Some((address, _)) = rest.split_once(": ")
         {

@@ -9,7 +9,7 @@ use tsunagu_convert::text::format_english_list;
 use tsunagu_i18n::Text;
 use tsunagu_model::quorum::quorum;
 use tsunagu_parser::Lines;
-use tsunagu_parser::etcdctl::{Endpoint, Etcd, Symptom};
+use tsunagu_parser::etcdctl::{Elections, Endpoint, Etcd, Symptom};
 
 /// The object that every diagnostic in this module is about.
 const OBJECT: &str = "etcd";
@@ -30,8 +30,7 @@ pub(super) fn diagnose(evidence: &Evidence<'_>) -> Option<Diagnostic> {
         .or_else(|| Some(cite_learner(etcd, diagnose_quorum(etcd, &voters)?)))
         .or_else(|| diagnose_rejected_reconfiguration(etcd))
         .or_else(|| diagnose_unstarted_member(etcd, voters.listed))
-        .or_else(|| diagnose_stalled_elections(etcd))
-        .or_else(|| diagnose_open_election(etcd))
+        .or_else(|| etcd.open_elections.as_ref().map(diagnose_elections))
         .or_else(|| diagnose_timeout(etcd))
         .or_else(|| diagnose_unknown_health(&voters))
 }
@@ -570,33 +569,62 @@ fn diagnose_unstarted_member(etcd: &Etcd, total: usize) -> Option<Diagnostic> {
     Some(with_status_check(diagnostic))
 }
 
-/// Diagnoses a log in which elections have failed for too long to be part of a restart.
-fn diagnose_stalled_elections(etcd: &Etcd) -> Option<Diagnostic> {
-    let elections = etcd.open_elections.as_ref()?;
+/// Diagnoses a log that ends during a leader election.
+fn diagnose_elections(elections: &Elections) -> Diagnostic {
+    let (voters, probed) = (&elections.voters, &elections.unreachable_peers);
+    let silent = Vec::from_iter(voters.iter().filter(|voter| !voter.has_answered));
+    let total = voters.len() + 1;
+    let (up, needed) = (total - silent.len(), quorum(total));
+    // Until a request is repeated, its answer may be just beyond the end of the excerpt.
+    let lacks_votes = up < needed && silent.iter().any(|voter| voter.lines[0] != voter.lines[1]);
+    let (peers, lines): (Vec<String>, Vec<Lines>) = if probed.is_empty() && lacks_votes {
+        let ids = silent.iter();
+        ids.map(|voter| (format!("{:x}", voter.id), (voter.lines[1], voter.lines[1])))
+            .unzip()
+    } else {
+        let addresses = probed.iter();
+        addresses
+            .map(|peer| (peer.value.clone(), (peer.line, peer.line)))
+            .unzip()
+    };
     // A failed pre-vote keeps the term, so two elections alone could be separate brief outages.
-    if elections.stalled_secs < STALLED_ELECTION_SECS || elections.unreachable_peers.is_empty() {
-        return None;
-    }
+    let is_stalled = elections.stalled_secs >= STALLED_ELECTION_SECS && !peers.is_empty();
     let minutes = elections.stalled_secs / 60;
-    let summary = localized!(
-        "etcd のメンバーに {minutes} 分間リーダーがいません。クォーラムを失っている可能性があります。",
-        "An etcd member has had no leader for {minutes} minutes, likely because quorum is lost."
-    );
+    let summary = if is_stalled {
+        localized!(
+            "etcd のメンバーに {minutes} 分間リーダーがいません。クォーラムを失っている可能性があります。",
+            "An etcd member has had no leader for {minutes} minutes, likely because quorum is lost."
+        )
+    } else if lacks_votes {
+        localized!(
+            "etcd はクォーラムを失っている可能性があります。リーダーの選出には {total} 台のうち過半数の {needed} 台が必要ですが、投票しているのは {up} 台だけです。",
+            "etcd has likely lost quorum: electing a leader needs a majority, {needed} of {total} members, but only {up} can vote."
+        )
+    } else {
+        localized!(
+            "etcd にリーダーがいない可能性があります。",
+            "etcd may have no leader."
+        )
+    };
+    let resolution = if is_stalled {
+        Resolution::NeedsAction
+    } else {
+        Resolution::Unknown
+    };
     let reason = localized!(
-        "リーダー選出を繰り返していますが、リーダーが決まりません。",
-        "It keeps starting elections, but no leader is elected."
+        "メンバーがリーダー選出を開始しましたが、リーダーが選出されたことを示すログがありません。",
+        "A member started a leader election, but the log does not show that a leader was elected."
     );
-    let diagnostic = report(Resolution::NeedsAction, Cause::QuorumLost, summary)
-        .with_reason(reason)
-        .citing(&elections.lines.map(|line| (line, line)));
-    let (peers, lines): (Vec<&str>, Vec<Lines>) = elections
-        .unreachable_peers
-        .iter()
-        .map(|peer| (peer.value.as_str(), (peer.line, peer.line)))
-        .unzip();
-    let Text { ja, en } = format_alternatives(&peers);
+    let mut cited = Vec::from(elections.lines.map(|line| (line, line)));
+    cited.dedup();
+    let diagnostic = report(resolution, Cause::QuorumLost, summary).with_reason(reason);
+    let diagnostic = with_status_check(diagnostic.citing(&cited));
+    if peers.is_empty() {
+        return diagnostic;
+    }
+
+    let Text { ja, en } = format_alternatives(&Vec::from_iter(peers.iter().map(String::as_str)));
     let reason = localized!("{ja} に到達できません。", "It cannot reach {en}.");
-    let diagnostic = diagnostic.with_reason(reason).citing(&lines);
     let fix = localized!(
         "停止しているメンバーを既存のデータのまま起動します。動作している場合は、メンバー同士がピアポート(デフォルトは 2380)で通信できるかを確認します。",
         "Start the members that are down, with their existing data. If they are running, check that they can reach each other on the peer port (2380 by default)."
@@ -605,25 +633,8 @@ fn diagnose_stalled_elections(etcd: &Etcd) -> Option<Diagnostic> {
         "ほかのメンバーがクォーラムを保っている場合、正常なメンバーを再起動または削除すると、クォーラムを失うおそれがあります。先にスナップショットを保存してください。",
         "If the other members still have quorum, restarting or removing one of them can cause them to lose it. Save a snapshot first."
     );
-    let diagnostic = diagnostic.with_manual_fix(fix, None, Some(warning));
-    Some(with_status_check(diagnostic))
-}
-
-/// Diagnoses a log that ends during a leader election.
-fn diagnose_open_election(etcd: &Etcd) -> Option<Diagnostic> {
-    let source_lines = find_symptom(etcd, Symptom::OpenElection)?;
-    let summary = localized!(
-        "etcd にリーダーがいない可能性があります。",
-        "etcd may have no leader."
-    );
-    let reason = localized!(
-        "メンバーがリーダー選出を開始しましたが、リーダーが選出されたことを示すログがありません。",
-        "A member started a leader election, but the log does not show that a leader was elected."
-    );
-    let diagnostic = report(Resolution::Unknown, Cause::QuorumLost, summary)
-        .with_reason(reason)
-        .citing(&[source_lines]);
-    Some(with_status_check(diagnostic))
+    let diagnostic = diagnostic.with_reason(reason).citing(&lines);
+    diagnostic.with_manual_fix(fix, None, Some(warning))
 }
 
 /// Diagnoses requests that time out.

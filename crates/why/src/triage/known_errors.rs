@@ -64,6 +64,10 @@ fn set_root_cause(diagnostic: &mut Diagnostic, finding: &Finding<'_>) {
     // An existing cause is kept if it already identifies the failing operation, or if the error is
     // only a symptom of another problem.
     let is_more_specific = failing_operation(diagnostic).is_none() && !finding.error.is_symptom();
+    // The rule's fix also says which members to start.
+    if diagnostic.cause == Cause::QuorumLost && Cause::of_rule(rule) == Cause::QuorumLost {
+        diagnostic.fixes.clear();
+    }
     if has_no_cause || is_more_specific {
         diagnostic.cause = Cause::of_rule(rule);
     }
