@@ -1,6 +1,7 @@
 //! Selects the objects to diagnose and orders the diagnostics.
 
 mod data;
+mod drain;
 mod etcd;
 mod grouping;
 mod healthy;
@@ -53,6 +54,8 @@ pub(crate) fn diagnostics(observed: &ObservedState) -> Vec<Diagnostic> {
     let unmatched_errors =
         known_errors::explain(&evidence, &finding::find(&evidence), &mut diagnostics);
     diagnostics.extend(unmatched_errors);
+    diagnostics.extend(drain::diagnose(&evidence, observed.pods.iter()));
+    diagnostics.extend(drain::diagnose_output(observed, &diagnostics));
     if diagnostics.iter().all(has_no_cause) {
         let error = unknown_error::diagnose(&evidence, &diagnostics);
         diagnostics.extend(error);

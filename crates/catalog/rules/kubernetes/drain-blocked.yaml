@@ -30,8 +30,9 @@ fix:
 risk:
   en: >-
     A workload with one replica, or one that needs all replicas for a quorum, is down while its pod
-    moves.
-  ja: レプリカが 1 つのワークロードや、クォーラムに全レプリカが必要なワークロードは、Pod の移動中に停止します。
+    moves. A pod that cannot run elsewhere, such as one with a local PV, stays Pending. Check that
+    first with tsunagu what-if drain.
+  ja: レプリカが 1 つのワークロードや、クォーラムに全レプリカが必要なワークロードは、Pod の移動中に停止します。local PV を使う Pod など、ほかのノードで実行できない Pod は Pending のままになります。先に tsunagu what-if drain で確認してください。
 sources:
   - https://kubernetes.io/docs/tasks/run-application/configure-pdb/
 examples:

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, UNIX_EPOCH};
 use tsunagu_i18n::Lang;
 use tsunagu_live::Cluster;
-use tsunagu_why::{Diagnostics, diagnose_objects};
+use tsunagu_why::{Cause, Diagnostics, diagnose_objects};
 
 /// Without `TSUNAGU_FULL=1`, only one in this many fixtures is used.
 const SAMPLE_STRIDE: usize = 5;
@@ -89,6 +89,16 @@ async fn recorded_pods_get_the_same_diagnosis_as_from_a_full_read() {
         compared > 50 / stride && with_risks > min_with_risks,
         "too few fixtures: {compared} pods, {with_risks} with risks"
     );
+}
+
+#[tokio::test]
+async fn a_full_read_has_the_status_of_a_budget_that_blocks_a_drain() {
+    let dump = Path::new("../why/tests/fixtures/dumps/drain-blocked.yaml");
+    let server = Server::start(objects_in(dump).unwrap());
+    let cluster = Cluster::connect(Some(&server.kubeconfig()), None).await;
+    let state = cluster.unwrap().read(None).await.unwrap().state;
+    let diagnoses = diagnose_objects(&state, &["node/node-a"], Lang::En).unwrap();
+    assert_eq!(diagnoses.items[0].cause, Cause::DrainBlocked);
 }
 
 fn server_with_applications() -> Server {

@@ -4,7 +4,7 @@ use super::known_errors;
 use super::known_errors::finding::{self, Finding};
 use super::scope::{Gap, Group, Scope};
 use super::{
-    MAX_DIAGNOSTICS, diagnose, diagnose_blocked, diagnose_unblocked, grouping, healthy,
+    MAX_DIAGNOSTICS, diagnose, diagnose_blocked, diagnose_unblocked, drain, grouping, healthy,
     inconclusive, rejected, report_limit, sort_by_severity, with_namespace,
 };
 use crate::diagnostic::{Cause, Diagnostic};
@@ -219,6 +219,7 @@ fn diagnose_group(
     let workloads = group.workloads.iter().copied();
     let incomplete = inconclusive::diagnose_workloads(evidence, workloads, &diagnostics);
     diagnostics.extend(incomplete);
+    diagnostics.extend(drain::diagnose(evidence, group.pods()));
     let diagnosed_all_candidates = candidates.len() <= MAX_DIAGNOSTICS;
     if diagnostics.is_empty() && diagnosed_all_candidates {
         return vec![summarize(evidence, known_errors, namespace, group)];

@@ -9,6 +9,7 @@ mod commands;
 mod damaged_input;
 mod data;
 mod diagnostics;
+mod drain;
 mod etcd;
 mod evidence;
 mod failed_nodes;

@@ -2,6 +2,7 @@
 
 use super::meta::{Meta, Object, objects};
 use super::resources::{PodResources, Requirements};
+use super::workload::Pod;
 use crate::observed::values::Kind;
 use tsunagu_model::cluster::{Requirement, ResourceList};
 
@@ -12,6 +13,10 @@ objects! {
         selector: Option<Vec<Requirement>>,
         /// `status.desiredHealthy`; `None` if the controller could not compute it.
         desired_healthy: Option<u32>,
+        /// `status.currentHealthy`
+        current_healthy: Option<u32>,
+        /// `status.expectedPods`
+        expected_pods: Option<u32>,
         /// Whether the status is missing or older than the spec.
         is_status_outdated: bool,
         /// `unhealthyPodEvictionPolicy: AlwaysAllow`
@@ -64,6 +69,15 @@ pub struct LimitRangeItem {
     pub(crate) defaults: Requirements,
     pub(crate) min: ResourceList,
     pub(crate) max: ResourceList,
+}
+
+impl DisruptionBudget {
+    /// Returns whether it selects a pod.
+    pub fn covers(&self, pod: &Pod) -> bool {
+        let labels = &pod.constraints.scheduling.labels;
+        let matches = |all: &Vec<Requirement>| all.iter().all(|it| it.matches(labels));
+        self.meta.namespace == pod.meta.namespace && self.selector.as_ref().is_some_and(matches)
+    }
 }
 
 impl Autoscaler {

@@ -52,9 +52,10 @@ impl DisruptionBudget {
         self.always_evicts_unhealthy =
             manifest.text_at(&["spec", "unhealthyPodEvictionPolicy"]) == Some("AlwaysAllow");
         self.is_status_outdated = !is_current && !sync_failed;
+        self.current_healthy = manifest.parsed_at(&["status", "currentHealthy"]);
+        self.expected_pods = manifest.parsed_at(&["status", "expectedPods"]);
         // The disruption controller allows no disruption if it failed to sync or expects no pods.
-        self.desired_healthy = desired
-            .filter(|_| !sync_failed && manifest.text_at(&["status", "expectedPods"]) != Some("0"));
+        self.desired_healthy = desired.filter(|_| !sync_failed && self.expected_pods != Some(0));
     }
 }
 
