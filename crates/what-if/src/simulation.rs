@@ -339,17 +339,6 @@ fn deletions(
     Ok(commands)
 }
 
-/// Returns whether a PodDisruptionBudget selects a pod.
-fn covers(budget: &observed::DisruptionBudget, pod: &Pod) -> bool {
-    let labels = &pod.constraints.scheduling.labels;
-    budget.meta.namespace == pod.meta.namespace
-        && budget.selector.as_ref().is_some_and(|requirements| {
-            requirements
-                .iter()
-                .all(|requirement| requirement.matches(labels))
-        })
-}
-
 /// Returns the PodDisruptionBudgets that cover any of the target's pods.
 pub(crate) fn covering_budgets<'s>(
     index: &Index<'s>,
@@ -359,7 +348,7 @@ pub(crate) fn covering_budgets<'s>(
         .observed
         .budgets
         .iter()
-        .filter(|budget| target.pods.iter().any(|pod| covers(budget, pod)))
+        .filter(|budget| target.pods.iter().any(|pod| budget.covers(pod)))
 }
 
 fn convert_budget(
@@ -372,7 +361,7 @@ fn convert_budget(
         .observed
         .pods
         .iter()
-        .filter(|pod| covers(budget, pod) && pod.is_ready() && !is_simulated(pod));
+        .filter(|pod| budget.covers(pod) && pod.is_ready() && !is_simulated(pod));
     Some(DisruptionBudget {
         name: convert::name(&budget.meta.name)?,
         pods: PodSelector {
