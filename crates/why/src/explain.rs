@@ -77,6 +77,12 @@ pub(crate) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagn
         fix::qualify_recovery(&evidence.index, most_likely, &mut diagnostic);
         fix::announce_data_loss(&evidence.index, most_likely, &mut diagnostic);
     }
+    // Even an error that is not recognized shows which operation fails.
+    if diagnostic.cause == Cause::Unknown
+        && matches!(subject, Subject::Claim(claim) if has_provisioning_failed(evidence, claim))
+    {
+        diagnostic.cause = Cause::ProvisioningFailed;
+    }
     // The PVC of an ephemeral volume cannot be inspected before it is created.
     if matches!(subject, Subject::Pod(pod) if evidence.awaits_ephemeral_claim(pod))
         && matches!(questions.first(), Some(Question::Blocked(Kind::Pvc, _)))
@@ -175,6 +181,12 @@ fn explain_inconclusive<'d>(
         );
         if is_most_likely && diagnostic.known_error.is_none() {
             diagnostic.fixes = fix::tentative_fixes(&evidence.index, outcome);
+        }
+        if diagnostic.fixes.is_empty()
+            && diagnostic.known_error.is_none()
+            && let Some(advice) = usual_causes::advice(most_likely, &diagnostic)
+        {
+            diagnostic = diagnostic.with_manual_fix(advice, None, None);
         }
     }
 

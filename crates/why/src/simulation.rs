@@ -15,7 +15,7 @@ use tsunagu_model::cluster::{
 };
 use tsunagu_model::names::NodeId;
 use tsunagu_model::time::Millis;
-use tsunagu_parser::message::{FilterReason, reasons};
+use tsunagu_parser::message::{FilterReason, ReportedReason, reasons};
 use tsunagu_parser::observed::{Claim, Kind, Node, Pod, Volume, non_empty};
 use tsunagu_parser::unnamed::{Unnamed, is_unnamed};
 
@@ -352,9 +352,9 @@ impl Outcome {
         accessible.map(|(id, _)| id).collect()
     }
 
-    /// Returns the scheduler's reasons, such as `Insufficient cpu`, if a lack of resources is all
-    /// that keeps the blocked pod off the nodes that can access its volumes.
-    pub(crate) fn resource_shortage(&self, blocker: &Blocker) -> Option<String> {
+    /// Returns whether the scheduler reports a volume node affinity conflict, and its other reasons
+    /// that may apply to the nodes that can access the blocked pod's volumes.
+    fn reported_reasons(&self, blocker: &Blocker) -> Option<(bool, Vec<ReportedReason>)> {
         let pod = self.objects(&blocker.refs).pod;
         // A hypothesis that was rebuilt from manifests has only the PodScheduled condition.
         let mut reported = match self.hypothesis.message(Kind::Pod, pod.name()) {
@@ -364,6 +364,27 @@ impl Outcome {
         let has_conflict =
             (reported.iter()).any(|reason| reason.kind == FilterReason::VolumeAffinity);
         reported.retain(|reason| reason.may_exclude_accessible_nodes());
+        Some((has_conflict, reported))
+    }
+
+    /// Returns whether, by elimination, the blocked pod's volumes are on the nodes that the
+    /// scheduler rejected for their taints. Node objects in the input are better evidence.
+    pub(crate) fn is_kept_off_by_taints(&self, blocker: &Blocker) -> bool {
+        let (has_conflict, others) = self.reported_reasons(blocker).unwrap_or_default();
+        let mut nodes = self.hypothesis.cluster.nodes.iter();
+        has_conflict
+            && !others.is_empty()
+            && others
+                .iter()
+                .all(|reason| reason.kind == FilterReason::Taint)
+            && self.accessible_nodes(blocker).is_empty()
+            && nodes.all(|node| node.taints.is_none())
+    }
+
+    /// Returns the scheduler's reasons, such as `Insufficient cpu`, if a lack of resources is all
+    /// that keeps the blocked pod off the nodes that can access its volumes.
+    pub(crate) fn resource_shortage(&self, blocker: &Blocker) -> Option<String> {
+        let (has_conflict, reported) = self.reported_reasons(blocker)?;
         let wordings: Vec<String> = reported.into_iter().map(|reason| reason.wording).collect();
         // By elimination, a volume whose location is unknown is where the other nodes are.
         let mut volumes = self.hypothesis.cluster.volumes.iter();

@@ -781,13 +781,20 @@ fn is_delimiter_row(line: &str) -> bool {
 /// Returns whether `line` is a message of its own rather than the rest of `current`. One error can
 /// wrap another, so it is not enough that both are recognized.
 fn starts_next_message(current: &str, line: &str) -> bool {
+    use MessageKind::{AttachFailed, MountFailed, MountTimeout, ProvisioningFailed, Unschedulable};
     if !Message::is_known(line) {
         return false;
     }
     let (current, next) = (Message::parse(current), Message::parse(line));
+    // An error from before a pod has a node cannot wrap one from the node.
+    let is_early = matches!(current.kind, ProvisioningFailed | Unschedulable);
+    let is_from_node =
+        matches!(next.kind, AttachFailed | MountFailed) || next.kind.is_multi_attach();
     current.kind.is_progress()
         || next.kind.is_progress()
-        || (current.get("volume").is_some() && next.get("volume").is_some())
+        || (next.kind == MountTimeout && (is_early || current.kind.is_multi_attach()))
+        || (next.get("volume").is_some()
+            && (current.get("volume").is_some() || (is_early && is_from_node)))
 }
 
 /// Gives an error without an object name the name from an adjacent event with the same error. A

@@ -1,10 +1,11 @@
 //! Determines the lifecycle state of a PVC.
 
-use super::Evidence;
+use super::pod::is_attach_or_mount;
+use super::{Evidence, newest};
 use tsunagu_model::cluster::ResizeCondition;
-use tsunagu_parser::message::MessageKind;
+use tsunagu_parser::message::{Fault, Message, MessageKind};
 use tsunagu_parser::observed::{
-    Claim, ClaimStatus, Event, Fact, Kind, Node, Observation, ObservedState, Size, text,
+    Claim, ClaimStatus, Event, Fact, Kind, Node, Observation, ObservedState, Pod, Size, text,
 };
 
 /// The number of seconds without a new `ExternalProvisioning` event after which a PVC of unknown
@@ -45,7 +46,7 @@ impl Evidence<'_> {
             Some(ClaimStatus::Terminating) => ClaimState::Terminating,
             Some(ClaimStatus::Lost) => ClaimState::Lost,
             None if self.has_event(claim, MessageKind::ClaimLost) => ClaimState::Lost,
-            _ if self.is_unbound(claim) => ClaimState::Pending,
+            _ if self.is_unbound(claim) && !self.was_used_since(claim) => ClaimState::Pending,
             _ => self
                 .expansion(claim)
                 .map_or(ClaimState::Bound, ClaimState::Expanding),
@@ -102,6 +103,51 @@ impl Evidence<'_> {
                 age < PROVISIONING_EVENT_GAP_SECS
             }
         })
+    }
+
+    /// Returns whether a pod that uses a PVC has reached a stage that needs it to be bound, after
+    /// the last sign that it was unbound. A paste often has output from several attempts.
+    fn was_used_since(&self, claim: &Claim) -> bool {
+        let (observed, name) = (self.observed, &claim.meta.name);
+        let is_consumer = |pod: &&Pod| match (&pod.claims, &claim.used_by) {
+            _ if !claim.meta.may_be_in(&pod.meta.namespace) => false,
+            // Output that names only one of the two is taken to be about a single problem.
+            (None, _) if name.is_empty() || pod.meta.name.is_empty() => {
+                observed.claims.iter().len() == 1
+            }
+            (None, Some(pods)) => pods.value.contains(&pod.meta.name),
+            // A StatefulSet names a PVC after its pod.
+            (None, None) => name
+                .strip_suffix(&pod.meta.name)
+                .is_some_and(|rest| rest.ends_with('-')),
+            (Some(_), _) => pod.mounts(name),
+        };
+        let is_later = |event: &Event| {
+            let claim_age = claim.meta.creation_timestamp.max_age_secs();
+            let ages = event.last_seen.min_age_secs.zip(claim_age);
+            claim
+                .status
+                .as_ref()
+                .is_none_or(|status| status.line < event.lines.0)
+                && ages.is_none_or(|(event, claim)| event <= claim)
+                && newest(self.events_of(claim).chain([event]))
+                    .is_some_and(|last| last.lines == event.lines)
+        };
+        let proves_binding = |pod: &Pod| {
+            use MessageKind::{Scheduled, Unschedulable};
+            let has = |check: fn(&Message) -> bool| {
+                self.events_of(pod).any(|event| check(&event.message))
+            };
+            // The scheduler waits for every PVC. A pod with `nodeName` bypasses it, and gets its
+            // other volumes, such as ConfigMaps, even if this PVC is unbound.
+            self.scheduling_evidence(pod).is_some_and(is_later)
+                && !has(|message| message.fault == Fault::ClaimUnbound)
+                && has(|message| {
+                    matches!(message.kind, Scheduled | Unschedulable)
+                        || (is_attach_or_mount(message.kind) && message.missing_object().is_none())
+                })
+        };
+        !claim.meta.has_manifest && observed.pods.iter().filter(is_consumer).any(proves_binding)
     }
 
     /// Returns the expansion of a PVC that is in progress, if any.

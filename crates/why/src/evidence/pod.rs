@@ -51,6 +51,13 @@ impl<'s> Evidence<'s> {
             PodStatus::Pending if node.is_some_and(|node| !node.is_empty()) => {
                 PodLifecycle::Scheduled
             }
+            // The `Node` line may have been cut out of `kubectl describe pod`.
+            PodStatus::Pending
+                if node.is_none()
+                    && self.scheduling_evidence(pod).is_some_and(|it| it.described) =>
+            {
+                PodLifecycle::Scheduled
+            }
             PodStatus::Pending | PodStatus::SchedulingGated => PodLifecycle::Unscheduled,
             PodStatus::ContainerCreating | PodStatus::PodInitializing => PodLifecycle::Scheduled,
             // The node is unreachable, so the containers have to be assumed to be still running.
@@ -75,27 +82,33 @@ impl<'s> Evidence<'s> {
                     | MessageKind::BindingFailed
             )
         });
-        let scheduled = self.latest_event(pod, &[MessageKind::Scheduled]);
-        match (last.map(|event| event.message.kind), scheduled) {
-            (Some(MessageKind::Started), _) => PodLifecycle::Running,
-            (Some(MessageKind::Killing), _) => PodLifecycle::Stopped,
-            (Some(MessageKind::Evicting), _) => PodLifecycle::Terminating,
+        match last.map(|event| event.message.kind) {
+            Some(MessageKind::Started) => PodLifecycle::Running,
+            Some(MessageKind::Killing) => PodLifecycle::Stopped,
+            Some(MessageKind::Evicting) => PodLifecycle::Terminating,
             // If the latest event is a scheduling failure, the pod is unscheduled. Any earlier
             // container events belong to a previous pod with the same name.
-            (Some(MessageKind::Unschedulable | MessageKind::BindingFailed), None) => {
-                PodLifecycle::Unscheduled
-            }
-            (Some(MessageKind::Unschedulable | MessageKind::BindingFailed), Some(scheduled)) => {
-                if last.is_some_and(|last| scheduled.is_older_than(last)) {
-                    PodLifecycle::Unscheduled
-                } else {
-                    PodLifecycle::Scheduled
+            Some(MessageKind::Unschedulable | MessageKind::BindingFailed) => {
+                match self.scheduling_evidence(pod) {
+                    Some(_) => PodLifecycle::Scheduled,
+                    None => PodLifecycle::Unscheduled,
                 }
             }
-            (Some(_), _) => PodLifecycle::Failing,
-            (None, Some(_)) => PodLifecycle::Scheduled,
-            (None, None) => self.lifecycle_from_volume_events(pod),
+            Some(_) => PodLifecycle::Failing,
+            None if self.has_event(pod, MessageKind::Scheduled) => PodLifecycle::Scheduled,
+            None => self.lifecycle_from_volume_events(pod),
         }
+    }
+
+    /// Returns an event that only a pod with a node can have, unless scheduling has failed since.
+    pub(crate) fn scheduling_evidence(&self, pod: &Pod) -> Option<&'s Event> {
+        use MessageKind::{BindingFailed, MountTimeout, Scheduled, Unschedulable};
+        let failure = self.latest_event(pod, &[Unschedulable, BindingFailed]);
+        self.latest_event_matching(pod, |event| {
+            let kind = event.message.kind;
+            (is_attach_or_mount(kind) || matches!(kind, Scheduled | MountTimeout))
+                && failure.is_none_or(|failure| !event.is_older_than(failure))
+        })
     }
 
     /// Infers the state of a pod that has no events about its scheduling or its containers.
@@ -176,6 +189,13 @@ impl<'s> Evidence<'s> {
             .or(event.map(from_event))
     }
 
+    /// Returns an event in which a pod waited for PVCs that bind regardless of where it can run.
+    pub(crate) fn immediate_binding_evidence(&self, pod: &Pod) -> Option<&'s Event> {
+        self.latest_event_matching(pod, |event| {
+            event.message.text.contains("unbound immediate")
+        })
+    }
+
     /// Returns whether a scheduler message reports a cordoned node although no node is cordoned
     /// now. Even a truncated node list shows this, if it has as many nodes as the message counts.
     pub(crate) fn is_cordon_outdated(&self, message: &Message) -> bool {
@@ -220,13 +240,8 @@ impl<'s> Evidence<'s> {
         let mut latest: BTreeMap<Option<&str>, &Event> = BTreeMap::new();
         for event in self.events_of(pod) {
             let kind = event.message.kind;
-            let about_volume = kind.is_multi_attach()
-                || matches!(
-                    kind,
-                    MessageKind::Attached | MessageKind::AttachFailed | MessageKind::MountFailed
-                );
-            let is_unresolved =
-                about_volume && mount_evidence.is_none_or(|mounted| !event.is_older_than(mounted));
+            let is_unresolved = is_attach_or_mount(kind)
+                && mount_evidence.is_none_or(|mounted| !event.is_older_than(mounted));
             if kind == MessageKind::ConfigMissing || is_unresolved {
                 // If neither event is older, prefer the one from the later stage: a mount failure
                 // over a successful attach, and that over an attach error.
@@ -344,7 +359,24 @@ impl<'s> Evidence<'s> {
                 other.meta.name != pod.meta.name && other.meta.may_be_in(&pod.meta.namespace)
             })
             .peekable();
-        if others.peek().is_none() {
+        let is_alone = others.peek().is_none();
+        // If this is the only unscheduled pod and the scheduler reports unbound PVCs, assume that
+        // the Pending PVCs are its own. The other pods are scheduled, so they do not use them.
+        let unbound = self
+            .scheduler_message(pod)
+            .is_some_and(|(message, _)| message.reports(FilterReason::Unbound));
+        if unbound
+            && self.lifecycle(pod) == PodLifecycle::Unscheduled
+            && others.all(|other| self.lifecycle(other) != PodLifecycle::Unscheduled)
+        {
+            let is_free = |claim: &Claim| is_alone || claim.used_by.is_none();
+            let pending = candidates().filter(|claim| is_free(claim) && self.is_pending(claim));
+            let pending = Vec::from_iter(pending.take(MAX_GUESSED_CLAIMS));
+            if !pending.is_empty() {
+                return pending;
+            }
+        }
+        if is_alone {
             let attaching = self.latest_event_matching(pod, |event| {
                 event.message.kind.is_multi_attach()
                     || event.message.kind == MessageKind::AttachFailed
@@ -361,23 +393,14 @@ impl<'s> Evidence<'s> {
             };
             return candidates().filter(fits).take(MAX_GUESSED_CLAIMS).collect();
         }
-
-        // If this is the only unscheduled pod and the scheduler reports unbound PVCs, assume that
-        // the Pending PVCs are its own. The other pods are scheduled, so they do not use them.
-        let unbound = self
-            .scheduler_message(pod)
-            .is_some_and(|(message, _)| message.reports(FilterReason::Unbound));
-        if unbound
-            && self.lifecycle(pod) == PodLifecycle::Unscheduled
-            && others.all(|other| self.lifecycle(other) != PodLifecycle::Unscheduled)
-        {
-            return candidates()
-                .filter(|claim| claim.used_by.is_none() && self.is_pending(claim))
-                .take(MAX_GUESSED_CLAIMS)
-                .collect();
-        }
         Vec::new()
     }
+}
+
+/// Returns whether a message reports the result of attaching or mounting one volume.
+pub(super) fn is_attach_or_mount(kind: MessageKind) -> bool {
+    use MessageKind::{AttachFailed, Attached, MountFailed};
+    kind.is_multi_attach() || matches!(kind, Attached | AttachFailed | MountFailed)
 }
 
 /// Returns whether a pod runs to completion: it is owned by a Job, or is named like the pod of a

@@ -341,17 +341,22 @@ impl<'a> DiagnosticBuilder<'a> {
             .hypothesis
             .message(Kind::Pod, name)
             .is_some_and(|(message, _)| !rules_out_storage(&message.text));
-        let earlier_conflict = self.earlier_affinity_conflict(pod);
         if affinity_conflict || unavailable.is_some() {
             self.explain_affinity_conflict(blocker, pod);
-        } else if may_involve_storage || earlier_conflict.is_some() {
-            if let Some(source_lines) = earlier_conflict {
-                let reason = localized!(
-                    "以前には PV のノードアフィニティとの競合が報告されています。この Pod はボリュームのゾーンまたはノードでしか実行できないため、そこに条件を満たすノードが必要です。",
-                    "An earlier attempt reported a volume node affinity conflict. The pod can run only in the zone or on the node of its volume, so it needs a suitable node there."
-                );
-                self.add_reason(reason).citing(&[source_lines]);
-            }
+        } else if let Some(source_lines) = self.earlier_affinity_conflict(pod) {
+            let reason = localized!(
+                "以前には PV のノードアフィニティとの競合が報告されています。この Pod はボリュームのゾーンまたはノードでしか実行できないため、そこに条件を満たすノードが必要です。",
+                "An earlier attempt reported a volume node affinity conflict. The pod can run only in the zone or on the node of its volume, so it needs a suitable node there."
+            );
+            self.add_reason(reason).citing(&[source_lines]);
+            self.set_cause(
+                Cause::ZoneConflict,
+                localized!(
+                    "PV を利用できるノードを含め、{name} をスケジュールできるノードがありません。",
+                    "Pod {name} cannot be scheduled on any node, including those that can access its PV."
+                ),
+            );
+        } else if may_involve_storage {
             self.set_cause(
                 Cause::Unknown,
                 localized!(
@@ -510,6 +515,17 @@ impl<'a> DiagnosticBuilder<'a> {
                 "{name} をスケジュールできません。PV のあるゾーンまたはノードに空きがない可能性が高いです({shortage})。",
                 "Pod {name} cannot be scheduled, likely because the zone or node of its PV has no room for it ({shortage})."
             ),
+            _ if self.outcome.is_kept_off_by_taints(blocker) => localized!(
+                "{name} をスケジュールできません。PV を利用できるノードに、Pod が許容しない taint がある可能性が高いです。",
+                "Pod {name} cannot be scheduled, likely because every node that can access its PV has a taint that it does not tolerate."
+            ),
+            ([], _) if let Some(event) = self.evidence.immediate_binding_evidence(pod) => {
+                self.cite(&[event.lines]);
+                localized!(
+                    "{name} は PV のゾーンまたはノードで実行できません。PV が WaitForFirstConsumer ではなく Immediate で、スケジュールの前にバインドされたことが原因の可能性が高いです。",
+                    "Pod {name} cannot run in the zone or on the node of its PV, likely because that was bound before scheduling (Immediate instead of WaitForFirstConsumer)."
+                )
+            }
             ([], _) => localized!(
                 "ボリュームのノードアフィニティまたはゾーンが競合しています。{name} の PV は、Pod を実行できるどのノードからも利用できません。",
                 "Pod {name} has a volume node affinity or zone conflict: its PV is not accessible from any node where the pod can run."

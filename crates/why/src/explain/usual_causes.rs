@@ -8,6 +8,7 @@ use crate::hypothesis::Question;
 use crate::simulation::{Outcome, Resolution};
 use crate::text::localized;
 use tsunagu_i18n::Text;
+use tsunagu_model::cluster::Rule;
 use tsunagu_parser::message::{MessageKind, reasons};
 use tsunagu_parser::observed::{
     Claim, ClaimStatus, Event, Kind, Meta, Observation, ObservedState, VolumeStatus, non_empty,
@@ -41,7 +42,9 @@ pub(super) fn usual_causes(
     let assumes_accessible_node = assumptions
         .any(|assumption| matches!(assumption, (Question::VolumeAccessibleFrom(_), true)));
     let root = most_likely.root_blocker();
-    let is_shortage = || root.is_some_and(|root| most_likely.resource_shortage(root).is_some());
+    let is_explained = |root| {
+        most_likely.resource_shortage(root).is_some() || most_likely.is_kept_off_by_taints(root)
+    };
 
     Some(match diagnostic.cause {
         _ if diagnostic.known_error.is_some() => return None,
@@ -119,14 +122,62 @@ pub(super) fn usual_causes(
             if let Some(event) = latest_event(MessageKind::Unschedulable)
                 && !has_event(MessageKind::ScaleUp)
                 && !assumes_accessible_node
-                && !is_shortage()
+                && !root.is_some_and(is_explained)
                 && pending_claim.is_none()
                 && observed.volumes.is_empty() =>
         {
-            zone_conflict_causes(&event.message.text)
+            match subject {
+                Subject::Pod(pod)
+                    if pod.claim_names().count() != 1
+                        && evidence.immediate_binding_evidence(pod).is_some() =>
+                {
+                    localized!(
+                        "Pod のボリュームが別々のゾーンにある場合、ノードを追加しても解決せず、PVC の再作成が必要です。",
+                        "If the pod has volumes in different zones, no new node helps, and its PVCs must be recreated."
+                    )
+                }
+                _ => zone_conflict_causes(&event.message.text),
+            }
         }
         _ => return None,
     })
+}
+
+/// Returns what to do about an inconclusive diagnostic for which no fix could be simulated, or only
+/// one that is too risky for a guess.
+pub(super) fn advice(most_likely: &Outcome, diagnostic: &Diagnostic) -> Option<Text> {
+    let awaits_node = most_likely
+        .hypothesis
+        .assumptions
+        .iter()
+        .any(|(question, _)| {
+            matches!(
+                question,
+                Question::NodeJoins | Question::NominatedNodeFits(_)
+            )
+        });
+    match diagnostic.cause {
+        Cause::HeldByRunningPod => shared_replica_set(most_likely).map(|owner| {
+            localized!(
+                "どちらの Pod も ReplicaSet {owner} のものです。レプリカが複数ある場合は、ReadWriteMany のストレージか StatefulSet を使うか、1 つに減らします。それ以外の場合は、古い Pod のノードを確認します。",
+                "Both pods belong to ReplicaSet {owner}. If it has several replicas, use ReadWriteMany storage or a StatefulSet, or run only one. Otherwise, check the old pod's node."
+            )
+        }),
+        Cause::ZoneConflict if awaits_node => Some(localized!(
+            "Pending のままの場合は、オートスケーラーが PV のゾーンにノードを追加できるようにします。",
+            "If the pod stays Pending, make sure that the autoscaler can add a node in the PV's zone."
+        )),
+        _ => None,
+    }
+}
+
+/// Returns the ReplicaSet of the blocked pod, if another of its pods holds the volume.
+fn shared_replica_set(outcome: &Outcome) -> Option<String> {
+    let holder = (outcome.chain.iter()).find(|blocker| blocker.rule == Rule::StillDesired)?;
+    let [pod, holder] =
+        [&outcome.chain[0], holder].map(|blocker| outcome.objects(&blocker.refs).pod);
+    let (kind, name) = pod.controller()?;
+    (kind == Kind::ReplicaSet && holder.controller() == pod.controller()).then(|| name.into())
 }
 
 /// Returns the usual causes of a volume node affinity conflict in a scheduler message.
@@ -213,14 +264,21 @@ fn pending_claim_causes(evidence: &Evidence<'_>, claim: Option<&Claim>) -> Text 
             "If the PVC stays Pending, the usual causes are a missing StorageClass (or no default StorageClass), a provisioner that is not installed or is failing, or the lack of a matching static PV."
         );
     };
-    // A provisioning event on any PVC of the StorageClass shows that the class exists.
+    let is_provisioned =
+        |other: &Claim| text(&other.volume).is_some_and(|pv| pv.starts_with("pvc-"));
+    let provisioned = observed.claims.iter().filter(|other| is_provisioned(other));
+    let working_class = provisioned
+        .filter_map(|other| non_empty(&other.class))
+        .next();
+    // A provisioned PV or a provisioning event on any PVC of the StorageClass shows that it exists.
     let is_being_provisioned = |other: &Claim| {
         let kinds = [
             MessageKind::ExternalProvisioning,
             MessageKind::Provisioning,
             MessageKind::ProvisioningFailed,
         ];
-        text(&other.class) == Some(name) && evidence.latest_event(other, &kinds).is_some()
+        text(&other.class) == Some(name)
+            && (is_provisioned(other) || evidence.latest_event(other, &kinds).is_some())
     };
     // So does a provisioning error that names the class, even if it does not name a PVC.
     let class_exists = observed.claims.iter().any(is_being_provisioned)
@@ -231,6 +289,10 @@ fn pending_claim_causes(evidence: &Evidence<'_>, claim: Option<&Claim>) -> Text 
         Some(class) if class.is_static() => localized!(
             "主な原因は、PVC に一致する Available の PV がないことです。",
             "The usual cause is that no Available PV matches the PVC."
+        ),
+        None if !class_exists && let Some(other) = working_class => localized!(
+            "バインド済みの PVC は StorageClass {other} を使っており、{name} からプロビジョニングされたものはありません。{name} が存在しないか、動作するプロビジョナーがない可能性があります。",
+            "StorageClass {other} has provisioned other PVCs, but {name} has not. Most likely {name} does not exist, or has no working provisioner."
         ),
         None if !class_exists => localized!(
             "主な原因は、StorageClass {name} が存在しない、そのプロビジョナーがインストールされていないか失敗している、一致する PV がない、のいずれかです。",

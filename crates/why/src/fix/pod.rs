@@ -967,13 +967,21 @@ impl Context<'_> {
         plans: &mut Vec<Plan>,
     ) {
         let is_full = self.outcome.resource_shortage(blocker).is_some();
+        let is_tainted = self.outcome.is_kept_off_by_taints(blocker);
         if !self.has_disjoint_volumes(blocker) {
             let wrong_zone = self.conflicting_zone(blocker).filter(|_| !can_relax);
-            if !can_relax && wrong_zone.is_none() && !self.has_local_volume() {
-                let mut description = localized!(
-                    "Pod のストレージがあるゾーンに、Pod の要件を満たすノードを追加します。",
-                    "Add a node that is in the same zone as the pod's storage and meets the pod's other requirements."
-                );
+            if !can_relax && wrong_zone.is_none() && !self.has_local_volume() && !is_tainted {
+                let mut description = if self.has_zonal_volume() {
+                    localized!(
+                        "Pod のストレージがあるゾーンに、Pod の要件を満たすノードを追加します。",
+                        "Add a node that is in the same zone as the pod's storage and meets the pod's other requirements."
+                    )
+                } else {
+                    localized!(
+                        "ストレージがノードローカルではなくゾーン単位の場合は、そのゾーンに Pod を実行できるノードを追加します。",
+                        "If the storage is zonal, not node-local, add a node in its zone that can run the pod."
+                    )
+                };
                 if is_full {
                     description = description.and(&localized!(
                         "または、そのゾーンのノードのリソースを空けます。",
@@ -988,7 +996,8 @@ impl Context<'_> {
             plans.push(plan);
         }
         // Do not suggest replacing a volume if its node is merely full or tainted.
-        if can_relax || (self.outcome.accessible_nodes(blocker).is_empty() && !is_full) {
+        let is_unreachable = self.outcome.accessible_nodes(blocker).is_empty();
+        if can_relax || (is_unreachable && !is_full && !is_tainted) {
             let consequence = localized!(
                 "既存のデータが必要であれば、元の PV からコピーするか、バックアップから復元します。",
                 "If the pod needs the existing data, copy it from the old PV or restore it from a backup."
@@ -1023,7 +1032,12 @@ impl Context<'_> {
         wrong_zone: Option<Label>,
     ) -> Option<Plan> {
         let is_local = self.has_local_volume();
-        let description = if is_local && self.outcome.accessible_nodes(blocker).is_empty() {
+        let description = if self.outcome.is_kept_off_by_taints(blocker) {
+            localized!(
+                "PV のノードアフィニティに一致するノードを確認します。停止していれば起動します。Ready になったら、不要になった taint を削除するか、Pod に toleration を追加します。PV がゾーン単位であれば、そのゾーンにノードを追加しても解決します。",
+                "Check the node that matches the PV's node affinity, and start it if it is down. Once it is Ready, remove its taint if that no longer applies, or tolerate it. If the PV is zonal, a new node there also works."
+            )
+        } else if is_local && self.outcome.accessible_nodes(blocker).is_empty() {
             localized!(
                 "ボリュームのあるノードが、PV の nodeAffinity にあるホスト名でクラスターに参加しており、Pod を実行できるようにします。",
                 "Make sure that the node that holds the volume is in the cluster, has the hostname in the PV's nodeAffinity, and can run the pod."

@@ -353,7 +353,10 @@ fn storage_is_not_ruled_out_if_an_earlier_event_shows_a_zone_conflict() {
         "7m",
         "1 Insufficient memory, 1 node(s) had volume node affinity conflict",
     );
-    assert_eq!(diagnose_one(&(earlier + &latest)).cause, Cause::Unknown);
+    assert_eq!(
+        diagnose_one(&(earlier + &latest)).cause,
+        Cause::ZoneConflict
+    );
 }
 
 #[test]

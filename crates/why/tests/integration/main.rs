@@ -25,5 +25,6 @@ mod redaction;
 mod scheduling;
 mod snapshots;
 mod support;
+mod surroundings;
 mod unobserved;
 mod yaml;

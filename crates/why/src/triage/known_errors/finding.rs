@@ -246,6 +246,12 @@ impl<'s> Finding<'s> {
             return false;
         }
         match self.subject(evidence) {
+            Some(Subject::Pod(pod))
+                if self.error.stage == Some(Operation::Schedule)
+                    && evidence.lifecycle(pod) == PodLifecycle::Scheduled =>
+            {
+                true
+            }
             Some(subject) if evidence.is_blocked(subject) => false,
             Some(Subject::Pod(pod)) => match evidence.lifecycle(pod) {
                 // An evicted pod stays in the list long after its replacement has started.
