@@ -25,7 +25,7 @@ rules:
     resources: [horizontalpodautoscalers]
     verbs: [list]
   - apiGroups: [batch]
-    resources: [jobs]
+    resources: [jobs, cronjobs]
     verbs: [list]
   - apiGroups: [policy]
     resources: [poddisruptionbudgets]

@@ -2,6 +2,8 @@
 
 #![allow(dead_code, unreachable_pub, reason = "shares modules with the library")]
 
+#[path = "src/action.rs"]
+mod action;
 #[path = "src/matcher.rs"]
 mod matcher;
 #[path = "src/pattern.rs"]

@@ -25,6 +25,7 @@ const INPUT: &[&str] = &["crates/parser", "crates/convert", "crates/playground"]
 const CLI: &[&str] = &[
     "crates/catalog",
     "crates/check",
+    "crates/effects",
     "crates/what-if",
     "crates/why",
     "crates/live",
@@ -107,7 +108,7 @@ fn the_cli_depends_on_no_lesson_and_nothing_under_web() {
 fn only_why_needs_the_catalog_to_simulate_input() {
     assert_only_compiles(INPUT, true, &[SHARED, INPUT]);
     let commands = ["crates/check", "crates/what-if"];
-    assert_only_compiles(&commands, false, &[SHARED, INPUT]);
+    assert_only_compiles(&commands, false, &[SHARED, INPUT, &["crates/effects"]]);
 }
 
 #[test]

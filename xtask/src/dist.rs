@@ -40,6 +40,7 @@ const LIBRARIES: [&str; 12] = [
     "convert",
     "catalog",
     "check",
+    "effects",
     "what-if",
     "why",
     "live",

@@ -8,6 +8,7 @@
 //! assert_eq!(found.rule.id, "nfs-client-missing");
 //! ```
 
+mod action;
 mod matcher;
 mod pattern;
 mod rule;
@@ -17,14 +18,13 @@ pub mod text;
 #[cfg(test)]
 mod validate;
 
+pub use action::Action;
 pub use matcher::{Catalog, Context, Match, Surroundings, mentions_driver_call};
 pub use pattern::{Pattern, normalize};
-pub use rule::{
-    Confidence, Confirm, Driver, Fault, ImpliedAction, Operation, Persistence, Rule, Step,
-};
+pub use rule::{Confidence, Confirm, Driver, Fault, Operation, Persistence, Rule, Step};
 
 use std::sync::LazyLock;
-use tsunagu_i18n::{Lang, Text};
+use tsunagu_i18n::Lang;
 
 /// Returns the built-in catalog, which is loaded on first use.
 pub fn catalog() -> &'static Catalog {
@@ -62,19 +62,5 @@ impl Confirm {
             Lang::Ja => &self.ja,
             Lang::En => &self.en,
         }
-    }
-}
-
-impl ImpliedAction {
-    /// Returns the warning to show if the input does not rule it out.
-    #[must_use]
-    pub fn risk(self) -> Option<&'static Text> {
-        static WHEN_SCALED: LazyLock<Text> = LazyLock::new(|| {
-            Text {
-            en: "Scaling down a StatefulSet with whenScaled: Delete deletes its PVCs, so check that first.".into(),
-            ja: "whenScaled: Delete の StatefulSet は、スケールダウンすると PVC が削除されるため、先に確認してください。".into(),
-        }
-        });
-        (self == ImpliedAction::ScaleToZero).then_some(&*WHEN_SCALED)
     }
 }

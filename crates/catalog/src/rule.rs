@@ -1,5 +1,6 @@
 //! The schema of the rule and driver files.
 
+use crate::action::Action;
 use crate::pattern::Pattern;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -66,8 +67,6 @@ pub struct Rule {
     pub values: BTreeMap<String, Pattern>,
     /// The side effects of the fix.
     pub risk: Option<Text>,
-    /// A known action that the fix can involve.
-    pub implies: Option<ImpliedAction>,
     /// The name of the lesson that explains the background.
     pub lesson: Option<String>,
     /// The URLs of the upstream sources.
@@ -93,12 +92,12 @@ impl Rule {
         [&self.fix].into_iter().chain(&self.then)
     }
 
-    /// Returns whether a command of the fix stops the failing pod.
-    #[must_use]
-    pub fn stops_pods(&self) -> bool {
-        let phrases = ["delete pod POD_NAME", "restart WORKLOAD", "--replicas=0"];
-        let mut commands = self.steps().flat_map(|step| &step.command);
-        commands.any(|command| phrases.iter().any(|phrase| command.contains(phrase)))
+    /// Returns the actions of the fix, with or without a command, in order.
+    pub fn actions(&self) -> impl Iterator<Item = Action> {
+        (self
+            .steps()
+            .flat_map(|step| step.action.iter().chain(&step.by_hand)))
+        .copied()
     }
 
     /// Returns whether `other` loses to this rule if both match.
@@ -152,7 +151,6 @@ pub(crate) struct Cause {
     #[serde(default)]
     values: BTreeMap<String, Pattern>,
     risk: Option<Text>,
-    implies: Option<ImpliedAction>,
     #[serde(default)]
     sources: Vec<String>,
     examples: Vec<String>,
@@ -165,7 +163,7 @@ impl Cause {
         let conditions = [&self.context, &self.unless, &self.cleared_by];
         let has_conditions =
             !self.overrides.is_empty() || conditions.iter().any(|list| !list.is_empty());
-        let extends_fix = !self.then.is_empty() || self.risk.is_some() || self.implies.is_some();
+        let extends_fix = !self.then.is_empty() || self.risk.is_some();
         if (has_conditions && self.patterns.is_none()) || (extends_fix && self.fix.is_none()) {
             return Err(format!(
                 "cause {} has a field that needs its own `patterns` or `fix`",
@@ -182,8 +180,7 @@ impl Cause {
             rule.overrides = self.overrides;
         }
         if let Some(fix) = self.fix {
-            (rule.fix, rule.then) = (fix, self.then);
-            (rule.risk, rule.implies) = (self.risk, self.implies);
+            (rule.fix, rule.then, rule.risk) = (fix, self.then, self.risk);
         }
         if !self.sources.is_empty() {
             rule.sources = self.sources;
@@ -219,20 +216,25 @@ pub struct Step {
     /// Whether [`Rule::risk`] is about this step rather than the first.
     #[serde(default)]
     pub risky: bool,
-    /// One command for a POSIX shell.
-    pub command: Option<String>,
+    /// One command for a POSIX shell, which stops no pod and changes no PVC or PV.
+    pub(crate) command: Option<String>,
+    /// The action whose command this step has instead.
+    pub action: Option<Action>,
+    /// The actions that the instruction asks for, or may, without a command.
+    #[serde(default)]
+    pub by_hand: Vec<Action>,
     /// A manifest, or a fragment whose first line is a comment that says where it belongs.
     pub yaml: Option<String>,
 }
 
-/// An action whose consequences depend on the cluster, and that a diagnosis checks for that reason.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum ImpliedAction {
-    /// The workload is scaled to zero, and up again.
-    ScaleToZero,
-    /// The pod template is changed, which a StatefulSet does not apply to a pod that is not Ready.
-    ChangePodTemplate,
+impl Step {
+    /// Returns the command of the step or of its action.
+    #[must_use]
+    pub fn command(&self) -> Option<&str> {
+        self.command
+            .as_deref()
+            .or(self.action.and_then(Action::command))
+    }
 }
 
 /// A CSI driver or another component that reports errors: the file `rules/DRIVER/driver.yaml`.

@@ -1,5 +1,6 @@
 //! Tests of message matching and of rule validation.
 
+use crate::action::Action;
 use crate::validate::problems;
 use crate::{Catalog, Confidence, Context, Driver, Operation, Pattern, Rule, normalize};
 
@@ -233,7 +234,7 @@ fn provisioner_takes_precedence_over_drivers_mentioned_in_the_input() {
 #[test]
 fn validation_reports_the_file_and_the_problem() {
     type Change = fn(&mut Rule);
-    let cases: [(Change, &str); 23] = [
+    let cases: [(Change, &str); _] = [
         (
             |rule| rule.title = "something else".into(),
             "part of an example",
@@ -266,11 +267,31 @@ fn validation_reports_the_file_and_the_problem() {
         (|rule| rule.fix.en = "Delete it.".into(), "needs a `risk`"),
         (
             |rule| rule.fix.en = "Stop the database.".into(),
-            "implies: scale-to-zero",
+            "by_hand: [stop-workload]",
         ),
         (
-            |rule| rule.fix.en = "Scale to zero.".into(),
-            "implies: scale-to-zero",
+            |rule| rule.fix.en = "Then restart the pod.".into(),
+            "by_hand: [stop-pods]",
+        ),
+        (
+            |rule| rule.fix.action = Some(Action::StopWorkload),
+            "start-workload",
+        ),
+        (
+            |rule| rule.fix.action = Some(Action::StopPods),
+            "one that has a command",
+        ),
+        (
+            |rule| rule.fix.command = Some("kubectl scale deploy/web --replicas=1".into()),
+            "must be an `action`",
+        ),
+        (
+            |rule| rule.fix.command = Some("kubectl rollout restart sts/db -n NAMESPACE".into()),
+            "must be an `action`",
+        ),
+        (
+            |rule| rule.fix.command = Some("kubectl edit pvc/PVC_NAME".into()),
+            "must be an `action`",
         ),
         (
             |rule| rule.confirm.command = "dmesg -T --clear".into(),

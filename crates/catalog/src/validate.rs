@@ -1,5 +1,6 @@
 //! The checks that the build script runs on the catalog.
 
+use crate::action::Action;
 use crate::matcher::{Catalog, Context};
 use crate::pattern::{Pattern, normalize};
 use crate::rule::{Confidence, Rule, Step};
@@ -104,7 +105,7 @@ pub(crate) fn problems(catalog: &Catalog) -> Vec<String> {
 /// Returns the entries of `common.txt` that do not exist or have no fix that can be pasted.
 #[cfg_attr(test, allow(dead_code, reason = "only the build script calls it"))]
 pub(crate) fn common_problems(catalog: &Catalog) -> Vec<String> {
-    let can_be_pasted = |step: &Step| step.command.is_some() || step.yaml.is_some();
+    let can_be_pasted = |step: &Step| step.command().is_some() || step.yaml.is_some();
     let is_complete = |id: &&str| {
         let rule = catalog.rule(id);
         rule.is_some_and(|rule| rule.steps().any(can_be_pasted))
@@ -248,29 +249,57 @@ fn check_text(rule: &Rule) -> Result<(), String> {
     Ok(())
 }
 
-/// The phrases that a reader carries out by scaling a workload to zero.
-const STOPS_WORKLOAD: [&str; 6] = [
-    "to zero",
-    "--replicas=0",
-    "stop the workload",
-    "stop the application",
-    "stop the database",
-    "stop the server",
+/// The phrases with which an instruction asks for an action, and the actions that cover each. The
+/// first is the usual one. A phrase counts only if a word ends where it does.
+const ACTION_PHRASES: [(&str, &[Action]); 6] = {
+    use Action::*;
+    [
+        (
+            "to zero|stop the workload|stop the application|stop the database|stop the server",
+            &[StopWorkload],
+        ),
+        (
+            "delete the pod|delete the pods|recreate the pod|restart the pod|restart the pods|replace the pod|remove the pods|stop the pod|stop the old pod|stop all pods|restart the workload",
+            &[StopPods, DeletePod, RestartWorkload, StopWorkload],
+        ),
+        (
+            "drain the node|drain the old node|drain and reboot|drain, reboot|reboot the node",
+            &[DrainNode],
+        ),
+        ("delete the pvc", &[RecreatePvc, RecreatePv]),
+        ("recreate the pvc|recreate the pending pvc", &[RecreatePvc]),
+        ("recreate the pv|replace the pv", &[RecreatePv]),
+    ]
+};
+/// The kubectl verbs that a plain `command` may use on any object. They change neither the spec of
+/// an object nor whether it exists, or only add one.
+const HARMLESS_VERBS: [&str; 12] = [
+    "get", "describe", "logs", "exec", "cp", "wait", "label", "annotate", "cordon", "uncordon",
+    "create", "apply",
 ];
 
 fn check_fix(rule: &Rule) -> Result<(), String> {
     let texts = rule.steps().flat_map(|step| {
-        let code = step.command.iter().chain(&step.yaml);
-        code.chain([&step.en, &step.ja]).map(String::as_str)
+        let code = step.command().into_iter().chain(step.yaml.as_deref());
+        code.chain([&*step.en, &step.ja])
     });
     let fix = Vec::from_iter(texts).join(" ").to_ascii_lowercase();
     for command in DESTRUCTIVE {
         ensure!(!fix.contains(command), "`fix` must not suggest {command}");
     }
+    let mut after_stop = rule
+        .actions()
+        .skip_while(|it| *it != Action::StopWorkload)
+        .peekable();
     ensure!(
-        rule.implies == Some(crate::rule::ImpliedAction::ScaleToZero)
-            || !STOPS_WORKLOAD.iter().any(|phrase| fix.contains(phrase)),
-        "`fix` stops a workload, so the rule needs `implies: scale-to-zero`"
+        after_stop.peek().is_none() || after_stop.any(|it| it == Action::StartWorkload),
+        "`fix` stops a workload, so a later step needs the action start-workload"
+    );
+    let commands = Vec::from_iter(rule.steps().filter_map(Step::command));
+    let is_repeated = |(index, command): (usize, &&str)| commands[..index].contains(command);
+    ensure!(
+        !commands.iter().enumerate().any(is_repeated),
+        "`fix` has the same command twice"
     );
     let mut words = fix.split(|c: char| !c.is_ascii_alphabetic());
     let risky = words.find(|word| RISKY.iter().any(|stem| word.starts_with(stem)));
@@ -281,7 +310,30 @@ fn check_fix(rule: &Rule) -> Result<(), String> {
 }
 
 fn check_step(step: &Step) -> Result<(), String> {
+    ensure!(
+        (step.action).is_none_or(|action| action.command().is_some() && step.command.is_none()),
+        "`action` must be one that has a command, and takes the place of `command`"
+    );
+    let text = step.en.to_ascii_lowercase();
+    for (phrases, actions) in ACTION_PHRASES {
+        let says = |phrase: &&str| {
+            let mut rests = text.split(phrase).skip(1);
+            rests.any(|rest| !rest.starts_with(|c: char| c.is_ascii_alphabetic() || c == '\''))
+        };
+        let mut declared = step.action.iter().chain(&step.by_hand);
+        if let Some(phrase) = phrases.split('|').find(says) {
+            let name: &str = actions[0].into();
+            ensure!(
+                declared.any(|action| actions.contains(action)),
+                "a step that says \"{phrase}\" needs an `action`, or `by_hand: [{name}]`"
+            );
+        }
+    }
     if let Some(command) = &step.command {
+        ensure!(
+            !needs_action(command),
+            "this command can stop pods or change a PVC or PV, so it must be an `action`: {command}"
+        );
         let unquoted = unquoted(command);
         ensure!(
             !command.contains('\n') && !unquoted.contains([';', '&', '<', '`', '$', '"']),
@@ -296,6 +348,30 @@ fn check_step(step: &Step) -> Result<(), String> {
         );
     }
     Ok(())
+}
+
+/// Returns whether a command can stop the user's pods, or change or delete a PVC or PV. Restarting
+/// a driver, whose namespace is never `NAMESPACE`, does not count.
+fn needs_action(command: &str) -> bool {
+    let unquoted = unquoted(command);
+    unquoted.split('|').any(|stage| {
+        let words = Vec::from_iter(stage.split([' ', '/', ',', '=']));
+        let Some(tool) = words
+            .iter()
+            .position(|word| ["kubectl", "oc"].contains(word))
+        else {
+            return false;
+        };
+        let has = |options: &str| options.split(' ').any(|option| words.contains(&option));
+        let is_harmless = words
+            .get(tool + 1)
+            .is_some_and(|it| HARMLESS_VERBS.contains(it));
+        let is_storage = has("pv pvc persistentvolume persistentvolumeclaim namespace ns");
+        let is_workload = has("pod pods po deploy deployment sts statefulset ds daemonset job");
+        let stops_pods = has("WORKLOAD POD_NAME scale drain taint node")
+            || (is_workload && (has("NAMESPACE -A") || !has("-n")));
+        !is_harmless && (is_storage || (stops_pods && !has("orphan")))
+    })
 }
 
 /// Returns a command without its single-quoted text, which the shell does not interpret.

@@ -419,7 +419,7 @@ Examples:
   tsunagu what-if lose zone zone-1 -o json
 
 From a dump:
-  kubectl get po,pvc,pv,no,volumeattachments,sc,csinodes,csidrivers,deploy,rs,sts,ds,jobs,pdb,quota,limits,hpa,ns -A -o yaml > dump.yaml
+  kubectl get po,pvc,pv,no,volumeattachments,sc,csinodes,csidrivers,deploy,rs,sts,ds,jobs,cj,pdb,quota,limits,hpa,ns -A -o yaml > dump.yaml
   tsunagu what-if drain node-a --from dump.yaml";
 
 const COMPLETIONS_EXAMPLES: &str = "\

@@ -217,7 +217,13 @@ fn render(prediction: &tsunagu_what_if::WhatIf, from_file: bool, lang: Lang) -> 
     for problem in prediction.data_loss.iter().chain(&prediction.blockers) {
         let _ = writeln!(out, "  {BAD}!{BAD:#} {problem}");
     }
+    for caution in &prediction.cautions {
+        let _ = writeln!(out, "  {BOLD}!{BOLD:#} {caution}");
+    }
     render_pods(&mut out, &prediction.pods, lang);
+    for binding in prediction.bindings.iter().take(MAX_LISTED_PODS) {
+        let _ = writeln!(out, "  {binding}");
+    }
     let verbatim = |command| format!("{VERBATIM}{command}{VERBATIM:#}");
     let commands: Vec<String> = prediction.retain_commands.iter().map(verbatim).collect();
     render_section(&mut out, Label::KeepData.text(lang), &commands);

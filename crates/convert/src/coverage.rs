@@ -4,6 +4,7 @@
 //! collects them from all objects that a pod depends on, and also finds the gaps that arise only
 //! from a combination of objects.
 
+use crate::snapshot::DriverCall::{self, Attach, Detach, Mount, Provision, Unmount};
 use crate::snapshot::{Index, is_accessible, workload_key};
 use crate::text::describe_unnamed;
 use tsunagu_i18n::{Text, localized};
@@ -54,6 +55,12 @@ pub enum Gap {
     MissingDriver { node: String, driver: String },
     /// Nothing shows that the StorageClass can provision the new volume.
     Provisioning { class: String },
+    /// A pod needs an operation of this driver, which currently fails for `object` with `error`.
+    DriverFailing {
+        driver: String,
+        object: String,
+        error: String,
+    },
     /// A new pod may preempt others.
     Preemption,
     /// The result depends on which feasible node the scheduler picks.
@@ -187,6 +194,14 @@ impl Gap {
             Gap::Provisioning { class } => localized!(
                 "storageclass/{class}: 新しいボリュームをプロビジョニングできるという根拠が入力にありません。",
                 "Nothing in the input shows that storageclass/{class} can provision the new volume."
+            ),
+            Gap::DriverFailing {
+                driver,
+                object,
+                error,
+            } => localized!(
+                "必要な {driver} の操作は、{object} で現在失敗しています: {error}",
+                "This needs an operation of {driver} that is currently failing for {object}: {error}"
             ),
             Gap::Preemption => localized!(
                 "spec.priority: 新しい Pod が優先度の低い Pod をプリエンプトする可能性があり、対象は予測できません。",
@@ -340,7 +355,10 @@ impl<'a, 's> Coverage<'a, 's> {
         self.check_anti_affinity(pod);
         for claim in self.claims(pod) {
             match self.index.volume_of(claim) {
-                Some(volume) => self.check_volume(volume),
+                Some(volume) => {
+                    self.check_volume(volume);
+                    self.check_driver(text(&volume.driver), &[Attach, Mount]);
+                }
                 None => self.check_provisioning(claim, pod),
             }
         }
@@ -537,6 +555,26 @@ impl<'a, 's> Coverage<'a, 's> {
         }
     }
 
+    /// Checks that the drivers of a pod that stops can release its volumes.
+    pub fn check_release(&mut self, pod: &Pod) {
+        if pod.node_name().is_some() && !pod.is_finished() {
+            for driver in self.index.drivers_of(pod) {
+                self.check_driver(Some(driver), &[Unmount, Detach]);
+            }
+        }
+    }
+
+    /// Reports each of a driver's operations that is failing, for whichever volume.
+    fn check_driver(&mut self, driver: Option<&str>, calls: &[DriverCall]) {
+        let failures = self.index.driver_failures().iter();
+        let needed = failures.filter(|it| Some(&*it.driver) == driver && calls.contains(&it.call));
+        self.gaps.extend(needed.map(|failure| Gap::DriverFailing {
+            driver: failure.driver.clone(),
+            object: failure.object.clone(),
+            error: failure.error.clone(),
+        }));
+    }
+
     /// Checks an existing PV for attach and detach errors. Its unmodeled fields are reported only
     /// if it has no VolumeAttachment.
     fn check_volume(&mut self, volume: &Volume) {
@@ -594,6 +632,8 @@ impl<'a, 's> Coverage<'a, 's> {
                 .extend(Gap::fields(Kind::CsiDriver, driver, &object.meta.unmodeled));
         }
 
+        self.check_driver(Some(driver), &[Provision, Attach, Mount]);
+
         let existing_volumes = || {
             observed
                 .volumes
@@ -607,9 +647,14 @@ impl<'a, 's> Coverage<'a, 's> {
         let is_supported = existing_volumes()
             .any(|volume| volume.modes.value() == claim.modes.value())
             || (is_csi && claim.modes.is(AccessMode::ReadWriteOnce));
+        // A provisioner that is not a CSI driver registers nowhere, but its pod is usually named
+        // after it, as that of `rancher.io/local-path` is.
+        let own_name = driver.rsplit('/').next().unwrap_or(driver);
+        let is_provisioner = |pod: &Pod| pod.is_ready() && pod.meta.name.contains(own_name);
+        let is_running = is_csi || observed.pods.iter().any(is_provisioner);
         // If the PVC already exists and was handed to the provisioner but still has no PV,
         // provisioning may be failing.
-        if !is_supported || claim.provisioner.is_some() {
+        if !is_running || !is_supported || claim.provisioner.is_some() {
             self.gaps.push(Gap::Provisioning {
                 class: name.clone(),
             });

@@ -5,7 +5,7 @@
 //! what the model leaves out, and [`request`] turns kubectl's changes into its commands.
 //!
 //! The other modules report results under the names of the input, for `why`, `what-if` and `check`
-//! alike: [`data_loss`] for volumes, [`text`] for sentences and [`shell`] for commands.
+//! alike: [`ObjectRef`] for objects, [`text`] for sentences and [`shell`] for commands.
 //!
 //! ```
 //! use tsunagu_model::cluster::World;
@@ -20,13 +20,14 @@
 //! ```
 
 pub mod coverage;
-pub mod data_loss;
 pub mod manifests;
+mod reference;
 pub mod request;
 pub mod shell;
 mod snapshot;
 pub mod text;
 
+pub use reference::{ObjectRef, VolumeRef};
 pub use snapshot::{
     AffinityScope, Index, Slice, affinity, claim, class, is_accessible, is_same_replica,
     is_same_topology, is_zone_key, name, name_ordinal, namespace, node, ordinal, pod_id, policy,

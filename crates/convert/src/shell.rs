@@ -53,6 +53,12 @@ pub fn patch(object: &str, spec: &str) -> String {
     format!(r#"patch {object} -p '{{"spec":{spec}}}'"#)
 }
 
+/// Returns the command that writes the output of `command` to a new file. It fails if the file
+/// exists: a plain redirection would empty it, even if the object that it holds is gone by then.
+pub fn save(command: &str, file: &str) -> String {
+    format!("(set -C; {command} > {file})")
+}
+
 /// Returns ` -n NAMESPACE`, or an empty string if the namespace is unknown. Even `default` is
 /// passed explicitly, because the current context may use another namespace.
 pub fn namespace_option(namespace: &str) -> String {

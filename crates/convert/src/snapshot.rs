@@ -4,12 +4,14 @@
 //! objects that those pods depend on, called a [`Slice`], are simulated. The other pods count only
 //! as load on the nodes.
 
+mod failures;
 mod index;
 mod objects;
 mod placement;
 mod replacement;
 mod workloads;
 
+pub(crate) use failures::DriverCall;
 pub use index::{Index, Slice, is_same_replica};
 pub use objects::{
     affinity, claim, class, is_accessible, is_same_topology, is_zone_key, name, namespace, node,

@@ -272,6 +272,8 @@ impl Reader<'_> {
             if volume.is_some() && !pod.phase_running {
                 queries.list([Kind::VolumeAttachment]);
             }
+            // Nor can the Released PV of an earlier PVC of this name.
+            queries.list([Kind::Pv]);
         }
         queries
     }
@@ -303,6 +305,7 @@ impl Reader<'_> {
         // them.
         queries.list([Pod, Pvc, Node, CsiNode, VolumeAttachment]);
         queries.list([StorageClass, CsiDriver, ResourceQuota, LimitRange]);
+        queries.list([DisruptionBudget, Autoscaler, CronJob]);
         // These events show when a node failed.
         queries.add(Event, Query::Reason("NodeNotReady"));
 

@@ -73,6 +73,7 @@ static FIELDS: LazyLock<Value> = LazyLock::new(|| {
     // Templates embed whole objects, so the same fields apply inside them.
     let object = fields.clone();
     fields["spec"]["template"] = object.clone();
+    fields["spec"]["jobTemplate"]["spec"]["template"] = object.clone();
     fields["spec"]["volumeClaimTemplates"] = object;
     fields
 });

@@ -1,7 +1,6 @@
 //! Selects the assumptions that the input cannot confirm and that could change the verdict.
 
 use crate::report::Report;
-use crate::target::autoscalers;
 use crate::{PodOutcome, Verdict, gaps};
 use std::collections::BTreeSet;
 use tsunagu_convert::shell::cluster_warning;
@@ -9,7 +8,7 @@ use tsunagu_convert::text::{format_kind, format_list};
 use tsunagu_convert::workload_key;
 use tsunagu_i18n::{Text, localized};
 use tsunagu_model::cluster::{Eta, PodImpact};
-use tsunagu_parser::observed::{Kind, Pod};
+use tsunagu_parser::observed::Kind;
 
 impl Report<'_, '_> {
     pub(crate) fn assumptions(&self, verdict: Verdict, pods: &[PodOutcome]) -> Vec<Text> {
@@ -64,7 +63,7 @@ impl Report<'_, '_> {
         let replicas = self.action.replicas().unwrap_or(1);
         let active: Vec<&str> = workloads
             .into_iter()
-            .flat_map(|key| autoscalers(observed, key))
+            .flat_map(|key| observed.autoscalers_of(key))
             .filter(|autoscaler| autoscaler.enforced_replicas(replicas).is_some())
             .filter(|autoscaler| autoscaler.max_replicas != Some(autoscaler.min_replicas))
             .map(|autoscaler| &*autoscaler.meta.name)
@@ -120,15 +119,6 @@ impl Report<'_, '_> {
             assumptions.push(localized!(
                 "入力にない次のリソースは、クラスターにもないものとします: {kinds}。",
                 "The cluster has no objects of the following kinds, because none appear in the input: {kinds}."
-            ));
-        }
-
-        let has_scratch_data =
-            |pod: &Pod| pod.constraints.has_empty_dir || !pod.ephemeral.is_empty();
-        if let Some(pods) = self.format_target_pods(has_scratch_data) {
-            assumptions.push(localized!(
-                "{pods} の emptyDir とエフェメラルボリュームは、破棄してよいものとします。",
-                "The emptyDir and ephemeral volumes of {pods} can be discarded."
             ));
         }
     }

@@ -7,8 +7,6 @@ use std::ptr;
 use tsunagu_convert::Index;
 use tsunagu_convert::coverage::Gap;
 use tsunagu_i18n::Text;
-use tsunagu_model::cluster::{DataLoss, LossKind, VolumePhase, World};
-use tsunagu_model::volume::ReclaimPolicy;
 use tsunagu_parser::observed::{
     Claim, Kind, Meta, Observation, ObservedState, Owner, Volume, VolumeStatus, text,
 };
@@ -94,21 +92,6 @@ impl<'s> Target<'s> {
         }
         Ok(())
     }
-
-    /// Returns whether the action deletes a PV, its PVC, or a pod that mounts it.
-    fn affects(&self, volume: &Volume) -> bool {
-        self.volume
-            .is_some_and(|it| it.meta.name == volume.meta.name)
-            || volume.claim_ref().is_some_and(|(namespace, name)| {
-                self.claims
-                    .iter()
-                    .any(|it| it.meta.may_be_in(namespace) && it.name() == name)
-                    || self
-                        .pods
-                        .iter()
-                        .any(|it| it.meta.may_be_in(namespace) && it.mounts(name))
-            })
-    }
 }
 
 /// Returns what an object owns, directly or not. One deleted owner is enough, because the input may
@@ -134,35 +117,6 @@ fn dependents<'s>(
     found.split_off(1)
 }
 
-/// Returns the affected PVs whose deletion was already under way, which a simulation does not count
-/// as a loss.
-pub(crate) fn earlier_losses(
-    index: &Index<'_>,
-    target: &Target<'_>,
-    world: &World,
-) -> Vec<DataLoss> {
-    let losses = world.volumes().filter_map(|(id, simulated)| {
-        let volume = index
-            .observed
-            .volumes
-            .get("", simulated.spec.name.as_str())?;
-        let claim = volume
-            .claim_ref()
-            .and_then(|(namespace, name)| index.observed.claims.get(namespace, name));
-        let kind = match simulated.phase {
-            VolumePhase::Released | VolumePhase::Failed => LossKind::Deleted,
-            _ => claim?
-                .meta
-                .deletion_requested_at
-                .as_ref()
-                .map(|_| LossKind::PendingDeletion)?,
-        };
-        (!volume.reclaim.is(ReclaimPolicy::Retain) && target.affects(volume))
-            .then_some(DataLoss { volume: id, kind })
-    });
-    losses.collect()
-}
-
 /// Returns the gaps that concern the objects that an action deletes.
 pub(crate) fn gaps(
     index: &Index<'_>,
@@ -179,19 +133,8 @@ pub(crate) fn gaps(
             gaps.push(Gap::field(kind, &meta.name, "metadata.finalizers"));
         }
     }
-    if let Some(workload) = target.deleted_workload
-        && let Some(owner) = workload.operator()
-    {
-        gaps.push(Gap::Operator {
-            object: workload.key().0.format_object(&workload.meta.name),
-            owner: owner.into(),
-        });
-    }
     for (kind, name) in &target.other_dependents {
         gaps.push(Gap::field(*kind, name, "metadata.ownerReferences"));
-    }
-    for claim in &target.claims {
-        gaps.extend(waiting_consumers(index, target, claim));
     }
 
     // An owner that is not read, such as a ConfigMap, may itself belong to the workload.
@@ -266,25 +209,6 @@ fn unsimulated_dependents(observed: &ObservedState, deleted: &HashSet<Key<'_>>) 
         .filter(|(_, it)| it.owners.iter().all(|owner| owner.kind != Kind::Other))
         .map(|(kind, it)| Gap::field(kind, &it.name, "metadata.ownerReferences"))
         .collect()
-}
-
-/// Returns a gap for each unscheduled pod and idle Deployment or StatefulSet that needs a PVC.
-fn waiting_consumers(index: &Index<'_>, target: &Target<'_>, claim: &Claim) -> Vec<Gap> {
-    let (namespace, name) = (&claim.meta.namespace, claim.name());
-    let pods = index
-        .consumers(namespace, name)
-        .filter(|pod| pod.node_name().is_none() && !target.stops(pod));
-    let mut objects = Vec::from_iter(pods.map(|pod| Kind::Pod.format_object(pod.name())));
-    for kind in [Kind::Deployment, Kind::StatefulSet] {
-        let workloads = index.observed.workloads(kind).in_namespace(namespace);
-        let idle = workloads.filter(|it| it.replicas == 0 && it.template.mounts(name));
-        objects.extend(idle.map(|it| kind.format_object(&it.meta.name)));
-    }
-    let gap = |object| Gap::ClaimStillNeeded {
-        claim: name.into(),
-        object,
-    };
-    objects.into_iter().map(gap).collect()
 }
 
 /// Returns whether a PV is being deleted, detached or bound, or is awaited by a PVC.

@@ -3,9 +3,10 @@
 
 use crate::Action;
 use crate::simulation::{Simulation, covering_budgets};
-use crate::target::{Target, autoscalers, find_override};
+use crate::target::{Target, find_override};
 use tsunagu_convert::coverage::{Coverage, Gap};
 use tsunagu_convert::{Index, ordinal, workload_key};
+use tsunagu_effects::{Destination, Effects, Loss, LossCause, Reversal};
 use tsunagu_model::cluster::{PodImpact, Taint};
 use tsunagu_parser::observed::{
     ClusterAmbiguity, Kind, Node, Observation, ObservedState, Pod, ResourceQuota, VolumeStatus,
@@ -113,7 +114,6 @@ pub(crate) fn action_gaps<'s>(
     let observed = index.observed;
     let mut gaps = crate::deletion::gaps(index, target, simulation);
     if action.removed_kind() == Some(Kind::Namespace) {
-        gaps.retain(|gap| !matches!(gap, Gap::ClaimStillNeeded { .. }));
         gaps.push(Gap::NamespaceContents);
     }
     if let (Some(taint), Action::Taint { node, .. }) = (action.disruptive_taint(), action)
@@ -213,14 +213,8 @@ fn scale_gaps<'s>(
     if index.is_rolling_out(key) {
         gaps.push(Gap::ProportionalScaling(action.object()));
     }
-    if let Some(owner) = workload.operator() {
-        gaps.push(Gap::Operator {
-            object: action.object(),
-            owner: owner.into(),
-        });
-    }
     // Several autoscalers can override each other.
-    for (position, autoscaler) in autoscalers(index.observed, key).enumerate() {
+    for (position, autoscaler) in index.observed.autoscalers_of(key).iter().enumerate() {
         if action.replicas() > Some(0) && (position > 0 || autoscaler.max_replicas.is_none()) {
             let name = &autoscaler.meta.name;
             gaps.push(Gap::field(Kind::Autoscaler, name, "spec.scaleTargetRef"));
@@ -238,21 +232,8 @@ fn scale_gaps<'s>(
         .any(|count| count < workload.replicas)
     {
         let mut coverage = Coverage::new(index);
-        let remaining = action.replicas().into_iter().chain(enforced).min();
         for pod in index.replicas(key) {
             coverage.check_finalizers(pod);
-            // A StatefulSet removes its highest ordinals, and a Deployment any of its pods.
-            if kind == Kind::StatefulSet && ordinal(pod) < remaining {
-                continue;
-            }
-            let claims = pod.claim_names();
-            let claims =
-                claims.filter_map(|name| index.observed.claims.get(&pod.meta.namespace, name));
-            let volumes = claims.filter_map(|claim| index.volume_of(claim));
-            let deleted = volumes.filter(|volume| volume.is_terminating());
-            gaps.extend(deleted.map(|volume| Gap::DeletedVolume {
-                volume: volume.meta.name.clone(),
-            }));
         }
         gaps.extend(coverage.gaps);
     }
@@ -283,7 +264,6 @@ pub(crate) fn pod_gaps<'s>(
         let owner = index.observed.controller_of(pod);
         let outdated = owner.and_then(|set| outdated_volumes(index, target, set, ordinal(pod)));
         coverage.gaps.extend(outdated);
-        coverage.gaps.extend(earlier_data(index, Some(pod), impact));
         for template in owner.iter().flat_map(|owner| &owner.claim_templates) {
             let name = format!("{}-{}", template.meta.name, pod.meta.name);
             let claim = index.observed.claims.get(&pod.meta.namespace, &name);
@@ -321,7 +301,6 @@ pub(crate) fn pod_gaps<'s>(
         coverage.check_host_path(&pod, None);
         let outdated = outdated_volumes(index, target, workload, Some(u32::MAX));
         coverage.gaps.extend(outdated);
-        coverage.gaps.extend(earlier_data(index, None, impact));
 
         let is_new_claim = |name: &str| {
             index
@@ -341,32 +320,49 @@ pub(crate) fn pod_gaps<'s>(
     coverage.gaps
 }
 
-/// Returns a gap for each PV whose data a new pod lacks: one that the `old` pod mounts but its
-/// template no longer does, or one that an earlier PVC of the same name released.
-fn earlier_data(index: &Index<'_>, old: Option<&Pod>, impact: &PodImpact) -> Vec<Gap> {
-    let claims = &index.observed.claims;
-    let mut volumes = Vec::new();
-    if let Some(old) = old {
-        let new = index.replacement(old);
-        let dropped = old.claim_names().filter(|name| !new.mounts(name));
-        let dropped = dropped.filter(|name| !old.ephemeral.iter().any(|own| own == name));
-        volumes.extend(
-            dropped.filter_map(|name| index.volume_of(claims.get(&old.meta.namespace, name)?)),
-        );
+/// Returns the effects that the input does not show to be either harmless or harmful.
+pub(crate) fn effect_gaps(index: &Index<'_>, effects: &Effects<'_>) -> Vec<Gap> {
+    let mut coverage = Coverage::new(index);
+    for pod in effects.stops.iter().filter_map(|stop| stop.observed) {
+        coverage.check_release(pod);
     }
-    if let Some(pod) = impact.end.pod(impact.pod) {
-        let namespace = pod.spec.namespace.as_str();
-        for name in pod.spec.claims.iter().map(|name| name.as_str()) {
-            if claims
-                .get(namespace, name)
-                .is_none_or(|claim| index.volume_of(claim).is_none())
-            {
-                volumes.extend(index.released_volumes(namespace, name));
-            }
+    let mut gaps = coverage.gaps;
+    let earlier = effects.losses.iter().filter(|loss| is_earlier_data(loss));
+    gaps.extend(earlier.map(|loss| Gap::EarlierData {
+        volume: loss.volume.name.clone(),
+    }));
+    gaps.extend(effects.detached.iter().map(|volume| Gap::DeletedVolume {
+        volume: volume.meta.name.clone(),
+    }));
+    let missing = effects
+        .bindings
+        .iter()
+        .filter(|it| it.after == Destination::Missing);
+    gaps.extend(missing.map(|binding| Gap::ClaimStillNeeded {
+        claim: binding.claim.name.clone(),
+        object: binding.user.kind.format_object(&binding.user.name),
+    }));
+    // Between its runs, a CronJob has nothing else that shows its PVCs.
+    let observed = index.observed;
+    let removes_claim = !effects.released.is_empty();
+    if removes_claim && !observed.lists(Kind::CronJob) && is_known_unread(observed, Kind::CronJob) {
+        gaps.push(Gap::MissingKind(Kind::CronJob));
+    }
+    for reversal in &effects.reversals {
+        if let Reversal::Operator { workload, owner } = reversal {
+            gaps.push(Gap::Operator {
+                object: workload.kind.format_object(&workload.name),
+                owner: owner.clone(),
+            });
         }
     }
-    let names = volumes.iter().map(|volume| volume.meta.name.clone());
-    names.map(|volume| Gap::EarlierData { volume }).collect()
+    gaps
+}
+
+/// Returns whether a pod starts without data that it may no longer need: that of a PVC that its
+/// template has dropped, or that an earlier PVC of the same name released.
+pub(crate) fn is_earlier_data(loss: &Loss) -> bool {
+    !loss.kind.is_deletion() && matches!(loss.cause, LossCause::Released | LossCause::Unmounted)
 }
 
 /// Returns a gap if a replica below the ordinal `below` keeps running without one of the volumes of

@@ -5,6 +5,7 @@
 
 mod admission;
 mod assumptions;
+mod changes;
 mod deletion;
 mod gaps;
 mod report;
@@ -22,6 +23,7 @@ use target::Target;
 use tsunagu_convert::Index;
 use tsunagu_convert::coverage::Gap;
 use tsunagu_convert::request::{self, TaintChange};
+use tsunagu_effects::Effects;
 use tsunagu_i18n::{Lang, Text, localized};
 use tsunagu_model::cluster::{Taint, TaintEffect};
 use tsunagu_parser::observed::{Kind, ObservedState};
@@ -86,7 +88,7 @@ pub struct DrainOptions {
 #[serde(rename_all = "lowercase")]
 pub enum Verdict {
     /// The action completes, every pod that it stops is replaced by a running one, every pod that
-    /// it adds runs, and no data on a PV is lost. The pods of a deleted workload need no
+    /// it adds runs, and no persistent data is lost. The pods of a deleted workload need no
     /// replacement.
     Safe,
     /// It fails, loses data, or can leave a pod stuck.
@@ -104,10 +106,18 @@ pub struct WhatIf {
     /// The verdict and its main reason, in one sentence.
     #[serde(rename = "sentence")]
     pub headline: String,
-    /// The PVs that would be deleted, as `pv/NAME`.
+    /// The PVs that would be deleted, as `pv/NAME`. Those of ephemeral volumes are included, but do
+    /// not make the action unsafe.
     pub deletes: Vec<String>,
-    /// One sentence for each loss of data.
+    /// The PVs whose data their pods would no longer get, in the same form.
+    pub strands: Vec<String>,
+    /// One sentence for each loss of persistent data.
     pub data_loss: Vec<String>,
+    /// The effects that do not change the verdict: scratch data that is discarded, replicas that
+    /// are down at the same time, and what could undo the action.
+    pub cautions: Vec<String>,
+    /// One sentence for each PVC that would get another PV than it has now, or its first.
+    pub bindings: Vec<String>,
     /// Commands to run before the action to prevent the PVs in `deletes` from being deleted.
     #[serde(rename = "protect")]
     pub retain_commands: Vec<String>,
@@ -308,6 +318,7 @@ fn predict(observed: &ObservedState, action: &Action, lang: Lang) -> Result<What
         action,
         target: &target,
         simulation: &simulation,
+        effects: Effects::of(&index, &changes::changes(action, &target, &simulation)),
         admission: Admission::new(&index),
         lang,
     };

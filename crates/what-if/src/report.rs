@@ -7,18 +7,21 @@
 use crate::admission::{Admission, Review};
 use crate::simulation::Simulation;
 use crate::target::{Target, belongs_to_node};
-use crate::{Action, PodOutcome, RunOutcome, Verdict, WhatIf, deletion, gaps};
+use crate::{Action, PodOutcome, RunOutcome, Verdict, WhatIf, gaps};
 use std::collections::{BTreeSet, HashMap};
 use tsunagu_convert::Index;
 use tsunagu_convert::coverage::Gap;
-use tsunagu_convert::data_loss::{Loss, rebind_instructions};
+use tsunagu_convert::shell::{RETAIN_PATCH, cluster_options, patch, safe_name};
 use tsunagu_convert::text::{describe_blocker, describe_unnamed, format_list, format_time_range};
+use tsunagu_effects::{
+    self as effects, Destination, Effects, Loss, LossCause, Reversal, rebind_instructions,
+};
 use tsunagu_i18n::{Lang, Text, localized};
 use tsunagu_model::cluster::{
     Blocker, DrainBlocker, Eta, Impact, LossKind, Operator, PodImpact, Rule, WorkloadKind, World,
 };
 use tsunagu_model::time::Millis;
-use tsunagu_parser::observed::{Kind, Observation, Pod, VolumeStatus};
+use tsunagu_parser::observed::{Claim, Kind, Observation, Pod, VolumeStatus};
 
 /// Builds the [`WhatIf`] for a simulated action.
 pub(crate) struct Report<'a, 's> {
@@ -26,6 +29,7 @@ pub(crate) struct Report<'a, 's> {
     pub(crate) action: &'a Action,
     pub(crate) target: &'a Target<'s>,
     pub(crate) simulation: &'a Simulation<'s>,
+    pub(crate) effects: Effects<'s>,
     pub(crate) admission: Admission<'a, 's>,
     pub(crate) lang: Lang,
 }
@@ -77,7 +81,12 @@ impl Report<'_, '_> {
         if !self.fails(likely) && self.fails(arbitrary) {
             gaps.insert(Gap::Scoring);
         }
-        let losses = self.losses();
+        gaps.extend(gaps::effect_gaps(self.index, &self.effects));
+        let (losses, earlier): (Vec<&Loss>, Vec<&Loss>) = (self.effects.persistent_losses())
+            .filter(|loss| !gaps::is_earlier_data(loss))
+            .partition(|loss| self.is_caused_by_action(loss));
+        let mut data_loss = Vec::from_iter(losses.iter().map(|loss| loss.description("")));
+        data_loss.extend(self.concurrent_writers());
         let blockers = [
             self.drain_rejections(),
             self.drain_blockers(),
@@ -85,32 +94,39 @@ impl Report<'_, '_> {
             self.scale_blockers(&pods),
         ]
         .concat();
-        let (verdict, headline) = match self.unsafe_headline(&losses, &blockers, &pods) {
+        let (verdict, headline) = match self.unsafe_headline(&losses, &data_loss, &blockers, &pods)
+        {
             Some(Text { ja, en }) => (Verdict::Unsafe, localized!("危険: {ja}", "Unsafe: {en}")),
             None if gaps.is_empty() => (Verdict::Safe, self.safe_headline(&pods)),
             None => (Verdict::Unknown, crate::inconclusive_headline(gaps.iter())),
         };
 
-        let overrides = self.target.overridden.iter().map(|(autoscaler, replicas)| {
-            let name = &autoscaler.meta.name;
-            localized!(
-                "HorizontalPodAutoscaler {name} がレプリカ数を {replicas} に変更します。",
-                "HorizontalPodAutoscaler {name} would change the number of replicas to {replicas}."
-            )
-        });
-        let headline = overrides.fold(headline, |headline, text| headline.and(&text));
-
-        let deleted_volumes: BTreeSet<String> =
-            losses.iter().filter_map(Loss::deleted_volume).collect();
+        let mut cautions = self.effects.describe_scratch_data("");
+        cautions.extend(self.effects.outages.iter().map(|it| it.description()));
+        cautions.extend(earlier.iter().map(|loss| loss.headline()));
+        let mut headline = headline;
+        for reversal in &self.effects.reversals {
+            match reversal {
+                Reversal::Autoscaler {
+                    requested,
+                    enforced,
+                    ..
+                } if requested != enforced => {
+                    headline = headline.and(&reversal.description());
+                }
+                Reversal::Autoscaler { .. } => cautions.push(reversal.description()),
+                Reversal::Operator { .. } => {}
+            }
+        }
         WhatIf {
             verdict,
             headline: self.localize(&headline),
-            deletes: deleted_volumes.into_iter().collect(),
-            data_loss: self.localize_all(losses.iter().map(Loss::description)),
-            retain_commands: losses
-                .iter()
-                .filter_map(|loss| loss.retain_command(self.index.observed))
-                .collect(),
+            deletes: self.effects.deletes(),
+            strands: self.effects.strands(),
+            data_loss: self.localize_all(data_loss),
+            cautions: self.localize_all(cautions),
+            bindings: self.localize_all(self.bindings()),
+            retain_commands: self.retain_commands(),
             rebind_hint: self
                 .rebind_instructions(&losses)
                 .filter(|_| self.target.volume.is_none())
@@ -157,48 +173,70 @@ impl Report<'_, '_> {
                 .any(|pod| !matches!(pod.ready, Eta::Within(..)))
     }
 
-    /// Returns the losses of any simulation run. Generic ephemeral volumes are left out, because
-    /// they are meant to be deleted.
-    fn losses(&self) -> Vec<Loss> {
-        let Simulation {
-            likely,
-            arbitrary,
-            forecast,
-            ..
-        } = self.simulation;
-        let mut losses = &likely.data_loss | &arbitrary.data_loss;
-        if self.action.removed_kind().is_some() {
-            for loss in deletion::earlier_losses(self.index, self.target, forecast.world()) {
-                if losses.iter().all(|it| it.volume != loss.volume) {
-                    losses.insert(loss);
-                }
+    /// Returns whether a loss follows from the action, as opposed to a deletion that is under way
+    /// regardless of it.
+    fn is_caused_by_action(&self, loss: &Loss) -> bool {
+        let is_under_way = match loss.cause {
+            LossCause::Terminating => loss.kind == effects::LossKind::PendingDeletion,
+            cause => matches!(cause, LossCause::Released | LossCause::Volume),
+        };
+        let is_deleted = |it: &&Claim| it.name() == loss.volume.claim.name;
+        !is_under_way || self.target.claims.iter().any(is_deleted)
+    }
+
+    /// Returns a warning for each PV that two pods write to in any simulation run.
+    fn concurrent_writers(&self) -> Vec<Text> {
+        let simulation = self.simulation;
+        let losses = simulation
+            .likely
+            .data_loss
+            .union(&simulation.arbitrary.data_loss);
+        let losses = losses.filter(|loss| loss.kind == LossKind::ConcurrentWriters);
+        let volumes = losses.filter_map(|loss| simulation.slice.volumes.get(loss.volume.index()));
+        Vec::from_iter(volumes.map(|volume| effects::concurrent_writers(&volume.meta.name)))
+    }
+
+    /// Returns the commands that keep the PVs from being deleted.
+    fn retain_commands(&self) -> Vec<String> {
+        let options = cluster_options(self.index.observed);
+        let deleted = (self.effects.persistent_losses()).filter(|loss| loss.kind.is_deletion());
+        let names = deleted.filter_map(|loss| safe_name(&loss.volume.name));
+        let command = |name| {
+            format!(
+                "kubectl {}{options}",
+                patch(&format!("pv {name}"), RETAIN_PATCH)
+            )
+        };
+        names.map(command).collect()
+    }
+
+    /// Says which volume each PVC gets that is created, or created again.
+    fn bindings(&self) -> Vec<Text> {
+        let claims = &self.index.observed.claims;
+        let bindings = self.effects.bindings.iter();
+        let created = bindings.filter(|it| it.before.is_some() || it.claim.find(claims).is_none());
+        let describe = |binding: &effects::Binding<'_>| {
+            let (claim, user) = (&binding.claim.name, &binding.user.name);
+            match &binding.after {
+                Destination::Volume(volume) => Some(localized!(
+                    "{user} の PVC {claim} は、PV {volume} にバインドされます。",
+                    "PVC {claim} of {user} would bind to PV {volume}."
+                )),
+                Destination::Empty if binding.before.is_none() => Some(localized!(
+                    "{user} の PVC {claim} には、新しいボリュームが割り当てられます。",
+                    "PVC {claim} of {user} would get a new volume."
+                )),
+                _ => None,
             }
-        }
-        losses
-            .iter()
-            .map(|loss| Loss::new(self.index.observed, forecast.world(), *loss))
-            .filter(|loss| !loss.ephemeral)
-            .collect()
+        };
+        created.filter_map(describe).collect()
     }
 
     /// Explains how to get the data back, if a PV loses its PVC.
-    fn rebind_instructions(&self, losses: &[Loss]) -> Option<Text> {
-        let Simulation {
-            likely,
-            arbitrary,
-            forecast,
-            ..
-        } = self.simulation;
-        let released: Vec<&str> = likely
-            .released
-            .union(&arbitrary.released)
-            .filter_map(|id| Some(forecast.world().volume(*id)?.spec.name.as_str()))
-            .collect();
+    fn rebind_instructions(&self, losses: &[&Loss]) -> Option<Text> {
+        let released = Vec::from_iter(self.effects.released.iter().map(|it| &*it.name));
         if released.is_empty() {
-            return losses
-                .iter()
-                .any(|loss| loss.kind != LossKind::ConcurrentWriters)
-                .then(rebind_instructions);
+            return (!losses.is_empty()).then(rebind_instructions);
         }
         let volumes = format_list(&released);
         let warning = localized!(
@@ -433,7 +471,7 @@ impl Report<'_, '_> {
 
     /// Formats a short list of the pods that the action stops and that satisfy `matches`. Ignores
     /// terminated pods, and returns `None` if the list is empty.
-    pub(crate) fn format_target_pods(&self, matches: impl Fn(&Pod) -> bool) -> Option<String> {
+    fn format_target_pods(&self, matches: impl Fn(&Pod) -> bool) -> Option<String> {
         let names: Vec<String> = self
             .target
             .pods
@@ -527,14 +565,15 @@ impl Report<'_, '_> {
     /// with the worst outcome first.
     fn unsafe_headline(
         &self,
-        losses: &[Loss],
+        losses: &[&Loss],
+        data_loss: &[Text],
         blockers: &[Text],
         pods: &[PodOutcome],
     ) -> Option<Text> {
-        if losses.iter().any(Loss::is_certain) {
+        if losses.iter().any(|loss| loss.is_certain()) {
             return Some(localized!("データが失われます。", "data would be lost."));
         }
-        if !losses.is_empty() {
+        if !data_loss.is_empty() {
             return Some(localized!(
                 "データが失われるおそれがあります。",
                 "data might be lost."
@@ -607,8 +646,8 @@ impl Report<'_, '_> {
                 "Safe: {stopped} pod(s) of {object} would stop permanently, but no persistent data would be lost."
             ),
             [] => localized!(
-                "安全: 起動が必要になる Pod も、削除される PV もありません。",
-                "Safe: no pod would have to start, and no PV would be deleted."
+                "安全: 起動が必要になる Pod も、失われる永続データもありません。",
+                "Safe: no pod would have to start, and no persistent data would be lost."
             ),
             [PodOutcome { pod, .. }] if self.target.scaled.is_none() => {
                 localized!(

@@ -6,7 +6,7 @@ use tsunagu_convert::Index;
 use tsunagu_i18n::{Text, localized};
 use tsunagu_model::cluster::Taint;
 use tsunagu_parser::observed::{
-    Autoscaler, Claim, Kind, Node, Object, ObservedState, Pod, Volume, Workload, WorkloadKey,
+    Autoscaler, Claim, Kind, Node, Object, ObservedState, Pod, Volume, Workload,
 };
 
 /// The objects that an action applies to.
@@ -27,23 +27,13 @@ pub(crate) struct Target<'s> {
     pub(crate) overridden: Option<(&'s Autoscaler, u32)>,
 }
 
-/// Returns the HorizontalPodAutoscalers that target a workload.
-pub(crate) fn autoscalers<'s>(
-    observed: &'s ObservedState,
-    (kind, namespace, name): WorkloadKey<'s>,
-) -> impl Iterator<Item = &'s Autoscaler> {
-    let in_namespace = observed.autoscalers.in_namespace(namespace);
-    in_namespace
-        .filter(move |autoscaler| autoscaler.target.0 == kind && autoscaler.target.1 == name)
-}
-
 /// Returns the autoscaler that overrides a replica count of a workload, and the count that it sets.
 pub(crate) fn find_override<'s>(
     observed: &'s ObservedState,
     workload: &'s Workload,
     replicas: u32,
 ) -> Option<(&'s Autoscaler, u32)> {
-    autoscalers(observed, workload.key())
+    (observed.autoscalers_of(workload.key()).into_iter())
         .filter_map(|autoscaler| Some((autoscaler, autoscaler.enforced_replicas(replicas)?)))
         .find(|(_, enforced)| *enforced != replicas)
 }

@@ -57,7 +57,7 @@ fn db(namespace: &str, node: &str) -> [Value; 4] {
         pod,
         json!({
             "kind": "PersistentVolumeClaim",
-            "metadata": claim,
+            "metadata": {"namespace": namespace, "name": "data-db-0", "creationTimestamp": "2026-01-01T00:00:00Z"},
             "spec": {"volumeName": namespace},
             "status": bound,
         }),
@@ -451,7 +451,7 @@ fn verdicts_match_what_happened_on_a_real_control_plane() {
     for (case, reason) in [
         ("bare-pod-no-pvc", "no controller: shop10/tool"),
         ("pvc-terminating", "pv/pvc-9d7053cd"),
-        ("pvc-terminating", "new, empty volume"),
+        ("pvc-terminating", "gets an empty volume"),
         ("emptydir", "--delete-emptydir-data"),
         ("pdb-blocks", "PodDisruptionBudget db blocks"),
         ("pod-affinity", "pod affinity"),

@@ -4,23 +4,25 @@ pub(crate) mod action;
 mod builder;
 mod fix;
 pub(crate) mod known_error;
+pub(crate) mod plan;
 
-pub(crate) use fix::Fix;
 pub use fix::{LocalizedFix, ManualStep, Risk, RiskKind, Step};
+pub(crate) use plan::Plan;
 
 use crate::evidence::KnownError;
 use crate::simulation::Resolution;
 use crate::text::localized;
-use action::Action;
 use serde::{Deserialize, Serialize};
 use strum::{IntoStaticStr, VariantArray};
 use tsunagu_catalog::{Rule, catalog};
 use tsunagu_check::Finding;
 use tsunagu_convert::shell::is_safe;
 use tsunagu_convert::text::format_time_range;
+use tsunagu_convert::{Index, ObjectRef};
 use tsunagu_i18n::{Lang, Text};
+use tsunagu_parser::Lines;
+use tsunagu_parser::observed::Kind;
 use tsunagu_parser::unnamed::is_unnamed;
-use tsunagu_parser::{Lines, ObservedState};
 
 /// The `object` of a diagnostic about unapplied manifests as a whole.
 pub(crate) const MANIFESTS: &str = "manifests";
@@ -206,15 +208,12 @@ pub(crate) struct Diagnostic {
     pub(crate) reasons: Vec<Reason>,
     /// See [`LocalizedDiagnostic::deletes`].
     pub(crate) deletes: Vec<String>,
-    /// The suggested fixes, least harmful first.
-    pub(crate) fixes: Vec<Fix>,
+    /// The proposed fixes, least harmful first.
+    pub(crate) fixes: Vec<Plan>,
     /// The commands that would answer the open questions.
     pub(crate) next_steps: Vec<NextStep>,
     /// The error from the catalog that is the root cause, if any.
     pub(crate) known_error: Option<KnownError>,
-    /// The steps that protect data that the input shows to be at risk. Every fix that is meant to
-    /// keep the data starts with them, even if it is added later.
-    pub(crate) precautions: Vec<Action>,
     /// A command for finding the driver's logs. Set only if the driver's error is not in the
     /// catalog.
     pub(crate) log_step: Option<NextStep>,
@@ -362,7 +361,8 @@ impl LocalizedNextStep {
 
 impl Diagnostic {
     /// Returns the diagnostic in one language.
-    pub(crate) fn localized(&self, observed: &ObservedState, lang: Lang) -> LocalizedDiagnostic {
+    pub(crate) fn localized(&self, index: &Index<'_>, lang: Lang) -> LocalizedDiagnostic {
+        let observed = index.observed;
         let reasons = self.reasons.iter().map(|reason| LocalizedReason {
             message: reason.message.get(lang).into(),
             objects: reason.objects.clone(),
@@ -384,7 +384,7 @@ impl Diagnostic {
         let confirm = self
             .rule()
             .map(|rule| known_error::confirmation(rule, self, observed, lang));
-        let fixes = crate::fix::complete(self, observed).into_iter();
+        let fixes = crate::fix::check_all(index, self).into_iter();
         let fixes = fixes.map(|fix| fix.localized(observed, lang));
         LocalizedDiagnostic {
             object: self.object.clone(),
@@ -434,7 +434,6 @@ impl Diagnostic {
             fixes: Vec::new(),
             next_steps: Vec::new(),
             known_error: None,
-            precautions: Vec::new(),
             log_step: None,
             also_affected: Vec::new(),
         }
@@ -448,6 +447,16 @@ impl Diagnostic {
     /// Creates a diagnostic for which the input shows neither a cause nor a resolution.
     pub(crate) fn unknown(object: String, finding: Text) -> Diagnostic {
         Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, finding)
+    }
+
+    /// Returns the diagnosed object. Its kind is [`Kind::Other`] if there is none.
+    pub(crate) fn subject(&self) -> ObjectRef {
+        let (kind, name) = self.object.split_once('/').unwrap_or_default();
+        ObjectRef::new(
+            Kind::from_name(kind),
+            &self.namespace,
+            name.trim_end_matches('?'),
+        )
     }
 
     /// Returns whether one of the reasons involves an object, given as `kind/name`.

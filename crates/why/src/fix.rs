@@ -1,45 +1,41 @@
-//! Suggests fixes. Each is a list of typed [`Action`]s, from which both its commands and its
-//! simulation are derived.
+//! Suggests fixes. Each is a list of typed [`Action`]s, from which its commands, its simulation and
+//! its effects are derived.
 //!
-//! [`claim`], [`pod`] and [`failure`] propose plans that address the root cause. [`protection`]
-//! adds the steps that preserve data, and [`unobserved`] adds a check for PVCs and PVs that are
-//! missing from the input. Each plan is then simulated to find out whether it works, how long it
-//! takes and whether every PVC ends up with its own data. The plans are ranked by these results,
-//! and [`script`] writes their steps. [`precaution`] completes the fixes, simulated or not.
+//! [`claim`], [`pod`] and [`failure`] propose plans that address the root cause, and this module
+//! simulates them to find out whether they work and how long they take. [`catalog`] and [`volume`]
+//! write the plans that are not simulated. Every plan then passes through [`safety`], which adds
+//! what its effects call for, and has [`script`] write its steps.
 
+mod catalog;
 mod claim;
 mod context;
 mod estimate;
 mod failure;
-mod plan;
 mod pod;
-mod precaution;
-mod protection;
-mod scope;
+mod safety;
 mod script;
 mod simulation;
-mod unobserved;
+mod volume;
 
 pub(crate) use estimate::qualify_recovery;
-pub(crate) use precaution::{complete, reclaim, recreate_volumes};
+pub(crate) use safety::Fix;
 pub(crate) use simulation::Simulation;
+pub(crate) use volume::{reclaim, recreate_volumes, return_to_released};
 
 use crate::diagnostic::action::Action;
-use crate::diagnostic::{Diagnostic, Fix, ManualStep, Risk, RiskKind, Step};
+use crate::diagnostic::plan::{Intent, PlannedStep, Simulated};
+use crate::diagnostic::{Diagnostic, ManualStep, Plan, RiskKind};
 use crate::hypothesis::Question;
 use crate::simulation::{Outcome, Resolution};
 use crate::text::localized;
 use context::Context;
-use plan::{Intent, Plan};
-use script::Script;
-use simulation::{Trial, mounts};
-use std::collections::BTreeSet;
-use tsunagu_convert::Index;
-use tsunagu_convert::data_loss::{Loss, rebind_instructions};
-use tsunagu_convert::text::{format_english_list, format_list, format_object, format_pods};
+use simulation::Trial;
+use tsunagu_convert::text::describe_unnamed;
+use tsunagu_convert::{Index, ObjectRef};
+use tsunagu_effects::{Change, Effects, LossCause, concurrent_writers};
 use tsunagu_i18n::Text;
-use tsunagu_model::cluster::{Eta, Goal, LossKind, PodId};
-use tsunagu_parser::observed::{ClaimStatus, Kind, Observation};
+use tsunagu_model::cluster::Eta;
+use tsunagu_parser::observed::Kind;
 
 /// The maximum number of causes that one fix may address.
 const MAX_CAUSES: usize = 3;
@@ -59,12 +55,35 @@ impl Confidence {
     }
 }
 
+/// Returns the fixes of a diagnostic as they are shown. If none of them keeps the data that is at
+/// risk, the first one does only that.
+pub(crate) fn check_all(index: &Index<'_>, diagnostic: &Diagnostic) -> Vec<Fix> {
+    let subject = diagnostic.subject();
+    let check = |plan: &Plan| {
+        let plan = match plan.rule {
+            Some(rule) => catalog::follow_rule(plan.clone(), rule, diagnostic, index),
+            None => plan.clone(),
+        };
+        Fix::check(index, &subject, plan)
+    };
+    let mut fixes = Vec::from_iter(diagnostic.fixes.iter().map(check));
+    if diagnostic.resolution != Resolution::Healthy && fixes.first().is_none_or(Fix::loses_data) {
+        let follow_up = localized!(
+            "もう一度診断します。ここまでの手順でデータは保護されますが、復旧するとは限りません。",
+            "Run the diagnosis again. The steps above protect the data, but may not be enough to recover."
+        );
+        let follow_up = Some(follow_up).filter(|_| !fixes.is_empty());
+        fixes.splice(..0, Fix::precautions(index, &subject, follow_up));
+    }
+    fixes
+}
+
 /// Returns the fixes that resolve a problem or speed up its recovery, least harmful first.
-pub(crate) fn fixes(index: &Index<'_>, outcome: &Outcome) -> Vec<Fix> {
+pub(crate) fn fixes(index: &Index<'_>, outcome: &Outcome) -> Vec<Plan> {
     simulated_fixes(index, outcome, Confidence::Certain)
 }
 
-fn simulated_fixes(index: &Index<'_>, outcome: &Outcome, confidence: Confidence) -> Vec<Fix> {
+fn simulated_fixes(index: &Index<'_>, outcome: &Outcome, confidence: Confidence) -> Vec<Plan> {
     let assumed = Context::new(index, outcome);
     if outcome.resolution != Resolution::NeedsAction && assumed.proposals().is_empty() {
         return Vec::new();
@@ -76,36 +95,15 @@ fn simulated_fixes(index: &Index<'_>, outcome: &Outcome, confidence: Confidence)
         .map(|outcome| Context { outcome, ..assumed })
         .filter(|context| !context.proposals().is_empty())
         .unwrap_or(assumed);
-    let mut fixes = context.fixes(confidence);
-    for fix in &mut fixes {
-        estimate::qualify_fix(index, context.outcome, fix);
-    }
-    fixes
+    context.fixes(confidence)
 }
 
 /// Returns the fixes for an outcome that is likely but not certain. They have no commands, and
 /// leave out anything that would do harm if the guess is wrong.
-pub(crate) fn tentative_fixes(index: &Index<'_>, outcome: &Outcome) -> Vec<Fix> {
+pub(crate) fn tentative_fixes(index: &Index<'_>, outcome: &Outcome) -> Vec<Plan> {
     let wait = Context::new(index, outcome).wait_for_job();
-    let wait = wait.map(|description| Fix::manual(ManualStep::Other, description));
-    // A proposal that is not risky can still gain risky steps when it is simulated.
-    let mut fixes = simulated_fixes(index, outcome, Confidence::Tentative);
-    fixes.retain(|fix| Confidence::Tentative.allows(&fix.actions) && !fix.harmful);
-    // Repairing a failing operation is harmless, so it needs no warning.
-    let is_harmless = |action: &Action| action.is_repair() || action.is_review();
-    for fix in fixes
-        .iter_mut()
-        .filter(|fix| !fix.actions.iter().all(is_harmless))
-    {
-        let main = fix.main_step();
-        let message = localized!(
-            "先に診断を確認してください。",
-            "Confirm the diagnosis first."
-        );
-        fix.steps[main]
-            .risks
-            .push(RiskKind::WrongTarget.risk(message));
-    }
+    let wait = wait.map(|description| Plan::manual(ManualStep::Other, description));
+    let fixes = simulated_fixes(index, outcome, Confidence::Tentative);
     wait.into_iter().chain(fixes).collect()
 }
 
@@ -116,47 +114,28 @@ fn is_risky(action: &Action) -> bool {
     action.is_destructive() || action.needs_fencing() || matches!(action, Action::RetainVolume(_))
 }
 
-/// Makes data loss the headline if the object's volumes will be deleted even without any action,
-/// and adds the precaution that prevents it.
+/// Makes data loss the headline if the object's volumes will be deleted even without any action.
 pub(crate) fn announce_data_loss(
     index: &Index<'_>,
     outcome: &Outcome,
     diagnostic: &mut Diagnostic,
 ) {
-    let context = Context::new(index, outcome);
-    let before = outcome.forecast.world();
-    let may_be_deleted = context
-        .cluster()
-        .claims
-        .iter()
-        .any(|claim| claim.meta.deletion_requested_at.is_some() || claim.owner.is_some());
-    if !may_be_deleted {
-        return;
-    }
-
-    let Some(without_action) = Simulation::run(before, &[]) else {
-        return;
+    let subject = Context::new(index, outcome).subject();
+    let claims = match subject.kind {
+        Kind::Pod => index.claims_of(&subject),
+        _ => Vec::new(),
     };
-    let mut volumes = context.deleted_volumes(&[], &without_action.settle());
-    volumes.retain(|(id, _)| match outcome.goal {
-        Goal::Pod(pod) => {
-            let claim = before
-                .volume(*id)
-                .and_then(|volume| before.claim(volume.claim?));
-            before
-                .pod(pod)
-                .zip(claim)
-                .is_some_and(|(pod, claim)| mounts(pod, claim))
-        }
-        Goal::Claim(claim) => before
-            .claim(claim)
-            .is_some_and(|claim| claim.volume == Some(*id)),
-        Goal::Volume(volume) => volume == *id,
+    let effects = Effects::of(index, &[Change::Unblock(subject.clone())]);
+    let losses = effects.persistent_losses().filter(|loss| {
+        let claim = &loss.volume.claim;
+        loss.kind.is_deletion()
+            && matches!(loss.cause, LossCause::Terminating | LossCause::Owner)
+            && (claims.contains(claim) || [&claim.name, &loss.volume.name].contains(&&subject.name))
     });
-    for (id, loss) in volumes {
-        diagnostic.alert = std::mem::take(&mut diagnostic.alert).and(&loss.headline());
-        diagnostic.deletes.extend(loss.deleted_volume());
-        diagnostic.precautions.push(context.retain(id, &loss));
+    for loss in losses {
+        let headline = describe_unnamed(loss.headline());
+        diagnostic.alert = std::mem::take(&mut diagnostic.alert).and(&headline);
+        (diagnostic.deletes).push(Kind::Pv.format_object(&loss.volume.name));
     }
 }
 
@@ -181,10 +160,8 @@ struct Harm {
 struct Candidate {
     proposed: Plan,
     /// The plan with its protective steps.
-    protected: Plan,
+    fix: Fix,
     trial: Trial,
-    losses: Vec<Loss>,
-    manual: bool,
 }
 
 impl Candidate {
@@ -193,50 +170,38 @@ impl Candidate {
     }
 
     fn harm(&self) -> Harm {
-        let loses = |kind| {
-            self.losses
-                .iter()
-                .any(|loss| loss.kind == kind && !loss.ephemeral)
+        let fix = &self.fix;
+        let loses = |is_deletion| {
+            let mut losses = fix.losses().iter();
+            losses.any(|loss| !loss.is_ephemeral && loss.kind.is_deletion() == is_deletion)
         };
         Harm {
-            deletes_volume: loses(LossKind::Deleted) || loses(LossKind::PendingDeletion),
+            deletes_volume: loses(true),
             intent: self.proposed.intent,
-            replaces_volume: loses(LossKind::Replaced),
-            risks_corruption: loses(LossKind::ConcurrentWriters) || self.proposed.needs_fencing(),
-            has_any_loss: !self.losses.is_empty(),
+            replaces_volume: loses(false),
+            risks_corruption: !self.trial.corrupted.is_empty() || self.proposed.needs_fencing(),
+            has_any_loss: !fix.losses().is_empty() || !self.trial.corrupted.is_empty(),
             stays_stuck: !self.recovers(),
             stops_pods: !self.trial.stopped.is_empty(),
-            needs_manual_steps: self.manual,
+            needs_manual_steps: fix.has_manual_work(),
             is_temporary: self.proposed.is_temporary,
-            restarts_pods: !self.trial.restarted.is_empty(),
+            restarts_pods: fix.interrupts_pods(),
         }
+    }
+
+    /// Returns whether the fix does no harm if the cause was guessed wrong. A proposal that is not
+    /// risky can still have gained risky steps.
+    fn is_harmless(&self) -> bool {
+        Confidence::Tentative.allows(self.fix.actions())
+            && !self.fix.loses_data()
+            && (self.recovers() || self.trial.stopped.is_empty())
     }
 }
 
-/// Describes a loss as the consequence of a fix with these actions.
-fn loss_risk(loss: &Loss, actions: &[Action]) -> Risk<Text> {
-    let Text { ja, en } = loss.subject();
-    let assigns_volume = |action: &Action| matches!(action.inner(), Action::AssignReleased(_));
-    match loss.kind {
-        LossKind::Replaced if actions.iter().any(assigns_volume) => {
-            RiskKind::DataLoss.risk(localized!(
-                "Pod は {ja} のデータを使えません。",
-                "The pod does not get the data on {en}."
-            ))
-        }
-        LossKind::Replaced => RiskKind::DataLoss.risk(localized!(
-            "この対処により、Pod は {ja} のデータがない空のボリュームで起動します。",
-            "The pod gets an empty volume instead of the data on {en}."
-        )),
-        LossKind::ConcurrentWriters => RiskKind::Corruption.risk(loss.description()),
-        _ => RiskKind::DataLoss.risk(loss.description()),
-    }
-}
-
-/// Returns the last step of a fix after which the workload may not recover.
-fn diagnose_again(trial: &Trial) -> Option<Step<Text>> {
+/// Returns the last instruction of a fix after which the workload may not recover.
+fn diagnose_again(trial: &Trial) -> Option<Text> {
     trial.stuck.as_ref()?;
-    let instruction = match trial.ready {
+    Some(match trial.ready {
         Eta::Uncertain(..) => localized!(
             "もう一度診断します。Pod がスケジュールされるノードと順序によっては、復旧しません。",
             "Run the diagnosis again. Recovery depends on where and in what order pods are scheduled."
@@ -245,15 +210,14 @@ fn diagnose_again(trial: &Trial) -> Option<Step<Text>> {
             "もう一度診断します。これだけでは、おそらくワークロードは復旧しません。",
             "Run the diagnosis again. This alone is probably not enough for the workload to recover."
         ),
-    };
-    Some(Step::supporting(ManualStep::DiagnoseAgain, instruction))
+    })
 }
 
 /// If restarting a node and fencing it need the same other steps, merges the two fixes into one
 /// that tries the restart first.
 fn merge_restart_with_fencing(candidates: &mut Vec<Candidate>) {
     let find = |restart: &Candidate| {
-        let mut actions = restart.protected.actions();
+        let mut actions = restart.fix.actions().to_vec();
         let (step, node) = actions
             .iter()
             .enumerate()
@@ -263,16 +227,18 @@ fn merge_restart_with_fencing(candidates: &mut Vec<Candidate>) {
             })?;
         actions[step] = Action::TaintOutOfService(node.clone());
         let is_same = |other: &Candidate| {
-            other.protected.iter().eq(&actions) && other.recovers() == restart.recovers()
+            other.fix.actions() == actions && other.recovers() == restart.recovers()
         };
-        Some((candidates.iter().position(is_same)?, step, node))
+        Some((candidates.iter().position(is_same)?, node))
     };
     let mut restarts = candidates.iter().enumerate();
-    if let Some((restart, (fence, step, node))) =
+    if let Some((restart, (fence, node))) =
         restarts.find_map(|(index, candidate)| Some((index, find(candidate)?)))
     {
-        let steps = &mut candidates[fence].protected.steps;
-        steps.insert(step, Action::TryRestart(node).into());
+        let steps = &mut candidates[fence].proposed.steps;
+        let taint = Action::TaintOutOfService(node.clone());
+        let position = steps.iter().take_while(|it| it.action != taint).count();
+        steps.insert(position, PlannedStep::from(Action::TryRestart(node)));
         candidates.swap(restart, fence);
         candidates.remove(fence);
     }
@@ -295,7 +261,7 @@ impl Context<'_> {
 
     /// Simulates the proposals and returns the useful ones, least harmful first. A risky proposal
     /// is not simulated for a tentative cause, because it would not be shown.
-    fn fixes(&self, confidence: Confidence) -> Vec<Fix> {
+    fn fixes(&self, confidence: Confidence) -> Vec<Plan> {
         let mut candidates: Vec<_> = self
             .proposals()
             .into_iter()
@@ -339,7 +305,8 @@ impl Context<'_> {
         merge_restart_with_fencing(&mut shown);
         shown
             .into_iter()
-            .map(|candidate| self.describe_candidate(candidate, confidence))
+            .filter(|candidate| confidence == Confidence::Certain || candidate.is_harmless())
+            .map(|candidate| self.conclude(candidate, confidence))
             .collect()
     }
 
@@ -357,38 +324,26 @@ impl Context<'_> {
     }
 
     /// Adds the protective steps to a plan and simulates it. Returns `None` if a step fails.
-    fn simulate_as_is(&self, proposed: Plan) -> Option<Candidate> {
-        let protected = self.protect(proposed.clone())?;
-        let actions = protected.actions();
-        let trial = Trial::run(self.outcome, &actions)?;
-        let losses: Vec<Loss> = trial
-            .losses
-            .iter()
-            .filter(|loss| self.concerns_loss(&actions, **loss))
-            .filter_map(|loss| self.loss(*loss))
-            .collect();
-        let failed_rebind = losses
-            .iter()
-            .find(|loss| loss.kind == LossKind::Replaced && protected.reserves(&loss.volume));
-        if let Some(loss) = failed_rebind {
-            // The PV was reserved, but the recreated PVC still bound to another volume. Simulate
-            // the plan again without that reservation, and rank it as one that abandons the PV.
-            let mut cannot_rebind = proposed.cannot_rebind.clone();
-            cannot_rebind.push(loss.volume.clone());
-            return self.simulate_as_is(Plan {
-                intent: Intent::AbandonVolume,
-                cannot_rebind,
-                ..proposed
-            });
-        }
-        let steps = self.script().steps(&protected.steps);
-        let manual = steps.iter().any(|step| step.work().is_some());
+    fn simulate_as_is(&self, mut proposed: Plan) -> Option<Candidate> {
+        proposed.drop_repeated_steps();
+        let actions = proposed.actions();
+        let after = Simulation::run(self.outcome.forecast.world(), &actions)?.settle();
+        proposed.simulated = Some(Simulated {
+            changes: self.simulated_changes(&actions, &after),
+            ..Simulated::default()
+        });
+        // The plan decides about the PVC that it is for.
+        let own = (self.outcome.root_blocker()).and_then(|it| self.claim(self.claim_to_fix(it)?));
+        let released = own.map(|it| self.index.released_volumes(&it.meta.namespace, it.name()));
+        let released = released.into_iter().flatten();
+        proposed.abandoned = released.map(|pv| pv.meta.name.clone()).collect();
+
+        let fix = Fix::check(self.index, &self.subject(), proposed.clone());
+        let trial = Trial::run(self.outcome, fix.actions())?;
         Some(Candidate {
             proposed,
-            protected,
+            fix,
             trial,
-            losses,
-            manual,
         })
     }
 
@@ -488,151 +443,54 @@ impl Context<'_> {
         })
     }
 
-    fn script(&self) -> Script<'_> {
-        Script::new(self.input, self.namespace().unwrap_or_default())
-    }
-
-    /// Turns a simulated plan into a fix, with its data loss, side effects and recovery time.
-    fn describe_candidate(&self, candidate: Candidate, confidence: Confidence) -> Fix {
+    /// Adds the results of its simulation to a plan.
+    fn conclude(&self, candidate: Candidate, confidence: Confidence) -> Plan {
         let Candidate {
-            protected: mut plan,
+            proposed: mut plan,
+            fix,
             trial,
-            mut losses,
-            ..
         } = candidate;
-        let actions = plan.actions();
+        let actions = fix.actions();
         // The step that powers off the node prevents a second writer.
-        losses.retain(|loss| loss.kind != LossKind::ConcurrentWriters || !plan.needs_fencing());
-        let downtime = self.disruptions(&actions, &trial).into_iter();
-        let mut risks = std::mem::take(&mut plan.risks);
-        risks.extend(losses.iter().map(|loss| loss_risk(loss, &actions)));
-        risks.extend(downtime.map(|message| RiskKind::Downtime.risk(message)));
-        risks.extend(self.unassigned_predecessors(&actions));
-        risks.dedup();
-        if confidence == Confidence::Tentative {
-            plan.omit_commands(|action| !action.is_review() && !action.is_manual());
+        if !plan.needs_fencing() {
+            let volumes = trial.corrupted.iter();
+            for volume in volumes.filter_map(|id| self.cluster().volumes.at(id.index())) {
+                let message = describe_unnamed(concurrent_writers(&volume.meta.name));
+                plan.risks.push(RiskKind::Corruption.risk(message));
+            }
+        }
+        // Repairing a failing operation is harmless, so it needs no warning.
+        plan.is_tentative = confidence == Confidence::Tentative;
+        if plan.is_tentative && !actions.iter().all(|it| it.is_repair() || it.is_review()) {
+            let message = localized!(
+                "先に診断を確認してください。",
+                "Confirm the diagnosis first."
+            );
+            plan.warn_about(RiskKind::WrongTarget, [message]);
         }
 
-        let mut steps = self.script().steps(&plan.steps);
-        let first_change = steps.iter().position(|step| !step.is_precaution);
-        let last = steps.len().saturating_sub(1);
-        if let Some(step) = steps.get_mut(first_change.unwrap_or(last)) {
-            step.risks.extend(risks);
-        }
-        // A user who deletes the PVC on purpose does not expect its pods to recover.
-        if plan.intent != Intent::FinishDeletion {
-            steps.extend(diagnose_again(&trial));
-        }
-
-        let consumer_note = self.first_consumer_note(&actions);
+        let consumer_note = self.first_consumer_note(actions);
         let is_predictable = consumer_note.is_none()
             && trial.stuck.is_none()
-            && steps.iter().all(|step| step.work().is_none());
-        let delay = actions.iter().map(Action::extra_delay).max().unwrap_or(0);
-        let recovery_secs = match trial.ready {
-            Eta::Within(earliest, latest) if is_predictable => {
-                Some([earliest.as_secs_ceil(), latest.as_secs_ceil() + delay])
-            }
-            _ => None,
-        };
-        let volumes = |is_selected: fn(LossKind) -> bool| {
-            let selected = losses.iter().filter(|loss| is_selected(loss.kind));
-            let mut names =
-                Vec::from_iter(selected.map(|loss| Kind::Pv.format_object(&loss.volume)));
-            names.dedup();
-            names
-        };
+            && !plan.is_tentative
+            && !fix.has_manual_work()
+            && estimate::is_covered(self.index, self.outcome, actions, &mut plan.notes);
         plan.notes.extend(consumer_note);
-        plan.notes.dedup();
-        Fix {
-            steps,
-            recovery_secs,
-            notes: plan.notes,
-            deletes: volumes(LossKind::is_deletion),
-            strands: volumes(|kind| kind == LossKind::Replaced),
-            harmful: (trial.stuck.is_some() && !trial.stopped.is_empty())
-                || losses
-                    .iter()
-                    .any(|loss| loss.kind != LossKind::ConcurrentWriters && !loss.ephemeral),
-            rule: plan.rule,
-            actions,
-        }
-    }
-
-    /// Returns a warning if a fix gives a Pending PVC a volume other than the Released PV that
-    /// probably has its data. The names do not prove that, so it is not counted as a loss.
-    fn unassigned_predecessors(&self, actions: &[Action]) -> Option<Risk<Text>> {
-        let claims = self.cluster().claims.iter();
-        let mut names = Vec::new();
-        for claim in claims.filter(|claim| claim.status.is(ClaimStatus::Pending)) {
-            let binds = |action: &Action| matches!(action.inner(), Action::AssignReleased(pv) | Action::ReclaimVolume(pv) if pv.claim.name == claim.name());
-            if !actions.iter().any(binds) {
-                names.extend(self.index.predecessors(claim).map(|pv| &*pv.meta.name));
-            }
-        }
-        let (ja, en) = (format_list(&names), format_english_list(&names));
-        let message = localized!(
-            "以前のインストールのデータが Released の PV({ja})にあるようです。別のボリュームを得た Pod は、そのデータなしで起動します。",
-            "The data of an earlier installation appears to be on Released PVs ({en}). A pod that gets another volume starts without it."
-        );
-        (!names.is_empty()).then(|| RiskKind::DataLoss.risk(message))
-    }
-
-    /// Returns warnings about the pods that a fix stops or restarts.
-    fn disruptions(&self, actions: &[Action], trial: &Trial) -> Vec<Text> {
-        // The simulation may have only some of a workload's pods, so name the workload instead.
-        let shutdowns: Vec<&Action> = actions
-            .iter()
-            .filter(|action| matches!(action.inner(), Action::Scale(_, 0)))
-            .collect();
-        // The risk of a catalog rule already says that its fix stops the workload.
-        let is_implied = actions.iter().any(Action::is_repair);
-        let workloads = shutdowns
-            .iter()
-            .filter(|_| !is_implied)
-            .filter_map(|action| {
-                let action = action.inner();
-                let workload = action.workload()?;
-                let name = format_object(workload.kind, &workload.name);
-                Some(localized!(
-                    "この対処により、再びスケールアップするまで {name} の Pod はすべて停止します。",
-                    "This fix stops all pods of {name} until you scale it up again."
-                ))
-            });
-        let list_pods = |pods: &BTreeSet<PodId>| {
-            let names: Vec<_> = pods
-                .iter()
-                .filter_map(|id| self.pod(*id))
-                .filter(|pod| !shutdowns.iter().any(|step| step.may_stop(self.input, pod)))
-                .map(|pod| self.qualified_name(&pod.meta, pod.name()))
-                .collect();
-            let names: Vec<&str> = names.iter().map(String::as_str).collect();
-            (!names.is_empty()).then(|| (format_list(&names), format_pods(&names)))
-        };
-        let stopped = list_pods(&trial.stopped).map(|(ja, en)| {
-            localized!(
-                "この対処により、{ja} は停止します。",
-                "This fix stops {en}."
-            )
+        let delay = actions.iter().map(Action::extra_delay).max().unwrap_or(0);
+        let displaced = trial.stopped.iter().filter_map(|id| self.pod(*id));
+        plan.simulated = Some(Simulated {
+            recovery_secs: match trial.ready {
+                Eta::Within(earliest, latest) if is_predictable => {
+                    Some([earliest.as_secs_ceil(), latest.as_secs_ceil() + delay])
+                }
+                _ => None,
+            },
+            displaced: displaced.map(ObjectRef::from_object).collect(),
+            // A user who deletes the PVC on purpose does not expect its pods to recover.
+            follow_up: diagnose_again(&trial).filter(|_| plan.intent != Intent::FinishDeletion),
+            ..plan.simulated.unwrap_or_default()
         });
-        let restarted = list_pods(&(&trial.restarted - &trial.stopped)).map(|(ja, en)| {
-            localized!(
-                "この対処により、{ja} は再起動します。",
-                "This fix restarts {en}."
-            )
-        });
-        let mut stopped_pods = trial.stopped.iter().filter_map(|id| self.pod(*id));
-        let failed_job = stopped_pods
-            .find(|pod| self.input.job_without_retries(pod).is_some())
-            .and_then(|pod| {
-                let (_, job) = pod.controller()?;
-                Some(localized!(
-                    "Job {job} は再試行が残っていない（backoffLimit）ため、失敗します。",
-                    "Job {job} then fails because it has no retries left (backoffLimit)."
-                ))
-            });
-        let pods = [stopped, failed_job, restarted].into_iter().flatten();
-        workloads.chain(pods).collect()
+        plan
     }
 }
 

@@ -43,10 +43,8 @@ impl fmt::Display for Target {
 /// A type of object that can be diagnosed. Displayed as in `deployment/web`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ResourceType {
-    /// A pod, PVC, PV, node or one of [`Kind::WORKLOADS`].
+    /// A pod, PVC, PV, node, CronJob or one of [`Kind::WORKLOADS`].
     Kind(Kind),
-    /// A CronJob. It is known only from the owner references of its Jobs.
-    CronJob,
     /// A ReplicationController. It is known only from the owner references of its pods.
     ReplicationController,
 }
@@ -63,7 +61,7 @@ impl ResourceType {
         ResourceType::Kind(Kind::Pvc),
         ResourceType::Kind(Kind::Pv),
         ResourceType::Kind(Kind::Node),
-        ResourceType::CronJob,
+        ResourceType::Kind(Kind::CronJob),
         ResourceType::ReplicationController,
     ];
 
@@ -76,7 +74,6 @@ impl ResourceType {
         let (name, group) = name.split_once('.').unwrap_or((&name, ""));
         let api = ApiKind::from_name(name)?;
         let resource = match api.name {
-            "CronJob" => ResourceType::CronJob,
             "ReplicationController" => ResourceType::ReplicationController,
             _ => ResourceType::Kind(api.kind),
         };
@@ -96,7 +93,7 @@ impl ResourceType {
     pub fn kind(self) -> Kind {
         match self {
             ResourceType::Kind(kind) => kind,
-            ResourceType::CronJob | ResourceType::ReplicationController => Kind::Other,
+            ResourceType::ReplicationController => Kind::Other,
         }
     }
 }
@@ -105,7 +102,6 @@ impl fmt::Display for ResourceType {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             ResourceType::Kind(kind) => kind.short_name(),
-            ResourceType::CronJob => "cronjob",
             ResourceType::ReplicationController => "replicationcontroller",
         })
     }

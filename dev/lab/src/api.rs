@@ -1,8 +1,9 @@
 //! Requests to the API server. Objects are plain JSON, so that the code reads like a manifest.
 
 use k8s_openapi::api::{
-    apps::v1 as apps, batch::v1::Job, coordination::v1::Lease, core::v1 as core,
-    policy::v1::PodDisruptionBudget, scheduling::v1::PriorityClass, storage::v1 as storage,
+    apps::v1 as apps, autoscaling::v2::HorizontalPodAutoscaler, batch::v1 as batch,
+    coordination::v1::Lease, core::v1 as core, policy::v1::PodDisruptionBudget,
+    scheduling::v1::PriorityClass, storage::v1 as storage,
 };
 use k8s_openapi::jiff::Timestamp;
 use kube::api::{
@@ -30,6 +31,8 @@ pub(crate) enum Kind {
     DaemonSet,
     ControllerRevision,
     Job,
+    CronJob,
+    Autoscaler,
     DisruptionBudget,
     Quota,
     LimitRange,
@@ -55,7 +58,9 @@ impl Kind {
             Kind::ReplicaSet => ApiResource::erase::<apps::ReplicaSet>,
             Kind::DaemonSet => ApiResource::erase::<apps::DaemonSet>,
             Kind::ControllerRevision => ApiResource::erase::<apps::ControllerRevision>,
-            Kind::Job => ApiResource::erase::<Job>,
+            Kind::Job => ApiResource::erase::<batch::Job>,
+            Kind::CronJob => ApiResource::erase::<batch::CronJob>,
+            Kind::Autoscaler => ApiResource::erase::<HorizontalPodAutoscaler>,
             Kind::DisruptionBudget => ApiResource::erase::<PodDisruptionBudget>,
             Kind::Quota => ApiResource::erase::<core::ResourceQuota>,
             Kind::LimitRange => ApiResource::erase::<core::LimitRange>,

@@ -12,7 +12,7 @@ use std::time::{Duration, Instant};
 use tokio::sync::watch;
 use tokio::time::{sleep, timeout};
 
-const WATCHED: [Kind; 12] = [
+const WATCHED: [Kind; 13] = [
     Kind::Namespace,
     Kind::Node,
     Kind::Pod,
@@ -20,6 +20,7 @@ const WATCHED: [Kind; 12] = [
     Kind::Volume,
     Kind::Attachment,
     Kind::StorageClass,
+    Kind::CsiDriver,
     Kind::Deployment,
     Kind::StatefulSet,
     Kind::DaemonSet,
@@ -44,6 +45,20 @@ pub(crate) struct Object {
 impl Object {
     pub(crate) fn name(&self) -> &str {
         &self.key.name
+    }
+
+    /// Returns the `persistentVolumeClaim` of each of a pod's volumes. An ephemeral volume is
+    /// written as one.
+    pub(crate) fn claim_sources(&self) -> impl Iterator<Item = Value> {
+        self.spec["volumes"].items().filter_map(|volume| {
+            let own = || serde_json::json!({"claimName": format!("{}-{}", self.name(), volume["name"].text())});
+            (volume.get("persistentVolumeClaim").cloned()).or_else(|| volume.get("ephemeral").map(|_| own()))
+        })
+    }
+
+    pub(crate) fn claim_names(&self) -> impl Iterator<Item = String> {
+        self.claim_sources()
+            .map(|source| source["claimName"].text().into())
     }
 
     pub(crate) fn is_terminating(&self) -> bool {

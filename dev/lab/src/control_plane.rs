@@ -77,7 +77,8 @@ impl Speed {
                 --node-monitor-period=500ms --node-monitor-grace-period=10s --node-eviction-rate=100
                 --controllers=deployment,replicaset,statefulset,daemonset,job,disruption
                 --controllers=namespace,resourcequota,garbagecollector,podgc,nodelifecycle
-                --controllers=taint-eviction-controller,attachdetach
+                --controllers=taint-eviction-controller,attachdetach,ephemeral-volume
+                --controllers=horizontalpodautoscaling --horizontal-pod-autoscaler-sync-period=500ms
                 --controllers=persistentvolume-binder,pv-protection,pvc-protection"
             }
             _ => "--config=scheduler.yaml --pod-max-in-unschedulable-pods-duration=5s",

@@ -5,6 +5,7 @@
 //! not used to determine the actual result.
 
 mod cluster;
+mod complication;
 mod dump;
 mod faults;
 mod generate;

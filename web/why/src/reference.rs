@@ -140,6 +140,7 @@ fn diagnosis_link(lang: Lang) -> Html {
 mod tests {
     use super::*;
     use std::collections::BTreeSet;
+    use tsunagu_why::LocalizedFix;
 
     #[test]
     fn every_lesson_of_a_rule_exists() {
@@ -161,12 +162,11 @@ mod tests {
             let Some(rule) = page.rule else { continue };
             let html = render(html! { <ReferencePage ..page /> });
             let rules = Vec::from_iter(catalog().causes(rule).chain([rule]));
-            let risks = rules.iter().flat_map(|rule| {
-                let implied = rule.implies.and_then(|action| action.risk());
-                rule.risk.iter().chain(implied)
-            });
+            let fixes = rules.iter().map(|it| LocalizedFix::of_rule(it, page.lang));
+            let risks = fixes.map(|fix| fix.risks().count());
             let shown = html.matches(r#"class="risk""#).count();
-            assert_eq!(shown, risks.count(), "{}", rule.id);
+            assert_eq!(shown, risks.sum::<usize>(), "{}", rule.id);
+            assert!(shown >= rules.iter().flat_map(|rule| &rule.risk).count());
             assert_eq!(html.matches(r#"class="fix""#).count(), rules.len());
             if let Some(lesson) = &rule.lesson {
                 let url = site_url(&paths::lesson(lesson, page.lang));

@@ -20,7 +20,7 @@ confirm:
 fix:
   en: Read the driver's upgrade notes, and save the CSIDriver that the error names.
   ja: ドライバーのアップグレード手順を確認し、エラーに示された CSIDriver を保存します。
-  command: kubectl get csidriver DRIVER_NAME -o yaml > csidriver-backup.yaml
+  command: kubectl get csidriver DRIVER_NAME -o yaml > csidriver-DRIVER_NAME.yaml
 then:
   - en: Delete only that object, and immediately repeat the upgrade.
     ja: そのオブジェクトだけを削除し、すぐにアップグレードをやり直します。

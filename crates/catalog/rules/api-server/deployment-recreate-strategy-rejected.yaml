@@ -24,7 +24,7 @@ fix:
     Remove rollingUpdate and change the type in one request, then apply your change again. If a
     chart renders rollingUpdate, also set it to null in the values.
   ja: 1 回のリクエストで rollingUpdate を取り除いて type を変更し、変更をもう一度適用します。チャートが rollingUpdate を出力する場合は、values でも null に設定します。
-  command: kubectl patch WORKLOAD -n NAMESPACE -p '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'
+  action: use-recreate-strategy
 risk:
   en: With the Recreate strategy, each update causes brief downtime.
   ja: Recreate では、更新のたびに短いダウンタイムが発生します。

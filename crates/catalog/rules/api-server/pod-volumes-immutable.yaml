@@ -27,6 +27,7 @@ fix:
     StatefulSet replaces a deleted pod automatically. If a webhook rewrites the volumes, exclude the
     pod from that webhook.
   ja: 意図しない変更であれば元に戻します。そうでなければ、PVC を残したまま Pod を再作成します。StatefulSet の Pod は、削除すると自動で再作成されます。Webhook がボリュームを書き換えている場合は、その Pod を対象から外します。
+  by_hand: [stop-pods]
 risk:
   en: >-
     Recreating the pod interrupts it and deletes its emptyDir data. Renaming a volumeClaimTemplate

@@ -26,14 +26,14 @@ fix:
     Revert the change, because a PV's source cannot be patched. To use the new settings, first
     protect the old PV's data.
   ja: PV のソースは変更できないため、変更を元に戻します。新しい設定を使う場合は、先に古い PV のデータを保護します。
-  command: kubectl patch pv PV_NAME -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
+  action: retain-pv
 then:
-  - en: Create a PV and a PVC under new names. Stop the workload, and switch it to the new PVC.
-    ja: 新しい名前で PV と PVC を作成します。ワークロードを停止してから、新しい PVC に切り替えます。
+  - en: Create a PV and a PVC under new names. Stop the workload, switch it to the new PVC, and start it.
+    ja: 新しい名前で PV と PVC を作成します。ワークロードを停止してから、新しい PVC に切り替えて起動します。
+    by_hand: [stop-workload, start-workload]
 risk:
   en: Deleting the old PV or PVC before you set Retain can delete the storage.
   ja: Retain に設定する前に古い PV や PVC を削除すると、ストレージも削除されることがあります。
-implies: scale-to-zero
 lesson: reclaim
 sources:
   - https://github.com/ceph/ceph-csi/blob/52fcb7b00c3d586c12c05593b1c73ad2c42b171f/vendor/k8s.io/kubernetes/pkg/apis/core/validation/validation.go

@@ -21,12 +21,13 @@ confirm:
 fix:
   en: If you need the data, first protect the PV.
   ja: データが必要な場合は、先に PV を保護します。
-  command: kubectl patch pv PV_NAME -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
+  action: retain-pv
 then:
   - en: >-
       Remove the pods or old Jobs that use the PVC. When the old object is gone, run your command
       again.
     ja: PVC を使っている Pod や古い Job を削除します。古いオブジェクトがなくなったら、コマンドをもう一度実行します。
+    by_hand: [stop-pods]
     risky: true
 risk:
   en: >-

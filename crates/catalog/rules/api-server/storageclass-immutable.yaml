@@ -24,7 +24,7 @@ confirm:
 fix:
   en: These fields cannot be patched. Save the StorageClass.
   ja: これらのフィールドは変更できません。StorageClass を保存します。
-  command: kubectl get storageclass STORAGE_CLASS -o yaml > storageclass-backup.yaml
+  command: kubectl get storageclass STORAGE_CLASS -o yaml > storageclass-STORAGE_CLASS.yaml
 then:
   - en: Delete it, and apply your change again. Only new volumes get the new settings.
     ja: StorageClass を削除し、変更をもう一度適用します。新しい設定は、新しいボリュームにだけ反映されます。

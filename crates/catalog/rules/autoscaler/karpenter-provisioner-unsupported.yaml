@@ -24,6 +24,7 @@ fix:
     Create this StorageClass, and recreate the Pending PVC with it. For existing data, restore a
     snapshot into a new PVC.
   ja: 次の StorageClass を作成し、Pending の PVC をそのクラスで再作成します。既存のデータは、スナップショットから新しい PVC に復元します。
+  by_hand: [recreate-pvc]
   yaml: |
     apiVersion: storage.k8s.io/v1
     kind: StorageClass

@@ -25,7 +25,7 @@ fix:
     Copy any data that you need out of the listed pods' emptyDir volumes. Check the NODE with
     tsunagu what-if drain, and then drain it.
   ja: 表示された Pod の emptyDir から、必要なデータをコピーします。tsunagu what-if drain で NODE を確認してから drain します。
-  command: kubectl drain NODE --ignore-daemonsets --delete-emptydir-data --timeout=10m
+  action: drain-node
 risk:
   en: >-
     Draining deletes emptyDir data. A database whose chart has persistence disabled keeps all its
@@ -55,6 +55,7 @@ causes:
     fix:
       en: Move any data that you need to a PVC. Then allow the pod to be evicted.
       ja: 必要なデータを PVC に移します。その後、Pod の退避を許可します。
+      by_hand: [change-pod-template]
       yaml: |
         # Pod template
         metadata:
@@ -65,7 +66,6 @@ causes:
         Replacing the pod deletes its emptyDir data, and removing the node deletes its hostPath
         data.
       ja: Pod を置き換えると emptyDir のデータが、ノードを削除すると hostPath のデータが失われます。
-    implies: change-pod-template
     examples:
       - >-
         Node worker-1 cannot be removed: pod with local storage present: traefik-b67d8d13f-9md5h

@@ -28,6 +28,7 @@ fix:
 then:
   - en: Recreate the PVC with this StorageClass.
     ja: この StorageClass で PVC を作り直します。
+    by_hand: [recreate-pvc]
     yaml: |
       apiVersion: storage.k8s.io/v1
       kind: StorageClass

@@ -52,6 +52,7 @@ fix:
     StorageClass parameters cannot be changed, so create a new class without the rejected setting,
     and recreate the PVC with it. This one gives 3,000 IOPS at any size.
   ja: StorageClass のパラメーターは変更できないため、拒否された設定を含まない新しいクラスを作成し、PVC を作り直します。次のクラスでは、サイズにかかわらず 3,000 IOPS になります。
+  by_hand: [recreate-pvc]
   yaml: |
     apiVersion: storage.k8s.io/v1
     kind: StorageClass

@@ -36,7 +36,7 @@ then:
   - en: Delete the pod so that it moves to another node in the same zone.
     ja: Pod を削除して、同じゾーンの別のノードに移動させます。
     risky: true
-    command: kubectl delete pod POD_NAME -n NAMESPACE --wait=false
+    action: delete-pod
   - en: Once it is running, uncordon the node.
     ja: Pod が起動したら、ノードを uncordon します。
     command: kubectl uncordon NODE_NAME

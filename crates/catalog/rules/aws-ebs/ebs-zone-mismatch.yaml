@@ -27,12 +27,12 @@ fix:
     Run the pod in the volume's zone, adding a node there if necessary. To prevent this, give static
     PVs a nodeAffinity, and use WaitForFirstConsumer for new volumes.
   ja: ボリュームのゾーンで Pod を動かします。必要であれば、そのゾーンにノードを追加します。再発を防ぐには、静的な PV に nodeAffinity を設定し、新しいボリュームには WaitForFirstConsumer を使います。
+  by_hand: [change-pod-template]
   yaml: |
     # Pod template
     spec:
       nodeSelector:
         topology.kubernetes.io/zone: VOLUME_ZONE
-implies: change-pod-template
 lesson: volumes
 sources:
   - https://github.com/kubernetes-sigs/aws-ebs-csi-driver/issues/52

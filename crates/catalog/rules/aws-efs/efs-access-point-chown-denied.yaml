@@ -35,13 +35,13 @@ fix:
     init container that runs chown. For new PVCs, you can set uid and gid in the StorageClass
     instead.
   ja: Pod をアクセスポイントの UID と GID(ボリュームで ls -ln を実行すると確認できます)で動かし、chown を実行する Init コンテナを無効にします。新しい PVC では、代わりに StorageClass に uid と gid を設定できます。
+  by_hand: [change-pod-template]
   yaml: |
     # Pod template
     spec:
       securityContext:
         runAsUser: UID
         runAsGroup: GID
-implies: change-pod-template
 sources:
   - https://github.com/kubernetes-sigs/aws-efs-csi-driver/issues/300
   - https://github.com/kubernetes-sigs/aws-efs-csi-driver/blob/a4fc67600be60d0f8350dc9459e55ff04e9aa944/docs/parameters.md

@@ -27,6 +27,7 @@ fix:
     Create a StorageClass with a shorter basePath without a trailing slash, and shorten or omit
     subPathPattern. Recreate the Pending PVC with it.
   ja: 末尾にスラッシュのない短い basePath の StorageClass を作成し、subPathPattern は短くするか省略します。その StorageClass で Pending の PVC を再作成します。
+  by_hand: [recreate-pvc]
 risk:
   en: Recreate only a PVC that is still Pending. Deleting a Bound PVC can delete its data.
   ja: 再作成するのは Pending のままの PVC だけにしてください。Bound の PVC を削除すると、データも削除されることがあります。

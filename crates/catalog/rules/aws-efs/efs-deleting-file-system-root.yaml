@@ -23,7 +23,7 @@ confirm:
 fix:
   en: Stop the retries now. Set every EFS PV to Retain, starting with the Released ones.
   ja: すぐに再試行を止めます。Released のものから順に、EFS のすべての PV を Retain にします。
-  command: kubectl patch pv PV_NAME -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
+  action: retain-pv
 then:
   - en: Stop the driver from deleting directories.
     ja: ドライバーがディレクトリを削除しないようにします。

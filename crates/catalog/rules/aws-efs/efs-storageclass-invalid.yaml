@@ -35,6 +35,7 @@ fix:
     and recreate the PVC with it. For a static PV, instead make the PVC's storageClassName, access
     mode and size match the PV.
   ja: StorageClass のパラメーターは変更できないため、既存のファイルシステムを指定した新しいクラスを作成し、PVC を作り直します。静的な PV では、代わりに PVC の storageClassName、アクセスモード、サイズを PV に合わせます。
+  by_hand: [recreate-pvc]
   yaml: |
     apiVersion: storage.k8s.io/v1
     kind: StorageClass

@@ -25,6 +25,7 @@ fix:
     Drain and reboot the node to release the ports, then uncordon it. Upgrade the EFS CSI driver,
     because older versions leak tunnels.
   ja: ノードをドレインして再起動し、ポートを解放します。その後、ノードを uncordon します。古いバージョンではトンネルが残るため、EFS CSI ドライバーをアップグレードします。
+  by_hand: [drain-node]
 risk:
   en: >-
     Draining a node restarts its pods and deletes their emptyDir data. Upgrading the driver can hang

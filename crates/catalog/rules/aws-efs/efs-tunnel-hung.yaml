@@ -35,12 +35,13 @@ confirm:
 fix:
   en: Restart the workload to remount the volume.
   ja: ワークロードを再起動して、ボリュームをマウントし直します。
-  command: kubectl rollout restart WORKLOAD -n NAMESPACE
+  action: restart-workload
 then:
   - en: >-
       If it stays stuck, drain, reboot and uncordon the node. To prevent this, raise the memory
       limit of efs-csi-node and upgrade the driver.
     ja: 止まったままの場合は、ノードをドレインして再起動し、uncordon します。再発を防ぐには、efs-csi-node のメモリ制限を引き上げ、ドライバーをアップグレードします。
+    by_hand: [drain-node]
 risk:
   en: >-
     Writes that have not reached EFS are lost, and cannot be backed up. Draining deletes emptyDir

@@ -25,6 +25,7 @@ fix:
     volumeHandle cannot be changed, so replace the PV and PVC. Without an access point, use only the
     file system ID, optionally followed by :/path.
   ja: volumeHandle は変更できないため、PV と PVC を置き換えます。アクセスポイントを使わない場合は、ファイルシステム ID だけを指定し、必要に応じて :/path を続けます。
+  by_hand: [recreate-pv]
   yaml: |
     # PersistentVolume
     spec:

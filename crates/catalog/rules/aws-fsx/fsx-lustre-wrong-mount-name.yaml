@@ -27,6 +27,7 @@ fix:
     volumeAttributes cannot be changed, so replace the PV and PVC. aws fsx describe-file-systems
     shows the values.
   ja: volumeAttributes は変更できないため、PV と PVC を置き換えます。値は aws fsx describe-file-systems で確認できます。
+  by_hand: [recreate-pv]
   yaml: |
     # PersistentVolume
     spec:

@@ -24,6 +24,7 @@ fix:
     Add the bucket's region to the PV's mount options. If bucketName is wrong, replace the PV and
     PVC, because it cannot be changed.
   ja: PV のマウントオプションにバケットのリージョンを追加します。bucketName が誤っている場合は、変更できないため、PV と PVC を置き換えます。
+  by_hand: [recreate-pv]
   yaml: |
     # PersistentVolume
     spec:

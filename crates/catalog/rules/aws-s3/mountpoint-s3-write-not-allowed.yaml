@@ -27,6 +27,7 @@ fix:
     Add the option that you need to the PV's mount options, and restart the pods. If the application
     needs renames or random writes, use EBS or EFS.
   ja: 必要なオプションを PV のマウントオプションに追加し、Pod を再起動します。名前の変更やランダム書き込みが必要なアプリケーションには、EBS か EFS を使います。
+  by_hand: [stop-pods]
   yaml: |
     # PersistentVolume
     spec:

@@ -44,6 +44,7 @@ fix:
     If the disk is an unmanaged VHD, first convert it to a managed disk. Recreate the PV with the
     managed disk's full resource ID, exactly as az disk show prints it.
   ja: アンマネージドの VHD であれば、先にマネージドディスクに変換します。az disk show が表示するとおりの完全なリソース ID で、PV を再作成します。
+  by_hand: [recreate-pv]
 risk:
   en: >-
     A PV's volume source cannot be edited. Before you recreate the PV or its PVC, set

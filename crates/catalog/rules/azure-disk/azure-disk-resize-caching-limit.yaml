@@ -26,12 +26,12 @@ fix:
     in volumeAttributes.
   ja: >-
     ワークロードを停止し、ディスクがデタッチされた状態で拡張させてから、ワークロードを再開します。アタッチに失敗する場合は、ドライバーをアップグレードするか、volumeAttributes に cachingMode: None を指定して PV を再作成します。
+  by_hand: [stop-workload, recreate-pv, start-workload]
 risk:
   en: >-
     Stopping the workload to resize the disk causes downtime. Set persistentVolumeReclaimPolicy to
     Retain before you stop the workload or recreate the PV or PVC, or the disk can be deleted.
   ja: リサイズのためにワークロードを停止すると、ダウンタイムが発生します。停止や PV、PVC の再作成の前に persistentVolumeReclaimPolicy を Retain にしてください。そうしないとディスクが削除されることがあります。
-implies: scale-to-zero
 sources:
   - https://github.com/kubernetes-sigs/azuredisk-csi-driver/issues/3072
   - https://github.com/kubernetes-sigs/azuredisk-csi-driver/blob/d983d613b/docs/driver-parameters.md

@@ -26,16 +26,16 @@ confirm:
 fix:
   en: Scale the workload to zero.
   ja: ワークロードを 0 にスケールします。
-  command: kubectl scale WORKLOAD -n NAMESPACE --replicas=0
+  action: stop-workload
 then:
   - en: >-
       When the PV shows the new size, scale back up. A current CSI driver can expand most disks
       online.
     ja: PV に新しいサイズが表示されたら、レプリカ数を元に戻します。現行の CSI ドライバーは、ほとんどのディスクをオンラインで拡張できます。
+    action: start-workload
 risk:
   en: Scaling to zero stops the workload.
   ja: レプリカ数を 0 にするとワークロードが停止します。
-implies: scale-to-zero
 sources:
   - https://github.com/Azure/AKS/issues/1477
   - https://github.com/kubernetes/kubernetes/issues/96706

@@ -25,12 +25,12 @@ fix:
     Run the pod in the disk's zone, and keep a node there. ZONE is the region and the disk zone in
     the message, such as eastus-2.
   ja: Pod をディスクのゾーンで実行し、そのゾーンにノードを確保します。ZONE は、eastus-2 のように、リージョンとメッセージにあるディスクのゾーンをつなげた値です。
+  by_hand: [change-pod-template]
   yaml: |
     # Pod template
     spec:
       nodeSelector:
         topology.disk.csi.azure.com/zone: ZONE
-implies: change-pod-template
 lesson: volumes
 sources:
   - https://github.com/MicrosoftDocs/SupportArticles-docs/blob/051c368bc34a352ef8041b35156c0ed7fc3c020a/support/azure/azure-kubernetes/storage/fail-to-mount-azure-disk-volume.md

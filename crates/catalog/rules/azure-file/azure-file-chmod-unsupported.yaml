@@ -56,6 +56,7 @@ then:
       To remount the volume, stop all pods on the node that use it. For databases, prefer an Azure
       Disk.
     ja: ボリュームを再マウントするには、ノード上でそれを使うすべての Pod を停止します。データベースには Azure Disk をおすすめします。
+    by_hand: [stop-pods]
 risk:
   en: The new owner and modes apply to every pod that uses the PV.
   ja: 新しい所有者とモードは、その PV を使うすべての Pod に適用されます。

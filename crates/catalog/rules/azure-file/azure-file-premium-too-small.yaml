@@ -26,6 +26,7 @@ confirm:
 fix:
   en: Recreate the Pending PVC with at least 100Gi, or with a Standard_LRS StorageClass.
   ja: 100Gi 以上を要求するか Standard_LRS の StorageClass を指定して、Pending の PVC を再作成します。
+  by_hand: [recreate-pvc]
 risk:
   en: >-
     Premium shares are billed by provisioned size. Recreate only a PVC that is still Pending;

@@ -39,6 +39,7 @@ fix:
     and give the cluster's identity access to the account. Alternatively, omit storageAccount so
     that the driver creates one, or create the account in the node resource group.
   ja: resourceGroup にアカウントのグループを設定した新しい StorageClass で Pending の PVC を再作成し、クラスターの ID にアカウントへのアクセス権を付与します。storageAccount を省略してドライバーに作成させるか、ノードリソースグループにアカウントを作成する方法もあります。
+  by_hand: [recreate-pvc]
 risk:
   en: >-
     StorageClass parameters cannot be edited. Recreate only a PVC that is still Pending; deleting a

@@ -36,6 +36,7 @@ fix:
     and recreate the Pending PVC with it. Give the cluster's identity Network Contributor on the
     subnet, and upgrade an old driver.
   ja: vnetResourceGroup、vnetName、subnetName を azure.json に設定するか、新しい StorageClass に設定して Pending の PVC を再作成します。クラスターの ID にサブネットの Network Contributor を付与し、古いドライバーはアップグレードします。
+  by_hand: [recreate-pvc]
 risk:
   en: >-
     Adding a service endpoint reroutes the subnet's storage traffic, which can then bypass a

@@ -36,18 +36,18 @@ confirm:
 fix:
   en: Scale every workload that uses the volume on that node to zero.
   ja: そのノードでこのボリュームを使うワークロードを、すべて 0 にスケールします。
-  command: kubectl scale WORKLOAD -n NAMESPACE --replicas=0
+  action: stop-workload
 then:
   - en: >-
       When all their pods are gone, scale back up. If the error remains, drain and reboot the node.
     ja: Pod がすべて消えたら、レプリカ数を戻します。エラーが続く場合は、ノードをドレインして再起動します。
-    command: kubectl scale WORKLOAD -n NAMESPACE --replicas=REPLICAS
+    action: start-workload
+    by_hand: [drain-node]
 risk:
   en: >-
     Remounting discards the writes that the evicted client had not flushed. They cannot be backed
     up.
   ja: 再マウントすると、切断されたクライアントが書き出していなかったデータは失われます。このデータはバックアップできません。
-implies: scale-to-zero
 lesson: volumes
 sources:
   - https://github.com/ceph/ceph-csi/pull/2884

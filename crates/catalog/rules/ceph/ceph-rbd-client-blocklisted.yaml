@@ -31,6 +31,7 @@ fix:
     power it off and on. Only after that, remove any out-of-service taint and, if the node's address
     is still on the blocklist, set its NetworkFence to Unfenced. Finally, uncordon the node.
   ja: エラーがプロビジョナーから出ている場合は、その Pod だけを再起動します。それ以外の場合は、ノードをドレインし、電源を切ってから入れ直します。その後で初めて out-of-service の Taint を外し、アドレスが登録されたままなら NetworkFence を Unfenced にします。最後にノードを uncordon します。
+  by_hand: [drain-node]
 risk:
   en: >-
     Unfencing the node or clearing the blocklist before you power-cycle the node lets stale writes

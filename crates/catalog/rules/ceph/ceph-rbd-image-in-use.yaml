@@ -34,6 +34,7 @@ fix:
     Stop the old pod, and wait a minute. If the image is still mapped on its node, unmount it there
     and unmap it.
   ja: 古い Pod を停止して 1 分ほど待ちます。そのノードにイメージがマップされたままなら、アンマウントしてからマップを解除します。
+  by_hand: [stop-pods]
   command: rbd unmap POOL/IMAGE
 then:
   - en: >-

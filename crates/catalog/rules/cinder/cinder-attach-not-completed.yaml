@@ -28,6 +28,7 @@ confirm:
 fix:
   en: If the volume's status is in-use, stop the pod that uses it on the other instance.
   ja: ボリュームの状態が in-use の場合は、別のインスタンスでそれを使っている Pod を停止します。
+  by_hand: [stop-pods]
 then:
   - en: >-
       If it is stuck in another state, ask the OpenStack administrator to snapshot it on the storage

@@ -30,6 +30,7 @@ fix:
     nodes' zone and the cloud allows cross-zone attachment, also set ignore-volume-az=true under
     [BlockStorage] in cloud.conf and restart the controller plugin.
   ja: アタッチの失敗では、ボリュームのゾーンで Pod を実行します。それ以外では、availability パラメーターに一覧のゾーンを指定した StorageClass で Pending の PVC を作り直します。ノードのゾーンと異なり、クラウドがゾーンをまたぐアタッチを許可している場合は、cloud.conf の [BlockStorage] に ignore-volume-az=true も設定してコントローラープラグインを再起動します。
+  by_hand: [recreate-pvc]
 risk:
   en: Recreate only a PVC that is still Pending. Deleting a Bound PVC can delete its data.
   ja: 作り直すのは Pending のままの PVC だけにしてください。Bound の PVC を削除すると、データも削除されることがあります。

@@ -25,10 +25,10 @@ fix:
     Otherwise, scale the workload to zero, wait until the PV shows the new size, and scale it up
     again.
   ja: クラウドが 3.42 に対応していれば、ignore-volume-microversion を外してコントローラープラグインを再起動します。対応していなければ、ワークロードを 0 にスケールし、PV が新しい容量になるのを待ってから元に戻します。
+  by_hand: [stop-workload, start-workload]
 risk:
   en: Scaling to zero stops the application.
   ja: 0 にスケールするとアプリケーションは停止します。
-implies: scale-to-zero
 sources:
   - https://github.com/kubernetes/cloud-provider-openstack/blob/c453fb7c/pkg/csi/cinder/openstack/openstack_volumes.go
   - https://github.com/openstack/cinder/blob/ab09bc39/cinder/exception.py

@@ -77,6 +77,7 @@ fix:
     Run the pod as the directory's owner (see ls -ldn), and disable any init container that runs
     chown.
   ja: ディレクトリの所有者(ls -ldn で確認できます)で Pod を実行します。chown を実行する Init コンテナは無効にします。
+  by_hand: [change-pod-template]
   yaml: |
     # Pod template
     spec:
@@ -95,7 +96,6 @@ risk:
     Change the owner only of a directory that this application alone uses, never of a system
     directory.
   ja: 所有者を変更するのは、このアプリケーション専用のディレクトリだけにしてください。システムディレクトリは変更しないでください。
-implies: change-pod-template
 sources:
   - https://github.com/docker-library/postgres/issues/361
   - https://github.com/kubernetes-retired/nfs-provisioner/issues/39
@@ -145,13 +145,13 @@ causes:
         Add the application's user and group IDs to the PV's mountOptions. Then stop all pods that
         use the volume, and start them again. For a database, use block storage instead.
       ja: PV の mountOptions にアプリケーションのユーザー ID とグループ ID を追加します。その後、ボリュームを使うすべての Pod を停止してから起動し直します。データベースには、代わりにブロックストレージを使います。
+      by_hand: [stop-workload, start-workload]
       yaml: |
         # PersistentVolume
         spec:
           mountOptions:
             - uid=UID
             - gid=GID
-    implies: scale-to-zero
     examples:
       - >-
         chown: changing ownership of '/var/lib/mysql/': Operation not permitted provisioner:
@@ -176,6 +176,7 @@ causes:
         it. The pod needs write access, for example through fsGroup. On an SMB share, use block
         storage instead.
       ja: PostgreSQL 自身が作成して所有するよう、PGDATA をボリュームの mountPath のサブディレクトリに設定します。fsGroup などによる書き込み権限が必要です。SMB 共有の場合は、代わりにブロックストレージを使います。
+      by_hand: [change-pod-template]
       yaml: |
         # Pod template
         spec:
@@ -189,7 +190,6 @@ causes:
         The new subdirectory starts empty. If the volume already holds data, back it up and move it
         there first.
       ja: 新しいサブディレクトリは空です。ボリュームにすでにデータがある場合は、先にバックアップしてからそこへ移してください。
-    implies: change-pod-template
     examples:
       - >-
         initdb: error: could not change permissions of directory "/var/lib/postgresql/data":
@@ -208,11 +208,11 @@ causes:
         Disable the init container. In kube-prometheus-stack, put this under grafana. If Grafana
         then cannot write, give the directory to user 472 on the node or file server.
       ja: Init コンテナを無効にします。kube-prometheus-stack では grafana の下に記述します。その後 Grafana が書き込めない場合は、ノードかファイルサーバーで所有者をユーザー 472 に変更します。
+      by_hand: [change-pod-template]
       yaml: |
         # values.yaml
         initChownData:
           enabled: false
-    implies: change-pod-template
     examples:
       - >-
         chown: /var/lib/grafana/csv: Permission denied

@@ -42,6 +42,7 @@ confirm:
 fix:
   en: Mount the file with subPath. KEY must be exactly the key in the ConfigMap or Secret.
   ja: subPath でファイルをマウントします。KEY は ConfigMap や Secret のキーと完全に一致させます。
+  by_hand: [change-pod-template]
   yaml: |
     # Pod template
     spec:
@@ -54,7 +55,6 @@ fix:
 risk:
   en: A file mounted with subPath receives no updates until the pod restarts.
   ja: subPath でマウントしたファイルには、Pod を再起動するまで更新が反映されません。
-implies: change-pod-template
 sources:
   - https://github.com/onedr0p/home-ops/issues/4951
   - https://github.com/kubernetes/kubernetes/issues/62156

@@ -77,6 +77,7 @@ fix:
     Copy the files from the read-only VOLUME_NAME into an emptyDir, and mount that in the
     application's container instead.
   ja: 読み取り専用の VOLUME_NAME のファイルを emptyDir にコピーし、アプリケーションのコンテナには代わりにその emptyDir をマウントします。
+  by_hand: [change-pod-template]
   yaml: |
     # Pod template
     spec:
@@ -94,7 +95,6 @@ risk:
     The copy receives no updates, and edits are lost with the pod. For Secrets, set medium: Memory.
   ja: >-
     コピーには更新が反映されず、編集内容は Pod とともに失われます。Secret では medium: Memory を設定してください。
-implies: change-pod-template
 sources:
   - https://github.com/rabbitmq/rabbitmq-peer-discovery-k8s/issues/37
   - https://github.com/jameswynn/helm-charts/issues/12

@@ -51,6 +51,7 @@ fix:
     Run one replica, and make updates stop the old pod first. For several replicas, use a
     StatefulSet with volumeClaimTemplates.
   ja: レプリカを 1 つにし、更新時に古い Pod を先に停止させます。複数のレプリカが必要なら、volumeClaimTemplates を持つ StatefulSet を使います。
+  by_hand: [stop-pods]
   yaml: |
     # Deployment
     spec:

@@ -35,6 +35,7 @@ confirm:
 fix:
   en: Pin the image to the VERSION that wrote the data.
   ja: イメージを、データを書き込んだ VERSION に固定します。
+  by_hand: [change-pod-template]
   yaml: |
     # Pod template
     spec:
@@ -49,7 +50,6 @@ then:
 risk:
   en: Snapshot the volume first. Do not delete the PVC or files such as redo logs.
   ja: 先にボリュームのスナップショットを取ってください。PVC や、REDO ログなどのファイルを削除しないでください。
-implies: change-pod-template
 sources:
   - https://github.com/bitnami/containers/issues/65688
   - https://github.com/lando/lando/issues/3463

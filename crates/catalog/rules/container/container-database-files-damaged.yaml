@@ -70,15 +70,18 @@ then:
       Otherwise, stop the database and restore a backup to a new volume. Without a backup, run the
       database's own repair tool on a copy.
     ja: なければ、データベースを停止し、バックアップを新しいボリュームに復元します。バックアップがなければ、コピーに対してデータベースの修復ツールを実行します。
+    by_hand: [stop-workload]
     risky: true
   - en: >-
       For PostgreSQL, pg_resetwal is the last resort. Afterward, dump the data at once and load it
       into a new database.
     ja: PostgreSQL の pg_resetwal は最後の手段です。実行後はすぐにデータをダンプし、新しいデータベースに読み込みます。
+  - en: Start the database again.
+    ja: データベースを再び起動します。
+    by_hand: [start-workload]
 risk:
   en: Restoring loses later writes, and repair tools can discard data. Keep the original volume.
   ja: 復元するとそれ以降の書き込みが失われ、修復ツールはデータを破棄することがあります。元のボリュームは残してください。
-implies: scale-to-zero
 sources:
   - https://github.com/percona/postgres/issues/598
   - https://github.com/CrunchyData/postgres-operator/issues/3096
@@ -165,6 +168,7 @@ causes:
     fix:
       en: Stop Redis, and back up the whole data directory.
       ja: Redis を停止し、データディレクトリ全体をバックアップします。
+      by_hand: [stop-workload]
     then:
       - en: >-
           In a pod that mounts the volume, find where the damage starts. From Redis 7, FILE is the
@@ -173,6 +177,7 @@ causes:
         command: redis-check-aof FILE
       - en: If you can accept losing the rest of the file, repair it, and then start Redis.
         ja: それ以降の内容を失ってもよい場合は、ファイルを修復してから Redis を起動します。
+        by_hand: [start-workload]
         risky: true
         command: redis-check-aof --fix FILE
     risk:
@@ -180,7 +185,6 @@ causes:
         The repair discards everything after the damaged part. If a replica is healthy,
         resynchronize from it instead.
       ja: 修復すると、破損箇所より後の内容はすべて失われます。正常なレプリカがあれば、代わりにそこから再同期してください。
-    implies: scale-to-zero
     examples:
       - >-
         Bad file format reading the append only file appendonly.aof.1.incr.aof: make a backup of

@@ -99,6 +99,7 @@ confirm:
 fix:
   en: Set fsGroup. Kubernetes gives the volume to that group, and adds the container's user to it.
   ja: fsGroup を設定します。Kubernetes がボリュームをそのグループの所有にし、コンテナのユーザーをグループに加えます。
+  by_hand: [change-pod-template]
   yaml: |
     # Pod template
     spec:
@@ -116,7 +117,6 @@ risk:
     Change the owner only of a directory that this application alone uses, never of a system
     directory.
   ja: 所有者を変更するのは、このアプリケーション専用のディレクトリだけにしてください。システムディレクトリは変更しないでください。
-implies: change-pod-template
 sources:
   - https://github.com/kubernetes/kubernetes/issues/76053
   - https://github.com/helm/charts/issues/10491
@@ -197,6 +197,7 @@ causes:
         Change the owner in an init container. UID is the application's user ID, and VOLUME_NAME is
         the volume's name in the pod.
       ja: Init コンテナで所有者を変更します。UID はアプリケーションのユーザー ID、VOLUME_NAME は Pod 内のボリューム名です。
+      by_hand: [change-pod-template]
       yaml: |
         # Pod template
         spec:
@@ -212,7 +213,6 @@ causes:
         Change the owner only of a directory that this application alone uses, never of a system
         directory.
       ja: 所有者を変更するのは、このアプリケーション専用のディレクトリだけにしてください。システムディレクトリは変更しないでください。
-    implies: change-pod-template
     examples:
       - >-
         Unable to create data directory /data/version-2 Type: HostPath (bare host directory volume)
@@ -229,6 +229,7 @@ causes:
         Give the volume to the container's group. If the pod sets runAsUser, as Prometheus Operator
         charts do, use that ID in both steps.
       ja: ボリュームをコンテナのグループの所有にします。Prometheus Operator のチャートのように runAsUser が設定されている場合は、どちらの手順でもその ID を使います。
+      by_hand: [change-pod-template]
       yaml: |
         # Pod template
         spec:
@@ -246,7 +247,6 @@ causes:
         Change the owner only of a directory that this application alone uses, never of a system
         directory.
       ja: 所有者を変更するのは、このアプリケーション専用のディレクトリだけにしてください。システムディレクトリは変更しないでください。
-    implies: change-pod-template
     examples:
       - >-
         panic: Unable to create mmap-ed active query log

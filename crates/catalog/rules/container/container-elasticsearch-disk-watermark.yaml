@@ -67,7 +67,7 @@ fix:
     Expand the PVC to a larger SIZE. Its StorageClass needs allowVolumeExpansion: true.
   ja: >-
     PVC をより大きい SIZE に拡張します。StorageClass に allowVolumeExpansion: true が必要です。
-  command: kubectl patch pvc PVC_NAME -n NAMESPACE -p '{"spec":{"resources":{"requests":{"storage":"SIZE"}}}}'
+  action: expand-pvc
 then:
   - en: >-
       For hostPath or local-path volumes, enlarge the node's disk instead. Writes resume when usage

@@ -24,6 +24,7 @@ confirm:
 fix:
   en: Give the volume to Elasticsearch's group. For Bitnami images, use 1001 in both steps.
   ja: ボリュームを Elasticsearch のグループの所有にします。Bitnami のイメージでは、どちらの手順でも 1001 を使います。
+  by_hand: [change-pod-template]
   yaml: |
     # Pod template
     spec:
@@ -39,7 +40,6 @@ risk:
     Change the owner only of the data directory. Do not delete node.lock, because two writers can
     corrupt the indices.
   ja: 所有者を変更するのはデータディレクトリだけにしてください。二重の書き込みでインデックスが壊れるため、node.lock は削除しないでください。
-implies: change-pod-template
 sources:
   - https://github.com/elastic/cloud-on-k8s/issues/7082
   - https://github.com/elastic/helm-charts/issues/359

@@ -39,6 +39,7 @@ confirm:
 fix:
   en: For symbolic links on SMB, add mfsymlinks to the PV's mountOptions, and restart the pod.
   ja: SMB でシンボリックリンクを使うには、PV の mountOptions に mfsymlinks を追加して Pod を再起動します。
+  by_hand: [stop-pods]
   yaml: |
     # PersistentVolume
     spec:

@@ -55,7 +55,7 @@ fix:
     Replace the pod, so that the volume is mounted again. If the FUSE process was OOM-killed, raise
     its memory limit.
   ja: Pod を置き換えて、ボリュームをマウントし直します。FUSE プロセスが OOM で強制終了されていた場合は、そのメモリ制限を引き上げます。
-  command: kubectl rollout restart WORKLOAD -n NAMESPACE
+  action: restart-workload
 risk:
   en: Writes that the FUSE process had not uploaded may be lost.
   ja: FUSE プロセスがアップロードしていなかった書き込みは、失われることがあります。

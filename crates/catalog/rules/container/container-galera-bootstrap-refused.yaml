@@ -36,6 +36,7 @@ then:
       forceSafeToBootstrap: true if no member was safe.
     ja: >-
       同じパスワードで Bitnami のチャートをアップグレードしてから、Pod を削除します。safe_to_bootstrap: 1 のメンバーがなければ、forceSafeToBootstrap: true を追加します。
+    by_hand: [stop-pods]
     yaml: |
       # values.yaml
       podManagementPolicy: Parallel

@@ -25,6 +25,7 @@ fix:
     fsGroup or correct the directory's owner. For I/O errors, restore the storage and restart the
     pod.
   ja: ボリュームが満杯なら、PVC を拡張して保持量を制限します。AccessDeniedException なら、fsGroup を設定するかディレクトリの所有者を修正します。I/O エラーなら、ストレージを復旧してから Pod を再起動します。
+  by_hand: [stop-pods]
 risk:
   en: >-
     Shortening retention discards older messages. Do not delete log segments manually, because they

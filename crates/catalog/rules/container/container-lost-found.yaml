@@ -46,6 +46,7 @@ confirm:
 fix:
   en: Set PGDATA to a subdirectory of the volume's mountPath.
   ja: PGDATA を、ボリュームの mountPath のサブディレクトリに設定します。
+  by_hand: [change-pod-template]
   yaml: |
     # Pod template
     spec:
@@ -59,7 +60,6 @@ risk:
     The new subdirectory starts empty. If the volume already holds data, back it up and move it
     there first.
   ja: 新しいサブディレクトリは空です。ボリュームにすでにデータがある場合は、先にバックアップしてからそこへ移してください。
-implies: change-pod-template
 sources:
   - https://github.com/reactive-tech/kubegres/issues/11
   - https://github.com/ches/docker-kafka/issues/28
@@ -92,6 +92,7 @@ causes:
     fix:
       en: Add a subPath to the existing volumeMount, so that lost+found is not visible.
       ja: lost+found が見えなくなるよう、既存の volumeMount に subPath を追加します。
+      by_hand: [change-pod-template]
       yaml: |
         # Pod template
         spec:
@@ -106,7 +107,6 @@ causes:
         The new subdirectory starts empty. If the volume already holds data, back it up and move it
         there first.
       ja: 新しいサブディレクトリは空です。ボリュームにすでにデータがある場合は、先にバックアップしてからそこへ移してください。
-    implies: change-pod-template
     examples:
       - >-
         [ERROR] --initialize specified but the data directory has files in it. Aborting.
@@ -122,6 +122,7 @@ causes:
         Set log.dirs to a subdirectory of the volume's mountPath. In Bitnami's image, the variable
         is KAFKA_CFG_LOG_DIRS.
       ja: log.dirs を、ボリュームの mountPath のサブディレクトリに設定します。Bitnami のイメージでは、変数名は KAFKA_CFG_LOG_DIRS です。
+      by_hand: [change-pod-template]
       yaml: |
         # Pod template
         spec:
@@ -135,7 +136,6 @@ causes:
         The new subdirectory starts empty. If the volume already holds data, back it up and move it
         there first.
       ja: 新しいサブディレクトリは空です。ボリュームにすでにデータがある場合は、先にバックアップしてからそこへ移してください。
-    implies: change-pod-template
     examples:
       - >-
         kafka.common.KafkaException: Found directory /data/lost+found, 'lost+found' is not in the
@@ -152,6 +152,7 @@ causes:
     fix:
       en: Add a subPath to the existing volumeMount, so that lost+found is not visible.
       ja: lost+found が見えなくなるよう、既存の volumeMount に subPath を追加します。
+      by_hand: [change-pod-template]
       yaml: |
         # Pod template
         spec:
@@ -166,7 +167,6 @@ causes:
         The new subdirectory starts empty. If the volume already holds data, back it up and move it
         there first.
       ja: 新しいサブディレクトリは空です。ボリュームにすでにデータがある場合は、先にバックアップしてからそこへ移してください。
-    implies: change-pod-template
     examples:
       - >-
         open /data/lost+found: permission denied

@@ -32,7 +32,7 @@ fix:
     Expand the PVC to a larger SIZE. Its StorageClass needs allowVolumeExpansion: true.
   ja: >-
     PVC をより大きい SIZE に拡張します。StorageClass に allowVolumeExpansion: true が必要です。
-  command: kubectl patch pvc PVC_NAME -n NAMESPACE -p '{"spec":{"resources":{"requests":{"storage":"SIZE"}}}}'
+  action: expand-pvc
 then:
   - en: Set --storage.tsdb.retention.size to about 80% of the volume.
     ja: --storage.tsdb.retention.size をボリュームの約 80% に設定します。

@@ -25,6 +25,7 @@ fix:
     If the drive's disk failed to mount on the node, mount it again and restart the pod. Otherwise,
     give each drive a volume on a separate disk, mounted at the path in the server's arguments.
   ja: ドライブのディスクがノードでマウントされていない場合は、マウントし直して Pod を再起動します。それ以外の場合は、ドライブごとに別のディスクのボリュームを用意し、サーバーの引数にあるパスにマウントします。
+  by_hand: [stop-pods]
 risk:
   en: >-
     Replacing several drives at once can lose objects, because new volumes start empty. Replace one

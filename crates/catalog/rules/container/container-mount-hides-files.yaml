@@ -31,6 +31,7 @@ fix:
     Mount only your file, with subPath set to its key in the ConfigMap. A file with only server
     blocks belongs in /etc/nginx/conf.d instead.
   ja: subPath に ConfigMap のキーを指定して、そのファイルだけをマウントします。server ブロックだけのファイルは、代わりに /etc/nginx/conf.d に置きます。
+  by_hand: [change-pod-template]
   yaml: |
     # Pod template
     spec:
@@ -43,7 +44,6 @@ fix:
 risk:
   en: A file mounted with subPath receives no updates until the pod restarts.
   ja: subPath でマウントしたファイルには、Pod を再起動するまで更新が反映されません。
-implies: change-pod-template
 lesson: volumes
 sources:
   - https://github.com/kubernetes/kubernetes/issues/44815
@@ -80,6 +80,7 @@ causes:
         Mount the ConfigMap at /etc/nginx/conf.d, where nginx reads server blocks from keys that end
         in .conf. To replace nginx.conf itself, mount that one file with subPath.
       ja: ConfigMap を /etc/nginx/conf.d にマウントします。nginx は .conf で終わるキーから server ブロックを読み込みます。nginx.conf 自体を置き換えるには、subPath でそのファイルだけをマウントします。
+      by_hand: [change-pod-template]
       yaml: |
         # Pod template
         spec:
@@ -88,7 +89,6 @@ causes:
               volumeMounts:
                 - name: VOLUME_NAME
                   mountPath: /etc/nginx/conf.d
-    implies: change-pod-template
     examples:
       - >-
         nginx: [emerg] open() "/etc/nginx/nginx.conf" failed (2: No such file or directory)
@@ -105,6 +105,7 @@ causes:
     fix:
       en: Mount each of your files separately with subPath. KEY is its key in the ConfigMap.
       ja: subPath でファイルを 1 つずつマウントします。KEY は ConfigMap のキーです。
+      by_hand: [change-pod-template]
       yaml: |
         # Pod template
         spec:
@@ -117,7 +118,6 @@ causes:
     risk:
       en: A file mounted with subPath receives no updates until the pod restarts.
       ja: subPath でマウントしたファイルには、Pod を再起動するまで更新が反映されません。
-    implies: change-pod-template
     examples:
       - >-
         Exception in thread "main" java.nio.file.NoSuchFileException: /etc/elasticsearch/jvm.options
@@ -150,6 +150,7 @@ causes:
         Mount only the file that you need, with subPath. KEY is its key in the ConfigMap. Mount a
         data volume at a subdirectory instead.
       ja: subPath で必要なファイルだけをマウントします。KEY は ConfigMap のキーです。データ用のボリュームは、代わりにサブディレクトリにマウントします。
+      by_hand: [change-pod-template]
       yaml: |
         # Pod template
         spec:
@@ -162,7 +163,6 @@ causes:
     risk:
       en: A file mounted with subPath receives no updates until the pod restarts.
       ja: subPath でマウントしたファイルには、Pod を再起動するまで更新が反映されません。
-    implies: change-pod-template
     examples:
       - >-
         starting container process caused "exec: \"/usr/src/app/docker/entrypoint\": stat

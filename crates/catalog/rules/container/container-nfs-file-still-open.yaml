@@ -26,6 +26,7 @@ fix:
     Stop the process or restart the pod that has the file open, then retry. If it recurs, move that
     directory to a block storage volume, or to an emptyDir if it is temporary.
   ja: ファイルを開いているプロセスを停止するか、その Pod を再起動してから再試行します。再発する場合は、そのディレクトリをブロックストレージのボリュームに移します(一時的なものは emptyDir)。
+  by_hand: [stop-pods]
 risk:
   en: >-
     Restarting the pod interrupts the application. If you move to another volume, keep the old PVC

@@ -32,6 +32,7 @@ fix:
     for Nextcloud, and 0600 for .erlang.cookie or acme.json. On SMB, set dir_mode and file_mode in
     mountOptions instead.
   ja: fsGroup が権限を広げないようにして、権限を戻します。MODE は PostgreSQL では 0700、Nextcloud では 0770、.erlang.cookie や acme.json では 0600 です。SMB では、代わりに mountOptions の dir_mode と file_mode を設定します。
+  by_hand: [change-pod-template]
   yaml: |
     # Pod template
     spec:
@@ -43,7 +44,6 @@ fix:
           command: [chmod, 'MODE', PATH_IN_ERROR]
           volumeMounts:
             - {name: VOLUME_NAME, mountPath: MOUNT_PATH}
-implies: change-pod-template
 sources:
   - https://github.com/apecloud/kubeblocks/issues/6471
   - https://github.com/yugabyte/yugabyte-db/issues/5814

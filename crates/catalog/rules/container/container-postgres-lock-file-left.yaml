@@ -23,16 +23,16 @@ confirm:
 fix:
   en: >-
     Stop any second pod that uses the volume, then recreate the failing pod, keeping its PVC. If the
-    error remains, stop PostgreSQL, snapshot the volume, and remove only postmaster.pid from a
-    maintenance pod. If an operator manages the database, use its procedure instead. Set
+    error remains, stop PostgreSQL, snapshot the volume, remove only postmaster.pid from a
+    maintenance pod, and start it. If an operator manages the database, use its procedure instead. Set
     terminationGracePeriodSeconds high enough for a clean shutdown.
-  ja: 同じボリュームを使う別の Pod があれば停止し、PVC を残したまま失敗している Pod を再作成します。それでもエラーになる場合は、PostgreSQL を停止してスナップショットを取り、作業用の Pod から postmaster.pid だけを削除します。オペレーターが管理するデータベースでは、代わりにその手順に従います。terminationGracePeriodSeconds は十分に長くします。
+  ja: 同じボリュームを使う別の Pod があれば停止し、PVC を残したまま失敗している Pod を再作成します。それでもエラーになる場合は、PostgreSQL を停止してスナップショットを取り、作業用の Pod から postmaster.pid だけを削除して起動します。オペレーターが管理するデータベースでは、代わりにその手順に従います。terminationGracePeriodSeconds は十分に長くします。
+  by_hand: [stop-workload, start-workload]
 risk:
   en: >-
     Removing postmaster.pid while any server uses the volume, even on a NotReady node, can corrupt
     the database. Power off such a node first.
   ja: NotReady のノード上であっても、サーバーがボリュームを使っている間に postmaster.pid を削除すると、データベースが破損するおそれがあります。そのようなノードは先に電源を切ってください。
-implies: scale-to-zero
 sources:
   - https://github.com/percona/pmm/issues/4796
   - https://github.com/deis/postgres/issues/20

@@ -27,6 +27,7 @@ confirm:
 fix:
   en: For a new database, mount the volume one level higher.
   ja: 新しいデータベースでは、ボリュームを 1 つ上の階層にマウントします。
+  by_hand: [change-pod-template]
   yaml: |
     # Pod template
     spec:
@@ -43,7 +44,6 @@ then:
 risk:
   en: Changing mountPath does not upgrade existing data. Back up the volume first.
   ja: パスを変えても既存のデータはアップグレードされません。先にボリュームをバックアップしてください。
-implies: change-pod-template
 sources:
   - https://github.com/docker-library/postgres/pull/1409
   - https://github.com/docker-library/postgres/issues/1400

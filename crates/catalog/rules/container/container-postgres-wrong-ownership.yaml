@@ -33,6 +33,7 @@ then:
       If the storage forces a non-root owner (all_squash, an EFS access point), run as that UID
       instead.
     ja: ストレージが root 以外の所有者を強制する場合(all_squash、EFS アクセスポイント)は、代わりにその UID で実行します。
+    by_hand: [change-pod-template]
     yaml: |
       # Pod template
       spec:
@@ -43,7 +44,6 @@ risk:
     Change the owner only of a directory that this application alone uses, never of a system
     directory.
   ja: 所有者を変更するのは、このアプリケーション専用のディレクトリだけにしてください。システムディレクトリは変更しないでください。
-implies: change-pod-template
 sources:
   - https://github.com/bitnami/charts/issues/33703
   - https://github.com/bitnami/charts/issues/17080

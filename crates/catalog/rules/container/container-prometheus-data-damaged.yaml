@@ -40,17 +40,17 @@ fix:
     Stop the server, and snapshot the volume. If an operator manages it, set replicas to 0 in its
     resource instead.
   ja: サーバーを停止し、ボリュームのスナップショットを取ります。オペレーターが管理している場合は、代わりにそのリソースの replicas を 0 にします。
-  command: kubectl scale WORKLOAD -n NAMESPACE --replicas=0
+  action: stop-workload
 then:
   - en: >-
       From a pod that mounts the volume, move the whole block, wal directory or Loki index file in
       the error out of the data directory. If a backup has that block, restore it. Then scale up.
     ja: ボリュームをマウントした Pod から、エラーにあるブロック全体、wal ディレクトリ、または Loki のインデックスファイルをデータディレクトリの外へ移します。バックアップにそのブロックがあれば復元します。その後、スケールアップします。
+    action: start-workload
     risky: true
 risk:
   en: The moved samples or logs are lost. The WAL usually holds the last few hours.
   ja: 移したファイルのサンプルやログは失われます。WAL には通常、直近数時間分が含まれます。
-implies: scale-to-zero
 sources:
   - https://github.com/prometheus/prometheus/issues/7409
   - https://github.com/prometheus/prometheus/issues/6898

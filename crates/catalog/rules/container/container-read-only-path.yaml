@@ -55,6 +55,7 @@ fix:
     persist. If a PVC is already there, check its readOnly setting and the node's kernel log
     instead.
   ja: アプリケーションが書き込む DIRECTORY に emptyDir(ファイルを残す場合は PVC)をマウントします。すでに PVC がある場合は、代わりに readOnly の設定とノードのカーネルログを確認します。
+  by_hand: [change-pod-template]
   yaml: |
     # Pod template
     spec:
@@ -69,7 +70,6 @@ fix:
 risk:
   en: An emptyDir hides the image's files in that directory, and is erased with the pod.
   ja: emptyDir はそのディレクトリにあるイメージのファイルを隠し、内容は Pod とともに消えます。
-implies: change-pod-template
 sources:
   - https://github.com/openobserve/openobserve-helm-chart/issues/54
   - https://github.com/codecentric/helm-charts/issues/497

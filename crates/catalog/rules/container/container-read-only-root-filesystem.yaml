@@ -70,6 +70,7 @@ fix:
     Mount an emptyDir at the DIRECTORY that the application writes to, such as /tmp or
     /var/cache/nginx.
   ja: /tmp や /var/cache/nginx など、アプリケーションが書き込む DIRECTORY に emptyDir をマウントします。
+  by_hand: [change-pod-template]
   yaml: |
     # Pod template
     spec:
@@ -86,7 +87,6 @@ values:
 risk:
   en: An emptyDir hides the image's files in that directory, and is erased with the pod.
   ja: emptyDir はそのディレクトリにあるイメージのファイルを隠し、内容は Pod とともに消えます。
-implies: change-pod-template
 sources:
   - https://github.com/trueforge-org/truecharts/pull/1094
   - https://github.com/totmicro/helms/issues/24

@@ -32,6 +32,7 @@ fix:
     Set the volume's defaultMode to 0400. With fsGroup or a non-root user, instead copy the key to
     an emptyDir in an init container, and run chmod 0600 on the copy.
   ja: ボリュームの defaultMode を 0400 にします。fsGroup や非 root ユーザーを使う場合は、代わりに Init コンテナで鍵を emptyDir にコピーし、chmod 0600 を実行します。
+  by_hand: [change-pod-template]
   yaml: |
     # Pod template
     spec:
@@ -45,7 +46,6 @@ risk:
     Copying the key to an emptyDir stores it on the node's disk unless the emptyDir's medium is
     Memory.
   ja: 鍵を emptyDir にコピーすると、medium が Memory でない限り、ノードのディスクに保存されます。
-implies: change-pod-template
 sources:
   - https://github.com/atmoz/sftp/issues/155
   - https://github.com/kubernetes/website/issues/37388

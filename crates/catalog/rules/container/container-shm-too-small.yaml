@@ -29,6 +29,7 @@ confirm:
 fix:
   en: Mount a larger, memory-backed emptyDir at /dev/shm.
   ja: /dev/shm に、メモリ上のより大きな emptyDir をマウントします。
+  by_hand: [change-pod-template]
   yaml: |
     # Pod template
     spec:
@@ -45,7 +46,6 @@ fix:
 risk:
   en: The volume's contents count toward the container's memory limit, so raise that too.
   ja: このボリュームの内容はコンテナのメモリ制限に数えられるため、制限も引き上げてください。
-implies: change-pod-template
 sources:
   - https://github.com/timescale/helm-charts/pull/131
   - https://github.com/NVIDIA/nccl/issues/525

@@ -29,16 +29,16 @@ fix:
   en: >-
     Stop the application and copy the database's whole directory to a safe place. If the error says
     that the database is malformed, move it and its -wal, -shm and -journal files aside, and restore
-    an earlier backup. Keep the database on healthy block storage and run one replica, or use
+    an earlier backup. Then start it. Keep the database on healthy block storage and run one replica, or use
     PostgreSQL or MySQL.
-  ja: アプリケーションを停止し、データベースのディレクトリ全体をコピーします。ファイルが破損していれば、-wal、-shm、-journal ファイルとともに退避してから、バックアップを復元します。正常なブロックストレージに置いてレプリカを 1 つにするか、PostgreSQL や MySQL を使います。
+  ja: アプリケーションを停止し、データベースのディレクトリ全体をコピーします。ファイルが破損していれば、-wal、-shm、-journal ファイルとともに退避してから、バックアップを復元します。その後、起動します。正常なブロックストレージに置いてレプリカを 1 つにするか、PostgreSQL や MySQL を使います。
+  by_hand: [stop-workload, start-workload]
 risk:
   en: >-
     Restoring a backup loses later writes. Do not delete SQLite's write-ahead log (the file whose
     name ends in -wal), which can hold committed data. Left next to a restored database, the old log
     can corrupt it.
   ja: 復元するとそれ以降の書き込みは失われます。-wal ファイルにはコミット済みのデータが含まれることがあるため、削除しないでください。ただし、復元先に残すと、復元したデータベースが破損するおそれがあります。
-implies: scale-to-zero
 sources:
   - https://github.com/grafana/grafana/issues/47225
   - https://github.com/k3s-io/k3s/issues/9787

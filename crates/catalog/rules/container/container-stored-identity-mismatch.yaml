@@ -31,6 +31,7 @@ fix:
     in the error. Bitnami's variable is KAFKA_KRAFT_CLUSTER_ID, and Strimzi uses status.clusterId of
     the Kafka resource.
   ja: すべてのブローカーとコントローラーで、クラスター ID を保存済みの値(エラーの「but read」の後)に設定します。Bitnami では KAFKA_KRAFT_CLUSTER_ID、Strimzi では Kafka リソースの status.clusterId で指定します。
+  by_hand: [change-pod-template]
   yaml: |
     # Pod template
     spec:
@@ -44,7 +45,6 @@ risk:
     Snapshot the volumes first. Do not empty the data directory or delete meta.properties, because
     that can lose data.
   ja: 先にボリュームのスナップショットを取ってください。データを失うおそれがあるため、データディレクトリを空にしたり meta.properties を削除したりしないでください。
-implies: change-pod-template
 sources:
   - https://github.com/scylladb/scylla-tools-java/blob/4f1353ba4cbf1bee35dd5109730e3db02359f2e4/src/java/org/apache/cassandra/db/SystemKeyspace.java
   - https://github.com/apache/kafka/blob/1eb7644349cb07139d6a3c1ad1986979647cac99/metadata/src/main/java/org/apache/kafka/metadata/properties/MetaPropertiesEnsemble.java
@@ -123,12 +123,12 @@ causes:
         Check that the pod mounts its own volume. Then set node.id (broker.id) back to the value in
         meta.properties. Two brokers must not share an ID.
       ja: Pod が自身のボリュームをマウントしていることを確認し、node.id(broker.id)を meta.properties の値に戻します。2 つのブローカーに同じ ID は設定できません。
+      by_hand: [change-pod-template]
     risk:
       en: >-
         Snapshot the volumes first. Do not empty the data directory or delete meta.properties,
         because that can lose data.
       ja: 先にボリュームのスナップショットを取ってください。データを失うおそれがあるため、データディレクトリを空にしたり meta.properties を削除したりしないでください。
-    implies: change-pod-template
     examples:
       - >-
         Configured broker.id 1 doesn't match stored broker.id Some(0) in meta.properties
@@ -144,6 +144,7 @@ causes:
     fix:
       en: Set the cluster name back to the saved name in the error.
       ja: クラスター名を、エラーにある保存済みの名前に戻します。
+      by_hand: [change-pod-template]
       yaml: |
         # Pod template
         spec:
@@ -152,7 +153,6 @@ causes:
               env:
                 - name: CASSANDRA_CLUSTER_NAME
                   value: SAVED_NAME
-    implies: change-pod-template
     examples:
       - >-
         ConfigurationException: Saved cluster name Test Cluster != configured name cassandra

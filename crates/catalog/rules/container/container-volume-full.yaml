@@ -83,7 +83,7 @@ confirm:
 fix:
   en: Expand the PVC to a larger SIZE.
   ja: PVC をより大きい SIZE に拡張します。
-  command: kubectl patch pvc PVC_NAME -n NAMESPACE -p '{"spec":{"resources":{"requests":{"storage":"SIZE"}}}}'
+  action: expand-pvc
 then:
   - en: If that is refused and the driver supports expansion, allow it and try again.
     ja: 拒否された場合は、ドライバーが拡張に対応していれば、拡張を許可してやり直します。

@@ -97,17 +97,16 @@ fix:
     Make sure that the storage is healthy and has free space. Then stop every workload that uses the
     volume.
   ja: ストレージが正常で、空きがあることを確認します。次に、ボリュームを使うすべてのワークロードを停止します。
-  command: kubectl scale WORKLOAD -n NAMESPACE --replicas=0
+  action: stop-workload
 then:
   - en: When the pods are gone, scale back up to mount the volume again.
     ja: Pod がなくなったら、元のレプリカ数に戻してボリュームをマウントし直します。
-    command: kubectl scale WORKLOAD -n NAMESPACE --replicas=REPLICAS
+    action: start-workload
   - en: If the errors return, take a snapshot and repair the unmounted filesystem.
     ja: エラーが再発する場合は、スナップショットを取り、アンマウントした状態でファイルシステムを修復します。
 risk:
   en: Recent writes can be lost, and a repair can discard data.
   ja: 直近の書き込みが失われることがあり、修復でデータが破棄されることもあります。
-implies: scale-to-zero
 sources:
   - https://github.com/longhorn/longhorn/issues/2553
   - https://github.com/noobaa/noobaa-core/issues/6611

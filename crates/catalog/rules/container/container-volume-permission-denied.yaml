@@ -216,6 +216,7 @@ confirm:
 fix:
   en: Set fsGroup. Kubernetes gives the volume to that group, and adds the container's user to it.
   ja: fsGroup を設定します。Kubernetes がボリュームをそのグループの所有にし、コンテナのユーザーをグループに加えます。
+  by_hand: [change-pod-template]
   yaml: |
     # Pod template
     spec:
@@ -233,7 +234,6 @@ risk:
     Change the owner only of a directory that this application alone uses, never of a system
     directory.
   ja: 所有者を変更するのは、このアプリケーション専用のディレクトリだけにしてください。システムディレクトリは変更しないでください。
-implies: change-pod-template
 sources:
   - https://github.com/bitnami/charts/issues/1210
   - https://github.com/helm/charts/issues/5041
@@ -408,6 +408,7 @@ causes:
         Change the owner in an init container. UID is the application's user ID, and VOLUME_NAME is
         the volume's name in the pod.
       ja: Init コンテナで所有者を変更します。UID はアプリケーションのユーザー ID、VOLUME_NAME は Pod 内のボリューム名です。
+      by_hand: [change-pod-template]
       yaml: |
         # Pod template
         spec:
@@ -423,7 +424,6 @@ causes:
         Change the owner only of a directory that this application alone uses, never of a system
         directory.
       ja: 所有者を変更するのは、このアプリケーション専用のディレクトリだけにしてください。システムディレクトリは変更しないでください。
-    implies: change-pod-template
     examples:
       - >-
         mkdir: cannot create directory '/data/db': Permission denied Type: HostPath (bare host
@@ -447,6 +447,7 @@ causes:
     then:
       - en: In your own manifest, set fsGroup instead.
         ja: 独自のマニフェストでは、代わりに fsGroup を設定します。
+        by_hand: [change-pod-template]
         yaml: |
           # Pod template
           spec:
@@ -461,7 +462,6 @@ causes:
         Change the owner only of a directory that this application alone uses, never of a system
         directory.
       ja: 所有者を変更するのは、このアプリケーション専用のディレクトリだけにしてください。システムディレクトリは変更しないでください。
-    implies: change-pod-template
     examples:
       - >-
         mkdir: cannot create directory '/bitnami/mariadb/data': Permission denied
@@ -478,6 +478,7 @@ causes:
         Change the owner in an init container. UID is the application's user ID, and VOLUME_NAME is
         the volume's name in the pod.
       ja: Init コンテナで所有者を変更します。UID はアプリケーションのユーザー ID、VOLUME_NAME は Pod 内のボリューム名です。
+      by_hand: [change-pod-template]
       yaml: |
         # Pod template
         spec:
@@ -493,7 +494,6 @@ causes:
         Change the owner only of a directory that this application alone uses, never of a system
         directory.
       ja: 所有者を変更するのは、このアプリケーション専用のディレクトリだけにしてください。システムディレクトリは変更しないでください。
-    implies: change-pod-template
     examples:
       - >-
         mkdir: cannot create directory '/data/db': Permission denied fsGroup: 1000
@@ -510,6 +510,7 @@ causes:
     fix:
       en: Give the volume to the container's group.
       ja: ボリュームをコンテナのグループの所有にします。
+      by_hand: [change-pod-template]
       yaml: |
         # Pod template
         spec:
@@ -527,7 +528,6 @@ causes:
         Change the owner only of a directory that this application alone uses, never of a system
         directory.
       ja: 所有者を変更するのは、このアプリケーション専用のディレクトリだけにしてください。システムディレクトリは変更しないでください。
-    implies: change-pod-template
     examples:
       - >-
         GF_PATHS_DATA='/var/lib/grafana' is not writable.
@@ -546,6 +546,7 @@ causes:
         Give the volume to the container's group. If the pod sets runAsUser, as Prometheus Operator
         charts do, use that ID in both steps.
       ja: ボリュームをコンテナのグループの所有にします。Prometheus Operator のチャートのように runAsUser が設定されている場合は、どちらの手順でもその ID を使います。
+      by_hand: [change-pod-template]
       yaml: |
         # Pod template
         spec:
@@ -563,7 +564,6 @@ causes:
         Change the owner only of a directory that this application alone uses, never of a system
         directory.
       ja: 所有者を変更するのは、このアプリケーション専用のディレクトリだけにしてください。システムディレクトリは変更しないでください。
-    implies: change-pod-template
     examples:
       - >-
         level=error component=activeQueryTracker msg="Error opening query log file"
@@ -580,6 +580,7 @@ causes:
     fix:
       en: Give the volume to the container's group.
       ja: ボリュームをコンテナのグループの所有にします。
+      by_hand: [change-pod-template]
       yaml: |
         # Pod template
         spec:
@@ -597,7 +598,6 @@ causes:
         Change the owner only of a directory that this application alone uses, never of a system
         directory.
       ja: 所有者を変更するのは、このアプリケーション専用のディレクトリだけにしてください。システムディレクトリは変更しないでください。
-    implies: change-pod-template
     examples:
       - >-
         Can not write to /var/jenkins_home/copy_reference_file.log. Wrong volume permissions?
@@ -613,6 +613,7 @@ causes:
     fix:
       en: Give the volume to the container's group.
       ja: ボリュームをコンテナのグループの所有にします。
+      by_hand: [change-pod-template]
       yaml: |
         # Pod template
         spec:
@@ -630,7 +631,6 @@ causes:
         Change the owner only of a directory that this application alone uses, never of a system
         directory.
       ja: 所有者を変更するのは、このアプリケーション専用のディレクトリだけにしてください。システムディレクトリは変更しないでください。
-    implies: change-pod-template
     examples:
       - >-
         Caused by: java.nio.file.AccessDeniedException: /usr/share/elasticsearch/data/nodes
@@ -647,6 +647,7 @@ causes:
     fix:
       en: Give the volume to the container's group.
       ja: ボリュームをコンテナのグループの所有にします。
+      by_hand: [change-pod-template]
       yaml: |
         # Pod template
         spec:
@@ -664,7 +665,6 @@ causes:
         Change the owner only of a directory that this application alone uses, never of a system
         directory.
       ja: 所有者を変更するのは、このアプリケーション専用のディレクトリだけにしてください。システムディレクトリは変更しないでください。
-    implies: change-pod-template
     examples:
       - >-
         msg="error running loki" err="mkdir wal: permission denied"
@@ -680,6 +680,7 @@ causes:
     fix:
       en: Give the volume to the container's group.
       ja: ボリュームをコンテナのグループの所有にします。
+      by_hand: [change-pod-template]
       yaml: |
         # Pod template
         spec:
@@ -697,7 +698,6 @@ causes:
         Change the owner only of a directory that this application alone uses, never of a system
         directory.
       ja: 所有者を変更するのは、このアプリケーション専用のディレクトリだけにしてください。システムディレクトリは変更しないでください。
-    implies: change-pod-template
     examples:
       - >-
         /opt/mssql/bin/sqlservr: Error: The system directory [/.system] could not be created.

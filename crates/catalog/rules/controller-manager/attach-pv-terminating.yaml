@@ -20,22 +20,28 @@ confirm:
 fix:
   en: Protect the PV's data, and back up the volume in the storage system.
   ja: PV のデータを保護し、ストレージシステムでボリュームをバックアップします。
-  command: kubectl patch pv PV_NAME -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
+  action: retain-pv
 then:
   - en: Save the PV and PVC.
     ja: PV と PVC を保存します。
-    command: kubectl get pv/PV_NAME pvc/PVC_NAME -n NAMESPACE -o yaml > volume.yaml
-  - en: Stop the workload and delete the PVC. The PV is then removed.
-    ja: ワークロードを停止して PVC を削除します。これで PV も削除されます。
+    command: kubectl get pv/PV_NAME pvc/PVC_NAME -n NAMESPACE -o yaml > volume-PV_NAME.yaml
+  - en: Stop the workload.
+    ja: ワークロードを停止します。
+    action: stop-workload
+  - en: Delete the PVC. The PV is then removed.
+    ja: PVC を削除します。これで PV も削除されます。
+    by_hand: [recreate-pv]
     risky: true
   - en: >-
       Remove uid, resourceVersion, deletionTimestamp, claimRef and the binding annotations from the
       file, and recreate both.
     ja: ファイルから uid、resourceVersion、deletionTimestamp、claimRef とバインド関連のアノテーションを取り除き、両方を再作成します。
+  - en: Start the workload again.
+    ja: ワークロードを再び起動します。
+    action: start-workload
 risk:
   en: Deleting the PVC destroys the data unless the PV's reclaim policy is Retain.
   ja: PV の回収ポリシーが Retain でなければ、PVC の削除でデータが失われます。
-implies: scale-to-zero
 lesson: volumes
 sources:
   - https://github.com/kubernetes-csi/external-attacher/blob/e61060241a7b7315ce2bffbcdfad0a2bf5010d44/pkg/controller/csi_handler.go

@@ -22,10 +22,10 @@ confirm:
 fix:
   en: Rename the volume or the pod, unless the PVC is about to be deleted with a previous pod.
   ja: PVC が前の Pod とともに削除される途中でなければ、ボリュームか Pod の名前を変えます。
+  by_hand: [change-pod-template]
 risk:
   en: Changing the pod template restarts the pods.
   ja: Pod テンプレートを変更すると、Pod が再起動します。
-implies: change-pod-template
 lesson: volumes
 sources:
   - https://github.com/openshift/microshift/blob/8e16b12fda5b1dccc41a6de48b3e356cc7d5048b/deps/github.com/openshift/kubernetes/staging/src/k8s.io/component-helpers/storage/ephemeral/ephemeral.go

@@ -33,6 +33,7 @@ confirm:
 fix:
   en: Access modes are immutable, so recreate the PVC with ReadWriteOnce.
   ja: アクセスモードは変更できないため、PVC を ReadWriteOnce で再作成します。
+  by_hand: [recreate-pvc]
   yaml: |
     # PersistentVolumeClaim
     spec:
@@ -100,6 +101,7 @@ causes:
     fix:
       en: Access modes are immutable, so recreate the PVC with ReadWriteOnce.
       ja: アクセスモードは変更できないため、PVC を ReadWriteOnce で再作成します。
+      by_hand: [recreate-pvc]
       yaml: |
         # PersistentVolumeClaim
         spec:
@@ -142,6 +144,7 @@ causes:
     fix:
       en: Access modes are immutable, so recreate the PVC with ReadWriteOnce.
       ja: アクセスモードは変更できないため、PVC を ReadWriteOnce で再作成します。
+      by_hand: [recreate-pvc]
       yaml: |
         # PersistentVolumeClaim
         spec:
@@ -183,6 +186,7 @@ causes:
     fix:
       en: Access modes are immutable, so recreate the PVC with ReadWriteOnce.
       ja: アクセスモードは変更できないため、PVC を ReadWriteOnce で再作成します。
+      by_hand: [recreate-pvc]
       yaml: |
         # PersistentVolumeClaim
         spec:
@@ -254,6 +258,7 @@ causes:
     fix:
       en: Access modes are immutable, so recreate the PVC with ReadWriteOnce.
       ja: アクセスモードは変更できないため、PVC を ReadWriteOnce で再作成します。
+      by_hand: [recreate-pvc]
       yaml: |
         # PersistentVolumeClaim
         spec:

@@ -41,7 +41,7 @@ then:
       room.
     ja: Pod を削除して、ボリュームと同じゾーンの別のノードに移します。空きのあるノードがなければ追加します。
     risky: true
-    command: kubectl delete pod POD_NAME -n NAMESPACE --wait=false
+    action: delete-pod
   - en: Once the pod is running, uncordon the node.
     ja: Pod が起動したら、ノードを uncordon します。
     command: kubectl uncordon NODE_NAME
@@ -92,7 +92,7 @@ causes:
           has room.
         ja: Pod を削除して、ボリュームと同じゾーンの別のノードに移します。空きのあるノードがなければ追加します。
         risky: true
-        command: kubectl delete pod POD_NAME -n NAMESPACE --wait=false
+        action: delete-pod
       - en: Once the pod is running, uncordon the node.
         ja: Pod が起動したら、ノードを uncordon します。
         command: kubectl uncordon NODE_NAME
@@ -162,6 +162,7 @@ causes:
     fix:
       en: Cordon the node, delete the pod so that it moves, and then uncordon the node.
       ja: ノードを cordon し、Pod を削除して別のノードに移してから、uncordon します。
+      by_hand: [stop-pods]
     then:
       - en: >-
           In cloud.conf, set node-volume-attach-limit under [BlockStorage] to the limit in the
@@ -313,6 +314,7 @@ causes:
     fix:
       en: Cordon the node, delete the pod so that it moves, and then uncordon the node.
       ja: ノードを cordon し、Pod を削除して別のノードに移してから、uncordon します。
+      by_hand: [stop-pods]
     then:
       - en: >-
           Set MAX_VOLUMES_PER_NODE in the vsphere-csi-node DaemonSet to 59, or less if the VMs have

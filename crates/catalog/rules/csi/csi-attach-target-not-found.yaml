@@ -242,6 +242,7 @@ causes:
         from the project that contains the volume and the servers. If the volume was deleted,
         restore its data from a backup.
       ja: ボリュームが別の ID で表示される場合は、その ID を volumeHandle に指定して PV を再作成します。ドライバーの API トークンのプロジェクトが誤っている場合は、ボリュームとサーバーのあるプロジェクトのものに置き換えます。ボリュームが削除されていた場合は、バックアップからデータを復元します。
+      by_hand: [recreate-pv]
     risk:
       en: >-
         Before you recreate the PV or its PVC, set the PV's reclaim policy to Retain, or the data

@@ -146,6 +146,7 @@ causes:
     then:
       - en: If the node's VM is in the Failed state, drain the node and update the instance.
         ja: ノードの VM が Failed 状態の場合は、ノードを drain してからインスタンスを更新します。
+        by_hand: [drain-node]
         risky: true
         command: az vmss update-instances -g NODE_RESOURCE_GROUP -n SCALE_SET --instance-ids INSTANCE_ID
     risk:
@@ -202,14 +203,13 @@ causes:
     then:
       - en: If the attach still fails, scale the workload to zero.
         ja: それでもアタッチに失敗する場合は、ワークロードを 0 にスケールします。
-        command: kubectl scale WORKLOAD -n NAMESPACE --replicas=0
+        action: stop-workload
       - en: When the PV's VolumeAttachment is gone, scale back to the previous number of replicas.
         ja: PV の VolumeAttachment が消えたら、元のレプリカ数に戻します。
-        command: kubectl scale WORKLOAD -n NAMESPACE --replicas=REPLICAS
+        action: start-workload
     risk:
       en: Scaling to zero stops every replica.
       ja: 0 にスケールすると、すべてのレプリカが停止します。
-    implies: scale-to-zero
     sources:
       - https://github.com/longhorn/longhorn-manager/blob/5ddaa369fa7e3b0da9ee9fd42dbec24e25f793f6/csi/controller_server.go
       - https://github.com/longhorn/website/blob/0f622500d3b8233f6f160932851f7189e3f8ba0e/content/kb/troubleshooting-volume-attachment-fails-due-to-selinux-denials.md

@@ -470,6 +470,7 @@ causes:
         Let the old pod or the backup finish. For a Deployment, stop the old pod before the new one
         starts.
       ja: 古い Pod やバックアップの終了を待ちます。Deployment では、古い Pod を止めてから新しい Pod を起動するようにします。
+      by_hand: [stop-pods]
       yaml: |
         # Deployment
         spec:

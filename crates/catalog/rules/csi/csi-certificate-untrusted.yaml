@@ -103,6 +103,7 @@ causes:
         Mount the CA certificate in PEM format in both plugins, set ca-file under [Global] to that
         path, and restart the pods.
       ja: PEM 形式の CA 証明書を両方のプラグインにマウントし、[Global] の ca-file にそのパスを設定して Pod を再起動します。
+      by_hand: [stop-pods]
     sources:
       - https://github.com/kubernetes/cloud-provider-openstack/issues/1119
       - https://github.com/kubernetes/cloud-provider-openstack/issues/499

@@ -20,6 +20,7 @@ confirm:
 fix:
   en: To provision a new volume, recreate the PVC without spec.selector.
   ja: 新しいボリュームをプロビジョニングするには、spec.selector なしで PVC を再作成します。
+  by_hand: [recreate-pvc]
 then:
   - en: To use an existing PV of the same StorageClass instead, give it the selector's labels.
     ja: 同じ StorageClass の既存の PV を使う場合は、その PV にセレクターのラベルを付けます。

@@ -524,6 +524,7 @@ causes:
           Restart the pods that use the service account. In a private subnet, also add an STS VPC
           endpoint.
         ja: そのサービスアカウントを使う Pod を再起動します。プライベートサブネットでは、STS の VPC エンドポイントも追加します。
+        by_hand: [stop-pods]
     risk:
       en: >-
         If you restart the S3 CSI driver's pods to apply a new role, S3 mounts on their nodes can be

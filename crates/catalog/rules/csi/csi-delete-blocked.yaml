@@ -33,7 +33,7 @@ confirm:
 fix:
   en: To keep the volume or its snapshots, set the reclaim policy to Retain, and you are done.
   ja: ボリュームやスナップショットを残す場合は、回収ポリシーを Retain にすれば完了です。
-  command: kubectl patch pv PV_NAME -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
+  action: retain-pv
 then:
   - en: >-
       Otherwise, skip that step. Back up any data that you need outside this storage system, and

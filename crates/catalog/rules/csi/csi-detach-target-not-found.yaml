@@ -30,7 +30,7 @@ fix:
 then:
   - en: If the error persists, take a snapshot of the disk if it still exists, and protect the PV.
     ja: エラーが続く場合は、ディスクが残っていればスナップショットを取り、PV を保護します。
-    command: kubectl patch pv PV_NAME -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
+    action: retain-pv
   - en: >-
       Only if the storage system shows the disk as detached, remove that one VolumeAttachment's
       finalizer.

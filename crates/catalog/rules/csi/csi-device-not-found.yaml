@@ -48,17 +48,16 @@ fix:
     If the error lasts more than a few minutes, scale the workload to zero so that the disk is
     attached afresh.
   ja: エラーが数分以上続く場合は、ディスクがアタッチし直されるよう、ワークロードを 0 にスケールします。
-  command: kubectl scale WORKLOAD -n NAMESPACE --replicas=0
+  action: stop-workload
 then:
   - en: When the PV's VolumeAttachment is gone, scale back to the previous number of replicas.
     ja: PV の VolumeAttachment が消えたら、元のレプリカ数に戻します。
-    command: kubectl scale WORKLOAD -n NAMESPACE --replicas=REPLICAS
+    action: start-workload
 risk:
   en: >-
     Scaling to zero stops every replica. Never format the device yourself, because that erases its
     data.
   ja: 0 にスケールすると、すべてのレプリカが停止します。データが消えるため、デバイスを自分でフォーマットしないでください。
-implies: scale-to-zero
 lesson: volumes
 sources:
   - https://github.com/hetznercloud/csi-driver/issues/571
@@ -145,7 +144,7 @@ causes:
           has room.
         ja: Pod を削除して、ボリュームと同じゾーンの別のノードに移します。空きのあるノードがなければ追加します。
         risky: true
-        command: kubectl delete pod POD_NAME -n NAMESPACE --wait=false
+        action: delete-pod
       - en: Once the pod is running, uncordon the node.
         ja: Pod が起動したら、ノードを uncordon します。
         command: kubectl uncordon NODE_NAME
@@ -245,9 +244,10 @@ causes:
           Delete the pod so that it moves to another node in the volume's zone. Add a node if none
           has room.
         ja: Pod を削除して、ボリュームと同じゾーンの別のノードに移します。空きのあるノードがなければ追加します。
-        command: kubectl delete pod POD_NAME -n NAMESPACE --wait=false
+        action: delete-pod
       - en: Drain the old node, and replace it or reboot and uncordon it.
         ja: 元のノードを drain し、置き換えるか、再起動して uncordon します。
+        by_hand: [drain-node]
     risk:
       en: >-
         Draining the node deletes its pods' emptyDir data. A deleted pod without a controller is not

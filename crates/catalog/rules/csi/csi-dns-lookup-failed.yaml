@@ -196,6 +196,7 @@ causes:
         server cannot be changed, so replace the PV. With csi-driver-nfs, set the Helm values
         controller.dnsPolicy and node.dnsPolicy to ClusterFirstWithHostNet instead.
       ja: ノードは Service 名を解決できないため、サーバーの IP アドレスか ClusterIP を使います。PV の server は変更できないため、PV を置き換えます。csi-driver-nfs では、代わりに Helm の値 controller.dnsPolicy と node.dnsPolicy を ClusterFirstWithHostNet にします。
+      by_hand: [recreate-pv]
       yaml: |
         # PersistentVolume
         spec:

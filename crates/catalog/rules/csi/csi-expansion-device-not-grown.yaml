@@ -22,15 +22,14 @@ confirm:
 fix:
   en: If the device still has the old size after a few minutes, scale the workload to zero.
   ja: 数分たってもデバイスが古いサイズのままであれば、ワークロードを 0 にスケールします。
-  command: kubectl scale WORKLOAD -n NAMESPACE --replicas=0
+  action: stop-workload
 then:
   - en: When the PV's VolumeAttachment is gone, scale back to the previous number of replicas.
     ja: PV の VolumeAttachment が消えたら、元のレプリカ数に戻します。
-    command: kubectl scale WORKLOAD -n NAMESPACE --replicas=REPLICAS
+    action: start-workload
 risk:
   en: Scaling to zero stops every replica.
   ja: 0 にスケールすると、すべてのレプリカが停止します。
-implies: scale-to-zero
 sources:
   - https://github.com/kubernetes/cloud-provider-openstack/pull/861
   - https://github.com/hpe-storage/csi-driver/pull/509

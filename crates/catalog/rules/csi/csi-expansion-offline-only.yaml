@@ -23,15 +23,14 @@ confirm:
 fix:
   en: Scale the workload to zero. On Harvester, stop the VM and request the size again instead.
   ja: ワークロードを 0 にスケールします。Harvester では、代わりに VM を停止してサイズを要求し直します。
-  command: kubectl scale WORKLOAD -n NAMESPACE --replicas=0
+  action: stop-workload
 then:
   - en: When the PV shows the new size, scale back to the previous number of replicas.
     ja: PV が新しいサイズになったら、元のレプリカ数に戻します。
-    command: kubectl scale WORKLOAD -n NAMESPACE --replicas=REPLICAS
+    action: start-workload
 risk:
   en: Scaling to zero stops every replica.
   ja: 0 にスケールすると、すべてのレプリカが停止します。
-implies: scale-to-zero
 sources:
   - https://github.com/UpCloudLtd/upcloud-csi/pull/33
   - https://github.com/kubernetes-sigs/vsphere-csi-driver/issues/162

@@ -41,17 +41,16 @@ fix:
     Make sure that the storage is healthy and reachable. If a mount still fails, scale the workload
     to zero.
   ja: ストレージが正常で、到達できることを確認します。それでもマウントに失敗する場合は、ワークロードを 0 にスケールします。
-  command: kubectl scale WORKLOAD -n NAMESPACE --replicas=0
+  action: stop-workload
 then:
   - en: >-
       When its pods are gone, scale back to the previous number of replicas to mount the volume
       afresh.
     ja: Pod がなくなったら、元のレプリカ数に戻して、ボリュームをマウントし直します。
-    command: kubectl scale WORKLOAD -n NAMESPACE --replicas=REPLICAS
+    action: start-workload
 risk:
   en: Scaling to zero stops every replica, and writes that have not reached the storage are lost.
   ja: 0 にスケールすると、すべてのレプリカが停止し、ストレージに届いていない書き込みは失われます。
-implies: scale-to-zero
 sources:
   - https://github.com/ceph/ceph-csi/issues/568
   - https://github.com/kubernetes-csi/csi-driver-smb/issues/419

@@ -45,7 +45,7 @@ then:
       A PV's source is immutable. To change it, protect the PV, and then switch the workload to a
       corrected PV and PVC.
     ja: PV のソースは変更できません。変更するには、PV を保護してから、修正した PV と PVC にワークロードを切り替えます。
-    command: kubectl patch pv PV_NAME -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
+    action: retain-pv
 risk:
   en: Using one disk through two PVs can corrupt it, so stop its pods before you switch.
   ja: 1 つのディスクを 2 つの PV から使うと破損することがあるため、切り替える前に Pod を停止してください。

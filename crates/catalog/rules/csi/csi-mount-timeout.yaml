@@ -39,12 +39,12 @@ fix:
 then:
   - en: If the pod has an fsGroup and the volume has many files, skip the repeated ownership change.
     ja: Pod に fsGroup があり、ボリュームのファイルが多い場合は、毎回の所有者の変更を省きます。
+    by_hand: [change-pod-template]
     yaml: |
       # Pod template
       spec:
         securityContext:
           fsGroupChangePolicy: OnRootMismatch
-implies: change-pod-template
 lesson: volumes
 sources:
   - https://github.com/kubernetes-sigs/blob-csi-driver/issues/1989
@@ -97,12 +97,12 @@ causes:
           If the pod has an fsGroup and the volume has many files, skip the repeated ownership
           change.
         ja: Pod に fsGroup があり、ボリュームのファイルが多い場合は、毎回の所有者の変更を省きます。
+        by_hand: [change-pod-template]
         yaml: |
           # Pod template
           spec:
             securityContext:
               fsGroupChangePolicy: OnRootMismatch
-    implies: change-pod-template
     sources:
       - https://github.com/kubernetes-csi/csi-driver-nfs/blob/d3b27c00743a5317325107c1d2fb8fd4cf057a16/pkg/nfs/nodeserver.go
     examples:

@@ -237,6 +237,7 @@ causes:
         Install Ceph CSI, and recreate the PVC with a StorageClass whose provisioner is
         rbd.csi.ceph.com. Kubernetes 1.31 removed the in-tree plugin.
       ja: Ceph CSI をインストールし、プロビジョナーが rbd.csi.ceph.com の StorageClass で PVC を再作成します。in-tree プラグインは Kubernetes 1.31 で削除されました。
+      by_hand: [recreate-pvc]
     risk:
       en: Recreate the PVC only while it is Pending. Deleting a Bound PVC can delete its data.
       ja: PVC の再作成は Pending の間だけにしてください。Bound の PVC を削除すると、データが消えることがあります。

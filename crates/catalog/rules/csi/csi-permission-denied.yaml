@@ -224,6 +224,7 @@ causes:
         Ask your AWS administrator which condition the request violates. If it requires encryption
         or tags, recreate the PVC with a new StorageClass that sets encrypted or tagSpecification_1.
       ja: リクエストがどの条件に違反しているかを AWS の管理者に確認します。暗号化やタグが必要な場合は、encrypted や tagSpecification_1 を設定した新しい StorageClass で PVC を作り直します。
+      by_hand: [recreate-pvc]
     risk:
       en: Recreate only a PVC that is still Pending. Deleting a Bound PVC can delete its data.
       ja: 再作成するのは Pending のままの PVC だけにしてください。Bound の PVC を削除すると、データも削除されることがあります。

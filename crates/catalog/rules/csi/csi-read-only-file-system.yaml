@@ -33,6 +33,7 @@ fix:
     options read-write. After I/O errors, fix the disk or its connection, and then restart the pod
     so that the volume is mounted again.
   ja: ドライバーに書き込み可能なパスと実際の kubelet ディレクトリを設定するか、エクスポートとマウントオプションを読み書き可能にします。I/O エラーの後は、ディスクやその接続を直してから、Pod を再起動してボリュームをマウントし直します。
+  by_hand: [stop-pods]
 risk:
   en: >-
     A filesystem with I/O errors may be damaged, so back it up before writing to it again. Changing

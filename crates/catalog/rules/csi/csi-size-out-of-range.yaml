@@ -35,6 +35,7 @@ confirm:
 fix:
   en: Recreate the PVC with a size within the storage system's limits, including a unit such as Gi.
   ja: ストレージシステムの制限内のサイズを Gi などの単位付きで指定して、PVC を再作成します。
+  by_hand: [recreate-pvc]
   yaml: |
     # PersistentVolumeClaim
     spec:

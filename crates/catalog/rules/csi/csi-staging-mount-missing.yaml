@@ -30,19 +30,18 @@ confirm:
 fix:
   en: Scale the workload to zero so that the volume is staged again.
   ja: ボリュームがステージングし直されるよう、ワークロードを 0 にスケールします。
-  command: kubectl scale WORKLOAD -n NAMESPACE --replicas=0
+  action: stop-workload
 then:
   - en: >-
       When its pods are gone, scale back to the previous number of replicas. If the error persists,
       restart the kubelet.
     ja: Pod がなくなったら、元のレプリカ数に戻します。エラーが続く場合は、kubelet を再起動します。
-    command: kubectl scale WORKLOAD -n NAMESPACE --replicas=REPLICAS
+    action: start-workload
 risk:
   en: >-
     Scaling to zero stops every replica. Do not create the missing path, because pods would write to
     the node's disk.
   ja: 0 にスケールすると、すべてのレプリカが停止します。Pod がノードのディスクに書き込んでしまうため、存在しないパスを作成しないでください。
-implies: scale-to-zero
 lesson: volumes
 sources:
   - https://github.com/rook/rook/issues/9436

@@ -37,6 +37,7 @@ fix:
     StorageClass sets a fixed shareName or bucket, either use a StorageClass without that parameter
     or request the size of the existing volume.
   ja: 最初の ProvisioningFailed イベントのエラーを解消し、ドライバーがストレージシステムのバージョンに対応していることを確認してください。その後、PVC を再作成して新しいボリューム名にします。StorageClass で shareName や bucket を固定している場合は、そのパラメーターのない StorageClass を使うか、既存のボリュームと同じサイズを要求します。
+  by_hand: [recreate-pvc]
 risk:
   en: Recreate the PVC only while it is Pending. The conflicting volume may hold another PVC's data.
   ja: PVC の再作成は Pending の間だけにしてください。競合しているボリュームには、別の PVC のデータが入っていることがあります。

@@ -32,6 +32,7 @@ fix:
     cluster does not run in that cloud, choose another of the cluster's StorageClasses. Then
     recreate the Pending PVC so that it uses the new StorageClass or PV.
   ja: そのクラウドの CSI ドライバーをインストールし、StorageClass や PV で使います。そのクラウド以外では、クラスターにある StorageClass を使います。その後、Pending の PVC を再作成します。
+  by_hand: [recreate-pvc]
 risk:
   en: Recreate the PVC only while it is Pending. Deleting a Bound PVC can delete its data.
   ja: PVC の再作成は Pending の間だけにしてください。Bound の PVC を削除すると、データが消えることがあります。

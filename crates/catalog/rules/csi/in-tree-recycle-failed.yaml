@@ -21,11 +21,11 @@ confirm:
 fix:
   en: Change the reclaim policy to Retain.
   ja: 回収ポリシーを Retain に変更します。
-  command: kubectl patch pv PV_NAME -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
+  action: retain-pv
 then:
   - en: To reuse the PV, back up its files, clear the unwanted ones, and remove its claimRef.
     ja: PV を再利用するには、ファイルをバックアップし、不要なものを消してから、claimRef を外します。
-    command: kubectl patch pv PV_NAME -p '{"spec":{"claimRef":null}}'
+    action: clear-claim-ref
 risk:
   en: A failed recycle may have erased some files, and the next PVC can read those that remain.
   ja: 失敗したリサイクルで一部のファイルが消えていることがあります。残ったファイルは次の PVC から読み取れます。

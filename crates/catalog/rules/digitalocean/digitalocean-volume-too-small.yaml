@@ -19,6 +19,7 @@ confirm:
 fix:
   en: Request at least 1Gi in the manifest or Helm values, and recreate the Pending PVC.
   ja: マニフェストや Helm の値で 1Gi 以上を指定し、Pending の PVC を作り直します。
+  by_hand: [recreate-pvc]
 risk:
   en: Recreate only a PVC that is still Pending. Deleting a Bound PVC can delete its data.
   ja: 作り直すのは Pending のままの PVC だけにしてください。Bound の PVC を削除すると、データも削除されることがあります。

@@ -28,6 +28,7 @@ fix:
     Raise the limit to a SIZE above what the container writes, or mount a PVC where it writes large
     files.
   ja: 制限を、コンテナが書き込む量より大きい SIZE に引き上げます。または、大きなファイルを書き込む場所に PVC をマウントします。
+  by_hand: [change-pod-template]
   yaml: |
     # Pod template
     spec:
@@ -36,7 +37,6 @@ fix:
           resources:
             limits:
               ephemeral-storage: SIZE
-implies: change-pod-template
 sources:
   - https://github.com/artifact-keeper/artifact-keeper-iac/issues/153
   - https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/eviction/helpers.go
@@ -63,6 +63,7 @@ causes:
     fix:
       en: Raise the sizeLimit of the volume that the message names.
       ja: メッセージにあるボリュームの sizeLimit を引き上げます。
+      by_hand: [change-pod-template]
       yaml: |
         # Pod template
         spec:
@@ -70,7 +71,6 @@ causes:
             - name: VOLUME_NAME
               emptyDir:
                 sizeLimit: SIZE
-    implies: change-pod-template
     examples:
       - >-
         Usage of EmptyDir volume "cache" exceeds the limit "500Mi".

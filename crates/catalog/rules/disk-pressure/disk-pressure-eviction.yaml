@@ -92,6 +92,7 @@ causes:
     then:
       - en: Set a limit, which also reserves that much space when the pod is scheduled.
         ja: 制限を設定します。Pod のスケジュール時に、同じ容量が確保されます。
+        by_hand: [change-pod-template]
         risky: true
         yaml: |
           # Pod template
@@ -104,7 +105,6 @@ causes:
     risk:
       en: A pod that exceeds its limit is evicted and loses its emptyDir data.
       ja: 制限を超えた Pod は退避され、emptyDir のデータを失います。
-    implies: change-pod-template
     examples:
       - >-
         The node was low on resource: ephemeral-storage. Container app was using 38Gi, which exceeds

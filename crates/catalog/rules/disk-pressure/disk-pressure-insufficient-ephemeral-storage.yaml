@@ -27,6 +27,7 @@ fix:
     Lower the request to the SIZE that the container really uses. If it needs more, put the data on
     a PVC or add nodes with larger root disks.
   ja: 要求を、コンテナが実際に使う SIZE まで下げます。それ以上必要な場合は、データを PVC に置くか、ルートディスクの大きいノードを追加します。
+  by_hand: [change-pod-template]
   yaml: |
     # Pod template
     spec:
@@ -38,7 +39,6 @@ fix:
 risk:
   en: A request below the actual usage makes eviction more likely.
   ja: 要求が実際の使用量より小さいと、退避されやすくなります。
-implies: change-pod-template
 sources:
   - https://github.com/kubernetes/kubernetes/issues/63190
   - https://github.com/kubernetes-sigs/karpenter/issues/3253

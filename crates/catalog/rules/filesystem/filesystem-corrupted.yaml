@@ -55,7 +55,7 @@ confirm:
 fix:
   en: Scale the workload to zero.
   ja: ワークロードを 0 にスケールします。
-  command: kubectl scale WORKLOAD -n NAMESPACE --replicas=0
+  action: stop-workload
 then:
   - en: Take a snapshot, and attach the volume to one node without mounting it.
     ja: スナップショットを取り、ボリュームをマウントせずに 1 台のノードにアタッチします。
@@ -65,10 +65,10 @@ then:
     command: e2fsck -f DEVICE
   - en: Detach it and scale up. If the repair failed, restore a backup.
     ja: ボリュームをデタッチし、レプリカ数を元に戻します。修復に失敗した場合は、バックアップから復元します。
+    action: start-workload
 risk:
   en: A repair can discard damaged files, and destroys data if the device is mounted on any node.
   ja: 修復で破損したファイルが失われることがあります。デバイスがいずれかのノードでマウントされていると、データが破壊されます。
-implies: scale-to-zero
 lesson: volumes
 sources:
   - https://github.com/kubernetes/mount-utils/blob/a6241358a7bfb2d5433d18dd868d13a1ac6fe85b/mount_linux.go
@@ -116,7 +116,7 @@ causes:
     fix:
       en: Scale the workload to zero.
       ja: ワークロードを 0 にスケールします。
-      command: kubectl scale WORKLOAD -n NAMESPACE --replicas=0
+      action: stop-workload
     then:
       - en: Take a snapshot, and attach the volume to one node without mounting it.
         ja: スナップショットを取り、ボリュームをマウントせずに 1 台のノードにアタッチします。
@@ -128,12 +128,12 @@ causes:
         command: xfs_repair DEVICE
       - en: Detach the volume and scale up again. If the repair failed, restore a backup.
         ja: ボリュームをデタッチし、レプリカ数を元に戻します。修復に失敗した場合は、バックアップから復元します。
+        action: start-workload
     risk:
       en: >-
         A repair can discard files, and destroys a mounted filesystem. Use -L only as a last resort:
         it loses recent changes.
       ja: 修復でファイルが失われることがあり、マウント中のデバイスではデータが破壊されます。直近の変更が失われる -L は、最後の手段にしてください。
-    implies: scale-to-zero
     examples:
       - >-
         ERROR: The filesystem has valuable metadata changes in a log which needs to be replayed.

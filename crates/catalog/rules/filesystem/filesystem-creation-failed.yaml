@@ -25,17 +25,17 @@ confirm:
   ja: FailedMount イベントの末尾にある、フォーマットに失敗した理由を読みます。
 fix:
   en: >-
-    If the volume should already hold data, stop the workload and check that the PV points to the
+    If the volume should already hold data, stop the workload until the PV points to the
     right disk. For a new, empty volume, fix the cause in the message: install the missing
     formatting tool, choose an fsType that the driver supports, mount the volume read-write once, or
     restore the storage connection.
-  ja: データがあるはずのボリュームなら、ワークロードを停止し、PV が正しいディスクを指しているか確認します。新しい空のボリュームであれば、メッセージが示す原因に応じて、不足しているフォーマット用のツールをインストールするか、ドライバーが対応する fsType を選ぶか、一度読み書き可能でマウントするか、ストレージとの接続を直します。
+  ja: データがあるはずのボリュームなら、PV が正しいディスクを指すまで、ワークロードを停止します。新しい空のボリュームであれば、メッセージが示す原因に応じて、不足しているフォーマット用のツールをインストールするか、ドライバーが対応する fsType を選ぶか、一度読み書き可能でマウントするか、ストレージとの接続を直します。
+  by_hand: [stop-workload, start-workload]
 risk:
   en: >-
     If the driver's next attempt to create the filesystem succeeds, it overwrites the device. If the
     volume should hold data, take a snapshot before you change anything.
   ja: 再試行が成功すると、デバイスは上書きされます。データがあるはずなら、何かを変更する前にスナップショットを取ってください。
-implies: scale-to-zero
 lesson: volumes
 sources:
   - https://github.com/kubernetes/mount-utils/blob/a6241358a7bfb2d5433d18dd868d13a1ac6fe85b/mount_linux.go

@@ -32,6 +32,7 @@ fix:
     multipathd. If the storage needs multipath, enable it in the driver. For a leftover mount, drain
     and reboot the node, and then uncordon it.
   ja: ドライバーがマルチパスを使わない場合は、そのデバイスを /etc/multipath.conf のブラックリストに追加して multipathd を再起動します。マルチパスが必要なストレージでは、ドライバー側で有効にします。マウントが残っている場合は、ノードを drain して再起動し、uncordon します。
+  by_hand: [drain-node]
 risk:
   en: >-
     Adding a broad multipath blacklist can disconnect other multipath disks, including the boot

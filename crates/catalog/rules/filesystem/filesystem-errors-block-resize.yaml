@@ -27,7 +27,7 @@ confirm:
 fix:
   en: Scale the workload to zero.
   ja: ワークロードを 0 にスケールします。
-  command: kubectl scale WORKLOAD -n NAMESPACE --replicas=0
+  action: stop-workload
 then:
   - en: Take a snapshot, and attach the volume to one node without mounting it.
     ja: スナップショットを取り、ボリュームをマウントせずに 1 台のノードにアタッチします。
@@ -37,10 +37,10 @@ then:
     command: e2fsck -f DEVICE
   - en: Detach the volume and scale up again. The expansion is retried.
     ja: ボリュームをデタッチし、レプリカ数を元に戻します。拡張は再試行されます。
+    action: start-workload
 risk:
   en: A repair can discard damaged files, and destroys data if the device is mounted on any node.
   ja: 修復で破損したファイルが失われることがあります。デバイスがいずれかのノードでマウントされていると、データが破壊されます。
-implies: scale-to-zero
 lesson: volumes
 sources:
   - https://github.com/dell/csm/issues/896

@@ -36,6 +36,7 @@ fix:
     with the volume mounted read-write. If the tool reports filesystem errors, take a snapshot and
     repair the filesystem while it is unmounted.
   ja: リサイズ用のツールがないか古い場合は、CSI ドライバーをアップグレードします。それ以外の場合は、ボリュームを読み書き可能でマウントして Pod を再作成します。ツールがファイルシステムのエラーを報告した場合は、スナップショットを取り、アンマウントした状態でファイルシステムを修復します。
+  by_hand: [stop-pods]
 risk:
   en: >-
     Recreating the pod interrupts the workload. Repairing a filesystem can discard damaged files,

@@ -32,7 +32,7 @@ fix:
     Run blkid on the node. If the disk's type differs from the PV's fsType, which is immutable,
     protect the PV and then recreate it with that type.
   ja: ノードで blkid を実行します。ディスクの種類が PV の fsType と異なる場合、fsType は変更できないため、PV を保護してからその種類で再作成します。
-  command: kubectl patch pv PV_NAME -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
+  action: retain-pv
 then:
   - en: If the types match, dmesg gives the reason, such as an invalid mount option or corruption.
     ja: 種類が一致する場合は、不正なマウントオプションや破損などの理由を dmesg で確認します。
@@ -76,7 +76,7 @@ causes:
     fix:
       en: Check that the storage is healthy. If the error persists, scale the workload to zero.
       ja: ストレージが正常であることを確認します。エラーが続く場合は、ワークロードを 0 にスケールします。
-      command: kubectl scale WORKLOAD -n NAMESPACE --replicas=0
+      action: stop-workload
     then:
       - en: Take a snapshot, and attach the volume to one node without mounting it.
         ja: スナップショットを取り、ボリュームをマウントせずに 1 台のノードにアタッチします。
@@ -86,11 +86,11 @@ causes:
         command: e2fsck -f DEVICE
       - en: Detach the volume and scale up again.
         ja: ボリュームをデタッチし、レプリカ数を元に戻します。
+        action: start-workload
     risk:
       en: >-
         A repair can discard damaged files, and destroys data if the device is mounted on any node.
       ja: 修復で破損したファイルが失われることがあります。デバイスがいずれかのノードでマウントされていると、データが破壊されます。
-    implies: scale-to-zero
     examples:
       - >-
         mount: /var/lib/kubelet/plugins/kubernetes.io/csi/pv/data/globalmount: can't read superblock

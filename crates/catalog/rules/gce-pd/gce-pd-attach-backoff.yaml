@@ -27,6 +27,7 @@ fix:
     slot and a machine type that supports the disk, or stop the pod that holds the disk. The driver
     retries when the backoff expires.
   ja: 最初のアタッチのエラーに応じて、PV の volumeHandle を修正する、空きスロットがありディスクに対応するマシンタイプのノードに Pod を移す、ディスクを使用中の Pod を停止する、のいずれかを行います。バックオフが終わると、ドライバーが再試行します。
+  by_hand: [stop-pods]
 risk:
   en: >-
     If you replace the PV and PVC to correct the volumeHandle, which cannot be edited, first set the

@@ -33,6 +33,7 @@ fix:
     (projects/PROJECT/zones/ZONE/disks/NAME) or pdName, and node affinity for that zone. If the disk
     was deleted, recreate it from a snapshot, using the same disk name and zone.
   ja: ディスクが存在する場合は、正しい volumeHandle(projects/PROJECT/zones/ZONE/disks/NAME)または pdName と、そのゾーンのノードアフィニティを指定して PV と PVC を再作成します。削除されていた場合は、スナップショットから同じ名前とゾーンで復元します。
+  by_hand: [recreate-pv]
 risk:
   en: >-
     Before you replace a PV or PVC, set the PV's reclaim policy to Retain, or the disk can be

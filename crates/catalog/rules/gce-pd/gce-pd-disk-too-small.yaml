@@ -28,6 +28,7 @@ confirm:
 fix:
   en: Request at least the minimum in the message, and recreate the Pending PVC.
   ja: メッセージにある最小サイズ以上を要求し、Pending の PVC を作り直します。
+  by_hand: [recreate-pvc]
   yaml: |
     # PersistentVolumeClaim
     spec:

@@ -34,6 +34,7 @@ fix:
     Run the pod on a machine series that supports the disk, such as n2 for pd-balanced. The disk's
     zone needs such a node.
   ja: ディスクに対応するマシンシリーズ (pd-balanced なら n2 など) で Pod を実行します。ディスクのゾーンに該当するノードが必要です。
+  by_hand: [change-pod-template]
   yaml: |
     # Pod template
     spec:
@@ -44,7 +45,6 @@ then:
       For new volumes on N4 or C4, use a StorageClass with type: hyperdisk-balanced.
     ja: >-
       N4 や C4 の新しいボリュームには、type: hyperdisk-balanced の StorageClass を使います。
-implies: change-pod-template
 lesson: volumes
 sources:
   - https://github.com/astronomer/astronomer/issues/2463

@@ -26,6 +26,7 @@ fix:
     Add nodes in a second zone, or recreate the Pending PVC with a StorageClass that lists two zones
     in allowedTopologies or uses replication-type none.
   ja: 2 つ目のゾーンにノードを追加します。または、allowedTopologies に 2 つのゾーンを指定した StorageClass か、replication-type が none の StorageClass で、Pending の PVC を再作成します。
+  by_hand: [recreate-pvc]
 risk:
   en: >-
     Recreate only a PVC that is still Pending. Deleting a Bound PVC can delete its data. Setting

@@ -21,12 +21,13 @@ confirm:
 fix:
   en: Set the reclaim policy to Retain, so that the disk outlives the PV.
   ja: PV を削除してもディスクが残るように、回収ポリシーを Retain にします。
-  command: kubectl patch pv PV_NAME -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
+  action: retain-pv
 then:
   - en: >-
       volumeHandle cannot be edited, so recreate the PV and PVC with the disk's full path and node
       affinity for its zone.
     ja: volumeHandle は編集できないため、ディスクの完全なパスと、そのゾーンのノードアフィニティを指定して、PV と PVC を作り直します。
+    by_hand: [recreate-pv]
     yaml: |
       # PersistentVolume
       spec:

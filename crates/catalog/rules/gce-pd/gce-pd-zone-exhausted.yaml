@@ -27,6 +27,7 @@ fix:
     Wait for the retries, or recreate the Pending PVC, either with another disk type or for a pod
     that runs in another zone.
   ja: 再試行を待つか、別のディスクタイプまたは別のゾーンの Pod 用に Pending の PVC を作り直します。
+  by_hand: [recreate-pvc]
 risk:
   en: Recreate only a PVC that is still Pending. Deleting a Bound PVC can delete its data.
   ja: 作り直すのは Pending のままの PVC だけにしてください。Bound の PVC を削除すると、データも削除されることがあります。

@@ -33,6 +33,7 @@ fix:
     and any reserved-ip-range must be a range name, not a CIDR. Recreate the Pending PVC with that
     StorageClass.
   ja: network にクラスターの VPC を指定した StorageClass を作成します。共有 VPC では projects/HOST_PROJECT/global/networks/NAME(HOST_PROJECT は VPC を所有するプロジェクト、NAME は VPC の名前)の形式を使い、connect-mode を PRIVATE_SERVICE_ACCESS にし、reserved-ip-range には CIDR ではなく範囲の名前を指定します。その StorageClass で Pending の PVC を再作成します。
+  by_hand: [recreate-pvc]
 risk:
   en: Recreate only a PVC that is still Pending. Deleting a Bound PVC can delete its data.
   ja: 再作成するのは Pending のままの PVC だけにしてください。Bound の PVC を削除すると、データも削除されることがあります。

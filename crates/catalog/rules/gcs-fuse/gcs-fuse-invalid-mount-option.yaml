@@ -23,6 +23,7 @@ fix:
     Correct or remove the option in the PV's mountOptions or in volumeAttributes.mountOptions, and
     then restart the pod.
   ja: PV の mountOptions または volumeAttributes.mountOptions でオプションを修正するか取り除き、Pod を再起動します。
+  by_hand: [stop-pods]
 lesson: volumes
 sources:
   - https://github.com/GoogleCloudPlatform/gcs-fuse-csi-driver/blob/5fcdc04a/docs/troubleshooting.md

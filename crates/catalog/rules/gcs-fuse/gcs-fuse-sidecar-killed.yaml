@@ -24,6 +24,7 @@ confirm:
 fix:
   en: Raise the sidecar's memory limit, for example to double.
   ja: サイドカーのメモリの limit を、たとえば 2 倍に引き上げます。
+  by_hand: [change-pod-template]
   yaml: |
     # Pod template
     metadata:
@@ -34,7 +35,6 @@ risk:
     Replacing the pod interrupts the workload and loses writes that were not yet uploaded to the
     bucket.
   ja: Pod を置き換えるとワークロードが中断し、バケットにまだアップロードされていない書き込みは失われます。
-implies: change-pod-template
 lesson: volumes
 sources:
   - https://github.com/GoogleCloudPlatform/gcs-fuse-csi-driver/blob/5fcdc04a/docs/troubleshooting.md

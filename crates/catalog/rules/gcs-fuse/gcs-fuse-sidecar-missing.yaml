@@ -27,12 +27,12 @@ fix:
     Add the annotation to the pod template, not to the workload itself. If it is already there,
     restart the workload.
   ja: ワークロード自体ではなく、Pod テンプレートにアノテーションを追加します。すでにある場合は、ワークロードを再起動します。
+  by_hand: [stop-pods, change-pod-template]
   yaml: |
     # Pod template
     metadata:
       annotations:
         gke-gcsfuse/volumes: "true"
-implies: change-pod-template
 lesson: volumes
 sources:
   - https://github.com/GoogleCloudPlatform/gcs-fuse-csi-driver/blob/5fcdc04a/docs/troubleshooting.md

@@ -33,6 +33,7 @@ fix:
     traffic.sidecar.istio.io/excludeOutboundIPRanges=169.254.169.254/32. If Istio's outbound traffic
     policy is REGISTRY_ONLY, also add a ServiceEntry for storage.googleapis.com.
   ja: 両方への egress を許可し、Pod を再起動します。Istio では holdApplicationUntilProxyStarts を設定し、Pod テンプレートにアノテーション traffic.sidecar.istio.io/excludeOutboundIPRanges=169.254.169.254/32 を付けます。REGISTRY_ONLY モードでは storage.googleapis.com の ServiceEntry も必要です。
+  by_hand: [stop-pods]
 lesson: volumes
 sources:
   - https://github.com/GoogleCloudPlatform/gcs-fuse-csi-driver/blob/5fcdc04a02d23b051fe89eeaa72a8235a2d3869c/docs/istio.md

@@ -35,6 +35,7 @@ fix:
     install a client that matches the servers, make the bricks' host names resolvable, and allow TCP
     24007 and the brick ports.
   ja: glusterd とボリュームを起動します。PV の path がボリューム名と異なる場合は、PV を作り直します。Pod の Namespace に Endpoints と同名の Service を作成します。すべてのノードで、バージョンの合うクライアントをインストールし、ブリックのホスト名を解決できるようにして、TCP 24007 とブリックのポートを許可します。
+  by_hand: [recreate-pv]
 then:
   - en: >-
       Before you upgrade to Kubernetes 1.26, which removed the glusterfs plugin, move the volumes to

@@ -27,6 +27,7 @@ fix:
     reboot may not be enough. Uncordon the node afterward. Contact Hetzner support if the error
     recurs.
   ja: 再試行でも失敗する場合は、ノードをドレインし、Hetzner Console でサーバーを停止してから起動します。再起動だけでは解消しないことがあります。起動したら、ノードを uncordon します。再発する場合は Hetzner のサポートに連絡します。
+  by_hand: [drain-node]
 risk:
   en: >-
     Draining the node evicts its pods and deletes their emptyDir data. Stopping a control plane node

@@ -30,6 +30,7 @@ fix:
     initiator group IDs in its configuration. If another node is still logged in, stop the pod that
     uses the volume there so that the node logs out.
   ja: ストレージ側で、ターゲットが存在し、LUN があり、このノードのイニシエーター名(一意である必要があります)を許可していることを確認します。CSI ドライバーがターゲットを作成する場合は、その設定のポータルグループとイニシエーターグループの ID を確認します。別のノードがログインしたままなら、そこでボリュームを使っている Pod を停止してログアウトさせます。
+  by_hand: [stop-pods]
 risk:
   en: >-
     If another node has used this volume, check that it has unmounted the volume or is powered off

@@ -31,6 +31,7 @@ fix:
     Drain the node, move the invalid records to a backup directory, and uncordon the node. The
     driver writes new records at the next attachment.
   ja: ノードを drain し、不正なレコードをバックアップ用のディレクトリに移動してから、ノードを uncordon します。ドライバーは次のアタッチ時に新しいレコードを書き込みます。
+  by_hand: [drain-node]
 risk:
   en: >-
     Draining the node interrupts its pods. Moving the record of a manually configured target,

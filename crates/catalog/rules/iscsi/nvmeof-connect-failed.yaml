@@ -81,7 +81,7 @@ causes:
       - en: Delete the pod so that its controller recreates it.
         ja: Pod を削除してコントローラーに再作成させます。
         risky: true
-        command: kubectl delete pod POD_NAME -n NAMESPACE --wait=false
+        action: delete-pod
       - en: When the new pod is scheduled, uncordon the node.
         ja: 新しい Pod がスケジュールされたら、ノードを uncordon します。
         command: kubectl uncordon NODE_NAME

@@ -31,6 +31,7 @@ fix:
     node.
   ja: >-
     ノードを drain し、kubelet の設定で enableControllerAttachDetach: true にするか、--enable-controller-attach-detach=false フラグを外します。その後、kubelet を再起動してノードを uncordon します。
+  by_hand: [drain-node]
 risk:
   en: >-
     Draining the node restarts its pods. Setting enableControllerAttachDetach to true can break

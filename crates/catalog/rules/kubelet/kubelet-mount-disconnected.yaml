@@ -34,7 +34,7 @@ fix:
     Check that the storage server and the node plugin are running. Then delete each pod that uses
     the volume on this node, so that its controller recreates it.
   ja: ストレージサーバーとノードプラグインが動作していることを確認します。その後、このノードでボリュームを使う各 Pod を削除し、コントローラーに再作成させます。
-  command: kubectl delete pod POD_NAME -n NAMESPACE --wait=false
+  action: delete-pod
 then:
   - en: If the error remains, unmount the path in the error on the node.
     ja: エラーが続く場合は、ノードでエラーにあるパスをアンマウントします。

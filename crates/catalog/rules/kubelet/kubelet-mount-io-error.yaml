@@ -30,6 +30,7 @@ fix:
     driver's globalmount directory. Alternatively, drain, reboot and uncordon the node. Then start
     the pods.
   ja: ストレージやその接続を復旧し、このノードでボリュームを使う Pod をすべて停止します。エラーが続く場合は、ノード上で Pod のディレクトリとドライバーの globalmount ディレクトリの両方からボリュームをアンマウントするか、ノードをドレインして再起動し、uncordon します。その後、Pod を起動します。
+  by_hand: [stop-pods, drain-node]
 risk:
   en: >-
     Unmounting the volume discards writes that had not reached the storage, and rebooting the node

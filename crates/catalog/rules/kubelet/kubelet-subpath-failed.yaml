@@ -25,6 +25,7 @@ fix:
     For a permission or read-only error, create the directory on the volume in advance with suitable
     permissions. For a stale mount, recreate the pod so that the volume is mounted again.
   ja: 権限や読み取り専用のエラーなら、適切な権限のディレクトリをボリューム上にあらかじめ作成します。マウントが無効になっているなら、Pod を再作成してマウントし直します。
+  by_hand: [stop-pods]
 risk:
   en: Recreating the pod discards its emptyDir data.
   ja: Pod を再作成すると、emptyDir のデータは失われます。

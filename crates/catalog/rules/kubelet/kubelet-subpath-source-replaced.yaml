@@ -24,7 +24,7 @@ fix:
     Delete the pod so that its controller recreates it. To prevent a recurrence, roll out new pods
     whenever the configuration changes.
   ja: Pod を削除してコントローラーに再作成させます。再発を防ぐには、設定を変更するたびに Pod をロールアウトします。
-  command: kubectl delete pod POD_NAME -n NAMESPACE --wait=false
+  action: delete-pod
 risk:
   en: Deleting the pod discards its emptyDir data.
   ja: Pod を削除すると、emptyDir のデータは失われます。

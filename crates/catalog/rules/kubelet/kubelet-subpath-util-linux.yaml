@@ -33,6 +33,7 @@ fix:
     does not have version 2.41, make sure that the storage server and node plugin are running, and
     recreate the pod.
   ja: util-linux を修正済みのパッケージに更新するか 2.40.4 に戻し、Pod を再作成します。他のバージョンでは、ストレージサーバーとノードプラグインが動いていることを確認してから Pod を再作成します。
+  by_hand: [stop-pods]
 risk:
   en: >-
     Recreating the pod discards its emptyDir data. The node needs util-linux to boot, so drain the

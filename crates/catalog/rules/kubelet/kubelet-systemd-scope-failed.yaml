@@ -31,6 +31,7 @@ fix:
     Run systemctl daemon-reload on the node to release leaked units. If the error remains, drain and
     reboot the node, and then uncordon it. Upgrade systemd or the node image to stop the leak.
   ja: ノードで systemctl daemon-reload を実行し、リークしたユニットを解放します。エラーが残る場合は、ノードを drain して再起動し、uncordon します。リークを止めるには、systemd かノードイメージをアップグレードします。
+  by_hand: [drain-node]
 risk:
   en: Draining the node restarts its pods and discards their emptyDir data.
   ja: drain するとノード上の Pod が再起動し、emptyDir のデータは失われます。

@@ -24,6 +24,7 @@ confirm:
 fix:
   en: Write the container's memory limit and request with Mi or Gi, such as 512Mi instead of 512m.
   ja: コンテナのメモリの制限と要求を、512m ではなく 512Mi のように Mi や Gi で指定します。
+  by_hand: [change-pod-template]
   yaml: |
     # Pod template
     spec:
@@ -32,7 +33,6 @@ fix:
           resources:
             limits:
               memory: SIZE
-implies: change-pod-template
 lesson: volumes
 sources:
   - https://github.com/kubernetes/kubernetes/blob/02c799ad3d8fb3348c6563001641aba15a45cc7b/pkg/volume/emptydir/empty_dir.go

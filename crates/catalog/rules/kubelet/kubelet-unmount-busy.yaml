@@ -34,6 +34,7 @@ fix:
     cannot find what uses the volume, drain and reboot the node, and then uncordon it.
   ja: >-
     そのプロセスを停止するか、エラーに示された余分なマウントをアンマウントします。kubelet のディレクトリをマウントするエージェントには、mountPropagation: HostToContainer を設定します。使用元が見つからない場合は、ノードを drain して再起動し、uncordon します。
+  by_hand: [drain-node]
 risk:
   en: >-
     Stopping a process that writes to the volume can lose unsaved data, and draining the node

@@ -29,10 +29,10 @@ fix:
     status.volumesAttached no longer lists the volume, and scale it up again. If the volume stays
     listed, restart kube-controller-manager.
   ja: 数分待ちます。エラーが残る場合は、ワークロードを 0 にスケールし、ノードの status.volumesAttached からボリュームが消えてから元に戻します。消えない場合は、kube-controller-manager を再起動します。
+  by_hand: [stop-workload, start-workload]
 risk:
   en: Scaling to zero stops the workload.
   ja: 0 にスケールするとワークロードが停止します。
-implies: scale-to-zero
 lesson: volumes
 sources:
   - https://github.com/openshift/microshift/blob/8e16b12fda5b1dccc41a6de48b3e356cc7d5048b/deps/github.com/openshift/kubernetes/pkg/volume/csi/csi_attacher.go

@@ -25,12 +25,12 @@ fix:
     Keep a Linux workload on Linux nodes, including its Jobs and Helm hooks. For a Windows workload,
     remove runAsUser instead.
   ja: Linux のワークロードは、Job や Helm フックも含めて Linux ノードに限定します。Windows のワークロードでは、代わりに runAsUser を取り除きます。
+  by_hand: [change-pod-template]
   yaml: |
     # Pod template
     spec:
       nodeSelector:
         kubernetes.io/os: linux
-implies: change-pod-template
 sources:
   - https://github.com/kubernetes/kubernetes/issues/102849
   - https://github.com/kubernetes/kubernetes/issues/125012

@@ -27,6 +27,7 @@ fix:
     fails, drain the node, stop the kubelet and containerd, and move containerd's root directory
     aside. Then start both services and uncordon the node.
   ja: そのレイヤーを共有するすべてのイメージを crictl rmi で削除し、再取得します。それでも失敗する場合は、ノードを drain して kubelet と containerd を停止し、containerd のルートディレクトリを別の場所に移します。その後、両方を起動してノードを uncordon します。
+  by_hand: [drain-node]
 risk:
   en: >-
     Draining the node and resetting containerd stops the node's pods and deletes their emptyDir data

@@ -24,10 +24,10 @@ fix:
     Mount the volume in a directory of its own, such as /config or /host/proc. To place one file in
     /, give its full path as mountPath and use subPath.
   ja: ボリュームを /config や /host/proc などの専用のディレクトリにマウントします。/ にファイルを 1 つ置く場合は、mountPath にそのフルパスを指定して subPath を使います。
+  by_hand: [change-pod-template]
 risk:
   en: Changing the pod template restarts the pods.
   ja: Pod テンプレートを変更すると、Pod が再起動します。
-implies: change-pod-template
 sources:
   - https://github.com/opencontainers/runc/blob/76d9cf5da5683ff449ae967db58fa8c5927ca54b/libcontainer/rootfs_linux.go
   - https://github.com/shift/domain_exporter/issues/63

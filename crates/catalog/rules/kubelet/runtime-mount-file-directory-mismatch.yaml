@@ -35,6 +35,7 @@ fix:
     ConfigMap or Secret. For a hostPath, create the file and set type: File instead.
   ja: >-
     1 つのファイルをマウントするには、mountPath にファイルのフルパスを、subPath に ConfigMap や Secret のキーを正確に指定します。hostPath の場合は、代わりにファイルを作成して type: File を指定します。
+  by_hand: [change-pod-template]
   yaml: |
     # Pod template
     spec:
@@ -44,7 +45,6 @@ fix:
             - name: VOLUME_NAME
               mountPath: /DIRECTORY/FILE_NAME
               subPath: KEY
-implies: change-pod-template
 sources:
   - https://github.com/kubernetes/kubernetes/issues/61545
   - https://github.com/kubernetes/kubernetes/issues/62156

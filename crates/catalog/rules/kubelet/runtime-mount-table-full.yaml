@@ -29,6 +29,7 @@ fix:
     Bidirectional mounts are not nested, or upgrade the driver that the pod belongs to. Then drain,
     reboot and uncordon the node.
   ja: /proc/1/mountinfo で繰り返されているパスを探し、それをマウントする Pod で Bidirectional のマウントの入れ子をやめるか、そのドライバーをアップグレードします。その後、ノードを drain して再起動し、uncordon します。
+  by_hand: [drain-node]
 risk:
   en: Draining the node restarts its pods and deletes their emptyDir data.
   ja: drain するとノード上の Pod が再起動し、emptyDir のデータは失われます。
@@ -61,6 +62,7 @@ causes:
     fix:
       en: Reboot the node to clear the mounts.
       ja: ノードを再起動してマウントを解消します。
+      by_hand: [drain-node]
       command: talosctl reboot -n NODE_IP
     then:
       - en: >-

@@ -30,6 +30,7 @@ fix:
     Move the outer volume to a directory of its own, such as /run/secrets/app instead of
     /run/secrets, and point the application there.
   ja: 外側のボリュームを専用のディレクトリ(/run/secrets ではなく /run/secrets/app など)に移し、アプリケーションがそこを参照するようにします。
+  by_hand: [change-pod-template]
   yaml: |
     # Pod template
     spec:
@@ -38,7 +39,6 @@ fix:
           volumeMounts:
             - name: VOLUME_NAME
               mountPath: /DIRECTORY/SUBDIRECTORY
-implies: change-pod-template
 sources:
   - https://github.com/acorn-io/runtime/issues/2382
   - https://github.com/openshift-qe/v3-testfiles/pull/1143

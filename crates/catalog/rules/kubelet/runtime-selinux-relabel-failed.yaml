@@ -29,6 +29,7 @@ fix:
     Mount the volume with a fixed SELinux label by adding a context option to the PV's mountOptions.
     If the mount is stale or became read-only, fix the storage and restart the pod.
   ja: PV の mountOptions に context オプションを追加し、固定の SELinux ラベルでボリュームをマウントします。マウントが無効になっているか読み取り専用に変わっている場合は、ストレージを復旧して Pod を再起動します。
+  by_hand: [stop-pods]
 risk:
   en: >-
     If you mount the volume with a fixed SELinux label that has no categories (such as c1,c2),

@@ -27,7 +27,7 @@ confirm:
 fix:
   en: Set each of those PVs to Retain now, before its PVC is gone.
   ja: PVC がなくなる前に、該当する PV をすぐに Retain にします。
-  command: kubectl patch pv PV_NAME -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
+  action: retain-pv
 then:
   - en: Before a Helm upgrade, also tell Helm to keep the PVC.
     ja: Helm のアップグレード前であれば、PVC を残すよう Helm にも指示します。

@@ -41,6 +41,7 @@ then:
       Only if it is gone, recreate the PVC without spec.volumeName, and restore the data from a
       backup.
     ja: 残っていない場合に限り、spec.volumeName を除いて PVC を再作成し、バックアップからデータを復元します。
+    by_hand: [recreate-pvc]
     risky: true
 risk:
   en: A recreated PVC gets an empty volume, so look for the backing volume first.

@@ -27,6 +27,7 @@ fix:
     Recreate the Pending PVC with an existing StorageClass, CLASS_NAME, because this field cannot be
     changed. If a StatefulSet or an operator manages the PVC, change its PVC template first.
   ja: このフィールドは変更できないため、既存の StorageClass (CLASS_NAME) を指定して Pending の PVC を再作成します。StatefulSet やオペレーターが管理する PVC では、先にその PVC テンプレートを変更します。
+  by_hand: [recreate-pvc]
   yaml: |
     # PersistentVolumeClaim
     spec:

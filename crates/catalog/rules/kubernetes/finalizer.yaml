@@ -30,7 +30,7 @@ confirm:
 fix:
   en: Set each affected PV whose data you need to Retain.
   ja: 影響を受ける PV のうち、データが必要なものを Retain にします。
-  command: kubectl patch pv PV_NAME -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
+  action: retain-pv
 then:
   - en: Start or fix the controller that added the finalizer.
     ja: ファイナライザーを付けたコントローラーを起動するか、その問題を解消します。

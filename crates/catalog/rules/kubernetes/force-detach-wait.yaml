@@ -27,9 +27,6 @@ fix:
   en: Wait about 7 minutes. Continue only if the old node is NotReady and you cannot wait.
   ja: 7 分ほど待ちます。元のノードが NotReady で、待てない場合にだけ次に進みます。
 then:
-  - en: Look for Terminating PVCs or PVs. To keep their data, set those PVs to Retain first.
-    ja: Terminating の PVC や PV を探します。データを残すには、先にその PV を Retain にします。
-    command: kubectl get pvc,pv -A
   - en: Power off the old node.
     ja: 元のノードの電源を切ります。
   - en: >-
@@ -37,7 +34,7 @@ then:
       recovers.
     ja: 電源が切れたら、ボリュームを解放します (Kubernetes 1.26 以降)。ノードが復旧したら taint を外します。
     risky: true
-    command: kubectl taint nodes NODE_NAME node.kubernetes.io/out-of-service=nodeshutdown:NoExecute --overwrite
+    action: taint-out-of-service
 risk:
   en: >-
     If the tainted node is still running, two pods can write to one volume and corrupt it. The taint

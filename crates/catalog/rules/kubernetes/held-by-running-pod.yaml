@@ -27,16 +27,11 @@ confirm:
     Terminating, check whether its node is NotReady.
   ja: メッセージの Pod が Running で、同じ Deployment に属しているか確認します。Terminating のままであれば、そのノードが NotReady でないか確認します。
 fix:
-  en: Look for Terminating PVCs or PVs. To keep their data, set those PVs to Retain first.
-  ja: Terminating の PVC や PV を探します。データを残すには、先にその PV を Retain にします。
-  command: kubectl get pvc,pv -n NAMESPACE
-then:
-  - en: >-
-      Change the Deployment's strategy to Recreate, so that the old pod stops first. Make the same
-      change in its manifest or chart.
-    ja: 古い Pod が先に停止するよう、Deployment の戦略を Recreate に変更します。マニフェストやチャートにも同じ変更を加えます。
-    risky: true
-    command: kubectl patch WORKLOAD -n NAMESPACE -p '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'
+  en: >-
+    Change the Deployment's strategy to Recreate, so that the old pod stops first. Make the same
+    change in its manifest or chart.
+  ja: 古い Pod が先に停止するよう、Deployment の戦略を Recreate に変更します。マニフェストやチャートにも同じ変更を加えます。
+  action: use-recreate-strategy
 risk:
   en: With the Recreate strategy, this rollout and every later one cause downtime.
   ja: Recreate 戦略では、今回以降のロールアウトのたびにダウンタイムが発生します。

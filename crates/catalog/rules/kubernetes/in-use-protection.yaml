@@ -26,19 +26,19 @@ confirm:
 fix:
   en: To keep the data, set the PV to Retain. Do the same for any other Terminating PVC of the pod.
   ja: データを残すには、PV を Retain にします。Pod が使うほかの Terminating の PVC についても同様にします。
-  command: kubectl patch pv PV_NAME -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
+  action: retain-pv
 then:
   - en: >-
       To keep using the data, save the manifest of the PVC, and reserve the PV for it while it is
       still Terminating.
     ja: データを使い続けるには、PVC のマニフェストを保存し、PVC がまだ Terminating のうちに PV を予約します。
-    command: kubectl patch pv PV_NAME -p '{"spec":{"claimRef":{"uid":null,"resourceVersion":null}}}'
+    action: reserve-pv
   - en: >-
       Delete each pod that uses the PVC. To keep using the data, wait until the PVC is gone, and
       create it again with the same name and spec, but without its pv.kubernetes.io annotations.
     ja: PVC を使う Pod をそれぞれ削除します。データを使い続けるには、PVC がなくなるのを待ってから、pv.kubernetes.io のアノテーションを除き、同じ名前と spec で作成し直します。
     risky: true
-    command: kubectl delete pod POD_NAME -n NAMESPACE --wait=false
+    action: delete-pod
 risk:
   en: >-
     Unless the PV is set to Retain, deleting the pod can delete the data. Never remove the

@@ -27,18 +27,15 @@ confirm:
   en: Check that the node of the Terminating pod is NotReady.
   ja: Terminating の Pod があるノードが NotReady であることを確認します。
 fix:
-  en: Look for Terminating PVCs or PVs. To keep their data, set those PVs to Retain first.
-  ja: Terminating の PVC や PV を探します。データを残すには、先にその PV を Retain にします。
-  command: kubectl get pvc,pv -A
+  en: If the node can be restarted, restart it, and you are done. Otherwise, power it off.
+  ja: ノードを再起動できる場合は、再起動すれば完了です。できない場合は電源を切ります。
 then:
-  - en: If the node can be restarted, restart it, and you are done. Otherwise, power it off.
-    ja: ノードを再起動できる場合は、再起動すれば完了です。できない場合は電源を切ります。
   - en: >-
       Once it is off, release its volumes (Kubernetes 1.26 or later). Remove the taint when the node
       recovers.
     ja: 電源が切れたら、ボリュームを解放します (Kubernetes 1.26 以降)。ノードが復旧したら taint を外します。
     risky: true
-    command: kubectl taint nodes NODE_NAME node.kubernetes.io/out-of-service=nodeshutdown:NoExecute --overwrite
+    action: taint-out-of-service
 risk:
   en: >-
     If the tainted node is still running, two pods can write to one volume and corrupt it. The taint

@@ -31,6 +31,7 @@ then:
       Replace nodeName with a nodeSelector for the node's hostname label. A pod without a controller
       must be recreated.
     ja: nodeName を、ノードのホスト名ラベルを指定する nodeSelector に置き換えます。コントローラーのない Pod は再作成が必要です。
+    by_hand: [change-pod-template]
     risky: true
     yaml: |
       # Pod template
@@ -40,7 +41,6 @@ then:
 risk:
   en: Save the pod's manifest before you recreate it. Its ephemeral volumes are deleted with it.
   ja: Pod を再作成する前にマニフェストを保存してください。エフェメラルボリュームは Pod とともに削除されます。
-implies: change-pod-template
 lesson: pv-binding
 sources:
   - https://kubernetes.io/docs/concepts/storage/storage-classes/#volume-binding-mode

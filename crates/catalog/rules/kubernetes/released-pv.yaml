@@ -29,7 +29,7 @@ fix:
     Remove the stale UID, so that a PVC with the same namespace and name gets the data back. The
     command fails unless the PV is Released.
   ja: 古い UID を取り除き、同じ Namespace と名前の PVC がデータを再び使えるようにします。PV が Released でなければ、このコマンドは失敗します。
-  command: kubectl patch pv PV_NAME --type=json -p '[{"op":"test","path":"/status/phase","value":"Released"},{"op":"remove","path":"/spec/claimRef/uid"}]'
+  action: reclaim-pv
 then:
   - en: >-
       For a PVC with another name, set the PV's spec.claimRef to just the namespace and name of that

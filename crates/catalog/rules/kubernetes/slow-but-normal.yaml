@@ -27,12 +27,12 @@ fix:
 then:
   - en: If the wait is for "Setting volume ownership", skip that work at later mounts.
     ja: 「Setting volume ownership」で待っている場合は、次回以降のマウントでこの処理を省きます。
+    by_hand: [change-pod-template]
     yaml: |
       # Pod template
       spec:
         securityContext:
           fsGroupChangePolicy: OnRootMismatch
-implies: change-pod-template
 lesson: volumes
 sources:
   - https://github.com/container-storage-interface/spec/blob/master/spec.md#volume-lifecycle

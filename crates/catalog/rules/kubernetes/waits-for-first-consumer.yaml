@@ -28,6 +28,7 @@ fix:
     Start a pod that uses the PVC, in the same namespace. Add the volume to a container's
     volumeMounts too.
   ja: 同じ Namespace で、この PVC を使う Pod を起動します。コンテナの volumeMounts にもこのボリュームを追加します。
+  by_hand: [change-pod-template]
   yaml: |
     # Pod template
     spec:
@@ -35,7 +36,6 @@ fix:
         - name: data
           persistentVolumeClaim:
             claimName: PVC_NAME
-implies: change-pod-template
 lesson: pv-binding
 sources:
   - https://kubernetes.io/docs/concepts/storage/storage-classes/#volume-binding-mode

@@ -25,12 +25,12 @@ fix:
     Harvester StorageClass with migratable set to true. If the volume is not listed, scale the
     workload to zero, wait until the VolumeAttachment disappears, and scale it up again.
   ja: ボリュームが一覧にある場合は、hp-volume Pod のイベントに示されたエラーを解消し、migratable が true の Harvester の StorageClass を使います。一覧にない場合は、ワークロードを 0 にスケールし、VolumeAttachment が消えてから元に戻します。
+  by_hand: [stop-workload, start-workload]
 risk:
   en: >-
     Scaling to zero stops the workload. Switching to a different StorageClass affects only new,
     empty volumes.
   ja: 0 にスケールするとワークロードが停止します。別の StorageClass は、新しい空のボリュームにだけ適用されます。
-implies: scale-to-zero
 sources:
   - https://github.com/harvester/harvester/issues/9347
   - https://github.com/harvester/harvester/issues/10588

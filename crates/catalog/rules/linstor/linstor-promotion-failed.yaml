@@ -32,6 +32,7 @@ fix:
     volume is InUse on another node, stop the pod or process there. If that node stays Primary while
     the volume is unused, run drbdadm secondary there with the resource's name.
   ja: レプリカのノードを復旧し、ノード間で DRBD の TCP ポート(7000 以降)を許可します。別のノードで InUse なら、そのノードの Pod やプロセスを停止します。未使用でも Primary のままなら、そのノードでリソース名を指定して drbdadm secondary を実行します。
+  by_hand: [stop-pods]
 risk:
   en: >-
     Do not force promotion, because an outdated replica would replace newer data or cause a split

@@ -26,6 +26,7 @@ fix:
     local PV with volumeMode: Block on an unused disk.
   ja: >-
     アプリケーションがディレクトリを使えるなら、Pending の PVC を volumeMode: Filesystem で再作成し、volumeMounts を使います。そうでなければ、TopoLVM や Longhorn などブロック対応の StorageClass か、未使用のディスクを指す volumeMode: Block の local PV を使います。
+  by_hand: [recreate-pvc]
 risk:
   en: >-
     Recreate a PVC only while it is Pending. If you provide a disk as a block volume, the

@@ -93,6 +93,7 @@ causes:
         Let the kubelet create the directory. If another node has the data, schedule the pod there
         instead.
       ja: kubelet がディレクトリを作成するようにします。別のノードにデータがある場合は、代わりに Pod をそのノードにスケジュールします。
+      by_hand: [change-pod-template]
       yaml: |
         # Pod template
         spec:
@@ -106,7 +107,6 @@ causes:
         In a new directory, the application starts with no data. If the path held data, mount the
         original disk instead.
       ja: 新しいディレクトリでは、アプリケーションはデータのない状態で起動します。そのパスにデータがあった場合は、代わりに元のディスクをマウントしてください。
-    implies: change-pod-template
     examples:
       - >-
         Error: Error response from daemon: invalid mount config for type "bind": bind source path

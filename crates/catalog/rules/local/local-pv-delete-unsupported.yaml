@@ -25,14 +25,14 @@ confirm:
 fix:
   en: Set the reclaim policy to Retain.
   ja: 回収ポリシーを Retain に設定します。
-  command: kubectl patch pv PV_NAME -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
+  action: retain-pv
 then:
   - en: >-
       To reuse the PV, clear its claimRef. Otherwise, back up what you need, delete the PV and clean
       up the storage yourself.
     ja: PV を再利用する場合は claimRef を消去します。再利用しない場合は、必要なデータをバックアップしてから PV を削除し、ストレージを手動で片付けます。
     risky: true
-    command: kubectl patch pv PV_NAME -p '{"spec":{"claimRef":null}}'
+    action: clear-claim-ref
 risk:
   en: The next PVC that binds to the PV gets the old data.
   ja: 次にこの PV にバインドされる PVC から、古いデータが見えます。

@@ -31,10 +31,10 @@ then:
       Unmount and detach any volume that was attached manually. To reboot a single-node cluster,
       stop the workloads and use allow-if-replica-is-stopped until the node is back.
     ja: 手動でアタッチしたボリュームは、アンマウントしてデタッチします。単一ノードのクラスターを再起動する場合は、ワークロードを停止し、ノードが戻るまで allow-if-replica-is-stopped を使います。
+    by_hand: [stop-workload, start-workload]
 risk:
   en: Removing a node that holds a volume's last replica loses the data. Back up such volumes first.
   ja: ボリュームの最後のレプリカがあるノードを削除すると、データが失われます。該当するボリュームは先にバックアップしてください。
-implies: scale-to-zero
 sources:
   - https://github.com/longhorn/longhorn/issues/2639
   - https://github.com/longhorn/longhorn/issues/1286

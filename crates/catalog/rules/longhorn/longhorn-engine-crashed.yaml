@@ -32,15 +32,14 @@ fix:
     By default, Longhorn replaces the pod itself. Only if the pod still gets I/O or read-only
     errors, scale the workload to zero.
   ja: デフォルトでは、Longhorn が自動で Pod を置き換えます。I/O エラーや読み取り専用のエラーが続く場合に限り、ワークロードを 0 にスケールします。
-  command: kubectl scale WORKLOAD -n NAMESPACE --replicas=0
+  action: stop-workload
 then:
   - en: When the volume has detached, scale back to the previous number of replicas.
     ja: ボリュームがデタッチされたら、元のレプリカ数に戻します。
-    command: kubectl scale WORKLOAD -n NAMESPACE --replicas=REPLICAS
+    action: start-workload
 risk:
   en: Writes in progress during the crash may be lost. Do not delete the PVC.
   ja: クラッシュ時に処理中だった書き込みは失われていることがあります。PVC は削除しないでください。
-implies: scale-to-zero
 sources:
   - https://github.com/longhorn/website/blob/0f622500d3b8233f6f160932851f7189e3f8ba0e/content/kb/troubleshooting-volume-readonly-or-io-error.md
   - https://github.com/longhorn/longhorn-manager/blob/5ddaa369fa7e3b0da9ee9fd42dbec24e25f793f6/controller/volume_controller.go

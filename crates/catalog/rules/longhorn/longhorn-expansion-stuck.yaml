@@ -28,12 +28,12 @@ fix:
     workload to zero, wait until the volume has detached and expanded, and scale it up again. If the
     expansion is still stuck, upgrade to Longhorn's latest patch release.
   ja: 障害のあるレプリカの再構築を待ち、ディスクの空きを確認します。その後ワークロードを 0 にスケールし、ボリュームがデタッチされて拡張されてから戻します。止まったままなら、Longhorn を最新のパッチリリースにアップグレードします。
+  by_hand: [stop-workload, start-workload]
 risk:
   en: >-
     Scaling to zero stops the workload. Back up the volume first, and do not delete the PVC or its
     replicas.
   ja: 0 にスケールするとワークロードが停止します。先にボリュームをバックアップし、PVC とレプリカは残してください。
-implies: scale-to-zero
 sources:
   - https://github.com/longhorn/longhorn-manager/blob/5ddaa369fa7e3b0da9ee9fd42dbec24e25f793f6/csi/controller_server.go
   - https://github.com/longhorn/longhorn-manager/blob/5ddaa369fa7e3b0da9ee9fd42dbec24e25f793f6/csi/node_server.go

@@ -27,14 +27,13 @@ fix:
     Wait a few minutes. If the error persists and the volume is not faulted, scale the workload to
     zero.
   ja: 数分待ちます。エラーが続き、ボリュームが faulted でなければ、ワークロードを 0 にスケールします。
-  command: kubectl scale WORKLOAD -n NAMESPACE --replicas=0
+  action: stop-workload
 then:
   - en: >-
       When the VolumeAttachment is gone, scale back up. If the error returns, check iscsid and the
       node's instance-manager log.
     ja: VolumeAttachment が消えたら、レプリカ数を戻します。再発する場合は、iscsid とそのノードの instance-manager のログを確認します。
-    command: kubectl scale WORKLOAD -n NAMESPACE --replicas=REPLICAS
-implies: scale-to-zero
+    action: start-workload
 lesson: volumes
 sources:
   - https://github.com/longhorn/longhorn-manager/blob/5ddaa369fa7e3b0da9ee9fd42dbec24e25f793f6/csi/node_server.go

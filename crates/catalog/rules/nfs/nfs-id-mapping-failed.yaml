@@ -31,6 +31,7 @@ fix:
     in TrueNAS), or set the same Domain in /etc/idmapd.conf on the server and nodes. Alternatively,
     add nfsvers=3 to the PV's mountOptions and restart the pod.
   ja: サーバーで数値の ID を使う(NFS-Ganesha の Only_Numeric_Owners、TrueNAS の NFSv3 ownership model)か、サーバーとノードの /etc/idmapd.conf に同じ Domain を設定します。PV の mountOptions に nfsvers=3 を追加して Pod を再起動する方法もあります。
+  by_hand: [stop-pods]
 risk:
   en: >-
     Changing the NFS server's settings affects all its clients. Switching to NFSv3 requires

@@ -57,6 +57,7 @@ then:
       Run the pod as that user, so that the image skips chown. Remove any init container that runs
       chown.
     ja: イメージが chown を省略するように、Pod をそのユーザーで実行します。chown を実行する Init コンテナがあれば取り除きます。
+    by_hand: [change-pod-template]
     yaml: |
       # Pod template
       spec:
@@ -66,7 +67,6 @@ then:
 risk:
   en: Changing the owner can lock out other applications that share the directory.
   ja: 所有者を変更すると、ディレクトリを共有するほかのアプリケーションがアクセスできなくなることがあります。
-implies: change-pod-template
 sources:
   - https://github.com/kubernetes/kubernetes/issues/54601
   - https://github.com/kubernetes-retired/nfs-provisioner/issues/39

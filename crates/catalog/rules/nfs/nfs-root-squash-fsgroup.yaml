@@ -41,6 +41,7 @@ fix:
 then:
   - en: Replace fsGroup with supplementalGroups, which does not change any files.
     ja: fsGroup を、ファイルを変更しない supplementalGroups に置き換えます。
+    by_hand: [change-pod-template]
     yaml: |
       # Pod template
       spec:
@@ -51,7 +52,6 @@ risk:
     Changing the owner can lock out other applications. Without fsGroup, the pod may lose access to
     its other volumes.
   ja: 所有者を変更すると、ほかのアプリケーションがアクセスできなくなることがあります。fsGroup を外すと、Pod がほかのボリュームにアクセスできなくなることがあります。
-implies: change-pod-template
 lesson: volumes
 sources:
   - https://github.com/kubernetes-csi/csi-driver-nfs/issues/894

@@ -26,6 +26,7 @@ fix:
     Restore the server at the same address, or repair the network path to it. I/O then resumes. If
     the server is permanently gone, drain and reboot the node, and then uncordon it.
   ja: 同じアドレスでサーバーまたはネットワーク経路を復旧します。I/O は自動的に再開します。サーバーを復旧できない場合は、ノードをドレインして再起動し、その後 uncordon します。
+  by_hand: [drain-node]
 risk:
   en: Rebooting the node interrupts all its pods and loses writes that have not reached the server.
   ja: ノードを再起動すると、サーバーに届いていない書き込みは失われ、ノード上のすべての Pod が中断します。

@@ -34,7 +34,7 @@ fix:
     Check that the server still exports the directory, then delete the pod so that its controller
     recreates it.
   ja: サーバーがそのディレクトリを引き続きエクスポートしていることを確認してから、Pod を削除してコントローラーに再作成させます。
-  command: kubectl delete pod POD_NAME -n NAMESPACE --wait=false
+  action: delete-pod
 then:
   - en: If the pod stays Terminating, unmount its stale mount point on the node.
     ja: Pod が Terminating のままの場合は、ノードで無効になったマウントポイントをアンマウントします。

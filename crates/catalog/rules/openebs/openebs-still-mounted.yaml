@@ -26,6 +26,7 @@ fix:
     Stop the old pod, and use the Recreate strategy for a Deployment. If no pod is left, read the
     CSI node plugin's log on the previous node to see why the unmount failed.
   ja: 古い Pod を停止し、Deployment では Recreate 戦略を使います。Pod が残っていない場合は、以前のノードの CSI ノードプラグインのログで、アンマウントに失敗した理由を調べます。
+  by_hand: [stop-pods]
 risk:
   en: >-
     Stopping the old pod causes downtime. Do not clear the driver's record of the mount while the

@@ -21,6 +21,7 @@ confirm:
 fix:
   en: Set each objectName under secretObjects to the mounted file's name, and restart the pod.
   ja: secretObjects の各 objectName をマウントされるファイルの名前に合わせ、Pod を再起動します。
+  by_hand: [stop-pods]
 sources:
   - https://github.com/Azure/secrets-store-csi-driver-provider-azure/issues/673
 examples:

@@ -33,6 +33,7 @@ fix:
     the server's settings. If only one Windows node fails, drain and reboot it, and then uncordon
     it.
   ja: カーネルログのステータスとサーバーの設定に合わせて、PV の mountOptions の vers、sec、domain を調整します。1 台の Windows ノードだけで失敗する場合は、ドレインして再起動し、その後 uncordon します。
+  by_hand: [drain-node]
 risk:
   en: Draining a node evicts its pods and deletes their emptyDir data.
   ja: ドレインするとノードの Pod が退避され、emptyDir のデータが消去されます。

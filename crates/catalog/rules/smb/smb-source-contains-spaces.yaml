@@ -28,6 +28,7 @@ fix:
     On the SMB server, rename the share or directory so that its name has no spaces. Then recreate
     the PV with the new address in its source attribute.
   ja: SMB サーバーで、共有またはディレクトリを空白のない名前に変更します。その後、source 属性に新しいアドレスを指定して PV を再作成します。
+  by_hand: [recreate-pv]
 risk:
   en: >-
     Set the reclaim policy to Retain before recreating a PV or PVC, or the data can be deleted.

@@ -26,16 +26,17 @@ fix:
     Bring the server back, and update the Secret if the password changed. Then stop every workload
     that uses the volume on this node.
   ja: サーバーを復旧し、パスワードが変わっていれば Secret を更新します。その後、このノードでボリュームを使うすべてのワークロードを停止します。
-  command: kubectl scale WORKLOAD -n NAMESPACE --replicas=0
+  action: stop-workload
 then:
   - en: >-
       When the pods are gone, scale back up. If the stale mount remains, drain, reboot and uncordon
       the node.
     ja: Pod がなくなったら、レプリカ数を元に戻します。無効なマウントが残る場合は、ノードを drain して再起動し、uncordon します。
+    action: start-workload
+    by_hand: [drain-node]
 risk:
   en: Stopping the pods loses writes that have not reached the server, and their emptyDir data.
   ja: Pod を停止すると、サーバーに届いていない書き込みと emptyDir のデータは失われます。
-implies: scale-to-zero
 lesson: volumes
 sources:
   - https://github.com/kubernetes-csi/csi-driver-smb/issues/64

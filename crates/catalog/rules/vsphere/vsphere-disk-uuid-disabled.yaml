@@ -32,10 +32,10 @@ fix:
     set and the VM lacks the disk, stop the pod until the stale VolumeAttachment is removed, so that
     the disk is attached again.
   ja: ノードをドレインして VM を停止し、disk.EnableUUID を TRUE にします。その後 VM を起動し、ノードを uncordon します。ほかのノードとテンプレートにも設定します。設定済みで VM にディスクがない場合は、古い VolumeAttachment が削除されるまで Pod を停止し、再アタッチさせます。
+  by_hand: [stop-workload, drain-node, start-workload]
 risk:
   en: Powering off a VM takes its node down, so change one node at a time.
   ja: VM の電源を切るとノードが停止するため、1 台ずつ変更してください。
-implies: scale-to-zero
 lesson: volumes
 sources:
   - https://github.com/kubernetes-sigs/vsphere-csi-driver/blob/2fb20b7cd/docs/book/driver-deployment/prerequisites.md

@@ -26,6 +26,7 @@ fix:
     If one node is enough, recreate the Pending PVC with ReadWriteOnce. Otherwise, enable vSAN File
     Service and grant Host.Config.Storage, or use an NFS StorageClass.
   ja: 1 台のノードで足りる場合は、Pending の PVC を ReadWriteOnce で作り直します。共有が必要なら、vSAN ファイルサービスを有効にして Host.Config.Storage を付与するか、NFS の StorageClass を使います。
+  by_hand: [recreate-pvc]
 risk:
   en: Recreate only a PVC that is still Pending. Deleting a Bound PVC can delete its data.
   ja: 作り直すのは Pending のままの PVC だけにしてください。Bound の PVC を削除すると、データも削除されることがあります。

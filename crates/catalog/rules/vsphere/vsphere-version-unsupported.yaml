@@ -28,6 +28,7 @@ fix:
     Drain the node, power off the VM and upgrade its compatibility to version 15 or later. Then
     start the VM and uncordon the node. Update the VM template, and upgrade any older ESXi host.
   ja: ノードをドレインして VM を停止し、互換性をバージョン 15 以降にアップグレードします。その後 VM を起動し、ノードを uncordon します。VM テンプレートを更新し、古い ESXi ホストもアップグレードします。
+  by_hand: [drain-node]
 risk:
   en: >-
     Upgrading the VM hardware takes the node down, and the VM can no longer run on older hosts. Back

@@ -138,9 +138,8 @@ pub(super) fn not_found(
             similar(name, None).or_else(elsewhere),
         ),
         Target::Object(resource, name) => match resource.kind() {
-            // CronJobs and ReplicationControllers are not parsed, so they can be found only through
-            // the objects that they own.
-            Kind::Other => (
+            // These are diagnosed only through the objects that they own.
+            Kind::CronJob | Kind::Other => (
                 format!("no pods or Jobs of this {resource} in {place}"),
                 elsewhere(),
             ),

@@ -123,20 +123,16 @@ fn listed(server: &Server) -> Vec<String> {
 }
 
 #[test]
-fn a_running_pod_is_diagnosed_without_listing_all_objects_of_any_kind() {
+fn a_running_pod_is_diagnosed_by_listing_only_the_pvs() {
     let server = server_with_applications();
     let output = server.cli(&["why", "pod/app-7"]).output().unwrap();
     assert!(out(&output).starts_with("✓"), "{}", err(&output));
-    assert_eq!(listed(&server), Vec::<String>::new());
-    assert_eq!(
-        server.state().objects_sent,
-        6,
-        "the name of the namespace, and the Namespace, pod, PVC, PV and node"
-    );
+    // A Released PV may have the pod's earlier data, and nothing refers to it.
+    assert_eq!(listed(&server), ["persistentvolumes"]);
 }
 
 #[test]
-fn a_volume_in_use_on_another_node_is_diagnosed_without_listing_pvs_events_or_workloads() {
+fn a_volume_in_use_on_another_node_is_diagnosed_without_listing_events_or_workloads() {
     let server = server_with_applications();
     let mut second = crate::pod("app-7");
     second["metadata"]["name"] = "second".into();
@@ -151,7 +147,8 @@ fn a_volume_in_use_on_another_node_is_diagnosed_without_listing_pvs_events_or_wo
     );
     assert_eq!(
         listed(&server).join(" "),
-        "csidrivers csinodes limitranges nodes persistentvolumeclaims pods resourcequotas \
+        "cronjobs csidrivers csinodes horizontalpodautoscalers limitranges nodes \
+         persistentvolumeclaims persistentvolumes poddisruptionbudgets pods resourcequotas \
          storageclasses volumeattachments"
     );
 }

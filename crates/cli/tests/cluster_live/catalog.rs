@@ -176,9 +176,9 @@ fn the_api_server_accepts_every_fix_of_the_catalog() {
     // Many rules share a command or a fragment.
     let mut blocks: BTreeMap<(bool, &str), &str> = BTreeMap::new();
     for rule in catalog().rules() {
-        for Step { command, yaml, .. } in rule.steps() {
-            let command = command.iter().filter(|line| line.starts_with("kubectl "));
-            blocks.extend(command.map(|line| ((false, line.as_str()), rule.id.as_str())));
+        for step @ Step { yaml, .. } in rule.steps() {
+            let command = step.command().filter(|line| line.starts_with("kubectl "));
+            blocks.extend(command.map(|line| ((false, line), rule.id.as_str())));
             blocks.extend(
                 yaml.iter()
                     .map(|yaml| ((true, yaml.as_str()), rule.id.as_str())),

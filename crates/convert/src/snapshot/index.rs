@@ -1,10 +1,12 @@
 //! Indexes the references between observed objects, and finds the part of the cluster that some
 //! pods depend on.
 
-use super::workload_key;
+use super::failures::DriverFailure;
+use super::{name_ordinal, workload_key};
+use crate::ObjectRef;
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::ptr;
-use std::sync::Mutex;
+use std::sync::{Mutex, OnceLock};
 use tsunagu_model::cluster::ResourceList;
 use tsunagu_parser::message::MessageKind;
 use tsunagu_parser::observed::{
@@ -25,6 +27,12 @@ pub struct Index<'s> {
     pub owned_claims: Vec<(&'s Claim, Vec<&'s Pod>)>,
     /// The position of each PVC in `owned_claims`, by its namespace and name.
     owned_claim_positions: HashMap<(&'s str, &'s str), usize>,
+    /// The PVCs of `owned_claims`, by the namespace and name of each of their pods.
+    claims_by_owner: HashMap<(&'s str, &'s str), Vec<&'s Claim>>,
+    /// The PVCs that are being deleted.
+    pub terminating_claims: Vec<&'s Claim>,
+    /// The pods whose owner the input does not show.
+    ownerless: Vec<&'s Pod>,
     /// The PVCs and their positions in the input, by namespace and by name up to the last `-`.
     claims_by_prefix: ClaimsByPrefix<'s>,
     /// The first pod that uses each `priorityClassName`.
@@ -35,6 +43,8 @@ pub struct Index<'s> {
     pub(super) filtered_out_nodes: Vec<&'s Node>,
     /// The results of [`Index::is_rolling_out`] so far, by namespace and name.
     pub(super) rolling_out: Mutex<HashMap<(String, String), bool>>,
+    /// The result of [`Index::driver_failures`].
+    pub(super) driver_failures: OnceLock<Vec<DriverFailure>>,
     /// The Released and reserved PVs, by the namespace in their `claimRef`.
     unbound: BTreeMap<&'s str, Vec<&'s Volume>>,
     /// The VolumeAttachments, by PV name.
@@ -83,11 +93,25 @@ impl<'s> Index<'s> {
         let owned_names = owned_claims
             .iter()
             .map(|&(claim, _)| (claim.meta.namespace.as_str(), claim.name()));
+        let mut claims_by_owner: HashMap<_, Vec<_>> = HashMap::new();
+        for (claim, pods) in &owned_claims {
+            for &pod in pods {
+                let key = (&*pod.meta.namespace, &*pod.meta.name);
+                claims_by_owner.entry(key).or_default().push(*claim);
+            }
+        }
         let mut index = Index {
             observed,
             consumers: HashMap::new(),
             replicas: HashMap::new(),
             owned_claim_positions: owned_names.zip(0..).collect(),
+            claims_by_owner,
+            terminating_claims: (observed.claims.iter())
+                .filter(|claim| claim.is_terminating())
+                .collect(),
+            ownerless: (observed.pods.iter())
+                .filter(|pod| pod.owner.is_none())
+                .collect(),
             owned_claims,
             claims_by_prefix: claims_by_prefix(observed),
             priority_classes: HashMap::new(),
@@ -98,6 +122,7 @@ impl<'s> Index<'s> {
                 .filter(|node| node.filtered_out)
                 .collect(),
             rolling_out: Mutex::default(),
+            driver_failures: OnceLock::new(),
             unbound: BTreeMap::new(),
             attachments: HashMap::new(),
             newest_replica_sets: HashMap::new(),
@@ -162,7 +187,7 @@ impl<'s> Index<'s> {
         let mut sets = self.observed.stateful_sets.in_namespace(namespace);
         let is_own = name == claim.name() && claim.meta.may_be_in(namespace);
         let is_other_replica = [name, claim.name()]
-            .map(super::name_ordinal)
+            .map(name_ordinal)
             .iter()
             .all(Option::is_some)
             && !is_same_replica(name, claim.name())
@@ -178,12 +203,13 @@ impl<'s> Index<'s> {
     }
 
     /// Returns the Released PVs that may have the data of a replica's PVC from before a reinstall
-    /// in another namespace or under another name.
+    /// either in another namespace or under another name. Most charts call their template `data`,
+    /// so a PV that differs in both belongs to another application.
     pub fn predecessors(&self, claim: &Claim) -> impl Iterator<Item = &'s Volume> {
         self.released().filter(move |volume| {
             volume.claim_ref().is_some_and(|(namespace, name)| {
                 is_same_replica(name, claim.name())
-                    && !(name == claim.name() && claim.meta.may_be_in(namespace))
+                    && (name == claim.name()) != claim.meta.may_be_in(namespace)
             }) && !self.has_other_owner(volume, claim)
         })
     }
@@ -285,7 +311,7 @@ impl<'s> Index<'s> {
     }
 
     /// Returns the pods on a node that have not terminated.
-    pub(crate) fn pods_on(&self, node: &str) -> &[&'s Pod] {
+    pub fn pods_on(&self, node: &str) -> &[&'s Pod] {
         self.pods_on.get(node).map_or(&[], Vec::as_slice)
     }
 
@@ -367,6 +393,59 @@ impl<'s> Index<'s> {
             .map(|&position| &self.owned_claims[position])
             .filter(|(owned, _)| ptr::eq(*owned, claim))
             .map_or(&[], |(_, pods)| pods)
+    }
+
+    /// Returns the PVCs that can be garbage-collected as a result of deleting a pod.
+    pub fn claims_deleted_with(&self, pod: &'s Pod) -> &[&'s Claim] {
+        let key = (&*pod.meta.namespace, &*pod.meta.name);
+        self.claims_by_owner.get(&key).map_or(&[], Vec::as_slice)
+    }
+
+    /// Returns the pods of a Deployment or StatefulSet that have not terminated. If the input does
+    /// not show the owner of a pod, its name decides.
+    pub fn pods_of(&self, workload: &ObjectRef) -> Vec<&'s Pod> {
+        let is_named_after = |pod: &&&Pod| {
+            let suffix = pod.meta.name.strip_prefix(&format!("{}-", workload.name));
+            let has_form = |suffix: &str| match workload.kind {
+                Kind::StatefulSet => suffix.parse::<u32>().is_ok(),
+                _ => suffix.matches('-').count() == 1,
+            };
+            pod.meta.may_be_in(&workload.namespace) && suffix.is_some_and(has_form)
+        };
+        let replicas: &HashMap<WorkloadKey<'_>, _> = &self.replicas;
+        let known = replicas.get(&workload.key()).into_iter().flatten();
+        let inferred = self.ownerless.iter().filter(is_named_after);
+        known.chain(inferred).copied().collect()
+    }
+
+    /// Returns the PVCs of a pod. If the input does not show its volumes, these are the PVCs that
+    /// list the pod as a user or are named after it.
+    pub fn claims_of(&self, object: &ObjectRef) -> Vec<ObjectRef> {
+        let pod = object.find(&self.observed.pods);
+        if let Some(pod) = pod.filter(|pod| pod.claims.is_some()) {
+            let claim = |name| ObjectRef::new(Kind::Pvc, &pod.meta.namespace, name);
+            return pod.claim_names().map(claim).collect();
+        }
+        let is_used = |claim: &&Claim| {
+            let mut users = claim.used_by.iter().flat_map(|users| &users.value);
+            claim.meta.may_be_in(&object.namespace)
+                && (claim.meta.name.ends_with(&format!("-{}", object.name))
+                    || users.any(|user| *user == object.name))
+        };
+        let claims = self.observed.claims.iter().filter(is_used);
+        claims.map(ObjectRef::from_object).collect()
+    }
+
+    /// Returns the pods for which [`Index::claims_of`] includes a PVC.
+    pub fn users_of(&self, claim: &ObjectRef) -> Vec<&'s Pod> {
+        let mut users = Vec::from_iter(self.consumers(&claim.namespace, &claim.name));
+        let suffixes = claim.name.match_indices('-');
+        let pods = suffixes.filter_map(|(start, _)| {
+            let name = Some(&claim.name[start + 1..]).filter(|name| !name.is_empty())?;
+            self.observed.pods.get(&claim.namespace, name)
+        });
+        users.extend(pods.filter(|pod| pod.claims.is_none()));
+        users
     }
 
     /// Returns the slice with these pods and PVCs, every pod that transitively shares a PVC or a
@@ -502,7 +581,7 @@ fn owned_claims(observed: &ObservedState) -> Vec<(&Claim, Vec<&Pod>)> {
         let namespace = claim.meta.namespace.as_str();
         let Some(owner) = claim.owner.value() else {
             let pod = by_ephemeral_claim.get(&(namespace, claim.meta.name.as_str()))?;
-            return Some(vec![*pod]);
+            return (!claim.meta.has_manifest).then(|| vec![*pod]);
         };
         match owner.kind {
             Kind::Pod => Some(vec![observed.pods.get(namespace, &owner.name)?]),
@@ -520,6 +599,6 @@ fn owned_claims(observed: &ObservedState) -> Vec<(&Claim, Vec<&Pod>)> {
 /// Returns whether two PVC names, such as `data-old-0` and `data-new-0`, start with the same claim
 /// template and end with the same ordinal.
 pub fn is_same_replica(a: &str, b: &str) -> bool {
-    let key = |name| Some((str::split_once(name, '-')?.0, super::name_ordinal(name)?));
+    let key = |name| Some((str::split_once(name, '-')?.0, name_ordinal(name)?));
     key(a).is_some() && key(a) == key(b)
 }

@@ -3,6 +3,7 @@
 use super::objects::{
     Attachment, Autoscaler, Claim, DisruptionBudget, Driver, Event, FreeText, JobPolicy,
     LimitRange, Meta, Namespace, Node, Pod, ResourceQuota, StorageClass, Table, Volume, Workload,
+    WorkloadKey,
 };
 use super::unapplied::Manifest;
 use super::values::{ClaimStatus, Fact, Kind, Observation, VolumeStatus};
@@ -48,6 +49,8 @@ pub struct ObservedState {
     pub daemon_sets: Table<Workload>,
     /// Jobs.
     pub jobs: Table<Workload>,
+    /// CronJobs, with only their metadata and pod template.
+    pub cron_jobs: Table<Workload>,
     /// PodDisruptionBudgets.
     pub budgets: Table<DisruptionBudget>,
     /// ResourceQuotas.
@@ -314,6 +317,13 @@ impl ObservedState {
     pub fn controller_of(&self, pod: &Pod) -> Option<&Workload> {
         let (kind, name) = pod.controller()?;
         self.manifest(kind, &pod.meta.namespace, name)
+    }
+
+    /// Returns the HorizontalPodAutoscalers that target a workload.
+    pub fn autoscalers_of(&self, (kind, namespace, name): WorkloadKey<'_>) -> Vec<&Autoscaler> {
+        let targets = |it: &&Autoscaler| it.target.0 == kind && it.target.1 == name;
+        let autoscalers = self.autoscalers.in_namespace(namespace);
+        autoscalers.filter(targets).collect()
     }
 
     /// Returns the policy of a pod's Job, if deleting the pod would fail that Job.

@@ -115,6 +115,9 @@ fn add_object(manifest: &YamlNode<'_>, kind: Kind, observed: &mut ObservedState)
             let workload = observed.workloads_mut(kind).entry(namespace, name, line);
             workload::read_workload(manifest, kind, workload);
         }
+        Kind::CronJob => {
+            workload::read_cron_job(manifest, observed.cron_jobs.entry(namespace, name, line));
+        }
         Kind::DisruptionBudget => {
             checked_entry(&mut observed.budgets, manifest, namespace, name).read(manifest);
         }

@@ -1,60 +1,11 @@
-//! The steps of a fix. `fix::script` turns them into commands and `fix::simulation` runs them.
+//! The steps of a fix. `fix::script` turns them into commands, `fix::simulation` runs them, and
+//! `fix::safety` analyzes their effects.
 
-use crate::evidence::workload_of;
-use tsunagu_convert as convert;
-use tsunagu_model::cluster::{ClaimId, Command, PodId, World};
-use tsunagu_model::names::Name;
-use tsunagu_parser::observed::{Claim, Kind, Object, ObservedState, Pod, Workload, text};
-
-/// A namespaced object, named as in the input.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct ObjectRef {
-    pub(crate) kind: Kind,
-    /// Empty if the input does not show it.
-    pub(crate) namespace: String,
-    pub(crate) name: String,
-}
-
-impl ObjectRef {
-    pub(crate) fn new(kind: Kind, namespace: &str, name: &str) -> ObjectRef {
-        ObjectRef {
-            kind,
-            namespace: namespace.into(),
-            name: name.into(),
-        }
-    }
-
-    pub(crate) fn from_object<T: Object>(object: &T) -> ObjectRef {
-        let meta = object.meta();
-        ObjectRef::new(T::KIND, &meta.namespace, &meta.name)
-    }
-
-    /// Returns the namespace and name that the object has in the simulator.
-    pub(crate) fn model_name(&self) -> Option<(Name, Name)> {
-        let namespace = match self.namespace.as_str() {
-            "" => "default",
-            namespace => namespace,
-        };
-        convert::name(namespace).zip(convert::name(&self.name))
-    }
-
-    /// Looks up the object as a workload in the input.
-    pub(crate) fn find_workload<'s>(&self, input: &'s ObservedState) -> Option<&'s Workload> {
-        input.workloads(self.kind).get(&self.namespace, &self.name)
-    }
-
-    /// Looks up the object as a pod in a simulated cluster.
-    pub(crate) fn find_pod(&self, world: &World) -> Option<PodId> {
-        self.model_name()
-            .and_then(|(namespace, name)| world.pod_named(&namespace, &name))
-    }
-
-    /// Looks up the object as a PVC in a simulated cluster.
-    pub(crate) fn find_claim(&self, world: &World) -> Option<ClaimId> {
-        self.model_name()
-            .and_then(|(namespace, name)| world.claim_named(&namespace, &name))
-    }
-}
+use super::ManualStep;
+use tsunagu_convert::{ObjectRef, VolumeRef};
+use tsunagu_effects::{Change, Unobserved};
+use tsunagu_model::cluster::Command;
+use tsunagu_parser::observed::Kind;
 
 /// A Deployment or StatefulSet.
 #[derive(Clone, Debug, Eq)]
@@ -70,22 +21,28 @@ impl PartialEq for WorkloadRef {
     }
 }
 
-/// A PV and its PVC. If the PV's name is not in the input, a step looks it up in the PVC.
+/// A step that is written out, as in the catalog, and not simulated.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct VolumeRef {
-    pub(crate) name: String,
-    pub(crate) claim: ObjectRef,
+pub(crate) struct Advice {
+    /// What the user has to do or judge. `None` if it is enough that the command succeeds.
+    pub(crate) manual: Option<ManualStep>,
+    pub(crate) command: Option<String>,
+    pub(crate) yaml: Option<String>,
+    /// What the command does to pods and storage.
+    pub(crate) changes: Vec<Change>,
+    /// What the user may do besides, following the instruction.
+    pub(crate) possible_changes: Vec<Change>,
 }
 
-impl VolumeRef {
-    pub(crate) fn of(name: &str, claim: &Claim) -> VolumeRef {
-        VolumeRef::new(name, &claim.meta.namespace, claim.name())
-    }
-
-    pub(crate) fn new(name: &str, namespace: &str, claim: &str) -> VolumeRef {
-        VolumeRef {
-            name: name.into(),
-            claim: ObjectRef::new(Kind::Pvc, namespace, claim),
+impl Advice {
+    /// Creates advice that does nothing to pods or storage.
+    pub(crate) fn new(manual: ManualStep) -> Advice {
+        Advice {
+            manual: Some(manual),
+            command: None,
+            yaml: None,
+            changes: Vec::new(),
+            possible_changes: Vec::new(),
         }
     }
 }
@@ -113,6 +70,8 @@ pub(crate) enum PodEdit {
 pub(crate) enum ClaimEdit {
     /// Binds to the same PV again.
     Rebind,
+    /// Binds to this other PV.
+    Bind(String),
     /// Provisions a new volume from this StorageClass.
     Provision(String),
 }
@@ -152,11 +111,8 @@ pub(crate) enum Action {
     CheckPending(ObjectRef),
     /// Aborts the fix if a PVC is bound to a PV other than the one that was retained.
     CheckBound(VolumeRef),
-    /// Lets the user look for Terminating PVCs and PVs that the input does not show, in one
-    /// namespace or in all.
-    ReviewDeletions(Option<String>),
-    /// Shows whether a namespace is being deleted, and its PVCs with it.
-    ReviewNamespace(String),
+    /// Lets the user look for what the input does not show.
+    Review(Unobserved),
     /// Writes a manifest to a file in the current directory.
     Save(Manifest),
     /// Tests with a server-side dry run that RBAC and admission accept a saved manifest.
@@ -170,6 +126,8 @@ pub(crate) enum Action {
     AwaitClaim(ObjectRef),
     /// Deletes a pod without waiting.
     DeletePod(ObjectRef),
+    /// Waits until a replaced StatefulSet pod has these PVs again and is Ready.
+    AwaitReady(ObjectRef, Vec<String>),
     ForceDeletePod {
         pod: ObjectRef,
         node: String,
@@ -186,8 +144,12 @@ pub(crate) enum Action {
     /// Offers to restart a node instead of the step that follows. It is not simulated.
     TryRestart(String),
     Scale(WorkloadRef, u32),
+    /// Starts a workload again once the user no longer needs it to be stopped. It is not simulated.
+    ScaleBack(ObjectRef),
+    /// Sets the minimum and maximum of a HorizontalPodAutoscaler to this number of replicas.
+    PinAutoscaler(ObjectRef, u32),
     /// Sets `persistentVolumeClaimRetentionPolicy.whenScaled` to `Retain`.
-    RetainClaims(WorkloadRef),
+    RetainClaims(ObjectRef),
     UseRecreateStrategy(WorkloadRef),
     EditTemplate(WorkloadRef, PodEdit),
     /// Rolls a workload back to the template of [`WorkloadRef::pod`].
@@ -209,9 +171,84 @@ pub(crate) enum Action {
     WithoutCommand(Box<Action>),
     /// A manual step, such as adding a node, with its assumed effect.
     Manual(Box<Command>),
+    Advice(Box<Advice>),
+}
+
+impl From<Advice> for Action {
+    fn from(advice: Advice) -> Action {
+        Action::Advice(advice.into())
+    }
 }
 
 impl Action {
+    /// Returns what this step does to pods and storage. The effect of [`Action::Manual`] is known
+    /// only from its simulation.
+    pub(crate) fn changes(&self) -> Vec<Change> {
+        let node = |name| ObjectRef::new(Kind::Node, "", name);
+        let create = |claim: &ObjectRef, matches_volume| Change::CreateClaim {
+            claim: claim.clone(),
+            matches_volume,
+        };
+        let change = match self {
+            Action::RetainVolume(pv) => Change::Retain(pv.clone()),
+            Action::ReserveVolume(pv) | Action::ReclaimVolume(pv) | Action::AssignReleased(pv) => {
+                Change::Reserve(pv.clone())
+            }
+            Action::RebindReleased(pv) => create(&pv.claim, true),
+            Action::Create(Manifest::Pod(pod, _)) => Change::CreatePod(pod.clone()),
+            Action::Create(Manifest::Claim(claim, edit)) => {
+                create(claim, *edit == ClaimEdit::Rebind)
+            }
+            Action::CreateMissingClaim(claim) => {
+                return vec![create(claim, false), Change::CreateVolume];
+            }
+            Action::DeleteClaim(claim) => Change::Delete(claim.clone()),
+            Action::DeletePod(pod) => Change::Stop(pod.clone()),
+            Action::AwaitReady(..) => Change::AwaitReady,
+            // The user powers off the node first. A cloud controller may then delete the node, and
+            // all of its pods with it.
+            Action::ForceDeletePod { pod, node: name } => {
+                let others = Change::MayStop(node(name));
+                return vec![Change::FinishDeletion(pod.clone()), others];
+            }
+            Action::TaintOutOfService(name) => Change::Stop(node(name)),
+            Action::RestartNode(name) => Change::FinishDeletion(node(name)),
+            Action::Scale(workload, replicas) => Change::Scale(workload.object.clone(), *replicas),
+            Action::ScaleBack(workload) => Change::ScaleBack(workload.clone()),
+            Action::PinAutoscaler(autoscaler, _) => Change::PinAutoscaler(autoscaler.clone()),
+            Action::RetainClaims(set) => Change::RetainClaims(set.clone()),
+            Action::UseRecreateStrategy(workload) | Action::EditTemplate(workload, _) => {
+                Change::MayStop(workload.object.clone())
+            }
+            Action::RollBack { workload, .. } | Action::SetTemplateClass { workload, .. } => {
+                Change::Unblock(workload.object.clone())
+            }
+            Action::WithoutCommand(action) => return action.changes(),
+            Action::Advice(advice) => return advice.changes.clone(),
+            Action::SetDefaultClass(_)
+            | Action::CheckPending(_)
+            | Action::CheckBound(_)
+            | Action::Review(_)
+            | Action::Save(_)
+            | Action::Validate(_)
+            | Action::AwaitClaim(_)
+            | Action::Cordon(_)
+            | Action::Uncordon(_)
+            | Action::RemoveTaint { .. }
+            | Action::TryRestart(_)
+            | Action::Manual(_) => return Vec::new(),
+        };
+        vec![change]
+    }
+
+    /// Returns the advice, if this step is one.
+    pub(crate) fn advice(&self) -> Option<&Advice> {
+        match self.inner() {
+            Action::Advice(advice) => Some(advice),
+            _ => None,
+        }
+    }
+
     pub(crate) fn manual(effect: Command) -> Action {
         Action::Manual(effect.into())
     }
@@ -248,8 +285,7 @@ impl Action {
             Action::RetainVolume(_)
                 | Action::RetainClaims(_)
                 | Action::ReclaimVolume(_)
-                | Action::ReviewDeletions(_)
-                | Action::ReviewNamespace(_)
+                | Action::Review(_)
                 | Action::Uncordon(_)
                 | Action::RemoveTaint { .. }
                 | Action::SetDefaultClass(_)
@@ -269,9 +305,10 @@ impl Action {
     /// Returns the workload that this step changes.
     pub(crate) fn workload(&self) -> Option<&ObjectRef> {
         match self {
-            Action::Scale(workload, _)
-            | Action::RetainClaims(workload)
-            | Action::SetTemplateClass { workload, .. } => Some(&workload.object),
+            Action::Scale(workload, _) | Action::SetTemplateClass { workload, .. } => {
+                Some(&workload.object)
+            }
+            Action::ScaleBack(workload) | Action::RetainClaims(workload) => Some(workload),
             _ => self.rollout_target(),
         }
     }
@@ -287,6 +324,7 @@ impl Action {
                     | Action::ReclaimVolume(_)
                     | Action::CheckPending(_)
                     | Action::CheckBound(_)
+                    | Action::PinAutoscaler(..)
                     | Action::Save(_)
             )
     }
@@ -305,10 +343,7 @@ impl Action {
 
     /// Returns whether the user has to judge the output of this step.
     pub(crate) fn is_review(&self) -> bool {
-        matches!(
-            self.inner(),
-            Action::ReviewDeletions(_) | Action::ReviewNamespace(_) | Action::Validate(_)
-        )
+        matches!(self.inner(), Action::Review(_) | Action::Validate(_))
     }
 
     /// Returns whether this step is the manual repair of a failing operation.
@@ -336,6 +371,8 @@ impl Action {
             | Action::Validate(object)
             | Action::DeleteClaim(object)
             | Action::DeletePod(object)
+            | Action::AwaitReady(object, _)
+            | Action::PinAutoscaler(object, _)
             | Action::ForceDeletePod { pod: object, .. } => Some(object),
             Action::Save(manifest) | Action::Create(manifest) => Some(manifest.object()),
             action => action.workload().or(action.volume().map(|pv| &pv.claim)),
@@ -358,53 +395,24 @@ impl Action {
         }
     }
 
-    /// Returns the node whose Terminating pods can be removed as a result of this step.
-    pub(crate) fn cleared_node(&self) -> Option<&str> {
-        match self {
-            Action::TaintOutOfService(node) | Action::RestartNode(node) => Some(node),
-            _ => None,
-        }
-    }
-
     /// Returns whether this step taints or restarts a node, powers it on or off, or requires it to
     /// be powered off.
     pub(crate) fn affects_whole_node(&self) -> bool {
         let action = self.inner();
-        action.stops_all_pods_on_node()
-            || action.needs_fencing()
-            || matches!(action.manual_effect(), Some(Command::PowerOn(_)))
+        action.needs_fencing()
+            || matches!(action, Action::RestartNode(_))
+            || matches!(
+                action.manual_effect(),
+                Some(Command::PowerOn(_) | Command::PowerOff(_))
+            )
     }
 
-    /// Returns whether this step itself can terminate every pod on a node, in all namespaces.
-    /// Unlike [`Action::affects_whole_node`], this excludes force deletion and powering a node on.
-    pub(crate) fn stops_all_pods_on_node(&self) -> bool {
-        let action = self.inner();
-        action.cleared_node().is_some()
-            || matches!(action.manual_effect(), Some(Command::PowerOff(_)))
-    }
-
-    /// Returns whether this step can terminate `pod`.
-    pub(crate) fn may_stop(&self, input: &ObservedState, pod: &Pod) -> bool {
-        let is_same = |object: &ObjectRef, name: &str| {
-            object.name == name && pod.meta.may_be_in(&object.namespace)
-        };
-        match self.inner() {
-            Action::DeletePod(object) | Action::ForceDeletePod { pod: object, .. } => {
-                is_same(object, pod.name())
-            }
-            Action::RetainClaims(_) | Action::SetTemplateClass { .. } => false,
-            action if let Some(workload) = action.workload() => {
-                let owner = workload_of(
-                    input,
-                    &pod.meta.namespace,
-                    &Kind::Pod.format_object(pod.name()),
-                );
-                owner.is_some_and(|(kind, name)| kind == workload.kind && is_same(workload, &name))
-            }
-            action => action
-                .cleared_node()
-                .is_some_and(|node| text(&pod.node).is_none_or(|pod_node| pod_node == node)),
-        }
+    /// Returns whether this step removes pods from a node, whichever they are.
+    pub(crate) fn clears_node(&self) -> bool {
+        use Change::{Evict, FinishDeletion, Stop};
+        let is_node_wide = |change: &Change| matches!(change, Stop(it) | Evict(it) | FinishDeletion(it) if it.kind == Kind::Node);
+        self.changes().iter().any(is_node_wide)
+            || matches!(self.manual_effect(), Some(Command::PowerOff(_)))
     }
 
     /// Returns how many seconds a real control plane can lag behind the simulation of this step.

@@ -1,6 +1,8 @@
 //! Builder-style methods that fill in a [`Diagnostic`].
 
-use super::{Diagnostic, Fix, ManualStep, NextStep, Reason, RiskKind};
+use super::action::Advice;
+use super::plan::PlannedStep;
+use super::{Diagnostic, ManualStep, NextStep, Plan, Reason, RiskKind};
 use tsunagu_convert::shell::is_safe;
 use tsunagu_i18n::Text;
 use tsunagu_parser::Lines;
@@ -34,7 +36,8 @@ impl Diagnostic {
         self
     }
 
-    /// Adds a manual fix that the cluster model cannot simulate, so it has no recovery time.
+    /// Adds a manual fix that the cluster model cannot simulate, so it has no recovery time. It must
+    /// do nothing to pods, PVCs or PVs.
     ///
     /// `command` is left out unless it passes [`is_safe`].
     pub(crate) fn with_manual_fix(
@@ -43,12 +46,12 @@ impl Diagnostic {
         command: Option<String>,
         data_loss: Option<Text>,
     ) -> Diagnostic {
-        let mut fix = Fix::manual(ManualStep::Other, description);
-        fix.steps[0].command = command.filter(|command| is_safe(command));
-        fix.steps[0]
-            .risks
-            .extend(data_loss.map(|message| RiskKind::DataLoss.risk(message)));
-        self.fixes.push(fix);
+        let advice = Advice {
+            command: command.filter(|command| is_safe(command)),
+            ..Advice::new(ManualStep::Other)
+        };
+        let plan = Plan::from_steps([PlannedStep::main(description, advice)]);
+        (self.fixes.push_mut(plan)).warn_about(RiskKind::DataLoss, data_loss);
         self
     }
 

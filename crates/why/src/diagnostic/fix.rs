@@ -2,30 +2,6 @@
 
 use super::action::Action;
 use serde::{Deserialize, Serialize};
-use tsunagu_catalog::Rule;
-use tsunagu_convert::shell::cluster_warning;
-use tsunagu_i18n::{Lang, Text};
-use tsunagu_parser::ObservedState;
-
-/// A suggested fix, in both languages.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct Fix {
-    pub(crate) steps: Vec<Step<Text>>,
-    /// The earliest and latest time until recovery, in seconds.
-    pub(crate) recovery_secs: Option<[u64; 2]>,
-    /// See [`LocalizedFix::notes`].
-    pub(crate) notes: Vec<Text>,
-    /// See [`LocalizedFix::deletes`].
-    pub(crate) deletes: Vec<String>,
-    /// See [`LocalizedFix::strands`].
-    pub(crate) strands: Vec<String>,
-    /// Whether the fix loses data, or stops a running pod without recovering the workload.
-    pub(crate) harmful: bool,
-    /// The catalog rule whose fix is the main step.
-    pub(crate) rule: Option<&'static Rule>,
-    /// The actions from which the steps are derived. Empty if the fix was not simulated.
-    pub(crate) actions: Vec<Action>,
-}
 
 /// A fix in one language.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -135,6 +111,8 @@ pub enum ManualStep {
     RaiseQuota,
     /// Create a missing PVC.
     CreateClaim,
+    /// Run the command later, to start a workload that had to stop.
+    ScaleBack,
     /// Run the diagnosis again, because the other steps may not be enough.
     DiagnoseAgain,
     /// Anything else, such as editing a manifest.
@@ -144,8 +122,8 @@ pub enum ManualStep {
 impl ManualStep {
     /// Returns whether the step is work whose duration is unknown, as opposed to a check.
     fn is_work(self) -> bool {
-        use ManualStep::{LookUp, PowerOff, Review, TryRestart};
-        !matches!(self, Review | LookUp | TryRestart | PowerOff)
+        use ManualStep::{LookUp, PowerOff, Review, ScaleBack, TryRestart};
+        !matches!(self, ScaleBack | Review | LookUp | TryRestart | PowerOff)
     }
 }
 
@@ -160,88 +138,6 @@ impl<I, T> Step<I, T> {
     /// Returns the manual work that the step needs. Checks and powering off a node do not count.
     pub(crate) fn work(&self) -> Option<ManualStep> {
         self.manual.filter(|manual| manual.is_work())
-    }
-}
-
-impl Step<Text> {
-    /// Creates a main step without a command.
-    pub(crate) fn manual(kind: ManualStep, instruction: Text) -> Step<Text> {
-        Step {
-            instruction,
-            is_main: true,
-            manual: Some(kind),
-            ..Step::default()
-        }
-    }
-
-    /// Creates a step without a command that does not itself address a cause.
-    pub(crate) fn supporting(kind: ManualStep, instruction: Text) -> Step<Text> {
-        Step {
-            is_main: false,
-            ..Step::manual(kind, instruction)
-        }
-    }
-}
-
-impl Fix {
-    /// Creates a fix of one manual step, which is not simulated.
-    pub(crate) fn manual(kind: ManualStep, instruction: Text) -> Fix {
-        Fix {
-            steps: vec![Step::manual(kind, instruction)],
-            ..Fix::default()
-        }
-    }
-
-    pub(crate) fn commands(&self) -> impl Iterator<Item = &String> {
-        self.steps.iter().flat_map(|step| &step.command)
-    }
-
-    /// Returns the index of the first main step, or else that of the last step.
-    pub(crate) fn main_step(&self) -> usize {
-        let main = self.steps.iter().position(|step| step.is_main);
-        main.unwrap_or(self.steps.len().saturating_sub(1))
-    }
-
-    pub(super) fn localized(mut self, observed: &ObservedState, lang: Lang) -> LocalizedFix {
-        if let Some((first, message)) = self.steps.first_mut().zip(cluster_warning(observed)) {
-            let kind = RiskKind::WrongTarget;
-            first.risks.push(Risk { kind, message });
-        }
-        let main = self.main_step();
-        let mut fix = LocalizedFix {
-            commands: self.commands().cloned().collect(),
-            recovery_secs: self.recovery_secs,
-            notes: self
-                .notes
-                .iter()
-                .map(|note| note.get(lang).into())
-                .collect(),
-            deletes: self.deletes,
-            strands: self.strands,
-            actions: self.actions,
-            ..LocalizedFix::default()
-        };
-        for (index, mut step) in self.steps.into_iter().enumerate() {
-            let mut instruction = Some(step.instruction.get(lang).to_owned());
-            if index == main {
-                fix.description = instruction.take().unwrap_or_default();
-            }
-            step.risks.sort_by_key(|risk| risk.kind);
-            let risks = step.risks.into_iter().map(|risk| Risk {
-                kind: risk.kind,
-                message: risk.message.get(lang).into(),
-            });
-            fix.steps.push(Step {
-                instruction,
-                is_main: step.is_main,
-                is_precaution: step.is_precaution,
-                risks: risks.collect(),
-                command: step.command,
-                yaml: step.yaml,
-                manual: step.manual,
-            });
-        }
-        fix
     }
 }
 

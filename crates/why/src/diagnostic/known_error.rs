@@ -1,15 +1,10 @@
 //! Presents a rule of the catalog as the root cause of a [`Diagnostic`].
 
 use super::action::Action;
-use super::{
-    Cause, Diagnostic, Fix, LocalizedConfirmation, LocalizedFix, ManualStep, Reason, Risk,
-    RiskKind, Step,
-};
-use crate::evidence::{KnownError, Source, Subject, infer_owner, is_driver_name, workload_of};
+use super::{Cause, Diagnostic, LocalizedConfirmation, ManualStep, Plan, Reason};
+use crate::evidence::{KnownError, workload_of};
 use crate::text::localized;
-use tsunagu_catalog::{
-    Confidence, Driver, Fault, ImpliedAction, Operation, Persistence, Rule, catalog, text,
-};
+use tsunagu_catalog::{Confidence, Driver, Fault, Operation, Persistence, Rule, catalog, text};
 use tsunagu_convert::shell::{is_object_name, with_cluster_options};
 use tsunagu_i18n::{Lang, Text};
 use tsunagu_model::cluster::{self, Command};
@@ -158,23 +153,24 @@ impl Diagnostic {
     }
 
     /// Makes the catalog's fix for the known error the first one. It takes the place of a simulated
-    /// repair, whose protective steps it keeps, and replaces the advice to add a node.
+    /// repair, and replaces the advice to add a node.
     pub(crate) fn add_known_fix(&mut self) {
         let Some(rule) = self.rule() else { return };
         if let Some(fix) = self.fixes.iter_mut().find(|fix| fix.rule.is_some()) {
             fix.rule = Some(rule);
             return;
         }
-        let adds_node = |step: &Step<Text>| step.manual == Some(ManualStep::AddNode);
-        self.fixes.retain(|fix| !fix.steps.iter().all(adds_node));
+        let adds_node =
+            |action: &Action| matches!(action.manual_effect(), Some(Command::RegisterNode(_)));
+        self.fixes.retain(|fix| !fix.iter().all(adds_node));
         let mut fix = match self.fixes.iter().position(is_repair) {
             Some(index) => self.fixes.remove(index),
-            None => Fix::manual(ManualStep::Other, Text::default()),
+            None => Plan::manual(ManualStep::Other, Text::default()),
         };
         fix.rule = Some(rule);
         // A fix that gives a PVC its own data back stays first.
-        let reclaims = |first: &Fix| {
-            let mut actions = first.actions.iter();
+        let reclaims = |first: &Plan| {
+            let mut actions = first.iter();
             actions.any(|action| matches!(action, Action::ReclaimVolume(_)))
         };
         let position = usize::from(self.fixes.first().is_some_and(reclaims));
@@ -188,19 +184,22 @@ impl Diagnostic {
 }
 
 /// Returns whether a fix only tells the user to repair a failing volume operation or container.
-fn is_repair(fix: &Fix) -> bool {
-    let repairs_container = |action: &Action| {
-        matches!(
-            action.manual_effect(),
-            Some(Command::Repair(cluster::Operation::Start(_)))
-        )
-    };
-    let mut main_steps = fix.steps.iter().filter(|step| step.is_main);
+fn is_repair(fix: &Plan) -> bool {
+    use cluster::Operation::{Attach, Detach, Expand, Mount, Provision, Start, Unmount};
+    let mut main_steps = fix.steps.iter().filter(|step| step.instruction.is_main());
     match (main_steps.next(), main_steps.next()) {
-        (Some(step), None) => {
-            step.manual == Some(ManualStep::RepairDriver)
-                || fix.actions.iter().any(repairs_container)
-        }
+        (Some(step), None) => matches!(
+            step.action.manual_effect(),
+            Some(Command::Repair(
+                Provision(_)
+                    | Attach(..)
+                    | Mount(_)
+                    | Expand(_)
+                    | Unmount(_)
+                    | Detach(_)
+                    | Start(_)
+            ))
+        ),
         _ => false,
     }
 }
@@ -252,66 +251,6 @@ pub(super) fn confirmation(
     }
 }
 
-/// Returns the steps of a rule's fix, with the names that the input shows.
-pub(crate) fn steps(
-    rule: &Rule,
-    diagnostic: &Diagnostic,
-    input: &ObservedState,
-) -> Vec<Step<Text>> {
-    let mut names = Placeholders::new(diagnostic, input);
-    let source = diagnostic.known_error.as_ref().map(|error| error.source);
-    if source == Some(Source::Controller) {
-        names.0.clear();
-    } else if rule.stops_pods()
-        && !(source == Some(Source::Object) && can_stop(rule, diagnostic, input))
-    {
-        names
-            .0
-            .retain(|(placeholder, _)| !["POD_NAME", "WORKLOAD"].contains(placeholder));
-    }
-    names.steps(rule, input)
-}
-
-/// Returns whether the input confirms that the failing pod has a controller that brings it back
-/// with its PVCs, so that a command that stops it may name it.
-fn can_stop(rule: &Rule, diagnostic: &Diagnostic, input: &ObservedState) -> bool {
-    let subject = Subject::find(input, &diagnostic.namespace, &diagnostic.object);
-    let Some(Subject::Pod(pod)) = subject.filter(|_| !is_driver_name(&diagnostic.object)) else {
-        return false;
-    };
-    let scales = rule.implies == Some(ImpliedAction::ScaleToZero);
-    match pod.controller() {
-        Some((Kind::StatefulSet, name)) if scales => {
-            let set = input.stateful_sets.get(&pod.meta.namespace, name);
-            set.is_some_and(|set| set.when_scaled.is_some())
-        }
-        // A ReplicaSet without a template hash does not belong to a Deployment.
-        Some((Kind::ReplicaSet, name)) => {
-            infer_owner(pod.name()).is_some_and(|owner| owner.name == name)
-        }
-        controller => controller.is_some(),
-    }
-}
-
-/// Returns the warning about the action that a rule's fix implies, if that can lose data.
-pub(crate) fn implied_risk(rule: &Rule) -> Option<Risk<Text>> {
-    Some(RiskKind::DataLoss.risk(rule.implies?.risk()?.clone()))
-}
-
-impl LocalizedFix {
-    /// Returns the fix of a rule with all its warnings, for a reader whose cluster is not known.
-    #[must_use]
-    pub fn of_rule(rule: &Rule, lang: Lang) -> LocalizedFix {
-        let (names, input) = (Placeholders(Vec::new()), ObservedState::default());
-        let mut fix = Fix {
-            steps: names.steps(rule, &input),
-            ..Fix::default()
-        };
-        fix.steps[0].risks.extend(implied_risk(rule));
-        fix.localized(&input, lang)
-    }
-}
-
 /// Returns whether a rule describes a mere symptom, whose fix depends on its confirmation, and the
 /// reader can run that command without first finding a value such as `DRIVER_POD`.
 pub(super) fn is_needed_first((rule, confirm): (&Rule, &LocalizedConfirmation)) -> bool {
@@ -322,10 +261,11 @@ pub(super) fn is_needed_first((rule, confirm): (&Rule, &LocalizedConfirmation)) 
 }
 
 /// Each placeholder that a rule can contain, with its value if the input has one.
-struct Placeholders(Vec<(&'static str, Option<String>)>);
+#[derive(Clone, Default)]
+pub(crate) struct Placeholders(Vec<(&'static str, Option<String>)>);
 
 impl Placeholders {
-    fn new<'a>(diagnostic: &'a Diagnostic, observed: &'a ObservedState) -> Placeholders {
+    pub(crate) fn new<'a>(diagnostic: &'a Diagnostic, observed: &'a ObservedState) -> Placeholders {
         let namespace = diagnostic.namespace.as_str();
         let error = diagnostic.known_error.as_ref();
         let cited_name = |kind: Kind| {
@@ -405,35 +345,24 @@ impl Placeholders {
         Placeholders(values.chain(names).chain([workload]).collect())
     }
 
-    /// Converts the fix of a rule, with its risk.
-    fn steps(&self, rule: &Rule, input: &ObservedState) -> Vec<Step<Text>> {
-        let mut steps = Vec::from_iter(rule.steps().map(|step| {
-            let command = step.command.as_ref().map(|command| self.fill(command));
-            Step {
-                command: command.map(|command| with_cluster_options(&command, input)),
-                yaml: step.yaml.as_ref().map(|yaml| self.fill(yaml.trim_end())),
-                ..Step::manual(ManualStep::Other, instruction(step))
-            }
-        }));
-        let risky = rule.steps().position(|step| step.risky).unwrap_or(0);
-        steps[risky].risks.extend(
-            rule.risk
-                .iter()
-                .map(|text| RiskKind::SideEffect.risk(text.clone())),
-        );
-        steps
+    /// Returns the value of a placeholder, if it is known.
+    pub(crate) fn get(&self, placeholder: &str) -> Option<&str> {
+        let found = self.0.iter().find(|(name, _)| *name == placeholder);
+        found?.1.as_deref()
+    }
+
+    /// Sets the value of a placeholder, or makes it unknown.
+    pub(crate) fn set(&mut self, placeholder: &'static str, value: Option<String>) {
+        self.0.retain(|(name, _)| *name != placeholder);
+        self.0.push((placeholder, value));
     }
 
     /// Replaces the placeholders in `template` whose values are known.
-    fn fill(&self, template: &str) -> String {
+    pub(crate) fn fill(&self, template: &str) -> String {
         let pieces = template.split_inclusive(|c| !is_word_char(c));
         let pieces = pieces.flat_map(|piece| {
             let (word, rest) = piece.split_at(piece.trim_end_matches(|c| !is_word_char(c)).len());
-            let found = self.0.iter().find(|(placeholder, _)| *placeholder == word);
-            [
-                found.and_then(|(_, name)| name.as_deref()).unwrap_or(word),
-                rest,
-            ]
+            [self.get(word).unwrap_or(word), rest]
         });
         pieces.collect()
     }

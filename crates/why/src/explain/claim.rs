@@ -290,7 +290,7 @@ impl DiagnosticBuilder<'_> {
             .iter()
             .filter(|other| other.meta.name != name && other.status.is(ClaimStatus::Pending))
             .filter(|other| {
-                reclaim(&self.evidence.index, &other.meta.namespace, other.name()).is_empty()
+                reclaim(&self.evidence.index, &other.meta.namespace, other.name()).is_none()
             });
         let others = others.filter_map(|other| {
             let class = non_empty(&other.class).filter(is_missing)?;

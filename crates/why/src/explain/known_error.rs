@@ -36,7 +36,7 @@ pub(super) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Optio
     ) && matches!(
         event.message.fault,
         Fault::Other | Fault::Timeout | Fault::Transient
-    ) && (rule.fault, rule.implies) == (None, None)
+    ) && rule.fault.is_none()
         && evidence.lifecycle(pod) == PodLifecycle::Scheduled
         && matches!(health, NodeHealth::Ready | NodeHealth::Unknown)
         && evidence.attachment_to_other_node(volume, &node).is_none()

@@ -4,12 +4,14 @@
 use super::simulation::{matching_claim, satisfying_label, working_class};
 use super::{Context, Intent, Plan, reclaim};
 use crate::diagnostic::RiskKind;
-use crate::diagnostic::action::{Action, ClaimEdit, Manifest, ObjectRef, VolumeRef};
+use crate::diagnostic::action::{Action, ClaimEdit, Manifest};
+use crate::diagnostic::plan::PlannedStep;
 use crate::evidence::similar_claim;
 use crate::text::localized;
 use std::fmt::Display;
 use tsunagu_convert::text::{format_list, format_object, format_pods};
-use tsunagu_convert::{name, name_ordinal};
+use tsunagu_convert::{ObjectRef, VolumeRef, name, name_ordinal};
+use tsunagu_effects::rebind_instructions;
 use tsunagu_i18n::Text;
 use tsunagu_model::cluster::observed::{Node, Volume};
 use tsunagu_model::cluster::{
@@ -147,8 +149,8 @@ impl<'a> Context<'a> {
     pub(super) fn reclaim_own_volume(&self) -> Option<Plan> {
         let id = self.claim_to_fix(self.outcome.root_blocker()?)?;
         let claim = self.claim(id)?;
-        let actions = reclaim(self.index, &claim.meta.namespace, claim.name());
-        (!actions.is_empty()).then(|| Plan::from_actions(actions))
+        let action = reclaim(self.index, &claim.meta.namespace, claim.name())?;
+        Some(Plan::from_actions([action]))
     }
 
     /// Returns a note if `actions` give the diagnosed PVC a `WaitForFirstConsumer` StorageClass and
@@ -499,7 +501,7 @@ impl<'a> Context<'a> {
     }
 
     /// Handles a Terminating PVC. A deletion cannot be canceled, so the plans complete it. The
-    /// `protection` module later adds the steps that retain the PV and rebind it to a new PVC.
+    /// `safety` module later adds the steps that retain the PV and rebind it to a new PVC.
     fn propose_for_terminating_claim(&self, id: ClaimId, claim: &'a Claim, plans: &mut Vec<Plan>) {
         let name = claim.name();
         let finalize = Operation::FinalizeClaim(id);
@@ -554,7 +556,7 @@ impl<'a> Context<'a> {
             }
         }
 
-        plans.push(delete);
+        plans.push(self.replace_replicas(claim).unwrap_or(delete));
         if self.outcome.goal == Goal::Claim(id) {
             let description = localized!(
                 "PVC もデータも不要であれば、{names} を削除します。",
@@ -572,6 +574,42 @@ impl<'a> Context<'a> {
                 ..Plan::new(description, actions)
             });
         }
+    }
+
+    /// Replaces, one at a time, the replicas of a StatefulSet that have a Terminating PVC. Returns
+    /// `None` unless there are several, all Ready, and `claim` belongs to one of them.
+    fn replace_replicas(&self, claim: &'a Claim) -> Option<Plan> {
+        let set = self.workload(self.template_consumer(claim)?)?.object;
+        let mut replicas = Vec::new();
+        for pod in self.index.pods_of(&set) {
+            let claims = self.index.claims_of(&ObjectRef::from_object(pod));
+            let claims = claims.iter().filter_map(|it| it.find(&self.input.claims));
+            let claims = Vec::from_iter(claims.filter(|claim| claim.is_terminating()));
+            if !claims.is_empty() {
+                let is_own =
+                    |it: &&Claim| self.index.users_of(&ObjectRef::from_object(*it)).len() == 1;
+                let volumes = claims
+                    .iter()
+                    .map(|it| non_empty(&it.volume).map(String::from));
+                (pod.is_ready() && claims.iter().all(is_own)).then_some(())?;
+                replicas.push((ObjectRef::from_object(pod), volumes.collect::<Option<_>>()?));
+            }
+        }
+        replicas.sort_by_key(|(pod, _)| name_ordinal(&pod.name));
+        let first = &replicas.first().filter(|_| replicas.len() > 1)?.0.name;
+        let description = localized!(
+            "PVC の削除を完了させるため、Pod を 1 つずつ置き換えます。まず {first} を削除します。",
+            "Replace one pod at a time, so that the deletions can complete. Start with Pod {first}."
+        );
+        let mut plan = Plan::from_actions(replicas.into_iter().flat_map(|(pod, volumes)| {
+            [
+                Action::DeletePod(pod.clone()),
+                Action::AwaitReady(pod, volumes),
+            ]
+        }));
+        plan.steps.pop();
+        plan.steps[0] = PlannedStep::main(description, plan.steps[0].action.clone());
+        Some(plan)
     }
 
     /// Handles a PV that was deleted while it is still bound.
@@ -601,7 +639,7 @@ impl<'a> Context<'a> {
             .iter()
             .find(|name| world.claim_named(&pod.namespace, name).is_none())?;
         // If the input still has the PVC, it was deleted during the simulation. Only wait for that
-        // deletion, because the `protection` module adds the steps that recreate the PVC.
+        // deletion, because the `safety` module adds the steps that recreate the PVC.
         let old_claim = self
             .cluster()
             .claims
@@ -663,7 +701,7 @@ impl<'a> Context<'a> {
                 .into_iter()
                 .chain(create.map(Action::without_command));
             return Some(Plan {
-                notes: vec![super::rebind_instructions()],
+                notes: vec![rebind_instructions()],
                 ..Plan::new(description, actions)
             });
         }
@@ -674,7 +712,7 @@ impl<'a> Context<'a> {
         if self.cluster().volumes.get("", volume).is_none() {
             let manual_steps = create.map(Action::without_command);
             return Some(Plan {
-                notes: vec![super::rebind_instructions()],
+                notes: vec![rebind_instructions()],
                 ..Plan::new(description, manual_steps)
             });
         }

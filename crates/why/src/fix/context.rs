@@ -1,11 +1,12 @@
 //! Maps the simulator's objects back to those of the input.
 
-use crate::diagnostic::action::{ObjectRef, WorkloadRef};
+use super::simulation::is_running;
+use crate::diagnostic::action::{Action, WorkloadRef};
 use crate::simulation::Outcome;
-use tsunagu_convert::data_loss::Loss;
-use tsunagu_convert::{Index, workload_key};
-use tsunagu_model::cluster::{self, ClaimId, DataLoss, PodId};
-use tsunagu_parser::observed::{Claim, Kind, Observation, ObservedState, Owner, Pod, Volume, text};
+use tsunagu_convert::{Index, ObjectRef, workload_key};
+use tsunagu_effects::Change;
+use tsunagu_model::cluster::{self, ClaimId, Command, Goal, PodId, World};
+use tsunagu_parser::observed::{Claim, Kind, Observation, ObservedState, Owner, Pod, text};
 
 /// The input, and the simulated outcome that is to be fixed.
 #[derive(Clone, Copy)]
@@ -120,26 +121,69 @@ impl<'a> Context<'a> {
             .is_some_and(|claim| text(&claim.volume) == Some(""))
     }
 
-    /// Converts a simulated data loss for reporting. Returns `None` if the input shows that the
-    /// PVC is unbound and has no Released PV, because its volume then exists only in the
-    /// simulation.
-    pub(super) fn loss(&self, loss: DataLoss) -> Option<Loss> {
+    /// Returns the diagnosed object.
+    pub(super) fn subject(&self) -> ObjectRef {
+        let found = match self.outcome.goal {
+            Goal::Pod(id) => self.pod(id).map(ObjectRef::from_object),
+            Goal::Claim(id) => self.claim(id).map(ObjectRef::from_object),
+            Goal::Volume(id) => self
+                .cluster()
+                .volumes
+                .at(id.index())
+                .map(ObjectRef::from_object),
+        };
+        found.unwrap_or_else(|| ObjectRef::new(Kind::Other, "", ""))
+    }
+
+    /// Returns the changes that only the simulation knows of: what the manual steps among `actions`
+    /// stand for, which objects are Pending, and the pods and Terminating PVCs that are gone in
+    /// `after`.
+    pub(super) fn simulated_changes(&self, actions: &[Action], after: &World) -> Vec<Change> {
+        let manual = actions.iter().filter_map(|it| it.inner().manual_effect());
+        let mut changes = Vec::from_iter(manual.filter_map(|command| {
+            Some(match command {
+                Command::PowerOff(node) => {
+                    let name = self.outcome.node(*node).meta.name;
+                    Change::Restart(ObjectRef::new(Kind::Node, "", &name))
+                }
+                Command::DeleteClaim(id) => {
+                    Change::Delete(ObjectRef::from_object(self.claim(*id)?))
+                }
+                Command::CreateClaim(spec) => Change::CreateClaim {
+                    claim: ObjectRef::new(Kind::Pvc, &self.subject().namespace, spec.name.as_str()),
+                    matches_volume: true,
+                },
+                Command::CreateVolume(spec) if self.is_new_volume(spec) => Change::CreateVolume,
+                _ => return None,
+            })
+        }));
+        for ((id, old), pod) in self.initial_pods() {
+            if old.node_id().is_none() {
+                changes.push(Change::AssumePending(ObjectRef::from_object(pod)));
+            } else if after.pod(id).is_some_and(|pod| pod.removed) {
+                changes.push(match is_running(old) {
+                    true => Change::Restart(ObjectRef::from_object(pod)),
+                    false => Change::FinishDeletion(ObjectRef::from_object(pod)),
+                });
+            }
+        }
         let before = self.outcome.forecast.world();
-        let claim = before
-            .volume(loss.volume)?
-            .claim
-            .and_then(|id| self.claim(id));
-        let volume = self.cluster().volumes.at(loss.volume.index());
-        if claim.is_some_and(|claim| self.is_unbound(claim))
-            && !volume.is_some_and(Volume::is_released)
-        {
-            return None;
+        for ((id, old), claim) in before.claims().zip(self.cluster().claims.iter()) {
+            let volume = old.volume.and_then(|id| before.volume(id));
+            if !old.bound || volume.is_none_or(|it| it.phase == cluster::VolumePhase::Deleted) {
+                changes.push(Change::AssumePending(ObjectRef::from_object(claim)));
+            }
+            if old.deletion_requested_at.is_some() && after.claim(id).is_some_and(|it| it.removed) {
+                changes.push(Change::FinishDeletion(ObjectRef::from_object(claim)));
+            }
         }
-        let mut loss = Loss::new(self.cluster(), before, loss);
-        if let Some(claim) = claim.filter(|claim| claim.name() == loss.claim) {
-            loss.claim = self.qualified_name(&claim.meta, claim.name());
-        }
-        Some(loss)
+        changes
+    }
+
+    /// Returns whether a PV is created for new storage, as opposed to one that a PVC names.
+    fn is_new_volume(&self, spec: &cluster::VolumeSpec) -> bool {
+        let mut claims = self.outcome.world.claims();
+        claims.all(|(_, claim)| claim.spec.volume_name.as_ref() != Some(&spec.name))
     }
 
     /// Returns the Deployment or StatefulSet of a pod.

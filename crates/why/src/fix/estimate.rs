@@ -2,31 +2,32 @@
 
 use super::simulation::{Simulation, are_related};
 use crate::diagnostic::action::Action;
-use crate::diagnostic::{Cause, Diagnostic, Fix};
+use crate::diagnostic::{Cause, Diagnostic};
 use crate::simulation::{Outcome, Resolution};
 use crate::text::localized;
 use tsunagu_convert::Index;
 use tsunagu_convert::coverage::{Coverage, Gap};
 use tsunagu_i18n::Text;
 
-/// Removes the recovery time of a fix if the simulation does not cover the pods that start after
-/// it. Adds a note unless the only reason is incomplete input, which is normal for pasted output.
-pub(super) fn qualify_fix(index: &Index<'_>, outcome: &Outcome, fix: &mut Fix) {
-    if fix.recovery_secs.is_none() {
-        return;
-    }
-    let gaps = gaps(index, outcome, &fix.actions);
-    if !gaps.is_empty() {
-        fix.recovery_secs = None;
-    }
+/// Returns whether the simulation covers the pods that start after a fix, so that its recovery time
+/// holds. If not, adds a note, unless the only reason is incomplete input, which is normal for
+/// pasted output.
+pub(super) fn is_covered(
+    index: &Index<'_>,
+    outcome: &Outcome,
+    actions: &[Action],
+    notes: &mut Vec<Text>,
+) -> bool {
+    let gaps = gaps(index, outcome, actions);
     let is_obstacle = |gap: &&Gap| !gap.is_omission() && !matches!(gap, Gap::OutdatedStatus(_));
     if let Some(gap) = gaps.iter().find(is_obstacle) {
         let Text { ja, en } = reason(gap);
-        fix.notes.push(localized!(
+        notes.push(localized!(
             "この対処のあとに Pod が起動するかどうかは判定できません。理由: {ja}",
             "Whether the pod will start after this fix is unknown because {en}"
         ));
     }
+    gaps.is_empty()
 }
 
 /// Changes the resolution from `Automatic` to `Unknown` if a manifest has an unmodeled field that
@@ -98,8 +99,11 @@ fn gaps(index: &Index<'_>, outcome: &Outcome, actions: &[Action]) -> Vec<Gap> {
         }
     }
     // Provisioners and failing volumes are already diagnosed from their events.
-    coverage
-        .gaps
-        .retain(|gap| !matches!(gap, Gap::Provisioning { .. } | Gap::Unhealthy(_)));
+    coverage.gaps.retain(|gap| {
+        !matches!(
+            gap,
+            Gap::Provisioning { .. } | Gap::Unhealthy(_) | Gap::DriverFailing { .. }
+        )
+    });
     coverage.gaps
 }

@@ -1,13 +1,12 @@
 //! Fixes for a failing operation: the user removes the cause, and Kubernetes retries.
 
 use super::{Context, Plan};
-use crate::diagnostic::action::{Action, ObjectRef};
-use crate::diagnostic::known_error::instruction;
+use crate::diagnostic::action::Action;
 use crate::evidence::KnownError;
 use crate::hypothesis::Symptom;
 use crate::simulation::Objects;
 use crate::text::localized;
-use tsunagu_catalog::ImpliedAction;
+use tsunagu_convert::ObjectRef;
 use tsunagu_i18n::Text;
 use tsunagu_model::cluster::{Blocker, Command, Goal, Operation, PodId};
 use tsunagu_parser::message::{Fault, FilterReason, Message, MessageKind};
@@ -62,12 +61,10 @@ impl Context<'_> {
         let rule = failure.known_error.as_ref().map(KnownError::rule);
         let description = match rule {
             // The rule's steps replace this text, unless the plan is appended to another one.
-            Some(rule @ tsunagu_catalog::Rule { id, .. }) => {
-                instruction(&rule.fix).and(&localized!(
-                    "手順は tsunagu explain {id} で確認できます。",
-                    "For the steps, run \"tsunagu explain {id}\"."
-                ))
-            }
+            Some(rule @ tsunagu_catalog::Rule { id, .. }) => rule.summary.clone().and(&localized!(
+                "その対処は、もう一度診断すると表示されます({id})。",
+                "To get the steps for that error ({id}), run the diagnosis again."
+            )),
             None => repair_instruction(operation, message, &objects),
         };
         // Assume that all failing operations of the same kind, such as all mounts, have the same
@@ -84,9 +81,6 @@ impl Context<'_> {
             same_kind.map(Command::Repair).map(Action::manual),
         );
         repair.rule = rule;
-        if rule.is_some_and(|rule| rule.implies == Some(ImpliedAction::ScaleToZero)) {
-            self.stop_workload_during(&mut repair);
-        }
         plans.push(repair);
         // The rules for a volume limit already move the pod.
         if rule.is_none() || message.fault != Fault::VolumeLimit {
@@ -94,21 +88,6 @@ impl Context<'_> {
             plans.extend(self.failure_workaround(blocker, message.fault, node));
         }
         true
-    }
-
-    /// Simulates that the workload of the blocked pod is scaled to zero for a repair, and up again
-    /// afterwards. The instruction of the repair covers both steps.
-    fn stop_workload_during(&self, repair: &mut Plan) -> Option<()> {
-        let Goal::Pod(id) = self.outcome.goal else {
-            return None;
-        };
-        let world = &self.outcome.world;
-        let replicas = world.workload(self.workload_id(id)?)?.spec.replicas;
-        let pod = self.pod(id).filter(|pod| self.input_owner(pod).is_some())?;
-        let workload = self.workload(pod)?;
-        repair.prepend([Action::Scale(workload.clone(), 0).without_command()]);
-        repair.push(Action::Scale(workload, replicas).without_command());
-        Some(())
     }
 
     /// Returns a plan that works around a failing operation, by moving the pod off a node that has

@@ -6,13 +6,14 @@
 use super::simulation::satisfying_label;
 use super::{Context, Intent, Plan, script};
 use crate::diagnostic::RiskKind;
-use crate::diagnostic::action::{Action, Manifest, ObjectRef, PodEdit, WorkloadRef};
+use crate::diagnostic::action::{Action, Manifest, PodEdit, WorkloadRef};
+use crate::diagnostic::plan::PlannedStep;
 use crate::hypothesis::Question;
 use crate::text::localized;
 use std::collections::BTreeSet;
 use tsunagu_convert::shell::cluster_options;
 use tsunagu_convert::text::format_object;
-use tsunagu_convert::{is_same_topology, is_zone_key, name};
+use tsunagu_convert::{ObjectRef, is_same_topology, is_zone_key, name};
 use tsunagu_i18n::Text;
 use tsunagu_model::cluster::observed::Node;
 use tsunagu_model::cluster::{
@@ -512,7 +513,7 @@ impl Context<'_> {
         if kind == Kind::Deployment && owner(waiting)?.revision != owner(holder)?.revision {
             return Some(use_recreate_strategy(workload));
         }
-        let manifest = workload.object.find_workload(self.input);
+        let manifest = workload.object.find(self.input.workloads(kind));
         if manifest.is_some_and(|manifest| manifest.meta.has_manifest && manifest.replicas <= 1) {
             return None;
         }
@@ -526,10 +527,6 @@ impl Context<'_> {
         plan.notes.push(localized!(
             "複数のレプリカが必要な場合は、ReadWriteMany のストレージか StatefulSet の volumeClaimTemplates を使用してください。",
             "To run more than one replica, use ReadWriteMany storage or a StatefulSet with volumeClaimTemplates."
-        ));
-        plan.warn(localized!(
-            "HorizontalPodAutoscaler があれば、先に maxReplicas を 1 にしてください。",
-            "If the workload has a HorizontalPodAutoscaler, set its maxReplicas to 1 first."
         ));
         // The simulation may represent the two replicas as separate workloads. To leave only one
         // replica in that case, also scale the blocked pod's simulated workload to zero.
@@ -545,7 +542,7 @@ impl Context<'_> {
         let template_pod = self.representative_pod(pod)?;
         let owner = self
             .workload(template_pod)
-            .and_then(|workload| workload.object.find_workload(self.input));
+            .and_then(|it| it.object.find(self.input.workloads(it.object.kind)));
         let template = owner.map_or(template_pod, |owner| &owner.template);
         let keys = template
             .selector
@@ -1062,7 +1059,7 @@ impl Context<'_> {
         let add_node = self.add_node(blocker, NodeFit::VolumesOnly)?;
         let mut plan = Plan::new(description, [add_node.without_command()]);
         plan.steps
-            .extend(edit.into_iter().map(script::PlannedStep::implied));
+            .extend(edit.into_iter().map(PlannedStep::implied));
         Some(plan)
     }
 

@@ -4,12 +4,14 @@
 //! Names come from untrusted input. An action has no command if one of its names could have a
 //! special meaning to the shell, to JSON or to kubectl.
 
-use super::scope::mentioned;
-use crate::diagnostic::action::{Action, ClaimEdit, Manifest, ObjectRef, PodEdit, VolumeRef};
+use crate::diagnostic::action::{Action, ClaimEdit, Manifest, PodEdit};
+use crate::diagnostic::plan::{Instruction, PlannedStep};
 use crate::diagnostic::{ManualStep, Risk, RiskKind, Step};
 use crate::text::localized;
-use tsunagu_convert::shell::{RETAIN_PATCH, cluster_options, is_plain, patch, safe_name};
+use tsunagu_convert::shell::{RETAIN_PATCH, cluster_options, is_plain, patch, safe_name, save};
 use tsunagu_convert::text::{format_english_list, format_kind, format_list, format_object};
+use tsunagu_convert::{ObjectRef, VolumeRef};
+use tsunagu_effects::Unobserved;
 use tsunagu_i18n::Text;
 use tsunagu_model::cluster::{Command, HOSTNAME, Operation};
 use tsunagu_parser::observed::{Kind, OUT_OF_SERVICE, Observation, ObservedState};
@@ -20,57 +22,14 @@ const RECREATE_STRATEGY: &str = "spec:\n  strategy:\n    type: Recreate\n    rol
 
 /// How long a command waits before it fails, in seconds.
 pub(super) const TIMEOUT_SECS: u64 = 180;
+/// How long a command waits for an application to start, in seconds.
+pub(super) const READY_TIMEOUT_SECS: u64 = 600;
 
 /// A patch that leaves only the namespace and name in the `claimRef` of a PV.
 const RESERVE_PATCH: &str = r#"{"claimRef":{"uid":null,"resourceVersion":null}}"#;
 
 /// An operation of a JSON patch that makes the patch fail unless the PV is still Released.
 const TEST_RELEASED: &str = r#"{"op":"test","path":"/status/phase","value":"Released"}"#;
-
-/// An action, and how to present it.
-#[derive(Clone)]
-pub(super) struct PlannedStep {
-    pub(super) action: Action,
-    pub(super) instruction: Instruction,
-    pub(super) risks: Vec<Risk<Text>>,
-}
-
-/// The sentence of a step.
-#[derive(Clone)]
-pub(super) enum Instruction {
-    /// The standard sentence of the action, if it has one.
-    Standard,
-    /// The standard sentence if the action has a command. Otherwise the main step covers it.
-    Preparation,
-    /// The sentence that says how the plan addresses a cause.
-    Main(Text),
-}
-
-impl Instruction {
-    pub(super) fn is_main(&self) -> bool {
-        matches!(self, Instruction::Main(_))
-    }
-}
-
-impl PlannedStep {
-    /// Creates a step that is simulated, but that the instruction of a main step covers.
-    pub(super) fn implied(action: Action) -> PlannedStep {
-        PlannedStep {
-            instruction: Instruction::Preparation,
-            ..action.without_command().into()
-        }
-    }
-}
-
-impl From<Action> for PlannedStep {
-    fn from(action: Action) -> PlannedStep {
-        PlannedStep {
-            action,
-            instruction: Instruction::Standard,
-            risks: Vec::new(),
-        }
-    }
-}
 
 /// Writes the steps for the cluster that the input came from.
 pub(super) struct Script<'a> {
@@ -97,25 +56,32 @@ impl<'a> Script<'a> {
         // If one command cannot be written, the others could leave the fix half done.
         let is_complete = groups().all(|group| {
             let action = &group[0].action;
-            action.inner() != action || action.is_manual() || self.commands(group).is_some()
+            action.inner() != action
+                || action.is_manual()
+                || action.advice().is_some()
+                || self.commands(group).is_some()
         });
         let mut steps: Vec<Step<Text>> = Vec::new();
         let mut lacks_namespace = false;
         for group in groups() {
             let action = &group[0].action;
+            let advice = action.advice();
             let commands = self.commands(group).filter(|_| {
-                is_complete || action.is_independent() || matches!(action, Action::ReserveVolume(_))
+                is_complete
+                    || advice.is_some()
+                    || action.is_independent()
+                    || matches!(action, Action::ReserveVolume(_))
             });
             let has_command = commands.is_some();
             let (mut before, command) = commands.unzip();
             let mut risks: Vec<_> = group.iter().flat_map(|step| step.risks.clone()).collect();
             let main = group.iter().find_map(|step| match &step.instruction {
-                Instruction::Main(text) => Some(text.clone()),
+                Instruction::Main(text) | Instruction::Supporting(text) => Some(text.clone()),
                 _ => None,
             });
             let is_covered =
                 !has_command && matches!(group[0].instruction, Instruction::Preparation);
-            let is_main = main.is_some();
+            let is_main = group.iter().any(|step| step.instruction.is_main());
             let Some(instruction) = main.or(self.sentence(group).filter(|_| !is_covered)) else {
                 continue;
             };
@@ -147,9 +113,20 @@ impl<'a> Script<'a> {
                 is_main,
                 is_precaution: action.is_precaution(),
                 risks,
-                manual: (!has_command || action.is_review()).then(|| manual_step(action)),
-                yaml: (!has_command && matches!(action.inner(), Action::UseRecreateStrategy(_)))
-                    .then(|| RECREATE_STRATEGY.into()),
+                manual: match advice {
+                    Some(advice) if has_command => advice.manual,
+                    Some(advice) => advice.manual.or(Some(ManualStep::Other)),
+                    None if has_command && matches!(action, Action::ScaleBack(_)) => {
+                        Some(ManualStep::ScaleBack)
+                    }
+                    None => (!has_command || action.is_review()).then(|| manual_step(action)),
+                },
+                yaml: match action.inner() {
+                    Action::UseRecreateStrategy(_) if !has_command => {
+                        Some(RECREATE_STRATEGY.into())
+                    }
+                    _ => advice.and_then(|advice| advice.yaml.clone()),
+                },
                 command,
             });
         }
@@ -162,14 +139,7 @@ impl<'a> Script<'a> {
         let Text { ja, en } = self.list_targets(group);
         let volumes = if group.len() == 1 { "PV" } else { "PVs" };
         Some(match action {
-            Action::ReviewDeletions(_) => localized!(
-                "Terminating の PVC と PV がないか確認します。そのデータを残すには、先に PV を Retain にします。",
-                "Look for Terminating PVCs or PVs. To keep their data, set those PVs to Retain first."
-            ),
-            Action::ReviewNamespace(_) => localized!(
-                "Namespace が Terminating であれば、データを残すために、先にその PV を Retain にします。",
-                "If the namespace is Terminating, set its PVs to Retain first to keep their data."
-            ),
+            Action::Review(unobserved) => self.review(unobserved)?.0,
             Action::RetainVolume(VolumeRef { name, claim })
                 if group.len() == 1 && is_unnamed(&claim.name) =>
             {
@@ -218,6 +188,18 @@ impl<'a> Script<'a> {
             Action::DeleteClaim(_) | Action::DeletePod(_) => {
                 localized!("{ja} を削除します。", "Delete {en}.")
             }
+            Action::AwaitReady(..) => localized!(
+                "{ja} が Ready になるまで待ちます。",
+                "Wait until {en} is Ready."
+            ),
+            Action::ScaleBack(_) => localized!(
+                "ボリュームが空いたら、{ja} を元のレプリカ数に戻します。",
+                "Once the volume is free again, scale {en} back up."
+            ),
+            Action::PinAutoscaler(..) => localized!(
+                "レプリカが再び増えないよう、{ja} を制限します。",
+                "Limit {en}, which would add replicas again."
+            ),
             Action::Cordon(node) => localized!("{node} を cordon します。", "Cordon {node}."),
             Action::TryRestart(node) => localized!(
                 "{node} を再起動できる場合は再起動し、次の 2 つの手順を飛ばします。",
@@ -236,14 +218,7 @@ impl<'a> Script<'a> {
     /// Lists the objects of a group, as in `PVC a` or `PVCs a and other/b`.
     fn list_targets(&self, group: &[PlannedStep]) -> Text {
         let objects = || group.iter().filter_map(|step| step.action.target());
-        let qualify = |object: &ObjectRef| match object.namespace.as_str() {
-            _ if is_unnamed(&object.name) => mentioned(&object.name).into(),
-            namespace if ["", self.namespace].contains(&namespace) || self.namespace.is_empty() => {
-                object.name.clone()
-            }
-            namespace => format!("{namespace}/{}", object.name),
-        };
-        let mut names: Vec<String> = objects().map(qualify).collect();
+        let mut names = Vec::from_iter(objects().map(|it| it.name_from(self.namespace)));
         names.sort();
         let names: Vec<&str> = names.iter().map(String::as_str).collect();
         let kind = objects().next().map_or("", |first| format_kind(first.kind));
@@ -260,23 +235,20 @@ impl<'a> Script<'a> {
         let volumes = || names(actions().filter_map(|action| Some(&*action.volume()?.name)));
         let mut before = Vec::new();
         let arguments = match &group[0].action {
-            Action::ReviewDeletions(None) => "get pvc,pv -A".into(),
-            Action::ReviewDeletions(Some(namespace)) => {
-                format!("get pvc,pv{}", namespace_flag(namespace)?)
-            }
-            Action::ReviewNamespace(name) => format!("get namespace {}", safe_name(name)?),
+            Action::Advice(advice) => return Some((before, advice.command.clone()?)),
+            Action::Review(unobserved) => self.review(unobserved)?.1?,
             Action::RetainVolume(volume) if is_unnamed(&volume.name) => {
                 before.push(self.look_up("PV_NAME", &objects()?, ".spec.volumeName"));
                 patch("pv PV_NAME", RETAIN_PATCH)
             }
             Action::RetainVolume(_) => patch(&format!("pv {}", volumes()?), RETAIN_PATCH),
             Action::ReserveVolume(_) => {
-                let claims = actions().filter_map(Action::target);
-                before.extend(
-                    claims
-                        .map(|c| self.check_old_claim(c))
-                        .collect::<Option<Vec<_>>>()?,
-                );
+                let is_alike = |a: &PlannedStep, b: &PlannedStep| {
+                    self.old_claim_mark(a) == self.old_claim_mark(b)
+                };
+                for claims in group.chunk_by(is_alike) {
+                    before.push(self.check_old_claims(claims)?);
+                }
                 patch(&format!("pv {}", volumes()?), RESERVE_PATCH)
             }
             Action::ReclaimVolume(_) => format!(
@@ -319,6 +291,20 @@ impl<'a> Script<'a> {
             Action::DeletePod(_) => {
                 format!("delete {} --wait=false --ignore-not-found", objects()?)
             }
+            Action::AwaitReady(_, volumes) => {
+                let volumes = names(volumes.iter().map(String::as_str))?;
+                let timeout = format!("--timeout={READY_TIMEOUT_SECS}s");
+                before.push(self.step(
+                    localized!(
+                        "PV が再びバインドされるまで待ちます。",
+                        "Wait until its data is bound again."
+                    ),
+                    &format!(
+                        "wait pv {volumes} --for=jsonpath='{{.status.phase}}'=Bound {timeout}"
+                    ),
+                ));
+                format!("wait {} --for=condition=Ready {timeout}", objects()?)
+            }
             Action::ForceDeletePod { .. } => {
                 format!(
                     "delete {} --force --grace-period=0 --wait=false",
@@ -337,6 +323,15 @@ impl<'a> Script<'a> {
                 is_plain(key).then_some(key)?
             ),
             Action::Scale(_, replicas) => format!("scale {} --replicas={replicas}", objects()?),
+            Action::ScaleBack(workload) => {
+                let replicas = original_replicas(self.input, workload);
+                let replicas = replicas.map_or("REPLICAS".into(), |count| count.to_string());
+                format!("scale {} --replicas={replicas}", objects()?)
+            }
+            Action::PinAutoscaler(_, replicas) => patch(
+                &objects()?,
+                &format!(r#"{{"minReplicas":{replicas},"maxReplicas":{replicas}}}"#),
+            ),
             Action::RetainClaims(_) => patch(
                 &objects()?,
                 r#"{"persistentVolumeClaimRetentionPolicy":{"whenScaled":"Retain"}}"#,
@@ -412,29 +407,63 @@ impl<'a> Script<'a> {
         }
     }
 
-    /// Returns the step that checks that a PVC is still the old one, which is either Terminating or
-    /// owned by a pod. Reserving the PV of the recreated PVC would put that PVC into the Lost
-    /// phase.
-    fn check_old_claim(&self, object: &ObjectRef) -> Option<Step<Text>> {
-        let claim = self.input.claims.get(&object.namespace, &object.name);
-        let is_owned = claim.is_some_and(|claim| {
-            claim.meta.deletion_requested_at.is_none() && claim.owner.is_some()
+    /// Returns the instruction and the arguments of the one command that shows what the input does
+    /// not. Returns `None` if nothing is missing.
+    fn review(&self, unobserved: &Unobserved) -> Option<(Text, Option<String>)> {
+        let deletions = localized!(
+            "Terminating の PVC と PV がないか確認します。そのデータを残すには、先に PV を Retain にします。",
+            "Look for Terminating PVCs or PVs. To keep their data, set those PVs to Retain first."
+        );
+        let released = unobserved.released.then(|| {
+            localized!(
+                "以前のデータがある Released の PV がないか確認します。あれば、代わりにそれを使います。",
+                "Look for a Released PV with the earlier data. If there is one, use it instead."
+            )
         });
-        let condition = if is_owned {
-            "'{.metadata.ownerReferences[*].kind}'=Pod"
-        } else {
-            "'{.metadata.deletionTimestamp}'"
+        let both = || released.iter().fold(deletions.clone(), Text::and);
+        Some(match unobserved {
+            _ if unobserved.all_namespaces => (both(), Some("get pvc,pv -A".into())),
+            _ if let Some(namespace) = &unobserved.namespace => {
+                let arguments = namespace_flag(namespace).map(|flag| format!("get pvc,pv{flag}"));
+                (both(), arguments)
+            }
+            _ if let Some(released) = released => (released, Some("get pv".into())),
+            _ => (
+                localized!(
+                    "Namespace が Terminating であれば、データを残すために、先にその PV を Retain にします。",
+                    "If the namespace is Terminating, set its PVs to Retain first to keep their data."
+                ),
+                safe_name(unobserved.namespace_status.as_ref()?)
+                    .map(|name| format!("get namespace {name}")),
+            ),
+        })
+    }
+
+    /// Returns the namespace of a step's PVC, and the condition that shows that the PVC is still
+    /// the old one, which is either Terminating or owned by a pod.
+    fn old_claim_mark<'p>(&self, step: &'p PlannedStep) -> Option<(&'p str, &'static str)> {
+        let object = step.action.target()?;
+        let claim = object.find(&self.input.claims);
+        let condition = match claim.is_some_and(|it| !it.is_terminating() && it.owner.is_some()) {
+            true => "'{.metadata.ownerReferences[*].kind}'=Pod",
+            false => "'{.metadata.deletionTimestamp}'",
         };
-        let name = &object.name;
+        Some((&object.namespace, condition))
+    }
+
+    /// Returns the step that checks that PVCs are still the old ones. Reserving the PV of a
+    /// recreated PVC would put that PVC into the Lost phase.
+    fn check_old_claims(&self, group: &[PlannedStep]) -> Option<Step<Text>> {
+        let (_, condition) = self.old_claim_mark(&group[0])?;
+        let objects = self.objects(group.iter().filter_map(|step| step.action.target()))?;
+        let Text { ja, en } = self.list_targets(group);
+        let has = if group.len() == 1 { "has" } else { "have" };
         Some(self.step(
             localized!(
-                "PVC {name} がまだ再作成されていないことを確認します。失敗したら中止します。",
-                "Check that PVC {name} has not been recreated yet. Stop if this fails."
+                "{ja} がまだ再作成されていないことを確認します。失敗したら中止します。",
+                "Check that {en} {has} not been recreated yet. Stop if this fails."
             ),
-            &format!(
-                "wait {} --for=jsonpath={condition} --timeout=10s",
-                self.objects([object])?
-            ),
+            &format!("wait {objects} --for=jsonpath={condition} --timeout=10s"),
         ))
     }
 
@@ -455,11 +484,7 @@ impl<'a> Script<'a> {
                 "PV に一致する PVC のマニフェストを書き出します。",
                 "Write the manifest of a PVC that matches the PV."
             ),
-            command: Some(format!(
-                "{} > {}",
-                self.command(&render),
-                file(&volume.claim)
-            )),
+            command: Some(save(&self.command(&render), &file(&volume.claim))),
             ..Step::default()
         })
     }
@@ -470,7 +495,7 @@ impl<'a> Script<'a> {
             "patch {} --dry-run=client -o yaml --type={patch_type} -p '{patch}'",
             self.objects([object])?
         );
-        Some(format!("{} > {}", self.command(&copy), file(object)))
+        Some(save(&self.command(&copy), &file(object)))
     }
 
     /// Returns the arguments that roll a workload back to the ReplicaSet or ControllerRevision
@@ -556,7 +581,7 @@ fn can_share_command(a: &PlannedStep, b: &PlannedStep) -> bool {
 }
 
 /// Classifies an action that the user has to perform or judge.
-fn manual_step(action: &Action) -> ManualStep {
+pub(super) fn manual_step(action: &Action) -> ManualStep {
     use Operation::{Attach, Detach, Expand, Mount, Provision, Unmount};
     match action {
         _ if action.inner().is_review() => ManualStep::Review,
@@ -597,7 +622,20 @@ fn power_off(node: &str, follows_restart: bool) -> Step<Text> {
     } else {
         localized!("{node} の電源を切ります。", "Power off {node}.")
     };
-    Step::supporting(ManualStep::PowerOff, instruction)
+    Step {
+        instruction,
+        manual: Some(ManualStep::PowerOff),
+        ..Step::default()
+    }
+}
+
+/// Returns the number of replicas that the input shows for a workload, unless that is zero.
+pub(super) fn original_replicas(input: &ObservedState, workload: &ObjectRef) -> Option<u32> {
+    let mut workloads = input.all_workloads().filter(|(kind, it)| {
+        (*kind, &it.meta.name) == (workload.kind, &workload.name)
+            && it.meta.may_be_in(&workload.namespace)
+    });
+    workloads.find_map(|(_, it)| (it.replicas > 0).then_some(it.replicas))
 }
 
 /// Returns the namespaced object that the commands of an action read or change, if any.
@@ -698,6 +736,10 @@ fn manifest_patch(manifest: &Manifest) -> Option<String> {
                 r#"{{"metadata":{{"ownerReferences":null,"annotations":{{{LAST_APPLIED},{UNBOUND}}}}}}}"#
             )
         }
+        Manifest::Claim(_, ClaimEdit::Bind(volume)) => format!(
+            r#"{{"metadata":{{"annotations":{{{LAST_APPLIED},{UNBOUND}}}}},"spec":{{"volumeName":"{}"}}}}"#,
+            safe_name(volume)?
+        ),
         Manifest::Claim(_, ClaimEdit::Provision(class)) => format!(
             r#"{{"metadata":{{"annotations":{{{LAST_APPLIED},{UNBOUND},"volume.beta.kubernetes.io/storage-class":null}}}},"spec":{{"storageClassName":"{}","volumeName":null,"selector":null}}}}"#,
             safe_name(class)?

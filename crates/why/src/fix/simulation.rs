@@ -1,17 +1,15 @@
 //! Runs the actions of a fix in the simulator and collects the results.
 
-use super::script::TIMEOUT_SECS;
-use crate::diagnostic::action::{
-    Action, ClaimEdit, Manifest, ObjectRef, PodEdit, VolumeRef, WorkloadRef,
-};
+use super::script::{READY_TIMEOUT_SECS, TIMEOUT_SECS};
+use crate::diagnostic::action::{Action, ClaimEdit, Manifest, PodEdit, WorkloadRef};
 use crate::simulation::Outcome;
 use std::collections::BTreeSet;
 use std::sync::Arc;
-use tsunagu_convert::name;
+use tsunagu_convert::{ObjectRef, VolumeRef, name};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
-    Claim, ClaimRef, ClaimSpec, Command, DataLoss, Eta, Goal, HOSTNAME, Label, LossKind, Pod,
-    PodId, PodSpec, Requirement, Rule, StorageClass, Taint, TaintEffect, VolumeSpec, WorkloadId,
+    Claim, ClaimRef, ClaimSpec, Command, Eta, Goal, HOSTNAME, Label, LossKind, Pod, PodId, PodSpec,
+    Requirement, Rule, StorageClass, Taint, TaintEffect, VolumeId, VolumeSpec, WorkloadId,
     WorkloadKind, WorkloadSpec, World, observed,
 };
 use tsunagu_model::names::Name;
@@ -28,11 +26,10 @@ const SETTLE_TIME: Millis = Millis::minutes(30);
 pub(super) struct Trial {
     /// When the goal is reached.
     pub(super) ready: Eta,
-    pub(super) losses: BTreeSet<DataLoss>,
+    /// The PVs that two pods write to at once.
+    pub(super) corrupted: BTreeSet<VolumeId>,
     /// The running pods that are terminated and not replaced.
     pub(super) stopped: BTreeSet<PodId>,
-    /// The running pods that are terminated and replaced.
-    pub(super) restarted: BTreeSet<PodId>,
     /// A final state in which something is still blocked, and the goal that it has not reached.
     pub(super) stuck: Option<(World, Goal)>,
 }
@@ -42,9 +39,8 @@ impl Trial {
     pub(super) fn run(outcome: &Outcome, actions: &[Action]) -> Option<Trial> {
         let mut times = Vec::new();
         let mut stuck = None;
-        let mut losses = BTreeSet::new();
+        let mut corrupted = BTreeSet::new();
         let mut stopped = BTreeSet::new();
-        let mut restarted = BTreeSet::new();
         for before in outcome.forecast.worlds() {
             let mut run = Simulation::run(before, actions)?;
             let limit = SETTLE_TIME + outcome.hypothesis.timings.container_stop.latest;
@@ -61,7 +57,9 @@ impl Trial {
             times.push(reached.then(|| time - before.now()));
 
             let end = run.settle();
-            losses.extend(losses_between(before, &end));
+            let losses = end.data_loss_since(before).into_iter();
+            let written_twice = losses.filter(|loss| loss.kind == LossKind::ConcurrentWriters);
+            corrupted.extend(written_twice.map(|loss| loss.volume));
             let terminated = before
                 .pods()
                 .filter(|(id, pod)| is_running(pod) && !end.pod(*id).is_some_and(is_running));
@@ -74,8 +72,6 @@ impl Trial {
                 };
                 if running_replicas(&end) < running_replicas(before) {
                     stopped.insert(id);
-                } else {
-                    restarted.insert(id);
                 }
             }
 
@@ -91,25 +87,11 @@ impl Trial {
         }
         Some(Trial {
             ready: Eta::from_runs(&times),
-            losses,
+            corrupted,
             stopped,
-            restarted,
             stuck,
         })
     }
-}
-
-/// Returns the data lost between two states, including volumes whose deletion was already pending
-/// and still is.
-pub(super) fn losses_between(before: &World, after: &World) -> BTreeSet<DataLoss> {
-    let pending = before
-        .volumes()
-        .filter(|(id, _)| after.is_pending_deletion(*id));
-    let pending = pending.map(|(volume, _)| DataLoss {
-        volume,
-        kind: LossKind::PendingDeletion,
-    });
-    pending.chain(after.data_loss_since(before)).collect()
 }
 
 /// Returns whether the goal's PVC has been fixed and is only waiting for its first consumer. This
@@ -131,12 +113,12 @@ fn awaits_first_consumer(world: &World, before: &World, goal: Goal) -> bool {
     is_unused(world) && !is_unused(before)
 }
 
-fn is_running(pod: &Pod) -> bool {
+pub(super) fn is_running(pod: &Pod) -> bool {
     pod.ready && pod.is_active()
 }
 
 /// Returns whether a pod uses a PVC.
-pub(super) fn mounts(pod: &Pod, claim: &Claim) -> bool {
+fn mounts(pod: &Pod, claim: &Claim) -> bool {
     pod.spec.namespace == claim.spec.namespace && pod.spec.claims.contains(&claim.spec.name)
 }
 
@@ -229,8 +211,12 @@ impl<'a> Simulation<'a> {
 
     /// Advances time until `condition` holds. Returns `None` if the real command would time out.
     fn wait(&mut self, condition: impl Fn(&World) -> bool) -> Option<()> {
+        self.wait_for(TIMEOUT_SECS, condition)
+    }
+
+    fn wait_for(&mut self, secs: u64, condition: impl Fn(&World) -> bool) -> Option<()> {
         let start = self.world.now();
-        let met = self.world.run_until(Millis::secs(TIMEOUT_SECS), condition);
+        let met = self.world.run_until(Millis::secs(secs), condition);
         self.commands
             .push(Command::Advance(self.world.now() - start));
         met.then_some(())
@@ -241,8 +227,20 @@ impl<'a> Simulation<'a> {
         let node = |node: &str| self.before.node_named(&name(node)?);
         let volume = |volume: &str| self.before.volume_named(&name(volume)?);
         let command = match action {
-            // A fix may also protect PVs that are not part of the simulation.
-            Action::RetainVolume(pv) | Action::ReclaimVolume(pv) if volume(&pv.name).is_none() => {
+            // A fix may also protect objects that are not part of the simulation.
+            Action::RetainVolume(pv) | Action::ReclaimVolume(pv) | Action::ReserveVolume(pv)
+                if volume(&pv.name).is_none() =>
+            {
+                return Some(());
+            }
+            Action::Create(Manifest::Pod(pod, _)) | Action::AwaitReady(pod, _)
+                if pod.find_pod(self.before).is_none() =>
+            {
+                return Some(());
+            }
+            Action::Create(Manifest::Claim(claim, _)) | Action::AwaitClaim(claim)
+                if claim.find_claim(self.before).is_none() =>
+            {
                 return Some(());
             }
             Action::RetainVolume(pv) => {
@@ -274,8 +272,10 @@ impl<'a> Simulation<'a> {
             Action::Save(_)
             | Action::Validate(_)
             | Action::CheckBound(_)
-            | Action::ReviewDeletions(_)
-            | Action::ReviewNamespace(_)
+            | Action::Review(_)
+            | Action::Advice(_)
+            | Action::ScaleBack(_)
+            | Action::PinAutoscaler(..)
             | Action::TryRestart(_) => {
                 return Some(());
             }
@@ -299,6 +299,10 @@ impl<'a> Simulation<'a> {
                 };
                 Command::DeletePod(id)
             }
+            Action::AwaitReady(pod, _) => {
+                let is_ready = |world: &World| world.pod(pod.find_pod(world)?).map(is_running);
+                return self.wait_for(READY_TIMEOUT_SECS, |world| is_ready(world) == Some(true));
+            }
             Action::ForceDeletePod { pod, .. } => {
                 Command::ForceDeletePod(pod.find_pod(&self.world)?)
             }
@@ -321,8 +325,15 @@ impl<'a> Simulation<'a> {
             Action::Scale(workload, replicas) => {
                 Command::Scale(self.workload(workload)?, *replicas)
             }
-            Action::RetainClaims(workload) => {
-                self.update_workload(workload, |spec| spec.when_scaled = ReclaimPolicy::Retain)?
+            Action::RetainClaims(set) => {
+                let (namespace, name) = set.model_name()?;
+                let mut workloads = self.world.workloads();
+                let Some((id, _)) = workloads.find(|(_, it)| {
+                    (&it.spec.template.namespace, it.name()) == (&namespace, &name)
+                }) else {
+                    return Some(());
+                };
+                self.update_workload(id, |spec| spec.when_scaled = ReclaimPolicy::Retain)?
             }
             Action::UseRecreateStrategy(workload) => {
                 Command::SetStrategy(self.workload(workload)?, WorkloadKind::Recreate)
@@ -335,7 +346,7 @@ impl<'a> Simulation<'a> {
                 class,
             } => {
                 let class = self.ensure_class(class)?.name;
-                self.update_workload(workload, |spec| {
+                self.update_workload(self.workload(workload)?, |spec| {
                     if let Some(template) = spec.claim_templates.get_mut(*index) {
                         template.class = Some(class);
                     }
@@ -363,10 +374,9 @@ impl<'a> Simulation<'a> {
     /// Returns the command that changes the spec of a workload without starting a rollout.
     fn update_workload(
         &self,
-        workload: &WorkloadRef,
+        id: WorkloadId,
         change: impl FnOnce(&mut WorkloadSpec),
     ) -> Option<Command> {
-        let id = self.workload(workload)?;
         let current = self.world.workload(id)?;
         let mut spec = current.spec.clone();
         change(&mut spec);

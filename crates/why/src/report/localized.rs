@@ -6,6 +6,7 @@ use super::unapplied;
 use crate::diagnostic::{Diagnostic, Diagnostics, LocalizedDiagnostic, LocalizedNextStep};
 use crate::selection::{ResourceType, Selection, Target};
 use crate::triage;
+use tsunagu_convert::Index;
 use tsunagu_convert::shell::with_cluster_options;
 use tsunagu_i18n::Lang;
 use tsunagu_parser::observed::ObservedState;
@@ -89,9 +90,10 @@ impl Diagnostics {
             step.command = with_cluster_options(&step.command, observed);
         }
 
+        let index = Index::new(observed);
         let mut items: Vec<LocalizedDiagnostic> = items
             .iter()
-            .map(|diagnostic| diagnostic.localized(observed, lang))
+            .map(|diagnostic| diagnostic.localized(&index, lang))
             .collect();
         disambiguate(&mut items, observed, lang);
         Diagnostics {

@@ -1,17 +1,19 @@
 //! Reports data that the input shows to be stranded or about to be deleted, whether or not anything
 //! is blocked.
 
-use crate::diagnostic::action::{Action, VolumeRef};
-use crate::diagnostic::{Cause, Diagnostic, Fix, ManualStep, Step};
+use crate::diagnostic::action::Advice;
+use crate::diagnostic::plan::PlannedStep;
+use crate::diagnostic::{Cause, Diagnostic, ManualStep, Plan};
 use crate::evidence::{Evidence, Subject};
 use crate::fix;
 use crate::simulation::Resolution;
 use crate::text::localized;
 use tsunagu_convert::text::{format_english_list, format_list};
+use tsunagu_convert::{ObjectRef, VolumeRef};
+use tsunagu_effects::{Change, Effects};
 use tsunagu_i18n::Text;
 use tsunagu_model::volume::ReclaimPolicy;
 use tsunagu_parser::observed::{Claim, ClaimStatus, Kind, Observation, Volume, lines, non_empty};
-use tsunagu_parser::unnamed::Unnamed;
 
 /// Adds the threats to the data of an object to its diagnostic. `diagnostic` is `None` if the
 /// object is not blocked, and stays so unless it is a PVC whose data is threatened.
@@ -48,28 +50,9 @@ pub(super) fn check(
                     "PV {name} is being deleted, and cannot be attached again once it is detached."
                 ));
             }
-            // The PV is deleted along with its PVC, which the user is now likely to replace.
-            if !is_explained || diagnostic.fixes.is_empty() {
-                let retain =
-                    retain(volume, claim).filter(|step| !diagnostic.precautions.contains(step));
-                diagnostic.precautions.extend(retain);
-            }
         }
     }
     with_terminating_namespace(evidence, subject, diagnostic)
-}
-
-/// Returns the step that keeps the PV of a PVC from being deleted, if it needs one.
-fn retain(volume: &Volume, claim: &Claim) -> Option<Action> {
-    let reference = VolumeRef::of(&volume.meta.name, claim);
-    (!volume.reclaim.is(ReclaimPolicy::Retain)).then_some(Action::RetainVolume(reference))
-}
-
-/// Returns the step that keeps a Released PV from being deleted, if the input shows that it would
-/// be.
-fn retain_released(volume: &Volume) -> Option<Action> {
-    let reference = VolumeRef::new(&volume.meta.name, "", Unnamed::Claim.name());
-    (volume.reclaim.is(ReclaimPolicy::Delete)).then_some(Action::RetainVolume(reference))
 }
 
 /// Diagnoses an object whose PVCs ask for PVs that were released and then deleted, so that only a
@@ -86,22 +69,16 @@ fn deleted_volumes(
         Cause::ReleasedPv,
         Text::default(),
     );
-    let mut names = Vec::new();
+    let mut volumes = Vec::new();
     for claim in claims {
-        // Kubernetes removes this finalizer as soon as the PV is no longer bound.
-        let is_released = |volume: &&Volume| {
-            let finalizers = volume.meta.finalizers.value();
-            finalizers
-                .is_some_and(|all| all.iter().all(|name| name != "kubernetes.io/pv-protection"))
-        };
-        let Some(volume) = evidence.index.volume_of(claim).filter(is_released) else {
+        let Some(volume) = evidence.index.volume_of(claim).filter(|pv| !pv.is_bound()) else {
             continue;
         };
         let Some(deleted) = &volume.meta.deletion_requested_at else {
             continue;
         };
         let (name, claim_name) = (volume.meta.name.as_str(), claim.name());
-        names.push(name);
+        volumes.push(volume);
         diagnostic.finding = diagnostic.finding.and(&localized!(
             "PVC {claim_name} の PV {name} は削除中のため、使用できません。",
             "PVC {claim_name} cannot use PV {name}, which is being deleted."
@@ -126,8 +103,8 @@ fn deleted_volumes(
             );
         }
     }
-    (!names.is_empty()).then(|| Diagnostic {
-        fixes: vec![fix::recreate_volumes(evidence.observed, &names)],
+    (!volumes.is_empty()).then(|| Diagnostic {
+        fixes: vec![fix::recreate_volumes(evidence.observed, &volumes)],
         ..diagnostic
     })
 }
@@ -166,26 +143,22 @@ fn with_stranded_volume(
             .about(&objects)
             .citing(&[lines(&volume.status)]),
         None => {
-            let stranded = Diagnostic {
+            let stranded = report_released(volume);
+            let reclaim = fix::reclaim(&evidence.index, namespace, claim_name);
+            let fixes = match fix::return_to_released(&evidence.index, claim) {
+                Some(plan) => vec![plan],
+                None if reclaim.is_some() => vec![Plan::from_actions(reclaim)],
+                None if is_pending => Vec::new(),
+                None => stranded.fixes.clone(),
+            };
+            Diagnostic {
                 object: objects[0].clone(),
                 finding,
-                precautions: Vec::new(),
-                ..report_released(volume)
-            };
-            let fixes = if is_pending {
-                Vec::new()
-            } else {
-                stranded.fixes.clone()
-            };
-            Diagnostic { fixes, ..stranded }
+                fixes,
+                ..stranded
+            }
         }
     };
-    let reclaim = fix::reclaim(&evidence.index, namespace, claim_name);
-    if reclaim.is_empty() {
-        let retain = volumes.iter().filter_map(|volume| retain_released(volume));
-        diagnostic.precautions.extend(retain);
-    }
-    diagnostic.precautions.extend(reclaim);
     if is_pending && volumes.len() > 1 && non_empty(&claim.volume).is_none() {
         let names = Vec::from_iter(volumes.iter().map(|volume| &*volume.meta.name));
         let (ja, en) = (format_list(&names), format_english_list(&names));
@@ -193,9 +166,13 @@ fn with_stranded_volume(
             "PV {ja} のうち、PVC {claim_name} に必要なデータがあるものを選び、その spec.claimRef.uid を削除します。",
             "Decide which of the PVs {en} has the data that PVC {claim_name} needs, and remove spec.claimRef.uid from that one."
         );
-        diagnostic
-            .fixes
-            .insert(0, Fix::manual(ManualStep::Other, choose));
+        let advice = Advice {
+            // Either of the PVs gives the PVC its data back.
+            changes: vec![Change::Reserve(VolumeRef::from_volume(volume))],
+            ..Advice::new(ManualStep::Other)
+        };
+        let plan = Plan::from_steps([PlannedStep::main(choose, advice)]);
+        diagnostic.fixes.insert(0, plan);
     }
     Some(diagnostic)
 }
@@ -233,22 +210,17 @@ pub(super) fn report_released(volume: &Volume) -> Diagnostic {
             "If you need the data, create a new PVC that names the PV in spec.volumeName."
         ),
         localized!(
-            "PV の spec.claimRef をその PVC の Namespace と名前だけに書き換え、データをコピーします。",
-            "Set the PV's spec.claimRef to just the namespace and name of that PVC, and copy the data from it."
+            "PV の spec.claimRef をその PVC の Namespace と名前だけに書き換えます。コピー先のワークロードを停止してから、データをコピーし、再び起動します。",
+            "Set the PV's spec.claimRef to just the namespace and name of that PVC. Stop the workload while you copy the data to it."
         ),
     ];
-    diagnostic.fixes = vec![Fix {
-        steps: steps
-            .map(|text| Step::manual(ManualStep::Other, text))
-            .into(),
-        ..Fix::default()
-    }];
-    if let Some(retain) = retain_released(volume) {
+    let steps = steps.map(|text| PlannedStep::main(text, Advice::new(ManualStep::Other)));
+    diagnostic.fixes = vec![Plan::from_steps(steps)];
+    if volume.reclaim.is(ReclaimPolicy::Delete) {
         diagnostic.outlook = Some(localized!(
             "回収ポリシーが Delete のため、データは削除されようとしています。",
             "Its reclaim policy is Delete, so the data is about to be deleted."
         ));
-        diagnostic.precautions = vec![retain];
     }
     diagnostic
 }
@@ -266,19 +238,15 @@ fn with_terminating_namespace(
     else {
         return diagnostic;
     };
-    let precautions: Vec<Action> = observed
-        .claims
-        .in_namespace(name)
-        .filter_map(|claim| match evidence.index.volume_of(claim) {
-            Some(volume) => retain(volume, claim),
-            None => {
-                let volume = VolumeRef::new(non_empty(&claim.volume)?, name, claim.name());
-                Some(Action::RetainVolume(volume))
-            }
-        })
-        .collect();
+    let own = ObjectRef::new(subject.kind(), name, &subject.meta().name);
+    let effects = Effects::of(&evidence.index, &[Change::Unblock(own)]);
+    let losses = Vec::from_iter(
+        effects
+            .persistent_losses()
+            .filter(|it| it.kind.is_deletion()),
+    );
     let object = subject.kind().format_object(&subject.meta().name);
-    if precautions.is_empty() {
+    if losses.is_empty() {
         let finding = localized!(
             "Namespace {name} は、その Pod と PVC とともに削除中です。",
             "Namespace {name} is being deleted, along with its pods and PVCs."
@@ -293,7 +261,7 @@ fn with_terminating_namespace(
             .citing(&[lines(&namespace.terminating)]);
         return diagnostic.or(Some(deleted));
     }
-    let volumes = || precautions.iter().filter_map(Action::volume);
+    let volumes = || losses.iter().map(|loss| &loss.volume);
     let claims = Vec::from_iter(volumes().map(|volume| &*volume.claim.name));
     let (ja, en) = (format_list(&claims), format_english_list(&claims));
     let reason = localized!(
@@ -318,7 +286,6 @@ fn with_terminating_namespace(
         deletes: volumes()
             .map(|pv| Kind::Pv.format_object(&pv.name))
             .collect(),
-        precautions: precautions.clone(),
         ..diagnostic
             .with_reason(reason)
             .about(&objects)

@@ -3,7 +3,9 @@
 //! Source: Kubernetes v1.36, `pkg/registry/core/pod/storage/eviction.go`.
 
 use super::MAX_DIAGNOSTICS;
-use crate::diagnostic::{Cause, Diagnostic, Fix, ManualStep, RiskKind, Step};
+use crate::diagnostic::action::Advice;
+use crate::diagnostic::plan::PlannedStep;
+use crate::diagnostic::{Cause, Diagnostic, ManualStep, Plan, RiskKind};
 use crate::evidence::{Evidence, PodLifecycle, is_driver_name};
 use crate::simulation::Resolution;
 use crate::text::localized;
@@ -205,10 +207,11 @@ pub(super) fn diagnose_output(
         namespace_option(&namespace)
     };
     let command = format!("kubectl get pdb,pod{scope}{}", cluster_options(observed));
-    let look_up = Step {
+    let look_up = Advice {
         command: Some(command),
-        ..Step::supporting(ManualStep::Review, instruction)
+        ..Advice::new(ManualStep::Review)
     };
+    let look_up = PlannedStep::supporting(instruction, look_up);
     fix.steps.insert(0, look_up);
     diagnostic.fixes.push(fix);
     Some(diagnostic)
@@ -244,7 +247,7 @@ fn relax(
     budget: Option<&str>,
     namespace: &str,
     node: Option<&str>,
-) -> Fix {
+) -> Plan {
     let budget = budget.and_then(safe_name).unwrap_or("PDB_NAME");
     let namespace = safe_name(namespace).unwrap_or("NAMESPACE");
     let node = node.and_then(safe_name).unwrap_or("NODE_NAME");
@@ -262,10 +265,14 @@ fn relax(
         "A workload that needs all its replicas is down while the pod moves."
     );
     let patch = patch(&format!("pdb {budget} -n {namespace}"), RELAXED_SPEC);
-    let mut fix = Fix::manual(ManualStep::Other, instruction);
-    fix.steps[0].command = Some(format!("kubectl {patch}{options}"));
-    fix.steps[0].risks.push(RiskKind::Downtime.risk(downtime));
-    fix.steps
-        .insert(0, Step::supporting(ManualStep::Other, check));
-    fix
+    let relax = Advice {
+        command: Some(format!("kubectl {patch}{options}")),
+        ..Advice::new(ManualStep::Other)
+    };
+    let mut plan = Plan::from_steps([
+        PlannedStep::supporting(check, Advice::new(ManualStep::Other)),
+        PlannedStep::main(instruction, relax),
+    ]);
+    plan.warn_about(RiskKind::Downtime, [downtime]);
+    plan
 }

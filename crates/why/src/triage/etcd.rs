@@ -1,7 +1,9 @@
 //! Diagnoses etcd members that are unreachable or have inconsistent membership. The quorum
 //! arithmetic comes from the model.
 
-use crate::diagnostic::{Cause, Diagnostic, ManualStep, Step};
+use crate::diagnostic::action::Advice;
+use crate::diagnostic::plan::PlannedStep;
+use crate::diagnostic::{Cause, Diagnostic, ManualStep};
 use crate::evidence::{Evidence, NodeHealth};
 use crate::simulation::Resolution;
 use crate::text::localized;
@@ -235,11 +237,11 @@ fn diagnose_member_mismatch(etcd: &Etcd) -> Option<Diagnostic> {
         .with_reason(reason)
         .citing(&[source_lines])
         .with_manual_fix(replacement, None, Some(warning));
-    let review = Step {
-        is_main: false,
+    let review = Advice {
         command: Some(command.into()),
-        ..Step::manual(ManualStep::Review, comparison)
+        ..Advice::new(ManualStep::Review)
     };
+    let review = PlannedStep::supporting(comparison, review);
     diagnostic.fixes[0].steps.insert(0, review);
     for (id, replicas) in &etcd.competing_clusters {
         let (mut ja, mut en, mut lines) = (Vec::new(), Vec::new(), Vec::new());

@@ -40,6 +40,8 @@ struct Problem<'s> {
     origin: Origin<'s>,
     /// The commands of the best fix that change something.
     commands: BTreeSet<String>,
+    /// Its other commands, which only read or need the judgment of the user.
+    other_commands: BTreeSet<String>,
     /// The manual work that the best fix needs.
     work: Vec<ManualStep>,
     /// The PVCs and PVs of the diagnosed pod, as `kind/name`.
@@ -92,25 +94,26 @@ impl<'s> Problem<'s> {
                 storage.push(Kind::Pvc.format_object(name));
                 storage.extend(non_empty(&claim.volume).map(|pv| Kind::Pv.format_object(pv)));
             }
-            let is_reclaimed = !fix::reclaim(&evidence.index, namespace, name).is_empty();
+            let is_reclaimed = fix::reclaim(&evidence.index, namespace, name).is_some();
             let stranded = evidence.index.released_volumes(namespace, name);
             let deleted = evidence.index.volume_of(claim);
             let deleted = deleted.filter(|pv| pv.is_terminating());
             let volumes = stranded.filter(|_| !is_reclaimed).chain(deleted);
             at_risk.extend(volumes.map(|volume| volume.meta.name.as_str()));
         }
-        let best = fix::complete(&diagnostic, evidence.observed)
-            .into_iter()
-            .take(1);
-        let steps: Vec<_> = best.flat_map(|fix| fix.steps).collect();
+        let fixes = fix::check_all(&evidence.index, &diagnostic);
+        let steps = fixes.first().map_or(&[][..], fix::Fix::steps);
+        let commands = |is_manual| {
+            let steps = steps
+                .iter()
+                .filter(|step| step.manual.is_some() == is_manual);
+            steps.filter_map(|step| step.command.clone()).collect()
+        };
         Problem {
             origin: origin(evidence, subject, &diagnostic),
             work: steps.iter().filter_map(Step::work).collect(),
-            commands: steps
-                .into_iter()
-                .filter(|step| step.manual.is_none())
-                .filter_map(|step| step.command)
-                .collect(),
+            commands: commands(false),
+            other_commands: commands(true),
             storage,
             at_risk,
             is_pod,
@@ -129,16 +132,17 @@ impl<'s> Problem<'s> {
     /// Returns whether `other` is the same problem, and needs nothing but the fix of this one.
     fn covers(&self, other: &Problem<'_>) -> bool {
         let (own, theirs) = (&self.diagnostic, &other.diagnostic);
-        let is_covered = other.commands.is_subset(&self.commands)
+        let shares_fix = !other.commands.is_empty();
+        let shares_cause = (own.resolution, own.cause) == (theirs.resolution, theirs.cause)
+            && own.rule().map(|rule| &rule.id) == theirs.rule().map(|rule| &rule.id);
+        // The replicas of a workload can each lose a PV of their own in the same way.
+        let is_repeated = shares_cause && shares_fix && other.commands == self.commands;
+        let is_covered = (other.commands.difference(&self.commands))
+            .all(|it| self.other_commands.contains(it))
             && other.work.iter().all(|work| self.work.contains(work))
-            && theirs
-                .deletes
-                .iter()
-                .all(|volume| own.deletes.contains(volume))
-            && other
-                .at_risk
-                .iter()
-                .all(|volume| self.at_risk.contains(volume));
+            && (is_repeated
+                || (theirs.deletes.iter().all(|pv| own.deletes.contains(pv))
+                    && other.at_risk.iter().all(|pv| self.at_risk.contains(pv))));
         let is_mergeable =
             |item: &Diagnostic| item.resolution != Resolution::Healthy && item.object.contains('/');
         if !is_covered || !is_mergeable(own) || !is_mergeable(theirs) {
@@ -147,10 +151,7 @@ impl<'s> Problem<'s> {
         let shares_namespace = own.namespace.is_empty()
             || theirs.namespace.is_empty()
             || own.namespace == theirs.namespace;
-        let shares_fix = !other.commands.is_empty();
         let is_own_storage = shares_namespace && self.storage.contains(&theirs.object);
-        let shares_cause = (own.resolution, own.cause) == (theirs.resolution, theirs.cause)
-            && own.rule().map(|rule| &rule.id) == theirs.rule().map(|rule| &rule.id);
         let shares_origin = self.origin == other.origin
             && (shares_namespace || matches!(self.origin, Origin::Node(_)));
         // A pod that waits for another pod, or shares the data at stake, is freed by the same fix.
@@ -161,7 +162,14 @@ impl<'s> Problem<'s> {
             && !other.work.contains(&ManualStep::Other)
             && (shares_fix || !other.work.is_empty())
             && (own.mentions(&theirs.object) || !theirs.deletes.is_empty());
+        // A StatefulSet cannot create a pod while its PVC is Terminating.
+        let waits_for_claim = shares_namespace
+            && (own.cause, theirs.cause) == (Cause::InUseProtection, Cause::InUseProtection)
+            && theirs.resolution == Resolution::Unknown
+            && theirs.mentions(&own.object);
         is_in_chain
+            || is_repeated
+            || waits_for_claim
             || (shares_cause && (shares_origin || (shares_fix && own.deletes.is_empty())))
             || (is_own_storage
                 && (shares_fix || (other.is_blocked && has_no_cause(own) && has_no_cause(theirs))))
@@ -304,6 +312,9 @@ fn add_member(group: &mut Diagnostic, member: Diagnostic) {
     {
         quote.lines.push(other.lines);
     }
+    let mut deletes = member.deletes;
+    deletes.retain(|volume| !group.deletes.contains(volume));
+    group.deletes.extend(deletes);
     // The next step for a PVC tells more than that for the pod that waits for it.
     if has_no_cause(group) && group.object.starts_with("pod/") && member.object.starts_with("pvc/")
     {

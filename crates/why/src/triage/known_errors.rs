@@ -9,8 +9,10 @@ mod placement;
 
 use super::MAX_DIAGNOSTICS;
 use super::rejected::rejection_outlook;
+use crate::diagnostic::action::Action;
 use crate::diagnostic::known_error::uncertain_outlook;
-use crate::diagnostic::{Cause, Diagnostic, ManualStep, Step};
+use crate::diagnostic::plan::PlannedStep;
+use crate::diagnostic::{Cause, Diagnostic};
 use crate::evidence::Evidence;
 use crate::simulation::Resolution;
 use finding::Finding;
@@ -115,12 +117,10 @@ fn cite(diagnostic: &mut Diagnostic, finding: &Finding<'_>) {
         // The PVC is missing because the API server rejects it, so the rule's fix replaces the
         // advice to create it.
         (Cause::ClaimMissing, Operation::Apply) => {
-            let only_creates = |step: &Step<Text>| {
-                step.manual == Some(ManualStep::CreateClaim) && step.risks.is_empty()
+            let only_creates = |step: &PlannedStep| {
+                matches!(step.action, Action::CreateMissingClaim(_)) && step.risks.is_empty()
             };
-            diagnostic
-                .fixes
-                .retain(|fix| !fix.steps.iter().all(only_creates));
+            (diagnostic.fixes).retain(|fix| !fix.steps.iter().all(only_creates));
             diagnostic.set_known_error(error, Vec::new());
         }
         _ => diagnostic.cite_known_error(error, Vec::new()),

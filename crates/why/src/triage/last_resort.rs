@@ -2,7 +2,7 @@
 //! for what the user cannot get.
 
 use super::unknown_error::reports_error;
-use crate::diagnostic::{Diagnostic, Fix, ManualStep, NextStep};
+use crate::diagnostic::{Diagnostic, ManualStep, NextStep, Plan};
 use crate::evidence::{Evidence, PodLifecycle, Subject};
 use crate::quote::quote;
 use crate::text::localized;
@@ -52,7 +52,7 @@ pub(super) fn use_log(evidence: &Evidence<'_>, diagnostic: &mut Diagnostic) -> O
         "ログのエラーは、既知のストレージのエラーではありません。パスが含まれていれば、Pod の volumeMounts と比べてください。",
         "The error in the log is not a known storage error. If it names a path, compare that with the pod's volumeMounts."
     );
-    diagnostic.fixes = vec![Fix::manual(ManualStep::Other, instruction)];
+    diagnostic.fixes = vec![Plan::manual(ManualStep::Other, instruction)];
     diagnostic.next_steps.retain(|step| !step.reads_logs);
     Some(())
 }

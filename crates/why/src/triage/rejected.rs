@@ -1,7 +1,7 @@
 //! Diagnoses requests that the API server rejected. They created no object, so there is nothing for
 //! the model to simulate.
 
-use crate::diagnostic::{Cause, Diagnostic, Fix, ManualStep};
+use crate::diagnostic::{Cause, Diagnostic, ManualStep, Plan};
 use crate::evidence::{Evidence, newest, workload_of};
 use crate::simulation::Resolution;
 use crate::text::localized;
@@ -212,8 +212,13 @@ fn report_failed_creation(latest: &Event, repeated: bool) -> Diagnostic {
         Resolution::Unknown
     };
     let reason = localized!("API サーバーのエラー: {error}", "API server error: {error}");
+    let claim = error
+        .split(' ')
+        .nth(1)
+        .filter(|_| cause == Cause::InUseProtection);
     let mut diagnostic = Diagnostic::new(object, resolution, cause, summary)
         .with_reason(reason)
+        .about(claim.map(|name| Kind::Pvc.format_object(name)).as_slice())
         .citing(&[latest.lines]);
     diagnostic.namespace.clone_from(&latest.namespace);
     if !ongoing {
@@ -243,7 +248,7 @@ fn report_failed_creation(latest: &Event, repeated: bool) -> Diagnostic {
     } else {
         ManualStep::Other
     };
-    let fix = Fix::manual(work, description);
+    let fix = Plan::manual(work, description);
     diagnostic.fixes = vec![fix];
     diagnostic
 }

@@ -140,23 +140,20 @@ spec:
             .find(text)
             .unwrap_or_else(|| panic!("{confirmed}"))
     };
-    assert_eq!(position("kubectl get pvc,pv -n shop"), 0);
-    assert!(
-        position(r#""whenScaled":"Retain""#)
-            < position("scale statefulset/db -n shop --replicas=0")
-    );
+    let stop = position("scale statefulset/db -n shop --replicas=0");
+    assert!(position("kubectl get pvc,pv -n shop") < stop);
+    assert!(position(r#""whenScaled":"Retain""#) < stop);
+    // The pod names its StatefulSet, but not the policy that may delete its PVCs.
+    let unknown_policy = commands(format!("{pod}{log}"));
+    assert_contains(&unknown_policy, r#""whenScaled":"Retain""#);
+    assert_contains(&unknown_policy, "scale statefulset/db -n shop --replicas=0");
 
     let bare_set = pod.replace(
         "kind: StatefulSet, name: db",
         "kind: ReplicaSet, name: db-api",
     );
     let no_source = format!("{pod}{set}$ cp a b\n{error}");
-    for input in [
-        pod + &log,
-        set.to_owned() + &log,
-        bare_set + &log,
-        no_source,
-    ] {
+    for input in [set.to_owned() + &log, bare_set + &log, no_source] {
         assert!(
             commands(input.clone()).contains("scale WORKLOAD"),
             "{input}"
@@ -169,7 +166,7 @@ fn a_command_never_names_the_driver_that_logged_the_error() {
     for rule in catalog()
         .rules()
         .iter()
-        .filter(|rule| rule.stops_pods() && !rule.simulated)
+        .filter(|rule| rule.steps().any(|step| step.action.is_some()) && !rule.simulated)
     {
         let log = "$ kubectl logs csi-controller-7d9f8b6c54-x2k9p -n kube-system";
         for item in report(&format!("{log}\n{}\n", rule.examples[0])).items {

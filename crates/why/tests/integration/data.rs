@@ -155,16 +155,17 @@ fn a_released_volume_that_is_being_deleted_is_retained_first() {
 #[test]
 fn scaling_to_zero_for_a_known_error_depends_on_the_retention_policy() {
     let input = recorded_dump("offline-resize-when-scaled-delete");
-    for (policy, is_patched, is_warned) in [
-        ("whenScaled: Delete", true, false),
-        ("whenScaled: Retain", false, false),
-        ("other: field", false, true),
+    for (policy, is_patched) in [
+        ("whenScaled: Delete", true),
+        ("whenScaled: Retain", false),
+        ("other: field", true),
     ] {
         let input = input.replace("whenScaled: Delete", policy);
         let fix = &only_answer(&input, "pvc/data-opensearch-0").fixes[0];
-        let first = fix.steps[0].command.as_deref().unwrap_or_default();
-        assert_eq!(first.contains(r#""whenScaled":"Retain""#), is_patched);
-        assert_eq!(warnings(fix).concat().contains("whenScaled"), is_warned);
+        let mut before = fix.commands.iter().take_while(|it| !it.contains("scale"));
+        let patches = before.any(|it| it.contains(r#""whenScaled":"Retain""#));
+        assert_eq!(patches, is_patched, "{policy}");
+        assert!(fix.deletes.is_empty(), "{policy}");
     }
 }
 

@@ -251,12 +251,23 @@ fn scaling_to_zero_protects_the_volumes_of_every_replica() {
     };
     for policy in ["whenScaled: Delete", "other: field"] {
         let fix = scale(policy);
-        assert_commands(&fix, &[RETAIN, r#""whenScaled":"Retain""#, "scale"]);
+        assert_commands(
+            &fix,
+            &[
+                RETAIN,
+                r#""whenScaled":"Retain""#,
+                "--replicas=0",
+                "--replicas=3",
+            ],
+        );
         assert_eq!(retain_count(&fix), 3);
         assert_contains(&instructions(&fix), "whenScaled");
         assert!(fix.deletes.is_empty() && warns(&fix, "stops all pods of StatefulSet db until"));
     }
-    assert_commands(&scale("whenScaled: Retain"), &["scale"]);
+    assert_commands(
+        &scale("whenScaled: Retain"),
+        &["--replicas=0", "--replicas=3"],
+    );
 
     let from_one = input
         .replace("db-2", "db-3")
@@ -268,7 +279,15 @@ fn scaling_to_zero_protects_the_volumes_of_every_replica() {
         );
     let diagnostic = diagnose(&from_one);
     let fix = fix_with(&diagnostic, "--replicas=0");
-    assert_commands(fix, &[RETAIN, r#""whenScaled":"Retain""#, "scale"]);
+    assert_commands(
+        fix,
+        &[
+            RETAIN,
+            r#""whenScaled":"Retain""#,
+            "--replicas=0",
+            "--replicas=3",
+        ],
+    );
     assert_warns(fix, "stops all pods of StatefulSet db until");
 }
 
@@ -543,8 +562,24 @@ fn violated_rule(fix: &LocalizedFix, is_known_error: bool) -> Option<&'static st
         (
             "a command is one plain call of kubectl",
             lines.iter().all(|line| {
+                let line = line.strip_prefix("(set -C; ").unwrap_or(line);
                 line.starts_with("kubectl ") && !line.contains(['\n', '|', '$', '&', ';', '`'])
             }),
+        ),
+        (
+            "a saved file is never overwritten",
+            lines
+                .iter()
+                .all(|line| !line.contains(" > ") || line.starts_with("(set -C; ")),
+        ),
+        (
+            "a command is printed once",
+            fix.commands.len() == BTreeSet::from_iter(&fix.commands).len(),
+        ),
+        (
+            "a workload that is stopped is started again",
+            (lines.iter().rfind(|line| line.contains("--replicas=")))
+                .is_none_or(|line| !line.contains("--replicas=0")),
         ),
         (
             "a warning is printed once",
@@ -782,7 +817,7 @@ data-db-1   Terminating   pv-1     1Gi        RWO            disk           9d
     let diagnostic = diagnose_object(&input, "pod/backup");
     let scale = fix_with(&diagnostic, "--replicas=0");
     assert!(
-        command_lines(scale)[0].contains("patch pv pv-1"),
+        command_lines(scale)[0].contains("patch pv pv-0 pv-1"),
         "{scale:#?}"
     );
 }
@@ -930,10 +965,7 @@ QoS Class:    BestEffort
     let fix = fix_with(&diagnostic, "delete pod db-0");
     assert!(
         command_lines(fix)[1].contains(RETAIN)
-            && warns(
-                fix,
-                "PVC db-0-scratch is Delete, the PV and its data will be deleted"
-            ),
+            && warns(fix, "will be deleted with their pods: db-0-scratch"),
         "{fix:#?}"
     );
 }
@@ -964,7 +996,7 @@ fn an_interrupted_rebinding_is_resumed() {
 fn a_released_pv_that_is_not_deleted_yet_can_still_be_retained() {
     let input = recorded_dump("pvc-deleted-pv-retained")
         .replace("ReclaimPolicy: Retain", "ReclaimPolicy: Delete");
-    assert_commands(&diagnose(&input).fixes[0], &[RETAIN]);
+    assert_contains(&diagnose(&input).fixes[0].commands[0], RETAIN);
 }
 
 #[test]

@@ -2,7 +2,7 @@
 //! and resetting it for the next test case.
 
 use super::generate::{self, DEDICATED, GPU, HIGH_PRIORITY, Manifest, RACK};
-use super::state::{State, claim_names};
+use super::state::State;
 use crate::api::{Api, JsonExt, Key, Kind, ignore_status};
 use crate::cache::Object;
 use crate::control_plane::{Flags, Speed};
@@ -45,7 +45,9 @@ const QUIET_SCHEDULER_FLUSH: Duration = Duration::from_secs(50);
 const TIMEOUT: Duration = Duration::from_secs(360);
 
 /// Kinds that a test case creates in its namespace, owners first.
-pub(super) const NAMESPACED: [Kind; 11] = [
+pub(super) const NAMESPACED: [Kind; 13] = [
+    Kind::Autoscaler,
+    Kind::CronJob,
     Kind::Deployment,
     Kind::StatefulSet,
     Kind::DaemonSet,
@@ -272,14 +274,10 @@ impl<'a> Cluster<'a> {
         self.lab.set_power(node, power)
     }
 
-    /// Makes a driver call fail for a PV, or for a whole Namespace.
-    pub(super) fn fail_driver_call(&mut self, call: Call, object: &Key) -> Result<()> {
+    /// Makes a driver call fail for a PV, or for a whole Namespace or CSIDriver.
+    pub(super) fn fail_driver_call(&mut self, call: Call, object: &Key, error: &str) -> Result<()> {
         self.failing.push((call, object.clone()));
-        self.set_driver_error(
-            call,
-            object,
-            Some("Internal: the storage backend rejected the request"),
-        )
+        self.set_driver_error(call, object, Some(error))
     }
 
     pub(super) fn clear_driver_errors(&mut self) -> Result<()> {
@@ -440,9 +438,7 @@ impl<'a> Cluster<'a> {
         let pods = state
             .all(Kind::Pod)
             .filter(|pod| pod.spec["nodeName"] == node.name() && !pod.is_finished());
-        let volumes = pods
-            .flat_map(claim_names)
-            .filter_map(|claim| state.volume_of(claim));
+        let volumes = pods.flat_map(|pod| state.volumes_of(pod));
         let needed: Vec<Value> = volumes.map(|volume| volume.unique_name().into()).collect();
         let (kept, released): (Vec<_>, Vec<_>) = node.status["volumesInUse"]
             .items()

@@ -2,7 +2,7 @@
 
 use super::cluster::Cluster;
 use super::generate::{self, Random, Workload};
-use super::state::{State, app, claim_names};
+use super::state::{State, app, persistent_claims};
 use crate::api::{JsonExt, Kind, now};
 use crate::cache::Object;
 use crate::{Call, Power};
@@ -12,6 +12,30 @@ use tsunagu_model::cluster::{HOSTNAME, ZONE};
 
 /// The CPU that the pod of [`Fault::FillNode`] leaves for other pods.
 const UNFILLED_MILLICORES: u32 = 600;
+
+/// A driver error that no rule of the catalog matches.
+pub(super) const UNKNOWN_ERROR: &str = "Internal: the storage backend rejected the request";
+
+/// Driver errors whose fixes in the catalog stop pods or change PVs.
+const KNOWN_ERRORS: [(Call, &str); 8] = [
+    (Call::Attach, "ResourceExhausted: no free slot on the node"),
+    (
+        Call::Attach,
+        r#"Internal: attachment of disk "vol-0abc" failed, expected device to be attached but was attaching"#,
+    ),
+    (Call::Stage, "Internal: VolumeDeviceNotFound"),
+    (
+        Call::Stage,
+        "Internal: 'fsck' found errors on device /dev/sdb but could not correct them",
+    ),
+    (Call::Stage, "InvalidArgument: invalid fs_type ntfs"),
+    (Call::Stage, "Unknown: unable to attach any nvme devices"),
+    (Call::Mount, "Internal: mount failed: input/output error"),
+    (
+        Call::Mount,
+        "Internal: stat /var/lib/kubelet/pods/656f/volumes/kubernetes.io~csi/data/mount: transport endpoint is not connected",
+    ),
+];
 
 /// A change that leaves a pod stuck, either at once or when the pod has to be replaced.
 #[derive(Clone, Copy, Debug)]
@@ -38,6 +62,8 @@ pub(super) enum Fault {
     SecondConsumer,
     /// Makes a CSI call fail for the pod's volume.
     DriverError,
+    /// Like `DriverError`, with one of [`KNOWN_ERRORS`].
+    KnownError,
     /// Adds a workload whose PVC cannot bind.
     UnboundClaim,
     /// Deletes the pod's workload and its PVCs, keeps their PVs, and installs it again.
@@ -63,7 +89,8 @@ impl Fault {
             (Quota, 1),
             (ScaleUp, 1),
             (SecondConsumer, 2),
-            (DriverError, 3),
+            (DriverError, 2),
+            (KnownError, 6),
             (UnboundClaim, 3),
             (Reinstall, 5),
             (ReplaceReplica, 2),
@@ -105,7 +132,7 @@ impl Fault {
                 .workload(app(pod))
                 .filter(|workload| workload.key.kind != Kind::Job)?;
             let node = state.node_of(pod)?;
-            let claim = state.get(Kind::Claim, claim_names(pod).next()?)?;
+            let claim = state.get(Kind::Claim, persistent_claims(pod).next()?)?;
             Some((pod, workload, node, claim))
         });
         let Some((pod, workload, node, claim)) = random.choose(candidates) else {
@@ -174,7 +201,15 @@ impl Injection<'_, '_> {
                 self.patch_workload(json!({"replicas": replicas}))?;
             }
             SecondConsumer => self.add_second_consumer()?,
-            DriverError => self.inject_driver_error()?,
+            DriverError => {
+                use Call::{Attach, Detach, Mount, Stage, Unmount};
+                let call = self.random.pick([Attach, Stage, Mount, Unmount, Detach]);
+                self.inject_driver_error(call, UNKNOWN_ERROR)?;
+            }
+            KnownError => {
+                let (call, error) = self.random.pick(KNOWN_ERRORS);
+                self.inject_driver_error(call, error)?;
+            }
             UnboundClaim => self.add_unbound_claim()?,
             Reinstall => self.replace_claims_from(0)?,
             ReplaceReplica => {
@@ -186,7 +221,7 @@ impl Injection<'_, '_> {
 
         let needs_pod_deletion = matches!(
             fault,
-            Cordon | Taint | DeleteClaim | TemplateDrift | Quota | DriverError
+            Cordon | Taint | DeleteClaim | TemplateDrift | Quota | DriverError | KnownError
         );
         if trigger && needs_pod_deletion {
             self.cluster.settle()?;
@@ -315,14 +350,7 @@ impl Injection<'_, '_> {
         self.add_workload(kind, "backup", pod, None)
     }
 
-    fn inject_driver_error(&mut self) -> Result<()> {
-        let call = self.random.pick([
-            Call::Attach,
-            Call::Stage,
-            Call::Mount,
-            Call::Unmount,
-            Call::Detach,
-        ]);
+    fn inject_driver_error(&mut self, call: Call, error: &str) -> Result<()> {
         if matches!(call, Call::Attach | Call::Detach) {
             // These calls are only made when the pod moves.
             self.cluster
@@ -331,6 +359,7 @@ impl Injection<'_, '_> {
         self.cluster.fail_driver_call(
             call,
             &Kind::Volume.named(self.claim.spec["volumeName"].text()),
+            error,
         )
     }
 
@@ -350,6 +379,7 @@ impl Injection<'_, '_> {
             3 => self.cluster.fail_driver_call(
                 Call::Provision,
                 &Kind::Namespace.named(&self.pod.key.namespace),
+                UNKNOWN_ERROR,
             )?,
             4 => claim["spec"]["accessModes"] = json!(["ReadWriteMany"]),
             _ => {
@@ -364,21 +394,7 @@ impl Injection<'_, '_> {
     /// Scales the workload to `first` replicas and back. In between, the PVCs that no pod uses are
     /// deleted and their PVs retained. Usually, the new PVCs then cannot be provisioned.
     fn replace_claims_from(&mut self, first: usize) -> Result<()> {
-        let pods = self.state.pods(self.workload.name());
-        let claims = Vec::from_iter(pods.flat_map(claim_names));
-        for volume in claims.iter().filter_map(|name| self.state.volume_of(name)) {
-            let retain = json!({"spec": {"persistentVolumeReclaimPolicy": "Retain"}});
-            self.cluster.patch(&volume.key, retain)?;
-        }
-        self.patch_workload(json!({"replicas": first}))?;
-        let scaled = self.cluster.settle()?;
-        let used = Vec::from_iter(scaled.all(Kind::Pod).flat_map(claim_names));
-        let unused = claims.iter().filter(|name| !used.contains(name));
-        for claim in unused.filter_map(|name| scaled.get(Kind::Claim, name)) {
-            self.cluster.delete(&claim.key)?;
-        }
-        self.cluster.settle()?;
-
+        release_claims(self.cluster, self.workload, first)?;
         if self.random.percent(80) {
             let class = Kind::StorageClass.named(self.claim.spec["storageClassName"].text());
             self.cluster.delete(&class)?;
@@ -425,6 +441,28 @@ impl Injection<'_, '_> {
         self.cluster
             .create((Kind::Volume, name.into(), json!({"spec": spec})))
     }
+}
+
+/// Scales a workload to `replicas`, and deletes the PVCs that no pod uses then, but not their PVs.
+pub(super) fn release_claims(
+    cluster: &mut Cluster<'_>,
+    workload: &Object,
+    replicas: usize,
+) -> Result<()> {
+    let state = cluster.state();
+    let claims = Vec::from_iter(state.pods(workload.name()).flat_map(persistent_claims));
+    for volume in claims.iter().filter_map(|name| state.volume_of(name)) {
+        let retain = json!({"spec": {"persistentVolumeReclaimPolicy": "Retain"}});
+        cluster.patch(&volume.key, retain)?;
+    }
+    cluster.patch(&workload.key, json!({"spec": {"replicas": replicas}}))?;
+    let scaled = cluster.settle()?;
+    let used = Vec::from_iter(scaled.all(Kind::Pod).flat_map(persistent_claims));
+    let unused = claims.iter().filter(|name| !used.contains(name));
+    for claim in unused.filter_map(|name| scaled.get(Kind::Claim, name)) {
+        cluster.delete(&claim.key)?;
+    }
+    cluster.settle().map(drop)
 }
 
 /// Returns a Node spec patch that adds a `maintenance` taint and keeps the other taints.

@@ -1,5 +1,6 @@
 //! Takes snapshots of the real cluster, and compares them to detect lost pods and volumes.
 
+use super::complication::EPHEMERAL;
 use crate::Call;
 use crate::api::{JsonExt, Kind};
 use crate::cache::{Cache, Object};
@@ -36,7 +37,8 @@ fn is_stuck(pod: &Object) -> bool {
     is_active(pod) && !is_ready(pod)
 }
 
-pub(super) fn claim_names(pod: &Object) -> impl Iterator<Item = &str> {
+/// The PVCs that a pod names, which leaves out its ephemeral volumes.
+pub(super) fn persistent_claims(pod: &Object) -> impl Iterator<Item = &str> {
     pod.spec["volumes"]
         .items()
         .filter_map(|volume| volume["persistentVolumeClaim"]["claimName"].as_str())
@@ -89,6 +91,17 @@ impl State {
             .get(Kind::Claim, claim)
             .filter(|claim| claim.status["phase"] == "Bound")?;
         self.get(Kind::Volume, claim.spec["volumeName"].text())
+    }
+
+    /// Returns the bound PVs of a pod, including its ephemeral volumes.
+    pub(super) fn volumes_of(&self, pod: &Object) -> impl Iterator<Item = &Object> {
+        pod.claim_names().filter_map(|claim| self.volume_of(&claim))
+    }
+
+    /// Whether a PV (`pv/NAME`) is an ephemeral volume of a pod.
+    pub(super) fn is_ephemeral(&self, volume: &str) -> bool {
+        let volume = self.get(Kind::Volume, volume.trim_start_matches("pv/"));
+        volume.is_some_and(|it| it.spec["claimRef"]["name"].text().ends_with(EPHEMERAL))
     }
 
     /// The names of all workloads and bare pods.
@@ -225,8 +238,8 @@ impl State {
                 .all(Kind::Pod)
                 .filter(|pod| pod.spec["nodeName"] == attachment.spec["nodeName"]);
             let mut claims = pods
-                .flat_map(claim_names)
-                .filter_map(|name| self.get(Kind::Claim, name));
+                .flat_map(Object::claim_names)
+                .filter_map(|name| self.get(Kind::Claim, &name));
             !claims.any(|claim| {
                 claim.spec["volumeName"] == attachment.spec["source"]["persistentVolumeName"]
             })
@@ -272,7 +285,9 @@ impl State {
         self.all(Kind::Pod).any(|pod| {
             let message = pod.condition("PodScheduled")["message"].text();
             message.contains("unbound immediate PersistentVolumeClaims")
-                && claim_names(pod).all(|claim| self.volume_of(claim).is_some())
+                && pod
+                    .claim_names()
+                    .all(|claim| self.volume_of(&claim).is_some())
         })
     }
 
@@ -282,14 +297,11 @@ impl State {
         let Some(node) = self.node_of(pod) else {
             return false;
         };
-        claim_names(pod)
-            .filter_map(|claim| self.volume_of(claim))
-            .map(Object::unique_name)
-            .any(|name| {
-                let mut in_use = node.status["volumesInUse"].items();
-                let mut attached = node.status["volumesAttached"].items();
-                in_use.any(|entry| *entry == name) && !attached.any(|entry| entry["name"] == name)
-            })
+        self.volumes_of(pod).map(Object::unique_name).any(|name| {
+            let mut in_use = node.status["volumesInUse"].items();
+            let mut attached = node.status["volumesAttached"].items();
+            in_use.any(|entry| *entry == name) && !attached.any(|entry| entry["name"] == name)
+        })
     }
 
     /// Whether a PV will be deleted as soon as no pod uses it.
@@ -339,12 +351,13 @@ impl State {
         }
         // A fix may also point a replica at another PVC.
         for pod in self.all(Kind::Pod).filter(|pod| is_ready(pod)) {
-            let used = Vec::from_iter(claim_names(pod).filter_map(|name| self.volume_of(name)));
+            let used =
+                Vec::from_iter(persistent_claims(pod).filter_map(|name| self.volume_of(name)));
             let earlier = before
                 .pods(app(pod))
                 .filter(|old| !pod.is_owned_by("StatefulSet") || old.name() == pod.name());
             let data = earlier
-                .flat_map(claim_names)
+                .flat_map(persistent_claims)
                 .filter_map(|name| before.data_of(name));
             let missing = data.filter(|old| used.iter().all(|new| new.uid != old.uid));
             replaced.extend(missing.map(Object::name));

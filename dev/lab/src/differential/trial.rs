@@ -2,6 +2,7 @@
 //! compares the prediction of `tsunagu` with the real outcome, and saves the artifacts.
 
 use super::cluster::{Cluster, QUIET_EXTENDED};
+use super::complication::Complication;
 use super::faults::Fault;
 use super::generate::{self, Random};
 use super::state::State;
@@ -96,8 +97,15 @@ impl<'a> Trial<'a> {
     /// have left the cluster unhealthy, and `what-if` otherwise.
     pub(super) fn run(&mut self) -> Result<Outcome> {
         let disruptive = self.random.percent(60);
-        self.populate()?;
+        let complication = Complication::of(self.seed);
+        self.populate(complication)?;
+        if let Some(complication) = complication {
+            complication.begin(&mut self.cluster, &mut self.random)?;
+        }
         self.inject_faults(disruptive)?;
+        if let Some(complication) = complication {
+            complication.finish(&mut self.cluster, &mut self.random)?;
+        }
         for _ in 0..MAX_ATTEMPTS {
             self.cluster.clear_hidden_driver_errors()?;
             let before = self.cluster.state();
@@ -115,7 +123,7 @@ impl<'a> Trial<'a> {
         bail!("the cluster keeps changing")
     }
 
-    fn populate(&mut self) -> Result<()> {
+    fn populate(&mut self, complication: Option<Complication>) -> Result<()> {
         let Trial {
             cluster, random, ..
         } = self;
@@ -124,7 +132,10 @@ impl<'a> Trial<'a> {
             cluster.create(class)?;
         }
         cluster.add_nodes(&generate::nodes(random, self.seed))?;
-        for manifest in generate::workloads(random) {
+        for mut manifest in generate::workloads(random) {
+            if let Some(complication) = complication {
+                complication.adapt(&mut manifest);
+            }
             cluster.create(manifest)?;
         }
         cluster.settle()?;

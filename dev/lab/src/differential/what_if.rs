@@ -152,6 +152,7 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
     let compare = |after: &State| {
         let harm = if succeeded {
             find_harm(before, after, arguments.starts_with("delete namespace"))
+                .or_else(|| find_reversal(&arguments, after))
         } else {
             Some("the command failed or hung".into())
         };
@@ -176,10 +177,12 @@ fn lost_volumes(before: &State, after: &State) -> Vec<String> {
 fn find_harm(before: &State, after: &State, removes_all: bool) -> Option<String> {
     let deleted = lost_volumes(before, after)
         .into_iter()
+        .filter(|volume| !before.is_ephemeral(volume))
         .map(|volume| format!("{volume} was deleted"));
     let replaced = after
         .replaced_since(before)
         .into_iter()
+        .filter(|volume| !before.is_ephemeral(volume))
         .map(|volume| format!("{volume} was replaced"));
     let degraded = before.apps().into_iter().filter(|app| {
         // The pods of a deleted workload are meant to go.
@@ -192,6 +195,16 @@ fn find_harm(before: &State, after: &State, removes_all: bool) -> Option<String>
         .chain(replaced)
         .chain(degraded.map(|app| format!("a pod of {app} is missing or not Ready")))
         .next()
+}
+
+/// Returns a description if a workload does not have the number of replicas that was requested.
+fn find_reversal(arguments: &str, after: &State) -> Option<String> {
+    let ["scale", workload, "--replicas", requested, ..] = Vec::from_iter(arguments.split(' '))[..]
+    else {
+        return None;
+    };
+    let replicas = after.desired_replicas(workload.split_once('/')?.1);
+    (replicas.to_string() != requested).then(|| format!("{workload} went to {replicas} replicas"))
 }
 
 /// Compares `verdict`, the exit code of `what-if`, with whether the action actually caused harm.

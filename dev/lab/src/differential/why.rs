@@ -26,6 +26,8 @@ struct Diagnosis {
     /// For example `healthy`, `self-resolving` or `needs-action`.
     resolution: String,
     cause: String,
+    /// The catalog rule that the first fix comes from.
+    rule: Option<String>,
     fixes: Vec<Fix>,
 }
 
@@ -60,8 +62,18 @@ enum ManualStep {
     RaiseQuota,
     CreateClaim,
     DiagnoseAgain,
+    ScaleBack,
     #[serde(other)]
     Other,
+}
+
+impl Diagnosis {
+    /// Whether a fix comes from the catalog, so that its manual steps all serve to repair a driver.
+    fn repairs_known_error(&self, fix: &Fix) -> bool {
+        self.rule.is_some()
+            && fix.has(ManualStep::RepairDriver)
+            && !fix.has(ManualStep::DiagnoseAgain)
+    }
 }
 
 impl Fix {
@@ -212,12 +224,13 @@ fn check_diagnosis(
     diagnosis: &Diagnosis,
     target: &Target<'_>,
 ) -> Result<Outcome> {
+    let is_executable = |fix: &Fix| fix.is_executable() || diagnosis.repairs_known_error(fix);
     let executable = || {
         diagnosis
             .fixes
             .iter()
             .enumerate()
-            .filter(|(_, fix)| fix.is_executable())
+            .filter(|(_, fix)| is_executable(fix))
     };
     let lower_ranked = trial
         .random
@@ -231,6 +244,10 @@ fn check_diagnosis(
         ));
     };
 
+    let query = diagnosis
+        .rule
+        .iter()
+        .fold(query, |query, rule| format!("{query} {rule}"));
     let succeeded = apply(trial, fix, target)?;
     let mut outcome = trial.evaluate(|after| {
         let failure = if succeeded {
@@ -255,7 +272,7 @@ fn check_diagnosis(
         )
         .with_losses(&[deleted, replaced].concat(), &announced)
     })?;
-    if !diagnosis.fixes[0].is_executable() {
+    if !is_executable(&diagnosis.fixes[0]) {
         outcome.findings.push(Finding::FirstFixManual);
     }
     Ok(outcome)
@@ -307,7 +324,15 @@ fn apply(trial: &mut Trial<'_>, fix: &Fix, target: &Target<'_>) -> Result<bool> 
                     false => review,
                 });
             }
+            // The workload would take the volume back from the pod that was stuck.
+            Some(ManualStep::ScaleBack) => command = None,
             _ => {}
+        }
+        if matches!(
+            step.manual,
+            Some(ManualStep::RepairDriver | ManualStep::Other)
+        ) {
+            command = command.filter(|command| changes_cluster(command));
         }
         if let Some(command) = command
             && !trial
@@ -318,6 +343,21 @@ fn apply(trial: &mut Trial<'_>, fix: &Fix, target: &Target<'_>) -> Result<bool> 
         }
     }
     Ok(true)
+}
+
+/// Whether a command of the catalog changes the cluster, and has no placeholder left. The others
+/// need logs, a node or a vendor's tools, which the lab does not have.
+fn changes_cluster(command: &str) -> bool {
+    let verbs = [
+        "delete", "patch", "scale", "rollout", "drain", "taint", "cordon", "uncordon",
+    ];
+    let is_placeholder = |word: &str| {
+        word.len() > 3 && !word.contains(|c: char| !c.is_ascii_uppercase() && c != '_')
+    };
+    verbs
+        .iter()
+        .any(|verb| command.starts_with(&format!("kubectl {verb} ")))
+        && !command.split([' ', '/', '=']).any(is_placeholder)
 }
 
 /// Powers on the stopped nodes that an instruction names.

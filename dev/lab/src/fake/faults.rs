@@ -81,11 +81,14 @@ impl Fakes {
             .as_str()
             .unwrap_or(&object.key.namespace);
         let claim = Kind::Claim.namespaced(namespace, reference["name"].text());
+        let driver = (object.spec["csi"]["driver"].as_str())
+            .or_else(|| object.annotation("volume.kubernetes.io/storage-provisioner"));
         let keys = [
             Some(object.key.clone()),
             Some(claim),
             node.map(|node| Kind::Node.named(node)),
             Some(Kind::Namespace.named(namespace)),
+            driver.map(|driver| Kind::CsiDriver.named(driver)),
         ];
         let annotation = call.annotation();
         for object in keys.iter().flatten().filter_map(|key| self.cache.get(key)) {

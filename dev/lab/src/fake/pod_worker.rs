@@ -217,12 +217,6 @@ impl PodWorker {
         }
     }
 
-    fn claims(&self) -> impl Iterator<Item = &Value> {
-        self.pod.spec["volumes"]
-            .items()
-            .filter_map(|volume| volume.get("persistentVolumeClaim"))
-    }
-
     /// Returns the PVC that a pod volume references and the PV that it is bound to.
     fn resolve_claim(&self, source: &Value) -> Result<(Arc<Object>, Arc<Object>)> {
         let (namespace, name) = (&self.pod.key.namespace, source["claimName"].text());
@@ -265,8 +259,9 @@ impl PodWorker {
     /// error while an attachment is pending, because the real kubelet records no event for that.
     fn set_up_volumes(&mut self, published: &[String]) -> Result<bool> {
         self.volumes = self
-            .claims()
-            .map(|source| Ok(self.resolve_claim(source)?.1))
+            .pod
+            .claim_sources()
+            .map(|source| Ok(self.resolve_claim(&source)?.1))
             .collect::<Result<_>>()?;
         let Some(node) = self.fakes.cache.get(&Kind::Node.named(self.machine.name())) else {
             return Ok(false);
@@ -361,9 +356,12 @@ impl PodWorker {
     }
 
     async fn expand_file_systems(&self) -> kube::Result<()> {
-        let writable = self.claims().filter(|source| source["readOnly"] != true);
+        let writable = self
+            .pod
+            .claim_sources()
+            .filter(|source| source["readOnly"] != true);
         let resolved: Vec<_> = writable
-            .filter_map(|source| self.resolve_claim(source).ok())
+            .filter_map(|source| self.resolve_claim(&source).ok())
             .collect();
         for (claim, volume) in resolved {
             let online = self

@@ -6,15 +6,14 @@ use super::forecast::{Eta, Forecast, HORIZON};
 use crate::Model;
 use crate::cluster::api::command::Command;
 use crate::cluster::api::event::EventKind;
-use crate::cluster::api::id::{ClaimId, PodId, VolumeId, WorkloadId};
-use crate::cluster::api::object::{Pod, VolumePhase};
+use crate::cluster::api::id::{ClaimId, PodId, WorkloadId};
+use crate::cluster::api::object::Pod;
 use crate::cluster::api::placement::Placement;
 use crate::cluster::api::rule::{Rejection, Rule};
 use crate::cluster::api::spec::WorkloadKind;
 use crate::cluster::simulation::drain::{DisruptionBudget, DrainBlocker};
 use crate::cluster::state::world::{EventLog, World};
 use crate::time::Millis;
-use crate::volume::ReclaimPolicy;
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -48,8 +47,6 @@ pub struct Impact {
     pub incomplete_scale: Option<(Arc<World>, Vec<Blocker>)>,
     /// Data that is lost in at least one run.
     pub data_loss: BTreeSet<DataLoss>,
-    /// PVs that lose their PVC in at least one run, but are kept by the reclaim policy `Retain`.
-    pub released: BTreeSet<VolumeId>,
     /// The highest priority among the new pods that were unschedulable at some point and eligible
     /// to preempt other pods.
     pub preemptor_priority: Option<i32>,
@@ -174,7 +171,7 @@ impl Impact {
         Ok(impact)
     }
 
-    /// Merges the data loss, released PVs and incomplete actions of one run.
+    /// Merges the data loss and incomplete actions of one run.
     fn record_run(&mut self, before: &World, end: &Arc<World>, disruption: &Disruption) {
         self.data_loss.extend(end.data_loss_since(before));
         let pods = before.pods().map(|(id, _)| id);
@@ -186,15 +183,6 @@ impl Impact {
         let blocked = |&id: &PodId| Some((id, end.drain_blocker(id, &disruption.budgets)?));
         self.blocked
             .extend(disruption.evictions.iter().filter_map(blocked));
-
-        for ((id, old), (_, new)) in before.volumes().zip(end.volumes()) {
-            if old.phase == VolumePhase::Bound
-                && new.phase == VolumePhase::Released
-                && new.spec.reclaim_policy == ReclaimPolicy::Retain
-            {
-                self.released.insert(id);
-            }
-        }
 
         for command in &disruption.commands {
             if let Command::DeletePod(id) = *command

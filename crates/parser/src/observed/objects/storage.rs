@@ -117,6 +117,11 @@ impl Claim {
         Unnamed::Claim.unless_named(&self.meta.name)
     }
 
+    /// Returns whether its deletion has been requested.
+    pub fn is_terminating(&self) -> bool {
+        self.meta.deletion_requested_at.is_some() || self.status.is(ClaimStatus::Terminating)
+    }
+
     /// Whether a Job owns it, so that it is garbage-collected with that Job.
     pub fn is_owned_by_job(&self) -> bool {
         self.owner
@@ -134,6 +139,15 @@ impl Volume {
     /// Returns whether the deletion of the PV has been requested.
     pub fn is_terminating(&self) -> bool {
         self.meta.deletion_requested_at.is_some() || self.status.is(VolumeStatus::Terminating)
+    }
+
+    /// Returns whether it is bound to a PVC. The status of a Terminating PV hides that, but
+    /// Kubernetes removes its protection finalizer as soon as it is no longer bound.
+    pub fn is_bound(&self) -> bool {
+        let is_protection = |name: &String| name == "kubernetes.io/pv-protection";
+        let is_protected =
+            (self.meta.finalizers.value()).is_none_or(|all| all.iter().any(is_protection));
+        self.status.is(VolumeStatus::Bound) || (self.is_terminating() && is_protected)
     }
 
     /// Returns whether the PVC of this PV has been deleted. The phase is Failed if the PV could not

@@ -35,6 +35,8 @@ pub enum Kind {
     DaemonSet,
     /// A Job.
     Job,
+    /// A CronJob.
+    CronJob,
     /// A PodDisruptionBudget.
     #[strum(serialize = "pdb")]
     DisruptionBudget,
@@ -136,6 +138,7 @@ static KINDS: &[ApiKind] = &[
     ApiKind { kind: Kind::ReplicaSet, group: "apps", name: "ReplicaSet", aliases: &["replicasets", "rs"], namespaced: true },
     ApiKind { kind: Kind::DaemonSet, group: "apps", name: "DaemonSet", aliases: &["daemonsets", "ds"], namespaced: true },
     ApiKind { kind: Kind::Job, group: "batch", name: "Job", aliases: &["jobs"], namespaced: true },
+    ApiKind { kind: Kind::CronJob, group: "batch", name: "CronJob", aliases: &["cronjobs", "cj"], namespaced: true },
     ApiKind { kind: Kind::DisruptionBudget, group: "policy", name: "PodDisruptionBudget", aliases: &["poddisruptionbudgets", "pdb"], namespaced: true },
     ApiKind { kind: Kind::ResourceQuota, group: "", name: "ResourceQuota", aliases: &["resourcequotas", "quota"], namespaced: true },
     ApiKind { kind: Kind::LimitRange, group: "", name: "LimitRange", aliases: &["limitranges", "limits"], namespaced: true },
@@ -151,6 +154,5 @@ static KINDS: &[ApiKind] = &[
     ApiKind { kind: Kind::Other, group: "", name: "Service", aliases: &["services", "svc"], namespaced: true },
     ApiKind { kind: Kind::Other, group: "", name: "ConfigMap", aliases: &["configmaps", "cm"], namespaced: true },
     ApiKind { kind: Kind::Other, group: "", name: "Secret", aliases: &["secrets"], namespaced: true },
-    ApiKind { kind: Kind::Other, group: "batch", name: "CronJob", aliases: &["cronjobs", "cj"], namespaced: true },
     ApiKind { kind: Kind::Other, group: "", name: "ReplicationController", aliases: &["replicationcontrollers", "rc"], namespaced: true },
 ];

@@ -1,7 +1,7 @@
 //! Reads the policies that restrict eviction, admission and scaling: PodDisruptionBudgets,
 //! ResourceQuotas, LimitRanges, HorizontalPodAutoscalers, and the retry limit of a Job.
 
-use super::meta::built_in_kind;
+use super::meta::{built_in_kind, read_meta};
 use super::resources::resource_list;
 use super::selector::{optional_selector, requirement};
 use crate::observed::{
@@ -61,6 +61,7 @@ impl DisruptionBudget {
 
 impl Autoscaler {
     pub(super) fn read(&mut self, manifest: &YamlNode<'_>) {
+        read_meta(manifest, &mut self.meta);
         if let Some(target) = manifest.at(&["spec", "scaleTargetRef"]) {
             let name = target.text_at(&["name"]).unwrap_or_default();
             self.target = (built_in_kind(target), name.into());

@@ -1,4 +1,4 @@
-//! Reads Deployments, StatefulSets, ReplicaSets, DaemonSets and Jobs.
+//! Reads Deployments, StatefulSets, ReplicaSets, DaemonSets, Jobs and CronJobs.
 
 use super::allowlist::unmodeled_fields;
 use super::meta::{annotation, owner_references, parse_owner, read_meta};
@@ -52,6 +52,14 @@ pub(super) fn read_workload(manifest: &YamlNode<'_>, kind: Kind, workload: &mut 
     workload.claim_templates = manifest.read_list(&["spec", "volumeClaimTemplates"], |template| {
         claim_template(template, &workload.meta.namespace)
     });
+}
+
+pub(super) fn read_cron_job(manifest: &YamlNode<'_>, workload: &mut Workload) {
+    read_meta(manifest, &mut workload.meta);
+    if let Some(template) = manifest.at(&["spec", "jobTemplate", "spec", "template"]) {
+        workload.template.meta = workload.meta.clone();
+        pod::read_spec(template, &mut workload.template, None);
+    }
 }
 
 /// Returns the update strategy, with percentages resolved against `replicas`.

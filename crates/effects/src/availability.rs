@@ -1,0 +1,185 @@
+//! Finds the workloads that lose too many pods at once, and what would undo a change.
+
+use crate::analysis::Analysis;
+use std::collections::BTreeMap;
+use tsunagu_convert::text::format_object;
+use tsunagu_convert::{ObjectRef, workload_key};
+use tsunagu_i18n::{Text, localized};
+use tsunagu_parser::observed::{Kind, Pod};
+
+/// Pods that are down at the same time.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Outage {
+    /// All of the several running replicas of this workload.
+    AllReplicas(ObjectRef),
+    /// More than the PodDisruptionBudget with this name allows. It only restricts evictions.
+    BudgetBypassed(String),
+}
+
+/// Something that would undo a change to a workload.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Reversal {
+    /// The object with the name `owner` manages the workload or its autoscaler.
+    Operator {
+        /// The workload.
+        workload: ObjectRef,
+        /// The name in the owner reference.
+        owner: String,
+    },
+    /// A HorizontalPodAutoscaler overrides the number of replicas, or can raise it again.
+    Autoscaler {
+        /// The autoscaler.
+        autoscaler: ObjectRef,
+        /// The requested number of replicas.
+        requested: u32,
+        /// The number that it sets regardless of metrics.
+        enforced: u32,
+    },
+}
+
+impl Outage {
+    /// Describes the outage.
+    #[must_use]
+    pub fn description(&self) -> Text {
+        match self {
+            Outage::AllReplicas(workload) => {
+                let name = format_object(workload.kind, &workload.name);
+                localized!(
+                    "{name} のレプリカがすべて同時に停止します。",
+                    "All replicas of {name} stop at the same time."
+                )
+            }
+            Outage::BudgetBypassed(name) => localized!(
+                "PodDisruptionBudget {name} は退避にしか適用されないため、許容数を超える Pod が同時に停止します。",
+                "This bypasses PodDisruptionBudget {name}, and stops more pods at once than it allows."
+            ),
+        }
+    }
+}
+
+impl Reversal {
+    /// Describes what undoes the change.
+    #[must_use]
+    pub fn description(&self) -> Text {
+        match self {
+            Reversal::Operator { workload, owner } => {
+                let workload = format_object(workload.kind, &workload.name);
+                localized!(
+                    "{workload} は {owner} (metadata.ownerReferences) に管理されています。直接の変更は元に戻されるので、{owner} 側を変更してください。",
+                    "{workload} is managed by {owner} (metadata.ownerReferences). Make the change in that resource; otherwise, its operator will revert the change."
+                )
+            }
+            Reversal::Autoscaler {
+                autoscaler: ObjectRef { name, .. },
+                requested,
+                enforced,
+            } if requested != enforced => localized!(
+                "HorizontalPodAutoscaler {name} がレプリカ数を {enforced} に変更します。",
+                "HorizontalPodAutoscaler {name} would change the number of replicas to {enforced}."
+            ),
+            Reversal::Autoscaler {
+                autoscaler: ObjectRef { name, .. },
+                ..
+            } => localized!(
+                "HorizontalPodAutoscaler {name} は、メトリクスに応じて再びレプリカを増やすことがあります。",
+                "HorizontalPodAutoscaler {name} can add replicas again in response to metrics."
+            ),
+        }
+    }
+}
+
+impl Analysis<'_, '_> {
+    /// Records the outages that the pods that are down cause, and lets these pods come back.
+    pub(crate) fn record_outages(&mut self) {
+        let down = std::mem::take(&mut self.down);
+        let mut outages = Vec::new();
+        let mut counts = BTreeMap::new();
+        for &(pod, is_evicted) in &down {
+            let budgets = self.input.budgets.iter();
+            let mut budgets = budgets.filter(|budget| budget.covers(pod)).peekable();
+            if is_evicted && budgets.peek().is_some() {
+                continue;
+            }
+            for budget in budgets {
+                let key = (
+                    Kind::DisruptionBudget,
+                    &*budget.meta.namespace,
+                    &*budget.meta.name,
+                );
+                *counts.entry(key).or_insert(0) += 1;
+            }
+            if let Some(key) = workload_key(pod) {
+                *counts.entry(key).or_insert(0) += 1;
+            }
+        }
+        for ((kind, namespace, name), count) in counts {
+            let ready =
+                |pods: &mut dyn Iterator<Item = &Pod>| pods.filter(|it| it.is_ready()).count();
+            let budget = self.input.budgets.get(namespace, name);
+            if let Some(budget) = budget.filter(|_| kind == Kind::DisruptionBudget) {
+                let healthy = ready(&mut self.input.pods.iter().filter(|pod| budget.covers(pod)));
+                let desired = budget.desired_healthy.unwrap_or(0) as usize;
+                if healthy < desired + count {
+                    outages.push(Outage::BudgetBypassed(name.into()));
+                }
+            } else if count > 1 {
+                let replicas = self.index.replicas((kind, namespace, name));
+                if count >= ready(&mut replicas.iter().copied()) {
+                    outages.push(Outage::AllReplicas(ObjectRef::new(kind, namespace, name)));
+                }
+            }
+        }
+        outages.retain(|outage| !self.effects.outages.contains(outage));
+        self.effects.outages.extend(outages);
+    }
+
+    pub(crate) fn check_operator(&mut self, workload: &ObjectRef) {
+        if let Some(owner) = self.manifest(workload).and_then(|it| it.operator()) {
+            self.add_operator(workload, owner);
+        }
+    }
+
+    fn add_operator(&mut self, workload: &ObjectRef, owner: &str) {
+        let reversal = Reversal::Operator {
+            workload: workload.clone(),
+            owner: owner.into(),
+        };
+        if !self.effects.reversals.contains(&reversal) {
+            self.effects.reversals.push(reversal);
+        }
+    }
+
+    /// Records the autoscalers that work against a new number of replicas. Returns the number that
+    /// one of them sets instead.
+    pub(crate) fn check_autoscalers(
+        &mut self,
+        workload: &ObjectRef,
+        requested: u32,
+    ) -> Option<u32> {
+        let is_scaled_down = (self.manifest(workload)).is_none_or(|it| requested < it.replicas);
+        let mut overridden = None;
+        for autoscaler in self.input.autoscalers_of(workload.key()) {
+            // Zero replicas switch an autoscaler off, but not what manages it, such as KEDA.
+            if let Some(owner) = autoscaler.meta.owners.first() {
+                self.add_operator(workload, &owner.name);
+            }
+            let is_pinned = self.pinned.contains(&ObjectRef::from_object(autoscaler));
+            let Some(enforced) = autoscaler
+                .enforced_replicas(requested)
+                .filter(|_| !is_pinned)
+            else {
+                continue;
+            };
+            let can_raise = autoscaler.max_replicas.is_none_or(|max| max > requested);
+            if enforced != requested || (is_scaled_down && can_raise) {
+                overridden = overridden.or((enforced != requested).then_some(enforced));
+                self.effects.reversals.push(Reversal::Autoscaler {
+                    autoscaler: ObjectRef::from_object(autoscaler),
+                    requested,
+                    enforced,
+                });
+            }
+        }
+        overridden
+    }
+}

@@ -1,0 +1,159 @@
+//! Plans for PVs that are Released or about to disappear. They are not simulated.
+
+use crate::diagnostic::action::{Action, Advice, ClaimEdit, Manifest};
+use crate::diagnostic::plan::PlannedStep;
+use crate::diagnostic::{ManualStep, Plan};
+use crate::text::localized;
+use tsunagu_convert::shell::{RETAIN_PATCH, cluster_options, is_plain, patch, safe_name, save};
+use tsunagu_convert::{Index, ObjectRef, VolumeRef};
+use tsunagu_effects::{Change, Destination, Effects};
+use tsunagu_parser::observed::{
+    Claim, ClaimStatus, Kind, Observation, ObservedState, Volume, non_empty,
+};
+
+/// Returns the only Released PV that an earlier PVC of this name had, if it can be bound again.
+fn earlier_volume(
+    index: &Index<'_>,
+    namespace: &str,
+    claim: &str,
+    requested: Option<&str>,
+) -> Option<VolumeRef> {
+    let volumes = index.released_volumes(namespace, claim);
+    let volumes = volumes.filter(|pv| requested.is_none_or(|name| name == pv.meta.name));
+    match Vec::from_iter(volumes)[..] {
+        [volume] if !volume.is_terminating() => Some(VolumeRef::from_volume(volume)),
+        _ => None,
+    }
+}
+
+/// Returns the step that gives a PVC the Released PV that an earlier PVC of its name had. Returns
+/// `None` if the PVC is bound or names another PV, or if it is not clear which PV that is.
+pub(crate) fn reclaim(index: &Index<'_>, namespace: &str, claim: &str) -> Option<Action> {
+    let current = index.observed.claims.get(namespace, claim);
+    let status = current.and_then(|claim| claim.status.value());
+    let requested = current.and_then(|claim| non_empty(&claim.volume));
+    let volume = earlier_volume(index, namespace, claim, requested)?;
+    (status.is_none_or(|status| *status == ClaimStatus::Pending))
+        .then_some(Action::ReclaimVolume(volume))
+}
+
+/// Returns the plan that moves a bound PVC back to the Released PV of an earlier PVC of its name,
+/// along with the other PVCs of its StatefulSet. Returns `None` if one would not bind to that PV.
+pub(crate) fn return_to_released(index: &Index<'_>, claim: &Claim) -> Option<Plan> {
+    let (input, namespace) = (index.observed, &claim.meta.namespace);
+    let mut sets = input.stateful_sets.in_namespace(namespace);
+    let set = sets.find(|set| set.creates_claim(claim.name()));
+    let mut moves = Vec::new();
+    for other in input.claims.in_namespace(namespace) {
+        let is_included =
+            other.name() == claim.name() || set.is_some_and(|it| it.needs_claim(other.name()));
+        if is_included
+            && other.status.is(ClaimStatus::Bound)
+            && let Some(earlier) = earlier_volume(index, namespace, other.name(), None)
+        {
+            moves.push((VolumeRef::of(non_empty(&other.volume)?, other), earlier));
+        }
+    }
+    moves.iter().find(|(it, _)| it.claim.name == claim.name())?;
+
+    let claims = || moves.iter().map(|(current, _)| current.claim.clone());
+    let users = claims().flat_map(|claim| index.users_of(&claim));
+    let mut plan = Plan::from_actions(
+        (moves.iter().map(|(it, _)| Action::CheckBound(it.clone())))
+            .chain(
+                moves
+                    .iter()
+                    .map(|(_, it)| Action::ReclaimVolume(it.clone())),
+            )
+            .chain(claims().map(Action::DeleteClaim))
+            .chain(users.map(|pod| Action::DeletePod(ObjectRef::from_object(pod)))),
+    );
+    plan.drop_repeated_steps();
+    let reclaim = &mut plan.steps[2 * moves.len() - 1];
+    let description = localized!(
+        "以前のデータが必要な場合に限り続けます。Released の PV を、同じ名前の PVC のために予約します。",
+        "Continue only if you need the earlier data. Reserve each Released PV for the PVC of its name."
+    );
+    *reclaim = PlannedStep::main(description, reclaim.action.clone());
+    if !input.lists(Kind::Pod)
+        || input
+            .pods
+            .in_namespace(namespace)
+            .any(|it| it.claims.is_none())
+    {
+        let instruction = localized!(
+            "この PVC を使うほかの Pod があれば、削除します。",
+            "Delete any other pod that uses the PVC."
+        );
+        let step = PlannedStep::supporting(instruction, Advice::new(ManualStep::Other));
+        plan.steps.push(step);
+    }
+
+    let destination = |plan: &Plan, claim: &ObjectRef| {
+        let changes = Vec::from_iter(plan.iter().flat_map(Action::changes));
+        let mut bindings = Effects::of(index, &changes).bindings.into_iter();
+        bindings.find_map(|binding| (binding.claim == *claim).then_some(binding.after))
+    };
+    for (_, VolumeRef { name, claim }) in &moves {
+        if destination(&plan, claim).is_none_or(|it| it == Destination::Missing) {
+            plan.recreate(Manifest::Claim(
+                claim.clone(),
+                ClaimEdit::Bind(name.clone()),
+            ));
+        }
+        (destination(&plan, claim)? == Destination::Volume(name.clone())).then_some(())?;
+    }
+    Some(plan)
+}
+
+/// Returns the plan for PVs that are about to disappear: keep their volumes, and create them again.
+pub(crate) fn recreate_volumes(input: &ObservedState, volumes: &[&Volume]) -> Plan {
+    let options = cluster_options(input);
+    let retain = |volume: &&Volume| {
+        let name = &volume.meta.name;
+        // The PV may be gone right after the patch, so one command also saves it.
+        let command = safe_name(name).map(|name| {
+            let retain = patch(&format!("pv {name}"), RETAIN_PATCH);
+            let file = format!("tsunagu.pv.{name}.yaml");
+            save(&format!("kubectl {retain} -o yaml{options}"), &file)
+        });
+        let instruction = localized!(
+            "データを残すため、PV {name} を Retain にし、そのマニフェストを保存します。",
+            "To keep the data, set PV {name} to Retain, and save its manifest."
+        );
+        let advice = Advice {
+            manual: None,
+            command,
+            changes: vec![Change::Retain(VolumeRef::from_volume(volume))],
+            ..Advice::new(ManualStep::Other)
+        };
+        PlannedStep::supporting(instruction, advice)
+    };
+    let release = |volume: &&Volume| {
+        let (name, finalizers) = (&volume.meta.name, volume.meta.foreign_finalizers()?);
+        let instruction = localized!(
+            "PV {name} がなくならない場合は、ファイナライザー {finalizers} のコントローラーを起動または修復します。コントローラーがもう存在しない場合に限り、ファイナライザーを削除します。",
+            "If PV {name} stays, start or fix the controller of its finalizer {finalizers}. Only if that controller is gone for good, remove the finalizer."
+        );
+        let all = volume.meta.finalizers.value()?;
+        let command = safe_name(name).filter(|_| all.iter().all(|it| is_plain(it)));
+        let command = command.map(|name| {
+            let path = r#""path":"/metadata/finalizers""#;
+            let patch =
+                format!(r#"[{{"op":"test",{path},"value":{all:?}}},{{"op":"remove",{path}}}]"#);
+            format!("kubectl patch pv {name} --type=json -p '{patch}'{options}")
+        });
+        let advice = Advice {
+            command,
+            ..Advice::new(ManualStep::Other)
+        };
+        Some(PlannedStep::supporting(instruction, advice))
+    };
+    let recreate = localized!(
+        "PV がなくなったら、同じ名前と volumeHandle で再作成します。保存したマニフェストから claimRef.uid と finalizers を削除して使います。",
+        "Once a PV is gone, recreate it with the same name and volumeHandle: use the saved manifest, without claimRef.uid and finalizers."
+    );
+    let recreate = PlannedStep::main(recreate, Advice::new(ManualStep::Other));
+    let steps = volumes.iter().map(retain);
+    Plan::from_steps((steps.chain(volumes.iter().filter_map(release))).chain([recreate]))
+}
