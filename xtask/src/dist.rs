@@ -30,7 +30,7 @@ const RELEASE_DIR: &str = "dist/release";
 const KREW_MANIFEST: &str = "why.yaml";
 
 /// The crates that can be published, without their `tsunagu-` prefix.
-const LIBRARIES: [&str; 12] = [
+const LIBRARIES: [&str; 13] = [
     "model",
     "i18n",
     "cluster-text",

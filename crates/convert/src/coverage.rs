@@ -564,6 +564,25 @@ impl<'a, 's> Coverage<'a, 's> {
         }
     }
 
+    /// Checks only that the drivers of a pod that has to start can provide its volumes.
+    pub fn check_setup(&mut self, pod: &Pod) {
+        let observed = self.index.observed;
+        let claims = pod
+            .claim_names()
+            .map(|name| observed.claims.get(&pod.meta.namespace, name));
+        for claim in claims.flatten() {
+            let class = text(&claim.class).and_then(|name| observed.classes.get("", name));
+            let is_new = pod.ephemeral.contains(&claim.meta.name);
+            match self.index.volume_of(claim).filter(|_| !is_new) {
+                Some(volume) => self.check_driver(text(&volume.driver), &[Attach, Mount]),
+                None => self.check_driver(
+                    class.and_then(|it| text(&it.provisioner)),
+                    &[Provision, Attach, Mount],
+                ),
+            }
+        }
+    }
+
     /// Reports each of a driver's operations that is failing, for whichever volume.
     fn check_driver(&mut self, driver: Option<&str>, calls: &[DriverCall]) {
         let failures = self.index.driver_failures().iter();

@@ -45,6 +45,8 @@ pub(crate) struct Analysis<'a, 's> {
     pub(crate) claims: BTreeMap<ObjectRef, ClaimState<'s>>,
     pub(crate) workloads: BTreeMap<ObjectRef, WorkloadState>,
     pub(crate) deleted_namespaces: BTreeSet<String>,
+    /// The pods that can start because a change unblocks them or their PVC.
+    pub(crate) unblocked: Vec<&'s Pod>,
     /// The objects of [`Change::AssumePending`].
     pub(crate) pending: BTreeSet<ObjectRef>,
     /// The keys of the PVs that a change has set to Retain.
@@ -71,6 +73,7 @@ impl<'a, 's> Analysis<'a, 's> {
             claims: BTreeMap::new(),
             workloads: BTreeMap::new(),
             deleted_namespaces: BTreeSet::new(),
+            unblocked: Vec::new(),
             pending: BTreeSet::new(),
             retained: BTreeSet::new(),
             reserved: BTreeMap::new(),
@@ -131,6 +134,7 @@ impl<'a, 's> Analysis<'a, 's> {
         let stopped = self.pods.iter().filter(|(_, it)| it.fate == Fate::Stops);
         let stops = stopped.map(|(pod, state)| self.describe_stop(pod, state, &failed_jobs));
         self.effects.stops = stops.collect();
+        self.record_failing_calls();
         self.record_storage();
         self.record_unobserved();
         self.effects
@@ -148,8 +152,14 @@ impl<'a, 's> Analysis<'a, 's> {
 
     fn unblock(&mut self, object: &ObjectRef) {
         match object.kind {
-            Kind::Pod => drop(self.involve_pod(object, Fate::Related)),
-            Kind::Pvc => drop(self.involve_claim(object)),
+            Kind::Pod => {
+                let pod = self.involve_pod(object, Fate::Related).observed;
+                self.unblocked.extend(pod);
+            }
+            Kind::Pvc => {
+                self.involve_claim(object);
+                self.unblocked.extend(self.index.users_of(object));
+            }
             Kind::Pv => self.involve_volume(&object.name),
             Kind::Deployment | Kind::StatefulSet => {
                 self.involve_workload(object);

@@ -1,7 +1,9 @@
-//! Finds the workloads that lose too many pods at once, and what would undo a change.
+//! Finds the workloads that lose too many pods at once, the driver calls that would fail, and what
+//! would undo a change.
 
 use crate::analysis::Analysis;
 use std::collections::BTreeMap;
+use tsunagu_convert::coverage::Coverage;
 use tsunagu_convert::text::format_object;
 use tsunagu_convert::{ObjectRef, workload_key};
 use tsunagu_i18n::{Text, localized};
@@ -58,6 +60,12 @@ impl Outage {
 }
 
 impl Reversal {
+    /// Returns whether an autoscaler undoes the change regardless of metrics.
+    #[must_use]
+    pub fn is_immediate(&self) -> bool {
+        matches!(self, Reversal::Autoscaler { requested, enforced, .. } if requested != enforced)
+    }
+
     /// Describes what undoes the change.
     #[must_use]
     pub fn description(&self) -> Text {
@@ -131,6 +139,26 @@ impl Analysis<'_, '_> {
         }
         outages.retain(|outage| !self.effects.outages.contains(outage));
         self.effects.outages.extend(outages);
+    }
+
+    pub(crate) fn record_failing_calls(&mut self) {
+        let mut coverage = Coverage::new(self.index);
+        for pod in self
+            .unblocked
+            .iter()
+            .filter(|pod| !pod.is_ready() && !pod.is_finished())
+        {
+            coverage.check_setup(pod);
+        }
+        for stop in &self.effects.stops {
+            if let Some(pod) = stop.observed {
+                coverage.check_release(pod);
+                if stop.is_replaced != Some(false) {
+                    coverage.check_setup(pod);
+                }
+            }
+        }
+        self.effects.failing_calls = coverage.gaps;
     }
 
     pub(crate) fn check_operator(&mut self, workload: &ObjectRef) {

@@ -33,6 +33,7 @@ pub use loss::{Loss, LossCause, LossKind, concurrent_writers, rebind_instruction
 pub use unobserved::Unobserved;
 
 use analysis::Analysis;
+use tsunagu_convert::coverage::Gap;
 use tsunagu_convert::{Index, ObjectRef, VolumeRef};
 use tsunagu_parser::observed::{Kind, Pod, Volume};
 
@@ -125,6 +126,8 @@ pub struct Effects<'s> {
     pub unretained_sets: Vec<ObjectRef>,
     /// The workloads that lose too many pods at once.
     pub outages: Vec<Outage>,
+    /// The [`Gap::DriverFailing`] for each call that a pod needs in order to stop or start.
+    pub failing_calls: Vec<Gap>,
     /// What would undo a change.
     pub reversals: Vec<Reversal>,
     /// What the result depends on and the input does not show.

@@ -322,11 +322,7 @@ pub(crate) fn pod_gaps<'s>(
 
 /// Returns the effects that the input does not show to be either harmless or harmful.
 pub(crate) fn effect_gaps(index: &Index<'_>, effects: &Effects<'_>) -> Vec<Gap> {
-    let mut coverage = Coverage::new(index);
-    for pod in effects.stops.iter().filter_map(|stop| stop.observed) {
-        coverage.check_release(pod);
-    }
-    let mut gaps = coverage.gaps;
+    let mut gaps = effects.failing_calls.clone();
     let earlier = effects.losses.iter().filter(|loss| is_earlier_data(loss));
     gaps.extend(earlier.map(|loss| Gap::EarlierData {
         volume: loss.volume.name.clone(),

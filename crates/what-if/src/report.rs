@@ -94,9 +94,22 @@ impl Report<'_, '_> {
             self.scale_blockers(&pods),
         ]
         .concat();
+        let autoscalers = self
+            .effects
+            .reversals
+            .iter()
+            .filter(|it| matches!(it, Reversal::Autoscaler { .. }));
+        let (overrides, raises): (Vec<_>, Vec<_>) = autoscalers.partition(|it| it.is_immediate());
         let (verdict, headline) = match self.unsafe_headline(&losses, &data_loss, &blockers, &pods)
         {
             Some(Text { ja, en }) => (Verdict::Unsafe, localized!("危険: {ja}", "Unsafe: {en}")),
+            None if !overrides.is_empty() => {
+                let headline = localized!(
+                    "判定不能: この操作は元に戻されます。",
+                    "Inconclusive: the action would not last."
+                );
+                (Verdict::Unknown, headline)
+            }
             None if gaps.is_empty() => (Verdict::Safe, self.safe_headline(&pods)),
             None => (Verdict::Unknown, crate::inconclusive_headline(gaps.iter())),
         };
@@ -104,20 +117,8 @@ impl Report<'_, '_> {
         let mut cautions = self.effects.describe_scratch_data("");
         cautions.extend(self.effects.outages.iter().map(|it| it.description()));
         cautions.extend(earlier.iter().map(|loss| loss.headline()));
-        let mut headline = headline;
-        for reversal in &self.effects.reversals {
-            match reversal {
-                Reversal::Autoscaler {
-                    requested,
-                    enforced,
-                    ..
-                } if requested != enforced => {
-                    headline = headline.and(&reversal.description());
-                }
-                Reversal::Autoscaler { .. } => cautions.push(reversal.description()),
-                Reversal::Operator { .. } => {}
-            }
-        }
+        cautions.extend(raises.iter().map(|it| it.description()));
+        let headline = (overrides.iter()).fold(headline, |text, it| text.and(&it.description()));
         WhatIf {
             verdict,
             headline: self.localize(&headline),

@@ -1320,7 +1320,7 @@ spec: {minReplicas: 2, maxReplicas: 2, scaleTargetRef: {kind: StatefulSet, name:
 ";
     let predict = |replicas| what_if(&read(&input), &scale("shop24", replicas), Lang::En).unwrap();
     assert_verdict(predict(1), Verdict::Unsafe, "data would be lost");
-    assert_verdict(predict(3), Verdict::Safe, "replicas to 2");
+    assert_verdict(predict(3), Verdict::Unknown, "replicas to 2");
 }
 
 #[test]
@@ -1651,4 +1651,62 @@ fn a_taint_evicts_the_pods_that_do_not_tolerate_it() {
         });
         assert_verdict(prediction, verdict, reason);
     }
+}
+
+#[test]
+fn an_action_is_not_safe_if_something_that_it_needs_is_missing_or_failing() {
+    let scale_solr = Action::Scale {
+        namespace: "legacy".into(),
+        kind: Kind::StatefulSet,
+        name: "solr".into(),
+        replicas: 2,
+    };
+    for (case, action, reason) in [
+        (
+            "delete-pvc-used-by-cronjob",
+            delete(Kind::Pvc, "backup", "dumps"),
+            "cronjob/pg-dump",
+        ),
+        (
+            "drain-while-attaches-fail",
+            drain_action("node-a"),
+            "UnauthorizedOperation",
+        ),
+        (
+            "scale-provisioner-uninstalled",
+            scale_solr,
+            "storageclass/old-nfs",
+        ),
+    ] {
+        let input = read(&recorded_dump(&format!("what-if-{case}")));
+        assert_verdict(
+            what_if(&input, &action, Lang::En).unwrap(),
+            Verdict::Unknown,
+            reason,
+        );
+    }
+}
+
+#[test]
+fn a_taint_says_that_it_stops_all_replicas_at_once_but_a_drain_does_not() {
+    let input = read(&recorded_dump("what-if-taint-stops-all-replicas"));
+    let cautions = |action| {
+        what_if(&input, &action, Lang::En)
+            .unwrap()
+            .cautions
+            .concat()
+    };
+    let taint = cautions(Action::Taint {
+        node: "node-b".into(),
+        change: TaintChange::parse("maintenance=true:NoExecute").unwrap(),
+        overwrite: false,
+    });
+    for part in [
+        "All replicas of StatefulSet zookeeper",
+        "PodDisruptionBudget zookeeper",
+        "emptyDir",
+    ] {
+        assert!(taint.contains(part), "{taint}");
+    }
+    assert!(!cautions(drain_action("node-b")).contains("zookeeper"));
 }

@@ -474,6 +474,9 @@ impl Context<'_> {
             && trial.stuck.is_none()
             && !plan.is_tentative
             && !fix.has_manual_work()
+            && !actions
+                .iter()
+                .any(|it| matches!(it, Action::AwaitReady(..)))
             && estimate::is_covered(self.index, self.outcome, actions, &mut plan.notes);
         plan.notes.extend(consumer_note);
         let delay = actions.iter().map(Action::extra_delay).max().unwrap_or(0);

@@ -126,7 +126,8 @@ pub(crate) enum Action {
     AwaitClaim(ObjectRef),
     /// Deletes a pod without waiting.
     DeletePod(ObjectRef),
-    /// Waits until a replaced StatefulSet pod has these PVs again and is Ready.
+    /// Waits until a replaced StatefulSet pod has these PVs again and is Ready. It is not
+    /// simulated, as the simulation may have only one replica.
     AwaitReady(ObjectRef, Vec<String>),
     ForceDeletePod {
         pod: ObjectRef,

@@ -98,7 +98,7 @@ fn gaps(index: &Index<'_>, outcome: &Outcome, actions: &[Action]) -> Vec<Gap> {
             Some(pod) => coverage.check_new_pod(&index.copy_of(pod)),
         }
     }
-    // Provisioners and failing volumes are already diagnosed from their events.
+    // Provisioners and failing volumes are diagnosed from their events, or by the safety check.
     coverage.gaps.retain(|gap| {
         !matches!(
             gap,

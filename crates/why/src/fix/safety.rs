@@ -64,7 +64,9 @@ impl Fix {
         let follow_up = simulated.and_then(|it| it.follow_up.clone());
         plan.steps.extend(follow_up.map(diagnose_again));
         let mut steps = Script::new(index.observed, &subject.namespace).steps(&plan.steps);
-        let first_change = steps.iter().position(|step| !step.is_precaution);
+        let first_change = steps
+            .iter()
+            .position(|it| !it.is_precaution && (it.is_main || it.command.is_some()));
         let last = steps.len().saturating_sub(1);
         if let Some(step) = steps.get_mut(first_change.unwrap_or(last)) {
             step.risks.extend(plan.risks);

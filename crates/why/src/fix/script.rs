@@ -23,7 +23,7 @@ const RECREATE_STRATEGY: &str = "spec:\n  strategy:\n    type: Recreate\n    rol
 /// How long a command waits before it fails, in seconds.
 pub(super) const TIMEOUT_SECS: u64 = 180;
 /// How long a command waits for an application to start, in seconds.
-pub(super) const READY_TIMEOUT_SECS: u64 = 600;
+const READY_TIMEOUT_SECS: u64 = 600;
 
 /// A patch that leaves only the namespace and name in the `claimRef` of a PV.
 const RESERVE_PATCH: &str = r#"{"claimRef":{"uid":null,"resourceVersion":null}}"#;

@@ -1,6 +1,6 @@
 //! Runs the actions of a fix in the simulator and collects the results.
 
-use super::script::{READY_TIMEOUT_SECS, TIMEOUT_SECS};
+use super::script::TIMEOUT_SECS;
 use crate::diagnostic::action::{Action, ClaimEdit, Manifest, PodEdit, WorkloadRef};
 use crate::simulation::Outcome;
 use std::collections::BTreeSet;
@@ -211,12 +211,8 @@ impl<'a> Simulation<'a> {
 
     /// Advances time until `condition` holds. Returns `None` if the real command would time out.
     fn wait(&mut self, condition: impl Fn(&World) -> bool) -> Option<()> {
-        self.wait_for(TIMEOUT_SECS, condition)
-    }
-
-    fn wait_for(&mut self, secs: u64, condition: impl Fn(&World) -> bool) -> Option<()> {
         let start = self.world.now();
-        let met = self.world.run_until(Millis::secs(secs), condition);
+        let met = self.world.run_until(Millis::secs(TIMEOUT_SECS), condition);
         self.commands
             .push(Command::Advance(self.world.now() - start));
         met.then_some(())
@@ -233,9 +229,7 @@ impl<'a> Simulation<'a> {
             {
                 return Some(());
             }
-            Action::Create(Manifest::Pod(pod, _)) | Action::AwaitReady(pod, _)
-                if pod.find_pod(self.before).is_none() =>
-            {
+            Action::Create(Manifest::Pod(pod, _)) if pod.find_pod(self.before).is_none() => {
                 return Some(());
             }
             Action::Create(Manifest::Claim(claim, _)) | Action::AwaitClaim(claim)
@@ -275,6 +269,7 @@ impl<'a> Simulation<'a> {
             | Action::Review(_)
             | Action::Advice(_)
             | Action::ScaleBack(_)
+            | Action::AwaitReady(..)
             | Action::PinAutoscaler(..)
             | Action::TryRestart(_) => {
                 return Some(());
@@ -298,10 +293,6 @@ impl<'a> Simulation<'a> {
                     return Some(());
                 };
                 Command::DeletePod(id)
-            }
-            Action::AwaitReady(pod, _) => {
-                let is_ready = |world: &World| world.pod(pod.find_pod(world)?).map(is_running);
-                return self.wait_for(READY_TIMEOUT_SECS, |world| is_ready(world) == Some(true));
             }
             Action::ForceDeletePod { pod, .. } => {
                 Command::ForceDeletePod(pod.find_pod(&self.world)?)

@@ -1,11 +1,17 @@
 //! Tests that every PVC gets its own data back, and that data at risk is never reported as healthy.
 
-use crate::support::{assert_contains, assert_starts_with, instructions, recorded_dump, warnings};
+use crate::support::{
+    assert_commands, assert_contains, assert_starts_with, instructions, recorded_dump, report,
+    warnings,
+};
 use tsunagu_i18n::Lang;
 use tsunagu_parser::read;
-use tsunagu_why::{Cause, LocalizedDiagnostic, Severity, diagnose_all, diagnose_objects};
+use tsunagu_why::{
+    Cause, LocalizedDiagnostic, LocalizedFix, ManualStep, Severity, diagnose_all, diagnose_objects,
+};
 
 const RETAIN: &str = r#""persistentVolumeReclaimPolicy":"Retain""#;
+const RESERVE: &str = r#""claimRef":{"uid":null"#;
 
 /// Diagnoses an object, or everything if `object` is empty, and expects a single answer.
 #[track_caller]
@@ -375,4 +381,147 @@ fn a_workload_without_pods_is_checked_for_stranded_data() {
         only_answer(&dump, "statefulset/kafka").cause,
         Cause::ReleasedPv
     );
+}
+
+/// Returns the first fix of the only answer for an object in a recorded dump.
+#[track_caller]
+fn first_fix(dump: &str, object: &str) -> LocalizedFix {
+    only_answer(&recorded_dump(dump), object).fixes.remove(0)
+}
+
+#[test]
+fn a_fix_from_the_catalog_returns_the_data_to_the_replacement_pod() {
+    let fix = first_fix("catalog-pod-deletion-strands-data", "pod/jenkins-0");
+    let delete = "delete pod jenkins-0";
+    assert_commands(&fix, &[RETAIN, "wait pvc", RESERVE, delete, "umount"]);
+    assert!(fix.deletes.is_empty() && fix.strands.is_empty());
+}
+
+#[test]
+fn a_replica_that_does_not_exist_gets_its_data_back() {
+    let fix = first_fix("missing-replica-restarts-on-empty-volume", "sts/redis");
+    assert_commands(&fix, &[RETAIN, "wait pvc", RESERVE, "delete pod rdb-check"]);
+}
+
+#[test]
+fn a_pod_that_may_be_evicted_before_its_node_is_restarted_keeps_its_data() {
+    let fixes = report(&recorded_dump("unrelated-namespaces"))
+        .items
+        .remove(0)
+        .fixes;
+    assert_starts_with(&fixes[0].description, "Restart node-b");
+    let delete = "delete pod db-0";
+    assert_commands(
+        &fixes[0],
+        &[RETAIN, "get pvc,pv -A", "wait pvc", RESERVE, delete],
+    );
+}
+
+#[test]
+fn replicas_that_run_on_empty_volumes_are_led_back_to_their_released_pvs() {
+    for object in ["sts/postgres", "pod/postgres-0"] {
+        let input = recorded_dump("pod-healthy-while-data-on-released-pv");
+        let answer = only_answer(&input, object);
+        assert_eq!(answer.cause, Cause::ReleasedPv);
+        let (check, reclaim) = ("{.spec.volumeName}", "/spec/claimRef/uid");
+        let fix = &answer.fixes[0];
+        assert_commands(fix, &[check, check, reclaim, "delete pvc", "delete pod"]);
+        assert_eq!((fix.deletes.len(), fix.strands.len()), (0, 2));
+
+        // The data that was written in the meantime is kept too.
+        let fix = &only_answer(&with_bound_volumes_unretained(&input), object).fixes[0];
+        assert_contains(&fix.commands[0], RETAIN);
+        assert!(fix.deletes.is_empty());
+    }
+}
+
+fn with_bound_volumes_unretained(dump: &str) -> String {
+    let items = dump
+        .split("\n- ")
+        .map(|item| match item.contains("phase: Bound") {
+            true => item.replace("ReclaimPolicy: Retain", "ReclaimPolicy: Delete"),
+            false => item.into(),
+        });
+    Vec::from_iter(items).join("\n- ")
+}
+
+#[test]
+fn repeating_a_step_leaves_the_saved_manifest_intact() {
+    let fix = first_fix("repeated-save-empties-manifest", "");
+    let stop = "deployment/gitea -n git --replicas=0";
+    assert_commands(&fix, &[RETAIN, "-o yaml >", stop, "--replicas=1"]);
+
+    let directory = tempfile::tempdir().unwrap();
+    let save = |output: &str| {
+        let script = format!("kubectl() {{ printf '{output}'; }}; {}", fix.commands[1]);
+        let mut shell = std::process::Command::new("sh");
+        let shell = shell.args(["-c", &script]).current_dir(&directory);
+        shell.output().unwrap().status.success()
+    };
+    assert!(save("kind: List") && !save(""));
+    let file = directory
+        .path()
+        .read_dir()
+        .unwrap()
+        .next()
+        .unwrap()
+        .unwrap();
+    assert_eq!(std::fs::read_to_string(file.path()).unwrap(), "kind: List");
+}
+
+#[test]
+fn scaling_to_zero_announces_the_ephemeral_volumes() {
+    let fix = first_fix("scale-to-zero-deletes-ephemeral-volumes", "");
+    assert_eq!(fix.deletes.len(), 2);
+    let warnings = warnings(&fix).concat();
+    assert_contains(&warnings, "opensearch-0-scratch and opensearch-1-scratch");
+    assert_contains(&warnings, "emptyDir");
+    assert_contains(
+        fix.commands.last().unwrap(),
+        "statefulset/opensearch -n search --replicas=2",
+    );
+}
+
+#[test]
+fn the_finalizer_that_keeps_a_terminating_pv_is_named() {
+    let fix = first_fix("terminating-pv-finalizer-not-named", "deploy/gallery");
+    assert_contains(&instructions(&fix), "finalizer backup.example.com/protect");
+    assert_commands(&fix, &[RETAIN, "/metadata/finalizers"]);
+}
+
+#[test]
+fn replicas_with_terminating_pvcs_are_replaced_one_at_a_time() {
+    for object in ["", "pvc/data-consul-0", "pvc/data-consul-2"] {
+        let fix = first_fix("terminating-pvcs-one-answer-per-replica", object);
+        #[rustfmt::skip]
+        assert_commands(&fix, &[
+            RETAIN, "wait pvc", RESERVE,
+            "delete pod consul-0 -n", "wait pv ", "wait pod consul-0",
+            "delete pod consul-1 -n", "wait pv ", "wait pod consul-1",
+            "delete pod consul-2 -n",
+        ]);
+    }
+}
+
+#[test]
+fn the_released_pv_of_another_application_is_not_called_earlier_data() {
+    let answer = only_answer(
+        &recorded_dump("unrelated-released-pv-called-earlier-data"),
+        "",
+    );
+    let warnings = Vec::from_iter(answer.fixes.iter().flat_map(warnings));
+    assert!(!warnings.concat().contains("earlier"), "{warnings:#?}");
+}
+
+#[test]
+fn a_fix_that_needs_a_failing_driver_starts_with_that_driver() {
+    let input = recorded_dump("fix-needs-failing-driver");
+    let answers = report(&input).items;
+    let fix = &answers[0].fixes[0];
+    assert_eq!(fix.steps[0].manual, Some(ManualStep::RepairDriver));
+    assert_contains(
+        &instructions(fix),
+        "local.csi.example that is failing for pod/witness",
+    );
+    assert_eq!(fix.recovery_secs, None);
 }

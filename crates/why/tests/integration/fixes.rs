@@ -6,8 +6,8 @@
 //! `kind: Hidden` for an object, and `other: field` or `unrelated:` for a field.
 
 use crate::support::{
-    all_cases, assert_contains, assert_starts_with, case, diagnose, diagnose_object, fixture_files,
-    instructions, recorded_dump, report, warnings,
+    all_cases, assert_commands, assert_contains, assert_starts_with, case, diagnose,
+    diagnose_object, fixture_files, instructions, recorded_dump, report, warnings,
 };
 use std::collections::BTreeSet;
 use tsunagu_i18n::Lang;
@@ -51,17 +51,6 @@ fn fix_with<'a>(diagnostic: &'a LocalizedDiagnostic, command: &str) -> &'a Local
         .find(|fix| fix.commands.concat().contains(command));
     assert!(found.is_some(), "no {command} in {diagnostic:#?}");
     found.unwrap()
-}
-
-/// Asserts that the fix has exactly one command for each of these fragments, in order.
-#[track_caller]
-fn assert_commands(fix: &LocalizedFix, fragments: &[&str]) {
-    let lines = command_lines(fix);
-    let matches = lines
-        .iter()
-        .zip(fragments)
-        .all(|(line, fragment)| line.contains(fragment));
-    assert!(matches && lines.len() == fragments.len(), "{lines:#?}");
 }
 
 #[test]
@@ -514,6 +503,8 @@ fn violated_rule(fix: &LocalizedFix, is_known_error: bool) -> Option<&'static st
     let mut lines = command_lines(fix);
     // The catalog also has commands for nodes and clouds, which its build checks.
     lines.retain(|line| !is_known_error || line.contains("kubectl"));
+    // A StatefulSet gives the new pod the name of the deleted one.
+    lines.retain(|line| !line.contains("--for=condition=Ready"));
     let has = |fragment: &str| lines.iter().any(|line| line.contains(fragment));
     let is_blocking = |line: &str| line.contains("kubectl delete") || line.contains("kubectl wait");
     let is_namespaced = |line: &str| {
@@ -625,7 +616,7 @@ fn violated_rule(fix: &LocalizedFix, is_known_error: bool) -> Option<&'static st
             "a PVC is checked before it is deleted",
             !has("delete pvc")
                 || has("=Pending")
-                || (has("{.spec.volumeName}'=") && warns(fix, "empty volume")),
+                || (has("{.spec.volumeName}'=") && !fix.strands.is_empty()),
         ),
         (
             "a saved manifest has no last-applied annotation",

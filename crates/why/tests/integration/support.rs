@@ -297,3 +297,14 @@ pub(crate) fn grade(
         }
     }
 }
+
+/// Asserts that the fix has exactly one command for each of these fragments, in order.
+#[track_caller]
+pub(crate) fn assert_commands(fix: &LocalizedFix, fragments: &[&str]) {
+    let lines = &fix.commands;
+    let matches = lines
+        .iter()
+        .zip(fragments)
+        .all(|(line, fragment)| line.contains(fragment));
+    assert!(matches && lines.len() == fragments.len(), "{lines:#?}");
+}

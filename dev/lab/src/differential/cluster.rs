@@ -280,6 +280,10 @@ impl<'a> Cluster<'a> {
         self.set_driver_error(call, object, Some(error))
     }
 
+    pub(super) fn has_driver_errors(&self) -> bool {
+        !self.failing.is_empty()
+    }
+
     pub(super) fn clear_driver_errors(&mut self) -> Result<()> {
         for (call, object) in std::mem::take(&mut self.failing) {
             self.set_driver_error(call, &object, None)?;

@@ -17,7 +17,7 @@ const APP: &str = "db";
 /// A circumstance that is combined with the faults of a seed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Complication {
-    /// A PVC has been deleted, and only its pod keeps it.
+    /// One or all PVCs of a workload have been deleted, and only their pods keep them.
     TerminatingClaim,
     /// The last replica of a StatefulSet does not exist, and its data is on a Released PV.
     MissingReplica,
@@ -68,11 +68,14 @@ impl Complication {
     pub(super) fn begin(self, cluster: &mut Cluster<'_>, random: &mut Random) -> Result<()> {
         cluster.log(format!("complication {self:?}"));
         let state = cluster.state();
-        let claim = random.choose(state.pods(APP).flat_map(persistent_claims));
-        let claim = claim.and_then(|name| state.get(Kind::Claim, name));
-        match (self, claim, state.get(Kind::StatefulSet, APP)) {
-            (TerminatingClaim, Some(claim), _) => cluster.delete(&claim.key),
-            (MissingReplica, _, Some(set)) => {
+        match (self, state.get(Kind::StatefulSet, APP)) {
+            (TerminatingClaim, _) => {
+                let claims = state.pods(APP).flat_map(persistent_claims);
+                let claims = claims.filter_map(|name| state.get(Kind::Claim, name));
+                let mut deleted = claims.take(random.pick([1, usize::MAX]));
+                deleted.try_for_each(|claim| cluster.delete(&claim.key))
+            }
+            (MissingReplica, Some(set)) => {
                 release_claims(cluster, set, state.desired_replicas(APP) - 1)
             }
             _ => Ok(()),

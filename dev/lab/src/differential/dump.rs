@@ -85,6 +85,10 @@ fn is_recurring(event: &Value, state: &State) -> bool {
 
     let find = |kind| state.all(kind).find(|object| involved["uid"] == object.uid);
     match involved["kind"].text() {
+        // A pod is scheduled only once it owns the PVCs of its ephemeral volumes.
+        "Pod" if event["reason"] == "FailedBinding" => {
+            find(Kind::Pod).is_some_and(|pod| state.node_of(pod).is_none())
+        }
         "Pod" => {
             find(Kind::Pod).is_some_and(|pod| !pod.has_condition("Ready") && !pod.is_terminating())
         }

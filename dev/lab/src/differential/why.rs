@@ -67,15 +67,6 @@ enum ManualStep {
     Other,
 }
 
-impl Diagnosis {
-    /// Whether a fix comes from the catalog, so that its manual steps all serve to repair a driver.
-    fn repairs_known_error(&self, fix: &Fix) -> bool {
-        self.rule.is_some()
-            && fix.has(ManualStep::RepairDriver)
-            && !fix.has(ManualStep::DiagnoseAgain)
-    }
-}
-
 impl Fix {
     fn has(&self, manual: ManualStep) -> bool {
         self.steps.iter().any(|step| step.manual == Some(manual))
@@ -224,7 +215,13 @@ fn check_diagnosis(
     diagnosis: &Diagnosis,
     target: &Target<'_>,
 ) -> Result<Outcome> {
-    let is_executable = |fix: &Fix| fix.is_executable() || diagnosis.repairs_known_error(fix);
+    let has_failing_driver = trial.cluster.has_driver_errors();
+    // All manual steps in the catalog's fix for an injected error serve to repair the driver.
+    let is_repair = |fix: &Fix| {
+        let is_first = std::ptr::eq(fix, &diagnosis.fixes[0]);
+        is_first && diagnosis.rule.is_some() && has_failing_driver
+    };
+    let is_executable = |fix: &Fix| fix.is_executable() || is_repair(fix);
     let executable = || {
         diagnosis
             .fixes
@@ -306,7 +303,10 @@ fn apply(trial: &mut Trial<'_>, fix: &Fix, target: &Target<'_>) -> Result<bool> 
             }
             Some(ManualStep::StartNode) => start_nodes(trial, instruction)?,
             Some(ManualStep::RaiseQuota) => trial.cluster.delete_quotas()?,
-            Some(ManualStep::RepairDriver) => trial.cluster.clear_driver_errors()?,
+            Some(ManualStep::RepairDriver | ManualStep::Other) => {
+                trial.cluster.clear_driver_errors()?;
+                command = command.filter(|command| changes_cluster(command));
+            }
             Some(ManualStep::CreateClaim) => trial.cluster.recreate_claims()?,
             Some(ManualStep::AddNode) => trial.cluster.add_spare_nodes(target.app)?,
             Some(ManualStep::LookUp) => {
@@ -327,12 +327,6 @@ fn apply(trial: &mut Trial<'_>, fix: &Fix, target: &Target<'_>) -> Result<bool> 
             // The workload would take the volume back from the pod that was stuck.
             Some(ManualStep::ScaleBack) => command = None,
             _ => {}
-        }
-        if matches!(
-            step.manual,
-            Some(ManualStep::RepairDriver | ManualStep::Other)
-        ) {
-            command = command.filter(|command| changes_cluster(command));
         }
         if let Some(command) = command
             && !trial

@@ -4,13 +4,14 @@
 //! PVCs and pods that no controller would recreate are saved first and recreated afterwards.
 
 use super::Check;
-use crate::diagnostic::RiskKind;
-use crate::diagnostic::action::{Action, ClaimEdit, Manifest, PodEdit};
+use crate::diagnostic::action::{Action, Advice, ClaimEdit, Manifest, PodEdit};
 use crate::diagnostic::plan::{Instruction, Intent, PlannedStep};
+use crate::diagnostic::{ManualStep, RiskKind};
 use crate::evidence::infer_owner;
 use crate::fix::{reclaim, script};
 use crate::text::localized;
 use std::collections::BTreeSet;
+use tsunagu_convert::coverage::Gap;
 use tsunagu_convert::{ObjectRef, VolumeRef};
 use tsunagu_effects::{
     Change, Destination, Effects, LossCause, LossKind, Reversal, Stop, Unobserved,
@@ -32,6 +33,7 @@ impl Check<'_, '_> {
         self.restore_pods();
         self.restore_claims();
         self.order_steps();
+        self.await_driver(&unprotected);
 
         // A PV is retained even if a step above keeps its PVC, as that takes effect only later.
         let deleted = unprotected.persistent_losses();
@@ -90,6 +92,40 @@ impl Check<'_, '_> {
             let steps = deletions.into_iter().map(PlannedStep::from);
             self.plan.steps.splice(position..position, steps);
         }
+    }
+
+    /// Starts with a look at a driver whose call is failing elsewhere, if the plan needs that call.
+    /// A plan for a driver error has its own.
+    fn await_driver(&mut self, effects: &Effects<'_>) {
+        let mut steps = self.plan.steps.iter();
+        if self.plan.rule.is_some()
+            || self.plan.iter().any(Action::is_repair)
+            || !steps.any(|step| step.instruction.is_main() && step.action.advice().is_none())
+        {
+            return;
+        }
+        let stopped = effects.stops.iter().map(|stop| &stop.pod);
+        let mut own = Vec::from_iter(stopped.chain([self.subject]).cloned());
+        own.extend(Vec::from_iter(
+            own.iter().flat_map(|pod| self.index.claims_of(pod)),
+        ));
+        let claims = own
+            .iter()
+            .filter(|it| it.kind == Kind::Pvc)
+            .filter_map(|it| it.find(&self.input.claims));
+        let volumes = claims.filter_map(|claim| self.index.volume_of(claim));
+        own.extend(Vec::from_iter(volumes.map(ObjectRef::from_object)));
+        let step = effects.failing_calls.iter().find_map(|gap| match gap {
+            Gap::DriverFailing { driver, object, .. } if own.iter().all(|it| it.kind.format_object(&it.name) != *object) => {
+                let instruction = localized!(
+                    "この対処に必要な {driver} の操作が、{object} で失敗しています。ほかのボリュームにも影響するエラーであれば、先に解消します。",
+                    "This fix needs an operation of {driver} that is failing for {object}. If that error can affect other volumes, fix it first."
+                );
+                Some(PlannedStep::supporting(instruction, Advice::new(ManualStep::RepairDriver)))
+            }
+            _ => None,
+        });
+        self.plan.steps.splice(..0, step);
     }
 
     /// Returns its earlier data to each PVC that would get an empty volume, such as that of a
