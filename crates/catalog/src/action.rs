@@ -19,7 +19,7 @@ pub enum Action {
     UseRecreateStrategy,
     /// Deletes the failing pod.
     DeletePod,
-    /// Evicts the pods of its node.
+    /// Evicts the pods of its node. The reader has to name it, after checking what that does.
     DrainNode,
     /// Adds the out-of-service taint to its node.
     TaintOutOfService,

@@ -294,6 +294,14 @@ fn validation_reports_the_file_and_the_problem() {
             "must be an `action`",
         ),
         (
+            |rule| rule.fix.command = Some("kubectl edit statefulsets db -n NAMESPACE".into()),
+            "must be an `action`",
+        ),
+        (
+            |rule| rule.fix.command = Some("kubectl apply -f FILE".into()),
+            "must be an `action`",
+        ),
+        (
             |rule| rule.confirm.command = "dmesg -T --clear".into(),
             "read-only",
         ),

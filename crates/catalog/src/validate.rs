@@ -273,9 +273,9 @@ const ACTION_PHRASES: [(&str, &[Action]); 6] = {
 };
 /// The kubectl verbs that a plain `command` may use on any object. They change neither the spec of
 /// an object nor whether it exists, or only add one.
-const HARMLESS_VERBS: [&str; 12] = [
+const HARMLESS_VERBS: [&str; 11] = [
     "get", "describe", "logs", "exec", "cp", "wait", "label", "annotate", "cordon", "uncordon",
-    "create", "apply",
+    "create",
 ];
 
 fn check_fix(rule: &Rule) -> Result<(), String> {
@@ -362,12 +362,17 @@ fn needs_action(command: &str) -> bool {
         else {
             return false;
         };
-        let has = |options: &str| options.split(' ').any(|option| words.contains(&option));
+        let has = |options: &str| {
+            let is_form_of =
+                |option, word: &&str| [Some(*word), word.strip_suffix('s')].contains(&Some(option));
+            (options.split(' ')).any(|option| words.iter().any(|word| is_form_of(option, word)))
+        };
         let is_harmless = words
             .get(tool + 1)
             .is_some_and(|it| HARMLESS_VERBS.contains(it));
-        let is_storage = has("pv pvc persistentvolume persistentvolumeclaim namespace ns");
-        let is_workload = has("pod pods po deploy deployment sts statefulset ds daemonset job");
+        let is_storage =
+            has("pv pvc persistentvolume persistentvolumeclaim namespace ns all -f -k");
+        let is_workload = has("pod po deploy deployment sts statefulset ds daemonset job");
         let stops_pods = has("WORKLOAD POD_NAME scale drain taint node")
             || (is_workload && (has("NAMESPACE -A") || !has("-n")));
         !is_harmless && (is_storage || (stops_pods && !has("orphan")))

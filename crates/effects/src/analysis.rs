@@ -53,12 +53,14 @@ pub(crate) struct Analysis<'a, 's> {
     pub(crate) retained: BTreeSet<String>,
     /// The PV that a change has reserved for each PVC.
     pub(crate) reserved: BTreeMap<ObjectRef, String>,
+    /// The key of the PV of each loss so far, and whether that is a deletion.
+    pub(crate) recorded: BTreeSet<(String, bool)>,
     /// The autoscalers that no longer change the number of replicas.
     pub(crate) pinned: Vec<ObjectRef>,
     /// The running pods that have stopped and are not Ready again, and whether each was evicted.
     pub(crate) down: Vec<(&'s Pod, bool)>,
     /// The namespaces in which pods may stop whose PVCs the input does not show.
-    pub(crate) blind_namespaces: BTreeSet<String>,
+    pub(crate) unobserved_namespaces: BTreeSet<String>,
     /// Whether the pods of a node stop, which can be in any namespace.
     pub(crate) is_node_wide: bool,
     pub(crate) effects: Effects<'s>,
@@ -77,9 +79,10 @@ impl<'a, 's> Analysis<'a, 's> {
             pending: BTreeSet::new(),
             retained: BTreeSet::new(),
             reserved: BTreeMap::new(),
+            recorded: BTreeSet::new(),
             pinned: Vec::new(),
             down: Vec::new(),
-            blind_namespaces: BTreeSet::new(),
+            unobserved_namespaces: BTreeSet::new(),
             is_node_wide: false,
             effects: Effects::default(),
         }
@@ -206,7 +209,7 @@ impl<'a, 's> Analysis<'a, 's> {
             Kind::Pod => {}
             Kind::Node => self.is_node_wide = true,
             kind if kind == Kind::Other || !self.input.lists(Kind::Pod) => {
-                self.blind_namespaces.insert(object.namespace.clone());
+                self.unobserved_namespaces.insert(object.namespace.clone());
             }
             _ => {}
         }
@@ -244,7 +247,7 @@ impl<'a, 's> Analysis<'a, 's> {
             && !self.is_unscheduled(&pod)
             && observed.is_none_or(|pod| pod.claims.is_none())
         {
-            self.blind_namespaces.insert(pod.namespace.clone());
+            self.unobserved_namespaces.insert(pod.namespace.clone());
         }
         let state = self.pods.get_mut(&pod).expect("the pod was just added");
         state.fate = state.fate.max(fate);
@@ -328,7 +331,7 @@ impl<'a, 's> Analysis<'a, 's> {
         }
     }
 
-    /// Returns whether a workload has no place for its pod, or the PVC of a replica, with this name.
+    /// Returns whether a workload has no place for its pod, or a replica's PVC, with this name.
     pub(crate) fn is_surplus(&self, workload: &ObjectRef, name: &str) -> bool {
         let start = (self.manifest(workload)).map_or(0, |set| set.stateful.start_ordinal);
         let position = name_ordinal(name).filter(|_| workload.kind == Kind::StatefulSet);
@@ -368,6 +371,7 @@ impl<'a, 's> Analysis<'a, 's> {
         self.involve_workload(workload).is_deleted = true;
         self.affect(workload, Fate::Stops);
         let set = self.manifest(workload);
+        // Unless it is set, `whenDeleted` is Retain, and a manifest shows whether it is.
         if set.is_some_and(|set| set.when_deleted.is(ReclaimPolicy::Delete)) {
             self.delete_surplus_claims(workload, LossCause::Change);
         }

@@ -7,7 +7,6 @@ use tsunagu_convert::coverage::Coverage;
 use tsunagu_convert::text::format_object;
 use tsunagu_convert::{ObjectRef, workload_key};
 use tsunagu_i18n::{Text, localized};
-use tsunagu_parser::observed::{Kind, Pod};
 
 /// Pods that are down at the same time.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -101,40 +100,30 @@ impl Analysis<'_, '_> {
     pub(crate) fn record_outages(&mut self) {
         let down = std::mem::take(&mut self.down);
         let mut outages = Vec::new();
+        for budget in self.input.budgets.iter() {
+            let deleted = down
+                .iter()
+                .filter(|(pod, is_evicted)| !is_evicted && budget.covers(pod));
+            let deleted = deleted.count();
+            let pods = self.input.pods.in_namespace(&budget.meta.namespace);
+            let healthy = pods.filter(|pod| pod.is_ready() && budget.covers(pod));
+            if deleted > 0
+                && healthy.count() < budget.desired_healthy.unwrap_or(0) as usize + deleted
+            {
+                outages.push(Outage::BudgetBypassed(budget.meta.name.clone()));
+            }
+        }
         let mut counts = BTreeMap::new();
         for &(pod, is_evicted) in &down {
-            let budgets = self.input.budgets.iter();
-            let mut budgets = budgets.filter(|budget| budget.covers(pod)).peekable();
-            if is_evicted && budgets.peek().is_some() {
-                continue;
-            }
-            for budget in budgets {
-                let key = (
-                    Kind::DisruptionBudget,
-                    &*budget.meta.namespace,
-                    &*budget.meta.name,
-                );
-                *counts.entry(key).or_insert(0) += 1;
-            }
-            if let Some(key) = workload_key(pod) {
-                *counts.entry(key).or_insert(0) += 1;
+            let is_paced = is_evicted && self.input.budgets.iter().any(|it| it.covers(pod));
+            if let Some(workload) = workload_key(pod).filter(|_| !is_paced) {
+                *counts.entry(workload).or_insert(0) += 1;
             }
         }
         for ((kind, namespace, name), count) in counts {
-            let ready =
-                |pods: &mut dyn Iterator<Item = &Pod>| pods.filter(|it| it.is_ready()).count();
-            let budget = self.input.budgets.get(namespace, name);
-            if let Some(budget) = budget.filter(|_| kind == Kind::DisruptionBudget) {
-                let healthy = ready(&mut self.input.pods.iter().filter(|pod| budget.covers(pod)));
-                let desired = budget.desired_healthy.unwrap_or(0) as usize;
-                if healthy < desired + count {
-                    outages.push(Outage::BudgetBypassed(name.into()));
-                }
-            } else if count > 1 {
-                let replicas = self.index.replicas((kind, namespace, name));
-                if count >= ready(&mut replicas.iter().copied()) {
-                    outages.push(Outage::AllReplicas(ObjectRef::new(kind, namespace, name)));
-                }
+            let replicas = self.index.replicas((kind, namespace, name)).iter();
+            if count > 1 && count >= replicas.filter(|pod| pod.is_ready()).count() {
+                outages.push(Outage::AllReplicas(ObjectRef::new(kind, namespace, name)));
             }
         }
         outages.retain(|outage| !self.effects.outages.contains(outage));

@@ -52,7 +52,7 @@ pub enum Change {
     Stop(ObjectRef),
     /// The pods of this object are evicted, as fast as their PodDisruptionBudgets allow.
     Evict(ObjectRef),
-    /// The pods of this object stop one after another, as in a rollout.
+    /// The pods of this object stop, without counting as an [`Outage`], as in a rollout.
     Restart(ObjectRef),
     /// Any of the pods of this object may stop.
     MayStop(ObjectRef),
@@ -110,7 +110,7 @@ impl Change {
 /// What a list of [`Change`]s does.
 #[derive(Clone, Debug, Default)]
 pub struct Effects<'s> {
-    /// The pods that stop.
+    /// The pods that stop, sorted.
     pub stops: Vec<Stop<'s>>,
     /// The PVs that are deleted, or whose data their pods no longer get.
     pub losses: Vec<Loss>,

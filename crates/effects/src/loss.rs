@@ -42,7 +42,7 @@ pub enum LossCause {
     /// The PVC is already Terminating.
     Terminating,
     /// The PV is already Terminating.
-    Volume,
+    TerminatingVolume,
     /// The namespace is already Terminating.
     Namespace,
     /// The PV is already Released.
@@ -91,6 +91,10 @@ impl Loss {
                 "{ja} は、PVC を使う Pod がなくなり次第、データごと削除されます。",
                 "{en} and its data will be deleted as soon as no pod uses the PVC."
             ),
+            LossKind::Stranded if self.cause == LossCause::TerminatingVolume => localized!(
+                "{ja} は Terminating のため、PVC とともになくなります。PV を再作成するまで、どの Pod もそのデータを使えません。",
+                "{en} is Terminating, and disappears with the PVC. No pod gets its data unless you recreate the PV."
+            ),
             LossKind::Stranded if self.has_other_volume => localized!(
                 "Pod は {ja} のデータを使えなくなります。",
                 "The pod does not get the data on {en}."
@@ -120,8 +124,8 @@ impl Loss {
         }
     }
 
-    /// Like [`Loss::subject`], but starts with a condition if a deletion depends on a reclaim policy
-    /// that the input does not show.
+    /// Like [`Loss::subject`], but starts with a condition if a deletion depends on a reclaim
+    /// policy that the input does not show.
     fn conditional_subject(&self, namespace: &str) -> Text {
         let Text { ja, en } = self.subject(namespace);
         if self.kind.is_deletion() && self.is_policy_assumed {

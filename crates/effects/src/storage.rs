@@ -23,19 +23,28 @@ pub(crate) struct ClaimState<'s> {
     deletion: Option<LossCause>,
     is_ephemeral: bool,
     /// Whether it goes away even if no pod is known to hold it.
-    is_released: bool,
-    /// Whether a change creates it, and if so, to match the reserved PV.
-    creation: Option<bool>,
+    is_unprotected: bool,
+    creation: Option<Creation>,
+}
+
+/// How a change creates a PVC.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Creation {
+    WithOwnSpec,
+    MatchingVolume,
 }
 
 impl ClaimState<'_> {
     pub(crate) fn recreate(&mut self, matches_volume: bool) {
-        self.creation = Some(matches_volume);
+        self.creation = Some(match matches_volume {
+            true => Creation::MatchingVolume,
+            false => Creation::WithOwnSpec,
+        });
     }
 
     pub(crate) fn finish_deletion(&mut self) {
         self.deletion.get_or_insert(LossCause::Terminating);
-        self.is_released = true;
+        self.is_unprotected = true;
     }
 }
 
@@ -82,7 +91,7 @@ impl<'s> Analysis<'_, 's> {
             deletion: (observed.is_some_and(Claim::is_terminating))
                 .then_some(LossCause::Terminating),
             is_ephemeral: false,
-            is_released: false,
+            is_unprotected: false,
             creation: None,
         }
     }
@@ -103,7 +112,9 @@ impl<'s> Analysis<'_, 's> {
             return;
         };
         match VolumeRef::from_volume(volume) {
-            reference if volume.is_released() => {
+            reference
+                if volume.is_released() || (volume.is_terminating() && !volume.is_bound()) =>
+            {
                 self.record_deletion(&reference, LossKind::Deleted, LossCause::Released);
             }
             reference if volume.claim_ref().is_some() => drop(self.involve_claim(&reference.claim)),
@@ -114,7 +125,7 @@ impl<'s> Analysis<'_, 's> {
     pub(crate) fn delete_claim(&mut self, claim: &ObjectRef, cause: LossCause) {
         let state = self.involve_claim(claim);
         state.deletion = Some(cause);
-        state.is_released |= cause != LossCause::Job;
+        state.is_unprotected |= cause != LossCause::Job;
     }
 
     /// Deletes the PVCs that the garbage collector removes with a pod. Only its manifest shows the
@@ -135,7 +146,7 @@ impl<'s> Analysis<'_, 's> {
             let is_listed = pod.ephemeral.iter().any(|own| own == name);
             if owned.contains(&name) || (is_listed && !has_manifest) {
                 state.is_ephemeral |= is_listed;
-                state.is_released |= fate == Fate::Stops;
+                state.is_unprotected |= fate == Fate::Stops;
                 if !is_listed || fate > Fate::Related {
                     state.deletion = Some(LossCause::Owner);
                 }
@@ -159,7 +170,7 @@ impl<'s> Analysis<'_, 's> {
         for claim in Vec::from_iter(claims.cloned()) {
             let state = self.involve_claim(&claim);
             state.deletion.get_or_insert(cause);
-            state.is_released = true;
+            state.is_unprotected = true;
         }
     }
 
@@ -200,7 +211,7 @@ impl<'s> Analysis<'_, 's> {
                 self.input.lists(Kind::Pod) && pods.any(|pod| pod.claims.is_some())
             };
             let may_be_held = if holders.is_empty() {
-                let mut blind = self.blind_namespaces.iter();
+                let mut blind = self.unobserved_namespaces.iter();
                 blind.any(|it| claim.meta.may_be_in(it)) || (self.is_node_wide && !is_listed())
             } else {
                 self.is_node_wide && holders.iter().any(|pod| pod.node.is_none())
@@ -232,7 +243,8 @@ impl<'s> Analysis<'_, 's> {
             .is_some_and(|cause| !matches!(cause, LossCause::Job | LossCause::PossibleOwner));
         is_deleted && {
             let holders = self.holders(claim);
-            (state.is_released || !holders.is_empty()) && holders.iter().all(|pod| self.stops(pod))
+            (state.is_unprotected || !holders.is_empty())
+                && holders.iter().all(|pod| self.stops(pod))
         }
     }
 
@@ -255,10 +267,7 @@ impl<'s> Analysis<'_, 's> {
     fn record(&mut self, volume: &VolumeRef, kind: LossKind, cause: LossCause) {
         let observed = self.input.volumes.get("", &volume.name);
         let claim = self.claims.get(&volume.claim);
-        let is_same = |loss: &Loss| {
-            key(&loss.volume) == key(volume) && loss.kind.is_deletion() == kind.is_deletion()
-        };
-        if !self.effects.losses.iter().any(is_same) {
+        if self.recorded.insert((key(volume), kind.is_deletion())) {
             self.effects.losses.push(Loss {
                 kind,
                 cause,
@@ -310,7 +319,14 @@ impl<'s> Analysis<'_, 's> {
         after: Option<&Destination>,
     ) {
         let is_kept = self.reserved.get(&volume.claim) == Some(&volume.name);
+        let observed = self.input.volumes.get("", &volume.name);
+        let terminating = observed.filter(|volume| volume.is_terminating());
         match state.deletion {
+            // The PV object goes with its PVC, even if the storage is retained.
+            Some(cause) if is_removed && terminating.is_some() => {
+                self.record_deletion(volume, LossKind::Deleted, cause);
+                self.record(volume, LossKind::Stranded, LossCause::TerminatingVolume);
+            }
             Some(cause) if is_removed => {
                 self.record_deletion(volume, LossKind::Deleted, cause);
                 let is_replaced = match after {
@@ -333,9 +349,12 @@ impl<'s> Analysis<'_, 's> {
             }
             None => {}
         }
-        let observed = self.input.volumes.get("", &volume.name);
-        if let Some(observed) = observed.filter(|volume| volume.is_terminating()) {
-            self.record_deletion(volume, LossKind::PendingDeletion, LossCause::Volume);
+        if let Some(observed) = terminating {
+            self.record_deletion(
+                volume,
+                LossKind::PendingDeletion,
+                LossCause::TerminatingVolume,
+            );
             let holders = self.holders(&volume.claim);
             if !is_removed && holders.iter().any(|pod| pod.is_ready() && self.stops(pod)) {
                 self.effects.detached.push(observed);
@@ -377,7 +396,8 @@ impl<'s> Analysis<'_, 's> {
             .or_else(|| Some(&earlier.find(|it| !it.is_released())?.meta.name));
         let can_bind = |name: &&String| {
             self.input.volumes.get("", name).is_none_or(|volume| {
-                let fits = state.creation == Some(true) || spec.is_none_or(|it| fits(it, volume));
+                let fits = state.creation == Some(Creation::MatchingVolume)
+                    || spec.is_none_or(|it| fits(it, volume));
                 fits && !volume.is_terminating()
             })
         };
@@ -404,7 +424,11 @@ impl<'s> Analysis<'_, 's> {
         let users = self.index.users_of(claim).into_iter();
         let mut users = users.map(|pod| (ObjectRef::from_object(pod), pod));
         let remains = |(object, pod): &(ObjectRef, &Pod)| {
-            let stop = self.effects.stops.iter().find(|stop| stop.pod == *object);
+            let stops = &self.effects.stops;
+            let stop = stops
+                .binary_search_by(|it| it.pod.cmp(object))
+                .ok()
+                .map(|it| &stops[it]);
             (stop.and_then(|stop| stop.is_replaced)).unwrap_or(!pod.is_finished())
         };
         users.find(remains).map(|(object, _)| object)
@@ -431,8 +455,8 @@ impl<'s> Analysis<'_, 's> {
             .find(|it| !self.workloads.get(it).is_some_and(|state| state.is_deleted))
     }
 
-    /// Returns whether a PVC is named after a pod that may belong to a StatefulSet whose manifest is
-    /// not in the input.
+    /// Returns whether a PVC is named after a pod that may belong to a StatefulSet whose manifest
+    /// is not in the input.
     fn may_have_template(&self, claim: &ObjectRef, user: &ObjectRef) -> bool {
         let pod = user.find(&self.input.pods);
         let may_be_stateful = |pod: &Pod| match pod.controller() {

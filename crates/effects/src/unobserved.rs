@@ -31,7 +31,10 @@ impl Analysis<'_, '_> {
             let pods = self.pods.iter().filter(|(_, pod)| pod.fate == Fate::Stops);
             pods.filter(|(pod, _)| !self.is_unscheduled(pod))
         };
-        let blind = self.blind_namespaces.first().filter(|_| !lists_storage);
+        let blind = self
+            .unobserved_namespaces
+            .first()
+            .filter(|_| !lists_storage);
         let has_unobserved = |(_, pod): &(&ObjectRef, &PodState<'_>)| {
             pod.claims.iter().any(|claim| self.may_be_deleted(claim))
         };

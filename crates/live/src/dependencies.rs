@@ -306,8 +306,14 @@ impl Reader<'_> {
         queries.list([Pod, Pvc, Node, CsiNode, VolumeAttachment]);
         queries.list([StorageClass, CsiDriver, ResourceQuota, LimitRange]);
         queries.list([DisruptionBudget, Autoscaler, CronJob]);
-        // These events show when a node failed.
-        queries.add(Event, Query::Reason("NodeNotReady"));
+        // These events show when a node failed, and whether a driver is failing.
+        for reason in ["NodeNotReady", "FailedMount", "ProvisioningFailed"] {
+            queries.add(Event, Query::Reason(reason));
+        }
+        // A workload may need a Terminating PVC again although it has no pod now.
+        if state.claims.iter().any(|claim| claim.is_terminating()) {
+            queries.list(Kind::WORKLOADS);
+        }
 
         let (pods, claims) = related(state, pod);
         for pod in pods {
@@ -317,35 +323,13 @@ impl Reader<'_> {
             let selector = self.selector(&deployment.meta.name);
             queries.add(ReplicaSet, selector.map_or(Query::All, Query::Labels));
         }
-        let mut needs_new_volume = pod.node_name().is_none();
         for name in claims {
             queries.add_claim(state, self.namespace, name);
-            needs_new_volume |= match state.claims.get(self.namespace, name) {
-                Some(claim) => {
-                    claim.status.is(ClaimStatus::Pending) || non_empty(&claim.volume).is_none()
-                }
-                // The PVC is known to be missing only once all PVCs have been listed.
-                None => state.lists(Pvc),
-            };
         }
         // The diagnosis treats an object as missing only if its whole kind was listed, so list the
         // kinds for which a request by name found nothing.
         let named_kinds = Kind::WORKLOADS.into_iter().chain([Pv]);
         queries.list(named_kinds.filter(|kind| self.has_missing(*kind)));
-        if needs_new_volume && pod.claim_names().next().is_some() {
-            queries.list([Pv]);
-        }
-        // A fix can suggest a StorageClass that already has a multi-node PV, so read one such PV
-        // per StorageClass.
-        let mut classes = HashSet::new();
-        for claim in state.claims.iter() {
-            if let Some(volume) = non_empty(&claim.volume)
-                && is_multi_node(&claim.modes)
-                && classes.insert(text(&claim.class))
-            {
-                queries.get(Pv, volume);
-            }
-        }
         queries
     }
 

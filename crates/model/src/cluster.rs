@@ -39,7 +39,6 @@ mod sorted_set;
 mod state;
 
 pub use analysis::chain::{Blocker, Resolution};
-pub use analysis::data_loss::{DataLoss, LossKind};
 pub use analysis::forecast::{Eta, Forecast, HORIZON};
 pub use analysis::goal::Goal;
 pub use analysis::impact::{Disruption, Impact, PodImpact};

@@ -14,11 +14,11 @@ use tsunagu_convert::coverage::Gap;
 use tsunagu_convert::shell::{RETAIN_PATCH, cluster_options, patch, safe_name};
 use tsunagu_convert::text::{describe_blocker, describe_unnamed, format_list, format_time_range};
 use tsunagu_effects::{
-    self as effects, Destination, Effects, Loss, LossCause, Reversal, rebind_instructions,
+    self as effects, Destination, Effects, Loss, LossCause, LossKind, Reversal, rebind_instructions,
 };
 use tsunagu_i18n::{Lang, Text, localized};
 use tsunagu_model::cluster::{
-    Blocker, DrainBlocker, Eta, Impact, LossKind, Operator, PodImpact, Rule, WorkloadKind, World,
+    Blocker, DrainBlocker, Eta, Impact, Operator, PodImpact, Rule, WorkloadKind, World,
 };
 use tsunagu_model::time::Millis;
 use tsunagu_parser::observed::{Claim, Kind, Observation, Pod, VolumeStatus};
@@ -178,8 +178,9 @@ impl Report<'_, '_> {
     /// regardless of it.
     fn is_caused_by_action(&self, loss: &Loss) -> bool {
         let is_under_way = match loss.cause {
-            LossCause::Terminating => loss.kind == effects::LossKind::PendingDeletion,
-            cause => matches!(cause, LossCause::Released | LossCause::Volume),
+            LossCause::Terminating => loss.kind == LossKind::PendingDeletion,
+            LossCause::TerminatingVolume => loss.kind == LossKind::PendingDeletion,
+            cause => cause == LossCause::Released,
         };
         let is_deleted = |it: &&Claim| it.name() == loss.volume.claim.name;
         !is_under_way || self.target.claims.iter().any(is_deleted)
@@ -188,12 +189,8 @@ impl Report<'_, '_> {
     /// Returns a warning for each PV that two pods write to in any simulation run.
     fn concurrent_writers(&self) -> Vec<Text> {
         let simulation = self.simulation;
-        let losses = simulation
-            .likely
-            .data_loss
-            .union(&simulation.arbitrary.data_loss);
-        let losses = losses.filter(|loss| loss.kind == LossKind::ConcurrentWriters);
-        let volumes = losses.filter_map(|loss| simulation.slice.volumes.get(loss.volume.index()));
+        let corrupted = (simulation.likely.corrupted).union(&simulation.arbitrary.corrupted);
+        let volumes = corrupted.filter_map(|id| simulation.slice.volumes.get(id.index()));
         Vec::from_iter(volumes.map(|volume| effects::concurrent_writers(&volume.meta.name)))
     }
 
@@ -237,7 +234,12 @@ impl Report<'_, '_> {
     fn rebind_instructions(&self, losses: &[&Loss]) -> Option<Text> {
         let released = Vec::from_iter(self.effects.released.iter().map(|it| &*it.name));
         if released.is_empty() {
-            return (!losses.is_empty()).then(rebind_instructions);
+            let stays = |loss: &&Loss| loss.cause != LossCause::TerminatingVolume;
+            return losses
+                .iter()
+                .all(stays)
+                .then(rebind_instructions)
+                .filter(|_| !losses.is_empty());
         }
         let volumes = format_list(&released);
         let warning = localized!(

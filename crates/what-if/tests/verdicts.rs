@@ -1562,7 +1562,8 @@ fn releasing_a_terminating_pv_is_not_safe() {
         items[POD]["spec"]["volumes"] = json!([]);
         items[VOLUME]["metadata"]["deletionTimestamp"] = "2026-12-25T11:44:05Z".into();
     });
-    assert_verdict(prediction, Verdict::Unknown, "pv/shop");
+    assert_eq!(prediction.rebind_hint, None);
+    assert_verdict(prediction, Verdict::Unsafe, "disappears with the PVC");
 }
 
 #[test]

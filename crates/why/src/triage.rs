@@ -73,7 +73,11 @@ pub(crate) fn diagnostics(observed: &ObservedState) -> Vec<Diagnostic> {
                     .as_deref()
                     .is_none_or(|scope| namespace == Some(scope))
         });
-        diagnostics.extend(released.take(MAX_DIAGNOSTICS).map(data::report_released));
+        diagnostics.extend(
+            released
+                .take(MAX_DIAGNOSTICS)
+                .map(|it| data::report_released(&evidence.index, it)),
+        );
     }
     if diagnostics.is_empty() {
         diagnostics = healthy::diagnostics(&evidence);
@@ -140,9 +144,11 @@ fn diagnose_unblocked(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagnost
             .and_then(|volume| diagnose(evidence, Subject::Volume(volume)))
             .or_else(|| inconclusive::diagnose_claim(evidence, claim))
             .unwrap_or_else(|| healthy::report_bound_claim(claim)),
-        Subject::Volume(volume) => inconclusive::diagnose_volume(volume).unwrap_or_else(|| {
-            healthy::report_not_blocked(Kind::Pv, &volume.meta.name, volume.status.display())
-        }),
+        Subject::Volume(volume) => {
+            inconclusive::diagnose_volume(evidence, volume).unwrap_or_else(|| {
+                healthy::report_not_blocked(Kind::Pv, &volume.meta.name, volume.status.display())
+            })
+        }
     }
 }
 

@@ -26,7 +26,7 @@ fix:
     Apply the SecretProviderClass's manifest in the pod's namespace. Its name must match
     volumeAttributes.secretProviderClass in the pod.
   ja: SecretProviderClass のマニフェストを Pod の Namespace に適用します。名前は、Pod の volumeAttributes.secretProviderClass と一致している必要があります。
-  command: kubectl apply -n NAMESPACE -f MANIFEST_FILE
+  command: kubectl create -n NAMESPACE -f MANIFEST_FILE
 lesson: volumes
 sources:
   - https://github.com/kubernetes-sigs/secrets-store-csi-driver/blob/0aad886f/docs/book/src/troubleshooting.md

@@ -8,6 +8,9 @@ use std::sync::LazyLock;
 use tsunagu_check::{Location, NotChecked, Scope};
 use tsunagu_parser::unapplied::{self, Manifest, Spec};
 
+/// The name of standard input in locations.
+pub(super) const STDIN_NAME: &str = "<stdin>";
+
 /// A chart, a kustomization, a GitOps release or a set of plain manifests.
 #[derive(Default)]
 pub(super) struct Application {

@@ -16,12 +16,16 @@ pub(super) const CHART_DIRECTORIES: [&str; 4] = ["templates", "charts", "crds", 
 /// The only template of the empty chart that stands in for a missing dependency. Helm renders it if
 /// the values enable that dependency.
 pub(super) const STAND_IN_TEMPLATE: &str = "templates/missing-subchart.yaml";
+/// Starts the line in which Helm names the template of a document.
+pub(super) const SOURCE_COMMENT: &str = "# Source: ";
 /// How the `repository` of a dependency starts if it can be downloaded.
 const REMOTE_PREFIXES: [&str; 5] = ["https://", "http://", "oci://", "@", "alias:"];
 /// The most that is copied for one chart, since links and dependencies can form cycles.
 const MAX_BYTES: u64 = 256 << 20;
 /// The least that a file or directory counts towards [`MAX_BYTES`].
 const MIN_ENTRY_BYTES: u64 = 8 << 10;
+/// The least that a dependency counts towards it.
+const MIN_DEPENDENCY_BYTES: u64 = 256 << 10;
 /// How deeply dependencies can be nested.
 const MAX_DEPTH: u8 = 4;
 
@@ -75,11 +79,13 @@ impl Copier {
             ("requirements.yaml", "requirements.lock"),
         ] {
             let mut metadata = read_yaml(&chart.join(file));
+            self.charge(metadata.to_string().len() as u64)?;
             let dependencies = metadata
                 .get_mut("dependencies")
                 .and_then(Value::as_array_mut);
             let mut is_changed = false;
             for dependency in dependencies.into_iter().flatten() {
+                self.charge(MIN_DEPENDENCY_BYTES)?;
                 let Some(name) = dependency["name"]
                     .as_str()
                     .filter(|name| is_chart_name(name))
@@ -131,10 +137,7 @@ impl Copier {
             let Some(source) = self.resolve(&path) else {
                 continue;
             };
-            self.bytes += source.metadata()?.len().max(MIN_ENTRY_BYTES);
-            if self.bytes > MAX_BYTES {
-                return Err(io::ErrorKind::FileTooLarge.into());
-            }
+            self.charge(source.metadata()?.len().max(MIN_ENTRY_BYTES))?;
             if source.is_file() {
                 let content = fs::read(source)?;
                 self.mentions_pvc |= copy.iter().any(|name| name == "templates")
@@ -153,6 +156,13 @@ impl Copier {
             }
         }
         Ok(())
+    }
+
+    fn charge(&mut self, bytes: u64) -> io::Result<()> {
+        self.bytes += bytes;
+        (self.bytes <= MAX_BYTES)
+            .then_some(())
+            .ok_or(io::ErrorKind::FileTooLarge.into())
     }
 
     /// Returns the canonical form of a path, or else records why it cannot be read.

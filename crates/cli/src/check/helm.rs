@@ -1,7 +1,7 @@
 //! Renders charts with `helm template`.
 
 use super::application::{Application, Origin};
-use super::chart::{Copier, STAND_IN_TEMPLATE, mentions_pvc};
+use super::chart::{Copier, SOURCE_COMMENT, STAND_IN_TEMPLATE, mentions_pvc};
 use super::locate::{SourceMap, template_at};
 use super::repository;
 use super::tool::{self, RenderError, shell_path};
@@ -17,8 +17,6 @@ use tsunagu_parser::unapplied::{Manifest, Spec};
 
 /// The release name with which Helm renders a chart unless it is given one.
 pub(super) const PLACEHOLDER_NAME: &str = "release-name";
-/// Starts the line in which Helm names the template of a document.
-pub(super) const SOURCE_COMMENT: &str = "# Source: ";
 
 /// A chart and the options to render it with. Later values take precedence.
 #[derive(Clone, Default, PartialEq, Eq, Hash)]

@@ -1,6 +1,6 @@
 //! Finds the applications in files, directories and standard input.
 
-use super::application::{Application, Origin, display};
+use super::application::{Application, Origin, STDIN_NAME, display};
 use super::chart::{self, CHART_DIRECTORIES, CHART_FILE};
 use super::helm::Release;
 use super::kustomize::{self, Kustomizations};
@@ -19,8 +19,6 @@ use std::rc::Rc;
 use tsunagu_check::Scope;
 use tsunagu_i18n::localized;
 
-/// The name of standard input in locations.
-pub(super) const STDIN_NAME: &str = "<stdin>";
 /// The files that list what is not searched.
 const IGNORE_FILES: [&str; 2] = [".gitignore", ".ignore"];
 /// The most GitOps releases that are rendered, since each can define more.

@@ -65,7 +65,7 @@ impl Kustomization {
         let file = FILE_NAMES
             .iter()
             .map(|name| directory.join(name))
-            .find(|path| path.exists())?;
+            .find(|path| path.symlink_metadata().is_ok())?;
         let document = match parse(&file) {
             Ok(document) => document,
             Err(error) => {
@@ -76,19 +76,13 @@ impl Kustomization {
                 });
             }
         };
-        let all = references(
-            &document,
-            &[&RESOURCE_FIELDS[..], &PATCH_FIELDS, &OTHER_FIELDS].concat(),
-        );
+        let fields = [&RESOURCE_FIELDS[..], &PATCH_FIELDS, &OTHER_FIELDS].concat();
+        let all = references(&document, &fields);
         let local = |paths: &[&str]| {
             let paths = paths.iter().map(|path| join(directory, path));
             Vec::from_iter(paths.flat_map(|path| repository::resolve(&path)))
         };
-        let has = |fields: &[&str]| {
-            entries(&document, fields)
-                .iter()
-                .any(|entry| !entry.is_null())
-        };
+        let has = |fields: &[&str]| !entries(&document, fields).is_empty();
         let refusal = if has(&["helmCharts", "helmChartInflationGenerator"]) {
             Some(localized!(
                 "kustomization の helmCharts にはプラグインが必要ですが、プラグインは実行しません。",
@@ -98,6 +92,15 @@ impl Kustomization {
             Some(localized!(
                 "リポジトリのルートにある generators と transformers は {GIT} を読めるため、実行しません。",
                 "Generators and transformers at the root of a repository can read {GIT}, so they are not run."
+            ))
+        } else if reference_values(&document, &fields)
+            .iter()
+            .any(|(it, _)| !it.is_string())
+        {
+            // kustomize reads `tRUE` as a string, and converts `0x10` to "16".
+            Some(localized!(
+                "数値、真偽値、null に見えるパスは、引用符で囲む必要があります。",
+                "A path that looks like a number, a Boolean or null has to be quoted."
             ))
         } else {
             all.iter()
@@ -175,8 +178,12 @@ fn is_remote(reference: &str) -> bool {
         .next()
         .unwrap_or_default()
         .to_lowercase();
-    let is_scp_like = start.contains('@') && (start.contains(':') || start.starts_with("git@"));
-    (start.contains("://") || is_scp_like || start.starts_with("github.com"))
+    // kustomize prefers such a URL even to a directory of that name.
+    let host = start.split('/').next().unwrap_or_default();
+    (start.contains("://")
+        || host.contains('@')
+        || host.starts_with("git::")
+        || host.starts_with("github.com"))
         && !start.starts_with(['{', '[', '#'])
 }
 
@@ -193,12 +200,13 @@ fn join(directory: &Path, reference: &str) -> PathBuf {
 }
 
 /// Returns the values of some keys of a mapping, with lists flattened. kustomize ignores the case
-/// of a key.
+/// of a key. A key without a value counts only if it names a single path.
 fn entries<'v>(mapping: &'v Value, keys: &[&str]) -> Vec<&'v Value> {
     let mut found = Vec::new();
     for wanted in keys {
         for (key, value) in mapping.as_object().into_iter().flatten() {
-            if key.to_uppercase() == wanted.to_uppercase() {
+            let is_set = !value.is_null() || ["env", "path"].contains(wanted);
+            if is_set && key.to_uppercase() == wanted.to_uppercase() {
                 found.extend(
                     value
                         .as_array()
@@ -210,15 +218,31 @@ fn entries<'v>(mapping: &'v Value, keys: &[&str]) -> Vec<&'v Value> {
     found
 }
 
-/// Returns the paths, URLs and inline patches in some fields of a kustomization.
-fn references<'v>(document: &'v Value, fields: &[&str]) -> Vec<&'v str> {
+/// Returns the scalars that stand for a path, a URL or an inline patch in some fields of a
+/// kustomization, and whether each is a generator's file.
+fn reference_values<'v>(document: &'v Value, fields: &[&str]) -> Vec<(&'v Value, bool)> {
     let mut found = Vec::new();
     for entry in entries(document, fields) {
-        let texts = |keys| entries(entry, keys).into_iter().filter_map(Value::as_str);
-        // A generator's file may be written as `KEY=PATH`.
-        found.extend(texts(&["files"]).filter_map(|file| file.splitn(2, '=').last()));
-        found.extend(texts(&["envs", "env", "path"]).chain(entry.as_str()));
+        found.extend(
+            entries(entry, &["files"])
+                .into_iter()
+                .map(|file| (file, true)),
+        );
+        let paths = entries(entry, &["envs", "env", "path"]).into_iter();
+        let own = Some(entry).filter(|entry| !entry.is_object());
+        found.extend(paths.chain(own).map(|path| (path, false)));
     }
+    found
+}
+
+/// Returns the paths, URLs and inline patches in some fields of a kustomization.
+fn references<'v>(document: &'v Value, fields: &[&str]) -> Vec<&'v str> {
+    let values = reference_values(document, fields).into_iter();
+    let mut found = Vec::from_iter(values.filter_map(|(value, is_file)| match is_file {
+        // A generator's file may be written as `KEY=PATH`.
+        true => value.as_str()?.splitn(2, '=').last(),
+        false => value.as_str(),
+    }));
     found.retain(|text| !text.is_empty());
     found
 }
@@ -350,6 +374,8 @@ impl Kustomizations {
                 args,
             )
         };
+        // It would fail by hand too, or else do what the environment of `tool::run` has prevented.
+        let manual = manual.filter(|_| !matches!(result, Err(RenderError::Failed(_))));
         let inputs = all.iter().rev().flat_map(|each| each.inputs.clone());
         let origin = Origin::Kustomization(self.0[directory].file.clone(), inputs.collect());
         let mut application = Application::new(display(directory), origin);

@@ -1,9 +1,7 @@
 //! Maps the lines of rendered manifests back to their source files.
 
-use super::application::{Application, Origin, display};
-use super::chart::CHART_FILE;
-use super::helm::SOURCE_COMMENT;
-use super::input::STDIN_NAME;
+use super::application::{Application, Origin, STDIN_NAME, display};
+use super::chart::{CHART_FILE, SOURCE_COMMENT};
 use super::repository::read;
 use std::borrow::Cow;
 use std::collections::HashMap;

@@ -32,20 +32,18 @@ pub(super) fn git_root(path: &Path) -> Option<&Path> {
 /// Fails if a path on the command line leaves a Git repository through a link. A pull request can
 /// replace the path that a CI job names with such a link.
 pub(super) fn reject_link(named: &Path) -> Result<(), InputError> {
-    let leaves = |link: &Path| {
+    // A link that cannot be resolved may still be opened, as when its target is very long.
+    let is_safe = |link: &Path| {
         let directory = Path::new(".").join(link.parent()?).canonicalize().ok()?;
-        Some(!is_within(
-            &link.canonicalize().ok()?,
-            git_root(&directory)?,
-        ))
+        let Some(root) = git_root(&directory) else {
+            return Some(true);
+        };
+        Some(is_within(&link.canonicalize().ok()?, root))
     };
-    match named
-        .ancestors()
-        .find(|path| path.is_symlink() && leaves(path) == Some(true))
-    {
+    match (named.ancestors()).find(|path| path.is_symlink() && is_safe(path) != Some(true)) {
         Some(link) => Err(InputError::new(
             link.to_string_lossy(),
-            "the link leads out of its repository",
+            "the link is broken, or leads out of its repository",
         )),
         None => Ok(()),
     }
@@ -78,11 +76,16 @@ pub(super) fn resolve(path: &Path) -> io::Result<PathBuf> {
     Err(io::Error::new(io::ErrorKind::PermissionDenied, reason))
 }
 
-/// Returns why [`resolve`] refuses a path that exists.
+/// Returns why [`resolve`] fails, unless nothing is at the path. A tool may be able to follow links
+/// that it cannot.
 pub(super) fn refusal(path: &Path) -> Option<io::Error> {
-    resolve(path)
-        .err()
-        .filter(|error| error.kind() == io::ErrorKind::PermissionDenied)
+    use io::ErrorKind::{InvalidFilename, InvalidInput, NotADirectory, NotFound};
+    let failure = path.metadata().err().map(|error| error.kind());
+    let is_absent = matches!(
+        failure,
+        Some(NotFound | NotADirectory | InvalidFilename | InvalidInput)
+    );
+    resolve(path).err().filter(|_| !is_absent)
 }
 
 /// Reads a file that the user did not name, and which therefore may be anything.

@@ -395,3 +395,48 @@ fn a_generator_is_not_run_where_it_can_read_the_git_directory() {
     assert_contains(&check(&root, ".", &[3]), &["can read .git"]);
     assert!(!root.path().join("bin/kubectl.ran").exists());
 }
+
+#[test]
+fn a_reference_that_kustomize_could_read_differently_never_reaches_it() {
+    for field in [
+        "resources: [link-0]",
+        "resources: ['user@host/org/repo']",
+        "configMapGenerator: [{name: a, files: [tRUE]}]",
+        "configMapGenerator: [{name: a, env: nULL}]",
+    ] {
+        let root = tree(&[
+            (".git/config", ""),
+            ("kustomization.yaml", field),
+            ("bin/kubectl", RECORDER),
+        ]);
+        // This is more links than the kernel follows, but not more than Go does.
+        for index in 0..50 {
+            let link = root.path().join(format!("link-{index}"));
+            symlink(format!("link-{}", index + 1), link).unwrap();
+        }
+        for link in ["link-50", "tRUE", "nULL"] {
+            symlink(".git/config", root.path().join(link)).unwrap();
+        }
+        let text = check(&root, ". --allow-downloads", &[3]);
+        assert!(!root.path().join("bin/kubectl.ran").exists(), "{field}");
+        assert!(!text.contains("kubectl kustomize"), "{text}");
+    }
+}
+
+#[test]
+fn a_named_link_that_cannot_be_resolved_is_refused() {
+    let root = tree(&[(".git/config", "")]);
+    symlink("missing.yaml", root.path().join("web.yaml")).unwrap();
+    assert_contains(&check(&root, "web.yaml", &[2]), &["leads out"]);
+}
+
+#[test]
+fn a_chart_that_depends_on_itself_many_times_is_refused() {
+    let dependency = |index| format!("- {{name: c{index}, repository: 'file://.'}}\n");
+    let chart = format!(
+        "{CHART}dependencies:\n{}",
+        String::from_iter((0..100).map(dependency))
+    );
+    let root = tree(&[("Chart.yaml", &chart), (".helmignore", "*")]);
+    assert_contains(&check(&root, ".", &[3]), &["too large"]);
+}

@@ -137,7 +137,12 @@ impl<'s> Index<'s> {
         index.add_node_events();
         let is_unbound = |pv: &&Volume| pv.is_released() || pv.status.is(VolumeStatus::Available);
         for volume in observed.volumes.iter().filter(is_unbound) {
-            if let Some((namespace, _)) = volume.claim_ref() {
+            // The next pod is not meant to get the data of an ephemeral volume.
+            let is_ephemeral = |(namespace, claim): &(&str, &str)| {
+                let mut users = index.consumers(namespace, claim);
+                users.any(|pod| pod.ephemeral.iter().any(|name| name == claim))
+            };
+            if let Some((namespace, _)) = volume.claim_ref().filter(|it| !is_ephemeral(it)) {
                 index.unbound.entry(namespace).or_default().push(volume);
             }
         }

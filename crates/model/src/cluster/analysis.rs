@@ -3,7 +3,7 @@
 
 pub(crate) mod blockers;
 pub(crate) mod chain;
-pub(crate) mod data_loss;
+pub(crate) mod corruption;
 pub(crate) mod forecast;
 pub(crate) mod goal;
 pub(crate) mod impact;

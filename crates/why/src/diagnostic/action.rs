@@ -81,11 +81,14 @@ pub(crate) enum ClaimEdit {
 pub(crate) enum Manifest {
     Pod(ObjectRef, PodEdit),
     Claim(ObjectRef, ClaimEdit),
+    /// A PV, retained and reserved for a PVC with the name of its current one.
+    Volume(ObjectRef),
 }
 
 impl Manifest {
     pub(crate) fn object(&self) -> &ObjectRef {
-        let (Manifest::Pod(object, _) | Manifest::Claim(object, _)) = self;
+        let (Manifest::Pod(object, _) | Manifest::Claim(object, _) | Manifest::Volume(object)) =
+            self;
         object
     }
 }
@@ -111,6 +114,13 @@ pub(crate) enum Action {
     CheckPending(ObjectRef),
     /// Aborts the fix if a PVC is bound to a PV other than the one that was retained.
     CheckBound(VolumeRef),
+    /// Lets the user judge an error of a driver, which is failing for another object.
+    CheckDriver {
+        driver: String,
+        object: String,
+    },
+    /// Lets the user look for further pods that use a PVC.
+    FindUsers(ObjectRef),
     /// Lets the user look for what the input does not show.
     Review(Unobserved),
     /// Writes a manifest to a file in the current directory.
@@ -230,6 +240,9 @@ impl Action {
             | Action::CheckPending(_)
             | Action::CheckBound(_)
             | Action::Review(_)
+            | Action::CheckDriver { .. }
+            | Action::FindUsers(_)
+            | Action::Create(Manifest::Volume(_))
             | Action::Save(_)
             | Action::Validate(_)
             | Action::AwaitClaim(_)
@@ -287,6 +300,9 @@ impl Action {
                 | Action::RetainClaims(_)
                 | Action::ReclaimVolume(_)
                 | Action::Review(_)
+                | Action::CheckPending(_)
+                | Action::CheckBound(_)
+                | Action::Save(Manifest::Volume(_))
                 | Action::Uncordon(_)
                 | Action::RemoveTaint { .. }
                 | Action::SetDefaultClass(_)
@@ -325,6 +341,7 @@ impl Action {
                     | Action::ReclaimVolume(_)
                     | Action::CheckPending(_)
                     | Action::CheckBound(_)
+                    | Action::CheckDriver { .. }
                     | Action::PinAutoscaler(..)
                     | Action::Save(_)
             )
@@ -335,6 +352,7 @@ impl Action {
         matches!(
             self,
             Action::AwaitClaim(_)
+                | Action::CheckDriver { .. }
                 | Action::CreateMissingClaim(_)
                 | Action::RestartNode(_)
                 | Action::TryRestart(_)
@@ -344,7 +362,10 @@ impl Action {
 
     /// Returns whether the user has to judge the output of this step.
     pub(crate) fn is_review(&self) -> bool {
-        matches!(self.inner(), Action::Review(_) | Action::Validate(_))
+        matches!(
+            self.inner(),
+            Action::Review(_) | Action::Validate(_) | Action::FindUsers(_)
+        )
     }
 
     /// Returns whether this step is the manual repair of a failing operation.
@@ -370,6 +391,7 @@ impl Action {
         match self.inner() {
             Action::CheckPending(object)
             | Action::Validate(object)
+            | Action::FindUsers(object)
             | Action::DeleteClaim(object)
             | Action::DeletePod(object)
             | Action::AwaitReady(object, _)
@@ -411,7 +433,10 @@ impl Action {
     /// Returns whether this step removes pods from a node, whichever they are.
     pub(crate) fn clears_node(&self) -> bool {
         use Change::{Evict, FinishDeletion, Stop};
-        let is_node_wide = |change: &Change| matches!(change, Stop(it) | Evict(it) | FinishDeletion(it) if it.kind == Kind::Node);
+        let is_node_wide = |change: &Change| match change {
+            Stop(it) | Evict(it) | FinishDeletion(it) => it.kind == Kind::Node,
+            _ => false,
+        };
         self.changes().iter().any(is_node_wide)
             || matches!(self.manual_effect(), Some(Command::PowerOff(_)))
     }

@@ -36,8 +36,8 @@ impl Diagnostic {
         self
     }
 
-    /// Adds a manual fix that the cluster model cannot simulate, so it has no recovery time. It must
-    /// do nothing to pods, PVCs or PVs.
+    /// Adds a manual fix that the cluster model cannot simulate, so it has no recovery time. It
+    /// must do nothing to pods, PVCs or PVs.
     ///
     /// `command` is left out unless it passes [`is_safe`].
     pub(crate) fn with_manual_fix(

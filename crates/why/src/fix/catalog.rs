@@ -101,7 +101,7 @@ impl<'s> Targets<'s> {
             Kind::Pvc => index.users_of(&subject),
             _ => Vec::new(),
         };
-        // A command that stops pods names them only if the error is theirs and their owner is known.
+        // A command names the pods to stop only if the error is theirs and their owner is known.
         let is_confirmed = source == Some(Source::Object) && !is_driver_name(&diagnostic.object);
         let confirmed = if is_confirmed { &pods[..] } else { &[] };
         let pod = match confirmed {
@@ -132,8 +132,7 @@ impl<'s> Targets<'s> {
             let by_hand = step.by_hand.iter().flat_map(|action| self.changes(*action));
             let changes = step.action.map_or_else(Vec::new, |it| self.changes(it));
             // If the command has a placeholder, the user is likely to fill in the failing pods.
-            let is_unnamed = |it: &Change| matches!(it, Change::Stop(it) | Change::Restart(it) | Change::Scale(it, _) if self.is_unknown(it));
-            let guessed = changes.iter().any(is_unnamed);
+            let guessed = changes.iter().any(Targets::stops_unnamed_pods);
             let guessed = guessed.then(|| self.changes(catalog::Action::StopPods));
             let advice = Advice {
                 command: self.command(step),
@@ -150,7 +149,11 @@ impl<'s> Targets<'s> {
         steps
     }
 
-    fn is_unknown(&self, object: &ObjectRef) -> bool {
+    fn stops_unnamed_pods(change: &Change) -> bool {
+        let (Change::Stop(object) | Change::Restart(object) | Change::Scale(object, _)) = change
+        else {
+            return false;
+        };
         object.kind == Kind::Other || object.name == Unnamed::OtherPod.name()
     }
 

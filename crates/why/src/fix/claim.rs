@@ -577,7 +577,7 @@ impl<'a> Context<'a> {
     }
 
     /// Replaces, one at a time, the replicas of a StatefulSet that have a Terminating PVC. Returns
-    /// `None` unless there are several, all Ready, and `claim` belongs to one of them.
+    /// `None` unless there are several, all Ready and up to date, and `claim` belongs to one of them.
     fn replace_replicas(&self, claim: &'a Claim) -> Option<Plan> {
         let set = self.workload(self.template_consumer(claim)?)?.object;
         let mut replicas = Vec::new();
@@ -591,7 +591,11 @@ impl<'a> Context<'a> {
                 let volumes = claims
                     .iter()
                     .map(|it| non_empty(&it.volume).map(String::from));
-                (pod.is_ready() && claims.iter().all(is_own)).then_some(())?;
+                let is_current = self
+                    .input
+                    .controller_of(pod)
+                    .is_none_or(|it| it.is_source_of(pod));
+                (pod.is_ready() && is_current && claims.iter().all(is_own)).then_some(())?;
                 replicas.push((ObjectRef::from_object(pod), volumes.collect::<Option<_>>()?));
             }
         }

@@ -64,16 +64,16 @@ impl Fix {
         let follow_up = simulated.and_then(|it| it.follow_up.clone());
         plan.steps.extend(follow_up.map(diagnose_again));
         let mut steps = Script::new(index.observed, &subject.namespace).steps(&plan.steps);
-        let first_change = steps
-            .iter()
-            .position(|it| !it.is_precaution && (it.is_main || it.command.is_some()));
+        let first_change = steps.iter().position(|step| !step.is_precaution);
         let last = steps.len().saturating_sub(1);
         if let Some(step) = steps.get_mut(first_change.unwrap_or(last)) {
             step.risks.extend(plan.risks);
         }
         let mut notes = Vec::new();
         for note in plan.notes {
-            notes.extend((!notes.contains(&note)).then_some(note));
+            if !notes.contains(&note) {
+                notes.push(note);
+            }
         }
         Fix {
             steps,
@@ -95,16 +95,9 @@ impl Fix {
         subject: &ObjectRef,
         follow_up: Option<Text>,
     ) -> Option<Fix> {
-        let protects = !Fix::check(index, subject, Plan::from_steps([]))
-            .steps
-            .is_empty();
-        protects.then(|| {
-            Fix::check(
-                index,
-                subject,
-                Plan::from_steps(follow_up.map(diagnose_again)),
-            )
-        })
+        let plan = Plan::from_steps(follow_up.map(diagnose_again));
+        let fix = Fix::check(index, subject, plan);
+        fix.steps.iter().any(|it| it.is_precaution).then_some(fix)
     }
 
     pub(crate) fn steps(&self) -> &[Step<Text>] {

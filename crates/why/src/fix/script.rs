@@ -164,6 +164,14 @@ impl<'a> Script<'a> {
                 "スケールダウンで PVC が削除されないよう、{ja} の whenScaled を Retain にします。",
                 "Set whenScaled of {en} to Retain. With Delete, scaling down deletes its PVCs."
             ),
+            Action::CheckDriver { driver, object } => localized!(
+                "この対処に必要な {driver} の操作が、{object} で失敗しています。ほかのボリュームにも影響するエラーであれば、先に解消します。",
+                "This fix needs an operation of {driver} that is failing for {object}. If that error can affect other volumes, fix it first."
+            ),
+            Action::FindUsers(_) => localized!(
+                "{ja} の Used By にほかの Pod があれば、それも削除する必要があります。",
+                "Any other pod under Used By of {en} has to be deleted too."
+            ),
             Action::CheckPending(_) => localized!(
                 "{ja} が Pending のままであることを確認します。失敗したら中止します。",
                 "Check that nothing has been bound to {en}. Stop if this fails."
@@ -266,6 +274,7 @@ impl<'a> Script<'a> {
                 before.push(self.save_claim_of(volume)?);
                 create(&volume.claim)?
             }
+            Action::FindUsers(_) => format!("describe {}", objects()?),
             Action::CheckBound(_) => wait_for(&objects()?, ".spec.volumeName", &volumes()?),
             Action::CheckPending(_) => wait_for(&objects()?, ".status.phase", "Pending"),
             Action::SetDefaultClass(class) => format!(
@@ -357,6 +366,7 @@ impl<'a> Script<'a> {
                 create(&workload.object)?
             }
             Action::AwaitClaim(_)
+            | Action::CheckDriver { .. }
             | Action::CreateMissingClaim(_)
             | Action::RestartNode(_)
             | Action::TryRestart(_)
@@ -420,23 +430,26 @@ impl<'a> Script<'a> {
                 "Look for a Released PV with the earlier data. If there is one, use it instead."
             )
         });
-        let both = || released.iter().fold(deletions.clone(), Text::and);
-        Some(match unobserved {
-            _ if unobserved.all_namespaces => (both(), Some("get pvc,pv -A".into())),
-            _ if let Some(namespace) = &unobserved.namespace => {
-                let arguments = namespace_flag(namespace).map(|flag| format!("get pvc,pv{flag}"));
-                (both(), arguments)
+        let status = unobserved.namespace_status.as_ref();
+        let terminating = status.map(|_| localized!(
+            "Namespace が Terminating であれば、データを残すために、先にその PV を Retain にします。",
+            "If the namespace is Terminating, set its PVs to Retain first to keep their data."
+        ));
+        let namespace = unobserved.namespace.as_ref();
+        let deletions = (unobserved.all_namespaces || namespace.is_some()).then_some(deletions);
+        let sentences = [deletions, released, terminating].into_iter().flatten();
+        let instruction = sentences.reduce(|all, next| all.and(&next))?;
+        let arguments = match (namespace, status) {
+            _ if unobserved.all_namespaces => Some("get pvc,pv -A".into()),
+            (Some(name), None) => namespace_flag(name).map(|flag| format!("get pvc,pv{flag}")),
+            (Some(name), Some(_)) => {
+                namespace_flag(name).map(|flag| format!("get pvc,pv,namespaces{flag}"))
             }
-            _ if let Some(released) = released => (released, Some("get pv".into())),
-            _ => (
-                localized!(
-                    "Namespace が Terminating であれば、データを残すために、先にその PV を Retain にします。",
-                    "If the namespace is Terminating, set its PVs to Retain first to keep their data."
-                ),
-                safe_name(unobserved.namespace_status.as_ref()?)
-                    .map(|name| format!("get namespace {name}")),
-            ),
-        })
+            (None, Some(_)) if unobserved.released => Some("get pv,namespaces".into()),
+            (None, Some(name)) => safe_name(name).map(|name| format!("get namespace {name}")),
+            (None, None) => Some("get pv".into()),
+        };
+        Some((instruction, arguments))
     }
 
     /// Returns the namespace of a step's PVC, and the condition that shows that the PVC is still
@@ -567,13 +580,13 @@ impl<'a> Script<'a> {
 fn can_share_command(a: &PlannedStep, b: &PlannedStep) -> bool {
     let is_named =
         |volume: &VolumeRef| !is_unnamed(&volume.name) && !is_unnamed(&volume.claim.name);
-    let is_one_plan = !a.instruction.is_main();
-    is_one_plan
+    !a.instruction.is_main()
         && match (&a.action, &b.action) {
             (Action::RetainVolume(a), Action::RetainVolume(b))
             | (Action::ReserveVolume(a), Action::ReserveVolume(b))
             | (Action::ReclaimVolume(a), Action::ReclaimVolume(b)) => is_named(a) && is_named(b),
             (Action::CheckPending(a), Action::CheckPending(b))
+            | (Action::FindUsers(a), Action::FindUsers(b))
             | (Action::DeleteClaim(a), Action::DeleteClaim(b))
             | (Action::DeletePod(a), Action::DeletePod(b)) => a.namespace == b.namespace,
             _ => false,
@@ -585,6 +598,7 @@ pub(super) fn manual_step(action: &Action) -> ManualStep {
     use Operation::{Attach, Detach, Expand, Mount, Provision, Unmount};
     match action {
         _ if action.inner().is_review() => ManualStep::Review,
+        Action::CheckDriver { .. } => ManualStep::RepairDriver,
         Action::RestartNode(_) => ManualStep::StartNode,
         Action::TryRestart(_) => ManualStep::TryRestart,
         Action::Manual(effect) => match **effect {
@@ -642,7 +656,7 @@ pub(super) fn original_replicas(input: &ObservedState, workload: &ObjectRef) -> 
 fn namespaced_target(action: &Action) -> Option<&ObjectRef> {
     match action {
         Action::RetainVolume(volume) if !is_unnamed(&volume.name) => None,
-        Action::ReclaimVolume(_) => None,
+        Action::ReclaimVolume(_) | Action::Save(Manifest::Volume(_)) => None,
         _ => action.target(),
     }
 }
@@ -731,6 +745,9 @@ fn manifest_patch(manifest: &Manifest) -> Option<String> {
                 pod_fields(edit)?
             )
         }
+        Manifest::Volume(_) => format!(
+            r#"{{"metadata":{{"annotations":{{{LAST_APPLIED}}},"finalizers":null}},"spec":{{"persistentVolumeReclaimPolicy":"Retain","claimRef":{{"uid":null,"resourceVersion":null}}}}}}"#
+        ),
         Manifest::Claim(_, ClaimEdit::Rebind) => {
             format!(
                 r#"{{"metadata":{{"ownerReferences":null,"annotations":{{{LAST_APPLIED},{UNBOUND}}}}}}}"#

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use tsunagu_convert::{ObjectRef, VolumeRef, name};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
-    Claim, ClaimRef, ClaimSpec, Command, Eta, Goal, HOSTNAME, Label, LossKind, Pod, PodId, PodSpec,
+    Claim, ClaimRef, ClaimSpec, Command, Eta, Goal, HOSTNAME, Label, Pod, PodId, PodSpec,
     Requirement, Rule, StorageClass, Taint, TaintEffect, VolumeId, VolumeSpec, WorkloadId,
     WorkloadKind, WorkloadSpec, World, observed,
 };
@@ -57,9 +57,7 @@ impl Trial {
             times.push(reached.then(|| time - before.now()));
 
             let end = run.settle();
-            let losses = end.data_loss_since(before).into_iter();
-            let written_twice = losses.filter(|loss| loss.kind == LossKind::ConcurrentWriters);
-            corrupted.extend(written_twice.map(|loss| loss.volume));
+            corrupted.extend(end.corrupted_since(before));
             let terminated = before
                 .pods()
                 .filter(|(id, pod)| is_running(pod) && !end.pod(*id).is_some_and(is_running));
@@ -267,6 +265,9 @@ impl<'a> Simulation<'a> {
             | Action::Validate(_)
             | Action::CheckBound(_)
             | Action::Review(_)
+            | Action::CheckDriver { .. }
+            | Action::FindUsers(_)
+            | Action::Create(Manifest::Volume(_))
             | Action::Advice(_)
             | Action::ScaleBack(_)
             | Action::AwaitReady(..)

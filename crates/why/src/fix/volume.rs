@@ -4,8 +4,9 @@ use crate::diagnostic::action::{Action, Advice, ClaimEdit, Manifest};
 use crate::diagnostic::plan::PlannedStep;
 use crate::diagnostic::{ManualStep, Plan};
 use crate::text::localized;
+use std::collections::BTreeMap;
 use tsunagu_convert::shell::{RETAIN_PATCH, cluster_options, is_plain, patch, safe_name, save};
-use tsunagu_convert::{Index, ObjectRef, VolumeRef};
+use tsunagu_convert::{Index, ObjectRef, VolumeRef, is_accessible};
 use tsunagu_effects::{Change, Destination, Effects};
 use tsunagu_parser::observed::{
     Claim, ClaimStatus, Kind, Observation, ObservedState, Volume, non_empty,
@@ -51,6 +52,7 @@ pub(crate) fn return_to_released(index: &Index<'_>, claim: &Claim) -> Option<Pla
             && other.status.is(ClaimStatus::Bound)
             && let Some(earlier) = earlier_volume(index, namespace, other.name(), None)
         {
+            can_return(index, other, &earlier).then_some(())?;
             moves.push((VolumeRef::of(non_empty(&other.volume)?, other), earlier));
         }
     }
@@ -89,45 +91,84 @@ pub(crate) fn return_to_released(index: &Index<'_>, claim: &Claim) -> Option<Pla
         plan.steps.push(step);
     }
 
-    let destination = |plan: &Plan, claim: &ObjectRef| {
+    let destinations = |plan: &Plan| {
         let changes = Vec::from_iter(plan.iter().flat_map(Action::changes));
-        let mut bindings = Effects::of(index, &changes).bindings.into_iter();
-        bindings.find_map(|binding| (binding.claim == *claim).then_some(binding.after))
+        let bindings = Effects::of(index, &changes).bindings.into_iter();
+        BTreeMap::from_iter(bindings.map(|binding| (binding.claim, binding.after)))
     };
+    let without_recreating = destinations(&plan);
     for (_, VolumeRef { name, claim }) in &moves {
-        if destination(&plan, claim).is_none_or(|it| it == Destination::Missing) {
+        if (without_recreating.get(claim)).is_none_or(|it| *it == Destination::Missing) {
             plan.recreate(Manifest::Claim(
                 claim.clone(),
                 ClaimEdit::Bind(name.clone()),
             ));
         }
-        (destination(&plan, claim)? == Destination::Volume(name.clone())).then_some(())?;
     }
-    Some(plan)
+    let destinations = destinations(&plan);
+    let arrives =
+        |it: &VolumeRef| destinations.get(&it.claim) == Some(&Destination::Volume(it.name.clone()));
+    moves
+        .iter()
+        .all(|(_, earlier)| arrives(earlier))
+        .then_some(plan)
+}
+
+/// Returns whether the pods of a PVC can move from its PV to `earlier`: that is the older one, so
+/// that the move does not undo itself, and a Ready node can access it.
+fn can_return(index: &Index<'_>, claim: &Claim, earlier: &VolumeRef) -> bool {
+    let input = index.observed;
+    let Some(earlier) = input.volumes.get("", &earlier.name) else {
+        return false;
+    };
+    let created = |volume: &Volume| volume.meta.creation_timestamp.timestamp;
+    let times = created(earlier).zip(index.volume_of(claim).and_then(created));
+    let mut nodes = input.nodes.iter().filter(|node| !node.is_not_ready());
+    times.is_none_or(|(earlier, current)| earlier <= current)
+        && (!input.lists(Kind::Node) || nodes.any(|node| is_accessible(earlier, node)))
 }
 
 /// Returns the plan for PVs that are about to disappear: keep their volumes, and create them again.
 pub(crate) fn recreate_volumes(input: &ObservedState, volumes: &[&Volume]) -> Plan {
     let options = cluster_options(input);
+    // The PV may be gone right after the patch, so it is saved first.
     let retain = |volume: &&Volume| {
         let name = &volume.meta.name;
-        // The PV may be gone right after the patch, so one command also saves it.
-        let command = safe_name(name).map(|name| {
-            let retain = patch(&format!("pv {name}"), RETAIN_PATCH);
-            let file = format!("tsunagu.pv.{name}.yaml");
-            save(&format!("kubectl {retain} -o yaml{options}"), &file)
-        });
-        let instruction = localized!(
-            "データを残すため、PV {name} を Retain にし、そのマニフェストを保存します。",
-            "To keep the data, set PV {name} to Retain, and save its manifest."
-        );
-        let advice = Advice {
-            manual: None,
-            command,
-            changes: vec![Change::Retain(VolumeRef::from_volume(volume))],
-            ..Advice::new(ManualStep::Other)
+        let retain = safe_name(name).map(|name| patch(&format!("pv {name}"), RETAIN_PATCH));
+        let step = |instruction, command, changes| {
+            let advice = Advice {
+                manual: None,
+                command,
+                changes,
+                ..Advice::new(ManualStep::Other)
+            };
+            PlannedStep::supporting(instruction, advice)
         };
-        PlannedStep::supporting(instruction, advice)
+        let file = format!("tsunagu.pv.{name}.yaml");
+        let copy = |it| {
+            save(
+                &format!("kubectl {it} --dry-run=client -o yaml{options}"),
+                &file,
+            )
+        };
+        [
+            step(
+                localized!(
+                    "PV {name} のマニフェストを保存します。",
+                    "Save the manifest of PV {name}."
+                ),
+                retain.as_ref().map(copy),
+                Vec::new(),
+            ),
+            step(
+                localized!(
+                    "データを残すため、PV {name} を Retain にします。",
+                    "To keep the data, set PV {name} to Retain."
+                ),
+                retain.map(|it| format!("kubectl {it}{options}")),
+                vec![Change::Retain(VolumeRef::from_volume(volume))],
+            ),
+        ]
     };
     let release = |volume: &&Volume| {
         let (name, finalizers) = (&volume.meta.name, volume.meta.foreign_finalizers()?);
@@ -154,6 +195,6 @@ pub(crate) fn recreate_volumes(input: &ObservedState, volumes: &[&Volume]) -> Pl
         "Once a PV is gone, recreate it with the same name and volumeHandle: use the saved manifest, without claimRef.uid and finalizers."
     );
     let recreate = PlannedStep::main(recreate, Advice::new(ManualStep::Other));
-    let steps = volumes.iter().map(retain);
+    let steps = volumes.iter().flat_map(retain);
     Plan::from_steps((steps.chain(volumes.iter().filter_map(release))).chain([recreate]))
 }

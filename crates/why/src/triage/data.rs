@@ -9,10 +9,9 @@ use crate::fix;
 use crate::simulation::Resolution;
 use crate::text::localized;
 use tsunagu_convert::text::{format_english_list, format_list};
-use tsunagu_convert::{ObjectRef, VolumeRef};
+use tsunagu_convert::{Index, ObjectRef, VolumeRef};
 use tsunagu_effects::{Change, Effects};
 use tsunagu_i18n::Text;
-use tsunagu_model::volume::ReclaimPolicy;
 use tsunagu_parser::observed::{Claim, ClaimStatus, Kind, Observation, Volume, lines, non_empty};
 
 /// Adds the threats to the data of an object to its diagnostic. `diagnostic` is `None` if the
@@ -37,6 +36,12 @@ pub(super) fn check(
     diagnostic = deleted_volumes(evidence, subject, &claims).or(diagnostic);
     for claim in claims {
         diagnostic = with_stranded_volume(evidence, claim, diagnostic);
+        if diagnostic
+            .as_ref()
+            .is_none_or(|it| it.resolution == Resolution::Healthy)
+        {
+            diagnostic = unused_reservation(evidence, claim).or(diagnostic);
+        }
         let volume = evidence.index.volume_of(claim);
         if let Some((diagnostic, volume)) = diagnostic.as_mut().zip(volume)
             && volume.is_terminating()
@@ -95,7 +100,7 @@ fn deleted_volumes(
             .with_reason(reason)
             .about(&objects)
             .citing(&[(deleted.line, deleted.line)]);
-        if !volume.reclaim.is(ReclaimPolicy::Retain) {
+        if is_about_to_be_deleted(&evidence.index, volume) {
             diagnostic.deletes.push(Kind::Pv.format_object(name));
             diagnostic.alert = localized!(
                 "データが失われます: ドライバーがボリュームを削除しようとしています。",
@@ -143,7 +148,7 @@ fn with_stranded_volume(
             .about(&objects)
             .citing(&[lines(&volume.status)]),
         None => {
-            let stranded = report_released(volume);
+            let stranded = report_released(&evidence.index, volume);
             let reclaim = fix::reclaim(&evidence.index, namespace, claim_name);
             let fixes = match fix::return_to_released(&evidence.index, claim) {
                 Some(plan) => vec![plan],
@@ -177,8 +182,43 @@ fn with_stranded_volume(
     Some(diagnostic)
 }
 
+/// Reports a PV that is reserved for a PVC that has been bound to another one.
+fn unused_reservation(evidence: &Evidence<'_>, claim: &Claim) -> Option<Diagnostic> {
+    let (claim_name, bound) = (claim.name(), non_empty(&claim.volume)?);
+    let mut volumes = evidence
+        .index
+        .unbound_volumes(&claim.meta.namespace, claim_name);
+    let volume = volumes.find(|it| !it.is_released() && it.meta.name != bound)?;
+    let name = &volume.meta.name;
+    let finding = localized!(
+        "PV {name} は PVC {claim_name} のために予約されていますが、その PVC は別の PV を使っています。",
+        "PV {name} is reserved for PVC {claim_name}, which uses another PV."
+    );
+    let reason = localized!(
+        "PVC が予約済みの PV にバインドされるのは、その PV が要求されたサイズとモードを満たす場合だけです。",
+        "A PVC binds to a reserved PV only if that has the requested size and modes."
+    );
+    let released = report_released(&evidence.index, volume);
+    let object = Kind::Pvc.format_object(claim_name);
+    let diagnostic = Diagnostic::new(object, Resolution::Unknown, Cause::ReleasedPv, finding)
+        .with_reason(reason)
+        .about(&[Kind::Pv.format_object(name)])
+        .citing(&[lines(&volume.status)]);
+    Some(Diagnostic {
+        outlook: released.outlook,
+        fixes: released.fixes,
+        ..diagnostic
+    })
+}
+
+/// Returns whether the data on a PV without a PVC is deleted even if nobody acts.
+fn is_about_to_be_deleted(index: &Index<'_>, volume: &Volume) -> bool {
+    let effects = Effects::of(index, &[Change::Unblock(ObjectRef::from_object(volume))]);
+    (effects.deletes()).contains(&Kind::Pv.format_object(&volume.meta.name))
+}
+
 /// Reports a Released PV, whose data no pod can use.
-pub(super) fn report_released(volume: &Volume) -> Diagnostic {
+pub(super) fn report_released(index: &Index<'_>, volume: &Volume) -> Diagnostic {
     let name = &volume.meta.name;
     let object = Kind::Pv.format_object(name);
     let finding = localized!(
@@ -211,12 +251,18 @@ pub(super) fn report_released(volume: &Volume) -> Diagnostic {
         ),
         localized!(
             "PV の spec.claimRef をその PVC の Namespace と名前だけに書き換えます。コピー先のワークロードを停止してから、データをコピーし、再び起動します。",
-            "Set the PV's spec.claimRef to just the namespace and name of that PVC. Stop the workload while you copy the data to it."
+            "Set the PV's spec.claimRef to just the namespace and name of that PVC. Stop the workload, copy the data, and start it again."
         ),
     ];
-    let steps = steps.map(|text| PlannedStep::main(text, Advice::new(ManualStep::Other)));
-    diagnostic.fixes = vec![Plan::from_steps(steps)];
-    if volume.reclaim.is(ReclaimPolicy::Delete) {
+    let [create, copy] = steps;
+    let stop = Advice {
+        possible_changes: vec![Change::Scale(ObjectRef::new(Kind::Other, "", ""), 0)],
+        ..Advice::new(ManualStep::Other)
+    };
+    let create = PlannedStep::main(create, Advice::new(ManualStep::Other));
+    diagnostic.fixes = vec![Plan::from_steps([create, PlannedStep::main(copy, stop)])];
+    if volume.reclaim.is_some() && is_about_to_be_deleted(index, volume) {
+        diagnostic.deletes.push(object);
         diagnostic.outlook = Some(localized!(
             "回収ポリシーが Delete のため、データは削除されようとしています。",
             "Its reclaim policy is Delete, so the data is about to be deleted."

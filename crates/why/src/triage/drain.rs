@@ -10,8 +10,10 @@ use crate::evidence::{Evidence, PodLifecycle, is_driver_name};
 use crate::simulation::Resolution;
 use crate::text::localized;
 use std::collections::BTreeMap;
+use tsunagu_convert::ObjectRef;
 use tsunagu_convert::is_accessible;
 use tsunagu_convert::shell::{cluster_options, is_object_name, namespace_option, patch, safe_name};
+use tsunagu_effects::Change;
 use tsunagu_i18n::Text;
 use tsunagu_parser::observed::{DisruptionBudget, Kind, Node, ObservedState, Pod, lines};
 use tsunagu_parser::unnamed::Unnamed;
@@ -250,6 +252,7 @@ fn relax(
 ) -> Plan {
     let budget = budget.and_then(safe_name).unwrap_or("PDB_NAME");
     let namespace = safe_name(namespace).unwrap_or("NAMESPACE");
+    let drain = node.map(|node| Change::Evict(ObjectRef::new(Kind::Node, "", node)));
     let node = node.and_then(safe_name).unwrap_or("NODE_NAME");
     let options = cluster_options(observed);
     let check = localized!(
@@ -267,6 +270,8 @@ fn relax(
     let patch = patch(&format!("pdb {budget} -n {namespace}"), RELAXED_SPEC);
     let relax = Advice {
         command: Some(format!("kubectl {patch}{options}")),
+        // The drain may still be waiting.
+        possible_changes: drain.into_iter().collect(),
         ..Advice::new(ManualStep::Other)
     };
     let mut plan = Plan::from_steps([

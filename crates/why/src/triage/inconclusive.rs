@@ -47,7 +47,7 @@ pub(super) fn diagnose_unexplained(
         .volumes
         .iter()
         .filter(|volume| volume.status.is(VolumeStatus::Failed))
-        .filter_map(diagnose_volume);
+        .filter_map(|volume| diagnose_volume(evidence, volume));
     let mut unexplained: Vec<Diagnostic> = pods
         .chain(claims)
         .chain(volumes)
@@ -268,11 +268,11 @@ pub(super) fn diagnose_claim(evidence: &Evidence<'_>, claim: &Claim) -> Option<D
 }
 
 /// Diagnoses a PV that is not Terminating but may be unhealthy.
-pub(super) fn diagnose_volume(volume: &Volume) -> Option<Diagnostic> {
+pub(super) fn diagnose_volume(evidence: &Evidence<'_>, volume: &Volume) -> Option<Diagnostic> {
     let name = &volume.meta.name;
     match volume.status.value() {
         Some(VolumeStatus::Bound | VolumeStatus::Available) => None,
-        Some(VolumeStatus::Released) => Some(super::data::report_released(volume)),
+        Some(VolumeStatus::Released) => Some(super::data::report_released(&evidence.index, volume)),
         Some(status) => Some(inconclusive(
             Kind::Pv,
             &volume.meta,

@@ -1,6 +1,6 @@
 //! Tests of how a cause is chosen from all the evidence, and of the fixes that can be pasted.
 
-use crate::support::{assert_contains, diagnose, report};
+use crate::support::{assert_contains, diagnose, recorded_dump, report};
 use strum::VariantArray;
 use tsunagu_catalog::{catalog, common_errors};
 use tsunagu_why::{Cause, LocalizedDiagnostic};
@@ -298,4 +298,25 @@ fn kubectl_is_not_suggested_if_the_api_server_is_down() {
             "{found:?}"
         );
     }
+}
+
+#[test]
+fn a_pod_waits_for_the_pvc_that_does_not_wait_for_it() {
+    let diagnostic = diagnose(&recorded_dump("second-template-class-missing"));
+    assert_contains(
+        &diagnostic.headline,
+        "PVC wal-db-0 requests StorageClass gp3",
+    );
+}
+
+#[test]
+fn a_later_scheduling_attempt_rules_out_an_error_about_an_ephemeral_volume() {
+    let diagnostic = diagnose(&recorded_dump("ephemeral-conflict-resolved"));
+    assert_eq!(diagnostic.rule, None);
+    assert!(
+        diagnostic.fixes[0]
+            .commands
+            .iter()
+            .any(|it| it.contains("uncordon"))
+    );
 }

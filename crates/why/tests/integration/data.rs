@@ -154,7 +154,7 @@ fn a_released_volume_that_is_being_deleted_is_retained_first() {
         let diagnostic = only_answer(&input, object);
         assert_starts_with(&diagnostic.headline, "Data will be lost");
         let fix = &diagnostic.fixes[0];
-        assert!(fix.commands[0].contains(RETAIN) && fix.description.contains("volumeHandle"));
+        assert!(fix.commands[1].contains(RETAIN) && fix.description.contains("volumeHandle"));
     }
 }
 
@@ -486,7 +486,7 @@ fn scaling_to_zero_announces_the_ephemeral_volumes() {
 fn the_finalizer_that_keeps_a_terminating_pv_is_named() {
     let fix = first_fix("terminating-pv-finalizer-not-named", "deploy/gallery");
     assert_contains(&instructions(&fix), "finalizer backup.example.com/protect");
-    assert_commands(&fix, &[RETAIN, "/metadata/finalizers"]);
+    assert_commands(&fix, &["--dry-run=client", RETAIN, "/metadata/finalizers"]);
 }
 
 #[test]
@@ -510,6 +510,7 @@ fn the_released_pv_of_another_application_is_not_called_earlier_data() {
         "",
     );
     let warnings = Vec::from_iter(answer.fixes.iter().flat_map(warnings));
+    assert_eq!(answer.fixes.len(), 2);
     assert!(!warnings.concat().contains("earlier"), "{warnings:#?}");
 }
 
@@ -524,4 +525,63 @@ fn a_fix_that_needs_a_failing_driver_starts_with_that_driver() {
         "local.csi.example that is failing for pod/witness",
     );
     assert_eq!(fix.recovery_secs, None);
+}
+
+#[test]
+fn a_terminating_pv_is_saved_before_its_pvc_goes() {
+    let input = recorded_dump("pvc-and-pv-terminating");
+    let fixes = report(&input).items.remove(0).fixes;
+    assert_commands(&fixes[0], &[RETAIN]);
+    assert_commands(&fixes[1], &[RETAIN, "> tsunagu.pv.", "delete pod"]);
+    assert_eq!(fixes[1].strands.len(), 1);
+    assert_contains(&warnings(&fixes[1]).concat(), "disappears with the PVC");
+}
+
+#[test]
+fn a_pv_is_reserved_only_along_with_the_deletion_of_its_pod() {
+    // The catalog's fix for this error is `kubectl rollout restart`, which OnDelete ignores.
+    let input = recorded_dump("rollout-and-deleted-pvc")
+        + "$ kubectl logs db-0 -n seed-10106\ndf: '/data': Transport endpoint is not connected\n";
+    let fixes = report(&input).items.into_iter().flat_map(|it| it.fixes);
+    let mut scripts = fixes.map(|fix| fix.commands.join("\n"));
+    let script = scripts.find(|it| it.contains("rollout restart")).unwrap();
+    assert_contains(&script, RESERVE);
+    assert_contains(&script, "delete pod db-0");
+}
+
+#[test]
+fn a_template_is_corrected_before_its_pod_is_deleted() {
+    let fix = first_fix("terminating-pvc-outdated-template", "pvc/data-db-0");
+    assert_contains(fix.commands.last().unwrap(), "delete pod db-0");
+    assert_starts_with(&fix.description, "Roll back");
+}
+
+#[test]
+fn a_reserved_pv_that_its_pvc_did_not_get_is_reported() {
+    let answer = only_answer(&recorded_dump("reserved-pv-not-used"), "");
+    assert_contains(
+        &answer.headline,
+        "is reserved for PVC data-db-0, which uses another PV",
+    );
+}
+
+#[test]
+fn pods_are_not_moved_to_a_released_pv_that_is_newer_or_on_no_node() {
+    let input = recorded_dump("pod-healthy-while-data-on-released-pv");
+    for (from, to) in [
+        ("zone-", "gone-"),
+        ("creationTimestamp: '20", "creationTimestamp: '21"),
+    ] {
+        let items = input
+            .split("\n- ")
+            .map(|item| match item.contains("phase: Released") {
+                true => item.replace(from, to),
+                false => item.into(),
+            });
+        let fixes = report(&Vec::from_iter(items).join("\n- "))
+            .items
+            .remove(0)
+            .fixes;
+        assert!(fixes[0].commands.is_empty(), "{from}: {fixes:#?}");
+    }
 }

@@ -482,7 +482,8 @@ fn uses_deleted_object(lines: &[&str]) -> bool {
                 namespace.unwrap_or(&"").to_string(),
                 format!("{kind}.{name}"),
             );
-            if command.contains("--dry-run=server") {
+            // A StatefulSet gives the new pod the name of the deleted one.
+            if command.contains("--dry-run=server") || command.contains("--for=condition=Ready") {
                 continue;
             }
             if verb == "create" && kind == "-f" {
@@ -503,8 +504,6 @@ fn violated_rule(fix: &LocalizedFix, is_known_error: bool) -> Option<&'static st
     let mut lines = command_lines(fix);
     // The catalog also has commands for nodes and clouds, which its build checks.
     lines.retain(|line| !is_known_error || line.contains("kubectl"));
-    // A StatefulSet gives the new pod the name of the deleted one.
-    lines.retain(|line| !line.contains("--for=condition=Ready"));
     let has = |fragment: &str| lines.iter().any(|line| line.contains(fragment));
     let is_blocking = |line: &str| line.contains("kubectl delete") || line.contains("kubectl wait");
     let is_namespaced = |line: &str| {
@@ -520,7 +519,7 @@ fn violated_rule(fix: &LocalizedFix, is_known_error: bool) -> Option<&'static st
             r#""claimRef":{"uid":null"#,
         ]
         .iter()
-        .any(|fragment| line.contains(fragment))
+        .any(|fragment| line.contains(fragment) && !line.contains("--dry-run=client"))
     };
     let rules = [
         (
@@ -987,7 +986,7 @@ fn an_interrupted_rebinding_is_resumed() {
 fn a_released_pv_that_is_not_deleted_yet_can_still_be_retained() {
     let input = recorded_dump("pvc-deleted-pv-retained")
         .replace("ReclaimPolicy: Retain", "ReclaimPolicy: Delete");
-    assert_contains(&diagnose(&input).fixes[0].commands[0], RETAIN);
+    assert_commands(&diagnose(&input).fixes[0], &[RETAIN, "/spec/claimRef/uid"]);
 }
 
 #[test]

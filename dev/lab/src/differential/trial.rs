@@ -42,7 +42,7 @@ impl Outcome {
         if let Some(volume) = lost.iter().find(|volume| !announced.contains(volume)) {
             self.findings.push(Finding::UnannouncedLoss);
             self.detail += &format!("; lost {volume}");
-        } else if !lost.is_empty() {
+        } else if !lost.is_empty() && !self.findings.contains(&Finding::AnnouncedLoss) {
             self.findings.push(Finding::AnnouncedLoss);
         }
         self

@@ -262,12 +262,12 @@ fn check_diagnosis(
         let deleted = after.deleted_since(before);
         let mut replaced = after.replaced_since(before);
         replaced.retain(|volume| !deleted.contains(volume));
-        let announced = [&fix.deletes[..], &fix.strands].concat();
         Outcome::new(
             finding,
             format!("{query}: {result} after fix {}: {}", rank + 1, fix.summary),
         )
-        .with_losses(&[deleted, replaced].concat(), &announced)
+        .with_losses(&deleted, &fix.deletes)
+        .with_losses(&replaced, &[&fix.deletes[..], &fix.strands].concat())
     })?;
     if !is_executable(&diagnosis.fixes[0]) {
         outcome.findings.push(Finding::FirstFixManual);

@@ -324,8 +324,10 @@ impl World {
     }
 
     fn first_unbound_claim(&self, pod: &Pod) -> Option<ClaimId> {
-        let mut claims = self.claims_of(pod).flatten();
-        claims.find(|claim| !self.claims[claim.index()].bound)
+        let claims = self.claims_of(pod).flatten();
+        let unbound = claims.filter(|claim| !self.claims[claim.index()].bound);
+        // A PVC that waits for the pod is not what the pod waits for, if there is another.
+        unbound.min_by_key(|claim| self.waits_for_consumer(&self.claims[claim.index()]))
     }
 
     /// Appends the reason why a PVC is Pending or Lost.

@@ -1,11 +1,11 @@
 //! Predicts what an action does to the pods and volumes of a cluster.
 
 use super::chain::Blocker;
-use super::data_loss::DataLoss;
 use super::forecast::{Eta, Forecast, HORIZON};
 use crate::Model;
 use crate::cluster::api::command::Command;
 use crate::cluster::api::event::EventKind;
+use crate::cluster::api::id::VolumeId;
 use crate::cluster::api::id::{ClaimId, PodId, WorkloadId};
 use crate::cluster::api::object::Pod;
 use crate::cluster::api::placement::Placement;
@@ -45,8 +45,8 @@ pub struct Impact {
     /// If a scaled workload does not reach its replica count in some run, the final state of that
     /// run and the blockers.
     pub incomplete_scale: Option<(Arc<World>, Vec<Blocker>)>,
-    /// Data that is lost in at least one run.
-    pub data_loss: BTreeSet<DataLoss>,
+    /// The PVs that two pods write to at once in at least one run.
+    pub corrupted: BTreeSet<VolumeId>,
     /// The highest priority among the new pods that were unschedulable at some point and eligible
     /// to preempt other pods.
     pub preemptor_priority: Option<i32>,
@@ -173,7 +173,7 @@ impl Impact {
 
     /// Merges the data loss and incomplete actions of one run.
     fn record_run(&mut self, before: &World, end: &Arc<World>, disruption: &Disruption) {
-        self.data_loss.extend(end.data_loss_since(before));
+        self.corrupted.extend(end.corrupted_since(before));
         let pods = before.pods().map(|(id, _)| id);
         self.removed_pods
             .extend(pods.filter(|id| end.pods[id.index()].removed));

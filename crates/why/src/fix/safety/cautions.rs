@@ -52,8 +52,7 @@ impl Check<'_, '_> {
                 "PVCs that the node's pods own, such as ephemeral volumes, are deleted with them."
             )));
         }
-        // A Terminating PV is removed along with its PVC, and cannot be rebound.
-        if !effects.released.is_empty() && self.subject.kind != Kind::Pv {
+        if !effects.released.is_empty() {
             self.plan.notes.push(rebind_instructions());
         }
     }
@@ -67,7 +66,7 @@ impl Check<'_, '_> {
         if !effects.unretained_sets.is_empty() {
             cautions.push(localized!(
                 "whenScaled: Delete の StatefulSet は、スケールダウンすると PVC が削除されるため、先に確認してください。",
-                "Scaling down a StatefulSet with whenScaled: Delete deletes its PVCs, so check that first."
+                "A StatefulSet with whenScaled: Delete loses its PVCs. Check that first."
             ));
         }
         let is_next = |claim: &&ObjectRef| {
@@ -102,7 +101,7 @@ impl Check<'_, '_> {
     fn downtime_cautions(&self, effects: &Effects<'_>) -> Vec<Text> {
         let outages = effects.outages.iter().map(|outage| outage.description());
         // The risk of a catalog rule already says that its fix stops pods.
-        if self.plan.iter().any(|action| action.advice().is_some()) && self.plan.rule.is_some() {
+        if self.plan.rule.is_some() {
             return outages.collect();
         }
         // The input may have only some of a workload's pods, so name the workload instead.
@@ -182,7 +181,12 @@ impl Check<'_, '_> {
     /// changes, which the user has to review first.
     fn omit_commands_if_paused(&mut self) {
         for step in &mut self.plan.steps {
-            let target = step.action.rollout_target();
+            let changes = step.action.changes();
+            let restarted = changes.iter().find_map(|change| match change {
+                Change::Restart(_) => change.workload(),
+                _ => None,
+            });
+            let target = step.action.rollout_target().or(restarted);
             let workload = target.and_then(|it| it.find(self.input.workloads(it.kind)));
             if let Some(workload) = workload.filter(|workload| workload.paused) {
                 let name = &workload.meta.name;

@@ -14,11 +14,19 @@ use std::collections::BTreeSet;
 use tsunagu_convert::coverage::Gap;
 use tsunagu_convert::{ObjectRef, VolumeRef};
 use tsunagu_effects::{
-    Change, Destination, Effects, LossCause, LossKind, Reversal, Stop, Unobserved,
+    Binding, Change, Destination, Effects, Loss, LossCause, LossKind, Reversal, Stop, Unobserved,
 };
 use tsunagu_model::cluster::Command;
-use tsunagu_parser::observed::{Kind, Observation};
+use tsunagu_model::volume::AccessMode;
+use tsunagu_parser::observed::{Claim, Kind, Observation, text};
 use tsunagu_parser::unnamed::is_unnamed;
+
+/// The gRPC codes with which, by the CSI specification, a driver rejects one particular volume.
+const VOLUME_ERRORS: [&str; 3] = [
+    "code = NotFound",
+    "code = InvalidArgument",
+    "code = FailedPrecondition",
+];
 
 impl Check<'_, '_> {
     pub(super) fn add_precautions(&mut self) {
@@ -32,6 +40,7 @@ impl Check<'_, '_> {
         self.keep_scaling_harmless(&unprotected);
         self.restore_pods();
         self.restore_claims();
+        self.save_terminating_volumes(&unprotected);
         self.order_steps();
         self.await_driver(&unprotected);
 
@@ -115,17 +124,21 @@ impl Check<'_, '_> {
             .filter_map(|it| it.find(&self.input.claims));
         let volumes = claims.filter_map(|claim| self.index.volume_of(claim));
         own.extend(Vec::from_iter(volumes.map(ObjectRef::from_object)));
-        let step = effects.failing_calls.iter().find_map(|gap| match gap {
-            Gap::DriverFailing { driver, object, .. } if own.iter().all(|it| it.kind.format_object(&it.name) != *object) => {
-                let instruction = localized!(
-                    "この対処に必要な {driver} の操作が、{object} で失敗しています。ほかのボリュームにも影響するエラーであれば、先に解消します。",
-                    "This fix needs an operation of {driver} that is failing for {object}. If that error can affect other volumes, fix it first."
-                );
-                Some(PlannedStep::supporting(instruction, Advice::new(ManualStep::RepairDriver)))
-            }
-            _ => None,
+        let own = Vec::from_iter(own.iter().map(|it| it.kind.format_object(&it.name)));
+        let step = effects.failing_calls.iter().find_map(|gap| {
+            let Gap::DriverFailing {
+                driver,
+                object,
+                error,
+            } = gap.clone()
+            else {
+                return None;
+            };
+            let is_about_volume = VOLUME_ERRORS.iter().any(|code| error.contains(code));
+            (!is_about_volume && !own.contains(&object))
+                .then_some(Action::CheckDriver { driver, object })
         });
-        self.plan.steps.splice(..0, step);
+        self.plan.prepend(step);
     }
 
     /// Returns its earlier data to each PVC that would get an empty volume, such as that of a
@@ -185,7 +198,10 @@ impl Check<'_, '_> {
                 Some(owner) => owner.is_none(),
                 None => !is_evicted && !is_unnamed(&pod.name) && infer_owner(&pod.name).is_none(),
             };
-            let is_saved = |action: &Action| matches!(action.inner(), Action::Save(it) | Action::Create(it) if *it.object() == pod);
+            let is_saved = |action: &Action| match action.inner() {
+                Action::Save(it) | Action::Create(it) => *it.object() == pod,
+                _ => false,
+            };
             if is_bare
                 && is_wanted
                 && (is_subject || !claims.is_empty())
@@ -198,39 +214,40 @@ impl Check<'_, '_> {
 
     /// Binds the PV of each PVC that is deleted as a side effect, and still needed, to a new PVC.
     fn restore_claims(&mut self) {
-        let (changes, effects) = (self.changes(), self.effects());
-        let rebound = effects
-            .bindings
-            .iter()
-            .filter(|it| !matches!(it.after, Destination::Volume(_)));
-        let mut volumes =
-            Vec::from_iter(rebound.filter_map(|it| Some((it.before.as_ref()?, Some(it)))));
-        // A PVC is restored also for a running pod that is not replaced, as the user may restore it.
-        let deleted = effects
-            .persistent_losses()
-            .filter(|it| it.kind == LossKind::Deleted);
-        for volume in deleted.map(|it| &it.volume).chain(&effects.released) {
-            let is_user = |it: &Stop<'_>| {
-                it.is_running && self.index.claims_of(&it.pod).contains(&volume.claim)
-            };
-            if effects.stops.iter().any(is_user)
-                && effects.bindings.iter().all(|it| it.claim != volume.claim)
-            {
-                volumes.push((volume, None));
+        let effects = self.effects();
+        let claims = self.lost_claims(&effects);
+        if claims.is_empty() {
+            return;
+        }
+        let mut changes = self.changes();
+        for (volume, binding) in &claims {
+            changes.push(Change::Reserve((*volume).clone()));
+            if binding.is_none_or(|it| it.after == Destination::Missing) {
+                changes.extend(Action::Create(rebinding(volume)).changes());
             }
         }
-        volumes.retain(|(volume, _)| !changes.contains(&Change::Delete(volume.claim.clone())));
-        for (volume, binding) in volumes {
+        let bindings = Effects::of(self.index, &changes).bindings.into_iter();
+        let rebound = bindings.filter(|it| matches!(it.after, Destination::Volume(_)));
+        let rebound = BTreeSet::from_iter(rebound.map(|it| it.claim));
+        let (claims, others): (Vec<_>, Vec<_>) = claims
+            .into_iter()
+            .partition(|(it, _)| rebound.contains(&it.claim));
+        let others = others.iter().filter(|(_, binding)| binding.is_some());
+        let mut misfits = others.filter_map(|(it, _)| self.input.volumes.get("", &it.name));
+        if let Some(volume) = misfits.find(|volume| !volume.is_terminating()) {
+            let name = &volume.meta.name;
+            self.plan.risks.push(RiskKind::SideEffect.risk(localized!(
+                "volumeClaimTemplates のサイズやモードが PV {name} に合いません。データを引き継ぐには、先に合わせて StatefulSet を再作成（--cascade=orphan）してください。",
+                "PV {name} lacks the size or mode in volumeClaimTemplates. To keep using it, first recreate the StatefulSet (--cascade=orphan) with matching ones."
+            )));
+        }
+
+        self.stop_users(&effects, claims.iter().map(|(volume, _)| &volume.claim));
+        for (volume, binding) in claims {
             let claim = &volume.claim;
-            let manifest = Manifest::Claim(claim.clone(), ClaimEdit::Rebind);
-            let is_missing = binding.is_none_or(|it| it.after == Destination::Missing);
-            if !self.can_rebind(volume, is_missing.then(|| Action::Create(manifest.clone()))) {
-                continue;
-            }
             self.plan.prepend([Action::ReserveVolume(volume.clone())]);
-            self.stop_users(&effects, claim);
-            if is_missing {
-                self.plan.recreate(manifest);
+            if binding.is_none_or(|it| it.after == Destination::Missing) {
+                self.plan.recreate(rebinding(volume));
                 continue;
             }
             if binding.is_some_and(|it| it.is_template_assumed) {
@@ -238,7 +255,11 @@ impl Check<'_, '_> {
                     claim.name_from(&self.subject.namespace),
                     script::file(claim),
                 );
-                self.plan.prepend([Action::Save(manifest)]);
+                self.plan.prepend([Action::Save(rebinding(volume))]);
+                self.plan.risks.push(RiskKind::DataLoss.risk(localized!(
+                    "StatefulSet の volumeClaimTemplates が PVC {name} より大きいサイズや別のモードを要求している場合、Pod は空のボリュームで起動します。先に比較してください。",
+                    "The pod gets an empty volume if the StatefulSet's volumeClaimTemplates ask for a larger size or another mode than PVC {name}. Compare them first."
+                )));
                 self.plan.risks.push(RiskKind::SideEffect.risk(localized!(
                     "StatefulSet が PVC {name} を再作成しない場合は、{file} から作成してください。",
                     "If no StatefulSet recreates PVC {name}, create it from {file}."
@@ -248,31 +269,103 @@ impl Check<'_, '_> {
         }
     }
 
-    /// Returns whether the next PVC would bind to its PV if that were reserved.
-    fn can_rebind(&self, volume: &VolumeRef, create: Option<Action>) -> bool {
-        let mut changes = self.changes();
-        changes.push(Change::Reserve(volume.clone()));
-        changes.extend(create.iter().flat_map(Action::changes));
-        let mut bindings = Effects::of(self.index, &changes).bindings.into_iter();
-        bindings.any(|it| it.claim == volume.claim && matches!(it.after, Destination::Volume(_)))
+    /// Returns the PVs whose PVCs go away as a side effect although they are needed, each with the
+    /// binding of the next PVC, if something refers to that.
+    fn lost_claims<'e, 's>(
+        &self,
+        effects: &'e Effects<'s>,
+    ) -> Vec<(&'e VolumeRef, Option<&'e Binding<'s>>)> {
+        let bindings = effects.bindings.iter();
+        let lost = bindings
+            .clone()
+            .filter(|it| !matches!(it.after, Destination::Volume(_)));
+        let mut claims =
+            Vec::from_iter(lost.filter_map(|it| Some((it.before.as_ref()?, Some(it)))));
+        // A running pod that is not replaced keeps its PVC too, as the user may restore the pod.
+        let running = effects.stops.iter().filter(|stop| stop.is_running);
+        let mut used = BTreeSet::from_iter(running.flat_map(|it| self.index.claims_of(&it.pod)));
+        for binding in bindings {
+            used.remove(&binding.claim);
+        }
+        let deleted = effects
+            .persistent_losses()
+            .filter(|it| it.kind == LossKind::Deleted);
+        let unbound = deleted.map(|it| &it.volume).chain(&effects.released);
+        claims.extend(
+            unbound
+                .filter(|it| used.contains(&it.claim))
+                .map(|it| (it, None)),
+        );
+
+        let changes = self.changes();
+        let deleted = BTreeSet::from_iter(changes.iter().filter_map(|change| match change {
+            Change::Delete(object) => Some(object),
+            _ => None,
+        }));
+        claims.retain(|(volume, _)| !deleted.contains(&volume.claim));
+        claims
     }
 
-    /// Deletes the pods that use a reserved PVC if only a rollout would replace them. No rollout
-    /// happens if the new template equals theirs, which would leave the PVC in the Lost phase.
-    fn stop_users(&mut self, effects: &Effects<'_>, claim: &ObjectRef) {
-        for stop in effects.stops.iter().filter(|stop| stop.is_running) {
-            let delete = Action::DeletePod(stop.pod.clone());
-            let mut rollouts = self
-                .plan
-                .iter()
-                .filter_map(|it| it.inner().rollout_target());
-            if rollouts.any(|workload| Some(workload) == stop.workload.as_ref())
-                && self.index.claims_of(&stop.pod).contains(claim)
-                && !self.plan.has(&delete)
-            {
-                drop(rollouts);
-                self.plan.push(delete);
+    /// Deletes the pods that use reserved PVCs, unless a step is sure to stop them. A rollout is
+    /// not: the new template may equal theirs, or the update strategy be OnDelete. A PVC is Lost
+    /// for as long as a pod keeps it after its PV is reserved.
+    fn stop_users<'c>(
+        &mut self,
+        effects: &Effects<'_>,
+        claims: impl Iterator<Item = &'c ObjectRef>,
+    ) {
+        let mut changes = Vec::from_iter(self.plan.iter().flat_map(Action::changes));
+        changes.retain(|change| !matches!(change, Change::Restart(_)));
+        let pods = |effects: &Effects<'_>| {
+            BTreeSet::from_iter(effects.stops.iter().map(|it| it.pod.clone()))
+        };
+        let mut uncertain = &pods(effects) - &pods(&Effects::of(self.index, &changes));
+        let is_complete = self.input.lists(Kind::Pod)
+            && (self.input.pods.in_namespace(&self.subject.namespace))
+                .all(|it| it.claims.is_some());
+        for claim in claims {
+            for user in self.index.users_of(claim) {
+                let pod = ObjectRef::from_object(user);
+                if uncertain.remove(&pod)
+                    && user.meta.deletion_requested_at.is_none()
+                    && text(&user.node) != Some("")
+                {
+                    self.plan.push(Action::DeletePod(pod));
+                }
             }
+            let observed = claim.find(&self.input.claims);
+            let is_shared = |it: &Claim| {
+                it.used_by.is_none()
+                    && it
+                        .modes
+                        .value()
+                        .is_none_or(|it| it.contains(AccessMode::ReadWriteMany))
+            };
+            if !is_complete && observed.is_some_and(is_shared) {
+                self.plan.prepend([Action::FindUsers(claim.clone())]);
+            }
+        }
+    }
+
+    /// Saves the PVs that disappear with their PVCs. Nothing else records where their storage is.
+    fn save_terminating_volumes(&mut self, effects: &Effects<'_>) {
+        let is_gone =
+            |it: &&Loss| (it.kind, it.cause) == (LossKind::Stranded, LossCause::TerminatingVolume);
+        for loss in effects.persistent_losses().filter(is_gone) {
+            let volume = ObjectRef::new(Kind::Pv, "", &loss.volume.name);
+            let (claim, file) = (
+                loss.volume.claim.name_from(&self.subject.namespace),
+                script::file(&volume),
+            );
+            let instruction = localized!(
+                "データが必要であれば、PV がなくなってから {file} で再作成し、それを spec.volumeName に指定した PVC {claim} を作成します。",
+                "If you need the data, recreate the PV from {file} once it is gone, and then PVC {claim} with that PV as its spec.volumeName."
+            );
+            self.plan.prepend([Action::Save(Manifest::Volume(volume))]);
+            let advice = Advice::new(ManualStep::Other);
+            self.plan
+                .steps
+                .push(PlannedStep::supporting(instruction, advice));
         }
     }
 
@@ -292,6 +385,11 @@ impl Check<'_, '_> {
             Action::ScaleBack(_) => 3,
             _ => 1,
         });
+        // A pod that is deleted before its template is corrected comes back with the wrong one.
+        let is_deletion = |step: &PlannedStep| matches!(step.action, Action::DeletePod(_));
+        if let Some(first) = plan.steps.iter().position(is_deletion) {
+            plan.steps[first..].sort_by_key(|step| step.action.rollout_target().is_none());
+        }
         for index in (0..plan.steps.len()).rev() {
             if let Action::Save(Manifest::Pod(pod, _)) = &plan.steps[index].action
                 && plan.iter().any(|action| action.recreates(pod))
@@ -309,4 +407,8 @@ impl Check<'_, '_> {
             !matches!(step.action.manual_effect(), Some(Command::DeleteQuota(..)))
         });
     }
+}
+
+fn rebinding(volume: &VolumeRef) -> Manifest {
+    Manifest::Claim(volume.claim.clone(), ClaimEdit::Rebind)
 }

@@ -48,6 +48,7 @@ pub(crate) fn find<'s>(evidence: &Evidence<'s>) -> Vec<Finding<'s>> {
     for event in observed.events.iter().rev() {
         if !is_diagnosed_elsewhere(event.message.kind)
             && !is_about_finished_expansion(evidence, event)
+            && !is_superseded_by_scheduler(evidence, event)
             && let Some(error) = evidence.match_event(event)
             && seen.insert((&error.rule().id, &event.namespace, &event.name))
         {
@@ -123,6 +124,22 @@ fn is_about_finished_expansion(evidence: &Evidence<'_>, event: &Event) -> bool {
             .claims
             .get(&event.namespace, &event.name)
             .is_some_and(|claim| !evidence.is_blocked(Subject::Claim(claim)))
+}
+
+/// Returns whether the scheduler has evaluated the nodes for a pod since an event about its
+/// scheduling or its ephemeral volumes. It gets that far only if the pod's PVCs are in order.
+fn is_superseded_by_scheduler(evidence: &Evidence<'_>, event: &Event) -> bool {
+    let is_attempt = |event: &Event| event.message.kind == MessageKind::Unschedulable;
+    let pod = evidence.observed.pods.get(&event.namespace, &event.name);
+    event.kind == Kind::Pod
+        && (is_attempt(event) || event.reason == "FailedBinding")
+        && pod.is_some_and(|pod| {
+            evidence.events_of(pod).any(|later| {
+                is_attempt(later)
+                    && event.is_older_than(later)
+                    && later.message.text.contains(" node(s) ")
+            })
+        })
 }
 
 /// The namespace, kind and name of a workload.
