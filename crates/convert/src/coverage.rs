@@ -571,16 +571,19 @@ impl<'a, 's> Coverage<'a, 's> {
             .claim_names()
             .map(|name| observed.claims.get(&pod.meta.namespace, name));
         for claim in claims.flatten() {
-            let class = text(&claim.class).and_then(|name| observed.classes.get("", name));
             let is_new = pod.ephemeral.contains(&claim.meta.name);
             match self.index.volume_of(claim).filter(|_| !is_new) {
                 Some(volume) => self.check_driver(text(&volume.driver), &[Attach, Mount]),
-                None => self.check_driver(
-                    class.and_then(|it| text(&it.provisioner)),
-                    &[Provision, Attach, Mount],
-                ),
+                None => self.check_class_driver(text(&claim.class).unwrap_or_default()),
             }
         }
+    }
+
+    /// Checks only that the driver of the StorageClass with this name can provide a new volume.
+    pub fn check_class_driver(&mut self, class: &str) {
+        let class = self.index.observed.classes.get("", class);
+        let driver = class.and_then(|class| text(&class.provisioner));
+        self.check_driver(driver, &[Provision, Attach, Mount]);
     }
 
     /// Reports each of a driver's operations that is failing, for whichever volume.

@@ -26,6 +26,8 @@ pub(crate) struct PodState<'s> {
     /// The PVCs that it is known to use.
     pub(crate) claims: Vec<ObjectRef>,
     is_running: bool,
+    /// Whether it has counted towards an outage.
+    was_down: bool,
     is_recreated: bool,
 }
 
@@ -47,6 +49,8 @@ pub(crate) struct Analysis<'a, 's> {
     pub(crate) deleted_namespaces: BTreeSet<String>,
     /// The pods that can start because a change unblocks them or their PVC.
     pub(crate) unblocked: Vec<&'s Pod>,
+    /// The StorageClasses of [`Change::Provision`].
+    pub(crate) classes: Vec<String>,
     /// The objects of [`Change::AssumePending`].
     pub(crate) pending: BTreeSet<ObjectRef>,
     /// The keys of the PVs that a change has set to Retain.
@@ -76,6 +80,7 @@ impl<'a, 's> Analysis<'a, 's> {
             workloads: BTreeMap::new(),
             deleted_namespaces: BTreeSet::new(),
             unblocked: Vec::new(),
+            classes: Vec::new(),
             pending: BTreeSet::new(),
             retained: BTreeSet::new(),
             reserved: BTreeMap::new(),
@@ -123,6 +128,7 @@ impl<'a, 's> Analysis<'a, 's> {
                 claim,
                 matches_volume,
             } => self.involve_claim(claim).recreate(*matches_volume),
+            Change::Provision(class) => self.classes.push(class.clone()),
             Change::CreateVolume => self.effects.unobserved.released = !self.input.lists(Kind::Pv),
             Change::RecreateVolume(volume) => self.recreate_volume(volume),
             Change::Retain(volume) => self.retain(volume),
@@ -229,6 +235,7 @@ impl<'a, 's> Analysis<'a, 's> {
                 claims: claims.clone(),
                 is_running: !self.is_unscheduled(&pod)
                     && observed.is_none_or(|pod| self.is_running(pod)),
+                was_down: false,
                 is_recreated: false,
             };
             self.pods.insert(pod.clone(), state);
@@ -271,7 +278,7 @@ impl<'a, 's> Analysis<'a, 's> {
 
     fn take_down(&mut self, pod: &ObjectRef, is_evicted: bool) {
         let state = self.involve_pod(pod, Fate::Related);
-        let is_up = state.is_running && state.fate != Fate::Stops;
+        let is_up = state.is_running && !std::mem::replace(&mut state.was_down, true);
         let running = state.observed.filter(|_| is_up);
         self.down.extend(running.map(|pod| (pod, is_evicted)));
     }
@@ -350,6 +357,7 @@ impl<'a, 's> Analysis<'a, 's> {
             return;
         }
         self.note_unlisted_pods(workload);
+        self.release_surplus_claims(workload);
         for pod in pods {
             if self.is_surplus(workload, &pod.name) {
                 self.involve_pod(&pod, Fate::Stops);

@@ -132,6 +132,9 @@ impl Analysis<'_, '_> {
 
     pub(crate) fn record_failing_calls(&mut self) {
         let mut coverage = Coverage::new(self.index);
+        for class in &self.classes {
+            coverage.check_class_driver(class);
+        }
         for pod in self
             .unblocked
             .iter()

@@ -79,6 +79,8 @@ pub enum Change {
         /// Whether its spec is written to match a PV that is reserved for it.
         matches_volume: bool,
     },
+    /// Some PVC requests a new volume from the StorageClass with this name.
+    Provision(String),
     /// A PV without data is created for some PVC.
     CreateVolume,
     /// A PV and its PVC are deleted, and created again for the same storage.

@@ -88,12 +88,25 @@ impl<'s> Analysis<'_, 's> {
             observed,
             volume: (!is_unbound).then_some(volume),
             is_absent,
-            deletion: (observed.is_some_and(Claim::is_terminating))
-                .then_some(LossCause::Terminating),
+            deletion: match observed {
+                Some(claim) if claim.is_terminating() => Some(LossCause::Terminating),
+                Some(claim) if self.has_deleted_owner(claim) => Some(LossCause::Owner),
+                _ => None,
+            },
             is_ephemeral: false,
             is_unprotected: false,
             creation: None,
         }
+    }
+
+    /// Returns whether a Terminating pod owns a PVC that is not one of its ephemeral volumes, as
+    /// after a scale-down. The pod may have terminated, so that it is no longer a replica.
+    fn has_deleted_owner(&self, claim: &Claim) -> bool {
+        let owner = claim.owner.value().filter(|owner| owner.kind == Kind::Pod);
+        let pod = owner.and_then(|it| self.input.pods.get(&claim.meta.namespace, &it.name));
+        pod.is_some_and(|pod| {
+            pod.meta.deletion_requested_at.is_some() && !pod.ephemeral.contains(&claim.meta.name)
+        })
     }
 
     /// Returns the StatefulSet that creates a PVC, and the template that it uses.
@@ -158,20 +171,39 @@ impl<'s> Analysis<'_, 's> {
 
     /// Deletes the PVCs of the replicas that a StatefulSet no longer has.
     pub(crate) fn delete_surplus_claims(&mut self, set: &ObjectRef, cause: LossCause) {
-        let is_of_replica = |claim: &&ObjectRef| match self.template_of(claim) {
-            Some((owner, _)) => owner == *set,
-            None => {
-                let prefix = claim.name.rsplit_once('-').map_or("", |(prefix, _)| prefix);
-                self.manifest(set).is_none() && prefix.ends_with(&format!("-{}", set.name))
-            }
-        };
-        let claims = self.claims.keys().filter(is_of_replica);
+        let claims = self.claims.keys().filter(|it| self.is_of_replica(set, it));
         let claims = claims.filter(|claim| self.is_surplus(set, &claim.name));
         for claim in Vec::from_iter(claims.cloned()) {
             let state = self.involve_claim(&claim);
             state.deletion.get_or_insert(cause);
             state.is_unprotected = true;
         }
+    }
+
+    /// Lets the Terminating PVCs of the replicas go that a StatefulSet no longer has, if the input
+    /// does not show their pods.
+    pub(crate) fn release_surplus_claims(&mut self, set: &ObjectRef) {
+        for claim in &self.index.terminating_claims {
+            let claim = ObjectRef::from_object(*claim);
+            if self.is_of_replica(set, &claim) && self.is_surplus(set, &claim.name) {
+                self.involve_claim(&claim).is_unprotected = true;
+            }
+        }
+    }
+
+    /// Returns whether a PVC belongs to a replica of a StatefulSet. Without the manifest of that,
+    /// its name decides.
+    fn is_of_replica(&self, set: &ObjectRef, claim: &ObjectRef) -> bool {
+        if let Some((owner, _)) = self.template_of(claim) {
+            return owner == *set;
+        }
+        let prefix = claim.name.rsplit_once('-').map_or("", |(prefix, _)| prefix);
+        set.kind == Kind::StatefulSet
+            && self.manifest(set).is_none()
+            && (claim.namespace.is_empty()
+                || set.namespace.is_empty()
+                || claim.namespace == set.namespace)
+            && prefix.ends_with(&format!("-{}", set.name))
     }
 
     /// A bound PV stays until its PVC is gone, so only the deletion of another one loses data.
@@ -248,13 +280,9 @@ impl<'s> Analysis<'_, 's> {
         }
     }
 
-    pub(crate) fn is_retained_by_change(&self, volume: &VolumeRef) -> bool {
-        self.retained.contains(&key(volume))
-    }
-
     pub(crate) fn is_retained(&self, volume: &VolumeRef) -> bool {
         let observed = self.input.volumes.get("", &volume.name);
-        self.is_retained_by_change(volume)
+        self.retained.contains(&key(volume))
             || observed.is_some_and(|it| it.reclaim.is(ReclaimPolicy::Retain))
     }
 
@@ -379,13 +407,17 @@ impl<'s> Analysis<'_, 's> {
             ObjectRef::new(Kind::Pod, &claim.namespace, name)
         });
         let exists = !is_removed && !state.is_absent;
+        let mut sets = self.workloads.keys();
+        let unseen_set =
+            sets.find(|it| self.is_of_replica(it, claim) && !self.is_surplus(it, &claim.name));
         let user = (replica.or_else(|| self.remaining_user(claim)))
+            .or_else(|| unseen_set.cloned())
             .or_else(|| self.template_user(claim).filter(|_| !exists))
             .or_else(|| (exists || state.creation.is_some()).then(|| claim.clone()))?;
         let is_template_assumed = !exists
             && state.creation.is_none()
             && template.is_none()
-            && self.may_have_template(claim, &user);
+            && (unseen_set.is_some() || self.may_have_template(claim, &user));
         let is_created = state.creation.is_some() || template.is_some() || is_template_assumed;
 
         let spec = (template.map(|(_, template)| template))

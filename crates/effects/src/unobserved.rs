@@ -68,9 +68,8 @@ impl Analysis<'_, '_> {
         let is_volume_known =
             observed.is_some_and(|volume| volume.status.is_some()) || self.input.lists(Kind::Pv);
         let stays_in_use = |pod: &&Pod| pod.is_ready() && !self.stops(pod);
-        let is_kept =
-            self.is_retained_by_change(volume) || self.holders(object).iter().any(stays_in_use);
-        !(is_kept || (is_claim_known && is_volume_known))
+        let is_known = is_claim_known && is_volume_known;
+        !is_known && !self.holders(object).iter().any(stays_in_use)
     }
 
     /// Returns whether a pod may be all that keeps a deleted namespace from deleting its PVs. The

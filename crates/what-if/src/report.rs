@@ -178,8 +178,9 @@ impl Report<'_, '_> {
     /// regardless of it.
     fn is_caused_by_action(&self, loss: &Loss) -> bool {
         let is_under_way = match loss.cause {
-            LossCause::Terminating => loss.kind == LossKind::PendingDeletion,
-            LossCause::TerminatingVolume => loss.kind == LossKind::PendingDeletion,
+            LossCause::Terminating | LossCause::TerminatingVolume => {
+                loss.kind == LossKind::PendingDeletion
+            }
             cause => cause == LossCause::Released,
         };
         let is_deleted = |it: &&Claim| it.name() == loss.volume.claim.name;

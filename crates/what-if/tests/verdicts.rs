@@ -1711,3 +1711,13 @@ fn a_taint_says_that_it_stops_all_replicas_at_once_but_a_drain_does_not() {
     }
     assert!(!cautions(drain_action("node-b")).contains("zookeeper"));
 }
+
+#[test]
+fn scaling_back_up_does_not_save_the_pvcs_that_a_terminating_replica_owns() {
+    let input = read(&recorded_dump("what-if-undo-scale-down"));
+    let prediction = what_if(&input, &scale("q1", 2), Lang::En).unwrap();
+    assert_eq!(
+        (prediction.verdict, prediction.deletes.len()),
+        (Verdict::Unsafe, 2)
+    );
+}

@@ -23,7 +23,7 @@ confirm:
     sets nodeName.
   ja: Pod に Node があるのにスケジューラーの Scheduled イベントがないこと、マニフェストに nodeName があることを確認します。
 fix:
-  en: Look for Terminating PVCs or PVs. To keep their data, set those PVs to Retain first.
+  en: Look for Terminating PVCs or PVs that your input lacks. If found, add them and rerun.
   ja: Terminating の PVC や PV を探します。データを残すには、先にその PV を Retain にします。
   command: kubectl get pvc,pv -n NAMESPACE
 then:

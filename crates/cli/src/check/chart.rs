@@ -26,6 +26,8 @@ const MAX_BYTES: u64 = 256 << 20;
 const MIN_ENTRY_BYTES: u64 = 8 << 10;
 /// The least that a dependency counts towards it.
 const MIN_DEPENDENCY_BYTES: u64 = 256 << 10;
+/// How many times a file that is parsed counts towards it.
+const PARSE_COST: u64 = 64;
 /// How deeply dependencies can be nested.
 const MAX_DEPTH: u8 = 4;
 
@@ -73,13 +75,16 @@ impl Copier {
         args: &Check,
     ) -> Result<(), RenderError> {
         self.copy_files(chart, target)?;
-        let vendored = repository::list(&chart.join("charts")).unwrap_or_default();
+        let mut vendored = Vec::new();
+        for path in repository::list(&chart.join("charts")).unwrap_or_default() {
+            let metadata = self.read_metadata(&path.join(CHART_FILE))?;
+            vendored.push((path, metadata["name"].clone()));
+        }
         for (file, lock) in [
             (CHART_FILE, "Chart.lock"),
             ("requirements.yaml", "requirements.lock"),
         ] {
-            let mut metadata = read_yaml(&chart.join(file));
-            self.charge(metadata.to_string().len() as u64)?;
+            let mut metadata = self.read_metadata(&chart.join(file))?;
             let dependencies = metadata
                 .get_mut("dependencies")
                 .and_then(Value::as_array_mut);
@@ -92,7 +97,7 @@ impl Copier {
                 else {
                     continue;
                 };
-                if vendored.iter().any(|path| provides(path, name)) {
+                if (vendored.iter()).any(|(path, own)| *own == name || is_package(path, name)) {
                     continue;
                 }
                 let subchart = target.join("charts").join(name);
@@ -158,6 +163,13 @@ impl Copier {
         Ok(())
     }
 
+    /// Like [`read_yaml`], but counts the file generously, since parsing is slower than copying.
+    fn read_metadata(&mut self, path: &Path) -> io::Result<Value> {
+        let bytes = path.metadata().map_or(0, |file| file.len());
+        self.charge((bytes * PARSE_COST).max(MIN_ENTRY_BYTES))?;
+        Ok(read_yaml(path))
+    }
+
     fn charge(&mut self, bytes: u64) -> io::Result<()> {
         self.bytes += bytes;
         (self.bytes <= MAX_BYTES)
@@ -180,21 +192,16 @@ fn is_chart_name(name: &str) -> bool {
             .all(|c| c.is_alphanumeric() || "-_.".contains(c))
 }
 
-/// Returns whether an entry of a `charts` directory is the chart `name`, or a package of it.
-fn provides(path: &Path, name: &str) -> bool {
+/// Returns whether an entry of a `charts` directory is a package of the chart `name`.
+fn is_package(path: &Path, name: &str) -> bool {
     let file = path.file_name().unwrap_or_default().to_string_lossy();
-    match file
+    let version = file
         .strip_suffix(".tgz")
-        .and_then(|file| file.strip_prefix(name))
-    {
-        Some(version) => {
-            !version
-                .trim_start_matches(['-', 'v'])
-                .starts_with(char::is_alphabetic)
-                && path.is_file()
-        }
-        None => read_yaml(&path.join(CHART_FILE))["name"] == name,
-    }
+        .and_then(|it| it.strip_prefix(name));
+    version.is_some_and(|it| {
+        !it.trim_start_matches(['-', 'v'])
+            .starts_with(char::is_alphabetic)
+    }) && path.is_file()
 }
 
 /// Creates a chart without templates.

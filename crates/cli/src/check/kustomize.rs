@@ -99,8 +99,8 @@ impl Kustomization {
         {
             // kustomize reads `tRUE` as a string, and converts `0x10` to "16".
             Some(localized!(
-                "数値、真偽値、null に見えるパスは、引用符で囲む必要があります。",
-                "A path that looks like a number, a Boolean or null has to be quoted."
+                "空のパスは削除し、数値や真偽値に見えるパスは引用符で囲んでください。",
+                "Remove a path that is empty, and quote one that looks like a number or a Boolean."
             ))
         } else {
             all.iter()
@@ -113,7 +113,7 @@ impl Kustomization {
             inputs: local(&all),
             is_component: document["kind"] == "Component",
             has_patches: has(&PATCH_FIELDS),
-            has_remote_input: all.iter().any(|reference| is_remote(reference)),
+            has_remote_input: all.iter().any(|reference| is_remote(directory, reference)),
             refusal,
         })
     }
@@ -147,7 +147,7 @@ fn inspect(directory: &Path, reference: &str) -> Option<Text> {
     if let Some(error) = repository::refusal(&join(directory, reference)) {
         return Some(refuse(reference, &error.to_string()));
     }
-    if !is_remote(reference) {
+    if !is_remote(directory, reference) {
         return None;
     }
     let url = percent_decode_str(reference)
@@ -172,16 +172,17 @@ fn inspect(directory: &Path, reference: &str) -> Option<Text> {
 }
 
 /// Returns whether a reference is a URL, rather than a path or an inline patch.
-fn is_remote(reference: &str) -> bool {
+fn is_remote(directory: &Path, reference: &str) -> bool {
     let start = reference
         .split(char::is_whitespace)
         .next()
         .unwrap_or_default()
         .to_lowercase();
-    // kustomize prefers such a URL even to a directory of that name.
     let host = start.split('/').next().unwrap_or_default();
+    // kustomize can take `user@host/path` for a URL even if it exists, but Git cannot use SSH.
+    let is_file = || !reference.contains([':', '?']) && join(directory, reference).is_file();
     (start.contains("://")
-        || host.contains('@')
+        || (host.contains('@') && !is_file())
         || host.starts_with("git::")
         || host.starts_with("github.com"))
         && !start.starts_with(['{', '[', '#'])

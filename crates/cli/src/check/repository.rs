@@ -15,6 +15,9 @@ pub(super) const GIT: &str = ".git";
 /// The size above which a file in a directory, or the output of a tool, is not read.
 pub(super) const MAX_FILE_BYTES: u64 = 64 << 20;
 
+/// The longest name that a file can have (`NAME_MAX`).
+const MAX_NAME_BYTES: usize = 255;
+
 /// The canonical paths below which files can be read. Until they are set, none can.
 static ROOTS: OnceLock<Vec<PathBuf>> = OnceLock::new();
 
@@ -32,6 +35,8 @@ pub(super) fn git_root(path: &Path) -> Option<&Path> {
 /// Fails if a path on the command line leaves a Git repository through a link. A pull request can
 /// replace the path that a CI job names with such a link.
 pub(super) fn reject_link(named: &Path) -> Result<(), InputError> {
+    // With a trailing slash, a path names the target of its link.
+    let named = PathBuf::from_iter(named.components());
     // A link that cannot be resolved may still be opened, as when its target is very long.
     let is_safe = |link: &Path| {
         let directory = Path::new(".").join(link.parent()?).canonicalize().ok()?;
@@ -80,12 +85,11 @@ pub(super) fn resolve(path: &Path) -> io::Result<PathBuf> {
 /// that it cannot.
 pub(super) fn refusal(path: &Path) -> Option<io::Error> {
     use io::ErrorKind::{InvalidFilename, InvalidInput, NotADirectory, NotFound};
-    let failure = path.metadata().err().map(|error| error.kind());
-    let is_absent = matches!(
-        failure,
-        Some(NotFound | NotADirectory | InvalidFilename | InvalidInput)
-    );
-    resolve(path).err().filter(|_| !is_absent)
+    resolve(path).err().filter(|error| match error.kind() {
+        NotFound | NotADirectory | InvalidInput => false,
+        InvalidFilename => path.iter().all(|name| name.len() <= MAX_NAME_BYTES),
+        _ => true,
+    })
 }
 
 /// Reads a file that the user did not name, and which therefore may be anything.

@@ -298,7 +298,9 @@ fn nothing_is_read_through_a_link_that_leaves_the_repository() {
         !text.contains("marker") && !text.contains("helm template"),
         "{text}"
     );
-    assert_contains(&check(&root, "repo/other/web.yaml", &[2]), &["leads out"]);
+    for path in ["repo/other/web.yaml", "repo/other/", "repo/other/."] {
+        assert_contains(&check(&root, path, &[2]), &["leads out"]);
+    }
     assert_contains(&check(&root, "repo other/web.yaml", &[1]), &["marker"]);
 }
 
@@ -398,7 +400,14 @@ fn a_generator_is_not_run_where_it_can_read_the_git_directory() {
 
 #[test]
 fn a_reference_that_kustomize_could_read_differently_never_reaches_it() {
+    // Together, these names are longer than a path can be.
+    let long_name = "a".repeat(250);
+    let long_path = format!(
+        "resources: [{}.git/config]",
+        format!("{long_name}/").repeat(17)
+    );
     for field in [
+        &long_path,
         "resources: [link-0]",
         "resources: ['user@host/org/repo']",
         "configMapGenerator: [{name: a, files: [tRUE]}]",
@@ -414,6 +423,7 @@ fn a_reference_that_kustomize_could_read_differently_never_reaches_it() {
             let link = root.path().join(format!("link-{index}"));
             symlink(format!("link-{}", index + 1), link).unwrap();
         }
+        symlink(".", root.path().join(&long_name)).unwrap();
         for link in ["link-50", "tRUE", "nULL"] {
             symlink(".git/config", root.path().join(link)).unwrap();
         }
@@ -439,4 +449,15 @@ fn a_chart_that_depends_on_itself_many_times_is_refused() {
     );
     let root = tree(&[("Chart.yaml", &chart), (".helmignore", "*")]);
     assert_contains(&check(&root, ".", &[3]), &["too large"]);
+}
+
+#[test]
+fn a_file_with_an_at_sign_is_not_taken_for_a_url() {
+    let root = tree(&[
+        ("kustomization.yaml", "resources: [web@prod.yaml]"),
+        ("web@prod.yaml", WEB),
+        ("bin/kubectl", RECORDER),
+    ]);
+    check(&root, ".", &[0, 1, 2, 3]);
+    assert!(root.path().join("bin/kubectl.ran").exists());
 }

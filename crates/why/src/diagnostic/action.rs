@@ -207,6 +207,9 @@ impl Action {
             }
             Action::RebindReleased(pv) => create(&pv.claim, true),
             Action::Create(Manifest::Pod(pod, _)) => Change::CreatePod(pod.clone()),
+            Action::Create(Manifest::Claim(claim, ClaimEdit::Provision(class))) => {
+                return vec![create(claim, false), Change::Provision(class.clone())];
+            }
             Action::Create(Manifest::Claim(claim, edit)) => {
                 create(claim, *edit == ClaimEdit::Rebind)
             }
@@ -231,19 +234,23 @@ impl Action {
             Action::UseRecreateStrategy(workload) | Action::EditTemplate(workload, _) => {
                 Change::MayStop(workload.object.clone())
             }
-            Action::RollBack { workload, .. } | Action::SetTemplateClass { workload, .. } => {
-                Change::Unblock(workload.object.clone())
+            Action::RollBack { workload, .. } => Change::Unblock(workload.object.clone()),
+            Action::SetTemplateClass {
+                workload, class, ..
+            } => {
+                let unblock = Change::Unblock(workload.object.clone());
+                return vec![unblock, Change::Provision(class.clone())];
             }
+            Action::SetDefaultClass(class) => Change::Provision(class.clone()),
             Action::WithoutCommand(action) => return action.changes(),
             Action::Advice(advice) => return advice.changes.clone(),
-            Action::SetDefaultClass(_)
-            | Action::CheckPending(_)
+            Action::CheckPending(_)
             | Action::CheckBound(_)
             | Action::Review(_)
             | Action::CheckDriver { .. }
             | Action::FindUsers(_)
-            | Action::Create(Manifest::Volume(_))
             | Action::Save(_)
+            | Action::Create(Manifest::Volume(_))
             | Action::Validate(_)
             | Action::AwaitClaim(_)
             | Action::Cordon(_)

@@ -421,8 +421,8 @@ impl<'a> Script<'a> {
     /// not. Returns `None` if nothing is missing.
     fn review(&self, unobserved: &Unobserved) -> Option<(Text, Option<String>)> {
         let deletions = localized!(
-            "Terminating の PVC と PV がないか確認します。そのデータを残すには、先に PV を Retain にします。",
-            "Look for Terminating PVCs or PVs. To keep their data, set those PVs to Retain first."
+            "入力にない Terminating の PVC や PV がないか確認します。あれば、入力に加えて診断し直します。",
+            "Look for Terminating PVCs or PVs that your input lacks. If found, add them and rerun."
         );
         let released = unobserved.released.then(|| {
             localized!(

@@ -2,12 +2,12 @@
 
 use crate::diagnostic::action::{Action, Advice, ClaimEdit, Manifest};
 use crate::diagnostic::plan::PlannedStep;
-use crate::diagnostic::{ManualStep, Plan};
+use crate::diagnostic::{ManualStep, Plan, RiskKind};
 use crate::text::localized;
 use std::collections::BTreeMap;
-use tsunagu_convert::shell::{RETAIN_PATCH, cluster_options, is_plain, patch, safe_name, save};
+use tsunagu_convert::shell::{cluster_options, is_plain, safe_name};
 use tsunagu_convert::{Index, ObjectRef, VolumeRef, is_accessible};
-use tsunagu_effects::{Change, Destination, Effects};
+use tsunagu_effects::{Destination, Effects};
 use tsunagu_parser::observed::{
     Claim, ClaimStatus, Kind, Observation, ObservedState, Volume, non_empty,
 };
@@ -77,6 +77,20 @@ pub(crate) fn return_to_released(index: &Index<'_>, claim: &Claim) -> Option<Pla
         "Continue only if you need the earlier data. Reserve each Released PV for the PVC of its name."
     );
     *reclaim = PlannedStep::main(description, reclaim.action.clone());
+    let has_to_move = moves.iter().any(|(current, earlier)| {
+        let volume = input.volumes.get("", &earlier.name);
+        let mut nodes = index
+            .users_of(&current.claim)
+            .into_iter()
+            .filter_map(|pod| input.nodes.get("", pod.node_name()?));
+        nodes.any(|node| node.is_cordoned() || volume.is_some_and(|it| !is_accessible(it, node)))
+    });
+    if has_to_move {
+        plan.warn_about(RiskKind::Downtime, [localized!(
+            "Pod は現在のノードにとどまれません。Released の PV のノードアフィニティに一致するノードで実行できることを、先に確認してください。",
+            "A pod cannot stay on its node. First check that it can run on one that matches the node affinity of its Released PV."
+        )]);
+    }
     if !input.lists(Kind::Pod)
         || input
             .pods
@@ -133,42 +147,8 @@ pub(crate) fn recreate_volumes(input: &ObservedState, volumes: &[&Volume]) -> Pl
     let options = cluster_options(input);
     // The PV may be gone right after the patch, so it is saved first.
     let retain = |volume: &&Volume| {
-        let name = &volume.meta.name;
-        let retain = safe_name(name).map(|name| patch(&format!("pv {name}"), RETAIN_PATCH));
-        let step = |instruction, command, changes| {
-            let advice = Advice {
-                manual: None,
-                command,
-                changes,
-                ..Advice::new(ManualStep::Other)
-            };
-            PlannedStep::supporting(instruction, advice)
-        };
-        let file = format!("tsunagu.pv.{name}.yaml");
-        let copy = |it| {
-            save(
-                &format!("kubectl {it} --dry-run=client -o yaml{options}"),
-                &file,
-            )
-        };
-        [
-            step(
-                localized!(
-                    "PV {name} のマニフェストを保存します。",
-                    "Save the manifest of PV {name}."
-                ),
-                retain.as_ref().map(copy),
-                Vec::new(),
-            ),
-            step(
-                localized!(
-                    "データを残すため、PV {name} を Retain にします。",
-                    "To keep the data, set PV {name} to Retain."
-                ),
-                retain.map(|it| format!("kubectl {it}{options}")),
-                vec![Change::Retain(VolumeRef::from_volume(volume))],
-            ),
-        ]
+        let save = Action::Save(Manifest::Volume(ObjectRef::from_object(*volume)));
+        [save, Action::RetainVolume(VolumeRef::from_volume(volume))].map(PlannedStep::from)
     };
     let release = |volume: &&Volume| {
         let (name, finalizers) = (&volume.meta.name, volume.meta.foreign_finalizers()?);
@@ -191,8 +171,8 @@ pub(crate) fn recreate_volumes(input: &ObservedState, volumes: &[&Volume]) -> Pl
         Some(PlannedStep::supporting(instruction, advice))
     };
     let recreate = localized!(
-        "PV がなくなったら、同じ名前と volumeHandle で再作成します。保存したマニフェストから claimRef.uid と finalizers を削除して使います。",
-        "Once a PV is gone, recreate it with the same name and volumeHandle: use the saved manifest, without claimRef.uid and finalizers."
+        "PV がなくなったら、同じ名前と volumeHandle で再作成します。保存したマニフェストを使います。",
+        "Once a PV is gone, recreate it with the same name and volumeHandle: use the saved manifest."
     );
     let recreate = PlannedStep::main(recreate, Advice::new(ManualStep::Other));
     let steps = volumes.iter().flat_map(retain);

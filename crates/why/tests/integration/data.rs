@@ -541,6 +541,7 @@ fn a_terminating_pv_is_saved_before_its_pvc_goes() {
 fn a_pv_is_reserved_only_along_with_the_deletion_of_its_pod() {
     // The catalog's fix for this error is `kubectl rollout restart`, which OnDelete ignores.
     let input = recorded_dump("rollout-and-deleted-pvc")
+        .replace("type: RollingUpdate", "type: OnDelete")
         + "$ kubectl logs db-0 -n seed-10106\ndf: '/data': Transport endpoint is not connected\n";
     let fixes = report(&input).items.into_iter().flat_map(|it| it.fixes);
     let mut scripts = fixes.map(|fix| fix.commands.join("\n"));
@@ -584,4 +585,32 @@ fn pods_are_not_moved_to_a_released_pv_that_is_newer_or_on_no_node() {
             .fixes;
         assert!(fixes[0].commands.is_empty(), "{from}: {fixes:#?}");
     }
+}
+
+#[test]
+fn a_replica_that_only_its_pvc_shows_gets_its_data_back_after_scaling_to_zero() {
+    let input = "$ kubectl describe pod db-0 -n shop
+Name:           db-0
+Namespace:      shop
+Node:           node-a/
+Status:         Pending
+Controlled By:  StatefulSet/db
+Events:
+  Type     Reason       Age   From     Message
+  ----     ------       ----  ----     -------
+  Warning  FailedMount  5s    kubelet  MountVolume.SetUp failed for volume \"pv-0\" : rpc error: code = Internal desc = mount failed: input/output error
+$ kubectl get pvc -n shop
+NAME        STATUS        VOLUME   CAPACITY   ACCESS MODES   STORAGECLASS   AGE
+data-db-0   Bound         pv-0     1Gi        RWO            disk           9d
+data-db-1   Terminating   pv-1     1Gi        RWO            disk           9d
+";
+    let commands = only_answer(input, "pod/db-0").fixes.remove(0).commands;
+    let before = commands
+        .iter()
+        .take_while(|it| !it.contains("--replicas=0"));
+    let reserved = Vec::from_iter(before.filter(|it| it.contains(RESERVE)));
+    assert!(
+        matches!(reserved[..], [one] if one.contains("pv pv-1 ")),
+        "{commands:#?}"
+    );
 }

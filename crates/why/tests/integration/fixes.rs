@@ -917,9 +917,9 @@ fn a_precaution_is_not_presented_as_the_fix() {
         fix.description,
         "Start or fix the controller that added the finalizer."
     );
-    assert_commands(fix, &["{.spec.volumeName}", RETAIN]);
+    assert_commands(fix, &["{.spec.volumeName}", RETAIN, "get pvc,pv"]);
     assert!(
-        has_note(fix, "is a precaution") && fix.steps[2].command.is_none(),
+        has_note(fix, "is a precaution") && fix.steps[3].command.is_none(),
         "{fix:#?}"
     );
 

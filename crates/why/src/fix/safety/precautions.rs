@@ -12,13 +12,13 @@ use crate::fix::{reclaim, script};
 use crate::text::localized;
 use std::collections::BTreeSet;
 use tsunagu_convert::coverage::Gap;
-use tsunagu_convert::{ObjectRef, VolumeRef};
+use tsunagu_convert::{ObjectRef, VolumeRef, workload_key};
 use tsunagu_effects::{
     Binding, Change, Destination, Effects, Loss, LossCause, LossKind, Reversal, Stop, Unobserved,
 };
 use tsunagu_model::cluster::Command;
 use tsunagu_model::volume::AccessMode;
-use tsunagu_parser::observed::{Claim, Kind, Observation, text};
+use tsunagu_parser::observed::{Claim, Kind, Observation, Pod, text};
 use tsunagu_parser::unnamed::is_unnamed;
 
 /// The gRPC codes with which, by the CSI specification, a driver rejects one particular volume.
@@ -40,7 +40,7 @@ impl Check<'_, '_> {
         self.keep_scaling_harmless(&unprotected);
         self.restore_pods();
         self.restore_claims();
-        self.save_terminating_volumes(&unprotected);
+        self.save_terminating_volumes();
         self.order_steps();
         self.await_driver(&unprotected);
 
@@ -53,7 +53,13 @@ impl Check<'_, '_> {
             .iter()
             .map(|it| Action::RetainVolume(it.volume.clone()));
         self.plan.prepend(retain);
-        let is_retain = |step: &PlannedStep| matches!(step.action, Action::RetainVolume(_));
+        // A PV without a PVC can disappear as soon as it is retained, so it stays saved before that.
+        let is_retain = |step: &PlannedStep| {
+            matches!(
+                step.action,
+                Action::RetainVolume(_) | Action::Save(Manifest::Volume(_))
+            )
+        };
         self.plan.steps.sort_by_key(|step| !is_retain(step));
 
         let mut unobserved = self.effects().unobserved;
@@ -245,7 +251,13 @@ impl Check<'_, '_> {
         self.stop_users(&effects, claims.iter().map(|(volume, _)| &volume.claim));
         for (volume, binding) in claims {
             let claim = &volume.claim;
-            self.plan.prepend([Action::ReserveVolume(volume.clone())]);
+            let look = self
+                .may_have_other_users(claim)
+                .then(|| Action::FindUsers(claim.clone()));
+            self.plan.prepend(
+                look.into_iter()
+                    .chain([Action::ReserveVolume(volume.clone())]),
+            );
             if binding.is_none_or(|it| it.after == Destination::Missing) {
                 self.plan.recreate(rebinding(volume));
                 continue;
@@ -307,48 +319,75 @@ impl Check<'_, '_> {
     }
 
     /// Deletes the pods that use reserved PVCs, unless a step is sure to stop them. A rollout is
-    /// not: the new template may equal theirs, or the update strategy be OnDelete. A PVC is Lost
-    /// for as long as a pod keeps it after its PV is reserved.
+    /// not if the new template may equal theirs, or if the update strategy leaves them alone. A PVC
+    /// is Lost for as long as a pod keeps it after its PV is reserved.
     fn stop_users<'c>(
         &mut self,
         effects: &Effects<'_>,
         claims: impl Iterator<Item = &'c ObjectRef>,
     ) {
         let mut changes = Vec::from_iter(self.plan.iter().flat_map(Action::changes));
-        changes.retain(|change| !matches!(change, Change::Restart(_)));
+        let restarted =
+            Vec::from_iter(changes.extract_if(.., |it| matches!(it, Change::Restart(_))));
+        let is_rolled_out = |pod: &Pod| {
+            let set = self.input.controller_of(pod);
+            let mut workloads = restarted.iter().filter_map(Change::workload);
+            pod.is_ready()
+                && workloads.any(|it| {
+                    Some(it.key()) == workload_key(pod)
+                        && self
+                            .input
+                            .manifest(it.kind, &it.namespace, &it.name)
+                            .is_some_and(|it| !it.paused)
+                })
+                && set.is_some_and(|it| !it.stateful.on_delete && it.stateful.partition == 0)
+        };
         let pods = |effects: &Effects<'_>| {
             BTreeSet::from_iter(effects.stops.iter().map(|it| it.pod.clone()))
         };
         let mut uncertain = &pods(effects) - &pods(&Effects::of(self.index, &changes));
-        let is_complete = self.input.lists(Kind::Pod)
-            && (self.input.pods.in_namespace(&self.subject.namespace))
-                .all(|it| it.claims.is_some());
+        let restart = self
+            .plan
+            .iter()
+            .position(|it| it.changes().iter().any(|it| restarted.contains(it)));
+        let mut position = restart.map_or(self.plan.steps.len(), |step| step + 1);
         for claim in claims {
             for user in self.index.users_of(claim) {
                 let pod = ObjectRef::from_object(user);
                 if uncertain.remove(&pod)
+                    && !is_rolled_out(user)
                     && user.meta.deletion_requested_at.is_none()
                     && text(&user.node) != Some("")
                 {
-                    self.plan.push(Action::DeletePod(pod));
+                    self.plan
+                        .steps
+                        .insert(position, Action::DeletePod(pod).into());
+                    position += 1;
                 }
-            }
-            let observed = claim.find(&self.input.claims);
-            let is_shared = |it: &Claim| {
-                it.used_by.is_none()
-                    && it
-                        .modes
-                        .value()
-                        .is_none_or(|it| it.contains(AccessMode::ReadWriteMany))
-            };
-            if !is_complete && observed.is_some_and(is_shared) {
-                self.plan.prepend([Action::FindUsers(claim.clone())]);
             }
         }
     }
 
+    /// Returns whether a PVC may have pods that the input does not show.
+    fn may_have_other_users(&self, claim: &ObjectRef) -> bool {
+        let mut pods = self.input.pods.in_namespace(&claim.namespace);
+        let is_complete = self.input.lists(Kind::Pod) && pods.all(|pod| pod.claims.is_some());
+        let claim = claim
+            .find(&self.input.claims)
+            .filter(|it| it.used_by.is_none());
+        let is_shared =
+            |it: &Claim| (it.modes.value()).is_none_or(|it| it.contains(AccessMode::ReadWriteMany));
+        !is_complete && claim.is_some_and(is_shared)
+    }
+
     /// Saves the PVs that disappear with their PVCs. Nothing else records where their storage is.
-    fn save_terminating_volumes(&mut self, effects: &Effects<'_>) {
+    fn save_terminating_volumes(&mut self) {
+        let effects = self.possible_effects();
+        let starts = |it: &Action| {
+            it.changes()
+                .iter()
+                .any(|it| matches!(it, Change::ScaleBack(_)))
+        };
         let is_gone =
             |it: &&Loss| (it.kind, it.cause) == (LossKind::Stranded, LossCause::TerminatingVolume);
         for loss in effects.persistent_losses().filter(is_gone) {
@@ -362,10 +401,9 @@ impl Check<'_, '_> {
                 "If you need the data, recreate the PV from {file} once it is gone, and then PVC {claim} with that PV as its spec.volumeName."
             );
             self.plan.prepend([Action::Save(Manifest::Volume(volume))]);
-            let advice = Advice::new(ManualStep::Other);
-            self.plan
-                .steps
-                .push(PlannedStep::supporting(instruction, advice));
+            let step = PlannedStep::supporting(instruction, Advice::new(ManualStep::Other));
+            let position = self.plan.iter().take_while(|it| !starts(it)).count();
+            self.plan.steps.insert(position, step);
         }
     }
 

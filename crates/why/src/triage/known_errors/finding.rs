@@ -135,9 +135,9 @@ fn is_superseded_by_scheduler(evidence: &Evidence<'_>, event: &Event) -> bool {
         && (is_attempt(event) || event.reason == "FailedBinding")
         && pod.is_some_and(|pod| {
             evidence.events_of(pod).any(|later| {
-                is_attempt(later)
+                let has_nodes = is_attempt(later) && later.message.text.contains(" node(s) ");
+                (has_nodes || later.message.kind == MessageKind::Scheduled)
                     && event.is_older_than(later)
-                    && later.message.text.contains(" node(s) ")
             })
         })
 }
