@@ -57,6 +57,8 @@ pub(crate) struct Analysis<'a, 's> {
     pub(crate) retained: BTreeSet<String>,
     /// The PV that a change has reserved for each PVC.
     pub(crate) reserved: BTreeMap<ObjectRef, String>,
+    /// The further PVs that a change has reserved for one of these PVCs.
+    pub(crate) candidates: BTreeSet<String>,
     /// The key of the PV of each loss so far, and whether that is a deletion.
     pub(crate) recorded: BTreeSet<(String, bool)>,
     /// The autoscalers that no longer change the number of replicas.
@@ -84,6 +86,7 @@ impl<'a, 's> Analysis<'a, 's> {
             pending: BTreeSet::new(),
             retained: BTreeSet::new(),
             reserved: BTreeMap::new(),
+            candidates: BTreeSet::new(),
             recorded: BTreeSet::new(),
             pinned: Vec::new(),
             down: Vec::new(),

@@ -87,7 +87,8 @@ pub enum Change {
     RecreateVolume(VolumeRef),
     /// A PV gets the reclaim policy `Retain`.
     Retain(VolumeRef),
-    /// The `claimRef` of a PV is set to just the namespace and name of its PVC.
+    /// The `claimRef` of a PV is set to just the namespace and name of its PVC. Several for one
+    /// PVC stand for a choice that the user makes, so none of them counts as stranded.
     Reserve(VolumeRef),
 }
 

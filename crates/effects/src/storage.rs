@@ -230,7 +230,8 @@ impl<'s> Analysis<'_, 's> {
     }
 
     pub(crate) fn reserve(&mut self, volume: &VolumeRef) {
-        (self.reserved).insert(volume.claim.clone(), volume.name.clone());
+        let previous = (self.reserved).insert(volume.claim.clone(), volume.name.clone());
+        self.candidates.extend(previous);
     }
 
     /// Involves the Terminating PVCs whose last user may be among the pods that stop.
@@ -321,16 +322,17 @@ impl<'s> Analysis<'_, 's> {
                 self.record_own_volume(volume, &state, is_removed, after);
             }
             let earlier = Vec::from_iter(self.index.unbound_volumes(&claim.namespace, &claim.name));
-            let misses_earlier = match after.filter(|_| state.volume.is_none()) {
-                Some(Destination::Volume(name)) => earlier.iter().all(|it| it.meta.name != *name),
-                after => after == Some(&Destination::Empty),
-            };
+            let gets_other =
+                state.volume.is_none() && after.is_some_and(|it| *it != Destination::Missing);
             for volume in earlier {
                 let reference = VolumeRef::from_volume(volume);
                 if volume.is_released() {
                     self.record_deletion(&reference, LossKind::Deleted, LossCause::Released);
                 }
-                if misses_earlier {
+                let is_chosen = after == Some(&Destination::Volume(reference.name.clone()));
+                let is_candidate =
+                    self.candidates.contains(&reference.name) && after != Some(&Destination::Empty);
+                if gets_other && !is_chosen && !is_candidate {
                     self.record(&reference, LossKind::Stranded, LossCause::Released);
                 }
             }

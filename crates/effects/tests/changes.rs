@@ -142,3 +142,18 @@ metadata: {}";
         [Reversal::Autoscaler { enforced: 2, .. }]
     ));
 }
+
+#[test]
+fn choosing_one_of_two_released_pvs_strands_the_other() {
+    let second = "- kind: PersistentVolume
+  metadata: {name: pv-2}
+  spec: {persistentVolumeReclaimPolicy: Retain, claimRef: {namespace: shop, name: data-db-1, uid: '4'}}
+  status: {phase: Released}
+metadata: {}";
+    let input = CLUSTER.replace("metadata: {}", second);
+    let changes = [
+        Change::Reserve(volume(1)),
+        Change::Scale(object(Kind::StatefulSet, "db"), 2),
+    ];
+    assert_eq!(losses(&input, &changes), ["", "pv/pv-2"]);
+}

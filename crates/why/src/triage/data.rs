@@ -172,8 +172,11 @@ fn with_stranded_volume(
             "Decide which of the PVs {en} has the data that PVC {claim_name} needs, and remove spec.claimRef.uid from that one."
         );
         let advice = Advice {
-            // Either of the PVs gives the PVC its data back.
-            changes: vec![Change::Reserve(VolumeRef::from_volume(volume))],
+            changes: Vec::from_iter(
+                volumes
+                    .iter()
+                    .map(|it| Change::Reserve(VolumeRef::from_volume(it))),
+            ),
             ..Advice::new(ManualStep::Other)
         };
         let plan = Plan::from_steps([PlannedStep::main(choose, advice)]);

@@ -372,7 +372,7 @@ impl<'a> Cluster<'a> {
         };
         if self.failing.is_empty() && (state.has_unused_attachment() || state.lacks_attachment()) {
             QUIET_ATTACH
-        } else if state.has_stale_unbound_pod() {
+        } else if state.has_stale_unbound_pod() || state.has_stale_affinity_pod() {
             QUIET_SCHEDULER_FLUSH
         } else if self.is_node_change_pending(state)
             || state.has_unprocessed_object()

@@ -291,6 +291,20 @@ impl State {
         })
     }
 
+    /// Whether the scheduler reports unmet pod affinity for a pod whose term selects only itself.
+    ///
+    /// Such a term is waived once the pod's Terminating predecessor is gone, but the scheduler does
+    /// not retry the pod on that event.
+    pub(super) fn has_stale_affinity_pod(&self) -> bool {
+        self.all(Kind::Pod).any(|pod| {
+            let message = pod.condition("PodScheduled")["message"].text();
+            let term = &pod.spec["affinity"]["podAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"][0];
+            message.contains("didn't match pod affinity rules")
+                && term["labelSelector"]["matchLabels"]["app"] == app(pod)
+                && self.pods(app(pod)).all(|it| self.node_of(it).is_none())
+        })
+    }
+
     /// Whether one of the pod's volumes is listed in its node's `volumesInUse`, but not yet in
     /// `volumesAttached`.
     fn waits_for_attach(&self, pod: &Object) -> bool {
