@@ -10,13 +10,15 @@ use tsunagu_lab::Binaries;
 use tsunagu_lab::differential::{self, Finding, Options, Report};
 
 /// A PV is deleted while it is bound.
-const UNSAFE: u32 = 44;
-/// A PVC refers to a StorageClass that does not exist.
-const CLASS_TYPO: u32 = 10144;
+const UNSAFE: u32 = 60138;
+/// A PVC has no StorageClass.
+const NO_CLASS: u32 = 60036;
 /// A Deployment is reinstalled over its Released PV.
-const REINSTALL: u32 = 239;
-/// The PVC of a pod on a powered-off node was deleted.
-const POWERED_OFF_NODE: u32 = 228;
+const REINSTALL: u32 = 60186;
+/// A pod's node is down.
+const NODE_DOWN: u32 = 228;
+/// A mount fails with an error from the catalog.
+const KNOWN_ERROR: u32 = 60126;
 /// A Deployment is deleted.
 const SAFE: u32 = 42;
 
@@ -46,13 +48,17 @@ fn run(binary: PathBuf, name: &str, seeds: &[u32]) -> Report {
 #[test]
 #[ignore = "needs a control plane: cargo xtask test cluster"]
 fn the_control_plane_confirms_verdicts_and_fixes() {
-    let seeds = [UNSAFE, CLASS_TYPO, REINSTALL, POWERED_OFF_NODE, SAFE];
+    let seeds = [UNSAFE, NO_CLASS, REINSTALL, NODE_DOWN, KNOWN_ERROR, SAFE];
     let report = run(env!("CARGO_BIN_EXE_tsunagu").into(), "differential", &seeds);
     assert!(report.passes(), "{report}");
     assert_eq!(report.seeds(&[Finding::Safe]), [SAFE], "{report}");
     assert_eq!(report.seeds(&[Finding::Unsafe]), [UNSAFE], "{report}");
     let fixed = report.seeds(&[Finding::FirstFixWorked, Finding::OtherFixWorked]);
-    assert_eq!(fixed, [POWERED_OFF_NODE, REINSTALL, CLASS_TYPO], "{report}");
+    assert_eq!(
+        fixed,
+        [NODE_DOWN, NO_CLASS, KNOWN_ERROR, REINSTALL],
+        "{report}"
+    );
 }
 
 /// The `slow_` prefix excludes this test from `cargo xtask test cluster` unless `--full` is passed.
@@ -63,17 +69,17 @@ fn slow_wrong_predictions_are_caught() {
     fs::write(&binary, FAKE_BINARY).expect("the script should be written");
     fs::set_permissions(&binary, fs::Permissions::from_mode(0o755))
         .expect("the script should be made executable");
-    let report = run(binary, "differential-fake", &[UNSAFE, CLASS_TYPO]);
+    let report = run(binary, "differential-fake", &[UNSAFE, NO_CLASS]);
     assert!(!report.passes(), "{report}");
     assert_eq!(report.seeds(&[Finding::FalseSafe]), [UNSAFE], "{report}");
     assert_eq!(
         report.seeds(&[Finding::FirstFixFailed]),
-        [CLASS_TYPO],
+        [NO_CLASS],
         "{report}"
     );
     assert_eq!(
         report.seeds(&[Finding::UnannouncedLoss]),
-        [CLASS_TYPO],
+        [NO_CLASS],
         "{report}"
     );
 }

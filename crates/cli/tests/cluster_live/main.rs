@@ -1,8 +1,8 @@
 //! Tests `why`, `check` and `what-if` on a real control plane. Run with
 //! `cargo xtask test cluster`.
 //!
-//! All tests share one cluster. Each has its own namespace, and a zone of the same name with two
-//! nodes.
+//! The tests of `what-if` share one cluster, and all others another. Each has its own namespace,
+//! and a zone of the same name with two nodes.
 // Any error should fail the test, so helpers may unwrap.
 #![allow(clippy::unwrap_used)]
 
@@ -28,6 +28,7 @@ const ZONE: &str = "topology.kubernetes.io/zone";
 
 /// The namespace of one test and its two nodes.
 struct TestEnv {
+    lab: &'static Lab,
     name: String,
     node_a: String,
     node_b: String,
@@ -35,27 +36,35 @@ struct TestEnv {
 
 impl TestEnv {
     fn new(name: &str) -> TestEnv {
+        TestEnv::on(&LAB, name)
+    }
+
+    fn on(lab: &'static Lab, name: &str) -> TestEnv {
         let name = name.replace('_', "-");
         let env = TestEnv {
+            lab,
             node_a: format!("{name}-a"),
             node_b: format!("{name}-b"),
             name,
         };
-        LAB.kubectl(&format!("create namespace {}", env.name))
+        lab.kubectl(&format!("create namespace {}", env.name))
             .unwrap();
         for node in [&env.node_a, &env.node_b] {
-            LAB.add_node(node, &env.name).unwrap();
+            lab.add_node(node, &env.name).unwrap();
         }
         env.wait_for("get serviceaccount", "default");
         env
     }
 
     fn kubectl(&self, args: &str) -> String {
-        LAB.kubectl(&format!("{args} -n {}", self.name)).unwrap()
+        self.lab
+            .kubectl(&format!("{args} -n {}", self.name))
+            .unwrap()
     }
 
     fn wait_for(&self, args: &str, text: &str) {
-        LAB.wait_for(&format!("{args} -n {}", self.name), text)
+        self.lab
+            .wait_for(&format!("{args} -n {}", self.name), text)
             .unwrap();
     }
 
@@ -67,7 +76,7 @@ impl TestEnv {
         let metadata = json!({"name": name, "namespace": self.name});
         let manifest =
             json!({"apiVersion": version, "kind": kind, "metadata": metadata, "spec": spec});
-        LAB.apply(&manifest.to_string()).unwrap();
+        self.lab.apply(&manifest.to_string()).unwrap();
     }
 
     fn apply_claim(&self, name: &str, overrides: Value) {

@@ -3,12 +3,16 @@
 //!
 //! The `slow_` prefix excludes a test from `cargo xtask test cluster` unless `--full` is passed.
 
-use crate::{LAB, TestEnv, eventually, on_node, shared_claim, support};
+use crate::{TestEnv, eventually, on_node, shared_claim, support};
 use serde_json::Value::Null;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
+use std::sync::LazyLock;
 use std::time::{Duration, Instant};
-use tsunagu_lab::Power;
+use tsunagu_lab::{Binaries, Lab, Power};
+
+/// A cluster of their own, because no action is safe while other tests make its driver fail.
+static LAB: LazyLock<Lab> = LazyLock::new(|| Lab::start(&Binaries::find().unwrap()).unwrap());
 
 /// How long a pod that is predicted never to run is observed after everything else has settled.
 const OBSERVATION_PERIOD: Duration = Duration::from_secs(25);
@@ -139,7 +143,7 @@ impl TestEnv {
 #[test]
 #[ignore = "needs a control plane"]
 fn a_drain_goes_as_predicted() {
-    let env = TestEnv::new("drain");
+    let env = TestEnv::on(&LAB, "drain");
     env.on_node_a(|| {
         env.apply_claim("bare", Null);
         env.create_pod("bare", "bare", Null);
@@ -159,7 +163,7 @@ fn a_drain_goes_as_predicted() {
 #[test]
 #[ignore = "needs a control plane"]
 fn a_cordon_and_a_pod_deletion_go_as_predicted() {
-    let env = TestEnv::new("cordon");
+    let env = TestEnv::on(&LAB, "cordon");
     env.on_node_a(|| env.create_workload("StatefulSet", "db", Null, Null));
     env.kubectl("taint node cordon-b dedicated=batch:NoSchedule");
     env.assert_prediction("delete pod/db-0", &["db yes"], || {
@@ -180,7 +184,7 @@ fn a_cordon_and_a_pod_deletion_go_as_predicted() {
 #[test]
 #[ignore = "needs a control plane"]
 fn scaling_up_goes_as_predicted() {
-    let env = TestEnv::new("scale");
+    let env = TestEnv::on(&LAB, "scale");
     env.create_workload("Deployment", "web", Null, Null);
     env.create_workload("StatefulSet", "db", Null, Null);
     for (action, expected) in [
@@ -196,7 +200,7 @@ fn scaling_up_goes_as_predicted() {
 #[test]
 #[ignore = "needs a control plane"]
 fn slow_the_loss_of_a_node_goes_as_predicted() {
-    let env = TestEnv::new("lose");
+    let env = TestEnv::on(&LAB, "lose");
     env.on_node_a(|| {
         env.create_workload("Deployment", "web", Null, Null);
         env.create_workload("Deployment", "files", shared_claim(), Null);
@@ -212,7 +216,7 @@ fn slow_the_loss_of_a_node_goes_as_predicted() {
 #[test]
 #[ignore = "needs a control plane"]
 fn slow_the_loss_of_a_zone_goes_as_predicted() {
-    let env = TestEnv::new("east");
+    let env = TestEnv::on(&LAB, "east");
     env.kubectl("label node east-a east-b pool=multi-zone");
     let in_pool = || json!({"nodeSelector": {"pool": "multi-zone"}});
     env.create_workload("Deployment", "web", Null, in_pool());
