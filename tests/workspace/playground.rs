@@ -31,6 +31,9 @@ fn every_fix_of_why_runs_and_the_first_solves_the_incident() {
                 }
                 let output = shell.run(step.command.as_deref().unwrap_or_default());
                 assert_eq!(output.status, Status::Success, "{name}: {}", output.text);
+                if let Some(save) = step.command.as_ref().filter(|it| it.contains(" > ")) {
+                    assert_eq!(shell.run(save).status, Status::Failure, "{name}: {save}");
+                }
             }
             challenge.goal.as_ref().unwrap().check(&start, &shell)
         });

@@ -200,7 +200,17 @@ impl Shell {
     }
 
     fn interpret(&mut self, line: &str, streams: &mut Streams) -> Result {
-        let (words, file) = split(line)?;
+        // This is how the fixes of `kubectl why` save a manifest.
+        let noclobber = line.trim().strip_prefix("(set -C;");
+        let noclobber = noclobber.and_then(|rest| rest.strip_suffix(')'));
+        let (words, file) = split(noclobber.unwrap_or(line))?;
+        if let Some(file) = file.as_ref().filter(|_| noclobber.is_some())
+            && read_file(&self.files, file).is_ok()
+        {
+            return Err(Error::Failed(format!(
+                "bash: {file}: cannot overwrite existing file"
+            )));
+        }
         match Program::try_parse_from(&words) {
             _ if words.is_empty() => {}
             Ok(program) => self.start(program, streams)?,

@@ -215,6 +215,8 @@ fn reclaim_tour_is_diagnosed_while_it_has_a_pvc_a_pod_or_a_released_pv() {
             _ if output(&code).is_some_and(|text| text.contains(" Released ")) => {
                 Some(Cause::ReleasedPv)
             }
+            // So is that on a PV that is reserved for a PVC that has another one.
+            "available" if has_objects => Some(Cause::ReleasedPv),
             _ => has_objects.then_some(Cause::Healthy),
         };
         assert_eq!(cause(&code), expected, "{code}");
