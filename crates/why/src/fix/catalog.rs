@@ -74,7 +74,18 @@ impl LocalizedFix {
         let targets = Targets::unknown(&input, "NAMESPACE");
         let plan = Plan::from_steps(targets.steps(rule, ManualStep::Other));
         let subject = ObjectRef::new(Kind::Other, "", "");
-        Fix::check(&Index::new(&input), &subject, plan).localized(&input, lang)
+        let mut fix = Fix::check(&Index::new(&input), &subject, plan).localized(&input, lang);
+        // The standard sentence of this step refers to an input, and this reader has given none.
+        if let Some(review) =
+            (fix.steps.iter_mut()).find(|it| it.manual == Some(ManualStep::Review))
+        {
+            let instruction = crate::text::localized!(
+                "Terminating の PVC や PV がないか確認します。あれば、先に tsunagu why で診断します。",
+                "Look for Terminating PVCs or PVs. If there are any, run \"tsunagu why\" first."
+            );
+            review.instruction = Some(instruction.get(lang).into());
+        }
+        fix
     }
 }
 
