@@ -105,7 +105,7 @@ async function measureThrottledStart(url) {
   await client.send('Network.enable');
   await client.send('Network.emulateNetworkConditions', SLOW_4G);
   await page.goto(site.url + url, { waitUntil: 'commit' });
-  await page.locator('[data-node="node-b"] button').last().click();
+  await page.locator('[data-node="node-b"] .actions button').first().click();
   const timeHandle = await page.waitForFunction(() => {
     const root = document.querySelector('tsunagu-demo')?.shadowRoot ?? document;
     return root.querySelector('[data-outcome]:not([data-outcome="ok"])') && performance.now();

@@ -28,7 +28,7 @@ const frames = [];
 const server = await serve(mounts);
 const browser = await launch();
 try {
-  const page = await browser.newPage({ viewport: { width: 704, height: 412 } });
+  const page = await browser.newPage({ viewport: { width: 704, height: 440 } });
   const figure = '<tsunagu-demo lesson="sharing" lang="en"></tsunagu-demo>';
   await page.goto(server.url + host('recording.html', figure + pointer));
   await ready(page);

@@ -58,6 +58,8 @@ for (const [lang, colorScheme] of [
           await ready(page);
           await figure.locator('.suggested').first().click();
         }
+        for (const appendix of await page.locator('.appendix > summary').all())
+          await appendix.click();
         await assertAccessible(page, page.url());
       }
     },
@@ -76,10 +78,11 @@ test(
     ]) {
       const mode = Object.values(media).join(', ');
       await page.emulateMedia(media);
-      await figure.locator('[data-action="reset"]').click();
+      for (const reset of await page.locator('[data-action="reset"]').all()) await reset.click();
       await assertAccessible(page, `${mode}: at the start`);
       // Answer the quiz with "11 minutes", which reveals the outcome.
-      await figure.locator('[data-value="11"]').click();
+      await page.locator('.quiz [data-value="11"]').click();
+      await page.locator('[data-failure="network"] [data-action="force"]').click();
       await assertAccessible(page, `${mode}: no recovery`);
       await choose(figure, 'failure', 'network');
       await figure.locator('[data-value="force delete"]').click();

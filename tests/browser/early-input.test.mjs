@@ -161,7 +161,7 @@ test(
   async ({ page }) => {
     const url = embedded('quorum');
     const useControls = async () => {
-      await page.locator('label:has([data-value="four-voters"])').click();
+      await page.locator('label:has([data-value="shared-isp"])').click();
       await page.locator('button[data-domain="host-3"]').click();
     };
     await page.goto(site().url + url);
@@ -178,10 +178,21 @@ test(
   },
 );
 
-test('no figure opens with a control that a click cannot replay', {}, async ({ page }) => {
-  await page.setContent(Object.values(markup).join(''));
-  assert.equal(await page.locator('input:not([type="radio"]), select, textarea').count(), 0);
-});
+test(
+  'a slider, which a click cannot replay, is not ready until its figure is',
+  {},
+  async ({ page }) => {
+    await page.setContent(Object.values(markup).join(''));
+    const others = 'input:not([type="radio"], [type="range"]), select, textarea';
+    assert.equal(await page.locator(others).count(), 0);
+
+    const release = await openSlowly(page, embedded('slow-vpn'), WASM);
+    const slider = page.locator('.recording [type="range"]');
+    assert.equal(await slider.evaluate(slider => getComputedStyle(slider).pointerEvents), 'none');
+    release();
+    await ready(page);
+  },
+);
 
 test('the focus stays in the figure that was used last', {}, async ({ page }) => {
   const release = await openSlowly(page, volumes.site, WASM);
@@ -220,7 +231,7 @@ test('on a slow device, each replayed click waits for the one before', {}, async
 
 test('a press that was abandoned does not hold back a figure', {}, async ({ page }) => {
   const release = await openSlowly(page, volumes.site, WASM);
-  await page.locator('#volumes summary').focus();
+  await page.locator('#volumes .terminal > summary').focus();
   await page.keyboard.down('Space');
   await page.keyboard.press('Tab');
   await page.keyboard.up('Space');
@@ -230,9 +241,9 @@ test('a press that was abandoned does not hold back a figure', {}, async ({ page
 
 test('a panel that was closed before loading stays closed', {}, async ({ page }) => {
   const release = await openSlowly(page, volumes.site, WASM);
-  await page.locator('#sharing summary').click();
+  await page.locator('#sharing .terminal > summary').click();
   release();
-  await page.locator('#sharing[data-ready] details:not([open])').waitFor();
+  await page.locator('#sharing[data-ready] .terminal:not([open])').waitFor();
 });
 
 test(

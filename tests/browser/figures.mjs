@@ -9,19 +9,28 @@ export const maxHeights = {
   moving: { wide: 560, narrow: 720 },
   zones: { wide: 560, narrow: 720 },
   volumes: { wide: 600, narrow: 920 },
-  rollout: { wide: 640, narrow: 810 },
+  rollout: { wide: 640, narrow: 840 },
+  unreachable: { wide: 560, narrow: 620 },
+  downtime: { wide: 520, narrow: 660 },
+  failover: { wide: 560, narrow: 800 },
   'node-failure': { wide: 620, narrow: 920 },
-  'pv-binding': { wide: 640, narrow: 920 },
+  'pv-size': { wide: 440, narrow: 580 },
+  'pv-class': { wide: 440, narrow: 620 },
+  'pv-node': { wide: 520, narrow: 720 },
+  'pv-binding': { wide: 640, narrow: 960 },
   reclaim: { wide: 480, narrow: 660 },
   'sandbox-claim': { wide: 560, narrow: 700 },
   'host-mount': { wide: 640, narrow: 700 },
   'cold-start': { wide: 640, narrow: 710 },
-  'warm-pool': { wide: 640, narrow: 700 },
+  'warm-pool': { wide: 640, narrow: 740 },
   'late-binding': { wide: 640, narrow: 760 },
   quorum: { wide: 520, narrow: 760 },
   partition: { wide: 640, narrow: 610 },
+  'slow-vpn': { wide: 440, narrow: 580 },
   placement: { wide: 640, narrow: 810 },
   'request-path': { wide: 440, narrow: 580 },
+  'shared-domains': { wide: 560, narrow: 840 },
+  'third-site': { wide: 600, narrow: 920 },
   outage: { wide: 640, narrow: 940 },
 };
 
@@ -32,12 +41,12 @@ export const selectedFigures = process.env.TSUNAGU_FIGURES?.split(',') ?? Object
 export const lessons = {
   volumes: ['provision', 'attach-mount', 'sharing', 'moving', 'zones', 'volumes'],
   rollout: ['rollout'],
-  'node-failure': ['node-failure'],
-  'pv-binding': ['pv-binding'],
+  'node-failure': ['unreachable', 'downtime', 'failover', 'node-failure'],
+  'pv-binding': ['pv-size', 'pv-class', 'pv-node', 'pv-binding'],
   reclaim: ['reclaim'],
   'late-binding': ['sandbox-claim', 'host-mount', 'warm-pool', 'cold-start', 'late-binding'],
-  quorum: ['quorum', 'partition', 'placement'],
-  outage: ['request-path', 'outage'],
+  quorum: ['quorum', 'partition', 'slow-vpn', 'placement'],
+  outage: ['request-path', 'shared-domains', 'third-site', 'outage'],
 };
 
 /** Returns the URL path of the lesson that has a figure. */
@@ -52,6 +61,13 @@ export async function openFigure(page, slug, lang = 'en') {
   const figure = page.locator(`[data-lesson="${slug}"]`);
   await figure.locator('[data-action="reset"]').click();
   return figure;
+}
+
+/** Clicks a control. A slider is clicked at its right end. */
+export async function press(control) {
+  if ((await control.getAttribute('type')) !== 'range') return control.click();
+  const { width, height } = await control.boundingBox();
+  await control.click({ position: { x: width - 2, y: height / 2 } });
 }
 
 /** The elements that a reader can click. Links, the clipboard and playback are tested elsewhere. */
@@ -125,16 +141,17 @@ export const layoutProblems = root => {
       length =>
         DOMPoint.fromPoint(line.getPointAtLength(length)).matrixTransform(line.getScreenCTM()).x,
     );
-    const diagram = line.closest('[data-binding]') ?? root;
-    const disk = diagram.querySelector('.disk').getBoundingClientRect();
+    const diagram = line.closest('.stages');
+    const disk = diagram.querySelector('.file-disk').getBoundingClientRect();
     const node = diagram.querySelectorAll('[data-node]')[line.closest('.right') ? 1 : 0];
     const { left, right } = node.getBoundingClientRect();
     if (start < disk.left || start > disk.right || end < left || end > right)
       problems.add('an attachment does not connect the volume to its node');
   }
 
-  // Diagrams that stand side by side show separate clusters.
-  const pods = [...root.querySelectorAll('[data-pod]')].map(
+  // Diagrams that stand side by side show separate clusters. `unreachable` is about a pod that
+  // runs twice.
+  const pods = [...root.querySelectorAll('[data-pod]:not([data-failure] *)')].map(
     pod => `${pod.closest('[data-binding]')?.dataset.binding}/${pod.dataset.pod}`,
   );
   if (new Set(pods).size < pods.length) problems.add('two pods have the same name');

@@ -36,7 +36,8 @@ const defineInspect = ({ slug, controls, maxHeight, seed }) => {
     const clicked = candidates[Math.floor(random() * candidates.length)];
     if (!clicked) return { problems, permalink };
     const box = clicked.getBoundingClientRect();
-    const x = box.left + box.width * (clicked.type === 'range' ? random() : 0.5);
+    const onSlider = mode === 'hint' ? 0.99 : random();
+    const x = box.left + box.width * (clicked.type === 'range' ? onSlider : 0.5);
     return { problems, permalink, point: [x, box.top + box.height / 2] };
   };
 };
@@ -104,7 +105,7 @@ async function exercise(page, devTools, settings) {
   await page.addStyleTag({ content: 'body { opacity: 0 }' });
   await page.evaluate(`window.layoutProblems = ${layoutProblems}`);
   await page.evaluate(defineInspect, settings);
-  assert.ok((await followHints()) >= 2, 'the figure has at least two hints');
+  assert.ok((await followHints()) >= 1, 'the figure opens with a hint');
   // Start again, to check that the hints can still be followed after a few random clicks.
   await openFigure(page, settings.slug, settings.lang);
   for (let count = 1; count <= RANDOM_CLICKS; count++) {

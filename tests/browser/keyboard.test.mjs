@@ -59,12 +59,12 @@ test(
   { url: '/page/en/node-failure/' },
   async ({ page }) => {
     const figure = figureNamed(page, 'node-failure');
-    await figure.locator('[data-action="guess"]').first().focus();
+    await page.locator('[data-action="guess"]').first().focus();
     await press(page, 'Space');
-    assert.equal(await outcome(figure), 'termination-unconfirmed');
+    assert.equal(await outcome(figureNamed(page, 'downtime')), 'termination-unconfirmed');
 
     const slider = figure.locator('[data-action="fix-time"]');
-    await tabTo(slider, 4);
+    await tabTo(slider);
     await press(page, 'ArrowLeft');
     assert.equal(await slider.getAttribute('aria-valuetext'), 'act after 9 min');
 
@@ -178,5 +178,20 @@ test(
     await figure.locator('[data-action="reset"]').focus();
     await press(page, 'Space');
     assert.equal(await outcome(figure), 'ok');
+  },
+);
+
+test(
+  'the first Tab reaches a link that skips the header',
+  { url: '/page/en/reclaim/' },
+  async ({ page }) => {
+    await page.locator('[data-action="claim"]').click();
+    await page.reload();
+    const url = page.url();
+    await tabTo(page.getByRole('link', { name: 'Skip to content' }), 1);
+    await press(page, 'Enter');
+    await press(page, 'Tab');
+    assert.ok(await hasFocus(page.locator('main *')));
+    assert.equal(page.url(), url, 'the state of the figure stays in the URL');
   },
 );

@@ -1,6 +1,13 @@
 // Visual checks: overflow, phones, touch target sizes and forced colors.
 import assert from 'node:assert/strict';
-import { layoutProblems, lessons, memberStates, openFigure, selectedFigures } from './figures.mjs';
+import {
+  layoutProblems,
+  lessons,
+  memberStates,
+  openFigure,
+  press,
+  selectedFigures,
+} from './figures.mjs';
 import { choose, demo, host, lesson, sample, test } from './harness.mjs';
 import { runActions } from './actions.mjs';
 
@@ -19,10 +26,14 @@ const problemsWhileFollowingHints = async () => {
       if (!suggested) break;
       const { left, top, width, height } = suggested.getBoundingClientRect();
       const hit = document.elementFromPoint(left + width / 2, top + height / 2);
-      hit.closest('button, input, label').click();
+      if (hit.type === 'range') {
+        hit.value = hit.max;
+        hit.dispatchEvent(new Event('input', { bubbles: true }));
+      } else hit.closest('button, input, label').click();
       await new Promise(resolve => setTimeout(resolve));
     }
   }
+  for (const appendix of document.querySelectorAll('.appendix')) appendix.open = true;
   for (const cell of document.querySelectorAll('.article td'))
     if (cell.checkVisibility() && cell.textContent.length > 8 && cell.offsetWidth < 40)
       problems.add(`"${cell.textContent}" is squeezed`);
@@ -50,7 +61,7 @@ for (const { width, lang } of sample(combinations, 3)) {
 for (const lang of sample(['ja', 'en'], 2)) {
   const viewport = { width: 375, height: 667 };
   test(
-    `on a small phone, the result of a tap appears without scrolling, ${lang}`,
+    `on a small phone, the result of a tap and its verdict are both in view, ${lang}`,
     { url: `/page/${lang}/volumes/`, viewport, hasTouch: true, reducedMotion: 'reduce' },
     async ({ page }) => {
       const problems = [];
@@ -59,10 +70,23 @@ for (const lang of sample(['ja', 'en'], 2)) {
         const control = figure.locator('.suggested').first();
         while (await control.count()) {
           await control.evaluate(control => control.scrollIntoView({ block: 'center' }));
-          await control.tap();
-          const { y, height } = await figure.locator('.feedback').boundingBox();
-          if (y < -1 || y + height > viewport.height + 1)
-            problems.push(`${page.url()}: at ${y} px`);
+          const isReset = (await control.getAttribute('data-action')) === 'reset';
+          const isSlider = (await control.getAttribute('type')) === 'range';
+          await (isSlider ? press(control) : control.tap());
+          // The toolbar stays under the finger.
+          if (isReset) continue;
+          const feedback = await figure.locator('.feedback').boundingBox();
+          const result = await figure.evaluate(figure =>
+            figure.querySelector('[data-role="result"]')?.getBoundingClientRect(),
+          );
+          const isVisible = ({ y, height }) => y >= -1 && y + height <= viewport.height + 1;
+          const overlap =
+            Math.min(result.bottom, feedback.y + feedback.height) -
+            Math.max(result.top, feedback.y);
+          if (!isVisible(feedback) || !isVisible(result) || overlap > 1)
+            problems.push(
+              `${slug}: verdict at ${feedback.y}, result at ${result.top} to ${result.bottom} px`,
+            );
         }
       }
       assert.deepEqual(problems, []);
@@ -201,8 +225,9 @@ test(
       }
 
     // The table's links open every placement, including those that the figure does not offer.
+    await page.getByText('Placements compared').click();
     const links = await page.locator('.reference td a').all();
-    assert.equal(links.length, 6);
+    assert.equal(links.length, 7);
     for (const link of links) {
       const code = (await link.getAttribute('href')).slice(1);
       await link.click();

@@ -73,7 +73,7 @@ test('the figure shows the deadlock with the pasted names', why, async ({ page }
   const expectState = async (outcome, pods) => {
     assert.equal(await figure(page).getAttribute('data-outcome'), outcome);
     assert.deepEqual(await figure(page).locator('[data-pod] b').allInnerTexts(), pods);
-    assert.equal(await figure(page).locator('.disk').getAttribute('aria-label'), 'uploads');
+    assert.equal(await figure(page).locator('.file-disk').getAttribute('aria-label'), 'uploads');
   };
   await expectState('rollout-waiting', ['shop-1', 'shop-2']);
   await choose(figure(page), 'setup', 'recreate');

@@ -61,21 +61,21 @@ test('an attach travels to the node and connects, and then a pod writes', site, 
     1,
     'the click does not wait',
   );
-  const [attach] = await cues(figure, '.request', ['.disk', '.port']);
-  assert.deepEqual([attach.passes[0], attach.passes.at(-1)], ['.disk', '.port']);
+  const [attach] = await cues(figure, '.request', ['.file-disk', '.port']);
+  assert.deepEqual([attach.passes[0], attach.passes.at(-1)], ['.file-disk', '.port']);
   assert.equal((await cues(figure, '.line'))[0].start, attach.end);
 
   await click(figure, '[data-action="mount"]');
   assert.deepEqual(await cues(figure, '.request'), [], 'the next click ends an animation');
-  const [write] = await cues(figure, '.data', ['.disk', '[data-pod]']);
-  assert.deepEqual([write.passes[0], write.passes.at(-1)], ['[data-pod]', '.disk']);
+  const [write] = await cues(figure, '.data', ['.file-disk', '[data-pod]']);
+  assert.deepEqual([write.passes[0], write.passes.at(-1)], ['[data-pod]', '.file-disk']);
 });
 
 test('a rejected attach bounces off its reason, until it is off screen', site, async fixture => {
   const figure = await openPaused(fixture, 'sharing');
   await startPod(figure, 'node-b');
-  const [attach] = await cues(figure, '.rejected', ['.refusal', '.disk']);
-  assert.deepEqual([attach.passes[0], attach.passes.includes('.refusal')], ['.disk', true]);
+  const [attach] = await cues(figure, '.rejected', ['.refusal', '.file-disk']);
+  assert.deepEqual([attach.passes[0], attach.passes.includes('.refusal')], ['.file-disk', true]);
   const [reason] = await cues(figure, '.refusal');
   assert.ok(attach.start < reason.start && reason.start < attach.end);
 
@@ -91,9 +91,13 @@ test(
     const figure = await openPaused(fixture, 'moving');
     await click(figure, '[data-action="force-detach"]');
     await startPod(figure, 'node-b');
-    const [damage] = await cues(figure, '.crack');
-    for (const token of ['.data', '.stale-data'])
-      assert.ok((await cues(figure, token))[0].end <= damage.start, token);
+    const [damage] = await cues(figure, '.garbled');
+    const writes = await cues(figure, '.data');
+    assert.deepEqual(
+      writes.map(({ end }) => end),
+      [damage.start, damage.start],
+    );
+    assert.equal((await cues(figure, '.verdict'))[0].start, damage.start, 'and so do the words');
   },
 );
 
@@ -106,7 +110,13 @@ test('a commit is slower across the VPN, and a cut link stops it', site, async f
   };
   const local = await commitTime();
   await click(figure, '[data-member="m3"]');
-  assert.ok((await commitTime()) > 2 * local);
+  const remote = await commitTime();
+  assert.ok(remote > 2 * local);
+  assert.equal(
+    (await cues(figure, '.verdict'))[0].start,
+    remote,
+    'the verdict waits for the commit',
+  );
   await figure.getByRole('switch', { name: 'vpn' }).click();
   await write('site-b');
   assert.deepEqual(await cues(figure, '.reply'), []);
@@ -157,6 +167,7 @@ for (const slug of ['rollout', 'node-failure', 'partition', 'outage']) {
       assert.equal(await position(), 0);
       while ((await position()) === 0) await page.clock.runFor(100);
       assert.equal(await position(), 1);
+      await page.addStyleTag({ content: 'main { padding-bottom: 100vh }' });
       await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
       await figure.getByRole('button', { name: 'Play' }).waitFor();
       await page.clock.runFor(10_000);

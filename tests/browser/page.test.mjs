@@ -77,6 +77,7 @@ test('a link in an article shows a state of its figure', englishPage, async ({ p
   for (const slug of Object.keys(lessons)) {
     await page.goto(`${site().url}/page/en/${slug}/`);
     await ready(page);
+    for (const appendix of await page.locator('.appendix > summary').all()) await appendix.click();
     for (const link of await page.locator('.article a[href^="#v1."]').all()) {
       const code = (await link.getAttribute('href')).slice(1);
       await link.click();
@@ -98,7 +99,7 @@ test('the Back button restores every figure after a link', englishPage, async ({
   const rejected = page.locator('#sharing [data-outcome="attached-elsewhere"]');
   await sharing(page).clickOnNode('node-b', 'start-pod');
   const link = page.url();
-  await sharing(page).clickAction('undo');
+  await sharing(page).clickAction('reset');
   await lesson(page).clickOnNode('node-b', 'attach');
   await page.goto(link);
   await rejected.waitFor();
@@ -201,7 +202,7 @@ test(
   englishPage,
   async ({ page }) => {
     const panel = page.locator('#sharing [data-role="terminal"]');
-    assert.equal(await panel.locator('summary').innerText(), 'YAML and kubectl');
+    assert.equal(await panel.locator('summary').first().innerText(), 'YAML and kubectl');
     assert.equal(await panel.locator('mark').count(), 0);
     await sharing(page).clickOnNode('node-b', 'start-pod');
     const changed = (await panel.locator('mark').allInnerTexts()).join('');
@@ -215,6 +216,22 @@ test(
     );
     await page.goBack();
     await page.locator('[data-lesson="sharing"][data-outcome="attached-elsewhere"]').waitFor();
+  },
+);
+
+test(
+  'on a wide screen, the panel is beside its figure, and only changed YAML is unfolded',
+  { ...englishPage, viewport: { width: 1366, height: 768 } },
+  async ({ page }) => {
+    const [figure, panel] = ['[data-lesson]', '[data-role="terminal"]'].map(part =>
+      page.locator(`#sharing ${part}`),
+    );
+    await sharing(page).clickOnNode('node-b', 'start-pod');
+    const [left, right] = [await figure.boundingBox(), await panel.boundingBox()];
+    assert.ok(right.y === left.y && right.x > left.x + left.width);
+    assert.deepEqual(await panel.locator('.documents [open] summary').allInnerTexts(), [
+      'Pod web-2',
+    ]);
   },
 );
 

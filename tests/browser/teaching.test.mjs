@@ -1,7 +1,7 @@
-// Follows the clicks in docs/teaching.md, and checks that each figure displays the listed results.
+// Follows the clicks that docs/teaching.md and the articles describe, and checks what they promise.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { openFigure, selectedFigures } from './figures.mjs';
+import { lessons, openFigure, press, selectedFigures } from './figures.mjs';
 import { repoPath, test } from './harness.mjs';
 
 const codeSpans = cell => [...cell.matchAll(/`([^`]+)`/g)].map(([, text]) => text);
@@ -16,12 +16,11 @@ const rows = readFileSync(repoPath('docs/teaching.md'), 'utf8')
     texts: codeSpans(result),
   }));
 
-/** Finds a control by the start of its name. `node-a > Attach` looks inside the group node-a. */
-function control(figure, path) {
-  const [name, group] = path.split(' > ').reverse();
+/** Finds a control by the start of its name, inside the group with this name if there is one. */
+function control(figure, name, group) {
   const scope = group ? figure.getByRole('group', { name: group, exact: true }) : figure;
-  const pattern = new RegExp(`^${name.replace(/[^\w ]/g, '\\$&')}(?![\\w-])`);
-  return ['button', 'radio', 'switch']
+  const pattern = new RegExp(`^${name.replace(/[^\w ]/g, '\\$&')}(?![\\w-]|[,、])`);
+  return ['button', 'radio', 'switch', 'slider']
     .map(role => scope.getByRole(role, { name: pattern }))
     .reduce((all, locator) => all.or(locator));
 }
@@ -36,7 +35,7 @@ test(
         assert.ok(ideas.length > 0, 'the table has a row for the figure');
         for (const { idea, clicks, texts } of ideas) {
           const figure = await openFigure(page, slug);
-          for (const path of clicks) await control(figure, path).click();
+          for (const path of clicks) await press(control(figure, ...path.split(' > ').reverse()));
           const shown = (await figure.innerText()).replace(/\s+/g, ' ');
           assert.ok(texts.length > 0, `${idea}: the row has no result`);
           for (const text of texts)
@@ -46,3 +45,37 @@ test(
     }
   },
 );
+
+/** Runs in the page. Returns each figure's ID, with the controls that the text before it names. */
+const instructions = () => {
+  const figures = [];
+  let clicks = [];
+  for (const element of document.querySelectorAll('.article kbd, .article .figure')) {
+    if (element.matches('kbd')) clicks.push([element.textContent, element.dataset.in]);
+    else figures.push([element.id, clicks.splice(0)]);
+  }
+  if (clicks.length) throw new Error(`no figure follows ${clicks}`);
+  return figures;
+};
+
+for (const lang of ['ja', 'en'])
+  for (const lesson of Object.keys(lessons))
+    test(
+      `${lesson}, ${lang}: doing what the article says earns every takeaway`,
+      { url: `/page/${lang}/${lesson}/`, reducedMotion: 'reduce' },
+      async ({ page }) => {
+        for (const [slug, clicks] of await page.evaluate(instructions)) {
+          const figure = page.locator(`[data-lesson="${slug}"]`);
+          const suggested = figure.locator('.suggested').first();
+          for (const [name, group] of clicks) {
+            if (group === '*')
+              for (let step = 0; step < 40 && (await suggested.count()); step++)
+                await press(suggested);
+            else await press(control(figure, name, group));
+          }
+          const feedback = await figure.locator('.feedback').innerText();
+          const takeaways = await figure.locator('[data-role="takeaway"]').count();
+          assert.equal(takeaways, 1, `${slug}: ${feedback}`);
+        }
+      },
+    );

@@ -20,6 +20,7 @@ export async function walkThroughSite(page) {
   for (const slug of ['volumes', 'rollout', 'quorum']) {
     await page.locator(`.lessons a[href$="/${slug}/"]`).click();
     await page.locator(`#${slug}[data-ready]`).waitFor();
+    await page.getByRole('link', { name: 'Lessons', exact: true }).click();
   }
 
   await page.getByRole('link', { name: 'Diagnose', exact: true }).click();

@@ -32,7 +32,15 @@
   const themes = ['auto', 'light', 'dark'];
   root.dataset.theme = themes.find(theme => theme === saved('theme')) ?? 'auto';
 
-  const onClick = ({ target }) => {
+  const onClick = event => {
+    const { target } = event;
+    // Following this link would replace the state in the fragment.
+    if (target.matches('.banner .skip')) {
+      event.preventDefault();
+      const main = target.closest('.page').querySelector('main');
+      main.tabIndex = -1;
+      main.focus();
+    }
     const control = target.closest('.banner [data-control]');
     if (control?.dataset.control === 'theme') {
       root.dataset.theme = themes[(themes.indexOf(root.dataset.theme) + 1) % themes.length];

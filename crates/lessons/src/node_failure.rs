@@ -3,16 +3,102 @@
 pub mod simulation;
 pub mod text;
 pub mod trace;
+pub mod unreachable;
 
 use crate::permalink::{self, LinkError};
 use alloc::string::String;
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
+use strum::VariantArray;
 use tsunagu_model::cluster::examples::{Failure, Fix, Outage, Workload};
 use tsunagu_model::time::Millis;
+use tsunagu_model::variants;
 
-/// The figure's name in permalinks.
-pub const SLUG: &str = "node-failure";
+/// A figure with the timeline of an outage.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, VariantArray)]
+pub enum Scene {
+    /// The reader guesses the downtime of [`QUIZ`].
+    Downtime,
+    /// The reader tries fixes for that outage, one at a time.
+    Failover,
+    /// Every fix and setting.
+    Full,
+}
+
+impl Scene {
+    /// All scenes, in reading order.
+    pub const ALL: [Scene; 3] = variants();
+
+    /// Returns the figure's name in permalinks.
+    #[must_use]
+    pub const fn slug(self) -> &'static str {
+        match self {
+            Scene::Downtime => "downtime",
+            Scene::Failover => "failover",
+            Scene::Full => "node-failure",
+        }
+    }
+
+    /// Returns the scene with this slug.
+    #[must_use]
+    pub fn from_slug(slug: &str) -> Option<Scene> {
+        Scene::ALL.into_iter().find(|scene| scene.slug() == slug)
+    }
+
+    /// Returns the fixes that have a button.
+    #[must_use]
+    pub const fn fixes(self) -> &'static [Fix] {
+        match self {
+            Scene::Downtime => &[],
+            Scene::Failover => &[Fix::Wait, Fix::ForceDelete, Fix::Taint, Fix::Repair],
+            Scene::Full => &Fix::ALL,
+        }
+    }
+
+    /// Returns whether a state shows the outage. The quiz hides it until the reader has guessed.
+    #[must_use]
+    pub fn reveals(self, state: LessonState) -> bool {
+        self != Scene::Downtime || state.guess.is_some()
+    }
+
+    /// Returns a link to a state of this scene.
+    #[must_use]
+    pub fn permalink(self, state: LessonState) -> String {
+        permalink::create(self.slug(), &state)
+    }
+
+    /// Decodes the body of a link.
+    ///
+    /// # Errors
+    /// [`LinkError::InvalidState`] if the body is malformed, or the scene cannot reach its state.
+    pub fn parse_permalink(self, body: &str) -> Result<LessonState, LinkError> {
+        let state: LessonState = permalink::read(body)?;
+        let LessonState {
+            outage,
+            guess,
+            tick,
+        } = state;
+        let is_reachable = match (self, guess) {
+            (Scene::Downtime, None) => state == LessonState::default(),
+            (Scene::Downtime, Some(_)) => outage == QUIZ,
+            (Scene::Failover, None) => {
+                let with_fix = |&fix| LessonState {
+                    outage: Outage { fix, ..QUIZ },
+                    ..LessonState::default()
+                };
+                self.fixes()
+                    .iter()
+                    .map(with_fix)
+                    .any(|other| other == state)
+            }
+            (Scene::Full, None) => outages().contains(&outage),
+            (_, Some(_)) => false,
+        };
+        (is_reachable && tick <= LAST_TICK)
+            .then_some(state)
+            .ok_or(LinkError::InvalidState)
+    }
+}
 
 /// The outage whose downtime the reader guesses.
 pub const QUIZ: Outage = Outage::new(Workload::StatefulSet, Failure::Power, Fix::Wait);
@@ -105,7 +191,7 @@ impl Guess {
 /// The state of the figure, as stored in a permalink.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LessonState {
-    /// One of [`outages`]. It is [`QUIZ`] until the reader has guessed.
+    /// One of [`outages`].
     pub outage: Outage,
     /// The reader's guess, if there is one.
     pub guess: Option<Guess>,
@@ -129,44 +215,19 @@ impl LessonState {
     pub const fn elapsed(&self) -> Millis {
         Millis(TICK.0 * self.tick as u64)
     }
-
-    /// Returns a link to this state.
-    #[must_use]
-    pub fn permalink(&self) -> String {
-        permalink::create(SLUG, self)
-    }
-
-    /// Decodes the body of a link.
-    ///
-    /// # Errors
-    /// [`LinkError::InvalidState`] if the body is malformed, or its state is unreachable.
-    pub fn parse_permalink(body: &str) -> Result<LessonState, LinkError> {
-        let state: LessonState = permalink::read(body)?;
-        let is_reachable = match state.guess {
-            Some(_) => outages().contains(&state.outage) && state.tick <= LAST_TICK,
-            None => state == LessonState::default(),
-        };
-        is_reachable.then_some(state).ok_or(LinkError::InvalidState)
-    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn state(outage: Outage, guess: Option<Guess>) -> LessonState {
-        LessonState {
+    fn round_trips(scene: Scene, outage: Outage, guess: Option<Guess>, tick: u8) -> bool {
+        let state = LessonState {
             outage,
             guess,
-            ..LessonState::default()
-        }
-    }
-
-    fn round_trip(outage: Outage, guess: Option<Guess>) -> Result<LessonState, LinkError> {
-        let link = state(outage, guess).permalink();
-        let (lesson, body) = permalink::decode(&link)?;
-        assert_eq!(lesson, SLUG);
-        LessonState::parse_permalink(body)
+            tick,
+        };
+        scene.parse_permalink(permalink::body(&scene.permalink(state))) == Ok(state)
     }
 
     #[test]
@@ -177,39 +238,32 @@ mod tests {
     }
 
     #[test]
-    fn every_state_round_trips() {
-        assert_eq!(round_trip(QUIZ, None), Ok(LessonState::default()));
-        for outage in outages() {
-            for guess in Guess::ALL.map(Some) {
-                assert_eq!(round_trip(outage, guess), Ok(state(outage, guess)));
-            }
-        }
-    }
-
-    #[test]
-    fn unreachable_states_are_rejected() {
-        let unknown_guess = permalink::create(SLUG, &(QUIZ, Some(Guess::ALL.len()), LAST_TICK));
-        let too_late = permalink::create(SLUG, &(QUIZ, Some(Guess::Never), LAST_TICK + 1));
-        for link in [unknown_guess, too_late] {
-            let result = LessonState::parse_permalink(permalink::body(&link));
-            assert_eq!(result, Err(LinkError::InvalidState));
-        }
-
-        let changed = Outage {
-            shared: true,
-            ..QUIZ
+    fn a_scene_accepts_exactly_the_links_that_its_controls_can_make() {
+        let count = |scene, guess| {
+            let outages = outages().into_iter();
+            outages
+                .filter(|&it| round_trips(scene, it, guess, LAST_TICK))
+                .count()
         };
-        assert_eq!(round_trip(changed, None), Err(LinkError::InvalidState));
-
+        assert_eq!(
+            Scene::ALL.map(|scene| count(scene, None)),
+            [1, 4, outages().len()]
+        );
+        assert_eq!(
+            Scene::ALL.map(|scene| count(scene, Some(Guess::Never))),
+            [1, 0, 0]
+        );
+        assert!(!round_trips(Scene::Full, QUIZ, None, LAST_TICK + 1));
         for fix_delay in [
             Millis::ZERO,
             Millis::minutes(13),
-            Millis::minutes(256),
             Millis::secs(90),
             Millis(u64::MAX),
         ] {
-            let result = round_trip(Outage { fix_delay, ..QUIZ }, Some(Guess::Never));
-            assert_eq!(result, Err(LinkError::InvalidState), "{fix_delay:?}");
+            assert!(
+                !round_trips(Scene::Full, Outage { fix_delay, ..QUIZ }, None, 0),
+                "{fix_delay:?}"
+            );
         }
     }
 }

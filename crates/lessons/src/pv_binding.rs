@@ -8,10 +8,129 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 use static_provisioning::{Field, Request, VOLUMES};
+use strum::VariantArray;
+use tsunagu_model::variants;
 use tsunagu_model::volume::AccessMode;
 
-/// The figure's name in permalinks.
-pub const SLUG: &str = "pv-binding";
+/// A figure of the lesson. Each has its own PVs and its own fields to edit.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, VariantArray)]
+pub enum Scene {
+    /// The size of the request, with two PVs.
+    Size,
+    /// `storageClassName`, with two PVs and a provisioner.
+    Class,
+    /// The binding mode and the pod's node, with a PV that only one node can use.
+    Node,
+    /// Every PV and every field.
+    Full,
+}
+
+impl Scene {
+    /// All scenes, in reading order.
+    pub const ALL: [Scene; 4] = variants();
+
+    /// Returns the figure's name in permalinks.
+    #[must_use]
+    pub const fn slug(self) -> &'static str {
+        match self {
+            Scene::Size => "pv-size",
+            Scene::Class => "pv-class",
+            Scene::Node => "pv-node",
+            Scene::Full => "pv-binding",
+        }
+    }
+
+    /// Returns the scene with this slug.
+    #[must_use]
+    pub fn from_slug(slug: &str) -> Option<Scene> {
+        Scene::ALL.into_iter().find(|scene| scene.slug() == slug)
+    }
+
+    /// Returns the indexes in [`VOLUMES`] of the PVs that exist.
+    #[must_use]
+    pub const fn volumes(self) -> &'static [usize] {
+        match self {
+            Scene::Size | Scene::Node => &[0, 3],
+            Scene::Class => &[1, 3],
+            Scene::Full => &[0, 1, 2, 3, 4],
+        }
+    }
+
+    /// Returns the actions that have a control. A link to [`Scene::Full`] can have others too.
+    #[must_use]
+    pub fn controls(self) -> Vec<UserAction> {
+        let size = |size: &str| UserAction::SetSize(size.into());
+        let options = |field: Field| {
+            // `standard` is the default StorageClass, so it is offered by omitting the field.
+            let options = field
+                .options()
+                .iter()
+                .enumerate()
+                .filter(|(_, it)| **it != "standard");
+            options.map(move |(index, _)| UserAction::SelectOption(field, index))
+        };
+        match self {
+            Scene::Size => ["10G", "10Gi", "50Gi"].map(size).into(),
+            Scene::Class => options(Field::Class).collect(),
+            Scene::Node => options(Field::Node)
+                .chain(options(Field::Binding))
+                .collect(),
+            Scene::Full => {
+                let modes = [AccessMode::ReadWriteOnce, AccessMode::ReadWriteMany];
+                let mut controls = Vec::from_iter((0..VOLUMES.len()).map(UserAction::CheckVolume));
+                // `10GB` is not a valid quantity, and `50Gi` is larger than every PV.
+                controls.extend(["10G", "10Gi", "10GB", "50Gi"].map(size));
+                controls.extend(modes.map(|mode| UserAction::SetAccessMode(mode as usize)));
+                controls.extend(
+                    [Field::Class, Field::Binding, Field::Node]
+                        .into_iter()
+                        .flat_map(options),
+                );
+                controls
+            }
+        }
+    }
+
+    /// Returns the request that results from these actions.
+    #[must_use]
+    pub fn request(self, actions: &[UserAction]) -> Request {
+        let mut request = Request {
+            scene: self,
+            ..Request::default()
+        };
+        if self == Scene::Node {
+            request.size = "10G".into();
+        }
+        for action in actions {
+            request.apply(action);
+        }
+        request
+    }
+
+    /// Returns a link to the state after `actions`.
+    #[must_use]
+    pub fn permalink(self, actions: &[UserAction]) -> String {
+        permalink::create(self.slug(), &actions)
+    }
+
+    /// Decodes the body of a link.
+    ///
+    /// # Errors
+    /// [`LinkError::InvalidState`] if the body is malformed, or the scene lacks one of its actions.
+    pub fn parse_permalink(self, body: &str) -> Result<Vec<UserAction>, LinkError> {
+        let actions: Vec<UserAction> = permalink::read(body)?;
+        let controls = self.controls();
+        let is_valid = |action: &UserAction| match self {
+            Scene::Full => action.is_valid(),
+            _ => controls.contains(action),
+        };
+        actions
+            .iter()
+            .all(is_valid)
+            .then_some(actions)
+            .ok_or(LinkError::InvalidState)
+    }
+}
 
 /// The maximum length of a size in a link, in characters.
 const MAX_SIZE_LEN: usize = 40;
@@ -49,16 +168,6 @@ impl Request {
         changed.apply(action);
         changed == *self
     }
-
-    /// Returns the request that results from these actions.
-    #[must_use]
-    pub fn from_actions(actions: &[UserAction]) -> Request {
-        let mut request = Request::default();
-        for action in actions {
-            request.apply(action);
-        }
-        request
-    }
 }
 
 impl UserAction {
@@ -71,24 +180,6 @@ impl UserAction {
             UserAction::SelectOption(field, index) => *index < field.options().len(),
         }
     }
-}
-
-/// Returns a link to the state after `actions`.
-#[must_use]
-pub fn permalink(actions: &[UserAction]) -> String {
-    permalink::create(SLUG, &actions)
-}
-
-/// Decodes the body of a link.
-///
-/// # Errors
-/// [`LinkError::InvalidState`] if the body is malformed or an action is out of range.
-pub fn parse_permalink(body: &str) -> Result<Vec<UserAction>, LinkError> {
-    let actions: Vec<UserAction> = permalink::read(body)?;
-    if !actions.iter().all(UserAction::is_valid) {
-        return Err(LinkError::InvalidState);
-    }
-    Ok(actions)
 }
 
 #[cfg(test)]
@@ -110,11 +201,11 @@ mod tests {
             );
         }
         for count in 0..=actions.len() {
-            let link = permalink(&actions[..count]);
+            let link = Scene::Full.permalink(&actions[..count]);
             let (lesson, body) = permalink::decode(&link).expect("the permalink is valid");
             assert_eq!(
-                (lesson, parse_permalink(body)),
-                (SLUG, Ok(actions[..count].to_vec())),
+                (lesson, Scene::Full.parse_permalink(body)),
+                ("pv-binding", Ok(actions[..count].to_vec())),
                 "{link}"
             );
         }
@@ -129,9 +220,9 @@ mod tests {
             UserAction::SelectOption(Field::Class, Field::Class.options().len()),
             too_long,
         ] {
-            let link = permalink(&[UserAction::CheckVolume(0), action.clone()]);
+            let link = Scene::Full.permalink(&[UserAction::CheckVolume(0), action.clone()]);
             assert_eq!(
-                parse_permalink(permalink::body(&link)),
+                Scene::Full.parse_permalink(permalink::body(&link)),
                 Err(LinkError::InvalidState),
                 "{action:?}"
             );

@@ -8,6 +8,7 @@ mod examples;
 pub mod partition;
 pub mod placement;
 mod plan;
+pub mod slow_vpn;
 mod status;
 pub mod text;
 

@@ -84,7 +84,7 @@ pub fn world() -> World {
     let write = Command::Write {
         pod: PodId::from_index(0),
         claim: Name::new_unchecked(CLAIM_NAME),
-        record: Name::new_unchecked("photos"),
+        record: Name::new_unchecked("orders"),
         sync: true,
     };
     for command in [
@@ -145,7 +145,24 @@ pub fn is_retained(world: &World) -> bool {
     volume.is_some_and(|volume| volume.spec.reclaim_policy == ReclaimPolicy::Retain)
 }
 
+/// Returns whether the original PV exists without a PVC, so that it can be reserved.
+#[must_use]
+pub fn can_reserve(world: &World) -> bool {
+    matches!(
+        DataLocation::from_world(world),
+        DataLocation::Released | DataLocation::Available
+    )
+}
+
 impl UserAction {
+    /// All actions.
+    pub const ALL: [UserAction; 4] = [
+        UserAction::ToggleClaim,
+        UserAction::TogglePod,
+        UserAction::TogglePolicy,
+        UserAction::Reserve,
+    ];
+
     /// Performs the action, runs the controllers until the cluster is stable, and returns all
     /// events.
     pub fn apply(self, world: &mut World) -> Vec<Event> {
@@ -164,6 +181,7 @@ impl UserAction {
             UserAction::TogglePolicy => {
                 Command::SetReclaimPolicy(ORIGINAL_VOLUME, ReclaimPolicy::Retain)
             }
+            UserAction::Reserve if !can_reserve(world) => return Vec::new(),
             UserAction::Reserve => Command::ClearClaimRef {
                 volume: ORIGINAL_VOLUME,
                 uid_only: true,

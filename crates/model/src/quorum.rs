@@ -57,7 +57,7 @@ mod world;
 
 pub use advice::PlacementChange;
 pub use command::Command;
-pub use election::{InvalidTimers, Timers, WritePause};
+pub use election::{InvalidTimers, LinkMargin, Timers, WritePause};
 pub use event::Event;
 pub use placement::{
     Dependencies, Domain, DomainId, DomainKind, Domains, InvalidPlacement, Link, LinkEnds, Member,

@@ -351,11 +351,12 @@ impl Source<'_> {
 pub fn multi_attach_message(world: &World, event: &Event) -> String {
     let volume = event.refs.volume.and_then(|id| world.volume(id));
     let volume = volume.map_or("", |volume| volume.spec.name.as_str());
-    let detail = match event.refs.other_pod.and_then(|id| world.pod(id)) {
-        Some(other) => format!("Volume is already used by pod(s) {}", other.name),
-        None => "Volume is already exclusively attached to one node and can't be attached to \
-                 another"
-            .into(),
+    let users = event.refs.other_pod.iter().chain(&event.refs.more_pods);
+    let users = Vec::from_iter(users.filter_map(|&id| Some(world.pod(id)?.name.as_str())));
+    let detail = if users.is_empty() {
+        "Volume is already exclusively attached to one node and can't be attached to another".into()
+    } else {
+        format!("Volume is already used by pod(s) {}", users.join(", "))
     };
     format!("Multi-Attach error for volume \"{volume}\" {detail}")
 }

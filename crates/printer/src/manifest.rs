@@ -4,16 +4,17 @@
 use crate::fields::{self, CLAIM_KIND, POD_KIND, VOLUME_KIND};
 use tsunagu_model::cluster::observed::{Claim, Node, Pod, Volume};
 use tsunagu_model::cluster::{
-    AccessModes, PodSpec, StorageClass, VolumePhase, WorkloadKind, WorkloadSpec,
+    AccessModes, ClaimId, PodSpec, StorageClass, WorkloadKind, WorkloadSpec,
 };
 use tsunagu_model::names::Name;
 use tsunagu_model::volume::ReclaimPolicy;
 
-/// Returns the manifest of a PVC.
+/// Returns the manifest of a PVC. With an `id`, it includes the UID.
 #[must_use]
-pub fn claim(claim: &Claim) -> String {
+pub fn claim(claim: &Claim, id: Option<ClaimId>) -> String {
     let spec = &claim.spec;
     let mut yaml = header("v1", CLAIM_KIND, &spec.name);
+    yaml.extend(id.map(|id| format!("  uid: {}\n", uid(id))));
     yaml += &format!("spec:\n  accessModes: {}\n", modes(spec.access_modes));
     match &spec.class {
         Some(class) => yaml += &format!("  storageClassName: {class}\n"),
@@ -31,8 +32,9 @@ pub fn claim(claim: &Claim) -> String {
 }
 
 /// Returns the manifest of a PV, with its reclaim policy and its PVC.
+/// `bound` is the PVC whose UID its `claimRef` has, if any.
 #[must_use]
-pub fn volume(volume: &Volume) -> String {
+pub fn volume(volume: &Volume, bound: Option<ClaimId>) -> String {
     let spec = &volume.spec;
     let mut yaml = header("v1", VOLUME_KIND, &spec.name);
     yaml += &format!(
@@ -42,9 +44,7 @@ pub fn volume(volume: &Volume) -> String {
     if let Some(claim) = &spec.claim_ref {
         let (namespace, name) = (&claim.namespace, &claim.name);
         yaml += &format!("  claimRef:\n    namespace: {namespace}\n    name: {name}\n");
-        if volume.phase != VolumePhase::Available {
-            yaml += "    uid: <UID of that PVC>\n";
-        }
+        yaml.extend(bound.map(|id| format!("    uid: {}\n", uid(id))));
     }
     yaml + &format!("status:\n  phase: {}\n", fields::volume_phase(volume))
 }
@@ -110,6 +110,17 @@ pub fn node(node: &Node) -> String {
         yaml += &format!("  - key: {key}\n    effect: {effect:?}\n");
     }
     yaml
+}
+
+/// Returns a UID that differs visibly from that of any other PVC in the cluster.
+fn uid(id: ClaimId) -> String {
+    let bits = 0x5c90_41d8_b3c8_c945_u64.wrapping_mul(id.index() as u64 + 1);
+    format!(
+        "{:08x}-{:04x}-4c3e-a6f9-d307c05b{:04x}",
+        bits >> 32,
+        (bits >> 16) as u16,
+        bits as u16
+    )
 }
 
 fn header(api_version: &str, kind: &str, name: &Name) -> String {

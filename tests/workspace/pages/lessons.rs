@@ -199,11 +199,11 @@ fn every_term_in_an_article_is_drawn_in_one_of_its_figures() {
             .figures
             .iter()
             .map(|it| figure_html(it.slug, "", lang));
-        // `node-failure` draws the volume only after the quiz.
+        // Some objects are drawn only after the first click.
         let steps = lesson
             .figures
             .iter()
-            .map(|it| figure_html(it.slug, &(it.tour)("")[0].code, lang));
+            .map(|it| figure_html(it.slug, &(it.hints)("")[0].code, lang));
         let drawn: String = figures.chain(steps).collect();
         for term in terms {
             assert!(

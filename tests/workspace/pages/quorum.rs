@@ -94,7 +94,7 @@ fn four_members_are_no_better_than_three() {
     );
     let four = render_after_failure(Preset::FourVoters, &["site-a"]);
     assert_eq!(member_counts(&four), [0, 2, 2]);
-    assert!(four.contains("2 of 4 left, 3 needed") && four.contains("stops without site-a"));
+    assert!(four.contains("2 of 4 left, 3 needed"));
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Tests that the diagnosis of a figure's terminal output agrees with the figure.
 
-use tsunagu_figures::figure::TourStep;
+use tsunagu_figures::figure::HintStep;
 use tsunagu_figures::{self as figures, terminal};
 use tsunagu_lessons::late_binding::Scenario as _;
 use tsunagu_lessons::late_binding::steps::{Deviation, GuideRun, GuideStep};
@@ -42,7 +42,7 @@ fn volumes_link(settings: Settings, actions: impl IntoIterator<Item = UserAction
 }
 
 #[test]
-fn states_outside_the_guided_tour_are_diagnosed() {
+fn states_that_no_hint_leads_to_are_diagnosed() {
     use UserAction::{Attach, Mount, UnmountAll};
     let single_pod = Settings {
         mode: AccessMode::ReadWriteOncePod,
@@ -80,7 +80,7 @@ fn states_outside_the_guided_tour_are_diagnosed() {
             pv_binding::UserAction::SelectOption(field, option),
         ];
         assert_eq!(
-            cause(&pv_binding::permalink(&actions)),
+            cause(&pv_binding::Scene::Full.permalink(&actions)),
             Some(Cause::NoMatchingVolume),
             "{actions:?}"
         );
@@ -99,9 +99,11 @@ fn states_outside_the_guided_tour_are_diagnosed() {
 #[test]
 fn outage_and_sandbox_diagnoses_match_their_lessons() {
     let outage = |example, domain| {
-        let actions = vec![outage::state::UserAction::ToggleFailure(domain)];
-        let state = outage::state::LessonState { example, actions };
-        cause(&state.permalink())
+        use outage::state::{Scene, UserAction};
+        cause(&Scene::Full.permalink(&[
+            UserAction::SelectExample(example),
+            UserAction::ToggleFailure(domain),
+        ]))
     };
     assert_eq!(
         outage(outage::Example::TwoSites, "hv-a"),
@@ -146,11 +148,17 @@ fn fix_for_a_bare_pod_deletes_it_instead_of_scaling_down() {
 }
 
 #[test]
-fn volumes_tour_is_diagnosed_at_every_step() {
-    for TourStep { code, outcome } in (figures::volumes::FIGURE.tour)("") {
+fn volumes_is_diagnosed_at_every_step() {
+    for HintStep { code, outcome } in (figures::volumes::FIGURE.hints)("") {
         let session = Session::parse_permalink(Scene::Full, body(&code)).unwrap();
         let is_single_pod = session.cluster().settings.mode == AccessMode::ReadWriteOncePod;
+        let is_unused = session
+            .cluster()
+            .volume()
+            .is_some_and(|it| it.mount_count() == 0);
         let expected = match outcome {
+            // A cluster is about to detach a volume that no pod uses.
+            "attached-elsewhere" if is_unused => Cause::SlowButNormal,
             "attached-elsewhere" if !is_single_pod => Cause::HeldByRunningPod,
             "attached-elsewhere" | "single-pod-only" => Cause::ReadWriteOncePodInUse,
             "zone-mismatch" => Cause::ZoneConflict,
@@ -162,7 +170,7 @@ fn volumes_tour_is_diagnosed_at_every_step() {
 
 #[test]
 fn only_the_rollout_deadlock_is_diagnosed_as_held_by_a_running_pod() {
-    for TourStep { code, .. } in (figures::rollout::FIGURE.tour)("") {
+    for HintStep { code, .. } in (figures::rollout::FIGURE.hints)("") {
         let state = LessonState::parse_permalink(body(&code)).unwrap();
         let run = state.scenario.simulate(TimingCase::Typical);
         let cause = cause(&code);
@@ -194,18 +202,21 @@ fn attach_after_the_old_pod_has_gone_is_not_diagnosed_as_a_conflict() {
 }
 
 #[test]
-fn node_failure_tour_is_diagnosed_as_an_unreachable_node() {
-    for TourStep { code, .. } in (figures::node_failure::FIGURE.tour)("") {
+fn node_failure_is_diagnosed_as_an_unreachable_node() {
+    for HintStep { code, .. } in (figures::node_failure::FAILOVER.hints)("") {
         // One minute before the fix.
-        let state = node_failure::LessonState::parse_permalink(body(&code)).unwrap();
-        let code = node_failure::LessonState { tick: 18, ..state }.permalink();
+        let state = node_failure::Scene::Failover
+            .parse_permalink(body(&code))
+            .unwrap();
+        let code =
+            node_failure::Scene::Full.permalink(node_failure::LessonState { tick: 18, ..state });
         assert_eq!(cause(&code), Some(Cause::NodeUnreachable), "{code}");
     }
 }
 
 #[test]
-fn reclaim_tour_is_diagnosed_while_it_has_a_pvc_a_pod_or_a_released_pv() {
-    for TourStep { code, outcome } in (figures::reclaim::FIGURE.tour)("") {
+fn reclaim_is_diagnosed_while_it_has_a_pvc_a_pod_or_a_released_pv() {
+    for HintStep { code, outcome } in (figures::reclaim::FIGURE.hints)("") {
         let world = reclaim::replay(&reclaim::parse_permalink(body(&code)).unwrap());
         let has_objects =
             reclaim::current_claim(&world).is_some() || reclaim::current_pod(&world).is_some();
@@ -224,16 +235,16 @@ fn reclaim_tour_is_diagnosed_while_it_has_a_pvc_a_pod_or_a_released_pv() {
 }
 
 #[test]
-fn quorum_tours_are_diagnosed_as_lost_quorum_exactly_when_there_is_no_leader() {
-    let mut steps = (figures::quorum::FIGURE.tour)("");
+fn quorum_is_diagnosed_as_lost_quorum_exactly_when_there_is_no_leader() {
+    let mut steps = (figures::quorum::FIGURE.hints)("");
     for preset in Preset::ALL {
         let fail_all = Command::Fail(preset.placement().domain_ids());
         for failure in [None, Some(&fail_all)] {
             let start = Plan::from_preset(preset).permalink(failure);
-            steps.extend((figures::quorum::FIGURE.tour)(body(&start)));
+            steps.extend((figures::quorum::FIGURE.hints)(body(&start)));
         }
     }
-    for TourStep { code, .. } in steps {
+    for HintStep { code, .. } in steps {
         let (plan, commands) = Plan::parse_permalink(body(&code)).unwrap();
         assert_eq!(
             cause(&code) == Some(Cause::QuorumLost),
@@ -267,7 +278,7 @@ fn pv_binding_diagnoses_agree_with_the_figure() {
     ] {
         clicks.push(click);
         assert_eq!(
-            cause(&pv_binding::permalink(&clicks)),
+            cause(&pv_binding::Scene::Full.permalink(&clicks)),
             Some(expected),
             "{clicks:?}"
         );

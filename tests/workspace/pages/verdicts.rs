@@ -6,8 +6,9 @@ use tsunagu_figures::terminal::{self, Terminal};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::late_binding::steps::{Deviation, GuideRun};
 use tsunagu_lessons::late_binding::{Scenario as _, warm_pool};
-use tsunagu_lessons::volumes::{Scene, Session, Settings};
-use tsunagu_lessons::{node_failure, permalink, reclaim};
+use tsunagu_lessons::volumes::{Cluster, Scene, Session, Settings};
+use tsunagu_lessons::{node_failure, permalink, reclaim, rollout};
+use tsunagu_model::time::TimingCase;
 use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
 use tsunagu_site::lessons::figures;
 
@@ -38,7 +39,7 @@ const CLAIMS: &[(&str, &[&str])] = &[
         &["data Pending", "volumeBindingMode: WaitForFirstConsumer"],
     ),
     ("pv-1 is not attached", &["! pv-1 true", "! Running"]),
-    ("No pod mounts it yet", &["pv-1 true", "! Running"]),
+    ("No pod mounts it", &["pv-1 true", "! Running"]),
     (
         "on node-a uses pv-1",
         &["Running node-a", "pv-1 node-a true"],
@@ -46,13 +47,22 @@ const CLAIMS: &[(&str, &[&str])] = &[
     ("on node-b uses pv-1", &["Running node-b"]),
     (
         "2 pods on node-a share",
-        &["web-1 Running node-a", "web-2 Running node-a"],
+        &["1/1 Running node-a", "! Running node-b"],
     ),
     (
         "on node-a and node-b share",
         &["Running node-a", "Running node-b"],
     ),
     ("still uses it", &["1/1 Running"]),
+    (
+        "until the volume is detached",
+        &["0/1 ContainerCreating", "Multi-Attach"],
+    ),
+    ("started by itself", &["1/1 Running", "! Multi-Attach"]),
+    (
+        "is not scheduled",
+        &["0/1 Pending", "FailedScheduling", "! Multi-Attach"],
+    ),
     // rollout
     ("Deadlock", &["web-1 Running", "web-2 ContainerCreating"]),
     ("Updated", &["web-2 Running", "! web-1 node-a", "! Warning"]),
@@ -65,6 +75,19 @@ const CLAIMS: &[(&str, &[&str])] = &[
     ("runs on node-b", &["Running node-b"]),
     ("runs on node-a", &["node-a Ready", "Running node-a"]),
     ("Two pods write", &["! node-a Ready", "Running node-b"]),
+    ("silent, but still Ready", &["node-a Ready"]),
+    ("Eviction is ahead", &["node-a NotReady", "! Terminating"]),
+    ("is still Terminating", &["Terminating"]),
+    (
+        "waits to be detached",
+        &["ContainerCreating node-b", "node-a true"],
+    ),
+    ("a pod is running", &["1/1 Running"]),
+    (
+        "stopped responding 10",
+        &["node-a NotReady", "web-0 Terminating"],
+    ),
+    ("web-0 moved", &["web-0 Running node-b"]),
     // pv-binding
     ("binds to pv-1", &["data Bound pv-1"]),
     ("binds to pv-3", &["data Bound pv-3 RWO,RWX"]),
@@ -73,7 +96,6 @@ const CLAIMS: &[(&str, &[&str])] = &[
         &["web Pending", "FailedScheduling"],
     ),
     ("PV is provisioned.", &["data Bound standard"]),
-    ("PVC recreated", &["kind: PersistentVolumeClaim"]),
     ("stays Pending", &["Pending"]),
     // reclaim
     ("not deleted yet", &["uploads Terminating", "web Running"]),
@@ -108,7 +130,9 @@ const CLAIMS: &[(&str, &[&str])] = &[
     // quorum and outage
     ("Writes stop", &["no leader", "! true,"]),
     ("Writes continue", &["true,"]),
+    ("point of failure", &["m1 Ready", "m3 Ready"]),
     ("Changes are blocked", &["no leader"]),
+    ("etcd has quorum, but", &["! no leader", "1/1 Running"]),
     ("Changes still work", &["NotReady", "Running"]),
 ];
 
@@ -133,6 +157,8 @@ impl Checker {
         let panel: String = manifests.into_iter().chain(outputs).collect();
         let html = figure_html("", code, Lang::En);
         let verdict = between(&html, "data-role=\"verdict\"", "</div>").concat();
+        // A prediction is not about this moment.
+        let verdict = verdict.split("Prediction").next().unwrap_or_default();
         let claims = CLAIMS.iter().filter(|(phrase, _)| verdict.contains(phrase));
         for (phrase, requirements) in claims.clone() {
             self.used.insert(phrase);
@@ -161,7 +187,7 @@ fn every_figure_agrees_with_its_panel() {
     for figure in figures() {
         let opening = (figure.opening)();
         let has_panel = terminal::observe(&opening).unwrap().is_some();
-        let codes = (figure.tour)("").into_iter().map(|step| step.code);
+        let codes = (figure.hints)("").into_iter().map(|step| step.code);
         let claims: usize = codes
             .chain([opening])
             .map(|code| checker.check(&code))
@@ -170,6 +196,7 @@ fn every_figure_agrees_with_its_panel() {
     }
     for code in volumes_states()
         .into_iter()
+        .chain(rollout_states())
         .chain(reclaim_states())
         .chain(node_failure_states())
         .chain(Deviation::all().map(|deviation| GuideRun::permalink(&[deviation])))
@@ -182,9 +209,10 @@ fn every_figure_agrees_with_its_panel() {
     assert_eq!(Vec::from_iter(unused), Vec::<&(&str, &[&str])>::new());
 }
 
-/// Returns a link for each different result of up to four clicks in `volumes`, under all settings.
+/// Returns a link for each different result of up to four clicks in each figure of `volumes`, under
+/// all settings.
 fn volumes_states() -> Vec<String> {
-    let mut level = Vec::new();
+    let mut level = Vec::from(Scene::ALL.map(Session::opening));
     for mode in AccessMode::ALL {
         for binding in VolumeBindingMode::ALL {
             let settings = [false, true].map(|zones| Settings {
@@ -199,11 +227,20 @@ fn volumes_states() -> Vec<String> {
     let (mut seen, mut codes) = (BTreeSet::new(), Vec::new());
     for _ in 0..4 {
         for session in std::mem::take(&mut level) {
-            for &action in Scene::Full.controls() {
+            for &action in session.scene().controls() {
                 let mut next = session.clone();
                 next.apply(action);
-                let history = &next.cluster().history;
-                if seen.insert(format!("{:?} {:?}", history.now(), history.last())) {
+                let Cluster {
+                    scene,
+                    history,
+                    waiting,
+                    ..
+                } = next.cluster();
+                if seen.insert(format!(
+                    "{scene:?} {waiting:?} {:?} {:?}",
+                    history.now(),
+                    history.last()
+                )) {
                     codes.push(next.permalink());
                     level.push(next);
                 }
@@ -211,6 +248,16 @@ fn volumes_states() -> Vec<String> {
         }
     }
     codes
+}
+
+/// Returns a link for each position of the scrubber in each update of `rollout`.
+fn rollout_states() -> impl Iterator<Item = String> {
+    use rollout::{LessonState, Scenario, Setup, Target};
+    let scenarios = Setup::ALL.map(|setup| Target::ALL.map(|target| Scenario::new(setup, target)));
+    scenarios.into_iter().flatten().flat_map(|scenario| {
+        let frames = scenario.simulate(TimingCase::Typical).frames().len();
+        (0..frames).map(move |frame| LessonState { scenario, frame }.permalink())
+    })
 }
 
 /// Returns a link for each sequence of four clicks in `reclaim`.
@@ -221,18 +268,20 @@ fn reclaim_states() -> impl Iterator<Item = String> {
         .map(move |bits| reclaim::permalink(&[0, 2, 4, 6].map(|shift| clicks[bits >> shift & 3])))
 }
 
-/// Returns a link for each outage and fix in `node-failure`, with the default time of the fix.
+/// Returns a link for each outage and fix in `node-failure`, with the default time of the fix, at
+/// every position of the scrubber.
 fn node_failure_states() -> impl Iterator<Item = String> {
+    use node_failure::{LAST_TICK, LessonState, QUIZ, Scene};
     let outages = node_failure::outages().into_iter();
-    let outages = outages.filter(|outage| outage.fix_delay == node_failure::QUIZ.fix_delay);
-    outages.map(|outage| {
-        let guess = Some(node_failure::Guess::Never);
-        node_failure::LessonState {
-            outage,
-            guess,
-            ..Default::default()
-        }
-        .permalink()
+    let outages = outages.filter(|outage| outage.fix_delay == QUIZ.fix_delay);
+    outages.flat_map(|outage| {
+        (0..=LAST_TICK).map(move |tick| {
+            Scene::Full.permalink(LessonState {
+                outage,
+                guess: None,
+                tick,
+            })
+        })
     })
 }
 
@@ -259,7 +308,7 @@ fn a_claim_starts_a_replacement_pod_which_only_a_figure_with_a_pool_lists() {
 
 #[test]
 fn every_manifest_in_a_panel_is_valid_yaml() {
-    for step in figures().flat_map(|figure| (figure.tour)("")) {
+    for step in figures().flat_map(|figure| (figure.hints)("")) {
         for yaml in terminal::observe(&step.code)
             .unwrap()
             .unwrap_or_default()

@@ -7,14 +7,19 @@
 //! that figure.
 
 mod demo;
+mod drag;
 mod frame;
+mod hint;
 pub mod motion;
 mod scrubber;
 mod settings;
 
 #[cfg(any(test, feature = "testing"))]
 pub(crate) use demo::Demo;
-pub(crate) use demo::{Action, Context, State, Suggestion, Tool};
+#[cfg(test)]
+pub(crate) use demo::{Action, Tool};
+pub(crate) use demo::{Context, State};
+pub(crate) use drag::NewPod;
 pub(crate) use frame::{View, failure_view, frame, verdict_view};
 pub use scrubber::{Scrubber, ScrubberProps};
 pub(crate) use settings::{SettingChoices, SettingOption};
@@ -38,14 +43,14 @@ pub struct Figure {
     pub validate: fn(&str) -> Result<(), LinkError>,
     /// Returns the permalink code of the state before the first click.
     pub opening: fn() -> String,
-    /// Follows the guided tour from the state in a permalink body, which may be empty.
+    /// Follows the hints from the state in a permalink body, which may be empty.
     #[cfg(feature = "testing")]
-    pub tour: fn(&str) -> Vec<TourStep>,
+    pub hints: fn(&str) -> Vec<HintStep>,
 }
 
-/// The state of a figure after one step of its guided tour, for tests in other crates.
+/// The state of a figure after following one hint, for tests in other crates.
 #[cfg(feature = "testing")]
-pub struct TourStep {
+pub struct HintStep {
     /// The permalink code of the state.
     pub code: String,
     /// The `data-outcome` of the figure.
@@ -66,9 +71,9 @@ macro_rules! figure {
             validate: |body| $opening.restore(body).map(drop),
             opening: || State::permalink(&$opening),
             #[cfg(feature = "testing")]
-            tour: |body| {
+            hints: |body| {
                 let steps = std::rc::Rc::new($crate::figure::Demo::new($opening, body)).follow();
-                let steps = steps.iter().map(|demo| $crate::figure::TourStep {
+                let steps = steps.iter().map(|demo| $crate::figure::HintStep {
                     code: demo.code.to_string(),
                     outcome: demo.state.outcome(),
                 });
@@ -93,7 +98,7 @@ pub struct FigureProps {
     /// The permalink body to start from. An empty string gives the initial state.
     #[prop_or_default]
     pub state: AttrValue,
-    /// Whether to show the undo, redo and permalink controls.
+    /// Whether to show the undo, redo and permalink controls. A small figure never does.
     #[prop_or(true)]
     pub full: bool,
     /// Called for each event.

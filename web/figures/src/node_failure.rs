@@ -7,33 +7,45 @@ mod fixes;
 mod picture;
 mod quiz;
 mod settings;
-mod tour;
+pub mod unreachable;
 
-use crate::figure::{
-    Action, Context, Figure, Scrubber, State, Suggestion, View, figure, verdict_view,
-};
+use crate::figure::{Context, Figure, Scrubber, State, View, figure, verdict_view};
 use fixes::Fixes;
 use picture::Picture;
 use quiz::Quiz;
 use settings::{DelaySlider, SettingsPanel};
+use std::cell::OnceCell;
 use std::rc::Rc;
-use tour::Goal;
 use tsunagu_cluster_text::format_duration;
 use tsunagu_i18n::Lang;
-use tsunagu_lessons::node_failure::simulation::Simulation;
-use tsunagu_lessons::node_failure::text::{self as messages, Hint, Label};
-use tsunagu_lessons::node_failure::{self, Guess, LAST_TICK, LessonState};
+use tsunagu_lessons::node_failure::simulation::{FixResult, Risk, Simulation};
+use tsunagu_lessons::node_failure::text::{self as messages, Label, Question};
+use tsunagu_lessons::node_failure::trace::WaitReason;
+use tsunagu_lessons::node_failure::{
+    Guess, LAST_TICK, LessonState, MAX_FIX_DELAY_MINUTES, Scene, fix_delay,
+};
 use tsunagu_lessons::permalink::LinkError;
-use tsunagu_model::cluster::examples::Outage;
+use tsunagu_model::cluster::Damage;
+use tsunagu_model::cluster::examples::{Failure, Fix, Outage, Workload};
 use tsunagu_ui::components::Command;
 use yew::prelude::*;
 
-/// The interactive figure.
-pub const FIGURE: Figure = figure!(
-    node_failure::SLUG,
-    Label::Title,
-    NodeFailure::new(LessonState::default())
-);
+macro_rules! scene {
+    ($name:ident, $title:ident) => {
+        figure!(
+            Scene::$name.slug(),
+            Label::$title,
+            NodeFailure::new(Scene::$name, LessonState::default())
+        )
+    };
+}
+
+/// The timeline with every fix and setting.
+pub const FIGURE: Figure = scene!(Full, Title);
+/// The reader guesses the downtime.
+pub const DOWNTIME: Figure = scene!(Downtime, DowntimeTitle);
+/// The reader tries one fix after another.
+pub const FAILOVER: Figure = scene!(Failover, FailoverTitle);
 
 /// The use of a control.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -51,75 +63,143 @@ enum Click {
 /// The reader's choices, and the simulation of the selected outage.
 #[derive(Clone)]
 struct NodeFailure {
+    scene: Scene,
     choices: LessonState,
-    simulation: Rc<Simulation>,
+    /// The fixes whose results the reader has seen.
+    tried: Vec<Fix>,
+    /// This is computed on first use, which the search for a hint does not need.
+    simulation: OnceCell<Rc<Simulation>>,
 }
 
 impl NodeFailure {
-    fn new(choices: LessonState) -> NodeFailure {
-        let simulation = Rc::new(Simulation::new(choices.outage));
+    fn new(scene: Scene, choices: LessonState) -> NodeFailure {
         NodeFailure {
+            scene,
             choices,
-            simulation,
+            tried: vec![Fix::Wait, choices.outage.fix],
+            simulation: OnceCell::new(),
         }
+    }
+
+    fn simulation(&self) -> &Rc<Simulation> {
+        self.simulation
+            .get_or_init(|| Rc::new(Simulation::new(self.choices.outage)))
     }
 }
 
 impl State for NodeFailure {
     type Click = Click;
-    type Goal = Goal;
+    type Discovery = Question;
+
+    fn is_small(&self) -> bool {
+        self.scene != Scene::Full
+    }
 
     fn permalink(&self) -> String {
-        self.choices.permalink()
+        self.scene.permalink(self.choices)
     }
 
     fn restore(&self, body: &str) -> Result<NodeFailure, LinkError> {
-        LessonState::parse_permalink(body).map(NodeFailure::new)
+        Ok(NodeFailure::new(
+            self.scene,
+            self.scene.parse_permalink(body)?,
+        ))
     }
 
     fn apply(&mut self, click: Click) {
         match click {
             Click::Guess(guess) => self.choices.guess = Some(guess),
             Click::Select(outage) | Click::Delay(outage) => {
-                *self = NodeFailure::new(LessonState {
-                    outage,
-                    tick: LAST_TICK,
-                    ..self.choices
-                });
+                (self.choices.outage, self.choices.tick) = (outage, LAST_TICK);
+                self.simulation = OnceCell::new();
+                self.tried.push(outage.fix);
             }
             Click::Seek(tick) => self.choices.tick = tick,
         }
     }
 
-    fn continues(previous: &Click, click: &Click) -> bool {
-        matches!(
-            (previous, click),
-            (Click::Seek(_), Click::Seek(_)) | (Click::Delay(_), Click::Delay(_))
-        )
+    fn is_slide(click: &Click) -> bool {
+        matches!(click, Click::Seek(_) | Click::Delay(_))
     }
 
-    /// The outcome is `ok` until the reader has guessed.
+    /// Returns the outcome at the time on the scrubber, or `ok` while the quiz hides it.
     fn outcome(&self) -> &'static str {
-        self.choices
-            .guess
-            .map_or("ok", |_| self.simulation.outcome_slug())
+        match self.simulation().in_progress(self.choices.elapsed()) {
+            _ if !self.scene.reveals(self.choices) => "ok",
+            Some(WaitReason::Blocked(rule)) => rule.as_str(),
+            Some(WaitReason::Unmanaged) => "unmanaged",
+            Some(WaitReason::Ready) => "ok",
+            None => self.simulation().outcome_slug(),
+        }
     }
 
-    fn goals(&self) -> Vec<Goal> {
-        Goal::ALL.into()
+    fn discoveries(&self) -> Vec<Question> {
+        match self.scene {
+            Scene::Downtime => vec![Question::Guess, Question::Earlier],
+            Scene::Failover => vec![Question::ForceDelete, Question::Taint, Question::Repair],
+            Scene::Full => vec![Question::TwoWriters, Question::Unaided],
+        }
     }
 
-    fn is_reached(&self, goal: &Goal) -> bool {
-        goal.is_reached(self.simulation.selected())
+    fn shows(&self, question: Question) -> bool {
+        let LessonState {
+            outage,
+            guess,
+            tick,
+        } = self.choices;
+        // Each simulation is guarded by the settings that can lead to its result.
+        let result = || FixResult::new(outage);
+        match question {
+            Question::Guess => guess.is_some(),
+            Question::Earlier => tick < LAST_TICK,
+            Question::ForceDelete => outage.fix == Fix::ForceDelete,
+            Question::Taint => outage.fix == Fix::Taint,
+            Question::Repair => outage.fix == Fix::Repair,
+            Question::TwoWriters => {
+                outage.failure == Failure::Network
+                    && matches!(
+                        result().risk,
+                        Risk::Damage(Damage::ConcurrentWriters) | Risk::SharedWriters
+                    )
+                    && outage.fix != Fix::Wait
+            }
+            Question::Unaided => outage.shared && result().recovers_unaided(),
+        }
     }
 
-    fn suggest(&self, goals: &[Goal], lang: Lang) -> Option<Suggestion<Click>> {
-        let (click, hint) = match self.choices.guess {
-            Some(_) => goals.first()?.next_click(self.choices.outage),
+    fn question(&self, question: Question, lang: Lang) -> &'static str {
+        question.text(lang)
+    }
+
+    fn moves(&self, _left: &[Question]) -> Vec<Click> {
+        let LessonState { outage, guess, .. } = self.choices;
+        let with_fix = |&fix| Click::Select(Outage { fix, ..outage });
+        match (self.scene, guess) {
             // The quiz highlights all of its answers, so as not to reveal the right one.
-            None => (Click::Guess(Guess::Never), Hint::Guess),
-        };
-        Some((Action::Click(click), hint.text(lang).into()))
+            (Scene::Downtime, None) => vec![Click::Guess(Guess::Never)],
+            (Scene::Downtime, Some(_)) => vec![Click::Seek(0)],
+            (Scene::Failover, _) => self.scene.fixes().iter().map(with_fix).collect(),
+            (Scene::Full, _) => vec![
+                Click::Select(Outage {
+                    failure: Failure::Network,
+                    ..outage
+                }),
+                with_fix(&Fix::Taint),
+                Click::Select(Outage {
+                    workload: Workload::Deployment,
+                    ..outage
+                }),
+                Click::Select(Outage {
+                    shared: !outage.shared,
+                    ..outage
+                }),
+                with_fix(&Fix::Wait),
+                Click::Delay(Outage {
+                    fix_delay: fix_delay(MAX_FIX_DELAY_MINUTES),
+                    ..outage
+                }),
+            ],
+        }
     }
 
     fn view(&self, context: &Context<Click>) -> View {
@@ -128,46 +208,126 @@ impl State for NodeFailure {
             guess,
             tick,
         } = self.choices;
-        let (lang, simulation) = (context.lang, &self.simulation);
+        let (lang, scene, simulation) = (context.lang, self.scene, self.simulation());
         let onselect = context.on_click.reform(Click::Select);
         let next = match context.next {
-            Some(Click::Select(outage)) => Some(outage),
+            Some(Click::Select(outage) | Click::Delay(outage)) => Some(outage),
             _ => None,
         };
-        let now = self.choices.elapsed();
-        let verdict = match guess {
-            Some(guess) => messages::verdict(simulation, guess, lang),
+        let now = Some(self.choices.elapsed()).filter(|_| scene.reveals(self.choices));
+        let verdict = match now {
+            Some(now) => messages::verdict(simulation, guess, now, lang),
             None => messages::quiz_verdict(lang),
+        };
+        let is_over = now.is_some_and(|now| simulation.in_progress(now).is_none());
+        let takeaway = match scene {
+            Scene::Downtime => Label::DowntimeTakeaway,
+            Scene::Failover => Label::FailoverTakeaway,
+            Scene::Full => Label::Takeaway,
         };
         View {
             class: "node-failure".into(),
             body: html! {
-                <div class="time">
-                    <Quiz {lang} {guess} onguess={context.on_click.reform(Click::Guess)} />
-                    <Picture {lang} simulation={simulation.clone()} now={guess.map(|_| now)} />
-                    if guess.is_some() {
+                <div class="time" data-role="result">
+                    if scene == Scene::Downtime {
+                        <Quiz {lang} {guess} onguess={context.on_click.reform(Click::Guess)} />
+                    }
+                    <Picture {lang} simulation={simulation.clone()} {now} has_marker={scene == Scene::Full} />
+                    if scene == Scene::Full {
                         <DelaySlider {lang} {outage} {next} onselect={context.on_click.reform(Click::Delay)} />
+                    }
+                    if let Some(now) = now.filter(|_| scene != Scene::Failover) {
                         <Scrubber
                             {lang}
                             position={usize::from(tick)}
                             last={usize::from(LAST_TICK)}
                             time={format_duration(now, lang)}
                             interval=180
+                            suggested={matches!(context.next, Some(Click::Seek(_)))}
                             onseek={context.on_click.reform(|tick| Click::Seek(tick as u8))}
                         />
                     }
                 </div>
             },
-            verdict: verdict_view(verdict, self.outcome() != "ok"),
-            takeaway: Hint::Takeaway.text(lang),
+            verdict: verdict_view(verdict, is_over && self.outcome() != "ok"),
+            takeaway: takeaway.text(lang),
             footer: html! {
-                if guess.is_some() {
-                    <Fixes {lang} simulation={simulation.clone()} {next} onselect={&onselect} />
-                    <Command {lang} line={messages::command(outage.fix, &simulation.old_pod)} />
-                    <SettingsPanel {lang} {outage} {next} {onselect} />
-                }
+                <>
+                    if scene != Scene::Downtime {
+                        <Fixes {lang} {scene} tried={self.tried.clone()} simulation={simulation.clone()} {next} onselect={&onselect} />
+                        <Command {lang} line={messages::command(outage.fix, &simulation.old_pod)} />
+                    }
+                    if scene == Scene::Full {
+                        <SettingsPanel {lang} {outage} {next} {onselect} />
+                    }
+                </>
             },
             ..View::default()
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::figure::{Action, Demo, Tool};
+    use tsunagu_lessons::node_failure::{MIN_FIX_DELAY, QUIZ, outages};
+    use tsunagu_model::time::Millis;
+    use yew::Reducible;
+
+    fn opening(scene: Scene) -> NodeFailure {
+        NodeFailure::new(scene, LessonState::default())
+    }
+
+    #[test]
+    fn the_hints_of_a_small_figure_work_in_every_state() {
+        let fixes = Scene::Failover
+            .fixes()
+            .iter()
+            .map(|&fix| Click::Select(Outage { fix, ..QUIZ }));
+        Demo::explore(opening(Scene::Failover), &Vec::from_iter(fixes));
+        // The scrubber exists only after the guess.
+        for guess in Guess::ALL {
+            assert_eq!(
+                Demo::after(opening(Scene::Downtime), [Click::Guess(guess)])
+                    .follow()
+                    .len(),
+                1
+            );
+        }
+    }
+
+    /// With the shortest delay, the fix is applied while the failed node is still reported as
+    /// Ready. The hints may then have to suggest a longer delay too, so this is the worst case.
+    #[test]
+    fn the_hints_end_from_every_outage_with_an_immediate_fix() {
+        for outage in outages()
+            .into_iter()
+            .filter(|it| it.fix_delay == MIN_FIX_DELAY)
+        {
+            Demo::after(opening(Scene::Full), [Click::Select(outage)]).follow();
+        }
+    }
+
+    #[test]
+    fn dragging_a_slider_is_one_undo_step() {
+        let fix_at = |minute| Outage {
+            fix: Fix::ForceDelete,
+            fix_delay: Millis::minutes(minute),
+            ..QUIZ
+        };
+        let drag = [9, 8, 2].map(fix_at).map(Click::Delay);
+        let clicks = [
+            &[Click::Select(fix_at(10))],
+            &drag[..],
+            &[3, 4].map(Click::Seek),
+        ];
+        let demo = Demo::after(opening(Scene::Full), clicks.concat());
+        assert_eq!((demo.steps(), demo.state.choices.tick), (3, 4));
+        let undo = Action::Tool(Tool::Undo);
+        let demo = demo.reduce(undo).reduce(undo);
+        assert_eq!(demo.state.choices.outage, fix_at(10));
+        let demo = demo.reduce(Action::Tool(Tool::Redo));
+        assert_eq!(demo.state.choices.outage, fix_at(2));
     }
 }

@@ -5,91 +5,102 @@ mod diagram;
 mod impact;
 pub mod request_path;
 pub mod runbook;
-mod tour;
 
-use crate::figure::{
-    Action, Context, Figure, Scrubber, State, Suggestion, View, failure_view, figure,
-};
+use crate::figure::{Context, Figure, Scrubber, State, View, failure_view, figure};
 use diagram::Diagram;
+use std::cell::OnceCell;
+use std::hash::Hash;
 use std::rc::Rc;
-use tour::{GOALS, Goal};
 use tsunagu_cluster_text::format_duration;
 use tsunagu_i18n::Lang;
-use tsunagu_lessons::outage::state::{self, LessonState, OutageDuration, Scenario, UserAction};
-use tsunagu_lessons::outage::text::{self as messages, Hint, Label};
-use tsunagu_lessons::outage::{Checkpoint, Example, Layout, OutageReport, World};
+use tsunagu_lessons::outage::state::{OutageDuration, Scenario, Scene, UserAction};
+use tsunagu_lessons::outage::text::{self as messages, Label, Question};
+use tsunagu_lessons::outage::{Checkpoint, Example, Layout, OutageReport, Outcome, World};
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_ui::components::{Choice, ChoiceOption};
 use yew::prelude::*;
 
-/// The figure of the whole cluster, as nested failure domains.
-pub const FIGURE: Figure = figure!(state::SLUG, Label::Title, Outage::opening());
+macro_rules! scene {
+    ($name:ident, $title:ident) => {
+        figure!(
+            Scene::$name.slug(),
+            Label::$title,
+            Outage::new(Scene::$name, Vec::new())
+        )
+    };
+}
 
-/// The reader's clicks, and the simulated outage that they lead to.
+/// The whole cluster as nested failure domains, each of which can fail.
+pub const FIGURE: Figure = scene!(Full, Title);
+/// Four domains that can fail.
+pub const SHARED_DOMAINS: Figure = scene!(SharedDomains, SharedTitle);
+/// The same failures with two and with three sites.
+pub const THIRD_SITE: Figure = scene!(ThirdSite, ThirdSiteTitle);
+
+/// The reader's clicks, and the outage that they lead to. Each simulation runs on first use.
 #[derive(Clone)]
 struct Outage {
-    choices: LessonState,
-    /// The healthy cluster.
-    before: Rc<Checkpoint>,
-    /// The simulation of the whole outage.
-    whole: Rc<World>,
-    /// The simulation up to the moment that is shown.
-    shown: Rc<World>,
+    scene: Scene,
+    actions: Vec<UserAction>,
+    before: OnceCell<Rc<Checkpoint>>,
+    whole: OnceCell<Rc<World>>,
+    moment: OnceCell<Rc<World>>,
 }
 
 impl Outage {
-    fn opening() -> Outage {
-        Outage::new(LessonState {
-            example: Example::TwoSites,
-            actions: Vec::new(),
-        })
-    }
-
-    fn new(choices: LessonState) -> Outage {
-        let scenario = choices.scenario();
-        let whole = Rc::new(
-            Scenario {
-                moment: None,
-                ..scenario
-            }
-            .simulate(),
-        );
-        let mut outage = Outage {
-            choices,
-            before: Rc::new(whole.healthy_checkpoint()),
-            shown: whole.clone(),
-            whole,
-        };
-        outage.seek();
-        outage
-    }
-
-    /// Updates `shown` for the selected moment.
-    fn seek(&mut self) {
-        let scenario = self.scenario();
-        self.shown = match scenario.moment {
-            Some(_) => Rc::new(scenario.simulate()),
-            None => self.whole.clone(),
-        };
+    fn new(scene: Scene, actions: Vec<UserAction>) -> Outage {
+        Outage {
+            scene,
+            actions,
+            before: OnceCell::new(),
+            whole: OnceCell::new(),
+            moment: OnceCell::new(),
+        }
     }
 
     fn scenario(&self) -> Scenario {
-        self.choices.scenario()
+        Scenario::after(&self.actions)
+    }
+
+    /// Returns the healthy cluster.
+    fn before(&self) -> &Checkpoint {
+        self.before
+            .get_or_init(|| Rc::new(self.whole().healthy_checkpoint()))
+    }
+
+    /// Returns the simulation of the whole outage.
+    fn whole(&self) -> &World {
+        self.whole.get_or_init(|| {
+            Rc::new(
+                Scenario {
+                    moment: None,
+                    ..self.scenario()
+                }
+                .simulate(),
+            )
+        })
     }
 
     fn layout(&self) -> &Layout {
-        self.whole.layout()
+        self.whole().layout()
     }
 
     /// Returns the outcome at the moment that is shown, or `None` if nothing has failed.
     fn report(&self) -> Option<&OutageReport> {
-        self.shown.report()
+        let scenario = self.scenario();
+        match scenario.moment {
+            Some(_) => self
+                .moment
+                .get_or_init(|| Rc::new(scenario.simulate()))
+                .report(),
+            None => self.whole().report(),
+        }
     }
 
     /// Returns the cluster at the moment that is shown.
     fn checkpoint(&self) -> &Checkpoint {
         self.report()
-            .map_or(&self.before, |report| &report.during_outage)
+            .map_or(self.before(), |report| &report.during_outage)
     }
 
     fn scrubber(&self, context: &Context<UserAction>) -> Html {
@@ -108,6 +119,7 @@ impl Outage {
                 last={self.report().map_or(0, |_| moments.len())}
                 {time}
                 interval=700
+                suggested={matches!(context.next, Some(UserAction::Seek(_)))}
                 onseek={context.on_click.reform(UserAction::Seek)}
             />
         }
@@ -118,8 +130,7 @@ impl Outage {
             return failure_view(messages::initial_verdict(lang));
         };
         let mut verdict = messages::verdict(self.layout(), report, lang);
-        if let Some(UserAction::SelectExample(_) | UserAction::SetDuration(_)) =
-            self.choices.actions.last()
+        if let Some(UserAction::SelectExample(_) | UserAction::SetDuration(_)) = self.actions.last()
         {
             verdict.reason.insert_str(0, Label::Replayed.text(lang));
         }
@@ -129,32 +140,33 @@ impl Outage {
 
 impl State for Outage {
     type Click = UserAction;
-    type Goal = Goal;
+    type Discovery = Question;
+
+    fn is_small(&self) -> bool {
+        self.scene != Scene::Full
+    }
 
     fn permalink(&self) -> String {
-        self.choices.permalink()
+        self.scene.permalink(&self.actions)
     }
 
     fn restore(&self, body: &str) -> Result<Outage, LinkError> {
-        LessonState::parse_permalink(body).map(Outage::new)
+        Ok(Outage::new(self.scene, self.scene.parse_permalink(body)?))
     }
 
     fn apply(&mut self, click: UserAction) {
-        let actions = &mut self.choices.actions;
         // Any click replaces the position of the scrubber.
-        actions.pop_if(|last| matches!(last, UserAction::Seek(_)));
-        actions.push(click);
+        self.actions
+            .pop_if(|last| matches!(last, UserAction::Seek(_)));
+        self.actions.push(click);
         match click {
-            UserAction::Seek(_) => self.seek(),
-            _ => *self = Outage::new(self.choices.clone()),
+            UserAction::Seek(_) => self.moment = OnceCell::new(),
+            _ => *self = Outage::new(self.scene, std::mem::take(&mut self.actions)),
         }
     }
 
-    fn continues(previous: &UserAction, click: &UserAction) -> bool {
-        matches!(
-            (previous, click),
-            (UserAction::Seek(_), UserAction::Seek(_))
-        )
+    fn is_slide(click: &UserAction) -> bool {
+        matches!(click, UserAction::Seek(_))
     }
 
     fn outcome(&self) -> &'static str {
@@ -162,17 +174,66 @@ impl State for Outage {
             .map_or("ok", |report| report.outcome().as_str())
     }
 
-    fn goals(&self) -> Vec<Goal> {
-        GOALS.into()
+    fn discoveries(&self) -> Vec<Question> {
+        match self.scene {
+            Scene::SharedDomains => vec![Question::OnlyQuorum, Question::Everything],
+            Scene::ThirdSite => vec![Question::Node, Question::ThreeSites],
+            Scene::Full => vec![Question::NoService, Question::Earlier],
+        }
     }
 
-    fn is_reached(&self, goal: &Goal) -> bool {
-        goal.next_click(self.scenario()).is_none()
+    fn shows(&self, question: Question) -> bool {
+        let Scenario {
+            example,
+            failed_domain,
+            moment,
+            ..
+        } = self.scenario();
+        let has_outcome = |outcome| self.report().is_some_and(|it| it.outcome() == outcome);
+        match question {
+            Question::OnlyQuorum => has_outcome(Outcome::ServiceOnly),
+            Question::Everything => failed_domain == Some("site-a"),
+            Question::ThreeSites => {
+                (example, failed_domain) == (Example::ThreeSites, Some("site-a"))
+            }
+            Question::Node => failed_domain == Some("node-a1"),
+            Question::NoService => has_outcome(Outcome::QuorumOnly),
+            Question::Earlier => failed_domain.is_some() && moment.is_some(),
+        }
     }
 
-    fn suggest(&self, goals: &[Goal], lang: Lang) -> Option<Suggestion<UserAction>> {
-        let (click, hint) = goals.first()?.next_click(self.scenario())?;
-        Some((Action::Click(click), hint.text(lang).into()))
+    fn question(&self, question: Question, lang: Lang) -> &'static str {
+        question.text(lang)
+    }
+
+    fn moves(&self, _left: &[Question]) -> Vec<UserAction> {
+        let scenario = self.scenario();
+        let mut clicks = self.scene.controls().map_or_else(
+            || {
+                vec![
+                    UserAction::ToggleFailure("lb-a"),
+                    UserAction::SelectExample(Example::TwoSites),
+                    UserAction::Seek(0),
+                ]
+            },
+            <[_]>::to_vec,
+        );
+        clicks.retain(|click| match click {
+            UserAction::SelectExample(example) => *example != scenario.example,
+            UserAction::Seek(_) => scenario.failed_domain.is_some(),
+            _ => true,
+        });
+        clicks
+    }
+
+    fn situation(&self) -> impl Hash {
+        let Scenario {
+            example,
+            failed_domain,
+            duration,
+            moment,
+        } = self.scenario();
+        (example as u8, failed_domain, duration as u8, moment)
     }
 
     fn view(&self, context: &Context<UserAction>) -> View {
@@ -182,18 +243,27 @@ impl State for Outage {
             ref on_click,
             ..
         } = *context;
+        let takeaway = match self.scene {
+            Scene::SharedDomains => Label::SharedTakeaway,
+            Scene::ThirdSite => Label::ThirdSiteTakeaway,
+            Scene::Full => Label::Takeaway,
+        };
         View {
-            class: "outage".into(),
+            class: classes!("outage", self.is_small().then_some("small")),
             body: html! {
                 <>
-                    { settings(self.scenario(), next, on_click, lang) }
+                    if self.scene != Scene::SharedDomains {
+                        { settings(self, next, on_click, lang) }
+                    }
                     { Diagram { state: self, context }.render() }
-                    { self.scrubber(context) }
+                    if self.scene == Scene::Full {
+                        { self.scrubber(context) }
+                    }
                     { impact::view(self, lang) }
                 </>
             },
             verdict: self.verdict(lang),
-            takeaway: Hint::Takeaway.text(lang),
+            takeaway: takeaway.text(lang),
             ..View::default()
         }
     }
@@ -201,11 +271,12 @@ impl State for Outage {
 
 /// Renders the choice of cluster and of outage duration.
 fn settings(
-    scenario: Scenario,
+    state: &Outage,
     next: Option<UserAction>,
     on_click: &Callback<UserAction>,
     lang: Lang,
 ) -> Html {
+    let scenario = state.scenario();
     let option = |value: &'static str, label: Label| ChoiceOption {
         value: value.into(),
         label: label.text(lang).into(),
@@ -233,15 +304,82 @@ fn settings(
                 suggested={suggested(&example_clicks)}
                 onchoose={on_click.reform(move |index: usize| example_clicks[index])}
             />
-            <span aria-hidden="true">{ Label::Duration.text(lang) }</span>
-            <Choice
-                control="duration"
-                legend={Label::Duration.text(lang)}
-                options={durations.to_vec()}
-                chosen={scenario.duration as usize}
-                suggested={suggested(&duration_clicks)}
-                onchoose={on_click.reform(move |index: usize| duration_clicks[index])}
-            />
+            if state.scene == Scene::Full {
+                <span aria-hidden="true">{ Label::Duration.text(lang) }</span>
+                <Choice
+                    control="duration"
+                    legend={Label::Duration.text(lang)}
+                    options={durations.to_vec()}
+                    chosen={scenario.duration as usize}
+                    suggested={suggested(&duration_clicks)}
+                    onchoose={on_click.reform(move |index: usize| duration_clicks[index])}
+                />
+            }
         </div>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::figure::Demo;
+
+    #[test]
+    fn the_hints_of_a_small_figure_work_in_every_state() {
+        for scene in Scene::ALL {
+            if let Some(controls) = scene.controls() {
+                Demo::explore(Outage::new(scene, Vec::new()), controls);
+            }
+        }
+    }
+
+    #[test]
+    fn each_question_leads_to_its_answer() {
+        let steps =
+            Scene::ALL.map(|scene| Demo::after(Outage::new(scene, Vec::new()), []).follow());
+        let summary = |demo: &Rc<Demo<Outage>>| {
+            let report = demo.state.report().expect("every step has an outage");
+            messages::verdict(demo.state.layout(), report, Lang::En).summary
+        };
+        assert_eq!(
+            steps
+                .each_ref()
+                .map(|steps| Vec::from_iter(steps.iter().map(summary))),
+            [
+                &[
+                    "Apps are usable, but changes are blocked.",
+                    "Changes are blocked, and no app is usable."
+                ][..],
+                &[
+                    "Changes still work, but users cannot use wiki.",
+                    "Changes still work, but users cannot use wiki.",
+                    "Changes still work, but users cannot use db and wiki.",
+                ],
+                &["etcd has quorum, but no app is usable."; 2],
+            ]
+        );
+    }
+
+    #[test]
+    fn the_hints_of_the_full_figure_end_after_any_failure() {
+        for domain in Example::ThreeSites.domains() {
+            let clicks = [
+                UserAction::SelectExample(Example::ThreeSites),
+                UserAction::ToggleFailure(domain),
+            ];
+            Demo::after(Outage::new(Scene::Full, Vec::new()), clicks).follow();
+        }
+    }
+
+    #[test]
+    fn the_scrubber_shows_the_outage_before_the_pods_are_replaced() {
+        let running = |seek: &[UserAction]| {
+            let state = Outage::new(
+                Scene::Full,
+                [&[UserAction::ToggleFailure("node-a1")], seek].concat(),
+            );
+            state.report().expect("a node has failed").working_pods(0)
+        };
+        assert_eq!((running(&[UserAction::Seek(0)]), running(&[])), (2, 3));
     }
 }

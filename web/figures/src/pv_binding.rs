@@ -1,24 +1,40 @@
 //! The `pv-binding` lesson: which PV does a PVC bind to, and why not the others?
 
 mod manifests;
-mod tour;
 mod volumes;
 
-use crate::figure::{Context, Figure, State, Suggestion, View, figure, verdict_view};
+use crate::figure::{Context, Figure, State, View, figure, verdict_view};
 use manifests::Manifests;
-use tour::Goal;
+use std::hash::Hash;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::pv_binding::static_provisioning::{
-    MatchResult, Outcome, Request, VolumeMatch,
+    Field, MatchResult, Outcome, Request, VolumeMatch,
 };
-use tsunagu_lessons::pv_binding::text::{self as messages, Hint, Label};
-use tsunagu_lessons::pv_binding::{self, UserAction};
+use tsunagu_lessons::pv_binding::text::{self as messages, Label, Question};
+use tsunagu_lessons::pv_binding::{Scene, UserAction};
+use tsunagu_model::cluster::Rule;
 use volumes::VolumeList;
 use yew::prelude::*;
 
-/// The interactive figure.
-pub const FIGURE: Figure = figure!(pv_binding::SLUG, Label::Title, PvBinding::new(Vec::new()));
+macro_rules! scene {
+    ($name:ident, $title:ident) => {
+        figure!(
+            Scene::$name.slug(),
+            Label::$title,
+            PvBinding::new(Scene::$name, Vec::new())
+        )
+    };
+}
+
+/// Every PV and every field.
+pub const FIGURE: Figure = scene!(Full, Title);
+/// The size of the request.
+pub const SIZE: Figure = scene!(Size, SizeTitle);
+/// The StorageClass of the request.
+pub const CLASS: Figure = scene!(Class, ClassTitle);
+/// The binding mode and the pod's node.
+pub const NODE: Figure = scene!(Node, NodeTitle);
 
 /// The reader's clicks, the PVC and pod that they produce, and the binding result.
 #[derive(Clone)]
@@ -29,13 +45,18 @@ struct PvBinding {
 }
 
 impl PvBinding {
-    fn new(clicks: Vec<UserAction>) -> PvBinding {
-        let request = Request::from_actions(&clicks);
+    fn new(scene: Scene, clicks: Vec<UserAction>) -> PvBinding {
+        let request = scene.request(&clicks);
         PvBinding {
             clicks,
             result: request.evaluate(),
             request,
         }
+    }
+
+    /// Returns whether the fields show their values. A small figure opens with none.
+    fn has_selection(&self) -> bool {
+        !self.clicks.is_empty() || self.request.scene == Scene::Full
     }
 
     /// Returns the index of the PV that the reader has just clicked, if any.
@@ -49,18 +70,23 @@ impl PvBinding {
 
 impl State for PvBinding {
     type Click = UserAction;
-    type Goal = Goal;
+    type Discovery = Question;
+
+    fn is_small(&self) -> bool {
+        self.request.scene != Scene::Full
+    }
 
     fn permalink(&self) -> String {
-        pv_binding::permalink(&self.clicks)
+        self.request.scene.permalink(&self.clicks)
     }
 
     fn restore(&self, body: &str) -> Result<PvBinding, LinkError> {
-        pv_binding::parse_permalink(body).map(PvBinding::new)
+        let scene = self.request.scene;
+        Ok(PvBinding::new(scene, scene.parse_permalink(body)?))
     }
 
     fn apply(&mut self, click: UserAction) {
-        *self = PvBinding::new([&self.clicks[..], &[click]].concat());
+        *self = PvBinding::new(self.request.scene, [&self.clicks[..], &[click]].concat());
     }
 
     /// The outcome is `ok`, or the slug of the rule that rejects the selected PV, the PVC or its pod.
@@ -83,17 +109,74 @@ impl State for PvBinding {
         }
     }
 
-    fn goals(&self) -> Vec<Goal> {
-        Goal::ALL.into()
+    fn discoveries(&self) -> Vec<Question> {
+        match self.request.scene {
+            Scene::Size => vec![Question::ExactSize, Question::TooSmall],
+            Scene::Class => vec![Question::Provisioned, Question::NoClass],
+            Scene::Node => vec![Question::WrongNode, Question::RightNode],
+            Scene::Full => vec![
+                Question::Outranked,
+                Question::SizeOnly,
+                Question::Unsupported,
+            ],
+        }
     }
 
-    fn is_reached(&self, goal: &Goal) -> bool {
-        goal.next_action(self).is_none()
+    fn shows(&self, question: Question) -> bool {
+        let (
+            request,
+            MatchResult {
+                outcome,
+                matches,
+                pod,
+            },
+        ) = (&self.request, self.result);
+        !self.clicks.is_empty()
+            && match question {
+                Question::ExactSize => outcome == Outcome::Bound(0),
+                Question::TooSmall => outcome == Outcome::Bound(3),
+                Question::Provisioned => outcome == Outcome::Provisioned,
+                Question::NoClass => outcome == Outcome::Bound(1),
+                Question::WrongNode => pod == Err(Rule::VolumeNodeAffinityConflict),
+                Question::RightNode => pod.is_ok() && request.value_of(Field::Node) == "node-b",
+                Question::Outranked => {
+                    self.inspected() == Some(2) && matches!(matches[2], VolumeMatch::Outranked(_))
+                }
+                Question::SizeOnly => {
+                    outcome == Outcome::Bound(2) && matches!(matches[3], VolumeMatch::Outranked(_))
+                }
+                Question::Unsupported => outcome == Outcome::Pending(Rule::MultiNodeUnsupported),
+            }
     }
 
-    fn suggest(&self, goals: &[Goal], lang: Lang) -> Option<Suggestion<UserAction>> {
-        let (action, hint) = goals.first()?.next_action(self)?;
-        Some((action, hint.text(lang).into()))
+    fn question(&self, question: Question, lang: Lang) -> &'static str {
+        question.text(lang)
+    }
+
+    fn moves(&self, _left: &[Question]) -> Vec<UserAction> {
+        let mut controls = self.request.scene.controls();
+        controls.retain(|click| match click {
+            UserAction::CheckVolume(index) => *index == 2,
+            // A selected option cannot be clicked again.
+            _ => !(self.has_selection() && self.request.is_unchanged_by(click)),
+        });
+        controls
+    }
+
+    fn situation(&self) -> impl Hash {
+        let Request {
+            size,
+            modes,
+            selected_options,
+            ..
+        } = &self.request;
+        (
+            size,
+            modes,
+            selected_options,
+            self.inspected(),
+            self.clicks.is_empty(),
+        )
     }
 
     fn view(&self, context: &Context<UserAction>) -> View {
@@ -101,11 +184,17 @@ impl State for PvBinding {
         // The result stays hidden until the first click, so that the reader can guess it first.
         let result = (!self.clicks.is_empty()).then_some(self.result);
         let verdict = messages::verdict(&self.request, &self.result, &self.clicks, lang);
+        let takeaway = match self.request.scene {
+            Scene::Size => Label::SizeTakeaway,
+            Scene::Class => Label::ClassTakeaway,
+            Scene::Node => Label::NodeTakeaway,
+            Scene::Full => Label::Takeaway,
+        };
         View {
-            class: "pv-binding".into(),
+            class: classes!("pv-binding", self.is_small().then_some("small")),
             body: html! {
                 <div class="matching">
-                    <Manifests {lang} request={self.request.clone()} {result} next={context.next.clone()} {onclick} />
+                    <Manifests {lang} request={self.request.clone()} {result} has_selection={self.has_selection()} next={context.next.clone()} {onclick} />
                     <VolumeList
                         {lang}
                         request={self.request.clone()}
@@ -117,8 +206,48 @@ impl State for PvBinding {
                 </div>
             },
             verdict: verdict_view(verdict, self.outcome() != "ok"),
-            takeaway: Hint::Takeaway.text(lang),
+            takeaway: takeaway.text(lang),
             ..View::default()
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::figure::{Action, Demo, Tool};
+
+    #[test]
+    fn the_hints_of_a_small_figure_work_in_every_state() {
+        for scene in [Scene::Size, Scene::Class, Scene::Node] {
+            assert!(scene.controls().len() <= 4, "{scene:?}");
+            Demo::explore(PvBinding::new(scene, Vec::new()), &scene.controls());
+        }
+    }
+
+    #[test]
+    fn the_hints_of_the_full_figure_end_after_any_two_clicks() {
+        let controls = Scene::Full.controls();
+        for (first, second) in controls
+            .iter()
+            .flat_map(|a| controls.iter().map(move |b| (a, b)))
+        {
+            Demo::after(
+                PvBinding::new(Scene::Full, Vec::new()),
+                [first.clone(), second.clone()],
+            )
+            .follow();
+        }
+    }
+
+    #[test]
+    fn only_a_reset_undoes_a_field_that_a_link_has_set() {
+        let block = UserAction::SelectOption(Field::VolumeMode, 1);
+        let steps = Demo::after(PvBinding::new(Scene::Full, Vec::new()), [block]);
+        let mut demos = [steps.clone()].into_iter().chain(steps.follow());
+        assert!(demos.any(|it| {
+            it.hint()
+                .is_some_and(|(_, action)| action == Action::Tool(Tool::Reset))
+        }));
     }
 }

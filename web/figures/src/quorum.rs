@@ -1,29 +1,29 @@
 //! The `quorum` lesson: how the placement of etcd members determines which failures stop writes.
 //!
-//! This module implements the first figure, and [`partition`] and [`placement`] the other two.
+//! This module implements the first figure, and its public modules the others.
 
 mod diagram;
 mod failures;
 pub mod partition;
 mod picture;
 pub mod placement;
+pub mod slow_vpn;
 pub mod tables;
-mod tour;
 mod votes;
 
 pub use diagram::ClickTarget;
 pub use failures::FailurePicture;
 
-use crate::figure::{Context, Figure, State, Suggestion, View, figure, verdict_view};
+use crate::figure::{Context, Figure, State, View, figure, verdict_view};
 use std::collections::BTreeSet;
+use std::hash::Hash;
 use std::rc::Rc;
-use tour::{GOALS, Goal};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::Verdict;
 use tsunagu_lessons::permalink::LinkError;
-use tsunagu_lessons::quorum::text::{self as messages, Label};
+use tsunagu_lessons::quorum::text::{self as messages, Label, Question};
 use tsunagu_lessons::quorum::{Plan, Preset, SLUG, WriteAvailability};
-use tsunagu_model::quorum::{Command, Domains, World};
+use tsunagu_model::quorum::{Command, DomainKind, Domains, World};
 use tsunagu_model::{Step, Timeline};
 use tsunagu_ui::components::{Choice, ChoiceOption};
 use yew::prelude::*;
@@ -36,7 +36,7 @@ const PLACEMENTS: [Preset; 4] = [
     Preset::OneHypervisor,
     Preset::TwoSites,
     Preset::ThreeSites,
-    Preset::FourVoters,
+    Preset::SharedIsp,
 ];
 
 /// A click on one of the figure's controls.
@@ -122,7 +122,7 @@ impl Quorum {
 
 impl State for Quorum {
     type Click = Click;
-    type Goal = &'static Goal;
+    type Discovery = Question;
 
     fn permalink(&self) -> String {
         let commands = self.timeline.past().iter().map(|step| &step.command);
@@ -158,17 +158,42 @@ impl State for Quorum {
         self.timeline.last().map_or("ok", Step::slug)
     }
 
-    fn goals(&self) -> Vec<&'static Goal> {
-        GOALS.iter().collect()
+    fn discoveries(&self) -> Vec<Question> {
+        Question::ALL.to_vec()
     }
 
-    fn is_reached(&self, goal: &&Goal) -> bool {
-        goal.next_action(self).is_none()
+    fn shows(&self, question: Question) -> bool {
+        let world = self.world();
+        let sites = world.placement().domains_of_kind(DomainKind::Site);
+        let is_one_failure = world.failed().len() == 1;
+        match (question, world.leader()) {
+            (Question::TwoSites, None) => sites.len() == 2 && is_one_failure,
+            (Question::ThreeSites, Some(_)) => {
+                sites.len() == 3 && !world.failed().intersection(sites).is_empty()
+            }
+            (Question::Disconnected, None) => world.voters_up().len() == 3,
+            _ => false,
+        }
     }
 
-    fn suggest(&self, goals: &[&Goal], lang: Lang) -> Option<Suggestion<Click>> {
-        let (action, hint) = goals.first()?.next_action(self)?;
-        Some((action, hint.text(lang).into()))
+    fn question(&self, question: Question, lang: Lang) -> &'static str {
+        question.text(lang)
+    }
+
+    fn moves(&self, _left: &[Question]) -> Vec<Click> {
+        let world = self.world();
+        let others = PLACEMENTS
+            .into_iter()
+            .filter(|&it| self.preset() != Some(it));
+        // The order of the repairs does not matter, so only one is tried.
+        let named = ["site-a", "isp"].map(|name| world.placement().domain_named(name));
+        let domains = named.into_iter().chain([world.failed().lowest()]).flatten();
+        let toggles = domains.map(|domain| Click::Toggle(ClickTarget::standalone(domain)));
+        toggles.chain(others.map(Click::Choose)).collect()
+    }
+
+    fn situation(&self) -> impl Hash {
+        (self.preset().map(Preset::as_str), self.world().failed())
     }
 
     fn view(&self, context: &Context<Click>) -> View {
@@ -240,6 +265,8 @@ impl State for Quorum {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::figure::Demo;
+    use tsunagu_lessons::permalink;
 
     /// Returns the state after clicks on these domains, and then on a placement.
     fn after(domains: &[&str], placement: Option<Preset>) -> Quorum {
@@ -255,6 +282,27 @@ mod tests {
             state.apply(Click::Choose(preset));
         }
         state
+    }
+
+    #[test]
+    fn the_hints_alternate_between_losing_and_keeping_quorum() {
+        let steps = Demo::after(Quorum::opening(), []).follow();
+        let mut writable =
+            Vec::from_iter(steps.iter().map(|it| it.state.world().leader().is_some()));
+        writable.dedup();
+        assert_eq!(writable, [false, true, false]);
+    }
+
+    #[test]
+    fn the_hints_end_from_every_placement() {
+        for preset in Preset::ALL {
+            let fail_all = Command::Fail(preset.placement().domain_ids());
+            for failure in [None, Some(&fail_all)] {
+                let code = Plan::from_preset(preset).permalink(failure);
+                let (_, body) = permalink::decode(&code).expect("a valid link");
+                Rc::new(Demo::new(Quorum::opening(), body)).follow();
+            }
+        }
     }
 
     #[test]

@@ -2,14 +2,13 @@
 //! get it back?
 
 mod picture;
-mod tour;
 
-use crate::figure::{Context, Figure, State, Suggestion, View, failure_view, figure};
+use crate::figure::{Context, Figure, State, View, failure_view, figure};
 use picture::Picture;
-use tour::Goal;
+use std::hash::Hash;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
-use tsunagu_lessons::reclaim::text::{self as messages, Hint, Label};
+use tsunagu_lessons::reclaim::text::{self as messages, Label, Question};
 use tsunagu_lessons::reclaim::{self, DataLocation, UserAction};
 use tsunagu_model::cluster::World;
 
@@ -32,7 +31,11 @@ impl Reclaim {
 
 impl State for Reclaim {
     type Click = UserAction;
-    type Goal = Goal;
+    type Discovery = Question;
+
+    fn is_small(&self) -> bool {
+        true
+    }
 
     fn permalink(&self) -> String {
         reclaim::permalink(&self.clicks)
@@ -53,17 +56,48 @@ impl State for Reclaim {
         DataLocation::from_world(&self.world).slug()
     }
 
-    fn goals(&self) -> Vec<Goal> {
-        Goal::ALL.into()
+    fn discoveries(&self) -> Vec<Question> {
+        Question::ALL.to_vec()
     }
 
-    fn is_reached(&self, goal: &Goal) -> bool {
-        goal.is_reached(&self.world)
+    fn shows(&self, question: Question) -> bool {
+        let world = &self.world;
+        let location = DataLocation::from_world(world);
+        match question {
+            Question::Deleted => location == DataLocation::Deleted,
+            Question::NotRebound => {
+                location == DataLocation::Released && reclaim::current_claim(world).is_some()
+            }
+            // `claims` includes deleted PVCs, so more than one means that the PVC was recreated.
+            Question::Recovered => location == DataLocation::Claimed && world.claims().count() > 1,
+        }
     }
 
-    fn suggest(&self, goals: &[Goal], lang: Lang) -> Option<Suggestion<UserAction>> {
-        let (action, hint) = goals.first()?.next_action(&self.world);
-        Some((action, hint.text(lang).into()))
+    fn question(&self, question: Question, lang: Lang) -> &'static str {
+        question.text(lang)
+    }
+
+    fn moves(&self, left: &[Question]) -> Vec<UserAction> {
+        use UserAction::{Reserve, ToggleClaim, TogglePod, TogglePolicy};
+        match reclaim::is_retained(&self.world) {
+            false => UserAction::ALL.into(),
+            // Data that the reader has saved is not put at risk before it has been recovered.
+            true if left.contains(&Question::Recovered) => vec![ToggleClaim, TogglePod, Reserve],
+            // With the policy first, the data goes with its PVC.
+            true => vec![TogglePolicy, ToggleClaim, TogglePod, Reserve],
+        }
+    }
+
+    fn situation(&self) -> impl Hash {
+        let world = &self.world;
+        let claim = reclaim::current_claim(world).and_then(|id| world.claim(id));
+        (
+            self.outcome(),
+            reclaim::is_retained(world),
+            reclaim::current_pod(world).is_some(),
+            claim.map(|claim| claim.deletion_requested_at.is_some()),
+            world.claims().count() > 1,
+        )
     }
 
     fn view(&self, context: &Context<UserAction>) -> View {
@@ -72,8 +106,44 @@ impl State for Reclaim {
             class: "reclaim".into(),
             body: Picture { world, context }.render(),
             verdict: failure_view(messages::verdict(world, self.clicks.last().copied(), lang)),
-            takeaway: Hint::Takeaway.text(lang),
+            takeaway: Label::Takeaway.text(lang),
             ..View::default()
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::figure::Demo;
+
+    #[test]
+    fn the_hints_lose_the_data_and_then_rescue_it() {
+        let outcomes = Demo::after(Reclaim::new(Vec::new()), []).outcomes();
+        let expected = "claim-in-use deleted ok claim-in-use claim-in-use released released \
+                        released available ok";
+        assert_eq!(outcomes.join(" "), expected);
+    }
+
+    #[test]
+    fn the_hints_recover_retained_data_before_they_destroy_it() {
+        use UserAction::{ToggleClaim, TogglePod, TogglePolicy};
+        let outcomes = Demo::after(
+            Reclaim::new(Vec::new()),
+            [TogglePolicy, TogglePod, ToggleClaim],
+        )
+        .outcomes();
+        let first = |outcome| {
+            outcomes
+                .iter()
+                .position(|it| *it == outcome)
+                .expect(outcome)
+        };
+        assert!(first("ok") < first("deleted"), "{outcomes:?}");
+    }
+
+    #[test]
+    fn the_hints_work_in_every_state() {
+        Demo::explore(Reclaim::new(Vec::new()), &UserAction::ALL);
     }
 }

@@ -3,21 +3,18 @@
 pub mod comparison;
 mod picture;
 mod timeline;
-mod tour;
 
 use crate::figure::{
-    Action, Context, Figure, FigureProps, Scrubber, State, Suggestion, View, figure, frame,
-    verdict_view,
+    Context, Figure, FigureProps, Scrubber, State, View, figure, frame, verdict_view,
 };
 use std::rc::Rc;
-use tour::Goal;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
-use tsunagu_lessons::rollout::text::{self as messages, Hint, Label};
+use tsunagu_lessons::rollout::text::{self as messages, Label, Question};
 use tsunagu_lessons::rollout::{
-    self, Frame, LessonState, ObjectNames, Run, Scenario, Setup, Target,
+    self, Frame, Health, LessonState, ObjectNames, Run, Scenario, Setup, Target,
 };
-use tsunagu_model::time::TimingCase;
+use tsunagu_model::time::{Millis, TimingCase};
 use tsunagu_printer::multi_attach_message;
 use tsunagu_ui::components::{Choice, ChoiceOption};
 use yew::prelude::*;
@@ -128,7 +125,7 @@ impl Rollout {
 
 impl State for Rollout {
     type Click = Click;
-    type Goal = Goal;
+    type Discovery = Question;
 
     fn permalink(&self) -> String {
         self.choices.permalink()
@@ -152,29 +149,51 @@ impl State for Rollout {
         self.was_replayed = matches!(click, Click::Choose(_)) && scenario.target.is_some();
     }
 
-    fn continues(previous: &Click, click: &Click) -> bool {
-        matches!((previous, click), (Click::Seek(_), Click::Seek(_)))
+    fn is_slide(click: &Click) -> bool {
+        matches!(click, Click::Seek(_))
     }
 
     fn outcome(&self) -> &'static str {
         self.frame().outcome()
     }
 
-    /// With the reader's own names, the tour covers only the fixes.
-    fn goals(&self) -> Vec<Goal> {
-        let goals = Goal::ALL.into_iter();
-        goals
-            .filter(|goal| self.names.is_none() || goal.is_fix())
+    /// With the reader's own names, the figure opens on the deadlock, and only its fixes are left.
+    fn discoveries(&self) -> Vec<Question> {
+        let skipped = if self.names.is_some() { 2 } else { 0 };
+        Question::ALL[skipped..].to_vec()
+    }
+
+    fn shows(&self, question: Question) -> bool {
+        let (Scenario { setup, target }, run) = (self.choices.scenario, &self.run);
+        let is_on_other_node = target == Some(Target::OtherNode);
+        match question {
+            Question::SameNode => (setup, target) == (Setup::Default, Some(Target::SameNode)),
+            Question::Deadlock => self.frame().is_deadlocked,
+            Question::Downtime => is_on_other_node && run.time_in(Health::Down) > Millis::ZERO,
+            Question::Shared => is_on_other_node && run.time_in(Health::TwoWriters) > Millis::ZERO,
+        }
+    }
+
+    fn question(&self, question: Question, lang: Lang) -> &'static str {
+        question.text(lang)
+    }
+
+    fn moves(&self, _left: &[Question]) -> Vec<Click> {
+        let setups = Setup::ALL
+            .into_iter()
+            .filter(|&it| it != self.choices.scenario.setup);
+        Target::ALL
+            .map(Click::Schedule)
+            .into_iter()
+            .chain(setups.map(Click::Choose))
             .collect()
     }
 
-    fn is_reached(&self, goal: &Goal) -> bool {
-        goal.next_click(self).is_none()
-    }
-
-    fn suggest(&self, goals: &[Goal], lang: Lang) -> Option<Suggestion<Click>> {
-        let (click, hint) = goals.first()?.next_click(self)?;
-        Some((Action::Click(click), hint.text(lang).into()))
+    fn dropped(&self, _pod: &str, node: &str) -> Option<Click> {
+        Target::ALL
+            .into_iter()
+            .find(|it| it.name() == node)
+            .map(Click::Schedule)
     }
 
     fn view(&self, context: &Context<Click>) -> View {
@@ -197,7 +216,7 @@ impl State for Rollout {
                 </>
             },
             verdict: self.verdict(lang),
-            takeaway: Hint::Takeaway.text(lang),
+            takeaway: Label::Takeaway.text(lang),
             motion: picture::cues(self),
             ..View::default()
         }
@@ -221,5 +240,43 @@ fn setup_choice(current: Setup, context: &Context<Click>) -> Html {
             onchoose={context.on_click.reform(|index: usize| Click::Choose(Setup::ALL[index]))}
             suggested={next}
         />
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::figure::{Action, Demo, Tool};
+    use yew::Reducible;
+
+    #[test]
+    fn the_hints_work_in_every_state() {
+        let (setups, targets) = (
+            Setup::ALL.map(Click::Choose),
+            Target::ALL.map(Click::Schedule),
+        );
+        let clicks = [&setups[..], &targets, &[Click::Seek(1)]].concat();
+        Demo::explore(Rollout::new(None, Scenario::default()), &clicks);
+    }
+
+    #[test]
+    fn with_the_readers_names_only_the_fixes_are_left_to_discover() {
+        let first = Demo::after(Rollout::deadlocked(ObjectNames::default()), []).follow();
+        let restarted = first[first.len() - 1]
+            .clone()
+            .reduce(Action::Tool(Tool::Reset));
+        assert_eq!((first.len(), restarted.follow().len()), (2, 2));
+    }
+
+    #[test]
+    fn a_drag_is_one_undo_step_even_if_it_starts_in_place() {
+        let steps = |frames: &[usize]| {
+            let start = Rollout::deadlocked(ObjectNames::default());
+            Demo::after(start, frames.iter().copied().map(Click::Seek)).steps()
+        };
+        // A seek beyond the last frame stays at the last frame, where the figure opens.
+        let in_place = usize::MAX;
+        assert_eq!(steps(&[in_place]), 0);
+        assert_eq!((steps(&[1, 0]), steps(&[in_place, 1, 0])), (1, 1));
     }
 }

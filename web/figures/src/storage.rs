@@ -1,9 +1,55 @@
-//! The line from a volume to a node, and the motion along it. The `volumes` and `rollout` figures
-//! draw both.
+//! What the figures with a volume and its nodes share: the file on the volume, the line to a node,
+//! and the motion along it.
 
 use crate::figure::motion::{Cue, Direction, Token};
-use tsunagu_ui::components::{Icon, Shape};
+use tsunagu_ui::components::{File, Icon, Shape, Writer};
 use yew::prelude::*;
+
+/// The color and the name of whoever signs a line.
+type Author<'a> = (Writer, &'a str);
+
+/// The file that the pods of the lessons append their orders to.
+#[derive(Default)]
+pub(crate) struct Orders<'a> {
+    /// The author of each order, and whoever wrote over it at the same time.
+    writes: Vec<(Author<'a>, Option<Author<'a>>)>,
+}
+
+impl<'a> Orders<'a> {
+    /// Adds a line that is signed with `name`.
+    pub(crate) fn write(&mut self, writer: Writer, name: &'a str) {
+        self.writes.push(((writer, name), None));
+    }
+
+    /// Adds the lines of two pods that do not know of each other.
+    pub(crate) fn collide(&mut self, [first, second]: [Author<'a>; 2]) {
+        self.writes.push((first, Some(second)));
+    }
+
+    /// Returns as much of the end of the file as a disk can show.
+    pub(crate) fn file(&self) -> File {
+        const ORDERS: [&str; 5] = ["2 tea", "1 rice", "3 miso", "1 tofu", "4 soba"];
+        let line = |(writer, name): Author, index: usize| {
+            (writer, format!("{name}: {}", ORDERS[index % ORDERS.len()]))
+        };
+        let mut file = File::new("orders.txt");
+        let hidden = self.writes.len().saturating_sub(File::VISIBLE_LINES);
+        for (index, &(author, other)) in self.writes.iter().enumerate().skip(hidden) {
+            let (writer, text) = line(author, index);
+            match other {
+                Some(other) => file.append_garbled([(writer, text), line(other, index + 1)]),
+                None => file.append(writer, text),
+            }
+        }
+        file
+    }
+}
+
+/// Returns the color of a pod whose name ends with a number that counts from 1.
+pub(crate) fn writer_of(pod: &str) -> Writer {
+    let number = pod.rsplit('-').next().and_then(|it| it.parse().ok());
+    Writer(number.map_or(0, |number: usize| number.saturating_sub(1)))
+}
 
 /// A horizontal position in a diagram with two nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -75,7 +121,7 @@ pub(crate) struct Script {
 
 impl Script {
     /// The time that a token takes between the volume and a node, in milliseconds.
-    const TRIP: u32 = 520;
+    const TRIP: u32 = 420;
 
     pub(crate) fn new(scope: String) -> Script {
         Script {
@@ -87,15 +133,17 @@ impl Script {
 
     /// The PVC's request travels to the place of the volume, which then appears.
     pub(crate) fn provision(&mut self) {
-        let route = [self.select(".claim b"), self.select(".disk")];
+        let route = [self.select(".claim b"), self.select(".file-disk")];
         self.travel(&route, Token::Request, Direction::Forward);
-        self.appear(".disk .body");
+        self.appear(".file-disk");
     }
 
     /// An attach travels to a node, and connects.
     pub(crate) fn attach(&mut self, node: Column) {
         self.travel(&self.route(node, None), Token::Request, Direction::Forward);
         self.appear(&format!(".attachment.{} .line", node.class()));
+        let unlit = r#""borderColor":"var(--tsunagu-border)","boxShadow":"none""#;
+        self.change(&format!(".node.{}", node.class()), unlit);
     }
 
     /// An operation travels to a node, and bounces off its reason.
@@ -109,25 +157,46 @@ impl Script {
         self.travel(&self.route(node, None), Token::Request, Direction::Backward);
     }
 
+    /// A pod has been waiting until now.
+    pub(crate) fn start(&mut self, pod: &str) {
+        let waiting = r#""color":"var(--tsunagu-text-muted)","borderStyle":"dashed""#;
+        self.change(&format!("[data-pod='{pod}']"), waiting);
+        self.appear(&format!("[data-pod='{pod}'] .icon"));
+    }
+
+    /// These pods send data to the volume at the same time, and the file gains `lines`.
+    pub(crate) fn write(&mut self, pods: &[(Column, &str)], lines: usize) {
+        let start = self.now;
+        for &(node, pod) in pods {
+            self.now = start;
+            self.travel(
+                &self.route(node, Some(pod)),
+                Token::Data,
+                Direction::Backward,
+            );
+        }
+        if lines > 0 {
+            self.appear(&format!(".file li:nth-last-child(-n + {lines})"));
+        }
+    }
+
+    /// Data travels from the volume to a pod.
+    pub(crate) fn read(&mut self, node: Column, pod: &str) {
+        self.travel(
+            &self.route(node, Some(pod)),
+            Token::Data,
+            Direction::Forward,
+        );
+    }
+
     /// Makes the matching elements appear now.
     pub(crate) fn appear(&mut self, selector: &str) {
         self.cues.push(Cue::appear(self.now, self.select(selector)));
     }
 
-    /// The pods take turns to write to the volume or, with [`Direction::Forward`], to read it. Each
-    /// pod is given by its node, its name and the token for its data. Later steps start once every
-    /// pod has had a turn.
-    pub(crate) fn transfer(&mut self, pods: &[(Column, &str, Token)], direction: Direction) {
-        const TURNS: u32 = 3;
-        const PERIOD: u32 = 900;
-        let start = self.now + 200;
-        for (index, &(node, pod, token)) in (0..).zip(pods) {
-            let route = self.route(node, Some(pod));
-            let first = start + index * PERIOD / pods.len() as u32;
-            let turn = |turn| Cue::travel(first + turn * PERIOD, PERIOD, token, &route, direction);
-            self.cues.extend((0..TURNS).map(turn));
-            self.now = first + PERIOD;
-        }
+    fn change(&mut self, selector: &str, from: &'static str) {
+        self.cues
+            .push(Cue::change_from(self.now, self.select(selector), from));
     }
 
     pub(crate) fn finish(self) -> Vec<Cue> {
@@ -147,8 +216,8 @@ impl Script {
     /// Returns the route from the volume to a node, or to a pod on it.
     fn route(&self, node: Column, pod: Option<&str>) -> Vec<String> {
         let line = format!(".attachment.{} :is(circle, .port)", node.class());
-        let pod = pod.map(|pod| format!("[data-pod='{pod}']"));
-        let stops = [".disk".to_owned(), line].into_iter().chain(pod);
+        let pod = pod.map(|pod| format!(".node.{} [data-pod='{pod}']", node.class()));
+        let stops = [".file-disk".to_owned(), line].into_iter().chain(pod);
         stops.map(|stop| self.select(&stop)).collect()
     }
 

@@ -17,6 +17,8 @@ use tsunagu_printer::Printer;
 /// The manifests and commands for one state of a figure.
 #[derive(Debug, Default)]
 pub struct Terminal {
+    /// The calls or commands that the last click stands for, as lines.
+    pub behind: Vec<String>,
     /// Abridged YAML documents.
     pub manifests: Vec<String>,
     /// Command lines, each with its output.
@@ -33,7 +35,7 @@ pub struct Terminal {
 #[derive(Debug)]
 enum Dump {
     Cluster(Box<Printer>),
-    Commands,
+    Transcript(String),
 }
 
 texts! {
@@ -47,8 +49,8 @@ texts! {
             "ロードバランサーが停止しているので、kubectl は API サーバーに直接接続する必要がある。",
             "The load balancer is down, so kubectl must connect to an API server directly.";
         WaitingPod:
-            "クラスターは Pod のためにしかこの操作をしないので、出力には待機中の Pod がある。図は次の操作でこの Pod を消す。",
-            "A cluster takes this step only for a pod, so one is waiting here. The figure drops it at your next click.";
+            "実際のクラスターでは、この操作は Pod が始める。失敗の見え方を示すため、ここだけ Pod「example」を足した。",
+            "In a real cluster, a pod triggers this step. To show how it fails, this output alone has a pod named example.";
         ForceDetached:
             "古い Pod はまだ動いているかもしれないが、kubectl には現れない。",
             "The old pod may still be running, which kubectl cannot show.";
@@ -58,8 +60,11 @@ texts! {
 impl Terminal {
     /// Returns a terminal whose commands are also the input for the diagnosis.
     fn from_commands(commands: Vec<(String, String)>) -> Terminal {
+        let lines = commands
+            .iter()
+            .map(|(command, output)| format!("$ {command}\n{output}\n"));
         Terminal {
-            dump: Some(Dump::Commands),
+            dump: Some(Dump::Transcript(lines.collect())),
             commands,
             ..Terminal::default()
         }
@@ -76,12 +81,7 @@ impl Terminal {
     pub fn dump(&self) -> Option<String> {
         let transcript = match self.dump.as_ref()? {
             Dump::Cluster(printer) => cluster::dump(printer),
-            Dump::Commands => {
-                let commands = self.commands.iter();
-                commands
-                    .map(|(command, output)| format!("$ {command}\n{output}\n"))
-                    .collect()
-            }
+            Dump::Transcript(text) => text.clone(),
         };
         // The trailing prompt shows that the output is not truncated.
         Some(transcript + "$ ")
@@ -134,8 +134,9 @@ mod tests {
 
     #[test]
     fn states_with_nothing_to_diagnose_have_no_dump() {
-        let before_guess = node_failure::LessonState::default().permalink();
-        let rejected = pv_binding::permalink(&[pv_binding::UserAction::SetSize("0".into())]);
+        let before_guess = node_failure::Scene::Downtime.permalink(Default::default());
+        let rejected =
+            pv_binding::Scene::Full.permalink(&[pv_binding::UserAction::SetSize("0".into())]);
         let deleted = reclaim::permalink(&[
             reclaim::UserAction::ToggleClaim,
             reclaim::UserAction::TogglePod,
@@ -143,7 +144,8 @@ mod tests {
         for code in [before_guess, rejected, deleted] {
             assert_eq!(terminal(&code).dump(), None, "{code}");
         }
-        let invalid = pv_binding::permalink(&[pv_binding::UserAction::SetAccessMode(9)]);
+        let invalid =
+            pv_binding::Scene::Full.permalink(&[pv_binding::UserAction::SetAccessMode(9)]);
         assert_eq!(observe(&invalid).err(), Some(LinkError::InvalidState));
     }
 
@@ -169,8 +171,12 @@ mod tests {
     #[test]
     fn kubectl_has_a_caveat_while_no_load_balancer_is_left() {
         let caveat = |example| {
-            let actions = vec![outage::state::UserAction::ToggleFailure("lb-a")];
-            terminal(&outage::state::LessonState { example, actions }.permalink()).caveat
+            use outage::state::{Scene, UserAction};
+            let actions = [
+                UserAction::SelectExample(example),
+                UserAction::ToggleFailure("lb-a"),
+            ];
+            terminal(&Scene::Full.permalink(&actions)).caveat
         };
         assert_eq!(
             caveat(outage::Example::TwoSites),
@@ -180,13 +186,69 @@ mod tests {
     }
 
     #[test]
+    fn the_multi_attach_error_names_every_pod_that_uses_the_volume() {
+        let actions = [NODE_A, NODE_B].map(UserAction::StartPod);
+        let Terminal { commands, .. } =
+            terminal(&Session::replay(Scene::Sharing, Settings::default(), actions).permalink());
+        assert!(
+            commands
+                .iter()
+                .any(|(_, output)| output.contains("used by pod(s) web-1, web-2"))
+        );
+    }
+
+    #[test]
+    fn a_recreated_pvc_has_another_uid_than_the_released_pv_refers_to() {
+        use reclaim::UserAction::{ToggleClaim, TogglePod, TogglePolicy};
+        let uids = |actions: &[_]| {
+            let yaml = terminal(&reclaim::permalink(actions)).manifests.concat();
+            Vec::from_iter(
+                yaml.lines()
+                    .filter_map(|line| Some(line.split_once("uid: ")?.1.to_owned())),
+            )
+        };
+        let [bound, recreated] = [
+            uids(&[]),
+            uids(&[TogglePolicy, ToggleClaim, TogglePod, ToggleClaim]),
+        ];
+        assert!(bound[0] == bound[1] && bound[0] == recreated[0] && recreated[0] != recreated[1]);
+    }
+
+    #[test]
+    fn a_pause_releases_a_mounted_pod_only_if_the_unmount_succeeds() {
+        use tsunagu_lessons::late_binding::Scenario;
+        use tsunagu_lessons::late_binding::warm_pool::{Action, Step, WarmPool};
+        let commands = |steps: &[Step]| {
+            let actions = Vec::from_iter(steps.iter().copied().map(Action::Perform));
+            terminal(&WarmPool::permalink(&actions)).behind.join("\n")
+        };
+        let mounted = commands(&[Step::Claim, Step::Mount, Step::Pause]);
+        assert_eq!(mounted.matches(" &&\n").count(), 2, "{mounted}");
+        assert_eq!(mounted.matches("kubectl patch").count(), 2);
+        assert!(!commands(&[Step::Claim, Step::Pause]).contains("umount"));
+    }
+
+    #[test]
+    fn each_stage_has_its_csi_calls() {
+        let calls = |actions: &[UserAction]| {
+            let session =
+                Session::replay(Scene::Sharing, Settings::default(), actions.iter().copied());
+            let lines = terminal(&session.permalink()).behind;
+            Vec::from_iter(lines.iter().filter_map(|line| line.split(' ').next())).join(" ")
+        };
+        assert_eq!(calls(&[UserAction::StartPod(NODE_A)]), "NodePublishVolume");
+        assert_eq!(calls(&[UserAction::StartPod(NODE_B)]), "");
+        assert_eq!(
+            calls(&[UserAction::StartPod(NODE_B), UserAction::StopPods(NODE_A)]),
+            "NodeUnpublishVolume NodeUnstageVolume ControllerUnpublishVolume \
+             ControllerPublishVolume NodeStageVolume NodePublishVolume"
+        );
+    }
+
+    #[test]
     fn a_rejected_pod_waits_on_a_node_with_its_own_address() {
         let mut session = Session::opening(Scene::Sharing);
         session.apply(UserAction::StartPod(NODE_B));
-        assert_eq!(
-            terminal(&session.permalink()).caveat,
-            Some(Caveat::WaitingPod)
-        );
         let dump = terminal(&session.permalink()).dump().expect("a dump");
         assert!(
             dump.contains("node-a/10.0.0.1") && dump.contains("node-b/10.0.0.2"),

@@ -2,24 +2,24 @@
 //!
 //! Its six figures are one component. A [`Scene`] selects the start and the controls.
 
+mod discoveries;
 mod log;
 mod motion;
 mod picture;
 mod settings;
-mod tour;
 mod verdict;
 
-use crate::figure::{Context, Figure, State, Suggestion, View, figure};
+use crate::figure::{Context, Figure, State, View, figure};
 use log::EventLog;
 use picture::Picture;
 use settings::SettingsPanel;
+use std::hash::Hash;
 use std::rc::Rc;
-use tour::Goal;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
-use tsunagu_lessons::volumes::text::{self as messages, Title};
-use tsunagu_lessons::volumes::{Cluster, Scene, Session, Settings, UserAction, latest_claim};
-use tsunagu_model::volume::Volume;
+use tsunagu_lessons::volumes::text::{self as messages, Question, Title};
+use tsunagu_lessons::volumes::{Scene, Session, Settings, UserAction};
+use tsunagu_model::names::Name;
 use yew::prelude::*;
 
 macro_rules! scene {
@@ -73,7 +73,11 @@ impl Volumes {
 
 impl State for Volumes {
     type Click = Click;
-    type Goal = Goal;
+    type Discovery = Question;
+
+    fn is_small(&self) -> bool {
+        self.session.scene() != Scene::Full
+    }
 
     fn permalink(&self) -> String {
         self.session.permalink()
@@ -101,24 +105,36 @@ impl State for Volumes {
         self.session.outcome()
     }
 
-    fn goals(&self) -> Vec<Goal> {
-        Goal::of(self.session.scene()).to_vec()
+    fn discoveries(&self) -> Vec<Question> {
+        discoveries::of(self.session.scene()).to_vec()
     }
 
-    fn is_reached(&self, goal: &Goal) -> bool {
-        let mut clusters = self.session.clusters().iter();
-        clusters.any(|cluster| goal.is_reached(cluster))
+    fn shows(&self, question: Question) -> bool {
+        discoveries::answers(self.session.cluster(), question)
     }
 
-    fn suggest(&self, goals: &[Goal], lang: Lang) -> Option<Suggestion<Click>> {
-        let (action, hint) = tour::suggest(&self.session, goals)?;
-        Some((action, hint.text(lang).into()))
+    fn question(&self, question: Question, lang: Lang) -> &'static str {
+        question.text(lang)
+    }
+
+    fn moves(&self, left: &[Question]) -> Vec<Click> {
+        discoveries::moves(&self.session, left)
+    }
+
+    fn situation(&self) -> impl Hash {
+        discoveries::situation(self.session.cluster())
+    }
+
+    fn dropped(&self, _pod: &str, node: &str) -> Option<Click> {
+        let world = self.session.cluster().history.now();
+        let node = world.node_named(&Name::new_unchecked(node)).ok()?;
+        Some(Click::Do(UserAction::StartPod(node)))
     }
 
     fn view(&self, context: &Context<Click>) -> View {
         let (session, lang) = (&self.session, context.lang);
         let scene = session.scene();
-        let volume = volume_of(session.cluster());
+        let volume = session.cluster().volume();
         let zone = volume.and_then(|volume| volume.zone.as_ref());
         let clusters = session.clusters().iter();
         View {
@@ -144,15 +160,7 @@ impl State for Volumes {
                     <EventLog {lang} session={session.clone()} />
                 }
             },
-            motion: clusters
-                .flat_map(|cluster| motion::cues(scene, cluster))
-                .collect(),
+            motion: clusters.flat_map(motion::cues).collect(),
         }
     }
-}
-
-/// Returns the PV of the lesson's PVC, if it has one.
-fn volume_of(cluster: &Cluster) -> Option<&Volume> {
-    let world = cluster.history.now();
-    world.volume_of(latest_claim(world)).ok()
 }

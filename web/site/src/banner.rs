@@ -14,11 +14,12 @@ pub fn banner(root: &str, language_control: Html, lang: Lang) -> Html {
     let link = |path: String, text: SiteText| html! { <a href={format!("{root}{path}")}>{ text.text(lang) }</a> };
     html! {
         <header class="banner">
+            <a class="skip" href="#main">{ SiteText::Skip.text(lang) }</a>
             <Brand href={format!("{root}{}", paths::front(lang))} />
             { link(paths::front(lang) + "#lessons", SiteText::Lessons) }
-            <a class="wide-only" href={format!("{root}{}", paths::playground(lang))}>{ SiteText::Playground.text(lang) }</a>
+            { link(paths::playground(lang), SiteText::Playground) }
             { link(paths::diagnosis(lang), SiteText::DiagnosisLink) }
-            { link(paths::error("index", lang), SiteText::ReferenceLink) }
+            <a class="wide-only" href={format!("{root}{}", paths::error("index", lang))}>{ SiteText::ReferenceLink.text(lang) }</a>
             // The style sheet shows the label of the current theme.
             <button type="button" data-control="theme">
                 <span class="auto">{ SiteText::ThemeAuto.text(lang) }</span>

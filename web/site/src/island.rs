@@ -118,7 +118,7 @@ pub fn Island(props: &IslandProps) -> Html {
     html! {
         <>
             <FigureView {key} figures={slice::from_ref(figure)} slug={figure.slug} {state} {lang} {on_event} />
-            <div key="panel">
+            <div key="panel" class="panel">
                 if let Some(observe) = observe {
                     <Panel {observe} code={(*code).clone()} {lang} />
                 }

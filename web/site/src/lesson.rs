@@ -1,14 +1,19 @@
 //! A lesson: an article with interactive figures in it.
 //!
 //! The text is Markdown in `web/site/articles/`. A link such as `[pods](term:pod)` marks a term,
-//! which gets the color of the elements with `data-term="pod"` in the figures. A comment on a line
-//! of its own inserts generated content:
+//! which gets the color of the elements with `data-term="pod"` in the figures.
+//!
+//! A link such as `[Attach](click:)` names a control of the next figure, and `click:node-b` one
+//! inside that group. `[hints](click:*)` stands for following the hints to their end. A browser
+//! test makes these clicks in order, and expects the takeaway.
+//!
+//! A comment on a line of its own inserts generated content:
 //!
 //! | Comment | Content |
 //! |---|---|
 //! | `<!-- figure SLUG -->` | One of [`Lesson::figures`] |
 //! | `<!-- table NAME -->` | One of [`Lesson::tables`] |
-//! | `<!-- next -->` | The link to the next lesson. The reference material follows it |
+//! | `<!-- next -->` | The link to the next lesson. The appendices follow it, and are folded |
 
 use crate::SiteText;
 use crate::island::Island;
@@ -74,7 +79,19 @@ impl Lesson {
     pub(crate) fn view(&self, lang: Lang) -> [Html; 2] {
         let html = to_html(self.split(lang).1, lang);
         let (body, reference) = html.split_once("<!-- next -->").unwrap_or((&html, ""));
-        [body, reference].map(|html| self.expand(html, lang))
+        let appendix = |section: &str| {
+            let (title, content) = section.split_once("</h2>")?;
+            Some(html! {
+                <details class="appendix">
+                    <summary><h2>{ Html::from_html_unchecked(title.to_owned().into()) }</h2></summary>
+                    { self.expand(content, lang) }
+                </details>
+            })
+        };
+        [
+            self.expand(body, lang),
+            reference.split("<h2>").filter_map(appendix).collect(),
+        ]
     }
 
     /// Renders HTML, replacing each placeholder comment with its figure or table.
@@ -114,19 +131,24 @@ pub(crate) fn island(figure: &'static Figure, observe: Option<Observe>, lang: La
 }
 
 fn to_html(markdown: &str, lang: Lang) -> String {
-    let (mut is_term, mut ends_clause) = (false, false);
+    let (mut end_tag, mut ends_clause) = (None, false);
     let events = Parser::new_ext(markdown, Options::ENABLE_TABLES).filter_map(|event| {
         match &event {
             Event::Start(Tag::Link { dest_url, .. }) => {
-                if let Some(term) = dest_url.strip_prefix("term:") {
-                    is_term = true;
+                let (start, end) = match dest_url.split_once(':') {
                     // It takes the focus, so that a tap works like pointing.
-                    let tag = format!(r#"<span data-term="{term}" tabindex="-1">"#);
-                    return Some(Event::InlineHtml(tag.into()));
-                }
+                    Some(("term", term)) => (
+                        format!(r#"<span data-term="{term}" tabindex="-1">"#),
+                        "</span>",
+                    ),
+                    Some(("click", group)) => (format!(r#"<kbd data-in="{group}">"#), "</kbd>"),
+                    _ => return Some(event),
+                };
+                end_tag = Some(end);
+                return Some(Event::InlineHtml(start.into()));
             }
-            Event::End(TagEnd::Link) if std::mem::take(&mut is_term) => {
-                return Some(Event::InlineHtml("</span>".into()));
+            Event::End(TagEnd::Link) if end_tag.is_some() => {
+                return end_tag.take().map(|tag| Event::InlineHtml(tag.into()));
             }
             Event::Text(text) => ends_clause = text.ends_with(['。', '、']),
             // Browsers would show this line break as a space.

@@ -82,7 +82,12 @@ pub const LESSONS: &[Lesson] = &[
     Lesson {
         slug: node_failure::FIGURE.slug,
         article: article!("node-failure"),
-        figures: &[node_failure::FIGURE],
+        figures: &[
+            node_failure::unreachable::FIGURE,
+            node_failure::DOWNTIME,
+            node_failure::FAILOVER,
+            node_failure::FIGURE,
+        ],
         thumbnail: include_str!("../thumbnails/node-failure.svg"),
         question: SiteText::NodeFailureQuestion,
         rules: rules!(&WAIT_RULES, tsunagu_cluster_text::rule),
@@ -94,7 +99,12 @@ pub const LESSONS: &[Lesson] = &[
     Lesson {
         slug: pv_binding::FIGURE.slug,
         article: article!("pv-binding"),
-        figures: &[pv_binding::FIGURE],
+        figures: &[
+            pv_binding::SIZE,
+            pv_binding::CLASS,
+            pv_binding::NODE,
+            pv_binding::FIGURE,
+        ],
         thumbnail: include_str!("../thumbnails/pv-binding.svg"),
         question: SiteText::PvBindingQuestion,
         rules: pv_binding_rules,
@@ -134,6 +144,10 @@ pub const LESSONS: &[Lesson] = &[
         ),
         tables: &[
             Table {
+                name: "commands",
+                view: late_binding::tables::commands,
+            },
+            Table {
                 name: "latency",
                 view: late_binding::tables::latency,
             },
@@ -149,6 +163,7 @@ pub const LESSONS: &[Lesson] = &[
         figures: &[
             quorum::FIGURE,
             quorum::partition::FIGURE,
+            quorum::slow_vpn::FIGURE,
             quorum::placement::FIGURE,
         ],
         thumbnail: include_str!("../thumbnails/quorum.svg"),
@@ -175,7 +190,12 @@ pub const LESSONS: &[Lesson] = &[
     Lesson {
         slug: outage::FIGURE.slug,
         article: article!("outage"),
-        figures: &[outage::request_path::FIGURE, outage::FIGURE],
+        figures: &[
+            outage::request_path::FIGURE,
+            outage::SHARED_DOMAINS,
+            outage::THIRD_SITE,
+            outage::FIGURE,
+        ],
         thumbnail: include_str!("../thumbnails/outage.svg"),
         question: SiteText::OutageQuestion,
         rules: rules!(

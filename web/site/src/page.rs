@@ -202,10 +202,15 @@ impl Site<'_> {
             Page::Rules => content::rules(lang),
             Page::Playground => content::playground(app.map(|app| (app.view)(lang)), lang),
         };
+        let width = match page {
+            Page::Front | Page::Playground => Some("wide"),
+            Page::Lesson(_) => Some("with-panels"),
+            Page::Rules => None,
+        };
         let body = html! {
-            <div class={classes!("page", matches!(page, Page::Front | Page::Playground).then_some("wide"))}>
+            <div class={classes!("page", width)}>
                 { banner(root, language_link(format!("{root}{}", page.path(other)), other), lang) }
-                <main>
+                <main id="main">
                     if script.is_some() {
                         { script_notices(lang) }
                     }

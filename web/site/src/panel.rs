@@ -1,4 +1,4 @@
-//! The "YAML and kubectl" panel below a figure.
+//! The "YAML and kubectl" panel of a figure.
 
 use crate::{SiteText, paths};
 use std::rc::Rc;
@@ -50,7 +50,13 @@ pub(crate) fn Panel(props: &PanelProps) -> Html {
             "" => Some(line) == kind,
             before => lacks(before, line),
         };
-        html! { <pre tabindex="0">{ lines(yaml, is_changed) }</pre> }
+        let field = |name| yaml.lines().find_map(|line| line.trim().strip_prefix(name));
+        html! {
+            <details open={yaml.lines().any(is_changed)}>
+                <summary>{ field("kind: ") }{ " " }{ field("name: ") }</summary>
+                <pre tabindex="0">{ lines(yaml, is_changed) }</pre>
+            </details>
+        }
     });
     let commands = terminal.commands.iter().map(|(command, output)| {
         let before = previous.commands.iter().find(|(other, _)| other == command);
@@ -66,8 +72,8 @@ pub(crate) fn Panel(props: &PanelProps) -> Html {
             </span>
         }
     });
-    let title = match terminal.commands.first() {
-        Some((command, _)) if command.starts_with("etcdctl") => "etcdctl",
+    let title = match terminal.commands.last() {
+        Some((command, _)) if command.starts_with("etcdctl") => SiteText::EtcdTerminal.text(lang),
         _ if terminal.manifests.is_empty() => "kubectl",
         _ => SiteText::Terminal.text(lang),
     };
@@ -82,6 +88,12 @@ pub(crate) fn Panel(props: &PanelProps) -> Html {
             <summary>{ title }</summary>
             if let Some(caveat) = terminal.caveat {
                 <p data-role="caveat">{ caveat.text(lang) }</p>
+            }
+            if !terminal.behind.is_empty() {
+                <pre class="behind" tabindex="0">
+                    <b>{ SiteText::Behind.text(lang) }</b>
+                    { lines(&terminal.behind.join("\n"), |_| true) }
+                </pre>
             }
             <pre class="transcript" lang="en" tabindex="0">{ for commands }</pre>
             <div class="documents" lang="en">{ for manifests }</div>

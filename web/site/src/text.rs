@@ -15,6 +15,8 @@ texts! {
         ChapterDemo: "すべての操作を試す", "Open the full demo";
         Position: "レッスン {number} / {count}", "Lesson {number} of {count}";
         Terminal: "YAML と kubectl", "YAML and kubectl";
+        EtcdTerminal: "kubectl と etcdctl", "kubectl and etcdctl";
+        Behind: "この操作の裏側", "Behind this click";
         TerminalNote: "一部を省略。操作で変わった行には色が付く。", "Abridged. A click highlights the lines that it changes.";
         Diagnose: "この状態を診断する", "Diagnose this state";
         Lessons: "レッスン", "Lessons";
@@ -32,6 +34,8 @@ texts! {
             "kubectl の出力を貼ると、原因と対処が分かる。入力はブラウザの外に送信されない。",
             "Paste kubectl output to find the cause and a fix. Your input never leaves the browser.";
         ReferenceLink: "エラー", "Errors";
+        ReferenceTitle: "エラーメッセージから調べる", "Look up an error message";
+        Skip: "本文へ移動", "Skip to content";
         Loading: "読み込んでいます…", "Loading…";
         LoadFailed:
             "ページを読み込めませんでした。再読み込みしてください。",
@@ -70,8 +74,8 @@ texts! {
             "ノード、ラック、または拠点が停止した。API に書き込めるか。アプリは使えるか。",
             "A node, a rack or a site fails. Does the API accept writes, and do your apps stay up?";
         PvBindingQuestion:
-            "10G の PVC と 10Gi の PVC。同じ PV にバインドされるか。",
-            "One PVC requests 10G, another 10Gi. Do they bind to the same PV?";
+            "10G の PV は、10Gi の要求に足りるか。候補が複数あれば、どれが選ばれるか。",
+            "Is a 10G volume enough for a 10Gi request? And if several fit, which one wins?";
         ReclaimQuestion:
             "kubectl delete pvc を実行した。データは残っているか。同名で再作成すれば戻るか。",
             "You ran kubectl delete pvc. Is the data still there, and does recreating the PVC bring it back?";

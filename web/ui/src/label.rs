@@ -7,7 +7,8 @@ texts! {
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
         Reset: "リセット", "Reset";
-        StartOver: "リセットして、もう一度試そう。", "Reset the figure, and try again.";
+        // This is followed by a question, so the English text ends with a space.
+        ResetFirst: "リセットして確かめよう。", "Reset, and find out. ";
         Undo: "元に戻す", "Undo";
         Redo: "やり直す", "Redo";
         Copy: "コピー", "Copy";
@@ -24,6 +25,10 @@ texts! {
         Pods: "使用中の Pod", "Pods using it";
         Unconfirmed: "未確認", "unconfirmed";
         Waits: "待機中", "waiting";
+        Blank: "空", "empty";
+        Garbled: "壊れた行", "corrupted line";
+        NewPod: "新しい Pod", "new pod";
+        DragToNode: "ノードへドラッグ", "drag to a node";
         NoDisk: "未接続", "no volume";
     }
 }

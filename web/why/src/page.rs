@@ -40,7 +40,7 @@ fn layout(content: Html, onlang: &Callback<Lang>, lang: Lang) -> Html {
             { SiteText::Language.text(other) }
         </button>
     };
-    html! { <div class="page wide">{ banner("./", switch, lang) }<main>{ content }</main></div> }
+    html! { <div class="page wide">{ banner("./", switch, lang) }<main id="main">{ content }</main></div> }
 }
 
 #[component]

@@ -119,7 +119,7 @@ fn ReferencePage(page: &ReferencePageProps) -> Html {
             <body data-copied={tsunagu_ui::Label::Copied.text(lang)}>
                 <div class="page">
                     { banner(TO_ROOT, language_link(page.url_in(lang.other()), lang.other()), lang) }
-                    <main>{ content }</main>
+                    <main id="main">{ content }</main>
                 </div>
             </body>
         </html>

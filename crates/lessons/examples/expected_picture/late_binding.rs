@@ -75,10 +75,10 @@ pub(crate) fn warm_pool(figure: &str, body: &str) -> Result<Expected, LinkError>
         );
         return Ok(expected);
     }
-    expected.one(format!(
-        ".storage [data-files='{}']",
-        world.volume(VOLUME).files()
-    ));
+    expected.count(
+        ".storage .file li",
+        world.volume(VOLUME).files().min(3) as usize,
+    );
     let Some(id) = state.pod() else {
         expected.none(".sandbox[data-pod], .entry.present");
         return Ok(expected);

@@ -15,6 +15,7 @@ mod volumes;
 
 use std::error::Error;
 use std::io;
+use tsunagu_lessons as lessons;
 use tsunagu_lessons::permalink::{self, LinkError};
 use tsunagu_lessons::volumes::Scene;
 
@@ -54,15 +55,23 @@ fn main() -> Result<(), Box<dyn Error>> {
 
 fn expected_picture(link: &str) -> Result<Expected, LinkError> {
     let (figure, body) = permalink::decode(link)?;
+    if let Some(scene) = lessons::node_failure::Scene::from_slug(figure) {
+        return node_failure::expected(scene, body);
+    }
+    if let Some(scene) = lessons::pv_binding::Scene::from_slug(figure) {
+        return pv_binding::expected(scene, body);
+    }
+    if let Some(scene) = lessons::outage::state::Scene::from_slug(figure) {
+        return outage::expected(scene, body);
+    }
     match figure {
-        "node-failure" => node_failure::expected(body),
+        "unreachable" => node_failure::unreachable(body),
         "reclaim" => reclaim::expected(body),
-        "outage" => outage::expected(body),
         "request-path" => outage::expected_request_path(body),
-        "pv-binding" => pv_binding::expected(body),
         "rollout" => rollout::expected(body),
         "quorum" => quorum::quorum(body),
         "partition" => quorum::partition(body),
+        "slow-vpn" => quorum::slow_vpn(body),
         "placement" => quorum::placement(body),
         "cold-start" => late_binding::cold_start(body),
         "sandbox-claim" | "host-mount" | "warm-pool" => late_binding::warm_pool(figure, body),

@@ -1,36 +1,61 @@
-//! The elements that the `node-failure` figure must render for a permalink, as CSS selectors with
+//! The elements that the figures of `node-failure` must render for a permalink, as CSS selectors with
 //! their expected number of matches. A count of `true` means one match, and `false` means none.
 
 use crate::Expected;
-use tsunagu_lessons::node_failure::LessonState;
 use tsunagu_lessons::node_failure::simulation::Simulation;
 use tsunagu_lessons::node_failure::trace::{WaitReason, spans, state_at};
+use tsunagu_lessons::node_failure::{LessonState, Scene, unreachable};
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_model::cluster::Damage;
+use tsunagu_model::cluster::examples::Failure;
 
-pub(crate) fn expected(body: &str) -> Result<Expected, LinkError> {
-    let state = LessonState::parse_permalink(body)?;
+pub(crate) fn unreachable(body: &str) -> Result<Expected, LinkError> {
+    let clicks = unreachable::parse_permalink(body)?;
+    let mut expected = Expected::default();
+    for failure in Failure::ALL {
+        let cluster = unreachable::Cluster::after(failure, &clicks);
+        let scope = format!("[data-failure={}]", failure.as_str());
+        for (id, node) in cluster.world.nodes() {
+            let pods = cluster.world.pods();
+            let running = pods.filter(|(_, pod)| pod.process_running && pod.node_id() == Some(id));
+            expected.count(
+                format!("{scope} [data-node={}] [data-pod]", node.spec.name),
+                running.count(),
+            );
+        }
+        expected.count(format!("{scope} .file:has(.garbled)"), cluster.is_damaged());
+    }
+    Ok(expected)
+}
+
+pub(crate) fn expected(scene: Scene, body: &str) -> Result<Expected, LinkError> {
+    let state = scene.parse_permalink(body)?;
     let LessonState { outage, guess, .. } = state;
     let mut expected = Expected::default();
-    let Some(guess) = guess else {
+    if !scene.reveals(state) {
         // Until the reader has guessed, the figure shows only the four choices.
         expected.count("[data-action=guess].suggested", 4_usize);
         expected.none(".waiting, .endless, .fix-option");
         return Ok(expected);
-    };
+    }
 
     let simulation = Simulation::new(outage);
-    let slug = simulation.outcome_slug();
-    expected.one(format!("[data-lesson][data-outcome={slug}]"));
-    expected.one(format!("[data-correct={}]", guess.is_correct()));
+    if simulation.in_progress(state.elapsed()).is_none() {
+        let slug = simulation.outcome_slug();
+        expected.one(format!("[data-lesson][data-outcome={slug}]"));
+    }
+    if let Some(guess) = guess {
+        expected.one(format!("[data-correct={}]", guess.is_correct()));
+    }
     for result in simulation.fixes {
-        expected.one(format!(
+        let card = format!(
             "[data-value='{}'][data-recovers={}][data-risk={}][aria-pressed={}]",
             result.outage.fix.as_str(),
             result.outcome.recovery.is_some(),
             result.risk.as_str(),
             result.outage == outage,
-        ));
+        );
+        expected.count(card, scene.fixes().contains(&result.outage.fix));
     }
 
     let trace = &simulation.trace;

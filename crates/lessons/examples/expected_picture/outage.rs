@@ -4,12 +4,11 @@
 use crate::Expected;
 use tsunagu_lessons::outage::Availability;
 use tsunagu_lessons::outage::request_path::{self, Part, Status};
-use tsunagu_lessons::outage::state::LessonState;
+use tsunagu_lessons::outage::state::{Scenario, Scene};
 use tsunagu_lessons::permalink::LinkError;
 
-pub(crate) fn expected(body: &str) -> Result<Expected, LinkError> {
-    let state = LessonState::parse_permalink(body)?;
-    let scenario = state.scenario();
+pub(crate) fn expected(scene: Scene, body: &str) -> Result<Expected, LinkError> {
+    let scenario = Scenario::after(&scene.parse_permalink(body)?);
     let world = scenario.simulate();
     let report = world.report();
     let now = report.map_or_else(

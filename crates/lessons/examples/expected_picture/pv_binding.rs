@@ -3,20 +3,22 @@
 
 use crate::Expected;
 use tsunagu_lessons::permalink::LinkError;
-use tsunagu_lessons::pv_binding::parse_permalink;
-use tsunagu_lessons::pv_binding::static_provisioning::{
-    Field, Outcome, Request, VOLUMES, VolumeMatch,
-};
+use tsunagu_lessons::pv_binding::Scene;
+use tsunagu_lessons::pv_binding::static_provisioning::{Field, Outcome, VOLUMES, VolumeMatch};
 
-pub(crate) fn expected(body: &str) -> Result<Expected, LinkError> {
-    let actions = parse_permalink(body)?;
-    let request = Request::from_actions(&actions);
+pub(crate) fn expected(scene: Scene, body: &str) -> Result<Expected, LinkError> {
+    let actions = scene.parse_permalink(body)?;
+    let request = scene.request(&actions);
     let result = request.evaluate();
 
+    let has_pod = matches!(scene, Scene::Node | Scene::Full);
     let mut expected = Expected::default();
     for (kind, field) in [("StorageClass", Field::Binding), ("Pod", Field::Node)] {
         let value = request.value_of(field);
-        expected.one(format!("[data-kind={kind}] [data-value={value}]:checked"));
+        expected.count(
+            format!("[data-kind={kind}] [data-value={value}]:checked"),
+            has_pod && (scene == Scene::Full || !actions.is_empty()),
+        );
     }
     // The figure hides the binding result until the first click.
     if actions.is_empty() {
@@ -25,8 +27,9 @@ pub(crate) fn expected(body: &str) -> Result<Expected, LinkError> {
         return Ok(expected);
     }
 
-    for (volume, volume_match) in VOLUMES.iter().zip(result.matches) {
-        let outcome = match volume_match {
+    for &index in scene.volumes() {
+        let volume = &VOLUMES[index];
+        let outcome = match result.matches[index] {
             VolumeMatch::NotChecked => "not-checked",
             VolumeMatch::Chosen => "ok",
             VolumeMatch::Outranked(_) => "outranked",
@@ -45,6 +48,9 @@ pub(crate) fn expected(body: &str) -> Result<Expected, LinkError> {
         "[data-kind=PersistentVolumeClaim] [data-phase=Bound]",
         matches!(result.outcome, Outcome::Bound(_) | Outcome::Provisioned),
     );
-    expected.count("[data-kind=Pod] [data-phase=Running]", result.pod.is_ok());
+    expected.count(
+        "[data-kind=Pod] [data-phase=Running]",
+        has_pod && result.pod.is_ok(),
+    );
     Ok(expected)
 }

@@ -1,4 +1,4 @@
-//! Computes the DOM elements that the `quorum`, `partition` and `placement` figures should render
+//! Computes the DOM elements that the figures of `quorum` should render
 //! for a permalink, as CSS selectors with their expected number of matches. `.crown` is the icon
 //! that marks a leader.
 
@@ -7,7 +7,8 @@ use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::quorum::Plan;
 use tsunagu_lessons::quorum::partition::{self, Outcome, Partition, Stage};
 use tsunagu_lessons::quorum::placement::Layout;
-use tsunagu_model::quorum::{DomainKind, Domains, VoteCount, World};
+use tsunagu_lessons::quorum::slow_vpn::SlowVpn;
+use tsunagu_model::quorum::{DomainKind, Domains, LinkMargin, VoteCount, World};
 
 pub(crate) fn quorum(body: &str) -> Result<Expected, LinkError> {
     let (plan, commands) = Plan::parse_permalink(body)?;
@@ -28,6 +29,17 @@ pub(crate) fn quorum(body: &str) -> Result<Expected, LinkError> {
         if is_failed || matches!(domain.kind, DomainKind::Site | DomainKind::Link) {
             expected.count(format!("{switch}[aria-checked=false]"), is_failed);
         }
+    }
+    Ok(expected)
+}
+
+pub(crate) fn slow_vpn(body: &str) -> Result<Expected, LinkError> {
+    let link = SlowVpn::parse_permalink(body)?;
+    let mut expected = Expected::default();
+    if link.margin() == LinkMargin::Exceeded {
+        expected.none("[data-state=writes], .crown");
+    } else {
+        expect_members(&mut expected, &link.world());
     }
     Ok(expected)
 }

@@ -25,7 +25,7 @@ pub(crate) fn expected(body: &str) -> Result<Expected, LinkError> {
         claim.is_some_and(|claim| claim.deletion_requested_at.is_some()),
     );
     expected.count(".volume.claimed", claim.is_some_and(|claim| claim.bound));
-    expected.count(".contents.full", location != DataLocation::Deleted);
+    expected.count(".file ol", location != DataLocation::Deleted);
     expected.count(
         "[data-action=reserve]",
         matches!(location, DataLocation::Released | DataLocation::Available),

@@ -3,8 +3,9 @@
 
 use crate::Expected;
 use tsunagu_lessons::permalink::LinkError;
-use tsunagu_lessons::volumes::{Cluster, NODE_A, NODE_B, Scene, Session, latest_claim};
+use tsunagu_lessons::volumes::{Cluster, NODE_A, NODE_B, Scene, Session, to_cluster};
 use tsunagu_model::Step;
+use tsunagu_model::volume::{AccessMode, Event, Rule};
 
 pub(crate) fn expected(scene: Scene, body: &str) -> Result<Expected, LinkError> {
     let session = Session::parse_permalink(scene, body)?;
@@ -23,21 +24,42 @@ fn expect_cluster(expected: &mut Expected, cluster: &Cluster) {
         expected.count(format!("[data-binding={binding}] {selector}"), count);
     };
     let world = cluster.history.now();
-    let volume = world.volume_of(latest_claim(world)).ok();
+    let volume = cluster.volume();
     let outcome = cluster.history.last().map_or("ok", Step::slug);
-    let is_blocked = matches!(outcome, "attached-elsewhere" | "zone-mismatch");
-    let is_refused = matches!(
-        outcome,
-        "not-attached-here" | "single-pod-only" | "still-mounted"
-    );
+    // The scheduler, not the attach, rejects a second pod for ReadWriteOncePod.
+    let is_scheduled = cluster.settings.mode != AccessMode::ReadWriteOncePod
+        || volume.is_none_or(|it| it.mount_count() == 0);
+    let is_held = |node| {
+        cluster
+            .obstacle(node)
+            .is_some_and(|it| it.rule() == Rule::AttachedElsewhere)
+    };
+    let rejected_node = to_cluster::implied_pod(cluster).map(|pod| pod.node);
+    let mut wanted = cluster
+        .waiting
+        .iter()
+        .map(|pod| pod.node)
+        .chain(rejected_node);
+    let is_blocked = is_scheduled && wanted.any(is_held);
     let attachments = volume.map_or(0, |volume| volume.attachments.len());
+    let mounts = cluster
+        .history
+        .events()
+        .filter(|it| matches!(it, Event::Mounted { .. }))
+        .count();
+    let has_lines =
+        mounts > 0 && volume.is_some() && cluster.settings.mode != AccessMode::ReadOnlyMany;
 
-    count(".disk.present", volume.is_some().into());
+    count(".file-disk.present", volume.is_some().into());
+    count(".file ol", has_lines.into());
     count(".zone", 2 * usize::from(cluster.settings.zones));
     count(".attachment.attached", attachments);
     count(".attachment.blocked", is_blocked.into());
-    count(".refusal", (is_blocked || is_refused).into());
-    count(".crack", cluster.is_damaged().into());
+    count("[data-pod].waiting", cluster.waiting.len());
+    count(".file:has(.garbled)", cluster.is_damaged().into());
+    if outcome == "still-mounted" {
+        count(".attachment.attached .refusal", 1);
+    }
     for (id, name, side) in [(NODE_A, "node-a", "left"), (NODE_B, "node-b", "right")] {
         let zone = world.node(id).and_then(|node| node.zone.as_ref());
         let is_here = zone.is_some() && zone == volume.and_then(|volume| volume.zone.as_ref());

@@ -82,10 +82,10 @@ pub struct Race {
 impl Scenario for Race {
     /// Starts a race under these conditions.
     type Action = Conditions;
-    type Goal = Conditions;
+    type Discovery = Conditions;
 
     const SLUG: &'static str = "cold-start";
-    const GOALS: &'static [Conditions] = &Conditions::ALL;
+    const DISCOVERIES: &'static [Conditions] = &Conditions::ALL;
 
     fn replay(actions: &[Conditions]) -> Race {
         let conditions = actions.last().copied().unwrap_or_default();
@@ -122,19 +122,22 @@ impl Scenario for Race {
         }
     }
 
-    fn is_at_goal(&self, goal: Conditions) -> bool {
-        self.is_started && self.conditions == goal
+    fn shows(&self, conditions: Conditions) -> bool {
+        self.is_started && self.conditions == conditions
     }
 
-    fn action_toward(&self, goal: Conditions) -> Conditions {
-        goal
+    fn moves(&self, left: &[Conditions]) -> Vec<Conditions> {
+        left.to_vec()
+    }
+
+    fn situation(&self) -> impl core::hash::Hash {
+        (self.is_started, self.conditions.as_str())
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::late_binding::tests::assert_tour_terminates;
 
     #[test]
     fn warm_sandbox_wins_unless_the_pool_is_empty() {
@@ -151,10 +154,5 @@ mod tests {
                 [15_800, 15_863], // EmptyPool
             ]
         );
-    }
-
-    #[test]
-    fn tour_terminates_from_any_state() {
-        assert_tour_terminates::<Race>(&Conditions::ALL, 1);
     }
 }

@@ -227,11 +227,11 @@ impl GuideRun {
 impl Scenario for GuideRun {
     /// Toggles a deviation.
     type Action = Deviation;
-    /// A deviation to try. The goal is reached when the run has this deviation and no other.
-    type Goal = Deviation;
+    /// The effect of one deviation, with no other.
+    type Discovery = Deviation;
 
     const SLUG: &'static str = super::SLUG;
-    const GOALS: &'static [Deviation] = &[
+    const DISCOVERIES: &'static [Deviation] = &[
         Deviation::Skip(GuideStep::Unmount),
         Deviation::Skip(GuideStep::StopAgent),
         Deviation::Skip(GuideStep::PodFinalizer),
@@ -264,14 +264,20 @@ impl Scenario for GuideRun {
         self.outcome().into()
     }
 
-    fn is_at_goal(&self, goal: Deviation) -> bool {
-        self.deviations.len() == 1 && self.deviations.contains(&goal)
+    fn shows(&self, deviation: Deviation) -> bool {
+        self.deviations.len() == 1 && self.deviations.contains(&deviation)
     }
 
-    fn action_toward(&self, goal: Deviation) -> Deviation {
-        // Undo every other deviation first.
-        let other = self.deviations.iter().find(|&&other| other != goal);
-        other.copied().unwrap_or(goal)
+    fn moves(&self, left: &[Deviation]) -> Vec<Deviation> {
+        // The order in which deviations are undone matters only for the last two.
+        match self.deviations.len() {
+            0 => left.to_vec(),
+            _ => self.deviations.iter().copied().take(2).collect(),
+        }
+    }
+
+    fn situation(&self) -> impl core::hash::Hash {
+        Vec::from_iter(Deviation::all().map(|it| self.deviations.contains(&it)))
     }
 }
 
@@ -408,7 +414,6 @@ impl Runner {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::late_binding::tests::assert_tour_terminates;
 
     /// Returns a run for each combination of deviations.
     fn all_runs() -> impl Iterator<Item = GuideRun> {
@@ -492,11 +497,5 @@ mod tests {
             GuideRun::replay(&[mount, unmount, mount]).deviations,
             [unmount].into()
         );
-    }
-
-    #[test]
-    fn tour_terminates_after_any_two_toggles() {
-        let depth = 2;
-        assert_tour_terminates::<GuideRun>(&Deviation::all().collect::<Vec<_>>(), depth);
     }
 }

@@ -6,7 +6,6 @@ pub mod steps;
 pub mod warm_pool;
 
 use crate::Verdict;
-use alloc::string::String;
 use tsunagu_i18n::texts;
 
 /// The sentences that every figure of the lesson shows.
@@ -14,8 +13,6 @@ use tsunagu_i18n::texts;
 pub struct Captions {
     /// The verdict on the current state.
     pub verdict: Verdict,
-    /// A question that prompts the reader's next action, if one is suggested.
-    pub hint: Option<String>,
     /// The sentence that sums up the figure.
     pub takeaway: &'static str,
 }
@@ -24,6 +21,8 @@ texts! {
     /// Headings and cells of the reference tables.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum TableText {
+        Orchestrator: "オーケストレーター", "Orchestrator";
+        NodeDaemon: "ノードデーモン", "Node daemon";
         Cause: "終了の原因", "Cause";
         ClaimFinalizer: "SandboxClaim のファイナライザー", "SandboxClaim finalizer";
         PodFinalizer: "Pod のファイナライザー", "Pod finalizer";

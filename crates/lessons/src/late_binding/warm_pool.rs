@@ -247,10 +247,10 @@ impl WarmPool {
 
 impl Scenario for WarmPool {
     type Action = Action;
-    type Goal = Status;
+    type Discovery = Status;
 
     const SLUG: &'static str = "warm-pool";
-    const GOALS: &'static [Status] = &[
+    const DISCOVERIES: &'static [Status] = &[
         Status::Working,
         Status::WorkingOutsideVolume,
         Status::ReadyNotVisible,
@@ -294,44 +294,40 @@ impl Scenario for WarmPool {
             .map_or(self.status().into(), |rejection| rejection.rule.as_str())
     }
 
-    fn is_at_goal(&self, goal: Status) -> bool {
-        // Once a pod has written to the volume, later sessions are `Resumed` instead of `Working`,
-        // so either status satisfies the `Working` goal.
-        self.status() == goal || (goal == Status::Working && self.status() == Status::Resumed)
+    fn shows(&self, status: Status) -> bool {
+        // Once a pod has written to the volume, later sessions are `Resumed` instead of `Working`.
+        self.status() == status || (status == Status::Working && self.status() == Status::Resumed)
     }
 
-    fn action_toward(&self, goal: Status) -> Action {
-        // Each goal needs all settings on, except at most one that must be off.
-        let must_be_off = match goal {
-            Status::WorkingOutsideVolume => Some(Setting::HostToContainer),
-            Status::ReadyNotVisible => Some(Setting::ForceShared),
-            _ => None,
+    fn moves(&self, _left: &[Status]) -> Vec<Action> {
+        // Of the steps, only the next one of the session and a pause are ever accepted.
+        let steps: &[Step] = match self.status() {
+            Status::Idle | Status::Paused => &[Step::Claim],
+            Status::Claimed => &[Step::Mount, Step::Pause],
+            Status::Mounted | Status::MountNotVisible => &[Step::Signal, Step::Pause],
+            _ => &[Step::Pause],
         };
-        let is_on = |setting: &Setting| setting.is_on(self.world.template());
-        let to_switch_on = Setting::ALL
-            .into_iter()
-            .find(|setting| !is_on(setting) && Some(*setting) != must_be_off);
-        let to_switch_off = must_be_off.filter(is_on);
-        if let Some(setting) = to_switch_on.or(to_switch_off) {
-            return Action::Toggle(setting);
-        }
-        Action::Perform(match self.status() {
-            Status::Claimed if goal == Status::Paused => Step::Pause,
-            Status::Idle | Status::Paused => Step::Claim,
-            Status::Claimed => Step::Mount,
-            Status::Mounted | Status::MountNotVisible => Step::Signal,
-            Status::Working
-            | Status::Resumed
-            | Status::WorkingOutsideVolume
-            | Status::ReadyNotVisible => Step::Pause,
-        })
+        steps
+            .iter()
+            .copied()
+            .map(Action::Perform)
+            .chain(Setting::ALL.map(Action::Toggle))
+            .collect()
+    }
+
+    fn situation(&self) -> impl core::hash::Hash {
+        let settings = Setting::ALL.map(|setting| setting.is_on(self.world.template()));
+        (
+            self.status() as u8,
+            settings,
+            self.world.volume(VOLUME).written_by.is_empty(),
+        )
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::late_binding::tests::assert_tour_terminates;
     use Step::{Claim, Mount, Pause, Signal};
 
     fn after(steps: &[Step]) -> WarmPool {
@@ -391,12 +387,5 @@ mod tests {
             Status::WorkingOutsideVolume
         );
         assert_eq!(without(Setting::ForceShared), Status::ReadyNotVisible);
-    }
-
-    #[test]
-    fn tour_terminates_from_any_state() {
-        let steps = Step::ALL.map(Action::Perform);
-        let toggles = Setting::ALL.map(Action::Toggle);
-        assert_tour_terminates::<WarmPool>(&[&steps[..], &toggles].concat(), 3);
     }
 }

@@ -2,11 +2,11 @@
 //!
 //! In every outage, the node that fails is node-a, and the *old pod* is the pod that ran on it.
 
-use super::trace::{OutageTrace, WaitReason, trace_outage};
+use super::trace::{OutageTrace, WaitReason, state_at, trace_outage};
 use alloc::string::{String, ToString};
 use tsunagu_model::cluster::Damage;
 use tsunagu_model::cluster::examples::{Failure, Fix, Outage, Outcome, Workload};
-use tsunagu_model::time::TimingCase;
+use tsunagu_model::time::{Millis, TimingCase};
 
 /// The risk that a fix poses to the data on the volume.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -139,6 +139,14 @@ impl Simulation {
     #[must_use]
     pub fn selected(&self) -> &FixResult {
         &self.fixes[self.outage.fix as usize]
+    }
+
+    /// Returns what the pod waits for at a time after the failure, or `None` once the fix has been
+    /// applied and nothing changes any more.
+    #[must_use]
+    pub fn in_progress(&self, now: Millis) -> Option<WaitReason> {
+        let is_fix_ahead = self.outage.fix != Fix::Wait && now < self.outage.fix_delay;
+        state_at(&self.trace.wait_reasons, now).filter(|_| is_fix_ahead || now < self.trace.end())
     }
 
     /// Returns the slug of the outcome: the kind of damage if there is any, otherwise `ok` if the

@@ -3,9 +3,10 @@
 use crate::Verdict;
 use crate::node_failure::simulation::{FixResult, Risk, Simulation};
 use crate::node_failure::trace::WaitReason;
-use crate::node_failure::{Guess, MIN_FIX_DELAY, QUIZ};
+use crate::node_failure::{Guess, MIN_FIX_DELAY};
 use alloc::format;
 use alloc::string::{String, ToString};
+use tsunagu_cluster_text::format_duration;
 use tsunagu_i18n::template::fill;
 use tsunagu_i18n::{Lang, Tone, texts};
 use tsunagu_model::cluster::examples::{Failure, Fix, Workload};
@@ -19,6 +20,17 @@ texts! {
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
         Title: "ノードが落ちたとき", "When a node fails";
+        DowntimeTitle: "何もしないと、何分止まる？", "How long if you do nothing?";
+        FailoverTitle: "10 分後に対処する", "You act after 10 minutes";
+        Takeaway:
+            "どの設定でも、停止を確かめずに移せば、二重書き込みの危険がある。",
+            "With any settings, a move without confirmation risks two writers.";
+        DowntimeTakeaway:
+            "Pod の停止を確認できるのはそのノードだけ。だから Kubernetes は待ち続ける。",
+            "Only the node can confirm that its pod stopped, so Kubernetes keeps waiting.";
+        FailoverTakeaway:
+            "速い対処は、確認を省いているから速い。",
+            "The forced fixes work by skipping the node's confirmation.";
         Guess: "予想", "Your guess";
         Correct: "（正解）", " (correct)";
         Incorrect: "（不正解）", " (incorrect)";
@@ -71,37 +83,37 @@ texts! {
 }
 
 texts! {
-    /// The hint for each step of the guided tour, and its takeaway.
+    /// Something to discover, as the question that it answers.
     #[allow(missing_docs, reason = "the texts document the variants")]
-    pub enum Hint {
+    pub enum Question {
         Guess:
             "何もしなければ、web-0 はいつ復旧する？ 時間を選ぼう。",
             "If you do nothing, when does the pod run again? Pick a time.";
+        Earlier: "障害の直後、Kubernetes からはどう見えていた？", "What did Kubernetes see right after the failure?";
         ForceDelete:
             "Pod を強制削除しても、何を待つことになる？",
             "If you force delete the pod, what is left to wait for?";
         Taint:
             "out-of-service のテイントは、どの待ち時間をなくす？",
             "Which wait does the out-of-service taint remove?";
-        Network:
-            "node-a が実は動いていて、通信だけが切れていたら？",
-            "What if node-a is still running, but unreachable?";
-        Power: "node-a が本当に停止していたら？", "What if node-a really is off?";
-        Repair:
-            "node-a を復帰させると、何が変わる？",
-            "What changes if you bring node-a back instead?";
-        Later:
-            "node-a が NotReady になってから対処すると？",
-            "What if you act later, once node-a is NotReady?";
-        StatefulSet:
-            "StatefulSet が Pod を再作成してくれるなら？",
-            "What if a StatefulSet recreates the pod?";
-        ReadWriteOnce:
-            "デタッチが必要なボリュームだったら？",
-            "What if the volume has to be detached first?";
-        Takeaway:
-            "Pod を強制的に移す前に、ノードの停止を確かめる。",
-            "Force a failover only if you know the node is off.";
+        Repair: "node-a を復帰させると、何が変わる？", "What changes if you bring node-a back instead?";
+        TwoWriters:
+            "通信が切れただけのノードから、強制的に移すと？",
+            "What if you force a move after a network loss?";
+        Unaided: "誰も対処しなくても復旧する設定はある？", "Which settings recover without anyone acting?";
+    }
+}
+
+texts! {
+    /// The verdict on a moment before the outage has run its course.
+    enum Moment {
+        Silent: "{time}後: node-a は応答しないが、まだ Ready。", "At {time}, node-a is silent, but still Ready.";
+        Tolerated: "{time}後: NotReady だが、まだ退避されない。", "At {time}, node-a is NotReady. Eviction is ahead.";
+        Unconfirmed: "{time}後: Terminating のまま確認を待つ。", "At {time}, the old pod is still Terminating.";
+        Detaching: "{time}後: 新しい Pod はデタッチを待つ。", "At {time}, the volume waits to be detached.";
+        NotReady: "{time}後: 使える Pod はまだない。", "At {time}, no pod is usable yet.";
+        Ready: "{time}後: Pod は動いている。", "At {time}, a pod is running.";
+        Prediction: "この先の予測: {outcome}", "Prediction for later: {outcome}";
     }
 }
 
@@ -116,8 +128,7 @@ texts! {
         ActImmediately: "すぐに対処", "act at once";
         NewPod: "新しい {pod}", "new {pod}";
         Guessed:
-            "予想（StatefulSet、対処なし）: {guess}",
-            "Your guess (StatefulSet, no fix): {guess}";
+            "あなたの予想: {guess}", "Your guess: {guess}";
     }
 }
 
@@ -224,7 +235,7 @@ pub fn guess_label(guess: Guess, lang: Lang) -> String {
     )
 }
 
-/// Formats the reader's guess, along with the scenario that the quiz asked about.
+/// Formats the reader's guess.
 #[must_use]
 pub fn guessed(guess: Guess, lang: Lang) -> String {
     fill(
@@ -367,9 +378,33 @@ pub fn quiz_verdict(lang: Lang) -> Verdict {
     }
 }
 
-/// Returns the outcome of the selected fix and its reason.
+/// Returns the verdict at a time after the failure. Until the outage has run its course, it
+/// describes that moment, and gives the outcome as a prediction.
 #[must_use]
-pub fn verdict(simulation: &Simulation, guess: Guess, lang: Lang) -> Verdict {
+pub fn verdict(simulation: &Simulation, guess: Option<Guess>, now: Millis, lang: Lang) -> Verdict {
+    let outcome = final_verdict(simulation, guess, lang);
+    let moment = match simulation.in_progress(now) {
+        None => return outcome,
+        Some(WaitReason::Blocked(Rule::NodeMonitorGracePeriod)) => Moment::Silent,
+        Some(WaitReason::Blocked(Rule::TaintTolerated)) => Moment::Tolerated,
+        Some(WaitReason::Blocked(Rule::TerminationUnconfirmed)) => Moment::Unconfirmed,
+        Some(WaitReason::Blocked(Rule::StillInUse)) => Moment::Detaching,
+        Some(WaitReason::Ready) => Moment::Ready,
+        Some(_) => Moment::NotReady,
+    };
+    let prediction = match simulation.selected().risk {
+        Risk::SharedWriters => Summary::ConcurrentWriters.text(lang),
+        _ => &outcome.summary,
+    };
+    Verdict {
+        tone: Tone::Plain,
+        summary: fill(moment.text(lang), &[("time", &format_duration(now, lang))]),
+        reason: fill(Moment::Prediction.text(lang), &[("outcome", prediction)]),
+    }
+}
+
+/// Returns the outcome of the selected fix and its reason.
+fn final_verdict(simulation: &Simulation, guess: Option<Guess>, lang: Lang) -> Verdict {
     let Simulation { trace, .. } = simulation;
     let result = simulation.selected();
     let tone = match (result.risk, result.outcome.recovery) {
@@ -420,7 +455,7 @@ fn summary(result: &FixResult) -> Summary {
     }
 }
 
-fn reason(simulation: &Simulation, guess: Guess) -> Reason {
+fn reason(simulation: &Simulation, guess: Option<Guess>) -> Reason {
     let Simulation { outage, trace, .. } = simulation;
     let result = simulation.selected();
     match (result.risk, result.outcome.recovery) {
@@ -430,7 +465,7 @@ fn reason(simulation: &Simulation, guess: Guess) -> Reason {
         _ if trace.waits_for(Rule::NodeUnreachable) => Reason::TooEarly,
         // This guess adds the 6 min detach timer to the 5 min toleration, so explain why it is
         // wrong.
-        _ if *outage == QUIZ && guess == Guess::ElevenMinutes => Reason::DetachTimerNeverStarts,
+        _ if guess == Some(Guess::ElevenMinutes) => Reason::DetachTimerNeverStarts,
         (_, None) => match outage.workload {
             Workload::Pod => Reason::Unmanaged,
             Workload::StatefulSet => Reason::UniqueIdentity,

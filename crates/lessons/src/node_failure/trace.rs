@@ -31,6 +31,23 @@ pub struct OutageTrace {
 }
 
 impl OutageTrace {
+    /// Returns the time of the last change.
+    #[must_use]
+    pub fn end(&self) -> Millis {
+        let running = self
+            .running
+            .iter()
+            .filter_map(|series| Some(series.last()?.0));
+        let others = [
+            self.attached_to.last().map(|it| it.0),
+            self.wait_reasons.last().map(|it| it.0),
+        ];
+        running
+            .chain(others.into_iter().flatten())
+            .max()
+            .unwrap_or_default()
+    }
+
     /// Returns whether this rule is the root cause at any time.
     #[must_use]
     pub fn waits_for(&self, rule: Rule) -> bool {

@@ -72,12 +72,10 @@ pub struct Status {
 }
 
 impl Status {
-    /// Simulates the result of the clicks. At most one part is down at a time, and clicking that
-    /// part again restores it.
+    /// Simulates the result of the clicks.
     #[must_use]
     pub fn after(clicks: &[Part]) -> Status {
-        let toggle = |failed, &part| (failed != Some(part)).then_some(part);
-        let failed = clicks.iter().fold(None, toggle);
+        let failed = failed_part(clicks);
         let scenario = Scenario {
             example: Example::TwoSites,
             failed_domain: failed.map(Part::domain),
@@ -102,6 +100,14 @@ impl Status {
             None => "no-quorum",
         }
     }
+}
+
+/// Returns the part that is down. At most one is, and clicking it again restores it.
+#[must_use]
+pub fn failed_part(clicks: &[Part]) -> Option<Part> {
+    clicks
+        .iter()
+        .fold(None, |failed, &part| (failed != Some(part)).then_some(part))
 }
 
 /// Returns a link to the state after `clicks`.

@@ -12,8 +12,81 @@ use tsunagu_model::quorum::Domains;
 use tsunagu_model::time::Millis;
 use tsunagu_model::{Model, variants};
 
-/// The figure's name in permalinks.
-pub const SLUG: &str = "outage";
+/// A figure of the whole cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, VariantArray)]
+pub enum Scene {
+    /// Four failure domains of the two-site cluster.
+    SharedDomains,
+    /// The loss of a site or a node, with two and with three sites.
+    ThirdSite,
+    /// Every domain and setting.
+    Full,
+}
+
+impl Scene {
+    /// All scenes, in reading order.
+    pub const ALL: [Scene; 3] = variants();
+
+    /// Returns the figure's name in permalinks.
+    #[must_use]
+    pub const fn slug(self) -> &'static str {
+        match self {
+            Scene::SharedDomains => "shared-domains",
+            Scene::ThirdSite => "third-site",
+            Scene::Full => "outage",
+        }
+    }
+
+    /// Returns the scene with this slug.
+    #[must_use]
+    pub fn from_slug(slug: &str) -> Option<Scene> {
+        Scene::ALL.into_iter().find(|scene| scene.slug() == slug)
+    }
+
+    /// Returns the actions that have a control, or `None` if all do.
+    #[must_use]
+    pub const fn controls(self) -> Option<&'static [UserAction]> {
+        use UserAction::{SelectExample, ToggleFailure};
+        match self {
+            Scene::SharedDomains => Some(&[
+                ToggleFailure("hv-a"),
+                ToggleFailure("site-a"),
+                ToggleFailure("power-b"),
+                ToggleFailure("site-b"),
+            ]),
+            Scene::ThirdSite => Some(&[
+                SelectExample(Example::ThreeSites),
+                SelectExample(Example::TwoSites),
+                ToggleFailure("site-a"),
+                ToggleFailure("node-a1"),
+            ]),
+            Scene::Full => None,
+        }
+    }
+
+    /// Returns whether an action has a control.
+    #[must_use]
+    pub fn has_control(self, action: UserAction) -> bool {
+        self.controls()
+            .is_none_or(|controls| controls.contains(&action))
+    }
+
+    /// Returns a link to the state after `actions`.
+    #[must_use]
+    pub fn permalink(self, actions: &[UserAction]) -> String {
+        permalink::create(self.slug(), &actions)
+    }
+
+    /// Decodes the body of a link.
+    ///
+    /// # Errors
+    /// [`LinkError::InvalidState`] if the body is malformed, or the scene lacks one of its actions.
+    pub fn parse_permalink(self, body: &str) -> Result<Vec<UserAction>, LinkError> {
+        let actions: Vec<UserAction> = permalink::read(body)?;
+        let is_valid = actions.iter().all(|&action| self.has_control(action));
+        is_valid.then_some(actions).ok_or(LinkError::InvalidState)
+    }
+}
 
 /// The duration of an outage.
 #[derive(
@@ -102,9 +175,10 @@ pub struct Scenario {
 }
 
 impl Scenario {
-    /// Returns the scenario after `actions`, starting from the healthy cluster `example`.
+    /// Returns the scenario after `actions`, starting from the healthy two-site cluster.
     #[must_use]
-    pub fn after(mut example: Example, actions: &[UserAction]) -> Scenario {
+    pub fn after(actions: &[UserAction]) -> Scenario {
+        let mut example = Example::TwoSites;
         let mut duration = OutageDuration::FifteenMinutes;
         // The failure carries over to any other cluster that has a domain of the same name.
         let mut failed = None;
@@ -148,47 +222,12 @@ impl Scenario {
     }
 }
 
-/// The state of the lesson, as stored in a permalink.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct LessonState {
-    /// The initial cluster.
-    pub example: Example,
-    /// The reader's actions, in order.
-    pub actions: Vec<UserAction>,
-}
-
-impl LessonState {
-    /// Returns the scenario after the actions.
-    #[must_use]
-    pub fn scenario(&self) -> Scenario {
-        Scenario::after(self.example, &self.actions)
-    }
-
-    /// Returns a link to this state.
-    #[must_use]
-    pub fn permalink(&self) -> String {
-        permalink::create(SLUG, self)
-    }
-
-    /// Decodes the body of a link.
-    ///
-    /// # Errors
-    /// [`LinkError::InvalidState`] if the body is malformed or refers to an unknown domain.
-    pub fn parse_permalink(body: &str) -> Result<LessonState, LinkError> {
-        permalink::read(body)
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-    use alloc::vec;
 
-    fn read(link: &str) -> Result<LessonState, LinkError> {
-        permalink::decode(link).and_then(|(lesson, body)| {
-            assert_eq!(lesson, SLUG);
-            LessonState::parse_permalink(body)
-        })
+    fn round_trip(scene: Scene, actions: &[UserAction]) -> Result<Vec<UserAction>, LinkError> {
+        scene.parse_permalink(permalink::body(&scene.permalink(actions)))
     }
 
     #[test]
@@ -201,11 +240,12 @@ mod tests {
             .chain(Example::ALL.map(UserAction::SelectExample))
             .chain(OutageDuration::ALL.map(UserAction::SetDuration))
             .chain([UserAction::Seek(3)]);
-        let state = LessonState {
-            example: Example::ThreeSites,
-            actions: actions.collect(),
-        };
-        assert_eq!(read(&state.permalink()), Ok(state));
+        let actions = Vec::from_iter(actions);
+        assert_eq!(
+            round_trip(Scene::ThirdSite, &actions),
+            Err(LinkError::InvalidState)
+        );
+        assert_eq!(round_trip(Scene::Full, &actions), Ok(actions));
     }
 
     #[test]
@@ -216,12 +256,12 @@ mod tests {
             UserAction::SetDuration(OutageDuration::Permanent),
             UserAction::ToggleFailure("hv-a"),
         ];
-        let scenario = Scenario::after(Example::TwoSites, &actions[..3]);
+        let scenario = Scenario::after(&actions[..3]);
         assert_eq!(scenario.failed_domain, Some("hv-a"));
         assert_eq!(scenario.example, Example::ThreeSites);
         assert_eq!(scenario.duration, OutageDuration::Permanent);
         assert_eq!(
-            Scenario::after(Example::TwoSites, &actions).failed_domain,
+            Scenario::after(&actions).failed_domain,
             None,
             "a second toggle restores the domain"
         );
@@ -230,11 +270,12 @@ mod tests {
     #[test]
     fn failure_is_ignored_in_a_cluster_without_that_domain() {
         let actions = [
+            UserAction::SelectExample(Example::ThreeSites),
             UserAction::ToggleFailure("site-c"),
             UserAction::SelectExample(Example::TwoSites),
             UserAction::SelectExample(Example::ThreeSites),
         ];
-        let after = |count| Scenario::after(Example::ThreeSites, &actions[..count]);
+        let after = |count| Scenario::after(&actions[..=count]);
         assert_eq!(
             [0, 1, 2, 3].map(|count| after(count).failed_domain),
             [None, Some("site-c"), None, Some("site-c")]
@@ -243,10 +284,10 @@ mod tests {
 
     #[test]
     fn an_unknown_domain_is_rejected() {
-        let state = LessonState {
-            example: Example::TwoSites,
-            actions: vec![UserAction::ToggleFailure("nowhere")],
-        };
-        assert_eq!(read(&state.permalink()), Err(LinkError::InvalidState));
+        let actions = [UserAction::ToggleFailure("nowhere")];
+        assert_eq!(
+            round_trip(Scene::Full, &actions),
+            Err(LinkError::InvalidState)
+        );
     }
 }

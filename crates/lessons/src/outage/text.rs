@@ -5,7 +5,7 @@ pub mod request_path;
 mod runbook;
 mod verdict;
 
-pub use messages::{Hint, Label};
+pub use messages::{Label, Question};
 pub use runbook::runbook;
 pub use verdict::{availability_label, cause_label, initial_verdict, recovery_label, verdict};
 

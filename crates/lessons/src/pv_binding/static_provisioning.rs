@@ -2,6 +2,7 @@
 //!
 //! This uses the matching code of the cluster model without running a cluster.
 
+use super::Scene;
 use alloc::string::String;
 use alloc::vec;
 use alloc::vec::Vec;
@@ -172,6 +173,8 @@ enum BindingOption {
 /// The reader's input: a PVC, its StorageClass and the pod that uses it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Request {
+    /// The figure, which determines the PVs that exist.
+    pub scene: Scene,
     /// `resources.requests.storage`, exactly as typed.
     pub size: String,
     /// `accessModes`
@@ -183,6 +186,7 @@ pub struct Request {
 impl Default for Request {
     fn default() -> Request {
         Request {
+            scene: Scene::Full,
             size: "10Gi".into(),
             modes: AccessMode::ReadWriteOnce.into(),
             selected_options: [0; Field::ALL.len()],
@@ -341,7 +345,12 @@ impl Request {
             .iter()
             .map(|volume| Volume::new(volume.spec()))
             .collect();
-        let all_volumes = || (0..).map(VolumeId::from_index).zip(&volumes);
+        let existing = self.scene.volumes();
+        let all_volumes = || {
+            existing
+                .iter()
+                .map(|&index| (VolumeId::from_index(index as u32), &volumes[index]))
+        };
         let node_labels = [Label::new(HOSTNAME, self.value_of(Field::Node))];
         let is_delayed = self.waits_for_consumer();
         let mut found = matcher.find_best_match(all_volumes(), is_delayed);
@@ -356,6 +365,9 @@ impl Request {
         let chosen = found.map(|id| &volumes[id.index()]);
         let matches = core::array::from_fn(|index| {
             let volume = &volumes[index];
+            if !existing.contains(&index) {
+                return VolumeMatch::NotChecked;
+            }
             if let Err(rule) = matcher.check_match(volume, selected_node) {
                 return VolumeMatch::Mismatch(rule);
             }
@@ -430,7 +442,7 @@ impl Request {
         Quantity::parse(self.size.trim())
     }
 
-    /// Returns a two-node cluster with the [`VOLUMES`], before the PVC is created.
+    /// Returns a two-node cluster with the scene's PVs, before the PVC is created.
     #[must_use]
     pub fn cluster(&self) -> World {
         let class = |name, driver| StorageClass {
@@ -456,7 +468,12 @@ impl Request {
                 .iter()
                 .map(|&name| NodeSpec::new(Name::new_unchecked(name)))
                 .collect(),
-            volumes: VOLUMES.iter().map(StaticVolume::spec).collect(),
+            volumes: self
+                .scene
+                .volumes()
+                .iter()
+                .map(|&index| VOLUMES[index].spec())
+                .collect(),
             ..InitialState::default()
         };
         World::new(initial_state).expect("the initial state is valid")

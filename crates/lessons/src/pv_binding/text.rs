@@ -1,10 +1,10 @@
 //! Messages for the `pv-binding` lesson.
 
 use crate::Verdict;
-use crate::pv_binding::UserAction;
 use crate::pv_binding::static_provisioning::{
     Field, MatchResult, Outcome, Preference, Request, VOLUMES, VolumeMatch,
 };
+use crate::pv_binding::{Scene, UserAction};
 use alloc::borrow::ToOwned;
 use alloc::string::{String, ToString};
 use tsunagu_i18n::template::fill;
@@ -16,6 +16,22 @@ texts! {
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
         Title: "バインド先はどの PV？", "Which PV does this PVC bind to?";
+        SizeTitle: "その PV で足りる？", "Is the PV large enough?";
+        ClassTitle: "クラスを書かないと？", "What if you name no class?";
+        NodeTitle: "Pod はその PV を使える？", "Can the pod reach its PV?";
+        Takeaway:
+            "合う PV が複数あるときの順位は、誰がバインドするかで変わる。",
+            "If several PVs match, the binding mode decides how they are ranked.";
+        SizeTakeaway:
+            "PVC は、要求以上の大きさの PV を丸ごと使う。G と Gi は違う。",
+            "A PVC gets one whole PV that is large enough. G is not Gi.";
+        ClassTakeaway:
+            "省略はデフォルトのクラス。クラスなしの PV が欲しければ \"\" と書く。",
+            "Omitting the class selects the default. Only \"\" asks for none.";
+        NodeTakeaway:
+            "Pod のノードを考慮するのは、WaitForFirstConsumer だけ。",
+            "Only WaitForFirstConsumer takes the pod's node into account.";
+        Recreated: "値を変えるたびに、PVC を作り直す。", "Each change starts over with a new PVC.";
         Volumes: "PV", "PVs";
         Omitted: "省略", "omitted";
         NoClass: "クラスなし", "no class";
@@ -25,24 +41,18 @@ texts! {
 }
 
 texts! {
-    /// The questions that guide the reader through the figure, and its takeaway.
+    /// Something to discover, as the question that it answers.
     #[allow(missing_docs, reason = "the texts document the variants")]
-    pub enum Hint {
+    pub enum Question {
+        ExactSize: "10G を要求すると、どれが選ばれる？", "Which PV does a request for 10G get?";
         TooSmall: "pv-1 は 10G。10Gi の要求に足りる？", "Is pv-1, with 10G, large enough for 10Gi?";
-        Outranked: "pv-3 のほうが小さいのに、選ばれないのはなぜ？", "pv-3 is a closer fit. Why is it not chosen?";
-        DecimalSize: "要求を 10G にしたら、どれが選ばれる？", "Which PV does a request for 10G get?";
-        BinarySize: "要求を 10Gi に戻したら？", "Which PV does a request for 10Gi get?";
-        OtherNode: "Pod を node-b でしか動かせないとしたら？", "What if the pod has to run on node-b?";
-        Immediate: "Pod を待たずにバインドしたら？", "What if binding does not wait for the pod?";
-        WaitForFirstConsumer: "Pod のノードが決まるまでバインドを待ったら？", "What if binding waits until the pod has a node?";
-        ManualClass: "クラスを manual にしたら、どれが合う？", "Which PVs match the manual class?";
-        OmittedClass: "クラスを省略すれば、クラスなしの pv-2 になる？", "Does omitting the class select pv-2, which has none?";
-        ReadWriteOnce: "1 つのノードから使えれば十分なら？", "What if access from one node is enough?";
-        ReadWriteMany: "ReadWriteMany の PV も作ってもらえる？", "Can a ReadWriteMany PV be provisioned too?";
-        Reset: "リセットして、最初の PVC に戻したら？", "Start over: which PV does the original PVC get?";
-        Takeaway:
-            "PV は、クラス、アクセスモード、容量がすべて合う必要がある。",
-            "A PV must fit the PVC in class, access modes and size.";
+        Provisioned: "クラスを省略すれば、クラスなしの pv-2 になる？", "Does omitting the class select pv-2, which has none?";
+        NoClass: "pv-2 を使うには、何と書く？", "What must you write to get pv-2?";
+        WrongNode: "すぐにバインドした後、Pod が node-b を求めたら？", "What if binding comes first, and the pod needs node-b?";
+        RightNode: "Pod が node-b に決まるまでバインドを待ったら？", "What if binding waits until the pod is on node-b?";
+        Outranked: "pv-3 は pv-4 より要求に近い。選ばれる？", "pv-3 is a closer fit than pv-4. Is it chosen?";
+        SizeOnly: "スケジューラーが選んでも、同じ PV になる？", "Does the scheduler choose the same PV?";
+        Unsupported: "ReadWriteMany の PV も作ってもらえる？", "Can a ReadWriteMany PV be provisioned too?";
     }
 }
 
@@ -68,6 +78,7 @@ texts! {
     /// The outcome for the PVC, or for the PV that the reader clicked.
     enum Summary {
         Initial: "PVC {claim} は {requested} を要求している。", "PVC {claim} requests {requested}.";
+        NoClaim: "PVC はまだない。", "There is no PVC yet.";
         Chosen: "{claim} は {volume} にバインドされる。", "Yes, {claim} binds to {volume}.";
         TooSmall:
             "バインド不可。{size} は {requested} より小さい。",
@@ -119,8 +130,7 @@ texts! {
     /// The reason for each outcome.
     enum Reason {
         Instructions: "PV を押すと、この PVC に合うかどうかがわかる。", "Click a PV to check it against the PVC.";
-        // This is a prefix for another reason, so the English text ends with a space.
-        Recreated: "作り直した結果。", "PVC recreated. ";
+        Choose: "値を選ぶと、PVC が作られる。", "Choose a value to create the PVC.";
         BoundWhole:
             "バインドは 1 対 1。余った容量もほかの PVC は使えない。",
             "Binding is one-to-one: the PVC gets the entire PV.";
@@ -130,6 +140,10 @@ texts! {
         TooSmall:
             "{size} は {size_bytes} バイト、{requested} は {requested_bytes} バイト。",
             "{size} is {size_bytes} bytes, {requested} is {requested_bytes}.";
+        Units:
+            "pv-1 では足りない。10Gi は 10G より約 7% 大きい。",
+            "pv-1 is too small: 10Gi is about 7% more than 10G.";
+        NoClass: "空のクラス名は、クラスなしの PV だけに一致する。", "An empty class name matches only PVs without a class.";
         WrongClass:
             "サイズが合っても、StorageClass の一致が必要。",
             "The StorageClass must match, regardless of size.";
@@ -228,10 +242,14 @@ pub fn verdict(
         summary,
         explanation,
     } = if actions.is_empty() {
+        let (summary, reason) = match request.scene {
+            Scene::Full => (Summary::Initial, Reason::Instructions),
+            _ => (Summary::NoClaim, Reason::Choose),
+        };
         VerdictTexts {
             tone: Tone::Plain,
-            summary: Summary::Initial,
-            explanation: Explanation::Text(Reason::Instructions),
+            summary,
+            explanation: Explanation::Text(reason),
         }
     } else {
         inspected
@@ -256,19 +274,10 @@ pub fn verdict(
             &format_bytes(request.quantity().ok().and_then(|size| size.value())),
         ),
     ];
-    let mut reason = match explanation {
+    let reason = match explanation {
         Explanation::Text(reason) => fill(reason.text(lang), &values),
         Explanation::Rule(rule) => tsunagu_cluster_text::rule(rule, lang).to_owned(),
     };
-    // A real PVC is never rebound. After the reader changes a field, prefix the reason to make
-    // clear that the simulation started over with a new PVC and new PVs.
-    let is_rejected = matches!(
-        result.outcome,
-        Outcome::InvalidQuantity(_) | Outcome::Invalid(_)
-    );
-    if actions.len() > 1 && inspected.is_none() && !is_rejected {
-        reason.insert_str(0, Reason::Recreated.text(lang));
-    }
     Verdict {
         tone,
         summary: fill(summary.text(lang), &values),
@@ -332,6 +341,10 @@ fn claim_verdict(request: &Request, result: &MatchResult) -> VerdictTexts {
                 Reason::ReservedForClaim
             } else if request.waits_for_consumer() {
                 Reason::DelayedBinding
+            } else if request.scene == Scene::Size && !is_exact {
+                Reason::Units
+            } else if request.storage_class().is_none() {
+                Reason::NoClass
             } else if is_exact {
                 Reason::Fits
             } else {

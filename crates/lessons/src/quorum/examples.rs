@@ -49,6 +49,8 @@ pub enum Preset {
     HubAndSpoke,
     /// Three sites, with a fourth member in site A.
     FourVoters,
+    /// One member in each of three sites, all of which are connected by the same ISP.
+    SharedIsp,
 }
 
 /// The description of a placement, which refers to failure domains by name.
@@ -69,6 +71,11 @@ const LINK_ROUND_TRIP: Millis = Millis(20);
 impl PlacementSpec {
     /// Returns the placement. The members are named m1, m2 and so on.
     pub(super) fn build(&self) -> Placement {
+        self.build_with(LINK_ROUND_TRIP)
+    }
+
+    /// Like [`PlacementSpec::build`], with this round-trip time on every link.
+    pub(super) fn build_with(&self, round_trip: Millis) -> Placement {
         let id = |name: &str| {
             // An unknown name gets an ID that is out of range, which `Placement::new` rejects.
             let index = self.domains.iter().position(|&(other, _)| other == name);
@@ -87,7 +94,7 @@ impl PlacementSpec {
         let links = self.links.iter().map(|&(a, b, via)| Link {
             ends: LinkEnds::Domains(id(a), id(b)),
             dependencies: dependencies(via),
-            round_trip: LINK_ROUND_TRIP,
+            round_trip,
         });
         Placement::new(domains.collect(), members.collect(), links.collect())
             .expect("the example placements are valid")
@@ -207,9 +214,27 @@ const FOUR_VOTERS: PlacementSpec = PlacementSpec {
     links: THREE_SITES.links,
 };
 
+const SHARED_ISP: PlacementSpec = PlacementSpec {
+    domains: &[
+        ("site-a", DomainKind::Site),
+        ("site-b", DomainKind::Site),
+        ("site-c", DomainKind::Site),
+        ("isp", DomainKind::Link),
+        ("host-1", DomainKind::Host),
+        ("host-2", DomainKind::Host),
+        ("host-3", DomainKind::Host),
+    ],
+    voters: THREE_SITES.voters,
+    links: &[
+        ("site-a", "site-b", &["isp"]),
+        ("site-a", "site-c", &["isp"]),
+        ("site-b", "site-c", &["isp"]),
+    ],
+};
+
 impl Preset {
     /// All presets, starting with the source article's main example.
-    pub const ALL: [Preset; 6] = variants();
+    pub const ALL: [Preset; 7] = variants();
 
     /// Returns the stable slug.
     #[must_use]
@@ -227,6 +252,7 @@ impl Preset {
             Preset::ThreeSites => &THREE_SITES,
             Preset::HubAndSpoke => &HUB_AND_SPOKE,
             Preset::FourVoters => &FOUR_VOTERS,
+            Preset::SharedIsp => &SHARED_ISP,
         };
         spec.build()
     }

@@ -12,7 +12,7 @@ use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 use tsunagu_model::Model;
 use tsunagu_model::quorum::{
-    Command, DomainKind, Domains, MemberId, Numbered, Rejection, Settings, World,
+    Command, DomainKind, Domains, MemberId, Numbered, Rejection, Rule, Settings, World,
 };
 use tsunagu_model::time::{Millis, Timing};
 
@@ -68,7 +68,7 @@ pub enum Click {
     Write(Side),
     /// Cuts or repairs the VPN.
     ToggleVpn,
-    /// Shows a stage of the failover, if there is one. Any other click skips to its last stage.
+    /// Shows a stage of the failover, if there is one. No other click moves the clock.
     Seek(Stage),
 }
 
@@ -83,12 +83,17 @@ pub enum Outcome {
     Committed(Commit),
     /// The click was rejected.
     Rejected(Click, Rejection),
+    /// The click went to a member that has no leader that can commit yet, in the middle of a
+    /// failover.
+    Stalled(Click),
     /// The VPN was cut, and the leader kept its quorum.
     LeaderKept,
     /// A failover has reached this stage.
     Failover(Stage),
     /// The VPN was repaired.
     Repaired,
+    /// The VPN was repaired before any member had timed out.
+    RepairedInTime,
 }
 
 /// The network latency of a committed write.
@@ -162,6 +167,8 @@ pub struct Partition {
     pub failover: Option<Failover>,
     /// The result of the last click.
     pub outcome: Outcome,
+    /// The cluster just before the VPN was cut, from which each stage is derived.
+    before_cut: World,
 }
 
 impl Partition {
@@ -169,8 +176,10 @@ impl Partition {
     #[must_use]
     pub fn replay(clicks: &[Click]) -> Partition {
         let world = World::new(PLACEMENT.build(), Settings::default(), None);
+        let world = world.expect("only an explicit leader can be invalid");
         let mut partition = Partition {
-            world: world.expect("only an explicit leader can be invalid"),
+            before_cut: world.clone(),
+            world,
             failover: None,
             outcome: Outcome::Initial,
         };
@@ -217,18 +226,26 @@ impl Partition {
     pub fn outcome_slug(&self) -> &'static str {
         match &self.outcome {
             Outcome::Rejected(_, rejection) => World::slug(rejection),
+            Outcome::Stalled(_) => Rule::LeaderUnreachable.as_str(),
             _ => "ok",
         }
     }
 
     fn apply(&mut self, click: Click) -> Result<Outcome, Rejection> {
-        if let Some(failover) = &mut self.failover {
-            failover.stage = match click {
-                Click::Seek(stage) => stage,
-                _ => Stage::SteppedDown,
-            };
-        }
+        let stage = self.failover.map(|failover| failover.stage);
         match click {
+            Click::Write(_) | Click::MoveLeader(_) if stage == Some(Stage::Cut) => {
+                Ok(Outcome::Stalled(click))
+            }
+            // The old leader still accepts the write, but can never commit it.
+            Click::Write(Side::Minority) if stage == Some(Stage::Elected) => {
+                Ok(Outcome::Stalled(click))
+            }
+            Click::ToggleVpn if stage == Some(Stage::Cut) => {
+                self.world = self.before_cut.clone();
+                self.failover = None;
+                Ok(Outcome::RepairedInTime)
+            }
             Click::MoveLeader(member) => {
                 self.world.apply(&Command::MoveLeader(member))?;
                 Ok(Outcome::LeaderMoved)
@@ -240,7 +257,15 @@ impl Partition {
                 Ok(Outcome::Repaired)
             }
             Click::ToggleVpn => self.cut(),
-            Click::Seek(stage) if self.failover.is_some() => Ok(Outcome::Failover(stage)),
+            Click::Seek(stage) if self.failover.is_some() => {
+                // Going back undoes what the reader has done since the cut.
+                if self.failover.is_some_and(|it| stage < it.stage) {
+                    self.world = self.before_cut.clone();
+                    self.cut()?;
+                }
+                self.failover = self.failover.map(|failover| Failover { stage, ..failover });
+                Ok(Outcome::Failover(stage))
+            }
             Click::Seek(_) => Ok(self.outcome.clone()),
         }
     }
@@ -267,6 +292,7 @@ impl Partition {
 
     fn cut(&mut self) -> Result<Outcome, Rejection> {
         let old_leader = self.leader();
+        self.before_cut = self.world.clone();
         self.world.apply(&Command::Fail(self.vpn()))?;
         if self.leader() == old_leader {
             return Ok(Outcome::LeaderKept);
@@ -352,7 +378,8 @@ mod tests {
     fn the_minority_can_neither_write_nor_lead() {
         let m3 = Minority.first_member();
         for click in [Write(Minority), MoveLeader(m3)] {
-            let partition = Partition::replay(&[MoveLeader(m3), ToggleVpn, click]);
+            let partition =
+                Partition::replay(&[MoveLeader(m3), ToggleVpn, Seek(Stage::SteppedDown), click]);
             assert_eq!(partition.outcome_slug(), "leader-unreachable");
             assert_eq!(partition.status(m3), Leaderless);
         }
@@ -360,8 +387,45 @@ mod tests {
 
     #[test]
     fn the_old_leader_rejoins_as_a_follower() {
-        let clicks = [MoveLeader(Minority.first_member()), ToggleVpn, ToggleVpn];
+        let clicks = [
+            MoveLeader(Minority.first_member()),
+            ToggleVpn,
+            Seek(Stage::Elected),
+            ToggleVpn,
+        ];
         assert_eq!(statuses(&clicks), [Leader, Follower, Follower]);
+    }
+
+    #[test]
+    fn nothing_commits_before_the_election_and_no_click_skips_it() {
+        let cut = [MoveLeader(Minority.first_member()), ToggleVpn];
+        let after = |clicks: &[Click]| Partition::replay(&[&cut, clicks].concat());
+        for click in [
+            Write(Majority),
+            Write(Minority),
+            MoveLeader(Majority.first_member()),
+        ] {
+            assert_eq!(after(&[click]).outcome, Outcome::Stalled(click));
+            assert_eq!(after(&[click]).next_stage(), Some(Stage::Elected));
+        }
+        let elected = after(&[Seek(Stage::Elected), Write(Majority)]);
+        assert!(matches!(elected.outcome, Outcome::Committed(_)));
+        assert_eq!(elected.next_stage(), Some(Stage::SteppedDown));
+        assert_eq!(after(&[ToggleVpn]).leader(), Minority.first_member());
+    }
+
+    #[test]
+    fn a_transfer_after_the_election_lasts_until_the_clock_goes_back() {
+        let (m2, m3) = (MemberId::numbered(1), Minority.first_member());
+        let moved = [
+            MoveLeader(m3),
+            ToggleVpn,
+            Seek(Stage::Elected),
+            MoveLeader(m2),
+        ];
+        let leader = |clicks: &[Click]| Partition::replay(&[&moved, clicks].concat()).leader();
+        assert_eq!(leader(&[Seek(Stage::SteppedDown)]), m2);
+        assert_ne!(leader(&[Seek(Stage::Cut), Seek(Stage::Elected)]), m2);
     }
 
     #[test]

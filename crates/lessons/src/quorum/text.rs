@@ -14,7 +14,7 @@ use alloc::string::{String, ToString};
 use alloc::vec;
 use alloc::vec::Vec;
 pub use answers::{answers, runbook};
-pub use label::{Hint, Label};
+pub use label::{Label, Question};
 use messages::{Advice, Name, Reason, RejectionText, StatusText};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::template::{Punctuation, fill, list};
@@ -133,6 +133,7 @@ pub fn placement_name(preset: Preset, lang: Lang) -> &'static str {
         Preset::ThreeSites => Name::ThreeSites,
         Preset::HubAndSpoke => Name::HubAndSpoke,
         Preset::FourVoters => Name::FourVoters,
+        Preset::SharedIsp => Name::SharedIsp,
     };
     name.text(lang)
 }

@@ -17,48 +17,22 @@ texts! {
         SetRetain: "Retain にする", "Set Retain";
         SetDelete: "Delete にする", "Set Delete";
         Reserve: "PVC 用に予約", "Reserve it";
-        Empty: "空", "empty";
         Deleted: "削除済み", "deleted";
+        Takeaway:
+            "Delete は PVC と一緒にデータを消す。Retain は残すが、バインドし直すのは手作業だ。",
+            "Delete removes the data with the PVC; Retain keeps it for you to rebind.";
     }
 }
 
 texts! {
-    /// The hint for each step of the guided tour, and its takeaway.
+    /// Something to discover, as the question that it answers.
     #[allow(missing_docs, reason = "the texts document the variants")]
-    pub enum Hint {
-        DeleteUsedClaim:
-            "web が使っている PVC を削除すると、どうなる？",
-            "What happens if you delete the PVC while web uses it?";
-        DeletePod:
-            "Pod がなくなると、削除はどこまで進む？",
-            "What else is deleted once the pod is gone?";
-        RecreatePod:
-            "Pod を再作成すると、同じ PV を使える？",
-            "Does a new pod get the same PV?";
-        SetRetain:
-            "PVC はまだある。今から Retain にして間に合う？",
-            "The PVC still exists. Is there time to set Retain?";
-        RecreateClaim:
-            "同じ名前で PVC を再作成すれば、データは戻る？",
-            "Does a new PVC with the same name get the data back?";
-        Reserve:
-            "claimRef から古い PVC の UID だけを消すと？",
-            "What if you remove only the old PVC's UID from claimRef?";
-        FreeClaim:
-            "PVC を作り直すには、先に何を削除する？",
-            "What must you delete before replacing the PVC?";
-        DeleteEmptyClaim:
-            "PVC を作り直したい。今の PVC を削除すると？",
-            "To replace the PVC, delete it first. Does pv-1 stay?";
-        BindAgain:
-            "今度の PVC は、どの PV にバインドされる？",
-            "Which PV does a new PVC get this time?";
-        Reset:
-            "リセットして、別の手順を試そう。",
-            "Reset the figure, and try another way.";
-        Takeaway:
-            "Delete は PVC と一緒にデータを消す。Retain は残すが、バインドし直すのは手作業だ。",
-            "Delete removes the data with the PVC; Retain keeps it for you to rebind.";
+    pub enum Question {
+        Deleted: "ポリシーが Delete なら、データはいつ消える？", "With the policy Delete, when does the data go?";
+        NotRebound:
+            "Retain で残せば、同じ名前の PVC にデータは戻る？",
+            "With Retain, does a recreated PVC get the data back?";
+        Recovered: "新しい PVC に、pv-1 をバインドさせるには？", "How can a new PVC be bound to pv-1?";
     }
 }
 

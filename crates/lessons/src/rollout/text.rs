@@ -40,36 +40,24 @@ texts! {
         Downtime: "停止時間", "Downtime";
         NoDowntime: "なし", "none";
         Deadlock: "デッドロック", "deadlock";
+        Takeaway:
+            "ボリュームが 1 つなら、更新には停止時間か同時書き込みのどちらかが伴う。",
+            "With one volume, an update means either downtime or two writers.";
     }
 }
 
 texts! {
-    /// The hint for each step of the guided tour, and its takeaway.
+    /// Something to discover, as the question that it answers.
     #[allow(missing_docs, reason = "the texts document the variants")]
-    pub enum Hint {
+    pub enum Question {
         SameNode:
-            "新しい Pod が同じノードに載ったら？",
-            "What if the new pod is scheduled on the same node?";
-        OtherNode:
-            "新しい Pod が別のノードに載ったら？",
-            "What if the new pod is scheduled on the other node?";
-        Overlap:
-            "新しい Pod が起動した瞬間、古い Pod は？",
-            "Where was the old pod when the new one started?";
-        Transient:
-            "Multi-Attach error は、必ずデッドロック？",
-            "Does a Multi-Attach error always mean a deadlock?";
-        Default: "デフォルトの設定では？", "What happens with the default settings?";
-        Recreate: "古い Pod を先に止めたら？", "What if the old pod stops first?";
-        NoSurge:
-            "ローリングアップデートのまま、Pod を増やさなければ？",
-            "What if a rolling update cannot add an extra pod?";
-        ReadWriteMany:
-            "両方のノードからボリュームを使えたら？",
-            "What if both nodes can use the volume?";
-        Takeaway:
-            "ボリュームが 1 つなら、更新には停止時間か同時書き込みのどちらかが伴う。",
-            "With one volume, an update means either downtime or two writers.";
+            "デフォルトの設定で、新しい Pod が同じノードに載ったら？",
+            "By default, what if the new pod is on the same node?";
+        Deadlock:
+            "デフォルトの設定で、新しい Pod が別のノードに載ったら？",
+            "By default, what if the new pod is on the other node?";
+        Downtime: "古い Pod を先に止めれば、node-b に移れる？", "Can it move to node-b if the old pod stops first?";
+        Shared: "両方のノードからボリュームを使えたら？", "What if both nodes can use the volume?";
     }
 }
 

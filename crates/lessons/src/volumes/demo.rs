@@ -15,13 +15,11 @@ pub const NODE_A: NodeId = NodeId::from_index(0);
 /// The second node.
 pub const NODE_B: NodeId = NodeId::from_index(1);
 
-const CLASS_NAME: &str = "disk";
-
 /// The steps that were taken in one cluster, and its current state.
 pub type History = Timeline<World, InitialState>;
 
 /// The settings that the reader chooses before the first action.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Settings {
     /// The PVC's access mode.
     pub mode: AccessMode,
@@ -53,8 +51,10 @@ pub enum UserAction {
     CreateClaim,
     /// Makes the oldest retained, Released PV available again.
     ClearClaimRef,
-    /// Attaches the volume to this node if necessary, and then mounts it into a new pod there.
+    /// Creates a pod on this node. It attaches and mounts the volume as soon as it can.
     StartPod(NodeId),
+    /// Deletes the pods on this node, which unmounts and detaches the volume there.
+    StopPods(NodeId),
 }
 
 impl Default for Settings {
@@ -90,7 +90,7 @@ impl Settings {
         };
         let nodes = [node("node-a", "zone-a"), node("node-b", "zone-b")];
         let class = StorageClass {
-            name: Name::new_unchecked(CLASS_NAME),
+            name: self.class_name(),
             binding_mode: self.binding,
             reclaim_policy: self.reclaim,
         };
@@ -101,11 +101,20 @@ impl Settings {
         let is_immediate = self.binding == VolumeBindingMode::Immediate;
         ClaimSpec {
             name: Name::new_unchecked("data"),
-            class: Name::new_unchecked(CLASS_NAME),
+            class: self.class_name(),
             size_gib: 20,
             mode: self.mode,
             zone: self.zone("zone-a").filter(|_| is_immediate),
         }
+    }
+
+    /// Returns the name of the StorageClass, which is also that of its driver. A block disk cannot
+    /// be ReadWriteMany.
+    fn class_name(self) -> Name {
+        Name::new_unchecked(match self.mode {
+            AccessMode::ReadWriteMany => "nfs",
+            _ => "disk",
+        })
     }
 
     fn zone(self, name: &str) -> Option<Zone> {
@@ -117,21 +126,6 @@ impl Settings {
 #[must_use]
 pub fn latest_claim(world: &World) -> ClaimId {
     world.claim_ids().last().unwrap_or(ClaimId::from_index(0))
-}
-
-/// Returns the node and the name of the pod that the last step was meant for, if that step was a
-/// rejected attach or mount.
-#[must_use]
-pub fn rejected_pod(history: &History) -> Option<(NodeId, Name)> {
-    let step = history.last().filter(|step| step.rejection().is_some())?;
-    let (Command::Attach { claim, node } | Command::Mount { claim, node, .. }) = step.command
-    else {
-        return None;
-    };
-    match history.now().next_mount(claim, node) {
-        Command::Mount { pod, .. } => Some((node, pod)),
-        _ => None,
-    }
 }
 
 /// Returns the PVC whose volume a detach applies to. This is the latest PVC, unless its volume is
@@ -151,32 +145,9 @@ fn claim_to_detach(world: &World) -> ClaimId {
 }
 
 impl UserAction {
-    /// All actions.
-    pub const ALL: [UserAction; 12] = [
-        UserAction::Attach(NODE_A),
-        UserAction::Attach(NODE_B),
-        UserAction::Mount(NODE_A),
-        UserAction::Mount(NODE_B),
-        UserAction::UnmountAll,
-        UserAction::Detach,
-        UserAction::ForceDetach,
-        UserAction::DeleteClaim,
-        UserAction::CreateClaim,
-        UserAction::ClearClaimRef,
-        UserAction::StartPod(NODE_A),
-        UserAction::StartPod(NODE_B),
-    ];
-
-    /// Performs this action in a cluster that was created with `settings`.
-    pub fn apply(self, settings: Settings, history: &mut History) {
-        let step = history.apply(self.command(settings, history.now()));
-        if let (UserAction::StartPod(node), Ok(_)) = (self, &step.outcome) {
-            UserAction::Mount(node).apply(settings, history);
-        }
-    }
-
-    /// Returns the first command of this action.
-    fn command(self, settings: Settings, world: &World) -> Command {
+    /// Returns the command of this action in a cluster that was created with `settings`. For the
+    /// actions on pods, it is the command that concerns their node.
+    pub(super) fn command(self, settings: Settings, world: &World) -> Command {
         let claim = match self {
             UserAction::Detach | UserAction::ForceDetach => claim_to_detach(world),
             _ => latest_claim(world),
@@ -188,6 +159,10 @@ impl UserAction {
             UserAction::Mount(node) => world.next_mount(claim, node),
             UserAction::UnmountAll => Command::UnmountAll { claim },
             UserAction::Detach => Command::Detach { claim, node: None },
+            UserAction::StopPods(node) => Command::Detach {
+                claim,
+                node: Some(node),
+            },
             UserAction::ForceDetach => Command::ForceDetach { claim, node: None },
             UserAction::DeleteClaim => Command::DeleteClaim { claim },
             UserAction::CreateClaim => Command::CreateClaim(settings.claim()),
@@ -205,12 +180,12 @@ impl UserAction {
         }
     }
 
-    /// Applies the actions in order, starting just after the PVC was created.
+    /// Applies the command of each action in order, starting just after the PVC was created.
     #[must_use]
     pub fn replay(settings: Settings, actions: impl IntoIterator<Item = UserAction>) -> History {
         let mut history = Timeline::from_start(settings.initial_state());
         for action in actions {
-            action.apply(settings, &mut history);
+            history.apply(action.command(settings, history.now()));
         }
         history
     }

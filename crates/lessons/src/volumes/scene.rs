@@ -1,11 +1,12 @@
 //! The figures of the lesson. Each is the same demo, with its own initial state and controls.
 
-use super::demo::{History, NODE_A, NODE_B, Settings, UserAction};
+use super::cluster::Cluster;
+use super::demo::{NODE_A, NODE_B, Settings, UserAction};
 use crate::permalink::{self, LinkError};
 use alloc::string::String;
 use alloc::vec::Vec;
 use strum::VariantArray;
-use tsunagu_model::volume::{Event, VolumeBindingMode, World};
+use tsunagu_model::volume::VolumeBindingMode;
 use tsunagu_model::{Step, variants};
 
 /// A figure of the lesson.
@@ -19,7 +20,8 @@ pub enum Scene {
     Sharing,
     /// The volume moves to another node, safely or by force.
     Moving,
-    /// The same actions in two clusters, one for each binding mode.
+    /// The same actions in two clusters, one for each binding mode. node-a is full, so a pod can
+    /// only be scheduled on node-b.
     Zones,
     /// The chapter's demo, with every control and setting.
     Full,
@@ -52,12 +54,18 @@ impl Scene {
     #[must_use]
     pub const fn controls(self) -> &'static [UserAction] {
         use UserAction::{
-            Attach, CreateClaim, DeleteClaim, Detach, ForceDetach, Mount, StartPod, UnmountAll,
+            Attach, CreateClaim, DeleteClaim, Detach, ForceDetach, Mount, StartPod, StopPods,
+            UnmountAll,
         };
         match self {
             Scene::Provision => &[CreateClaim, DeleteClaim],
             Scene::AttachMount => &[Attach(NODE_A), Mount(NODE_A)],
-            Scene::Sharing => &[StartPod(NODE_A), StartPod(NODE_B)],
+            Scene::Sharing => &[
+                StartPod(NODE_A),
+                StopPods(NODE_A),
+                StartPod(NODE_B),
+                StopPods(NODE_B),
+            ],
             Scene::Moving => &[StartPod(NODE_B), UnmountAll, Detach, ForceDetach],
             Scene::Zones => &[CreateClaim, StartPod(NODE_B)],
             Scene::Full => &[
@@ -70,44 +78,6 @@ impl Scene {
                 ForceDetach,
             ],
         }
-    }
-
-    /// Returns a cluster before the reader's first action.
-    fn start(self, settings: Settings) -> History {
-        match self {
-            Scene::Provision | Scene::Zones => History::from_start(settings.cluster(Vec::new())),
-            Scene::AttachMount | Scene::Full => UserAction::replay(settings, []),
-            Scene::Sharing | Scene::Moving => {
-                UserAction::replay(settings, [UserAction::StartPod(NODE_A)])
-            }
-        }
-    }
-}
-
-/// One of the clusters that a figure shows.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Cluster {
-    /// The settings that it was created with.
-    pub settings: Settings,
-    /// Its steps and its current state.
-    pub history: History,
-    /// The index of the first step of the reader's last action.
-    last_action: usize,
-}
-
-impl Cluster {
-    /// Returns the steps of the reader's last action.
-    #[must_use]
-    pub fn last_steps(&self) -> &[Step<World>] {
-        &self.history.past()[self.last_action..]
-    }
-
-    /// Returns whether two nodes have written to a volume at the same time. Stopping one of
-    /// them does not repair it.
-    #[must_use]
-    pub fn is_damaged(&self) -> bool {
-        let mut events = self.history.events();
-        events.any(|event| matches!(event, Event::ConcurrentWritersPossible { .. }))
     }
 }
 
@@ -134,14 +104,7 @@ impl Session {
         settings: Settings,
         actions: impl IntoIterator<Item = UserAction>,
     ) -> Session {
-        let cluster = |settings| {
-            let history = scene.start(settings);
-            Cluster {
-                settings,
-                last_action: history.past().len(),
-                history,
-            }
-        };
+        let cluster = |settings| Cluster::new(scene, settings);
         let zonal = |binding| {
             cluster(Settings {
                 zones: true,
@@ -167,8 +130,7 @@ impl Session {
     pub fn apply(&mut self, action: UserAction) {
         self.actions.push(action);
         for cluster in &mut self.clusters {
-            cluster.last_action = cluster.history.past().len();
-            action.apply(cluster.settings, &mut cluster.history);
+            cluster.apply(action);
         }
     }
 

@@ -1,15 +1,19 @@
 //! Messages for [`tsunagu_model::volume`].
 
+mod chapter;
 mod label;
 pub(crate) mod messages;
 mod state;
 mod template_args;
+mod waiting;
 
+use super::latest_claim;
 use crate::Verdict;
 use alloc::borrow::ToOwned;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-pub use label::{Hint, Label, Title, button, takeaway};
+pub use chapter::in_words_of;
+pub use label::{Label, Question, Title, button, takeaway};
 use messages::{
     CommandText, ComparisonText, EventText, Reason, RefusalText, RejectionText, StatusText,
     StepText,
@@ -18,9 +22,10 @@ use state::State;
 use template_args::TemplateArgs;
 use tsunagu_i18n::template::{Punctuation, fill};
 use tsunagu_i18n::{Lang, Tone};
-use tsunagu_model::Step;
 use tsunagu_model::names::{Name, NodeId, Zone};
 use tsunagu_model::volume::{AccessMode, ClaimId, Command, Event, Rejection, Rule, World};
+use tsunagu_model::{Model, Step};
+pub use waiting::cluster_verdict;
 
 /// Describes an event.
 #[must_use]
@@ -187,14 +192,22 @@ fn only_pod<'w>(world: &'w World, rejection: &Rejection) -> Option<&'w Name> {
     pod.filter(|_| volume.mode == AccessMode::ReadWriteOncePod)
 }
 
-/// Returns the node at which a step was rejected and the reason in a few words, or `None` if the
-/// rejection does not concern a node.
+/// A rejection, as the diagram shows it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Refusal {
+    /// The node that it concerns.
+    pub node: NodeId,
+    /// The reason in a few words.
+    pub text: String,
+    /// Whether an attach is what fails. Otherwise the scheduler or the kubelet refuses.
+    pub is_attach: bool,
+}
+
+/// Returns where and why a rejection happened, or `None` if it does not concern a node.
 #[must_use]
-pub fn refusal(world: &World, step: &Step<World>, lang: Lang) -> Option<(NodeId, String)> {
-    let rejection = step.rejection()?;
+pub fn refusal(world: &World, rejection: &Rejection, lang: Lang) -> Option<Refusal> {
     let args = rejection_args(rejection);
-    let template = match rejection.rule() {
-        _ if only_pod(world, rejection).is_some() => RefusalText::OnePod,
+    let template = match root_cause(world, rejection) {
         Rule::ReadWriteOncePodConflict => RefusalText::OnePod,
         Rule::AttachedElsewhere => RefusalText::AttachedElsewhere,
         Rule::ZoneMismatch => RefusalText::ZoneMismatch,
@@ -202,16 +215,36 @@ pub fn refusal(world: &World, step: &Step<World>, lang: Lang) -> Option<(NodeId,
         Rule::StillMounted => RefusalText::StillMounted,
         _ => return None,
     };
-    let node = match step.command {
-        Command::Attach { node, .. } | Command::Mount { node, .. } => node,
-        _ => {
-            let mut attachments = world.volume(args.volume?)?.attachments.iter();
-            attachments
-                .find(|attachment| !attachment.pods.is_empty())?
-                .node
+    let node = args.node.or_else(|| {
+        let mut attachments = world.volume(args.volume?)?.attachments.iter();
+        Some(attachments.find(|it| !it.pods.is_empty())?.node)
+    })?;
+    Some(Refusal {
+        node,
+        text: args.fill(template.text(lang), world),
+        is_attach: template == RefusalText::AttachedElsewhere,
+    })
+}
+
+/// Returns the rule that a cluster would report for a pod that meets this rejection. The pod needs
+/// a node before an attach, and an attach before a mount, so an earlier stage can be at fault.
+fn root_cause(world: &World, rejection: &Rejection) -> Rule {
+    match &earliest_rejection(world, rejection) {
+        rejection if only_pod(world, rejection).is_some() => Rule::ReadWriteOncePodConflict,
+        rejection => rejection.rule(),
+    }
+}
+
+/// For a mount without an attach, returns why the attach would be rejected too, if it would.
+fn earliest_rejection(world: &World, rejection: &Rejection) -> Rejection {
+    let claim = latest_claim(world);
+    let attach = match *rejection {
+        Rejection::NotAttachedToNode { node, .. } => {
+            world.decide(&Command::Attach { claim, node }).err()
         }
+        _ => None,
     };
-    Some((node, args.fill(template.text(lang), world)))
+    attach.unwrap_or_else(|| rejection.clone())
 }
 
 /// Collects the names and counts that a rejection refers to.
@@ -321,13 +354,13 @@ pub fn step_verdict(
     match step.map(|step| &step.outcome) {
         Some(Err(error)) => Verdict {
             tone: Tone::Plain,
-            summary: rejection(world, error, lang),
+            summary: match earliest_rejection(world, error) {
+                zone if zone.rule() == Rule::ZoneMismatch => rejection(world, &zone, lang),
+                _ => rejection(world, error, lang),
+            },
             reason: match error {
                 Rejection::UnknownClaim { claim: None } => status.reason,
-                _ if only_pod(world, error).is_some() => {
-                    rule(Rule::ReadWriteOncePodConflict, lang).to_owned()
-                }
-                _ => rule(error.rule(), lang).to_owned(),
+                _ => rule(root_cause(world, error), lang).to_owned(),
             },
         },
         Some(Ok(events)) if is_noop(events) => Verdict {
@@ -339,8 +372,8 @@ pub fn step_verdict(
     }
 }
 
-/// Returns the log line for a step. For a rejected step, the line contains only the command and the
-/// rule, because [`step_verdict`] has the explanation.
+/// Returns the log line for a step. For a rejected step, it names only the command,
+/// because [`step_verdict`] has the explanation.
 #[must_use]
 pub fn log_line(world: &World, step: &Step<World>, lang: Lang) -> String {
     let template = match &step.outcome {
@@ -349,10 +382,7 @@ pub fn log_line(world: &World, step: &Step<World>, lang: Lang) -> String {
         Err(_) => StepText::Rejected,
     };
     let command = command(world, &step.command, lang);
-    fill(
-        template.text(lang),
-        &[("command", &command), ("rule", step.slug())],
-    )
+    fill(template.text(lang), &[("command", &command)])
 }
 
 /// Describes the events of a step in one short line. Omits warnings, which the verdict shows.
@@ -417,6 +447,8 @@ pub enum Comparison<'a> {
     Same,
     /// Every step has the same outcome, because both binding modes choose node-a's zone.
     SameZone,
+    /// Every step has the same outcome, and this one, the last, is rejected.
+    StillRejected(&'a Step<World>),
     /// This step has a different outcome.
     Differs(&'a Step<World>),
 }
@@ -427,6 +459,7 @@ pub fn comparison(world: &World, comparison: &Comparison, setting: &str, lang: L
     let (template, step) = match comparison {
         Comparison::Same => (ComparisonText::Same, None),
         Comparison::SameZone => (ComparisonText::SameZone, None),
+        Comparison::StillRejected(step) => (ComparisonText::StillRejected, Some(step)),
         Comparison::Differs(step) if step.outcome.is_ok() => (ComparisonText::Allowed, Some(step)),
         Comparison::Differs(step) => (ComparisonText::Rejected, Some(step)),
     };

@@ -1,21 +1,20 @@
 //! Converts a state of the `volumes` lesson into a full cluster, in which controllers perform the
 //! lesson's manual steps.
 //!
-//! The cluster has the same PVC, PV, attachments and pods. If the last step was a rejected attach
-//! or mount, it also has the pod that the step was meant for. It has no unconfirmed pods: those are
-//! the ones that Kubernetes no longer knows about.
+//! The cluster has the same PVC, PV, attachments and pods, including those that wait. It has no
+//! unconfirmed pods: those are the ones that Kubernetes no longer knows about.
 
-use super::{History, latest_claim, rejected_pod};
+use super::{Cluster, NODE_A, Scene, latest_claim};
 use alloc::vec::Vec;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
     ClaimRef, ClaimSpec, Command, CsiDriver, Event, HOSTNAME, InitialState, Label,
-    MultiNodeSupport, NodeSpec, PodId, PodSpec, Quantity, StorageClass, VolumeSpec, World, ZONE,
-    terms_for_any_label,
+    MultiNodeSupport, NodeSpec, PodId, PodSpec, Quantity, StorageClass, VolumeId, VolumeSpec,
+    World, ZONE, terms_for_any_label,
 };
 use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::time::Millis;
-use tsunagu_model::volume::{self, Volume};
+use tsunagu_model::volume::{self, PodRef, Volume};
 
 /// Long enough for the cluster to become stable.
 const SETTLE_TIME: Millis = Millis::minutes(5);
@@ -25,38 +24,62 @@ const FIRST_EVENTS_TIME: Millis = Millis(200);
 
 /// Converts the lesson's current state. Returns the cluster and all events that occurred in it.
 #[must_use]
-pub fn convert(lesson: &History) -> (World, Vec<Event>) {
-    let current = lesson.now();
-    let world = empty_cluster(lesson.start());
-    let id = latest_claim(current);
-    let Some(claim) = current.claim(id).filter(|claim| claim.phase.exists()) else {
-        return (world, Vec::new());
-    };
+pub fn convert(lesson: &Cluster) -> (World, Vec<Event>) {
+    let current = lesson.history.now();
     let mut builder = ClusterBuilder {
-        lesson: current,
-        claim: &claim.spec,
-        world,
+        lesson,
+        world: empty_cluster(lesson),
         events: Vec::new(),
     };
-    let volume = current.volume_of(id).ok();
-    builder.add_claim(volume);
-    if let Some(volume) = volume {
+    let claim = current.claim(latest_claim(current));
+    if let Some(claim) = claim.filter(|claim| claim.phase.exists()) {
+        builder.add_claim(&claim.spec, lesson.volume());
+    }
+    if let Some(volume) = lesson.volume() {
         builder.add_attachments(volume);
     }
-    if let Some((node, pod)) = rejected_pod(lesson) {
-        builder.add_pod(node, pod);
+    for PodRef { node, pod } in lesson.waiting.iter().chain(&implied_pod(lesson)) {
+        builder.add_pod(*node, pod.clone());
+        // Stop the clock between the attach and the mount.
+        if lesson
+            .volume()
+            .is_some_and(|it| it.attachment_on(*node).is_some_and(|it| it.pods.is_empty()))
+        {
+            builder.advance_until(|world| {
+                let mut entries = world.attach_detach().entries(VolumeId::from_index(0));
+                entries.any(|entry| entry.confirmed)
+            });
+        }
     }
     builder.apply(&Command::Advance(FIRST_EVENTS_TIME));
     (builder.world, builder.events)
 }
 
-fn empty_cluster(initial_state: &volume::InitialState) -> World {
-    let has_zones = initial_state.nodes().iter().any(|node| node.zone.is_some());
+/// Returns the pod that a rejected attach or mount was meant for. The chapter's demo does not draw
+/// it, but a cluster takes these steps only for a pod.
+#[must_use]
+pub fn implied_pod(lesson: &Cluster) -> Option<PodRef> {
+    let step = lesson
+        .history
+        .last()
+        .filter(|_| lesson.scene == Scene::Full)?;
+    step.rejection()?;
+    let (volume::Command::Attach { node, .. } | volume::Command::Mount { node, .. }) = step.command
+    else {
+        return None;
+    };
+    let pod = Name::new_unchecked("example");
+    Some(PodRef { node, pod })
+}
+
+fn empty_cluster(lesson: &Cluster) -> World {
+    let initial_state = lesson.history.start();
+    let has_zones = lesson.settings.zones;
     let driver = CsiDriver {
         topology_key: has_zones.then(|| ZONE.into()),
-        // The lesson allows any access mode, including ReadWriteMany.
+        // The lesson has chosen a driver that supports the access mode.
         multi_node: MultiNodeSupport::Always,
-        ..CsiDriver::disk(Name::new_unchecked("disk"))
+        ..CsiDriver::disk(initial_state.classes()[0].name.clone())
     };
     let class = |class: &volume::StorageClass| StorageClass {
         binding_mode: class.binding_mode,
@@ -67,18 +90,20 @@ fn empty_cluster(initial_state: &volume::InitialState) -> World {
         zone: node.zone.clone(),
         ..NodeSpec::new(node.name.clone())
     };
-    let initial_state = InitialState {
+    let mut initial_state = InitialState {
         classes: initial_state.classes().iter().map(class).collect(),
         nodes: initial_state.nodes().iter().map(node).collect(),
         drivers: [driver].into(),
         ..InitialState::default()
     };
+    if lesson.scene == Scene::Zones {
+        initial_state.nodes[NODE_A.index()].capacity = 0;
+    }
     World::new(initial_state).expect("the lesson's names are unique")
 }
 
 struct ClusterBuilder<'a> {
-    lesson: &'a volume::World,
-    claim: &'a volume::ClaimSpec,
+    lesson: &'a Cluster,
     world: World,
     events: Vec<Event>,
 }
@@ -91,8 +116,7 @@ impl ClusterBuilder<'_> {
     }
 
     /// Creates the PVC, and its PV if it has one.
-    fn add_claim(&mut self, volume: Option<&Volume>) {
-        let spec = self.claim;
+    fn add_claim(&mut self, spec: &volume::ClaimSpec, volume: Option<&Volume>) {
         let namespace = Name::new_unchecked("default");
         let size = Quantity::from_gib(spec.size_gib);
         if let Some(volume) = volume {
@@ -107,11 +131,7 @@ impl ClusterBuilder<'_> {
                 }),
                 node_affinity: terms_for_any_label(zone_labels.collect()),
                 reclaim_policy: volume.reclaim,
-                ..VolumeSpec::new(
-                    volume.name.clone(),
-                    Name::new_unchecked("disk"),
-                    size.clone(),
-                )
+                ..VolumeSpec::new(volume.name.clone(), spec.class.clone(), size.clone())
             }));
         }
         self.apply(&Command::CreateClaim(ClaimSpec {
@@ -125,14 +145,20 @@ impl ClusterBuilder<'_> {
     }
 
     /// Starts the volume's pods. A cluster attaches a volume only for a pod, so on a node without
-    /// one, this runs a temporary pod and stops the clock between its removal and the detach.
+    /// one, this runs a temporary pod and stops the clock between its removal and the detach. A pod
+    /// that waits there makes that unnecessary.
     fn add_attachments(&mut self, volume: &Volume) {
         let mut temporary = Vec::new();
         for attachment in &volume.attachments {
             for pod in &attachment.pods {
                 self.add_pod(attachment.node, pod.clone());
             }
-            if attachment.pods.is_empty() {
+            let is_awaited = self
+                .lesson
+                .waiting
+                .iter()
+                .any(|it| it.node == attachment.node);
+            if attachment.pods.is_empty() && !is_awaited {
                 let name = Name::numbered("old-", attachment.node.index() + 1);
                 temporary.extend(self.add_pod(attachment.node, name));
             }
@@ -142,18 +168,24 @@ impl ClusterBuilder<'_> {
             self.apply(&Command::DeletePod(pod));
         }
         let exists = |world: &World, id| world.pod(id).is_some_and(|pod| !pod.removed);
+        self.advance_until(|world| !temporary.iter().any(|&id| exists(world, id)));
+    }
+
+    fn advance_until(&mut self, is_done: impl Fn(&World) -> bool) {
         let deadline = self.world.now() + SETTLE_TIME;
-        while self.world.now() < deadline && temporary.iter().any(|&id| exists(&self.world, id)) {
+        while self.world.now() < deadline && !is_done(&self.world) {
             self.apply(&Command::Advance(FIRST_EVENTS_TIME));
         }
     }
 
-    /// Creates a pod that uses the PVC, and is pinned to one node.
+    /// Creates a pod that uses the PVC. It is pinned to its node, unless that is the only one with
+    /// room.
     fn add_pod(&mut self, node: NodeId, name: Name) -> Option<PodId> {
-        let node = self.lesson.node(node)?.name.as_str();
+        let node = self.lesson.history.now().node(node)?.name.as_str();
+        let pin = (self.lesson.scene != Scene::Zones).then(|| Label::new(HOSTNAME, node));
         self.apply(&Command::CreatePod(PodSpec {
-            node_selector: [Label::new(HOSTNAME, node)].into(),
-            ..PodSpec::new(name, [self.claim.name.clone()].into())
+            node_selector: pin.into_iter().collect(),
+            ..PodSpec::new(name, [Name::new_unchecked("data")].into())
         }));
         self.world.pods().last().map(|(id, _)| id)
     }

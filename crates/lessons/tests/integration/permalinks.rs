@@ -10,7 +10,6 @@ use tsunagu_lessons::late_binding::cold_start::Race;
 use tsunagu_lessons::late_binding::steps::{Deviation, GuideRun, GuideStep};
 use tsunagu_lessons::late_binding::warm_pool::WarmPool;
 use tsunagu_lessons::permalink::{self, LinkError};
-use tsunagu_lessons::pv_binding::static_provisioning::Request;
 use tsunagu_lessons::volumes::{NODE_A, Scene, Session, Settings, UserAction};
 use tsunagu_lessons::{node_failure, outage, pv_binding, quorum, reclaim, rollout};
 use tsunagu_model::Model;
@@ -113,16 +112,18 @@ proptest! {
             for scene in Scene::ALL {
                 let _ = Session::parse_permalink(scene, body);
             }
-            let _ = outage::state::LessonState::parse_permalink(body);
+            let _ = outage::state::Scene::Full.parse_permalink(body);
             let _ = Race::parse_permalink(body);
             let _ = WarmPool::parse_permalink(body);
             let _ = GuideRun::parse_permalink(body);
-            let _ = node_failure::LessonState::parse_permalink(body);
+            let _ = node_failure::Scene::ALL.map(|scene| scene.parse_permalink(body));
+            let _ = node_failure::unreachable::parse_permalink(body);
+            let _ = quorum::slow_vpn::SlowVpn::parse_permalink(body).map(|link| link.margin());
             let _ = quorum::Plan::parse_permalink(body);
             let _ = reclaim::parse_permalink(body);
             let _ = rollout::LessonState::parse_permalink(body);
-            if let Ok(actions) = pv_binding::parse_permalink(body) {
-                let _ = Request::from_actions(&actions).evaluate();
+            for scene in pv_binding::Scene::ALL {
+                let _ = scene.parse_permalink(body).map(|it| scene.request(&it).evaluate());
             }
         }
     }
@@ -197,8 +198,8 @@ fn lesson_encodings_are_stable() {
             [UserAction::Attach(NODE_A), UserAction::Mount(NODE_A)],
         )
         .permalink(),
-        node_failure::LessonState::default().permalink(),
-        pv_binding::permalink(&[
+        node_failure::Scene::Full.permalink(Default::default()),
+        pv_binding::Scene::Full.permalink(&[
             pv_binding::UserAction::SetSize("20G".into()),
             pv_binding::UserAction::SetAccessMode(2),
         ]),
@@ -209,11 +210,7 @@ fn lesson_encodings_are_stable() {
         GuideRun::permalink(&[Deviation::Skip(GuideStep::Unmount)]),
         quorum::Plan::from_preset(quorum::Preset::TwoSites)
             .permalink(&[tsunagu_model::quorum::Command::Fail(vpn)]),
-        outage::state::LessonState {
-            example: outage::Example::ThreeSites,
-            actions: outage,
-        }
-        .permalink(),
+        outage::state::Scene::Full.permalink(&outage),
         rollout::LessonState {
             scenario: rollout::Scenario::new(rollout::Setup::NoSurge, rollout::Target::OtherNode),
             frame: 3,
@@ -227,7 +224,7 @@ fn lesson_encodings_are_stable() {
         "v1.reclaim.AgAB.8b1e62",
         "v1.late-binding.AQAF.b6a2ee",
         "v1.quorum.AAABAGToBwABAAQ.b922eb",
-        "v1.outage.AQEBBGh2LWE.f8e69c",
+        "v1.outage.AQEEaHYtYQ.0e7fb8",
         "v1.rollout.AgEBAw.259158",
     ];
     assert_eq!(links, expected);

@@ -46,7 +46,33 @@ pub enum InvalidTimers {
     ElectionTimeoutTooLong,
 }
 
+/// How well elections work over a link.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LinkMargin {
+    /// The election timeout is at least ten round trips, as etcd's tuning guide asks.
+    Ample,
+    /// Elections succeed on a steady link, but jitter, loss or a slow disk can depose the leader.
+    Thin,
+    /// A candidate starts its next election before the votes of the last one have returned.
+    Exceeded,
+}
+
 impl Timers {
+    /// Returns how well a member can win an election whose deciding vote takes `round_trip`.
+    ///
+    /// Sources: etcd's tuning guide, and runs of etcd's Raft library with the default timers, which
+    /// kept one leader at 800 ms and committed nothing at 1000 ms.
+    #[must_use]
+    pub fn margin(self, round_trip: Millis) -> LinkMargin {
+        if round_trip >= self.election {
+            LinkMargin::Exceeded
+        } else if round_trip.0.saturating_mul(10) > self.election.0 {
+            LinkMargin::Thin
+        } else {
+            LinkMargin::Ample
+        }
+    }
+
     /// Validates the timers as etcd does. Source: etcd `server/embed/config.go`, `Validate`.
     ///
     /// # Errors

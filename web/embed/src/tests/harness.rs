@@ -5,7 +5,7 @@ use gloo::utils::{body, document, window};
 use js_sys::{Function, JSON, Promise};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{Element, HtmlElement};
+use web_sys::{Element, Event, HtmlElement, HtmlInputElement};
 
 /// A figure in English. It is removed from the document when dropped.
 pub(super) struct MountedFigure {
@@ -47,12 +47,29 @@ impl MountedFigure {
         self.click(&format!("[data-action='{action}']")).await;
     }
 
-    /// Clicks the first control that the guided tour suggests.
+    /// Clicks the first control that the hint suggests. A slider is moved to its end.
     pub(super) async fn click_suggestion(&self) {
         let controls = self.find_all(".suggested");
         let control = controls.first().expect("a control is suggested");
-        control.unchecked_ref::<HtmlElement>().click();
+        match control.get_attribute("max") {
+            Some(max) => self.slide(".suggested", &max).await,
+            None => control.unchecked_ref::<HtmlElement>().click(),
+        }
         wait_for_render().await;
+    }
+
+    /// Moves the only slider that matches a CSS selector.
+    pub(super) async fn slide(&self, selector: &str, value: &str) {
+        let slider: HtmlInputElement = self.find(selector).unchecked_into();
+        slider.set_value(value);
+        let event = Event::new("input").expect("a valid event type");
+        slider.dispatch_event(&event).expect("a valid event");
+        wait_for_render().await;
+    }
+
+    /// Returns whether the reader has discovered everything.
+    pub(super) fn has_takeaway(&self) -> bool {
+        self.count("[data-role=takeaway]") == 1
     }
 
     /// Selects an option of the setting with this `data-control`.

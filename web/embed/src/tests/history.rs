@@ -1,4 +1,4 @@
-//! Undo, redo and reset, which must behave the same in every figure.
+//! Undo, redo and reset, which must behave the same in every figure. A small one has only reset.
 
 use super::harness::MountedFigure;
 use crate::FIGURES;
@@ -16,9 +16,26 @@ async fn reset_returns_to_the_opening_state_and_can_be_undone() {
         };
         let mut states = vec![snapshot()];
         for _ in 0..2 {
-            figure.click_suggestion().await;
+            // One click is enough to earn the takeaway of `zones`.
+            if figure.has_takeaway() {
+                figure.click_action("create-claim").await;
+            } else {
+                figure.click_suggestion().await;
+            }
             assert_ne!(states.last(), Some(&snapshot()), "{slug}");
             states.push(snapshot());
+        }
+        if figure.count("[data-action=undo]") == 0 {
+            assert_eq!(
+                figure.attributes(".toolbar *", "data-action"),
+                ["reset"],
+                "{slug}"
+            );
+            let linked = MountedFigure::with_state(slug, &states[2].0).await;
+            assert_eq!(linked.outcome(), states[2].1, "{slug}");
+            figure.click_action("reset").await;
+            assert_eq!(snapshot(), states[0], "{slug}");
+            continue;
         }
         // The last of each run of undos or redos is one too many, and must change nothing.
         let expected = [

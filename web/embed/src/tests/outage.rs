@@ -1,4 +1,4 @@
-//! The behavior of the `request-path` and `outage` figures.
+//! The behavior of the figures of the `outage` lesson.
 
 use super::harness::MountedFigure;
 use wasm_bindgen_test::wasm_bindgen_test;
@@ -32,7 +32,29 @@ async fn requests_depend_on_every_component_except_etcd() {
             [failed_path]
         );
     }
-    assert_eq!(figure.count("[data-role=takeaway]"), 1);
+    assert!(figure.has_takeaway());
+}
+
+#[wasm_bindgen_test]
+async fn a_fault_stops_everything_in_its_box() {
+    let figure = MountedFigure::new("shared-domains").await;
+    assert_eq!(figure.count("button[data-domain]"), 4);
+    toggle(&figure, "site-a").await;
+    assert_eq!(
+        figure.count("[data-enclosure=site-a] [data-failed=false]"),
+        0
+    );
+    assert_eq!(unavailable_services(&figure).len(), 5);
+    toggle(&figure, "hv-a").await;
+    assert!(figure.has_takeaway());
+}
+
+#[wasm_bindgen_test]
+async fn a_third_site_saves_etcd_but_not_the_volumes() {
+    let figure = MountedFigure::new("third-site").await;
+    toggle(&figure, "site-a").await;
+    figure.choose("example", "three-sites").await;
+    assert_eq!(unavailable_services(&figure), ["db", "wiki"]);
 }
 
 #[wasm_bindgen_test]

@@ -1,4 +1,4 @@
-//! Browser tests of the `pv-binding` figure, which shows which static PV a PVC binds to, and why.
+//! Browser tests of the `pv-binding` lesson, which shows which static PV a PVC binds to, and why.
 
 use super::harness::MountedFigure;
 use wasm_bindgen_test::wasm_bindgen_test;
@@ -36,8 +36,7 @@ async fn after_the_first_click_every_pv_shows_whether_it_matches() {
 
 #[wasm_bindgen_test]
 async fn wait_for_first_consumer_binds_a_pv_that_the_pod_can_use() {
-    let figure = MountedFigure::new("pv-binding").await;
-    figure.choose("size", "10G").await;
+    let figure = MountedFigure::new("pv-node").await;
     figure.choose("node", "node-b").await;
     assert_eq!(figure.outcome(), "volume-node-affinity-conflict");
     assert_eq!(
@@ -47,8 +46,8 @@ async fn wait_for_first_consumer_binds_a_pv_that_the_pod_can_use() {
 
     figure.choose("binding", "WaitForFirstConsumer").await;
     assert_eq!(figure.outcome(), "ok");
-    assert_eq!(figure.attribute("[data-volume=pv-3]", "data-outcome"), "ok");
-    figure.assert_verdict_contains("PVC recreated");
+    assert_eq!(figure.attribute("[data-volume=pv-4]", "data-outcome"), "ok");
+    assert!(figure.has_takeaway());
 }
 
 #[wasm_bindgen_test]
@@ -66,9 +65,32 @@ async fn each_field_is_shown_on_the_object_that_has_it() {
 }
 
 #[wasm_bindgen_test]
-async fn omitting_the_class_selects_the_default_storage_class() {
-    let figure = MountedFigure::new("pv-binding").await;
+async fn omitting_the_class_is_not_the_same_as_an_empty_one() {
+    let figure = MountedFigure::new("pv-class").await;
     figure.choose("class", "absent").await;
-    assert_eq!(figure.text("[data-kind=StorageClass] header b"), "standard");
-    assert_eq!(figure.attribute("[data-volume=new]", "data-outcome"), "ok");
+    assert_eq!(
+        figure.attributes("li[data-outcome=ok]", "data-volume"),
+        ["new"]
+    );
+    figure.choose("class", "empty").await;
+    assert_eq!(
+        figure.attributes("li[data-outcome=ok]", "data-volume"),
+        ["pv-2"]
+    );
+    assert!(figure.has_takeaway());
+}
+
+#[wasm_bindgen_test]
+async fn a_pv_of_10g_is_too_small_for_10gi() {
+    let figure = MountedFigure::new("pv-size").await;
+    assert_eq!(figure.count(":checked"), 0);
+    for (size, outcomes) in [
+        ("10Gi", ["volume-too-small", "ok"]),
+        ("50Gi", ["volume-too-small"; 2]),
+        ("10G", ["ok", "outranked"]),
+    ] {
+        figure.choose("size", size).await;
+        assert_eq!(volume_outcomes(&figure), outcomes);
+    }
+    assert!(figure.has_takeaway());
 }

@@ -1,4 +1,4 @@
-//! The behavior of the `quorum`, `partition` and `placement` figures.
+//! The behavior of the figures of the `quorum` lesson.
 
 use super::harness::MountedFigure;
 use wasm_bindgen_test::wasm_bindgen_test;
@@ -41,7 +41,7 @@ fn single_points(figure: &MountedFigure) -> Vec<String> {
 }
 
 #[wasm_bindgen_test]
-async fn three_sites_survive_a_site_failure_but_two_sites_or_four_members_may_not() {
+async fn three_sites_survive_a_site_failure_but_two_sites_or_one_isp_may_not() {
     let figure = MountedFigure::new("quorum").await;
     toggle(&figure, "site-b").await;
     assert_eq!(writes(&figure), "all");
@@ -56,9 +56,11 @@ async fn three_sites_survive_a_site_failure_but_two_sites_or_four_members_may_no
     figure
         .assert_verdict_contains("Replayed the failure of site-a. With two sites, writes stopped");
 
-    figure.choose("placement", "four-voters").await;
-    assert_eq!(writes(&figure), "none");
-    figure.assert_verdict_contains("raises the quorum from 2 to 3");
+    toggle(&figure, "site-a").await;
+    figure.choose("placement", "shared-isp").await;
+    toggle(&figure, "isp").await;
+    assert_eq!(member_states(&figure), "stale stale stale");
+    assert!(figure.has_takeaway());
 }
 
 #[wasm_bindgen_test]
@@ -128,6 +130,8 @@ async fn an_isolated_leader_is_replaced_and_causes_no_split_brain() {
     toggle(&figure, "vpn").await;
     assert_eq!(member_states(&figure), "stale stale stale");
     assert_eq!(marked_leaders(&figure), ["m3"]);
+    write_in(&figure, "site-a").await;
+    figure.assert_verdict_contains("The write hangs");
 
     figure.click_action("step").await;
     assert_eq!(member_states(&figure), "writes writes stale");
@@ -144,6 +148,17 @@ async fn an_isolated_leader_is_replaced_and_causes_no_split_brain() {
     toggle(&figure, "vpn").await;
     assert_eq!(member_states(&figure), "writes writes writes");
     assert_eq!(marked_leaders(&figure), ["m1"]);
+}
+
+#[wasm_bindgen_test]
+async fn a_slow_vpn_stops_writes_only_once_its_vote_is_needed() {
+    let figure = MountedFigure::new("slow-vpn").await;
+    figure.slide("[data-action=round-trip]", "5").await;
+    assert_eq!(marked_leaders(&figure), ["m2"]);
+    figure.click_action("stop-leader").await;
+    assert_eq!(member_states(&figure), "stale down stale");
+    figure.slide("[data-action=round-trip]", "4").await;
+    figure.assert_verdict_contains("Every commit takes 800 ms");
 }
 
 #[wasm_bindgen_test]

@@ -51,8 +51,12 @@ async fn retained_pv_binds_only_after_it_is_reserved() {
         figure.click_action(action).await;
     }
     assert_eq!(volumes(&figure), ["pv-1 Released", "pv-2 Bound"]);
+    assert_eq!(
+        figure.attributes("[data-volume]:has(.file li)", "data-volume"),
+        ["pv-1"]
+    );
 
-    for action in ["undo", "reserve", "claim"] {
+    for action in ["claim", "reserve", "claim"] {
         figure.click_action(action).await;
     }
     assert_eq!(figure.outcome(), "ok");

@@ -78,7 +78,10 @@ impl Demo {
         };
         DiagramState {
             zone: self.figure.attribute("[data-lesson]", "data-volume-zone"),
-            is_provisioned: self.figure.count("[data-provisioned=true] .disk.present") == 1,
+            is_provisioned: self
+                .figure
+                .count("[data-provisioned=true] .file-disk.present")
+                == 1,
             attached_nodes: self.figure.attributes("[data-attached=true]", "data-node"),
             pods: pods(":not([data-unconfirmed])"),
             unconfirmed_pods: pods("[data-unconfirmed]"),
@@ -154,7 +157,7 @@ async fn read_only_many_attaches_to_both_nodes() {
     let demo = Demo::new(&[("mode", "ReadOnlyMany")]).await;
     demo.assert_accepts("attach node-a, attach node-b").await;
     assert_eq!(demo.diagram().attached_nodes, ["node-a", "node-b"]);
-    demo.figure.assert_verdict_contains("No pod mounts it yet");
+    demo.figure.assert_verdict_contains("No pod mounts it");
 }
 
 #[wasm_bindgen_test]
@@ -186,7 +189,7 @@ async fn read_write_once_pod_allows_one_node_and_one_pod() {
 async fn immediate_binding_provisions_in_a_zone_that_node_b_cannot_reach() {
     let demo = Demo::new(&[("zones", "on")]).await;
     assert_eq!(demo.diagram().zone, "zone-a");
-    assert_eq!(demo.figure.count(".volume.left .disk.present"), 1);
+    assert_eq!(demo.figure.count(".volume.left .file-disk.present"), 1);
     demo.assert_rejects("attach node-b", "zone-mismatch").await;
 }
 

@@ -16,14 +16,14 @@ fn pods(figure: &MountedFigure, scope: &str) -> Vec<String> {
 #[wasm_bindgen_test]
 async fn a_pvc_gets_one_volume_which_is_deleted_with_it() {
     let figure = MountedFigure::new("provision").await;
-    assert_eq!(figure.count(".disk.present, [data-node]"), 0);
+    assert_eq!(figure.count(".file-disk.present, [data-node]"), 0);
     figure.click_action("create-claim").await;
     figure.assert_verdict_contains("pv-1 was provisioned for PVC data");
     figure.click_action("create-claim").await;
     assert_eq!(figure.outcome(), "claim-exists");
-    assert_eq!(figure.attribute(".disk.present", "aria-label"), "pv-1");
+    assert_eq!(figure.attribute(".file-disk.present", "aria-label"), "pv-1");
     figure.click_action("delete-claim").await;
-    assert_eq!(figure.count(".disk.present"), 0);
+    assert_eq!(figure.count(".file-disk.present"), 0);
 }
 
 #[wasm_bindgen_test]
@@ -33,9 +33,10 @@ async fn a_mount_needs_an_attach() {
     assert_eq!(figure.text(".refusal"), "not attached");
     assert_eq!(figure.attributes(".waiting", "data-pod"), ["web-1"]);
     figure.click_action("attach").await;
-    assert_eq!(figure.count(".refusal, [data-pod]"), 0);
+    assert_eq!(figure.count(".refusal, [data-pod]:not(.waiting)"), 0);
     figure.click_action("mount").await;
     assert_eq!(pods(&figure, "[data-attached=true]"), ["web-1"]);
+    assert!(figure.has_takeaway());
 }
 
 #[wasm_bindgen_test]
@@ -48,6 +49,15 @@ async fn a_second_pod_shares_the_volume_and_a_second_node_is_refused() {
     assert_eq!(figure.attributes(".waiting", "data-pod"), ["web-3"]);
     assert_eq!(figure.text(".right .refusal"), "held by node-a");
     figure.assert_verdict_contains("Multi-Attach");
+
+    figure
+        .click("[data-node=node-a] [data-action=stop-pods]")
+        .await;
+    assert_eq!(pods(&figure, "[data-attached=true]"), ["web-3"]);
+    assert_eq!(
+        figure.text(".file ol"),
+        "web-1: 2 teaweb-2: 1 riceweb-3: 3 miso"
+    );
 }
 
 #[wasm_bindgen_test]
@@ -55,9 +65,9 @@ async fn only_a_forced_move_damages_the_volume() {
     let figure = MountedFigure::new("moving").await;
     figure.click_action("detach").await;
     assert_eq!(figure.text(".left .refusal"), "still mounted");
-    for (actions, all_pods, cracks) in [
-        (["unmount-all", "detach"], &["web-1"][..], 0),
-        (["reset", "force-detach"], &["web-1", "web-2"], 1),
+    for (actions, all_pods, garbled) in [
+        (["unmount-all", "detach"], &["web-2"][..], 0),
+        (["reset", "force-detach"], &["web-1", "web-2"], 2),
     ] {
         for action in actions {
             figure.click_action(action).await;
@@ -68,10 +78,14 @@ async fn only_a_forced_move_damages_the_volume() {
             ["node-b"]
         );
         assert_eq!(pods(&figure, "[data-node]"), all_pods);
-        assert_eq!(figure.count(".crack"), cracks);
+        assert_eq!(figure.count(".garbled"), garbled);
     }
     figure.click_action("unmount-all").await;
-    assert_eq!(figure.count(".crack"), 1, "the damage outlasts the writers");
+    assert_eq!(
+        figure.count(".garbled"),
+        2,
+        "the damage outlasts the writers"
+    );
 }
 
 #[wasm_bindgen_test]
@@ -83,7 +97,7 @@ async fn only_wait_for_first_consumer_provisions_where_the_pod_is() {
     assert_eq!(clusters_with(".volume .present"), ["Immediate"]);
     figure.click_action("start-pod").await;
     assert_eq!(clusters_with(".volume.left"), ["Immediate"]);
-    assert_eq!(clusters_with(".blocked"), ["Immediate"]);
+    assert_eq!(clusters_with(".pods .waiting"), ["Immediate"]);
     assert_eq!(clusters_with(".volume.right"), ["WaitForFirstConsumer"]);
     assert_eq!(clusters_with(".node [data-pod]"), ["WaitForFirstConsumer"]);
 }

@@ -1,6 +1,9 @@
-//! The behavior that all figures share: undo, redo, reset and the guided tour.
+//! The behavior that all figures share: undo, redo, reset and the record of discoveries.
 
 use super::View;
+use super::hint::{Finder, Hint};
+use std::hash::Hash;
+use std::mem::discriminant;
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
@@ -22,15 +25,17 @@ pub(crate) enum Action<C> {
     Tool(Tool),
 }
 
-/// The next action of a guided tour, and the question that prompts it.
-pub(crate) type Suggestion<C> = (Action<C>, AttrValue);
-
-/// The state of a figure. Its permalink must determine everything but notes on the last click.
+/// The state of a figure. Its permalink must determine everything but notes on earlier clicks.
 pub(crate) trait State: Clone + 'static {
     /// A click on one of the figure's controls.
     type Click: Clone + PartialEq;
-    /// A result that the guided tour leads to.
-    type Goal;
+    /// Something to find out in the figure. The reader can do so in any order.
+    type Discovery: Copy + PartialEq;
+
+    /// Returns whether this is a figure about one idea, whose toolbar has only Reset.
+    fn is_small(&self) -> bool {
+        false
+    }
 
     /// Returns the permalink code.
     fn permalink(&self) -> String;
@@ -41,23 +46,38 @@ pub(crate) trait State: Clone + 'static {
     /// Applies a click.
     fn apply(&mut self, click: Self::Click);
 
-    /// Returns whether a click belongs to the same undo step as the one before it, as the moves of
-    /// a slider do.
-    fn continues(_previous: &Self::Click, _click: &Self::Click) -> bool {
+    /// Returns whether a click moves a slider. Consecutive moves of one slider are one undo step.
+    fn is_slide(_click: &Self::Click) -> bool {
         false
     }
 
     /// Returns `ok`, the slug of the rule that rejected the last click, or a figure-specific slug.
     fn outcome(&self) -> &'static str;
 
-    /// Returns the goals of the tour, in order.
-    fn goals(&self) -> Vec<Self::Goal>;
+    /// Returns what there is to discover. The opening state shows none. Of two that are equally
+    /// near, the hint points to the first.
+    fn discoveries(&self) -> Vec<Self::Discovery>;
 
-    /// Returns whether this state meets a goal.
-    fn is_reached(&self, goal: &Self::Goal) -> bool;
+    /// Returns whether this state shows a discovery.
+    fn shows(&self, discovery: Self::Discovery) -> bool;
 
-    /// Returns the next action toward one of the remaining `goals`, of which there is at least one.
-    fn suggest(&self, goals: &[Self::Goal], lang: Lang) -> Option<Suggestion<Self::Click>>;
+    /// Returns the question that a discovery answers. It is the hint all the way there.
+    fn question(&self, discovery: Self::Discovery, lang: Lang) -> &'static str;
+
+    /// Returns the clicks that the search for one of the discoveries that are `left` tries here.
+    fn moves(&self, left: &[Self::Discovery]) -> Vec<Self::Click>;
+
+    /// Returns what the discoveries depend on, now and after further clicks. The search visits each
+    /// value once, so there must be few. The default suits a permalink that has no history.
+    fn situation(&self) -> impl Hash {
+        self.permalink()
+    }
+
+    /// Returns the click that dropping an element stands for. The arguments are the values of its
+    /// `data-drag` and of the target's `data-drop`.
+    fn dropped(&self, _item: &str, _target: &str) -> Option<Self::Click> {
+        None
+    }
 
     /// Renders the state.
     fn view(&self, context: &Context<Self::Click>) -> View;
@@ -74,7 +94,7 @@ pub(crate) struct Context<C> {
     pub(crate) action_count: usize,
 }
 
-/// The state of a figure, its history as permalink codes, and the progress of its tour.
+/// The state of a figure, its history as permalink codes, and what the reader has discovered.
 pub(crate) struct Demo<S: State> {
     pub(crate) state: S,
     /// The permalink code of `state`.
@@ -84,12 +104,13 @@ pub(crate) struct Demo<S: State> {
     pub(crate) action_count: usize,
     /// Whether `last_click` is part of the last undo step, so that the next click may continue it.
     is_step_open: bool,
-    opening: AttrValue,
+    finder: Rc<Finder<S>>,
     past: Vec<AttrValue>,
     /// The undone states. The last one is redone first.
     future: Vec<AttrValue>,
-    /// The indexes of the goals that the reader has reached. Undo does not affect them.
-    reached: Vec<usize>,
+    /// What the reader has not discovered yet. Undo does not affect it.
+    left: Vec<S::Discovery>,
+    hint: Option<Hint<S>>,
 }
 
 impl<S: State> Demo<S> {
@@ -98,18 +119,19 @@ impl<S: State> Demo<S> {
     pub(crate) fn new(opening: S, body: &str) -> Demo<S> {
         let opening_code = AttrValue::from(opening.permalink());
         let linked = (!body.is_empty()).then(|| opening.restore(body).ok());
-        let state = linked.flatten().unwrap_or(opening);
+        let state = linked.flatten().unwrap_or_else(|| opening.clone());
         let code = AttrValue::from(state.permalink());
         let mut demo = Demo {
-            past: Vec::from_iter((code != opening_code).then(|| opening_code.clone())),
+            past: Vec::from_iter((code != opening_code).then_some(opening_code)),
             state,
             code,
             last_click: None,
             is_step_open: false,
             action_count: 0,
-            opening: opening_code,
+            left: opening.discoveries(),
+            finder: Rc::new(Finder::new(opening)),
             future: Vec::new(),
-            reached: Vec::new(),
+            hint: None,
         };
         demo.observe();
         demo
@@ -120,21 +142,19 @@ impl<S: State> Demo<S> {
         self.past.len()
     }
 
-    /// Returns the next action of the tour, or `None` once the reader has reached every goal.
-    pub(crate) fn suggest(&self, lang: Lang) -> Option<Suggestion<S::Click>> {
-        let goals = self.state.goals().into_iter().enumerate();
-        let remaining = goals.filter(|(index, _)| !self.reached.contains(index));
-        let remaining: Vec<S::Goal> = remaining.map(|(_, goal)| goal).collect();
-        remaining.first()?;
-        self.state.suggest(&remaining, lang)
+    /// Returns the nearest discovery that is left and the next action toward it, or `None` once
+    /// the reader has made them all.
+    pub(crate) fn hint(&self) -> Option<(S::Discovery, Action<S::Click>)> {
+        let hint = self.hint.as_ref()?;
+        Some((hint.discovery, hint.route.front()?.clone()))
     }
 
+    /// Records what the state shows, and finds a new hint unless the reader is following one.
     fn observe(&mut self) {
-        for (index, goal) in self.state.goals().iter().enumerate() {
-            if !self.reached.contains(&index) && self.state.is_reached(goal) {
-                self.reached.push(index);
-            }
-        }
+        self.left.retain(|&discovery| !self.state.shows(discovery));
+        let followed = self.hint.take();
+        self.hint = (followed.filter(|hint| self.left.contains(&hint.discovery)))
+            .or_else(|| self.finder.find(&self.state, &self.left));
     }
 
     fn restore(&mut self, code: &str) {
@@ -156,16 +176,18 @@ impl<S: State> Reducible for Demo<S> {
             last_click: None,
             is_step_open: false,
             action_count: self.action_count + 1,
-            opening: self.opening.clone(),
+            finder: self.finder.clone(),
             past: self.past.clone(),
             future: self.future.clone(),
-            reached: self.reached.clone(),
+            left: self.left.clone(),
+            hint: self.hint.as_ref().and_then(|hint| hint.after(&action)),
         };
         let mut is_new_step = false;
         match action {
             Action::Click(click) => {
                 let previous = self.last_click.as_ref().filter(|_| self.is_step_open);
-                is_new_step = !previous.is_some_and(|previous| S::continues(previous, &click));
+                is_new_step = !S::is_slide(&click)
+                    || previous.map(discriminant) != Some(discriminant(&click));
                 demo.state.apply(click.clone());
                 demo.last_click = Some(click);
             }
@@ -183,9 +205,9 @@ impl<S: State> Reducible for Demo<S> {
             }
             Action::Tool(Tool::Reset) => {
                 is_new_step = true;
-                demo.restore(&self.opening);
-                if demo.reached.len() == demo.state.goals().len() {
-                    demo.reached.clear();
+                demo.state = self.finder.opening.clone();
+                if demo.left.is_empty() {
+                    demo.left = demo.state.discoveries();
                 }
             }
         }
@@ -210,36 +232,62 @@ impl<S: State> Demo<S> {
         actions.fold(Rc::new(Demo::new(opening, "")), Reducible::reduce)
     }
 
-    /// Follows the suggestions until every goal is reached. Returns the figure after each action.
+    /// Follows the hints until nothing is left. Returns the figure after each action.
     pub(crate) fn follow(mut self: Rc<Self>) -> Vec<Rc<Self>> {
         let mut steps = Vec::new();
-        while let Some((action, _)) = self.suggest(Lang::En) {
+        while let Some((_, action)) = self.hint() {
             self = self.reduce(action);
             steps.push(self.clone());
-            assert!(steps.len() < 40, "the tour loops at {}", self.code);
+            assert!(steps.len() < 40, "the hints loop at {}", self.code);
         }
-        let goals = self.state.goals().len();
-        assert_eq!(self.reached.len(), goals, "the tour stops at {}", self.code);
+        assert!(self.left.is_empty(), "the hints stop at {}", self.code);
         steps
     }
 
-    /// Follows the tour, and returns the outcome of each action.
+    /// Follows the hints, and returns the outcome of each action.
     #[cfg(test)]
-    pub(crate) fn tour_outcomes(self: Rc<Self>) -> Vec<&'static str> {
+    pub(crate) fn outcomes(self: Rc<Self>) -> Vec<&'static str> {
         let steps = self.follow();
         steps.iter().map(|demo| demo.state.outcome()).collect()
     }
 
-    /// Checks that the tour ends after every sequence of up to `depth` of these clicks, undo and
-    /// reset.
+    /// Visits every combination of a situation and of the discoveries made that these clicks and
+    /// Reset can reach. From each, the hints must lead to the takeaway, and may ask for a reset
+    /// only if none of the clicks leads to a discovery. Returns the number of combinations.
     #[cfg(test)]
-    pub(crate) fn assert_tour_ends(self: &Rc<Self>, clicks: &[S::Click], depth: usize) {
-        self.clone().follow();
-        let tools = [Tool::Undo, Tool::Reset].map(Action::Tool);
-        let actions = clicks.iter().cloned().map(Action::Click).chain(tools);
-        for action in actions.filter(|_| depth > 0) {
-            let next = self.clone().reduce(action);
-            next.assert_tour_ends(clicks, depth - 1);
+    pub(crate) fn explore(opening: S, clicks: &[S::Click]) -> usize {
+        use super::hint::fingerprint;
+        use std::collections::{BTreeSet, VecDeque};
+        let all = opening.discoveries();
+        let reset = Action::Tool(Tool::Reset);
+        let reachable = |start: Rc<Self>, actions: &[Action<S::Click>]| {
+            let (mut seen, mut found) = (BTreeSet::new(), Vec::new());
+            let mut queue = VecDeque::from([start]);
+            while let Some(demo) = queue.pop_front() {
+                let left = Vec::from_iter(all.iter().map(|it| demo.left.contains(it)));
+                if seen.insert((fingerprint(&demo.state), left)) {
+                    queue.extend(actions.iter().map(|it| demo.clone().reduce(it.clone())));
+                    found.push(demo);
+                }
+            }
+            found
+        };
+        let clicks = Vec::from_iter(clicks.iter().cloned().map(Action::Click));
+        let actions = [&clicks[..], std::slice::from_ref(&reset)].concat();
+        let start = Demo::after(opening, []);
+        assert!(start.left == all, "the opening gives a discovery away");
+        let demos = reachable(start, &actions);
+        for demo in &demos {
+            demo.clone().follow();
+            if demo.hint().is_some_and(|(_, action)| action == reset) {
+                let mut later = reachable(demo.clone(), &clicks).into_iter();
+                assert!(
+                    later.all(|it| it.left == demo.left),
+                    "a needless reset at {}",
+                    demo.code
+                );
+            }
         }
+        demos.len()
     }
 }

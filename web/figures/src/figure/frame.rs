@@ -1,11 +1,14 @@
 //! The component around every figure: its title, its toolbar, its feedback and its motion.
 
 use super::demo::{Action, Context, Demo, State, Tool};
-use super::motion::{Cue, Motion};
+use super::drag::use_drag;
+use super::motion::{Cue, Motion, matches_media, prefers_reduced_motion};
 use super::{FigureEvent, FigureProps, use_change};
 use std::rc::Rc;
 use tsunagu_i18n::Tone;
+use tsunagu_ui::Label;
 use tsunagu_ui::components::{Guide, Toolbar, Verdict};
+use web_sys::{Element, ScrollBehavior, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
 /// The parts that a figure renders for its state, from top to bottom.
@@ -15,11 +18,11 @@ pub(crate) struct View {
     pub(crate) class: Classes,
     /// Additional `data-*` attributes of the root element. `None` omits one.
     pub(crate) data: Vec<(&'static str, Option<AttrValue>)>,
-    /// The picture and its controls.
+    /// The picture and its controls. The part that a click changes has `data-role="result"`.
     pub(crate) body: Html,
     /// The result of the last click.
     pub(crate) verdict: Html,
-    /// The sentence that replaces the hints once the tour has ended.
+    /// The sentence that replaces the hints once everything has been discovered.
     pub(crate) takeaway: &'static str,
     /// Secondary controls.
     pub(crate) footer: Html,
@@ -57,6 +60,7 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
     let FrameProps { slug, title, .. } = *props;
     let FigureProps { lang, full, .. } = props.host;
     let demo = use_reducer(|| Demo::new(props.opening.emit(()), &props.host.state));
+    let full = full && !demo.state.is_small();
     // The callbacks are memoized, so that a click re-renders only the components that it changes.
     let callbacks = use_memo(demo.dispatcher(), |demo| {
         let demo = demo.clone();
@@ -79,8 +83,34 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
     let on_event = props.host.on_event.clone();
     use_change(event, move |event| on_event.emit(event.clone()));
 
-    let (next, hint) = demo.suggest(lang).unzip();
+    let onpointerdown = use_drag({
+        let demo = demo.clone();
+        Callback::from(move |(item, target): (String, String)| {
+            if let Some(click) = demo.state.dropped(&item, &target) {
+                demo.dispatch(Action::Click(click));
+            }
+        })
+    });
+    let root_ref = use_node_ref();
+    // The page must not move under a finger that is still on a slider.
+    let is_tap = (demo.last_click.as_ref()).is_some_and(|click| !S::is_slide(click));
+    use_change(demo.action_count, {
+        let root = root_ref.clone();
+        move |_| {
+            root.cast().filter(|_| is_tap).and_then(show_result);
+        }
+    });
+
+    let (discovery, next) = demo.hint().unzip();
     let suggest_reset = next == Some(Action::Tool(Tool::Reset));
+    let hint = discovery.map(|discovery| {
+        let reset = if suggest_reset {
+            Label::ResetFirst.text(lang)
+        } else {
+            ""
+        };
+        AttrValue::from([reset, demo.state.question(discovery, lang)].concat())
+    });
     let view = demo.state.view(&Context {
         lang,
         next: match next {
@@ -90,16 +120,25 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
         on_click,
         action_count: demo.action_count,
     });
-    let cues = match demo.last_click {
+    let mut cues = match demo.last_click {
         Some(_) => view.motion,
         None => Vec::new(),
     };
+    // The words arrive with the last change in the picture. `.terminal` is the site's panel.
+    if let Some(time) = cues.iter().filter_map(Cue::change).max() {
+        cues.push(Cue::appear(
+            time,
+            ".feedback > *, .log li:first-child, .terminal mark",
+        ));
+    }
     let mut root = html! {
         <section
             class={classes!("lesson", view.class)}
             aria-label={title}
             data-lesson={slug}
             data-outcome={outcome}
+            ref={root_ref}
+            {onpointerdown}
         >
             <header class="lesson-header">
                 <h2>{ title }</h2>
@@ -122,6 +161,21 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
         }
     }
     root
+}
+
+/// On a phone, scrolls as little as is needed to show the result of a tap next to its verdict.
+/// `figure.css` has the same media query, and reserves the space for the verdict.
+fn show_result(root: Element) -> Option<()> {
+    let result = root.query_selector("[data-role=result]").ok()??;
+    if matches_media("(max-width: 600px) and (min-height: 480px)") {
+        let options = ScrollIntoViewOptions::new();
+        options.set_block(ScrollLogicalPosition::Nearest);
+        if !prefers_reduced_motion() {
+            options.set_behavior(ScrollBehavior::Smooth);
+        }
+        result.scroll_into_view_with_scroll_into_view_options(&options);
+    }
+    Some(())
 }
 
 /// Renders a verdict. If `rejected` is true, it is styled as a failure regardless of its tone.

@@ -31,8 +31,12 @@ pub(crate) enum Effect {
         route: Vec<String>,
         direction: Direction,
     },
-    /// The matching elements are hidden until the cue starts, and then fade in.
-    Appear(String),
+    /// The matching elements have an earlier look until the cue starts, and then take their own.
+    Change {
+        selector: String,
+        /// The CSS properties of the earlier look, as the members of a JSON object.
+        from: &'static str,
+    },
 }
 
 /// What a token stands for. Each has its own shape and color.
@@ -44,8 +48,6 @@ pub enum Token {
     Rejected,
     /// Data.
     Data,
-    /// Data from a pod that should have stopped.
-    StaleData,
     /// An acknowledgment.
     Reply,
 }
@@ -86,12 +88,24 @@ impl Cue {
         }
     }
 
+    /// Hides the matching elements until `start`.
     pub(crate) fn appear(start: u32, selector: impl Into<String>) -> Cue {
+        Cue::change_from(start, selector, r#""opacity":0"#)
+    }
+
+    /// Gives the matching elements an earlier look until `start`. See [`Effect::Change`].
+    pub(crate) fn change_from(start: u32, selector: impl Into<String>, from: &'static str) -> Cue {
+        let selector = selector.into();
         Cue {
             start,
             duration: 160,
-            effect: Effect::Appear(selector.into()),
+            effect: Effect::Change { selector, from },
         }
+    }
+
+    /// Returns the time at which this cue changes the picture, unless it only moves a token.
+    pub(crate) fn change(&self) -> Option<u32> {
+        matches!(self.effect, Effect::Change { .. }).then_some(self.start)
     }
 
     /// Returns the time at which a token reaches the end of its route.
@@ -112,7 +126,6 @@ impl Token {
             Token::Request => "request",
             Token::Rejected => "rejected",
             Token::Data => "data",
-            Token::StaleData => "stale-data",
             Token::Reply => "reply",
         }
     }
@@ -155,6 +168,14 @@ extern "C" {
     fn cancel(this: &Animation);
 }
 
+pub(super) fn matches_media(query: &str) -> bool {
+    matches!(window().match_media(query), Ok(Some(list)) if list.matches())
+}
+
+pub(super) fn prefers_reduced_motion() -> bool {
+    matches_media("(prefers-reduced-motion: reduce)")
+}
+
 /// Cues that are about to play, or playing. Dropping this stops them.
 struct Playback {
     player: Rc<Player>,
@@ -164,8 +185,7 @@ struct Playback {
 
 impl Playback {
     fn start(layer: Element, cues: Rc<[Cue]>) -> Option<Playback> {
-        let reduced_motion = window().match_media("(prefers-reduced-motion: reduce)");
-        if reduced_motion.ok()??.matches() {
+        if prefers_reduced_motion() {
             return None;
         }
         let player = Rc::new(Player {
@@ -206,16 +226,24 @@ impl Player {
         let routes: Vec<_> = cues.iter().map(|cue| self.measure(cue)).collect();
         for (cue, points) in cues.iter().zip(routes) {
             match &cue.effect {
-                Effect::Appear(selector) => {
+                Effect::Change { selector, from } => {
+                    let keyframes = format!(r#"[{{{from},"offset":0}}]"#);
                     for element in self.find(selector) {
-                        self.animate(&element, r#"[{"opacity":0,"offset":0}]"#, cue, "backwards");
+                        self.animate(&element, &keyframes, cue, "backwards");
                     }
                 }
                 Effect::Travel {
-                    token, direction, ..
+                    token,
+                    direction,
+                    route,
                 } if points.len() > 1 => {
                     if let Ok(element) = document().create_element("i") {
                         element.set_class_name(token.class());
+                        // Data has the color of the pod at the end of its route.
+                        let end = route.last().and_then(|end| self.find(end).pop());
+                        if let Some(writer) = end.and_then(|end| end.get_attribute("data-writer")) {
+                            let _ = element.set_attribute("data-writer", &writer);
+                        }
                         let _ = self.layer.append_child(&element);
                         self.animate(&element, &keyframes(points, *direction), cue, "none");
                     }
@@ -234,7 +262,9 @@ impl Player {
     }
 
     fn find(&self, selector: &str) -> Vec<Element> {
-        let figure = self.layer.parent_element();
+        // On the site, `.figure` also contains the panel.
+        let figure = self.layer.closest(".figure").ok().flatten();
+        let figure = figure.or_else(|| self.layer.parent_element());
         let nodes = figure.and_then(|figure| figure.query_selector_all(selector).ok());
         let nodes = nodes.map(|nodes| Array::from(&nodes)).unwrap_or_default();
         nodes.iter().map(JsCast::unchecked_into).collect()

@@ -20,8 +20,12 @@ pub const FIGURE: Figure = figure!(Race::SLUG, Label::Title, Scene::<Race>::WHOL
 const AXIS: Millis = Millis(18_000);
 
 impl Drawn for Race {
-    fn captions(&self, next: Option<Conditions>, lang: Lang) -> Captions {
-        messages::captions(self, next, lang)
+    fn captions(&self, lang: Lang) -> Captions {
+        messages::captions(self, lang)
+    }
+
+    fn question(discovery: Conditions, lang: Lang) -> &'static str {
+        messages::question(discovery, lang)
     }
 
     fn picture(&self, _: &Scene<Race>, context: &Context<Conditions>) -> Html {
@@ -56,7 +60,7 @@ fn picture(race: &Race, context: &Context<Conditions>) -> Html {
                     onchoose={start.reform(|index: usize| Conditions::ALL[index])}
                 />
             </div>
-            <div>
+            <div data-role="result">
                 // A new key restarts the animation.
                 <div
                     key={context.action_count}
@@ -124,5 +128,15 @@ pub(super) fn basis_link(phase: &PhaseLatency, lang: Lang) -> Html {
             <a href={url} target="_blank" rel="noreferrer" aria-label={label}>{ basis }</a>
         },
         None => html! { { basis } },
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_hints_work_in_every_state() {
+        crate::figure::Demo::explore(Scene::<Race>::WHOLE.open(), &Conditions::ALL);
     }
 }

@@ -1,18 +1,21 @@
 //! The state that the figures of the `late-binding` lesson share: a list of actions, and the
 //! [`Scenario`] that results from it.
 
-use crate::figure::{Action, Context, State, Suggestion, Tool, View, failure_view};
+use crate::figure::{Context, State, View, failure_view};
+use std::hash::Hash;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::late_binding::Scenario;
 use tsunagu_lessons::late_binding::text::Captions;
 use tsunagu_lessons::permalink::{self, LinkError};
-use tsunagu_ui::Label;
 use yew::prelude::*;
 
 /// A scenario that can be drawn.
 pub(super) trait Drawn: Scenario + Clone + 'static {
-    /// Returns the sentences for this state. `next` is the suggested action.
-    fn captions(&self, next: Option<Self::Action>, lang: Lang) -> Captions;
+    /// Returns the sentences for this state.
+    fn captions(&self, lang: Lang) -> Captions;
+
+    /// Returns the question that a discovery answers.
+    fn question(discovery: Self::Discovery, lang: Lang) -> &'static str;
 
     /// Renders the picture and its controls.
     fn picture(&self, scene: &Scene<Self>, context: &Context<Self::Action>) -> Html;
@@ -26,7 +29,7 @@ pub(super) struct Scene<S: Scenario + 'static> {
     pub(super) opening: &'static [S::Action],
     /// The actions that have a control, or `None` if all do.
     pub(super) controls: Option<&'static [S::Action]>,
-    pub(super) goals: &'static [S::Goal],
+    pub(super) discoveries: &'static [S::Discovery],
     /// Returns the sentence that sums up the figure, if it is not that of the whole scenario.
     pub(super) takeaway: Option<fn(Lang) -> &'static str>,
 }
@@ -37,7 +40,7 @@ impl<S: Drawn> Scene<S> {
         slug: S::SLUG,
         opening: &[],
         controls: None,
-        goals: S::GOALS,
+        discoveries: S::DISCOVERIES,
         takeaway: None,
     };
 
@@ -66,7 +69,11 @@ pub(super) struct Session<S: Drawn> {
 
 impl<S: Drawn> State for Session<S> {
     type Click = S::Action;
-    type Goal = S::Goal;
+    type Discovery = S::Discovery;
+
+    fn is_small(&self) -> bool {
+        self.scene.controls.is_some()
+    }
 
     fn permalink(&self) -> String {
         permalink::create(self.scene.slug, &self.actions)
@@ -95,28 +102,30 @@ impl<S: Drawn> State for Session<S> {
         self.scenario.outcome_slug()
     }
 
-    fn goals(&self) -> Vec<S::Goal> {
-        self.scene.goals.to_vec()
+    fn discoveries(&self) -> Vec<S::Discovery> {
+        self.scene.discoveries.to_vec()
     }
 
-    fn is_reached(&self, goal: &S::Goal) -> bool {
-        self.scenario.is_at_goal(*goal)
+    fn shows(&self, discovery: S::Discovery) -> bool {
+        self.scenario.shows(discovery)
     }
 
-    fn suggest(&self, goals: &[S::Goal], lang: Lang) -> Option<Suggestion<S::Action>> {
-        let action = self.scenario.action_toward(*goals.first()?);
-        if !self.scene.has_control(action) {
-            let hint = Label::StartOver.text(lang);
-            return Some((Action::Tool(Tool::Reset), hint.into()));
-        }
-        let hint = self.scenario.captions(Some(action), lang).hint?;
-        Some((Action::Click(action), hint.into()))
+    fn question(&self, discovery: S::Discovery, lang: Lang) -> &'static str {
+        S::question(discovery, lang)
+    }
+
+    fn moves(&self, left: &[S::Discovery]) -> Vec<S::Action> {
+        let mut actions = self.scenario.moves(left);
+        actions.retain(|&action| self.scene.has_control(action));
+        actions
+    }
+
+    fn situation(&self) -> impl Hash {
+        self.scenario.situation()
     }
 
     fn view(&self, context: &Context<S::Action>) -> View {
-        let Captions {
-            verdict, takeaway, ..
-        } = self.scenario.captions(context.next, context.lang);
+        let Captions { verdict, takeaway } = self.scenario.captions(context.lang);
         View {
             class: classes!("sandbox-figure", S::SLUG),
             body: self.scenario.picture(&self.scene, context),

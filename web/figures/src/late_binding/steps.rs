@@ -21,8 +21,12 @@ pub const FIGURE: Figure = figure!(
 );
 
 impl Drawn for GuideRun {
-    fn captions(&self, next: Option<Deviation>, lang: Lang) -> Captions {
-        messages::captions(self, next, lang)
+    fn captions(&self, lang: Lang) -> Captions {
+        messages::captions(self, lang)
+    }
+
+    fn question(discovery: Deviation, lang: Lang) -> &'static str {
+        messages::question(discovery, lang)
     }
 
     fn picture(&self, _: &Scene<GuideRun>, context: &Context<Deviation>) -> Html {
@@ -50,7 +54,7 @@ fn picture(run: &GuideRun, context: &Context<Deviation>) -> Html {
         );
         let before = run.frames[..index].last().map(|frame| &frame.world);
         html! {
-            <li {class} data-stage={stage.as_str()}>
+            <li {class} data-stage={stage.as_str()} data-role={(index + 1 == run.frames.len()).then_some("result")}>
                 if let Some(deviation) = stage.deviation() {
                     <Switch
                         action={stage.as_str()}
@@ -170,5 +174,23 @@ fn columns(world: &World, before: Option<&World>, next_pod: PodId, lang: Lang) -
             { for [Column::First, Column::Next(next_pod)].into_iter().filter_map(pod) }
             { for Column::with_volume(world, next_pod).into_iter().map(lane) }
         </>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::figure::Demo;
+
+    #[test]
+    fn the_hints_end_from_every_combination_of_switches() {
+        for mask in 0..1_u32 << Deviation::all().count() {
+            let switched = Deviation::all()
+                .enumerate()
+                .filter(|(bit, _)| mask >> bit & 1 == 1);
+            let link = GuideRun::permalink(&Vec::from_iter(switched.map(|(_, it)| it)));
+            let (_, body) = tsunagu_lessons::permalink::decode(&link).expect("a link");
+            std::rc::Rc::new(Demo::new(Scene::<GuideRun>::WHOLE.open(), body)).follow();
+        }
     }
 }

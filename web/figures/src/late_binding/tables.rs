@@ -2,11 +2,14 @@
 
 use super::cold_start::basis_link;
 use tsunagu_i18n::Lang;
+use tsunagu_lessons::late_binding::commands::{self, Actor};
 use tsunagu_lessons::late_binding::latency::{PhaseLatency, cold_start, warm_start};
 use tsunagu_lessons::late_binding::matrix::TerminationPath;
+use tsunagu_lessons::late_binding::steps::{GuideStep, Stage};
 use tsunagu_lessons::late_binding::text::TableText;
 use tsunagu_lessons::late_binding::text::cold_start::duration;
 use tsunagu_lessons::late_binding::text::sandbox;
+use tsunagu_lessons::late_binding::text::steps;
 use yew::prelude::*;
 
 /// Renders the typical duration and the range of each phase of a sandbox's startup, with the source
@@ -73,5 +76,31 @@ fn table(columns: &[TableText], rows: impl Iterator<Item = Html>, lang: Lang) ->
             <thead><tr>{ for columns.iter().map(heading) }</tr></thead>
             <tbody>{ for rows }</tbody>
         </table>
+    }
+}
+
+/// The commands of one session, each with the component that runs it.
+pub fn commands(lang: Lang) -> Html {
+    let row = |stage| {
+        let (actor, command) = commands::command(stage, "session-1", "warm-1")?;
+        Some(html! {
+            <>
+                <strong>{ steps::stage(stage, lang) }</strong>{ " · " }{ actor_name(actor, lang) }
+                <pre><code>{ command }</code></pre>
+            </>
+        })
+    };
+    // The unmount includes the release.
+    let stages = Stage::ALL
+        .into_iter()
+        .filter(|&it| it != Stage::Step(GuideStep::Release));
+    let rows = stages.filter_map(row);
+    html! { <div class="prose"><ol>{ for rows.map(|row| html! { <li>{ row }</li> }) }</ol></div> }
+}
+
+fn actor_name(actor: Actor, lang: Lang) -> &'static str {
+    match actor {
+        Actor::Orchestrator => TableText::Orchestrator.text(lang),
+        Actor::NodeDaemon => TableText::NodeDaemon.text(lang),
     }
 }

@@ -2,8 +2,8 @@
 //! smaller figures lead up to it.
 
 use super::session::{Drawn, Scene};
-use super::volume::Volume;
 use crate::figure::{Context, Figure, figure};
+use crate::storage::writer_of;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::late_binding::Scenario;
 use tsunagu_lessons::late_binding::text::Captions;
@@ -11,7 +11,7 @@ use tsunagu_lessons::late_binding::text::warm_pool::{self as messages, Label};
 use tsunagu_lessons::late_binding::warm_pool::{Action, Setting, Status, Step, WarmPool};
 use tsunagu_model::sandbox::presets::VOLUME;
 use tsunagu_model::sandbox::{Agent, Cwd, MountView, PodId};
-use tsunagu_ui::components::{Button, Icon, Shape, Switch};
+use tsunagu_ui::components::{Button, File, FileDisk, Icon, Shape, Switch, Writer};
 use yew::prelude::*;
 
 /// The interactive figure.
@@ -28,7 +28,7 @@ const CLAIM_SCENE: Scene<WarmPool> = Scene {
     slug: "sandbox-claim",
     opening: &[],
     controls: Some(&[Action::Perform(Step::Claim), Action::Perform(Step::Pause)]),
-    goals: &[Status::Claimed, Status::Paused],
+    discoveries: &[Status::Claimed, Status::Paused],
     takeaway: Some(|lang| Label::ClaimTakeaway.text(lang)),
 };
 
@@ -39,13 +39,17 @@ const MOUNT_SCENE: Scene<WarmPool> = Scene {
     slug: "host-mount",
     opening: &[Action::Perform(Step::Claim)],
     controls: Some(&[Action::Perform(Step::Mount), Action::Perform(Step::Signal)]),
-    goals: &[Status::Mounted, Status::Working],
+    discoveries: &[Status::Mounted, Status::Working],
     takeaway: Some(|lang| Label::MountTakeaway.text(lang)),
 };
 
 impl Drawn for WarmPool {
-    fn captions(&self, next: Option<Action>, lang: Lang) -> Captions {
-        messages::captions(self, next, lang)
+    fn captions(&self, lang: Lang) -> Captions {
+        messages::captions(self, lang)
+    }
+
+    fn question(discovery: Status, lang: Lang) -> &'static str {
+        messages::question(discovery, lang)
     }
 
     fn picture(&self, scene: &Scene<WarmPool>, context: &Context<Action>) -> Html {
@@ -81,7 +85,7 @@ impl Picture<'_> {
         html! {
             <>
                 if has_step(&Step::Claim) {
-                    <div class="supply">
+                    <div class="supply" data-role={(!has_step(&Step::Mount)).then_some("result")}>
                         if is_whole {
                             <div class="card template" role="group" aria-label="SandboxTemplate">
                                 <p>{ "SandboxTemplate" }</p>
@@ -98,6 +102,7 @@ impl Picture<'_> {
                     </div>
                 }
                 <div class="orchestrator" role="group" aria-label={orchestrator}>
+                    <small aria-hidden="true">{ orchestrator }</small>
                     { for Step::ALL.into_iter().filter(has_step).map(|step| self.button(step)) }
                 </div>
                 if has_step(&Step::Mount) {
@@ -196,12 +201,18 @@ impl Picture<'_> {
             Agent::Working(Cwd::Directory) => Label::AgentFailing,
             Agent::Waiting | Agent::Exited => Label::AgentWaiting,
         });
+        let mut file = File::new("NFS");
+        if volume.initial_files > 0 {
+            file.append(Writer(2), "notes.txt".into());
+        }
+        for name in volume.written_by.iter().map(|&pod| world.pod_name(pod)) {
+            file.append(writer_of(name.as_str()), format!("{name}.log"));
+        }
+        let writer = pod_name.as_deref().map(|name| writer_of(name).attribute());
         html! {
-            <div class={classes!("session", pod.is_none().then_some("vacant"))}>
+            <div class={classes!("session", pod.is_none().then_some("vacant"))} data-role="result">
                 <div class="storage">
-                    <Volume files={volume.files()} {lang} />
-                    <b>{ volume.spec.name.as_str() }</b>
-                    <span>{ "NFS · " }{ messages::files(volume.files(), lang) }</span>
+                    <FileDisk {lang} volume={volume.spec.name.to_string()} {file} />
                 </div>
                 <p class={classes!("daemon", on_node.has_volume.then_some("connected"))}>
                     { Label::Daemon.text(lang) }
@@ -224,7 +235,7 @@ impl Picture<'_> {
                         { link(on_node.has_volume, in_pod.has_volume) }
                         { link(on_node.has_ready_file, in_pod.has_ready_file) }
                     </div>
-                    <div class="directory sandbox" data-term="pod" data-pod={pod_name.clone()}>
+                    <div class="directory sandbox" data-term="pod" data-pod={pod_name.clone()} data-writer={writer}>
                         <p>{ Label::Sandbox.text(lang) }{ " " }<b>{ pod_name }</b></p>
                         { self.entries(in_pod) }
                         <p>{ agent.map(|agent| agent.text(lang)) }</p>
@@ -265,5 +276,23 @@ fn link(is_on_node: bool, is_in_pod: bool) -> Html {
                 <Icon shape={Shape::Cross} />
             }
         </span>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::figure::Demo;
+
+    #[test]
+    fn the_hints_work_in_every_state() {
+        let all = [
+            &Step::ALL.map(Action::Perform)[..],
+            &Setting::ALL.map(Action::Toggle),
+        ]
+        .concat();
+        for scene in [CLAIM_SCENE, MOUNT_SCENE, Scene::WHOLE] {
+            Demo::explore(scene.clone().open(), scene.controls.unwrap_or(&all));
+        }
     }
 }

@@ -2,9 +2,10 @@
 
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
+use tsunagu_lessons::node_failure::Scene;
 use tsunagu_lessons::node_failure::simulation::{FixResult, Risk, Simulation};
 use tsunagu_lessons::node_failure::text::{self as messages, Label};
-use tsunagu_model::cluster::examples::Outage;
+use tsunagu_model::cluster::examples::{Fix, Outage};
 use tsunagu_ui::components::{Icon, Shape};
 use yew::prelude::*;
 
@@ -13,9 +14,12 @@ use yew::prelude::*;
 pub(super) struct FixesProps {
     /// The display language.
     pub(super) lang: Lang,
+    /// The figure. A small one shows only the results of the fixes that the reader has `tried`.
+    pub(super) scene: Scene,
+    pub(super) tried: Vec<Fix>,
     /// The result of each fix.
     pub(super) simulation: Rc<Simulation>,
-    /// The scenario that the guided tour suggests next. If it differs from the current scenario
+    /// The scenario that the hint suggests next. If it differs from the current scenario
     /// only in its fix, the card for that fix is highlighted.
     pub(super) next: Option<Outage>,
     /// Called with the new outage when a fix is selected.
@@ -25,7 +29,9 @@ pub(super) struct FixesProps {
 /// A card for each fix, showing when the pod runs again and what the fix risks.
 #[component]
 pub(super) fn Fixes(props: &FixesProps) -> Html {
-    let FixesProps { lang, next, .. } = *props;
+    let FixesProps {
+        lang, scene, next, ..
+    } = *props;
     let card = |result: &FixResult| {
         let FixResult { outage, risk, .. } = *result;
         let (shape, class) = match risk {
@@ -46,14 +52,18 @@ pub(super) fn Fixes(props: &FixesProps) -> Html {
                 onclick={props.onselect.reform(move |_: MouseEvent| outage)}
             >
                 <span>{ messages::fix_label(outage.fix, outage.failure).text(lang) }</span>
-                <strong>{ messages::recovery_time(result, lang) }</strong>
-                <small {class}><Icon {shape} />{ messages::risk_label(result).text(lang) }</small>
+                if scene == Scene::Full || props.tried.contains(&outage.fix) {
+                    <strong>{ messages::recovery_time(result, lang) }</strong>
+                    <small {class}><Icon {shape} />{ messages::risk_label(result).text(lang) }</small>
+                } else {
+                    <strong>{ "?" }</strong><small />
+                }
             </button>
         }
     };
     html! {
         <div class="fix-options" role="group" aria-label={Label::Fixes.text(lang)}>
-            { for props.simulation.fixes.iter().map(card) }
+            { for props.simulation.fixes.iter().filter(|it| scene.fixes().contains(&it.outage.fix)).map(card) }
         </div>
     }
 }

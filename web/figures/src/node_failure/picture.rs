@@ -31,6 +31,8 @@ pub(super) struct PictureProps {
     pub(super) simulation: Rc<Simulation>,
     /// The time on the scrubber, or `None` to hide what happens after the failure.
     pub(super) now: Option<Millis>,
+    /// Whether to draw the handle that moves the time of the fix.
+    pub(super) has_marker: bool,
 }
 
 /// A to-scale timeline of both nodes: where the pod runs, where its volume is attached, and what it
@@ -41,6 +43,7 @@ pub(super) fn Picture(props: &PictureProps) -> Html {
         lang,
         ref simulation,
         now,
+        has_marker,
     } = *props;
     let is_revealed = now.is_some();
     let bars = if is_revealed {
@@ -55,6 +58,8 @@ pub(super) fn Picture(props: &PictureProps) -> Html {
                 { lane("node-b", BAR_TOPS[1]) }
                 if is_revealed {
                     { axis(lang) }
+                }
+                if has_marker {
                     { fix_marker(simulation.outage, lang) }
                 }
                 { for bars.iter().map(bar) }

@@ -17,7 +17,7 @@ pub(super) struct SettingsProps {
     pub(super) lang: Lang,
     /// The current outage.
     pub(super) outage: Outage,
-    /// The outage that the guided tour suggests next. The control that would change the current
+    /// The outage that the hint suggests next. The control that would change the current
     /// outage into it is highlighted.
     pub(super) next: Option<Outage>,
     /// Called with the new outage.

@@ -84,24 +84,25 @@ impl Diagram<'_> {
             Some(MachineRole::ControlPlane) => Some("member"),
             _ => None,
         };
+        let is_button = self.state.scene.has_control(click);
         html! {
-            <button
+            <@{if is_button { "button" } else { "div" }}
                 key={name}
-                type="button"
+                type={is_button.then_some("button")}
                 class={classes!("domain", kind, (self.context.next == Some(click)).then_some("suggested"))}
-                data-action="toggle-failure"
+                data-action={is_button.then_some("toggle-failure")}
                 data-term={term}
                 data-domain={name}
                 data-failed={is_down.to_string()}
-                aria-pressed={(scenario.failed_domain == Some(name)).to_string()}
-                onclick={self.context.on_click.reform(move |_: MouseEvent| click)}
+                aria-pressed={is_button.then(|| (scenario.failed_domain == Some(name)).to_string())}
+                onclick={is_button.then(|| self.context.on_click.reform(move |_: MouseEvent| click))}
             >
                 <b>{ name }</b>
                 { caption }
                 if is_down {
                     <span class="visually-hidden">{ Label::Down.text(self.context.lang) }</span>
                 }
-            </button>
+            </@>
         }
     }
 
@@ -151,13 +152,13 @@ impl Diagram<'_> {
 
     /// Renders one chip for each app that runs on the node, or that did before the outage.
     fn pods(&self, node: NodeId) -> Html {
-        let workloads = self.state.before.cluster.workloads();
+        let workloads = self.state.before().cluster.workloads();
         let chips = workloads.filter_map(|(id, workload)| {
             let count = |checkpoint: &Checkpoint| {
                 let nodes = checkpoint.running_nodes(id);
                 nodes.into_iter().filter(|&other| other == node).count()
             };
-            let (before, now) = (count(&self.state.before), count(self.state.checkpoint()));
+            let (before, now) = (count(self.state.before()), count(self.state.checkpoint()));
             let state = match (before, now) {
                 (0, 0) => return None,
                 (_, 0) => "stopped",

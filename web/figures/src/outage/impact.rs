@@ -27,7 +27,7 @@ pub(super) fn view(state: &Outage, lang: Lang) -> Html {
         Label::Disruption,
     ];
     html! {
-        <table class="impact" aria-label={Label::Impact.text(lang)} data-role="impact">
+        <table class="impact" aria-label={Label::Impact.text(lang)} data-role="result">
             <thead>
                 <tr>{ for headings.map(|label| html! { <th scope="col">{ label.text(lang) }</th> }) }</tr>
             </thead>
@@ -80,7 +80,7 @@ fn etcd_row(state: &Outage, lang: Lang) -> Row<'static> {
         service,
         status: status.text(lang).into(),
         cause: cause.map(|cause| cause.text(lang)),
-        recovery: state.whole.report().map(|whole| {
+        recovery: state.whole().report().map(|whole| {
             let has_ended = whole.during_outage.quorum.leader().is_some();
             messages::recovery_label(whole.write_recovery, has_ended, lang)
         }),
@@ -97,7 +97,7 @@ fn app_row(state: &Outage, index: usize, lang: Lang) -> Row<'_> {
         service,
         status: messages::availability_label(availability, service.total - service.running, lang),
         cause: messages::cause_label(availability, lang),
-        recovery: state.whole.report().map(|whole| {
+        recovery: state.whole().report().map(|whole| {
             let at_end = ServiceStatus::of_workload(state.layout(), Some(whole), index);
             let has_ended = at_end.health == Health::Healthy;
             messages::recovery_label(whole.workloads[index].service_recovery, has_ended, lang)

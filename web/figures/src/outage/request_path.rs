@@ -1,6 +1,6 @@
 //! The `request-path` figure: app requests and API writes depend on different components.
 
-use crate::figure::{Action, Context, Figure, State, Suggestion, View, failure_view, figure};
+use crate::figure::{Context, Figure, State, View, failure_view, figure};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::outage::Availability;
 use tsunagu_lessons::outage::request_path::{self, Part, Status};
@@ -13,59 +13,61 @@ use yew::prelude::*;
 pub const FIGURE: Figure = figure!(
     request_path::SLUG,
     Label::Title,
-    RequestPath::new(Vec::new())
+    RequestPath { clicks: Vec::new() }
 );
 
-/// The reader's clicks, and the resulting status. The tour asks the reader to fail each part once.
+/// The reader's clicks.
 #[derive(Clone)]
 struct RequestPath {
     clicks: Vec<Part>,
-    status: Status,
-}
-
-impl RequestPath {
-    fn new(clicks: Vec<Part>) -> RequestPath {
-        let status = Status::after(&clicks);
-        RequestPath { clicks, status }
-    }
 }
 
 impl State for RequestPath {
     type Click = Part;
-    type Goal = Part;
+    type Discovery = Part;
+
+    fn is_small(&self) -> bool {
+        true
+    }
 
     fn permalink(&self) -> String {
         request_path::permalink(&self.clicks)
     }
 
     fn restore(&self, body: &str) -> Result<RequestPath, LinkError> {
-        request_path::parse_permalink(body).map(RequestPath::new)
+        request_path::parse_permalink(body).map(|clicks| RequestPath { clicks })
     }
 
     fn apply(&mut self, click: Part) {
         self.clicks.push(click);
-        self.status = Status::after(&self.clicks);
     }
 
     fn outcome(&self) -> &'static str {
-        self.status.outcome()
+        Status::after(&self.clicks).outcome()
     }
 
-    fn goals(&self) -> Vec<Part> {
+    fn discoveries(&self) -> Vec<Part> {
         Part::ALL.into()
     }
 
-    fn is_reached(&self, part: &Part) -> bool {
-        self.status.failed == Some(*part)
+    fn shows(&self, part: Part) -> bool {
+        request_path::failed_part(&self.clicks) == Some(part)
     }
 
-    fn suggest(&self, parts: &[Part], lang: Lang) -> Option<Suggestion<Part>> {
-        let part = *parts.first()?;
-        Some((Action::Click(part), messages::part(part, lang).hint.into()))
+    fn question(&self, part: Part, lang: Lang) -> &'static str {
+        messages::part(part, lang).hint
+    }
+
+    fn moves(&self, left: &[Part]) -> Vec<Part> {
+        left.to_vec()
+    }
+
+    fn situation(&self) -> impl std::hash::Hash {
+        request_path::failed_part(&self.clicks).map(Part::as_str)
     }
 
     fn view(&self, context: &Context<Part>) -> View {
-        let (status, lang) = (self.status, context.lang);
+        let (status, lang) = (Status::after(&self.clicks), context.lang);
         let part = |part: Part| {
             let text = messages::part(part, lang);
             let is_down = status.failed == Some(part);
@@ -104,7 +106,7 @@ impl State for RequestPath {
         View {
             class: "request-path".into(),
             body: html! {
-                <div class="paths">
+                <div class="paths" data-role="result">
                     { path("request", Label::Request, &Part::PATH, is_served) }
                     { path("write", Label::Write, &[Part::Etcd], status.has_quorum) }
                 </div>
@@ -113,5 +115,15 @@ impl State for RequestPath {
             takeaway: Label::Takeaway.text(lang),
             ..View::default()
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_hints_work_in_every_state() {
+        crate::figure::Demo::explore(RequestPath { clicks: Vec::new() }, &Part::ALL);
     }
 }

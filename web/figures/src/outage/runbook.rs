@@ -57,7 +57,7 @@ mod tests {
         let mut warnings = 0;
         for domain in Example::TwoSites.domains() {
             let clicks = [UserAction::ToggleFailure(domain)];
-            let world = Scenario::after(Example::TwoSites, &clicks).simulate();
+            let world = Scenario::after(&clicks).simulate();
             let report = world.report().expect("a domain has failed");
             let steps = messages::runbook(&world, report, Lang::En);
             for step in steps.iter().filter(|step| step.contains("still running")) {

@@ -1,18 +1,14 @@
 //! The objects that the reader edits: the PVC, its StorageClass and its pod.
 
 use tsunagu_i18n::Lang;
-use tsunagu_lessons::pv_binding::UserAction;
-use tsunagu_lessons::pv_binding::static_provisioning::{Field, MatchResult, Outcome, Request};
+use tsunagu_lessons::pv_binding::static_provisioning::{
+    Field, MatchResult, Outcome, Request, VOLUMES,
+};
 use tsunagu_lessons::pv_binding::text::Label;
+use tsunagu_lessons::pv_binding::{Scene, UserAction};
 use tsunagu_model::volume::AccessMode;
 use tsunagu_ui::components::{Choice, ChoiceOption, Icon, Shape};
 use yew::prelude::*;
-
-/// The sizes to choose from. `10GB` is not a valid quantity, and `50Gi` is larger than every PV.
-const SIZES: [&str; 4] = ["10G", "10Gi", "10GB", "50Gi"];
-
-/// The access modes to choose from. The lesson's PVs support no others.
-const MODES: [AccessMode; 2] = [AccessMode::ReadWriteOnce, AccessMode::ReadWriteMany];
 
 /// Properties for [`Manifests`].
 #[derive(Clone, PartialEq, Properties)]
@@ -23,6 +19,8 @@ pub(super) struct ManifestsProps {
     pub(super) request: Request,
     /// The binding result, or `None` before the first click.
     pub(super) result: Option<MatchResult>,
+    /// Whether to show the current values as selected.
+    pub(super) has_selection: bool,
     /// The click to highlight as the suggestion.
     pub(super) next: Option<UserAction>,
     /// Called when the reader changes a field.
@@ -36,43 +34,47 @@ pub(super) fn Manifests(props: &ManifestsProps) -> Html {
         lang,
         request,
         result,
+        has_selection,
         next,
         onclick,
     } = props;
+    let controls = request.scene.controls();
+    // Renders the controls of one field or, if the scene has none, its value.
     let line = |control: &'static str,
                 name: &'static str,
-                options: Vec<(ChoiceOption, UserAction)>| {
-        let (options, clicks): (Vec<_>, Vec<_>) = options.into_iter().unzip();
-        // If the current value is not among the options, an out-of-range index selects none.
+                value: &str,
+                is_here: &dyn Fn(&UserAction) -> bool| {
+        let clicks = Vec::from_iter(controls.iter().filter(|click| is_here(click)).cloned());
+        // An out-of-range index selects none.
         let chosen = clicks
             .iter()
-            .position(|click| request.is_unchanged_by(click))
-            .unwrap_or(clicks.len());
-        let next = clicks
-            .iter()
-            .position(|click| next.as_ref() == Some(click))
-            .filter(|&next| next != chosen);
+            .position(|click| request.is_unchanged_by(click));
+        if clicks.is_empty() {
+            return fixed(name, value);
+        }
+        let note = chosen
+            .is_none()
+            .then(|| html! { <>{ ": " }<b>{ value }</b></> });
+        let chosen = chosen.filter(|_| *has_selection).unwrap_or(clicks.len());
+        let suggested = clicks.iter().position(|click| next.as_ref() == Some(click));
+        let options = Vec::from_iter(clicks.iter().map(|click| option(click, *lang)));
         let onchoose = onclick.reform(move |option: usize| clicks[option].clone());
         html! {
             <div class="line">
-                <code aria-hidden="true">{ name }</code>
-                <Choice {control} legend={name} {options} {chosen} {onchoose} suggested={next} />
+                <code>{ name }{ note }</code>
+                <Choice {control} legend={name} {options} {chosen} {onchoose} {suggested} />
             </div>
         }
     };
     let field = |control, field: Field| {
-        line(
-            control,
-            field.as_str(),
-            field_options(request, field, *lang),
-        )
+        let is_here =
+            |click: &UserAction| matches!(click, UserAction::SelectOption(it, _) if *it == field);
+        line(control, field.as_str(), request.value_of(field), &is_here)
     };
-    let modes = MODES.map(|mode| {
-        (
-            option(mode.as_str(), mode.as_str()),
-            UserAction::SetAccessMode(mode as usize),
-        )
-    });
+    let modes = Vec::from_iter(request.modes.iter().map(AccessMode::as_str)).join(", ");
+    // Only a link can set these.
+    let others = [Field::VolumeMode, Field::Selector].into_iter();
+    let others = others.filter(|&field| request.selected_options[field as usize] > 0);
 
     let claim_phase = result.map(|result| match result.outcome {
         Outcome::Bound(_) | Outcome::Provisioned => phase("Bound", Shape::Check),
@@ -91,81 +93,51 @@ pub(super) fn Manifests(props: &ManifestsProps) -> Html {
                     <span>{ "PVC " }<b>{ request.value_of(Field::Name) }</b></span>
                     { claim_phase }
                 </header>
-                { line("size", "storage", size_options(request)) }
-                { line("mode", "accessModes", modes.into()) }
-                { field("class", Field::Class) }
-                { for read_only_fields(request) }
+                { line("size", "storage", &request.size, &|it| matches!(it, UserAction::SetSize(_))) }
+                if request.scene == Scene::Full {
+                    { line("mode", "accessModes", &modes, &|it| matches!(it, UserAction::SetAccessMode(_))) }
+                }
+                if request.scene != Scene::Size {
+                    { field("class", Field::Class) }
+                }
+                { for others.map(|field| fixed(field.as_str(), request.value_of(field))) }
             </div>
-            <div role="group" aria-label="StorageClass" data-kind="StorageClass">
-                <header><span>{ "StorageClass " }<b>{ storage_class }</b></span></header>
-                { field("binding", Field::Binding) }
-            </div>
-            <div role="group" aria-label="Pod" data-kind="Pod" data-term="pod">
-                <header><span>{ "Pod " }<b>{ "web" }</b></span>{ pod_phase }</header>
-                { field("node", Field::Node) }
-            </div>
+            if matches!(request.scene, Scene::Node | Scene::Full) {
+                <div role="group" aria-label="StorageClass" data-kind="StorageClass">
+                    <header><span>{ "StorageClass " }<b>{ storage_class }</b></span></header>
+                    { field("binding", Field::Binding) }
+                </div>
+                <div role="group" aria-label="Pod" data-kind="Pod" data-term="pod">
+                    <header><span>{ "Pod " }<b>{ "web" }</b></span>{ pod_phase }</header>
+                    { field("node", Field::Node) }
+                </div>
+            }
+            <small>{ Label::Recreated.text(*lang) }</small>
         </div>
     }
 }
 
-fn option(value: &'static str, label: &str) -> ChoiceOption {
+fn option(click: &UserAction, lang: Lang) -> ChoiceOption {
+    let value = match click {
+        UserAction::SetSize(size) => size,
+        UserAction::SetAccessMode(index) => AccessMode::ALL[*index].as_str(),
+        UserAction::SelectOption(field, index) => field.options()[*index],
+        UserAction::CheckVolume(index) => VOLUMES[*index].name,
+    };
+    let (value, label) = match value {
+        "" => ("absent", Label::Omitted.text(lang)),
+        "\"\"" => ("empty", value),
+        _ => (value, value),
+    };
     ChoiceOption {
-        value: value.into(),
+        value: value.to_owned().into(),
         label: label.to_owned().into(),
     }
 }
 
-/// Returns the options for a field, each with the action that selects it.
-fn field_options(request: &Request, field: Field, lang: Lang) -> Vec<(ChoiceOption, UserAction)> {
-    let mut options = Vec::new();
-    for (index, &value) in field.options().iter().enumerate() {
-        let click = UserAction::SelectOption(field, index);
-        // `standard` is the default StorageClass, so selecting it is equivalent to omitting the
-        // class. It is shown only if a permalink sets it.
-        if value == "standard" && !request.is_unchanged_by(&click) {
-            continue;
-        }
-        let option = match value {
-            "" => option("absent", Label::Omitted.text(lang)),
-            "\"\"" => option("empty", value),
-            _ => option(value, value),
-        };
-        options.push((option, click));
-    }
-    options
-}
-
-/// Returns the options for the size, including a custom size from a permalink.
-fn size_options(request: &Request) -> Vec<(ChoiceOption, UserAction)> {
-    let size_option =
-        |value, size: &str| (option(value, size), UserAction::SetSize(size.to_owned()));
-    let mut options: Vec<_> = SIZES.iter().map(|&size| size_option(size, size)).collect();
-    if !SIZES.contains(&request.size.as_str()) {
-        options.push(size_option("custom", &request.size));
-    }
-    options
-}
-
-/// Renders the values that only a permalink can set.
-fn read_only_fields(request: &Request) -> Vec<Html> {
-    let line = |name: &str, value: &str| html! { <code>{ name }{ ": " }<b>{ value }</b></code> };
-    let mut lines = Vec::new();
-
-    let modes: Vec<_> = request.modes.iter().map(|mode| mode.as_str()).collect();
-    let modes = modes.join(", ");
-    if MODES.iter().all(|mode| mode.as_str() != modes) {
-        lines.push(line("accessModes", &modes));
-    }
-    for (name, field) in [
-        ("volumeMode", Field::VolumeMode),
-        ("selector", Field::Selector),
-    ] {
-        let is_default = request.selected_options[field as usize] == 0;
-        if !is_default {
-            lines.push(line(name, request.value_of(field)));
-        }
-    }
-    lines
+/// Renders a field that has no control.
+fn fixed(name: &str, value: &str) -> Html {
+    html! { <code>{ name }{ ": " }<b>{ value }</b></code> }
 }
 
 /// Renders the status of an object.

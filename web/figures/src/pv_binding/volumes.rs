@@ -1,11 +1,11 @@
 //! The list of PVs that the PVC could bind to.
 
 use tsunagu_i18n::Lang;
-use tsunagu_lessons::pv_binding::UserAction;
 use tsunagu_lessons::pv_binding::static_provisioning::{
     Field, MatchResult, Outcome, Request, StaticVolume, VOLUMES, VolumeMatch,
 };
 use tsunagu_lessons::pv_binding::text::{self as messages, Label};
+use tsunagu_lessons::pv_binding::{Scene, UserAction};
 use tsunagu_model::cluster::Rule;
 use tsunagu_ui::components::{Icon, Shape};
 use yew::prelude::*;
@@ -31,15 +31,22 @@ pub(super) struct VolumeListProps {
 /// PV that could be provisioned.
 #[component]
 pub(super) fn VolumeList(props: &VolumeListProps) -> Html {
-    let scale = Scale::new(&props.request);
-    let rows = (0..VOLUMES.len()).map(|index| volume_row(props, index, &scale));
+    let scene = props.request.scene;
+    let has_size = props.result.is_some() || scene != Scene::Size;
+    let scale = Scale::new(&props.request, has_size);
+    let rows = scene
+        .volumes()
+        .iter()
+        .map(|&index| volume_row(props, index, &scale));
     html! {
-        <ul class="volumes" aria-label={Label::Volumes.text(props.lang)}>
+        <ul class="volumes" data-role="result" aria-label={Label::Volumes.text(props.lang)}>
             <li key="scale" class="scale" aria-hidden="true">
                 { scale.label(&props.request.size) }
             </li>
             { for rows }
-            { new_volume_row(props.result.map(|result| result.outcome), props.lang) }
+            if matches!(scene, Scene::Class | Scene::Full) {
+                { new_volume_row(props.result.map(|result| result.outcome), props.lang) }
+            }
         </ul>
     }
 }
@@ -67,19 +74,17 @@ fn volume_row(props: &VolumeListProps, index: usize, scale: &Scale) -> Html {
     };
     let click = UserAction::CheckVolume(index);
     let class = classes!(
+        "row",
         (props.next.as_ref() == Some(&click)).then_some("suggested"),
         (inspected == Some(index)).then_some("inspected")
     );
     // The first option of the selector field is "no selector".
     let has_selector = props.request.selected_options[Field::Selector as usize] > 0;
+    let is_button = props.request.scene == Scene::Full;
+    let onclick = is_button.then(|| props.onclick.reform(move |_: MouseEvent| click.clone()));
     html! {
         <li key={volume.name} data-term="pv" data-volume={volume.name} data-outcome={slug}>
-            <button
-                type="button"
-                {class}
-                data-action="inspect"
-                onclick={props.onclick.reform(move |_: MouseEvent| click.clone())}
-            >
+            <@{if is_button { "button" } else { "div" }} type={is_button.then_some("button")} {class} data-action={is_button.then_some("inspect")} {onclick}>
                 <span class="name">
                     <b>{ volume.name }</b>
                     { attribute(Rule::VolumeTooSmall, violated_rule, volume.size) }
@@ -92,7 +97,7 @@ fn volume_row(props: &VolumeListProps, index: usize, scale: &Scale) -> Html {
                 </span>
                 { attributes(volume, violated_rule, has_selector, lang) }
                 { scale.bar(volume.quantity().value().unwrap_or_default()) }
-            </button>
+            </@>
         </li>
     }
 }
@@ -165,14 +170,13 @@ struct Scale {
 }
 
 impl Scale {
-    fn new(request: &Request) -> Scale {
-        let capacities = VOLUMES
-            .iter()
-            .filter_map(|volume| volume.quantity().value());
+    fn new(request: &Request, has_size: bool) -> Scale {
+        let volumes = request.scene.volumes().iter();
+        let capacities = volumes.filter_map(|&index| VOLUMES[index].quantity().value());
         let requested = request.quantity().ok().and_then(|size| size.value());
         Scale {
             largest: capacities.max().unwrap_or(1),
-            requested: requested.filter(|&bytes| bytes > 0),
+            requested: requested.filter(|&bytes| has_size && bytes > 0),
         }
     }
 

@@ -82,7 +82,12 @@ impl Diagram {
         }
 
         for index in 1..groups.len() {
-            let link = link_between(placement, &groups[index - 1], &groups[index]);
+            // A link that every site depends on is drawn above all of them.
+            let link =
+                link_between(placement, &groups[index - 1], &groups[index]).filter(|&link| {
+                    groups.len() < 3
+                        || link_between(placement, &groups[0], &groups[2]) != Some(link)
+                });
             if let Some(link) = link.filter(|&link| unassigned.contains(link)) {
                 unassigned = unassigned.difference(Domains::singleton(link));
                 groups[index - 1].link = Some(ClickTarget::standalone(link));

@@ -58,7 +58,7 @@ impl FailurePictureProps {
         html! {
             <>
                 <div class="site" data-term="site">
-                    { self.switch(site, html! { <i class="switch" /> }) }
+                    { self.switch(site, html! { <i class="knob" /> }) }
                     <div class="voters">{ for members }</div>
                 </div>
                 { self.switch_row(hosts) }

@@ -1,19 +1,16 @@
 //! The `partition` figure: commit latency over a VPN, and the failover when it is cut.
 
 mod motion;
-mod tour;
 
 use super::diagram::{ClickTarget, Group, MemberSlot};
 use super::picture::{Badge, DomainSwitch, Picture, domain_name, member_name};
-use crate::figure::{
-    Action, Context, Figure, Scrubber, State, Suggestion, View, figure, verdict_view,
-};
-use tour::Goal;
+use crate::figure::{Context, Figure, Scrubber, State, View, figure, verdict_view};
+use std::hash::Hash;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::quorum::MemberStatus;
 use tsunagu_lessons::quorum::partition::{self, Click, Failover, Outcome, Partition, Side, Stage};
-use tsunagu_lessons::quorum::text::partition::{self as messages, Label, Step};
+use tsunagu_lessons::quorum::text::partition::{self as messages, Label, Question, Step};
 use tsunagu_ui::components::Button;
 use yew::prelude::*;
 
@@ -32,11 +29,25 @@ impl Vpn {
         let state = Partition::replay(&clicks);
         Vpn { clicks, state }
     }
+
+    /// Returns the question that the last click has answered.
+    fn finding(&self) -> Option<Question> {
+        let leader = self.state.leader();
+        match self.state.outcome {
+            Outcome::Committed(_) if Side::of(leader) == Side::Minority => {
+                Some(Question::RemoteCommit)
+            }
+            Outcome::Committed(commit) if commit.via == leader => Some(Question::LocalCommit),
+            Outcome::Failover(Stage::SteppedDown) => Some(Question::Failover),
+            Outcome::Rejected(Click::Write(_), _) => Some(Question::MinorityWrite),
+            _ => None,
+        }
+    }
 }
 
 impl State for Vpn {
     type Click = Click;
-    type Goal = Goal;
+    type Discovery = Question;
 
     fn permalink(&self) -> String {
         partition::permalink(&self.clicks)
@@ -47,31 +58,52 @@ impl State for Vpn {
     }
 
     fn apply(&mut self, click: Click) {
-        // Any click replaces the position of the scrubber.
-        self.clicks.pop_if(|last| matches!(last, Click::Seek(_)));
+        // Going back has an effect of its own, so only a seek that goes no further replaces one.
+        self.clicks.pop_if(
+            |last| matches!((*last, click), (Click::Seek(from), Click::Seek(to)) if to <= from),
+        );
         self.clicks.push(click);
         self.state = Partition::replay(&self.clicks);
     }
 
-    fn continues(previous: &Click, click: &Click) -> bool {
-        matches!((previous, click), (Click::Seek(_), Click::Seek(_)))
+    fn is_slide(click: &Click) -> bool {
+        matches!(click, Click::Seek(_))
     }
 
     fn outcome(&self) -> &'static str {
         self.state.outcome_slug()
     }
 
-    fn goals(&self) -> Vec<Goal> {
-        Goal::ALL.into()
+    fn discoveries(&self) -> Vec<Question> {
+        Question::ALL.to_vec()
     }
 
-    fn is_reached(&self, goal: &Goal) -> bool {
-        goal.is_reached(&self.state)
+    fn shows(&self, question: Question) -> bool {
+        self.finding() == Some(question)
     }
 
-    fn suggest(&self, goals: &[Goal], lang: Lang) -> Option<Suggestion<Click>> {
-        let (click, hint) = goals.first()?.next_click(&self.state);
-        Some((Action::Click(click), hint.text(lang).into()))
+    fn question(&self, question: Question, lang: Lang) -> &'static str {
+        question.text(lang)
+    }
+
+    fn moves(&self, _left: &[Question]) -> Vec<Click> {
+        let sides = [Side::Majority, Side::Minority];
+        let mut clicks = Vec::from_iter(self.state.next_stage().map(Click::Seek));
+        clicks.extend(sides.map(Click::Write));
+        clicks.extend(sides.map(|side| Click::MoveLeader(side.first_member())));
+        clicks.push(Click::ToggleVpn);
+        clicks
+    }
+
+    fn situation(&self) -> impl Hash {
+        let state = &self.state;
+        let stage = state.failover.map(|failover| failover.stage as u8);
+        (
+            state.leader(),
+            state.is_cut(),
+            stage,
+            self.finding().map(|it| it as u8),
+        )
     }
 
     fn view(&self, context: &Context<Click>) -> View {
@@ -220,5 +252,37 @@ fn step_item(step: Step, progress: &'static str) -> Html {
             if let Some(range) = step.range { <small>{ range }</small> }
             <span>{ step.description }</span>
         </li>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use tsunagu_model::quorum::{MemberId, Numbered};
+
+    #[test]
+    fn going_back_undoes_a_transfer_after_the_election() {
+        let [m2, m3] = [1, 2].map(MemberId::numbered);
+        let mut vpn = Vpn::new(vec![
+            Click::MoveLeader(m3),
+            Click::ToggleVpn,
+            Click::Seek(Stage::Elected),
+            Click::MoveLeader(m2),
+        ]);
+        vpn.apply(Click::Seek(Stage::Cut));
+        vpn.apply(Click::Seek(Stage::Elected));
+        assert_ne!(vpn.state.leader(), m2);
+    }
+
+    #[test]
+    fn the_hints_work_in_every_state() {
+        let mut clicks = vec![
+            Click::ToggleVpn,
+            Click::Write(Side::Majority),
+            Click::Write(Side::Minority),
+        ];
+        clicks.extend([0, 1, 2].map(MemberId::numbered).map(Click::MoveLeader));
+        clicks.extend(Stage::ALL.map(Click::Seek));
+        crate::figure::Demo::explore(Vpn::new(Vec::new()), &clicks);
     }
 }

@@ -1,17 +1,15 @@
 //! The `placement` figure: move members between hosts, and see the single points of failure.
 
-mod tour;
-
 use super::diagram::Group;
 use super::picture::{Badge, Picture, domain_name, member_name};
 use super::votes::VoteBar;
-use crate::figure::{Action, Context, Figure, State, Suggestion, View, figure, verdict_view};
-use tour::Goal;
+use crate::figure::{Context, Figure, State, View, figure, verdict_view};
+use std::hash::Hash;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::quorum::MemberStatus;
-use tsunagu_lessons::quorum::placement::{FourthMember, Host, Layout, SLUG};
-use tsunagu_lessons::quorum::text::placement::{self as messages, Label};
+use tsunagu_lessons::quorum::placement::{Finding, FourthMember, Host, Layout, SLUG};
+use tsunagu_lessons::quorum::text::placement::{self as messages, Label, Question};
 use tsunagu_model::quorum::{DomainId, Domains, MemberId, Numbered, World};
 use tsunagu_ui::components::{Choice, ChoiceOption};
 use yew::prelude::*;
@@ -24,8 +22,8 @@ pub const FIGURE: Figure = figure!(SLUG, Label::Title, Placement::new(Layout::de
 enum Click {
     /// Selects the member to move.
     Select(MemberId),
-    /// Moves the selected member.
-    MoveTo(Host),
+    /// Selects a member, and moves it.
+    Move(MemberId, Host),
     /// Adds, removes or changes the fourth member.
     SetFourth(FourthMember),
 }
@@ -38,7 +36,7 @@ struct Placement {
 }
 
 impl Placement {
-    /// Selects m2, the only member that the tour moves. Member IDs start at 0.
+    /// Selects m2, the only member that has to move. Member IDs start at 0.
     fn new(layout: Layout) -> Placement {
         let selected = MemberId::numbered(1);
         Placement { layout, selected }
@@ -47,7 +45,7 @@ impl Placement {
 
 impl State for Placement {
     type Click = Click;
-    type Goal = Goal;
+    type Discovery = Question;
 
     fn permalink(&self) -> String {
         self.layout.permalink()
@@ -60,7 +58,10 @@ impl State for Placement {
     fn apply(&mut self, click: Click) {
         match click {
             Click::Select(member) => self.selected = member,
-            Click::MoveTo(host) => self.layout = self.layout.with_member_on(self.selected, host),
+            Click::Move(member, host) => {
+                self.selected = member;
+                self.layout = self.layout.with_member_on(member, host);
+            }
             Click::SetFourth(fourth) => self.layout = self.layout.with_fourth(fourth),
         }
         if self.layout.members().all(|(id, _)| id != self.selected) {
@@ -72,17 +73,43 @@ impl State for Placement {
         "ok"
     }
 
-    fn goals(&self) -> Vec<Goal> {
-        Goal::all()
+    fn discoveries(&self) -> Vec<Question> {
+        Question::ALL.to_vec()
     }
 
-    fn is_reached(&self, goal: &Goal) -> bool {
-        goal.finding == self.layout.finding()
+    fn shows(&self, question: Question) -> bool {
+        matches!(
+            (question, self.layout.finding()),
+            (Question::SeparateHosts, Finding::MajoritySite(_))
+                | (Question::Learner, Finding::Learner)
+                | (Question::Voter, Finding::FourVoters)
+                | (Question::ThreeSites, Finding::NoSinglePoint)
+        )
     }
 
-    fn suggest(&self, goals: &[Goal], lang: Lang) -> Option<Suggestion<Click>> {
-        let (click, hint) = goals.first()?.next_click(self.layout, self.selected)?;
-        Some((Action::Click(click), hint.text(lang).into()))
+    fn question(&self, question: Question, lang: Lang) -> &'static str {
+        question.text(lang)
+    }
+
+    fn moves(&self, _left: &[Question]) -> Vec<Click> {
+        let mut clicks = Vec::from(FourthMember::ALL.map(Click::SetFourth));
+        if self.layout.fourth() == FourthMember::Absent {
+            clicks.extend(Host::ALL.map(|host| Click::Move(self.selected, host)));
+            clicks.extend(self.layout.members().map(|(id, _)| Click::Select(id)));
+        }
+        clicks
+    }
+
+    fn situation(&self) -> impl Hash {
+        (self.permalink(), self.selected)
+    }
+
+    fn dropped(&self, member: &str, host: &str) -> Option<Click> {
+        let member = self.layout.world().member_named(member).ok()?;
+        Some(Click::Move(
+            member,
+            Host::ALL.into_iter().find(|it| it.name() == host)?,
+        ))
     }
 
     fn view(&self, context: &Context<Click>) -> View {
@@ -199,8 +226,9 @@ impl Parts<'_> {
     fn card(&self, class: &'static str, domain: DomainId, content: Html) -> Html {
         let name = domain_name(self.world, domain);
         let is_single_point = self.single_points.contains(domain);
+        let drop = (class == "host").then(|| name.clone());
         html! {
-            <div {class} data-domain={&name} data-single-point={is_single_point.to_string()}>
+            <div {class} data-drop={drop} data-domain={&name} data-single-point={is_single_point.to_string()}>
                 <header>
                     <b>{ &name }</b>
                     if is_single_point { { self.single_point_tag() } }
@@ -222,6 +250,7 @@ impl Parts<'_> {
                 class={classes!("voter", self.suggested(Click::Select(id)))}
                 aria-pressed={(id == self.selected).to_string()}
                 data-action="select"
+                data-drag={&name}
                 data-term="member"
                 data-member={&name}
                 data-state={badge.state}
@@ -240,14 +269,15 @@ impl Parts<'_> {
     /// the keyboard focus stays on it after the move.
     fn destination(&self, host: Host) -> Html {
         let name = member_name(self.world, self.selected);
+        let click = Click::Move(self.selected, host);
         html! {
             <button
                 key={self.selected.index()}
                 type="button"
-                class={classes!("voter", "destination", self.suggested(Click::MoveTo(host)))}
+                class={classes!("voter", "destination", self.suggested(click))}
                 aria-label={messages::move_label(&name, host.name(), self.lang)}
                 data-action="move"
-                onclick={self.dispatch.reform(move |_: MouseEvent| Click::MoveTo(host))}
+                onclick={self.dispatch.reform(move |_: MouseEvent| click)}
             >
                 <span class="vote">{ "+" }</span>
             </button>
@@ -260,5 +290,28 @@ impl Parts<'_> {
 
     fn suggested(&self, action: Click) -> Option<&'static str> {
         (self.next == Some(action)).then_some("suggested")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::figure::Demo;
+
+    #[test]
+    fn the_hints_end_from_every_placement_of_three_members() {
+        for hosts in 0..Host::ALL.len().pow(3) {
+            let host = |member: u8| {
+                Host::ALL[hosts / Host::ALL.len().pow(member.into()) % Host::ALL.len()]
+            };
+            let moves =
+                [0, 1, 2].map(|member| Click::Move(MemberId::numbered(member), host(member)));
+            let state = Demo::after(Placement::new(Layout::default()), moves)
+                .state
+                .clone();
+            let link = state.permalink();
+            let (_, body) = tsunagu_lessons::permalink::decode(&link).expect("a link");
+            std::rc::Rc::new(Demo::new(Placement::new(Layout::default()), body)).follow();
+        }
     }
 }

@@ -1,11 +1,12 @@
 //! The picture of the pod, the PVC and the PVs.
 
 use crate::figure::Context;
+use crate::storage::Orders;
 use tsunagu_lessons::reclaim::text::Label;
 use tsunagu_lessons::reclaim::{self, CLAIM_NAME, ORIGINAL_VOLUME, UserAction};
 use tsunagu_model::cluster::{PodPhase, Volume, VolumeId, VolumePhase, World};
 use tsunagu_model::volume::ReclaimPolicy;
-use tsunagu_ui::components::{Button, Disk, Icon, Shape};
+use tsunagu_ui::components::{Button, FileDisk, Icon, Shape, Writer};
 use yew::prelude::*;
 
 /// The pod and its PVC, next to the original PV and the newest one.
@@ -22,7 +23,7 @@ impl Picture<'_> {
         // The PVs between these two had the policy `Delete`, and are gone.
         let shown = [volumes.next(), volumes.last()].into_iter().flatten();
         html! {
-            <div class="objects">
+            <div class="objects" data-role="result">
                 <div class="consumers">
                     { self.object("Pod", "web", self.pod_status(), UserAction::TogglePod) }
                     { self.object("PVC", CLAIM_NAME, self.claim_status(), UserAction::ToggleClaim) }
@@ -101,7 +102,10 @@ impl Picture<'_> {
         };
         let claim = reclaim::current_claim(world).and_then(|claim| world.claim(claim));
         let is_claimed = claim.is_some_and(|claim| claim.bound && claim.volume == Some(id));
-        let contents: Vec<_> = world.contents(id).iter().map(ToString::to_string).collect();
+        let mut orders = Orders::default();
+        if !world.contents(id).is_empty() {
+            (0..3).for_each(|_| orders.write(Writer(0), "web"));
+        }
         html! {
             <div
                 key={name.as_str()}
@@ -111,16 +115,9 @@ impl Picture<'_> {
                 data-volume={&name}
                 data-phase={phase}
             >
-                <Disk volume={phase.map(|_| name.clone())} empty={&name} />
+                <FileDisk {lang} volume={phase.map(|_| name.clone())} absent={&name} file={orders.file()} />
                 <div>
                     <span class="phase">{ phase.unwrap_or(Label::Deleted.text(lang)) }</span>
-                    if phase.is_some() {
-                        if contents.is_empty() {
-                            <span class="contents">{ Label::Empty.text(lang) }</span>
-                        } else {
-                            <span class="contents full">{ contents.join(", ") }</span>
-                        }
-                    }
                     if id == ORIGINAL_VOLUME {
                         { self.volume_controls(volume) }
                     }
@@ -136,7 +133,6 @@ impl Picture<'_> {
             ReclaimPolicy::Delete => Label::SetRetain,
             ReclaimPolicy::Retain => Label::SetDelete,
         };
-        let is_unbound = matches!(volume.phase, VolumePhase::Released | VolumePhase::Available);
         html! {
             <>
                 if volume.phase != VolumePhase::Deleted {
@@ -145,7 +141,7 @@ impl Picture<'_> {
                 <div class="edits">
                     { self.button(UserAction::TogglePolicy, toggle) }
                     // The button stays after the click, so that it keeps the focus.
-                    if is_unbound {
+                    if reclaim::can_reserve(self.world) {
                         { self.button(UserAction::Reserve, Label::Reserve) }
                     }
                 </div>

@@ -1,26 +1,27 @@
 //! The diagram of one frame: the volume, the two nodes, their pods, and what the pods wait for.
 
 use super::{Click, Rollout};
-use crate::figure::Context;
-use crate::figure::motion::{Cue, Direction, Token};
-use crate::storage::{Column, Line, Script};
+use crate::figure::motion::Cue;
+use crate::figure::{Context, NewPod};
+use crate::storage::{Column, Line, Orders, Script, writer_of};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::rollout::text::Label;
 use tsunagu_lessons::rollout::{Frame, Health, PodStatus, PodView, Setup, Target};
 use tsunagu_model::cluster::WorkloadKind;
 use tsunagu_model::volume::AccessMode;
-use tsunagu_ui::components::{Button, Disk, Icon, Shape};
+use tsunagu_ui::components::{Button, File, FileDisk, Icon, Shape};
 use yew::prelude::*;
 
 /// Renders the current frame.
 pub(super) fn view(state: &Rollout, context: &Context<Click>) -> Html {
     let (frame, lang) = (state.frame(), context.lang);
     html! {
-        <div class="stages">
+        <div class="stages" data-role="result">
             { labels(state.choices.scenario.setup, lang) }
             <div class="volume">
-                <Disk volume={state.volume_label().to_owned()} empty="" />
+                <FileDisk {lang} volume={state.volume_label().to_owned()} file={file(state)} />
             </div>
+            <NewPod {lang} />
             <>{ for Target::ALL.map(|target| attachment(frame, target)) }</>
             <>{ for Target::ALL.map(|target| node(state, target, context)) }</>
             if frame.is_deadlocked {
@@ -97,13 +98,34 @@ pub(super) fn cues(state: &Rollout) -> Vec<Cue> {
     if let (Some(pod), Some(_)) = (&frame.new_pod, &frame.multi_attach) {
         script.reject(column(pod.node));
     }
-    // A Terminating pod counts only while the simulator reports that both pods can write.
-    let pods = [&frame.old_pod, &frame.new_pod].into_iter().flatten();
-    let writers = pods
-        .filter(|pod| pod.status == PodStatus::Running || frame.health == Health::TwoWriters)
-        .map(|pod| (column(pod.node), pod.name.as_str(), Token::Data));
-    script.transfer(&Vec::from_iter(writers), Direction::Backward);
+    let writers = Vec::from_iter(writers(frame).map(|pod| (column(pod.node), pod.name.as_str())));
+    script.write(&writers, writers.len());
     script.finish()
+}
+
+/// Returns the pods that can write. A Terminating pod counts only while the simulator reports that
+/// both can.
+fn writers(frame: &Frame) -> impl Iterator<Item = &PodView> {
+    let pods = [&frame.old_pod, &frame.new_pod].into_iter().flatten();
+    pods.filter(|pod| pod.status == PodStatus::Running || frame.health == Health::TwoWriters)
+}
+
+/// Returns the file, to which each pod adds a line in every frame in which it can write. Two pods
+/// share one filesystem here, so their lines alternate, but stay intact.
+fn file(state: &Rollout) -> File {
+    let mut orders = Orders::default();
+    for frame in &state.run.frames()[..=state.choices.frame] {
+        for pod in writers(frame) {
+            // The reader's own names can be too long for the disk.
+            let writer = writer_of(pod.name.as_str());
+            let short = ["old", "new"][writer.0.min(1)];
+            orders.write(
+                writer,
+                state.names.as_ref().map_or(pod.name.as_str(), |_| short),
+            );
+        }
+    }
+    orders.file()
 }
 
 fn node(state: &Rollout, target: Target, context: &Context<Click>) -> Html {
@@ -122,6 +144,7 @@ fn node(state: &Rollout, target: Target, context: &Context<Click>) -> Html {
             aria-label={target.name()}
             data-term="node"
             data-node={target.name()}
+            data-drop={target.name()}
             data-attached={frame.volume_nodes.contains(&target).to_string()}
         >
             <b>{ target.name() }</b>
@@ -141,7 +164,7 @@ fn node(state: &Rollout, target: Target, context: &Context<Click>) -> Html {
 fn pod(pod: &PodView, version: &'static str) -> Html {
     let status = pod.status.as_str();
     html! {
-        <li key={pod.name.as_str()} data-term="pod" data-pod={pod.name.to_string()} data-status={status}>
+        <li key={pod.name.as_str()} data-term="pod" data-pod={pod.name.to_string()} data-status={status} data-writer={writer_of(pod.name.as_str()).attribute()}>
             <span>
                 <Icon shape={status_shape(pod.status)} />
                 <b>{ pod.name.as_str() }</b>{ " " }{ version }

@@ -3,15 +3,17 @@
 use super::sandbox_quorum::etcd;
 use super::{Caveat, Dump, Terminal};
 use std::fmt::Write;
+use tsunagu_lessons::node_failure::unreachable;
+use tsunagu_lessons::outage::state::Scenario;
 use tsunagu_lessons::permalink::LinkError;
-use tsunagu_lessons::pv_binding::static_provisioning::Request;
 use tsunagu_lessons::volumes::{self, Scene, Session, to_cluster};
 use tsunagu_lessons::{node_failure, outage, pv_binding, reclaim, rollout};
-use tsunagu_model::Model;
-use tsunagu_model::cluster::observed::{ClaimPhase, ClusterSnapshot};
+use tsunagu_model::cluster::examples::Failure;
+use tsunagu_model::cluster::observed::{ClaimPhase, ClusterSnapshot, Volume};
 use tsunagu_model::cluster::{Command, Event, World};
 use tsunagu_model::names::Name;
 use tsunagu_model::time::{Millis, TimingCase};
+use tsunagu_model::{Model, Step};
 use tsunagu_printer::Resource::{Attachments, Claims, Nodes, Pods, Volumes};
 use tsunagu_printer::{Printer, Resource, manifest};
 
@@ -32,11 +34,12 @@ pub fn chapter(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
         Scene::Full => (&[class, claim, pod], &[Claims, Attachments, Pods]),
     };
     let observe = |cluster: &volumes::Cluster| {
-        let (world, history) = to_cluster::convert(&cluster.history);
+        let (world, history) = to_cluster::convert(cluster);
         let mut volumes = cluster.history.now().volumes();
         let is_unconfirmed = volumes.any(|volume| !volume.unconfirmed.is_empty());
-        let waiting = volumes::rejected_pod(&cluster.history).map(|_| Caveat::WaitingPod);
+        let waiting = to_cluster::implied_pod(cluster).map(|_| Caveat::WaitingPod);
         Terminal {
+            behind: csi_calls(cluster),
             caveat: is_unconfirmed.then_some(Caveat::ForceDetached).or(waiting),
             ..terminal(&world, &history, manifests, resources)
         }
@@ -67,21 +70,65 @@ pub fn chapter(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
     Ok(Some(all))
 }
 
+/// Returns the calls to the CSI driver that the last action made. A rejected step makes none.
+///
+/// Source: the CSI specification, "Volume Lifecycle".
+fn csi_calls(cluster: &volumes::Cluster) -> Vec<String> {
+    use tsunagu_model::volume::Event;
+    let world = cluster.history.now();
+    let name = |node| world.node(node).map_or("", |node| node.name.as_str());
+    let controller = |call: &str| format!("{call:<26}# Controller service");
+    let on_node = |call: &str, node| format!("{call:<26}# Node service on {}", name(node));
+    let events = Vec::from_iter(cluster.last_steps().iter().flat_map(Step::events));
+    let mut calls = Vec::new();
+    for (index, event) in events.iter().enumerate() {
+        match **event {
+            Event::Provisioned { .. } => calls.push(controller("CreateVolume")),
+            Event::VolumeDeleted { .. } => calls.push(controller("DeleteVolume")),
+            Event::Attached { .. } => calls.push(controller("ControllerPublishVolume")),
+            Event::Detached { .. } | Event::ForceDetached { .. } => {
+                calls.push(controller("ControllerUnpublishVolume"))
+            }
+            // A volume is staged once per node, and published once per pod.
+            Event::Mounted {
+                node, other_pods, ..
+            } => {
+                calls.extend((other_pods == 0).then(|| on_node("NodeStageVolume", node)));
+                calls.push(on_node("NodePublishVolume", node));
+            }
+            // An action unmounts all pods of a node at once.
+            Event::Unmounted { node, .. } => {
+                calls.push(on_node("NodeUnpublishVolume", node));
+                if !matches!(events.get(index + 1), Some(Event::Unmounted { node: next, .. }) if *next == node)
+                {
+                    calls.push(on_node("NodeUnstageVolume", node));
+                }
+            }
+            _ => {}
+        }
+    }
+    calls
+}
+
 /// The [`Observe`](super::Observe) function of [`CLUSTER`](crate::CLUSTER).
 ///
 /// # Errors
 /// If the body is not a state of the figure.
 pub fn cluster(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
-    match slug {
-        outage::state::SLUG => Ok(Some(outage(&outage::state::LessonState::parse_permalink(
-            body,
-        )?))),
-        _ => storage(slug, body),
+    match outage::state::Scene::from_slug(slug) {
+        Some(scene) => Ok(Some(outage(Scenario::after(&scene.parse_permalink(body)?)))),
+        None => storage(slug, body),
     }
 }
 
 /// Like [`cluster`], but without the figure that needs the etcd simulator.
 pub(super) fn storage(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
+    if let Some(scene) = node_failure::Scene::from_slug(slug) {
+        return Ok(Some(node_failure(scene, scene.parse_permalink(body)?)));
+    }
+    if let Some(scene) = pv_binding::Scene::from_slug(slug) {
+        return Ok(Some(pv_binding(scene, &scene.parse_permalink(body)?)));
+    }
     Ok(Some(match slug {
         rollout::SLUG => {
             let state = rollout::LessonState::parse_permalink(body)?;
@@ -89,13 +136,36 @@ pub(super) fn storage(slug: &str, body: &str) -> Result<Option<Terminal>, LinkEr
             let frame = &run.frames()[state.frame];
             terminal(&frame.world, &frame.history, &[deployment, claim], &[Pods])
         }
-        node_failure::SLUG => node_failure(node_failure::LessonState::parse_permalink(body)?),
-        pv_binding::SLUG => pv_binding(&pv_binding::parse_permalink(body)?),
+        // The cluster that the reader acted on last. Until then, both look the same.
+        unreachable::SLUG => {
+            let clicks = unreachable::parse_permalink(body)?;
+            let failure = clicks.last().map_or(Failure::Power, |click| click.0);
+            let cluster = unreachable::Cluster::after(failure, &clicks);
+            failed_node(&cluster.world, &cluster.events)
+        }
         reclaim::SLUG => {
             let mut world = reclaim::world();
             let clicks = reclaim::parse_permalink(body)?.into_iter();
             let history: Vec<Event> = clicks.flat_map(|click| click.apply(&mut world)).collect();
-            terminal(&world, &history, &[volume, claim], &[Claims, Volumes, Pods])
+            // These manifests have UIDs, which only the simulator knows.
+            let ClusterSnapshot {
+                volumes, claims, ..
+            } = Printer::new(&world, &history).snapshot().clone();
+            let bound = |volume: &Volume| {
+                let mut volumes = world.volumes();
+                volumes
+                    .find(|(_, it)| it.spec.name == volume.spec.name)?
+                    .1
+                    .claim
+            };
+            let volume = volumes.first().map(|it| manifest::volume(it, bound(it)));
+            let claim = claims
+                .last()
+                .map(|it| manifest::claim(it, reclaim::current_claim(&world)));
+            Terminal {
+                manifests: volume.into_iter().chain(claim).collect(),
+                ..terminal(&world, &history, &[], &[Claims, Volumes, Pods])
+            }
         }
         _ => return Ok(None),
     }))
@@ -103,32 +173,37 @@ pub(super) fn storage(slug: &str, body: &str) -> Result<Option<Terminal>, LinkEr
 
 /// Shows the time on the scrubber. Until the reader has guessed, that is the moment of the failure,
 /// because anything later would reveal the answer.
-fn node_failure(state: node_failure::LessonState) -> Terminal {
-    let elapsed = state.guess.map_or(Millis::ZERO, |_| state.elapsed());
-    let (world, history) = node_failure::trace::cluster_at(&state.outage, elapsed);
-    let terminal = terminal(
-        &world,
-        &history,
-        &[node, claim],
-        &[Nodes, Pods, Attachments],
-    );
+fn node_failure(scene: node_failure::Scene, state: node_failure::LessonState) -> Terminal {
+    let elapsed = Some(state.elapsed()).filter(|_| scene.reveals(state));
+    let (world, history) =
+        node_failure::trace::cluster_at(&state.outage, elapsed.unwrap_or_default());
+    let terminal = failed_node(&world, &history);
+    Terminal {
+        dump: elapsed.and(terminal.dump),
+        ..terminal
+    }
+}
+
+fn failed_node(world: &World, history: &[Event]) -> Terminal {
+    let terminal = terminal(world, history, &[node, claim], &[Nodes, Pods, Attachments]);
     let is_hidden = world
         .pods()
         .any(|(_, pod)| pod.removed && pod.process_running);
     Terminal {
-        dump: state.guess.and(terminal.dump),
         caveat: is_hidden.then_some(Caveat::ForceDetached),
         ..terminal
     }
 }
 
 /// Shows the cluster after the PVC and then its pod have been created, with a minute for the
-/// controllers to act on each. Until the first click, the PVC has only just been created.
-fn pv_binding(clicks: &[pv_binding::UserAction]) -> Terminal {
-    let request = Request::from_actions(clicks);
+/// controllers to act on each. Until the first click, the PVC has only just been created or,
+/// in a small figure, does not exist.
+fn pv_binding(scene: pv_binding::Scene, clicks: &[pv_binding::UserAction]) -> Terminal {
+    let request = scene.request(clicks);
+    let exists = scene == pv_binding::Scene::Full || !clicks.is_empty();
     let mut world = request.cluster();
     let create = |size| world.apply(&Command::CreateClaim(request.claim(size))).ok();
-    let created = request.quantity().ok().and_then(create);
+    let created = request.quantity().ok().filter(|_| exists).and_then(create);
     let runs_controllers = created.is_some() && !clicks.is_empty();
     let mut history = created.unwrap_or_default();
     if runs_controllers {
@@ -142,8 +217,8 @@ fn pv_binding(clicks: &[pv_binding::UserAction]) -> Terminal {
 
 /// Shows the moment on the scrubber. Without a leader, `kubectl` gets no response, so only etcd can
 /// be queried.
-fn outage(state: &outage::state::LessonState) -> Terminal {
-    let world = state.scenario().simulate();
+fn outage(scenario: Scenario) -> Terminal {
+    let world = scenario.simulate();
     let Some(report) = world.report() else {
         return terminal(
             &world.healthy_checkpoint().cluster,
@@ -191,8 +266,8 @@ fn terminal(
             .collect(),
         commands: tables.chain(warnings).collect(),
         dump: (!is_empty).then(|| Dump::Cluster(Box::new(printer))),
-        caveat: None,
         source: Some((world.clone(), history.to_vec())),
+        ..Terminal::default()
     }
 }
 
@@ -200,11 +275,7 @@ fn terminal(
 type Manifest = fn(&ClusterSnapshot) -> Option<String>;
 
 fn claim(cluster: &ClusterSnapshot) -> Option<String> {
-    cluster.claims.last().map(manifest::claim)
-}
-
-fn volume(cluster: &ClusterSnapshot) -> Option<String> {
-    cluster.volumes.first().map(manifest::volume)
+    cluster.claims.last().map(|it| manifest::claim(it, None))
 }
 
 /// Selects the StorageClass of the PVC or, without a PVC, the first one.

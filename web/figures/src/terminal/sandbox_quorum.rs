@@ -4,10 +4,11 @@ use super::{Caveat, Terminal};
 use crate::late_binding::warm_pool::{CLAIM, HOST_MOUNT};
 use std::fmt::Write;
 use tsunagu_lessons::late_binding::steps::GuideRun;
-use tsunagu_lessons::late_binding::warm_pool::{Setting, WarmPool};
-use tsunagu_lessons::late_binding::{self, Scenario};
+use tsunagu_lessons::late_binding::warm_pool::{Action, Setting, WarmPool};
+use tsunagu_lessons::late_binding::{self, Scenario, commands};
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::quorum;
+use tsunagu_model::quorum::DomainKind;
 use tsunagu_model::sandbox::{ContainerState, World};
 use tsunagu_printer::table;
 
@@ -20,25 +21,58 @@ const API_VERSION: &str = "extensions.agents.x-k8s.io/v1alpha1";
 pub fn sandbox_quorum(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
     const CLAIM_SLUG: &str = CLAIM.slug;
     const MOUNT_SLUG: &str = HOST_MOUNT.slug;
-    let warm_pool =
-        || WarmPool::parse_permalink(body).map(|actions| WarmPool::replay(&actions).world);
+    let warm_pool = |manifests: &[fn(&World) -> Option<String>], only| {
+        let actions = WarmPool::parse_permalink(body)?;
+        let state = WarmPool::replay(&actions);
+        // This figure opens after the claim, which is therefore not a click.
+        let is_opening = slug == MOUNT_SLUG && actions.len() == 1;
+        let behind = session_commands(&state, &actions)
+            .filter(|_| !is_opening)
+            .unwrap_or_default();
+        Ok(Terminal {
+            behind,
+            ..sandbox(&state.world, manifests, only)
+        })
+    };
     Ok(Some(match slug {
         quorum::SLUG => {
             let (plan, commands) = quorum::Plan::parse_permalink(body)?;
-            etcd(plan.replay(commands).now())
+            control_plane(plan.replay(commands).now())
+        }
+        quorum::placement::SLUG => {
+            control_plane(&quorum::placement::Layout::parse_permalink(body)?.world())
         }
         CLAIM_SLUG => Terminal {
             caveat: None,
-            ..sandbox(&warm_pool()?, &[pool, claim], None)
+            ..warm_pool(&[pool, claim], None)?
         },
-        MOUNT_SLUG => sandbox(&warm_pool()?, &[pod], Some("warm-1")),
-        WarmPool::SLUG => sandbox(&warm_pool()?, &[template], None),
+        MOUNT_SLUG => warm_pool(&[pod], Some("warm-1"))?,
+        WarmPool::SLUG => warm_pool(&[template], None)?,
         late_binding::SLUG => {
             let run = GuideRun::replay(&GuideRun::parse_permalink(body)?);
             sandbox(run.final_state(), &[claim, pod], None)
         }
         _ => return Ok(None),
     }))
+}
+
+/// Returns the commands of the last action, if it was a step that succeeded.
+fn session_commands(state: &WarmPool, actions: &[Action]) -> Option<Vec<String>> {
+    let (&Action::Perform(step), earlier) =
+        actions.split_last().filter(|_| state.rejection.is_none())?
+    else {
+        return None;
+    };
+    // After a pause, only the state before it has the names.
+    let before = WarmPool::replay(earlier);
+    let session = [state, &before].into_iter().find(|it| it.pod().is_some())?;
+    let claim = &session.world.claims()[session.claim()?.index()].spec.name;
+    let pod = session.world.pod_name(session.pod()?);
+    let commands = step
+        .stages(state.pause_unmounted)
+        .iter()
+        .filter_map(|&stage| commands::command(stage, claim.as_str(), pod.as_str()));
+    Some(commands.map(|(_, command)| command).collect())
 }
 
 /// Returns these manifests, all pods or `only` one, and the nodes if one is cordoned.
@@ -163,6 +197,56 @@ fn template(world: &World) -> Option<String> {
         header(API_VERSION, "SandboxTemplate", "agent", false),
         is_on(Setting::ForceShared)
     ))
+}
+
+/// Renders the nodes, which say nothing about failure domains, next to the members, whose addresses
+/// do: `10.SITE.HOST.N`. Without a leader, neither list can be read.
+fn control_plane(world: &tsunagu_model::quorum::World) -> Terminal {
+    let mut terminal = etcd(world);
+    let (placement, Some(leader)) = (world.placement(), world.leader()) else {
+        return terminal;
+    };
+    let connected = world.reachability().reachable_from(leader);
+    let (mut nodes, mut members) = (Vec::new(), String::new());
+    for (id, member) in placement
+        .current_members()
+        .iter()
+        .filter_map(|id| Some((id, placement.member(id)?)))
+    {
+        let number = |kind| {
+            let mut domains = placement.domains_of_kind(kind).iter();
+            domains
+                .position(|it| member.dependencies.requires(it))
+                .map_or(1, |index| index + 1)
+        };
+        let (name, index) = (&member.name, id.index() + 1);
+        let url = format!(
+            "https://10.{}.{}.{}",
+            number(DomainKind::Site),
+            number(DomainKind::Host),
+            10 + index
+        );
+        let is_learner = placement.learners().contains(id);
+        let _ = writeln!(
+            members,
+            "{index:x}, started, {name}, {url}:2380, {url}:2379, {is_learner}"
+        );
+        let status = if id == leader || connected.contains(id) {
+            "Ready"
+        } else {
+            "NotReady"
+        };
+        nodes.push([name, status, "control-plane"].map(String::from));
+    }
+    let nodes = table(&["NAME", "STATUS", "ROLES"], nodes, "   ");
+    terminal.commands.splice(
+        ..0,
+        [
+            ("kubectl get nodes".to_owned(), nodes),
+            ("etcdctl member list".to_owned(), members),
+        ],
+    );
+    terminal
 }
 
 /// Renders `etcdctl endpoint status`. The command lists each member's address instead of using

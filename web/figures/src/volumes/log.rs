@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
-use tsunagu_lessons::volumes::{History, Session, text as messages};
+use tsunagu_lessons::volumes::{History, Scene, Session, text as messages};
 use tsunagu_model::Step;
 use tsunagu_model::volume::World;
 use tsunagu_ui::components::{Log, LogLine};
@@ -38,12 +38,17 @@ pub(super) fn EventLog(props: &EventLogProps) -> Html {
 #[hook]
 fn use_log(timeline: &History, lang: Lang) -> Vec<LogLine> {
     let world = timeline.now();
+    let words = |text| AttrValue::from(messages::in_words_of(Scene::Full, text, lang));
     // The line for the initial state, and the cache of formatted steps. Both are reset when the
     // initial state or the language changes.
     let memo = use_memo((timeline.start().clone(), lang), |(initial_state, lang)| {
         let line = LogLine {
             step: 0,
-            text: messages::events(world, &initial_state.initial_events(), *lang).into(),
+            text: words(messages::events(
+                world,
+                &initial_state.initial_events(),
+                *lang,
+            )),
             outcome: "ok",
         };
         (
@@ -71,7 +76,7 @@ fn use_log(timeline: &History, lang: Lang) -> Vec<LogLine> {
     for (step, number) in steps().skip(unchanged) {
         let line = LogLine {
             step: number,
-            text: messages::log_line(world, step, lang).into(),
+            text: words(messages::log_line(world, step, lang)),
             outcome: step.slug(),
         };
         cache.push_back((step.clone(), line));

@@ -1,59 +1,52 @@
 //! Turns the events of the last action into motion.
 
-use super::picture::{column_of, pods};
-use super::volume_of;
-use crate::figure::motion::{Cue, Direction, Token};
+use super::picture::column_of;
+use crate::figure::motion::Cue;
 use crate::storage::Script;
 use tsunagu_i18n::Lang;
+use tsunagu_lessons::volumes::Cluster;
 use tsunagu_lessons::volumes::text as messages;
-use tsunagu_lessons::volumes::{Cluster, NODE_A, NODE_B, Scene};
 use tsunagu_model::Step;
 use tsunagu_model::volume::{AccessMode, Event};
-use tsunagu_ui::components::{MAX_VISIBLE_PODS, PodState};
 
-/// Returns the cues for the last action in a cluster, followed by the I/O of its pods.
-pub(super) fn cues(scene: Scene, cluster: &Cluster) -> Vec<Cue> {
+/// Returns the cues for the last action in a cluster.
+pub(super) fn cues(cluster: &Cluster) -> Vec<Cue> {
     let binding = cluster.settings.binding.as_str();
     let mut script = Script::new(format!("[data-binding={binding}]"));
-    for step in cluster.last_steps() {
-        if let Some((node, _)) = messages::refusal(cluster.history.now(), step, Lang::En) {
-            script.reject(column_of(scene, node));
-        }
-        for event in step.events() {
-            match event {
-                Event::Provisioned { .. } => script.provision(),
-                Event::Attached { node, .. } => script.attach(column_of(scene, *node)),
-                Event::Mounted { pod, .. } => script.appear(&format!("[data-pod='{pod}']")),
-                Event::Detached { node, .. } | Event::ForceDetached { node, .. } => {
-                    script.detach(column_of(scene, *node));
-                }
-                _ => {}
+    let column = |node| column_of(cluster.scene, node);
+    let mut mounted = Vec::new();
+    let mut lines = 0;
+    for event in cluster.last_steps().iter().flat_map(Step::events) {
+        match event {
+            Event::Provisioned { .. } => script.provision(),
+            Event::Attached { node, .. } => script.attach(column(*node)),
+            Event::Detached { node, .. } | Event::ForceDetached { node, .. } => {
+                script.detach(column(*node));
             }
+            Event::Mounted { node, pod, .. } => {
+                script.start(pod.as_str());
+                mounted.push((column(*node), pod.as_str()));
+                lines += 1;
+            }
+            Event::ConcurrentWritersPossible { .. } => {
+                let unconfirmed = cluster.volume().into_iter().flat_map(|it| &it.unconfirmed);
+                mounted.extend(unconfirmed.map(|old| (column(old.node), old.pod.as_str())));
+                lines += 1;
+            }
+            _ => {}
         }
+    }
+    match mounted[..] {
+        [(node, pod)] if cluster.settings.mode == AccessMode::ReadOnlyMany => {
+            script.read(node, pod)
+        }
+        _ => script.write(&mounted, lines),
     }
 
-    let Some(volume) = volume_of(cluster) else {
-        return script.finish();
-    };
-    let visible = [NODE_A, NODE_B].map(|node| (column_of(scene, node), pods(volume, node)));
-    let mut users = Vec::new();
-    for (column, pods) in &visible {
-        for pod in pods.iter().take(MAX_VISIBLE_PODS) {
-            let token = match pod.state {
-                PodState::Unconfirmed => Token::StaleData,
-                _ => Token::Data,
-            };
-            users.push((*column, pod.name.as_str(), token));
-        }
-    }
-    let direction = match volume.mode {
-        AccessMode::ReadOnlyMany => Direction::Forward,
-        _ => Direction::Backward,
-    };
-    script.transfer(&users, direction);
-    let mut events = cluster.last_steps().iter().flat_map(Step::events);
-    if events.any(|event| matches!(event, Event::ConcurrentWritersPossible { .. })) {
-        script.appear(".damage");
+    let rejection = cluster.last_steps().last().and_then(Step::rejection);
+    let refusal = rejection.and_then(|it| messages::refusal(cluster.history.now(), it, Lang::En));
+    if let Some(refusal) = refusal.filter(|refusal| refusal.is_attach) {
+        script.reject(column(refusal.node));
     }
     script.finish()
 }

@@ -1,17 +1,16 @@
 //! The diagram of the three stages: the provisioned volume, the nodes that it is attached to, and
 //! the pods that mount it.
 
-use super::{Click, volume_of};
-use crate::figure::Context;
-use crate::storage::{Column, Line};
+use super::Click;
+use crate::figure::{Context, NewPod};
+use crate::storage::{Column, Line, Orders, writer_of};
 use tsunagu_i18n::Lang;
-use tsunagu_lessons::volumes::text::{self as messages, Label};
-use tsunagu_lessons::volumes::{
-    Cluster, NODE_A, NODE_B, Scene, Session, UserAction, latest_claim, rejected_pod,
-};
+use tsunagu_lessons::volumes::text::{self as messages, Label, in_words_of};
+use tsunagu_lessons::volumes::{Cluster, NODE_A, NODE_B, Scene, Session, UserAction, latest_claim};
+use tsunagu_model::Step;
 use tsunagu_model::names::{Name, NodeId};
-use tsunagu_model::volume::{Rule, Volume};
-use tsunagu_ui::components::{Button, Disk, Icon, PodPicture, PodState, Pods, Shape};
+use tsunagu_model::volume::{AccessMode, Event};
+use tsunagu_ui::components::{Button, File, FileDisk, PodPicture, PodState, Pods};
 use yew::prelude::*;
 
 /// The state to draw, with the controls of its scene.
@@ -34,7 +33,7 @@ impl Picture<'_> {
         let clusters = self.session.clusters().iter();
         html! {
             <>
-                <div class="side-by-side">{ for clusters.map(|cluster| self.cluster(cluster)) }</div>
+                <div class="side-by-side" data-role="result">{ for clusters.map(|cluster| self.cluster(cluster)) }</div>
                 <div class="actions">{ for self.buttons(None) }</div>
             </>
         }
@@ -48,7 +47,7 @@ impl Picture<'_> {
             Scene::AttachMount => &[NODE_A],
             _ => &[NODE_A, NODE_B],
         };
-        let volume = volume_of(cluster);
+        let volume = cluster.volume();
         let zone_of = |node| world.node(node)?.zone.as_ref();
         let volume_zone = volume.and_then(|volume| volume.zone.as_ref());
         let volume_column = nodes
@@ -68,19 +67,19 @@ impl Picture<'_> {
                 { self.claim(cluster) }
                 <>{ for zones }</>
                 <div class={classes!("volume", volume_column.class())}>
-                    <Disk
+                    <FileDisk
+                        {lang}
                         volume={volume.map(|volume| volume.name.to_string())}
-                        empty={Label::NoVolume.text(lang)}
+                        absent={Label::NoVolume.text(lang)}
+                        file={file(cluster)}
                     />
-                    if cluster.is_damaged() {
-                        <svg class="damage crack" viewBox="0 0 128 66" aria-hidden="true">
-                            <path d="M96 6l-9 13 11 8-12 12 7 7-5 11" />
-                        </svg>
-                    }
-                    if volume.is_some_and(Volume::may_have_concurrent_writers) {
-                        <span class="damage">{ Label::TwoWriters.text(lang) }</span>
-                    }
                 </div>
+                if matches!(scene, Scene::Sharing | Scene::Moving) {
+                    <NewPod {lang} />
+                } else if scene == Scene::Zones {
+                    // These pods wait for the scheduler, so they have no node.
+                    <Pods {lang} pods={Vec::from_iter(waiting_pods(cluster, NODE_B))} attached=false />
+                }
                 <>{ for nodes.iter().map(|&node| self.line(cluster, node, volume_column)) }</>
                 <>{ for nodes.iter().filter_map(|&node| self.node(cluster, node)) }</>
             </div>
@@ -114,80 +113,72 @@ impl Picture<'_> {
                     <span class="absent" data-term="pvc">{ Label::NoClaim.text(lang) }</span>
                 }
                 if scene == Scene::Full {
-                    { " → " }<span data-role="badge">{ messages::badge(world, id, lang) }</span>
+                    { " → " }<span data-role="badge">{ in_words_of(scene, messages::badge(world, id, lang), lang) }</span>
                 }
             </p>
         }
     }
 
     fn line(&self, cluster: &Cluster, node: NodeId, from: Column) -> Html {
-        let (world, step) = (cluster.history.now(), cluster.history.last());
-        let refusal = step.and_then(|step| messages::refusal(world, step, self.context.lang));
-        let refusal = refusal.filter(|&(at, _)| at == node).map(|(_, text)| text);
-        let rule = step.and_then(|step| Some(step.rejection()?.rule()));
-        let state = match volume_of(cluster) {
+        let (world, lang) = (cluster.history.now(), self.context.lang);
+        let rejection = cluster.history.last().and_then(Step::rejection).cloned();
+        // What a pod waits for stays in the picture for as long as the pod does.
+        let obstacle = waiting_pods(cluster, node)
+            .next()
+            .and_then(|_| cluster.obstacle(node));
+        let refusal = (rejection.iter().chain(&obstacle))
+            .filter_map(|rejection| messages::refusal(world, rejection, lang))
+            .find(|refusal| refusal.node == node && cluster.scene != Scene::Zones);
+        let state = match cluster.volume() {
             Some(volume) if volume.attachment_on(node).is_some() => Some("attached"),
-            _ if refusal.is_some() && rule != Some(Rule::NotAttachedToNode) => Some("blocked"),
-            Some(volume) if !pods(volume, node).is_empty() => Some("stale"),
+            _ if refusal.as_ref().is_some_and(|it| it.is_attach) => Some("blocked"),
+            Some(volume) if volume.unconfirmed.iter().any(|it| it.node == node) => Some("stale"),
             _ => None,
         };
-        let to = column_of(self.session.scene(), node);
         Line {
             from,
-            to,
+            to: column_of(cluster.scene, node),
             state,
-            refusal,
+            refusal: refusal.map(|it| in_words_of(cluster.scene, it.text, lang)),
         }
         .render()
     }
 
     fn node(&self, cluster: &Cluster, id: NodeId) -> Option<Html> {
+        let (scene, lang) = (cluster.scene, self.context.lang);
         let node = cluster.history.now().node(id)?;
-        let volume = volume_of(cluster);
-        let attached = volume.is_some_and(|volume| volume.attachment_on(id).is_some());
-        let mut pods = volume.map(|volume| pods(volume, id)).unwrap_or_default();
-        pods.extend(self.waiting_pod(cluster, id));
+        let attached = cluster
+            .volume()
+            .is_some_and(|it| it.attachment_on(id).is_some());
         // An attach belongs to the node, and everything else to its pods.
         let mut buttons = self.buttons(Some(id));
-        let has_attach = self
-            .session
-            .scene()
+        let attach = scene
             .controls()
-            .contains(&UserAction::Attach(id));
-        let attach = has_attach.then(|| buttons.next());
+            .contains(&UserAction::Attach(id))
+            .then(|| buttons.next());
+        let accepts_pods = scene.controls().contains(&UserAction::StartPod(id));
         Some(html! {
             <section
                 key={node.name.as_str()}
-                class={classes!("node", column_of(self.session.scene(), id).class())}
+                class={classes!("node", column_of(scene, id).class())}
                 role="group"
                 aria-label={node.name.to_string()}
                 data-term="node"
                 data-node={node.name.to_string()}
                 data-attached={attached.to_string()}
+                data-drop={accepts_pods.then(|| node.name.to_string())}
                 data-zone={node.zone.as_ref().map(ToString::to_string)}
             >
                 <header>
                     <b>{ node.name.as_str() }</b>
-                    if attached {
-                        <Icon shape={Shape::Check} />
+                    if (scene, id) == (Scene::Zones, NODE_A) {
+                        <em>{ Label::Full.text(lang) }</em>
                     }
                 </header>
                 { attach.flatten() }
-                <Pods lang={self.context.lang} {pods} {attached} />
-                <>{ for buttons }</>
+                <Pods {lang} pods={pods(cluster, id)} {attached} />
+                <div class="actions">{ for buttons }</div>
             </section>
-        })
-    }
-
-    /// Returns the pod that waits on a node for the volume to be attached. As in the chapter, its
-    /// demo draws only pods that mount the volume.
-    fn waiting_pod(&self, cluster: &Cluster, id: NodeId) -> Option<PodPicture> {
-        let (node, name) = rejected_pod(&cluster.history)?;
-        let rule = cluster.history.last()?.rejection()?.rule();
-        let is_waiting = matches!(rule, Rule::AttachedElsewhere | Rule::NotAttachedToNode);
-        (node == id && is_waiting && self.session.scene() != Scene::Full).then(|| PodPicture {
-            name: name.to_string(),
-            state: PodState::Waiting,
         })
     }
 
@@ -197,9 +188,10 @@ impl Picture<'_> {
         let is_here = move |action: &&UserAction| match **action {
             // One button acts on both clusters.
             _ if scene == Scene::Zones => node.is_none(),
-            UserAction::Attach(id) | UserAction::Mount(id) | UserAction::StartPod(id) => {
-                node == Some(id)
-            }
+            UserAction::Attach(id)
+            | UserAction::Mount(id)
+            | UserAction::StartPod(id)
+            | UserAction::StopPods(id) => node == Some(id),
             _ => node.is_none(),
         };
         scene.controls().iter().filter(is_here).map(move |&action| {
@@ -262,6 +254,7 @@ fn ActionButton(props: &ActionButtonProps) -> Html {
         UserAction::CreateClaim => "create-claim",
         UserAction::ClearClaimRef => "clear-claim-ref",
         UserAction::StartPod(_) => "start-pod",
+        UserAction::StopPods(_) => "stop-pods",
     };
     html! {
         <Button {action} suggested={props.suggested} onclick={props.onclick.reform(move |()| click)}>
@@ -270,25 +263,56 @@ fn ActionButton(props: &ActionButtonProps) -> Html {
     }
 }
 
-/// Returns the pods on a node that mount the volume, and those whose termination is unconfirmed.
-pub(super) fn pods(volume: &Volume, node: NodeId) -> Vec<PodPicture> {
-    let mounted = volume
-        .attachment_on(node)
-        .into_iter()
-        .flat_map(|attachment| &attachment.pods);
-    let unconfirmed = volume
-        .unconfirmed
-        .iter()
-        .filter(|entry| entry.node == node)
-        .map(|entry| &entry.pod);
-    let pod = |state| {
-        move |name: &Name| PodPicture {
-            name: name.to_string(),
-            state,
+/// Returns the pods on a node: those that mount the volume, those whose termination is
+/// unconfirmed, and those that wait.
+fn pods(cluster: &Cluster, node: NodeId) -> Vec<PodPicture> {
+    let mut pods = Vec::new();
+    if let Some(volume) = cluster.volume() {
+        let mounted = volume
+            .attachment_on(node)
+            .into_iter()
+            .flat_map(|it| &it.pods);
+        pods.extend(mounted.map(|name| pod(name, PodState::Using)));
+        let unconfirmed = volume.unconfirmed.iter().filter(|it| it.node == node);
+        pods.extend(unconfirmed.map(|it| pod(&it.pod, PodState::Unconfirmed)));
+    }
+    pods.extend(waiting_pods(cluster, node).filter(|_| cluster.scene != Scene::Zones));
+    pods
+}
+
+fn waiting_pods(cluster: &Cluster, node: NodeId) -> impl Iterator<Item = PodPicture> {
+    let waiting = cluster.waiting.iter().filter(move |it| it.node == node);
+    waiting.map(|it| pod(&it.pod, PodState::Waiting))
+}
+
+fn pod(name: &Name, state: PodState) -> PodPicture {
+    PodPicture {
+        name: name.to_string(),
+        state,
+        writer: Some(writer_of(name.as_str())),
+    }
+}
+
+/// Returns the file on the volume. Each pod writes one line when it mounts the volume, and a pod
+/// that was force detached is drawn as if it never stopped.
+fn file(cluster: &Cluster) -> File {
+    let mut orders = Orders::default();
+    let mut unconfirmed = "";
+    let mut events = cluster.history.events().peekable();
+    while let Some(event) = events.next() {
+        match event {
+            Event::PodUnconfirmed { pod, .. } => unconfirmed = pod.as_str(),
+            Event::Mounted { pod, .. } if cluster.settings.mode != AccessMode::ReadOnlyMany => {
+                let pod = pod.as_str();
+                match events.peek() {
+                    Some(Event::ConcurrentWritersPossible { .. }) => {
+                        orders.collide([unconfirmed, pod].map(|pod| (writer_of(pod), pod)));
+                    }
+                    _ => orders.write(writer_of(pod), pod),
+                }
+            }
+            _ => {}
         }
-    };
-    mounted
-        .map(pod(PodState::Using))
-        .chain(unconfirmed.map(pod(PodState::Unconfirmed)))
-        .collect()
+    }
+    orders.file()
 }

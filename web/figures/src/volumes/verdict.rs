@@ -3,24 +3,24 @@
 use super::settings::changed_label;
 use crate::figure::verdict_view;
 use tsunagu_i18n::Lang;
+use tsunagu_i18n::template::Punctuation;
 use tsunagu_lessons::Verdict;
-use tsunagu_lessons::volumes::text::{self as messages, Comparison};
-use tsunagu_lessons::volumes::{Cluster, Session, latest_claim};
+use tsunagu_lessons::volumes::text::{self as messages, Comparison, cluster_verdict, in_words_of};
+use tsunagu_lessons::volumes::{Cluster, Session};
 use tsunagu_model::Step;
-use tsunagu_model::volume::Command;
+use tsunagu_model::volume::{AccessMode, Command};
 use yew::prelude::*;
 
 /// Renders the result of the last click. `before_change` is the previous state, if that click
 /// changed a setting.
 pub(super) fn view(session: &Session, before_change: Option<&Session>, lang: Lang) -> Html {
+    let last = session.actions().last().copied();
     match (session.clusters(), before_change) {
-        ([cluster], Some(before)) if !session.actions().is_empty() => {
-            change_view(before.cluster(), cluster, lang)
-        }
-        ([cluster], _) => verdict_view(step_verdict(cluster, lang), is_rejected(cluster)),
+        ([cluster], Some(before)) if last.is_some() => change_view(before.cluster(), cluster, lang),
+        ([cluster], _) => verdict_view(cluster_verdict(cluster, last, lang), is_rejected(cluster)),
         (clusters, _) => {
             let verdicts = clusters.iter().map(|cluster| {
-                let Verdict { tone, summary, .. } = step_verdict(cluster, lang);
+                let Verdict { tone, summary, .. } = cluster_verdict(cluster, last, lang);
                 let verdict = Verdict {
                     tone,
                     summary: cluster.settings.binding.as_str().into(),
@@ -31,11 +31,6 @@ pub(super) fn view(session: &Session, before_change: Option<&Session>, lang: Lan
             html! { <div class="side-by-side">{ for verdicts }</div> }
         }
     }
-}
-
-fn step_verdict(cluster: &Cluster, lang: Lang) -> Verdict {
-    let world = cluster.history.now();
-    messages::step_verdict(world, latest_claim(world), cluster.history.last(), lang)
 }
 
 fn is_rejected(cluster: &Cluster) -> bool {
@@ -56,19 +51,26 @@ fn change_view(before: &Cluster, cluster: &Cluster, lang: Lang) -> Html {
         None if settings.zones && before.settings.binding != settings.binding => {
             Comparison::SameZone
         }
-        None => Comparison::Same,
+        None => match cluster.history.last() {
+            Some(step) if is_rejected(cluster) => Comparison::StillRejected(step),
+            _ => Comparison::Same,
+        },
     };
     let setting = changed_label(before.settings, settings, lang);
 
     // The summary may refer to an earlier step whose outcome changed with the new setting. The
     // reason describes the current state, so that it matches the diagram.
-    let status = messages::verdict(world, latest_claim(world), lang);
+    let status = cluster_verdict(cluster, None, lang);
+    let summary = messages::comparison(world, &comparison, setting, lang);
+    // With this mode, the reason also says that the storage had to change too.
+    let is_file_storage = settings.mode == AccessMode::ReadWriteMany && !is_rejected(cluster);
     let verdict = Verdict {
         tone: status.tone,
-        summary: messages::comparison(world, &comparison, setting, lang),
-        reason: match cluster.history.last().and_then(Step::rejection) {
-            Some(rejection) => messages::rejection(world, rejection, lang),
-            None => status.summary,
+        summary: in_words_of(cluster.scene, summary, lang),
+        reason: if is_file_storage {
+            [status.summary, status.reason].join(Punctuation::Space.text(lang))
+        } else {
+            status.summary
         },
     };
     let is_now_rejected = changed.is_some_and(|(_, step)| step.outcome.is_err());

@@ -29,14 +29,17 @@ pub(super) fn front(root: &str, lang: Lang) -> Html {
                     </p>
                 </div>
             </div>
-            { lesson_list(root, None, lang) }
+            { lesson_list(root, lang) }
             { playground_card(root, false, lang) }
             { diagnosis_card(root, lang) }
+            <a class="next-lesson" href={format!("{root}{}", paths::error("index", lang))}>
+                <strong>{ SiteText::ReferenceTitle.text(lang) }{ " →" }</strong>
+            </a>
         </>
     }
 }
 
-/// Renders the lesson with this index, followed by the list of all lessons.
+/// Renders the lesson with this index.
 pub(super) fn lesson(index: usize, lang: Lang) -> Html {
     let lesson = &LESSONS[index];
     let storage = [
@@ -54,34 +57,31 @@ pub(super) fn lesson(index: usize, lang: Lang) -> Html {
         &[("number", &number), ("count", &count)],
     );
     html! {
-        <>
-            <article class="article">
-                <p class="position">{ position }</p>
-                { heading(lesson.title(lang)) }
-                { body }
-                if is_storage || index + 1 == LESSONS.len() {
-                    { playground_card(TO_ROOT, is_storage, lang) }
-                }
-                if let Some(next) = LESSONS.get(index + 1) {
-                    <a class="next-lesson" href={format!("{TO_ROOT}{}", paths::lesson(next.slug, lang))}>
-                        <small>{ SiteText::NextLesson.text(lang) }</small>
-                        <strong>{ next.title(lang) }{ " →" }</strong>
-                        <span>{ next.question.text(lang) }</span>
+        <article class="article">
+            <p class="position">{ position }</p>
+            { heading(lesson.title(lang)) }
+            { body }
+            if is_storage || index + 1 == LESSONS.len() {
+                { playground_card(TO_ROOT, is_storage, lang) }
+            }
+            if let Some(next) = LESSONS.get(index + 1) {
+                <a class="next-lesson" href={format!("{TO_ROOT}{}", paths::lesson(next.slug, lang))}>
+                    <small>{ SiteText::NextLesson.text(lang) }</small>
+                    <strong>{ next.title(lang) }{ " →" }</strong>
+                    <span>{ next.question.text(lang) }</span>
+                </a>
+            } else {
+                { diagnosis_card(TO_ROOT, lang) }
+            }
+            <div class="reference">
+                { reference }
+                <p>
+                    <a href={format!("{TO_ROOT}{}#{}", paths::rules(lang), lesson.slug)}>
+                        { SiteText::Rules.text(lang) }
                     </a>
-                } else {
-                    { diagnosis_card(TO_ROOT, lang) }
-                }
-                <div class="reference">
-                    { reference }
-                    <p>
-                        <a href={format!("{TO_ROOT}{}#{}", paths::rules(lang), lesson.slug)}>
-                            { SiteText::Rules.text(lang) }
-                        </a>
-                    </p>
-                </div>
-            </article>
-            { lesson_list(TO_ROOT, Some(index), lang) }
-        </>
+                </p>
+            </div>
+        </article>
     }
 }
 
@@ -128,13 +128,10 @@ fn heading(title: &'static str) -> Html {
     html! { <h1>{ &title[..start] }<span>{ &title[start..end] }</span>{ &title[end..] }</h1> }
 }
 
-fn lesson_list(root: &str, current: Option<usize>, lang: Lang) -> Html {
+fn lesson_list(root: &str, lang: Lang) -> Html {
     let card = |(index, lesson): (usize, &Lesson)| {
         html! {
-            <a
-                href={format!("{root}{}", paths::lesson(lesson.slug, lang))}
-                aria-current={(current == Some(index)).then_some("page")}
-            >
+            <a href={format!("{root}{}", paths::lesson(lesson.slug, lang))}>
                 { Html::from_html_unchecked(lesson.thumbnail.into()) }
                 <strong>{ format!("{}. {}", index + 1, lesson.title(lang)) }</strong>
                 <span>{ lesson.question.text(lang) }</span>

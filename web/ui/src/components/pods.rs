@@ -1,5 +1,6 @@
 //! The list of pods that use a disk.
 
+use super::file_disk::Writer;
 use super::icon::{Icon, Shape};
 use crate::Label;
 use tsunagu_i18n::Lang;
@@ -15,6 +16,8 @@ pub struct PodPicture {
     pub name: String,
     /// How the pod relates to the disk.
     pub state: PodState,
+    /// The color of its lines on a [`FileDisk`](super::FileDisk), if the figure has one.
+    pub writer: Option<Writer>,
 }
 
 /// How a pod relates to a disk.
@@ -65,6 +68,7 @@ pub fn Pods(
                 class={classes!(class, (index >= MAX_VISIBLE_PODS).then_some("visually-hidden"))}
                 data-term="pod"
                 data-pod={pod.name.clone()}
+                data-writer={pod.writer.map(Writer::attribute)}
                 data-unconfirmed={(pod.state == PodState::Unconfirmed).then_some("")}
             >
                 <Icon {shape} />{ &pod.name }

@@ -3,7 +3,7 @@
 use crate::text::PageText;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::outage::Example;
-use tsunagu_lessons::outage::state::{LessonState, UserAction};
+use tsunagu_lessons::outage::state::{Scene, UserAction};
 use yew::prelude::*;
 
 pub(super) const EXAMPLES: [(PageText, &str); 8] = [
@@ -58,11 +58,10 @@ pub(super) fn Examples(ExamplesProps { lang, onchoose }: &ExamplesProps) -> Html
 
 /// Returns the site outage example. Unlike the others, it is output of the `outage` simulation.
 fn site_outage() -> String {
-    let state = LessonState {
-        example: Example::ThreeSites,
-        actions: vec![UserAction::ToggleFailure("site-a")],
-    };
-    let code = state.permalink();
+    let code = Scene::Full.permalink(&[
+        UserAction::SelectExample(Example::ThreeSites),
+        UserAction::ToggleFailure("site-a"),
+    ]);
     tsunagu_figures::terminal::observe(&code)
         .ok()
         .and_then(|terminal| terminal?.dump())

@@ -157,6 +157,7 @@ async fn play_frames(times: Vec<u64>, time: UseStateSetter<u64>, scrubbed: Rc<Re
 /// Converts a pod of a diagnosis for the [`Pods`](components::Pods) component.
 fn pod_picture(pod: &PodPicture) -> components::PodPicture {
     components::PodPicture {
+        writer: None,
         name: pod.name.clone(),
         state: match pod.state {
             PodState::Using => components::PodState::Using,
@@ -183,6 +184,7 @@ fn node_card(node: &NodePicture, index: usize, picture: &Picture, lang: Lang) ->
         .pods
         .iter()
         .map(|pod| components::PodPicture {
+            writer: None,
             name: name_or(&pod.name, "Pod"),
             ..pod_picture(pod)
         })

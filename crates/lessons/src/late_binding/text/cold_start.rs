@@ -63,7 +63,7 @@ texts! {
 
 texts! {
     /// The hint that suggests each option.
-    enum Hint {
+    enum Question {
         ExistingVolume: "起動済みの Pod を使うと、どれだけ速い？", "How much time does an already running pod save?";
         NewVolume: "ボリュームをこれから作る場合は？", "What if the volume does not exist yet?";
         CachedImage: "ノードにイメージがあれば、差はなくなる？", "Does a cached image close the gap?";
@@ -77,6 +77,18 @@ texts! {
         Milliseconds: "ミリ秒", "ms";
         Seconds: "秒", "s";
     }
+}
+
+/// Returns the question that a race under these conditions answers.
+#[must_use]
+pub fn question(conditions: Conditions, lang: Lang) -> &'static str {
+    let question = match conditions {
+        Conditions::ExistingVolume => Question::ExistingVolume,
+        Conditions::NewVolume => Question::NewVolume,
+        Conditions::CachedImage => Question::CachedImage,
+        Conditions::EmptyPool => Question::EmptyPool,
+    };
+    question.text(lang)
 }
 
 /// Returns the label of the option that selects these conditions.
@@ -117,7 +129,7 @@ fn duration_with_units(Millis(millis): Millis, milliseconds: &str, seconds: &str
 /// Returns the captions that compare a cold and a warm start. `next` is the option that the hint
 /// suggests selecting.
 #[must_use]
-pub fn captions(race: &Race, next: Option<Conditions>, lang: Lang) -> Captions {
+pub fn captions(race: &Race, lang: Lang) -> Captions {
     let reason = match race.conditions {
         _ if !race.is_started => Text::Legend,
         Conditions::ExistingVolume => Text::ExistingVolume,
@@ -134,19 +146,12 @@ pub fn captions(race: &Race, next: Option<Conditions>, lang: Lang) -> Captions {
     };
     let [cold, warm] = [&race.cold, &race.warm]
         .map(|phases| duration_in_sentence(latency::total(phases).typical, lang));
-    let hint = next.map(|next| match next {
-        Conditions::ExistingVolume => Hint::ExistingVolume,
-        Conditions::NewVolume => Hint::NewVolume,
-        Conditions::CachedImage => Hint::CachedImage,
-        Conditions::EmptyPool => Hint::EmptyPool,
-    });
     Captions {
         verdict: Verdict {
             tone,
             summary: fill(summary.text(lang), &[("cold", &cold), ("warm", &warm)]),
             reason: reason.text(lang).to_owned(),
         },
-        hint: hint.map(|hint| hint.text(lang).to_owned()),
         takeaway: Text::Takeaway.text(lang),
     }
 }

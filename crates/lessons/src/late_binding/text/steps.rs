@@ -109,12 +109,11 @@ texts! {
 
 texts! {
     /// The hint that suggests toggling each switch.
-    enum Hint {
+    enum Question {
         Unmount: "アンマウントを省いても、ファイルは残る？", "Would the files survive without the unmount?";
         StopAgent: "エージェントを止めずにアンマウントしたら？", "Can you unmount without stopping the agent?";
         PodFinalizer: "Pod のファイナライザーは、ファイルを守っている？", "Does the pod finalizer protect the files?";
         Drain: "手順をすべて守れば、drain されても安全？", "With no step skipped, is a drain safe?";
-        Restore: "「{stage}」を元に戻すと？", "What changes if you switch “{stage}” back?";
     }
 }
 
@@ -178,10 +177,9 @@ pub fn narration(run: &GuideRun, frame: &Frame, lang: Lang) -> String {
 
 /// Returns the captions of a run. `next` is the deviation that the hint suggests toggling.
 #[must_use]
-pub fn captions(run: &GuideRun, next: Option<Deviation>, lang: Lang) -> Captions {
+pub fn captions(run: &GuideRun, lang: Lang) -> Captions {
     Captions {
         verdict: verdict(run, lang),
-        hint: next.map(|deviation| hint(run, deviation, lang)),
         takeaway: Reason::Takeaway.text(lang),
     }
 }
@@ -225,20 +223,16 @@ fn verdict(run: &GuideRun, lang: Lang) -> Verdict {
     }
 }
 
-fn hint(run: &GuideRun, deviation: Deviation, lang: Lang) -> String {
-    let hint = match deviation {
-        _ if run.deviations.contains(&deviation) => Hint::Restore,
-        Deviation::Skip(GuideStep::StopAgent) => Hint::StopAgent,
-        Deviation::Skip(GuideStep::PodFinalizer) => Hint::PodFinalizer,
-        // The only other step that the guided tour suggests skipping is the unmount.
-        Deviation::Skip(_) => Hint::Unmount,
-        Deviation::Drain => Hint::Drain,
+/// Returns the question that one of the figure's discoveries answers.
+#[must_use]
+pub fn question(deviation: Deviation, lang: Lang) -> &'static str {
+    let question = match deviation {
+        Deviation::Skip(GuideStep::StopAgent) => Question::StopAgent,
+        Deviation::Skip(GuideStep::PodFinalizer) => Question::PodFinalizer,
+        Deviation::Skip(_) => Question::Unmount,
+        Deviation::Drain => Question::Drain,
     };
-    let switch = match deviation {
-        Deviation::Skip(step) => Stage::Step(step),
-        Deviation::Drain => Stage::Drain,
-    };
-    fill(hint.text(lang), &[("stage", stage(switch, lang))])
+    question.text(lang)
 }
 
 /// Fills a template with the names of the pods and the volume, and with the number of files on the

@@ -4,7 +4,7 @@
 use super::Captions;
 use crate::Verdict;
 use crate::late_binding::text::sandbox;
-use crate::late_binding::warm_pool::{Action, Setting, Status, Step, WarmPool};
+use crate::late_binding::warm_pool::{Status, Step, WarmPool};
 use alloc::borrow::ToOwned;
 use alloc::string::{String, ToString};
 use tsunagu_i18n::template::fill;
@@ -25,7 +25,7 @@ texts! {
         MountTakeaway:
             "Pod の spec は変わらない。マウントはノード側で行われる。",
             "The pod's spec never changes. The mount happens on the node.";
-        Orchestrator: "セッションの手順", "Steps of a session";
+        Orchestrator: "オーケストレーター（あなた）", "You are the orchestrator";
         Pool: "ウォームプール", "Warm pool";
         Running: "起動済み", "running";
         Starting: "起動中…", "starting…";
@@ -106,16 +106,15 @@ texts! {
 }
 
 texts! {
-    /// The hint that suggests each action.
-    enum Hint {
+    /// The question that each discovery answers.
+    enum Question {
         Claim: "セッションは、どの Pod を受け取る？", "Which pod does a session get?";
-        ClaimAgain: "再開すると、同じ Pod に戻る？", "Does a resumed session get the same pod?";
         Mount: "実行中の Pod に、ボリュームを足せる？", "Can a running pod get a volume?";
-        MountAgain: "前のファイルは、この Pod から見える？", "Will this pod see the earlier files?";
         Signal: "エージェントは、いつ作業を始める？", "What makes the agent start?";
         Pause: "一時停止すると、何が残る？", "What is left after a pause?";
-        SwitchOff: "{setting} がないと、Pod から何が見える？", "What does the pod see without {setting}?";
-        SwitchOn: "{setting} を戻すと、何が変わる？", "What changes with {setting} back on?";
+        NoPropagation: "HostToContainer を外すと、エージェントには何が見える？", "What does the agent get without HostToContainer?";
+        NotShared: "force-shared を外すと、エージェントには何が見える？", "What does the agent get without force-shared?";
+        Resume: "別の Pod で再開しても、ファイルは見える？", "Does a resumed session see its earlier files?";
     }
 }
 
@@ -151,12 +150,11 @@ pub fn files(count: u32, lang: Lang) -> String {
     fill(template.text(lang), &[("count", &count.to_string())])
 }
 
-/// Returns the captions of a state. `next` is the suggested action.
+/// Returns the captions of a state.
 #[must_use]
-pub fn captions(state: &WarmPool, next: Option<Action>, lang: Lang) -> Captions {
+pub fn captions(state: &WarmPool, lang: Lang) -> Captions {
     Captions {
         verdict: verdict(state, lang),
-        hint: next.map(|action| hint(state, action, lang)),
         takeaway: Text::Takeaway.text(lang),
     }
 }
@@ -212,29 +210,26 @@ fn verdict(state: &WarmPool, lang: Lang) -> Verdict {
     }
 }
 
-fn hint(state: &WarmPool, action: Action, lang: Lang) -> String {
-    let has_earlier_work = !state.world.volume(VOLUME).written_by.is_empty();
-    let with_setting =
-        |hint: Hint, setting: Setting| fill(hint.text(lang), &[("setting", setting.into())]);
-    let hint = match action {
-        Action::Toggle(setting) if setting.is_on(state.world.template()) => {
-            return with_setting(Hint::SwitchOff, setting);
-        }
-        Action::Toggle(setting) => return with_setting(Hint::SwitchOn, setting),
-        Action::Perform(Step::Claim) if has_earlier_work => Hint::ClaimAgain,
-        Action::Perform(Step::Claim) => Hint::Claim,
-        Action::Perform(Step::Mount) if has_earlier_work => Hint::MountAgain,
-        Action::Perform(Step::Mount) => Hint::Mount,
-        Action::Perform(Step::Signal) => Hint::Signal,
-        Action::Perform(Step::Pause) => Hint::Pause,
+/// Returns the question that reaching a status answers.
+#[must_use]
+pub fn question(status: Status, lang: Lang) -> &'static str {
+    let question = match status {
+        Status::Idle | Status::Claimed => Question::Claim,
+        Status::Mounted => Question::Mount,
+        Status::Working => Question::Signal,
+        Status::MountNotVisible | Status::WorkingOutsideVolume => Question::NoPropagation,
+        Status::ReadyNotVisible => Question::NotShared,
+        Status::Paused => Question::Pause,
+        Status::Resumed => Question::Resume,
     };
-    hint.text(lang).to_owned()
+    question.text(lang)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::late_binding::Scenario;
+    use crate::late_binding::warm_pool::Action;
     use Step::{Claim, Mount, Pause};
     use alloc::vec::Vec;
 

@@ -33,7 +33,18 @@ texts! {
     /// The labels of the `outage` figure and of its runbook table.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
-        Title: "一緒に止まるのはどれ？", "What fails together?";
+        Title: "どこでも止めてみる", "Take down anything";
+        SharedTitle: "一緒に止まるのはどれ？", "What fails together?";
+        ThirdSiteTitle: "3 拠点なら助かる？", "Does a third site help?";
+        Takeaway:
+            "クォーラムとサービスは別々に止まり、別々に戻る。",
+            "Quorum and service fail separately, and recover separately.";
+        SharedTakeaway:
+            "1 つの故障は、その枠の中をすべて止める。",
+            "One fault stops everything inside its box.";
+        ThirdSiteTakeaway:
+            "etcd を分散しても、通信とデータは守れない。",
+            "Spreading etcd protects etcd, not your traffic or your data.";
         Examples: "クラスター", "Cluster";
         TwoSites: "2 拠点", "2 sites";
         ThreeSites: "3 拠点", "3 sites";
@@ -60,27 +71,25 @@ texts! {
         Name: "対象", "Name";
         Running: "稼働", "Running";
         Status: "状態", "Status";
-        Disruption: "影響の合計時間", "Total disruption";
+        Disruption: "影響時間の予測", "Predicted impact";
         Failure: "障害箇所", "Failure";
         Impact: "影響", "Impact";
         Steps: "対処", "What to do";
         NoSteps: "Kubernetes 側の操作は不要。", "No Kubernetes action needed.";
-        Replayed: "同じ障害でやり直した結果。", "Same outage, replayed. ";
+        Replayed: "同じ障害でやり直した。", "Same outage, replayed. ";
     }
 }
 
 texts! {
-    /// The hint for each step of the guided tour, and its takeaway.
+    /// Something to discover, as the question that it answers.
     #[allow(missing_docs, reason = "the texts document the variants")]
-    pub enum Hint {
-        Rack: "rack-a1 が落ちると、何が一緒に止まる？", "What else stops if rack-a1 fails?";
-        Site: "site-a が丸ごと停電したら？", "What is left if site-a loses power?";
+    pub enum Question {
+        OnlyQuorum: "仮想化ホスト hv-a が落ちると、何が止まる？", "What stops with the hypervisor hv-a?";
+        Everything: "1 つの故障で、etcd もアプリも全部止まる？", "Can one fault stop etcd and every app?";
+        ThreeSites: "3 拠点なら、site-a を失ってもアプリは助かる？", "With three sites, do the apps survive losing site-a?";
         Node: "ノード 1 台の障害でも、アプリは止まる？", "Can losing just one node stop an app?";
-        TwoSites: "拠点が 2 つしかなかったら？", "What if there are only two sites?";
-        ThreeSites: "etcd を 3 拠点に分ければ、アプリも助かる？", "Does spreading etcd over three sites save the apps?";
-        Takeaway:
-            "etcd を分散しても、通信とデータは守れない。",
-            "Spreading etcd protects etcd, not your traffic or your data.";
+        NoService: "クォーラムを保ったまま、全アプリが止まる？", "Can every app be down while etcd has quorum?";
+        Earlier: "障害の直後は、どうなっていた？", "What was it like right after the failure?";
     }
 }
 
@@ -160,7 +169,7 @@ texts! {
     pub(super) enum Cause {
         Instructions:
             "名前を押すと、その枠の中身ごと停止する。",
-            "Click a name to take it down, along with everything inside its box.";
+            "Click a button to take it down, along with everything inside its box.";
         QuorumLost:
             "etcd は {voters} 台中 {up} 台では書き込めないが、実行中の Pod は動き続ける。",
             "With {up} of {voters} etcd members up, writes fail, but existing pods keep running.";

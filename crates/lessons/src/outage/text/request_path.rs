@@ -41,7 +41,7 @@ texts! {
     /// A question that prompts the reader to take a component down.
     enum Hint {
         Etcd: "etcd が 2 台止まったら、ユーザーは気づく？", "If two etcd members stop, do users notice?";
-        LoadBalancer: "逆に、etcd は無事でロードバランサーが止まったら？", "What if etcd is up, but the load balancer fails?";
+        LoadBalancer: "etcd は無事でロードバランサーが止まったら？", "What if etcd is up, but the load balancer fails?";
         Vpn: "マシンはすべて動いていて、VPN だけ切れたら？", "What if every machine is up, and only the VPN fails?";
         Node: "ノードが止まったら、Pod は別のノードに移れる？", "If the node fails, can its pod move to another one?";
         Storage: "ストレージが止まったら、etcd にデータの複製はある？", "If the storage fails, does etcd have a copy of the data?";

@@ -1,4 +1,4 @@
-//! The lesson's short labels and hints.
+//! The lesson's short labels and questions.
 
 use tsunagu_i18n::texts;
 
@@ -6,7 +6,7 @@ texts! {
     /// A label that does not refer to any simulated object.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
-        Title: "どの拠点なら失える？", "Which site can you lose?";
+        Title: "落ちても耐えられる拠点は？", "Which site can you lose?";
         Takeaway:
             "書き込みには、互いに通信できる過半数が要る。台数を増やすより、同時に止まらない場所に置く。",
             "Writes need a connected majority. Separating the members helps more than adding members.";
@@ -29,26 +29,17 @@ texts! {
 }
 
 texts! {
-    /// A question that prompts the reader's next click.
+    /// Something to discover, as the question that it answers.
     #[allow(missing_docs, reason = "the texts document the variants")]
-    pub enum Hint {
+    pub enum Question {
         TwoSites:
-            "2 拠点のうち site-a が停電したら、書き込みは続くだろうか。",
+            "2 拠点のうち site-a が停電したら、書き込みは続くだろうか？",
             "With two sites, do writes continue if site-a loses power?";
         ThreeSites:
-            "3 拠点に 1 台ずつなら、site-a を失っても耐えられるだろうか。",
-            "Does one member in each of three sites survive losing site-a?";
-        FourVoters:
-            "site-a に 4 台目を足せば、もっと安全になるだろうか。",
-            "Does a fourth member, in site-a, make it even safer?";
-        BackToThreeSites:
-            "3 台に戻すと、残る 2 台は何に頼っているだろうか。",
-            "With three members again, what do the survivors rely on?";
+            "3 拠点に 1 台ずつなら、拠点を 1 つ失っても耐えられるだろうか？",
+            "Does one member in each of three sites survive losing a site?";
         Disconnected:
-            "2 台が動いてさえいれば、回線が切れても書けるだろうか。",
-            "Are two running members enough if they cannot reach each other?";
-        Reset:
-            "リセットして、続きに進もう。",
-            "Reset the figure to continue.";
+            "3 台とも動いているのに、書き込みが止まることはあるだろうか？",
+            "Can writes stop while all three members are running?";
     }
 }

@@ -141,6 +141,7 @@ texts! {
         ThreeSites: "3 拠点", "three sites";
         HubAndSpoke: "3 拠点、site-a 経由", "three sites via site-a";
         FourVoters: "3 拠点に 4 台", "four members";
+        SharedIsp: "3 拠点、ISP 共有", "three sites, one ISP";
         RunningPods: "実行中の Pod は動き続ける", "existing pods keep running";
         ContainerRestarts:
             "クラッシュしたコンテナは同じノードで再起動する",

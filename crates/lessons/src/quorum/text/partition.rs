@@ -28,24 +28,21 @@ texts! {
 }
 
 texts! {
-    /// A question that prompts the reader's next click.
+    /// Something to discover, as the question that it answers.
     #[allow(missing_docs, reason = "the texts document the variants")]
-    pub enum Hint {
-        LocalWrite:
-            "site-a からの書き込みは、VPN の往復を待つだろうか。",
-            "Does a write in site-a have to wait for the VPN?";
-        MajorityLeader: "リーダーが site-a にいたら？", "What if the leader is in site-a?";
-        MinorityLeader: "リーダーが site-b にいたら？", "What if the leader is in site-b?";
-        RemoteWrite:
-            "今度は site-a からの書き込みに、どれだけかかるだろうか。",
-            "How long does a write in site-a take now?";
-        Cut: "いま VPN が切れたら、誰が書き込めるだろうか。", "Who can write if the VPN fails now?";
-        Election: "site-a は、いつまで待つだろうか。", "How long does site-a wait for its leader?";
-        StepDown: "m3 は、いつ気づくだろうか。", "When does m3 notice?";
+    pub enum Question {
+        Failover:
+            "リーダーが VPN の向こうに取り残されると、どうなるだろうか？",
+            "What happens to a leader that the VPN cuts off?";
+        LocalCommit:
+            "リーダーのいる site-a での書き込みは、VPN を待つだろうか？",
+            "With the leader in site-a, does a write there wait for the VPN?";
+        RemoteCommit:
+            "リーダーが site-b にいると、書き込みにどれだけかかるだろうか？",
+            "How long does a write take with the leader in site-b?";
         MinorityWrite:
-            "site-b は、独立したクラスターとして書き込めるだろうか。",
+            "site-b は、独立したクラスターとして書き込めるだろうか？",
             "Can site-b continue as a separate cluster?";
-        Repair: "VPN が戻ると、m3 はどうなるだろうか。", "What does m3 do when the VPN returns?";
     }
 }
 
@@ -79,6 +76,18 @@ texts! {
         NoSecondCluster:
             "site-b の票は {total} 票中 1 票。リーダーを選べないので、第 2 のクラスターにはならない。",
             "With 1 of {total} votes, site-b cannot elect a leader, so it never becomes a second cluster.";
+        WriteHangs: "書き込みは終わらない。", "The write hangs.";
+        NoTransfer: "いまはリーダーを移せない。", "Leadership cannot be transferred now.";
+        NoCommitYet:
+            "{member} には 2 票目が届かず、site-a はまだ後任を選んでいない。時間を進めよう。",
+            "{member} gets no second vote, and site-a has not elected a leader yet. Move the clock on.";
+        NoSecondVote:
+            "{member} はまだリーダーのつもりで受け付けるが、2 票目が届かない。",
+            "{member} still acts as the leader and accepts it, but gets no second vote.";
+        StillLeads: "リーダーは {leader} のまま。", "{leader} is still the leader.";
+        NoTimeout:
+            "選挙タイムアウトの前に VPN が戻った。",
+            "The VPN came back within the election timeout.";
         LeaderKept:
             "リーダーは {leader} のまま。site-a の書き込みは止まらない。",
             "{leader} stays the leader, and site-a keeps writing.";
@@ -154,6 +163,14 @@ pub fn verdict(partition: &Partition, lang: Lang) -> Verdict {
             (Tone::Plain, summary, Message::NoSecondCluster)
         }
         Outcome::Rejected(_, rejection) => return super::rejected(world, rejection, lang),
+        Outcome::Stalled(Click::MoveLeader(_)) => {
+            (Tone::Plain, Message::NoTransfer, Message::NoCommitYet)
+        }
+        Outcome::Stalled(_) if partition.next_stage() == Some(Stage::Elected) => {
+            (Tone::Plain, Message::WriteHangs, Message::NoCommitYet)
+        }
+        Outcome::Stalled(_) => (Tone::Plain, Message::WriteHangs, Message::NoSecondVote),
+        Outcome::RepairedInTime => (Tone::Success, Message::StillLeads, Message::NoTimeout),
         Outcome::LeaderKept => (Tone::Success, Message::LeaderKept, Message::NoSecondCluster),
         Outcome::Failover(Stage::Cut) => {
             (Tone::Danger, Message::NobodyCommits, Message::NobodyNoticed)

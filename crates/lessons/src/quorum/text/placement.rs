@@ -23,29 +23,25 @@ texts! {
         Learner: "ラーナー", "learner";
         Voter: "投票メンバー", "voting member";
         Instructions:
-            "メンバーを選び、移動先の ＋ を押す。",
-            "Select a member, then click + to move it.";
+            "メンバーをドラッグするか、選んで ＋ を押す。",
+            "Drag a member, or select it and click +.";
         SinglePoint: "SPOF", "SPOF";
         SinglePointLegend: "失うと書き込みが止まる", "Losing it stops writes";
     }
 }
 
 texts! {
-    /// A question that prompts the reader's next click.
+    /// Something to discover, as the question that it answers.
     #[allow(missing_docs, reason = "the texts document the variants")]
-    pub enum Hint {
+    pub enum Question {
         SeparateHosts:
-            "site-a の 2 台を別々のホストに置けば十分だろうか。",
-            "Is it enough to give each member in site-a its own host?";
-        OtherSite:
-            "2 台を site-b の側に置いたら、どうだろうか。",
-            "Does it help to put two members in site-b instead?";
+            "2 拠点のまま、ホストを分ければ十分だろうか？",
+            "In two sites, is it enough to give each member its own host?";
         Learner:
-            "ラーナーを witness として足せば、1 票になるだろうか。",
+            "ラーナーを witness として足せば、1 票になるだろうか？",
             "Does a learner, added as a “witness”, provide a vote?";
-        Voter: "m4 が投票メンバーなら、どうだろうか。", "What if m4 is a voting member?";
-        RemoveFourth: "3 台のままでも解決できるだろうか。", "Can three members be enough?";
-        ThreeSites: "3 拠点に 1 台ずつ置いたら？", "What if each site has one member?";
+        Voter: "4 台目が投票メンバーなら、どうだろうか？", "Does a fourth voting member help?";
+        ThreeSites: "3 台だけで、単一障害点をなくせるだろうか？", "Can three members have no single point of failure?";
     }
 }
 

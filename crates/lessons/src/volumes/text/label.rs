@@ -24,7 +24,7 @@ texts! {
         ZonesOn: "区画あり", "Two zones";
         NoClaim: "PVC なし", "no PVC";
         NoVolume: "PV なし", "no PV";
-        TwoWriters: "二重書き込み", "two writers";
+        Full: "空きなし", "full";
     }
 }
 
@@ -33,14 +33,14 @@ texts! {
     enum ButtonText {
         Attach: "アタッチ", "Attach";
         Mount: "マウント", "Mount";
-        UnmountAll: "アンマウント", "Unmount";
+        UnmountAll: "止めてアンマウント", "Stop and unmount";
         Detach: "デタッチ", "Detach";
         ForceDetach: "強制デタッチ", "Force detach";
         CreateClaim: "PVC を作成", "Create the PVC";
         DeleteClaim: "PVC を削除", "Delete the PVC";
         ClearClaimRef: "claimRef を削除", "Clear claimRef";
         StartPod: "Pod を起動", "Start a pod";
-        StartPodOnB: "node-b で Pod を起動", "Start a pod on node-b";
+        StopPods: "停止", "Stop all";
     }
 }
 
@@ -64,7 +64,6 @@ pub fn button(scene: Scene, action: UserAction, lang: Lang) -> &'static str {
         (Scene::Full, UserAction::UnmountAll) => ChapterText::UnmountAll.text(lang),
         (Scene::Full, UserAction::Detach) => ChapterText::Detach.text(lang),
         (Scene::Full, UserAction::ForceDetach) => ChapterText::ForceDetach.text(lang),
-        (Scene::Zones, UserAction::StartPod(_)) => ButtonText::StartPodOnB.text(lang),
         (_, UserAction::Attach(_)) => ButtonText::Attach.text(lang),
         (_, UserAction::Mount(_)) => ButtonText::Mount.text(lang),
         (_, UserAction::UnmountAll) => ButtonText::UnmountAll.text(lang),
@@ -74,6 +73,7 @@ pub fn button(scene: Scene, action: UserAction, lang: Lang) -> &'static str {
         (_, UserAction::DeleteClaim) => ButtonText::DeleteClaim.text(lang),
         (_, UserAction::ClearClaimRef) => ButtonText::ClearClaimRef.text(lang),
         (_, UserAction::StartPod(_)) => ButtonText::StartPod.text(lang),
+        (_, UserAction::StopPods(_)) => ButtonText::StopPods.text(lang),
     }
 }
 
@@ -81,8 +81,8 @@ texts! {
     /// The title of each [`Scene`].
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Title {
-        Provision: "PVC にボリュームができる", "A PVC gets a volume";
-        AttachMount: "アタッチしてからマウント", "Attach, then mount";
+        Provision: "ディスクを要求する", "Asking for a disk";
+        AttachMount: "web-1 を起動するには？", "What does web-1 need to start?";
         Sharing: "2 つ目の Pod は使える？", "Can a second pod use it?";
         Moving: "node-b へ移す", "Moving to node-b";
         Zones: "どのゾーンにできる？", "Which zone gets the volume?";
@@ -101,9 +101,9 @@ texts! {
             "Waiting for the unmount is what prevents two writers.";
         Zones:
             "WaitForFirstConsumer は、Pod のいるゾーンに PV を作る。",
-            "WaitForFirstConsumer provisions the volume where the pod is.";
+            "WaitForFirstConsumer creates the volume in the pod's zone.";
         Full:
-            "PV はゾーンに作り、ノードに繋ぎ、Pod に見せる。「Once」はノード 1 台のこと。",
+            "PV は区画に作り、ノードに繋ぎ、Pod に見せる。「Once」はノード 1 台のこと。",
             "Provision in a zone, attach per node, mount per pod. “Once” means one node.";
     }
 }
@@ -123,49 +123,23 @@ pub fn takeaway(scene: Scene, lang: Lang) -> &'static str {
 }
 
 texts! {
-    /// The hint for each step of the guided tours.
+    /// Something to discover, as the question that it answers. Those of the chapter's demo use its
+    /// Japanese words.
     #[allow(missing_docs, reason = "the texts document the variants")]
-    pub enum Hint {
-        CreateClaim: "20 GiB を要求すると、何ができる？", "What appears when you request 20 GiB?";
-        CreateZonalClaim:
-            "Pod はまだない。PVC を作ると、PV はどこにできる？",
-            "There is no pod yet. Where does a new PVC get its volume?";
-        DeleteClaim: "PVC がなくなると、PV はどうなる？", "What happens to the volume without its PVC?";
-        MountFirst: "PV はもうある。すぐにマウントできる？", "The volume exists. Can a pod mount it right away?";
-        Attach: "まず、PV をノードにアタッチしよう。", "First, attach the volume to a node.";
-        Mount: "次に、そのノードの Pod にマウントしよう。", "Next, mount it in a pod on that node.";
-        SecondNode: "もう一方のノードでも、同時に使える？", "Can the other node use it at the same time?";
-        SecondPod: "同じノードの 2 つ目の Pod でも使える？", "Can a second pod on the same node mount it?";
-        ReadWriteOncePod: "Pod を 1 つだけに限るには？", "Which mode allows only one pod?";
-        ReadWriteMany: "ReadWriteMany なら、両方のノードで使える？", "Would ReadWriteMany allow both nodes?";
-        ReadWriteOnce:
-            "ReadWriteOnce に戻して、続きを試そう。",
-            "Go back to ReadWriteOnce for the next experiment.";
-        DetachInUse:
-            "別のノードへ移したい。使用中のままデタッチできる？",
-            "To move the volume, detach it. Does that work while it is in use?";
-        Unmount: "先に Pod を止めて、アンマウントしよう。", "Stop the pod first, which unmounts the volume.";
-        Detach: "使う Pod がなくなった。今度はデタッチできる？", "No pod uses it now. Does the detach work?";
-        ForceDetach:
-            "ノードが応答せず、アンマウントできないときは？",
-            "What if the node stops responding and cannot unmount?";
-        TakeOver: "もう一方のノードで引き継ごう。", "Now the other node can take over.";
-        SecondWriter:
-            "元の Pod が動いたまま、新しい Pod がマウントすると？",
-            "What if a new pod mounts it while the old one still runs?";
-        OneZone: "区画なしに戻して、続きを試そう。", "Go back to one zone for the next experiment.";
-        TwoZones:
-            "ノードの区画（ゾーン）が違うと、PV はどこにできる？",
-            "If the nodes are in different zones, where does the volume go?";
-        Immediate:
-            "Immediate は、Pod より先に PV を作る。どのゾーンに？",
-            "Immediate provisions before there is a pod. In which zone?";
-        AttachInZone:
-            "Pod を置けるのが node-b だけなら、PV は使える？",
-            "Suppose that a pod must run on node-b. Can it use the volume?";
-        WaitForFirstConsumer:
-            "Pod の置き場所が決まるまで、作るのを待てば？",
-            "What if provisioning waited until the pod has a node?";
-        Reset: "リセットして、次の実験をしよう。", "Reset the figure for the next experiment.";
+    pub enum Question {
+        Provisioned: "20 GiB を要求すると、何ができる？", "What appears when you request 20 GiB?";
+        Deleted: "PVC がなくなると、PV はどうなる？", "What happens to the volume without its PVC?";
+        Attached: "ボリュームは、まずどこに接続される？", "What must the volume be connected to first?";
+        Mounted: "ノードに届いた。Pod から使うには？", "The node has the volume. How does the pod get it?";
+        SecondPod: "同じノードなら、2 つの Pod で使える？", "Can two pods on the same node use it?";
+        SecondNode: "2 台のノードで、同時に使える？", "Can two nodes use it at the same time?";
+        Moved: "データを壊さずに node-b へ移すには？", "How does the file get to node-b intact?";
+        TwoWriters: "強制的に外した後、新しい Pod が書き込むと？", "After a force detach, what if a new pod writes?";
+        FullZone: "zone-a に空きがない。Pod は起動できる？", "zone-a is full. Can a pod still start?";
+        BothNodes: "どのモードなら、両方のノードに繋げる？", "Which mode lets both nodes attach it?";
+        OnlyPod: "見せる Pod を 1 つに限るには？", "Which mode allows only one pod?";
+        StillMounted: "Pod に見せたまま、ノードから外せる？", "Can you detach it while a pod uses it?";
+        WrongZone: "先に PV を作ると、別の区画の node-b に繋げる？", "Can node-b use a volume from another zone?";
+        RightZone: "node-b に繋ぐときまで、作るのを待てば？", "What if provisioning waits for node-b?";
     }
 }

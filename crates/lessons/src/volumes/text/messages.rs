@@ -16,7 +16,7 @@ texts! {
             "{volume} was bound to {claim} with its existing data";
         Attached: "{volume} を {node} にアタッチした", "{volume} was attached to {node}";
         AlreadyAttached:
-            "{volume} は {node} にアタッチ済み",
+            "{volume} はすでに {node} にアタッチされている",
             "{volume} is already attached to {node}";
         Mounted: "{volume} を {pod} にマウントした", "{volume} was mounted in {pod}";
         MountedShared:
@@ -91,8 +91,8 @@ texts! {
             "PVC {claim} の PV はまだない。アタッチ先のノードが決まってから作る。",
             "PVC {claim} has no PV yet: attaching selects a node, and the PV is provisioned there.";
         ZoneMismatch:
-            "{node} にはアタッチできない。{volume} は {zone} にあり、{node} は {other} にある。",
-            "{volume} cannot be attached to {node}: {volume} is in {zone}, and {node} is in {other}.";
+            "{node} では使えない。{volume} は {zone} にあり、{node} は {other} にある。",
+            "No pod on {node} can use {volume}: {volume} is in {zone}, and {node} is in {other}.";
         AttachedElsewhere:
             "{node} にはアタッチできない。{volume} は {holder} にあり、{mode} はノード 1 台まで。",
             "{volume} cannot be attached to {node}: it is attached to {holder}, and {mode} allows only one node.";
@@ -143,7 +143,7 @@ texts! {
             "削除中の PVC を、新しい Pod は使えない。使っている Pod はそのまま動く。",
             "New pods cannot use a PVC that is being deleted. Existing pods keep running.";
         NotProvisioned:
-            "プロビジョニング、アタッチ、マウントの順に進む。",
+            "ボリュームは、作る、ノードに繋ぐ、Pod に見せる、の順に進む。",
             "A volume is provisioned, then attached, then mounted.";
         ZoneMismatch:
             "PV はゾーンから動かせないので、スケジューラーが Pod を拒否する（FailedScheduling）。",
@@ -261,8 +261,8 @@ texts! {
             "{pods}が使っているあいだ、pvc-protection が削除を止める。",
             "The pvc-protection finalizer blocks deletion while the PVC is used by {pods}.";
         ConcurrentWriters:
-            "{unreachable} の {unconfirmed}が動いていれば、両方が書き込んでデータが壊れる。",
-            "If {unconfirmed} on {unreachable} did not stop, both sides write and corrupt the data.";
+            "{unreachable} の {unconfirmed}が動いていれば、図のようにファイルが壊れる。",
+            "If {unconfirmed} on {unreachable} did not stop, both write and corrupt the file, as drawn.";
         MayBeRunning:
             "{unreachable} の {unconfirmed}の停止を確認できていない。",
             "{unconfirmed} on {unreachable} may still be running.";
@@ -280,7 +280,7 @@ texts! {
             "Pods can mount it only where it is attached.";
         Attached:
             "マウントしている Pod はまだない。",
-            "No pod mounts it yet.";
+            "No pod mounts it.";
         OneNode: "{mode} はノード 1 台まで。", "{mode} allows one node.";
         OnePod:
             "{mode} はクラスター全体で Pod 1 個まで。",
@@ -289,6 +289,9 @@ texts! {
             "{mode} は同じノードなら複数の Pod で使える。",
             "{mode} allows multiple pods on the same node.";
         ManyNodes: "{mode} は何台のノードでもよい。", "{mode} allows any number of nodes.";
+        FileStorage:
+            "{mode} はノードの数を限らないが、NFS などのファイルストレージが要る。",
+            "{mode} allows many nodes, but needs file storage such as NFS.";
     }
 }
 
@@ -302,6 +305,9 @@ texts! {
         Rejected:
             "「{setting}」で操作をやり直すと、{command}は拒否される。",
             "Replayed with {setting}: the {command} is rejected.";
+        StillRejected:
+            "「{setting}」でやり直しても、{command}は拒否される。",
+            "Replayed with {setting}: the {command} is still rejected.";
         Same:
             "「{setting}」でやり直しても、通る操作は同じ。",
             "Replayed with {setting}: the same steps succeed.";
@@ -330,7 +336,7 @@ texts! {
     pub(crate) enum StepText {
         NothingToDo: "すでにその状態なので、何も変わらない。", "Nothing to do.";
         Unchanged: "{command}：変化なし", "{command}: no change";
-        Rejected: "{command}：拒否（{rule}）", "{command}: rejected ({rule})";
+        Rejected: "{command}：拒否", "{command}: rejected";
     }
 }
 

@@ -109,6 +109,7 @@ impl<'w> State<'w> {
             StatusText::Provisioned => StatusReason::Provisioned,
             // A pod that may still be running takes precedence over the reasons below.
             _ if !usage.unconfirmed.is_empty() => StatusReason::MayBeRunning,
+            _ if usage.volume.mode == AccessMode::ReadWriteMany => StatusReason::FileStorage,
             StatusText::Zoned => StatusReason::Zoned,
             StatusText::Unattached => StatusReason::Unattached,
             StatusText::Attached | StatusText::AttachedInZone => StatusReason::Attached,

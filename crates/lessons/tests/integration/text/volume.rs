@@ -9,8 +9,10 @@ use strum::EnumCount;
 use tsunagu_i18n::{Lang, Tone};
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::permalink::text::{invalid_link, unknown_lesson};
-use tsunagu_lessons::volumes::text::{self as volume, Hint};
-use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings, UserAction};
+use tsunagu_lessons::volumes::text::{self as volume, Question};
+use tsunagu_lessons::volumes::{
+    NODE_A, NODE_B, Scene, Session, Settings, UserAction, latest_claim,
+};
 use tsunagu_model::names::Name;
 use tsunagu_model::volume::{
     AccessMode, Event, InitialState, ReclaimPolicy, Rejection, Rule, VolumeBindingMode, World,
@@ -19,6 +21,20 @@ use tsunagu_model::{Model, Step, Timeline};
 use tsunagu_tests::text::assert_well_formed;
 use tsunagu_tests::variant_name;
 use tsunagu_tests::volume_fixture::{Fixture, Topology};
+
+/// The actions that are one command each.
+const ACTIONS: [UserAction; 10] = [
+    UserAction::Attach(NODE_A),
+    UserAction::Attach(NODE_B),
+    UserAction::Mount(NODE_A),
+    UserAction::Mount(NODE_B),
+    UserAction::UnmountAll,
+    UserAction::Detach,
+    UserAction::ForceDetach,
+    UserAction::DeleteClaim,
+    UserAction::CreateClaim,
+    UserAction::ClearClaimRef,
+];
 
 /// Click sequences that reach interesting states. Each is extended with every pair of clicks.
 const PREFIXES: [&[UserAction]; 8] = [
@@ -70,8 +86,8 @@ fn every_setting() -> impl Iterator<Item = Settings> {
 fn for_each_state(mut observe: impl FnMut(&Timeline<World, InitialState>)) {
     for settings in every_setting() {
         for prefix in PREFIXES {
-            for first in UserAction::ALL {
-                for second in UserAction::ALL {
+            for first in ACTIONS {
+                for second in ACTIONS {
                     let clicks = prefix.iter().copied().chain([first, second]);
                     observe(&UserAction::replay(settings, clicks));
                 }
@@ -319,10 +335,51 @@ fn fixed_texts_are_in_the_right_language() {
         for &rule in Rule::ALL {
             assert_well_formed(volume::rule(rule, lang), lang);
         }
-        for hint in Hint::ALL {
-            assert_well_formed(hint.text(lang), lang);
+        for question in Question::ALL {
+            assert_well_formed(question.text(lang), lang);
         }
     }
+}
+
+#[test]
+fn the_chapters_demo_speaks_in_the_words_on_its_buttons() {
+    let mut texts = BTreeSet::new();
+    let controls = Scene::Full.controls();
+    let prefixes = PREFIXES
+        .into_iter()
+        .filter(|it| it.iter().all(|it| controls.contains(it)));
+    for (prefix, settings) in
+        prefixes.flat_map(|prefix| every_setting().map(move |it| (prefix, it)))
+    {
+        for (&first, &second) in controls
+            .iter()
+            .flat_map(|a| controls.iter().map(move |b| (a, b)))
+        {
+            let session =
+                Session::replay(Scene::Full, settings, [prefix, &[first, second]].concat());
+            let cluster = session.cluster();
+            let verdict = volume::cluster_verdict(cluster, Some(second), Lang::Ja);
+            let (world, step) = (
+                cluster.history.now(),
+                cluster.history.last().expect("a click"),
+            );
+            let refusal = step
+                .rejection()
+                .and_then(|it| volume::refusal(world, it, Lang::Ja));
+            let others = [
+                volume::log_line(world, step, Lang::Ja),
+                volume::badge(world, latest_claim(world), Lang::Ja),
+                volume::comparison(world, &volume::Comparison::Differs(step), "", Lang::Ja),
+                refusal.map(|it| it.text).unwrap_or_default(),
+            ];
+            texts.extend(others.map(|text| volume::in_words_of(Scene::Full, text, Lang::Ja)));
+            texts.extend([verdict.summary, verdict.reason]);
+        }
+    }
+    let slugs = Rule::ALL.iter().map(|rule| rule.as_str());
+    let foreign = Vec::from_iter(slugs.chain(["アタッチ", "デタッチ", "マウント", "ゾーン"]));
+    texts.retain(|text| foreign.iter().any(|word| text.contains(word)));
+    assert_eq!(texts, BTreeSet::new());
 }
 
 #[test]

@@ -6,6 +6,7 @@ use super::operation::Operation;
 use super::rule::Rule;
 use crate::names::{Name, NodeId};
 use crate::time::Millis;
+use alloc::boxed::Box;
 use strum::VariantArray;
 
 /// Something that happened in the cluster.
@@ -29,6 +30,8 @@ pub struct ObjectRefs {
     pub pod: Option<PodId>,
     /// A second pod, such as the one that uses the volume.
     pub other_pod: Option<PodId>,
+    /// Any further pods in the role of `other_pod`. Only a Multi-Attach error lists them.
+    pub more_pods: Box<[PodId]>,
     /// The node.
     pub node: Option<NodeId>,
     /// A second node, such as the one to which the volume is attached.

@@ -149,10 +149,10 @@ impl World {
     }
 
     fn record_multi_attach_error(&mut self, error: MultiAttachError, log: &mut EventLog) {
-        let (kind, other_pod) = match error.cause {
-            MultiAttachCause::AttachedElsewhere => (EventKind::MultiAttachByNode, None),
+        let (kind, users) = match error.cause {
+            MultiAttachCause::AttachedElsewhere => (EventKind::MultiAttachByNode, Vec::new()),
             MultiAttachCause::UsedByPods { same_namespace, .. } => {
-                (EventKind::MultiAttachByPod, same_namespace.first().copied())
+                (EventKind::MultiAttachByPod, same_namespace)
             }
         };
         let other_node = self
@@ -165,12 +165,13 @@ impl World {
         pod.multi_attach_events += 1;
         pod.last_multi_attach_at = Some(self.now);
 
-        let refs = ObjectRefs::pod(error.pod)
+        let mut refs = ObjectRefs::pod(error.pod)
             .with_volume(Some(error.volume))
             .with_node(Some(error.node))
             .with_other_node(other_node)
-            .with_other_pod(other_pod)
+            .with_other_pod(users.first().copied())
             .with_rule(Rule::AttachedElsewhere);
+        refs.more_pods = users.into_iter().skip(1).collect();
         self.record_event(log, Actor::AttachDetachController, kind, refs);
     }
 

@@ -6,9 +6,9 @@ use tsunagu_lessons::quorum::partition::{Click, Outcome, Partition, Side, Stage}
 use tsunagu_model::quorum::MemberId;
 
 /// How long a message within a site is shown, in milliseconds.
-const LOCAL_HOP: u32 = 280;
+const LOCAL_HOP: u32 = 240;
 /// How much slower than in the simulator a message crosses the VPN.
-const SLOWDOWN: u32 = 70;
+const SLOWDOWN: u32 = 30;
 
 /// Returns the cues for the last click.
 pub(super) fn cues(state: &Partition) -> Vec<Cue> {
@@ -30,6 +30,13 @@ pub(super) fn cues(state: &Partition) -> Vec<Cue> {
         }
         Outcome::Rejected(Click::Write(side), _) => {
             script.send(0, side.first_member(), state.leader(), Token::Data);
+        }
+        Outcome::Stalled(Click::Write(Side::Majority)) => {
+            let [from, old_leader] = [Side::Majority, Side::Minority].map(Side::first_member);
+            script.send(0, from, old_leader, Token::Data);
+        }
+        Outcome::Stalled(Click::Write(Side::Minority)) => {
+            script.replicate(0, Side::Minority.first_member());
         }
         // The isolated leader keeps trying to reach its followers until it steps down.
         Outcome::Failover(stage) if stage < Stage::SteppedDown => {
@@ -102,9 +109,7 @@ mod tests {
     /// Returns the time at which a write is shown as committed, and the number of bounces.
     fn play(clicks: &[Click]) -> (Option<u32>, usize) {
         let cues = cues(&Partition::replay(clicks));
-        let commit = cues
-            .iter()
-            .rfind(|cue| matches!(cue.effect, Effect::Appear(_)));
+        let commit = cues.iter().filter_map(Cue::change).max();
         let is_bounce = |cue: &&Cue| {
             matches!(
                 cue.effect,
@@ -114,10 +119,7 @@ mod tests {
                 }
             )
         };
-        (
-            commit.map(|cue| cue.start),
-            cues.iter().filter(is_bounce).count(),
-        )
+        (commit, cues.iter().filter(is_bounce).count())
     }
 
     #[test]

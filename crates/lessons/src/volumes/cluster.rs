@@ -1,0 +1,200 @@
+//! One cluster of a figure: the volume simulator, and the pods that wait for the volume.
+
+use super::demo::{History, NODE_A, Settings, UserAction, latest_claim};
+use super::scene::Scene;
+use alloc::vec::Vec;
+use tsunagu_model::names::{Name, NodeId};
+use tsunagu_model::volume::{Command, Event, PodRef, Rejection, Volume, World};
+use tsunagu_model::{Model, Step};
+
+/// One of the clusters that a figure shows.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Cluster {
+    /// The figure that it belongs to.
+    pub scene: Scene,
+    /// The settings that it was created with.
+    pub settings: Settings,
+    /// Its steps and its current state.
+    pub history: History,
+    /// The pods that exist but do not mount the volume yet, oldest first. [`Scene::Full`] has none.
+    pub waiting: Vec<PodRef>,
+    /// The number of pods that have been created, so that no name is used twice.
+    created: usize,
+    /// The index of the first step of the reader's last action.
+    last_action: usize,
+}
+
+impl Cluster {
+    /// Returns a cluster before the reader's first action.
+    pub(super) fn new(scene: Scene, settings: Settings) -> Cluster {
+        let mut cluster = Cluster {
+            scene,
+            settings,
+            history: History::from_start(match scene {
+                Scene::Provision | Scene::Zones => settings.cluster(Vec::new()),
+                _ => settings.initial_state(),
+            }),
+            waiting: Vec::new(),
+            created: 0,
+            last_action: 0,
+        };
+        match scene {
+            Scene::AttachMount => cluster.create_pod(NODE_A),
+            Scene::Sharing | Scene::Moving => cluster.apply(UserAction::StartPod(NODE_A)),
+            _ => {}
+        }
+        cluster.last_action = cluster.history.past().len();
+        cluster
+    }
+
+    /// Returns the steps of the reader's last action.
+    #[must_use]
+    pub fn last_steps(&self) -> &[Step<World>] {
+        &self.history.past()[self.last_action..]
+    }
+
+    /// Returns the PV of the lesson's PVC, if it has one.
+    #[must_use]
+    pub fn volume(&self) -> Option<&Volume> {
+        let world = self.history.now();
+        world.volume_of(latest_claim(world)).ok()
+    }
+
+    /// Returns whether two nodes have written to a volume at the same time. Stopping one of
+    /// them does not repair it.
+    #[must_use]
+    pub fn is_damaged(&self) -> bool {
+        let mut events = self.history.events();
+        events.any(|event| matches!(event, Event::ConcurrentWritersPossible { .. }))
+    }
+
+    /// Returns why the volume cannot be attached to a node, or `None` if it can be or already is.
+    #[must_use]
+    pub fn obstacle(&self, node: NodeId) -> Option<Rejection> {
+        let world = self.history.now();
+        world
+            .decide(&UserAction::Attach(node).command(self.settings, world))
+            .err()
+    }
+
+    pub(super) fn apply(&mut self, action: UserAction) {
+        self.last_action = self.history.past().len();
+        let claim = latest_claim(self.history.now());
+        match action {
+            UserAction::StartPod(node) => {
+                self.create_pod(node);
+                self.attach_and_mount(self.waiting.len() - 1);
+            }
+            UserAction::StopPods(node) => {
+                self.waiting.retain(|pod| pod.node != node);
+                let attachment = self.volume().and_then(|volume| volume.attachment_on(node));
+                for pod in attachment.map(|it| it.pods.clone()).unwrap_or_default() {
+                    self.history.apply(Command::Unmount { claim, node, pod });
+                }
+                self.run(action);
+                self.retry(false);
+            }
+            // The reader takes the place of the controllers, for the one pod of this scene.
+            UserAction::Mount(node) if self.scene == Scene::AttachMount => {
+                let pod = Name::numbered("web-", self.created);
+                if self
+                    .history
+                    .apply(Command::Mount { claim, node, pod })
+                    .outcome
+                    .is_ok()
+                {
+                    self.waiting.clear();
+                }
+            }
+            _ => {
+                if self.run(action) && self.scene != Scene::AttachMount {
+                    self.retry(action == UserAction::CreateClaim);
+                }
+            }
+        }
+    }
+
+    /// Applies the command of an action, and returns whether it was accepted.
+    fn run(&mut self, action: UserAction) -> bool {
+        let command = action.command(self.settings, self.history.now());
+        self.history.apply(command).outcome.is_ok()
+    }
+
+    fn create_pod(&mut self, node: NodeId) {
+        self.created += 1;
+        let pod = Name::numbered("web-", self.created);
+        self.waiting.push(PodRef { node, pod });
+    }
+
+    /// Starts each waiting pod that can start now. A pod that still cannot is recorded as a rejected
+    /// step only if `is_new_attempt`, because the controllers report a failure once.
+    fn retry(&mut self, is_new_attempt: bool) {
+        let mut index = 0;
+        while let Some(pod) = self.waiting.get(index) {
+            let is_tried = is_new_attempt || self.obstacle(pod.node).is_none();
+            index += usize::from(!(is_tried && self.attach_and_mount(index)));
+        }
+    }
+
+    /// Tries to start the waiting pod with this index, and returns whether it started.
+    fn attach_and_mount(&mut self, index: usize) -> bool {
+        let PodRef { node, pod } = self.waiting[index].clone();
+        let claim = latest_claim(self.history.now());
+        let has_started = self.run(UserAction::Attach(node))
+            && self
+                .history
+                .apply(Command::Mount { claim, node, pod })
+                .outcome
+                .is_ok();
+        if has_started {
+            self.waiting.remove(index);
+        }
+        has_started
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::volumes::NODE_B;
+    use UserAction::{CreateClaim, Detach, StartPod, StopPods, UnmountAll};
+    use alloc::format;
+    use alloc::string::String;
+
+    /// Returns the running pods and then the waiting ones, each with the index of its node.
+    fn pods(scene: Scene, settings: Settings, actions: &[UserAction]) -> [String; 2] {
+        let mut cluster = Cluster::new(scene, settings);
+        actions.iter().for_each(|&action| cluster.apply(action));
+        let name = |node: NodeId, pod: &Name| format!("{pod}@{} ", node.index());
+        let attachments = cluster.volume().into_iter().flat_map(|it| &it.attachments);
+        let running = attachments.flat_map(|it| it.pods.iter().map(|pod| name(it.node, pod)));
+        let waiting = cluster.waiting.iter().map(|it| name(it.node, &it.pod));
+        [running.collect(), waiting.collect()]
+    }
+
+    #[test]
+    fn a_pod_waits_on_its_node_and_starts_once_the_volume_is_free() {
+        let sharing = |actions| pods(Scene::Sharing, Settings::default(), actions);
+        let actions = [StartPod(NODE_B), StartPod(NODE_A), StopPods(NODE_A)];
+        assert_eq!(sharing(&actions[..2]), ["web-1@0 web-3@0 ", "web-2@1 "]);
+        assert_eq!(sharing(&actions), ["web-2@1 ", ""]);
+        assert_eq!(
+            sharing(&[StartPod(NODE_B), StopPods(NODE_B)]),
+            ["web-1@0 ", ""]
+        );
+
+        let moving = |actions| pods(Scene::Moving, Settings::default(), actions);
+        let actions = [StartPod(NODE_B), UnmountAll, Detach];
+        assert_eq!(moving(&actions[..2]), ["", "web-2@1 "]);
+        assert_eq!(moving(&actions), ["web-2@1 ", ""]);
+    }
+
+    #[test]
+    fn a_pod_that_is_older_than_its_pvc_starts_when_that_is_created() {
+        let actions = [StartPod(NODE_B), CreateClaim];
+        assert_eq!(
+            pods(Scene::Zones, Settings::default(), &actions),
+            ["web-1@1 ", ""]
+        );
+    }
+}

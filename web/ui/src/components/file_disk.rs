@@ -1,0 +1,125 @@
+//! A volume, drawn with one of its files.
+
+use crate::Label;
+use tsunagu_i18n::Lang;
+use yew::prelude::*;
+
+/// The number of colors that the style sheet has for writers.
+const COLORS: usize = 3;
+
+/// Who wrote a piece of a file. The number, from 0, selects a color.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Writer(pub usize);
+
+impl Writer {
+    /// Returns the value of `data-writer`. Inside such an element, `--tsunagu-pod` is the color.
+    #[must_use]
+    pub fn attribute(self) -> String {
+        (self.0 % COLORS).to_string()
+    }
+}
+
+/// A text file, or the listing of a directory.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct File {
+    name: AttrValue,
+    /// The pieces of each line. A line with more than one is garbled.
+    lines: Vec<Vec<(Writer, String)>>,
+}
+
+impl File {
+    /// The number of lines that fit on the disk.
+    pub const VISIBLE_LINES: usize = 3;
+
+    /// Returns a file without lines. The disk is then drawn blank.
+    #[must_use]
+    pub fn new(name: impl Into<AttrValue>) -> File {
+        File {
+            name: name.into(),
+            lines: Vec::new(),
+        }
+    }
+
+    /// Adds a line. About 15 characters fit.
+    pub fn append(&mut self, writer: Writer, text: String) {
+        self.lines.push(vec![(writer, text)]);
+    }
+
+    /// Adds two lines that were written to the same blocks, so that each has pieces of both.
+    pub fn append_garbled(&mut self, lines: [(Writer, String); 2]) {
+        // Where each piece starts in the line that it is taken from.
+        for (first, starts) in [(0, [0, 7, 4, 9]), (1, [2, 8, 10, 1])] {
+            let piece = |(index, start): (usize, usize)| {
+                let (writer, text) = &lines[(first + index) % 2];
+                let piece = text.chars().skip(start).take(3 - index % 2);
+                (
+                    *writer,
+                    piece.chain((index % 2 == 1).then_some('▒')).collect(),
+                )
+            };
+            self.lines
+                .push(starts.into_iter().enumerate().map(piece).collect());
+        }
+    }
+}
+
+/// Properties for [`FileDisk`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct FileDiskProps {
+    /// The display language.
+    pub lang: Lang,
+    /// The name of the volume, or `None` to draw only a dashed outline.
+    pub volume: Option<AttrValue>,
+    /// The label of the outline.
+    #[prop_or_default]
+    pub absent: AttrValue,
+    /// The file. Only its last lines are shown.
+    pub file: File,
+}
+
+/// A disk that shows the end of a file, with each line in the color of its writer. Use
+/// [`Disk`](super::Disk) for a volume whose contents are unknown.
+#[component]
+pub fn FileDisk(props: &FileDiskProps) -> Html {
+    let FileDiskProps {
+        lang,
+        volume,
+        absent,
+        file,
+    } = props;
+    let line = |pieces: &Vec<(Writer, String)>| {
+        let is_garbled = pieces.len() > 1;
+        let piece = |(writer, text): &(Writer, String)| {
+            let hidden = is_garbled.then_some("true");
+            html! { <span data-writer={writer.attribute()} aria-hidden={hidden}>{ text }</span> }
+        };
+        html! {
+            <li class={classes!(is_garbled.then_some("garbled"))}>
+                { for pieces.iter().map(piece) }
+                if is_garbled {
+                    <span class="visually-hidden">{ Label::Garbled.text(*lang) }</span>
+                }
+            </li>
+        }
+    };
+    let shown = &file.lines[file.lines.len().saturating_sub(File::VISIBLE_LINES)..];
+    let label = volume.as_ref().unwrap_or(absent);
+    html! {
+        <div
+            class={classes!("file-disk", volume.is_some().then_some("present"))}
+            data-term="pv"
+            role="group"
+            aria-label={label}
+        >
+            <b>{ label }</b>
+            <div class="file">
+                if volume.is_some() && shown.is_empty() {
+                    <em>{ Label::Blank.text(*lang) }</em>
+                } else if volume.is_some() {
+                    <small>{ &file.name }</small>
+                    <ol>{ for shown.iter().map(line) }</ol>
+                }
+            </div>
+        </div>
+    }
+}
