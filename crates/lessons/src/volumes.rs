@@ -3,9 +3,11 @@
 mod cluster;
 mod demo;
 mod scene;
+mod session;
 pub mod text;
 pub mod to_cluster;
 
 pub use cluster::Cluster;
 pub use demo::{History, NODE_A, NODE_B, Settings, UserAction, latest_claim};
-pub use scene::{Scene, Session};
+pub use scene::Scene;
+pub use session::Session;

@@ -13,16 +13,17 @@ mod hint;
 pub mod motion;
 mod scrubber;
 mod settings;
+mod state;
 
 #[cfg(any(test, feature = "testing"))]
 pub(crate) use demo::Demo;
-#[cfg(test)]
-pub(crate) use demo::{Action, Tool};
-pub(crate) use demo::{Context, State};
 pub(crate) use drag::NewPod;
-pub(crate) use frame::{View, failure_view, frame, verdict_view};
+pub(crate) use frame::{failure_view, frame, verdict_view};
 pub use scrubber::{Scrubber, ScrubberProps};
 pub(crate) use settings::{SettingChoices, SettingOption};
+#[cfg(test)]
+pub(crate) use state::{Action, Tool};
+pub(crate) use state::{Context, State, View};
 
 use serde::Serialize;
 use tsunagu_i18n::Lang;

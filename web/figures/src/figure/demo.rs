@@ -1,98 +1,10 @@
 //! The behavior that all figures share: undo, redo, reset and the record of discoveries.
 
-use super::View;
 use super::hint::{Finder, Hint};
-use std::hash::Hash;
+use super::state::{Action, State, Tool};
 use std::mem::discriminant;
 use std::rc::Rc;
-use tsunagu_i18n::Lang;
-use tsunagu_lessons::permalink::LinkError;
 use yew::prelude::*;
-
-/// A button of the toolbar.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Tool {
-    Undo,
-    Redo,
-    /// Returns to the opening state, as a step that can be undone.
-    Reset,
-}
-
-/// Something that the reader does in a figure whose controls send clicks of type `C`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Action<C> {
-    Click(C),
-    Tool(Tool),
-}
-
-/// The state of a figure. Its permalink must determine everything but notes on earlier clicks.
-pub(crate) trait State: Clone + 'static {
-    /// A click on one of the figure's controls.
-    type Click: Clone + PartialEq;
-    /// Something to find out in the figure. The reader can do so in any order.
-    type Discovery: Copy + PartialEq;
-
-    /// Returns whether this is a figure about one idea, whose toolbar has only Reset.
-    fn is_small(&self) -> bool {
-        false
-    }
-
-    /// Returns the permalink code.
-    fn permalink(&self) -> String;
-
-    /// Returns the same figure in the state of a permalink body.
-    fn restore(&self, body: &str) -> Result<Self, LinkError>;
-
-    /// Applies a click.
-    fn apply(&mut self, click: Self::Click);
-
-    /// Returns whether a click moves a slider. Consecutive moves of one slider are one undo step.
-    fn is_slide(_click: &Self::Click) -> bool {
-        false
-    }
-
-    /// Returns `ok`, the slug of the rule that rejected the last click, or a figure-specific slug.
-    fn outcome(&self) -> &'static str;
-
-    /// Returns what there is to discover. The opening state shows none. Of two that are equally
-    /// near, the hint points to the first.
-    fn discoveries(&self) -> Vec<Self::Discovery>;
-
-    /// Returns whether this state shows a discovery.
-    fn shows(&self, discovery: Self::Discovery) -> bool;
-
-    /// Returns the question that a discovery answers. It is the hint all the way there.
-    fn question(&self, discovery: Self::Discovery, lang: Lang) -> &'static str;
-
-    /// Returns the clicks that the search for one of the discoveries that are `left` tries here.
-    fn moves(&self, left: &[Self::Discovery]) -> Vec<Self::Click>;
-
-    /// Returns what the discoveries depend on, now and after further clicks. The search visits each
-    /// value once, so there must be few. The default suits a permalink that has no history.
-    fn situation(&self) -> impl Hash {
-        self.permalink()
-    }
-
-    /// Returns the click that dropping an element stands for. The arguments are the values of its
-    /// `data-drag` and of the target's `data-drop`.
-    fn dropped(&self, _item: &str, _target: &str) -> Option<Self::Click> {
-        None
-    }
-
-    /// Renders the state.
-    fn view(&self, context: &Context<Self::Click>) -> View;
-}
-
-/// What a figure needs to render its controls.
-pub(crate) struct Context<C> {
-    pub(crate) lang: Lang,
-    /// The click whose control is highlighted as the suggestion.
-    pub(crate) next: Option<C>,
-    /// The same callback in every render.
-    pub(crate) on_click: Callback<C>,
-    /// The number of actions since the figure was mounted.
-    pub(crate) action_count: usize,
-}
 
 /// The state of a figure, its history as permalink codes, and what the reader has discovered.
 pub(crate) struct Demo<S: State> {

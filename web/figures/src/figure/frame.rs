@@ -1,8 +1,9 @@
 //! The component around every figure: its title, its toolbar, its feedback and its motion.
 
-use super::demo::{Action, Context, Demo, State, Tool};
+use super::demo::Demo;
 use super::drag::use_drag;
 use super::motion::{Cue, Motion, matches_media, prefers_reduced_motion};
+use super::state::{Action, Context, State, Tool};
 use super::{FigureEvent, FigureProps, use_change};
 use std::rc::Rc;
 use tsunagu_i18n::Tone;
@@ -10,25 +11,6 @@ use tsunagu_ui::Label;
 use tsunagu_ui::components::{Guide, Toolbar, Verdict};
 use web_sys::{Element, ScrollBehavior, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
-
-/// The parts that a figure renders for its state, from top to bottom.
-#[derive(Default)]
-pub(crate) struct View {
-    /// The classes that scope the figure's styles.
-    pub(crate) class: Classes,
-    /// Additional `data-*` attributes of the root element. `None` omits one.
-    pub(crate) data: Vec<(&'static str, Option<AttrValue>)>,
-    /// The picture and its controls. The part that a click changes has `data-role="result"`.
-    pub(crate) body: Html,
-    /// The result of the last click.
-    pub(crate) verdict: Html,
-    /// The sentence that replaces the hints once everything has been discovered.
-    pub(crate) takeaway: &'static str,
-    /// Secondary controls.
-    pub(crate) footer: Html,
-    /// The animation that shows how a click led to this state.
-    pub(crate) motion: Vec<Cue>,
-}
 
 /// Renders an interactive figure. `opening` is called once, for the state before the first click.
 pub(crate) fn frame<S: State>(

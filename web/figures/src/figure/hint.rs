@@ -1,6 +1,6 @@
 //! Finds the shortest way to something that the reader has not discovered yet.
 
-use super::demo::{Action, State, Tool};
+use super::state::{Action, State, Tool};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::hash::{DefaultHasher, Hash, Hasher};
