@@ -8,7 +8,7 @@ export const maxHeights = {
   sharing: { wide: 520, narrow: 620 },
   moving: { wide: 560, narrow: 720 },
   zones: { wide: 560, narrow: 720 },
-  volumes: { wide: 600, narrow: 920 },
+  volumes: { wide: 600, narrow: 960 },
   rollout: { wide: 640, narrow: 840 },
   unreachable: { wide: 560, narrow: 620 },
   downtime: { wide: 520, narrow: 660 },

@@ -233,7 +233,7 @@ test(
     assert.equal(await page.locator('.members .crown').count(), 0, 'the list reports no leader');
     const tab = await openTab(page.locator('.members [data-member="cp-1"]'));
     await tab.locator('[data-lesson="quorum"][data-writes="all"] [data-member="cp-2"]').click();
-    await action(tab, 'diagnose').click();
+    await action(tab.locator('#quorum'), 'diagnose').click();
     await field(tab).waitFor();
     assert.equal((await tab.evaluate(readDiagnosis)).cause, 'quorum-lost');
     assert.deepEqual(await tab.locator('.members [data-state="down"] b').allInnerTexts(), [
@@ -265,8 +265,8 @@ test(
   'the terminal view of a site outage is diagnosed as lost quorum',
   { ...why, url: '/page/en/outage/' },
   async ({ page }) => {
-    await page.locator('[data-domain="hv-a"]').click();
-    await action(page, 'diagnose').click();
+    await page.locator('#outage [data-domain="hv-a"]').click();
+    await action(page.locator('#outage'), 'diagnose').click();
     await page.locator('[data-cause="quorum-lost"]').waitFor();
   },
 );

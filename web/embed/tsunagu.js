@@ -22,6 +22,11 @@ const bundles = {
     wasm: new URL('./cluster_bg.wasm', import.meta.url),
     spareMounts: [],
   },
+  outage: {
+    import: () => import('./outage.js'),
+    wasm: new URL('./outage_bg.wasm', import.meta.url),
+    spareMounts: [],
+  },
   'sandbox-quorum': {
     import: () => import('./sandbox-quorum.js'),
     wasm: new URL('./sandbox-quorum_bg.wasm', import.meta.url),

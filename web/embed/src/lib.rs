@@ -16,6 +16,8 @@ static FIGURES: LazyLock<Vec<Figure>> = LazyLock::new(|| {
         tsunagu_figures::CHAPTER.figures,
         #[cfg(feature = "cluster")]
         tsunagu_figures::CLUSTER.figures,
+        #[cfg(feature = "outage")]
+        tsunagu_figures::OUTAGE.figures,
         #[cfg(feature = "sandbox-quorum")]
         tsunagu_figures::SANDBOX_QUORUM.figures,
     ]

@@ -46,7 +46,7 @@ pub const CHAPTER: Bundle = Bundle {
     style: include_str!("volumes/volumes.css"),
 };
 
-/// The figures that run the `cluster` simulator.
+/// The figures that run only the `cluster` simulator.
 pub const CLUSTER: Bundle = Bundle {
     name: "cluster",
     figures: &[
@@ -60,10 +60,6 @@ pub const CLUSTER: Bundle = Bundle {
         pv_binding::NODE,
         pv_binding::FIGURE,
         reclaim::FIGURE,
-        outage::request_path::FIGURE,
-        outage::SHARED_DOMAINS,
-        outage::THIRD_SITE,
-        outage::FIGURE,
     ],
     style: concat!(
         include_str!("rollout/rollout.css"),
@@ -71,6 +67,19 @@ pub const CLUSTER: Bundle = Bundle {
         include_str!("node_failure/node_failure.css"),
         include_str!("pv_binding/pv_binding.css"),
         include_str!("reclaim/reclaim.css"),
+    ),
+};
+
+/// The figures that run the `cluster` and `quorum` simulators together.
+pub const OUTAGE: Bundle = Bundle {
+    name: "outage",
+    figures: &[
+        outage::request_path::FIGURE,
+        outage::SHARED_DOMAINS,
+        outage::THIRD_SITE,
+        outage::FIGURE,
+    ],
+    style: concat!(
         include_str!("outage/request_path.css"),
         include_str!("outage/outage.css"),
     ),
@@ -100,4 +109,4 @@ pub const SANDBOX_QUORUM: Bundle = Bundle {
 };
 
 /// All bundles. Each figure is in exactly one.
-pub const BUNDLES: [Bundle; 3] = [CHAPTER, CLUSTER, SANDBOX_QUORUM];
+pub const BUNDLES: [Bundle; 4] = [CHAPTER, CLUSTER, OUTAGE, SANDBOX_QUORUM];

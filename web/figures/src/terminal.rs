@@ -6,7 +6,7 @@
 mod cluster;
 mod sandbox_quorum;
 
-pub use cluster::{chapter, cluster};
+pub use cluster::{chapter, cluster, outage};
 pub use sandbox_quorum::sandbox_quorum;
 
 use tsunagu_i18n::texts;
@@ -97,7 +97,7 @@ pub type Observe = fn(&str, &str) -> Result<Option<Terminal>, LinkError>;
 /// # Errors
 /// If the body is not a state of the figure.
 pub fn any(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
-    let terminals = [chapter, cluster, sandbox_quorum].map(|observe| observe(slug, body));
+    let terminals = [chapter, cluster, outage, sandbox_quorum].map(|observe| observe(slug, body));
     terminals
         .into_iter()
         .find_map(Result::transpose)
@@ -117,7 +117,7 @@ pub fn observe(code: &str) -> Result<Option<Terminal>, LinkError> {
 #[must_use]
 pub fn storage_cluster(code: &str) -> Option<(World, Vec<Event>)> {
     let (slug, body) = permalink::decode(code).ok()?;
-    [chapter, cluster::storage]
+    [chapter, cluster]
         .iter()
         .find_map(|observe| observe(slug, body).ok()??.source)
 }

@@ -110,19 +110,22 @@ fn csi_calls(cluster: &volumes::Cluster) -> Vec<String> {
     calls
 }
 
+/// The [`Observe`](super::Observe) function of [`OUTAGE`](crate::OUTAGE).
+///
+/// # Errors
+/// If the body is not a state of the figure.
+pub fn outage(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
+    let actions = outage::state::Scene::from_slug(slug).map(|scene| scene.parse_permalink(body));
+    Ok(actions
+        .transpose()?
+        .map(|actions| during_outage(Scenario::after(&actions))))
+}
+
 /// The [`Observe`](super::Observe) function of [`CLUSTER`](crate::CLUSTER).
 ///
 /// # Errors
 /// If the body is not a state of the figure.
 pub fn cluster(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
-    match outage::state::Scene::from_slug(slug) {
-        Some(scene) => Ok(Some(outage(Scenario::after(&scene.parse_permalink(body)?)))),
-        None => storage(slug, body),
-    }
-}
-
-/// Like [`cluster`], but without the figure that needs the etcd simulator.
-pub(super) fn storage(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
     if let Some(scene) = node_failure::Scene::from_slug(slug) {
         return Ok(Some(node_failure(scene, scene.parse_permalink(body)?)));
     }
@@ -217,7 +220,7 @@ fn pv_binding(scene: pv_binding::Scene, clicks: &[pv_binding::UserAction]) -> Te
 
 /// Shows the moment on the scrubber. Without a leader, `kubectl` gets no response, so only etcd can
 /// be queried.
-fn outage(scenario: Scenario) -> Terminal {
+fn during_outage(scenario: Scenario) -> Terminal {
     let world = scenario.simulate();
     let Some(report) = world.report() else {
         return terminal(

@@ -1,4 +1,4 @@
-//! The figures of the lessons that run the `cluster` simulator.
+//! The figures of the lessons that run only the `cluster` simulator.
 
 use tsunagu_figures::{CLUSTER, terminal};
 

@@ -104,7 +104,7 @@ texts! {
             "WaitForFirstConsumer creates the volume in the pod's zone.";
         Full:
             "PV は区画に作り、ノードに繋ぎ、Pod に見せる。「Once」はノード 1 台のこと。",
-            "Provision in a zone, attach per node, mount per pod. “Once” means one node.";
+            "Attach per node, mount per pod: “once” means one node.";
     }
 }
 
