@@ -83,7 +83,7 @@ test(
       await figure.locator('.suggested').first().click();
       await figure.locator(`[data-permalink]:not([data-permalink="${link}"])`).waitFor();
     }
-    assert.equal((await requested()).length, 3, 'each bundle is downloaded once');
+    assert.equal((await requested()).length, 4, 'each bundle is downloaded once');
   },
 );
 

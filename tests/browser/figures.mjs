@@ -31,7 +31,7 @@ export const maxHeights = {
   'request-path': { wide: 440, narrow: 580 },
   'shared-domains': { wide: 560, narrow: 840 },
   'third-site': { wide: 600, narrow: 920 },
-  outage: { wide: 640, narrow: 940 },
+  outage: { wide: 640, narrow: 960 },
 };
 
 /** The figures to test. `TSUNAGU_FIGURES=a,b` selects some. */

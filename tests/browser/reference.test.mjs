@@ -63,7 +63,7 @@ test(
   async ({ page }) => {
     const root = page.locator('html');
     await page.getByRole('button', { name: 'Theme: auto' }).click();
-    await page.getByRole('link', { name: 'Errors', exact: true }).click();
+    await page.getByRole('link', { name: 'Look up an error message' }).click();
     await row(page, nfs.rule).click();
     await page.getByRole('button', { name: 'Theme: light' }).click();
     await page.getByRole('link', { name: '日本語' }).click();

@@ -62,8 +62,10 @@ fn change_view(before: &Cluster, cluster: &Cluster, lang: Lang) -> Html {
     // reason describes the current state, so that it matches the diagram.
     let status = cluster_verdict(cluster, None, lang);
     let summary = messages::comparison(world, &comparison, setting, lang);
-    // With this mode, the reason also says that the storage had to change too.
-    let is_file_storage = settings.mode == AccessMode::ReadWriteMany && !is_rejected(cluster);
+    // On a change to this mode, the reason also says that the storage had to change too.
+    let is_file_storage = settings.mode == AccessMode::ReadWriteMany
+        && before.settings.mode != settings.mode
+        && !is_rejected(cluster);
     let verdict = Verdict {
         tone: status.tone,
         summary: in_words_of(cluster.scene, summary, lang),

@@ -306,8 +306,8 @@ texts! {
             "「{setting}」で操作をやり直すと、{command}は拒否される。",
             "Replayed with {setting}: the {command} is rejected.";
         StillRejected:
-            "「{setting}」でやり直しても、{command}は拒否される。",
-            "Replayed with {setting}: the {command} is still rejected.";
+            "「{setting}」でも、{command}は拒否される。",
+            "Even with {setting}, the {command} fails.";
         Same:
             "「{setting}」でやり直しても、通る操作は同じ。",
             "Replayed with {setting}: the same steps succeed.";
