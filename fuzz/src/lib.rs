@@ -7,7 +7,8 @@ use tsunagu_lessons::permalink;
 use tsunagu_lessons::quorum::Plan;
 use tsunagu_lessons::volumes::{Scene, Session};
 use tsunagu_model::Model;
-use tsunagu_playground::{Shell, Status};
+use tsunagu_playground::{Status, Terminal};
+use tsunagu_shell::{Environment, Machine, ProcessGroup};
 use tsunagu_story::Story;
 
 /// Checks the input both as a complete permalink and as the body of a permalink with a valid
@@ -77,22 +78,37 @@ pub fn story(bytes: &[u8]) {
     }
 }
 
-/// Runs the lines that start with `$` in the playground, and applies the whole input as a manifest.
+/// Runs the lines that start with `$` or `>` in the playground, and applies the whole input as a manifest.
 /// No invariant may be violated, and a command that is not simulated may change nothing.
 pub fn playground(bytes: &[u8]) {
-    let (text, mut shell) = (String::from_utf8_lossy(bytes), Shell::new(Lang::En));
-    shell.write_file(
+    let (text, mut terminal) = (String::from_utf8_lossy(bytes), Terminal::new(Lang::En));
+    terminal.write_file(
         "app.yaml",
         include_str!("../../crates/playground/tests/transcripts/app.yaml"),
     );
-    shell.write_file("input.yaml", &text);
-    let commands = text.lines().filter_map(|line| line.strip_prefix('$'));
+    terminal.write_file("input.yaml", &text);
+    let commands = text
+        .lines()
+        .filter_map(|line| line.strip_prefix("$ ").or(line.strip_prefix("> ")));
     for line in commands.chain(["k apply -f input.yaml", "k describe all,pvc,pv,pdb"]) {
-        let before = shell.cluster().world().clone();
-        let _ = shell.complete(line);
-        let status = shell.run(line).status;
-        let after = shell.cluster().world();
+        let before = terminal.cluster().world().clone();
+        let _ = terminal.complete(line);
+        let status = terminal.run(line).status;
+        let after = terminal.cluster().world();
         assert!(status != Status::NotSimulated || *after == before, "{line}");
         assert_eq!(after.violated_invariant(), None, "{line}");
     }
+}
+
+/// Runs the input as a script. A clone of the process must give the same result.
+pub fn shell(bytes: &[u8]) {
+    let script = String::from_utf8_lossy(bytes);
+    let (mut machine, mut group) = (
+        Machine::new("box"),
+        ProcessGroup::new(&["bash", "-c", &script], Environment::default()),
+    );
+    group.run(&mut machine);
+    let [first, second] = [(machine.clone(), group.clone()), (machine, group)]
+        .map(|(mut machine, mut group)| (machine.run(&mut group), group.take_text()));
+    assert_eq!(first, second);
 }

@@ -42,8 +42,8 @@ test(
     await type(page, 'kubectl delete pvc data');
     await page.reload();
     await ready(page);
-    assert.match(await page.getByRole('status').innerText(), /lost[^]*pv-1.*record-1/);
-    assert.equal(await page.locator('.records del').innerText(), 'record-1');
+    assert.match(await page.getByRole('status').innerText(), /lost[^]*pv-1.*orders.txt/);
+    assert.equal(await page.locator('.files del').innerText(), 'orders.txt');
     await click(page, 'undo');
     assert.equal(await outcome(page), 'unsolved');
     await click(page, 'redo');
@@ -54,14 +54,14 @@ test(
 test('the picture takes clicks, and the clock plays and goes back', { url }, async ({ page }) => {
   await click(page, 'write');
   await click(node(page, 'node-a'), 'power-off');
-  assert.match(await node(page, 'node-a').innerText(), / Ready[^]*actually stopped[^]*record-2/);
+  assert.match(await node(page, 'node-a').innerText(), / Ready[^]*actually stopped[^]*notes.txt/);
   await click(page, 'step');
   assert.match(await node(page, 'node-a').innerText(), /NotReady/);
   await click(page, 'play');
   await node(page, 'node-a').getByText('Terminating').waitFor();
   await page.locator('[data-action="step"][aria-disabled]').waitFor();
   await page.getByRole('slider').click({ position: { x: 2, y: 12 } });
-  assert.doesNotMatch(await node(page, 'node-a').innerText(), /NotReady|record-2/);
+  assert.doesNotMatch(await node(page, 'node-a').innerText(), /NotReady|notes.txt/);
 });
 
 test('an edited file is applied, or its error has a line', { url }, async ({ page }) => {
@@ -90,6 +90,52 @@ test('pasted lines run one by one, and Back returns to them', { url }, async ({ 
   await page.getByText('node/node-c cordoned').waitFor();
 });
 
+test('a pasted here-document is one command', { url }, async ({ page }) => {
+  const lines = [
+    'kubectl create -f - <<EOF',
+    'apiVersion: v1',
+    'kind: Namespace',
+    'metadata:',
+    '  name: shop',
+    'EOF',
+  ];
+  await page.locator('textarea').fill(lines.join('\n'));
+  for (const key of ['a', 'c']) await page.keyboard.press(`ControlOrMeta+${key}`);
+  await prompt(page).press('ControlOrMeta+v');
+  assert.equal(
+    await page.locator('.output [data-status] > pre').last().innerText(),
+    'namespace/shop created\n',
+  );
+});
+
+test(
+  'a shell in a container has its own prompt, and the switches still work',
+  { url },
+  async ({ page }) => {
+    const label = page.locator('.console form span');
+    for (const line of ['kubectl exec -it db-0 -- sh', 'cd /data', 'cat > typed.txt', 'hello'])
+      await type(page, line);
+    assert.equal(await label.innerText(), '>');
+    await page.keyboard.press('Control+d');
+    assert.equal(await type(page, 'cat typed.txt'), 'hello\n');
+    await type(page, 'echo "unclosed');
+    await page.getByRole('button', { name: 'Ctrl-C' }).click();
+    assert.equal(await label.innerText(), 'db-0:/data #');
+    assert.match(await node(page, 'node-a').innerText(), /typed.txt/);
+    await click(node(page, 'node-a'), 'power-off');
+    assert.equal(await label.innerText(), '$');
+  },
+);
+
+test('kubectl edit opens the object in the editor', { url }, async ({ page }) => {
+  await type(page, 'kubectl edit pv pv-1');
+  const editor = page.locator('textarea');
+  await editor.fill((await editor.inputValue()).replace('Policy: Delete', 'Policy: Retain'));
+  await click(page, 'apply');
+  assert.match(await type(page, 'kubectl get pv'), /Retain/);
+  assert.match(await editor.inputValue(), /kind: StatefulSet/);
+});
+
 test('why is loaded on demand, and its command works', {}, async ({ page, context }) => {
   const requests = [];
   context.on('request', request => requests.push(request.url()));
@@ -106,7 +152,7 @@ test(
   'a hostile link injects nothing, and is refused if too long',
   { url: link(["cat '<img src=x>'"]) },
   async ({ page }) => {
-    assert.match(await page.getByRole('log').innerText(), /"<img src=x>" does not exist/);
+    assert.match(await page.getByRole('log').innerText(), /can't open '<img src=x>'/);
     await page.goto(site().url + link(Array(600).fill('ls')));
     await page.getByText('damaged or too large').waitFor();
   },

@@ -21,7 +21,12 @@ const DEMO: &[&str] = &[
     "web/embed",
 ];
 /// The crates that turn input into a simulated cluster, without the catalog.
-const INPUT: &[&str] = &["crates/parser", "crates/convert", "crates/playground"];
+const INPUT: &[&str] = &[
+    "crates/parser",
+    "crates/convert",
+    "crates/shell",
+    "crates/playground",
+];
 const CLI: &[&str] = &[
     "crates/catalog",
     "crates/check",

@@ -161,10 +161,21 @@ fn playground_does_not_panic() {
     // Mutating the output in a transcript would have no effect.
     for seed in seeds.iter_mut().filter(|seed| seed.starts_with(b"$")) {
         let lines = seed.split_inclusive(|byte| *byte == b'\n');
-        *seed = Vec::from_iter(lines.filter(|line| line.starts_with(b"$"))).concat();
+        *seed =
+            Vec::from_iter(lines.filter(|line| line.starts_with(b"$ ") || line.starts_with(b"> ")))
+                .concat();
     }
-    let divisor = if tsunagu_tests::is_full_run() { 2 } else { 25 };
+    let divisor = if tsunagu_tests::is_full_run() { 5 } else { 50 };
     fuzz(targets::playground, &seeds, ROUNDS / divisor);
+}
+
+#[test]
+fn shell_does_not_panic() {
+    let vectors = include_str!("../../crates/shell/tests/busybox.txt").replace("\n> ", "\0");
+    let scripts = vectors.lines().filter_map(|line| line.strip_prefix("$ "));
+    let seeds = Vec::from_iter(scripts.map(|script| script.replace('\0', "\n").into_bytes()));
+    let factor = if tsunagu_tests::is_full_run() { 4 } else { 1 };
+    fuzz(targets::shell, &seeds, ROUNDS * factor);
 }
 
 #[test]

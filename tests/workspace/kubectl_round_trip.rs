@@ -135,6 +135,7 @@ fn allowed_causes(rule: Rule) -> &'static [Cause] {
         Rule::SizeOutOfRange => &[ProvisioningFailed, Resize],
         Rule::InstanceNotFound | Rule::AttachmentDeleting => &[DetachFailed],
         Rule::AccessModesConflict | Rule::VolumeMarkedForDeletion => &[AttachFailed],
+        Rule::NoProvisioner => &[NoMatchingVolume, ProvisionerUnresponsive, ReleasedPv],
         // The following ranges rely on the declaration order of `Rule`.
         rule if (Rule::NoProvisioner..=Rule::LabelsMismatch).contains(&rule) => {
             &[NoMatchingVolume, ReleasedPv]

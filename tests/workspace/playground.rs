@@ -24,18 +24,18 @@ fn every_fix_of_why_runs_and_the_first_solves_the_incident() {
         let state = tsunagu_parser::read(&start.clone().run("kubectl why").question.unwrap().dump);
         let diagnostics = tsunagu_why::diagnose_selection(&state, &selection, Lang::En).unwrap();
         let results = diagnostics.items[0].fixes.iter().map(|fix| {
-            let mut shell = start.clone();
+            let mut terminal = start.clone();
             for step in &fix.steps {
                 if step.manual == Some(ManualStep::PowerOff) {
-                    shell.run("sim power-off node-a");
+                    terminal.run("sim power-off node-a");
                 }
-                let output = shell.run(step.command.as_deref().unwrap_or_default());
+                let output = terminal.run(step.command.as_deref().unwrap_or_default());
                 assert_eq!(output.status, Status::Success, "{name}: {}", output.text);
                 if let Some(save) = step.command.as_ref().filter(|it| it.contains(" > ")) {
-                    assert_eq!(shell.run(save).status, Status::Failure, "{name}: {save}");
+                    assert_eq!(terminal.run(save).status, Status::Failure, "{name}: {save}");
                 }
             }
-            challenge.goal.as_ref().unwrap().check(&start, &shell)
+            challenge.goal.as_ref().unwrap().check(&start, &terminal)
         });
         assert_eq!(Vec::from_iter(results)[0], Progress::Solved, "{name}");
     }

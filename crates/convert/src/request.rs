@@ -1,5 +1,4 @@
-//! Interprets kubectl's operands and changes as commands of the model, for the playground and
-//! `what-if` alike.
+//! Interprets kubectl's operands, deletions and taints as commands of the model.
 
 use tsunagu_model::cluster::{Command, PodSpec, Taint, TaintEffect, World};
 use tsunagu_model::names::{Name, NodeId};

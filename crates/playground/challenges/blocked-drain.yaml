@@ -46,8 +46,8 @@ setup:
   - kubectl cordon node-b node-c
   - kubectl apply -f app.yaml
   - kubectl uncordon node-b node-c
-  - sim write db-0
-goal: {workload: db, avoidNode: node-a}
+  - kubectl exec db-0 -- sh -c 'echo order-1 > /data/orders.txt'
+goal: {workload: db, file: /data/orders.txt, avoidNode: node-a}
 hints:
   - en: How many disruptions does `kubectl get pdb` allow?
     ja: '`kubectl get pdb` で、許容される停止の数を確認しよう。'

@@ -35,10 +35,10 @@ setup:
   - kubectl cordon node-b node-c
   - kubectl apply -f app.yaml
   - kubectl uncordon node-b node-c
-  - sim write db-0
+  - kubectl exec db-0 -- sh -c 'echo order-1 > /data/orders.txt'
   - sim power-off node-a
   - sleep 10m
-goal: {workload: db, avoidNode: node-a}
+goal: {workload: db, file: /data/orders.txt, avoidNode: node-a}
 hints:
   - en: db-0 stays Terminating, because no kubelet confirms that it has stopped.
     ja: 停止を報告する kubelet がいないので、db-0 は Terminating のままになる。

@@ -2,8 +2,8 @@ title:
   en: Free play
   ja: 自由に試す
 description:
-  en: A database is running, with one record on its disk. Power off its node and skip ahead, or apply your own YAML, and see whether the record survives.
-  ja: データベースが動いていて、ディスクにレコードが 1 件ある。ノードの電源を切って時間を進めたり、自分の YAML を適用したりして、レコードが残るか確かめよう。
+  en: A database is running, with the file `/data/orders.txt` on its disk. Power off its node and skip ahead, or apply your own YAML, and see whether the file survives.
+  ja: データベースが動いていて、ディスクに `/data/orders.txt` がある。ノードの電源を切って時間を進めたり、自分の YAML を適用したりして、ファイルが残るか確かめよう。
 files:
   app.yaml: |
     apiVersion: apps/v1
@@ -33,8 +33,10 @@ files:
                 storage: 1Gi
 setup:
   - kubectl apply -f app.yaml
-  - sim write db-0
+  - kubectl exec db-0 -- sh -c 'echo order-1 > /data/orders.txt'
 hints:
+  - en: Open a shell in the pod with `kubectl exec -it db-0 -- sh`, and leave it with `exit`.
+    ja: '`kubectl exec -it db-0 -- sh` で Pod のシェルを開き、`exit` で戻ろう。'
   - en: Run `kubectl drain node-a`, and watch the disk follow the pod.
     ja: '`kubectl drain node-a` を実行すると、ディスクが Pod について移動する。'
   - en: Run `kubectl delete pvc data-db-0`, and then `kubectl why`.

@@ -35,9 +35,9 @@ files:
                 storage: 1Gi
 setup:
   - kubectl apply -f app.yaml
-  - sim write db-0
-  - sim write db-1
-goal: {workload: db, minGibibytes: 2}
+  - kubectl exec db-0 -- sh -c 'echo order-1 > /data/orders.txt'
+  - kubectl exec db-1 -- sh -c 'echo order-2 > /data/orders.txt'
+goal: {workload: db, file: /data/orders.txt, minGibibytes: 2}
 hints:
   - en: '`volumeClaimTemplates` is immutable, but you can patch each PVC. Expanding the file system then takes about a minute.'
     ja: '`volumeClaimTemplates` は変更できないが、各 PVC は patch できる。ファイルシステムの拡張には 1 分ほどかかる。'

@@ -45,8 +45,8 @@ files:
 setup:
   - kubectl apply -f .namespace.yaml
   - kubectl apply -f app.yaml
-  - sim write web-1
-goal: {workload: web, namespace: shop}
+  - kubectl exec web-1 -- sh -c 'echo order-1 > /data/orders.txt'
+goal: {workload: web, file: /data/orders.txt, namespace: shop}
 hints:
   - en: A PVC cannot change its namespace, but a PV has none. Make sure that the PV outlives the PVC.
     ja: PVC の Namespace は変えられないが、PV には Namespace がない。PVC を消しても PV が残るようにしよう。

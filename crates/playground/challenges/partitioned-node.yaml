@@ -35,10 +35,10 @@ setup:
   - kubectl cordon node-b node-c
   - kubectl apply -f app.yaml
   - kubectl uncordon node-b node-c
-  - sim write db-0
+  - kubectl exec db-0 -- sh -c 'echo order-1 > /data/orders.txt'
   - sim disconnect node-a
   - sleep 10m
-goal: {workload: db, avoidNode: node-a}
+goal: {workload: db, file: /data/orders.txt, avoidNode: node-a}
 hints:
   - en: NotReady means only that the heartbeats have stopped. The old pod may still be writing.
     ja: NotReady はハートビートが止まったことしか意味しない。古い Pod はまだ書き込んでいるかもしれない。

@@ -87,9 +87,9 @@ files:
               persistentVolumeClaim: {claimName: uploads}
 setup:
   - kubectl apply -f .before.yaml
-  - sim write web-1
+  - kubectl exec web-1 -- sh -c 'echo order-1 > /data/orders.txt'
   - kubectl apply -f app.yaml
-goal: {workload: web, minClaims: 2}
+goal: {workload: web, file: /data/orders.txt, minClaims: 2}
 hints:
   - en: Compare `kubectl describe pvc uploads` with `kubectl get storageclass`.
     ja: '`kubectl describe pvc uploads` と `kubectl get storageclass` を見比べよう。'

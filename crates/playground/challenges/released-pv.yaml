@@ -40,11 +40,11 @@ files:
               persistentVolumeClaim: {claimName: data}
 setup:
   - kubectl apply -f app.yaml
-  - sim write web-1
+  - kubectl exec web-1 -- sh -c 'echo order-1 > /data/orders.txt'
   - kubectl patch pv pv-1 -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
   - kubectl delete -f app.yaml
   - kubectl apply -f app.yaml
-goal: {workload: web}
+goal: {workload: web, file: /data/orders.txt}
 hints:
   - en: In `kubectl get pv pv-1 -o yaml`, `claimRef` still has the `uid` of the deleted PVC.
     ja: '`kubectl get pv pv-1 -o yaml` の `claimRef` には、削除された PVC の `uid` が残っている。'

@@ -71,12 +71,12 @@ setup:
   - kubectl cordon node-b node-c
   - kubectl apply -f .before.yaml
   - kubectl uncordon node-b node-c
-  - sim write web-1
+  - kubectl exec web-1 -- sh -c 'echo order-1 > /data/orders.txt'
   - kubectl cordon node-a
   - kubectl apply -f app.yaml
   - kubectl uncordon node-a
   - sleep 10m
-goal: {workload: web, image: 'shop:2'}
+goal: {workload: web, file: /data/orders.txt, image: 'shop:2'}
 hints:
   - en: '`kubectl describe pod web-2` shows what the new pod is waiting for.'
     ja: '`kubectl describe pod web-2` で、新しい Pod が何を待っているか分かる。'

@@ -40,9 +40,9 @@ files:
               persistentVolumeClaim: {claimName: data}
 setup:
   - kubectl apply -f app.yaml
-  - sim write web-1
+  - kubectl exec web-1 -- sh -c 'echo order-1 > /data/orders.txt'
   - kubectl delete pvc data --wait=false
-goal: {workload: web}
+goal: {workload: web, file: /data/orders.txt}
 hints:
   - en: Only the pod keeps the PVC alive. Read the reclaim policy in `kubectl get pv` before you stop it.
     ja: PVC が残っているのは Pod が使っているからだ。Pod を止める前に、`kubectl get pv` で再クレームポリシーを確認しよう。

@@ -77,9 +77,9 @@ setup:
   - kubectl cordon node-b node-c
   - kubectl apply -f .before.yaml
   - kubectl uncordon node-b node-c
-  - sim write web-1
+  - kubectl exec web-1 -- sh -c 'echo order-1 > /data/orders.txt'
   - kubectl apply -f app.yaml
-goal: {workload: web}
+goal: {workload: web, file: /data/orders.txt}
 hints:
   - en: Compare `kubectl describe pod web-2` with `kubectl describe pv pv-1`.
     ja: '`kubectl describe pod web-2` と `kubectl describe pv pv-1` を見比べよう。'

@@ -2,12 +2,12 @@
 
 use crate::cluster::Cluster;
 use crate::json::JsonExt;
-use crate::kind::Kind;
-use crate::shell::{Shell, Status};
+use crate::runtime::Place;
+use crate::terminal::{Status, Terminal};
 use serde::Deserialize;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use tsunagu_i18n::{Lang, Text, localized};
-use tsunagu_model::cluster::{Damage, Event, EventKind, Pod, PodId, Quantity, WorkloadKind};
+use tsunagu_model::cluster::{Damage, Pod, PodId, Quantity, VolumeId, WorkloadKind};
 use tsunagu_model::names::Name;
 
 macro_rules! challenges {
@@ -57,12 +57,14 @@ pub struct Challenge {
     pub mistake: Vec<String>,
 }
 
-/// A workload that must be rolled out, and must read every record that the setup wrote.
+/// A workload that must be rolled out, and must read every file that the setup left on a volume.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub struct Goal {
     workload: String,
     namespace: Option<String>,
+    /// The path at which its pods must find those files.
+    file: String,
     /// The image of its first container.
     image: Option<String>,
     /// How many PVCs each pod must mount at least.
@@ -99,40 +101,45 @@ impl Challenge {
     /// # Errors
     /// Returns the first command that does not succeed, with its output. Also fails if the goal is
     /// already reached.
-    pub fn start(&self, lang: Lang) -> Result<Shell, String> {
-        let mut shell = Shell::new(lang);
+    pub fn start(&self, lang: Lang) -> Result<Terminal, String> {
+        let mut terminal = Terminal::new(lang);
         for (name, text) in &self.files {
-            shell.write_file(name, text);
+            let output = terminal.write_file(name, text);
+            if output.status != Status::Success {
+                return Err(output.text);
+            }
         }
         for line in &self.setup {
-            let output = shell.run(line);
+            let output = terminal.run(line);
             if output.status != Status::Success {
                 return Err(format!("{line}: {}", output.text));
             }
         }
-        if self.goal.as_ref().map(|goal| goal.check(&shell, &shell)) == Some(Progress::Solved) {
+        if self
+            .goal
+            .as_ref()
+            .map(|goal| goal.check(&terminal, &terminal))
+            == Some(Progress::Solved)
+        {
             return Err("goal: it is already reached after the setup".into());
         }
-        Ok(shell)
+        Ok(terminal)
     }
 }
 
 impl Goal {
     /// Checks the state `now`, which must have been reached from the challenge's `start`.
     #[must_use]
-    pub fn check(&self, start: &Shell, now: &Shell) -> Progress {
-        let writes = start
-            .cluster
-            .events()
-            .filter(|it| it.kind == EventKind::WriteSynced);
-        let writes = Vec::from_iter(writes);
-        let losses = writes.iter().filter_map(|write| loss(&now.cluster, write));
+    pub fn check(&self, start: &Terminal, now: &Terminal) -> Progress {
+        let volumes = start.cluster.world().volumes().map(|(id, _)| id);
+        let files = Vec::from_iter(volumes.flat_map(|id| files_on(&start.cluster, id)));
+        let losses = files.iter().filter_map(|file| loss(&now.cluster, file));
         if let Some(lost) = losses.reduce(|all, next| all.and(&next)) {
-            return Progress::Lost(lost.get(now.lang).into());
+            return Progress::Lost(lost.get(now.lang()).into());
         }
-        match self.check_workload(&start.cluster, &now.cluster, &writes) {
+        match self.check_workload(&start.cluster, &now.cluster, &files) {
             Ok(()) => Progress::Solved,
-            Err(missing) => Progress::Unsolved(missing.get(now.lang).into()),
+            Err(missing) => Progress::Unsolved(missing.get(now.lang()).into()),
         }
     }
 
@@ -140,14 +147,14 @@ impl Goal {
         &self,
         start: &Cluster,
         cluster: &Cluster,
-        writes: &[&Event],
+        files: &[File],
     ) -> Result<(), Text> {
-        let (name, namespace) = (
-            &self.workload,
-            self.namespace.as_deref().unwrap_or("default"),
-        );
+        let name = &self.workload;
+        let namespace = self.namespace.as_deref().unwrap_or("default");
         let world = cluster.world();
-        let workload = cluster.workload(&Kind::Deployment.key(namespace, name));
+        let workload = world
+            .workload_named(&Name::new_unchecked(namespace), &Name::new_unchecked(name))
+            .and_then(|id| world.workload(id));
         let Some(workload) = workload.filter(|it| it.spec.replicas > 0) else {
             return Err(localized!(
                 "Namespace {namespace} で {name} が動いていない。",
@@ -160,8 +167,8 @@ impl Goal {
                 .iter()
                 .filter_map(|&id| Some((id, world.pod(id)?))),
         );
-        for (_, pod) in &pods {
-            self.check_pod(cluster, pod)?;
+        for (id, pod) in &pods {
+            self.check_pod(cluster, *id, pod)?;
         }
         let is_outdated = |pod: &Pod| pod.owner.is_some_and(|it| it.revision != workload.revision);
         if pods.len() != workload.spec.replicas as usize
@@ -183,20 +190,54 @@ impl Goal {
                 "The size in volumeClaimTemplates is too small."
             ));
         }
-        match writes
-            .iter()
-            .find_map(|write| unreadable(start, cluster, write, &pods))
-        {
-            Some(record) => Err(localized!(
-                "{record} は残っているが、それを必要とする Pod の元のパスにマウントされていない。",
-                "{record} still exists, but the pod that needs it does not mount it at its original path."
-            )),
-            None => Ok(()),
+        // The file of a StatefulSet's pod belongs to the pod with the same name.
+        let is_set = workload.spec.kind == WorkloadKind::StatefulSet;
+        for File { text, .. } in files {
+            let owner = start
+                .world()
+                .pods()
+                .find(|(id, _)| is_set && self.reads(start, *id, text));
+            if !pods.iter().any(|(id, pod)| {
+                owner.is_none_or(|(_, it)| it.name == pod.name) && self.reads(cluster, *id, text)
+            }) {
+                let path = &self.file;
+                return Err(localized!(
+                    "データは残っているが、それを必要とする Pod の {path} にない。",
+                    "The data still exists, but the pod that needs it does not find it at {path}."
+                ));
+            }
         }
+        Ok(())
     }
 
-    fn check_pod(&self, cluster: &Cluster, pod: &Pod) -> Result<(), Text> {
-        let (world, name, namespace) = (cluster.world(), &pod.name, &pod.spec.namespace);
+    /// Returns whether a container of a pod finds this text on a volume, at the goal's path.
+    fn reads(&self, cluster: &Cluster, pod: PodId, text: &str) -> bool {
+        let is_on_volume = cluster.world().pod(pod).is_some_and(|it| {
+            it.volumes
+                .iter()
+                .flatten()
+                .any(|id| has_text(cluster, *id, text))
+        });
+        let mut runtime = cluster.runtime.clone();
+        let place = Place::Container(
+            pod,
+            cluster
+                .pod_object(pod)
+                .map_or(0, |it| it.items("/spec/initContainers").len()),
+        );
+        let data = runtime.with_files(
+            cluster.world(),
+            place,
+            &cluster.runtime.environment(place),
+            |files| files.read(&self.file),
+        );
+        is_on_volume && data.is_ok_and(|it| it.text().is_ok_and(|it| it.starts_with(text)))
+    }
+
+    fn check_pod(&self, cluster: &Cluster, id: PodId, pod: &Pod) -> Result<(), Text> {
+        let world = cluster.world();
+        let name = &pod.name;
+        let namespace = &pod.spec.namespace;
         let node = pod.node_id().and_then(|id| world.node(id));
         let Some(node) =
             node.filter(|node| pod.ready && pod.process_running && node.is_reachable())
@@ -214,7 +255,7 @@ impl Goal {
             ));
         }
         if let Some(image) = &self.image
-            && let Ok(object) = cluster.get(&Kind::Pod.key(namespace, name))
+            && let Some(object) = cluster.pod_object(id)
             && object.manifest.text("/spec/containers/0/image") != image
         {
             return Err(localized!(
@@ -260,70 +301,74 @@ impl Goal {
     }
 }
 
-/// Describes how a written record was destroyed, if it was.
-fn loss(cluster: &Cluster, write: &Event) -> Option<Text> {
-    let (id, record) = (write.refs.volume?, write.refs.name.as_ref()?);
-    let volume = cluster.world().volume(id)?;
-    let name = &volume.spec.name;
-    if cluster.is_destroyed(id) {
-        return Some(localized!(
-            "PV {name} のディスクが {record} ごと削除された。",
-            "The disk of PV {name} was deleted, and {record} with it."
-        ));
-    }
-    Some(match volume.damage()? {
-        Damage::DetachedWhileMounted => localized!(
-            "Pod の書き込み中に PV {name} がデタッチされたため、{record} は壊れているおそれがある。",
-            "PV {name} was detached while a pod was writing to it, so {record} may be corrupt."
-        ),
-        Damage::ConcurrentWriters => localized!(
-            "2 つの Pod が PV {name} に同時に書き込んだため、{record} は壊れているおそれがある。",
-            "Two pods wrote to PV {name} at once, so {record} may be corrupt."
-        ),
-    })
+/// A file on the storage behind a PV.
+struct File {
+    volume: VolumeId,
+    name: String,
+    text: String,
 }
 
-/// Returns a written record unless one of `pods` finds it where its writer did. The record of a
-/// StatefulSet's pod belongs to the pod with the same name.
-fn unreadable<'e>(
-    start: &Cluster,
-    now: &Cluster,
-    write: &'e Event,
-    pods: &[(PodId, &Pod)],
-) -> Option<&'e Name> {
-    let world = now.world();
-    let (writer, record) = (world.pod(write.refs.pod?)?, write.refs.name.as_ref()?);
-    let owner = writer.owner.and_then(|it| world.workload(it.workload));
-    let is_shared = owner.is_none_or(|it| it.spec.kind != WorkloadKind::StatefulSet);
-    let claim = world
-        .claims()
-        .find(|(_, it)| it.volume == write.refs.volume);
-    let original = claim.map_or(BTreeSet::new(), |(_, it)| {
-        mount_points(start, writer, &it.spec.name)
-    });
-    let reads = |&(id, pod): &(PodId, &Pod)| {
-        let has_record = |claim| {
-            world
-                .visible_records(id, claim)
-                .is_some_and(|it| it.contains(&record))
-                && mount_points(now, pod, claim).is_superset(&original)
-        };
-        (is_shared || pod.name == writer.name) && pod.spec.claims.iter().any(has_record)
-    };
-    (!pods.iter().any(reads)).then_some(record)
-}
-
-/// Returns the `mountPath` and `subPath` of each mount of a PVC in a pod.
-fn mount_points(cluster: &Cluster, pod: &Pod, claim: &Name) -> BTreeSet<[String; 2]> {
-    let stored = cluster.stored(&Kind::Pod.key(&pod.spec.namespace, &pod.name));
-    let items = |field| stored.manifest.items(field).iter();
-    let volumes = items("/spec/volumes")
-        .filter(|it| it.text("/persistentVolumeClaim/claimName") == claim.as_str());
-    items("/spec/containers")
-        .flat_map(|container| container.items("/volumeMounts"))
-        .filter(|mount| volumes.clone().any(|it| it["name"] == mount["name"]))
-        .map(|mount| {
-            ["/mountPath", "/subPath"].map(|field| mount.text(field).trim_end_matches('/').into())
+fn files_on(cluster: &Cluster, volume: VolumeId) -> Vec<File> {
+    let files = cluster
+        .contents(volume)
+        .filter(|_| !cluster.is_destroyed(volume))
+        .map(|it| it.files())
+        .unwrap_or_default();
+    files
+        .into_iter()
+        .filter_map(|(name, data)| {
+            Some(File {
+                volume,
+                name,
+                text: data.text().ok()?,
+            })
         })
         .collect()
+}
+
+/// Returns whether an undamaged volume has a file that starts with this text.
+fn has_text(cluster: &Cluster, volume: VolumeId, text: &str) -> bool {
+    cluster
+        .world()
+        .volume(volume)
+        .is_some_and(|it| it.damage().is_none())
+        && files_on(cluster, volume)
+            .iter()
+            .any(|it| it.text.starts_with(text))
+}
+
+/// Describes how a file was destroyed, unless a volume still has it or a copy.
+fn loss(
+    cluster: &Cluster,
+    File {
+        volume: id,
+        name: file,
+        text,
+    }: &File,
+) -> Option<Text> {
+    let volume = cluster.world().volume(*id).filter(|_| {
+        !cluster
+            .world()
+            .volumes()
+            .any(|(id, _)| has_text(cluster, id, text))
+    })?;
+    let name = &volume.spec.name;
+    Some(match volume.damage() {
+        _ if cluster.is_destroyed(*id) => localized!(
+            "PV {name} のディスクが {file} ごと削除された。",
+            "The disk of PV {name} was deleted, and {file} with it."
+        ),
+        Some(Damage::DetachedWhileMounted) => localized!(
+            "Pod の書き込み中に PV {name} がデタッチされたため、{file} は壊れているおそれがある。",
+            "PV {name} was detached while a pod was writing to it, so {file} may be corrupt."
+        ),
+        Some(Damage::ConcurrentWriters) => localized!(
+            "2 つの Pod が PV {name} に同時に書き込んだため、{file} は壊れているおそれがある。",
+            "Two pods wrote to PV {name} at once, so {file} may be corrupt."
+        ),
+        None => localized!(
+            "PV {name} の {file} が削除されたか、上書きされた。",
+            "{file} on PV {name} was deleted or overwritten."
+        ),
+    })
 }

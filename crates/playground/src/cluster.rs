@@ -1,65 +1,78 @@
-//! An API server in front of the simulator.
+//! A cluster: the [`Store`], the simulator and the [`Runtime`], on one clock.
 //!
-//! The model knows only what affects storage and scheduling, so each object is also stored as it
-//! was written. [`read`] combines the two, and [`mod@write`] turns a changed object into commands.
+//! The store owns the objects, and the model decides what happens to storage and pods. One adapter
+//! connects them: [`requests`] turns writes and deletions into commands, and [`mirror`] writes the
+//! results back. [`jobs`] and [`snapshots`] are controllers that the model does not have.
 
+mod convert;
 mod import;
-mod read;
-pub(crate) mod validate;
-mod write;
+mod jobs;
+mod mirror;
+mod requests;
+mod snapshots;
+mod workloads;
 
-pub(crate) use read::Object;
-
-use crate::error::{Error, Result};
+use crate::error::Result;
 use crate::json::JsonExt;
-use crate::kind::{Key, Kind};
 use crate::limits;
+use crate::runtime::{Host, NODE_RESOURCES, Place, ProcessId, Runtime};
+use crate::store::{Change, Key, Kind, Object, Store, validate};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::rc::Rc;
+use tsunagu_i18n::Lang;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
-    Command, CsiDriver, Event, EventKind, InitialState, Label, NodeSpec, Owner, PodId, Rejection,
-    ResourceList, VolumeId, WorkloadId, WorkloadKind, World,
+    Command, CsiDriver, DisruptionBudget, EVENT_TTL, Event, EventKind, InitialState, Label,
+    NodeSpec, Operation, PodId, Rejection, ResourceList, VolumeId, WorkloadId, World,
 };
 use tsunagu_model::names::{Name, NodeId, Zone};
 use tsunagu_model::time::Millis;
-use tsunagu_printer::template_hash;
+use tsunagu_printer::yaml::timestamp;
+use tsunagu_shell::{Environment, Files, Inode};
 
 /// The manifests of the StorageClasses with which every cluster starts.
 pub const STORAGE_CLASSES: &str = include_str!("cluster/classes.yaml");
 
-/// A simulated cluster, with the manifests of its objects and its past events.
+/// How many changes a watch can look back.
+const WATCHED_CHANGES: usize = 1_000;
+/// How often the controllers can react to each other at one instant.
+const MAX_ROUNDS: usize = 100;
+
+/// A simulated cluster, with its objects, its files and its past events.
 #[derive(Clone)]
 pub struct Cluster {
+    pub(crate) store: Store,
+    pub(crate) runtime: Runtime,
     world: World,
+    /// The model as the store last saw it.
+    mirrored: Option<Rc<World>>,
+    /// What has happened in the model since.
+    unmirrored: Vec<Event>,
+    /// The index of each object in the model, by its UID.
+    ids: Rc<BTreeMap<String, u32>>,
+    /// The pod templates of each workload. The index is the model's revision.
+    revisions: BTreeMap<WorkloadId, Vec<workloads::Revision>>,
+    /// The operations that the adapter keeps the model from finishing.
+    stalls: Vec<Operation>,
+    /// When each Job may replace a failed pod, by its UID.
+    job_backoffs: BTreeMap<String, Millis>,
+    /// When a controller on the store next acts by itself.
+    timer: Option<Millis>,
     /// In batches, which clones share.
     history: Vec<Rc<[Event]>>,
-    event_count: usize,
+    /// What has changed since the start of the last command line that changed anything.
+    pub(crate) recent_changes: Vec<Change>,
+    /// Whether the current command line has not changed anything yet.
+    pub(crate) is_new_line: bool,
+    /// Whether a user has changed something since the controllers last ran.
+    is_changed: bool,
     changes: usize,
-    /// The model decides whether one of its objects still exists, so this includes deleted ones.
-    stored: BTreeMap<Key, Rc<Stored>>,
+    /// The steps of the model.
+    steps: u64,
+    /// The [`Cluster::work`] at which the clock stops.
+    pub(crate) work_limit: u64,
     pub(crate) is_driver_failing: bool,
-}
-
-/// What the model does not know about an object.
-#[derive(Clone, Default)]
-pub(crate) struct Stored {
-    /// Null if nobody has written the object, as for a provisioned PV.
-    pub(crate) manifest: Value,
-    pub(crate) last_applied: Value,
-    created_at: Millis,
-    /// The pod templates of a workload. The index is the model's revision.
-    pub(crate) revisions: Vec<Rc<Revision>>,
-}
-
-/// A pod template in the rollout history.
-#[derive(Clone)]
-pub(crate) struct Revision {
-    pub(crate) template: Value,
-    /// The number that kubectl shows. A template gets a new one whenever it is rolled out again.
-    pub(crate) number: u64,
-    created_at: Millis,
 }
 
 impl Cluster {
@@ -70,17 +83,14 @@ impl Cluster {
         ("node-c", "zone-2"),
     ];
 
-    pub(crate) fn new() -> Cluster {
-        let allocatable = [
-            ("cpu", 16),
-            ("memory", 16 << 30),
-            ("ephemeral-storage", 100 << 30),
-            ("pods", 110),
-        ];
-        let allocatable = allocatable.map(|(name, amount)| (name, amount * ResourceList::UNIT));
+    pub(crate) fn new(lang: Lang) -> Cluster {
+        let allocatable = NODE_RESOURCES.map(|(name, amount)| (name, amount * ResourceList::UNIT));
         let node = |(name, zone)| NodeSpec {
             zone: Some(Zone::new_unchecked(zone)),
-            labels: vec![Label::new("kubernetes.io/os", "linux")],
+            labels: vec![
+                Label::new("kubernetes.io/arch", "amd64"),
+                Label::new("kubernetes.io/os", "linux"),
+            ],
             allocatable: Some(ResourceList::from_iter(allocatable)),
             ..NodeSpec::new(Name::new_unchecked(name))
         };
@@ -92,28 +102,54 @@ impl Cluster {
             nodes: Cluster::NODES.map(node).into(),
             ..InitialState::default()
         };
-        let mut cluster = Cluster::with_world(World::new(initial).expect("the names are distinct"));
-        for (key, class) in
-            validate::parse_manifests("", STORAGE_CLASSES, None).expect("they parse")
-        {
-            cluster.create(&key, class).expect("the class is valid");
-        }
+        let mut cluster =
+            Cluster::with_world(World::new(initial).expect("the names are distinct"), lang);
+        cluster.create_all(STORAGE_CLASSES);
+        cluster.settle();
         cluster
     }
 
-    fn with_world(world: World) -> Cluster {
+    fn with_world(world: World, lang: Lang) -> Cluster {
         let mut cluster = Cluster {
+            store: Store::default(),
+            runtime: Runtime::new(&world, lang),
             world,
+            mirrored: None,
+            unmirrored: Vec::new(),
+            ids: Rc::default(),
+            revisions: BTreeMap::new(),
+            stalls: Vec::new(),
+            job_backoffs: BTreeMap::new(),
+            timer: None,
             history: Vec::new(),
-            event_count: 0,
+            recent_changes: Vec::new(),
+            is_new_line: false,
+            is_changed: true,
             changes: 0,
-            stored: BTreeMap::new(),
+            steps: 0,
+            work_limit: limits::SESSION_STEPS,
             is_driver_failing: false,
         };
+        for name in ["default", "kube-node-lease", "kube-public", "kube-system"] {
+            cluster
+                .create(&Kind::NAMESPACE.key("", name), json!({}))
+                .expect("the name is valid");
+        }
+        for kind in Kind::all().filter(|it| it.info().is_custom) {
+            let spec = json!({"spec": {"names": {"kind": kind.name()}}});
+            cluster
+                .store
+                .create(&Kind::CRD.key("", &kind.plural()), spec);
+        }
+        cluster.create_all(include_str!("cluster/objects.yaml"));
         cluster
-            .stored_mut(&Kind::Namespace.key("", "default"))
-            .manifest = json!({});
-        cluster
+    }
+
+    fn create_all(&mut self, manifests: &str) {
+        let objects = validate::parse_manifests("", manifests, None, "default");
+        for (key, manifest) in objects.expect("the built-in manifests parse") {
+            self.create(&key, manifest).expect("they are valid");
+        }
     }
 
     /// Returns the state of the simulator.
@@ -122,7 +158,7 @@ impl Cluster {
         &self.world
     }
 
-    /// Returns everything that has happened, oldest first.
+    /// Returns everything that has happened in the simulator, oldest first.
     pub fn events(&self) -> impl DoubleEndedIterator<Item = &Event> {
         self.history.iter().flat_map(|batch| batch.iter())
     }
@@ -136,30 +172,97 @@ impl Cluster {
     /// Returns whether the storage behind a PV has been deleted, through this PV or another one.
     #[must_use]
     pub fn is_destroyed(&self, id: VolumeId) -> bool {
-        self.disk_events(id, EventKind::VolumeDeleted)
-            .next()
-            .is_some()
+        self.runtime.is_destroyed(id)
     }
 
-    /// Returns the records that were written to the storage behind a PV, even if it is destroyed.
+    /// Returns the root directory of the storage behind a PV, even if it is destroyed. For a host
+    /// path, it is the first one that a node has.
     #[must_use]
-    pub fn records(&self, id: VolumeId) -> Vec<&Name> {
-        if !self.is_destroyed(id) {
-            return self.world.contents(id).iter().collect();
-        }
-        self.disk_events(id, EventKind::WriteSynced)
-            .filter_map(|event| event.refs.name.as_ref())
+    pub fn contents(&self, id: VolumeId) -> Option<&Inode> {
+        self.runtime.contents(&self.world, id)
+    }
+
+    /// Returns the first container of a pod that mounts a PVC, and the path of the mount.
+    #[must_use]
+    pub fn claim_mount(&self, pod: PodId) -> Option<(String, String)> {
+        let pod = self.pod_object(pod)?;
+        let is_claim = |mount: &&Value| {
+            pod.items("/spec/volumes")
+                .iter()
+                .any(|it| it["name"] == mount["name"] && it["persistentVolumeClaim"].is_object())
+        };
+        pod.items("/spec/containers").iter().find_map(|it| {
+            Some((
+                it.text("/name").into(),
+                it.items("/volumeMounts")
+                    .iter()
+                    .find(is_claim)?
+                    .text("/mountPath")
+                    .into(),
+            ))
+        })
+    }
+
+    pub(crate) fn now(&self) -> Millis {
+        self.world.now()
+    }
+
+    pub(crate) fn get(&self, key: &Key) -> Result<Object> {
+        self.store.get(key).cloned().ok_or_else(|| key.not_found())
+    }
+
+    /// Returns the index of an object in the model, which has one list for each kind.
+    pub(crate) fn id(&self, object: &Object) -> Option<u32> {
+        self.ids.get(object.uid()).copied()
+    }
+
+    pub(crate) fn budgets(&self) -> Vec<DisruptionBudget> {
+        self.store
+            .list(Kind::BUDGET)
+            .filter_map(|it| convert::budget(it, &self.world))
             .collect()
     }
 
-    fn disk_events(&self, id: VolumeId, kind: EventKind) -> impl Iterator<Item = &Event> {
-        let disk = |id| {
-            self.world
-                .volume(id)
-                .map(|it| (&it.spec.driver, &it.spec.handle))
-        };
-        self.events()
-            .filter(move |event| event.kind == kind && event.refs.volume.and_then(disk) == disk(id))
+    /// Runs an action on the files as a process with this environment sees them.
+    pub(crate) fn with_files<T>(
+        &mut self,
+        place: Place,
+        environment: &Environment,
+        action: impl FnOnce(&mut Files<'_>) -> T,
+    ) -> T {
+        self.runtime
+            .with_files(&self.world, place, environment, action)
+    }
+
+    /// Returns a place as the shell sees it.
+    pub(crate) fn host(&mut self, place: Place) -> Host<'_> {
+        Host::new(&mut self.runtime, &self.store, &self.world, place)
+    }
+
+    /// Runs a process until it blocks.
+    pub(crate) fn run_process(&mut self, id: ProcessId) {
+        self.runtime.run(&self.store, &self.world, id);
+    }
+
+    /// Returns a machine, whether or not its Node object still exists.
+    pub(crate) fn machine(&self, name: &str) -> Result<NodeId> {
+        self.world
+            .node_named(&Name::new_unchecked(name))
+            .ok_or_else(|| Kind::NODE.key("", name).not_found())
+    }
+
+    /// Must precede every change by a user, after which all controllers look at everything again.
+    pub(crate) fn begin_change(&mut self) {
+        if std::mem::take(&mut self.is_new_line) {
+            self.recent_changes.clear();
+        }
+        self.touch();
+    }
+
+    /// Like [`Cluster::begin_change`], for a change of files, which a watch does not show.
+    pub(crate) fn touch(&mut self) {
+        self.changes += 1;
+        self.is_changed = true;
     }
 
     /// Returns the number of changes that users have made.
@@ -167,250 +270,119 @@ impl Cluster {
         self.changes
     }
 
+    /// Returns the work so far, in the steps of [`limits::INPUT_STEPS`].
+    pub(crate) fn work(&self) -> u64 {
+        const STEPS_PER_WRITE: u64 = 300;
+        self.steps + self.runtime.steps + self.store.version * STEPS_PER_WRITE
+    }
+
     /// Returns whether the clock has stopped at one of the [`limits`].
     pub(crate) fn is_exhausted(&self) -> bool {
-        self.event_count >= limits::EVENTS || self.world.now() >= limits::TIME
+        self.work() >= self.work_limit || self.now() >= limits::TIME
     }
 
     /// Returns when a controller next acts by itself.
-    pub(crate) fn next_wakeup(&self) -> Option<Millis> {
-        self.world.next_wakeup().filter(|_| !self.is_exhausted())
+    pub(crate) fn next_control_step(&self) -> Option<Millis> {
+        self.world
+            .next_wakeup()
+            .into_iter()
+            .chain(self.timer)
+            .min()
+            .filter(|_| !self.is_exhausted())
     }
 
-    /// Runs the controllers until the time `end`, or until the clock stops.
+    /// Returns when a controller, or a container that started at or after `since`, next acts by
+    /// itself.
+    pub(crate) fn next_step(&self, since: Millis) -> Option<Millis> {
+        self.next_control_step()
+            .into_iter()
+            .chain(self.runtime.next_wakeup(since))
+            .min()
+            .filter(|_| !self.is_exhausted())
+    }
+
+    /// Runs the cluster until the time `end`, or until the clock stops.
     pub(crate) fn advance_to(&mut self, end: Millis) {
         let end = end.min(limits::TIME);
-        self.step(Millis::ZERO);
-        while self.world.now() < end && !self.is_exhausted() {
-            let next = self.next_wakeup().map_or(end, |next| next.min(end));
-            self.step(next - self.world.now());
+        self.settle();
+        while self.now() < end && !self.is_exhausted() {
+            let next = self
+                .next_step(Millis::ZERO)
+                .map_or(end, |next| next.clamp(self.now() + Millis(1), end));
+            self.step_model(next - self.now());
+            self.settle();
+        }
+        if self.now() > EVENT_TTL {
+            let oldest = timestamp(self.now() - EVENT_TTL);
+            self.store.expire(Kind::EVENT, |event| {
+                event.text("/lastTimestamp") <= oldest.as_str()
+            });
         }
     }
 
-    fn step(&mut self, duration: Millis) {
-        self.apply(&Command::Advance(duration))
-            .expect("time can always advance");
+    /// Lets the controllers and the containers react to each other, without advancing the clock.
+    pub(crate) fn settle(&mut self) {
+        for _ in 0..MAX_ROUNDS {
+            self.runtime.run_due(&self.store, &self.world);
+            let is_due = self.timer.is_some_and(|it| it <= self.now());
+            if !(is_due
+                || self.is_changed
+                || self.runtime.has_dirty_pods()
+                || self.store.has_changes()
+                || !self.unmirrored.is_empty())
+            {
+                return;
+            }
+            self.store.collect_garbage();
+            for change in self.store.take_changes() {
+                if change.object.is_terminating() {
+                    self.forward_deletion(&change);
+                }
+                self.recent_changes.push(change);
+            }
+            self.recent_changes
+                .drain(..self.recent_changes.len().saturating_sub(WATCHED_CHANGES));
+            self.step_model(Millis::ZERO);
+            self.timer = None;
+            let is_changed = std::mem::take(&mut self.is_changed);
+            self.mirror(is_changed);
+            // What the controllers create is not a change by a user.
+            let user = (self.changes, std::mem::take(&mut self.is_new_line));
+            self.sync_jobs();
+            self.sync_snapshots();
+            (self.changes, self.is_new_line) = user;
+        }
+    }
+
+    /// Asks for the controllers on the store to run at this time. Returns whether it has come.
+    fn is_due(&mut self, time: Millis) -> bool {
+        if time > self.now() {
+            self.timer = self.timer.into_iter().chain([time]).min();
+        }
+        time <= self.now()
+    }
+
+    fn step_model(&mut self, duration: Millis) {
+        self.notify(&Command::Advance(duration));
+        self.store.now = self.now();
+        self.steps += 5 + self.world.pods().count() as u64 / 2;
         for flight in self.world.in_flight_calls().to_vec() {
             if self.is_driver_failing && flight.fault.is_none() {
-                self.apply(&Command::FailCall(flight.call.volume, flight.call.node))
-                    .expect("the call is in flight");
+                self.notify(&Command::FailCall(flight.call.volume, flight.call.node));
             }
         }
     }
 
     fn apply(&mut self, command: &Command) -> std::result::Result<(), Rejection> {
-        self.world.apply(command).map(|events| self.record(events))
-    }
-
-    fn record(&mut self, mut events: Vec<Event>) {
-        events
-            .retain(|event| !matches!(event.kind, EventKind::TimePassed | EventKind::NothingToDo));
-        for event in &events {
-            if let Some((key, manifest)) = self.created_by(event) {
-                let stored = Stored {
-                    manifest,
-                    created_at: event.at,
-                    ..Stored::default()
-                };
-                self.stored.insert(key, Rc::new(stored));
-            }
-        }
-        self.event_count += events.len();
-        if !events.is_empty() {
-            self.history.push(events.into());
-        }
-    }
-
-    /// Returns the object whose creation an event reports, and its manifest if it has a template.
-    fn created_by(&self, event: &Event) -> Option<(Key, Value)> {
-        let volume = || Some(&self.world.volume(event.refs.volume?)?.spec.name);
-        match event.kind {
-            EventKind::PodCreated => {
-                let pod = self.world.pod(event.refs.pod?)?;
-                let key = Kind::Pod.key(&pod.spec.namespace, &pod.name);
-                Some((key, self.pod_from_template(&pod.name, pod.owner?)?))
-            }
-            EventKind::ClaimCreated => {
-                let spec = &self.world.claim(event.refs.claim?)?.spec;
-                let key = Kind::PersistentVolumeClaim.key(&spec.namespace, &spec.name);
-                let manifest = self.claim_from_template(&key)?;
-                Some((key, manifest))
-            }
-            EventKind::Provisioned => {
-                Some((Kind::PersistentVolume.key("", volume()?), Value::Null))
-            }
-            EventKind::Attaching => {
-                let name = tsunagu_printer::attachment_name(
-                    volume()?,
-                    &self.world.node(event.refs.node?)?.spec.name,
-                );
-                Some((Kind::VolumeAttachment.key("", name), Value::Null))
-            }
-            _ => None,
-        }
-    }
-
-    fn pod_from_template(&self, name: &Name, owner: Owner) -> Option<Value> {
-        let key = self.workload_key(owner.workload)?;
-        let workload = self.stored.get(&key)?;
-        let mut pod = workload
-            .revisions
-            .get(owner.revision as usize)?
-            .template
-            .clone();
-        let hash = template_hash(owner.revision);
-        if key.kind == Kind::Deployment {
-            pod.set("/metadata/labels/pod-template-hash", hash);
-            return Some(pod);
-        }
-        pod.set(
-            "/metadata/labels/controller-revision-hash",
-            format!("{}-{hash}", key.name),
+        let events = self.world.apply(command)?.into_iter();
+        self.unmirrored.extend(
+            events.filter(|it| !matches!(it.kind, EventKind::TimePassed | EventKind::NothingToDo)),
         );
-        pod.set(
-            "/metadata/labels/statefulset.kubernetes.io~1pod-name",
-            name.as_str(),
-        );
-        pod.set(
-            "/metadata/labels/apps.kubernetes.io~1pod-index",
-            owner.ordinal.to_string(),
-        );
-        let mut volumes = pod.items("/spec/volumes").to_vec();
-        for template in workload.manifest.items("/spec/volumeClaimTemplates") {
-            let volume = template.text("/metadata/name");
-            volumes.retain(|other| other["name"] != volume);
-            let source = json!({"claimName": format!("{volume}-{name}")});
-            volumes.push(json!({"name": volume, "persistentVolumeClaim": source}));
-        }
-        pod.set("/spec/volumes", volumes);
-        Some(pod)
+        Ok(())
     }
 
-    /// Returns a StatefulSet's PVC, which is named `<template>-<statefulset>-<ordinal>`.
-    fn claim_from_template(&self, claim: &Key) -> Option<Value> {
-        let (prefix, _ordinal) = claim.name.rsplit_once('-')?;
-        self.stored_of(Kind::StatefulSet).find_map(|(key, set)| {
-            let name = prefix.strip_suffix(&key.name)?.strip_suffix('-')?;
-            let mut templates = set.manifest.items("/spec/volumeClaimTemplates").iter();
-            let mut manifest = templates
-                .find(|it| it.text("/metadata/name") == name)?
-                .clone();
-            let labels = set.manifest.at("/spec/selector/matchLabels");
-            json_patch::merge(&mut manifest, &json!({"metadata": {"labels": labels}}));
-            (key.namespace == claim.namespace).then_some(manifest)
-        })
+    /// Applies a command that is rejected only if its object is already gone.
+    fn notify(&mut self, command: &Command) {
+        let _ = self.apply(command);
     }
-
-    pub(crate) fn stored(&self, key: &Key) -> Rc<Stored> {
-        self.stored.get(key).cloned().unwrap_or_default()
-    }
-
-    pub(crate) fn stored_mut(&mut self, key: &Key) -> &mut Stored {
-        Rc::make_mut(self.stored.entry(key.clone()).or_default())
-    }
-
-    /// Returns what is stored for the existing objects of a kind.
-    fn stored_of(&self, kind: Kind) -> impl Iterator<Item = (&Key, &Rc<Stored>)> {
-        self.stored
-            .iter()
-            .filter(move |(key, _)| key.kind == kind && self.exists(key))
-    }
-
-    /// Returns the existing objects in a namespace.
-    fn contents(&self, namespace: &str) -> impl Iterator<Item = &Key> {
-        self.stored
-            .keys()
-            .filter(move |key| key.namespace == namespace && self.exists(key))
-    }
-
-    /// Returns a number that tells an object from an earlier one with its name, or `None` if it
-    /// does not exist. The result is meaningless for a read-only kind, such as VolumeAttachment.
-    pub(crate) fn instance(&self, key: &Key) -> Option<usize> {
-        let [namespace, name] = &key.names();
-        match key.kind {
-            Kind::Pod => Some(self.world.pod_named(namespace, name)?.index()),
-            Kind::PersistentVolumeClaim => Some(self.world.claim_named(namespace, name)?.index()),
-            Kind::PersistentVolume => Some(self.world.volume_named(name)?.index()),
-            Kind::StorageClass => self.world.classes().iter().position(|it| it.name == *name),
-            Kind::Node => {
-                let id = self.world.node_named(name)?;
-                self.world
-                    .node(id)?
-                    .removed_at
-                    .is_none()
-                    .then_some(id.index())
-            }
-            Kind::Deployment | Kind::StatefulSet => {
-                let id = self.world.workload_named(namespace, name)?;
-                (self.workload_key(id)? == *key).then_some(id.index())
-            }
-            Kind::Namespace if is_terminating(&self.stored.get(key)?.manifest) => {
-                self.contents(&key.name).next().map(|_| 0)
-            }
-            _ => self.stored.get(key).map(|_| 0),
-        }
-    }
-
-    pub(crate) fn exists(&self, key: &Key) -> bool {
-        self.instance(key).is_some()
-    }
-
-    /// Returns the ID of an object in the model. `from_index` must be that of the key's kind.
-    pub(crate) fn id<T>(&self, key: &Key, from_index: fn(u32) -> T) -> Result<T> {
-        Ok(from_index(
-            self.instance(key).ok_or_else(|| key.not_found())? as u32,
-        ))
-    }
-
-    pub(crate) fn workload_key(&self, id: WorkloadId) -> Option<Key> {
-        let spec = &self.world.workload(id)?.spec;
-        let kind = match spec.kind {
-            WorkloadKind::StatefulSet => Kind::StatefulSet,
-            _ => Kind::Deployment,
-        };
-        Some(kind.key(&spec.template.namespace, &spec.template.name))
-    }
-
-    /// Acts on a machine, whether or not its Node object still exists.
-    pub(crate) fn control_machine(&mut self, name: &str, command: fn(NodeId) -> Command) -> Result {
-        let key = Kind::Node.key("", name);
-        let id = self.world.node_named(&Name::new_unchecked(name));
-        self.execute(&key, &command(id.ok_or_else(|| key.not_found())?))
-    }
-
-    /// Makes a pod write a new record to each of its PVCs, and returns a line for each.
-    pub(crate) fn write_records(&mut self, key: &Key) -> Result<String> {
-        let pod = self.id(key, PodId::from_index)?;
-        let claims = self.world.pod(pod).map(|pod| pod.spec.claims.clone());
-        let mut lines = String::new();
-        for claim in claims.unwrap_or_default() {
-            let bound = self.get(&Kind::PersistentVolumeClaim.key(&key.namespace, &claim))?;
-            let volume = Kind::PersistentVolume.key("", bound.manifest.text("/spec/volumeName"));
-            let spec = &self.stored(&volume).manifest["spec"];
-            // The model has one disk for a PV, whereas each node has its own directory.
-            if !spec["hostPath"].is_null() && spec["nodeAffinity"].is_null() {
-                return Err(volume.not_simulated("spec.hostPath"));
-            }
-            let writes = self.events().filter(|it| it.kind == EventKind::WriteSynced);
-            let record = Name::numbered("record-", writes.count() + 1);
-            lines += &format!("{key} wrote {record} to {}\n", bound.key);
-            self.execute(
-                key,
-                &Command::Write {
-                    pod,
-                    claim,
-                    record,
-                    sync: true,
-                },
-            )?;
-        }
-        if lines.is_empty() {
-            return Err(Error::client(format!("{key} mounts no PVC")));
-        }
-        Ok(lines)
-    }
-}
-
-pub(crate) fn is_terminating(manifest: &Value) -> bool {
-    !manifest.at("/metadata/deletionTimestamp").is_null()
 }

@@ -3,6 +3,7 @@
 use std::fmt::Display;
 use tsunagu_convert::request;
 use tsunagu_i18n::{Text, localized};
+use tsunagu_shell::{Abort, Stop, Wait};
 
 /// The reason why a command stopped.
 #[derive(Debug)]
@@ -11,17 +12,100 @@ pub(crate) enum Error {
     Failed(String),
     /// The simulator cannot tell what this flag, field or action would do. The command is undone.
     NotSimulated(Text),
-    /// kubectl would keep waiting.
-    Interrupted,
+    /// The command has to be called again.
+    Wait(Wait),
 }
 
 pub(crate) type Result<T = ()> = std::result::Result<T, Error>;
+
+/// What to do instead of a program, a verb of kubectl or a kind. The names are separated by spaces.
+const ALTERNATIVES: [(&str, &str, &str); 15] = [
+    (
+        "vi vim nano emacs code",
+        "エディターか cat > FILE <<EOF を使う",
+        "use the editor, or cat > FILE <<EOF",
+    ),
+    (
+        "helm kustomize -k git",
+        "マニフェストをエディターに貼り付ける",
+        "paste the manifests into the editor",
+    ),
+    (
+        "mysql mysqld psql postgres mongo mongod mongosh redis redis-cli redis-server sqlite3",
+        "ボリュームにファイルを書いて確かめる",
+        "write a file to the volume instead",
+    ),
+    (
+        "kubectl k sim",
+        "exit で最初のシェルに戻る",
+        "type exit to return to your own shell",
+    ),
+    (
+        "minikube kind k3d docker debug",
+        "ノードのシェルは ssh node-a で開く",
+        "ssh node-a opens a shell on a node",
+    ),
+    (
+        "aws gcloud az eksctl",
+        "ディスクは kubectl get pv で確認する",
+        "kubectl get pv shows the disks",
+    ),
+    (
+        "proxy ping nc",
+        "kubectl exec POD -- curl を使う",
+        "use kubectl exec POD -- curl",
+    ),
+    (
+        "blkid fdisk findmnt",
+        "lsblk、df -h、mount を使う",
+        "use lsblk, df -h or mount",
+    ),
+    (
+        "gzip scp zip",
+        "tar -z か kubectl cp を使う",
+        "use tar -z or kubectl cp",
+    ),
+    (
+        "jq yq explain",
+        "kubectl get -o yaml か -o jsonpath を使う",
+        "use kubectl get -o yaml or -o jsonpath",
+    ),
+    (
+        "DaemonSet ReplicationController ReplicaSet",
+        "Deployment を使う",
+        "use a Deployment",
+    ),
+    ("tree", "find か ls -R を使う", "use find or ls -R"),
+    ("awk column", "cut か grep を使う", "use cut or grep"),
+    (
+        "nginx.conf",
+        "独自の設定は読まれないので、ファイルは cat で確かめる",
+        "your own configuration is not read, so use cat on the files",
+    ),
+    ("CronJob cronjob", "Job を使う", "use a Job"),
+];
 
 impl From<request::Error> for Error {
     fn from(error: request::Error) -> Error {
         match error {
             request::Error::Rejected(message) => Error::Failed(message),
             request::Error::NotSimulated(name) => Error::not_simulated(name),
+        }
+    }
+}
+
+impl From<Abort> for Error {
+    fn from(abort: Abort) -> Error {
+        Error::NotSimulated(describe_abort(&abort))
+    }
+}
+
+impl From<Stop> for Error {
+    fn from(stop: Stop) -> Error {
+        match stop {
+            Stop::Failed(message) => Error::client(message),
+            Stop::Wait(wait) => Error::Wait(wait),
+            Stop::Abort(abort) => abort.into(),
         }
     }
 }
@@ -39,7 +123,41 @@ impl Error {
 
     /// Rejects a verb, flag, kind or field, whose name needs no translation.
     pub(crate) fn not_simulated(name: impl Display) -> Error {
-        Error::NotSimulated(localized!("{name}", "{name}"))
+        let name = name.to_string();
+        Error::NotSimulated(with_alternative(&name, name.rsplit(' ').next()))
+    }
+}
+
+/// Adds the alternative for one word of a name, if there is one.
+fn with_alternative(name: &str, word: Option<&str>) -> Text {
+    match ALTERNATIVES
+        .iter()
+        .find(|(names, ..)| names.split(' ').any(|it| Some(it) == word))
+    {
+        Some((_, ja, en)) => Text {
+            ja: format!("{name} ({ja})"),
+            en: format!("{name} ({en})"),
+        },
+        None => localized!("{name}", "{name}"),
+    }
+}
+
+/// Names what a shell could not simulate.
+pub(crate) fn describe_abort(abort: &Abort) -> Text {
+    match abort {
+        Abort::UnknownProgram(name) => match with_alternative(name, name.rsplit('/').next()) {
+            text if text.en == *name => localized!("プログラム {name}", "the program {name}"),
+            text => text,
+        },
+        Abort::Unsupported(name) => with_alternative(name, name.split(' ').next()),
+        Abort::TooLong => localized!(
+            "sleep せずにこれほど長く動く処理",
+            "running this long without a sleep"
+        ),
+        Abort::TooLarge => localized!(
+            "1 MB を超えるテキスト、またはこれほど複雑なコマンド",
+            "more than 1 MB of text, or a command this complex"
+        ),
     }
 }
 

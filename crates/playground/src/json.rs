@@ -1,6 +1,7 @@
-//! Reads and merges objects. No function panics on a value of an unexpected type.
+//! Reads and changes JSON. No function panics on a value of an unexpected type.
 
 use serde_json::{Value, json};
+use std::borrow::Cow;
 
 /// Accessors that treat a missing value, or one of another type, as empty.
 pub(crate) trait JsonExt {
@@ -12,13 +13,26 @@ pub(crate) trait JsonExt {
     fn count(&self, pointer: &str) -> u64;
     /// Returns the items of the list at a pointer.
     fn items(&self, pointer: &str) -> &[Value];
+    /// Returns the fields of the mapping at a pointer, sorted by name.
+    fn fields(&self, pointer: &str) -> impl Iterator<Item = (&String, &Value)>;
     /// Replaces a field, and creates the mappings that lead to it. Null removes the field.
     fn set(&mut self, pointer: &str, value: impl Into<Value>);
+    /// Sets a field unless it has a value.
+    fn set_default(&mut self, pointer: &str, value: impl Into<Value>);
 }
 
 impl JsonExt for Value {
     fn at(&self, pointer: &str) -> &Value {
-        self.pointer(pointer).unwrap_or(&Value::Null)
+        // `Value::pointer` allocates twice for every step.
+        pointer
+            .split('/')
+            .skip(1)
+            .fold(self, |value, step| match value {
+                Value::Array(_) => step
+                    .parse()
+                    .map_or(&Value::Null, |index: usize| &value[index]),
+                _ => &value[&*unescape(step)],
+            })
     }
 
     fn text(&self, pointer: &str) -> &str {
@@ -33,12 +47,17 @@ impl JsonExt for Value {
         self.at(pointer).as_array().map_or(&[], Vec::as_slice)
     }
 
+    fn fields(&self, pointer: &str) -> impl Iterator<Item = (&String, &Value)> {
+        self.at(pointer).as_object().into_iter().flatten()
+    }
+
     fn set(&mut self, pointer: &str, value: impl Into<Value>) {
         let value = value.into();
         let Some((parent, key)) = pointer.rsplit_once('/') else {
+            *self = value;
             return;
         };
-        let key = key.replace("~1", "/");
+        let key = unescape(key).into_owned();
         match (self.pointer_mut(parent), value) {
             (Some(Value::Object(fields)), Value::Null) => drop(fields.remove(&key)),
             (Some(Value::Object(fields)), value) => drop(fields.insert(key, value)),
@@ -46,55 +65,46 @@ impl JsonExt for Value {
             (_, value) => self.set(parent, json!({key: value})),
         }
     }
-}
 
-/// Applies a strategic merge patch, and removes what `last_applied` has but `patch` lacks. With a
-/// null `last_applied` this is `kubectl patch`, and otherwise the three-way merge of `kubectl
-/// apply`.
-pub(crate) fn merge(live: &Value, last_applied: &Value, patch: &Value) -> Value {
-    let Value::Object(changes) = patch else {
-        return patch.clone();
-    };
-    let mut fields = live.as_object().cloned().unwrap_or_default();
-    fields.retain(|name, _| last_applied[name].is_null());
-    for (name, change) in changes {
-        let (live, last_applied) = (&live[name], &last_applied[name]);
-        let merged = match merge_key(name).filter(|_| change.is_array()) {
-            Some(key) => merge_list(key, live, last_applied, change),
-            None => merge(live, last_applied, change),
-        };
-        fields.insert(name.clone(), merged);
-    }
-    fields.into()
-}
-
-/// Returns the `patchMergeKey` of a list in a pod's spec. Other lists are replaced as a whole.
-fn merge_key(list: &str) -> Option<&'static str> {
-    match list {
-        "containers" | "initContainers" | "env" | "volumes" | "imagePullSecrets" => Some("name"),
-        "volumeMounts" => Some("mountPath"),
-        "volumeDevices" => Some("devicePath"),
-        "ports" => Some("containerPort"),
-        "topologySpreadConstraints" => Some("topologyKey"),
-        _ => None,
-    }
-}
-
-fn merge_list(key: &str, live: &Value, last_applied: &Value, patch: &Value) -> Value {
-    let find = |list: &Value, item: &Value| {
-        let found = list.items("").iter().find(|other| other[key] == item[key]);
-        found.cloned().unwrap_or_default()
-    };
-    let mut items = live.items("").to_vec();
-    items.retain(|item| find(last_applied, item).is_null() || !find(patch, item).is_null());
-    for change in patch.items("") {
-        if change[key].is_null() {
-            return patch.clone();
-        }
-        match items.iter_mut().find(|item| item[key] == change[key]) {
-            Some(item) => *item = merge(item, &find(last_applied, change), change),
-            None => items.push(merge(&Value::Null, &Value::Null, change)),
+    fn set_default(&mut self, pointer: &str, value: impl Into<Value>) {
+        if self.at(pointer).is_null() {
+            self.set(pointer, value);
         }
     }
-    items.into()
+}
+
+fn unescape(step: &str) -> Cow<'_, str> {
+    if step.contains('~') {
+        step.replace("~1", "/").into()
+    } else {
+        step.into()
+    }
+}
+
+/// Formats a value as JSON, but a string without quotes.
+pub(crate) fn plain(value: &Value) -> String {
+    value.as_str().map_or_else(|| value.to_string(), Into::into)
+}
+
+/// Returns a list, or null if it is empty, because the API server omits such a field.
+pub(crate) fn non_empty(items: impl IntoIterator<Item = impl Into<Value>>) -> Value {
+    Some(Vec::from_iter(items.into_iter().map(Into::into)))
+        .filter(|it: &Vec<Value>| !it.is_empty())
+        .into()
+}
+
+/// Returns a hash that is the same on every platform (64-bit FNV-1a).
+pub(crate) fn hash(text: &str) -> u64 {
+    text.bytes().fold(0xcbf2_9ce4_8422_2325, |hash, byte| {
+        (hash ^ u64::from(byte)).wrapping_mul(0x100_0000_01b3)
+    })
+}
+
+/// Returns a suffix such as that of a generated name, which follows from `seed`.
+pub(crate) fn suffix(seed: u64, length: usize) -> String {
+    const ALPHABET: &[u8] = b"bcdfghjklmnpqrstvwxz2456789";
+    let mut generator = fastrand::Rng::with_seed(seed);
+    (0..length)
+        .map(|_| char::from(ALPHABET[usize::from(generator.u8(..ALPHABET.len() as u8))]))
+        .collect()
 }

@@ -1,52 +1,159 @@
-//! The verbs of kubectl, as a client of [`Cluster`].
+//! kubectl, as a program of the shell and a client of [`Cluster`].
 
+pub(crate) mod args;
 mod change;
+mod connection;
+mod containers;
+mod create;
+mod functions;
 mod nodes;
 mod print;
 mod rollout;
 
-use crate::args::{Edit, Rollout, Targets, Verb};
-use crate::cluster::{Cluster, Object, validate};
+use connection::Connection;
+pub(crate) use functions::Formatter;
+
+use crate::cluster::Cluster;
 use crate::error::{Error, Result, check_size};
-use crate::json::JsonExt;
-use crate::kind::{Key, Kind};
+use crate::json::{JsonExt, plain};
 use crate::limits;
-use crate::shell::{Files, Question, read_file};
-use crate::template::{self, Dialect};
+use crate::runtime::{Place, ProcessId};
+use crate::store::{Key, Kind, Object, labels, validate};
+use crate::template::jsonpath;
+use args::{Changes, Config, Rollout, Set, Targets, Verb};
+use clap::Parser;
+use clap::error::{ContextKind, ErrorKind};
+use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::fmt::Display;
 use tsunagu_convert::request::parse_operands;
-use tsunagu_model::cluster::Label;
+use tsunagu_i18n::{Text, localized};
 use tsunagu_model::time::Millis;
+use tsunagu_shell::{Call, Errno, Files, STDERR, Wait};
 
-/// How long a command without a timeout waits while the cluster still changes. It is longer than
+/// How long a command without a timeout waits while the controllers still act. It is longer than
 /// the eviction from an unreachable node and a force detach together.
 const MAX_WAIT: Millis = Millis::minutes(15);
+/// How long it waits for containers alone, while no object changes.
+const QUIET: Millis = Millis::minutes(2);
+const CONTEXT: &str = "tsunagu";
 
-/// One run of a command.
-pub(crate) struct Process<'s> {
-    pub(crate) cluster: &'s mut Cluster,
-    pub(crate) files: &'s Files,
-    /// The argument of `-n`.
+/// What kubectl and the terminal share from one call to the next.
+#[derive(Clone, Default)]
+pub(crate) struct Client {
+    /// The namespace of the context.
     pub(crate) namespace: Option<String>,
-    pub(crate) streams: &'s mut Streams,
-}
-
-/// What a command has printed.
-#[derive(Default)]
-pub(crate) struct Streams {
-    pub(crate) stdout: String,
-    pub(crate) warnings: String,
-    /// The failures of single objects, after which kubectl goes on with the next.
-    pub(crate) errors: Vec<String>,
+    /// The remote process to which the terminal is connected.
+    pub(crate) connection: Option<ProcessId>,
+    /// The file for which `kubectl edit` is waiting, relative to the home directory.
+    pub(crate) edited_file: Option<String>,
     pub(crate) question: Option<Question>,
 }
 
-impl Process<'_> {
-    pub(crate) fn kubectl(&mut self, verb: Verb) -> Result {
+/// A request to diagnose the cluster.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Question {
+    /// A terminal session with the output of `kubectl get -A -o json`.
+    pub dump: String,
+    /// The namespace to look in, or `None` for all.
+    pub namespace: Option<String>,
+    /// The type and name of each selected object. Without any, everything is diagnosed.
+    pub objects: Vec<(String, String)>,
+}
+
+/// One call of kubectl.
+pub(crate) struct Kubectl<'a, 'c> {
+    pub(crate) cluster: &'a mut Cluster,
+    pub(crate) client: &'a mut Client,
+    pub(crate) call: &'a mut Call<'c>,
+    /// The argument of `-n`.
+    pub(crate) namespace: Option<String>,
+}
+
+/// Parses the arguments of a call. Returns `None` after printing the help.
+pub(crate) fn parse_arguments<T: Parser>(call: &mut Call<'_>) -> Result<Option<T>> {
+    /// The flags whose `=true` and `=false` are values. For any other, clap wants neither.
+    const VALUED: [&str; 3] = ["--cascade", "--wait", "--watch"];
+    let end = call
+        .arguments
+        .iter()
+        .position(|it| it == "--")
+        .unwrap_or(call.arguments.len());
+    // As in Cobra, flags may precede the verb, and each takes a value.
+    let mut typed = call.arguments[..end].to_vec();
+    let mut verb = 0;
+    while let Some(flag) = typed.get(verb).filter(|it| it.starts_with('-')) {
+        verb += if flag.contains('=') || (flag.len() > 2 && !flag.starts_with("--")) {
+            1
+        } else {
+            2
+        };
+    }
+    if verb < typed.len() {
+        typed.rotate_left(verb);
+    }
+    let flags = typed.iter().filter_map(|word| match word.split_once('=') {
+        Some((flag, "true")) if flag.starts_with("--") => Some(flag),
+        Some((flag, "false")) if flag.starts_with("--") && !VALUED.contains(&flag) => None,
+        _ => Some(word.as_str()),
+    });
+    let name = if call.name == "k" {
+        "kubectl"
+    } else {
+        call.name
+    };
+    let words = [name]
+        .into_iter()
+        .chain(flags)
+        .chain(call.arguments[end..].iter().map(String::as_str));
+    let error = match T::try_parse_from(words) {
+        Ok(parsed) => return Ok(Some(parsed)),
+        Err(error) => error,
+    };
+    let context = |kind| error.get(kind).map(ToString::to_string).unwrap_or_default();
+    let argument = context(ContextKind::InvalidArg);
+    let value = context(ContextKind::InvalidValue);
+    let (mut command, mut name) = (&T::command(), name.to_owned());
+    for word in &typed {
+        let Some(subcommand) = command.find_subcommand(word) else {
+            break;
+        };
+        (command, name) = (subcommand, format!("{name} {word}"));
+    }
+    // A word that is unknown here may exist in the real program.
+    Err(Error::not_simulated(format!(
+        "{name} {}",
+        match error.kind() {
+            ErrorKind::DisplayHelp | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => {
+                call.print(error.to_string().trim_end());
+                return Ok(None);
+            }
+            ErrorKind::InvalidSubcommand => context(ContextKind::InvalidSubcommand),
+            ErrorKind::UnknownArgument => argument,
+            ErrorKind::InvalidValue | ErrorKind::TooManyValues if !value.is_empty() => format!(
+                "{}={value}",
+                argument.split([' ', '=', '[']).next().unwrap_or_default()
+            ),
+            _ => return Err(Error::Failed(error.to_string().trim_end().into())),
+        }
+    )))
+}
+
+impl Kubectl<'_, '_> {
+    pub(crate) fn run(&mut self) -> Result {
+        if let Some(connection) = self.call.recall() {
+            return self.communicate(connection);
+        }
+        let Some(args::Kubectl {
+            namespace, verb, ..
+        }) = parse_arguments(self.call)?
+        else {
+            return Ok(());
+        };
+        self.namespace = namespace;
         match verb {
-            Verb::Get(args) => self.get(&args),
+            Verb::Get(args) => self.get(args),
             Verb::Describe(targets) => self.describe(&targets),
             Verb::Events {
                 object,
@@ -54,29 +161,44 @@ impl Process<'_> {
                 all_namespaces,
             } => self.events(object, &types, all_namespaces),
             Verb::Why(targets) => self.why(&targets),
-            Verb::Apply { filename, dry_run } => self.apply(&filename, dry_run),
+            Verb::Apply(manifests) => self.apply(&manifests),
             Verb::Create {
-                operands,
-                filename,
-                dry_run,
-            } => self.create(&operands, &filename, dry_run),
+                manifests,
+                generator,
+            } => self.create(&manifests, generator),
+            Verb::Replace { manifests, force } => self.replace(&manifests, force),
+            Verb::Run(args) => self.run_pod(&args),
+            Verb::Expose(args) => self.for_each(&args.targets, |this, it| this.expose(it, &args)),
+            Verb::Edit(targets) => self.edit(&targets),
             Verb::Patch(args) if args.targets.all || args.targets.has_selector() => {
                 Err(Error::client("patch takes names, not --all or a selector"))
             }
             Verb::Patch(args) => self.for_each(&args.targets, |this, it| this.patch(it, &args)),
-            Verb::Annotate(args) => self.edit(args, Process::annotate),
-            Verb::Taint(args) => self.edit(args, Process::taint),
+            Verb::Label(args) => self.change_each(args, |this, it, changes, args| {
+                this.set_metadata(it, "labels", changes, args)
+            }),
+            Verb::Annotate(args) => self.change_each(args, |this, it, changes, args| {
+                this.set_metadata(it, "annotations", changes, args)
+            }),
+            Verb::Set(Set::Image(args)) => self.change_each(args, Kubectl::set_image),
+            Verb::Taint(args) => self.change_each(args, Kubectl::taint),
             Verb::Delete(args) => self.delete(&args),
             Verb::Scale { targets, replicas } => {
                 self.for_each(&targets, |this, it| this.scale(it, replicas))
             }
-            Verb::Rollout(Rollout::Restart(targets)) => {
-                self.for_each(&targets.or_all(), Process::restart)
+            Verb::Rollout(Rollout::History { targets, revision }) => {
+                self.for_each(&targets.or_all(), |this, it| this.history(it, revision))
             }
-            Verb::Rollout(Rollout::Status { targets, timeout }) => self
-                .for_each(&targets.or_all(), |this, it| {
-                    this.rollout_status(it, timeout)
-                }),
+            Verb::Rollout(Rollout::Restart(targets)) => {
+                self.for_each(&targets.or_all(), Kubectl::restart)
+            }
+            Verb::Rollout(Rollout::Status {
+                targets,
+                timeout,
+                watch,
+            }) => self.for_each(&targets.or_all(), |this, it| {
+                this.rollout_status(it, timeout, watch)
+            }),
             Verb::Rollout(Rollout::Undo {
                 targets,
                 to_revision,
@@ -86,100 +208,251 @@ impl Process<'_> {
                 condition,
                 timeout,
             } => self.wait(targets, &condition, timeout),
+            Verb::Exec(args) => self.exec(&args),
+            Verb::Logs(args) => self.logs(&args),
+            Verb::Cp {
+                source,
+                target,
+                container,
+            } => self.copy(&source, &target, container.as_deref()),
+            Verb::PortForward { pod, ports } => self.port_forward(&pod, &ports),
             Verb::Cordon(nodes) => self.cordon(&nodes, true).map(drop),
             Verb::Uncordon(nodes) => self.cordon(&nodes, false).map(drop),
             Verb::Drain(args) => self.drain(&args),
+            Verb::Config(config) => self.config(config),
+            Verb::ApiResources => self.api_resources(),
+            Verb::ClusterInfo => {
+                self.print("Kubernetes control plane is running at https://192.0.2.10:6443");
+                Ok(())
+            }
+            Verb::Version { client } => {
+                self.print("Client Version: v1.36.0");
+                if !client {
+                    self.print("Server Version: v1.36.0");
+                }
+                Ok(())
+            }
         }
     }
 
+    fn config(&mut self, config: Config) -> Result {
+        match config {
+            Config::CurrentContext => self.print(CONTEXT),
+            Config::GetContexts => self.print(format!(
+                "CURRENT   NAME      NAMESPACE\n*         {CONTEXT}   {}",
+                self.namespace()
+            )),
+            Config::SetContext {
+                name: Some(name), ..
+            }
+            | Config::UseContext { name }
+                if name != CONTEXT =>
+            {
+                return Err(Error::NotSimulated(localized!(
+                    "2 つ目のコンテキスト {name} (クラスターは 1 つだけなので、この手順は飛ばす)",
+                    "a second context, {name} (there is one cluster, so skip this step)"
+                )));
+            }
+            Config::UseContext { .. } => self.print(format!("Switched to context \"{CONTEXT}\".")),
+            Config::SetContext { .. } => {
+                self.client.namespace =
+                    Some(self.namespace().to_owned()).filter(|it| !it.is_empty());
+                self.print(format!("Context \"{CONTEXT}\" modified."));
+            }
+        }
+        Ok(())
+    }
+
     fn print(&mut self, line: impl Display) {
-        self.streams.stdout += &format!("{line}\n");
+        self.call.print(line);
     }
 
     fn warn(&mut self, line: impl Display) {
-        self.streams.warnings += &format!("{line}\n");
+        self.call.write(STDERR, format!("{line}\n"));
     }
 
-    /// Records a failure, so that the command can go on with the next object.
-    fn tolerate<T>(&mut self, result: Result<T>) -> Result<Option<T>> {
+    /// Tells the reader how the simulation differs from a real cluster.
+    fn note(&mut self, text: &Text) {
+        self.warn(format!("[{}]", text.get(self.cluster.runtime.lang)));
+    }
+
+    /// Reports a failure, so that the command can go on with the next object.
+    pub(crate) fn tolerate<T>(&mut self, result: Result<T>) -> Result<Option<T>> {
         match result {
             Err(Error::Failed(message)) => {
-                self.streams.errors.push(message);
+                self.warn(message);
+                self.call.status = 1;
                 Ok(None)
             }
             result => result.map(Some),
         }
     }
 
-    fn namespace(&self) -> &str {
-        self.namespace.as_deref().unwrap_or("default")
+    fn has_failed(&self) -> bool {
+        self.call.status != 0
     }
 
-    fn read_files(&self, names: &[String]) -> Result<Vec<(Key, Value)>> {
+    fn namespace(&self) -> &str {
+        self.namespace
+            .as_deref()
+            .or(self.client.namespace.as_deref())
+            .unwrap_or("default")
+    }
+
+    fn formatter(&self) -> Formatter<'_> {
+        Formatter {
+            store: &self.cluster.store,
+            now: self.cluster.now(),
+        }
+    }
+
+    /// Runs an action on the files of the workstation.
+    fn with_files<T>(&mut self, action: impl FnOnce(&mut Files<'_>) -> T) -> T {
+        self.cluster
+            .with_files(Place::Workstation, self.call.environment, action)
+    }
+
+    fn read_file(&mut self, path: &str) -> Result<String> {
+        if path.contains("://") {
+            return Err(Error::NotSimulated(localized!(
+                "{path} のダウンロード (内容をエディターに貼り付け、そのファイルを指定する)",
+                "downloading {path} (paste it into the editor, and name that file)"
+            )));
+        }
+        let data = match path {
+            "-" | "/dev/stdin" => self.call.input.take_all()?,
+            _ => self
+                .with_files(|files| files.read(path))
+                .map_err(|errno| match errno {
+                    Errno::NotFound => Error::client(format!("the path \"{path}\" does not exist")),
+                    _ => Error::client(format!("open {path}: {errno}")),
+                })?,
+        };
+        Ok(data.text()?)
+    }
+
+    /// Returns the paths of the files in a directory, or `None` if it is not one.
+    fn list_files(&mut self, path: &str, is_recursive: bool) -> Option<Vec<String>> {
+        let mut entries =
+            self.with_files(|files| files.is_directory(path).then(|| files.walk(path)))?;
+        entries.retain(|it| {
+            (is_recursive || it.depth == 1) && it.inode.as_ref().is_ok_and(|it| !it.is_directory())
+        });
+        Some(entries.into_iter().map(|it| it.path).collect())
+    }
+
+    /// Returns the objects in the arguments of `-f`.
+    fn read_manifests(
+        &mut self,
+        paths: &[String],
+        is_recursive: bool,
+    ) -> Result<Vec<(Key, Value)>> {
         let (mut objects, mut bytes) = (Vec::new(), 0);
-        for name in names {
-            let text = read_file(self.files, name)?;
-            bytes += text.len();
-            check_size("-f", bytes, limits::FILE_BYTES)?;
-            objects.extend(validate::parse_manifests(
-                name,
-                text,
-                self.namespace.as_deref(),
-            )?);
+        for path in paths {
+            let mut names = self.list_files(path, is_recursive);
+            if let Some(names) = &mut names {
+                names.retain(|name| {
+                    [".json", ".yaml", ".yml"]
+                        .iter()
+                        .any(|it| name.ends_with(it))
+                });
+            }
+            if names.as_ref().is_some_and(Vec::is_empty) {
+                return Err(Error::client(format!(
+                    "error reading [{path}]: recognized file extensions are [.json .yaml .yml]"
+                )));
+            }
+            for name in names.unwrap_or(vec![path.clone()]) {
+                let text = self.read_file(&name)?;
+                bytes += text.len();
+                check_size("-f", bytes, limits::FILE_BYTES)?;
+                let name = if name == "-" { "STDIN" } else { &name };
+                objects.extend(validate::parse_manifests(
+                    name,
+                    &text,
+                    self.namespace.as_deref(),
+                    self.namespace(),
+                )?);
+            }
         }
         Ok(objects)
     }
 
-    /// Returns the selected objects, and records an error for each name that does not exist.
-    fn select(&mut self, targets: &Targets) -> Result<Vec<Object>> {
+    /// Returns what a selection consists of: keys, and kinds of which it takes every match.
+    fn scope(&mut self, targets: &Targets) -> Result<(Vec<Key>, Vec<Kind>)> {
         let mut keys = Vec::from_iter(
-            self.read_files(&targets.filename)?
+            self.read_manifests(&targets.filename, targets.recursive)?
                 .into_iter()
                 .map(|(key, _)| key),
         );
-        let mut objects = Vec::new();
+        let mut kinds = Vec::new();
         for (kind, name) in targets.parse()? {
-            let key = kind.key(self.namespace(), name.unwrap_or_default());
             match name {
                 Some(_) if targets.all || targets.selector.is_some() => {
                     return Err(Error::client(
                         "name cannot be provided when a selector is specified",
                     ));
                 }
-                Some(_) if targets.all_namespaces && kind.api().namespaced => {
+                Some(_) if targets.all_namespaces && kind.is_namespaced() => {
                     return Err(Error::client(
                         "a resource cannot be retrieved by name across all namespaces",
                     ));
                 }
-                Some(_) => keys.push(key),
-                None if targets.all || targets.has_selector() => {
-                    let all = self.cluster.list(kind).into_iter();
-                    objects.extend(
-                        all.filter(|it| {
-                            targets.all_namespaces || it.key.namespace == key.namespace
-                        }),
-                    );
-                }
-                None => {
+                None if !targets.all && !targets.has_selector() => {
                     return Err(Error::client(
                         "resource(s) were provided, but no name was specified",
                     ));
                 }
+                Some(name) => keys.push(kind.key(self.namespace(), name)),
+                None => kinds.push(kind),
             }
         }
+        Ok((keys, kinds))
+    }
+
+    fn is_in_namespace(&self, targets: &Targets, key: &Key) -> bool {
+        targets.all_namespaces || key.namespace.is_empty() || *key.namespace == *self.namespace()
+    }
+
+    /// Returns the selected objects, and reports each name that does not exist.
+    fn select(&mut self, targets: &Targets) -> Result<Vec<Object>> {
+        let (keys, kinds) = self.scope(targets)?;
+        self.select_in(targets, &keys, &kinds)
+    }
+
+    fn select_in(
+        &mut self,
+        targets: &Targets,
+        keys: &[Key],
+        kinds: &[Kind],
+    ) -> Result<Vec<Object>> {
+        let mut objects = Vec::new();
+        for &kind in kinds {
+            let mut all = Vec::from_iter(
+                self.cluster
+                    .store
+                    .list(kind)
+                    .filter(|it| self.is_in_namespace(targets, &it.key))
+                    .cloned(),
+            );
+            all.sort_by_cached_key(|it| (kind == Kind::EVENT).then(|| it.version()));
+            objects.extend(all);
+        }
         for key in keys {
-            match self.cluster.get(&key) {
+            match self.cluster.get(key) {
                 Err(_) if targets.ignore_not_found => {}
                 result => objects.extend(self.tolerate(result)?),
             }
         }
-        let mut selected = Vec::new();
-        for object in objects {
-            if targets.matches(&object.manifest)? {
-                selected.push(object);
-            }
-        }
-        Ok(selected)
+        objects
+            .into_iter()
+            .filter_map(|it| {
+                targets
+                    .matches(&it)
+                    .map(|holds| holds.then_some(it))
+                    .transpose()
+            })
+            .collect()
     }
 
     fn for_each(
@@ -188,7 +461,7 @@ impl Process<'_> {
         action: impl Fn(&mut Self, &Object) -> Result,
     ) -> Result {
         let objects = self.select(targets)?;
-        if objects.is_empty() && self.streams.errors.is_empty() && !targets.ignore_not_found {
+        if objects.is_empty() && !self.has_failed() && !targets.ignore_not_found {
             return Err(Error::client("no matching resources found"));
         }
         for object in &objects {
@@ -198,11 +471,10 @@ impl Process<'_> {
         Ok(())
     }
 
-    /// Runs a verb whose operands end with changes such as `KEY=VALUE` or `KEY-`.
-    fn edit(
+    fn change_each(
         &mut self,
-        mut args: Edit,
-        action: fn(&mut Self, &Object, &[String], bool) -> Result,
+        mut args: Changes,
+        action: impl Fn(&mut Self, &Object, &[String], &Changes) -> Result,
     ) -> Result {
         let operands = &mut args.targets.operands;
         let first = operands
@@ -210,29 +482,48 @@ impl Process<'_> {
             .position(|it| it.contains(['=', ':']) || it.ends_with('-'));
         let changes = operands
             .split_off(first.ok_or_else(|| Error::client("at least one update is required"))?);
-        self.for_each(&args.targets, |this, it| {
-            action(this, it, &changes, args.overwrite)
-        })
+        self.for_each(&args.targets, |this, it| action(this, it, &changes, &args))
     }
 
     /// Advances the clock until `is_done`, which is called after every change. A timeout of zero
-    /// counts as none.
+    /// counts as none. Without one, it blocks for good once nothing changes any more.
     fn wait_until(
         &mut self,
         timeout: Option<Millis>,
         mut is_done: impl FnMut(&mut Self) -> Result<bool>,
     ) -> Result {
         let timeout = timeout.filter(|it| *it > Millis::ZERO);
-        let mut now = self.cluster.world().now();
-        let deadline = now + timeout.unwrap_or(MAX_WAIT);
+        let deadline = self.cluster.now() + timeout.unwrap_or(MAX_WAIT);
+        let mut last_change = self.cluster.now();
+        let mut version = None;
         loop {
-            self.cluster.advance_to(now);
-            if is_done(self)? {
-                return Ok(());
+            self.cluster.settle();
+            if version.replace(self.cluster.store.version) != version {
+                last_change = self.cluster.now();
+                if is_done(self)? {
+                    return Ok(());
+                }
             }
-            match self.cluster.next_wakeup().filter(|next| *next <= deadline) {
-                Some(next) => now = next,
-                None if timeout.is_none() => return Err(Error::Interrupted),
+            let is_awaited = |next: &Millis| {
+                timeout.is_some()
+                    || *next <= last_change + QUIET
+                    || self
+                        .cluster
+                        .next_control_step()
+                        .is_some_and(|it| it <= deadline)
+            };
+            match self
+                .cluster
+                .next_step(Millis::ZERO)
+                .filter(|it| *it <= deadline)
+                .filter(is_awaited)
+            {
+                Some(next) => self
+                    .cluster
+                    .advance_to(next.max(self.cluster.now() + Millis(1))),
+                None if timeout.is_none() || self.cluster.is_exhausted() => {
+                    return Err(Error::Wait(Wait::Forever));
+                }
                 None => {
                     self.cluster.advance_to(deadline);
                     return Err(Error::client("timed out waiting for the condition"));
@@ -241,36 +532,59 @@ impl Process<'_> {
         }
     }
 
+    fn is_gone(&self, object: &Object) -> bool {
+        self.cluster
+            .store
+            .get(&object.key)
+            .is_none_or(|it| it.uid() != object.uid())
+    }
+
     fn wait(&mut self, mut targets: Targets, condition: &str, timeout: Millis) -> Result {
+        // For this verb, a timeout of zero checks once.
+        let timeout = Some(timeout.max(Millis(1)));
+        if condition == "create" {
+            let (keys, kinds) = self.scope(&targets)?;
+            let quiet = Targets {
+                ignore_not_found: true,
+                ..targets.clone()
+            };
+            self.wait_until(timeout, |this| {
+                Ok(this.select_in(&quiet, &keys, &kinds)?.len() >= keys.len().max(1))
+            })?;
+        }
         targets.ignore_not_found |= condition == "delete";
-        let unsupported = || Error::not_simulated(format!("--for={condition}"));
-        let is_met = |object: Object| match condition.split_once('=').ok_or_else(unsupported)? {
+        let is_met = |object: &Object| match condition.split_once('=').unwrap_or((condition, "")) {
+            ("create", "") => Ok(true),
             ("jsonpath", test) => {
-                let (path, expected) = test.split_once('=').unzip();
-                let path = path.unwrap_or(test).trim_matches(['{', '}']);
-                let values = template::select(&object.manifest, path)?;
+                let (path, expected) = test
+                    .rsplit_once('=')
+                    .filter(|it| !it.1.contains(['}', ']']))
+                    .unzip();
+                let values = jsonpath::select(object, path.unwrap_or(test))?;
                 Ok(values
                     .iter()
-                    .any(|it| expected.is_none_or(|expected| template::plain(it) == expected)))
+                    .any(|it| expected.is_none_or(|expected| plain(it) == expected)))
             }
-            ("condition", "Ready" | "ready") => {
-                let mut conditions = object.manifest.items("/status/conditions").iter();
-                Ok(conditions.any(|it| it["type"] == "Ready" && it["status"] == "True"))
+            ("condition", test) => {
+                let (name, status) = test.split_once('=').unwrap_or((test, "true"));
+                Ok(object
+                    .condition(name)
+                    .text("/status")
+                    .eq_ignore_ascii_case(status))
             }
-            _ => Err(unsupported()),
+            _ => Err(Error::client(format!(
+                "unrecognized condition: \"{condition}\""
+            ))),
         };
-        self.for_each(&targets, |this, Object { key, .. }| {
-            let instance = this.cluster.instance(key);
-            // For this verb, a timeout of zero checks once.
-            this.wait_until(Some(timeout.max(Millis(1))), |this| {
-                match this.cluster.get(key) {
-                    found if condition == "delete" => {
-                        Ok(found.is_err() || this.cluster.instance(key) != instance)
-                    }
-                    found => is_met(found?),
+        self.for_each(&targets, |this, object| {
+            this.wait_until(timeout, |this| {
+                if condition == "delete" {
+                    Ok(this.is_gone(object))
+                } else {
+                    is_met(&this.cluster.get(&object.key)?)
                 }
             })?;
-            this.print(format!("{key} condition met"));
+            this.print(format!("{} condition met", object.key));
             Ok(())
         })
     }
@@ -288,8 +602,14 @@ impl Targets {
         }
         let mut parsed = Vec::new();
         for (kind, name) in parse_operands(&self.operands)? {
-            parsed.push((Kind::from_name(kind)?, name));
+            parsed.push((Kind::parse(kind)?, name));
         }
+        parsed.extend(
+            self.operands
+                .first()
+                .filter(|it| it.split(',').any(|it| it == "all"))
+                .map(|_| (Kind::JOB, None)),
+        );
         let mut seen = BTreeSet::new();
         parsed.retain(|target| seen.insert(*target));
         Ok(parsed)
@@ -324,19 +644,12 @@ impl Targets {
             if !is_supported {
                 return Err(Error::not_simulated(format!("--field-selector {name}")));
             }
-            let path = format!("{{.{name}}}");
-            let actual = template::render(&path, manifest, Dialect::JsonPath)?;
+            let actual = manifest.text(&format!("/{}", name.replace('.', "/")));
             if (actual == value.trim_start_matches('=')) == field.ends_with('!') {
                 return Ok(false);
             }
         }
-        let labels = manifest
-            .at("/metadata/labels")
-            .as_object()
-            .into_iter()
-            .flatten();
-        let labels = Vec::from_iter(labels.map(|(key, value)| Label::new(key, value.text(""))));
         let mut requirements = self.selector.iter().flat_map(|it| &it.requirements);
-        Ok(requirements.all(|requirement| requirement.matches(&labels)))
+        Ok(requirements.all(|requirement| requirement.matches(&labels(manifest))))
     }
 }

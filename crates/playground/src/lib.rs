@@ -1,31 +1,32 @@
-//! Runs `kubectl` commands on a simulated cluster.
+//! A shell with `kubectl`, on a simulated cluster whose volumes hold files.
 //!
-//! A [`Shell`] interprets one command line at a time. A [`Challenge`] sets one up and checks its
-//! goal, and a [`Session`] adds the history that undo and links replay.
+//! A [`Terminal`] takes what the reader types. A [`Challenge`] sets one up and checks its goal, and
+//! a [`Session`] adds the history that undo and links replay. `ARCHITECTURE.md` has the layers.
 //!
 //! ```
 //! use tsunagu_i18n::Lang;
-//! use tsunagu_playground::Shell;
+//! use tsunagu_playground::Terminal;
 //!
-//! let mut shell = Shell::new(Lang::En);
-//! shell.run("sim power-off node-a");
-//! shell.run("sleep 1m");
-//! assert!(shell.run("kubectl get node node-a").text.contains("NotReady"));
+//! let mut terminal = Terminal::new(Lang::En);
+//! terminal.run("kubectl run web --image nginx");
+//! terminal.run("kubectl exec web -- sh -c 'echo hi > /usr/share/nginx/html/index.html'");
+//! assert_eq!(terminal.run("kubectl exec web -- curl localhost").text, "hi\n");
 //! ```
 
-mod args;
 mod challenge;
 mod cluster;
 mod error;
 mod json;
-mod kind;
 mod kubectl;
 pub mod limits;
+mod runtime;
 mod session;
-mod shell;
+mod store;
 mod template;
+mod terminal;
 
 pub use challenge::{CHALLENGES, Challenge, Goal, Progress};
 pub use cluster::{Cluster, STORAGE_CLASSES};
+pub use kubectl::Question;
 pub use session::{Entry, Input, Session};
-pub use shell::{Output, Question, Shell, Status};
+pub use terminal::{Output, Status, Terminal};

@@ -1,24 +1,29 @@
-//! The bounds on a session, which may come from an untrusted link.
+//! The bounds on a session, which may come from an untrusted link. Those on a script are in
+//! [`tsunagu_shell::limits`].
 
 use tsunagu_model::time::Millis;
 
-/// The length of a command line, in bytes.
-pub const LINE_BYTES: usize = 4_000;
 /// The size of one object as JSON, in bytes.
-pub const OBJECT_BYTES: usize = 16_000;
-/// The length of a file name, in bytes.
-pub const NAME_BYTES: usize = 255;
-/// The size of a file, in bytes.
+pub const OBJECT_BYTES: usize = 32_000;
+/// The size of a paste, of a file in the editor, and of the manifests of one command, in bytes.
 pub const FILE_BYTES: usize = 64_000;
 /// The size of a command's output, and of all inputs and outputs of a session, in bytes.
 pub const TEXT_BYTES: usize = 1_000_000;
+/// How much of a container's log is kept at least, in bytes.
+pub const LOG_BYTES: u64 = 50_000;
 /// The size of all that `kubectl why` reads in a session, in bytes.
 pub const DUMP_BYTES: usize = 10_000_000;
 /// The number of commands and edits in a session.
 pub const INPUTS: usize = 500;
 /// The number of objects of one kind, including the pods and PVCs that workloads will create.
 pub const OBJECTS: usize = 100;
-/// The number of the simulator's events, after which the clock stops.
-pub const EVENTS: usize = 20_000;
+/// The number of containers in a pod.
+pub const CONTAINERS: usize = 10;
+/// How often one command line can sleep, before it is interrupted.
+pub const SLEEPS: usize = 120;
+/// The work after which an input is interrupted, in the steps of [`tsunagu_shell::limits::STEPS`].
+pub const INPUT_STEPS: u64 = 3_000_000;
+/// The work after which the clock stops.
+pub const SESSION_STEPS: u64 = 10 * INPUT_STEPS;
 /// The simulated time at which the clock stops.
 pub const TIME: Millis = Millis::hours(24);

@@ -2,7 +2,7 @@
 
 use crate::challenge::{Challenge, Progress};
 use crate::limits;
-use crate::shell::{Output, Shell};
+use crate::terminal::{Output, Terminal};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use miniz_oxide::{deflate, inflate};
@@ -14,20 +14,40 @@ use tsunagu_model::time::Millis;
 /// Something that the reader did.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Input {
-    /// Ran a command line.
+    /// Typed or pasted this text, and pressed Enter.
     Run(String),
+    /// Pressed a button for this command, which does not go through the terminal's shell.
+    Click(String),
+    /// Pressed Ctrl-C.
+    Interrupt,
+    /// Pressed Ctrl-D.
+    EndOfFile,
     /// Saved the file with this name and these contents.
     Save(String, String),
 }
 
+impl Input {
+    /// Returns its size in bytes.
+    fn size(&self) -> usize {
+        match self {
+            Input::Run(text) | Input::Click(text) => text.len(),
+            Input::Save(name, text) => name.len() + text.len(),
+            Input::Interrupt | Input::EndOfFile => 0,
+        }
+    }
+}
+
 /// An input and its result.
+#[derive(Clone)]
 pub struct Entry {
     /// What the reader did.
     pub input: Input,
+    /// The [prompt](Terminal::prompt) before it.
+    pub prompt: String,
     /// What it printed.
     pub output: Output,
     started_at: Millis,
-    after: Shell,
+    after: Terminal,
 }
 
 /// A point to which the clock can be dragged: a number of entries, and a time after the last.
@@ -37,12 +57,12 @@ type Moment = (usize, Millis);
 #[derive(Clone)]
 pub struct Session {
     challenge: Rc<Challenge>,
-    start: Rc<Shell>,
+    start: Rc<Terminal>,
     entries: Vec<Rc<Entry>>,
     /// Sorted, and never empty.
     moments: Vec<Moment>,
     position: usize,
-    shell: Rc<Shell>,
+    terminal: Rc<Terminal>,
 }
 
 impl Session {
@@ -59,14 +79,14 @@ impl Session {
 
     /// Starts in the given state, without running the challenge's setup.
     #[must_use]
-    pub fn new(challenge: Challenge, start: Shell) -> Session {
+    pub fn new(challenge: Challenge, start: Terminal) -> Session {
         let start = Rc::new(start);
         Session {
             challenge: Rc::new(challenge),
             entries: Vec::new(),
             moments: vec![(0, start.cluster.world().now())],
             position: 0,
-            shell: start.clone(),
+            terminal: start.clone(),
             start,
         }
     }
@@ -79,15 +99,13 @@ impl Session {
         let (inputs, end): (Vec<(Millis, Input)>, Millis) =
             serde_json::from_slice(&json.ok()?).ok()?;
         for (time, input) in inputs {
-            self.pass_time(|shell| shell.cluster.advance_to(time));
-            // A line is shown even if the shell refuses it as too long.
-            let (Input::Run(line) | Input::Save(line, _)) = &input;
-            if self.is_full() || is_overdue() || line.len() > limits::FILE_BYTES {
+            self.pass_time(|terminal| terminal.cluster.advance_to(time));
+            if self.is_full() || is_overdue() {
                 return None;
             }
             self.record(input);
         }
-        self.pass_time(|shell| shell.cluster.advance_to(end));
+        self.pass_time(|terminal| terminal.cluster.advance_to(end));
         Some(self)
     }
 
@@ -108,8 +126,8 @@ impl Session {
 
     /// Returns the state at the current moment.
     #[must_use]
-    pub fn shell(&self) -> &Shell {
-        &self.shell
+    pub fn terminal(&self) -> &Terminal {
+        &self.terminal
     }
 
     /// Returns the entries up to the current moment.
@@ -125,7 +143,7 @@ impl Session {
             self.challenge
                 .goal
                 .as_ref()?
-                .check(&self.start, &self.shell),
+                .check(&self.start, &self.terminal),
         )
     }
 
@@ -136,48 +154,51 @@ impl Session {
     }
 
     fn now(&self) -> Millis {
-        self.shell.cluster.world().now()
+        self.terminal.cluster.world().now()
     }
 
     /// Returns whether one of the [`limits`] is reached, so that further inputs are ignored.
     #[must_use]
     pub fn is_full(&self) -> bool {
-        let size = |entry: &Rc<Entry>| {
-            let (Input::Run(text) | Input::Save(_, text)) = &entry.input;
-            text.len() + entry.output.text.len()
-        };
+        let size = |entry: &Rc<Entry>| entry.input.size() + entry.output.text.len();
         let diagnoses = self.entries().iter().flat_map(|it| &it.output.question);
         diagnoses.map(|it| it.dump.len()).sum::<usize>() >= limits::DUMP_BYTES
             || self.entries().len() >= limits::INPUTS
             || self.entries().iter().map(size).sum::<usize>() >= limits::TEXT_BYTES
-            || self.shell.cluster.is_exhausted()
+            || self.terminal.cluster.is_exhausted()
     }
 
     /// Adds an input at the current moment, in place of everything after it.
     pub fn push(&mut self, input: Input) {
         if !self.is_full() {
-            let changes = self.shell.cluster.changes();
+            let changes = self.terminal.cluster.changes();
             self.record(input);
-            self.pass_time(|shell| shell.catch_up(changes));
+            self.pass_time(|terminal| terminal.catch_up(changes));
         }
     }
 
     fn record(&mut self, input: Input) {
         self.entries.truncate(self.entries().len());
         self.moments.truncate(self.position + 1);
-        let (started_at, changes) = (self.now(), self.shell.cluster.changes());
-        let shell = Rc::make_mut(&mut self.shell);
-        let output = match &input {
-            Input::Run(line) => shell.execute(line),
-            Input::Save(name, text) => shell.transact(|shell, _| shell.save(name, text)),
+        let started_at = self.now();
+        let changes = self.terminal.cluster.changes();
+        let terminal = Rc::make_mut(&mut self.terminal);
+        let prompt = terminal.prompt();
+        let mut output = match &input {
+            Input::Run(text) => terminal.execute(text),
+            Input::Click(command) => terminal.execute_aside(command),
+            Input::Interrupt | Input::EndOfFile => terminal.press(input == Input::EndOfFile),
+            Input::Save(name, text) => terminal.write_file(name, text),
         };
-        let after = shell.clone();
+        output.text += &terminal.take_notes();
+        let after = terminal.clone();
         // The clock can be dragged into a command that only waits, such as `sleep`.
         if after.cluster.changes() == changes {
             self.add_moments(started_at);
         }
         self.entries.push(Rc::new(Entry {
             input,
+            prompt,
             output,
             started_at,
             after,
@@ -187,9 +208,14 @@ impl Session {
     }
 
     /// Advances the clock from the last moment, and adds a moment for each event on the way.
-    fn pass_time(&mut self, advance: impl FnOnce(&mut Shell)) {
+    fn pass_time(&mut self, advance: impl FnOnce(&mut Terminal)) {
         let before = self.now();
-        advance(Rc::make_mut(&mut self.shell));
+        let terminal = Rc::make_mut(&mut self.terminal);
+        advance(terminal);
+        let notes = terminal.take_notes();
+        if let Some(last) = self.entries.last_mut().filter(|_| !notes.is_empty()) {
+            Rc::make_mut(last).output.text += &notes;
+        }
         self.add_moments(before);
         self.moments.push((self.entries.len(), self.now()));
         self.moments.dedup();
@@ -199,7 +225,7 @@ impl Session {
     /// Adds a moment for each event between `start` and now.
     fn add_moments(&mut self, start: Millis) {
         let now = self.now();
-        let times = self.shell.cluster.events().map(|event| event.at);
+        let times = self.terminal.cluster.events().map(|event| event.at);
         let times = times.filter(|time| start < *time && *time < now);
         self.moments
             .extend(times.map(|time| (self.entries.len(), time)));
@@ -210,24 +236,27 @@ impl Session {
     #[must_use]
     pub fn position(&self) -> (usize, usize) {
         let last = self.moments.len() - 1;
-        let has_future = self.position == last && self.shell.cluster.next_wakeup().is_some();
+        let has_future =
+            self.position == last && self.terminal.cluster.next_step(Millis::ZERO).is_some();
         (self.position, last + usize::from(has_future))
     }
 
     /// Goes to a moment. An index after the last one runs the cluster up to its next step.
     pub fn seek(&mut self, position: usize) {
         self.position = position.min(self.moments.len() - 1);
-        let mut shell = self
+        let mut terminal = self
             .entries()
             .last()
             .map_or(&*self.start, |it| &it.after)
             .clone();
-        shell.cluster.advance_to(self.moments[self.position].1);
-        self.shell = Rc::new(shell);
+        terminal.cluster.advance_to(self.moments[self.position].1);
+        // The entries have them already.
+        terminal.take_notes();
+        self.terminal = Rc::new(terminal);
         if position > self.position
-            && let Some(next) = self.shell.cluster.next_wakeup()
+            && let Some(next) = self.terminal.cluster.next_step(Millis::ZERO)
         {
-            self.pass_time(|shell| shell.cluster.advance_to(next));
+            self.pass_time(|terminal| terminal.cluster.advance_to(next));
         }
     }
 

@@ -2,7 +2,8 @@
 
 use std::fs;
 use tsunagu_i18n::Lang;
-use tsunagu_playground::{CHALLENGES, Input, Progress, Session, Shell, Status, limits};
+use tsunagu_model::Model;
+use tsunagu_playground::{CHALLENGES, Input, Progress, Session, Status, Terminal, limits};
 
 const APP: &str = include_str!("transcripts/app.yaml");
 
@@ -19,8 +20,8 @@ fn play(challenge: &str, lines: &[impl AsRef<str>]) -> Session {
     session
 }
 
-fn dump(shell: &Shell) -> String {
-    shell
+fn dump(terminal: &Terminal) -> String {
+    terminal
         .clone()
         .run("kubectl why")
         .question
@@ -28,32 +29,60 @@ fn dump(shell: &Shell) -> String {
         .dump
 }
 
-/// Runs the lines that start with `$`. `UPDATE_EXPECT=1` rewrites the rest.
-#[test]
-fn transcripts_match() {
-    for name in ["read", "change", "nodes", "not-simulated"] {
-        let path = format!(
-            "{}/tests/transcripts/{name}.txt",
-            env!("CARGO_MANIFEST_DIR")
-        );
-        let (mut shell, mut actual) = (Shell::new(Lang::En), String::new());
-        shell.write_file("app.yaml", APP);
-        for line in fs::read_to_string(&path)
-            .expect(name)
-            .lines()
-            .filter_map(|it| it.strip_prefix("$ "))
-        {
-            let (before, output) = (dump(&shell), shell.run(line));
-            actual += &format!("$ {line}\n{}", output.text);
-            match output.status {
-                Status::Success => {}
-                Status::NotSimulated => assert_eq!(dump(&shell), before, "{line}"),
-                status => actual += &format!("[{status}]\n"),
+/// Types the lines that start with `$`, each with those after it that start with `>`.
+/// `UPDATE_EXPECT=1` rewrites the rest.
+fn check_transcript(name: &str) {
+    let path = format!(
+        "{}/tests/transcripts/{name}.txt",
+        env!("CARGO_MANIFEST_DIR")
+    );
+    let (mut terminal, mut actual) = (Terminal::new(Lang::En), String::new());
+    terminal.write_file("app.yaml", APP);
+    let text = fs::read_to_string(&path).expect(name).replace("\n> ", "\0");
+    for line in text.lines().filter_map(|it| it.strip_prefix("$ ")) {
+        let (mut before, output) = (terminal.clone(), terminal.run(&line.replace('\0', "\n")));
+        actual += &format!("$ {}\n{}", line.replace('\0', "\n> "), output.text);
+        match output.status {
+            Status::Success => {}
+            Status::NotSimulated => {
+                assert_eq!(
+                    terminal.cluster().world(),
+                    before.cluster().world(),
+                    "{line}"
+                );
+                let probe = "ls -lR ~; k get all,cm,pvc,pv,sc -o yaml";
+                assert_eq!(terminal.clone().run(probe), before.run(probe), "{line}");
             }
+            status => actual += &format!("[{status}]\n"),
         }
-        expect_test::expect_file![path].assert_eq(&actual);
+        assert_eq!(
+            terminal.cluster().world().violated_invariant(),
+            None,
+            "{line}"
+        );
     }
+    expect_test::expect_file![path].assert_eq(&actual);
 }
+
+macro_rules! transcripts {
+    ($($name:ident),*) => {
+        $(#[test] fn $name() { check_transcript(stringify!($name)) })*
+    };
+}
+
+transcripts!(
+    read,
+    change,
+    nodes,
+    objects,
+    containers,
+    volumes,
+    mounts,
+    snapshots,
+    jobs,
+    prompt,
+    not_simulated
+);
 
 #[test]
 fn a_bad_file_gets_its_place_and_reason_and_changes_nothing() {
@@ -68,16 +97,16 @@ fn a_bad_file_gets_its_place_and_reason_and_changes_nothing() {
         ("policy/v1", "policy/v2", "app.yaml:25: no matches for kind"),
         (
             "kind: Service",
-            "kind: Ingress",
-            "Not simulated: kind: Ingress.",
+            "kind: Gateway",
+            "Not simulated: kind: Gateway.",
         ),
         ("nodeName", "schedulerName", "spec.schedulerName (pod/solo)"),
     ] {
-        let mut shell = Shell::new(Lang::En);
-        shell.write_file("app.yaml", &APP.replace(from, to));
-        let text = shell.run("kubectl apply -f app.yaml").text;
+        let mut terminal = Terminal::new(Lang::En);
+        terminal.write_file("app.yaml", &APP.replace(from, to));
+        let text = terminal.run("kubectl apply -f app.yaml").text;
         assert!(text.contains(expected), "{text}");
-        assert_eq!(dump(&shell), dump(&Shell::new(Lang::En)));
+        assert_eq!(dump(&terminal), dump(&Terminal::new(Lang::En)));
     }
 }
 
@@ -97,7 +126,7 @@ fn each_solution_reaches_its_goal_and_each_mistake_loses_data() {
         );
         let progress = play(name, &challenge.mistake).progress();
         assert!(
-            matches!(&progress, Some(Progress::Lost(it)) if it.contains("record-1")),
+            matches!(&progress, Some(Progress::Lost(it)) if it.contains("orders.txt")),
             "{name}: {progress:?}"
         );
     }
@@ -137,7 +166,9 @@ fn the_data_must_be_mounted_where_it_was() {
     session.push(Input::Run(format!(
         "k patch deploy web --type=json -p '{patch}'"
     )));
-    assert!(matches!(session.progress(), Some(Progress::Unsolved(it)) if it.contains("path")));
+    assert!(
+        matches!(session.progress(), Some(Progress::Unsolved(it)) if it.contains("/data/orders.txt"))
+    );
 }
 
 #[test]
@@ -148,6 +179,7 @@ fn a_link_restores_every_moment() {
             "sim fail-driver",
             "k drain node-a",
             "sim power-off node-b",
+            "k run w --image busybox -- sh -c 'while :; do date; sleep 40; done'",
             "sleep 2m",
         ],
     );
@@ -158,7 +190,11 @@ fn a_link_restores_every_moment() {
         let replay = start("example")
             .replay(&session.encode(), || false)
             .expect("a valid link");
-        assert_eq!(dump(replay.shell()), dump(session.shell()), "{position}");
+        assert_eq!(
+            dump(replay.terminal()),
+            dump(session.terminal()),
+            "{position}"
+        );
     }
     let link = session.encode();
     assert!(
@@ -167,6 +203,79 @@ fn a_link_restores_every_moment() {
             .is_none()
     );
     assert!(start("example").replay(&link, || true).is_none());
+}
+
+#[test]
+fn buttons_and_control_keys_work_in_a_container() {
+    let mut session = play(
+        "example",
+        &["k exec -it db-0 -- sh", "cd /data", "cat > new"],
+    );
+    for (input, output, prompt) in [
+        (Input::Run("typed".into()), "", ">"),
+        (Input::EndOfFile, "", "db-0:/data #"),
+        (Input::Run("echo 'open".into()), "", ">"),
+        (Input::Interrupt, "", "db-0:/data #"),
+        (
+            Input::Click("k exec db-0 -- cat /data/new".into()),
+            "typed\n",
+            "db-0:/data #",
+        ),
+        (
+            Input::Click("sim power-off node-a".into()),
+            "command terminated with exit code 137\n",
+            "$",
+        ),
+    ] {
+        session.push(input.clone());
+        let last = &session.entries().last().expect("an entry").output;
+        assert_eq!(
+            (&*last.text, &*session.terminal().prompt()),
+            (output, prompt),
+            "{input:?}"
+        );
+    }
+}
+
+#[test]
+fn edit_waits_for_the_editor() {
+    let mut session = play("example", &["k edit sts db"]);
+    let name = session
+        .terminal()
+        .edited_file()
+        .expect("it waits")
+        .to_owned();
+    let files = session.terminal().files();
+    let text = files
+        .iter()
+        .find(|it| it.0 == name)
+        .expect("the file")
+        .1
+        .text()
+        .expect("it is small");
+    session.push(Input::Save(
+        name,
+        text.replacen("  replicas: 1", "  replicas: 2", 1),
+    ));
+    session.push(Input::Run(String::new()));
+    assert_eq!(
+        session.entries()[2].output.text,
+        "statefulset.apps/db edited\n"
+    );
+    assert_eq!(
+        session
+            .terminal()
+            .status("Pod", "default", "db-1")
+            .as_deref(),
+        Some("Running")
+    );
+    assert_eq!(
+        (
+            session.terminal().edited_file(),
+            session.terminal().files().len()
+        ),
+        (None, 1)
+    );
 }
 
 #[test]
@@ -185,7 +294,7 @@ fn a_session_stops_at_its_limits() {
     long.undo();
     assert!(!long.is_full());
     long.push(Input::Save("a".into(), "\n".repeat(limits::FILE_BYTES + 1)));
-    assert_eq!(long.shell().files().count(), 1);
+    assert_eq!(long.terminal().files().len(), 1);
 }
 
 #[test]
@@ -200,8 +309,14 @@ fn completes_verbs_flags_and_names() {
         ("k rollout undo sts/", "sts/db"),
         ("k apply -f ", "app.yaml"),
         ("k drain node-a --dis", "--disable-eviction"),
+        ("ls | k exec d", "db-0"),
+        ("cat /etc/host", "/etc/hostname /etc/hosts"),
         ("sim power-off ", "node-a node-b node-c"),
     ] {
-        assert_eq!(session.shell().complete(line).join(" "), expected, "{line}");
+        assert_eq!(
+            session.terminal().complete(line).join(" "),
+            expected,
+            "{line}"
+        );
     }
 }

@@ -242,14 +242,15 @@ impl Source<'_> {
                 let message = "waiting for first consumer to be created before binding";
                 recorder.record(NORMAL, "WaitForFirstConsumer", BINDER, message);
             }
+            // Nobody answers for an external provisioner that is not installed.
+            EventKind::ClaimPending
+                if self.event.refs.rule == Some(Rule::NoProvisioner)
+                    && !driver.starts_with("kubernetes.io") =>
+            {
+                add_external_provisioning_event(driver, recorder);
+            }
             EventKind::Provisioning => {
-                let message = format!(
-                    "Waiting for a volume to be created either by the external provisioner \
-                     '{driver}' or manually by the system administrator. If volume creation is \
-                     delayed, please verify that the provisioner is running and correctly \
-                     registered."
-                );
-                recorder.record(NORMAL, "ExternalProvisioning", BINDER, message);
+                add_external_provisioning_event(driver, recorder);
                 let message = format!(
                     "External provisioner is provisioning volume for claim \"{}/{}\"",
                     claim.namespace, claim.name
@@ -322,7 +323,7 @@ impl Source<'_> {
     fn add_volume_events(&self, rows: &mut Vec<EventRow>) {
         let refs = &self.event.refs;
         if self.event.kind == EventKind::VolumeNotDeleted
-            && refs.rule == Some(Rule::StillAttached)
+            && let Some(rule @ (Rule::StillAttached | Rule::NoDeleter)) = refs.rule
             && let Some(volume) = refs.volume.and_then(|id| self.world.volume(id))
         {
             let name = volume.spec.name.as_str();
@@ -335,13 +336,19 @@ impl Source<'_> {
                 namespace: "default",
                 name,
             };
-            let message = format!("persistentvolume {name} is still attached to node {node}");
-            recorder.record(
-                WARNING,
-                "VolumeFailedDelete",
-                volume.spec.driver.as_str(),
-                message,
-            );
+            let (from, message) = match rule {
+                Rule::NoDeleter => (
+                    BINDER,
+                    format!(
+                        "error getting deleter volume plugin for volume \"{name}\": no deletable volume plugin matched"
+                    ),
+                ),
+                _ => (
+                    volume.spec.driver.as_str(),
+                    format!("persistentvolume {name} is still attached to node {node}"),
+                ),
+            };
+            recorder.record(WARNING, "VolumeFailedDelete", from, message);
         }
     }
 }
@@ -374,6 +381,15 @@ pub(crate) fn rpc_error(rule: Rule) -> String {
         _ => rule.as_str(),
     };
     format!("rpc error: code = {code} desc = {description}")
+}
+
+fn add_external_provisioning_event(driver: &str, recorder: &mut Recorder<'_>) {
+    let message = format!(
+        "Waiting for a volume to be created either by the external provisioner '{driver}' or \
+         manually by the system administrator. If volume creation is delayed, please verify that \
+         the provisioner is running and correctly registered."
+    );
+    recorder.record(NORMAL, "ExternalProvisioning", BINDER, message);
 }
 
 /// Adds the PV controller's event for a PVC that stays Pending because of `rule`.
@@ -411,7 +427,8 @@ fn add_pending_event(claim: &ClaimSpec, rule: Rule, recorder: &mut Recorder<'_>)
 }
 
 /// Formats the scheduler's FailedScheduling message from rules and their node counts.
-pub(crate) fn unschedulable_message(world: &World, pod: &Pod, reasons: &[(Rule, u32)]) -> String {
+#[must_use]
+pub fn unschedulable_message(world: &World, pod: &Pod, reasons: &[(Rule, u32)]) -> String {
     let nodes = || world.nodes().filter(|(_, node)| node.removed_at.is_none());
     let total = nodes().count();
     if let Some(&(rule, _)) = reasons.first()

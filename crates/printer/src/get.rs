@@ -167,24 +167,6 @@ impl Printer {
         tables.join("\n")
     }
 
-    /// Returns the headers and cells of each object of a kind such as `Pod`, in the order of the
-    /// snapshot. Returns no rows for a kind that has no table here.
-    #[must_use]
-    pub fn rows(&self, kind: &str) -> Vec<Vec<(&'static str, String)>> {
-        let Table { header, rows } = match kind {
-            POD_KIND => self.pod_table(),
-            CLAIM_KIND => self.claim_table(),
-            VOLUME_KIND => self.volume_table(),
-            "StorageClass" => self.class_table(),
-            "Node" => self.node_table(),
-            "VolumeAttachment" => self.attachment_table(),
-            "Event" => self.event_table(|_| true),
-            _ => return Vec::new(),
-        };
-        let with_headers = |row| header.iter().copied().zip(row).collect();
-        rows.into_iter().map(with_headers).collect()
-    }
-
     fn event_table(&self, is_selected: impl Fn(&&EventRow) -> bool) -> Table {
         let header = [
             "NAMESPACE",

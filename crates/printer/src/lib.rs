@@ -13,7 +13,7 @@ pub mod manifest;
 #[cfg(feature = "yaml")]
 pub mod yaml;
 
-pub use events::multi_attach_message;
+pub use events::{multi_attach_message, unschedulable_message};
 pub use fields::attachment_name;
 pub use format::{age, table};
 pub use get::Resource;
@@ -55,13 +55,6 @@ impl Printer {
     #[must_use]
     pub const fn snapshot(&self) -> &ClusterSnapshot {
         &self.snapshot
-    }
-
-    /// Drops the pods and PVCs with other names, so that they need not be formatted.
-    pub fn retain_named(&mut self, name: &str) {
-        let ClusterSnapshot { pods, claims, .. } = &mut self.snapshot;
-        pods.retain(|pod| pod.spec.name.as_str() == name);
-        claims.retain(|claim| claim.spec.name.as_str() == name);
     }
 
     fn pods(&self) -> impl Iterator<Item = &Pod> {
@@ -121,13 +114,10 @@ impl Printer {
         if workload.spec.kind == WorkloadKind::StatefulSet {
             return Some(("StatefulSet", owner.workload.to_string()));
         }
-        let hash = template_hash(owner.revision);
-        Some(("ReplicaSet", format!("{}-{hash}", owner.workload)))
+        // The number stands for the hash of the pod template.
+        Some((
+            "ReplicaSet",
+            format!("{}-5d7fd556{:02}", owner.workload, owner.revision),
+        ))
     }
-}
-
-/// Returns a stand-in for the hash of a pod template, with which the name of its ReplicaSet ends.
-#[must_use]
-pub fn template_hash(revision: u32) -> String {
-    format!("5d7fd556{revision:02}")
 }

@@ -3,7 +3,7 @@
 //! In the manifests, a null value stands for an omitted field.
 
 use crate::Printer;
-use crate::events::{EventRow, rpc_error, unschedulable_message};
+use crate::events::{EventRow, rpc_error, to_event_rows, unschedulable_message};
 use crate::fields::{
     self, CLAIM_KIND, GRACE_PERIOD, POD_KIND, VOLUME_KIND, attachment_name, claim_capacity,
     claim_phase, condition_status, is_running, pod_phase, resize_condition, volume_mode,
@@ -14,8 +14,8 @@ use serde_json::{Value, json};
 use std::collections::HashMap;
 use tsunagu_model::cluster::observed::{Attachment, Claim, ClaimPhase, Node, Pod, Volume};
 use tsunagu_model::cluster::{
-    AccessModes, ClaimSpec, CsiDriver, HOSTNAME, Label, NoExecuteToleration, PodPhase, PodSpec,
-    Requirement, StorageClass, Taint, VolumePhase, World, ZONE,
+    AccessModes, ClaimSpec, CsiDriver, Event, HOSTNAME, Label, NoExecuteToleration, PodPhase,
+    PodSpec, Requirement, StorageClass, Taint, VolumePhase, World, ZONE,
 };
 use tsunagu_model::names::Name;
 use tsunagu_model::time::Millis;
@@ -24,7 +24,7 @@ use tsunagu_model::time::Millis;
 const CLAIM_UID: &str = "5c9041d8-b3c8-4c3e-a6f9-c945d307c05b";
 
 /// The start of the simulation in Unix seconds: 2026-01-01T00:00:00Z.
-const START_UNIX_SECS: u64 = 1_767_225_600;
+pub const START_UNIX_SECS: u64 = 1_767_225_600;
 
 const STORAGE_API: &str = "storage.k8s.io/v1";
 
@@ -60,22 +60,34 @@ impl Printer {
             "VolumeAttachment",
             "Event",
         ];
-        serde_saphyr::to_string(&list(kinds.map(|kind| self.manifests(kind)).concat()))
+        serde_saphyr::to_string(&list(
+            kinds.map(|kind| self.manifests(kind, |_| true)).concat(),
+        ))
     }
 
     /// Returns the objects of a kind such as `Pod`, or none if [`Printer::yaml`] omits that kind.
-    #[must_use]
-    pub fn manifests(&self, kind: &str) -> Vec<Value> {
+    /// Of PVCs, PVs and nodes, only those whose name `is_selected` are formatted.
+    pub fn manifests(&self, kind: &str, is_selected: impl Fn(&Name) -> bool) -> Vec<Value> {
         let snapshot = &self.snapshot;
-        let (claims, attachments) = (snapshot.claims.iter(), snapshot.attachments.iter());
-        let csi_node = |node| csi_node_manifest(node, &snapshot.drivers);
+        let claims = snapshot
+            .claims
+            .iter()
+            .filter(|it| is_selected(&it.spec.name));
+        let volumes = snapshot
+            .volumes
+            .iter()
+            .filter(|it| is_selected(&it.spec.name));
+        let nodes = self.nodes().filter(|it| is_selected(&it.spec.name));
+        let attachments = snapshot.attachments.iter();
         let mut items = match kind {
             POD_KIND => self.pods().map(|pod| self.pod_manifest(pod)).collect(),
             CLAIM_KIND => claims.map(|claim| self.claim_manifest(claim)).collect(),
-            VOLUME_KIND => snapshot.volumes.iter().map(volume_manifest).collect(),
+            VOLUME_KIND => volumes.map(volume_manifest).collect(),
             "StorageClass" => snapshot.classes.iter().map(class_manifest).collect(),
-            "Node" => self.nodes().map(|node| self.node_manifest(node)).collect(),
-            "CSINode" => self.nodes().map(csi_node).collect(),
+            "Node" => nodes.map(|node| self.node_manifest(node)).collect(),
+            "CSINode" => nodes
+                .map(|node| csi_node_manifest(node, &snapshot.drivers))
+                .collect(),
             "CSIDriver" => snapshot.drivers.iter().map(driver_manifest).collect(),
             "VolumeAttachment" => attachments.map(|it| self.attachment_manifest(it)).collect(),
             "Event" => self.events.iter().map(event_manifest).collect(),
@@ -410,6 +422,15 @@ fn driver_manifest(driver: &CsiDriver) -> Value {
     })
 }
 
+/// Returns the Event objects for an event of the simulator. Most have none.
+#[must_use]
+pub fn event_manifests(world: &World, event: &Event) -> Vec<Value> {
+    to_event_rows(world, event)
+        .iter()
+        .map(event_manifest)
+        .collect()
+}
+
 fn event_manifest(event: &EventRow) -> Value {
     let name = format!("{}.{:x}", event.name, event.at.0);
     json!({
@@ -494,6 +515,13 @@ pub fn timestamp(time: Millis) -> String {
         .and_then(|seconds| Timestamp::from_second(seconds).ok())
         .unwrap_or(Timestamp::MAX)
         .to_string()
+}
+
+/// Parses the result of [`timestamp`]. A time before the start of the simulation is zero.
+#[must_use]
+pub fn parse_timestamp(text: &str) -> Option<Millis> {
+    let seconds = u64::try_from(text.parse::<Timestamp>().ok()?.as_second()).ok()?;
+    Some(Millis::secs(seconds.saturating_sub(START_UNIX_SECS)))
 }
 
 #[cfg(test)]

@@ -1,7 +1,7 @@
 //! The editor for the session's files.
 
-use crate::ByAddress;
 use crate::text::Text;
+use crate::{ByAddress, quote};
 use tsunagu_i18n::Lang;
 use tsunagu_playground::{Input, Session};
 use tsunagu_ui::components::Button;
@@ -25,14 +25,16 @@ pub(crate) fn Editor(
     }: &EditorProps,
 ) -> Html {
     let (chosen, draft) = (use_state(String::new), use_state(|| None::<String>));
-    let files = || session.0.shell().files();
-    let file = files()
-        .find(|(name, _)| **name == *chosen)
-        .or(files().next());
-    let (name, saved) = file.map_or(("app.yaml".to_owned(), "".into()), |(name, text)| {
-        (name.clone(), text.clone())
+    let terminal = session.0.terminal();
+    let (files, edited) = (terminal.files(), terminal.edited_file());
+    let file = files
+        .iter()
+        .find(|(name, _)| name == edited.unwrap_or(&chosen))
+        .or(files.first());
+    let (name, saved) = file.map_or(("app.yaml".to_owned(), String::new()), |(name, data)| {
+        (name.clone(), data.text().unwrap_or_default())
     });
-    let text = draft.as_deref().map_or(saved, Into::into);
+    let text = (*draft).clone().unwrap_or(saved);
 
     let onedit = {
         let draft = draft.setter();
@@ -53,13 +55,18 @@ pub(crate) fn Editor(
     };
     // Safari on a phone does not move the focus to a button.
     let onapply = oninput.reform({
-        let (save, line) = (save.clone(), format!("kubectl apply -f {name}"));
+        // `kubectl edit` goes on with any line.
+        let input = edited.map_or_else(
+            || Input::Click(format!("kubectl apply -f {}", quote(&name))),
+            |_| Input::Run(String::new()),
+        );
+        let save = save.clone();
         move |()| {
             save();
-            Input::Run(line.clone())
+            input.clone()
         }
     });
-    let tab = |(file, _): (&String, _)| {
+    let tab = |(file, _): &(String, _)| {
         let (save, chosen, choice) = (save.clone(), chosen.setter(), file.clone());
         let onclick = move |()| {
             save();
@@ -67,7 +74,11 @@ pub(crate) fn Editor(
         };
         html! { <Button action="open-file" pressed={*file == name} {onclick}>{ file }</Button> }
     };
-    let tabs: Html = files().map(tab).collect();
+    let tabs: Html = files
+        .iter()
+        .filter(|(file, _)| edited.is_none_or(|it| it == file))
+        .map(tab)
+        .collect();
     let numbers: String = (1..=text.split('\n').count())
         .map(|it| format!("{it}\n"))
         .collect();
@@ -83,7 +94,7 @@ pub(crate) fn Editor(
                     aria-label={format!("{} {name}", Text::File.text(*lang))}
                     wrap="off" spellcheck="false" autocapitalize="off" autocorrect="off"
                     readonly={session.0.is_full()}
-                    value={AttrValue::Rc(text)}
+                    value={text}
                     oninput={onedit}
                     onblur={move |_| save()}
                 />

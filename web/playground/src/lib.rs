@@ -84,8 +84,8 @@ pub fn Playground(props: &PlaygroundProps) -> Html {
     });
 
     let (session, code) = (&state.session, state.permalink());
-    let (challenge, shell, (position, last)) =
-        (session.challenge(), session.shell(), session.position());
+    let (challenge, terminal, (position, last)) =
+        (session.challenge(), session.terminal(), session.position());
     let (outcome, verdict) = verdict(session.progress(), lang);
     let event = match &state.error {
         Some(reason) => json!({"type": "error", "lesson": "playground", "reason": reason}),
@@ -97,7 +97,7 @@ pub fn Playground(props: &PlaygroundProps) -> Html {
         on_event.emit(event.to_string())
     });
 
-    let onrun = dispatch.reform(|line| Action::Input(Input::Run(line)));
+    let oninput = dispatch.reform(Action::Input);
     let onchoose = dispatch.reform({
         let props = props.clone();
         move |event: Event| {
@@ -144,7 +144,7 @@ pub fn Playground(props: &PlaygroundProps) -> Html {
                 }
                 <p>{ inline_code(challenge.description.get(lang)) }</p>
                 <div class="hints">{ hints(&state.name, challenge, lang) }</div>
-                { picture::view(shell.cluster(), &onrun, lang) }
+                { picture::view(terminal, &oninput.reform(Input::Click), lang) }
                 <Scrubber
                     {lang} {position} {last} interval=500 stops_at_end=true
                     time={tsunagu_cluster_text::format_duration(session.elapsed(), lang)}
@@ -153,8 +153,8 @@ pub fn Playground(props: &PlaygroundProps) -> Html {
                 />
                 { verdict }
                 <div class="workbench">
-                    <Terminal {lang} session={ByAddress(session.clone())} diagnose={props.diagnose.clone()} {onrun} />
-                    <Editor {lang} session={ByAddress(session.clone())} oninput={dispatch.reform(Action::Input)} />
+                    <Terminal {lang} session={ByAddress(session.clone())} diagnose={props.diagnose.clone()} oninput={&oninput} />
+                    <Editor {lang} session={ByAddress(session.clone())} {oninput} />
                 </div>
                 <Motion run={position} cues={state.cues.clone()} />
             </div>
@@ -195,6 +195,11 @@ fn hints(name: &str, challenge: &Challenge, lang: Lang) -> Html {
             <details key={format!("{name} {summary}")}><summary>{ summary }</summary>{ body }</details>
         }
     }
+}
+
+/// Quotes a word for the shell, if it needs that.
+fn quote(word: &str) -> String {
+    shlex::try_quote(word).unwrap_or_default().into()
 }
 
 /// A property that is compared by its address.

@@ -1,5 +1,6 @@
-//! The zones, nodes, pods and volumes. Every control runs a `sim` command.
+//! The zones, nodes, pods and volumes. Every control runs a command.
 
+use crate::quote;
 use crate::text::Text;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -7,21 +8,23 @@ use tsunagu_figures::figure::motion::{Cue, Direction, Token};
 use tsunagu_i18n::Lang;
 use tsunagu_model::cluster::{Event, EventKind, Node, Pod, PodId, Volume, VolumeId};
 use tsunagu_model::names::NodeId;
-use tsunagu_playground::Cluster;
+use tsunagu_playground::{Cluster, Terminal};
 use tsunagu_ui::components::{Button, Disk, Switch};
 use yew::{Callback, Html, html};
 
+/// How many files of a volume are named.
+const MAX_FILES: usize = 4;
+
 struct Picture<'a> {
-    cluster: &'a Cluster,
-    statuses: BTreeMap<[String; 3], String>,
+    terminal: &'a Terminal,
     onrun: &'a Callback<String>,
     lang: Lang,
 }
 
-pub(crate) fn view(cluster: &Cluster, onrun: &Callback<String>, lang: Lang) -> Html {
+pub(crate) fn view(terminal: &Terminal, onrun: &Callback<String>, lang: Lang) -> Html {
+    let cluster = terminal.cluster();
     let picture = Picture {
-        cluster,
-        statuses: cluster.statuses(),
+        terminal,
         onrun,
         lang,
     };
@@ -60,14 +63,14 @@ pub(crate) fn view(cluster: &Cluster, onrun: &Callback<String>, lang: Lang) -> H
 }
 
 impl Picture<'_> {
-    fn status(&self, key: [&str; 3]) -> &str {
-        self.statuses
-            .get(&key.map(Into::into))
-            .map_or(Text::Deleted.text(self.lang), String::as_str)
+    fn status(&self, [kind, namespace, name]: [&str; 3]) -> String {
+        self.terminal
+            .status(kind, namespace, name)
+            .unwrap_or_else(|| Text::Deleted.text(self.lang).into())
     }
 
     fn run(&self, line: &str) -> Callback<()> {
-        let line = line.trim_end().trim_end_matches(" -n default").to_owned();
+        let line = line.trim_end().replacen(" -n default ", " ", 1);
         self.onrun.reform(move |()| line.clone())
     }
 
@@ -100,7 +103,7 @@ impl Picture<'_> {
 
     /// Renders the pods on a node and the volumes that are attached to it, or those without a node.
     fn contents(&self, node: Option<NodeId>) -> Html {
-        let world = self.cluster.world();
+        let world = self.terminal.cluster().world();
         let pods = world
             .pods()
             .filter(|(_, pod)| pod.node_id() == node && (!pod.removed || pod.process_running));
@@ -110,7 +113,7 @@ impl Picture<'_> {
                 Some(node) => attachments.any(|it| it.node == node),
                 None => {
                     attachments.next().is_none()
-                        && (volume.exists() || !self.cluster.records(id).is_empty())
+                        && (volume.exists() || !files(self.terminal.cluster(), id).is_empty())
                 }
             }
         });
@@ -134,8 +137,8 @@ impl Picture<'_> {
                         { status }
                     }
                 </p>
-                if !pod.removed && pod.process_running && !pod.spec.claims.is_empty() {
-                    <Button action="write" onclick={self.run(&format!("sim write {name} -n {namespace}"))}>
+                if let Some((container, path)) = self.terminal.cluster().claim_mount(id).filter(|_| pod.ready) {
+                    <Button action="write" onclick={self.run(&write_command(namespace, name, &container, &path))}>
                         { Text::Write.text(self.lang) }
                     </Button>
                 }
@@ -144,14 +147,14 @@ impl Picture<'_> {
     }
 
     fn volume(&self, id: VolumeId, volume: &Volume) -> Html {
-        let (world, spec) = (self.cluster.world(), &volume.spec);
+        let (world, spec) = (self.terminal.cluster().world(), &volume.spec);
         let (name, deleted) = (spec.name.to_string(), Text::Deleted.text(self.lang));
-        let records = self.cluster.records(id);
-        let is_destroyed = self.cluster.is_destroyed(id);
+        let files = files(self.terminal.cluster(), id);
+        let is_destroyed = self.terminal.cluster().is_destroyed(id);
         let status = if volume.exists() {
             self.status(["PersistentVolume", "", &name])
         } else {
-            deleted
+            deleted.into()
         };
         let places: String = spec
             .requirements()
@@ -173,11 +176,12 @@ impl Picture<'_> {
                         </p>
                     }
                     <p>{ format!("{status} · {} · {}{places}", spec.size, spec.reclaim_policy) }</p>
-                    <p class="records">
-                        for record in &records {
-                            <@{ if is_destroyed { "del" } else { "span" } }>{ record.as_str() }</@>
+                    <p class="files">
+                        for (name, _) in files.iter().take(MAX_FILES) {
+                            <@{ if is_destroyed { "del" } else { "span" } }>{ name }</@>
                         }
-                        if records.is_empty() { { Text::Empty.text(self.lang) } }
+                        if files.len() > MAX_FILES { { "…" } }
+                        if files.is_empty() { { Text::Empty.text(self.lang) } }
                         if volume.damage().is_some() { <em>{ Text::Damaged.text(self.lang) }</em> }
                     </p>
                 </div>
@@ -192,22 +196,71 @@ fn qualified(namespace: &str, name: &str) -> String {
         .into()
 }
 
+/// Returns the path and the size of each file on a volume.
+fn files(cluster: &Cluster, volume: VolumeId) -> Vec<(String, u64)> {
+    let files = cluster
+        .contents(volume)
+        .map(|it| it.files())
+        .unwrap_or_default();
+    files
+        .into_iter()
+        .map(|(path, data)| (path, data.len()))
+        .collect()
+}
+
+/// Returns a command that appends the time to a file in a directory of a container.
+fn write_command(namespace: &str, pod: &str, container: &str, directory: &str) -> String {
+    let script = format!(
+        "date >> {}",
+        quote(&format!("{}/notes.txt", directory.trim_end_matches('/')))
+    );
+    format!(
+        "kubectl exec {pod} -n {namespace} -c {} -- sh -c {}",
+        quote(container),
+        quote(&script)
+    )
+}
+
 /// Shows data going from a pod to its volume, and a pod failing to get a volume.
-pub(crate) fn cues<'e>(events: impl Iterator<Item = &'e Event>) -> Rc<[Cue]> {
+pub(crate) fn cues(before: &Cluster, after: &Cluster) -> Rc<[Cue]> {
     const MAX_CUES: usize = 4;
-    let cue = |event: &Event| {
-        let (token, direction) = match event.kind {
-            EventKind::WriteSynced => (Token::Data, Direction::Forward),
-            EventKind::MultiAttachByNode | EventKind::MultiAttachByPod => {
-                (Token::Rejected, Direction::Bounce)
-            }
-            _ => return None,
-        };
-        let route = [
-            format!("[data-pod='{}']", event.refs.pod?.index()),
-            format!("[data-volume='{}'] .disk", event.refs.volume?.index()),
-        ];
-        Some(Cue::travel(0, 600, token, &route, direction))
+    let world = after.world();
+    let is_refusal = |event: &&Event| {
+        matches!(
+            event.kind,
+            EventKind::MultiAttachByNode | EventKind::MultiAttachByPod
+        )
     };
-    events.filter_map(cue).take(MAX_CUES).collect()
+    let refusals = after
+        .events()
+        .skip(before.events().count())
+        .filter(is_refusal);
+    let refusals = refusals.filter_map(|it| {
+        Some((
+            it.refs.pod?,
+            it.refs.volume?,
+            Token::Rejected,
+            Direction::Bounce,
+        ))
+    });
+    let size = |cluster, volume| {
+        files(cluster, volume)
+            .iter()
+            .fold(0_u64, |sum, it| sum.saturating_add(it.1))
+    };
+    let writes = world
+        .volumes()
+        .filter(|(id, _)| size(after, *id) > size(before, *id))
+        .filter_map(|(id, volume)| {
+            let writer = volume.writes.iter().rfind(|it| it.end.is_none())?;
+            Some((writer.pod, id, Token::Data, Direction::Forward))
+        });
+    let cue = |(pod, volume, token, direction): (PodId, VolumeId, _, _)| {
+        let route = [
+            format!("[data-pod='{}']", pod.index()),
+            format!("[data-volume='{}'] .disk", volume.index()),
+        ];
+        Cue::travel(0, 600, token, &route, direction)
+    };
+    refusals.chain(writes).map(cue).take(MAX_CUES).collect()
 }

@@ -9,7 +9,7 @@ use tsunagu_figures::figure::motion::Cue;
 use tsunagu_figures::terminal;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::checksum;
-use tsunagu_playground::{CHALLENGES, Challenge, Input, Session, Shell};
+use tsunagu_playground::{CHALLENGES, Challenge, Input, Session, Terminal};
 use yew::Reducible;
 
 const PREFIX: &str = "v1.playground.";
@@ -66,7 +66,7 @@ impl State {
             let (world, history) = terminal::storage_cluster(linked).ok_or(invalid)?;
             Session::new(
                 Challenge::parse(include_str!("lesson.yaml"))?,
-                Shell::import(world, history, lang),
+                Terminal::import(world, history, lang),
             )
         } else {
             name = checksum(challenge);
@@ -107,8 +107,10 @@ impl Reducible for State {
             Action::Undo => session.undo(),
             Action::Redo => session.redo(),
         }
-        let seen = self.session.shell().cluster().events().count();
-        let cues = picture::cues(session.shell().cluster().events().skip(seen));
+        let cues = picture::cues(
+            self.session.terminal().cluster(),
+            session.terminal().cluster(),
+        );
         Rc::new(State {
             name: self.name.clone(),
             session: Rc::new(session),

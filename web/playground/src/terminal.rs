@@ -25,12 +25,18 @@ pub(crate) struct TerminalProps {
     pub(crate) lang: Lang,
     pub(crate) session: ByAddress<Session>,
     pub(crate) diagnose: Option<Function>,
-    pub(crate) onrun: Callback<String>,
+    pub(crate) oninput: Callback<Input>,
 }
 
 #[component]
 pub(crate) fn Terminal(props: &TerminalProps) -> Html {
     let (lang, session) = (props.lang, &props.session.0);
+    let (onrun, prompt) = (
+        props.oninput.reform(Input::Run),
+        session.terminal().prompt(),
+    );
+    // Otherwise a program is reading, or a command is incomplete.
+    let is_new_command = prompt != ">";
     let (log, input) = (use_node_ref(), use_node_ref());
     // The input element holds the text, so that a slow render cannot undo a keystroke.
     let line = use_state_eq(String::new);
@@ -61,16 +67,14 @@ pub(crate) fn Terminal(props: &TerminalProps) -> Html {
     let is_full = session.is_full();
     let history = use_mut_ref(History::default);
     let onsubmit = {
-        let (input, fill, onrun, history) = (
-            input.clone(),
-            fill.clone(),
-            props.onrun.clone(),
-            history.clone(),
-        );
+        let (input, fill, onrun, history) =
+            (input.clone(), fill.clone(), onrun.clone(), history.clone());
         move |event: SubmitEvent| {
             event.prevent_default();
             let text = input.cast::<HtmlInputElement>().map(|it| it.value());
-            if let Some(text) = text.filter(|text| !is_full && !text.trim().is_empty()) {
+            if let Some(text) =
+                text.filter(|text| !(is_full || is_new_command && text.trim().is_empty()))
+            {
                 history.take();
                 fill.emit(String::new());
                 onrun.emit(text);
@@ -78,11 +82,21 @@ pub(crate) fn Terminal(props: &TerminalProps) -> Html {
         }
     };
     let onkeydown = {
-        let (session, fill) = (session.clone(), fill.clone());
+        let (session, fill, oninput) = (session.clone(), fill.clone(), props.oninput.clone());
         move |event: KeyboardEvent| {
-            let text = event.target_unchecked_into::<HtmlInputElement>().value();
+            let input = event.target_unchecked_into::<HtmlInputElement>();
+            let (text, has_selection) = (
+                input.value(),
+                input.selection_start().ok() != input.selection_end().ok(),
+            );
+            let press = |key| {
+                oninput.emit(key);
+                Some(String::new())
+            };
             let replacement = match event.key().as_str() {
                 _ if event.is_composing() || event.shift_key() => None,
+                "c" if event.ctrl_key() && !has_selection => press(Input::Interrupt),
+                "d" if event.ctrl_key() && text.is_empty() => press(Input::EndOfFile),
                 "ArrowUp" => history.borrow_mut().recall(&session, text, 1),
                 "ArrowDown" => history.borrow_mut().recall(&session, text, -1),
                 "Tab" => complete(&session, &text),
@@ -94,17 +108,29 @@ pub(crate) fn Terminal(props: &TerminalProps) -> Html {
             }
         }
     };
-    let offers: Html = if line.is_empty() {
+    let offers: Html = if line.is_empty() && prompt != "$" {
+        // A phone has no Ctrl key.
+        [("Ctrl-C", Input::Interrupt), ("Ctrl-D", Input::EndOfFile)]
+            .into_iter()
+            .map(|(label, key)| {
+                offer(
+                    label,
+                    String::new(),
+                    &props.oninput.reform(move |_| key.clone()),
+                )
+            })
+            .collect()
+    } else if line.is_empty() {
         STARTERS
             .iter()
             .filter(|it| props.diagnose.is_some() || **it != "kubectl why")
-            .map(|it| offer(it, (*it).into(), &props.onrun))
+            .map(|it| offer(it, (*it).into(), &onrun))
             .collect()
     } else {
-        let words = session.shell().complete(&line);
+        let words = session.terminal().complete(&line);
         words
             .iter()
-            .map(|word| offer(word, format!("{}{word} ", head(&line)), &fill))
+            .map(|word| offer(word, format!("{}{}", head(&line), finished(word)), &fill))
             .collect()
     };
     let oninput = move |event: InputEvent| {
@@ -126,11 +152,11 @@ pub(crate) fn Terminal(props: &TerminalProps) -> Html {
                 }
             </div>
             <form {onsubmit}>
-                <span aria-hidden="true">{ "$" }</span>
+                <span id="prompt">{ prompt }</span>
                 <input
-                    ref={input} aria-label={Text::Command.text(lang)} enterkeyhint="send"
+                    ref={input} aria-label={Text::Command.text(lang)} aria-describedby="prompt" enterkeyhint="send"
                     spellcheck="false" autocomplete="off" autocapitalize="off" autocorrect="off"
-                    {onkeydown} {oninput} onpaste={paste_lines(props.onrun.clone())}
+                    {onkeydown} {oninput} onpaste={paste_lines(onrun.clone())}
                 />
                 <button class="button">{ Text::Run.text(lang) }</button>
             </form>
@@ -139,17 +165,14 @@ pub(crate) fn Terminal(props: &TerminalProps) -> Html {
     }
 }
 
-/// Runs several pasted lines one by one. The input element would join them into one command.
+/// Runs several pasted lines. The input element would join them into one.
 fn paste_lines(onrun: Callback<String>) -> impl Fn(Event) {
     move |event| {
         let clipboard = event.unchecked_ref::<ClipboardEvent>().clipboard_data();
         let text = clipboard.and_then(|it| it.get_data("text").ok());
         if let Some(text) = text.filter(|it| it.trim().contains('\n')) {
             event.prevent_default();
-            let text = text.replace('\r', "").replace("\\\n", "");
-            for line in text.lines().filter(|it| !it.trim().is_empty()) {
-                onrun.emit(line.into());
-            }
+            onrun.emit(text.trim_end().into());
         }
     }
 }
@@ -177,13 +200,20 @@ impl History {
             .iter()
             .rev()
             .filter_map(|entry| match &entry.input {
-                Input::Run(line) => Some(line),
-                Input::Save(..) => None,
+                Input::Run(line) | Input::Click(line) => {
+                    Some(line).filter(|it| !it.is_empty() && !it.contains('\n'))
+                }
+                _ => None,
             });
         let lines = Vec::from_iter([&self.draft].into_iter().chain(commands));
         self.depth = self.depth.checked_add_signed(step)?.min(lines.len() - 1);
         Some(lines[self.depth].clone())
     }
+}
+
+/// Ends a completed word with a space, unless it is a directory.
+fn finished(word: &str) -> String {
+    format!("{word}{}", if word.ends_with('/') { "" } else { " " })
 }
 
 /// Returns a line without the word that is being typed.
@@ -194,8 +224,8 @@ fn head(line: &str) -> &str {
 /// Extends the last word as far as it is unambiguous. Returns `None` on an empty line, or if
 /// there is nothing to add, so that Tab moves the focus.
 fn complete(session: &Session, line: &str) -> Option<String> {
-    let word = match &session.shell().complete(line)[..] {
-        [only] => format!("{only} "),
+    let word = match &session.terminal().complete(line)[..] {
+        [only] => finished(only),
         [first, .., last] if !line.is_empty() => first
             .chars()
             .zip(last.chars())
@@ -219,7 +249,15 @@ struct EntryProps {
 
 #[component]
 fn EntryView(props: &EntryProps) -> Html {
-    let (lang, Entry { input, output, .. }) = (props.lang, &*props.entry.0);
+    let (
+        lang,
+        Entry {
+            input,
+            prompt,
+            output,
+            ..
+        },
+    ) = (props.lang, &*props.entry.0);
     let answer = use_state(|| None::<String>);
     use_effect_with((), {
         let (entry, diagnose, answer) = (
@@ -243,7 +281,10 @@ fn EntryView(props: &EntryProps) -> Html {
         },
     );
     let line = match input {
-        Input::Run(line) => format!("$ {line}"),
+        Input::Run(line) => format!("{prompt} {line}"),
+        Input::Click(line) => format!("$ {line}"),
+        Input::Interrupt => format!("{prompt} ^C"),
+        Input::EndOfFile => format!("{prompt} ^D"),
         Input::Save(name, _) => format!("# {name} {}", Text::Edited.text(lang)),
     };
     // Code blocks alternate with prose.

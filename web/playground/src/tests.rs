@@ -50,7 +50,7 @@ async fn a_command_prints_its_output_and_changes_the_picture() {
     assert_eq!(press(&root, "kubectl drain node-a", "Enter").await, "");
     for (selector, expected) in [
         (".output", "node/node-a drained"),
-        ("[aria-label=node-b]", "record-1"),
+        ("[aria-label=node-b]", "orders.txt"),
     ] {
         assert!(find(&root, selector).await.inner_html().contains(expected));
     }

@@ -206,7 +206,15 @@ impl DriverFamily {
                 ..DriverFamily::NetworkDisk.driver(name)
             },
             DriverFamily::FileShare => CsiDriver::file(name),
-            DriverFamily::Local => CsiDriver::local(name),
+            // The host path provisioners of test clusters accept every access mode.
+            DriverFamily::Local if name.as_str().ends_with("hostpath") => CsiDriver {
+                multi_node: MultiNodeSupport::Always,
+                ..CsiDriver::local(name)
+            },
+            DriverFamily::Local => CsiDriver {
+                supports_cloning: name.as_str().contains(".csi."),
+                ..CsiDriver::local(name)
+            },
             DriverFamily::Static => CsiDriver {
                 has_provisioner: false,
                 ..CsiDriver::file(name)
@@ -215,9 +223,32 @@ impl DriverFamily {
     }
 }
 
+/// Returns whether some cloud or distribution supplies a StorageClass of exactly this name.
+#[must_use]
+pub fn is_well_known_class(name: &str) -> bool {
+    known_classes().any(|(known, _)| known == name)
+}
+
 #[cfg(test)]
 mod tests {
-    use super::{DriverFamily, known_classes};
+    use super::{DriverFamily, MultiNodeSupport, Name, known_classes};
+
+    #[test]
+    fn only_the_host_path_provisioners_of_test_clusters_accept_every_mode() {
+        for (name, is_accepted) in [
+            ("k8s.io/minikube-hostpath", true),
+            ("rancher.io/local-path", false),
+        ] {
+            let driver = DriverFamily::of(name)
+                .expect(name)
+                .driver(Name::new_unchecked(name));
+            assert_eq!(
+                driver.multi_node == MultiNodeSupport::Always,
+                is_accepted,
+                "{name}"
+            );
+        }
+    }
 
     #[test]
     fn every_known_class_has_a_known_driver() {

@@ -363,6 +363,7 @@ fn new_workload(
     Workload {
         spec,
         revision: 0,
+        current_revision: None,
         replica_sets: None,
         old_templates: Vec::new(),
         pods_created: 0,

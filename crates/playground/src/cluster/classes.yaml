@@ -11,3 +11,9 @@ apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata: {name: share}
 provisioner: share.csi.example
+---
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata: {name: disk-immediate}
+provisioner: disk.csi.example
+allowVolumeExpansion: true

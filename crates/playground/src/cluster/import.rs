@@ -1,66 +1,93 @@
 //! Takes over the cluster of a lesson, whose objects have no manifests.
 
-use super::{Cluster, validate};
-use crate::json::JsonExt;
-use crate::kind::Kind;
+use super::Cluster;
+use crate::json::{JsonExt, non_empty};
+use crate::store::{Key, Kind, validate};
 use serde_json::{Value, json};
-use tsunagu_model::cluster::{Event, Workload, WorkloadKind, World};
+use tsunagu_i18n::Lang;
+use tsunagu_model::cluster::{Event, PodSpec, Workload, WorkloadKind, World};
+use tsunagu_printer::Printer;
 use tsunagu_printer::yaml::{claim_spec, pod_spec, remove_nulls};
 
 impl Cluster {
     /// Returns the cluster, and manifests for its PVCs, workloads and bare pods.
-    pub(crate) fn import(world: World, history: Vec<Event>) -> (Cluster, Vec<Value>) {
-        let mut cluster = Cluster::with_world(world.clone());
-        let mut objects = Vec::new();
+    pub(crate) fn import(world: World, history: Vec<Event>, lang: Lang) -> (Cluster, Vec<Value>) {
+        let mut cluster = Cluster::with_world(world.clone(), lang);
+        for class in Printer::new(&world, &[]).manifests(Kind::CLASS.name(), |_| true) {
+            cluster.add(&Kind::CLASS.key("", class.text("/metadata/name")), class);
+        }
+        let mut objects: Vec<(Key, Value, bool)> = Vec::new();
         // A deleted PVC is included, so that the reader can create it again.
         for (_, claim) in world.claims() {
-            let key = Kind::PersistentVolumeClaim.key(&claim.spec.namespace, &claim.spec.name);
-            objects.retain(|(earlier, _)| *earlier != key);
-            objects.push((key, json!({"spec": claim_spec(&claim.spec)})));
+            let key = Kind::CLAIM.key(claim.spec.namespace.as_str(), claim.spec.name.as_str());
+            objects.retain(|(earlier, ..)| *earlier != key);
+            objects.push((key, claim_spec(&claim.spec), !claim.removed));
         }
         for (_, pod) in world
             .pods()
             .filter(|(_, it)| !it.removed && it.owner.is_none())
         {
-            let key = Kind::Pod.key(&pod.spec.namespace, &pod.name);
-            objects.push((key, json!({"spec": pod_spec(&pod.spec)})));
+            objects.push((
+                Kind::POD.key(pod.spec.namespace.as_str(), pod.name.as_str()),
+                mounted_spec(&pod.spec, None),
+                true,
+            ));
         }
-        for (id, workload) in world.workloads() {
+        for (id, workload) in world.workloads().filter(|(_, it)| !it.removed) {
             let Some(key) = cluster.workload_key(id) else {
                 continue;
             };
             let old = workload.old_templates.iter().map(|(revision, _)| *revision);
-            for revision in (0..=old.max().unwrap_or(0)).chain([workload.revision]) {
-                cluster.record_revision(&key, &workload_manifest(workload, revision));
+            for revision in 0..=old.fold(workload.revision, u32::max) {
+                let mut manifest = json!({"spec": workload_spec(workload, revision)});
+                validate::normalize(&key, &mut manifest);
+                cluster.record_template(id, &key, manifest.at("/spec/template"));
             }
-            objects.push((key, workload_manifest(workload, workload.revision)));
+            objects.push((key, workload_spec(workload, workload.revision), true));
         }
-        for (key, manifest) in &mut objects {
-            remove_nulls(manifest);
-            validate::set_identity(key, manifest);
-            let stored = cluster.stored_mut(key);
-            (stored.manifest, stored.last_applied) = (manifest.clone(), manifest.clone());
-            validate::set_defaults(key.kind, &mut stored.manifest);
-        }
-        cluster.record(history);
-        // The history may start after a pod was created.
-        for (_, pod) in world.pods().filter(|(_, it)| !it.removed) {
-            if let Some(manifest) = pod
-                .owner
-                .and_then(|it| cluster.pod_from_template(&pod.name, it))
-            {
-                cluster
-                    .stored_mut(&Kind::Pod.key(&pod.spec.namespace, &pod.name))
-                    .manifest = manifest;
+        let mut manifests = Vec::new();
+        for (key, spec, exists) in objects {
+            let metadata = json!({"name": &*key.name, "namespace": &*key.namespace});
+            let mut manifest = json!({
+                "apiVersion": key.kind.info().api_version,
+                "kind": key.kind.name(),
+                "metadata": metadata,
+                "spec": spec,
+            });
+            remove_nulls(&mut manifest);
+            manifests.push(manifest.clone());
+            manifest.set(validate::LAST_APPLIED, manifest.to_string());
+            if exists {
+                cluster.add(&key, manifest);
             }
         }
-        (cluster, objects.into_iter().map(|(_, it)| it).collect())
+        cluster.store.now = world.now();
+        cluster.unmirrored = history;
+        cluster.settle();
+        (cluster, manifests)
     }
 }
 
-fn workload_manifest(workload: &Workload, revision: u32) -> Value {
+/// Returns the spec of a pod that mounts each volume at its name.
+fn mounted_spec(pod: &PodSpec, workload: Option<&Workload>) -> Value {
+    let templates = workload
+        .iter()
+        .flat_map(|it| &it.spec.claim_templates)
+        .map(|it| &it.name);
+    let mounts = pod
+        .claims
+        .iter()
+        .chain(templates)
+        .map(|name| json!({"name": name.as_str(), "mountPath": format!("/{name}")}));
+    let mut spec = pod_spec(pod);
+    spec.set("/containers/0/volumeMounts", non_empty(mounts));
+    spec.set("/containers/0/command", json!(["sleep", "infinity"]));
+    spec
+}
+
+fn workload_spec(workload: &Workload, revision: u32) -> Value {
     let labels = json!({"app": workload.name().as_str()});
-    let mut pod = pod_spec(workload.template_of(revision));
+    let mut pod = mounted_spec(workload.template_of(revision), Some(workload));
     pod.set(
         "/containers/0/image",
         format!("registry.example/main:{}", revision + 1),
@@ -86,6 +113,5 @@ fn workload_manifest(workload: &Workload, revision: u32) -> Value {
                 .collect();
         }
     }
-    remove_nulls(&mut spec);
-    json!({"spec": spec})
+    spec
 }

@@ -1,157 +1,349 @@
-//! The verbs that write any kind: `apply`, `create`, `patch`, `annotate` and `delete`.
+//! The verbs that change or delete objects of any kind.
 
-use super::Process;
-use crate::args::{Delete, DryRun, Patch, PatchFormat};
-use crate::cluster::{Cluster, Object, is_terminating, validate};
+use super::Kubectl;
+use super::args::{Changes, Delete, DryRun, Manifests, Patch, PatchFormat, Sending, Targets};
+use crate::cluster::Cluster;
 use crate::error::{Error, Result};
-use crate::json::{JsonExt, merge};
-use crate::kind::{Key, Kind};
+use crate::json::JsonExt;
+use crate::runtime::{HOME, Place};
+use crate::store::patch::merge;
+use crate::store::validate::{self, CONTAINER_LISTS, LAST_APPLIED, items_mut};
+use crate::store::{DeleteOptions, Key, Object, Propagation};
 use json_patch::PatchOperation;
-use serde_json::{Value, json};
-use tsunagu_convert::request::DeleteOptions;
+use serde_json::Value;
+use tsunagu_i18n::localized;
 use tsunagu_printer::yaml::remove_nulls;
+use tsunagu_shell::{ProcessGroup, Wait};
 
-impl Process<'_> {
-    /// Sends a request that returns whether it changed anything. A dry run leaves no trace.
-    fn send(
+impl Kubectl<'_, '_> {
+    /// Sends a request, and reports the object that results. A dry run leaves no trace. `outcomes`
+    /// are the words for a change and for none.
+    pub(super) fn send(
         &mut self,
-        dry_run: Option<DryRun>,
-        request: impl FnOnce(&mut Cluster) -> Result<bool>,
-    ) -> Result<bool> {
-        match dry_run {
-            None => request(self.cluster),
-            Some(DryRun::Server) => request(&mut self.cluster.clone()),
-            Some(DryRun::Client) => Ok(true),
+        (key, mut manifest): (&Key, Value),
+        sending: &Sending,
+        outcomes: [&str; 2],
+        request: fn(&mut Cluster, &Key, Value) -> Result<(Object, bool)>,
+    ) -> Result<Object> {
+        if sending.record {
+            manifest.set(
+                "/metadata/annotations/kubernetes.io~1change-cause",
+                format!("kubectl {}", self.call.arguments.join(" ")),
+            );
         }
-    }
-
-    fn report(&mut self, key: &Key, outcome: &str, dry_run: Option<DryRun>) {
-        let suffix = match dry_run {
-            None => "",
-            Some(DryRun::Server) => " (server dry run)",
-            Some(DryRun::Client) => " (dry run)",
+        remove_nulls(&mut manifest);
+        let ((object, is_changed), suffix) = match sending.dry_run {
+            None => (request(self.cluster, key, manifest)?, ""),
+            Some(DryRun::Server) => (
+                request(&mut self.cluster.clone(), key, manifest)?,
+                " (server dry run)",
+            ),
+            Some(DryRun::Client) => ((Object::new(key.clone(), manifest), true), " (dry run)"),
         };
-        self.print(format!("{key} {outcome}{suffix}"));
+        match &sending.output {
+            Some(format) => self.print_as(format, std::slice::from_ref(&object), true)?,
+            None if outcomes[0].is_empty() => {}
+            None => self.print(format!(
+                "{} {}{suffix}",
+                object.key,
+                outcomes[usize::from(!is_changed)]
+            )),
+        }
+        Ok(object)
     }
 
-    pub(super) fn apply(&mut self, files: &[String], dry_run: Option<DryRun>) -> Result {
-        let objects = self.read_files(files)?;
-        if objects.is_empty() {
-            return Err(Error::client("no objects passed to apply"));
+    fn update(
+        &mut self,
+        key: &Key,
+        manifest: Value,
+        sending: &Sending,
+        outcomes: [&str; 2],
+    ) -> Result {
+        let request = |cluster: &mut Cluster, key: &Key, manifest: Value| {
+            let is_changed = cluster.update(key, manifest.clone())?;
+            Ok((
+                cluster
+                    .get(key)
+                    .unwrap_or_else(|_| Object::new(key.clone(), manifest)),
+                is_changed,
+            ))
+        };
+        self.send((key, manifest), sending, outcomes, request)
+            .map(drop)
+    }
+
+    /// Runs an action on each object in the files.
+    pub(super) fn for_each_manifest(
+        &mut self,
+        args: &Manifests,
+        verb: &str,
+        action: impl Fn(&mut Self, &Key, Value) -> Result,
+    ) -> Result {
+        if args.filename.is_empty() {
+            return Err(Error::client("must specify one of -f and -k"));
         }
-        for (key, manifest) in objects {
-            let live = self.cluster.get(&key).ok();
-            if live.as_ref().is_some_and(|it| is_terminating(&it.manifest)) {
-                let name = &key.name;
-                self.warn(format!(
-                    "Warning: Detected changes to resource {name} which is currently being deleted."
+        let objects = self.read_manifests(&args.filename, args.recursive)?;
+        if objects.is_empty() && verb != "replace" {
+            return Err(Error::client(format!("no objects passed to {verb}")));
+        }
+        for (key, mut manifest) in objects {
+            if verb == "apply" || args.save_config || manifest.at(LAST_APPLIED).is_string() {
+                remember_configuration(&mut manifest);
+            }
+            let result = action(self, &key, manifest);
+            self.tolerate(result)?;
+        }
+        Ok(())
+    }
+
+    pub(super) fn apply(&mut self, args: &Manifests) -> Result {
+        self.for_each_manifest(args, "apply", |this, key, manifest| {
+            let Ok(live) = this.cluster.get(key) else {
+                return this
+                    .send_new(key, manifest, &args.sending, "created")
+                    .map(drop);
+            };
+            if live.is_terminating() {
+                this.warn(format!(
+                    "Warning: Detected changes to resource {} which is currently being deleted.",
+                    key.name
                 ));
             }
-            let result = self.send(dry_run, |cluster| {
-                let is_changed = match &live {
-                    Some(live) => cluster.update(
-                        live,
-                        applied(
-                            &live.manifest,
-                            &cluster.stored(&key).last_applied,
-                            &manifest,
-                        ),
-                    )?,
-                    None => cluster.create(&key, manifest.clone()).map(|()| true)?,
-                };
-                cluster.stored_mut(&key).last_applied = manifest;
-                Ok(is_changed)
-            });
-            match (self.tolerate(result)?, live) {
-                (None, _) => {}
-                (Some(_), None) => self.report(&key, "created", dry_run),
-                (Some(true), _) => self.report(&key, "configured", dry_run),
-                (Some(false), _) => self.report(&key, "unchanged", dry_run),
-            }
-        }
-        Ok(())
+            let last_applied = serde_json::from_str(live.text(LAST_APPLIED)).unwrap_or_default();
+            this.update(
+                key,
+                merge(&live, &last_applied, &manifest),
+                &args.sending,
+                ["configured", "unchanged"],
+            )
+        })
     }
 
-    pub(super) fn create(
-        &mut self,
-        operands: &[String],
-        files: &[String],
-        dry_run: Option<DryRun>,
-    ) -> Result {
-        let objects = match operands {
-            [] => self.read_files(files)?,
-            [kind, name] if kind == "namespace" || kind == "ns" => {
-                vec![(Kind::Namespace.key("", name), json!({}))]
-            }
-            [kind, ..] => return Err(Error::not_simulated(format!("create {kind}"))),
-        };
-        if objects.is_empty() {
-            return Err(Error::client("no objects passed to create"));
+    pub(super) fn replace(&mut self, args: &Manifests, force: bool) -> Result {
+        if force && args.sending.dry_run.is_some() {
+            return Err(Error::client(
+                "--dry-run can not be used when --force is set",
+            ));
         }
-        for (key, manifest) in objects {
-            let result = self.send(dry_run, |it| it.create(&key, manifest).map(|()| true));
-            if self.tolerate(result)?.is_some() {
-                self.report(&key, "created", dry_run);
+        self.for_each_manifest(args, "replace", |this, key, manifest| {
+            if !force {
+                return this.update(key, manifest, &args.sending, ["replaced"; 2]);
             }
-        }
-        Ok(())
+            if let Ok(old) = this.cluster.get(key) {
+                this.cluster.delete(key, DeleteOptions::default())?;
+                this.print(format!("{} \"{}\" deleted", key.kind.singular(), key.name));
+                this.wait_until(None, |this| Ok(this.is_gone(&old)))?;
+            }
+            this.send_new(key, manifest, &args.sending, "replaced")
+                .map(drop)
+        })
     }
 
     pub(super) fn patch(&mut self, object: &Object, args: &Patch) -> Result {
-        let mut manifest = patched(object.manifest.clone(), args)?;
-        remove_nulls(&mut manifest);
+        let text = args.patch.clone().map_or_else(
+            || self.read_file(args.patch_file.as_deref().unwrap_or_default()),
+            Ok,
+        )?;
+        let mut manifest = patched(object, &text, args.format)?;
         for field in validate::remove_unknown_fields(&object.key, &mut manifest)? {
             self.warn(format!("Warning: unknown field \"{field}\""));
         }
-        let is_changed = self.send(args.dry_run, |it| it.update(object, manifest.clone()))?;
-        match &args.output {
-            Some(format) => self.print_as(
-                format,
-                vec![Object {
-                    manifest,
-                    ..object.clone()
-                }],
-                true,
-            )?,
-            None if is_changed => self.report(&object.key, "patched", args.dry_run),
-            None => self.report(&object.key, "patched (no change)", args.dry_run),
-        }
-        Ok(())
+        self.update(
+            &object.key,
+            manifest,
+            &args.sending,
+            ["patched", "patched (no change)"],
+        )
     }
 
-    pub(super) fn annotate(
+    /// Changes the `labels` or the `annotations`.
+    pub(super) fn set_metadata(
+        &mut self,
+        object: &Object,
+        field: &str,
+        changes: &[String],
+        args: &Changes,
+    ) -> Result {
+        let mut manifest = Value::clone(object);
+        for change in changes {
+            let (name, value) = change.split_once('=').unzip();
+            let name = name
+                .or(change.strip_suffix('-'))
+                .ok_or_else(|| Error::client(format!("invalid format: {change}")))?;
+            let pointer = format!("/metadata/{field}/{}", name.replace('/', "~1"));
+            if let Some(old) = manifest
+                .at(&pointer)
+                .as_str()
+                .filter(|old| !args.overwrite && value.is_some_and(|it| it != *old))
+            {
+                return Err(Error::client(format!(
+                    "'{name}' already has a value ({old}), and --overwrite is false"
+                )));
+            }
+            manifest.set(&pointer, value);
+        }
+        let outcomes = match field {
+            "annotations" => ["annotated"; 2],
+            _ if changes.iter().all(|it| !it.contains('=')) => ["unlabeled", "not labeled"],
+            _ => ["labeled", "not labeled"],
+        };
+        self.update(&object.key, manifest, &args.sending, outcomes)
+    }
+
+    pub(super) fn set_image(
         &mut self,
         object: &Object,
         changes: &[String],
-        overwrite: bool,
+        args: &Changes,
     ) -> Result {
-        let mut manifest = object.manifest.clone();
+        let pod = object
+            .key
+            .kind
+            .info()
+            .pod_spec
+            .as_ref()
+            .ok_or_else(|| Error::client(format!("{} has no pod template", object.key)))?;
+        let mut manifest = Value::clone(object);
         for change in changes {
-            let (name, value) = change.split_once('=').unzip();
-            let name = name.or(change.strip_suffix('-'));
-            let name =
-                name.ok_or_else(|| Error::client(format!("invalid annotation: {change}")))?;
-            let field = format!("/metadata/annotations/{}", name.replace('/', "~1"));
-            if !overwrite
-                && value
-                    .zip(manifest.at(&field).as_str())
-                    .is_some_and(|(a, b)| a != b)
-            {
+            let ((name, image), mut is_found) = (
+                change
+                    .split_once('=')
+                    .ok_or_else(|| Error::client(format!("invalid format: {change}")))?,
+                false,
+            );
+            for list in CONTAINER_LISTS {
+                for container in items_mut(&mut manifest, &format!("{pod}/{list}"))
+                    .filter(|it| name == "*" || it["name"] == name)
+                {
+                    container.set("/image", image);
+                    is_found = true;
+                }
+            }
+            if !is_found {
                 return Err(Error::client(format!(
-                    "--overwrite is false but '{name}' already has a value"
+                    "unable to find container named \"{name}\""
                 )));
             }
-            manifest.set(&field, value);
         }
-        self.cluster.update(object, manifest)?;
-        self.report(&object.key, "annotated", None);
-        Ok(())
+        if manifest == **object {
+            Ok(())
+        } else {
+            self.update(&object.key, manifest, &args.sending, ["image updated"; 2])
+        }
+    }
+
+    /// Without `$KUBE_EDITOR`, this waits for a line, while the reader changes the file on the page.
+    pub(super) fn edit(&mut self, targets: &Targets) -> Result {
+        let object = match self.call.recall::<Object>() {
+            Some(object) => object,
+            None => match &self.select(&targets.or_all())?[..] {
+                [] if self.has_failed() => return Ok(()),
+                [] => return Err(Error::client("edit cancelled, no objects found")),
+                [object] => object.clone(),
+                _ => return Err(Error::not_simulated("kubectl edit TYPE/NAME TYPE/NAME")),
+            },
+        };
+        let name = format!("kubectl-edit-{}.yaml", object.key.name);
+        let path = format!("{HOME}/{name}");
+        let original = super::print::to_yaml(&object)?;
+        if self.call.recall::<Object>().is_none() {
+            self.with_files(|files| files.write(&path, &original.as_str().into()))
+                .map_err(Error::client)?;
+            self.call.remember(object.clone());
+            if !self.run_editor(&path)? {
+                self.note(&localized!(
+                    "エディターで {name} を変更し、Enter を押す。",
+                    "Change {name} in the editor, and then press Enter."
+                ));
+            }
+        }
+        self.client.edited_file = None;
+        if self.editor().is_none() && self.call.input.data.is_empty() && !self.call.input.is_closed
+        {
+            self.client.edited_file = Some(name);
+            return Err(Error::Wait(Wait::Input));
+        }
+        let text = self.read_file(&path)?;
+        let result = self.save_edit(&object, &name, &text, text == original);
+        match result {
+            Err(Error::Failed(message)) => Err(Error::Failed(format!(
+                "{message}\nA copy of your changes has been stored to \"{path}\""
+            ))),
+            _ => result.and_then(|()| {
+                self.with_files(|files| files.remove(&path))
+                    .map_err(Error::client)
+            }),
+        }
+    }
+
+    /// Returns the command of an editor that needs no screen.
+    fn editor(&self) -> Option<String> {
+        let command = ["KUBE_EDITOR", "EDITOR"]
+            .iter()
+            .find_map(|it| self.call.environment.exported(it))?;
+        let program = command.split(' ').next()?.rsplit('/').next()?;
+        (!["vi", "vim", "nano", "emacs", "code", ""].contains(&program)).then(|| command.into())
+    }
+
+    /// Returns whether there is an editor to run.
+    fn run_editor(&mut self, path: &str) -> Result<bool> {
+        let Some(command) = self.editor() else {
+            return Ok(false);
+        };
+        let mut group = ProcessGroup::new(
+            &["bash", "-c", &format!("{command} {path}")],
+            self.call.environment.clone(),
+        );
+        self.cluster.runtime.steps += group.run(&mut self.cluster.host(Place::Workstation));
+        for (descriptor, data) in group.take_output() {
+            self.call.write(descriptor, data);
+        }
+        match (group.abort(), group.exit_code()) {
+            (Some(abort), _) => Err(abort.clone().into()),
+            (_, Some(0)) => Ok(true),
+            _ => Err(Error::client(format!(
+                "there was a problem with the editor \"{command}\""
+            ))),
+        }
+    }
+
+    /// Sends the difference, so that changes of others in the meantime are kept.
+    fn save_edit(&mut self, object: &Object, name: &str, text: &str, is_unchanged: bool) -> Result {
+        let parsed = validate::parse_manifests(name, text, None, &object.key.namespace)?;
+        let [(_, edited)] = &parsed[..] else {
+            return Err(Error::client(
+                "Edit cancelled, the file must have one object.",
+            ));
+        };
+        if is_unchanged {
+            self.warn("Edit cancelled, no changes made.");
+            return Ok(());
+        }
+        let mut manifest = Value::clone(&*self.cluster.get(&object.key)?);
+        json_patch::patch(&mut manifest, &json_patch::diff(object, edited))
+            .map_err(|error| object.key.invalid(error))?;
+        self.update(
+            &object.key,
+            manifest,
+            &Sending::default(),
+            ["edited", "skipped"],
+        )
     }
 
     pub(super) fn delete(&mut self, args: &Delete) -> Result {
-        let options = DeleteOptions {
-            force: args.force,
-            orphan: args.cascade.as_deref() == Some("orphan"),
+        let propagation = match args.cascade.as_deref() {
+            Some("orphan" | "false") => Propagation::Orphan,
+            Some("foreground") => Propagation::Foreground,
+            _ => Propagation::Background,
+        };
+        let grace = match (args.force, args.grace_period.or(args.now.then_some(1))) {
+            (true, None | Some(0)) => Some(0),
+            (true, Some(_)) => {
+                return Err(Error::client(
+                    "--force and --grace-period greater than 0 cannot be specified together",
+                ));
+            }
+            (false, seconds) => seconds.map(|it| it.max(1)),
         };
         if args.force {
             self.warn(
@@ -161,58 +353,76 @@ impl Process<'_> {
             );
         }
         let objects = self.select(&args.targets)?;
-        if objects.is_empty() && self.streams.errors.is_empty() && !args.targets.ignore_not_found {
+        if objects.is_empty() && !self.has_failed() && !args.targets.ignore_not_found {
             self.print("No resources found");
         }
-        let mut deleted = Vec::new();
-        for Object { key, .. } in objects {
-            let instance = self.cluster.instance(&key);
-            let result = self.cluster.delete(&key, options);
+        for Object { key, .. } in &objects {
+            let result = if args.dry_run.is_some() {
+                Ok(())
+            } else {
+                self.cluster
+                    .delete(key, DeleteOptions { propagation, grace })
+            };
             if self.tolerate(result)?.is_some() {
-                let (kind, force) = (key.kind.singular(), if args.force { "force " } else { "" });
-                self.print(format!("{kind} \"{}\" {force}deleted", key.name));
-                deleted.extend(instance.map(|instance| (key, instance)));
+                let force = if args.force { "force " } else { "" };
+                let suffix = if args.dry_run.is_some() {
+                    " (dry run)"
+                } else {
+                    ""
+                };
+                self.print(format!(
+                    "{} \"{}\" {force}deleted{suffix}",
+                    key.kind.singular(),
+                    key.name
+                ));
             }
         }
         // kubectl does not wait after an error.
-        if !args.wait || !self.streams.errors.is_empty() {
+        if !args.wait || self.has_failed() || args.dry_run.is_some() {
             return Ok(());
         }
         self.wait_until(args.timeout, |this| {
-            Ok(deleted
-                .iter()
-                .all(|(key, instance)| this.cluster.instance(key) != Some(*instance)))
+            Ok(objects.iter().all(|it| this.is_gone(it)))
         })
     }
 }
 
-/// Returns an object after `kubectl apply`.
-fn applied(live: &Value, last_applied: &Value, manifest: &Value) -> Value {
-    let mut merged = merge(live, last_applied, manifest);
-    // This field has the patch strategy `retainKeys`, which removes the defaults of the old type.
-    if manifest.text("/spec/strategy/type") == "Recreate" {
-        merged.set("/spec/strategy", manifest.at("/spec/strategy").clone());
-    }
-    merged
+/// Adds the annotation from which the next `kubectl apply` learns what was removed.
+fn remember_configuration(manifest: &mut Value) {
+    manifest.set(LAST_APPLIED, Value::Null);
+    manifest.set(LAST_APPLIED, manifest.to_string());
 }
 
-fn patched(mut manifest: Value, args: &Patch) -> Result<Value> {
+fn patched(object: &Object, text: &str, format: PatchFormat) -> Result<Value> {
     let malformed = |reason: String| Error::client(format!("unable to parse the patch: {reason}"));
-    let patch: Value =
-        serde_saphyr::from_str(&args.patch).map_err(|it| malformed(it.to_string()))?;
-    match args.format {
+    let (mut manifest, patch): (_, Value) = (
+        Value::clone(object),
+        serde_saphyr::from_str_with_options(text, validate::yaml_options())
+            .map_err(|it| malformed(it.to_string()))?,
+    );
+    match format {
         PatchFormat::Json => {
             let steps: Vec<PatchOperation> =
                 serde_json::from_value(patch).map_err(|it| malformed(it.to_string()))?;
-            // Each copy can double the size of the object.
-            if steps.iter().any(|it| matches!(it, PatchOperation::Copy(_))) {
-                return Err(Error::not_simulated("op: copy"));
+            // These can make an object much larger or deeper than the patch.
+            let is_unbounded = |step: &PatchOperation| {
+                matches!(step, PatchOperation::Copy(_) | PatchOperation::Move(_))
+                    || step.path().count() > 32
+            };
+            if let Some(step) = steps.iter().find(|it| is_unbounded(it)) {
+                return Err(Error::not_simulated(step));
             }
             json_patch::patch(&mut manifest, &steps)
                 .map_err(|error| Error::Failed(format!("The request is invalid: {error}")))?;
         }
         _ if !patch.is_object() => return Err(malformed("expected an object".into())),
         PatchFormat::Merge => json_patch::merge(&mut manifest, &patch),
+        PatchFormat::Strategic if object.key.kind.info().is_custom => {
+            return Err(Error::client(format!(
+                "application/strategic-merge-patch+json is not supported by {}: try --type merge",
+                object.key.kind.plural()
+            )));
+        }
         PatchFormat::Strategic => manifest = merge(&manifest, &Value::Null, &patch),
     }
     Ok(manifest)

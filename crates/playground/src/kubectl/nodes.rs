@@ -1,18 +1,16 @@
 //! The verbs for nodes: `cordon`, `uncordon`, `drain` and `taint`.
 
-use super::Process;
-use crate::args::{Drain, Nodes, Targets};
-use crate::cluster::Object;
+use super::Kubectl;
+use super::args::{Changes, Drain, Nodes, Targets};
 use crate::error::{Error, Result};
 use crate::json::JsonExt;
-use crate::kind::{Key, Kind};
+use crate::store::{Key, Kind, Object};
 use serde_json::Value;
 use std::collections::BTreeSet;
 use tsunagu_convert::request::TaintChange;
 use tsunagu_model::cluster::{Command, DrainBlocker, PodId};
-use tsunagu_model::names::NodeId;
 
-impl Process<'_> {
+impl Kubectl<'_, '_> {
     /// Cordons or uncordons nodes, and returns them.
     pub(super) fn cordon(&mut self, nodes: &Nodes, is_cordoned: bool) -> Result<Vec<Object>> {
         let names = nodes.names.iter().map(|it| {
@@ -24,13 +22,15 @@ impl Process<'_> {
             selector: nodes.selector.clone(),
             ..Targets::default()
         })?;
-        if !self.streams.errors.is_empty() {
+        if self.has_failed() {
             return Ok(Vec::new());
         }
         for node in &nodes {
-            let is_changed =
-                self.cluster
-                    .set_field(node, "/spec/unschedulable", is_cordoned.then_some(true))?;
+            let is_changed = self.cluster.set_field(
+                &node.key,
+                "/spec/unschedulable",
+                is_cordoned.then_some(true),
+            )?;
             let already = if is_changed { "" } else { "already " };
             let un = if is_cordoned { "" } else { "un" };
             self.print(format!("{} {already}{un}cordoned", node.key));
@@ -40,8 +40,8 @@ impl Process<'_> {
 
     pub(super) fn drain(&mut self, args: &Drain) -> Result {
         for Object { key, .. } in self.cordon(&args.nodes, true)? {
-            let mut pods = self.cluster.list(Kind::Pod);
-            pods.retain(|pod| pod.manifest.text("/spec/nodeName") == key.name);
+            let mut pods = Vec::from_iter(self.cluster.store.list(Kind::POD).cloned());
+            pods.retain(|pod| pod.manifest.text("/spec/nodeName") == &*key.name);
             let result = check_drain(&key, &pods, args).and_then(|()| self.evict(pods, args));
             if self.tolerate(result)?.is_some() {
                 self.print(format!("{key} drained"));
@@ -58,25 +58,30 @@ impl Process<'_> {
             (self.cluster.budgets(), "evicted")
         };
         let (mut remaining, mut reported) = (Vec::new(), BTreeSet::new());
-        for Object { key, .. } in pods {
+        for pod in pods {
+            let key = &pod.key;
             if !args.disable_eviction {
                 self.print(format!("evicting pod {}/{}", key.namespace, key.name));
             }
-            remaining.push((self.cluster.id(&key, PodId::from_index)?, key));
+            remaining.extend(self.cluster.id(&pod).map(|id| (PodId::from_index(id), pod)));
         }
         self.wait_until(args.timeout, |this| {
-            let is_gone =
-                |this: &Self, id| this.cluster.world().pod(id).is_none_or(|it| it.removed);
-            for (id, key) in &remaining {
+            for (id, pod) in &remaining {
+                let key = &pod.key;
                 let Key {
                     name, namespace, ..
                 } = key;
                 let failure = format!("error when evicting pods/\"{name}\" -n \"{namespace}\"");
                 match this.cluster.world().check_eviction(*id, &budgets) {
-                    _ if is_gone(this, *id) => {}
+                    _ if this
+                        .cluster
+                        .world()
+                        .pod(*id)
+                        .is_none_or(|it| !it.is_active()) => {}
                     Ok(()) => this.cluster.execute(key, &Command::DeletePod(*id))?,
                     Err(DrainBlocker::MultipleBudgets) if reported.insert(*id) => {
-                        this.streams.errors.push(format!(
+                        this.call.status = 1;
+                        this.warn(format!(
                             "{failure}: This pod has more than one PodDisruptionBudget, which the \
                          eviction subresource does not support."
                         ))
@@ -88,19 +93,23 @@ impl Process<'_> {
                     Err(_) => {}
                 }
             }
-            this.cluster.advance_to(this.cluster.world().now());
-            for (_, key) in Vec::from_iter(remaining.extract_if(.., |(id, _)| is_gone(this, *id))) {
-                this.print(format!("{key} {outcome}"));
+            this.cluster.settle();
+            for (_, pod) in Vec::from_iter(remaining.extract_if(.., |(_, pod)| this.is_gone(pod))) {
+                this.print(format!("{} {outcome}", pod.key));
             }
             Ok(remaining.is_empty())
         })
     }
 
-    pub(super) fn taint(&mut self, node: &Object, changes: &[String], overwrite: bool) -> Result {
-        if node.key.kind != Kind::Node {
+    pub(super) fn taint(&mut self, node: &Object, changes: &[String], args: &Changes) -> Result {
+        let overwrite = args.overwrite;
+        if args.sending.dry_run.is_some() || args.sending.output.is_some() {
+            return Err(Error::not_simulated("taint --dry-run, --output"));
+        }
+        if node.key.kind != Kind::NODE {
             return Err(Error::client("only node types are supported"));
         }
-        let id = self.cluster.id(&node.key, NodeId::from_index)?;
+        let id = self.cluster.machine(&node.key.name)?;
         // kubectl sends all of the changes in one request.
         let mut cluster = self.cluster.clone();
         for change in changes {
@@ -122,7 +131,7 @@ impl Process<'_> {
 /// Fails if a pod may be evicted only with a flag that was not given.
 fn check_drain(node: &Key, pods: &[Object], args: &Drain) -> Result {
     let is_empty_dir = |volume: &Value| !volume["emptyDir"].is_null();
-    for Object { key, manifest, .. } in pods {
+    for Object { key, manifest } in pods.iter().filter(|it| !it.is_finished()) {
         let reason = if !args.force && manifest.at("/metadata/ownerReferences").is_null() {
             "that declare no controller (use --force to override)"
         } else if !args.delete_emptydir_data

@@ -1,150 +1,323 @@
-//! The verbs that only read: `get`, `describe`, `events` and `why`.
+//! The verbs that only read objects: `get`, `describe`, `events`, `api-resources` and `why`.
 
-use super::Process;
-use crate::args::{Get, Targets};
-use crate::cluster::{Object, is_terminating};
+use super::args::{Get, Targets};
+use super::functions::is_default_class;
+use super::{Formatter, Kubectl, Question};
 use crate::error::{Error, Result};
-use crate::json::JsonExt;
-use crate::kind::{Key, Kind};
-use crate::shell::Question;
-use crate::template::{Dialect, render};
+use crate::json::{JsonExt, plain};
+use crate::store::{Key, Kind, Object};
+use crate::template::{go, jsonpath};
 use serde_json::Value;
 use std::collections::BTreeMap;
-use tsunagu_printer::{table, yaml};
+use tsunagu_i18n::localized;
+use tsunagu_model::cluster::Quantity;
+use tsunagu_model::time::Millis;
+use tsunagu_printer::{age, table, yaml};
+use tsunagu_shell::{STDOUT, Wait};
 
-impl Process<'_> {
-    pub(super) fn get(&mut self, args: &Get) -> Result {
+/// An object, and the time at which it was seen.
+type Version = (Millis, Object);
+
+/// What a column of a table shows.
+enum Cell<'a> {
+    Name {
+        is_qualified: bool,
+    },
+    /// A template as in `kinds.yaml`.
+    Template(&'a str),
+    Label(&'a str),
+    /// The values at a JSONPath.
+    Path(&'a str),
+}
+
+/// Returns the columns of a kind, each with its header. `kinds` are all that the command lists.
+fn columns<'a>(kind: Kind, args: &'a Get, kinds: &[Kind]) -> Result<Vec<(String, Cell<'a>)>> {
+    let mut columns = Vec::new();
+    if let Some(spec) = args.output.strip_prefix("custom-columns=") {
+        for column in spec.split(',') {
+            let (header, path) = column.split_once(':').ok_or_else(|| {
+                let expected = "expected <header>:<json-path-expr>";
+                Error::client(format!(
+                    "unexpected custom-columns spec: {column}, {expected}"
+                ))
+            })?;
+            columns.push((header.into(), Cell::Path(path)));
+        }
+        return Ok(columns);
+    }
+    if args.targets.all_namespaces && kinds.iter().any(|it| it.is_namespaced()) {
+        columns.push(("NAMESPACE".into(), Cell::Template(".metadata.namespace")));
+    }
+    if kind != Kind::EVENT {
+        columns.push((
+            "NAME".into(),
+            Cell::Name {
+                is_qualified: kinds.len() > 1,
+            },
+        ));
+    }
+    let info = kind.info();
+    let wide = info.wide.iter().filter(|_| args.output == "wide");
+    for (header, template) in info
+        .columns
+        .iter()
+        .chain(wide)
+        .filter_map(|it| it.split_once('='))
+    {
+        columns.push((header.into(), Cell::Template(template)));
+    }
+    if info.columns.is_empty() {
+        columns.push((
+            "AGE".into(),
+            Cell::Template("age .metadata.creationTimestamp"),
+        ));
+    }
+    for key in &args.label_columns {
+        columns.push((
+            key.rsplit('/').next().unwrap_or(key).to_uppercase(),
+            Cell::Label(key),
+        ));
+    }
+    if args.show_labels {
+        columns.push(("LABELS".into(), Cell::Template("list .metadata.labels")));
+    }
+    Ok(columns)
+}
+
+pub(super) fn to_yaml(value: &Value) -> Result<String> {
+    // kubectl folds no strings.
+    let options = serde_saphyr::ser_options! { folded_wrap_chars: usize::MAX };
+    serde_saphyr::to_string_with_options(value, options).map_err(Error::client)
+}
+
+impl Kubectl<'_, '_> {
+    pub(super) fn get(&mut self, mut args: Get) -> Result {
+        if let Some(template) = &args.template {
+            args.output = format!(
+                "{}={template}",
+                Some(&*args.output)
+                    .filter(|it| !it.is_empty())
+                    .unwrap_or("go-template")
+            );
+        }
         let targets = args.targets.or_all();
-        let (mut objects, parsed) = (self.select(&targets)?, targets.parse()?);
-        if !matches!(args.output.as_str(), "" | "wide") {
-            if args.watch {
-                return Err(Error::not_simulated(format!("--watch -o {}", args.output)));
-            }
-            return self.print_as(&args.output, objects, matches!(parsed[..], [(_, Some(_))]));
+        let (keys, mut kinds) = self.scope(&targets)?;
+        let mut objects = self.select_in(&targets, &keys, &kinds)?;
+        if let Some(path) = &args.sort_by {
+            sort(&mut objects, path)?;
         }
-        let has_namespace = parsed.iter().any(|(kind, _)| kind.api().namespaced);
-        if args.watch {
-            self.watch(&targets, &mut objects)?;
-        } else if objects.is_empty() && self.streams.errors.is_empty() && !targets.ignore_not_found
-        {
-            self.warn_empty("resources", has_namespace && !targets.all_namespaces);
+        let is_table = matches!(
+            args.output.split('=').next(),
+            Some("" | "wide" | "custom-columns")
+        );
+        if !is_table && args.watch {
+            return Err(Error::not_simulated(format!("--watch -o {}", args.output)));
+        } else if !is_table {
+            return self.print_as(&args.output, &objects, keys.len() == 1 && kinds.is_empty());
         }
-        let mut kinds = Vec::from_iter(parsed.iter().map(|(kind, _)| *kind));
-        kinds.extend(objects.iter().map(|object| object.key.kind));
+        let mut versions = Vec::from_iter(objects.into_iter().map(|it| (self.cluster.now(), it)));
+        if args.watch && !self.has_failed() {
+            versions = self.watch(&targets, &keys, &kinds)?;
+        } else if versions.is_empty() && !self.has_failed() && !targets.ignore_not_found {
+            self.warn_empty(
+                "resources",
+                kinds.iter().any(|it| it.is_namespaced()) && !targets.all_namespaces,
+            );
+        }
+        kinds.extend(keys.iter().map(|key| key.kind));
         kinds.dedup();
-        let tables = objects
-            .chunk_by(|a, b| a.key.kind == b.key.kind)
-            .map(|objects| format_table(objects, args, &kinds));
-        self.streams.stdout += &tables.collect::<Result<Vec<_>>>()?.join("\n");
+        let tables = versions
+            .chunk_by(|a, b| a.1.key.kind == b.1.key.kind)
+            .map(|it| self.format_table(it, &args, &kinds));
+        let text = tables.collect::<Result<Vec<_>>>()?.join("\n");
+        self.call.write(STDOUT, text);
         Ok(())
     }
 
-    /// Appends each new version of the objects, until the cluster stops changing.
-    fn watch(&mut self, targets: &Targets, versions: &mut Vec<Object>) -> Result {
-        /// How often the objects are read. A cluster that keeps retrying never stops changing.
-        const MAX_POLLS: usize = 50;
-        let targets = Targets {
-            ignore_not_found: true,
-            ..targets.clone()
+    /// Returns what a watch would have seen if it had started before the last change, up to when
+    /// the cluster stops changing.
+    fn watch(&mut self, targets: &Targets, keys: &[Key], kinds: &[Kind]) -> Result<Vec<Version>> {
+        let started_at = self.cluster.now();
+        match self.wait_until(None, |_| Ok(false)) {
+            Err(Error::Wait(Wait::Forever)) => {}
+            result => result?,
+        }
+        let is_watched = |key: &Key| {
+            keys.contains(key) || (kinds.contains(&key.kind) && self.is_in_namespace(targets, key))
         };
-        let mut last = Vec::from_iter(versions.iter().map(|it| it.manifest.clone()));
-        let mut polls = 1..MAX_POLLS;
-        let result = self.wait_until(None, |this| {
-            let objects = this.select(&targets)?;
-            versions.extend(
-                objects
-                    .iter()
-                    .filter(|it| !last.contains(&it.manifest))
-                    .cloned(),
-            );
-            last = objects.into_iter().map(|it| it.manifest).collect();
-            Ok(polls.next().is_none())
-        });
-        if let Err(Error::Interrupted) = result {
-            Ok(())
-        } else {
-            result
+        let changes = Vec::from_iter(
+            self.cluster
+                .recent_changes
+                .iter()
+                .filter(|it| is_watched(&it.object.key)),
+        );
+        let current = kinds
+            .iter()
+            .flat_map(|it| self.cluster.store.list(*it))
+            .chain(keys.iter().flat_map(|it| self.cluster.store.get(it)));
+        let mut initial = BTreeMap::from_iter(
+            current
+                .filter(|it| is_watched(&it.key))
+                .map(|it| (&it.key, Some(it))),
+        );
+        initial.extend(
+            changes
+                .iter()
+                .rev()
+                .map(|it| (&it.object.key, it.old.as_ref())),
+        );
+        let start = changes
+            .first()
+            .map_or(started_at, |it| it.at.min(started_at));
+        let all = initial
+            .into_values()
+            .flatten()
+            .map(|it| (start, it))
+            .chain(changes.iter().map(|it| (it.at, &it.object)));
+        let mut versions = Vec::new();
+        for (time, object) in all {
+            versions.extend(targets.matches(object)?.then(|| (time, object.clone())));
+        }
+        if start < started_at {
+            let ago = age(started_at - start);
+            self.note(&localized!(
+                "{ago} 前の変更からの経過を表示する。",
+                "This watch starts at the last change, {ago} ago."
+            ));
+        }
+        Ok(versions)
+    }
+
+    pub(super) fn warn_empty(&mut self, noun: &str, in_namespace: bool) {
+        let place = in_namespace.then(|| format!(" in {} namespace.", self.namespace()));
+        self.warn(format!("No {noun} found{}", place.unwrap_or_default()));
+        if in_namespace && self.namespace() == "kube-system" {
+            self.note(&localized!(
+                "コントロールプレーンとドライバーは Pod なしで動いている。kubectl get csidrivers で確認できる。",
+                "The control plane and the drivers run without pods here. Try kubectl get csidrivers."
+            ));
         }
     }
 
-    fn warn_empty(&mut self, noun: &str, in_namespace: bool) {
-        let place = in_namespace.then(|| format!(" in {} namespace.", self.namespace()));
-        self.warn(format!("No {noun} found{}", place.unwrap_or_default()));
+    fn cell(&self, (now, object): &Version, cell: &Cell) -> Result<String> {
+        match cell {
+            Cell::Name { is_qualified } => {
+                let name = if *is_qualified {
+                    object.key.to_string()
+                } else {
+                    object.key.name.to_string()
+                };
+                let is_default = object.key.kind == Kind::CLASS && is_default_class(object);
+                Ok(name + if is_default { " (default)" } else { "" })
+            }
+            Cell::Template(template) => Formatter {
+                now: *now,
+                ..self.formatter()
+            }
+            .cell(template, object),
+            Cell::Label(key) => Ok(object["metadata"]["labels"][key].text("").into()),
+            Cell::Path(path) => Ok(match &jsonpath::select(object, path)?[..] {
+                [] => "<none>".into(),
+                values => Vec::from_iter(values.iter().map(|it| go::format(it))).join(","),
+            }),
+        }
+    }
+
+    /// Formats one or more objects of the same kind. `kinds` are all those that the command lists.
+    fn format_table(&self, versions: &[Version], args: &Get, kinds: &[Kind]) -> Result<String> {
+        let columns = columns(versions[0].1.key.kind, args, kinds)?;
+        let (mut rows, mut last) = (Vec::new(), BTreeMap::new());
+        for version in versions {
+            let row = columns
+                .iter()
+                .map(|it| self.cell(version, &it.1))
+                .collect::<Result<Vec<_>>>()?;
+            // A watch skips a change that the table does not show.
+            let shown = Vec::from_iter(
+                row.iter()
+                    .zip(&columns)
+                    .filter(|it| it.1.0 != "AGE")
+                    .map(|it| it.0.clone()),
+            );
+            if !args.watch || last.insert(version.1.uid(), shown.clone()) != Some(shown) {
+                rows.push(row);
+            }
+        }
+        let text = table(
+            &Vec::from_iter(columns.iter().map(|it| it.0.as_str())),
+            rows,
+            "   ",
+        );
+        Ok(text
+            .split_inclusive('\n')
+            .skip(args.no_headers.into())
+            .collect())
     }
 
     /// Prints objects in a format of `-o` other than a table. Unless `is_single`, they form a List.
-    pub(super) fn print_as(
-        &mut self,
-        format: &str,
-        objects: Vec<Object>,
-        is_single: bool,
-    ) -> Result {
-        let names = objects.iter().map(|it| format!("{}\n", it.key)).collect();
-        let mut manifests = objects.into_iter().map(|object| object.manifest);
-        let value = if is_single {
-            manifests.next()
-        } else {
-            Some(yaml::list(manifests.collect()))
+    pub(super) fn print_as(&mut self, format: &str, objects: &[Object], is_single: bool) -> Result {
+        let list =
+            (!is_single).then(|| yaml::list(objects.iter().map(|it| Value::clone(it)).collect()));
+        let Some(value) = list.as_ref().or(objects.first().map(|it| &**it)) else {
+            return Ok(());
         };
-        let Some(value) = value else { return Ok(()) };
-        self.streams.stdout += &match format.split_once('=').unwrap_or((format, "")) {
-            ("name", "") => names,
-            ("yaml", "") => serde_saphyr::to_string(&value).map_err(Error::client)?,
-            ("json", "") => format!("{value:#}\n"),
-            ("jsonpath", template) => render(template, &value, Dialect::JsonPath)?,
-            ("go-template", template) => render(template, &value, Dialect::Go)?,
+        let text = match format.split_once('=').unwrap_or((format, "")) {
+            ("name", "") => objects.iter().map(|it| format!("{}\n", it.key)).collect(),
+            ("yaml", "") => to_yaml(value)?,
+            ("json", "") => format!("{value:#}\n")
+                .lines()
+                .map(|it| format!("{:1$}{it}\n", "", it.len() - it.trim_start().len()))
+                .collect(),
+            ("jsonpath", template) => jsonpath::render(template, value)?,
+            ("go-template" | "template", template) => go::render(template, value, None)?,
             (format, _) => return Err(Error::not_simulated(format!("-o {format}"))),
         };
+        self.call.write(STDOUT, text);
         Ok(())
     }
 
     pub(super) fn describe(&mut self, targets: &Targets) -> Result {
-        let objects = self.select(&targets.or_all())?;
-        if objects.is_empty() && self.streams.errors.is_empty() {
+        let targets = targets.or_all();
+        let (mut keys, kinds) = self.scope(&targets)?;
+        // A name that does not exist is a prefix.
+        for key in std::mem::take(&mut keys) {
+            let is_match = |it: &Key| {
+                self.cluster.store.get(&key).is_none()
+                    && it.namespace == key.namespace
+                    && it.name.starts_with(&*key.name)
+            };
+            let found = Vec::from_iter(
+                self.cluster
+                    .store
+                    .list(key.kind)
+                    .map(|it| it.key.clone())
+                    .filter(is_match),
+            );
+            keys.extend(if found.is_empty() { vec![key] } else { found });
+        }
+        let objects = self.select_in(&targets, &keys, &kinds)?;
+        if objects.is_empty() && !self.has_failed() {
             self.warn_empty("resources", !targets.all_namespaces);
         }
-        let mut events: BTreeMap<_, Vec<_>> = BTreeMap::new();
-        for event in self.cluster.list(Kind::Event) {
+        let mut events: BTreeMap<&str, Vec<&Object>> = BTreeMap::new();
+        for event in self.cluster.store.list(Kind::EVENT) {
             events
-                .entry(involved_object(&event))
+                .entry(event.text("/involvedObject/uid"))
                 .or_default()
                 .push(event);
         }
-        let mut sections = Vec::new();
-        for Object {
-            key,
-            mut manifest,
-            mut cells,
-        } in objects
-        {
-            cells["pods"] = self.pods_using(&key);
-            cells["phase"] = if is_terminating(&manifest) {
-                "Terminating"
-            } else {
-                manifest.text("/status/phase")
-            }
-            .into();
-            manifest.set("/cells", cells);
-            let template = format!("{METADATA}{}", key.kind.info().describe);
-            let fields = render(&template, &manifest, Dialect::Human)?;
-            sections.push(match events.get(&Some(key)) {
-                Some(events) => align(&fields) + &event_section(events),
-                None => align(&format!("{}\nEvents: <none>", fields.trim_end())),
-            });
-        }
-        self.streams.stdout += &sections.join("\n\n");
+        let section = |object: &Object| {
+            let mut events = events.get(object.uid()).cloned().unwrap_or_default();
+            events.sort_by_key(|it| it.version());
+            self.formatter().describe(object, &events)
+        };
+        let text = objects
+            .iter()
+            .map(section)
+            .collect::<Result<Vec<_>>>()?
+            .join("\n\n");
+        self.call.write(STDOUT, text);
         Ok(())
-    }
-
-    /// Returns the names of the pods on a node, or of those that mount a PVC.
-    fn pods_using(&self, key: &Key) -> Value {
-        let (world, [namespace, name]) = (self.cluster.world(), key.names());
-        let pods = world.pods().filter(|(_, pod)| match key.kind {
-            _ if pod.removed => false,
-            Kind::Node => pod.node_id() == world.node_named(&name),
-            _ => pod.spec.namespace == namespace && pod.spec.claims.contains(&name),
-        });
-        pods.map(|(_, pod)| pod.name.as_str()).collect()
     }
 
     pub(super) fn events(
@@ -162,9 +335,8 @@ impl Process<'_> {
             let (kind, name) = object
                 .split_once('/')
                 .ok_or_else(|| Error::client("--for must be in resource/name form"))?;
-            let kind = Kind::from_name(kind)?;
             targets.field_selector = vec![
-                format!("involvedObject.kind={kind}"),
+                format!("involvedObject.kind={}", Kind::parse(kind)?.name()),
                 format!("involvedObject.name={name}"),
             ];
         }
@@ -173,20 +345,46 @@ impl Process<'_> {
             types.is_empty()
                 || types
                     .iter()
-                    .any(|it| it.eq_ignore_ascii_case(event.manifest.text("/type")))
+                    .any(|it| it.eq_ignore_ascii_case(event.text("/type")))
         });
         if events.is_empty() {
             self.warn_empty("events", !all_namespaces);
             return Ok(());
         }
-        self.streams.stdout += &format_table(
-            &events,
-            &Get {
-                targets,
-                ..Get::default()
-            },
-            &[Kind::Event],
-        )?;
+        let versions = Vec::from_iter(events.into_iter().map(|it| (self.cluster.now(), it)));
+        self.call.write(
+            STDOUT,
+            self.format_table(
+                &versions,
+                &Get {
+                    targets,
+                    ..Get::default()
+                },
+                &[Kind::EVENT],
+            )?,
+        );
+        Ok(())
+    }
+
+    pub(super) fn api_resources(&mut self) -> Result {
+        let row = |kind: Kind| {
+            let info = kind.info();
+            [
+                info.names[0].clone(),
+                info.names[1..].join(","),
+                info.api_version.clone(),
+                kind.is_namespaced().to_string(),
+                kind.name().into(),
+            ]
+        };
+        self.call.write(
+            STDOUT,
+            table(
+                &["NAME", "SHORTNAMES", "APIVERSION", "NAMESPACED", "KIND"],
+                Kind::all().map(row).collect(),
+                "   ",
+            ),
+        );
         Ok(())
     }
 
@@ -205,117 +403,61 @@ impl Process<'_> {
         } else {
             self.select(&targets.or_all())?
         };
-        if objects.is_empty() && self.streams.errors.is_empty() && !targets.operands.is_empty() {
+        if objects.is_empty() && !self.has_failed() && !targets.operands.is_empty() {
             self.warn_empty("resources", !targets.all_namespaces);
             return Ok(());
         }
-        let unrelated = [
-            Kind::ControllerRevision,
-            Kind::Service,
-            Kind::ConfigMap,
-            Kind::Secret,
-        ];
-        let kinds = || Kind::all().filter(|kind| !unrelated.contains(kind));
-        let items = kinds().flat_map(|kind| self.cluster.list(kind));
-        let list = yaml::list(items.map(|object| object.manifest).collect());
-        let types = Vec::from_iter(kinds().map(|kind| kind.api().plural())).join(",");
-        self.streams.question = Some(Question {
-            dump: format!("$ kubectl get {types} -A -o json\n{list:#}\n$ "),
+        let kinds = || {
+            Kind::all().filter(|it| {
+                tsunagu_parser::observed::Kind::from_name(it.name())
+                    .api()
+                    .is_some()
+            })
+        };
+        let mut items = Vec::new();
+        for object in kinds().flat_map(|kind| self.cluster.store.list(kind)) {
+            let mut manifest = Value::clone(object);
+            // The diagnosis takes the time of the dump from the heartbeats.
+            let node = self
+                .cluster
+                .machine(&object.key.name)
+                .ok()
+                .filter(|_| object.key.kind == Kind::NODE);
+            if let Some(node) = node.and_then(|id| self.cluster.world().node(id)) {
+                manifest.set(
+                    "/status/conditions/0/lastHeartbeatTime",
+                    yaml::timestamp(node.unreachable_since.unwrap_or(self.cluster.now())),
+                );
+            }
+            items.push(manifest);
+        }
+        let types = Vec::from_iter(kinds().map(|kind| kind.info().names[0].as_str())).join(",");
+        self.client.question = Some(Question {
+            dump: format!(
+                "$ kubectl get {types} -A -o json\n{:#}\n$ ",
+                yaml::list(items)
+            ),
             namespace: (!targets.all_namespaces).then(|| self.namespace().into()),
             objects: objects
                 .into_iter()
-                .map(|it| (it.key.kind.singular(), it.key.name))
+                .map(|it| (it.key.kind.singular(), it.key.name.to_string()))
                 .collect(),
         });
         Ok(())
     }
 }
 
-/// The template with which every description starts.
-const METADATA: &str = "Name: {.metadata.name}
-{range .metadata.namespace}Namespace: {.}
-{end}Labels: {.metadata.labels}
-Annotations: {.metadata.annotations}
-";
-
-/// Formats one or more objects of the same kind. `kinds` are all those that the command lists.
-fn format_table(objects: &[Object], args: &Get, kinds: &[Kind]) -> Result<String> {
-    let kind = objects[0].key.kind;
-    let mut columns = Vec::new();
-    columns.extend(
-        (args.targets.all_namespaces && kinds.iter().any(|it| it.api().namespaced))
-            .then_some("NAMESPACE"),
-    );
-    columns.extend((kind != Kind::Event).then_some("NAME"));
-    let wide = kind.info().wide.iter().filter(|_| args.output == "wide");
-    columns.extend(kind.info().columns.iter().chain(wide).map(String::as_str));
-    columns.extend(args.show_labels.then_some("LABELS={.metadata.labels}"));
-
-    let cell = |object: &Object, column: &str| match (
-        column.split_once('='),
-        object.cells[column].text(""),
-    ) {
-        (Some((_, template)), _) => render(template, &object.manifest, Dialect::Human),
-        (None, name) if kinds.len() > 1 && column == "NAME" => {
-            Ok(format!("{}/{name}", kind.singular()))
-        }
-        (None, text) => Ok(text.into()),
+/// Sorts by a field, which may be a number, a quantity or a string.
+fn sort(objects: &mut [Object], path: &str) -> Result {
+    let key = |object: &Object| {
+        let value = jsonpath::select(object, path).ok()?.first().copied()?;
+        Some((Quantity::parse(&plain(value)).ok(), plain(value)))
     };
-    let row = |object| columns.iter().map(|column| cell(object, column)).collect();
-    let rows: Vec<Vec<String>> = objects.iter().map(row).collect::<Result<_>>()?;
-    let header = Vec::from_iter(columns.iter().filter_map(|it| it.split('=').next()));
-    let text = table(&header, rows, "   ");
-    Ok(text
-        .split_inclusive('\n')
-        .skip(args.no_headers.into())
-        .collect())
-}
-
-fn involved_object(event: &Object) -> Option<Key> {
-    let object = &event.manifest["involvedObject"];
-    let kind: Kind = object.text("/kind").parse().ok()?;
-    Some(kind.key(object.text("/namespace"), object.text("/name")))
-}
-
-/// Aligns the values of `Label: value` lines.
-fn align(text: &str) -> String {
-    /// A longer label is data, such as a line of an annotation.
-    const MAX_LABEL: usize = 30;
-    let lines = text.trim_end().lines();
-    let width = lines
-        .clone()
-        .filter_map(|it| it.find(": "))
-        .max()
-        .unwrap_or(0)
-        .min(MAX_LABEL)
-        + 1;
-    let aligned = lines.map(|line| match line.split_once(": ") {
-        Some((label, value)) => format!("{:width$}  {value}", format!("{label}:")),
-        None => line.into(),
-    });
-    aligned
-        .map(|line| format!("{}\n", line.trim_end()))
-        .collect()
-}
-
-fn event_section(events: &[Object]) -> String {
-    let mut rows = vec![["----", "------", "---", "----", "-------"].map(String::from)];
-    for Object {
-        manifest, cells, ..
-    } in events
-    {
-        let (age, from) = (&cells["LAST SEEN"], manifest.at("/source/component"));
-        rows.push(
-            [
-                &cells["TYPE"],
-                &cells["REASON"],
-                age,
-                from,
-                &manifest["message"],
-            ]
-            .map(|it| it.text("").into()),
-        );
+    if !objects.is_empty() && objects.iter().all(|it| key(it).is_none()) {
+        return Err(Error::client(format!(
+            "couldn't find any field with path \"{path}\" in the list of objects"
+        )));
     }
-    let table = table(&["Type", "Reason", "Age", "From", "Message"], rows, "  ");
-    format!("Events:\n  {}\n", table.trim_end().replace('\n', "\n  "))
+    objects.sort_by_cached_key(key);
+    Ok(())
 }

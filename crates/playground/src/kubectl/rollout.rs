@@ -2,19 +2,19 @@
 //!
 //! Source: kubectl v1.34 `pkg/polymorphichelpers`.
 
-use super::Process;
-use crate::cluster::Object;
+use super::Kubectl;
+use super::functions::align;
 use crate::error::{Error, Result};
 use crate::json::JsonExt;
-use crate::kind::{Key, Kind, Verb};
-use std::cmp::Reverse;
+use crate::store::{Key, Kind, Object, Verb};
+use serde_json::Value;
 use tsunagu_model::time::Millis;
 use tsunagu_printer::yaml::timestamp;
 
-impl Process<'_> {
+impl Kubectl<'_, '_> {
     pub(super) fn scale(&mut self, object: &Object, replicas: u32) -> Result {
         let key = workload(object, "scaling")?;
-        self.cluster.set_field(object, "/spec/replicas", replicas)?;
+        self.cluster.set_field(key, "/spec/replicas", replicas)?;
         self.print(format!("{key} scaled"));
         Ok(())
     }
@@ -25,34 +25,68 @@ impl Process<'_> {
         let now = self.cluster.world().now() + Millis::secs(1);
         self.cluster.advance_to(now);
         let field = "/spec/template/metadata/annotations/kubectl.kubernetes.io~1restartedAt";
-        self.cluster.set_field(object, field, timestamp(now))?;
+        self.cluster.set_field(key, field, timestamp(now))?;
         self.print(format!("{key} restarted"));
+        Ok(())
+    }
+
+    /// Returns the ReplicaSets or the ControllerRevisions of a workload, oldest first.
+    fn revisions(&self, object: &Object) -> Vec<Object> {
+        let mut history = self
+            .cluster
+            .store
+            .dependents(object.key.kind.history(), object);
+        history.sort_by_key(Object::revision);
+        history
+    }
+
+    pub(super) fn history(&mut self, object: &Object, number: Option<u64>) -> Result {
+        let key = workload(object, "rollout history")?;
+        let history = self.revisions(object);
+        let row = |it: &Object| {
+            let cause = it
+                .at("/metadata/annotations/kubernetes.io~1change-cause")
+                .as_str();
+            format!("{}\t{}\n", it.revision(), cause.unwrap_or("<none>"))
+        };
+        let text = match number {
+            None => format!(
+                "{key}\nREVISION\tCHANGE-CAUSE\n{}",
+                String::from_iter(history.iter().map(row))
+            ),
+            Some(number) => {
+                let revision = history
+                    .iter()
+                    .find(|it| it.revision() == number)
+                    .ok_or_else(|| Error::client("unable to find the specified revision"))?;
+                format!(
+                    "{key} with revision #{number}\n{}",
+                    self.formatter().include("template", &template(revision))?
+                )
+            }
+        };
+        self.print(align(&text).trim_end());
         Ok(())
     }
 
     /// Rolls back to the revision with this number, or for 0 to the previous one.
     pub(super) fn undo(&mut self, object: &Object, number: u64) -> Result {
         let key = workload(object, "rolling back")?;
-        let mut history = self.cluster.stored(key).revisions.clone();
-        history.sort_by_key(|revision| Reverse(revision.number));
+        let history = self.revisions(object);
         let (found, error) = match number {
             0 => (
-                history.get(1),
+                history.iter().nth_back(1),
                 format!("no rollout history found for {key}"),
             ),
             _ => (
-                history.iter().find(|revision| revision.number == number),
+                history.iter().find(|it| it.revision() == number),
                 format!("unable to find specified revision {number} in history"),
             ),
         };
         let revision = found.ok_or_else(|| Error::client(error))?;
-        let newer = history.iter().filter(|it| it.number > revision.number);
-        if newer.count() as u64 > object.manifest.count("/spec/revisionHistoryLimit") {
-            return Err(key.not_simulated("spec.revisionHistoryLimit"));
-        }
         if self
             .cluster
-            .set_field(object, "/spec/template", revision.template.clone())?
+            .set_field(key, "/spec/template", template(revision))?
         {
             self.print(format!("{key} rolled back"));
         } else {
@@ -63,7 +97,12 @@ impl Process<'_> {
         Ok(())
     }
 
-    pub(super) fn rollout_status(&mut self, object: &Object, timeout: Option<Millis>) -> Result {
+    pub(super) fn rollout_status(
+        &mut self,
+        object: &Object,
+        timeout: Option<Millis>,
+        waits: bool,
+    ) -> Result {
         let key = workload(object, "rollout status")?;
         if object.manifest.text("/spec/updateStrategy/type") == "OnDelete" {
             return Err(Error::client(
@@ -72,14 +111,32 @@ impl Process<'_> {
         }
         let mut last = String::new();
         self.wait_until(timeout, |this| {
-            let (is_done, line) = progress(&this.cluster.get(key)?);
+            let object = this.cluster.get(key)?;
+            if object.condition("Progressing")["reason"] == "ProgressDeadlineExceeded" {
+                return Err(Error::client(format!(
+                    "deployment \"{}\" exceeded its progress deadline",
+                    key.name
+                )));
+            }
+            let (is_done, line) = progress(&object);
             if line != last {
                 this.print(&line);
             }
             last = line;
-            Ok(is_done)
+            Ok(is_done || !waits)
         })
     }
+}
+
+/// Returns the pod template of a revision, as its workload had it.
+fn template(revision: &Object) -> Value {
+    let mut template = revision
+        .get("data")
+        .unwrap_or(revision)
+        .at("/spec/template")
+        .clone();
+    template.set("/metadata/labels/pod-template-hash", Value::Null);
+    template
 }
 
 fn workload<'o>(Object { key, .. }: &'o Object, action: &str) -> Result<&'o Key> {
@@ -96,7 +153,7 @@ fn progress(Object { key, manifest, .. }: &Object) -> (bool, String) {
     let [total, updated, ready] =
         ["/replicas", "/updatedReplicas", "/readyReplicas"].map(|it| manifest["status"].count(it));
     let waiting = |reason| (false, format!("Waiting for {reason}..."));
-    if key.kind == Kind::StatefulSet {
+    if key.kind == Kind::STATEFUL_SET {
         let due =
             desired.saturating_sub(manifest.count("/spec/updateStrategy/rollingUpdate/partition"));
         let suffix = "new pods have been updated";

@@ -12,18 +12,18 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 use tsunagu_i18n::Lang;
-use tsunagu_playground::{CHALLENGES, Challenge, STORAGE_CLASSES, Shell, Status};
+use tsunagu_playground::{CHALLENGES, Challenge, STORAGE_CLASSES, Status, Terminal};
 
 /// The number of random commands in a session.
 const COMMANDS: usize = 10;
-const GET: &str = "get po,pvc,pv,deploy,sts,pdb,sc,no,volumeattachments -A -o wide";
+const GET: &str = "get po,pvc,pv,deploy,sts,jobs,pdb,sc,no,volumeattachments -A -o wide";
 
 /// One session on both sides.
 struct Comparison<'a, 'l> {
     lab: &'a Lab,
     cluster: &'a mut Cluster<'l>,
     directory: &'a Path,
-    shell: Shell,
+    terminal: Terminal,
     /// The real name of each node and provisioned PV, by its name in the playground.
     names: BTreeMap<String, String>,
     /// Whether pods may be on other nodes, because the scheduler has a choice.
@@ -63,18 +63,27 @@ pub(super) fn run(
         lab,
         cluster,
         directory,
-        shell: Shell::new(Lang::En),
+        terminal: Terminal::new(Lang::En),
         names: nodes.map(|(name, _)| (name.into(), real_name(name))).into(),
         ignores_nodes: source.is_some(),
     };
     for (name, text) in &challenge.files {
-        comparison.shell.write_file(name, text);
+        comparison.terminal.write_file(name, text);
         fs::write(directory.join(name), comparison.with_real_names(text))?;
     }
     for line in challenge.setup.iter().chain(&commands) {
         if let Some(difference) = comparison.step(line)? {
+            let state = comparison.cluster.state();
+            let mut errors = state
+                .all(Kind::Attachment)
+                .map(|it| it.status["attachError"]["message"].text());
+            let is_race = errors.any(|it| it.contains("marked for deletion"));
             return Ok(Outcome::new(
-                Finding::DifferentOutput,
+                if is_race {
+                    Finding::Race
+                } else {
+                    Finding::DifferentOutput
+                },
                 format!("{line}\n{difference}"),
             ));
         }
@@ -88,7 +97,8 @@ fn random_commands(patterns: &[String], seed: u32) -> Vec<String> {
         let parts = patterns[rng.usize(..patterns.len())].split(['<', '>']);
         parts
             .filter_map(|part| rng.choice(Vec::from_iter(part.split('|'))))
-            .collect()
+            .collect::<String>()
+            .replace('¦', "|")
     };
     (0..COMMANDS).map(command).collect()
 }
@@ -101,12 +111,12 @@ impl Comparison<'_, '_> {
     }
 
     fn step(&mut self, line: &str) -> Result<Option<String>> {
-        let (output, real) = (self.shell.run(line), self.with_real_names(line));
+        let (output, real) = (self.terminal.run(line), self.with_real_names(line));
         self.cluster
             .log(format!("playground: {line}\n{}", output.text));
         match Vec::from_iter(real.split(' '))[..] {
             _ if output.status == Status::NotSimulated => return Ok(None),
-            ["sim", "write", ..] | ["sleep", _] => return Ok(None),
+            ["kubectl", "exec", ..] | ["sleep", _] => return Ok(None),
             ["sim", "power-off", node] => self.cluster.set_power(node, Power::Off)?,
             ["sim", "disconnect", node] => self.cluster.set_power(node, Power::Disconnected)?,
             _ => {
@@ -121,7 +131,7 @@ impl Comparison<'_, '_> {
                 }
             }
         }
-        self.shell.run("sleep 20m");
+        self.terminal.run("sleep 20m");
         self.cluster.settle()?;
         if self.difference()?.is_none() {
             return Ok(None);
@@ -132,8 +142,13 @@ impl Comparison<'_, '_> {
 
     fn difference(&mut self) -> Result<Option<String>> {
         self.pair_new_volumes();
+        // The attach/detach controller can recreate an attachment to a node of an earlier seed.
+        let is_own = |line: &&str| {
+            !line.contains("/csi-") || self.names.values().any(|it| line.contains(it))
+        };
         let real = self.lab.kubectl(GET)?;
-        let simulated = self.shell.run(&format!("kubectl {GET}")).text;
+        let real = Vec::from_iter(real.lines().filter(is_own)).join("\n");
+        let simulated = self.terminal.run(&format!("kubectl {GET}")).text;
         let [real, simulated] = [real, simulated].map(|text| self.rows(&text));
         let only = |side: &str, rows: &[String], other: &[String]| -> String {
             let rows = rows.iter().filter(|row| !other.contains(row));
@@ -147,7 +162,7 @@ impl Comparison<'_, '_> {
     /// Pairs the PVs that both sides have just provisioned for the same PVC.
     fn pair_new_volumes(&mut self) {
         let state = self.cluster.state();
-        for volume in self.shell.cluster().world().to_snapshot().volumes {
+        for volume in self.terminal.cluster().world().to_snapshot().volumes {
             let claim = volume.spec.claim_ref.as_ref().map(|it| it.name.as_str());
             let real = state.all(Kind::Volume).find(|real| {
                 Some(real.spec["claimRef"]["name"].text()) == claim
@@ -165,7 +180,9 @@ impl Comparison<'_, '_> {
     fn rows(&self, tables: &str) -> Vec<String> {
         let mut rows = Vec::new();
         for table in tables.split("\n\n") {
-            let header = table.lines().next().unwrap_or_default();
+            let Some((header, _)) = table.trim_end().split_once('\n') else {
+                continue;
+            };
             let is_start = |&at: &usize| {
                 at == 0 || (header[..at].ends_with("  ") && !header[at..].starts_with(' '))
             };
@@ -176,9 +193,16 @@ impl Comparison<'_, '_> {
                     .to_owned()
             };
             let masked = |line, at| match (cell(header, at).as_str(), cell(line, at)) {
-                ("AGE" | "VERSION", _) => String::new(),
+                ("AGE" | "DURATION" | "INTERNAL-IP" | "IP" | "RESTARTS" | "VERSION", _) => {
+                    String::new()
+                }
+                ("SELECTOR", _) if header.contains("COMPLETIONS") => String::new(),
                 ("NODE", _) if self.ignores_nodes => String::new(),
-                (_, name) if name.starts_with("pod/web-") || name.contains("/csi-") => {
+                (_, name)
+                    if name.starts_with("pod/web-")
+                        || name.starts_with("pod/report-")
+                        || name.contains("/csi-") =>
+                {
                     name.split('-').take(1).collect()
                 }
                 (_, text) => self

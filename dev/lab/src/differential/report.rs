@@ -51,13 +51,16 @@ pub enum Finding {
     SameOutput,
     /// The playground and kubectl had different exit codes or objects.
     DifferentOutput,
+    /// A replaced pod kept the attachment of a Terminating PV only in the playground. Kubernetes
+    /// can do either.
+    Race,
     /// The lab could not run the seed.
     SetupError,
 }
 
 use Finding::*;
 
-const LABELS: [(Finding, &str); 19] = [
+const LABELS: [(Finding, &str); 20] = [
     (Safe, "safe, as predicted"),
     (Unsafe, "unsafe, as predicted"),
     (FalseSafe, "false safe"),
@@ -76,6 +79,7 @@ const LABELS: [(Finding, &str); 19] = [
     (NoOutput, "crash or input error"),
     (SameOutput, "playground agrees"),
     (DifferentOutput, "playground differs"),
+    (Race, "playground won a race"),
     (SetupError, "setup error"),
 ];
 

@@ -2,18 +2,20 @@
 
 use super::call::AttachOperation;
 use super::id::{ClaimId, ClassId, PodId, VolumeId, WorkloadId};
-use super::object::TaintEffect;
+use super::object::{Owner, TaintEffect};
 use super::operation::Operation;
 use super::quantity::Quantity;
 use super::scheduling::Taint;
 use super::spec::{
-    ClaimRef, ClaimSpec, NodeSpec, PodSpec, StorageClass, VolumeSpec, WorkloadKind, WorkloadSpec,
+    ClaimRef, ClaimSpec, Label, NodeSpec, PodSpec, StorageClass, VolumeSpec, WorkloadKind,
+    WorkloadSpec,
 };
 use crate::names::{Name, NodeId};
 use crate::time::Millis;
 use crate::volume::ReclaimPolicy;
 use alloc::boxed::Box;
 use alloc::sync::Arc;
+use alloc::vec::Vec;
 
 /// An input to the cluster model: an action by a user or the environment, the passing of time, or a
 /// single controller action.
@@ -23,6 +25,10 @@ pub enum Command {
     CreateClaim(ClaimSpec),
     /// Deletes a PVC.
     DeleteClaim(ClaimId),
+    /// Deletes a PVC and removes its finalizers, even if a pod uses it.
+    ForceDeleteClaim(ClaimId),
+    /// Sets the `storageClassName` and the `volumeName` of a PVC, as far as they are unset.
+    CompleteClaim(ClaimId, Box<ClaimSpec>),
     /// Changes the requested size of a PVC.
     ResizeClaim(ClaimId, Quantity),
     /// Changes the requested size in the `volumeClaimTemplates` of a StatefulSet.
@@ -33,8 +39,16 @@ pub enum Command {
     SetDefaultClass(ClassId, bool),
     /// Creates a StorageClass.
     CreateStorageClass(StorageClass),
+    /// Deletes a StorageClass. The StorageClasses after it get lower IDs.
+    DeleteStorageClass(ClassId),
     /// Creates a statically provisioned PV.
     CreateVolume(VolumeSpec),
+    /// Creates a PV whose `claimRef` has the UID of a PVC that does not exist.
+    CreateReleasedVolume(VolumeSpec),
+    /// Changes the capacity, access modes, StorageClass and labels of a PV.
+    UpdateVolume(VolumeId, Box<VolumeSpec>),
+    /// Deletes a PV and removes its finalizers. Its backing volume stays, and its PVC becomes Lost.
+    ForceDeleteVolume(VolumeId),
     /// Deletes a PV. It is removed once it is no longer bound to a PVC.
     DeleteVolume(VolumeId),
     /// Removes the `claimRef` of a PV.
@@ -55,6 +69,12 @@ pub enum Command {
         /// Whether the exit code is zero.
         succeeded: bool,
     },
+    /// Sets [`Pod::containers_ready`](super::object::Pod::containers_ready).
+    SetContainersReady(PodId, bool),
+    /// Replaces the labels of a pod. Its owner keeps it.
+    SetPodLabels(PodId, Vec<Label>),
+    /// Makes a pod without an owner a replica of a workload.
+    AdoptPod(PodId, Owner),
     /// Creates a pod.
     CreatePod(PodSpec),
     /// A pod writes a record to one of its PVCs.
@@ -99,6 +119,11 @@ pub enum Command {
         /// Whether to keep its pods (`--cascade=orphan`).
         orphan: bool,
     },
+    /// Deletes the ReplicaSet of this revision, but not its pods. A Deployment recreates its
+    /// current one.
+    DeleteReplicaSet(WorkloadId, u32),
+    /// Replaces the labels of a node, including its zone.
+    SetNodeLabels(NodeId, Vec<Label>),
     /// A machine loses power.
     PowerOff(NodeId),
     /// A machine is powered on again.
@@ -246,6 +271,7 @@ impl Command {
             | Command::Stall(_)
             | Command::Repair(_)
             | Command::FinishPod { .. }
+            | Command::SetContainersReady(..)
             | Command::Write { .. }
             | Command::RestartControllers
             | Command::StartApiOutage

@@ -138,6 +138,10 @@ pub enum EventKind {
     DefaultClassAssigned,
     /// A StorageClass was created.
     StorageClassCreated,
+    /// A StorageClass was deleted.
+    StorageClassDeleted,
+    /// The labels or the spec of a node, pod, PVC or PV were changed.
+    Updated,
     /// A StorageClass was marked as a default, or no longer is.
     DefaultClassChanged,
     /// A PV was created.
@@ -221,6 +225,8 @@ pub enum EventKind {
     Mounted,
     /// A pod is running.
     Running,
+    /// A pod's containers became ready, or no longer are.
+    ReadinessChanged,
     /// A pod wrote a record to its node's page cache.
     WriteCached,
     /// A pod wrote a record through to disk.

@@ -104,6 +104,9 @@ pub struct Pod {
     pub phase: PodPhase,
     /// The Ready condition.
     pub ready: bool,
+    /// Whether the containers are ready while the process runs. The model does not run them, so
+    /// this is true unless a command says otherwise.
+    pub containers_ready: bool,
     /// When deletion was requested: `deletionTimestamp` minus `deletionGracePeriodSeconds`.
     pub deletion_requested_at: Option<Millis>,
     /// Whether the Pod object has been removed from the API.
@@ -167,6 +170,11 @@ impl Pod {
         let terminated = self.is_finished_or_removed()
             || (self.deletion_requested_at.is_some() && self.phase != PodPhase::Running);
         !terminated && self.node.is_some()
+    }
+
+    /// Returns the Ready condition that a connected kubelet reports.
+    pub(crate) const fn is_serving(&self) -> bool {
+        self.process_running && self.containers_ready && self.is_active()
     }
 
     /// Returns `true` if the pod has Succeeded or Failed.
@@ -263,6 +271,8 @@ pub struct Volume {
     pub delete_failing_since: Option<Millis>,
     /// When the provisioner retries, once the cause of those failures is gone.
     pub delete_retry_at: Option<Millis>,
+    /// Whether it was deleted without its finalizers, so that it may still be attached.
+    pub force_deleted: bool,
 }
 
 /// The phase of a PV.
@@ -323,6 +333,8 @@ pub struct Workload {
     pub template: Arc<PodSpec>,
     /// The revision of the current pod template.
     pub revision: u32,
+    /// `status.currentRevision` of a StatefulSet: the revision that it last rolled out completely.
+    pub current_revision: u32,
     /// The ReplicaSets of a Deployment, sorted by revision.
     pub replica_sets: Vec<ReplicaSet>,
     /// The templates of other revisions, oldest first. A revision that is not listed uses the
@@ -357,10 +369,10 @@ impl Workload {
 
     /// Returns the revision at which a StatefulSet creates the pod with this ordinal.
     pub(crate) fn revision_for(&self, ordinal: u32) -> u32 {
-        let policy = self.spec.stateful_set_policy;
-        match self.old_templates.first() {
-            Some((revision, _)) if ordinal < policy.first_updated_ordinal() => *revision,
-            _ => self.revision,
+        if ordinal < self.spec.stateful_set_policy.first_updated_ordinal() {
+            self.current_revision
+        } else {
+            self.revision
         }
     }
 
@@ -517,6 +529,7 @@ impl Volume {
             writes: Vec::new(),
             delete_failing_since: None,
             delete_retry_at: None,
+            force_deleted: false,
         }
     }
 

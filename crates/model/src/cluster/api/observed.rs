@@ -299,6 +299,8 @@ pub struct Workload {
     pub spec: WorkloadSpec,
     /// The revision of the pod template, as in [`Owner::revision`].
     pub revision: u32,
+    /// The revision that a StatefulSet last rolled out completely. If `None`, it is the oldest.
+    pub current_revision: Option<u32>,
     /// The ReplicaSets of a Deployment that have or should have pods, sorted by revision. If
     /// `None`, they were not observed, and each one's desired count is its current pod count.
     pub replica_sets: Option<Vec<ReplicaSet>>,

@@ -238,7 +238,7 @@ impl World {
         let pod = &mut self.pods[id.index()];
         pod.process_running = true;
         if connected {
-            pod.ready = pod.is_active();
+            pod.ready = pod.is_serving();
             pod.phase = PodPhase::Running;
             pod.running_since = Some(now);
         }
@@ -246,6 +246,17 @@ impl World {
         self.record_event(log, Actor::Kubelet, EventKind::Running, refs);
         self.begin_writing(id, log);
         self.bump_generation();
+    }
+
+    pub(crate) fn set_containers_ready(&mut self, id: PodId, are_ready: bool, log: &mut EventLog) {
+        let connected = self.connected_kubelet(&self.pods[id.index()]).is_some();
+        let pod = &mut self.pods[id.index()];
+        pod.containers_ready = are_ready;
+        if connected {
+            pod.ready = pod.is_serving();
+        }
+        let refs = ObjectRefs::pod(id).with_node(pod.node_id());
+        self.record_event(log, Actor::Kubelet, EventKind::ReadinessChanged, refs);
     }
 
     pub(crate) fn stop_container(&mut self, id: PodId, log: &mut EventLog) {

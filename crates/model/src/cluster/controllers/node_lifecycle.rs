@@ -131,7 +131,7 @@ impl World {
         let now = self.now;
         for id in self.nodes[node.index()].pods.clone() {
             let pod = &mut self.pods[id.index()];
-            pod.ready = pod.process_running && pod.is_active();
+            pod.ready = pod.is_serving();
             if pod.process_running {
                 pod.phase = PodPhase::Running;
                 pod.running_since.get_or_insert(now);

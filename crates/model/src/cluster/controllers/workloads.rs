@@ -40,6 +40,8 @@ enum SyncStep {
     CreateClaims(PodId),
     /// Deletes a pod gracefully.
     DeletePod(PodId),
+    /// Makes the revision of the pod template a StatefulSet's current revision.
+    CompleteUpdate,
 }
 
 impl World {
@@ -71,7 +73,24 @@ impl World {
                     self.create_workload_pod(id, ordinal, revision, log)
                 }
                 SyncStep::ScaleReplicaSet(set) => self.scale_replica_set(id, set),
-                SyncStep::Adopt(pod, ordinal) => self.adopt_pod(id, pod, ordinal, log),
+                SyncStep::Adopt(pod, ordinal) => {
+                    // The pod counts as up to date, because the revision covers only the pod
+                    // template and not the PVC templates.
+                    let revision = self.workloads[id.index()].revision;
+                    self.adopt_pod(
+                        pod,
+                        Owner {
+                            workload: id,
+                            revision,
+                            ordinal,
+                        },
+                        log,
+                    );
+                }
+                SyncStep::CompleteUpdate => {
+                    let workload = &mut self.workloads[id.index()];
+                    workload.current_revision = workload.revision;
+                }
                 SyncStep::CreateClaims(pod) => self.create_missing_claims(id, pod, log),
                 SyncStep::DeletePod(pod) => {
                     if self.is_condemned(pod) {
@@ -346,7 +365,11 @@ impl World {
                 break;
             }
         }
-        None
+        let is_updated = |(_, pod)| is_healthy(pod) && World::is_current_revision(workload, pod);
+        let is_complete = workload.current_revision != workload.revision
+            && workload.pods.len() == workload.spec.replicas as usize
+            && self.owned_pods(workload).all(is_updated);
+        is_complete.then_some(SyncStep::CompleteUpdate)
     }
 
     /// Returns the step that adopts or creates a StatefulSet's pod, unless something blocks it.
@@ -509,6 +532,7 @@ impl World {
             selected_node: None,
             phase: PodPhase::Pending,
             ready: false,
+            containers_ready: true,
             deletion_requested_at: None,
             removed: false,
             volumes: None,

@@ -5,13 +5,15 @@ use crate::cluster::api::call::AttachOperation;
 use crate::cluster::api::command::{Actor, Command};
 use crate::cluster::api::event::{EventKind, ObjectRefs};
 use crate::cluster::api::id::{ClaimId, PodId, VolumeId, WorkloadId};
-use crate::cluster::api::object::{Node, TaintEffect, Workload};
+use crate::cluster::api::object::{Node, Owner, TaintEffect, Workload};
 use crate::cluster::api::quantity::Quantity;
 use crate::cluster::api::rule::{Rejection, Rule};
 use crate::cluster::api::scheduling::Taint;
-use crate::cluster::api::spec::{ClaimSpec, NodeSpec, PodSpec, WorkloadKind, WorkloadSpec};
+use crate::cluster::api::spec::{
+    ClaimSpec, Label, NodeSpec, PodSpec, WorkloadKind, WorkloadSpec, ZONE,
+};
 use crate::cluster::state::world::{CallFault, EventLog, World, reject};
-use crate::names::{Name, NodeId};
+use crate::names::{Name, NodeId, Zone};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
@@ -26,6 +28,12 @@ impl World {
         match command {
             Command::CreateClaim(spec) => self.create_claim(spec, log),
             Command::DeleteClaim(id) => self.delete_claim(*id, log),
+            Command::ForceDeleteClaim(id) => {
+                self.delete_claim(*id, log)?;
+                self.remove_claim(*id, log);
+                Ok(())
+            }
+            Command::CompleteClaim(id, spec) => self.complete_claim(*id, spec, log),
             Command::ResizeClaim(id, size) => self.resize_claim(*id, size, log),
             Command::ResizeClaimTemplate(id, size) => self.resize_claim_template(*id, size, log),
             Command::SetAllowVolumeExpansion(id, allow) => {
@@ -33,7 +41,11 @@ impl World {
             }
             Command::SetDefaultClass(id, value) => self.set_default_class(*id, *value, log),
             Command::CreateStorageClass(class) => self.create_storage_class(class, log),
+            Command::DeleteStorageClass(id) => self.delete_storage_class(*id, log),
             Command::CreateVolume(spec) => self.create_volume(spec, log),
+            Command::CreateReleasedVolume(spec) => self.create_released_volume(spec, log),
+            Command::UpdateVolume(id, spec) => self.update_volume(*id, spec, log),
+            Command::ForceDeleteVolume(id) => self.force_delete_volume(*id, log),
             Command::DeleteVolume(id) => self.delete_volume(*id, log),
             Command::ClearClaimRef { volume, uid_only } => {
                 self.clear_claim_ref(*volume, *uid_only, log)
@@ -45,6 +57,13 @@ impl World {
                 self.finish_pod(*pod, *succeeded, log);
                 Ok(())
             }
+            Command::SetContainersReady(pod, are_ready) => {
+                self.require_pod(*pod)?;
+                self.set_containers_ready(*pod, *are_ready, log);
+                Ok(())
+            }
+            Command::SetPodLabels(id, labels) => self.set_pod_labels(*id, labels, log),
+            Command::AdoptPod(id, owner) => self.request_adoption(*id, *owner, log),
             Command::CreatePod(spec) => self.create_pod(spec, log),
             Command::Write {
                 pod,
@@ -67,6 +86,8 @@ impl World {
                 self.delete_workload(*workload, *orphan, log)
             }
             Command::Scale(id, replicas) => self.scale(*id, *replicas, log),
+            Command::DeleteReplicaSet(id, revision) => self.delete_replica_set(*id, *revision, log),
+            Command::SetNodeLabels(id, labels) => self.set_node_labels(*id, labels, log),
             Command::PowerOff(id) => self.power_off(*id, log),
             Command::PowerOn(id) => self.power_on(*id, log),
             Command::Disconnect(id) => self.disconnect(*id, log),
@@ -184,6 +205,70 @@ impl World {
         Ok(())
     }
 
+    fn complete_claim(&mut self, id: ClaimId, spec: &ClaimSpec, log: &mut EventLog) -> ApiResult {
+        let Some(claim) = self.claim(id).filter(|claim| !claim.removed) else {
+            return reject(Rule::ClaimNotFound, ObjectRefs::claim(id));
+        };
+        let mut new = claim.spec.clone();
+        new.volume_name = new.volume_name.or_else(|| spec.volume_name.clone());
+        if new.class.is_none() && !new.explicitly_no_class {
+            (new.class, new.explicitly_no_class) = (spec.class.clone(), spec.explicitly_no_class);
+        }
+        if claim.bound || new == claim.spec {
+            return self.record_no_op(log, ObjectRefs::claim(id));
+        }
+        let class = self.class_named(new.class.as_ref());
+        let claim = &mut self.claims[id.index()];
+        (claim.spec, claim.class, claim.last_error) = (new, class, None);
+        self.record_update(log, ObjectRefs::claim(id))
+    }
+
+    /// Records a change that may make a pending pod schedulable.
+    pub(crate) fn record_update(&mut self, log: &mut EventLog, refs: ObjectRefs) -> ApiResult {
+        self.record_event(log, Actor::User, EventKind::Updated, refs);
+        self.bump_generation();
+        Ok(())
+    }
+
+    fn set_pod_labels(&mut self, id: PodId, labels: &[Label], log: &mut EventLog) -> ApiResult {
+        self.require_pod(id)?;
+        let spec = Arc::make_mut(&mut self.pods[id.index()].spec);
+        Arc::make_mut(&mut spec.scheduling).labels = labels.into();
+        self.index_pod_labels(id);
+        self.record_update(log, ObjectRefs::pod(id))
+    }
+
+    fn set_node_labels(&mut self, id: NodeId, labels: &[Label], log: &mut EventLog) -> ApiResult {
+        self.require_node(id)?;
+        let node = &mut self.nodes[id.index()];
+        node.spec.zone = Label::find(labels, ZONE).map(Zone::new_unchecked);
+        (node.spec.labels, node.labels) = (labels.into(), labels.into());
+        self.update_zone_states(log);
+        self.record_update(log, ObjectRefs::node(id))
+    }
+
+    fn request_adoption(&mut self, id: PodId, owner: Owner, log: &mut EventLog) -> ApiResult {
+        self.require_pod(id)?;
+        self.require_workload(owner.workload)?;
+        if self.pods[id.index()].owner.is_some() {
+            return self.record_no_op(log, ObjectRefs::pod(id));
+        }
+        self.adopt_pod(id, owner, log);
+        Ok(())
+    }
+
+    fn delete_replica_set(
+        &mut self,
+        id: WorkloadId,
+        revision: u32,
+        log: &mut EventLog,
+    ) -> ApiResult {
+        self.require_workload(id)?;
+        let sets = &mut self.workloads[id.index()].replica_sets;
+        sets.retain(|set| set.revision != revision);
+        self.record_update(log, ObjectRefs::workload(id))
+    }
+
     fn create_pod(&mut self, spec: &PodSpec, log: &mut EventLog) -> ApiResult {
         // A real API server accepts any `nodeName`. The model refers to nodes by ID, so it cannot
         // represent a pod that is bound to a node that has never existed.
@@ -235,6 +320,7 @@ impl World {
             spec: spec.clone(),
             template: Arc::new(template.clone()),
             revision: 0,
+            current_revision: 0,
             replica_sets: Vec::new(),
             old_templates: Vec::new(),
             pods_created: 0,

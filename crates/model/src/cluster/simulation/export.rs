@@ -229,6 +229,7 @@ fn observe_workload(workload: &object::Workload) -> Workload {
     Workload {
         spec,
         revision: workload.revision,
+        current_revision: Some(workload.current_revision),
         replica_sets: Some(workload.replica_sets.clone()),
         old_templates: workload.old_templates.clone(),
         pods_created: workload.pods_created,

@@ -285,7 +285,15 @@ impl World {
     }
 
     fn restore_workload(&mut self, observed: &Workload) {
+        let oldest = observed
+            .old_templates
+            .first()
+            .map(|(revision, _)| *revision);
         self.push_workload(object::Workload {
+            current_revision: observed
+                .current_revision
+                .or(oldest)
+                .unwrap_or(observed.revision),
             missed_deletion: None,
             spec: observed.spec.clone(),
             template: Arc::new(observed.spec.template.clone()),
@@ -346,6 +354,7 @@ impl World {
             selected_node: None,
             phase: observed.phase,
             ready: observed.ready,
+            containers_ready: true,
             deletion_requested_at: observed.deletion_requested_at,
             removed: observed.removed,
             volumes: None,

@@ -54,7 +54,7 @@ impl World {
                     "a single-node volume is attached to two nodes in the storage backend",
                 );
             }
-            if volume.phase == VolumePhase::Deleted && attached > 0 {
+            if volume.phase == VolumePhase::Deleted && !volume.force_deleted && attached > 0 {
                 return Some("a deleted volume is attached");
             }
         }

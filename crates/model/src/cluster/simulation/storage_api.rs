@@ -1,15 +1,13 @@
-//! Handles the API requests that create StorageClasses and create, change or delete PVs.
+//! Handles the API requests that create, change or delete StorageClasses and PVs.
 //!
-//! Not modeled: deleting a StorageClass, or changing anything other than `allowVolumeExpansion`
-//! and whether it is the default.
 //! Unlike a real cluster, the model rejects an object that refers to an unknown driver.
 
 use crate::cluster::api::command::Actor;
 use crate::cluster::api::event::{EventKind, ObjectRefs};
-use crate::cluster::api::id::{ClassId, VolumeId};
-use crate::cluster::api::object::{Volume, VolumePhase};
+use crate::cluster::api::id::{ClaimId, ClassId, VolumeId};
+use crate::cluster::api::object::{Claim, Volume, VolumePhase};
 use crate::cluster::api::rule::{Rejection, Rule};
-use crate::cluster::api::spec::{ClaimRef, StorageClass, VolumeSpec};
+use crate::cluster::api::spec::{ClaimRef, ClaimSpec, StorageClass, VolumeSpec};
 use crate::cluster::state::world::{EventLog, World, reject};
 use crate::names::Name;
 use crate::volume::ReclaimPolicy;
@@ -53,6 +51,20 @@ impl World {
         Ok(())
     }
 
+    /// Bound PVCs and PVs keep the name of the class, and can no longer be expanded.
+    pub(crate) fn delete_storage_class(&mut self, id: ClassId, log: &mut EventLog) -> ApiResult {
+        if id.index() >= self.classes.len() {
+            return reject(Rule::StorageClassNotFound, ObjectRefs::default());
+        }
+        let refs = ObjectRefs::default().with_name(&self.classes.remove(id.index()).name);
+        for index in 0..self.claims.len() {
+            self.claims[index].class = self.class_named(self.claims[index].spec.class.as_ref());
+        }
+        self.record_event(log, Actor::User, EventKind::StorageClassDeleted, refs);
+        self.bump_generation();
+        Ok(())
+    }
+
     pub(crate) fn set_default_class(
         &mut self,
         id: ClassId,
@@ -75,14 +87,7 @@ impl World {
             let refs = ObjectRefs::volume(old).with_name(&spec.name);
             return reject(Rule::AlreadyExists, refs);
         }
-        if !spec.access_modes.is_valid() {
-            let refs = ObjectRefs::default().with_name(&spec.name);
-            return reject(Rule::InvalidAccessModes, refs);
-        }
-        if spec.size.sign() <= 0 {
-            let refs = ObjectRefs::default().with_name(&spec.name);
-            return reject(Rule::InvalidSize, refs);
-        }
+        validate_volume(spec)?;
 
         let id = VolumeId(self.volumes.len() as u32);
         self.push_volume(Volume::new(spec.clone()));
@@ -100,6 +105,71 @@ impl World {
         let refs = ObjectRefs::volume(id);
         self.record_event(log, Actor::User, EventKind::VolumeCreated, refs);
         self.bump_generation();
+        Ok(())
+    }
+
+    pub(crate) fn create_released_volume(
+        &mut self,
+        spec: &VolumeSpec,
+        log: &mut EventLog,
+    ) -> ApiResult {
+        let Some(ClaimRef { namespace, name }) = spec.claim_ref.clone() else {
+            return self.create_volume(spec, log);
+        };
+        let (id, claim) = (self.volumes.len(), ClaimId(self.claims.len() as u32));
+        self.create_volume(spec, log)?;
+        // A deleted PVC stands for the UID.
+        let deleted = self.new_claim(ClaimSpec {
+            namespace,
+            ..ClaimSpec::new(name, spec.size.clone())
+        });
+        self.push_claim(Claim {
+            removed: true,
+            ..deleted
+        });
+        let volume = &mut self.volumes[id];
+        (volume.claim, volume.spec.claim_ref, volume.phase) =
+            (Some(claim), None, VolumePhase::Released);
+        Ok(())
+    }
+
+    /// A bound PVC keeps its capacity. Unlike a real cluster, the model does not let an attached
+    /// volume become a single-node one.
+    pub(crate) fn update_volume(
+        &mut self,
+        id: VolumeId,
+        spec: &VolumeSpec,
+        log: &mut EventLog,
+    ) -> ApiResult {
+        self.require_volume(id)?;
+        validate_volume(spec)?;
+        let modes = self.access_modes_of(id);
+        if modes.is_multi_attach_allowed()
+            && !spec.access_modes.is_multi_attach_allowed()
+            && self.attachments_of(id).next().is_some()
+        {
+            return reject(Rule::StillAttached, ObjectRefs::volume(id));
+        }
+        let old = &mut self.volumes[id.index()].spec;
+        (old.size, old.access_modes) = (spec.size.clone(), spec.access_modes);
+        (old.class, old.labels) = (spec.class.clone(), spec.labels.clone());
+        self.request_reconcile();
+        self.record_update(log, ObjectRefs::volume(id))
+    }
+
+    pub(crate) fn force_delete_volume(&mut self, id: VolumeId, log: &mut EventLog) -> ApiResult {
+        self.delete_volume(id, log)?;
+        let volume = &mut self.volumes[id.index()];
+        (volume.phase, volume.force_deleted) = (VolumePhase::Deleted, true);
+        if let Some(claim) = volume.claim {
+            self.claims[claim.index()].claim_ref_mismatch = true;
+        }
+        self.record_event(
+            log,
+            Actor::User,
+            EventKind::VolumeObjectDeleted,
+            ObjectRefs::volume(id),
+        );
         Ok(())
     }
 
@@ -186,4 +256,15 @@ impl World {
         self.record_event(log, Actor::User, kind, ObjectRefs::volume(id));
         Ok(())
     }
+}
+
+fn validate_volume(spec: &VolumeSpec) -> ApiResult {
+    let refs = ObjectRefs::default().with_name(&spec.name);
+    if !spec.access_modes.is_valid() {
+        return reject(Rule::InvalidAccessModes, refs);
+    }
+    if spec.size.sign() <= 0 {
+        return reject(Rule::InvalidSize, refs);
+    }
+    Ok(())
 }

@@ -139,12 +139,18 @@ impl World {
             self.index
                 .insert_name(Table::PodsByClaim, &[namespace, claim], id.0);
         }
-        let tables = SelectorTables::SIMULATED;
-        self.index
-            .insert_scheduling(tables, namespace, &pod.spec.scheduling, id.0);
         self.pods.push(pod);
+        self.index_pod_labels(id);
         self.live_pods.push(id);
         self.charge_quota(id);
+    }
+
+    /// Indexes a pod by its labels and selectors. Entries for its earlier labels do no harm.
+    pub(crate) fn index_pod_labels(&mut self, id: PodId) {
+        let spec = &self.pods[id.index()].spec;
+        let tables = SelectorTables::SIMULATED;
+        self.index
+            .insert_scheduling(tables, &spec.namespace, &spec.scheduling, id.0);
     }
 
     pub(crate) fn push_claim(&mut self, claim: Claim) {

@@ -84,6 +84,34 @@ fn pod_below_the_partition_is_recreated_at_the_old_revision() {
 }
 
 #[test]
+fn pod_below_the_partition_keeps_the_revision_that_was_rolled_out() {
+    let mut world = examples::world(Workload::StatefulSet, TimingCase::Typical);
+    apply_all(&mut world, &[Command::Rollout(WORKLOAD), WAIT]);
+    let workload = world.workload(WORKLOAD).unwrap();
+    let (pod, mut spec) = (workload.pods[0], Box::new(workload.spec.clone()));
+    spec.stateful_set_policy.partition = 1;
+    let set_partition = Command::ReplaceWorkload {
+        workload: WORKLOAD,
+        spec,
+        revision: 1,
+    };
+    apply_all(&mut world, &[set_partition, Command::DeletePod(pod), WAIT]);
+
+    let pod = world.workload(WORKLOAD).unwrap().pods[0];
+    assert_eq!(world.pod(pod).unwrap().owner.unwrap().revision, 1);
+}
+
+#[test]
+fn a_pv_without_finalizers_goes_while_it_is_attached() {
+    let mut world = examples::world(Workload::Pod, TimingCase::Typical);
+    let events = apply_all(&mut world, &[Command::ForceDeleteVolume(VOLUME), WAIT]);
+    assert!(events.iter().any(|it| it.kind == EventKind::ClaimLost));
+    assert!(events.iter().all(|it| it.kind != EventKind::VolumeDeleted));
+    assert!(world.pod(POD).unwrap().ready && !world.attachments().is_empty());
+    assert_eq!(world.violated_invariant(), None);
+}
+
+#[test]
 fn the_replicas_and_the_partition_count_from_the_start_ordinal() {
     let mut world = examples::world(Workload::StatefulSet, TimingCase::Typical);
     let ordinals_and_revisions = |world: &World| -> Vec<(u32, u32)> {

@@ -180,7 +180,7 @@ fn bindings_stay_consistent_in_every_interleaving() {
     ]);
     let expected = Counts {
         states: 18_880,
-        transitions: 31_367,
+        transitions: 31_392,
         truncated: 152,
     };
     assert_eq!(result.counts, expected);

@@ -1,5 +1,6 @@
 # The starting state of the random sessions, and in `solution` the commands that they draw from.
-# `<a|b>` is a random choice. The real scheduler breaks ties at random, so each pod fits one node.
+# `<a|b>` is a random choice, and `¦` is a pipe.
+# The real scheduler breaks ties at random, so each pod fits one node.
 title: {en: '', ja: ''}
 description: {en: '', ja: ''}
 files:
@@ -62,6 +63,20 @@ files:
     kind: PodDisruptionBudget
     metadata: {name: web}
     spec: {minAvailable: 1, selector: {matchLabels: {app: web}}}
+  job.yaml: |
+    apiVersion: batch/v1
+    kind: Job
+    metadata: {name: report}
+    spec:
+      completions: 2
+      backoffLimit: 0
+      template:
+        metadata: {annotations: {lab/exit-code: '0'}}
+        spec:
+          restartPolicy: Never
+          nodeSelector: {kubernetes.io/hostname: node-a}
+          containers: [{name: report, image: busybox, command: [sh, -c, 'exit 0']}]
+          volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
 setup:
   - kubectl apply -f web.yaml
   - kubectl apply -f db.yaml
@@ -86,3 +101,19 @@ solution:
   - kubectl patch sts db -p '{"spec":{<"serviceName":"db"|"persistentVolumeClaimRetentionPolicy":{"whenScaled":"Delete"}|"persistentVolumeClaimRetentionPolicy":{"whenDeleted":"Delete"}>}}'
   - kubectl patch sc disk -p '{<"allowVolumeExpansion":false|"reclaimPolicy":"Retain">}'
   - kubectl <get|describe> <po/db-1|pvc archive|pdb web|sts,deploy -l app=db>
+  - kubectl <apply|create|replace|delete --wait=false|delete --wait=false --cascade=orphan> -f job.yaml
+  - sed "s/exit 0/exit 1/; s/'0'/'1'/" job.yaml ¦ kubectl apply -f -
+  - kubectl delete <deploy web|sts db> --cascade=<orphan|foreground> --wait=false
+  - kubectl delete rs -l app=web --wait=false
+  - kubectl delete sc <disk|share>
+  - kubectl patch <pvc data|pvc data-db-0|pv pv-1|pv archive|pod tool> <|--type=merge> -p '{"metadata":{"finalizers":<null|[]|["example.com/hold"]>}}'
+  - kubectl delete <pvc data|pv pv-1|pv pv-2|pvc archive|pv archive> --wait=false && kubectl patch <pvc data|pv pv-1|pv pv-2|pvc archive|pv archive> -p '{"metadata":{"finalizers":null}}'
+  - kubectl patch pv <archive|pv-1> -p '{"spec":{<"accessModes":["ReadWriteOnce","ReadOnlyMany"]|"capacity":{"storage":"7Gi"}|"storageClassName":"other">}}'
+  - kubectl get <pv archive|pvc data|deploy web|sts db|pod tool> -o yaml ¦ kubectl <apply|replace> -f -
+  - KUBE_EDITOR='sed -i <s/Policy:.Delete/Policy:\ Retain/|/claimRef:/,/uid:/d>' kubectl edit pv <pv-1|archive>
+  - kubectl set image <deploy/web web|sts/db db|sts/db none|pod/tool tool>=<app:2|app:3>
+  - kubectl patch sts db -p '{"spec":{"updateStrategy":{"rollingUpdate":{"partition":<0|1|2>}}}}'
+  - kubectl label <pod tool|pv archive|node node-b> <app=web|app=db --overwrite|app->
+  - kubectl run probe --image=probe:1 --overrides='{"spec":{"nodeSelector":{"kubernetes.io/hostname":"node-<b|c>"}}}'
+  - kubectl create <configmap settings --from-literal=a=1|secret generic login --from-literal=a=1|serviceaccount backup> --dry-run=<client|server>
+  - kubectl rollout history <deploy/web|sts/db> <|--revision=2>

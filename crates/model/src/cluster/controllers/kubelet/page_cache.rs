@@ -83,7 +83,8 @@ impl World {
     }
 
     /// Returns `true` if the node's writes to the volume reach the disk.
-    pub(crate) fn is_disk_reachable(&self, volume: VolumeId, node: NodeId) -> bool {
+    #[must_use]
+    pub fn is_disk_reachable(&self, volume: VolumeId, node: NodeId) -> bool {
         let attached = self
             .attachment_index(volume, node)
             .is_ok_and(|index| self.attachments[index].attached_in_backend);

@@ -8,6 +8,7 @@ use crate::cluster::api::placement::Placement;
 use crate::cluster::api::resources::ResourceList;
 use crate::cluster::api::rule::Rule;
 use crate::cluster::api::scheduling::Taint;
+use crate::cluster::api::selector::matches_any_term;
 use crate::cluster::api::spec::{Label, PodSpec};
 use crate::cluster::state::world::World;
 use crate::names::NodeId;
@@ -77,6 +78,9 @@ pub(crate) struct NodeRank {
     siblings: usize,
     /// The requested CPU plus the requested memory, each as a percentage of the allocatable amount.
     utilization: u64,
+    /// The number of the pod's PVCs whose clone source is out of the node's reach. The real
+    /// scheduler ignores that, but breaks ties at random again after each failed provisioning.
+    distant_sources: usize,
     /// The sum of [`PodSpec::capacity_request`] over the node's pods.
     capacity_used: u32,
 }
@@ -231,11 +235,21 @@ impl World {
         let utilization = (0..SCORED_RESOURCES.len())
             .filter_map(percent_used)
             .fold(0, u64::saturating_add);
+        let claims = pod
+            .spec
+            .claims
+            .iter()
+            .filter_map(|name| self.claim_named(&pod.spec.namespace, name));
+        let distant_sources = claims
+            .filter_map(|claim| self.resolve_data_source(&self.claims[claim.index()]).ok()?)
+            .filter(|source| !matches_any_term(source.topology, &node.labels))
+            .count();
         NodeRank {
             forced_order,
             unmet_weight,
             siblings,
             utilization,
+            distant_sources,
             capacity_used: info.capacity_used,
         }
     }

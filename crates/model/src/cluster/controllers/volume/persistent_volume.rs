@@ -56,19 +56,15 @@ impl World {
 
     /// Returns when a PVC is next synced. Returns `None` if a sync would change nothing.
     ///
-    /// A Terminating PVC needs a sync once no pod or clone uses it. An unbound PVC needs
-    /// one if a PV matches, if it can be assigned the default StorageClass, or if the reason why it
-    /// is Pending has not been reported yet. A bound PVC needs one only if its PV no longer refers
-    /// back to it.
+    /// A Terminating PVC needs a sync once no pod or clone uses it, or to take its PV back.
+    /// An unbound PVC needs one if a PV matches, if it can be assigned the default StorageClass, or
+    /// if the reason why it is Pending has not been reported yet. A bound PVC needs one only if its
+    /// PV no longer refers back to it.
     pub(crate) fn claim_sync_at(&self, id: ClaimId) -> Option<Millis> {
         let claim = &self.claims[id.index()];
         let is_unreported = || claim.last_error != self.claim_pending_reason(id);
         let due = if claim.deletion_requested_at.is_some() {
-            let in_use = self
-                .pods_protecting_claim(&claim.spec.namespace, &claim.spec.name)
-                .next()
-                .is_some();
-            !in_use && !self.is_data_source(id)
+            self.is_unused(id) || self.volume_to_rebind(id).is_some()
         } else if claim.bound {
             claim.claim_ref_mismatch && (self.volume_to_rebind(id).is_some() || is_unreported())
         } else {
@@ -80,11 +76,18 @@ impl World {
         (due && !claim.removed).then_some(claim.next_sync_at.unwrap_or(self.now))
     }
 
-    /// Syncs a PVC. A Terminating PVC is removed. Any other PVC is bound, assigned the default
-    /// StorageClass, or reported as still Pending.
+    /// Returns `true` if no pod and no clone keeps a PVC from being removed.
+    fn is_unused(&self, id: ClaimId) -> bool {
+        let spec = &self.claims[id.index()].spec;
+        let mut pods = self.pods_protecting_claim(&spec.namespace, &spec.name);
+        pods.next().is_none() && !self.is_data_source(id)
+    }
+
+    /// Syncs a PVC. An unused Terminating PVC is removed. Any other PVC is bound, assigned the
+    /// default StorageClass, or reported as still Pending.
     pub(crate) fn sync_claim(&mut self, id: ClaimId, log: &mut EventLog) {
         let claim = &self.claims[id.index()];
-        if claim.deletion_requested_at.is_some() {
+        if claim.deletion_requested_at.is_some() && self.is_unused(id) {
             self.remove_claim(id, log);
             return;
         }

@@ -5,7 +5,7 @@
 //! sig-storage-lib-external-provisioner `controller/controller.go` (`shouldDelete` and its
 //! finalizer); external-attacher (its finalizer on PVs).
 //!
-//! Not modeled: finalizers as strings that users can remove; the Recycle reclaim policy.
+//! Not modeled: removing only one of several finalizers; the Recycle reclaim policy.
 
 use crate::cluster::api::command::Actor;
 use crate::cluster::api::event::{EventKind, ObjectRefs};

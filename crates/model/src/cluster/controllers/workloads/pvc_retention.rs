@@ -170,26 +170,14 @@ impl World {
             .then_some(pod)
     }
 
-    /// Adopts an orphaned pod unchanged. It counts as up to date, because the revision covers only
-    /// the pod template and not the PVC templates.
-    pub(crate) fn adopt_pod(
-        &mut self,
-        id: WorkloadId,
-        pod: PodId,
-        ordinal: u32,
-        log: &mut EventLog,
-    ) {
-        let revision = self.workloads[id.index()].revision;
+    /// Adopts a pod unchanged.
+    pub(crate) fn adopt_pod(&mut self, pod: PodId, owner: Owner, log: &mut EventLog) {
         let pod_object = &mut self.pods[pod.index()];
-        pod_object.owner = Some(Owner {
-            workload: id,
-            revision,
-            ordinal,
-        });
+        pod_object.owner = Some(owner);
         pod_object.orphaned_by = None;
-        self.add_to_workload(id, pod, ordinal);
+        self.add_to_workload(owner.workload, pod, owner.ordinal);
         let refs = ObjectRefs {
-            workload: Some(id),
+            workload: Some(owner.workload),
             ..ObjectRefs::pod(pod)
         };
         self.record_event(log, Actor::WorkloadController, EventKind::Adopted, refs);

@@ -1,0 +1,562 @@
+//! The adapter's second half, which writes what the model has done to the store.
+
+use super::{Cluster, convert};
+use crate::json::{JsonExt, non_empty, suffix};
+use crate::runtime::node_address;
+use crate::store::validate::normalize;
+use crate::store::{DeleteOptions, Key, Kind, Notice, Object};
+use serde_json::{Value, json};
+use std::rc::Rc;
+use tsunagu_model::cluster::{
+    Claim, ClaimId, Event, EventKind, Pod, PodId, Volume, VolumeId, World,
+};
+use tsunagu_model::names::Name;
+use tsunagu_printer::Printer;
+use tsunagu_printer::yaml::event_manifests;
+
+pub(super) const SELECTED_NODE: &str = "/metadata/annotations/volume.kubernetes.io~1selected-node";
+const BIND_COMPLETED: &str = "/metadata/annotations/pv.kubernetes.io~1bind-completed";
+const PROVISIONER: &str = "/metadata/annotations/volume.kubernetes.io~1storage-provisioner";
+const CLAIM_PROTECTION: &str = "kubernetes.io/pvc-protection";
+const VOLUME_PROTECTION: &str = "kubernetes.io/pv-protection";
+
+/// Returns whether a PVC has a finalizer that no controller here removes.
+pub(super) fn has_foreign_finalizer(object: &Value) -> bool {
+    let known = [CLAIM_PROTECTION, "foregroundDeletion", "orphan"];
+    object
+        .items("/metadata/finalizers")
+        .iter()
+        .any(|it| !known.contains(&it.text("")))
+}
+
+fn key_of(kind: Kind, manifest: &Value) -> Key {
+    kind.key(
+        manifest.text("/metadata/namespace"),
+        manifest.text("/metadata/name"),
+    )
+}
+
+impl Cluster {
+    /// Remembers which object of the model a new object stands for.
+    pub(super) fn link(&mut self, object: &Object) {
+        let [namespace, name] =
+            &[&object.key.namespace, &object.key.name].map(|it| Name::new_unchecked(it));
+        let index = match object.key.kind {
+            Kind::POD => self.world.pod_named(namespace, name).map(|id| id.index()),
+            Kind::CLAIM => self.world.claim_named(namespace, name).map(|id| id.index()),
+            Kind::VOLUME => self.world.volume_named(name).map(|id| id.index()),
+            Kind::NODE => self.world.node_named(name).map(|id| id.index()),
+            Kind::DEPLOYMENT | Kind::STATEFUL_SET => self
+                .world
+                .workload_named(namespace, name)
+                .map(|id| id.index()),
+            _ => None,
+        };
+        if let Some(index) = index {
+            self.link_to(object, index);
+        }
+    }
+
+    pub(super) fn link_to(&mut self, object: &Object, index: usize) {
+        Rc::make_mut(&mut self.ids).insert(object.uid().into(), index as u32);
+    }
+
+    /// Returns the object with this key, unless it stands for another object of the model.
+    fn linked(&self, key: &Key, index: usize) -> Option<Object> {
+        self.store
+            .get(key)
+            .filter(|it| self.id(it) == Some(index as u32))
+            .cloned()
+    }
+
+    pub(crate) fn pod_object(&self, id: PodId) -> Option<Object> {
+        let pod = self.world.pod(id)?;
+        self.linked(
+            &Kind::POD.key(pod.spec.namespace.as_str(), pod.name.as_str()),
+            id.index(),
+        )
+    }
+
+    pub(super) fn add(&mut self, key: &Key, manifest: Value) -> Object {
+        let object = self.store.create(key, manifest);
+        self.link(&object);
+        object
+    }
+
+    /// Updates the objects that differ from the last call. After a change by a user, the
+    /// controllers also look at what only the store knows.
+    pub(super) fn mirror(&mut self, is_changed: bool) {
+        let events = std::mem::take(&mut self.unmirrored);
+        if is_changed || !events.is_empty() {
+            let world = Rc::new(self.world.clone());
+            let old = self.mirrored.replace(world.clone());
+            self.mirror_objects(&world, old.as_deref());
+            self.protect(is_changed);
+            self.mirror_budgets();
+        }
+        self.mirror_workloads(is_changed);
+        for event in &events {
+            self.mirror_event(event);
+        }
+        self.history
+            .extend((!events.is_empty()).then(|| events.into()));
+        if is_changed {
+            self.runtime.mark_affected(&self.store);
+        }
+        for id in self.runtime.take_dirty_pods() {
+            let object = self.pod_object(id);
+            for command in self
+                .runtime
+                .sync_pod(&mut self.store, &self.world, id, object)
+            {
+                self.notify(&command);
+            }
+        }
+    }
+
+    fn mirror_objects(&mut self, world: &World, old: Option<&World>) {
+        let printer = Printer::new(world, &[]);
+        let nodes = Vec::from_iter(
+            world
+                .nodes()
+                .filter(|(id, it)| old.and_then(|old| old.node(*id)) != Some(it)),
+        );
+        let volumes = Vec::from_iter(
+            world
+                .volumes()
+                .filter(|(id, it)| old.and_then(|old| old.volume(*id)) != Some(it)),
+        );
+        let claims = world.claims().filter(|(id, it)| {
+            old.and_then(|old| old.claim(*id)) != Some(it)
+                || volumes.iter().any(|(_, it)| it.claim == Some(*id))
+        });
+        let printed = |kind: Kind, namespace: &str, name: &Name| {
+            let mut all = printer.manifests(kind.name(), |it| it == name).into_iter();
+            all.find(|it| it.text("/metadata/namespace") == namespace)
+                .unwrap_or_default()
+        };
+        for (id, node) in nodes {
+            let was = old.and_then(|old| old.node(id));
+            if was.is_some_and(|was| {
+                (was.is_reachable(), was.is_ready()) != (node.is_reachable(), node.is_ready())
+            }) {
+                for pod in &node.pods {
+                    self.runtime.mark_dirty(*pod);
+                }
+            }
+            if node.removed_at.is_none() {
+                self.mirror_node(id.index(), printed(Kind::NODE, "", &node.spec.name));
+            }
+        }
+        for (id, claim) in claims {
+            let was = old
+                .and_then(|old| old.claim(id))
+                .and_then(|it| it.capacity.as_ref());
+            if let (Some(volume), Some(size)) = (
+                claim.volume,
+                claim
+                    .capacity
+                    .as_ref()
+                    .filter(|it| was.is_some_and(|was| was != *it)),
+            ) {
+                self.runtime.resize(volume, size);
+            }
+            self.mirror_claim(
+                id,
+                claim,
+                printed(Kind::CLAIM, claim.spec.namespace.as_str(), &claim.spec.name),
+            );
+        }
+        for (id, volume) in volumes {
+            self.mirror_volume(id, volume, printed(Kind::VOLUME, "", &volume.spec.name));
+        }
+        self.mirror_revisions();
+        for (id, pod) in world
+            .pods()
+            .filter(|(id, it)| old.and_then(|old| old.pod(*id)) != Some(it))
+        {
+            self.mirror_pod(id, pod);
+        }
+        if old.is_none_or(|old| old.attachments() != world.attachments()) {
+            self.mirror_list(
+                Kind::ATTACHMENT,
+                printer.manifests(Kind::ATTACHMENT.name(), |_| true),
+            );
+        }
+        let shape = |world: &World| {
+            (
+                world.drivers().len(),
+                world
+                    .nodes()
+                    .filter(|(_, it)| it.removed_at.is_none())
+                    .count(),
+            )
+        };
+        if old.map(shape) != Some(shape(world)) {
+            self.mirror_drivers(&printer);
+        }
+    }
+
+    /// Makes the objects of a read-only kind those of the model.
+    fn mirror_list(&mut self, kind: Kind, manifests: Vec<Value>) {
+        let names = Vec::from_iter(manifests.iter().map(|it| key_of(kind, it)));
+        for gone in Vec::from_iter(
+            self.store
+                .list(kind)
+                .filter(|it| !names.contains(&it.key))
+                .cloned(),
+        ) {
+            self.store.delete(&gone.key, DeleteOptions::default());
+            self.store
+                .set(&gone.key, [("/metadata/finalizers", Value::Null)]);
+        }
+        for (key, mut manifest) in names.iter().zip(manifests) {
+            let is_deleted = manifest.at("/metadata/deletionTimestamp").is_string();
+            let attacher = manifest.at("/spec/attacher").as_str();
+            let finalizers =
+                attacher.map(|it| [format!("external-attacher/{}", it.replace('.', "-"))]);
+            manifest["metadata"] = json!({"finalizers": finalizers});
+            normalize(key, &mut manifest);
+            match self.store.get(key) {
+                Some(old) if is_deleted || !old.is_terminating() => {
+                    // The spec of an attachment stays, even if the model forgets its PV.
+                    let field = if kind == Kind::ATTACHMENT {
+                        "/status"
+                    } else {
+                        "/spec"
+                    };
+                    self.store.set(key, [(field, manifest.at(field).clone())]);
+                }
+                _ => drop(self.store.create(key, manifest)),
+            }
+            if is_deleted {
+                self.store.delete(key, DeleteOptions::default());
+            }
+        }
+    }
+
+    /// Lists only the drivers that are installed and use CSI, whose names have no slash.
+    fn mirror_drivers(&mut self, printer: &Printer) {
+        let is_csi = |name: &str| !name.contains('/') && self.has_driver(name);
+        let mut drivers = printer.manifests(Kind::CSI_DRIVER.name(), |_| true);
+        drivers.retain(|it| is_csi(it.text("/metadata/name")));
+        let mut nodes = printer.manifests(Kind::CSI_NODE.name(), |_| true);
+        for node in &mut nodes {
+            node.set(
+                "/spec/drivers",
+                non_empty(
+                    node.items("/spec/drivers")
+                        .iter()
+                        .filter(|it| is_csi(it.text("/name")))
+                        .cloned(),
+                ),
+            );
+        }
+        self.mirror_list(Kind::CSI_DRIVER, drivers);
+        self.mirror_list(Kind::CSI_NODE, nodes);
+    }
+
+    fn mirror_node(&mut self, index: usize, mut printed: Value) {
+        let key = key_of(Kind::NODE, &printed);
+        printed.set(
+            "/status/addresses",
+            json!([{"type": "InternalIP", "address": node_address(index)}]),
+        );
+        printed.set("/status/nodeInfo/kubeletVersion", "v1.36.0");
+        let heartbeat = "/status/conditions/0/lastHeartbeatTime";
+        let Some(old) = self.store.get(&key) else {
+            return drop(self.add(&key, printed));
+        };
+        // As in a real cluster, a heartbeat alone does not change the object.
+        let now = printed.at(heartbeat).clone();
+        printed.set(heartbeat, old.at(heartbeat).clone());
+        if printed["status"] != old["status"] {
+            printed.set(heartbeat, now);
+        }
+        self.store.set(
+            &key,
+            ["/spec", "/status"].map(|it| (it, printed.at(it).clone())),
+        );
+    }
+
+    /// Follows the deletion of a PVC or a PV. Returns whether it still exists in the model.
+    fn mirror_deletion(
+        &mut self,
+        key: &Key,
+        is_requested: bool,
+        is_removed: bool,
+        finalizer: &str,
+    ) -> bool {
+        if is_requested || is_removed {
+            self.store.delete(key, DeleteOptions::default());
+        }
+        if is_removed {
+            self.store.set_finalizer(key, finalizer, false);
+        }
+        !is_removed
+    }
+
+    fn mirror_claim(&mut self, id: ClaimId, claim: &Claim, mut printed: Value) {
+        let key = Kind::CLAIM.key(claim.spec.namespace.as_str(), claim.spec.name.as_str());
+        let object = match self.linked(&key, id.index()) {
+            Some(object) => object,
+            None if claim.removed => return,
+            None => {
+                let mut manifest = self
+                    .claim_from_template(&key)
+                    .unwrap_or_else(|| json!({"spec": printed["spec"]}));
+                manifest.set("/metadata/finalizers", json!([CLAIM_PROTECTION]));
+                self.add(&key, manifest)
+            }
+        };
+        if !self.mirror_deletion(
+            &key,
+            claim.deletion_requested_at.is_some(),
+            claim.removed,
+            CLAIM_PROTECTION,
+        ) {
+            return;
+        }
+        let volume = claim.volume.and_then(|id| self.world.volume(id));
+        if let Some(volume) = volume.filter(|_| printed.text("/status/phase") == "Bound") {
+            printed.set(
+                "/status/accessModes",
+                Value::from_iter(volume.spec.access_modes.iter().map(|it| it.as_str())),
+            );
+        } else if object.at(BIND_COMPLETED).is_string() {
+            // That includes an exported PVC, which claims to have been bound.
+            printed.set("/status/phase", "Lost");
+        }
+        let kept = [BIND_COMPLETED, PROVISIONER]
+            .into_iter()
+            .filter(|it| !printed.at(it).is_null());
+        let fields = kept.chain([
+            SELECTED_NODE,
+            "/spec/storageClassName",
+            "/spec/volumeName",
+            "/status",
+        ]);
+        self.store
+            .set(&key, fields.map(|it| (it, printed.at(it).clone())));
+    }
+
+    fn mirror_volume(&mut self, id: VolumeId, volume: &Volume, printed: Value) {
+        let key = Kind::VOLUME.key("", volume.spec.name.as_str());
+        let claim = volume.claim.and_then(|id| {
+            let spec = &self.world.claim(id)?.spec;
+            self.linked(
+                &Kind::CLAIM.key(spec.namespace.as_str(), spec.name.as_str()),
+                id.index(),
+            )
+        });
+        let object = match self.linked(&key, id.index()) {
+            Some(object) => object,
+            None if !volume.exists() => return,
+            None => self.add(&key, self.provisioned_volume(printed.clone())),
+        };
+        let source = claim
+            .as_ref()
+            .and_then(|claim| self.initial_contents(claim));
+        self.runtime.add_volume(&self.world, id, &object, source);
+        if !self.mirror_deletion(
+            &key,
+            volume.deletion_requested_at.is_some(),
+            !volume.exists(),
+            VOLUME_PROTECTION,
+        ) {
+            return;
+        }
+        let claim_ref = claim
+            .filter(|it| {
+                it.uid() != object.text("/spec/claimRef/uid")
+                    || object.at("/spec/claimRef/kind").is_null()
+            })
+            .map(|claim| {
+                let (
+                    version,
+                    Key {
+                        namespace, name, ..
+                    },
+                ) = (claim.at("/metadata/resourceVersion"), &claim.key);
+                json!({
+                    "apiVersion": "v1",
+                    "kind": Kind::CLAIM.name(),
+                    "name": &**name,
+                    "namespace": &**namespace,
+                    "resourceVersion": version,
+                    "uid": claim.uid(),
+                })
+            });
+        let fields = ["/spec/capacity", "/status"].map(|it| (it, printed.at(it).clone()));
+        self.store.set(
+            &key,
+            fields
+                .into_iter()
+                .chain(claim_ref.map(|it| ("/spec/claimRef", it))),
+        );
+    }
+
+    /// Completes the manifest of a PV that a provisioner has created.
+    fn provisioned_volume(&self, mut manifest: Value) -> Value {
+        let class = self
+            .store
+            .get(&Kind::CLASS.key("", manifest.text("/spec/storageClassName")));
+        let provisioner = class
+            .map_or(manifest.text("/spec/csi/driver"), |it| {
+                it.text("/provisioner")
+            })
+            .to_owned();
+        let [namespace, claim, name] = [
+            "/spec/claimRef/namespace",
+            "/spec/claimRef/name",
+            "/metadata/name",
+        ]
+        .map(|it| manifest.text(it));
+        let directory = if provisioner.ends_with("hostpath") {
+            Some(format!("/tmp/hostpath-provisioner/{namespace}/{claim}"))
+        } else if provisioner.ends_with("local-path") {
+            Some(format!(
+                "/opt/local-path-provisioner/{name}_{namespace}_{claim}"
+            ))
+        } else {
+            None
+        };
+        let mut parameters = class.into_iter().flat_map(|it| it.fields("/parameters"));
+        let format = parameters.find(|(name, _)| name.to_lowercase().ends_with("fstype"));
+        manifest.set("/spec/csi/fsType", format.map(|it| it.1.clone()));
+        // A handle that a reader could guess might already be in a PV of theirs.
+        manifest.set(
+            "/spec/csi/volumeHandle",
+            format!("vol-{}", suffix(self.store.version, 8)),
+        );
+        manifest["metadata"] = json!({
+            "annotations": {"pv.kubernetes.io/provisioned-by": provisioner},
+            "finalizers": [VOLUME_PROTECTION],
+        });
+        manifest.set(
+            "/spec/mountOptions",
+            class.map(|it| it["mountOptions"].clone()),
+        );
+        manifest.set("/spec/csi/driver", provisioner);
+        if let Some(path) = directory {
+            manifest.set("/spec/csi", Value::Null);
+            manifest.set(
+                "/spec/hostPath",
+                json!({"path": path, "type": "DirectoryOrCreate"}),
+            );
+        }
+        manifest
+    }
+
+    /// Adds the finalizers that protect PVCs and PVs. Where another finalizer of a PVC stalls the
+    /// model, removes its own once it is not needed.
+    fn protect(&mut self, is_changed: bool) {
+        if !is_changed && self.stalls.is_empty() {
+            return;
+        }
+        for (kind, finalizer) in [
+            (Kind::CLAIM, CLAIM_PROTECTION),
+            (Kind::VOLUME, VOLUME_PROTECTION),
+        ] {
+            for object in Vec::from_iter(self.store.list(kind).cloned()) {
+                if !object.is_terminating() {
+                    self.store.set_finalizer(&object.key, finalizer, true);
+                } else if kind == Kind::CLAIM
+                    && has_foreign_finalizer(&object)
+                    && !self.is_in_use(&object)
+                {
+                    self.store.set_finalizer(&object.key, finalizer, false);
+                }
+            }
+        }
+    }
+
+    fn is_in_use(&self, object: &Object) -> bool {
+        let uses = |pod: &Pod| {
+            pod.spec.namespace.as_str() == &*object.key.namespace
+                && pod
+                    .spec
+                    .claims
+                    .iter()
+                    .any(|it| it.as_str() == &*object.key.name)
+        };
+        self.world
+            .pods()
+            .any(|(_, pod)| !pod.removed && pod.node.is_some() && uses(pod))
+    }
+
+    fn mirror_pod(&mut self, id: PodId, pod: &Pod) {
+        self.runtime.mark_dirty(id);
+        let key = Kind::POD.key(pod.spec.namespace.as_str(), pod.name.as_str());
+        if self.linked(&key, id.index()).is_none() {
+            match self.pod_from_template(pod).filter(|_| !pod.removed) {
+                Some(manifest) => drop(self.add(&key, manifest)),
+                None => return,
+            }
+        }
+        let node = pod.node_id().and_then(|id| self.world.node(id));
+        self.store.set(
+            &key,
+            [(
+                "/spec/nodeName",
+                node.map(|it| it.spec.name.as_str()).into(),
+            )],
+        );
+        if pod.deletion_requested_at.is_some() || pod.removed {
+            self.store.delete(
+                &key,
+                DeleteOptions {
+                    grace: pod.removed.then_some(0),
+                    ..DeleteOptions::default()
+                },
+            );
+        }
+    }
+
+    fn mirror_budgets(&mut self) {
+        for object in Vec::from_iter(self.store.list(Kind::BUDGET).cloned()) {
+            let Some(budget) = convert::budget(&object, &self.world) else {
+                continue;
+            };
+            let healthy = self
+                .world
+                .pods()
+                .filter(|(_, pod)| pod.ready && budget.covers(pod))
+                .count() as u32;
+            let allowed = healthy.saturating_sub(budget.desired_healthy.unwrap_or(healthy));
+            let status = json!({
+                "currentHealthy": healthy,
+                "desiredHealthy": budget.desired_healthy.unwrap_or(0),
+                "disruptionsAllowed": allowed,
+            });
+            self.store.set(&object.key, [("/status", status)]);
+        }
+    }
+
+    fn mirror_event(&mut self, event: &Event) {
+        match (event.kind, event.refs.volume, event.refs.node) {
+            // The kubelet reports these for each container.
+            (EventKind::Running | EventKind::Stopped, ..) => return,
+            (EventKind::VolumeDeleted, Some(volume), _) => {
+                self.runtime.destroy(&self.world, volume)
+            }
+            (EventKind::PoweredOff, _, Some(node)) => self.runtime.power_off(node),
+            _ => {}
+        }
+        for manifest in event_manifests(&self.world, event) {
+            let about = &manifest["involvedObject"];
+            let notice = Notice {
+                is_warning: manifest["type"] == "Warning",
+                reason: manifest.text("/reason"),
+                source: manifest.text("/source/component"),
+                message: manifest.text("/message").into(),
+            };
+            if let Some(kind) = Kind::new(about.text("/kind")) {
+                self.store.record(
+                    &kind.key(about.text("/namespace"), about.text("/name")),
+                    notice,
+                );
+            }
+        }
+    }
+}

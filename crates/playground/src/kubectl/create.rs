@@ -1,0 +1,328 @@
+//! The verbs that create objects: `create`, `run` and `expose`.
+
+use super::args::{Container, Entries, Expose, Generator, Manifests, Run, Secret, Sending};
+use super::{Connection, Kubectl};
+use crate::error::{Error, Result};
+use crate::json::{JsonExt, non_empty};
+use crate::runtime::Place;
+use crate::store::validate::{containers, parse_image, remove_unknown_fields};
+use crate::store::{Key, Kind, Object};
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use serde_json::{Map, Value, json};
+use tsunagu_convert::manifests::drivers::is_well_known_class;
+use tsunagu_i18n::localized;
+use tsunagu_model::cluster::PodId;
+use tsunagu_model::time::Millis;
+
+fn pair(text: &str) -> Result<(String, Value)> {
+    let (name, value) = text
+        .split_once('=')
+        .ok_or_else(|| Error::client(format!("invalid format: {text}, expected key=value")))?;
+    Ok((name.into(), value.into()))
+}
+
+impl Container {
+    /// Returns the container, with its words as `command` or as `args`.
+    fn to_json(&self, name: &str, words: &str) -> Value {
+        let ports = self.port.map(|port| json!([{"containerPort": port}]));
+        json!({
+            "image": self.image,
+            "name": name,
+            "ports": ports,
+            "resources": {},
+            words: non_empty(self.words.clone()),
+        })
+    }
+}
+
+impl Kubectl<'_, '_> {
+    /// Creates an object, and says what about it will not work as in a real cluster.
+    pub(super) fn send_new(
+        &mut self,
+        key: &Key,
+        manifest: Value,
+        sending: &Sending,
+        outcome: &str,
+    ) -> Result<Object> {
+        let object = self.send(
+            (key, manifest),
+            sending,
+            [outcome; 2],
+            |cluster, key, manifest| Ok((cluster.create(key, manifest)?, true)),
+        )?;
+        let provisioner = object.text("/provisioner");
+        if key.kind == Kind::CLASS && !self.cluster.has_driver(provisioner) {
+            self.note(&localized!(
+                "{provisioner} はこのクラスターにないため、PV は作られない。disk.csi.example は使える。",
+                "{provisioner} does not run in this cluster, so it creates no PVs. disk.csi.example does."
+            ));
+        }
+        let class = object.text("/spec/storageClassName");
+        let store = &self.cluster.store;
+        if key.kind == Kind::CLAIM
+            && is_well_known_class(class)
+            && store.get(&Kind::CLASS.key("", class)).is_none()
+            && store
+                .list(Kind::VOLUME)
+                .all(|it| it.text("/spec/storageClassName") != class)
+        {
+            self.note(&localized!(
+                "このクラスターに StorageClass {class} はない。一覧は kubectl get sc で確認できる。",
+                "This cluster has no StorageClass {class}. kubectl get sc lists those that it has."
+            ));
+        }
+        let mut options = object
+            .items("/mountOptions")
+            .iter()
+            .chain(object.items("/spec/mountOptions"));
+        if options.any(|it| {
+            ["id=", "_mode="]
+                .iter()
+                .any(|part| it.text("").contains(part))
+        }) {
+            self.note(&localized!(
+                "所有者やモードを決める mountOptions はシミュレートされない。",
+                "The mountOptions that set owners and modes are not simulated."
+            ));
+        }
+        if containers(object.pod_spec())
+            .any(|it| it.fields("").any(|(name, _)| name.ends_with("Probe")))
+        {
+            self.note(&localized!(
+                "プローブはシミュレートされず、常に成功する。",
+                "Probes are not simulated. They always pass."
+            ));
+        }
+        Ok(object)
+    }
+
+    /// Creates an object from flags.
+    fn generate(
+        &mut self,
+        kind: Kind,
+        name: &str,
+        mut manifest: Value,
+        sending: &Sending,
+        outcome: &str,
+    ) -> Result<Object> {
+        let namespace = self.namespace.as_ref().filter(|_| kind.is_namespaced());
+        let identity = json!({
+            "apiVersion": kind.info().api_version,
+            "kind": kind.name(),
+            "metadata": {"name": name, "namespace": namespace},
+        });
+        json_patch::merge(&mut manifest, &identity);
+        let key = kind.key(self.namespace(), name);
+        remove_unknown_fields(&key, &mut manifest)?;
+        self.send_new(&key, manifest, sending, outcome)
+    }
+
+    pub(super) fn create(&mut self, args: &Manifests, generator: Option<Generator>) -> Result {
+        let (kind, name, manifest) = match generator {
+            None => {
+                return self.for_each_manifest(args, "create", |this, key, manifest| {
+                    this.send_new(key, manifest, &args.sending, "created")
+                        .map(drop)
+                });
+            }
+            Some(Generator::Namespace { name }) => (Kind::NAMESPACE, name, json!({})),
+            Some(Generator::Serviceaccount { name }) => (Kind::SERVICE_ACCOUNT, name, json!({})),
+            Some(Generator::Configmap(entries)) => (
+                Kind::CONFIG_MAP,
+                entries.name.clone(),
+                json!({"data": self.read_entries(&entries)?}),
+            ),
+            Some(Generator::Secret(Secret::Generic(entries))) => {
+                let data = self
+                    .read_entries(&entries)?
+                    .into_iter()
+                    .map(|(key, value)| (key, STANDARD.encode(value.text(""))));
+                (
+                    Kind::SECRET,
+                    entries.name,
+                    json!({"data": Value::from_iter(data)}),
+                )
+            }
+            Some(Generator::Job(container)) => {
+                let pod = json!({
+                    "containers": [container.to_json(&container.name, "command")],
+                    "restartPolicy": "Never",
+                });
+                (
+                    Kind::JOB,
+                    container.name,
+                    json!({"spec": {"template": {"spec": pod}}}),
+                )
+            }
+            Some(Generator::Deployment {
+                container,
+                replicas,
+            }) => {
+                let (name, _) = parse_image(&container.image);
+                let metadata = json!({"labels": {"app": container.name}});
+                let pod = json!({"containers": [container.to_json(name, "command")]});
+                let spec = json!({
+                    "replicas": replicas,
+                    "selector": {"matchLabels": metadata["labels"]},
+                    "template": {"metadata": metadata, "spec": pod},
+                });
+                (
+                    Kind::DEPLOYMENT,
+                    container.name.clone(),
+                    json!({"metadata": metadata, "spec": spec}),
+                )
+            }
+        };
+        self.generate(kind, &name, manifest, &args.sending, "created")
+            .map(drop)
+    }
+
+    fn read_entries(&mut self, args: &Entries) -> Result<Map<String, Value>> {
+        let mut entries = args
+            .from_literal
+            .iter()
+            .map(|it| pair(it))
+            .collect::<Result<Map<_, _>>>()?;
+        for path in &args.from_env_file {
+            for line in self
+                .read_file(path)?
+                .lines()
+                .map(str::trim_start)
+                .filter(|it| !it.is_empty() && !it.starts_with('#'))
+            {
+                entries.extend([pair(line)?]);
+            }
+        }
+        for source in &args.from_file {
+            let (key, path) = source
+                .split_once('=')
+                .map_or((None, source.as_str()), |(key, path)| (Some(key), path));
+            let path = if path == "-" { "./-" } else { path };
+            for path in self.list_files(path, false).unwrap_or(vec![path.into()]) {
+                entries.insert(
+                    key.or(path.rsplit('/').next()).unwrap_or_default().into(),
+                    self.read_file(&path)?.into(),
+                );
+            }
+        }
+        Ok(entries)
+    }
+
+    pub(super) fn expose(&mut self, object: &Object, args: &Expose) -> Result {
+        let (pod, selector) = match object.key.kind {
+            Kind::POD => (&object["spec"], object.at("/metadata/labels")),
+            Kind::DEPLOYMENT => (
+                object.at("/spec/template/spec"),
+                object.at("/spec/selector/matchLabels"),
+            ),
+            kind => {
+                return Err(Error::client(format!(
+                    "cannot expose a {}",
+                    kind.singular()
+                )));
+            }
+        };
+        let port = args
+            .port
+            .map(u64::from)
+            .or(pod.at("/containers/0/ports/0/containerPort").as_u64());
+        let port = port
+            .ok_or_else(|| Error::client("couldn't find port via --port flag or introspection"))?;
+        if selector.is_null() {
+            return Err(Error::client(
+                "couldn't retrieve selectors: the pod has no labels and cannot be exposed",
+            ));
+        }
+        let ports = json!([{
+            "port": port,
+            "protocol": "TCP",
+            "targetPort": args.target_port.map_or(port, u64::from),
+        }]);
+        let manifest = json!({
+            "metadata": {"labels": object.at("/metadata/labels")},
+            "spec": {"ports": ports, "selector": selector, "type": args.kind},
+        });
+        self.generate(
+            Kind::SERVICE,
+            args.name.as_deref().unwrap_or(&object.key.name),
+            manifest,
+            &args.sending,
+            "exposed",
+        )
+        .map(drop)
+    }
+
+    pub(super) fn run_pod(&mut self, args: &Run) -> Result {
+        let (name, terminal) = (&args.container.name, &args.terminal);
+        let attaches = (args.attach || terminal.stdin) && args.sending.dry_run.is_none();
+        if args.rm && !attaches {
+            return Err(Error::client(
+                "--rm should only be used for attached containers",
+            ));
+        }
+        let mut container = args
+            .container
+            .to_json(name, if args.command { "command" } else { "args" });
+        let variables = args
+            .env
+            .iter()
+            .map(|it| pair(it).map(|(name, value)| json!({"name": name, "value": value})));
+        container.set("/env", non_empty(variables.collect::<Result<Vec<_>>>()?));
+        container.set("/imagePullPolicy", args.image_pull_policy.clone());
+        container.set("/stdin", terminal.stdin.then_some(true));
+        container.set("/tty", terminal.tty.then_some(true));
+        let labels = if args.labels.is_empty() {
+            json!({"run": name})
+        } else {
+            args.labels
+                .iter()
+                .map(|it| pair(it))
+                .collect::<Result<_>>()?
+        };
+        let mut manifest = json!({
+            "metadata": {"labels": labels},
+            "spec": {
+                "containers": [container],
+                "dnsPolicy": "ClusterFirst",
+                "restartPolicy": args.restart,
+            },
+        });
+        if let Some(overrides) = &args.overrides {
+            json_patch::merge(
+                &mut manifest,
+                &serde_json::from_str(overrides)
+                    .map_err(|it| Error::client(format!("invalid --overrides: {it}")))?,
+            );
+        }
+        let pod = self.generate(
+            Kind::POD,
+            name,
+            manifest,
+            &args.sending,
+            if attaches { "" } else { "created" },
+        )?;
+        let Some(id) = self.cluster.id(&pod).filter(|_| attaches) else {
+            return Ok(());
+        };
+        let place = Place::Container(
+            PodId::from_index(id),
+            pod.items("/spec/initContainers").len(),
+        );
+        self.wait_until(Some(Millis::minutes(1)), |this| {
+            Ok(this
+                .cluster
+                .runtime
+                .container(place)
+                .is_some_and(|it| it.has_started()))
+        })?;
+        self.attach(
+            place,
+            Connection {
+                sends_input: terminal.stdin,
+                removes: args.rm.then_some(pod.key),
+                ..Connection::default()
+            },
+        )
+    }
+}

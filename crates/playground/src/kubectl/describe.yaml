@@ -1,0 +1,196 @@
+# The Go templates of `kubectl describe`, by kind, and their shared parts. A kind without one is
+# described field by field. `|` separates the columns. The functions are in functions.rs.
+# Source: kubectl v1.34 `pkg/describe`, abridged.
+
+metadata: |
+  Name:|{{.metadata.name}}
+  {{with .metadata.namespace}}Namespace:|{{.}}
+  {{end}}Labels:|{{lines .metadata.labels "="}}
+  Annotations:|{{lines .metadata.annotations ": "}}
+
+containers: |-
+  {{range $c := .containers}}{{.name}}:
+    Image:|{{.image}}
+  {{with .command}}  Command:
+  {{range .}}{{indent 4 .}}
+  {{end}}{{end}}{{with .args}}  Args:
+  {{range .}}{{indent 4 .}}
+  {{end}}{{end}}{{range $.statuses}}{{if eq .name $c.name}}  State:|{{include "state" .state}}
+  {{with .lastState}}  Last State:|{{include "state" .}}
+  {{end}}  Ready:|{{title .ready}}
+    Restart Count:|{{.restartCount}}
+  {{end}}{{end}}  Environment:{{range .env}}
+      {{.name}}:|{{if .valueFrom}}<set from {{range $source, $it := .valueFrom}}{{$source}}{{end}}>{{else}}{{.value}}{{end}}{{else}}|<none>{{end}}
+    Mounts:{{range .volumeMounts}}
+      {{.mountPath}} from {{.name}} ({{if .readOnly}}ro{{else}}rw{{end}}{{with .subPath}},path="{{.}}"{{end}}){{else}}|<none>{{end}}
+  {{with .volumeDevices}}  Devices:{{range .}}
+      {{.devicePath}} from {{.name}}{{end}}
+  {{end}}{{end}}
+
+state: |-
+  {{range $state, $it := .}}{{title $state}}{{with .reason}}
+      Reason:|{{.}}{{end}}{{if eq $state "terminated"}}
+      Exit Code:|{{.exitCode}}{{end}}{{end}}
+
+volumes: |-
+  Volumes:{{range .volumes}}
+    {{.name}}:
+  {{indent 4 (source .)}}{{else}}|<none>{{end}}
+  Node-Selectors:|{{lines .nodeSelector "="}}
+
+template: |-
+  Pod Template:
+    Labels:|{{lines .metadata.labels "="}}
+  {{with .spec.initContainers}}  Init Containers:
+  {{indent 3 (containers .)}}
+  {{end}}  Containers:
+  {{indent 3 (containers .spec.containers)}}
+  {{indent 2 (include "volumes" .spec)}}
+
+conditions: |-
+  {{with .status.conditions}}Conditions:
+    Type|Status|Reason|Message
+    ----|------|------|-------
+  {{range .}}  {{.type}}|{{.status}}|{{.reason}}|{{.message}}
+  {{end}}{{end}}
+
+owner: |-
+  {{range .metadata.ownerReferences}}Controlled By:|{{.kind}}/{{.name}}
+  {{end}}
+
+Pod: |
+  Node:|{{with .spec.nodeName}}{{.}}/{{$.status.hostIP}}{{else}}<none>{{end}}
+  Status:|{{phase .}}
+  {{with .status.reason}}Reason:|{{.}}
+  Message:|{{$.status.message}}
+  {{end}}IP:|{{.status.podIP}}
+  {{include "owner" .}}{{with .spec.initContainers}}Init Containers:
+  {{indent 2 (containers . $.status.initContainerStatuses)}}
+  {{end}}Containers:
+  {{indent 2 (containers .spec.containers .status.containerStatuses)}}
+  {{with .status.conditions}}Conditions:
+    Type|Status
+  {{range .}}  {{.type}}|{{.status}}
+  {{end}}{{end}}{{include "volumes" .spec}}
+
+PersistentVolumeClaim: |
+  StorageClass:|{{.spec.storageClassName}}
+  Status:|{{phase .}}
+  Volume:|{{.spec.volumeName}}
+  Finalizers:|{{or .metadata.finalizers "[]"}}
+  Capacity:|{{.status.capacity.storage}}
+  Access Modes:|{{modes .status.accessModes}}
+  VolumeMode:|{{.spec.volumeMode}}
+  {{with .spec.dataSource}}DataSource:
+  {{indent 2 (fields .)}}
+  {{end}}Used By:|{{lines (pods .)}}
+  {{include "conditions" .}}
+
+PersistentVolume: |
+  Finalizers:|{{or .metadata.finalizers "[]"}}
+  StorageClass:|{{.spec.storageClassName}}
+  Status:|{{phase .}}
+  Claim:|{{with .spec.claimRef}}{{.namespace}}/{{.name}}{{end}}
+  Reclaim Policy:|{{.spec.persistentVolumeReclaimPolicy}}
+  Access Modes:|{{modes .spec.accessModes}}
+  VolumeMode:|{{.spec.volumeMode}}
+  Capacity:|{{.spec.capacity.storage}}
+  Node Affinity:|{{with .spec.nodeAffinity}}
+    Required Terms:|{{range $i, $term := .required.nodeSelectorTerms}}
+      Term {{$i}}:{{range .matchExpressions}}|{{.key}} {{lower .operator}} [{{list .values}}]{{end}}{{end}}{{else}}<none>{{end}}
+  Source:
+  {{indent 4 (source .spec)}}
+
+StorageClass: |
+  IsDefaultClass:|{{if isDefault .}}Yes{{else}}No{{end}}
+  Provisioner:|{{.provisioner}}
+  Parameters:|{{list .parameters}}
+  AllowVolumeExpansion:|{{or (title .allowVolumeExpansion) "<unset>"}}
+  MountOptions:|{{lines .mountOptions}}
+  ReclaimPolicy:|{{.reclaimPolicy}}
+  VolumeBindingMode:|{{.volumeBindingMode}}
+
+Node: |
+  Roles:|{{nodeRoles .}}
+  Taints:{{range .spec.taints}}|{{.key}}{{with .value}}={{.}}{{end}}:{{.effect}}
+  {{else}}|<none>
+  {{end}}Unschedulable:|{{or .spec.unschedulable false}}
+  {{include "conditions" .}}Non-terminated Pods:|{{lines (pods .)}}
+
+Deployment: |
+  Selector:|{{list .spec.selector.matchLabels}}
+  Replicas:|{{.spec.replicas}} desired {{bar}} {{.status.updatedReplicas}} updated {{bar}} {{.status.replicas}} total {{bar}} {{.status.availableReplicas}} available
+  StrategyType:|{{.spec.strategy.type}}
+  {{with .spec.strategy.rollingUpdate}}RollingUpdateStrategy:|{{.maxUnavailable}} max unavailable, {{.maxSurge}} max surge
+  {{end}}{{include "template" .spec.template}}
+  {{include "conditions" .}}
+
+StatefulSet: |
+  Selector:|{{list .spec.selector.matchLabels}}
+  Replicas:|{{.spec.replicas}} desired {{bar}} {{.status.replicas}} total
+  Update Strategy:|{{.spec.updateStrategy.type}}
+  {{with .spec.updateStrategy.rollingUpdate}}  Partition:|{{.partition}}
+  {{end}}{{include "template" .spec.template}}
+  Volume Claims:{{range .spec.volumeClaimTemplates}}
+    Name:|{{.metadata.name}}
+    StorageClass:|{{.spec.storageClassName}}
+    Capacity:|{{.spec.resources.requests.storage}}
+    Access Modes:|{{.spec.accessModes}}{{else}}|<none>{{end}}
+
+ReplicaSet: |
+  Selector:|{{list .spec.selector.matchLabels}}
+  {{include "owner" .}}Replicas:|{{.status.replicas}} current / {{.spec.replicas}} desired
+  {{include "template" .spec.template}}
+
+Job: |
+  Parallelism:|{{.spec.parallelism}}
+  Completions:|{{or .spec.completions "<unset>"}}
+  Backoff Limit:|{{.spec.backoffLimit}}
+  Pods Statuses:|{{or .status.active 0}} Active / {{or .status.succeeded 0}} Succeeded / {{or .status.failed 0}} Failed
+  {{include "template" .spec.template}}
+
+PodDisruptionBudget: |
+  {{with print .spec.minAvailable}}Min available:|{{.}}{{else}}Max unavailable:|{{.spec.maxUnavailable}}{{end}}
+  Selector:|{{list .spec.selector.matchLabels}}
+  Status:
+      Allowed disruptions:|{{.status.disruptionsAllowed}}
+      Current:|{{.status.currentHealthy}}
+      Desired:|{{.status.desiredHealthy}}
+
+Namespace: |
+  Status:|{{phase .}}
+
+Service: |
+  Selector:|{{list .spec.selector}}
+  Type:|{{.spec.type}}
+  IP:|{{.spec.clusterIP}}
+  {{range .spec.ports}}Port:|{{or .name "<unset>"}}  {{.port}}/{{.protocol}}
+  TargetPort:|{{.targetPort}}/{{.protocol}}
+  {{if .nodePort}}NodePort:|{{or .name "<unset>"}}  {{.nodePort}}/{{.protocol}}
+  {{end}}{{end}}
+
+ConfigMap: |
+
+  Data
+  ====
+  {{range $key, $value := .data}}{{$key}}:
+  ----
+  {{$value}}
+
+  {{end}}
+
+Secret: |
+
+  Type:|{{.type}}
+
+  Data
+  ====
+  {{range $key, $value := .data}}{{$key}}:|{{len (base64decode $value)}} bytes
+  {{end}}
+
+events: |
+  Events:{{with .}}
+    Type|Reason|Age|From|Message
+    ----|------|----|----|-------
+  {{range .}}  {{.type}}|{{.reason}}|{{age .lastTimestamp}}{{if gt .count 1}} (x{{.count}} over {{age .firstTimestamp}}){{end}}|{{.source.component}}|{{.message}}
+  {{end}}{{else}}|<none>{{end}}

@@ -1,0 +1,357 @@
+//! The machines: their disks, and the processes of containers, `kubectl exec` and `ssh`.
+//!
+//! The model decides when a pod's volumes are mounted and when the pod runs. [`kubelet`] then runs
+//! its containers in the shell, on the files that [`volumes`] provides.
+
+mod container;
+mod kubelet;
+mod network;
+mod programs;
+mod volumes;
+
+pub(crate) use container::{Container, KILLED};
+pub(crate) use network::{node_address, target_port};
+pub(crate) use programs::Host;
+pub(crate) use volumes::{Source, bytes};
+
+use crate::error::describe_abort;
+use crate::json::JsonExt;
+use crate::store::Store;
+use kubelet::Sandbox;
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+use tsunagu_i18n::{Lang, localized};
+use tsunagu_model::cluster::{PodId, VolumeId, World};
+use tsunagu_model::names::NodeId;
+use tsunagu_model::time::Millis;
+use tsunagu_printer::yaml::START_UNIX_SECS;
+use tsunagu_shell::{Disk, Disks, Environment, Files, Inode, Mount, ProcessGroup};
+
+/// The home directory on the workstation and on the nodes.
+pub(crate) const HOME: &str = "/root";
+/// What each node can allocate.
+pub(crate) const NODE_RESOURCES: [(&str, u64); 4] = [
+    ("cpu", 16),
+    ("memory", 16 << 30),
+    ("ephemeral-storage", 100 << 30),
+    ("pods", 110),
+];
+const WORKSTATION: &str = "workstation";
+
+/// Converts a simulated time to the shell's Unix milliseconds.
+pub(crate) fn to_unix(time: Millis) -> u64 {
+    START_UNIX_SECS * 1000 + time.0
+}
+
+pub(crate) fn from_unix(time: u64) -> Millis {
+    Millis(time.saturating_sub(START_UNIX_SECS * 1000))
+}
+
+/// Where a process runs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Place {
+    /// The reader's own machine.
+    Workstation,
+    Node(NodeId),
+    /// The index counts the init containers first.
+    Container(PodId, usize),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct ProcessId(u32);
+
+#[derive(Clone)]
+pub(crate) struct Process {
+    pub(crate) place: Place,
+    pub(crate) group: ProcessGroup,
+    /// Whether a client takes its output. Otherwise that goes to the log of its container.
+    pub(crate) is_attached: bool,
+    started_at: Millis,
+}
+
+/// All machines. Clones share what has not changed.
+#[derive(Clone)]
+pub(crate) struct Runtime {
+    /// The language of the messages that a real machine does not have.
+    pub(crate) lang: Lang,
+    pub(crate) disks: Disks,
+    /// The mount table of each node.
+    nodes: BTreeMap<NodeId, Vec<Mount>>,
+    sandboxes: BTreeMap<PodId, Rc<Sandbox>>,
+    processes: BTreeMap<ProcessId, Rc<Process>>,
+    last_process: u32,
+    sources: Rc<BTreeMap<VolumeId, Source>>,
+    /// What deleted volumes last contained.
+    destroyed: BTreeMap<VolumeId, Option<Inode>>,
+    /// The pods that their kubelet has to look at.
+    dirty: BTreeSet<PodId>,
+    /// The pod and the port behind each port of the workstation.
+    pub(crate) forwarded_ports: BTreeMap<u64, (PodId, u64)>,
+    /// What the reader has yet to be told, because a pod's status does not show it.
+    pub(crate) notes: Vec<String>,
+    /// The work of all processes so far.
+    pub(crate) steps: u64,
+}
+
+impl Runtime {
+    pub(crate) fn new(world: &World, lang: Lang) -> Runtime {
+        let names = world.nodes().map(|(_, node)| node.spec.name.as_str());
+        Runtime {
+            lang,
+            disks: names
+                .chain([WORKSTATION])
+                .map(|name| (name.into(), Disk::linux(name, to_unix(Millis::ZERO))))
+                .collect(),
+            nodes: world
+                .nodes()
+                .map(|(id, node)| (id, vec![Mount::root(node.spec.name.as_str().into())]))
+                .collect(),
+            sandboxes: BTreeMap::new(),
+            processes: BTreeMap::new(),
+            last_process: 0,
+            sources: Rc::default(),
+            destroyed: BTreeMap::new(),
+            dirty: BTreeSet::new(),
+            forwarded_ports: BTreeMap::new(),
+            notes: Vec::new(),
+            steps: 0,
+        }
+    }
+
+    /// Returns the mounts of a place. Those of a detached disk lead nowhere.
+    pub(crate) fn mounts(&self, world: &World, place: Place) -> Vec<Mount> {
+        let (node, mounts) = match place {
+            Place::Workstation => return vec![Mount::root(WORKSTATION.into())],
+            Place::Node(node) => (Some(node), self.nodes.get(&node)),
+            Place::Container(id, _) => (
+                world.pod(id).and_then(|it| it.node_id()),
+                self.container(place).map(|it| &it.mounts),
+            ),
+        };
+        let mut mounts = mounts.cloned().unwrap_or_default();
+        for mount in mounts.iter_mut().skip(1) {
+            let source = Source::Disk(mount.disk.clone());
+            let reachable = self
+                .sources
+                .iter()
+                .filter(|it| *it.1 == source)
+                .map(|(id, _)| node.is_some_and(|node| world.is_disk_reachable(*id, node)));
+            if reachable.max() == Some(false) {
+                mount.disk = "".into();
+            }
+        }
+        mounts
+    }
+
+    /// Returns what a new process at a place starts with.
+    pub(crate) fn environment(&self, place: Place) -> Environment {
+        self.container(place)
+            .map(|it| it.environment.clone())
+            .unwrap_or_else(|| {
+                let mut environment = Environment::default();
+                environment.directory = HOME.into();
+                environment
+            })
+    }
+
+    /// Runs an action on the files as a process with this environment sees them.
+    pub(crate) fn with_files<T>(
+        &mut self,
+        world: &World,
+        place: Place,
+        environment: &Environment,
+        action: impl FnOnce(&mut Files<'_>) -> T,
+    ) -> T {
+        let mounts = self.mounts(world, place);
+        action(&mut Files::new(
+            (&mut self.disks, &mounts),
+            environment,
+            to_unix(world.now()),
+        ))
+    }
+
+    /// Returns the home directory of the workstation.
+    pub(crate) fn home(&self) -> Option<&Inode> {
+        self.disks.get(WORKSTATION)?.get(HOME)
+    }
+
+    pub(crate) fn container(&self, place: Place) -> Option<&Container> {
+        let Place::Container(pod, index) = place else {
+            return None;
+        };
+        self.sandboxes.get(&pod)?.containers.get(index)
+    }
+
+    pub(crate) fn container_mut(&mut self, place: Place) -> Option<&mut Container> {
+        let Place::Container(pod, index) = place else {
+            return None;
+        };
+        Rc::make_mut(self.sandboxes.get_mut(&pod)?)
+            .containers
+            .get_mut(index)
+    }
+
+    /// Adds a process, which runs when the cluster next settles.
+    pub(crate) fn start(
+        &mut self,
+        place: Place,
+        mut group: ProcessGroup,
+        is_attached: bool,
+        now: Millis,
+    ) -> ProcessId {
+        self.last_process += 1;
+        group.seed(self.last_process.into());
+        self.processes.insert(
+            ProcessId(self.last_process),
+            Rc::new(Process {
+                place,
+                group,
+                is_attached,
+                started_at: now,
+            }),
+        );
+        ProcessId(self.last_process)
+    }
+
+    /// Returns a process, unless it has been killed.
+    pub(crate) fn process(&self, id: ProcessId) -> Option<&Process> {
+        self.processes.get(&id).map(|it| &**it)
+    }
+
+    pub(crate) fn process_mut(&mut self, id: ProcessId) -> Option<&mut Process> {
+        self.processes.get_mut(&id).map(Rc::make_mut)
+    }
+
+    /// Ends the connection to a process. Only its background jobs, or a container's command, go on.
+    pub(crate) fn detach(&mut self, id: ProcessId) {
+        let is_main = self
+            .process(id)
+            .and_then(|it| self.container(it.place))
+            .is_some_and(|it| it.process() == Some(id));
+        match self.process_mut(id) {
+            Some(process) if is_main || process.group.has_jobs() => process.is_attached = false,
+            _ => drop(self.processes.remove(&id)),
+        }
+    }
+
+    fn kill_all(&mut self, place: Place) {
+        self.processes.retain(|_, process| process.place != place);
+    }
+
+    pub(crate) fn power_off(&mut self, node: NodeId) {
+        self.kill_all(Place::Node(node));
+    }
+
+    /// Returns when a kubelet, or a process that started at or after `since`, next acts by itself.
+    pub(crate) fn next_wakeup(&self, since: Millis) -> Option<Millis> {
+        let processes = self.processes.values().filter(|it| it.started_at >= since);
+        let timers = self.sandboxes.values().filter_map(|it| it.timer);
+        processes
+            .filter_map(|it| it.group.next_wakeup())
+            .map(from_unix)
+            .chain(timers)
+            .min()
+    }
+
+    /// Runs the processes that can go on.
+    pub(crate) fn run_due(&mut self, store: &Store, world: &World) {
+        let now = world.now();
+        let due = self
+            .processes
+            .iter()
+            .filter(|(_, it)| it.group.next_wakeup().is_some_and(|it| it <= to_unix(now)));
+        for id in Vec::from_iter(due.map(|(id, _)| *id)) {
+            self.run(store, world, id);
+        }
+        self.dirty.extend(
+            self.sandboxes
+                .iter()
+                .filter(|(_, it)| it.timer.is_some_and(|it| it <= now))
+                .map(|(id, _)| *id),
+        );
+    }
+
+    /// Runs a process until it blocks.
+    pub(crate) fn run(&mut self, store: &Store, world: &World, id: ProcessId) {
+        let Some(mut shared) = self.processes.remove(&id) else {
+            return;
+        };
+        let (process, lang) = (Rc::make_mut(&mut shared), self.lang);
+        let was_aborted = process.group.abort().is_some();
+        let steps = process
+            .group
+            .run(&mut Host::new(self, store, world, process.place));
+        self.steps += steps;
+        let abort = process
+            .group
+            .abort()
+            .filter(|_| !was_aborted)
+            .map(describe_abort);
+        if !process.is_attached {
+            let mut text = process.group.take_text();
+            if let Some(subject) = abort.as_ref().map(|it| it.get(lang)) {
+                let line = localized!(
+                    "[シミュレート対象外: {subject}。以降は何もせず待機する。]\n",
+                    "[Not simulated: {subject}. The process idles from here on.]\n"
+                );
+                text += line.get(lang);
+            }
+            if !text.is_empty()
+                && let Some(container) = self.container_mut(process.place)
+            {
+                container.log.push(&text);
+            }
+            if let Some(subject) = &abort {
+                self.note_if_awaited(process.place, subject.get(lang));
+            }
+        }
+        if let Place::Container(pod, _) = process.place
+            && (abort.is_some()
+                || process.group.exit_code().is_some()
+                || self.exceeded_limit(pod).is_some())
+        {
+            self.dirty.insert(pod);
+        }
+        self.processes.insert(id, shared);
+    }
+
+    /// Says that a container idles, if it was meant to finish.
+    fn note_if_awaited(&mut self, place: Place, subject: &str) {
+        let Place::Container(id, index) = place else {
+            return;
+        };
+        let Some(Sandbox { pod, .. }) = self.sandboxes.get(&id).map(|it| &**it) else {
+            return;
+        };
+        let policy = match pod.items("/spec/initContainers").get(index) {
+            Some(init) => init.text("/restartPolicy"),
+            None => pod.text("/spec/restartPolicy"),
+        };
+        if policy != "Always" {
+            let pod = &pod.key;
+            let note = localized!(
+                "[{pod} のコンテナは終了せず、待機し続ける。シミュレート対象外: {subject}]\n",
+                "[A container of {pod} idles, and will not finish. Not simulated: {subject}]\n"
+            );
+            self.notes.push(note.get(self.lang).into());
+        }
+    }
+
+    pub(crate) fn mark_dirty(&mut self, pod: PodId) {
+        self.dirty.insert(pod);
+    }
+
+    /// Marks the pods that a change by a user can affect.
+    pub(crate) fn mark_affected(&mut self, store: &Store) {
+        let affected = self.sandboxes.iter().filter(|(_, it)| !it.is_steady(store));
+        self.dirty.extend(affected.map(|(id, _)| id));
+    }
+
+    pub(crate) fn has_dirty_pods(&self) -> bool {
+        !self.dirty.is_empty()
+    }
+
+    pub(crate) fn take_dirty_pods(&mut self) -> BTreeSet<PodId> {
+        std::mem::take(&mut self.dirty)
+    }
+}

@@ -1,0 +1,487 @@
+//! A container: its state, its log, and what its image and its spec make it start with.
+
+use super::{NODE_RESOURCES, ProcessId, to_unix};
+use crate::json::{JsonExt, plain};
+use crate::limits;
+use crate::store::validate::{containers, parse_image};
+use crate::store::{Kind, Object, Store};
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use tsunagu_model::cluster::Quantity;
+use tsunagu_model::time::Millis;
+use tsunagu_printer::yaml::timestamp;
+use tsunagu_shell::{Content, Data, Disk, Environment, Inode, Mount, User};
+
+/// The images whose default command is a shell.
+const BASE_IMAGES: &str = "almalinux alpine amazonlinux bash busybox busyboxplus centos \
+    debian fedora netshoot oraclelinux rockylinux ubi ubi-minimal ubuntu";
+/// Well-known images that do not run as root, by a part of their name, with their user and group.
+const IMAGE_USERS: [(&str, u32, u32); 8] = [
+    ("bitnami", 1001, 0),
+    ("elasticsearch", 1000, 0),
+    ("grafana/grafana", 472, 0),
+    ("jenkins/jenkins", 1000, 1000),
+    ("mssql/server", 10001, 0),
+    ("nginx-unprivileged", 101, 101),
+    ("prom/prometheus", 65534, 65534),
+    ("sonatype/nexus3", 200, 200),
+];
+/// The images that have a user and a group of their own name, with its ID.
+const IMAGE_ACCOUNTS: [(&str, u32); 4] = [
+    ("mysql", 999),
+    ("nginx", 101),
+    ("postgres", 999),
+    ("redis", 999),
+];
+/// The images whose `sh` is dash, unless their tag names Alpine.
+const DEBIAN_IMAGES: [&str; 6] = ["debian", "httpd", "nginx", "postgres", "redis", "ubuntu"];
+/// The logs of nginx, which lead to the standard output unless a volume covers them.
+pub(super) const NGINX_LOGS: [&str; 2] = ["/var/log/nginx/access.log", "/var/log/nginx/error.log"];
+/// The exit code after SIGKILL.
+pub(crate) const KILLED: u8 = 137;
+/// The configuration of nginx, which is there to be looked at or covered, and is never read.
+pub(super) const NGINX_FILES: [(&str, &str); 2] = [
+    (
+        "/etc/nginx/nginx.conf",
+        "user nginx;\nevents {}\nhttp {\n    include /etc/nginx/conf.d/*.conf;\n}\n",
+    ),
+    (
+        "/etc/nginx/conf.d/default.conf",
+        "server {\n    listen 80;\n    root /usr/share/nginx/html;\n}\n",
+    ),
+];
+pub(super) const TOKEN: &str = "a-simulated-token";
+pub(super) const DOCUMENT_ROOT: &str = "/usr/share/nginx/html";
+
+#[derive(Clone, Default)]
+pub(crate) struct Container {
+    pub(super) state: State,
+    pub(super) last_exit: Option<Exit>,
+    pub(super) restarts: u32,
+    /// The failures in a row, which set the delay of the next restart.
+    pub(super) failures: u32,
+    /// The image with which it last started.
+    pub(super) image: String,
+    pub(super) command: Vec<String>,
+    pub(super) mounts: Vec<Mount>,
+    pub(super) environment: Environment,
+    /// Whether nginx is listening.
+    pub(super) is_serving: bool,
+    /// Whether the reader has been told that its command is not simulated.
+    pub(crate) has_warned: bool,
+    pub(crate) log: Log,
+    pub(super) previous_log: Option<Log>,
+}
+
+#[derive(Clone, Default)]
+pub(super) enum State {
+    #[default]
+    New,
+    /// It cannot start, or not before the time `until`.
+    Waiting {
+        reason: &'static str,
+        message: String,
+        until: Millis,
+    },
+    Running {
+        since: Millis,
+        process: ProcessId,
+    },
+    Terminated(Exit),
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct Exit {
+    pub(super) code: u8,
+    pub(super) started_at: Millis,
+    pub(super) finished_at: Millis,
+}
+
+/// The end of what a container has printed.
+#[derive(Clone, Default)]
+pub(crate) struct Log {
+    data: Data,
+    /// The number of bytes that were rotated away.
+    dropped: u64,
+}
+
+impl Log {
+    pub(super) fn push(&mut self, text: &str) {
+        self.data.push(text.as_bytes());
+        if self.data.len() > 2 * limits::LOG_BYTES {
+            let count = self.data.len() - limits::LOG_BYTES;
+            self.data = self.data.slice(count, u64::MAX);
+            self.dropped += count;
+        }
+    }
+
+    /// Returns the text from a byte offset on, and the offset of its end.
+    pub(crate) fn since(&self, offset: u64) -> (String, u64) {
+        let text = self
+            .data
+            .slice(offset.saturating_sub(self.dropped), u64::MAX)
+            .text();
+        (text.unwrap_or_default(), self.dropped + self.data.len())
+    }
+}
+
+impl Exit {
+    fn to_json(self) -> Value {
+        let reason = match self.code {
+            0 => "Completed",
+            255 => "Unknown",
+            _ => "Error",
+        };
+        json!({
+            "terminated": {
+                "exitCode": self.code,
+                "reason": reason,
+                "startedAt": timestamp(self.started_at),
+                "finishedAt": timestamp(self.finished_at),
+            },
+        })
+    }
+}
+
+impl Container {
+    /// Returns the process of its command, while it runs.
+    pub(crate) fn process(&self) -> Option<ProcessId> {
+        match self.state {
+            State::Running { process, .. } => Some(process),
+            _ => None,
+        }
+    }
+
+    /// Returns its exit code, unless it is running or will run.
+    pub(crate) fn exit_code(&self) -> Option<u8> {
+        match self.state {
+            State::Terminated(exit) => Some(exit.code),
+            _ => None,
+        }
+    }
+
+    /// Returns the code of its last exit, even if it has been restarted since.
+    pub(crate) fn last_exit_code(&self) -> Option<u8> {
+        self.exit_code().or(self.last_exit.map(|it| it.code))
+    }
+
+    /// Returns the log of the last run that has ended with a restart.
+    pub(crate) fn previous_log(&self) -> Option<&Log> {
+        if matches!(self.state, State::Waiting { .. }) {
+            Some(&self.log)
+        } else {
+            self.previous_log.as_ref()
+        }
+    }
+
+    pub(crate) fn has_started(&self) -> bool {
+        !self.command.is_empty()
+    }
+
+    /// Returns its `ContainerStatus`. `pending` is the reason why a new container waits.
+    pub(super) fn status(&self, spec: &Value, is_init: bool, pending: &str) -> Value {
+        let state = match &self.state {
+            State::New => json!({"waiting": {"reason": pending}}),
+            State::Waiting {
+                reason, message, ..
+            } => json!({"waiting": {"reason": reason, "message": message}}),
+            State::Running { since, .. } => json!({"running": {"startedAt": timestamp(*since)}}),
+            State::Terminated(exit) => exit.to_json(),
+        };
+        let is_running = self.process().is_some();
+        let has_to_finish = is_init && spec["restartPolicy"] != "Always";
+        json!({
+            "image": spec["image"],
+            "lastState": self.last_exit.map_or(json!({}), Exit::to_json),
+            "name": spec["name"],
+            "ready": if has_to_finish { self.exit_code() == Some(0) } else { is_running },
+            "restartCount": self.restarts,
+            "started": is_running,
+            "state": state,
+        })
+    }
+}
+
+fn is_nginx(spec: &Value) -> bool {
+    ["nginx", "nginx-slim"].contains(&parse_image(spec.text("/image")).0)
+        && !spec.text("/image").contains("bitnami")
+}
+
+/// Returns the root file system of a container.
+pub(super) fn image(pod: &Object, spec: &Value, address: &str, now: Millis) -> Disk {
+    let name = pod.at("/spec/hostname").as_str().unwrap_or(&pod.key.name);
+    let now = to_unix(now);
+    let mut disk = Disk::linux(name, now);
+    (disk.device, disk.format) = ("overlay".into(), "overlay");
+    let domain = pod
+        .at("/spec/subdomain")
+        .as_str()
+        .map(|it| format!("{name}.{it}.{}.svc.cluster.local\t", pod.key.namespace));
+    let hosts = format!(
+        "127.0.0.1\tlocalhost\n{address}\t{}{name}\n",
+        domain.unwrap_or_default()
+    );
+    let namespace = &pod.key.namespace;
+    let resolver = format!(
+        "search {namespace}.svc.cluster.local svc.cluster.local cluster.local\n\
+         nameserver 10.96.0.10\n"
+    );
+    let mut files = vec![("/etc/hosts", &*hosts), ("/etc/resolv.conf", &resolver)];
+    let (image, tag) = parse_image(spec.text("/image"));
+    let account = IMAGE_ACCOUNTS.iter().find(|it| it.0 == image);
+    let accounts = account.map(|(name, id)| {
+        let text = |path| {
+            disk.get(path)
+                .and_then(|it| it.data()?.text().ok())
+                .unwrap_or_default()
+        };
+        [
+            format!("{}{name}:x:{id}:{id}::/:/bin/sh\n", text("/etc/passwd")),
+            format!("{}{name}:x:{id}:\n", text("/etc/group")),
+        ]
+    });
+    if let Some([users, groups]) = &accounts {
+        files.extend([("/etc/passwd", &**users), ("/etc/group", groups)]);
+    }
+    if DEBIAN_IMAGES.contains(&image) && !tag.contains("alpine") {
+        files.push(("/bin/dash", ""));
+    }
+    let mut others = Vec::new();
+    if pod.at("/spec/automountServiceAccountToken") != false {
+        files.extend([
+            ("/var/run/secrets/kubernetes.io/serviceaccount/ca.crt", ""),
+            (
+                "/var/run/secrets/kubernetes.io/serviceaccount/namespace",
+                namespace,
+            ),
+            ("/var/run/secrets/kubernetes.io/serviceaccount/token", TOKEN),
+        ]);
+    }
+    if is_nginx(spec) {
+        files.extend(NGINX_FILES);
+        files.push((
+            "/usr/share/nginx/html/index.html",
+            "<h1>Welcome to nginx!</h1>\n",
+        ));
+        others.extend(
+            ["/usr/lib/nginx", "/var/cache/nginx"].map(|it| (it, Inode::directory(0o755, now))),
+        );
+        others.extend(NGINX_LOGS.map(|it| (it, Inode::new(Content::Device, 0o666, now))));
+    }
+    let files = files
+        .into_iter()
+        .map(|(path, text)| (path, Inode::file(text, 0o644, now)));
+    for (path, inode) in files.chain(others) {
+        disk.install(path, inode).expect("the disk is empty");
+    }
+    disk
+}
+
+/// Returns the command line of a container. An unknown image runs a program of its own name.
+pub(super) fn command(spec: &Value, environment: &Environment) -> Vec<String> {
+    let words = |field| {
+        spec.items(field)
+            .iter()
+            .map(|it| expand(it.text(""), environment))
+    };
+    let mut command = Vec::from_iter(words("/command").chain(words("/args")));
+    let default: &[&str] = match parse_image(spec.text("/image")).0 {
+        _ if is_nginx(spec) => &["nginx", "-g", "daemon off;"],
+        "pause" => &["sleep", "infinity"],
+        name if BASE_IMAGES.split(' ').any(|it| it == name) => &["sh"],
+        name => &[name],
+    };
+    // As usual for entry points, arguments that start with an option go to the default program.
+    if command.first().is_none_or(|it| it.starts_with('-')) {
+        command.splice(..0, default.iter().map(|it| (*it).into()));
+    }
+    command
+}
+
+/// Replaces `$(NAME)` with a variable, if it exists, and `$$` with `$`.
+pub(super) fn expand(text: &str, environment: &Environment) -> String {
+    let (mut expanded, mut rest) = (String::new(), text);
+    while let Some((before, after)) = rest.split_once('$') {
+        let variable = after.strip_prefix('(').and_then(|it| it.split_once(')'));
+        let (value, after) = variable
+            .and_then(|(name, after)| Some((environment.exported(name)?, after)))
+            .unwrap_or(("$", after.strip_prefix('$').unwrap_or(after)));
+        expanded += before;
+        expanded += if expanded.len() < limits::FILE_BYTES {
+            value
+        } else {
+            ""
+        };
+        rest = after;
+    }
+    expanded + rest
+}
+
+/// Returns the entries of a ConfigMap or a Secret, or none if it is optional and missing.
+pub(super) fn entries(
+    store: &Store,
+    pod: &Object,
+    kind: Kind,
+    reference: &Value,
+) -> Result<BTreeMap<String, Vec<u8>>, String> {
+    let name = reference
+        .get("secretName")
+        .unwrap_or(&reference["name"])
+        .text("");
+    let Some(object) = store.get(&pod.key.sibling(kind, name)) else {
+        return if reference["optional"] == true {
+            Ok(BTreeMap::new())
+        } else {
+            Err(format!("{} \"{name}\" not found", kind.singular()))
+        };
+    };
+    let mut entries = BTreeMap::new();
+    for (field, is_encoded) in [("/data", kind == Kind::SECRET), ("/binaryData", true)] {
+        for (key, value) in object.fields(field) {
+            let text = value.text("");
+            let bytes = if is_encoded {
+                STANDARD.decode(text).unwrap_or_default()
+            } else {
+                text.into()
+            };
+            entries.insert(key.clone(), bytes);
+        }
+    }
+    Ok(entries)
+}
+
+/// Returns a field of the downward API, such as `metadata.labels['app']`.
+pub(super) fn field(pod: &Object, path: &str) -> String {
+    let (path, key) = path.split_once('[').map_or((path, None), |(path, key)| {
+        (path, Some(key.trim_matches(['\'', ']'])))
+    });
+    let value = pod.at(&format!("/{}", path.replace('.', "/")));
+    match key.map_or(value, |key| &value[key]) {
+        Value::Object(fields) => {
+            Vec::from_iter(fields.iter().map(|(key, value)| format!("{key}={value}"))).join("\n")
+        }
+        Value::Null => String::new(),
+        value => plain(value),
+    }
+}
+
+/// Returns a request or a limit for the downward API, in units of its divisor and rounded up.
+pub(super) fn resource(pod: &Object, default_container: &str, reference: &Value) -> String {
+    let name = reference["containerName"]
+        .as_str()
+        .unwrap_or(default_container);
+    let resources = containers(&pod["spec"])
+        .find(|it| it["name"] == name)
+        .map_or(&Value::Null, |it| &it["resources"]);
+    let (list, resource) = reference
+        .text("/resource")
+        .split_once('.')
+        .unwrap_or_default();
+    let amount = |value: &Value| {
+        Quantity::parse(&plain(value))
+            .ok()
+            .map(|it| it.milli_value())
+    };
+    let allocatable = NODE_RESOURCES
+        .iter()
+        .find(|it| it.0 == resource && list == "limits");
+    let amount_or_default = amount(&resources[list][resource])
+        .or(amount(&resources["limits"][resource]))
+        .or(allocatable.map(|it| it.1 * 1000));
+    let divisor = amount(&reference["divisor"])
+        .filter(|it| *it > 0)
+        .unwrap_or(1000);
+    amount_or_default.unwrap_or(0).div_ceil(divisor).to_string()
+}
+
+/// Returns the user, the directory and the variables of a container, or why it cannot start.
+pub(super) fn environment(
+    store: &Store,
+    pod: &Object,
+    spec: &Value,
+) -> Result<Environment, String> {
+    let context = |field: &str| {
+        spec["securityContext"]
+            .get(field)
+            .unwrap_or(&pod.at("/spec/securityContext")[field])
+    };
+    let id = |value: &Value| value.as_u64().and_then(|it| u32::try_from(it).ok());
+    let groups = [context("fsGroup")]
+        .into_iter()
+        .chain(context("supplementalGroups").items(""));
+    let mut environment = Environment::default();
+    let mut users = IMAGE_USERS.into_iter();
+    let (_, uid, gid) = users
+        .find(|it| spec.text("/image").contains(it.0))
+        .unwrap_or_default();
+    let chosen = id(context("runAsUser")).unwrap_or(uid);
+    environment.user = User {
+        uid: chosen,
+        gid: id(context("runAsGroup")).unwrap_or(if chosen == uid { gid } else { 0 }),
+        groups: groups.filter_map(id).collect(),
+    };
+    if environment.user.uid == 0 && context("runAsNonRoot") == true {
+        return Err("container has runAsNonRoot and image will run as root".into());
+    }
+    environment.directory = format!("/{}", spec.text("/workingDir").trim_matches('/')).into();
+    environment.export(
+        "HOME",
+        if environment.user.uid == 0 {
+            "/root"
+        } else {
+            "/"
+        },
+    );
+    environment.export(
+        "HOSTNAME",
+        pod.at("/spec/hostname").as_str().unwrap_or(&pod.key.name),
+    );
+    for source in spec.items("/envFrom") {
+        let (kind, reference) = source
+            .get("secretRef")
+            .map_or((Kind::CONFIG_MAP, &source["configMapRef"]), |it| {
+                (Kind::SECRET, it)
+            });
+        for (name, value) in entries(store, pod, kind, reference)? {
+            environment.export(
+                &format!("{}{name}", source.text("/prefix")),
+                &String::from_utf8_lossy(&value),
+            );
+        }
+    }
+    for variable in spec.items("/env") {
+        let value = match variable.fields("/valueFrom").next() {
+            None => expand(variable.text("/value"), &environment),
+            Some((source, reference)) if source == "fieldRef" => {
+                field(pod, reference.text("/fieldPath"))
+            }
+            Some((source, reference)) if source == "resourceFieldRef" => {
+                resource(pod, spec.text("/name"), reference)
+            }
+            Some((source, reference)) => {
+                let kind = if source == "secretKeyRef" {
+                    Kind::SECRET
+                } else {
+                    Kind::CONFIG_MAP
+                };
+                let key = reference.text("/key");
+                match entries(store, pod, kind, reference)?.get(key) {
+                    Some(value) => String::from_utf8_lossy(value).into(),
+                    None if reference["optional"] == true => continue,
+                    None => {
+                        return Err(format!(
+                            "couldn't find key {key} in {} {}/{}",
+                            kind.name(),
+                            pod.key.namespace,
+                            reference.text("/name")
+                        ));
+                    }
+                }
+            }
+        };
+        environment.export(variable.text("/name"), &value);
+    }
+    Ok(environment)
+}

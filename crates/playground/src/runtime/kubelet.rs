@@ -1,0 +1,629 @@
+//! Starts, restarts and stops the containers of a pod, and reports its status.
+//!
+//! Source: Kubernetes v1.34 `pkg/kubelet/kuberuntime` and `pkg/kubelet/status`. Probes are not run.
+
+use super::container::{self, Container, Exit, KILLED, State};
+use super::network::{node_address, pod_address};
+use super::volumes::Location;
+use super::{Place, Runtime};
+use crate::error::describe_abort;
+use crate::json::{JsonExt, non_empty};
+use crate::store::validate::{containers, parse_image};
+use crate::store::{Kind, Notice, Object, Store};
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use std::rc::Rc;
+use tsunagu_i18n::Lang;
+use tsunagu_model::cluster::{Command, Pod, PodId, PodPhase, World};
+use tsunagu_model::time::Millis;
+use tsunagu_printer::unschedulable_message;
+use tsunagu_printer::yaml::{remove_nulls, timestamp};
+use tsunagu_shell::{Inode, Mount, ProcessGroup};
+
+const SOURCE: &str = "kubelet";
+/// The exit code of a container whose machine went down.
+const LOST: u8 = 255;
+/// A container that has run this long restarts without a delay.
+const STABLE: Millis = Millis::minutes(10);
+
+/// What a kubelet knows of a pod.
+#[derive(Clone)]
+pub(super) struct Sandbox {
+    /// The last version that it has seen. The pod can outlive its object.
+    pub(super) pod: Object,
+    pub(super) containers: Vec<Container>,
+    /// The volumes by name, while they are mounted.
+    pub(super) volumes: Option<BTreeMap<String, Location>>,
+    /// When the kubelet has to look at the pod again.
+    pub(super) timer: Option<Millis>,
+    /// Why the volumes could not be mounted.
+    mount_error: Option<String>,
+    /// The reason and the message, if the kubelet has ended the pod for good.
+    failure: Option<(&'static str, String)>,
+    is_stopping: bool,
+}
+
+impl Sandbox {
+    /// Returns whether it runs, relies on no other object, and has seen its own last version.
+    pub(super) fn is_steady(&self, store: &Store) -> bool {
+        let is_current = |it: &Object| Rc::ptr_eq(&it.manifest, &self.pod.manifest);
+        let is_claim = |volume: &Value| volume["persistentVolumeClaim"].is_object();
+        self.timer.is_none()
+            && self.containers.iter().all(|it| it.process().is_some())
+            && self.pod.items("/spec/volumes").iter().all(is_claim)
+            && store.get(&self.pod.key).is_some_and(is_current)
+    }
+}
+
+/// One look of a kubelet at a pod.
+struct Sync<'a> {
+    runtime: &'a mut Runtime,
+    store: &'a mut Store,
+    world: &'a World,
+    id: PodId,
+    pod: &'a Pod,
+    object: Object,
+}
+
+impl Runtime {
+    /// Brings the containers of a pod up to date with the model, and returns what the model has to
+    /// learn. `object` is `None` if the pod has been removed from the API.
+    pub(crate) fn sync_pod(
+        &mut self,
+        store: &mut Store,
+        world: &World,
+        id: PodId,
+        object: Option<Object>,
+    ) -> Vec<Command> {
+        let exists = object.is_some();
+        let (Some(pod), Some(object)) = (
+            world.pod(id),
+            object.or_else(|| Some(self.sandboxes.get(&id)?.pod.clone())),
+        ) else {
+            return Vec::new();
+        };
+        let sandbox = Rc::make_mut(self.sandboxes.entry(id).or_insert_with(|| {
+            let containers = containers(&object["spec"])
+                .map(|_| Container::default())
+                .collect();
+            Rc::new(Sandbox {
+                pod: object.clone(),
+                containers,
+                volumes: None,
+                timer: None,
+                mount_error: None,
+                failure: None,
+                is_stopping: false,
+            })
+        }));
+        (sandbox.pod, sandbox.timer) = (object.clone(), None);
+        let mut sync = Sync {
+            runtime: self,
+            store,
+            world,
+            id,
+            pod,
+            object,
+        };
+        if pod.process_running {
+            sync.run();
+        } else {
+            sync.stop();
+        }
+        let commands = if pod.removed {
+            Vec::new()
+        } else {
+            sync.commands()
+        };
+        if exists {
+            sync.report();
+        }
+        if pod.removed && !pod.process_running {
+            self.remove_volumes(world, id);
+            self.sandboxes.remove(&id);
+        }
+        commands
+    }
+}
+
+impl Sync<'_> {
+    fn sandbox(&mut self) -> &mut Sandbox {
+        Rc::make_mut(
+            self.runtime
+                .sandboxes
+                .get_mut(&self.id)
+                .expect("sync_pod has created it"),
+        )
+    }
+
+    fn containers(&self) -> &[Container] {
+        self.runtime
+            .sandboxes
+            .get(&self.id)
+            .map_or(&[], |it| &it.containers)
+    }
+
+    fn init_count(&self) -> usize {
+        self.object.items("/spec/initContainers").len()
+    }
+
+    fn is_connected(&self) -> bool {
+        self.pod
+            .node_id()
+            .and_then(|id| self.world.node(id))
+            .is_some_and(|node| node.is_reachable())
+    }
+
+    fn record(&mut self, notice: Notice<'_>) {
+        if self.is_connected() && !self.pod.removed {
+            self.store.record(&self.object.key, notice);
+        }
+    }
+
+    fn wake_at(&mut self, time: Millis) {
+        let timer = &mut self.sandbox().timer;
+        *timer = timer.iter().copied().chain([time]).min();
+    }
+
+    fn run(&mut self) {
+        let object = self.object.clone();
+        if let Err(error) = self.runtime.mount_volumes(self.store, self.world, self.id) {
+            if self.sandbox().mount_error.replace(error.clone()).as_ref() != Some(&error) {
+                self.record(Notice::warning(SOURCE, "FailedMount", error));
+            }
+            if self.sandbox().volumes.is_none() {
+                return;
+            }
+        }
+        if self.pod.deletion_requested_at.is_some()
+            && self.is_connected()
+            && !std::mem::replace(&mut self.sandbox().is_stopping, true)
+        {
+            for (index, spec) in containers(&object["spec"]).enumerate() {
+                self.signal(index, spec);
+            }
+        }
+        if self.sandbox().failure.is_none()
+            && let Some((reason, message)) = self.exceeded_limit()
+        {
+            self.record(Notice::warning(SOURCE, reason, &message));
+            self.sandbox().failure = Some((reason, message));
+            self.sandbox().is_stopping = true;
+            (0..self.containers().len()).for_each(|index| self.end(index, KILLED));
+        }
+        let mut may_start = true;
+        for (index, spec) in containers(&object["spec"]).enumerate() {
+            while self.step(index, spec, may_start) {}
+            let container = &self.containers()[index];
+            may_start &= index >= self.init_count()
+                || if spec["restartPolicy"] == "Always" {
+                    container.has_started()
+                } else {
+                    container.exit_code() == Some(0)
+                };
+        }
+    }
+
+    /// Returns the reason and the message, if the pod has used too much space or time.
+    fn exceeded_limit(&mut self) -> Option<(&'static str, String)> {
+        if let Some(message) = self.runtime.exceeded_limit(self.id) {
+            return Some(("Evicted", message));
+        }
+        let seconds = self.object.at("/spec/activeDeadlineSeconds").as_u64()?;
+        let (_, scheduled_at) = self.pod.node?;
+        let deadline = scheduled_at + Millis::secs(seconds.min(u32::MAX.into()));
+        if deadline > self.world.now() {
+            self.wake_at(deadline);
+            return None;
+        }
+        let message = "Pod was active on the node longer than the specified deadline";
+        Some(("DeadlineExceeded", message.into()))
+    }
+
+    /// Takes a container to its next state, and returns whether it has one.
+    fn step(&mut self, index: usize, spec: &Value, may_start: bool) -> bool {
+        let (now, container) = (self.world.now(), &self.containers()[index]);
+        let is_outdated = spec["image"] != container.image;
+        match (
+            container.state.clone(),
+            container.failures,
+            self.sandbox().is_stopping,
+        ) {
+            (State::Running { process, .. }, ..) => {
+                let group = self.runtime.process(process).map(|it| &it.group);
+                match group
+                    .map_or(Some(KILLED), ProcessGroup::exit_code)
+                    .or(is_outdated.then_some(0))
+                {
+                    Some(code) => self.end(index, code),
+                    None => return false,
+                }
+            }
+            (.., true) => return false,
+            (State::Terminated(exit), failures, _) if self.restarts(index, spec, exit.code) => {
+                let failures = if exit.finished_at - exit.started_at >= STABLE {
+                    0
+                } else {
+                    failures
+                };
+                let seconds = if failures == 0 {
+                    0
+                } else {
+                    (10 << (failures - 1).min(5)).min(300)
+                };
+                let (name, pod) = (spec.text("/name"), self.object.key.name.clone());
+                if seconds > 0 {
+                    self.record(Notice::warning(
+                        SOURCE,
+                        "BackOff",
+                        format!("Back-off restarting failed container {name} in pod {pod}"),
+                    ));
+                }
+                let message =
+                    format!("back-off {seconds}s restarting failed container={name} pod={pod}");
+                let container = &mut self.sandbox().containers[index];
+                container.state = State::Waiting {
+                    reason: "CrashLoopBackOff",
+                    message,
+                    until: now + Millis::secs(seconds),
+                };
+                (container.last_exit, container.failures) = (Some(exit), failures + 1);
+            }
+            (State::Waiting { until, .. }, ..) if until > now && !is_outdated => {
+                self.wake_at(until);
+                return false;
+            }
+            (State::New | State::Waiting { .. }, ..) if may_start => {
+                return self.start(index, spec);
+            }
+            _ => return false,
+        }
+        true
+    }
+
+    fn restarts(&self, index: usize, spec: &Value, code: u8) -> bool {
+        match self.object.text("/spec/restartPolicy") {
+            _ if spec["restartPolicy"] == "Always" => true,
+            "Never" => false,
+            "Always" if index >= self.init_count() => true,
+            _ => code != 0,
+        }
+    }
+
+    /// Returns whether the container has started.
+    fn start(&mut self, index: usize, spec: &Value) -> bool {
+        let place = Place::Container(self.id, index);
+        let now = self.world.now();
+        let name = spec.text("/name");
+        let mut pod = Value::clone(&self.object);
+        json_patch::merge(&mut pod, &json!({"status": self.addresses()}));
+        let pod = Object::new(self.object.key.clone(), pod);
+        let prepared = container::environment(self.store, &pod, spec).and_then(|environment| {
+            let mut disk = container::image(&pod, spec, &pod_address(self.id), now);
+            if disk.get(&environment.directory).is_none() {
+                disk.install(
+                    &environment.directory,
+                    Inode::directory(0o755, super::to_unix(now)),
+                )
+                .map_err(|it| it.to_string())?;
+            }
+            let root = Mount {
+                is_read_only: spec.at("/securityContext/readOnlyRootFilesystem") == true,
+                ..Mount::root(root_disk(self.id, index))
+            };
+            self.runtime.disks.insert(root.disk.clone(), disk);
+            Ok((
+                self.runtime
+                    .container_mounts(self.id, spec, root, &environment)?,
+                environment,
+            ))
+        });
+        let (image, _) = parse_image(spec.text("/image"));
+        let prepared = if image.contains(|it: char| it.is_uppercase() || "<>${} ".contains(it)) {
+            let image = &spec["image"];
+            Err((
+                "InvalidImageName",
+                format!("couldn't parse image name {image}: invalid reference format"),
+            ))
+        } else {
+            prepared.map_err(|message| ("CreateContainerConfigError", message))
+        };
+        let (mounts, environment) = match prepared {
+            Ok(prepared) => prepared,
+            Err((reason, message)) => {
+                let state = State::Waiting {
+                    reason,
+                    message: message.clone(),
+                    until: now,
+                };
+                let old = std::mem::replace(&mut self.sandbox().containers[index].state, state);
+                if !matches!(old, State::Waiting { message: old, .. } if old == message) {
+                    self.record(Notice::warning(
+                        SOURCE,
+                        "Failed",
+                        format!("Error: {message}"),
+                    ));
+                }
+                return false;
+            }
+        };
+        let command = container::command(spec, &environment);
+        let mut group = ProcessGroup::new(&command, environment.clone());
+        (group.input().is_closed, group.input().is_terminal) = (
+            spec["stdin"] != true,
+            spec["stdin"] == true && spec["tty"] == true,
+        );
+        let process = self.runtime.start(place, group, false, now);
+        let container = &mut self.sandbox().containers[index];
+        if container.has_started() {
+            container.restarts += 1;
+            container.previous_log = Some(std::mem::take(&mut container.log));
+        }
+        container.state = State::Running {
+            since: now,
+            process,
+        };
+        container.image = spec.text("/image").into();
+        container.command = command;
+        container.mounts = mounts;
+        container.environment = environment;
+        self.record(Notice::normal(
+            SOURCE,
+            "Pulled",
+            format!(
+                "Container image {} already present on machine",
+                spec["image"]
+            ),
+        ));
+        self.record(Notice::normal(
+            SOURCE,
+            "Created",
+            format!("Created container: {name}"),
+        ));
+        self.record(Notice::normal(
+            SOURCE,
+            "Started",
+            format!("Started container {name}"),
+        ));
+        self.runtime.run(self.store, self.world, process);
+        if let Some(abort) = self
+            .runtime
+            .process(process)
+            .and_then(|it| it.group.abort())
+        {
+            self.record(Notice::normal(
+                SOURCE,
+                "NotSimulated",
+                format!(
+                    "Container {name} idles. Not simulated: {}",
+                    describe_abort(abort).get(Lang::En)
+                ),
+            ));
+        }
+        self.run_hook(index, spec.at("/lifecycle/postStart"));
+        true
+    }
+
+    fn run_hook(&mut self, index: usize, hook: &Value) {
+        let place = Place::Container(self.id, index);
+        let command = Vec::from_iter(hook.items("/exec/command").iter().map(|it| it.text("")));
+        if !command.is_empty() {
+            let process = self.runtime.start(
+                place,
+                ProcessGroup::new(&command, self.runtime.environment(place)),
+                false,
+                self.world.now(),
+            );
+            self.runtime.run(self.store, self.world, process);
+        }
+    }
+
+    /// Asks a container to stop.
+    fn signal(&mut self, index: usize, spec: &Value) {
+        if self.containers()[index].process().is_some() {
+            self.record(Notice::normal(
+                SOURCE,
+                "Killing",
+                format!("Stopping container {}", spec.text("/name")),
+            ));
+            self.run_hook(index, spec.at("/lifecycle/preStop"));
+            let main = self.containers()[index]
+                .process()
+                .and_then(|it| self.runtime.process_mut(it));
+            if let Some(process) = main {
+                process.group.terminate();
+            }
+        }
+    }
+
+    /// Ends the processes of a container, whose own files are lost.
+    fn end(&mut self, index: usize, code: u8) {
+        let finished_at = self.world.now();
+        let container = &mut self.sandbox().containers[index];
+        if let State::Running { since, .. } = container.state {
+            container.state = State::Terminated(Exit {
+                code,
+                started_at: since,
+                finished_at,
+            });
+            container.is_serving = false;
+            self.runtime.kill_all(Place::Container(self.id, index));
+            self.runtime.disks.remove(&root_disk(self.id, index));
+        }
+    }
+
+    /// Ends all containers, because the pod is being deleted or has finished, or its node is off.
+    fn stop(&mut self) {
+        if self.sandbox().volumes.take().is_none() {
+            return;
+        }
+        let is_lost =
+            self.pod.mounted_at.is_none() && self.pod.is_active() && !self.pod.is_finished();
+        for index in 0..self.containers().len() {
+            let is_init = index < self.init_count();
+            let is_serving = self.containers()[index].is_serving;
+            self.end(
+                index,
+                if is_lost {
+                    LOST
+                } else if is_serving {
+                    0
+                } else {
+                    KILLED
+                },
+            );
+            if is_lost && is_init && self.object.text("/spec/restartPolicy") != "Never" {
+                self.sandbox().containers[index].state = State::New;
+            }
+        }
+        self.runtime.unmount_volumes(self.world, self.id);
+    }
+
+    /// Returns since when all containers that serve have been running.
+    fn ready_since(&self) -> Option<Millis> {
+        self.containers()[self.init_count()..]
+            .iter()
+            .try_fold(Millis::ZERO, |latest, container| match container.state {
+                State::Running { since, .. } => Some(latest.max(since)),
+                _ => None,
+            })
+    }
+
+    fn commands(&mut self) -> Vec<Command> {
+        // The model's workloads take a ready pod to be available.
+        let owner = self.object.at("/metadata/ownerReferences/0");
+        let (kind, name) = match owner.text("/name") {
+            name if owner["kind"] == "ReplicaSet" => (
+                Kind::DEPLOYMENT,
+                name.rsplit_once('-').unwrap_or_default().0,
+            ),
+            name => (Kind::STATEFUL_SET, name),
+        };
+        let delay = self
+            .store
+            .get(&self.object.key.sibling(kind, name))
+            .map_or(0, |it| {
+                it.count("/spec/minReadySeconds").min(u32::MAX.into())
+            });
+        let available_at = self.ready_since().map(|since| since + Millis::secs(delay));
+        let is_available = available_at.is_some_and(|it| it <= self.world.now());
+        if let Some(time) = available_at.filter(|_| !is_available) {
+            self.wake_at(time);
+        }
+        let mut commands = Vec::from_iter(
+            (self.pod.containers_ready != is_available)
+                .then_some(Command::SetContainersReady(self.id, is_available)),
+        );
+
+        let (is_ended, (init, main)) = (
+            self.sandbox().failure.is_some(),
+            self.containers().split_at(self.init_count()),
+        );
+        let has_failed = is_ended
+            || init
+                .iter()
+                .any(|it| it.exit_code().is_some_and(|code| code != 0));
+        if self.pod.process_running
+            && self.pod.is_active()
+            && (has_failed || main.iter().all(|it| it.exit_code().is_some()))
+        {
+            let succeeded = !has_failed && main.iter().all(|it| it.exit_code() == Some(0));
+            // In the model, a replica cannot finish.
+            commands.push(if self.pod.owner.is_some() {
+                Command::DeletePod(self.id)
+            } else {
+                Command::FinishPod {
+                    pod: self.id,
+                    succeeded,
+                }
+            });
+        }
+        commands
+    }
+
+    fn addresses(&self) -> Value {
+        json!({
+            "hostIP": self.pod.node_id().map(|it| node_address(it.index())),
+            "podIP": pod_address(self.id),
+        })
+    }
+
+    fn report(&mut self) {
+        let failure = self.sandbox().failure.clone();
+        let is_up = self.sandbox().volumes.is_some();
+        let pod = self.pod;
+        let object = &self.object;
+        let mut status = self.object["status"].clone();
+        let (init, main) = self.containers().split_at(self.init_count());
+        let is_initialized =
+            init.is_empty() || main.iter().any(|it| !matches!(it.state, State::New));
+        if self.is_connected()
+            || (pod.node.is_some() && status["containerStatuses"].is_null() && is_up)
+        {
+            let pending = if init.is_empty() {
+                "ContainerCreating"
+            } else {
+                "PodInitializing"
+            };
+            for (list, containers, is_init) in
+                [("initContainer", init, true), ("container", main, false)]
+            {
+                let statuses = containers
+                    .iter()
+                    .zip(object["spec"][format!("{list}s")].items(""))
+                    .map(|(it, spec)| it.status(spec, is_init, pending));
+                status.set(&format!("/{list}Statuses"), non_empty(statuses));
+            }
+            status.set(
+                "/phase",
+                match pod.phase {
+                    PodPhase::Succeeded => "Succeeded",
+                    PodPhase::Failed => "Failed",
+                    _ if main.iter().all(Container::has_started) => "Running",
+                    _ => "Pending",
+                },
+            );
+            if is_up {
+                json_patch::merge(&mut status, &self.addresses());
+            }
+            status.set("/reason", failure.as_ref().map(|it| it.0));
+            status.set("/message", failure.map(|it| it.1));
+        }
+        let text = |holds: bool| if holds { "True" } else { "False" };
+        let node_is_ready = pod
+            .node_id()
+            .and_then(|id| self.world.node(id))
+            .is_some_and(|it| it.is_ready());
+        let are_ready = status["containerStatuses"]
+            .as_array()
+            .is_some_and(|all| all.iter().all(|it| it["ready"] == true));
+        let conditions = match pod.node {
+            Some((_, since)) => json!([
+                {"type": "Initialized", "status": text(is_initialized)},
+                {"type": "Ready", "status": text(are_ready && node_is_ready && pod.is_active())},
+                {"type": "ContainersReady", "status": text(are_ready)},
+                {"type": "PodScheduled", "status": "True", "lastTransitionTime": timestamp(since)},
+            ]),
+            None if pod.unschedulable.is_empty() => Value::Null,
+            None => {
+                let message = unschedulable_message(self.world, pod, &pod.unschedulable);
+                json!([{
+                    "type": "PodScheduled",
+                    "status": "False",
+                    "reason": "Unschedulable",
+                    "message": message,
+                }])
+            }
+        };
+        status.set("/conditions", conditions);
+        remove_nulls(&mut status);
+        self.store.set(&self.object.key, [("/status", status)]);
+        if let Some(reported) = self.store.get(&self.object.key).cloned() {
+            self.sandbox().pod = reported;
+        }
+    }
+}
+
+pub(super) fn root_disk(pod: PodId, index: usize) -> Rc<str> {
+    format!("container {} {index}", pod.index()).into()
+}

@@ -1,0 +1,222 @@
+//! The programs that a machine has in addition to the shell's utilities.
+
+use super::container::{NGINX_FILES, NGINX_LOGS};
+use super::{Place, Runtime, to_unix};
+use crate::json::plain;
+use crate::store::Store;
+use serde_json::Value;
+use tsunagu_i18n::localized;
+use tsunagu_model::cluster::World;
+use tsunagu_shell::{Call, Disks, Files, Mount, Result, STDERR, Stop, System, Wait};
+
+/// A place, as the shell sees it.
+pub(crate) struct Host<'a> {
+    pub(super) runtime: &'a mut Runtime,
+    pub(super) store: &'a Store,
+    pub(super) world: &'a World,
+    pub(super) place: Place,
+    mounts: Vec<Mount>,
+    /// The HTTP requests so far.
+    pub(super) requests: u64,
+}
+
+impl System for Host<'_> {
+    fn now(&self) -> u64 {
+        to_unix(self.world.now())
+    }
+
+    fn storage(&mut self) -> (&mut Disks, &[Mount]) {
+        (&mut self.runtime.disks, &self.mounts)
+    }
+
+    fn programs(&self) -> &'static [&'static str] {
+        &[
+            "apk", "apt", "apt-get", "curl", "dnf", "jq", "killall", "nginx", "nslookup", "pkill",
+            "ps", "wget", "yum",
+        ]
+    }
+
+    fn run(&mut self, call: &mut Call<'_>) -> Result {
+        match call.name {
+            "curl" | "wget" => self.fetch(call),
+            "jq" => jq(call),
+            "killall" | "pkill" => self.kill(call),
+            "nginx" => self.nginx(call),
+            "nslookup" => self.nslookup(call),
+            "ps" => self.ps(call),
+            _ => {
+                let name = call.name;
+                let text = localized!(
+                    "[{name} は何もインストールしない。curl などのシミュレート対象のプログラムは最初から使える。]\n",
+                    "[{name} installs nothing. The simulated programs, such as curl, are already there.]\n"
+                );
+                call.write(STDERR, text.get(self.runtime.lang));
+                Ok(())
+            }
+        }
+    }
+}
+
+impl<'a> Host<'a> {
+    pub(crate) fn new(
+        runtime: &'a mut Runtime,
+        store: &'a Store,
+        world: &'a World,
+        place: Place,
+    ) -> Host<'a> {
+        Host {
+            mounts: runtime.mounts(world, place),
+            runtime,
+            store,
+            world,
+            place,
+            requests: 0,
+        }
+    }
+
+    pub(super) fn files(&mut self, call: &Call<'_>) -> Files<'_> {
+        Files::new(self.storage(), call.environment, call.now)
+    }
+
+    fn nginx(&mut self, call: &mut Call<'_>) -> Result {
+        let options = call.options("g:")?;
+        if !self.files(call).is_directory("/usr/lib/nginx") {
+            return Err(tsunagu_shell::Abort::UnknownProgram("nginx".into()).into());
+        }
+        let (configuration, _) = NGINX_FILES[0];
+        if let Err(errno) = self.files(call).stat(configuration) {
+            return Err(Stop::failed(format!(
+                "[emerg] open() \"{configuration}\" failed ({errno})"
+            )));
+        }
+        let cache = "/var/cache/nginx/client_temp";
+        self.files(call)
+            .create_directories(cache)
+            .map_err(|errno| {
+                Stop::failed(format!("[emerg] mkdir() \"{cache}\" failed ({errno})"))
+            })?;
+        for path in NGINX_LOGS.into_iter().chain(["/var/run/nginx.pid"]) {
+            let opened = self.files(call).open(path, false);
+            opened.map_err(|errno| {
+                Stop::failed(format!("[emerg] open() \"{path}\" failed ({errno})"))
+            })?;
+        }
+        if let Some(container) = self.runtime.container_mut(self.place) {
+            container.is_serving = true;
+        }
+        if options
+            .value('g')
+            .is_some_and(|it| it.contains("daemon off"))
+        {
+            Err(Stop::Wait(Wait::Forever))
+        } else {
+            Ok(())
+        }
+    }
+
+    /// Shows only the command of a container.
+    fn ps(&mut self, call: &mut Call<'_>) -> Result {
+        let container = self
+            .runtime
+            .container(self.place)
+            .ok_or_else(|| Stop::unsupported("ps"))?;
+        let user = Some(container.environment.user.uid)
+            .filter(|it| *it != 0)
+            .map_or("root".into(), |it| it.to_string());
+        call.print(format!(
+            "PID   USER     TIME  COMMAND\n    1 {user:9} 0:00 {}",
+            container.command.join(" ")
+        ));
+        let note = localized!(
+            "[コンテナのコマンドだけを表示する。]\n",
+            "[Only the container's own command is listed.]\n"
+        );
+        call.write(STDERR, note.get(self.runtime.lang));
+        Ok(())
+    }
+
+    /// Signals the command of a container. A server exits, and a shell only if it has a `trap`.
+    fn kill(&mut self, call: &mut Call<'_>) -> Result {
+        let unsupported =
+            || Stop::unsupported(format!("{} {}", call.name, call.arguments.join(" ")));
+        let container = self.runtime.container(self.place).ok_or_else(unsupported)?;
+        let id = container.process().ok_or_else(unsupported)?;
+        let program = container
+            .command
+            .first()
+            .and_then(|it| it.rsplit('/').next());
+        if !matches!(call.arguments, [name] if name == "1" || Some(name.as_str()) == program) {
+            return Err(unsupported());
+        }
+        let is_serving = container.is_serving;
+        match self.runtime.process_mut(id).map(|it| &mut it.group) {
+            Some(group) if is_serving || group.abort().is_some() => group.exit(0),
+            Some(group) => group.terminate(),
+            None => {}
+        }
+        if let Place::Container(pod, _) = self.place {
+            self.runtime.mark_dirty(pod);
+        }
+        Ok(())
+    }
+}
+
+/// Supports only paths such as `.items[].metadata.name`, `keys` and `length`, in a pipeline.
+fn jq(call: &mut Call<'_>) -> Result {
+    let options = call.options("cr")?;
+    let unsupported = || Stop::unsupported(format!("jq {}", options.operands.join(" ")));
+    let program = match &options.operands[..] {
+        [] => ".",
+        [program] => program,
+        _ => return Err(unsupported()),
+    };
+    let text = call.input.take_all()?.text()?;
+    let documents = serde_json::Deserializer::from_str(&text).into_iter::<Value>();
+    let documents = documents.collect::<serde_json::Result<Vec<_>>>();
+    let mut values = documents.map_err(|error| call.fail(5, format!("parse error: {error}")))?;
+    for filter in program.split('|').map(str::trim) {
+        let steps = match filter.strip_prefix('.') {
+            _ if filter.contains("..") => return Err(unsupported()),
+            Some(path) => Vec::from_iter(path.split(['.', '[']).filter(|it| !it.is_empty())),
+            None => vec![filter],
+        };
+        for step in steps {
+            let results = values
+                .into_iter()
+                .map(|it| jq_step(it, step, filter.starts_with('.')));
+            values = results
+                .collect::<Option<Vec<_>>>()
+                .ok_or_else(unsupported)?
+                .concat();
+        }
+    }
+    for value in values {
+        call.print(if options.has('r') && value.is_string() {
+            plain(&value)
+        } else if options.has('c') {
+            value.to_string()
+        } else {
+            format!("{value:#}")
+        });
+    }
+    Ok(())
+}
+
+/// Applies a function, or a step of a path: a name, `N]` or `]`.
+fn jq_step(value: Value, step: &str, is_path: bool) -> Option<Vec<Value>> {
+    let is_name = step
+        .chars()
+        .all(|it| it.is_ascii_alphanumeric() || it == '_');
+    Some(match (value, step) {
+        (Value::Array(items), "length") if !is_path => vec![items.len().into()],
+        (Value::Object(fields), "keys") if !is_path => vec![fields.keys().cloned().collect()],
+        _ if !is_path => return None,
+        (Value::Array(items), "]") => items,
+        (Value::Object(fields), "]") => fields.into_values().collect(),
+        (value @ (Value::Object(_) | Value::Null), _) if is_name => vec![value[step].clone()],
+        (value @ (Value::Array(_) | Value::Null), _) => {
+            vec![value[step.strip_suffix(']')?.parse::<usize>().ok()?].clone()]
+        }
+        _ => return None,
+    })
+}

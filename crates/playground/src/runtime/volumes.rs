@@ -1,0 +1,817 @@
+//! The files of PVs, snapshots and the volumes of pods.
+//!
+//! Source: Kubernetes v1.34 `pkg/volume`. Every write reaches its disk at once.
+
+use super::container::{TOKEN, entries, expand, field, resource};
+use super::kubelet::root_disk;
+use super::{Place, Runtime, to_unix};
+use crate::json::{JsonExt, hash};
+use crate::store::validate::{containers, csi_source};
+use crate::store::{Kind, Object, Store};
+use serde_json::Value;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+use tsunagu_model::cluster::{PodId, Quantity, VolumeId, World};
+use tsunagu_model::names::{Name, NodeId};
+use tsunagu_model::time::Millis;
+use tsunagu_printer::yaml::timestamp;
+use tsunagu_shell::{Content, Disk, Environment, Errno, Files, Inode, Mount, normalize};
+
+/// The size of an NFS export, whose PV limits nothing.
+const EXPORT_BYTES: u64 = 10 << 40;
+/// The default size of a tmpfs, which is the memory of a node.
+const MEMORY_BYTES: u64 = 16 << 30;
+/// The start of the path of a disk's device.
+const DEVICES: &str = "/dev/nvme";
+/// The file that stands for a volume with `volumeMode: Block`.
+const BLOCK_DEVICE: &str = "/device";
+/// The link through which the files of a ConfigMap or a Secret are reached.
+const DATA: &str = "..data";
+
+/// Where the files of a volume are.
+#[derive(Clone, PartialEq)]
+pub(crate) enum Source {
+    /// A whole disk.
+    Disk(Rc<str>),
+    /// A path on the disk of an NFS server.
+    Export(Rc<str>, String),
+    /// A path on whichever node mounts it.
+    Host(String),
+}
+
+/// A mounted volume of a pod.
+#[derive(Clone)]
+pub(super) struct Location {
+    /// Its mount, without a target.
+    mount: Mount,
+    /// For files that come from the API, a hash of them.
+    projection: Option<u64>,
+    /// Whether it is an emptyDir on the node's disk.
+    is_ephemeral: bool,
+    /// The `sizeLimit` of such an emptyDir.
+    limit: Option<Quantity>,
+}
+
+impl Source {
+    /// Reads the spec of a PV, or a volume of a pod.
+    pub(crate) fn of(spec: &Value) -> Source {
+        let export =
+            |server: &str, path: &str| Source::Export(format!("{server}:").into(), normalize(path));
+        let Some(csi) = csi_source(spec) else {
+            return match spec.get("nfs") {
+                Some(nfs) => export(nfs.text("/server"), nfs.text("/path")),
+                None => Source::Host(normalize(
+                    spec.get("local").unwrap_or(&spec["hostPath"]).text("/path"),
+                )),
+            };
+        };
+        let (driver, handle) = (csi.text("/driver"), csi.text("/volumeHandle"));
+        let [server, share, below] =
+            ["server", "share", "subDir"].map(|it| csi["volumeAttributes"][it].text(""));
+        if !server.is_empty() {
+            export(server, &format!("{share}/{below}"))
+        } else if driver.starts_with("efs.") && handle.starts_with("fs-") {
+            // The handle is a file system, a path and an access point, of which only one is required.
+            let (server, path) = handle.split_once(':').unwrap_or((handle, ""));
+            export(server, &path.replace(':', "/"))
+        } else {
+            Source::Disk(format!("{driver}^{handle}").into())
+        }
+    }
+}
+
+/// Returns a size in bytes, which saturates.
+pub(crate) fn bytes(size: &Quantity) -> u64 {
+    size.value()
+        .and_then(|it| it.try_into().ok())
+        .unwrap_or(u64::MAX)
+}
+
+fn node_disk(world: &World, node: NodeId) -> Rc<str> {
+    world
+        .node(node)
+        .map_or("", |it| it.spec.name.as_str())
+        .into()
+}
+
+fn pod_directory(pod: &Object) -> String {
+    format!("/var/lib/kubelet/pods/{}", pod.uid())
+}
+
+impl Runtime {
+    pub(crate) fn source(&self, volume: VolumeId) -> Option<&Source> {
+        self.sources.get(&volume)
+    }
+
+    /// Registers a PV, unless it is known. A new disk starts with `contents`, or else formatted.
+    pub(crate) fn add_volume(
+        &mut self,
+        world: &World,
+        id: VolumeId,
+        object: &Object,
+        contents: Option<Inode>,
+    ) {
+        let (Some(volume), Some(driver), None) =
+            (world.volume(id), world.driver_of(id), self.source(id))
+        else {
+            return;
+        };
+        let source = Source::of(&object["spec"]);
+        let now = to_unix(world.now());
+        let size = bytes(&volume.spec.size);
+        Rc::make_mut(&mut self.sources).insert(id, source.clone());
+        let Source::Disk(name) = source else { return };
+        let is_new = contents.is_none() && !self.disks.contains_key(&name);
+        let driver_name = driver.name.as_str();
+        let is_xfs = csi_source(&object["spec"]).is_some_and(|it| it["fsType"] == "xfs");
+        let disk = self.disks.entry(name).or_insert_with(|| {
+            if driver.attach_required || driver.topology_key.is_some() {
+                let device = format!("{DEVICES}{}n1", id.index() + 1);
+                let root = contents.unwrap_or(Inode::directory(0o755, now));
+                return Disk::new(&device, if is_xfs { "xfs" } else { "ext4" }, size, root);
+            }
+            let has_quota = !driver_name.contains("nfs") && !driver_name.starts_with("efs");
+            let device = format!("{driver_name}:/{}", object.key.name);
+            let root = contents.unwrap_or(Inode::directory(0o777, now));
+            Disk::new(
+                &device,
+                "nfs4",
+                if has_quota { size } else { EXPORT_BYTES },
+                root,
+            )
+        });
+        // The lessons know only the names of the records on a volume.
+        let records = String::from_iter(world.contents(id).iter().map(|it| format!("{it}\n")));
+        let files = [
+            (volume.spec.block, BLOCK_DEVICE, Inode::block_device(now)),
+            (
+                !volume.spec.block && driver.attach_required && !is_xfs,
+                "/lost+found",
+                Inode::directory(0o700, now),
+            ),
+            (
+                !records.is_empty(),
+                "/data.txt",
+                Inode::file(&records, 0o644, now),
+            ),
+        ];
+        for (_, path, inode) in files.into_iter().filter(|it| is_new && it.0) {
+            // A tiny disk may have no room for it.
+            let _ = disk.install(path, inode);
+        }
+    }
+
+    pub(crate) fn resize(&mut self, volume: VolumeId, size: &Quantity) {
+        if let Some(Source::Disk(name)) = self.sources.get(&volume)
+            && let Some(disk) = self.disks.get_mut(name)
+        {
+            disk.capacity = disk.capacity.max(bytes(size));
+        }
+    }
+
+    /// Returns the disks that can hold the files of a PV, and the path on them.
+    fn replicas(&self, world: &World, id: VolumeId) -> Vec<(Rc<str>, String)> {
+        match (self.source(id), world.volume(id)) {
+            (Some(Source::Disk(name)), _) => vec![(name.clone(), "/".into())],
+            (Some(Source::Export(server, path)), _) => vec![(server.clone(), path.clone())],
+            (Some(Source::Host(path)), Some(volume)) => {
+                let nodes = world
+                    .nodes()
+                    .filter(|(_, node)| volume.spec.is_accessible_from(&node.labels));
+                nodes
+                    .map(|(node, _)| (node_disk(world, node), path.clone()))
+                    .collect()
+            }
+            _ => Vec::new(),
+        }
+    }
+
+    pub(crate) fn contents(&self, world: &World, id: VolumeId) -> Option<&Inode> {
+        match self.destroyed.get(&id) {
+            Some(contents) => contents.as_ref(),
+            None => self
+                .replicas(world, id)
+                .iter()
+                .find_map(|(disk, path)| self.disks.get(disk)?.get(path)),
+        }
+    }
+
+    pub(crate) fn is_destroyed(&self, volume: VolumeId) -> bool {
+        self.destroyed.contains_key(&volume)
+    }
+
+    /// Deletes the storage behind a PV.
+    pub(crate) fn destroy(&mut self, world: &World, id: VolumeId) {
+        let contents = self.contents(world, id).cloned();
+        let source = self.source(id).cloned();
+        for (disk, path) in self.replicas(world, id) {
+            if matches!(source, Some(Source::Disk(_))) {
+                self.disks.remove(&disk);
+            } else if let Some(disk) = self.disks.get_mut(&disk) {
+                disk.remove(&path);
+            }
+        }
+        let is_same = |other: &VolumeId, it: &Source| {
+            *other == id || (matches!(it, Source::Disk(_)) && Some(it) == source.as_ref())
+        };
+        self.destroyed.extend(
+            self.sources
+                .iter()
+                .filter(|(other, it)| is_same(other, it))
+                .map(|(other, _)| (*other, contents.clone())),
+        );
+    }
+
+    pub(crate) fn take_snapshot(&mut self, volume: VolumeId, handle: &str) {
+        if let Some(Source::Disk(name)) = self.source(volume) {
+            self.disks.extend(
+                self.disks
+                    .get(name)
+                    .cloned()
+                    .map(|disk| (format!("snapshot {handle}").into(), disk)),
+            );
+        }
+    }
+
+    pub(crate) fn snapshot(&self, handle: &str) -> Option<&Disk> {
+        self.disks.get(&*format!("snapshot {handle}"))
+    }
+
+    pub(crate) fn delete_snapshot(&mut self, handle: &str) {
+        self.disks.remove(&*format!("snapshot {handle}"));
+    }
+
+    /// Mounts the volumes that a pod's containers use, or refreshes those that come from the API.
+    /// Returns the message of the `FailedMount` event if it fails.
+    pub(super) fn mount_volumes(
+        &mut self,
+        store: &Store,
+        world: &World,
+        id: PodId,
+    ) -> Result<(), String> {
+        let (Some(sandbox), Some(node)) = (
+            self.sandboxes.get(&id).cloned(),
+            world.pod(id).and_then(|it| it.node_id()),
+        ) else {
+            return Ok(());
+        };
+        let (pod, mut locations) = (&sandbox.pod, BTreeMap::new());
+        let uses = |list: &str, name: &str| {
+            containers(&pod["spec"])
+                .flat_map(|it| it[list].items(""))
+                .any(|it| it["name"] == name)
+        };
+        for volume in pod.items("/spec/volumes") {
+            let name = volume.text("/name");
+            let location = match sandbox.volumes.as_ref().and_then(|it| it.get(name)) {
+                _ if !uses("volumeMounts", name) && !uses("volumeDevices", name) => continue,
+                Some(location) if location.projection.is_none() => Ok(location.clone()),
+                old => Mounter {
+                    runtime: self,
+                    store,
+                    world,
+                    pod,
+                    node,
+                }
+                .mount(volume, old, uses("volumeDevices", name)),
+            };
+            locations.insert(
+                name.to_owned(),
+                location.map_err(|reason| {
+                    format!("MountVolume.SetUp failed for volume \"{name}\" : {reason}")
+                })?,
+            );
+        }
+        drop(sandbox);
+        if let Some(sandbox) = self.sandboxes.get_mut(&id) {
+            Rc::make_mut(sandbox).volumes = Some(locations);
+        }
+        Ok(())
+    }
+
+    /// Unmounts the volumes of a pod from its node. What was only in memory is lost.
+    pub(super) fn unmount_volumes(&mut self, world: &World, id: PodId) {
+        let (Some(sandbox), Some(node)) = (
+            self.sandboxes.get(&id),
+            world.pod(id).and_then(|it| it.node_id()),
+        ) else {
+            return;
+        };
+        let directory = pod_directory(&sandbox.pod);
+        self.nodes
+            .entry(node)
+            .or_default()
+            .retain(|mount| !mount.target.starts_with(&directory));
+        self.disks.retain(|name, _| !name.starts_with(&directory));
+        self.update_devices(world, node);
+    }
+
+    /// Gives `/dev` on a node an entry for each disk that is mounted there, and for no other.
+    fn update_devices(&mut self, world: &World, node: NodeId) {
+        let mounts = self.nodes.get(&node).into_iter().flatten();
+        let mounted =
+            Vec::from_iter(mounts.filter_map(|it| Some(self.disks.get(&it.disk)?.device.clone())));
+        let Some(disk) = self.disks.get_mut(&node_disk(world, node)) else {
+            return;
+        };
+        let entries = disk.get("/dev").into_iter().flat_map(Inode::entries);
+        let old = Vec::from_iter(entries.map(|(name, _)| format!("/dev/{name}")));
+        for path in old.iter().filter(|it| it.starts_with(DEVICES)) {
+            disk.remove(path);
+        }
+        for path in mounted.iter().filter(|it| it.starts_with(DEVICES)) {
+            // The node's disk may be full.
+            let _ = disk.install(path, Inode::block_device(to_unix(world.now())));
+        }
+    }
+
+    /// Deletes what is left of a pod on its node, including its emptyDirs.
+    pub(super) fn remove_volumes(&mut self, world: &World, id: PodId) {
+        self.unmount_volumes(world, id);
+        if let (Some(sandbox), Some(node)) = (
+            self.sandboxes.get(&id),
+            world.pod(id).and_then(|it| it.node_id()),
+        ) && let Some(disk) = self.disks.get_mut(&node_disk(world, node))
+        {
+            disk.remove(&pod_directory(&sandbox.pod));
+        }
+    }
+
+    /// Returns the message of the eviction, if a pod uses more of its node's disk than it may.
+    pub(super) fn exceeded_limit(&self, id: PodId) -> Option<String> {
+        let sandbox = self.sandboxes.get(&id)?;
+        let used = |disk: &str, path: &str| self.disks.get(disk).map_or(0, |it| it.used(path));
+        let mut total = 0;
+        for (name, location) in sandbox
+            .volumes
+            .iter()
+            .flatten()
+            .filter(|it| it.1.is_ephemeral)
+        {
+            let size = used(&location.mount.disk, &location.mount.source);
+            total += size;
+            if let Some(limit) = location.limit.as_ref().filter(|it| size > bytes(it)) {
+                return Some(format!(
+                    "Usage of EmptyDir volume \"{name}\" exceeds the limit \"{limit}\". "
+                ));
+            }
+        }
+        let limits = sandbox
+            .pod
+            .items("/spec/containers")
+            .iter()
+            .map(|it| it.text("/resources/limits/ephemeral-storage"));
+        let limit = limits
+            .flat_map(Quantity::parse)
+            .map(|it| bytes(&it))
+            .reduce(u64::saturating_add)?;
+        total += (0..sandbox.containers.len())
+            .map(|index| used(&root_disk(id, index), "/"))
+            .sum::<u64>();
+        (total > limit).then(|| {
+            let limit = Quantity::from_bytes(limit);
+            format!(
+                "Pod ephemeral local storage usage exceeds the total limit of containers {limit}. "
+            )
+        })
+    }
+
+    /// Returns the mount table of a container.
+    pub(super) fn container_mounts(
+        &mut self,
+        id: PodId,
+        spec: &Value,
+        root: Mount,
+        environment: &Environment,
+    ) -> Result<Vec<Mount>, String> {
+        let locations = self
+            .sandboxes
+            .get(&id)
+            .and_then(|it| it.volumes.clone())
+            .unwrap_or_default();
+        let target =
+            |it: &Value| normalize(it.get("devicePath").unwrap_or(&it["mountPath"]).text(""));
+        let mut requests = Vec::from_iter(
+            spec.items("/volumeMounts")
+                .iter()
+                .chain(spec.items("/volumeDevices")),
+        );
+        requests.sort_by_cached_key(|it| target(it));
+        let mut mounts = vec![root.clone()];
+        for request in requests {
+            let Some(Location {
+                mount, projection, ..
+            }) = locations.get(request.text("/name"))
+            else {
+                continue;
+            };
+            let mut mount = Mount {
+                target: target(request),
+                is_read_only: mount.is_read_only || request["readOnly"] == true,
+                ..mount.clone()
+            };
+            let failed = |errno| {
+                format!(
+                    "error mounting volume {} at {:?}: {errno}",
+                    request["name"],
+                    target(request)
+                )
+            };
+            let sub_path = normalize(&format!(
+                "{}{}",
+                request.text("/subPath"),
+                expand(request.text("/subPathExpr"), environment)
+            ));
+            if sub_path != "/"
+                && let Some(disk) = self.disks.get(&mount.disk)
+            {
+                let parent = disk.get(&mount.source).cloned();
+                let parent = parent.ok_or_else(|| failed(Errno::NotFound))?;
+                if projection.is_some() {
+                    // The container keeps this version of the files.
+                    mount.disk = format!("{} {}", mount.disk, root.disk).into();
+                    let mut entries = parent.entries();
+                    let version =
+                        entries.find(|(name, it)| name.starts_with("..") && it.is_directory());
+                    mount.source += version.map_or("", |it| it.0);
+                    self.disks.insert(mount.disk.clone(), disk.clone());
+                }
+                mount.source = normalize(&(mount.source + &sub_path));
+                if let Some(disk) = self.disks.get_mut(&mount.disk)
+                    && disk.get(&mount.source).is_none()
+                {
+                    let empty = Inode {
+                        gid: parent.gid,
+                        ..Inode::directory(parent.mode, parent.modified)
+                    };
+                    disk.install(&mount.source, empty).map_err(failed)?;
+                }
+            }
+            mount.attach(&mut self.disks, &mut mounts).map_err(failed)?;
+        }
+        Ok(mounts)
+    }
+}
+
+/// Mounts the volumes of one pod.
+struct Mounter<'a> {
+    runtime: &'a mut Runtime,
+    store: &'a Store,
+    world: &'a World,
+    pod: &'a Object,
+    node: NodeId,
+}
+
+impl Mounter<'_> {
+    fn now(&self) -> u64 {
+        to_unix(self.world.now())
+    }
+
+    fn mount(
+        &mut self,
+        volume: &Value,
+        old: Option<&Location>,
+        is_device: bool,
+    ) -> Result<Location, String> {
+        let (kind, source) = volume
+            .fields("")
+            .find(|(field, _)| *field != "name")
+            .ok_or("no volume plugin matched")?;
+        let plugin = match kind.as_str() {
+            "emptyDir" => "empty-dir".into(),
+            kind => kind.to_lowercase(),
+        };
+        let mut directory = format!(
+            "{}/volumes/kubernetes.io~{plugin}/{}",
+            pod_directory(self.pod),
+            volume.text("/name")
+        );
+        let mut location = Location {
+            mount: Mount::root(directory.as_str().into()),
+            projection: None,
+            is_ephemeral: false,
+            limit: None,
+        };
+        let size = Quantity::parse(source.text("/sizeLimit")).ok();
+        let now = self.now();
+        let takes_group = match kind.as_str() {
+            "emptyDir" if source["medium"] == "Memory" => {
+                let disk = Disk::new(
+                    "tmpfs",
+                    "tmpfs",
+                    size.as_ref().map_or(MEMORY_BYTES, bytes),
+                    Inode::directory(0o1777, now),
+                );
+                self.runtime.disks.insert(location.mount.disk.clone(), disk);
+                true
+            }
+            "emptyDir" => {
+                location.mount = self.host_path(&directory, "DirectoryOrCreate", 0o777)?;
+                (location.is_ephemeral, location.limit) = (true, size);
+                true
+            }
+            "hostPath" | "nfs" => {
+                location.mount = self.open(volume, 0o755)?;
+                false
+            }
+            "persistentVolumeClaim" | "ephemeral" => {
+                let claim = source["claimName"].as_str().map_or_else(
+                    || format!("{}-{}", self.pod.key.name, volume.text("/name")),
+                    Into::into,
+                );
+                let (name, mount, takes_group) = self.open_claim(&claim, is_device)?;
+                directory = format!(
+                    "{}/volumes/kubernetes.io~csi/{name}/mount",
+                    pod_directory(self.pod)
+                );
+                location.mount = Mount {
+                    is_read_only: mount.is_read_only || source["readOnly"] == true,
+                    ..mount
+                };
+                takes_group && !location.mount.is_read_only
+            }
+            _ => {
+                let files = self.projected_files(kind, source, source.count("/defaultMode"))?;
+                let digest = hash(&format!("{files:?}"));
+                if let Some(old) = old.filter(|it| it.projection == Some(digest)) {
+                    return Ok(old.clone());
+                }
+                let mut disk = projection(files, self.world.now())?;
+                if kind == "configMap" {
+                    (disk.device, disk.format) = ("/dev/sda1".into(), "ext4");
+                    disk.capacity = 100 << 30;
+                    disk.set_attributes("/", false, |root| root.mode = 0o777);
+                }
+                self.runtime.disks.insert(location.mount.disk.clone(), disk);
+                location.projection = Some(digest);
+                location.mount.is_read_only = true;
+                true
+            }
+        };
+        if takes_group {
+            self.apply_fs_group(&location.mount);
+        }
+        let disks = &mut self.runtime.disks;
+        let mounts = self.runtime.nodes.entry(self.node).or_default();
+        if location.mount.disk != node_disk(self.world, self.node)
+            && mounts.iter().all(|it| it.target != directory)
+        {
+            Mount {
+                target: directory,
+                ..location.mount.clone()
+            }
+            .attach(disks, mounts)
+            .map_err(|it| it.to_string())?;
+            self.runtime.update_devices(self.world, self.node);
+        }
+        Ok(location)
+    }
+
+    /// Returns the name of a PVC's PV, its mount, and whether `fsGroup` applies to it.
+    fn open_claim(&mut self, claim: &str, is_device: bool) -> Result<(Name, Mount, bool), String> {
+        let id = self.world.claim_named(
+            &Name::new_unchecked(&self.pod.key.namespace),
+            &Name::new_unchecked(claim),
+        );
+        let volume = id.and_then(|id| self.world.volume(self.world.claim(id)?.volume?));
+        let object =
+            volume.and_then(|it| self.store.get(&Kind::VOLUME.key("", it.spec.name.as_str())));
+        let (Some(volume), Some(object)) = (volume, object) else {
+            return Err(format!(
+                "error processing PVC {}/{claim}: PVC is not bound",
+                self.pod.key.namespace
+            ));
+        };
+        if volume.spec.block != is_device {
+            let (mode, list) = if is_device {
+                ("Filesystem", "volumeDevices")
+            } else {
+                ("Block", "volumeMounts")
+            };
+            return Err(format!(
+                "volume has volumeMode {mode}, but is specified in {list}"
+            ));
+        }
+        // The provisioners of host paths let everybody write.
+        let is_provisioned = object
+            .at("/metadata/annotations/pv.kubernetes.io~1provisioned-by")
+            .is_string();
+        let mut mount = self.open(&object["spec"], if is_provisioned { 0o777 } else { 0o755 })?;
+        let is_csi = csi_source(&object["spec"]).is_some();
+        let is_disk = is_csi
+            && self
+                .runtime
+                .disks
+                .get(&mount.disk)
+                .is_some_and(|it| it.format != "nfs4");
+        if is_device && is_csi {
+            mount.source = BLOCK_DEVICE.into();
+        }
+        Ok((
+            volume.spec.name.clone(),
+            mount,
+            is_disk || object.at("/spec/local").is_object(),
+        ))
+    }
+
+    /// Opens the source in the spec of a PV or in a volume. A new host path gets `mode`.
+    fn open(&mut self, spec: &Value, mode: u32) -> Result<Mount, String> {
+        let options = spec.items("/mountOptions").iter().map(|it| it.text(""));
+        let is_read_only = options.clone().any(|it| it == "ro")
+            || spec.at("/nfs/readOnly") == true
+            || csi_source(spec).is_some_and(|it| it["readOnly"] == true);
+        let options = Vec::from_iter(options.filter(|it| !["ro", "rw"].contains(it))).join(",");
+        let mut mount = match Source::of(spec) {
+            Source::Host(path) if spec["local"].is_object() => self
+                .host_path(&path, "Directory", mode)
+                .map_err(|_| format!("path \"{path}\" does not exist"))?,
+            Source::Host(path) => self.host_path(&path, spec.text("/hostPath/type"), mode)?,
+            Source::Disk(name) => Mount::root(name),
+            // Every path of every server is exported.
+            Source::Export(server, source) => {
+                let empty = Inode::directory(0o777, self.now());
+                let disk = self.runtime.disks.entry(server.clone());
+                let disk =
+                    disk.or_insert_with(|| Disk::new(&server, "nfs4", EXPORT_BYTES, empty.clone()));
+                if disk.get(&source).is_none() {
+                    disk.install(&source, empty).map_err(|it| it.to_string())?;
+                }
+                Mount {
+                    source,
+                    ..Mount::root(server)
+                }
+            }
+        };
+        mount.is_read_only = is_read_only;
+        if !options.is_empty() {
+            mount.options = options.into();
+        }
+        Ok(mount)
+    }
+
+    fn host_path(&mut self, path: &str, kind: &str, mode: u32) -> Result<Mount, String> {
+        let resolve = |files: &mut Files<'_>| files.resolve(path, true);
+        let resolved = self.runtime.with_files(
+            self.world,
+            Place::Node(self.node),
+            &Environment::default(),
+            resolve,
+        );
+        let path = resolved.as_deref().unwrap_or(path);
+        let mount = Mount {
+            source: path.into(),
+            ..Mount::root(node_disk(self.world, self.node))
+        };
+        let now = self.now();
+        let disk = self
+            .runtime
+            .disks
+            .get_mut(&mount.disk)
+            .ok_or("the node has no disk")?;
+        let wants_directory = kind.is_empty() || kind.starts_with("Directory");
+        match disk.get(path).map(Inode::is_directory) {
+            Some(is_directory) if kind.is_empty() || is_directory == wants_directory => {}
+            None if kind.is_empty() || kind.ends_with("OrCreate") => {
+                let inode = if wants_directory {
+                    Inode::directory(mode, now)
+                } else {
+                    Inode::file("", 0o644, now)
+                };
+                disk.install(path, inode)
+                    .map_err(|errno| format!("mkdir {path}: {errno}"))?;
+            }
+            _ => {
+                return Err(format!(
+                    "hostPath type check failed: {path} is not a {}",
+                    if wants_directory { "directory" } else { "file" }
+                ));
+            }
+        }
+        Ok(mount)
+    }
+
+    /// Returns the contents and the mode of each file of a ConfigMap, Secret, downward API or
+    /// projected volume.
+    fn projected_files(
+        &self,
+        kind: &str,
+        source: &Value,
+        mode: u64,
+    ) -> Result<BTreeMap<String, (Vec<u8>, u64)>, String> {
+        let (mut files, items) = (BTreeMap::new(), source.items("/items"));
+        let mut add = |item: &Value, bytes| {
+            files.insert(
+                normalize(item.text("/path")),
+                (bytes, item["mode"].as_u64().unwrap_or(mode)),
+            )
+        };
+        match kind {
+            "projected" => {
+                for (kind, source) in source.items("/sources").iter().flat_map(|it| it.fields("")) {
+                    files.extend(self.projected_files(kind, source, mode)?);
+                }
+            }
+            "downwardAPI" => {
+                for item in items {
+                    let text = match item.get("resourceFieldRef") {
+                        Some(reference) => resource(self.pod, "", reference),
+                        None => field(self.pod, item.text("/fieldRef/fieldPath")),
+                    };
+                    add(item, text.into());
+                }
+            }
+            "configMap" | "secret" => {
+                let entries = entries(
+                    self.store,
+                    self.pod,
+                    if kind == "secret" {
+                        Kind::SECRET
+                    } else {
+                        Kind::CONFIG_MAP
+                    },
+                    source,
+                )?;
+                for item in items {
+                    match entries.get(item.text("/key")) {
+                        Some(bytes) => drop(add(item, bytes.clone())),
+                        None if source["optional"] == true => {}
+                        None => {
+                            return Err(format!(
+                                "references non-existent {} key: {}",
+                                if kind == "secret" { kind } else { "config" },
+                                item.text("/key")
+                            ));
+                        }
+                    }
+                }
+                files.extend(
+                    entries
+                        .into_iter()
+                        .filter(|_| items.is_empty())
+                        .map(|(key, bytes)| (normalize(&key), (bytes, mode))),
+                );
+            }
+            _ => drop(add(source, TOKEN.into())),
+        }
+        Ok(files)
+    }
+
+    /// Gives the files to the pod's `fsGroup`.
+    fn apply_fs_group(&mut self, mount: &Mount) {
+        let context = self.pod.at("/spec/securityContext");
+        let (Some(gid), Some(disk)) = (
+            context["fsGroup"].as_u64(),
+            self.runtime.disks.get_mut(&mount.disk),
+        ) else {
+            return;
+        };
+        if context["fsGroupChangePolicy"] == "OnRootMismatch"
+            && disk
+                .get(&mount.source)
+                .is_some_and(|it| u64::from(it.gid) == gid && it.mode & 0o2770 == 0o2770)
+        {
+            return;
+        }
+        disk.set_attributes(&mount.source, true, |inode| {
+            inode.gid = gid as u32;
+            inode.mode |= if mount.is_read_only { 0o440 } else { 0o660 }
+                | if inode.is_directory() { 0o2110 } else { 0 };
+        });
+    }
+}
+
+/// Returns a tmpfs with the files in a directory that is named after the time. [`DATA`] links to
+/// that, and each top-level name links into [`DATA`].
+fn projection(files: BTreeMap<String, (Vec<u8>, u64)>, time: Millis) -> Result<Disk, String> {
+    let now = to_unix(time);
+    let link = |target: String| Inode::new(Content::Symlink(target.into()), 0o777, now);
+    let version = format!(
+        "..{}",
+        timestamp(time)
+            .replace(['-', 'T', ':'], "_")
+            .replace('Z', ".0")
+    );
+    let mut inodes = vec![
+        (format!("/{version}"), Inode::directory(0o755, now)),
+        (format!("/{DATA}"), link(version.clone())),
+    ];
+    for (path, (bytes, mode)) in files {
+        let name = path.split('/').nth(1).unwrap_or_default();
+        inodes.push((format!("/{name}"), link(format!("{DATA}/{name}"))));
+        inodes.push((
+            format!("/{version}{path}"),
+            Inode::file(bytes, mode as u32 & 0o777, now),
+        ));
+    }
+    let mut disk = Disk::new(
+        "tmpfs",
+        "tmpfs",
+        MEMORY_BYTES,
+        Inode::directory(0o1777, now),
+    );
+    for (path, inode) in inodes {
+        disk.install(&path, inode)
+            .map_err(|errno| format!("{path}: {errno}"))?;
+    }
+    Ok(disk)
+}

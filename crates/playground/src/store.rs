@@ -1,0 +1,473 @@
+//! The objects of the API server, as JSON. This module never looks at the simulated world.
+//!
+//! Source: Kubernetes v1.34 `apiserver/pkg/registry/generic/registry/store.go`.
+
+mod garbage;
+mod kind;
+pub(crate) mod patch;
+#[cfg(test)]
+mod tests;
+pub(crate) mod validate;
+
+pub(crate) use kind::{Key, Kind, Verb};
+
+use crate::json::{JsonExt, hash, non_empty};
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use std::ops::Deref;
+use std::rc::Rc;
+use tsunagu_model::cluster::{Label, Operator, Requirement};
+use tsunagu_model::time::Millis;
+use tsunagu_printer::yaml::{parse_timestamp, timestamp};
+
+pub(crate) const OWNERS: &str = "/metadata/ownerReferences";
+pub(crate) const REVISION: &str = "/metadata/annotations/deployment.kubernetes.io~1revision";
+
+/// The fields that only the server sets.
+const SYSTEM_FIELDS: [&str; 7] = [
+    "/status",
+    "/metadata/creationTimestamp",
+    "/metadata/deletionGracePeriodSeconds",
+    "/metadata/deletionTimestamp",
+    "/metadata/generation",
+    "/metadata/resourceVersion",
+    "/metadata/uid",
+];
+
+/// All objects. Clones share those that have not changed.
+#[derive(Clone, Default)]
+pub(crate) struct Store {
+    objects: BTreeMap<Kind, Rc<BTreeMap<Key, Object>>>,
+    /// The last `resourceVersion`.
+    pub(crate) version: u64,
+    /// The time for new timestamps.
+    pub(crate) now: Millis,
+    /// What has changed since [`Store::take_changes`].
+    changes: Vec<Change>,
+    may_have_garbage: bool,
+}
+
+/// One version of an object. It dereferences to its manifest.
+#[derive(Clone)]
+pub(crate) struct Object {
+    pub(crate) key: Key,
+    pub(crate) manifest: Rc<Value>,
+}
+
+/// What a watch reports.
+#[derive(Clone)]
+pub(crate) struct Change {
+    pub(crate) at: Millis,
+    /// `None` if the object is new.
+    pub(crate) old: Option<Object>,
+    /// The new version, or the last one if `is_removed`.
+    pub(crate) object: Object,
+    pub(crate) is_removed: bool,
+}
+
+/// What happens to the dependents of a deleted object.
+#[derive(Clone, Copy, Default, PartialEq)]
+pub(crate) enum Propagation {
+    #[default]
+    Background,
+    Foreground,
+    Orphan,
+}
+
+#[derive(Clone, Copy, Default)]
+pub(crate) struct DeleteOptions {
+    pub(crate) propagation: Propagation,
+    /// The grace period of a pod, in seconds. With 0, nobody waits for its kubelet.
+    pub(crate) grace: Option<u64>,
+}
+
+impl Deref for Object {
+    type Target = Value;
+
+    fn deref(&self) -> &Value {
+        &self.manifest
+    }
+}
+
+impl Object {
+    pub(crate) fn new(key: Key, manifest: Value) -> Object {
+        Object {
+            key,
+            manifest: Rc::new(manifest),
+        }
+    }
+
+    pub(crate) fn uid(&self) -> &str {
+        self.text("/metadata/uid")
+    }
+
+    /// Returns the `resourceVersion`, which orders all changes.
+    pub(crate) fn version(&self) -> u64 {
+        self.text("/metadata/resourceVersion").parse().unwrap_or(0)
+    }
+
+    pub(crate) fn is_terminating(&self) -> bool {
+        !self.at("/metadata/deletionTimestamp").is_null()
+    }
+
+    /// Returns whether a pod has run to its end.
+    pub(crate) fn is_finished(&self) -> bool {
+        matches!(self.text("/status/phase"), "Succeeded" | "Failed")
+    }
+
+    /// Returns the spec of its pod or pod template, or null.
+    pub(crate) fn pod_spec(&self) -> &Value {
+        let pointer = self.key.kind.info().pod_spec.as_ref();
+        pointer.map_or(&Value::Null, |it| self.at(it))
+    }
+
+    /// Returns the number of a ReplicaSet or a ControllerRevision in the rollout history.
+    pub(crate) fn revision(&self) -> u64 {
+        self.text(REVISION)
+            .parse()
+            .unwrap_or(self.count("/revision"))
+    }
+
+    pub(crate) fn has_finalizer(&self, name: &str) -> bool {
+        self.items("/metadata/finalizers")
+            .iter()
+            .any(|it| it == name)
+    }
+
+    pub(crate) fn is_owned_by(&self, owner: &Object) -> bool {
+        self.items(OWNERS).iter().any(|it| it["uid"] == owner.uid())
+    }
+
+    /// Returns the `ownerReferences` of an object that this one controls.
+    pub(crate) fn as_owner(&self) -> Value {
+        json!([{
+            "apiVersion": self.key.kind.info().api_version,
+            "blockOwnerDeletion": true,
+            "controller": true,
+            "kind": self.key.kind.name(),
+            "name": &*self.key.name,
+            "uid": self.uid(),
+        }])
+    }
+
+    /// Returns the time at a pointer, or zero.
+    pub(crate) fn time(&self, pointer: &str) -> Millis {
+        parse_timestamp(self.text(pointer)).unwrap_or_default()
+    }
+
+    /// Returns the condition of this type, or null.
+    pub(crate) fn condition(&self, name: &str) -> &Value {
+        let mut conditions = self.items("/status/conditions").iter();
+        conditions
+            .find(|it| it.text("/type").eq_ignore_ascii_case(name))
+            .unwrap_or(&Value::Null)
+    }
+
+    pub(crate) fn is(&self, condition: &str) -> bool {
+        self.condition(condition)["status"] == "True"
+    }
+}
+
+/// Returns the labels of a manifest or a template.
+pub(crate) fn labels(manifest: &Value) -> Vec<Label> {
+    manifest
+        .fields("/metadata/labels")
+        .map(|(key, value)| Label::new(key, value.text("")))
+        .collect()
+}
+
+/// Returns whether a `LabelSelector` selects a manifest.
+pub(crate) fn selects(selector: &Value, manifest: &Value) -> bool {
+    let holds = |test: &Value| {
+        let operator = Operator::ALL
+            .into_iter()
+            .find(|it| test["operator"] == it.as_str());
+        let values = test
+            .items("/values")
+            .iter()
+            .map(|it| it.text("").into())
+            .collect();
+        operator.is_some_and(|operator| {
+            Requirement {
+                key: test.text("/key").into(),
+                operator,
+                values,
+            }
+            .matches(&labels(manifest))
+        })
+    };
+    selector
+        .fields("/matchLabels")
+        .all(|(key, value)| manifest["metadata"]["labels"][key] == *value)
+        && selector.items("/matchExpressions").iter().all(holds)
+}
+
+/// These methods do not validate. A request must pass [`validate`] first.
+impl Store {
+    pub(crate) fn get(&self, key: &Key) -> Option<&Object> {
+        self.objects.get(&key.kind)?.get(key)
+    }
+
+    /// Returns the objects of a kind, sorted by namespace and name.
+    pub(crate) fn list(&self, kind: Kind) -> impl Iterator<Item = &Object> + Clone {
+        self.objects
+            .get(&kind)
+            .into_iter()
+            .flat_map(|objects| objects.values())
+    }
+
+    /// Returns the objects of a kind that an object owns.
+    pub(crate) fn dependents(&self, kind: Kind, owner: &Object) -> Vec<Object> {
+        self.list(kind)
+            .filter(|it| it.is_owned_by(owner))
+            .cloned()
+            .collect()
+    }
+
+    /// Adds an object with a new UID, in place of any other with its name.
+    pub(crate) fn create(&mut self, key: &Key, mut manifest: Value) -> Object {
+        let bits = fastrand::Rng::with_seed(self.version).u128(..);
+        let uid = format!("{bits:032x}");
+        let uid = format!(
+            "{}-{}-4{}-a{}-{}",
+            &uid[..8],
+            &uid[8..12],
+            &uid[13..16],
+            &uid[17..20],
+            &uid[20..]
+        );
+        validate::normalize(key, &mut manifest);
+        if key.kind == Kind::JOB {
+            for labels in [
+                "/spec/selector/matchLabels",
+                "/spec/template/metadata/labels",
+            ] {
+                manifest.set(
+                    &format!("{labels}/batch.kubernetes.io~1controller-uid"),
+                    &*uid,
+                );
+            }
+        }
+        manifest.set("/metadata/uid", uid);
+        manifest.set("/metadata/creationTimestamp", timestamp(self.now));
+        manifest.set(
+            "/metadata/generation",
+            key.kind.info().has_generation.then_some(1),
+        );
+        self.commit(key, manifest)
+    }
+
+    /// Replaces an object, and returns whether that changed it.
+    pub(crate) fn update(&mut self, key: &Key, mut manifest: Value) -> bool {
+        let Some(old) = self.get(key).filter(|old| ***old != manifest) else {
+            return false;
+        };
+        if key.kind.info().has_generation && old["spec"] != manifest["spec"] {
+            manifest.set(
+                "/metadata/generation",
+                old.count("/metadata/generation") + 1,
+            );
+        }
+        self.commit(key, manifest);
+        true
+    }
+
+    /// Replaces fields of an object, if it exists, as a controller does. The generation stays.
+    pub(crate) fn set<'p>(
+        &mut self,
+        key: &Key,
+        fields: impl IntoIterator<Item = (&'p str, Value)>,
+    ) {
+        let Some(old) = self.get(key) else { return };
+        let mut changed = fields
+            .into_iter()
+            .filter(|(pointer, value)| old.at(pointer) != value)
+            .peekable();
+        if changed.peek().is_some() {
+            let mut manifest = Value::clone(old);
+            changed.for_each(|(pointer, value)| manifest.set(pointer, value));
+            self.commit(key, manifest);
+        }
+    }
+
+    /// Adds or removes a finalizer.
+    pub(crate) fn set_finalizer(&mut self, key: &Key, name: &str, is_present: bool) {
+        if let Some(object) = self
+            .get(key)
+            .filter(|it| it.has_finalizer(name) != is_present)
+        {
+            let others = object
+                .items("/metadata/finalizers")
+                .iter()
+                .filter(|it| *it != name)
+                .cloned();
+            self.set(
+                key,
+                [(
+                    "/metadata/finalizers",
+                    non_empty(others.chain(is_present.then(|| name.into()))),
+                )],
+            );
+        }
+    }
+
+    /// Marks an object for deletion. It is removed once it has no finalizers and no grace period.
+    pub(crate) fn delete(&mut self, key: &Key, options: DeleteOptions) {
+        match options.propagation {
+            Propagation::Background => {}
+            Propagation::Foreground => self.set_finalizer(key, garbage::FOREGROUND, true),
+            Propagation::Orphan => self.set_finalizer(key, garbage::ORPHAN, true),
+        }
+        let Some(object) = self.get(key) else { return };
+        let is_running = key.kind == Kind::POD
+            && object.at("/spec/nodeName").is_string()
+            && !object.is_finished();
+        let grace = options
+            .grace
+            .unwrap_or(object.count("/spec/terminationGracePeriodSeconds"));
+        let grace = if is_running {
+            grace.min(u32::MAX.into())
+        } else {
+            0
+        };
+        if !object.is_terminating() || grace < object.count("/metadata/deletionGracePeriodSeconds")
+        {
+            let deadline = timestamp(self.now + Millis::secs(grace));
+            self.set(
+                key,
+                [
+                    ("/metadata/deletionGracePeriodSeconds", grace.into()),
+                    ("/metadata/deletionTimestamp", deadline.into()),
+                ],
+            );
+        }
+    }
+
+    /// Drops objects without telling anybody, as etcd does when their time to live ends.
+    pub(crate) fn expire(&mut self, kind: Kind, is_expired: impl Fn(&Object) -> bool) {
+        if self.list(kind).any(&is_expired) {
+            Rc::make_mut(self.objects.entry(kind).or_default()).retain(|_, it| !is_expired(it));
+        }
+    }
+
+    fn commit(&mut self, key: &Key, mut manifest: Value) -> Object {
+        self.version += 1;
+        manifest.set("/metadata/resourceVersion", self.version.to_string());
+        let object = Object::new(key.clone(), manifest);
+        let is_removed = object.is_terminating()
+            && object.count("/metadata/deletionGracePeriodSeconds") == 0
+            && object.items("/metadata/finalizers").is_empty()
+            && object.items("/spec/finalizers").is_empty();
+        let objects = Rc::make_mut(self.objects.entry(key.kind).or_default());
+        let old = if is_removed {
+            objects.remove(key)
+        } else {
+            objects.insert(key.clone(), object.clone())
+        };
+        self.may_have_garbage |= object.is_terminating()
+            || object.at(OWNERS) != old.as_ref().map_or(&Value::Null, |it| it.at(OWNERS));
+        self.changes.push(Change {
+            at: self.now,
+            old,
+            object: object.clone(),
+            is_removed,
+        });
+        object
+    }
+
+    /// Returns whether [`Store::take_changes`] would return any.
+    pub(crate) fn has_changes(&self) -> bool {
+        !self.changes.is_empty()
+    }
+
+    /// Returns the changes since the last call, oldest first.
+    pub(crate) fn take_changes(&mut self) -> Vec<Change> {
+        std::mem::take(&mut self.changes)
+    }
+}
+
+/// An Event, without the object that it is about.
+pub(crate) struct Notice<'a> {
+    pub(crate) is_warning: bool,
+    pub(crate) reason: &'a str,
+    /// The component that reports it.
+    pub(crate) source: &'a str,
+    pub(crate) message: String,
+}
+
+impl<'a> Notice<'a> {
+    pub(crate) fn normal(
+        source: &'a str,
+        reason: &'a str,
+        message: impl Into<String>,
+    ) -> Notice<'a> {
+        Notice {
+            is_warning: false,
+            reason,
+            source,
+            message: message.into(),
+        }
+    }
+
+    pub(crate) fn warning(
+        source: &'a str,
+        reason: &'a str,
+        message: impl Into<String>,
+    ) -> Notice<'a> {
+        Notice {
+            is_warning: true,
+            ..Notice::normal(source, reason, message)
+        }
+    }
+}
+
+impl Store {
+    /// Records an event about an object, or counts it again if it is a repetition.
+    pub(crate) fn record(&mut self, about: &Key, notice: Notice<'_>) {
+        let Some(uid) = self.get(about).map(|it| it.uid().to_owned()) else {
+            return;
+        };
+        let name = format!(
+            "{}.{:016x}",
+            about.name,
+            hash(&[&uid, notice.reason, &notice.message].concat())
+        );
+        let key = Kind::EVENT.key(
+            if about.kind.is_namespaced() {
+                &about.namespace
+            } else {
+                "default"
+            },
+            &name,
+        );
+        let now = timestamp(self.now);
+        if let Some(count) = self.get(&key).map(|it| it.count("/count")) {
+            return self.set(
+                &key,
+                [
+                    ("/count", (count + 1).into()),
+                    ("/lastTimestamp", now.into()),
+                ],
+            );
+        }
+        let namespace = about.kind.is_namespaced().then_some(&*about.namespace);
+        self.create(
+            &key,
+            json!({
+                "count": 1,
+                "firstTimestamp": now,
+                "involvedObject": {
+                    "kind": about.kind.name(),
+                    "name": &*about.name,
+                    "namespace": namespace,
+                    "uid": uid,
+                },
+                "lastTimestamp": now,
+                "message": notice.message,
+                "reason": notice.reason,
+                "source": {"component": notice.source},
+                "type": if notice.is_warning { "Warning" } else { "Normal" },
+            }),
+        );
+    }
+}

@@ -1,0 +1,346 @@
+# The kinds that the playground has. A kind without a controller is only stored, so this file is
+# all that it needs. Fields are given as JSON pointers, in which `*` is any index.
+# Source: the output of kubectl against Kubernetes 1.34.
+#
+# names     the plural, and then the short names
+# isCustom  whether it is a custom resource, which takes no strategic merge patch
+# verbs     the requests that are simulated apart from reading, unless all are
+# podSpec   where the object has the spec of a pod, which gets the defaults of a Pod's spec
+# required  the fields that an object must have
+# defaults  the values of omitted fields
+# updates   what a change at or below a field does. The longest match wins, and without one the
+#           change is allowed
+# columns   `HEADER=template`, where a template without braces is one action. The default is AGE
+# wide      the additional columns of `-o wide`
+#
+# The templates are Go templates, with the functions of ../kubectl/functions.rs.
+
+Pod:
+  apiVersion: v1
+  names: [pods, po]
+  podSpec: /spec
+  hasGeneration: true
+  defaults:
+    /spec/enableServiceLinks: true
+    /spec/preemptionPolicy: PreemptLowerPriority
+    /spec/priority: 0
+    /spec/serviceAccountName: default
+    /status/phase: Pending
+  updates:
+    /spec:
+      forbidden: 'spec: Forbidden: pod updates may not change fields other than `spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,`spec.tolerations` (only additions to existing tolerations),`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)'
+    /spec/containers/*/image: allowed
+    /spec/initContainers/*/image: allowed
+    /spec/tolerations: notSimulated
+  columns: [READY=podReady ., STATUS=podStatus ., RESTARTS=podRestarts ., &age AGE=age .metadata.creationTimestamp]
+  wide: [IP=list .status.podIP, NODE=list .spec.nodeName, 'NOMINATED NODE="<none>"', 'READINESS GATES="<none>"']
+
+PersistentVolumeClaim:
+  apiVersion: v1
+  names: [persistentvolumeclaims, pvc]
+  required: [/spec/accessModes, /spec/resources/requests/storage]
+  defaults: {/spec/volumeMode: Filesystem, /status/phase: Pending}
+  updates:
+    /metadata/annotations/pv.kubernetes.io~1bind-completed: notSimulated
+    /metadata/annotations/volume.kubernetes.io~1selected-node: notSimulated
+    /spec:
+      forbidden: &claim 'spec: Forbidden: spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims'
+    /spec/resources/requests/storage: allowed
+    /spec/storageClassName: {forbiddenOnceSet: *claim}
+    /spec/volumeName: {forbiddenOnceSet: *claim}
+  columns:
+    - &phase STATUS=phase .
+    - VOLUME=.spec.volumeName
+    - CAPACITY=and .spec.volumeName (or .status.capacity.storage "0")
+    - ACCESS MODES=modes .status.accessModes
+    - STORAGECLASS=.spec.storageClassName
+    - &attributes VOLUMEATTRIBUTESCLASS="<unset>"
+    - *age
+  wide: [VOLUMEMODE=.spec.volumeMode]
+
+PersistentVolume:
+  apiVersion: v1
+  names: [persistentvolumes, pv]
+  isClusterScoped: true
+  required: [/spec/accessModes, /spec/capacity]
+  defaults: {/spec/persistentVolumeReclaimPolicy: Retain, /spec/volumeMode: Filesystem}
+  updates:
+    /spec/csi: &source
+      forbidden: 'spec.persistentvolumesource: Forbidden: spec.persistentvolumesource is immutable after creation'
+    /spec/awsElasticBlockStore: *source
+    /spec/azureDisk: *source
+    /spec/cinder: *source
+    /spec/gcePersistentDisk: *source
+    /spec/hostPath: *source
+    /spec/local: *source
+    /spec/nfs: *source
+    /spec/nodeAffinity: {forbiddenOnceSet: 'nodeAffinity: Invalid value: field is immutable'}
+    /spec/volumeMode: {forbidden: 'volumeMode: Invalid value: field is immutable'}
+  columns:
+    - CAPACITY=.spec.capacity.storage
+    - ACCESS MODES=modes .spec.accessModes
+    - RECLAIM POLICY=.spec.persistentVolumeReclaimPolicy
+    - *phase
+    - 'CLAIM={{with .spec.claimRef}}{{.namespace}}/{{.name}}{{end}}'
+    - STORAGECLASS=.spec.storageClassName
+    - *attributes
+    - REASON=.status.reason
+    - *age
+  wide: [VOLUMEMODE=.spec.volumeMode]
+
+StorageClass:
+  apiVersion: storage.k8s.io/v1
+  names: [storageclasses, sc]
+  isClusterScoped: true
+  required: [/provisioner]
+  defaults: {/reclaimPolicy: Delete, /volumeBindingMode: Immediate}
+  updates:
+    /allowedTopologies: notSimulated
+    /parameters: {forbidden: 'parameters: Forbidden: updates to parameters are forbidden.'}
+    /provisioner: {forbidden: 'provisioner: Forbidden: updates to provisioner are forbidden.'}
+    /reclaimPolicy: {forbidden: 'reclaimPolicy: Forbidden: updates to reclaimPolicy are forbidden.'}
+    /volumeBindingMode: {forbidden: 'volumeBindingMode: Invalid value: field is immutable'}
+  columns:
+    - PROVISIONER=.provisioner
+    - RECLAIMPOLICY=.reclaimPolicy
+    - VOLUMEBINDINGMODE=.volumeBindingMode
+    - ALLOWVOLUMEEXPANSION=or .allowVolumeExpansion false
+    - *age
+
+VolumeAttachment:
+  apiVersion: storage.k8s.io/v1
+  names: [volumeattachments]
+  isClusterScoped: true
+  verbs: []
+  columns: [ATTACHER=.spec.attacher, PV=.spec.source.persistentVolumeName, NODE=.spec.nodeName, ATTACHED=.status.attached, *age]
+
+VolumeSnapshot:
+  apiVersion: snapshot.storage.k8s.io/v1
+  names: [volumesnapshots, vs]
+  isCustom: true
+  hasGeneration: true
+  required: [/spec/source]
+  updates: {/spec/source: {forbidden: 'spec.source: Invalid value: field is immutable'}}
+  columns:
+    - &usable READYTOUSE=.status.readyToUse
+    - SOURCEPVC=.spec.source.persistentVolumeClaimName
+    - SOURCESNAPSHOTCONTENT=.spec.source.volumeSnapshotContentName
+    - RESTORESIZE=.status.restoreSize
+    - SNAPSHOTCLASS=.spec.volumeSnapshotClassName
+    - SNAPSHOTCONTENT=.status.boundVolumeSnapshotContentName
+    - CREATIONTIME=age .status.creationTime
+    - *age
+
+VolumeSnapshotClass:
+  apiVersion: snapshot.storage.k8s.io/v1
+  names: [volumesnapshotclasses, vsclass, vsclasses]
+  isClusterScoped: true
+  isCustom: true
+  required: [/driver, /deletionPolicy]
+  columns: [DRIVER=.driver, DELETIONPOLICY=.deletionPolicy, *age]
+
+VolumeSnapshotContent:
+  apiVersion: snapshot.storage.k8s.io/v1
+  names: [volumesnapshotcontents, vsc, vscs]
+  isClusterScoped: true
+  isCustom: true
+  required: [/spec/deletionPolicy, /spec/driver, /spec/source, /spec/volumeSnapshotRef]
+  updates: {/spec/source: {forbidden: 'spec.source: Invalid value: field is immutable'}}
+  columns:
+    - *usable
+    - RESTORESIZE=.status.restoreSize
+    - DELETIONPOLICY=.spec.deletionPolicy
+    - DRIVER=.spec.driver
+    - VOLUMESNAPSHOTCLASS=.spec.volumeSnapshotClassName
+    - VOLUMESNAPSHOT=.spec.volumeSnapshotRef.name
+    - VOLUMESNAPSHOTNAMESPACE=.spec.volumeSnapshotRef.namespace
+    - *age
+
+Node:
+  apiVersion: v1
+  names: [nodes, 'no']
+  isClusterScoped: true
+  verbs: [update, delete]
+  updates: {/spec: notSimulated, /spec/unschedulable: allowed}
+  columns: [STATUS=nodeStatus ., ROLES=nodeRoles ., *age, VERSION=.status.nodeInfo.kubeletVersion]
+  wide:
+    - INTERNAL-IP=index .status.addresses 0 "address"
+    - EXTERNAL-IP="<none>"
+    - OS-IMAGE="<unknown>"
+    - KERNEL-VERSION="<unknown>"
+    - CONTAINER-RUNTIME="<unknown>"
+
+CSINode:
+  apiVersion: storage.k8s.io/v1
+  names: [csinodes]
+  isClusterScoped: true
+  verbs: []
+  columns: [DRIVERS=len .spec.drivers, *age]
+
+CSIDriver:
+  apiVersion: storage.k8s.io/v1
+  names: [csidrivers]
+  isClusterScoped: true
+  verbs: []
+  defaults:
+    /spec/fsGroupPolicy: ReadWriteOnceWithFSType
+    /spec/podInfoOnMount: false
+    /spec/storageCapacity: false
+    /spec/volumeLifecycleModes: [Persistent]
+  columns:
+    - ATTACHREQUIRED=.spec.attachRequired
+    - PODINFOONMOUNT=.spec.podInfoOnMount
+    - STORAGECAPACITY=.spec.storageCapacity
+    - MODES=list .spec.volumeLifecycleModes
+    - *age
+
+Deployment:
+  apiVersion: apps/v1
+  names: [deployments, deploy]
+  podSpec: /spec/template/spec
+  hasGeneration: true
+  required: [/spec/selector]
+  defaults:
+    /spec/progressDeadlineSeconds: 600
+    /spec/replicas: 1
+    /spec/revisionHistoryLimit: 10
+    /spec/strategy/type: RollingUpdate
+  updates: {/spec/selector: {forbidden: 'spec.selector: Invalid value: field is immutable'}}
+  columns:
+    - &ready 'READY={{or .status.readyReplicas 0}}/{{.spec.replicas}}'
+    - UP-TO-DATE=or .status.updatedReplicas 0
+    - AVAILABLE=or .status.availableReplicas 0
+    - *age
+  wide: &wide
+    - &containers CONTAINERS=list .spec.template.spec.containers "name"
+    - &images IMAGES=list .spec.template.spec.containers "image"
+    - SELECTOR=list .spec.selector.matchLabels
+
+StatefulSet:
+  apiVersion: apps/v1
+  names: [statefulsets, sts]
+  podSpec: /spec/template/spec
+  hasGeneration: true
+  required: [/spec/selector]
+  defaults:
+    /spec/persistentVolumeClaimRetentionPolicy/whenDeleted: Retain
+    /spec/persistentVolumeClaimRetentionPolicy/whenScaled: Retain
+    /spec/podManagementPolicy: OrderedReady
+    /spec/replicas: 1
+    /spec/revisionHistoryLimit: 10
+    /spec/updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: 0}}
+    /spec/updateStrategy/type: RollingUpdate
+    /spec/volumeClaimTemplates/*/apiVersion: v1
+    /spec/volumeClaimTemplates/*/kind: PersistentVolumeClaim
+    /spec/volumeClaimTemplates/*/spec/volumeMode: Filesystem
+    /spec/volumeClaimTemplates/*/status/phase: Pending
+  updates:
+    /spec/podManagementPolicy: &set
+      forbidden: "spec: Forbidden: updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', 'updateStrategy', 'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden"
+    /spec/selector: *set
+    /spec/serviceName: *set
+    /spec/volumeClaimTemplates: *set
+  columns: [*ready, *age]
+  wide: [*containers, *images]
+
+ReplicaSet:
+  apiVersion: apps/v1
+  names: [replicasets, rs]
+  verbs: [delete]
+  columns: [DESIRED=.spec.replicas, CURRENT=or .status.replicas 0, READY=or .status.readyReplicas 0, *age]
+  wide: *wide
+
+ControllerRevision:
+  apiVersion: apps/v1
+  names: [controllerrevisions]
+  verbs: []
+  columns:
+    - 'CONTROLLER={{range .metadata.ownerReferences}}statefulset.apps/{{.name}}{{else}}<none>{{end}}'
+    - REVISION=.revision
+    - *age
+
+Job:
+  apiVersion: batch/v1
+  names: [jobs]
+  podSpec: /spec/template/spec
+  hasGeneration: true
+  defaults: {/spec/backoffLimit: 6, /spec/completionMode: NonIndexed, /spec/suspend: false}
+  updates:
+    /spec/completions: {forbidden: 'spec.completions: Invalid value: field is immutable'}
+    /spec/selector: {forbidden: 'spec.selector: Invalid value: field is immutable'}
+    /spec/template: {forbidden: 'spec.template: Invalid value: field is immutable'}
+  columns:
+    - STATUS=jobStatus .
+    - 'COMPLETIONS={{or .status.succeeded 0}}/{{or .spec.completions 1}}{{if and (not .spec.completions) (ne .spec.parallelism 1)}} of {{.spec.parallelism}}{{end}}'
+    - DURATION=age .status.startTime .status.completionTime
+    - *age
+  wide: *wide
+
+PodDisruptionBudget:
+  apiVersion: policy/v1
+  names: [poddisruptionbudgets, pdb]
+  hasGeneration: true
+  columns:
+    - MIN AVAILABLE=or (print .spec.minAvailable) "N/A"
+    - MAX UNAVAILABLE=or (print .spec.maxUnavailable) "N/A"
+    - ALLOWED DISRUPTIONS=.status.disruptionsAllowed
+    - *age
+
+Namespace:
+  apiVersion: v1
+  names: [namespaces, ns]
+  isClusterScoped: true
+  defaults: {/spec/finalizers: [kubernetes], /status/phase: Active}
+  updates: {/spec: notSimulated}
+  columns: [*phase, *age]
+
+Service:
+  apiVersion: v1
+  names: [services, svc]
+  defaults: {/spec/ports/*/protocol: TCP, /spec/sessionAffinity: None, /spec/type: ClusterIP}
+  updates: {/spec/clusterIP: {forbidden: 'spec.clusterIPs[0]: Invalid value: may not change once set'}}
+  columns:
+    - TYPE=.spec.type
+    - CLUSTER-IP=list .spec.clusterIP
+    - EXTERNAL-IP=or .spec.externalName (list .status.loadBalancer.ingress "ip")
+    - 'PORT(S)={{range $i, $p := .spec.ports}}{{if $i}},{{end}}{{.port}}{{with .nodePort}}:{{.}}{{end}}/{{.protocol}}{{else}}<none>{{end}}'
+    - *age
+  wide: [SELECTOR=list .spec.selector]
+
+ConfigMap:
+  apiVersion: v1
+  names: [configmaps, cm]
+  columns: [DATA=len .data, *age]
+
+Secret:
+  apiVersion: v1
+  names: [secrets]
+  defaults: {/type: Opaque}
+  updates: {/type: {forbidden: 'type: Invalid value: field is immutable'}}
+  columns: [TYPE=.type, DATA=len .data, *age]
+
+Event:
+  apiVersion: v1
+  names: [events, ev]
+  verbs: [delete]
+  columns:
+    - LAST SEEN=age .lastTimestamp
+    - TYPE=.type
+    - REASON=.reason
+    - 'OBJECT={{lower .involvedObject.kind}}/{{.involvedObject.name}}'
+    - MESSAGE=.message
+
+CustomResourceDefinition:
+  apiVersion: apiextensions.k8s.io/v1
+  names: [customresourcedefinitions, crd, crds]
+  isClusterScoped: true
+  verbs: []
+  columns: [CREATED AT=.metadata.creationTimestamp]
+
+ServiceAccount: {apiVersion: v1, names: [serviceaccounts, sa]}
+Role: {apiVersion: &rbac rbac.authorization.k8s.io/v1, names: [roles]}
+RoleBinding: {apiVersion: *rbac, names: [rolebindings]}
+ClusterRole: {apiVersion: *rbac, names: [clusterroles], isClusterScoped: true}
+ClusterRoleBinding: {apiVersion: *rbac, names: [clusterrolebindings], isClusterScoped: true}
+Ingress: {apiVersion: networking.k8s.io/v1, names: [ingresses, ing]}
+Lease: {apiVersion: coordination.k8s.io/v1, names: [leases]}

@@ -1,0 +1,501 @@
+//! The reader's terminal: a shell on the workstation, which also has `kubectl`, `sim` and `ssh`.
+
+mod complete;
+mod workstation;
+
+use crate::cluster::Cluster;
+use crate::error::{Error, Result, check_size, describe_abort};
+use crate::kubectl::{Client, Formatter, Question};
+use crate::limits;
+use crate::runtime::{HOME, Place, from_unix};
+use crate::store::Kind;
+use tsunagu_i18n::{Lang, Text, localized};
+use tsunagu_model::cluster::{Event, World};
+use tsunagu_model::time::Millis;
+use tsunagu_shell::{Data, Environment, ProcessGroup, Wait};
+use workstation::Workstation;
+
+/// After a change, the clock runs on for as long as the next step is this close. That covers
+/// starting a pod, but not noticing a failed node.
+const SHORT_WAIT: Millis = Millis::secs(20);
+/// For that purpose, the steps of a container count for this long after its start.
+const STARTUP: Millis = Millis::secs(30);
+/// The longest that the clock runs on after a change.
+const MAX_CATCH_UP: Millis = Millis::minutes(2);
+/// How often a command such as `tail -f` looks for news, before it is interrupted.
+const POLLS: usize = 10;
+
+/// A cluster, and a terminal on a machine that can reach it.
+#[derive(Clone)]
+pub struct Terminal {
+    pub(crate) cluster: Cluster,
+    shell: ProcessGroup,
+    client: Client,
+}
+
+/// The result of an input.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Output {
+    /// What it printed.
+    pub text: String,
+    /// How its last command ended.
+    pub status: Status,
+    /// For `kubectl why`, the input for the diagnosis, which this crate does not include.
+    pub question: Option<Question>,
+}
+
+/// How a command ended.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, strum::Display)]
+#[strum(serialize_all = "kebab-case")]
+pub enum Status {
+    /// With exit code 0, or it is waiting for more input.
+    #[default]
+    Success,
+    /// With another exit code. It may have changed something.
+    Failure,
+    /// It was still waiting, and was stopped as if by Ctrl-C.
+    Interrupted,
+    /// It needs something that is not simulated, and has changed nothing.
+    NotSimulated,
+}
+
+impl Output {
+    fn push(&mut self, text: &str) {
+        self.text += text;
+    }
+
+    /// Ends an unfinished line, as a prompt would.
+    fn end_line(&mut self) {
+        self.text
+            .extend((!self.text.is_empty() && !self.text.ends_with('\n')).then_some('\n'));
+    }
+}
+
+fn login(environment: Environment) -> ProcessGroup {
+    let mut shell = ProcessGroup::new(&["bash"], environment);
+    (shell.input().is_closed, shell.input().is_terminal) = (false, true);
+    shell
+}
+
+impl Terminal {
+    /// Creates a cluster with [`Cluster::NODES`] and [`STORAGE_CLASSES`](crate::STORAGE_CLASSES).
+    /// `lang` is the language of the messages that the real programs do not have.
+    #[must_use]
+    pub fn new(lang: Lang) -> Terminal {
+        Terminal::with_cluster(Cluster::new(lang))
+    }
+
+    fn with_cluster(cluster: Cluster) -> Terminal {
+        let mut terminal = Terminal {
+            shell: login(cluster.runtime.environment(Place::Workstation)),
+            cluster,
+            client: Client::default(),
+        };
+        terminal.transact(&mut Output::default(), Terminal::drive);
+        terminal
+    }
+
+    /// Continues a lesson's cluster, and writes its objects to `app.yaml`. The cluster must use
+    /// only the default namespace, and label the pods of each workload with `app=NAME`.
+    #[must_use]
+    pub fn import(world: World, history: Vec<Event>, lang: Lang) -> Terminal {
+        let (cluster, manifests) = Cluster::import(world, history, lang);
+        let mut terminal = Terminal::with_cluster(cluster);
+        terminal.write_file(
+            "app.yaml",
+            &Vec::from_iter(manifests.iter().flat_map(serde_saphyr::to_string)).join("---\n"),
+        );
+        terminal
+    }
+
+    /// Returns the cluster.
+    #[must_use]
+    pub fn cluster(&self) -> &Cluster {
+        &self.cluster
+    }
+
+    /// Returns the STATUS column of a node, pod or PV, unless it has been deleted.
+    #[must_use]
+    pub fn status(&self, kind: &str, namespace: &str, name: &str) -> Option<String> {
+        let (kind, store) = (Kind::new(kind)?, &self.cluster.store);
+        let template = kind
+            .info()
+            .columns
+            .iter()
+            .find_map(|it| it.strip_prefix("STATUS="))?;
+        let formatter = Formatter {
+            store,
+            now: self.cluster.now(),
+        };
+        formatter
+            .cell(template, store.get(&kind.key(namespace, name))?)
+            .ok()
+    }
+
+    pub(crate) fn lang(&self) -> Lang {
+        self.cluster.runtime.lang
+    }
+
+    /// Returns the relative path and the contents of each file in the home directory, except those
+    /// that are hidden or larger than [`limits::FILE_BYTES`].
+    #[must_use]
+    pub fn files(&self) -> Vec<(String, &Data)> {
+        let mut files = self
+            .cluster
+            .runtime
+            .home()
+            .map(|it| it.files())
+            .unwrap_or_default();
+        files.retain(|(path, data)| {
+            !path.starts_with('.')
+                && !path.contains("/.")
+                && data.len() <= limits::FILE_BYTES as u64
+        });
+        files
+    }
+
+    /// Returns the file for which `kubectl edit` is waiting. Any input lets it go on.
+    #[must_use]
+    pub fn edited_file(&self) -> Option<&str> {
+        self.client.edited_file.as_deref()
+    }
+
+    /// Creates or replaces a file, and the directories above it, in the home directory.
+    pub fn write_file(&mut self, path: &str, text: &str) -> Output {
+        let mut output = Output::default();
+        self.transact(&mut output, |terminal, _| {
+            check_size(path, text.len(), limits::FILE_BYTES)?;
+            let environment = terminal.cluster.runtime.environment(Place::Workstation);
+            let path = format!("{HOME}/{path}");
+            let result = terminal
+                .cluster
+                .with_files(Place::Workstation, &environment, |files| {
+                    files.create_directories(path.rsplit_once('/').unwrap_or_default().0)?;
+                    files.write(&path, &text.into())
+                });
+            result.map_err(|errno| Error::Failed(format!("{path}: {errno}")))
+        });
+        output
+    }
+
+    /// Returns the shell or the program that reads the next line, and where it runs.
+    fn foreground(&self) -> (&ProcessGroup, Place) {
+        let remote = self
+            .client
+            .connection
+            .and_then(|id| self.cluster.runtime.process(id));
+        remote.map_or((&self.shell, Place::Workstation), |it| {
+            (&it.group, it.place)
+        })
+    }
+
+    /// Returns the prompt: `$` on the workstation, one such as `db-0:/data #` elsewhere, and `>`
+    /// if a command or a program is waiting for more lines.
+    #[must_use]
+    pub fn prompt(&self) -> String {
+        let ((group, place), world) = (self.foreground(), self.cluster.world());
+        let Some((environment, _)) = group.shell_state().filter(|_| group.is_at_prompt()) else {
+            return ">".into();
+        };
+        let host = match place {
+            Place::Workstation => {
+                return format!(
+                    "{} $",
+                    environment
+                        .directory
+                        .strip_prefix(HOME)
+                        .map_or(&*environment.directory, |it| it.trim_start_matches('/'))
+                )
+                .trim()
+                .into();
+            }
+            Place::Node(id) => world.node(id).map(|it| &it.spec.name),
+            Place::Container(id, _) => world.pod(id).map(|it| &it.name),
+        };
+        format!(
+            "{}:{} {}",
+            host.map_or("", |it| it.as_str()),
+            environment.directory,
+            if environment.user.uid == 0 { '#' } else { '$' }
+        )
+    }
+
+    /// Types one or more lines, up to the first that is not simulated. After each command that changes the cluster, the clock runs up to
+    /// the next long wait.
+    pub fn run(&mut self, text: &str) -> Output {
+        let changes = self.cluster.changes();
+        let mut output = self.execute(text);
+        self.catch_up(changes);
+        output.text += &self.take_notes();
+        output
+    }
+
+    /// Returns the lines that the machines have for the reader since the last call.
+    pub(crate) fn take_notes(&mut self) -> String {
+        std::mem::take(&mut self.cluster.runtime.notes).concat()
+    }
+
+    /// Like [`Terminal::run`], but stops the clock when the last command exits.
+    pub(crate) fn execute(&mut self, text: &str) -> Output {
+        let mut output = Output::default();
+        let mut changes = self.cluster.changes();
+        self.limited(|terminal| {
+            let mut lines = text.strip_suffix('\n').unwrap_or(text).split('\n');
+            while let Some(line) = lines.next() {
+                terminal.catch_up(std::mem::replace(&mut changes, terminal.cluster.changes()));
+                terminal.transact(&mut output, |terminal, output| {
+                    check_size("paste", text.len(), limits::FILE_BYTES)?;
+                    // A container may have stopped since the last line.
+                    terminal.resume(output)?;
+                    terminal
+                        .shell
+                        .input()
+                        .data
+                        .push(format!("{}\n", line.trim_end_matches('\r')).as_bytes());
+                    terminal.drive(output)
+                });
+                // The next lines may depend on this one, or be the rest of its function.
+                if output.status == Status::NotSimulated || terminal.cluster.is_exhausted() {
+                    if lines.any(|it| !it.trim().is_empty()) {
+                        let note = localized!(
+                            "[残りの行は実行していない。]\n",
+                            "[The remaining lines were not run.]\n"
+                        );
+                        output.push(note.get(terminal.lang()));
+                    }
+                    break;
+                }
+            }
+        });
+        output
+    }
+
+    /// Runs a command in a shell of its own on the workstation, whatever the terminal is doing.
+    pub(crate) fn execute_aside(&mut self, command: &str) -> Output {
+        let mut output = Output::default();
+        self.limited(|terminal| {
+            terminal.transact(&mut output, |terminal, output| {
+                check_size("command", command.len(), limits::FILE_BYTES)?;
+                let shell = ProcessGroup::new(
+                    &["bash", "-c", command],
+                    terminal.cluster.runtime.environment(Place::Workstation),
+                );
+                let client = Client {
+                    namespace: terminal.client.namespace.clone(),
+                    ..Client::default()
+                };
+                let mut aside = Terminal {
+                    cluster: terminal.cluster.clone(),
+                    shell,
+                    client,
+                };
+                aside.drive(output)?;
+                terminal.cluster = aside.cluster;
+                terminal.client.question = aside.client.question;
+                let status = output.status;
+                terminal.resume(output).map(|()| output.status = status)
+            });
+        });
+        output
+    }
+
+    /// Presses Ctrl-C, or Ctrl-D if `is_end_of_file`.
+    pub(crate) fn press(&mut self, is_end_of_file: bool) -> Output {
+        let mut output = Output::default();
+        self.limited(|terminal| {
+            terminal.transact(&mut output, |terminal, output| {
+                if is_end_of_file {
+                    terminal.shell.input().is_closed = true;
+                } else {
+                    terminal.interrupt();
+                }
+                terminal.drive(output)
+            });
+        });
+        output
+    }
+
+    /// Runs an action with the clock stopping after [`limits::INPUT_STEPS`].
+    fn limited(&mut self, action: impl FnOnce(&mut Terminal)) {
+        let limit = self.cluster.work_limit;
+        self.cluster.work_limit = limit.min(self.cluster.work() + limits::INPUT_STEPS);
+        action(self);
+        self.cluster.work_limit = limit;
+    }
+
+    /// Runs the cluster through the steps that follow each other closely, if there have been more
+    /// than `changes` changes.
+    pub(crate) fn catch_up(&mut self, changes: usize) {
+        let end = self.cluster.now() + MAX_CATCH_UP;
+        self.limited(|Terminal { cluster, .. }| {
+            while cluster.changes() != changes
+                && let Some(next) = cluster
+                    .next_step(cluster.now() - STARTUP)
+                    .filter(|it| *it <= end.min(cluster.now() + SHORT_WAIT))
+            {
+                cluster.advance_to(next.max(cluster.now() + Millis(1)));
+            }
+        });
+    }
+
+    /// Runs an action, and undoes it if it meets something that is not simulated.
+    fn transact(
+        &mut self,
+        output: &mut Output,
+        action: impl FnOnce(&mut Terminal, &mut Output) -> Result,
+    ) {
+        let before = self.clone();
+        let length = output.text.len();
+        self.cluster.is_new_line = true;
+        match action(self, output) {
+            Err(Error::NotSimulated(subject)) => {
+                // The work counts, although its results are dropped.
+                let work = self.cluster.work();
+                *self = before;
+                self.cluster.runtime.steps += work.saturating_sub(self.cluster.work());
+                // The lines before it belong to the same command.
+                if !self.foreground().0.is_at_prompt() {
+                    self.interrupt();
+                    let _ = self.drive(&mut Output::default());
+                }
+                let subject = subject.get(self.lang());
+                output.text.truncate(length);
+                output.push(
+                    localized!(
+                        "シミュレート対象外: {subject}。何も変更していない。",
+                        "Not simulated: {subject}. Nothing was changed."
+                    )
+                    .get(self.lang()),
+                );
+                output.status = Status::NotSimulated;
+            }
+            Err(Error::Failed(message)) => {
+                (output.status, output.text) =
+                    (Status::Failure, format!("{}{message}", output.text))
+            }
+            _ => {}
+        }
+        output.end_line();
+        output.question = self
+            .client
+            .question
+            .take()
+            .filter(|_| output.status == Status::Success)
+            .or(output.question.take());
+    }
+
+    /// Lets a connection notice what has happened at its other end.
+    fn resume(&mut self, output: &mut Output) -> Result {
+        if self.client.connection.is_none() {
+            return Ok(());
+        }
+        self.shell.wake();
+        self.drive(output)
+    }
+
+    /// Runs the shell, and advances the clock for it, until it wants input or has to be interrupted.
+    fn drive(&mut self, output: &mut Output) -> Result {
+        let (mut sleeps, mut polls, mut is_interrupted) = (0, 0, false);
+        loop {
+            let mut workstation = Workstation::new(&mut self.cluster, &mut self.client);
+            let steps = self.shell.run(&mut workstation);
+            if let Some(abort) = self.shell.abort() {
+                return Err(Error::NotSimulated(
+                    workstation.refusal.unwrap_or_else(|| describe_abort(abort)),
+                ));
+            }
+            self.cluster.runtime.steps += steps;
+            self.cluster.settle();
+            output.push(&self.shell.take_text());
+            check_size("stdout", output.text.len(), limits::TEXT_BYTES)?;
+            let code = self.shell.exit_code().or(self
+                .foreground()
+                .0
+                .shell_state()
+                .filter(|_| self.foreground().0.is_at_prompt())
+                .map(|it| it.1));
+            let wait = if self.shell.exit_code().is_some() {
+                Wait::Input
+            } else {
+                self.shell.wait()
+            };
+            sleeps += 1;
+            polls += usize::from(matches!(wait, Wait::Poll(_)));
+            match wait {
+                Wait::Input if self.shell.has_jobs() => {
+                    return Err(Error::NotSimulated(localized!(
+                        "プロンプトでのバックグラウンドジョブ",
+                        "a background job at the prompt"
+                    )));
+                }
+                Wait::Input
+                    if self.shell.exit_code().is_some() && self.shell.input().is_terminal =>
+                {
+                    self.shell = login(self.cluster.runtime.environment(Place::Workstation))
+                }
+                Wait::Input => {
+                    output.status = if is_interrupted {
+                        Status::Interrupted
+                    } else if code.is_some_and(|it| it != 0) {
+                        Status::Failure
+                    } else {
+                        Status::Success
+                    };
+                    return Ok(());
+                }
+                Wait::Until(time) | Wait::Poll(time)
+                    if sleeps <= limits::SLEEPS
+                        && polls <= POLLS
+                        && !self.cluster.is_exhausted() =>
+                {
+                    self.cluster.advance_to(from_unix(time))
+                }
+                // A remote program that does not read the terminal has been interrupted in vain.
+                _ if is_interrupted => return Err(Error::not_simulated("^C")),
+                _ => {
+                    output.end_line();
+                    output.push(self.interruption().get(self.lang()));
+                    output.end_line();
+                    self.interrupt();
+                    is_interrupted = true;
+                }
+            }
+        }
+    }
+
+    fn interruption(&self) -> Text {
+        if self.cluster.is_exhausted() {
+            localized!(
+                "^C (シミュレーションの上限に達したため、中断した)",
+                "^C (interrupted, because the simulation reached its limit)"
+            )
+        } else {
+            localized!(
+                "^C (終わらないため、中断した)",
+                "^C (interrupted, because the command would keep running)"
+            )
+        }
+    }
+
+    /// Sends Ctrl-C to a remote shell if there is one, and otherwise to the local one.
+    fn interrupt(&mut self) {
+        let runtime = &mut self.cluster.runtime;
+        let connection = self.client.connection;
+        match connection
+            .and_then(|id| runtime.process_mut(id))
+            .filter(|it| it.group.shell_state().is_some())
+        {
+            Some(remote) => {
+                remote.group.interrupt();
+                self.shell.wake();
+            }
+            None => {
+                if let Some(id) = connection {
+                    runtime.detach(id);
+                }
+                (self.client.connection, self.client.edited_file) = (None, None);
+                self.shell.interrupt();
+            }
+        }
+    }
+}

@@ -1,0 +1,288 @@
+//! The interface between the shell and a program.
+//!
+//! A program is a function that runs to its end. To block, it returns [`Stop::Wait`], and is called
+//! again later with the same arguments and whatever it has stored with [`Call::remember`].
+
+use crate::data::Data;
+use crate::disk::Disks;
+use crate::environment::Environment;
+use crate::files::Mount;
+use crate::limits;
+use std::any::Any;
+use std::fmt::Display;
+use std::rc::Rc;
+
+/// The file descriptor of the standard output.
+pub const STDOUT: usize = 1;
+/// The file descriptor of the standard error.
+pub const STDERR: usize = 2;
+
+/// The machine on which a [`ProcessGroup`](crate::ProcessGroup) runs.
+pub trait System {
+    /// Returns the time in Unix milliseconds.
+    fn now(&self) -> u64;
+
+    /// Returns the disks, and where they are mounted.
+    fn storage(&mut self) -> (&mut Disks, &[Mount]);
+
+    /// Returns the names of the programs that [`System::run`] adds to the utilities. `kill 1`
+    /// calls `killall 1`, because PID 1 belongs to the system.
+    fn programs(&self) -> &'static [&'static str] {
+        &[]
+    }
+
+    /// Runs one of [`System::programs`].
+    ///
+    /// # Errors
+    /// Returns why the program did not reach its end.
+    fn run(&mut self, call: &mut Call<'_>) -> Result {
+        Err(Stop::unsupported(call.name))
+    }
+}
+
+/// The result of a program, or of one of its steps.
+pub type Result<T = ()> = std::result::Result<T, Stop>;
+
+/// The reason why a program did not reach its end.
+#[derive(Debug)]
+pub enum Stop {
+    /// It failed with this message, which the shell prints after the program's name.
+    Failed(String),
+    /// It has to be called again.
+    Wait(Wait),
+    /// The simulation cannot go on.
+    Abort(Abort),
+}
+
+/// What a process is blocked on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Wait {
+    /// More input, or its end.
+    Input,
+    /// This time, in Unix milliseconds.
+    Until(u64),
+    /// This time, at which it looks for news, as `tail -f` does. It never ends by itself.
+    Poll(u64),
+    /// Nothing that will ever happen.
+    Forever,
+}
+
+/// The reason why a group cannot be simulated any further.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Abort {
+    /// It runs this program, which does not exist here.
+    UnknownProgram(String),
+    /// It uses this option or construct, which is not implemented.
+    Unsupported(String),
+    /// It exceeds the [`limits`](crate::limits) on steps, processes or recursion.
+    TooLong,
+    /// It exceeds the [`limits`](crate::limits) on the size of a text or a command.
+    TooLarge,
+}
+
+impl From<Abort> for Stop {
+    fn from(abort: Abort) -> Stop {
+        Stop::Abort(abort)
+    }
+}
+
+impl Stop {
+    /// Creates [`Stop::Failed`].
+    pub fn failed(message: impl Display) -> Stop {
+        Stop::Failed(message.to_string())
+    }
+
+    /// Creates [`Abort::Unsupported`].
+    pub fn unsupported(what: impl Display) -> Stop {
+        Abort::Unsupported(what.to_string()).into()
+    }
+}
+
+/// The unread part of a process's standard input.
+#[derive(Clone, Default)]
+pub struct Input {
+    /// What has arrived so far.
+    pub data: Data,
+    /// Whether nothing more will arrive.
+    pub is_closed: bool,
+    /// Whether somebody types it.
+    pub is_terminal: bool,
+}
+
+impl Input {
+    /// Removes and returns up to `count` bytes.
+    pub fn take(&mut self, count: u64) -> Data {
+        let taken = self.data.slice(0, count);
+        self.data = self.data.slice(count, u64::MAX);
+        taken
+    }
+
+    /// Removes and returns everything.
+    ///
+    /// # Errors
+    /// Waits for the end of the input.
+    pub fn take_all(&mut self) -> Result<Data> {
+        if !self.is_closed {
+            return Err(Stop::Wait(Wait::Input));
+        }
+        Ok(std::mem::take(&mut self.data))
+    }
+
+    /// Removes and returns the complete lines that have arrived, or everything at the end.
+    pub(crate) fn take_lines(&mut self) -> Result<String> {
+        let end = self
+            .data
+            .bytes()?
+            .iter()
+            .rposition(|it| *it == b'\n')
+            .map_or(0, |it| it as u64 + 1);
+        Ok(self
+            .take(if self.is_closed { u64::MAX } else { end })
+            .text()?)
+    }
+
+    /// Removes and returns the next line with its newline. It is empty at the end of the input.
+    pub(crate) fn take_line(&mut self) -> Result<String> {
+        let line = match self.data.end_of_line(1)? {
+            Some(end) => self.take(end),
+            None => self.take_all()?,
+        };
+        Ok(line.text()?)
+    }
+}
+
+/// What a program keeps from one call to the next.
+pub(crate) type Memory = Option<Rc<dyn Any>>;
+
+/// One call of a program.
+pub struct Call<'a> {
+    /// The name of the program, without a directory.
+    pub name: &'a str,
+    /// The arguments after the name.
+    pub arguments: &'a [String],
+    /// The environment of the process.
+    pub environment: &'a mut Environment,
+    /// The standard input.
+    pub input: &'a mut Input,
+    /// The exit code, if the program reaches its end.
+    pub status: u8,
+    /// The time at which the call started, in Unix milliseconds.
+    pub now: u64,
+    /// Whether the standard output goes to a terminal.
+    pub is_terminal: bool,
+    /// `$?`
+    pub(crate) last_status: u8,
+    pub(crate) programs: &'static [&'static str],
+    pub(crate) memory: &'a mut Memory,
+    pub(crate) output: Vec<(usize, Data)>,
+    pub(crate) output_bytes: u64,
+    pub(crate) request: Option<Request>,
+}
+
+/// What a built-in command asks of its process.
+pub(crate) enum Request {
+    Exit,
+    Return,
+    Break(usize),
+    Continue(usize),
+    /// Makes variables local to the function, before they are assigned.
+    Local(Vec<(String, Option<String>)>),
+    Trap {
+        signals: Vec<String>,
+        script: String,
+    },
+    /// Runs a script in this process. `return` can leave it if it is a file.
+    Source {
+        script: String,
+        is_file: bool,
+    },
+    /// Runs a program in this process, and exits afterwards if `exits`.
+    Run {
+        arguments: Vec<String>,
+        exits: bool,
+    },
+    /// Starts a child, and waits for it.
+    Spawn {
+        environment: Environment,
+        task: Task,
+        deadline: Option<u64>,
+    },
+    /// Waits for these jobs, or for all if there are none.
+    WaitForJobs(Vec<u32>),
+    Kill(Vec<u32>),
+}
+
+/// What a new process does.
+pub(crate) enum Task {
+    Program(Vec<String>),
+    Script(String),
+    /// Runs the commands on its standard input.
+    Input,
+}
+
+impl Call<'_> {
+    /// Writes to [`STDOUT`] or [`STDERR`].
+    pub fn write(&mut self, descriptor: usize, data: impl Into<Data>) {
+        // The process fails on output of this size, so the rest is of no use.
+        if self.output_bytes > limits::TEXT_BYTES {
+            return;
+        }
+        let data = data.into();
+        self.output_bytes += data.allocated();
+        match self.output.last_mut() {
+            Some((last, buffer)) if *last == descriptor => buffer.append(&data),
+            _ => self.output.push((descriptor, data)),
+        }
+    }
+
+    /// Writes a line to the standard output.
+    pub fn print(&mut self, line: impl Display) {
+        self.write(STDOUT, format!("{line}\n"));
+    }
+
+    /// Reports an error after which the program goes on, and sets the exit code to 1.
+    pub fn complain(&mut self, message: impl Display) {
+        self.write(STDERR, format!("{}: {message}\n", self.name));
+        self.status = 1;
+    }
+
+    /// Fails with an exit code other than 1.
+    pub fn fail(&mut self, status: u8, message: impl Display) -> Stop {
+        self.status = status;
+        Stop::failed(message)
+    }
+
+    /// Stores a value for the next call.
+    pub fn remember<T: 'static>(&mut self, value: T) {
+        *self.memory = Some(Rc::new(value));
+    }
+
+    /// Returns what the last call has stored.
+    #[must_use]
+    pub fn recall<T: Clone + 'static>(&self) -> Option<T> {
+        self.memory.as_ref()?.downcast_ref().cloned()
+    }
+
+    /// Ends a call that has consumed the input so far, and waits if more can arrive.
+    pub(crate) fn wait_for_more(&self) -> Result {
+        if self.input.is_closed && self.input.data.is_empty() {
+            Ok(())
+        } else {
+            Err(Stop::Wait(Wait::Input))
+        }
+    }
+
+    pub(crate) fn ask(&mut self, request: Request) -> Result {
+        self.request = Some(request);
+        Ok(())
+    }
+
+    /// Starts another program with this environment.
+    pub(crate) fn spawn(&mut self, environment: Environment, task: Task) -> Result {
+        self.ask(Request::Spawn {
+            environment,
+            task,
+            deadline: None,
+        })
+    }
+}

@@ -1,0 +1,360 @@
+//! Schedules the processes that one command has started, and owns their pipes.
+
+use crate::call::{Abort, Input, Result, System, Task, Wait};
+use crate::data::Data;
+use crate::environment::Environment;
+use crate::limits;
+use crate::process::{Blocker, Frame, Process, Step, Stream};
+use std::collections::BTreeMap;
+
+pub(crate) type Pid = u32;
+pub(crate) type PipeId = u32;
+
+/// The first process. PID 1 is left to the [`System`].
+pub(crate) const LEADER: Pid = 7;
+/// The pipe that holds the input of the group.
+pub(crate) const CONSOLE: PipeId = 0;
+/// The exit code after Ctrl-C.
+const INTERRUPTED: u8 = 130;
+/// The exit code after `kill`.
+pub(crate) const TERMINATED: u8 = 143;
+/// How many frames a process runs before the next one gets its turn.
+const TIME_SLICE: usize = 64;
+
+/// A program and its descendants.
+#[derive(Clone)]
+pub struct ProcessGroup {
+    /// While a process runs, its entry is `None`.
+    pub(crate) processes: BTreeMap<Pid, Option<Box<Process>>>,
+    /// The processes that have ended, until somebody waits for them.
+    pub(crate) exit_codes: BTreeMap<Pid, u8>,
+    pub(crate) pipes: BTreeMap<PipeId, Pipe>,
+    /// The last ID of a process or a pipe.
+    last_id: u32,
+    output: Vec<(usize, Data)>,
+    output_bytes: u64,
+    /// The steps of the current run.
+    pub(crate) steps: u64,
+    abort: Option<Abort>,
+    generator: fastrand::Rng,
+}
+
+#[derive(Clone, Default)]
+pub(crate) struct Pipe {
+    pub(crate) input: Input,
+    /// The process whose end closes the pipe.
+    pub(crate) writer: Option<Pid>,
+    /// The process whose end breaks the pipe.
+    pub(crate) reader: Option<Pid>,
+}
+
+impl ProcessGroup {
+    /// Prepares to run a program, whose name is the first argument. Its input is empty.
+    #[must_use]
+    pub fn new(arguments: &[impl AsRef<str>], environment: Environment) -> ProcessGroup {
+        let task = Task::Program(arguments.iter().map(|it| it.as_ref().into()).collect());
+        let input = Input {
+            is_closed: true,
+            ..Input::default()
+        };
+        ProcessGroup {
+            processes: [(
+                LEADER,
+                Some(Box::new(Process::leader(environment, Frame::of(task)))),
+            )]
+            .into(),
+            exit_codes: BTreeMap::new(),
+            pipes: [(
+                CONSOLE,
+                Pipe {
+                    input,
+                    ..Pipe::default()
+                },
+            )]
+            .into(),
+            last_id: LEADER,
+            output: Vec::new(),
+            output_bytes: 0,
+            steps: 0,
+            abort: None,
+            generator: fastrand::Rng::with_seed(0),
+        }
+    }
+
+    /// Makes `$RANDOM` and `/dev/urandom` differ from those of a group with another seed.
+    pub fn seed(&mut self, seed: u64) {
+        self.generator.seed(seed);
+    }
+
+    /// Returns the standard input, to add to it or to open or close it. If it is a terminal, so is
+    /// the output.
+    pub fn input(&mut self) -> &mut Input {
+        &mut self.pipes.entry(CONSOLE).or_default().input
+    }
+
+    /// Removes and returns what has been printed, with the file descriptor of each piece.
+    pub fn take_output(&mut self) -> Vec<(usize, Data)> {
+        self.output_bytes = 0;
+        std::mem::take(&mut self.output)
+    }
+
+    /// Removes and returns what has been printed, as a terminal shows it.
+    pub fn take_text(&mut self) -> String {
+        self.take_output()
+            .iter()
+            .flat_map(|(_, data)| data.text())
+            .collect()
+    }
+
+    /// Runs the processes until all are blocked or have ended, and returns the number of steps.
+    pub fn run(&mut self, system: &mut dyn System) -> u64 {
+        self.steps = 0;
+        let mut next = 0;
+        while let Some(pid) = self
+            .next_ready(next, system.now())
+            .or_else(|| self.next_ready(0, system.now()))
+        {
+            if let Err(abort) = self.run_slice(pid, system) {
+                self.processes.clear();
+                self.abort = Some(abort);
+            }
+            self.drop_unused_pipes();
+            next = pid + 1;
+        }
+        self.steps
+    }
+
+    fn next_ready(&self, first: Pid, now: u64) -> Option<Pid> {
+        let is_ready = |process: &Process| match &process.blocker {
+            None => true,
+            Some(Blocker::Wait(Wait::Until(time) | Wait::Poll(time))) => *time <= now,
+            Some(Blocker::Wait(_)) => false,
+            Some(Blocker::Pipe(id, unread)) => self
+                .pipes
+                .get(id)
+                .is_none_or(|it| it.input.is_closed || it.input.data.len() != *unread),
+            Some(Blocker::Child(pid, deadline)) => {
+                !self.processes.contains_key(pid) || deadline.is_some_and(|it| it <= now)
+            }
+        };
+        self.processes
+            .range(first..)
+            .find(|(_, it)| it.as_deref().is_some_and(is_ready))
+            .map(|(pid, _)| *pid)
+    }
+
+    fn run_slice(&mut self, pid: Pid, system: &mut dyn System) -> std::result::Result<(), Abort> {
+        let Some(mut process) = self.processes.get_mut(&pid).and_then(Option::take) else {
+            return Ok(());
+        };
+        process.blocker = None;
+        for _ in 0..TIME_SLICE {
+            let Some(frame) = process.next_frame() else {
+                self.end(pid, process.status);
+                return Ok(());
+            };
+            self.steps += 1;
+            process.environment.seed = self.generator.u64(..);
+            let has_written = Step::new(self, &mut process, system).run(frame)?;
+            if self.steps > limits::STEPS || process.frames.len() > limits::FRAMES {
+                return Err(Abort::TooLong);
+            }
+            // A reader gets its turn at once, so that the pipe does not fill up.
+            if process.blocker.is_some() || has_written {
+                break;
+            }
+        }
+        if let Some(entry) = self.processes.get_mut(&pid) {
+            *entry = Some(process);
+        }
+        Ok(())
+    }
+
+    pub(crate) fn start(&mut self, mut process: Process) -> Result<Pid> {
+        if self.processes.len() >= limits::PROCESSES {
+            return Err(Abort::TooLong.into());
+        }
+        self.last_id += 1;
+        process.pid = self.last_id;
+        self.processes.insert(process.pid, Some(Box::new(process)));
+        Ok(self.last_id)
+    }
+
+    fn end(&mut self, pid: Pid, status: u8) {
+        self.processes.remove(&pid);
+        self.exit_codes.insert(pid, status);
+        if self.exit_codes.len() > limits::FRAMES {
+            let oldest = self
+                .exit_codes
+                .range(LEADER + 1..)
+                .next()
+                .map_or(pid, |(pid, _)| *pid);
+            self.exit_codes.remove(&oldest);
+        }
+        for pipe in self
+            .pipes
+            .values_mut()
+            .filter(|pipe| pipe.writer == Some(pid))
+        {
+            pipe.input.is_closed = true;
+        }
+    }
+
+    /// Ends a process and its descendants.
+    pub(crate) fn kill(&mut self, pid: Pid) {
+        for child in self.children(pid) {
+            self.kill(child);
+        }
+        self.end(pid, TERMINATED);
+    }
+
+    pub(crate) fn children(&self, parent: Pid) -> Vec<Pid> {
+        self.all()
+            .filter(|it| it.parent == parent)
+            .map(|it| it.pid)
+            .collect()
+    }
+
+    pub(crate) fn open_pipe(&mut self, input: Input) -> PipeId {
+        self.last_id += 1;
+        self.pipes.insert(
+            self.last_id,
+            Pipe {
+                input,
+                ..Pipe::default()
+            },
+        );
+        self.last_id
+    }
+
+    fn drop_unused_pipes(&mut self) {
+        if self.pipes.len() > 1 {
+            let used = Vec::from_iter(self.all().flat_map(Process::pipes));
+            self.pipes
+                .retain(|id, _| *id == CONSOLE || used.contains(id));
+        }
+    }
+
+    fn all(&self) -> impl DoubleEndedIterator<Item = &Process> {
+        self.processes.values().filter_map(Option::as_deref)
+    }
+
+    /// Returns the exit code of the program, once it has ended. Its background jobs may go on.
+    #[must_use]
+    pub fn exit_code(&self) -> Option<u8> {
+        self.exit_codes.get(&LEADER).copied()
+    }
+
+    /// Returns why the group was stopped for good, if it was.
+    #[must_use]
+    pub fn abort(&self) -> Option<&Abort> {
+        self.abort.as_ref()
+    }
+
+    /// Returns when a process next wakes up by itself, in Unix milliseconds.
+    #[must_use]
+    pub fn next_wakeup(&self) -> Option<u64> {
+        let time = |process: &Process| match process.wait() {
+            Wait::Until(time) | Wait::Poll(time) => Some(time),
+            _ => None,
+        };
+        self.all().filter_map(time).min()
+    }
+
+    /// Returns what the program is waiting for. Its background jobs count only if it waits for
+    /// nothing else.
+    #[must_use]
+    pub fn wait(&self) -> Wait {
+        let earliest = |is_background| {
+            let processes = self.all().filter(|it| it.is_background == is_background);
+            processes
+                .map(Process::wait)
+                .min()
+                .filter(|it| *it != Wait::Forever)
+        };
+        earliest(false)
+            .or_else(|| earliest(true))
+            .unwrap_or(Wait::Forever)
+    }
+
+    /// Returns whether a background job is running.
+    #[must_use]
+    pub fn has_jobs(&self) -> bool {
+        self.all().any(|process| process.is_background)
+    }
+
+    /// Returns the innermost shell that reads commands from the terminal.
+    fn shell(&self) -> Option<&Process> {
+        self.all().rfind(|process| process.is_interactive)
+    }
+
+    /// Returns the environment and `$?` of the interactive shell, if there is one.
+    #[must_use]
+    pub fn shell_state(&self) -> Option<(&Environment, u8)> {
+        self.shell().map(|shell| (&shell.environment, shell.status))
+    }
+
+    /// Returns whether an interactive shell is waiting for a new command.
+    #[must_use]
+    pub fn is_at_prompt(&self) -> bool {
+        let frames = self.shell().map(|shell| &shell.frames[..]);
+        matches!(frames, Some([Frame::Script(script)]) if script.pending.is_empty())
+    }
+
+    /// Calls the blocked programs again, although what they wait for has not happened.
+    pub fn wake(&mut self) {
+        for process in self.processes.values_mut().flatten() {
+            process.blocker = None;
+        }
+    }
+
+    /// Acts as Ctrl-C: returns an interactive shell to its prompt, and ends any other program.
+    pub fn interrupt(&mut self) {
+        let shell = self.shell().map(|shell| shell.pid);
+        let victims = self
+            .all()
+            .filter(|it| !it.is_background && shell.is_none_or(|shell| it.pid > shell));
+        for pid in Vec::from_iter(victims.map(|it| it.pid)) {
+            self.end(pid, INTERRUPTED);
+        }
+        if let Some(Some(shell)) = shell.and_then(|pid| self.processes.get_mut(&pid)) {
+            shell.return_to_prompt(INTERRUPTED);
+        }
+        self.input().data = Data::default();
+    }
+
+    /// Sends SIGTERM as to PID 1, which ignores it unless it has a `trap`. The handler runs in a
+    /// subshell. If that calls `exit`, the program ends.
+    pub fn terminate(&mut self) {
+        let handler = self.all().find_map(|process| {
+            let script = Frame::of(Task::Script(process.traps.get("TERM")?.clone()));
+            Some(Process {
+                is_signal_handler: true,
+                ..process.fork(script)
+            })
+        });
+        // If there are too many processes, the signal is lost.
+        let _ = handler.map(|handler| self.start(handler));
+    }
+
+    /// Ends all processes, and the program with this exit code.
+    pub fn exit(&mut self, status: u8) {
+        self.processes.clear();
+        self.exit_codes.insert(LEADER, status);
+    }
+
+    /// Adds to the output, and returns how many bytes have not been taken.
+    pub(crate) fn print(&mut self, descriptor: usize, data: &Data) -> u64 {
+        match self.output.last_mut() {
+            Some((last, buffer)) if *last == descriptor => buffer.append(data),
+            _ => self.output.push((descriptor, data.clone())),
+        }
+        self.output_bytes = self.output_bytes.saturating_add(data.len());
+        self.output_bytes
+    }
+
+    /// Returns whether a stream leads to the terminal.
+    pub(crate) fn is_terminal(&mut self, stream: &Stream) -> bool {
+        matches!(stream, Stream::Console(_)) && self.input().is_terminal
+    }
+}

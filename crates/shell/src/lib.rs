@@ -1,0 +1,44 @@
+//! A POSIX shell with the common utilities, on files that exist only in memory.
+//!
+//! Processes are plain data: a [`ProcessGroup`] can be cloned, and runs only when it is given a
+//! [`System`], which supplies the clock, the disks and any further programs. Messages and formats
+//! follow BusyBox. An option or a construct that is not implemented aborts the group.
+//!
+//! ```
+//! use tsunagu_shell::{Environment, Machine, ProcessGroup};
+//!
+//! let mut machine = Machine::new("box");
+//! let script = "echo one > /tmp/f; sleep 60; echo two | cat /tmp/f -";
+//! let mut group = ProcessGroup::new(&["sh", "-c", script], Environment::default());
+//! assert_eq!(machine.run(&mut group), Ok(0));
+//! assert_eq!(group.take_text(), "one\ntwo\n");
+//! assert_eq!(machine.now, 60_000);
+//! ```
+
+mod arithmetic;
+mod call;
+mod data;
+mod disk;
+mod environment;
+mod expand;
+mod files;
+mod group;
+mod guard;
+mod heredoc;
+pub mod limits;
+mod machine;
+mod options;
+mod pattern;
+mod process;
+mod syntax;
+mod utilities;
+
+pub use call::{Abort, Call, Input, Result, STDERR, STDOUT, Stop, System, Wait};
+pub use data::Data;
+pub use disk::{Content, Disk, Disks, Inode, normalize};
+pub use environment::{Environment, User};
+pub use files::{Entry, Errno, Files, Mount, OpenFile};
+pub use group::ProcessGroup;
+pub use machine::Machine;
+pub use options::Options;
+pub use utilities::names as utilities;
