@@ -25,8 +25,8 @@ await ready(page);
 // Yew renders in a microtask, which runs between its listener and the last one.
 await page.evaluate(() => {
   let start;
-  addEventListener('submit', () => (start = performance.now()), { capture: true });
-  addEventListener('submit', () => {
+  addEventListener('keydown', () => (start = performance.now()), { capture: true });
+  addEventListener('keydown', () => {
     document.body.getBoundingClientRect();
     window.result = {
       time: performance.now() - start,
@@ -36,7 +36,7 @@ await page.evaluate(() => {
 });
 
 async function run(command) {
-  await page.locator('.console input').fill(command);
+  await page.locator('.prompt textarea').fill(command);
   await page.keyboard.press('Enter');
   const { time, line } = await page.evaluate(() => window.result);
   if (line !== `$ ${command}`) throw new Error(`${command} was not answered`);

@@ -73,11 +73,11 @@ try {
   await click('node-b', 'start-pod', 'ReadWriteOnce allows only one node');
   await hold(5);
 
-  const playground = await browser.newPage({ viewport: { width: 1100, height: 900 } });
-  await playground.goto(`${server.url}/page/en/playground/#dead-node`);
+  const playground = await browser.newPage({ viewport: { width: 1280, height: 760 } });
+  await playground.goto(`${server.url}/page/en/playground/#stuck-rollout`);
   await ready(playground);
-  for (const line of ['kubectl delete pod db-0 --force', 'kubectl get pods,nodes'])
-    await playground.locator('.console input').pressSequentially(`${line}\n`);
+  for (const line of ['kubectl get pods -o wide', 'kubectl exec web-1 -- df -h /data'])
+    await playground.locator('.prompt textarea').pressSequentially(`${line}\n`);
   await playground
     .locator('.playground')
     .screenshot({ path: repoPath('docs/playground.png'), animations: 'disabled' });

@@ -2,7 +2,13 @@
 import assert from 'node:assert/strict';
 import { after, test as nodeTest } from 'node:test';
 import puppeteer from 'puppeteer-core';
-import { ACTION_TIMEOUT_MS, TEST_TIMEOUT_MS, mounts, renderWithoutYielding } from './setup.mjs';
+import {
+  ACTION_TIMEOUT_MS,
+  TEST_TIMEOUT_MS,
+  host,
+  mounts,
+  renderWithoutYielding,
+} from './setup.mjs';
 import { cases, diagnoseWithCli, example, trySend, readDiagnosis } from './diagnosis.mjs';
 import { maxHeights, pathOf } from './figures.mjs';
 import { serve } from './server.mjs';
@@ -87,3 +93,31 @@ test('<tsunagu-demo> responds to a click', '/one.html', async page => {
     await page.click(`tsunagu-demo >>> [data-node="${node}"] [data-action="attach"]`);
   assert.ok(await page.$('tsunagu-demo >>> [data-outcome="attached-elsewhere"]'));
 });
+
+const embedded =
+  '<tsunagu-demo lesson="playground" challenge="wrong-zone" lang="en"></tsunagu-demo>';
+test(
+  'an embedded playground is solved in its editor',
+  host('playground.html', embedded),
+  async page => {
+    const find = selector => page.waitForSelector(`tsunagu-demo >>> ${selector}`);
+    const click = async selector => (await find(selector)).click();
+    await click('.prompt textarea');
+    await page.keyboard.type('kubectl get pvc d\t\n');
+    assert.match(await (await find('.output pre')).evaluate(it => it.textContent), /data +Bound/);
+    await click('[data-action="expand"]');
+    await find(':popover-open');
+    await click('.panes [data-action="editor"]');
+    await click('.cm-scroller');
+    await page.keyboard.down('Control');
+    await page.keyboard.press('End');
+    await page.keyboard.up('Control');
+    // The line with the zone is the tenth from the end.
+    for (const key of [...Array(9).fill('ArrowUp'), 'End', 'Backspace', '1'])
+      await page.keyboard.press(key);
+    await page.keyboard.down('Control');
+    await page.keyboard.press('Enter');
+    await page.keyboard.up('Control');
+    await find('[data-outcome="solved"]');
+  },
+);

@@ -19,22 +19,28 @@ import {
   test,
   recordLayoutShifts,
 } from './harness.mjs';
+import * as playground from './playground.mjs';
 
 const strictCsp =
   "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; connect-src 'self'; img-src 'self'";
 const embed = repoPath('dist/embed');
 const read = path => readFileSync(repoPath(path), 'utf8');
-const plainHtml = read('tests/hosts/plain/index.html').replace(
-  '<!-- snippet -->',
-  read('dist/embed/snippets/volumes.ja.html'),
-);
+const plainHtml = lesson =>
+  read('tests/hosts/plain/index.html').replace(
+    '<!-- snippet -->',
+    read(`dist/embed/snippets/${lesson}.ja.html`),
+  );
 
 mounts.unshift(
   { at: '/book/', from: build('vitepress') },
   { at: '/plain/tsunagu/', from: embed },
   {
     at: '/plain/',
-    from: { 'index.html': plainHtml, 'host.css': read('tests/hosts/plain/host.css') },
+    from: {
+      'index.html': plainHtml('volumes'),
+      'playground.html': plainHtml('playground'),
+      'host.css': read('tests/hosts/plain/host.css'),
+    },
     headers: { 'content-security-policy': strictCsp },
   },
   { at: '/frame/', from: repoPath('tests/hosts/iframe') },
@@ -207,6 +213,44 @@ for (const [lang, theme] of [
         inner => Math.abs(document.querySelector('#tsunagu').clientHeight - inner) <= 1,
         inner,
       );
+    },
+  );
+}
+
+for (const [name, url] of [
+  ['VitePress', '/book/parts/exercise'],
+  ['plain HTML with a strict CSP', '/plain/playground'],
+]) {
+  test(
+    `${name}: the playground keeps its height, has its editor, and expands`,
+    playground.laptop,
+    async ({ page }) => {
+      const release = await delayRequests(page, /\/tsunagu(\.[\w-]+)?\.js$/);
+      await page.goto(site().url + url, { waitUntil: 'commit' });
+      await page.waitForFunction(isParsedAndStyled);
+      const box = selector => page.locator(selector).boundingBox();
+      const reserved = await box('tsunagu-demo');
+      release();
+      await ready(page);
+      assert.deepEqual(await box('.workbench'), reserved);
+
+      await playground.click(page.locator('.panes'), 'editor');
+      await playground.enterEditor(page);
+      // VitePress opens its search on a slash.
+      await page.keyboard.type('# a/b');
+      assert.equal(
+        await page.locator('.cm-editor').evaluate(it => getComputedStyle(it).display),
+        'flex',
+      );
+      assert.match(await playground.type(page, 'tail -n 1 app.yaml'), /# a\/b/);
+
+      await playground.click(page, 'expand');
+      assert.deepEqual(await box('.workbench'), { x: 0, y: 0, ...page.viewportSize() });
+      await page.locator('.pvc').click();
+      await page.locator('.offers .button').click();
+      assert.match(await playground.lastOutput(page), /Bound/);
+      await playground.click(page, 'expand');
+      assert.equal((await box('.workbench')).width, reserved.width);
     },
   );
 }

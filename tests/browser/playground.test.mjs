@@ -1,216 +1,285 @@
-// The playground, operated with real keys and clicks.
+// The playground's terminal, editor, picture and layout.
 import assert from 'node:assert/strict';
-import { readFileSync, readdirSync } from 'node:fs';
-import { deflateSync } from 'node:zlib';
+import { readFileSync } from 'node:fs';
 import { assertAccessible, assertFitsViewport } from './accessibility.mjs';
 import { ready, repoPath, site, test } from './harness.mjs';
+import {
+  click,
+  fileText,
+  laptop,
+  lastOutput,
+  node,
+  open,
+  outcome,
+  paste,
+  prompt,
+  replaceInFile,
+  type,
+  url,
+} from './playground.mjs';
 
-const url = '/page/en/playground/';
-const challenges = repoPath('crates/playground/challenges');
-const prompt = page => page.locator('.console input');
-const click = (scope, action) => scope.locator(`[data-action="${action}"]`).click();
-const node = (page, name) => page.getByRole('group', { name });
-const outcome = page => page.locator('.playground').getAttribute('data-outcome');
-const link = lines => {
-  const json = JSON.stringify([lines.map(line => [0, { Run: line }]), 0]);
-  return `${url}#example~${deflateSync(json).toString('base64url')}`;
-};
+const free = { ...laptop, url };
+const label = page => page.locator('#prompt').innerText();
+const entries = page => page.locator('.output [data-status]').count();
 
-/** Types a command, and returns its output. */
-async function type(page, line) {
+/** Presses keys, and returns the text at the prompt. */
+async function press(page, ...keys) {
+  for (const key of keys) await page.keyboard.press(key);
+  return prompt(page).inputValue();
+}
+
+test('an ambiguous Tab lists its candidates and runs nothing', free, async ({ page }) => {
+  await page.locator('.prompt textarea:focus').waitFor();
+  await page.keyboard.type('kubectl drain n');
+  assert.equal(await press(page, 'Tab', 'Tab'), 'kubectl drain node-');
+  assert.equal(
+    await page.locator('.console [role="status"]').textContent(),
+    'node-a node-b node-c',
+  );
+  await page.keyboard.type('a --force');
+  assert.deepEqual([await press(page), await entries(page)], ['kubectl drain node-a --force', 0]);
+  await press(page, 'Shift+Tab');
+  assert.equal(await page.locator('.prompt :focus').count(), 0);
+  await prompt(page).press('Control+u');
+  await press(page, 'Tab');
+  assert.equal(await page.locator('.console :focus').count(), 0);
+});
+
+test('the control keys work as in a shell', free, async ({ page }) => {
+  for (const line of ['echo one', 'echo two', 'ls']) await type(page, line);
+  await click(page, 'undo');
+  await page.locator('.output').click();
+  assert.equal(await press(page, 'ArrowUp'), 'ls');
+  assert.equal(await press(page, 'Control+c'), '');
+  assert.equal(await press(page, 'Control+r', 'e', 'c', 'Control+r', 'Escape'), 'echo one');
+  assert.equal(await press(page, 'ArrowLeft', 'ArrowLeft', 'Control+u', 'Control+d'), 'e');
+  await press(page, 'Control+c', 'Control+r', 't', 'w', 'Enter');
+  assert.equal(await lastOutput(page), 'two\n');
+  await press(page, 'Control+l');
+  assert.equal(await entries(page), 0);
+  await type(page, 'ls');
+  await page.keyboard.type('clear\n');
+  assert.equal(await entries(page), 0);
+});
+
+test('a command can have several lines, typed or pasted', free, async ({ page }) => {
   await prompt(page).click();
-  await page.keyboard.type(`${line}\n`);
-  return page.locator('.output [data-status] > pre').last().innerText();
-}
+  await paste(
+    page,
+    'kubectl create -f - <<EOF\napiVersion: v1\nkind: Namespace\nmetadata:\n  name: shop\nEOF\n',
+  );
+  assert.equal(await entries(page), 0);
+  await press(page, 'Enter');
+  assert.equal(await lastOutput(page), 'namespace/shop created\n');
+  await page.keyboard.type('echo "a');
+  await press(page, 'Shift+Enter', 'b', '"');
+  assert.equal(await press(page, 'ArrowUp'), 'echo "a\nb"');
+  await press(page, 'Enter');
+  assert.equal(await lastOutput(page), 'a\nb\n');
+});
 
-for (const file of readdirSync(challenges).filter(file => file !== 'example.yaml')) {
-  const name = file.replace('.yaml', '');
-  test(`the solution on the page solves ${name}`, { url }, async ({ page }) => {
-    await page.getByRole('combobox').selectOption(name);
-    assert.equal(await outcome(page), 'unsolved');
-    await page.getByText('A solution').click();
-    for (const line of (await page.locator('.hints pre').innerText()).split('\n'))
-      await type(page, line);
-    assert.equal(await outcome(page), 'solved');
+test('the keys of an input method run nothing', free, async ({ page, context }) => {
+  const session = await context.newCDPSession(page);
+  await prompt(page).click();
+  await page.keyboard.type('echo ');
+  await session.send('Input.imeSetComposition', {
+    text: 'つなぐ',
+    selectionStart: 3,
+    selectionEnd: 3,
   });
-}
+  for (const key of ['Tab', 'ArrowUp', 'Enter'])
+    await session.send('Input.dispatchKeyEvent', {
+      type: 'rawKeyDown',
+      key,
+      windowsVirtualKeyCode: 229,
+    });
+  await session.send('Input.insertText', { text: '繋ぐ' });
+  assert.equal(await entries(page), 0);
+  await press(page, 'Enter');
+  assert.equal(await lastOutput(page), '繋ぐ\n');
+});
 
 test(
-  'lost data is shown, survives a reload, and returns on undo',
-  { url: `${url}#wrong-zone` },
+  'a shell in a container has its own prompt, and the switches still work',
+  free,
   async ({ page }) => {
-    await type(page, 'kubectl delete pvc data');
-    await page.reload();
-    await ready(page);
-    assert.match(await page.getByRole('status').innerText(), /lost[^]*pv-1.*orders.txt/);
-    assert.equal(await page.locator('.files del').innerText(), 'orders.txt');
-    await click(page, 'undo');
-    assert.equal(await outcome(page), 'unsolved');
-    await click(page, 'redo');
-    assert.equal(await outcome(page), 'lost');
+    for (const line of ['kubectl exec -it db-0 -- sh', 'cd /data', 'cat > typed.txt', 'hello'])
+      await type(page, line);
+    assert.equal(await label(page), '>');
+    await press(page, 'Control+d');
+    assert.equal(await type(page, 'cat typed.txt'), 'hello\n');
+    await type(page, 'echo "unclosed');
+    await page.getByRole('button', { name: 'Ctrl-C' }).click();
+    assert.equal(await label(page), 'db-0:/data #');
+    assert.match(await node(page, 'pv-1').innerText(), /typed.txt/);
+    await click(node(page, 'node-a'), 'power-off');
+    assert.equal(await label(page), '$');
   },
 );
 
-test('the picture takes clicks, and the clock plays and goes back', { url }, async ({ page }) => {
-  await click(page, 'write');
+test(
+  'the editor indents, marks the line of an error, and applies with Ctrl-Enter',
+  free,
+  async ({ page }) => {
+    await page.locator('.tok-propertyName').first().waitFor();
+    await click(page, 'new-file');
+    await page.keyboard.type('apiVersion: v1\nkind: Namespace\nmetadata:\nnmae: shop');
+    assert.match(await fileText(page), /metadata:\n  nmae: shop$/);
+    assert.equal(await page.locator('.error-line').innerText(), '  nmae: shop');
+    assert.match(await page.locator('.status').innerText(), /new-1.yaml:4: unknown field/);
+    await assertAccessible(page);
+    await press(page, 'Shift+Home');
+    await page.keyboard.type('name: shop');
+    await press(page, 'ControlOrMeta+Enter');
+    assert.equal(await lastOutput(page), 'namespace/shop created\n');
+    assert.match(await fileText(page), /shop$/);
+    await press(page, 'Escape', 'Shift+Tab');
+    assert.equal(await page.locator('.sheet :focus').count(), 0);
+    await type(page, 'kubectl get pv pv-1 -o yaml > pv.yaml');
+    assert.match(await page.locator('.cm-content').innerText(), /kind: PersistentVolume\n/);
+  },
+);
+
+test('kubectl edit and vi open the editor, and return to the prompt', free, async ({ page }) => {
+  await type(page, 'kubectl edit pv pv-1');
+  await replaceInFile(page, 'Policy: Delete', 'Policy: Retain');
+  await click(page, 'apply');
+  await page.keyboard.type('kubectl get pv\n');
+  assert.match(await lastOutput(page), /Retain/);
+  await page.keyboard.type('kubectl exec -it db-0 -- vi /data/orders.txt\norder-0\n');
+  await press(page, 'ControlOrMeta+Enter');
+  await page.keyboard.type('kubectl exec db-0 -- cat /data/orders.txt\n');
+  assert.equal(await lastOutput(page), 'order-0\norder-1\n');
+  assert.match(await fileText(page), /kind: StatefulSet/);
+});
+
+test(
+  'without CodeMirror, the editor is a text area and says so',
+  {
+    ...free,
+    allowedErrors: /editor\.js|ERR_FAILED/,
+    setup: ({ page }) => page.route(/editor\.js/, route => route.abort()),
+  },
+  async ({ page }) => {
+    await page.getByText('this is a plain text area').waitFor();
+    await page
+      .locator('.sheet textarea')
+      .fill((await fileText(page)).replace('replicas: 1', 'replicas: 2'));
+    await press(page, 'ControlOrMeta+Enter');
+    assert.match(await lastOutput(page), /configured/);
+  },
+);
+
+test('the picture takes clicks, and the clock plays and goes back', free, async ({ page }) => {
+  await page.locator('.facts').click();
+  await page.getByRole('button', { name: 'kubectl describe pv pv-1' }).click();
+  assert.match(await lastOutput(page), /^Name: +pv-1/);
   await click(node(page, 'node-a'), 'power-off');
-  assert.match(await node(page, 'node-a').innerText(), / Ready[^]*actually stopped[^]*notes.txt/);
+  assert.match(await node(page, 'node-a').innerText(), /actually stopped[^]* Ready/);
   await click(page, 'step');
   assert.match(await node(page, 'node-a').innerText(), /NotReady/);
   await click(page, 'play');
   await node(page, 'node-a').getByText('Terminating').waitFor();
   await page.locator('[data-action="step"][aria-disabled]').waitFor();
   await page.getByRole('slider').click({ position: { x: 2, y: 12 } });
-  assert.doesNotMatch(await node(page, 'node-a').innerText(), /NotReady|notes.txt/);
-});
-
-test('an edited file is applied, or its error has a line', { url }, async ({ page }) => {
-  const editor = page.locator('textarea');
-  const text = await editor.inputValue();
-  await editor.fill(text.replace('replicas: 1', 'replica: 2'));
-  assert.match(await type(page, 'kubectl apply -f app.yaml'), /app.yaml:6: unknown field/);
-  await editor.fill(text.replace('replicas: 1', 'replicas: 2'));
-  await click(page, 'apply');
-  for (const prefix of ['ku', 'ge', 'stat']) {
-    await prompt(page).pressSequentially(prefix);
-    await page.keyboard.press('Tab');
-  }
-  assert.match(await type(page, ''), /db +2\/2/);
-  await page.keyboard.press('Tab');
-  assert.equal(await page.locator(':focus').innerText(), 'Run');
-});
-
-test('pasted lines run one by one, and Back returns to them', { url }, async ({ page }) => {
-  await page.locator('textarea').fill('kubectl cordon node-b\nkubectl cordon node-c');
-  for (const key of ['a', 'c']) await page.keyboard.press(`ControlOrMeta+${key}`);
-  await prompt(page).press('ControlOrMeta+v');
-  await page.getByRole('combobox').selectOption('dead-node');
-  assert.equal(await outcome(page), 'unsolved');
-  await page.goBack();
-  await page.getByText('node/node-c cordoned').waitFor();
-});
-
-test('a pasted here-document is one command', { url }, async ({ page }) => {
-  const lines = [
-    'kubectl create -f - <<EOF',
-    'apiVersion: v1',
-    'kind: Namespace',
-    'metadata:',
-    '  name: shop',
-    'EOF',
-  ];
-  await page.locator('textarea').fill(lines.join('\n'));
-  for (const key of ['a', 'c']) await page.keyboard.press(`ControlOrMeta+${key}`);
-  await prompt(page).press('ControlOrMeta+v');
-  assert.equal(
-    await page.locator('.output [data-status] > pre').last().innerText(),
-    'namespace/shop created\n',
-  );
+  assert.doesNotMatch(await node(page, 'node-a').innerText(), /NotReady/);
 });
 
 test(
-  'a shell in a container has its own prompt, and the switches still work',
-  { url },
+  'the picture draws what a pod is waiting for',
+  { ...free, url: `${url}#stuck-rollout` },
   async ({ page }) => {
-    const label = page.locator('.console form span');
-    for (const line of ['kubectl exec -it db-0 -- sh', 'cd /data', 'cat > typed.txt', 'hello'])
-      await type(page, line);
-    assert.equal(await label.innerText(), '>');
-    await page.keyboard.press('Control+d');
-    assert.equal(await type(page, 'cat typed.txt'), 'hello\n');
-    await type(page, 'echo "unclosed');
-    await page.getByRole('button', { name: 'Ctrl-C' }).click();
-    assert.equal(await label.innerText(), 'db-0:/data #');
-    assert.match(await node(page, 'node-a').innerText(), /typed.txt/);
-    await click(node(page, 'node-a'), 'power-off');
-    assert.equal(await label.innerText(), '$');
+    const box = selector => page.locator(selector).boundingBox();
+    const [wire, claim, pod] = await Promise.all(
+      ['.wires .blocked', '.pvc', '.pod.waiting'].map(box),
+    );
+    for (const [end, object] of [
+      [wire.y, claim],
+      [wire.y + wire.height, pod],
+    ])
+      assert.ok(object.y - 8 <= end && end <= object.y + object.height + 8);
+    for (const { x, width } of [claim, pod])
+      assert.ok(wire.x < x + width && x < wire.x + wire.width);
+    assert.match(await page.locator('.legend').innerText(), /web-2.*node-a/);
+    await open(page, 'A drain hangs');
+    assert.match(await node(page, 'node-a').innerText(), /PDB db: no eviction/);
   },
 );
-
-test('kubectl edit opens the object in the editor', { url }, async ({ page }) => {
-  await type(page, 'kubectl edit pv pv-1');
-  const editor = page.locator('textarea');
-  await editor.fill((await editor.inputValue()).replace('Policy: Delete', 'Policy: Retain'));
-  await click(page, 'apply');
-  assert.match(await type(page, 'kubectl get pv'), /Retain/);
-  assert.match(await editor.inputValue(), /kind: StatefulSet/);
-});
-
-test('why is loaded on demand, and its command works', {}, async ({ page, context }) => {
-  const requests = [];
-  context.on('request', request => requests.push(request.url()));
-  await page.goto(`${site().url}${url}#stuck-rollout`);
-  await ready(page);
-  assert.doesNotMatch(requests.join(), /why-worker/);
-  await type(page, 'kubectl why');
-  await page.locator('.answer button').first().click();
-  await page.keyboard.press('Enter');
-  assert.equal(await outcome(page), 'solved');
-});
-
-test(
-  'a hostile link injects nothing, and is refused if too long',
-  { url: link(["cat '<img src=x>'"]) },
-  async ({ page }) => {
-    assert.match(await page.getByRole('log').innerText(), /can't open '<img src=x>'/);
-    await page.goto(site().url + link(Array(600).fill('ls')));
-    await page.getByText('damaged or too large').waitFor();
-  },
-);
-
-for (const lesson of ['volumes', 'rollout', 'node-failure', 'pv-binding', 'reclaim']) {
-  test(
-    `${lesson} continues in the playground`,
-    { url: `/page/en/${lesson}/` },
-    async ({ page }) => {
-      const figure = page.locator(`#${lesson}`);
-      for (let step = 0; step < 2; step++) await figure.locator('.suggested').first().click();
-      const transcript = await figure.locator('.transcript').textContent();
-      await page.getByRole('link', { name: 'Try it in the playground' }).click();
-      await page.waitForURL(/playground/);
-      await ready(page);
-      const [, command, table] = transcript.match(/\$ (.*)\n([^$]*)/);
-      const firstCells = text =>
-        text
-          .trim()
-          .split('\n')
-          .map(row => row.split(/ +/, 3).join());
-      assert.deepEqual(firstCells(await type(page, command)), firstCells(table));
-      assert.match(
-        await type(page, 'kubectl apply -f app.yaml'),
-        lesson === 'reclaim'
-          ? /^persistentvolumeclaim\S+ created/
-          : /^(Warning.*\n)*(\S+ unchanged\n)+$/,
-      );
-    },
-  );
-}
 
 test("the element takes an author's own challenge", { url: '/tsunagu/' }, async ({ page }) => {
-  const source = readFileSync(`${challenges}/wrong-zone.yaml`, 'utf8').replaceAll('web', 'blog');
+  const source = readFileSync(repoPath('docs/challenge.yaml'), 'utf8');
   const set = attributes =>
     page.locator('tsunagu-demo').evaluate((demo, attributes) => {
       for (const entry of Object.entries(attributes)) demo.setAttribute(...entry);
     }, attributes);
   await set({ challenge: source, lesson: 'playground' });
-  await type(page, 'kubectl rollout undo deploy/blog');
+  await type(page, source.match(/kubectl patch.*/)[0]);
   assert.equal(await outcome(page), 'solved');
-  await set({ challenge: source.replace('goal:', 'gaol:') });
-  assert.match(await page.getByRole('alert').innerText(), /line \d+[^]*gaol/);
+  await set({ challenge: source.replace('checks:', 'chekcs:') });
+  assert.match(await page.locator('.notices').innerText(), /line \d+[^]*chekcs/);
 });
 
-for (const [lang, colorScheme, width] of [
-  ['en', 'light', 1280],
-  ['ja', 'dark', 320],
+/** Asserts that these elements are wholly in the window, and that the page does not scroll. */
+async function assertInView(page, ...selectors) {
+  const { width, height } = page.viewportSize();
+  for (const selector of selectors) {
+    const box = await page.locator(selector).boundingBox();
+    assert.ok(
+      box.height > 20 && box.y + box.height <= height && box.x + box.width <= width,
+      selector,
+    );
+  }
+  assert.equal(await page.evaluate(() => document.documentElement.scrollHeight), height);
+  await assertFitsViewport(page);
+}
+
+for (const [lang, colorScheme, width, height, lines] of [
+  ['en', 'light', 1366, 768, 16],
+  ['ja', 'dark', 1920, 1080, 30],
 ]) {
   const options = {
-    url: `/page/${lang}/playground/#dead-node`,
+    url: `/page/${lang}/playground/#pending-pvc`,
     colorScheme,
-    viewport: { width, height: 800 },
+    viewport: { width, height },
   };
-  test(`it is accessible at ${width} px`, options, async ({ page }) => {
+  test(`everything is in view at ${width} px`, options, async ({ page }) => {
     await type(page, 'kubectl get pods,pv -o wide');
+    await page.locator('.cm-content').waitFor();
+    await assertInView(page, '.task', '.cluster', '.prompt', '.file-editor');
+    assert.ok((await page.locator('.output').boundingBox()).height >= lines * 18);
     await assertAccessible(page);
-    await assertFitsViewport(page);
   });
+}
+
+for (const [lang, colorScheme, width] of [
+  ['en', 'dark', 375],
+  ['ja', 'light', 320],
+]) {
+  test(
+    `the prompt stays at the bottom of a phone of ${width} px`,
+    { ...phone, colorScheme, viewport: { width, height: 667 } },
+    async ({ page }) => {
+      const requests = [];
+      page.on('request', request => requests.push(request.url()));
+      await page.goto(`${site().url}/page/${lang}/playground/#stuck-rollout`);
+      await ready(page);
+      await type(page, 'kubectl get pods');
+      const bottom = await prompt(page).boundingBox();
+      for (const [pane, selector] of Object.entries({
+        task: '.task',
+        picture: '.cluster',
+        terminal: '.output',
+        editor: '.cm-editor',
+      })) {
+        assert.doesNotMatch(requests.join(), /editor\.js/);
+        await page.locator(`.panes [data-action="${pane}"]`).tap();
+        await page.locator(selector).waitFor();
+        await assertInView(page, selector, '.prompt');
+        assert.deepEqual(await prompt(page).boundingBox(), bottom);
+        await assertAccessible(page, pane);
+      }
+      for (const field of [prompt(page), page.locator('.cm-content')])
+        assert.equal(await field.evaluate(it => getComputedStyle(it).fontSize), '16px');
+    },
+  );
 }

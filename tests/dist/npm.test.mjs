@@ -50,7 +50,7 @@ write('docs/index.md', `# Volumes\n\n${documented("'tsunagu-embed/vue'")}`);
 write('docs/exercise.md', documented('my-challenge', 'playground'));
 write(
   'docs/my-challenge.yaml',
-  readFileSync(repoPath('crates/playground/challenges/wrong-zone.yaml')),
+  readFileSync(repoPath('docs/challenge.yaml')),
 );
 run(tool('vitepress'), ['build', 'docs', '--base', '/book/'], options);
 mounts.unshift({ at: '/book/', from: join(book, 'docs/.vitepress/dist') });
@@ -87,8 +87,12 @@ test(
   "an author's challenge works in the built book",
   { url: '/book/exercise.html' },
   async ({ page }) => {
-    await page.locator('.console input').pressSequentially('kubectl rollout undo deploy/web\n');
+    await page.locator('.hints summary').last().click();
+    await page.locator('.solution .fill').click();
+    await page.keyboard.press('Enter');
     await page.locator('[data-outcome="solved"]').waitFor();
+    await page.locator('.panes [data-action="editor"]').click();
+    await page.locator('.cm-content').waitFor();
   },
 );
 

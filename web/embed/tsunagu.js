@@ -39,6 +39,8 @@ const bundles = {
   },
 };
 
+const loadEditor = () => import('./editor.js');
+
 /** Returns the lesson in a permalink, which has the form `v1.<lesson>.<body>.<checksum>`. */
 const lessonOf = link => link.split('.')[1];
 
@@ -197,6 +199,7 @@ class TsunaguDemo extends HTMLElement {
       lang: /^en\b/i.test(this.closest('[lang]')?.lang) ? 'en' : 'ja',
       state: this.getAttribute('state') ?? (lessonOf(this.#link) === lesson ? this.#link : ''),
       challenge: this.getAttribute('challenge'),
+      loadEditor,
       // Whether to show the undo, redo and permalink controls.
       full: this.getAttribute('controls') !== 'chapter',
     };

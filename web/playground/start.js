@@ -1,4 +1,4 @@
-// Starts the playground on its page, and keeps its session in the URL fragment.
+// Starts the playground on its page. The URL fragment names the challenge, or is a link.
 const container = document.querySelector('#playground');
 const { lang } = document.documentElement;
 
@@ -34,23 +34,29 @@ async function start(script, wasm) {
   const mount = new module.Mount(document.createElement('div'));
   // Page translators replace text nodes that Yew still references.
   mount.node.translate = false;
-  const onEvent = ({ type, state }) => {
-    if (type === 'step') history.replaceState(null, '', `#${state}`);
-    if (type !== 'ready' || !container.inert) return;
-    container.replaceChildren(mount.node);
-    container.inert = false;
-    const output = container.querySelector('.output');
-    output.scrollTop = output.scrollHeight;
+  const onEvent = ({ type }) => {
+    if (type !== 'ready') return;
+    if (container.inert) {
+      container.replaceChildren(mount.node);
+      container.inert = false;
+      const output = container.querySelector('.output');
+      output.scrollTop = output.scrollHeight;
+    }
+    // On a phone, the focus would open the keyboard over the task.
+    if (matchMedia('(pointer: fine)').matches)
+      requestAnimationFrame(() => container.querySelector('.prompt textarea').focus());
   };
-  // The worker's files are next to the playground's, and have the same version.
+  // The files of the worker and the editor are next to the playground's, and have the same version.
   const urls = [script, wasm].map(
     url => new URL(url.replace('playground', 'why-worker'), location),
   );
-  const attributes = { lang, diagnose: question => diagnose(urls, question) };
+  const attributes = {
+    lang,
+    isPage: true,
+    diagnose: question => diagnose(urls, question),
+    loadEditor: () => import(script.replace('playground', 'editor')),
+  };
   const show = () => mount.show({ ...attributes, state: location.hash.slice(1) }, onEvent);
   addEventListener('hashchange', show);
-  // Choosing another challenge leaves the session in the history, for the back button.
-  const keepSession = ({ target }) => target.matches('select') && history.pushState(null, '');
-  container.addEventListener('change', keepSession, { capture: true });
   show();
 }

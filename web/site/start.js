@@ -31,7 +31,19 @@ function awaitIsland(figure) {
   });
 }
 
+/** Shows the marks of the challenges that the playground has recorded as solved. */
+function showProgress() {
+  try {
+    for (const mark of document.querySelectorAll('[data-challenge]')) {
+      const key = `tsunagu.playground.solved.${mark.dataset.challenge}`;
+      mark.classList.toggle('shown', localStorage.getItem(key) !== null);
+    }
+  } catch {} // storage is blocked
+}
+
 async function start(script, wasm) {
+  showProgress();
+  addEventListener('pageshow', showProgress);
   document.querySelectorAll('.figure').forEach(awaitIsland);
   const playground = document.querySelector('[data-keeps-state]');
   for (const type of ['pointerdown', 'focus', 'click']) {

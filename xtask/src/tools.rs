@@ -21,6 +21,8 @@ pub(crate) enum Requirement {
     BundleLicenses,
     /// Node and the packages in `tests/package.json`.
     NodePackages,
+    /// Node and the packages in `web/playground/editor/package.json`.
+    EditorPackages,
     Chrome,
     ChromeDriver,
     Firefox,
@@ -47,7 +49,7 @@ impl Requirement {
 
     fn ensure_system_package(self) -> Result<()> {
         match self {
-            Requirement::NodePackages => check_node(),
+            Requirement::NodePackages | Requirement::EditorPackages => check_node(),
             Requirement::Chrome => CHROME.install(),
             Requirement::ChromeDriver => CHROMEDRIVER.install(),
             Requirement::Firefox => FIREFOX.install(),
@@ -68,7 +70,8 @@ impl Requirement {
             Requirement::MdBook => MDBOOK.install(),
             Requirement::CargoDeny => CARGO_DENY.install(),
             Requirement::BundleLicenses => BUNDLE_LICENSES.install(),
-            Requirement::NodePackages => install_node_packages(),
+            Requirement::NodePackages => install_node_packages("tests"),
+            Requirement::EditorPackages => install_node_packages("web/playground/editor"),
             Requirement::Chrome | Requirement::ChromeDriver | Requirement::Firefox => Ok(()),
         }
     }
@@ -311,17 +314,19 @@ fn check_node() -> Result<()> {
     Ok(())
 }
 
-fn install_node_packages() -> Result<()> {
+fn install_node_packages(directory: &str) -> Result<()> {
     let modified = |path| {
-        fs::metadata(workspace_root().join(path))
+        fs::metadata(workspace_root().join(directory).join(path))
             .and_then(|file| file.modified())
             .ok()
     };
     // npm writes this file on each install. A missing file gives `None`, which compares as older.
-    if modified("tests/node_modules/.package-lock.json") >= modified("tests/package-lock.json") {
+    if modified("node_modules/.package-lock.json") >= modified("package-lock.json") {
         return Ok(());
     }
-    run("npm ci --prefix tests --no-audit --no-fund --ignore-scripts")
+    run(&format!(
+        "npm ci --prefix {directory} --no-audit --no-fund --ignore-scripts"
+    ))
 }
 
 fn cache_dir() -> Result<PathBuf> {

@@ -98,6 +98,7 @@ fn generate(product: Product, profile: Profile, directory: &Path) -> Result<()> 
         Product::Lessons => "--no-default-features -- site",
         Product::Embed => "--no-default-features -- embed",
     };
+    bundle_editor(product, profile, directory)?;
     let profile = match profile {
         Profile::Dev => "dev",
         Profile::Web => "web",
@@ -105,4 +106,22 @@ fn generate(product: Product, profile: Profile, directory: &Path) -> Result<()> 
     // Without `--package`, Cargo selects the same features of the dependencies for each product.
     let line = format!("cargo run --bin tsunagu-generator {args} {profile}");
     run_command(command(&line).arg(directory))
+}
+
+/// Adds the playground's editor, which needs Node. Only an unoptimized site can do without it.
+fn bundle_editor(product: Product, profile: Profile, directory: &Path) -> Result<()> {
+    match (
+        Requirement::install_all(&[Requirement::EditorPackages]),
+        product,
+        profile,
+    ) {
+        (Err(error), Product::Site | Product::Lessons, Profile::Dev) => {
+            println!("\nThe playground has a plain text area instead of its editor. {error:#}\n");
+            Ok(())
+        }
+        (installed, ..) => {
+            installed?;
+            run_command(command("node web/playground/editor/build.mjs").arg(directory))
+        }
+    }
 }

@@ -47,7 +47,31 @@ setup:
   - kubectl apply -f app.yaml
   - kubectl uncordon node-b node-c
   - kubectl exec db-0 -- sh -c 'echo order-1 > /data/orders.txt'
-goal: {workload: db, file: /data/orders.txt, avoidNode: node-a}
+data: [orders.txt]
+checks:
+  - text:
+      en: db-0 runs on another node than node-a.
+      ja: db-0 が node-a 以外のノードで動いている。
+    command: kubectl get pod db-0 -o jsonpath='{.spec.nodeName}' | grep -q 'node-[bc]'
+  - text:
+      en: The pods of `db` are ready, with the image `db:1`.
+      ja: db がイメージ `db:1` で Ready になっている。
+    command: |
+      kubectl rollout status sts/db --timeout=1s
+      test "$(kubectl get pods -l app=db -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = db:1
+      kubectl exec sts/db -- true
+  - text:
+      en: The orders are in `/data/orders.txt`, and a new order survives the deletion of the pod.
+      ja: '`/data/orders.txt` に注文があり、追記した注文が Pod を作り直しても残る。'
+    command: |
+      kubectl exec sts/db -- sh -c 'grep -q order-1 /data/orders.txt && echo order-9 >> /data/orders.txt'
+      kubectl delete pod -l app=db --timeout=1m
+      kubectl rollout status sts/db --timeout=1m
+      kubectl exec sts/db -- grep -q order-9 /data/orders.txt
+  - text:
+      en: The PodDisruptionBudget protects the database again.
+      ja: PodDisruptionBudget が再びデータベースを保護している。
+    command: test "$(kubectl get pdb db -o jsonpath='{.status.currentHealthy} {.status.disruptionsAllowed}')" = '1 0'
 hints:
   - en: How many disruptions does `kubectl get pdb` allow?
     ja: '`kubectl get pdb` で、許容される停止の数を確認しよう。'
@@ -61,3 +85,13 @@ mistake:
   - kubectl scale statefulset db --replicas=0
   - kubectl drain node-a
   - kubectl scale statefulset db --replicas=1
+debrief:
+  cause:
+    en: 'With one replica, `minAvailable: 1` allows no eviction at all, so `drain` retries forever.'
+    ja: 'レプリカが 1 つだと `minAvailable: 1` は退避を一切許さないので、`drain` は再試行し続ける。'
+  trap:
+    en: 'Scaling to 0 looks gentle, but `whenScaled: Delete` deletes the PVC, and the disk with it.'
+    ja: '0 へのスケールは穏当に見えるが、`whenScaled: Delete` により PVC とディスクが削除される。'
+  production:
+    en: Agree on the outage with the owner, relax the budget for the drain, and restore it afterwards.
+    ja: 停止について所有者と合意し、drain の間だけ PodDisruptionBudget を緩め、終わったら元に戻す。

@@ -2,8 +2,9 @@ title:
   en: A node is dead
   ja: ノードが故障した
 description:
-  en: node-a lost power ten minutes ago, and will be scrapped. Get the database running on another node with its data.
-  ja: node-a は 10 分前に電源が落ち、廃棄されることになった。データベースをデータごと別のノードで起動させよう。
+  en: node-a died ten minutes ago, and does not boot any more. Get the database running on another node with its data.
+  ja: node-a は 10 分前に故障し、もう起動しない。データベースをデータごと別のノードで起動させよう。
+lesson: node-failure
 files:
   app.yaml: |
     apiVersion: apps/v1
@@ -36,9 +37,29 @@ setup:
   - kubectl apply -f app.yaml
   - kubectl uncordon node-b node-c
   - kubectl exec db-0 -- sh -c 'echo order-1 > /data/orders.txt'
-  - sim power-off node-a
+  - sim break node-a
   - sleep 10m
-goal: {workload: db, file: /data/orders.txt, avoidNode: node-a}
+data: [orders.txt]
+checks:
+  - text:
+      en: db-0 runs on another node than node-a.
+      ja: db-0 が node-a 以外のノードで動いている。
+    command: kubectl get pod db-0 -o jsonpath='{.spec.nodeName}' | grep -q 'node-[bc]'
+  - text:
+      en: The pods of `db` are ready, with the image `db:1`.
+      ja: db がイメージ `db:1` で Ready になっている。
+    command: |
+      kubectl rollout status sts/db --timeout=1s
+      test "$(kubectl get pods -l app=db -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = db:1
+      kubectl exec sts/db -- true
+  - text:
+      en: The orders are in `/data/orders.txt`, and a new order survives the deletion of the pod.
+      ja: '`/data/orders.txt` に注文があり、追記した注文が Pod を作り直しても残る。'
+    command: |
+      kubectl exec sts/db -- sh -c 'grep -q order-1 /data/orders.txt && echo order-9 >> /data/orders.txt'
+      kubectl delete pod -l app=db --timeout=1m
+      kubectl rollout status sts/db --timeout=1m
+      kubectl exec sts/db -- grep -q order-9 /data/orders.txt
 hints:
   - en: db-0 stays Terminating, because no kubelet confirms that it has stopped.
     ja: 停止を報告する kubelet がいないので、db-0 は Terminating のままになる。
@@ -52,3 +73,13 @@ mistake:
   - kubectl taint node node-a node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
   - kubectl apply -f app.yaml
   - sleep 5m
+debrief:
+  cause:
+    en: Only a kubelet can confirm that a pod has stopped. Without it, db-0 stays Terminating, and a StatefulSet never runs two pods with one name.
+    ja: Pod の停止を確認できるのは kubelet だけだ。それがないと db-0 は Terminating のままで、StatefulSet は同じ名前の Pod を 2 つ動かさない。
+  trap:
+    en: A forced deletion replaces the pod, but its disk stays attached to the dead node for six more minutes. Deleting the PVC loses the data.
+    ja: 強制削除で Pod は置き換わるが、ディスクはさらに 6 分間、故障したノードにアタッチされたままになる。PVC を削除するとデータが消える。
+  production:
+    en: Confirm that the machine is off, then add the `out-of-service` taint. Remove the taint by hand if the node ever returns.
+    ja: マシンの停止を確認してから `out-of-service` の taint を付ける。ノードが復帰したら、taint は手動で外す。

@@ -4,6 +4,7 @@ title:
 description:
   en: The shop was installed in `default` by mistake. Move it to the namespace `shop` with its data.
   ja: ショップを誤って `default` にインストールした。データごと Namespace `shop` へ移そう。
+lesson: reclaim
 files:
   .namespace.yaml: |
     apiVersion: v1
@@ -46,7 +47,27 @@ setup:
   - kubectl apply -f .namespace.yaml
   - kubectl apply -f app.yaml
   - kubectl exec web-1 -- sh -c 'echo order-1 > /data/orders.txt'
-goal: {workload: web, file: /data/orders.txt, namespace: shop}
+data: [orders.txt]
+checks:
+  - text:
+      en: The pods of `web` are ready, with the image `shop:1`, in the namespace `shop`.
+      ja: Namespace `shop` で、web がイメージ `shop:1` で Ready になっている。
+    command: |
+      kubectl rollout status deploy/web -n shop --timeout=1s
+      test "$(kubectl get pods -n shop -l app=web -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = shop:1
+      kubectl exec deploy/web -n shop -- true
+  - text:
+      en: The orders are in `/data/orders.txt`, and a new order survives the deletion of the pod.
+      ja: '`/data/orders.txt` に注文があり、追記した注文が Pod を作り直しても残る。'
+    command: |
+      kubectl exec deploy/web -n shop -- sh -c 'grep -q order-1 /data/orders.txt && echo order-9 >> /data/orders.txt'
+      kubectl delete pod -n shop -l app=web --timeout=1m
+      kubectl rollout status deploy/web -n shop --timeout=1m
+      kubectl exec deploy/web -n shop -- grep -q order-9 /data/orders.txt
+  - text:
+      en: No Deployment, pod or PVC is left in `default`.
+      ja: '`default` に Deployment、Pod、PVC が残っていない。'
+    command: test -z "$(kubectl get deploy,pods,pvc -o name)"
 hints:
   - en: A PVC cannot change its namespace, but a PV has none. Make sure that the PV outlives the PVC.
     ja: PVC の Namespace は変えられないが、PV には Namespace がない。PVC を消しても PV が残るようにしよう。
@@ -60,3 +81,13 @@ solution:
 mistake:
   - kubectl delete -f app.yaml
   - kubectl apply -f app.yaml -n shop
+debrief:
+  cause:
+    en: A PVC belongs to its namespace and cannot move. A PV belongs to the cluster, so it can be handed to a new PVC elsewhere.
+    ja: PVC は Namespace に属していて移動できない。PV はクラスターに属しているので、別の Namespace の新しい PVC に渡せる。
+  trap:
+    en: With the default policy `Delete`, uninstalling from the old namespace deletes the disk.
+    ja: 既定のポリシー `Delete` のままでは、古い Namespace からアンインストールするとディスクが消える。
+  production:
+    en: Set `Retain` first, and reserve the PV for the new PVC in its `claimRef`. Restore the policy once the data is checked.
+    ja: 先に `Retain` にし、`claimRef` で PV を新しい PVC 用に予約する。データを確認してからポリシーを戻す。

@@ -4,6 +4,7 @@ title:
 description:
   en: node-a has been NotReady for ten minutes, and nobody has checked the machine. Get the database running on another node without corrupting its data.
   ja: node-a は 10 分前から NotReady で、マシンの状態は誰も確認していない。データを壊さずに、データベースを別のノードで起動させよう。
+lesson: node-failure
 files:
   app.yaml: |
     apiVersion: apps/v1
@@ -38,7 +39,28 @@ setup:
   - kubectl exec db-0 -- sh -c 'echo order-1 > /data/orders.txt'
   - sim disconnect node-a
   - sleep 10m
-goal: {workload: db, file: /data/orders.txt, avoidNode: node-a}
+data: [orders.txt]
+hideMachines: true
+checks:
+  - text:
+      en: db-0 runs on another node than node-a.
+      ja: db-0 が node-a 以外のノードで動いている。
+    command: kubectl get pod db-0 -o jsonpath='{.spec.nodeName}' | grep -q 'node-[bc]'
+  - text:
+      en: The pods of `db` are ready, with the image `db:1`.
+      ja: db がイメージ `db:1` で Ready になっている。
+    command: |
+      kubectl rollout status sts/db --timeout=1s
+      test "$(kubectl get pods -l app=db -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = db:1
+      kubectl exec sts/db -- true
+  - text:
+      en: The orders are in `/data/orders.txt`, and a new order survives the deletion of the pod.
+      ja: '`/data/orders.txt` に注文があり、追記した注文が Pod を作り直しても残る。'
+    command: |
+      kubectl exec sts/db -- sh -c 'grep -q order-1 /data/orders.txt && echo order-9 >> /data/orders.txt'
+      kubectl delete pod -l app=db --timeout=1m
+      kubectl rollout status sts/db --timeout=1m
+      kubectl exec sts/db -- grep -q order-9 /data/orders.txt
 hints:
   - en: NotReady means only that the heartbeats have stopped. The old pod may still be writing.
     ja: NotReady はハートビートが止まったことしか意味しない。古い Pod はまだ書き込んでいるかもしれない。
@@ -49,3 +71,13 @@ solution:
   - kubectl taint node node-a node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
 mistake:
   - kubectl taint node node-a node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
+debrief:
+  cause:
+    en: node-a had lost only its connection to the API server. Its pod was still running and writing, which looks exactly like a dead node.
+    ja: node-a は API サーバーへの接続を失っただけだった。Pod は動いて書き込み続けていたが、見た目は故障したノードと区別できない。
+  trap:
+    en: The `out-of-service` taint, or a forced deletion, takes the disk away from a pod that is still writing.
+    ja: '`out-of-service` の taint や強制削除は、書き込み中の Pod からディスクを取り上げる。'
+  production:
+    en: 'Fence first: power off the machine through its cloud console or BMC, and see that it is off. A failed ping or ssh proves nothing.'
+    ja: 先にフェンシングする。クラウドのコンソールや BMC でマシンの電源を切り、停止を確認する。ping や ssh の失敗は証拠にならない。

@@ -4,6 +4,7 @@ title:
 description:
   en: The shop got a second volume for uploads, and has been down ever since. Get it running with both volumes, and keep its data.
   ja: アップロード用のボリュームを追加してから、ショップが止まっている。データを残したまま、両方のボリュームを使って起動させよう。
+lesson: pv-binding
 files:
   .before.yaml: |
     apiVersion: v1
@@ -89,7 +90,31 @@ setup:
   - kubectl apply -f .before.yaml
   - kubectl exec web-1 -- sh -c 'echo order-1 > /data/orders.txt'
   - kubectl apply -f app.yaml
-goal: {workload: web, file: /data/orders.txt, minClaims: 2}
+data: [orders.txt]
+checks:
+  - text:
+      en: The pods of `web` are ready, with the image `shop:1`.
+      ja: web がイメージ `shop:1` で Ready になっている。
+    command: |
+      kubectl rollout status deploy/web --timeout=1s
+      test "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = shop:1
+      kubectl exec deploy/web -- true
+  - text:
+      en: The orders are in `/data/orders.txt`, and a new order survives the deletion of the pod.
+      ja: '`/data/orders.txt` に注文があり、追記した注文が Pod を作り直しても残る。'
+    command: |
+      kubectl exec deploy/web -- sh -c 'grep -q order-1 /data/orders.txt && echo order-9 >> /data/orders.txt'
+      kubectl delete pod -l app=web --timeout=1m
+      kubectl rollout status deploy/web --timeout=1m
+      kubectl exec deploy/web -- grep -q order-9 /data/orders.txt
+  - text:
+      en: What the shop writes to `/uploads` goes to the PVC `uploads`.
+      ja: '`/uploads` に書いたファイルが PVC `uploads` に保存される。'
+    command: |
+      kubectl exec deploy/web -- touch /uploads/check
+      kubectl exec deploy/web -- test ! -e /data/check
+      volume=$(kubectl get pvc uploads -o jsonpath='{.spec.volumeName}')
+      ssh $(kubectl get pods -l app=web -o jsonpath='{.items[0].spec.nodeName}') find /var/lib/kubelet -name check | grep -q "/$volume/"
 hints:
   - en: Compare `kubectl describe pvc uploads` with `kubectl get storageclass`.
     ja: '`kubectl describe pvc uploads` と `kubectl get storageclass` を見比べよう。'
@@ -102,3 +127,13 @@ solution:
 mistake:
   - kubectl delete -f app.yaml
   - kubectl apply -f app.yaml
+debrief:
+  cause:
+    en: The PVC asked for the StorageClass `fast`, which does not exist. Nothing provisioned its volume, and a pod is not scheduled until all its PVCs can be bound.
+    ja: PVC が、存在しない StorageClass `fast` を要求していた。ボリュームは作成されず、すべての PVC をバインドできるまで Pod はスケジュールされない。
+  trap:
+    en: '`kubectl delete -f app.yaml` also deletes the PVC `data`, and its reclaim policy `Delete` then deletes the disk.'
+    ja: '`kubectl delete -f app.yaml` は PVC `data` も削除し、再クレームポリシー `Delete` によってディスクも消える。'
+  production:
+    en: Read the events of the PVC first. Recreate only the one that is Pending, since it has no data yet.
+    ja: まず PVC のイベントを読む。作り直すのは、まだデータのない Pending の PVC だけにする。

@@ -4,6 +4,7 @@ title:
 description:
   en: The shop was reinstalled, and started with an empty volume. Give it its old data back.
   ja: ショップを再インストールしたら、空のボリュームで起動した。元のデータを使えるようにしよう。
+lesson: reclaim
 files:
   app.yaml: |
     apiVersion: v1
@@ -44,7 +45,23 @@ setup:
   - kubectl patch pv pv-1 -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
   - kubectl delete -f app.yaml
   - kubectl apply -f app.yaml
-goal: {workload: web, file: /data/orders.txt}
+data: [orders.txt]
+checks:
+  - text:
+      en: The pods of `web` are ready, with the image `shop:1`.
+      ja: web がイメージ `shop:1` で Ready になっている。
+    command: |
+      kubectl rollout status deploy/web --timeout=1s
+      test "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = shop:1
+      kubectl exec deploy/web -- true
+  - text:
+      en: The orders are in `/data/orders.txt`, and a new order survives the deletion of the pod.
+      ja: '`/data/orders.txt` に注文があり、追記した注文が Pod を作り直しても残る。'
+    command: |
+      kubectl exec deploy/web -- sh -c 'grep -q order-1 /data/orders.txt && echo order-9 >> /data/orders.txt'
+      kubectl delete pod -l app=web --timeout=1m
+      kubectl rollout status deploy/web --timeout=1m
+      kubectl exec deploy/web -- grep -q order-9 /data/orders.txt
 hints:
   - en: In `kubectl get pv pv-1 -o yaml`, `claimRef` still has the `uid` of the deleted PVC.
     ja: '`kubectl get pv pv-1 -o yaml` の `claimRef` には、削除された PVC の `uid` が残っている。'
@@ -56,3 +73,13 @@ solution:
   - kubectl apply -f app.yaml
 mistake:
   - kubectl patch pv pv-1 -p '{"spec":{"persistentVolumeReclaimPolicy":"Delete"}}'
+debrief:
+  cause:
+    en: '`Retain` kept the disk, but the PV''s `claimRef` still had the UID of the deleted PVC. A new PVC with the same name is a different object, so it got a new volume.'
+    ja: '`Retain` でディスクは残ったが、PV の `claimRef` には削除された PVC の UID が残っていた。同じ名前の新しい PVC は別のオブジェクトなので、新しいボリュームが作られた。'
+  trap:
+    en: A Released PV looks like garbage. Setting its policy to `Delete` deletes the disk at once.
+    ja: Released の PV は不要に見える。ポリシーを `Delete` にすると、ディスクは即座に削除される。
+  production:
+    en: Remove only the `uid` from the `claimRef`. Removing all of it would let any PVC in the cluster take the data.
+    ja: '`claimRef` からは `uid` だけを消す。全体を消すと、クラスター内のどの PVC にもデータを取られるおそれがある。'

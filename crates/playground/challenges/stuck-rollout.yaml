@@ -4,6 +4,7 @@ title:
 description:
   en: The update to `shop:2` has hung for ten minutes. Finish it, and keep the data.
   ja: '`shop:2` への更新が 10 分間止まっている。データを残したまま完了させよう。'
+lesson: rollout
 files:
   .before.yaml: |
     apiVersion: v1
@@ -76,7 +77,23 @@ setup:
   - kubectl apply -f app.yaml
   - kubectl uncordon node-a
   - sleep 10m
-goal: {workload: web, file: /data/orders.txt, image: 'shop:2'}
+data: [orders.txt]
+checks:
+  - text:
+      en: The pods of `web` are ready, with the image `shop:2`.
+      ja: web がイメージ `shop:2` で Ready になっている。
+    command: |
+      kubectl rollout status deploy/web --timeout=1s
+      test "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = shop:2
+      kubectl exec deploy/web -- true
+  - text:
+      en: The orders are in `/data/orders.txt`, and a new order survives the deletion of the pod.
+      ja: '`/data/orders.txt` に注文があり、追記した注文が Pod を作り直しても残る。'
+    command: |
+      kubectl exec deploy/web -- sh -c 'grep -q order-1 /data/orders.txt && echo order-9 >> /data/orders.txt'
+      kubectl delete pod -l app=web --timeout=1m
+      kubectl rollout status deploy/web --timeout=1m
+      kubectl exec deploy/web -- grep -q order-9 /data/orders.txt
 hints:
   - en: '`kubectl describe pod web-2` shows what the new pod is waiting for.'
     ja: '`kubectl describe pod web-2` で、新しい Pod が何を待っているか分かる。'
@@ -87,3 +104,13 @@ solution:
 mistake:
   - kubectl delete -f app.yaml
   - kubectl apply -f app.yaml
+debrief:
+  cause:
+    en: A rolling update starts the new pod before it stops the old one. The new pod was on another node, and a ReadWriteOnce disk attaches to only one.
+    ja: ローリングアップデートは、古い Pod を止める前に新しい Pod を起動する。新しい Pod は別のノードにあり、ReadWriteOnce のディスクは 1 つのノードにしかアタッチできない。
+  trap:
+    en: Deleting the old pod or scaling to 0 helps only once, and reinstalling with `kubectl delete -f app.yaml` deletes the data.
+    ja: 古い Pod の削除や 0 へのスケールは、その場しのぎにしかならない。`kubectl delete -f app.yaml` で入れ直すとデータが消える。
+  production:
+    en: Give a Deployment with a ReadWriteOnce volume the strategy `Recreate`, and accept the short outage.
+    ja: ReadWriteOnce のボリュームを使う Deployment は strategy を `Recreate` にし、短い停止を受け入れる。

@@ -4,6 +4,7 @@ title:
 description:
   en: Someone deleted the PVC of the running shop. It is Terminating, and that cannot be undone. Move the data to a healthy PVC.
   ja: 動いているショップの PVC を誰かが削除した。PVC は Terminating で、削除は取り消せない。正常な PVC でデータを使えるようにしよう。
+lesson: reclaim
 files:
   app.yaml: |
     apiVersion: v1
@@ -42,7 +43,23 @@ setup:
   - kubectl apply -f app.yaml
   - kubectl exec web-1 -- sh -c 'echo order-1 > /data/orders.txt'
   - kubectl delete pvc data --wait=false
-goal: {workload: web, file: /data/orders.txt}
+data: [orders.txt]
+checks:
+  - text:
+      en: The pods of `web` are ready, with the image `shop:1`.
+      ja: web がイメージ `shop:1` で Ready になっている。
+    command: |
+      kubectl rollout status deploy/web --timeout=1s
+      test "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = shop:1
+      kubectl exec deploy/web -- true
+  - text:
+      en: The orders are in `/data/orders.txt`, and a new order survives the deletion of the pod.
+      ja: '`/data/orders.txt` に注文があり、追記した注文が Pod を作り直しても残る。'
+    command: |
+      kubectl exec deploy/web -- sh -c 'grep -q order-1 /data/orders.txt && echo order-9 >> /data/orders.txt'
+      kubectl delete pod -l app=web --timeout=1m
+      kubectl rollout status deploy/web --timeout=1m
+      kubectl exec deploy/web -- grep -q order-9 /data/orders.txt
 hints:
   - en: Only the pod keeps the PVC alive. Read the reclaim policy in `kubectl get pv` before you stop it.
     ja: PVC が残っているのは Pod が使っているからだ。Pod を止める前に、`kubectl get pv` で再クレームポリシーを確認しよう。
@@ -56,3 +73,13 @@ solution:
 mistake:
   - kubectl rollout restart deployment/web
   - kubectl apply -f app.yaml
+debrief:
+  cause:
+    en: The finalizer `pvc-protection` only delays the deletion until no pod uses the PVC. The reclaim policy `Delete` would then have deleted the disk.
+    ja: ファイナライザー `pvc-protection` は、Pod が使わなくなるまで削除を遅らせるだけだ。その後は再クレームポリシー `Delete` によってディスクが削除されるところだった。
+  trap:
+    en: Everything still works, until the next restart of the pod completes the deletion. Removing the finalizer completes it at once.
+    ja: すべて正常に見えるが、次に Pod が再起動すると削除が完了する。ファイナライザーを消せば即座に完了する。
+  production:
+    en: Set the PV to `Retain` before you touch anything else, and take a backup while the pod still runs.
+    ja: 何よりも先に PV を `Retain` にし、Pod が動いているうちにバックアップを取る。

@@ -4,6 +4,7 @@ title:
 description:
   en: Since the last change to its manifest, the shop cannot be scheduled. Get it running with its data.
   ja: マニフェストを変更してから、ショップの Pod がスケジュールされない。データと一緒に起動させよう。
+lesson: volumes
 files:
   .before.yaml: |
     apiVersion: v1
@@ -79,7 +80,23 @@ setup:
   - kubectl uncordon node-b node-c
   - kubectl exec web-1 -- sh -c 'echo order-1 > /data/orders.txt'
   - kubectl apply -f app.yaml
-goal: {workload: web, file: /data/orders.txt}
+data: [orders.txt]
+checks:
+  - text:
+      en: The pods of `web` are ready, with the image `shop:1`.
+      ja: web がイメージ `shop:1` で Ready になっている。
+    command: |
+      kubectl rollout status deploy/web --timeout=1s
+      test "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = shop:1
+      kubectl exec deploy/web -- true
+  - text:
+      en: The orders are in `/data/orders.txt`, and a new order survives the deletion of the pod.
+      ja: '`/data/orders.txt` に注文があり、追記した注文が Pod を作り直しても残る。'
+    command: |
+      kubectl exec deploy/web -- sh -c 'grep -q order-1 /data/orders.txt && echo order-9 >> /data/orders.txt'
+      kubectl delete pod -l app=web --timeout=1m
+      kubectl rollout status deploy/web --timeout=1m
+      kubectl exec deploy/web -- grep -q order-9 /data/orders.txt
 hints:
   - en: Compare `kubectl describe pod web-2` with `kubectl describe pv pv-1`.
     ja: '`kubectl describe pod web-2` と `kubectl describe pv pv-1` を見比べよう。'
@@ -90,3 +107,13 @@ solution:
 mistake:
   - kubectl delete pvc data
   - kubectl apply -f app.yaml
+debrief:
+  cause:
+    en: The new `nodeSelector` required zone-2, but the PV's node affinity ties its disk to zone-1. No node satisfies both.
+    ja: 新しい `nodeSelector` は zone-2 を要求したが、PV のノードアフィニティによりディスクは zone-1 に固定されている。両方を満たすノードはない。
+  trap:
+    en: Deleting the PVC makes the pod start in zone-2, with a new and empty disk.
+    ja: PVC を削除すると Pod は zone-2 で起動するが、ディスクは新しい空のものになる。
+  production:
+    en: Let the pod follow its volume. To move the data to another zone, restore a snapshot there, and keep the old PV until you have checked the copy.
+    ja: Pod をボリュームに合わせる。データを別のゾーンへ移すならスナップショットから復元し、コピーを確認するまで古い PV を残す。

@@ -1,6 +1,6 @@
 //! Runs the playground in a terminal.
 //!
-//! `shell [CHALLENGE.yaml]` reads lines from stdin, and checks the goal after each. `shell --json`
+//! `shell [CHALLENGE.yaml]` verifies the challenge, reads lines from stdin, and runs the checks after each. `shell --json`
 //! reads `{"files": {PATH: TEXT}, "inputs": [TEXT]}`, pastes each input into an empty cluster, and
 //! prints `[{"status": …, "output": …}]`.
 
@@ -27,7 +27,10 @@ fn main() -> Result<(), Box<dyn Error>> {
     let start = challenge
         .as_ref()
         .map_or(Ok(Terminal::new(Lang::En)), |it| it.start(Lang::En))?;
-    let mut terminal = start.clone();
+    if let Some(Err(problem)) = challenge.as_ref().map(|it| it.verify(&start)) {
+        println!("{}", problem.en);
+    }
+    let (mut terminal, mut done) = (start.clone(), 0);
     for line in io::stdin().lines() {
         let (line, prompt) = (line?, terminal.prompt());
         let output = terminal.run(&line);
@@ -35,8 +38,10 @@ fn main() -> Result<(), Box<dyn Error>> {
         if output.question.is_some() {
             println!("[Only the site has the diagnosis.]");
         }
-        if let Some(goal) = challenge.as_ref().and_then(|it| it.goal.as_ref()) {
-            println!("{:?}", goal.check(&start, &terminal));
+        if let Some(challenge) = &challenge {
+            let progress = challenge.progress(&start, &terminal, done);
+            done = progress.leading();
+            println!("{progress:?}");
         }
     }
     Ok(())

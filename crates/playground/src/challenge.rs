@@ -1,14 +1,14 @@
 //! Exercises, which are data files, and the check of their goals. See `docs/playground.md`.
 
-use crate::cluster::Cluster;
-use crate::json::JsonExt;
-use crate::runtime::Place;
-use crate::terminal::{Status, Terminal};
+mod data;
+
+use crate::limits;
+use crate::terminal::{Output, Status, Terminal};
 use serde::Deserialize;
+use serde::de::{self, MapAccess, Visitor, value::MapAccessDeserializer};
 use std::collections::BTreeMap;
+use std::fmt;
 use tsunagu_i18n::{Lang, Text, localized};
-use tsunagu_model::cluster::{Damage, Pod, PodId, Quantity, VolumeId, WorkloadKind};
-use tsunagu_model::names::Name;
 
 macro_rules! challenges {
     ($($name:literal),* $(,)?) => {
@@ -17,358 +17,286 @@ macro_rules! challenges {
 }
 
 /// The name and the source of each built-in challenge, easiest first. The first is an example
-/// without a goal.
-pub const CHALLENGES: [(&str, &str); 11] = challenges![
+/// without checks.
+pub const CHALLENGES: [(&str, &str); 16] = challenges![
     "example",
+    "first-volume",
     "pending-pvc",
+    "outside-mount",
     "stuck-rollout",
+    "permission-denied",
     "wrong-zone",
+    "full-disk",
     "blocked-drain",
     "dead-node",
     "partitioned-node",
     "released-pv",
+    "restore-snapshot",
     "terminating-pvc",
     "move-namespace",
     "expand-statefulset",
 ];
 
-/// A starting state, and what to achieve from it. In its texts, backticks mark code.
+/// The source of the complete example in the guide, from which an author starts.
+pub const TEMPLATE: &str = include_str!("../../../docs/challenge.yaml");
+
+/// A starting state, and what to achieve from it.
 #[derive(Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub struct Challenge {
     /// A few words that name the incident.
-    pub title: Text,
+    pub title: Prose,
     /// The situation and the task.
-    pub description: Text,
+    pub description: Prose,
+    /// The slug of the site's lesson that explains it.
+    pub lesson: Option<String>,
     /// The contents of the files, by name.
+    #[serde(default)]
     pub files: BTreeMap<String, String>,
     /// The commands that lead to the starting state.
+    #[serde(default)]
     pub setup: Vec<String>,
-    /// `None` for free exploration.
-    pub goal: Option<Goal>,
+    /// The names of the files that the setup has written in the cluster, and that must not be lost.
+    #[serde(default)]
+    pub data: Vec<String>,
+    /// The goal. Without any, the challenge is for free exploration.
+    #[serde(default)]
+    pub checks: Vec<Check>,
+    /// Whether the checks are steps: each counts only after the one before it, and stays passed.
+    #[serde(default)]
+    pub guided: bool,
+    /// Whether the picture shows only what the API server knows about the machines.
+    #[serde(default)]
+    pub hide_machines: bool,
     /// Hints, from the vaguest to the most specific.
     #[serde(default)]
-    pub hints: Vec<Text>,
+    pub hints: Vec<Prose>,
     /// Commands that reach the goal.
     #[serde(default)]
     pub solution: Vec<String>,
     /// Plausible commands that lose data.
     #[serde(default)]
     pub mistake: Vec<String>,
+    /// What the reader is told at the end.
+    pub debrief: Option<Debrief>,
 }
 
-/// A workload that must be rolled out, and must read every file that the setup left on a volume.
+/// One condition of a goal.
 #[derive(Debug, Deserialize)]
-#[serde(deny_unknown_fields, rename_all = "camelCase")]
-pub struct Goal {
-    workload: String,
-    namespace: Option<String>,
-    /// The path at which its pods must find those files.
-    file: String,
-    /// The image of its first container.
-    image: Option<String>,
-    /// How many PVCs each pod must mount at least.
-    #[serde(default)]
-    min_claims: usize,
-    /// The minimum size of its PVCs and PVC templates, in GiB.
-    min_gibibytes: Option<u32>,
-    /// A node on which its pods must not run.
-    avoid_node: Option<String>,
+#[serde(deny_unknown_fields)]
+pub struct Check {
+    /// The sentence in the reader's checklist.
+    pub text: Prose,
+    /// What to do, which is shown while this is the first check that fails.
+    pub instruction: Option<Prose>,
+    /// A script for `sh -e`. It runs on a copy of the cluster, and passes with exit code 0.
+    pub command: String,
 }
 
-/// How close a cluster is to a [`Goal`].
-#[derive(Debug, PartialEq)]
-pub enum Progress {
-    /// The application runs, and has its data.
-    Solved,
-    /// This is the first thing that is still missing.
-    Unsolved(String),
-    /// This data is gone, so the goal is out of reach.
-    Lost(String),
+/// The explanation of a solved challenge.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Debrief {
+    /// Why the incident happened.
+    pub cause: Prose,
+    /// The plausible fix that makes it worse.
+    pub trap: Prose,
+    /// What to do on a real cluster.
+    pub production: Prose,
+}
+
+/// A text for the reader, in which backticks mark code. In a file, it is a string, or
+/// `{en: …, ja: …}` with at least one of the two.
+#[derive(Debug)]
+pub struct Prose(Text);
+
+/// How close a cluster is to the goal of a [`Challenge`].
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Progress {
+    /// Whether each check passes.
+    pub passed: Vec<bool>,
+    /// Describes the data that is gone, so that the goal is out of reach.
+    pub loss: Option<String>,
+}
+
+impl Progress {
+    /// Returns whether there are checks, all of them pass, and no data is lost.
+    #[must_use]
+    pub fn is_solved(&self) -> bool {
+        !self.passed.is_empty() && self.leading() == self.passed.len() && self.loss.is_none()
+    }
+
+    /// Returns the number of checks before the first one that fails.
+    #[must_use]
+    pub fn leading(&self) -> usize {
+        self.passed.iter().take_while(|it| **it).count()
+    }
 }
 
 impl Challenge {
     /// Parses a challenge in YAML or JSON.
     ///
     /// # Errors
-    /// Returns the place and the reason if the text is not in the format.
+    /// Returns the place and the reason if the text is not in the format, or exceeds the [`limits`].
     pub fn parse(text: &str) -> Result<Challenge, String> {
-        serde_saphyr::from_str(text).map_err(|error| error.to_string())
+        let challenge: Challenge =
+            serde_saphyr::from_str(text).map_err(|error| error.to_string())?;
+        if challenge.checks.len() > limits::CHECKS {
+            return Err(format!("checks: there are more than {}", limits::CHECKS));
+        }
+        Ok(challenge)
     }
 
     /// Runs the setup on a new cluster.
     ///
     /// # Errors
-    /// Returns the first command that does not succeed, with its output. Also fails if the goal is
-    /// already reached.
+    /// Returns the first command that does not succeed, with its output. Also fails if the setup
+    /// has not written a file of [`Challenge::data`].
     pub fn start(&self, lang: Lang) -> Result<Terminal, String> {
         let mut terminal = Terminal::new(lang);
         for (name, text) in &self.files {
             let output = terminal.write_file(name, text);
             if output.status != Status::Success {
-                return Err(output.text);
+                return Err(format!("files: {}", output.text));
             }
         }
         for line in &self.setup {
             let output = terminal.run(line);
             if output.status != Status::Success {
-                return Err(format!("{line}: {}", output.text));
+                return Err(format!("setup: {line}\n{}", output.text));
             }
         }
-        if self
-            .goal
-            .as_ref()
-            .map(|goal| goal.check(&terminal, &terminal))
-            == Some(Progress::Solved)
-        {
-            return Err("goal: it is already reached after the setup".into());
+        let is_missing = |name: &&String| data::originals(&terminal.cluster, name).is_empty();
+        match self.data.iter().find(is_missing) {
+            Some(name) => Err(format!("data: the setup has not written a file {name}")),
+            None => Ok(terminal),
         }
-        Ok(terminal)
     }
-}
 
-impl Goal {
-    /// Checks the state `now`, which must have been reached from the challenge's `start`.
+    /// Checks the state `now`, which must have been reached from the challenge's `start`. In a
+    /// guided challenge, the first `done` checks have passed before.
     #[must_use]
-    pub fn check(&self, start: &Terminal, now: &Terminal) -> Progress {
-        let volumes = start.cluster.world().volumes().map(|(id, _)| id);
-        let files = Vec::from_iter(volumes.flat_map(|id| files_on(&start.cluster, id)));
-        let losses = files.iter().filter_map(|file| loss(&now.cluster, file));
-        if let Some(lost) = losses.reduce(|all, next| all.and(&next)) {
-            return Progress::Lost(lost.get(now.lang()).into());
+    pub fn progress(&self, start: &Terminal, now: &Terminal, done: usize) -> Progress {
+        let mut passed = Vec::new();
+        for (index, check) in self.checks.iter().enumerate() {
+            passed.push(match self.guided {
+                true if index < done => true,
+                true if passed.contains(&false) => false,
+                _ => now.try_script(&check.command).status == Status::Success,
+            });
         }
-        match self.check_workload(&start.cluster, &now.cluster, &files) {
-            Ok(()) => Progress::Solved,
-            Err(missing) => Progress::Unsolved(missing.get(now.lang()).into()),
+        let loss = data::loss(&start.cluster, &now.cluster, &self.data);
+        Progress {
+            passed,
+            loss: loss.map(|it| it.get(now.lang()).into()),
         }
     }
 
-    fn check_workload(
-        &self,
-        start: &Cluster,
-        cluster: &Cluster,
-        files: &[File],
-    ) -> Result<(), Text> {
-        let name = &self.workload;
-        let namespace = self.namespace.as_deref().unwrap_or("default");
-        let world = cluster.world();
-        let workload = world
-            .workload_named(&Name::new_unchecked(namespace), &Name::new_unchecked(name))
-            .and_then(|id| world.workload(id));
-        let Some(workload) = workload.filter(|it| it.spec.replicas > 0) else {
+    /// Runs the solution and the mistake from `start`.
+    ///
+    /// # Errors
+    /// Describes the first problem: the start already reaches the goal, the solution fails or does
+    /// not reach it, or the mistake loses no data.
+    pub fn verify(&self, start: &Terminal) -> Result<(), Text> {
+        let (_, progress, _) = self.play(start, &[]);
+        if progress.is_solved() {
             return Err(localized!(
-                "Namespace {namespace} で {name} が動いていない。",
-                "{name} is not running in namespace {namespace}."
-            ));
-        };
-        let pods = Vec::from_iter(
-            workload
-                .pods
-                .iter()
-                .filter_map(|&id| Some((id, world.pod(id)?))),
-        );
-        for (id, pod) in &pods {
-            self.check_pod(cluster, *id, pod)?;
-        }
-        let is_outdated = |pod: &Pod| pod.owner.is_some_and(|it| it.revision != workload.revision);
-        if pods.len() != workload.spec.replicas as usize
-            || pods.iter().any(|(_, it)| is_outdated(it))
-        {
-            return Err(localized!(
-                "{name} のロールアウトが終わっていない。",
-                "The rollout of {name} has not finished."
+                "最初からすべてのチェックに合格している。",
+                "Every check already passes at the start."
             ));
         }
-        if workload
-            .spec
-            .claim_templates
-            .iter()
-            .any(|it| self.is_too_small(&it.size))
-        {
+        if self.checks.is_empty() || self.solution.is_empty() {
             return Err(localized!(
-                "volumeClaimTemplates のサイズが小さい。",
-                "The size in volumeClaimTemplates is too small."
+                "checks か solution がないため、解けるかどうか確認できない。",
+                "It has no checks or no solution, so nothing shows that it can be solved."
             ));
         }
-        // The file of a StatefulSet's pod belongs to the pod with the same name.
-        let is_set = workload.spec.kind == WorkloadKind::StatefulSet;
-        for File { text, .. } in files {
-            let owner = start
-                .world()
-                .pods()
-                .find(|(id, _)| is_set && self.reads(start, *id, text));
-            if !pods.iter().any(|(id, pod)| {
-                owner.is_none_or(|(_, it)| it.name == pod.name) && self.reads(cluster, *id, text)
-            }) {
-                let path = &self.file;
-                return Err(localized!(
-                    "データは残っているが、それを必要とする Pod の {path} にない。",
-                    "The data still exists, but the pod that needs it does not find it at {path}."
-                ));
-            }
+        let (end, progress, failure) = self.play(start, &self.solution);
+        if let Some(failure) = failure {
+            return Err(localized!(
+                "solution のコマンドが失敗する。\n{failure}",
+                "A command of the solution fails.\n{failure}"
+            ));
+        }
+        if let Some(loss) = progress.loss {
+            return Err(localized!(
+                "solution でデータが失われる。{loss}",
+                "The solution loses data. {loss}"
+            ));
+        }
+        if let Some(check) = self.checks.get(progress.leading()) {
+            let text = check.text.get(end.lang());
+            let output = end.try_script(&check.command).text;
+            return Err(localized!(
+                "solution の後も、このチェックに合格しない: {text}\n{output}",
+                "After the solution, this check still fails: {text}\n{output}"
+            ));
+        }
+        if !self.mistake.is_empty() && self.play(start, &self.mistake).1.loss.is_none() {
+            return Err(localized!(
+                "mistake を実行しても、data のファイルが失われない。",
+                "The mistake loses no file of data."
+            ));
         }
         Ok(())
     }
 
-    /// Returns whether a container of a pod finds this text on a volume, at the goal's path.
-    fn reads(&self, cluster: &Cluster, pod: PodId, text: &str) -> bool {
-        let is_on_volume = cluster.world().pod(pod).is_some_and(|it| {
-            it.volumes
-                .iter()
-                .flatten()
-                .any(|id| has_text(cluster, *id, text))
-        });
-        let mut runtime = cluster.runtime.clone();
-        let place = Place::Container(
-            pod,
-            cluster
-                .pod_object(pod)
-                .map_or(0, |it| it.items("/spec/initContainers").len()),
-        );
-        let data = runtime.with_files(
-            cluster.world(),
-            place,
-            &cluster.runtime.environment(place),
-            |files| files.read(&self.file),
-        );
-        is_on_volume && data.is_ok_and(|it| it.text().is_ok_and(|it| it.starts_with(text)))
-    }
-
-    fn check_pod(&self, cluster: &Cluster, id: PodId, pod: &Pod) -> Result<(), Text> {
-        let world = cluster.world();
-        let name = &pod.name;
-        let namespace = &pod.spec.namespace;
-        let node = pod.node_id().and_then(|id| world.node(id));
-        let Some(node) =
-            node.filter(|node| pod.ready && pod.process_running && node.is_reachable())
-        else {
-            return Err(localized!(
-                "Pod {name} が Ready でない。",
-                "Pod {name} is not ready."
-            ));
-        };
-        let node = node.spec.name.as_str();
-        if self.avoid_node.as_deref() == Some(node) {
-            return Err(localized!(
-                "Pod {name} がまだ {node} にある。",
-                "Pod {name} is still on {node}."
-            ));
-        }
-        if let Some(image) = &self.image
-            && let Some(object) = cluster.pod_object(id)
-            && object.manifest.text("/spec/containers/0/image") != image
-        {
-            return Err(localized!(
-                "Pod {name} のイメージが {image} でない。",
-                "Pod {name} does not run {image}."
-            ));
-        }
-        if pod.spec.claims.len() < self.min_claims {
-            return Err(localized!(
-                "Pod {name} の PVC が足りない。",
-                "Pod {name} lacks one of its PVCs."
-            ));
-        }
-        for claim in pod
-            .spec
-            .claims
-            .iter()
-            .filter_map(|it| world.claim(world.claim_named(namespace, it)?))
-        {
-            let name = &claim.spec.name;
-            let volume = claim.volume.and_then(|id| world.volume(id));
-            if claim.deletion_requested_at.is_some()
-                || volume.is_some_and(|it| it.deletion_requested_at.is_some())
-            {
-                return Err(localized!(
-                    "PVC {name} かその PV が Terminating のままだ。",
-                    "PVC {name} or its PV is still Terminating."
-                ));
+    /// Types some lines. Returns the end, its progress, and the first failure with its output.
+    fn play(&self, start: &Terminal, lines: &[String]) -> (Terminal, Progress, Option<String>) {
+        let (mut terminal, mut failure) = (start.clone(), None);
+        let mut progress = self.progress(start, start, 0);
+        for line in lines {
+            let Output { text, status, .. } = terminal.run(line);
+            if status != Status::Success {
+                failure.get_or_insert(format!("$ {line}\n{text}"));
             }
-            if let Some(size) = claim.capacity.as_ref().filter(|it| self.is_too_small(it)) {
-                return Err(localized!(
-                    "PVC {name} の容量はまだ {size} だ。拡張には数分かかる。",
-                    "PVC {name} still has a capacity of {size}. An expansion takes a few minutes."
-                ));
-            }
+            progress = self.progress(start, &terminal, progress.leading());
         }
-        Ok(())
-    }
-
-    fn is_too_small(&self, size: &Quantity) -> bool {
-        self.min_gibibytes
-            .is_some_and(|min| *size < Quantity::from_gib(min))
+        (terminal, progress, failure)
     }
 }
 
-/// A file on the storage behind a PV.
-struct File {
-    volume: VolumeId,
-    name: String,
-    text: String,
+impl Prose {
+    /// Returns the text in `lang`, or else in the other language.
+    #[must_use]
+    pub fn get(&self, lang: Lang) -> &str {
+        Some(self.0.get(lang))
+            .filter(|it| !it.is_empty())
+            .unwrap_or(self.0.get(lang.other()))
+    }
 }
 
-fn files_on(cluster: &Cluster, volume: VolumeId) -> Vec<File> {
-    let files = cluster
-        .contents(volume)
-        .filter(|_| !cluster.is_destroyed(volume))
-        .map(|it| it.files())
-        .unwrap_or_default();
-    files
-        .into_iter()
-        .filter_map(|(name, data)| {
-            Some(File {
-                volume,
-                name,
-                text: data.text().ok()?,
-            })
-        })
-        .collect()
+// `#[serde(untagged)]` would report a misspelled key without its name or its line.
+impl<'de> Deserialize<'de> for Prose {
+    fn deserialize<D: de::Deserializer<'de>>(deserializer: D) -> Result<Prose, D::Error> {
+        deserializer.deserialize_any(ProseVisitor)
+    }
 }
 
-/// Returns whether an undamaged volume has a file that starts with this text.
-fn has_text(cluster: &Cluster, volume: VolumeId, text: &str) -> bool {
-    cluster
-        .world()
-        .volume(volume)
-        .is_some_and(|it| it.damage().is_none())
-        && files_on(cluster, volume)
-            .iter()
-            .any(|it| it.text.starts_with(text))
-}
+struct ProseVisitor;
 
-/// Describes how a file was destroyed, unless a volume still has it or a copy.
-fn loss(
-    cluster: &Cluster,
-    File {
-        volume: id,
-        name: file,
-        text,
-    }: &File,
-) -> Option<Text> {
-    let volume = cluster.world().volume(*id).filter(|_| {
-        !cluster
-            .world()
-            .volumes()
-            .any(|(id, _)| has_text(cluster, id, text))
-    })?;
-    let name = &volume.spec.name;
-    Some(match volume.damage() {
-        _ if cluster.is_destroyed(*id) => localized!(
-            "PV {name} のディスクが {file} ごと削除された。",
-            "The disk of PV {name} was deleted, and {file} with it."
-        ),
-        Some(Damage::DetachedWhileMounted) => localized!(
-            "Pod の書き込み中に PV {name} がデタッチされたため、{file} は壊れているおそれがある。",
-            "PV {name} was detached while a pod was writing to it, so {file} may be corrupt."
-        ),
-        Some(Damage::ConcurrentWriters) => localized!(
-            "2 つの Pod が PV {name} に同時に書き込んだため、{file} は壊れているおそれがある。",
-            "Two pods wrote to PV {name} at once, so {file} may be corrupt."
-        ),
-        None => localized!(
-            "PV {name} の {file} が削除されたか、上書きされた。",
-            "{file} on PV {name} was deleted or overwritten."
-        ),
-    })
+impl<'de> Visitor<'de> for ProseVisitor {
+    type Value = Prose;
+
+    fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str("a string, or a mapping with `en` or `ja`")
+    }
+
+    fn visit_str<E: de::Error>(self, text: &str) -> Result<Prose, E> {
+        Ok(Prose(localized!("{text}", "{text}")))
+    }
+
+    fn visit_map<A: MapAccess<'de>>(self, map: A) -> Result<Prose, A::Error> {
+        #[derive(Default, Deserialize)]
+        #[serde(default, deny_unknown_fields)]
+        struct Translations {
+            en: String,
+            ja: String,
+        }
+        let Translations { en, ja } = Deserialize::deserialize(MapAccessDeserializer::new(map))?;
+        if en.is_empty() && ja.is_empty() {
+            return Err(de::Error::invalid_length(0, &self));
+        }
+        Ok(Prose(Text { en, ja }))
+    }
 }

@@ -6,30 +6,33 @@
 
 mod convert;
 mod import;
+mod inspect;
 mod jobs;
 mod mirror;
 mod requests;
 mod snapshots;
 mod workloads;
 
+pub use inspect::Snapshot;
+
 use crate::error::Result;
 use crate::json::JsonExt;
 use crate::limits;
 use crate::runtime::{Host, NODE_RESOURCES, Place, ProcessId, Runtime};
 use crate::store::{Change, Key, Kind, Object, Store, validate};
-use serde_json::{Value, json};
-use std::collections::BTreeMap;
+use serde_json::json;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
     Command, CsiDriver, DisruptionBudget, EVENT_TTL, Event, EventKind, InitialState, Label,
-    NodeSpec, Operation, PodId, Rejection, ResourceList, VolumeId, WorkloadId, World,
+    NodeSpec, Operation, Rejection, ResourceList, VolumeId, WorkloadId, World,
 };
 use tsunagu_model::names::{Name, NodeId, Zone};
 use tsunagu_model::time::Millis;
 use tsunagu_printer::yaml::timestamp;
-use tsunagu_shell::{Environment, Files, Inode};
+use tsunagu_shell::{Call, Environment, Files, Inode};
 
 /// The manifests of the StorageClasses with which every cluster starts.
 pub const STORAGE_CLASSES: &str = include_str!("cluster/classes.yaml");
@@ -68,11 +71,15 @@ pub struct Cluster {
     /// Whether a user has changed something since the controllers last ran.
     is_changed: bool,
     changes: usize,
+    /// Those of the `changes` that are requests to the API server or to `sim`.
+    requests: usize,
     /// The steps of the model.
     steps: u64,
     /// The [`Cluster::work`] at which the clock stops.
     pub(crate) work_limit: u64,
     pub(crate) is_driver_failing: bool,
+    /// The machines that cannot be powered on again.
+    pub(crate) broken_machines: BTreeSet<NodeId>,
 }
 
 impl Cluster {
@@ -126,9 +133,11 @@ impl Cluster {
             is_new_line: false,
             is_changed: true,
             changes: 0,
+            requests: 0,
             steps: 0,
             work_limit: limits::SESSION_STEPS,
             is_driver_failing: false,
+            broken_machines: BTreeSet::new(),
         };
         for name in ["default", "kube-node-lease", "kube-public", "kube-system"] {
             cluster
@@ -182,27 +191,6 @@ impl Cluster {
         self.runtime.contents(&self.world, id)
     }
 
-    /// Returns the first container of a pod that mounts a PVC, and the path of the mount.
-    #[must_use]
-    pub fn claim_mount(&self, pod: PodId) -> Option<(String, String)> {
-        let pod = self.pod_object(pod)?;
-        let is_claim = |mount: &&Value| {
-            pod.items("/spec/volumes")
-                .iter()
-                .any(|it| it["name"] == mount["name"] && it["persistentVolumeClaim"].is_object())
-        };
-        pod.items("/spec/containers").iter().find_map(|it| {
-            Some((
-                it.text("/name").into(),
-                it.items("/volumeMounts")
-                    .iter()
-                    .find(is_claim)?
-                    .text("/mountPath")
-                    .into(),
-            ))
-        })
-    }
-
     pub(crate) fn now(&self) -> Millis {
         self.world.now()
     }
@@ -234,6 +222,12 @@ impl Cluster {
             .with_files(&self.world, place, environment, action)
     }
 
+    /// Waits for the reader to change a file on the workstation. See [`Runtime::edit`].
+    pub(crate) fn edit(&mut self, path: &str, call: &mut Call<'_>) -> tsunagu_shell::Result {
+        self.runtime
+            .edit(&self.world, Place::Workstation, path, call)
+    }
+
     /// Returns a place as the shell sees it.
     pub(crate) fn host(&mut self, place: Place) -> Host<'_> {
         Host::new(&mut self.runtime, &self.store, &self.world, place)
@@ -256,6 +250,7 @@ impl Cluster {
         if std::mem::take(&mut self.is_new_line) {
             self.recent_changes.clear();
         }
+        self.requests += 1;
         self.touch();
     }
 
@@ -268,6 +263,14 @@ impl Cluster {
     /// Returns the number of changes that users have made.
     pub(crate) fn changes(&self) -> usize {
         self.changes
+    }
+
+    /// Returns whether a user has changed an object, a machine or a file since an earlier state.
+    pub(crate) fn is_changed_since(&self, before: &Cluster) -> bool {
+        let has_connected = self.changes != before.changes;
+        self.requests != before.requests
+            || self.runtime.home() != before.runtime.home()
+            || has_connected && self.runtime.disks != before.runtime.disks
     }
 
     /// Returns the work so far, in the steps of [`limits::INPUT_STEPS`].
@@ -347,10 +350,14 @@ impl Cluster {
             let is_changed = std::mem::take(&mut self.is_changed);
             self.mirror(is_changed);
             // What the controllers create is not a change by a user.
-            let user = (self.changes, std::mem::take(&mut self.is_new_line));
+            let user = (
+                self.changes,
+                self.requests,
+                std::mem::take(&mut self.is_new_line),
+            );
             self.sync_jobs();
             self.sync_snapshots();
-            (self.changes, self.is_new_line) = user;
+            (self.changes, self.requests, self.is_new_line) = user;
         }
     }
 

@@ -22,8 +22,8 @@ pub(crate) type Result<T = ()> = std::result::Result<T, Error>;
 const ALTERNATIVES: [(&str, &str, &str); 15] = [
     (
         "vi vim nano emacs code",
-        "エディターか cat > FILE <<EOF を使う",
-        "use the editor, or cat > FILE <<EOF",
+        "端末で vi FILE を実行すると、64 kB までのテキストがエディターで開く",
+        "vi FILE, typed in a terminal, opens up to 64 kB of text in the editor",
     ),
     (
         "helm kustomize -k git",

@@ -20,10 +20,10 @@ use crate::limits;
 use crate::runtime::{Place, ProcessId};
 use crate::store::{Key, Kind, Object, labels, validate};
 use crate::template::jsonpath;
+use crate::why::Question;
 use args::{Changes, Config, Rollout, Set, Targets, Verb};
 use clap::Parser;
 use clap::error::{ContextKind, ErrorKind};
-use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::fmt::Display;
@@ -46,20 +46,7 @@ pub(crate) struct Client {
     pub(crate) namespace: Option<String>,
     /// The remote process to which the terminal is connected.
     pub(crate) connection: Option<ProcessId>,
-    /// The file for which `kubectl edit` is waiting, relative to the home directory.
-    pub(crate) edited_file: Option<String>,
     pub(crate) question: Option<Question>,
-}
-
-/// A request to diagnose the cluster.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Question {
-    /// A terminal session with the output of `kubectl get -A -o json`.
-    pub dump: String,
-    /// The namespace to look in, or `None` for all.
-    pub namespace: Option<String>,
-    /// The type and name of each selected object. Without any, everything is diagnosed.
-    pub objects: Vec<(String, String)>,
 }
 
 /// One call of kubectl.

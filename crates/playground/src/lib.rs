@@ -1,7 +1,8 @@
 //! A shell with `kubectl`, on a simulated cluster whose volumes hold files.
 //!
-//! A [`Terminal`] takes what the reader types. A [`Challenge`] sets one up and checks its goal, and
-//! a [`Session`] adds the history that undo and links replay. `ARCHITECTURE.md` has the layers.
+//! A [`Terminal`] takes what the reader types. A [`Challenge`] sets one up and checks its goal, a
+//! [`Session`] adds the history that undo and links replay, and a [`Workspace`] the drafts.
+//! `ARCHITECTURE.md` has the layers.
 //!
 //! ```
 //! use tsunagu_i18n::Lang;
@@ -24,9 +25,13 @@ mod session;
 mod store;
 mod template;
 mod terminal;
+mod why;
+mod workspace;
 
-pub use challenge::{CHALLENGES, Challenge, Goal, Progress};
-pub use cluster::{Cluster, STORAGE_CLASSES};
-pub use kubectl::Question;
+pub use challenge::{CHALLENGES, Challenge, Check, Debrief, Progress, Prose, TEMPLATE};
+pub use cluster::{Cluster, STORAGE_CLASSES, Snapshot};
 pub use session::{Entry, Input, Session};
 pub use terminal::{Output, Status, Terminal};
+pub use tsunagu_shell::Inode;
+pub use why::{Block, Question, Step};
+pub use workspace::{FORMAT_VERSION, Link, Work, Workspace};

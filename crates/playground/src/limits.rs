@@ -23,6 +23,12 @@ pub const CONTAINERS: usize = 10;
 pub const SLEEPS: usize = 120;
 /// The work after which an input is interrupted, in the steps of [`tsunagu_shell::limits::STEPS`].
 pub const INPUT_STEPS: u64 = 3_000_000;
+/// The number of checks in a challenge.
+pub const CHECKS: usize = 10;
+/// The work after which a check fails.
+pub const CHECK_STEPS: u64 = INPUT_STEPS / CHECKS as u64;
+/// The number of lines that the prompt recalls.
+pub const HISTORY: usize = 200;
 /// The work after which the clock stops.
 pub const SESSION_STEPS: u64 = 10 * INPUT_STEPS;
 /// The simulated time at which the clock stops.

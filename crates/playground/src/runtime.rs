@@ -4,12 +4,14 @@
 //! its containers in the shell, on the files that [`volumes`] provides.
 
 mod container;
+mod editor;
 mod kubelet;
 mod network;
 mod programs;
 mod volumes;
 
 pub(crate) use container::{Container, KILLED};
+pub(crate) use editor::{EDITORS, EditedFile};
 pub(crate) use network::{node_address, target_port};
 pub(crate) use programs::Host;
 pub(crate) use volumes::{Source, bytes};
@@ -36,7 +38,8 @@ pub(crate) const NODE_RESOURCES: [(&str, u64); 4] = [
     ("ephemeral-storage", 100 << 30),
     ("pods", 110),
 ];
-const WORKSTATION: &str = "workstation";
+/// The name of the disk of the reader's own machine.
+pub(crate) const WORKSTATION: &str = "workstation";
 
 /// Converts a simulated time to the shell's Unix milliseconds.
 pub(crate) fn to_unix(time: Millis) -> u64 {
@@ -55,6 +58,18 @@ pub(crate) enum Place {
     Node(NodeId),
     /// The index counts the init containers first.
     Container(PodId, usize),
+}
+
+impl Place {
+    /// Returns the name of the machine or the pod.
+    pub(crate) fn host(self, world: &World) -> &str {
+        let name = match self {
+            Place::Workstation => None,
+            Place::Node(id) => world.node(id).map(|it| &it.spec.name),
+            Place::Container(id, _) => world.pod(id).map(|it| &it.name),
+        };
+        name.map_or(WORKSTATION, |it| it.as_str())
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -87,6 +102,8 @@ pub(crate) struct Runtime {
     dirty: BTreeSet<PodId>,
     /// The pod and the port behind each port of the workstation.
     pub(crate) forwarded_ports: BTreeMap<u64, (PodId, u64)>,
+    /// The file for which `kubectl edit` or `vi` is waiting.
+    pub(crate) edited: Option<EditedFile>,
     /// What the reader has yet to be told, because a pod's status does not show it.
     pub(crate) notes: Vec<String>,
     /// The work of all processes so far.
@@ -113,6 +130,7 @@ impl Runtime {
             destroyed: BTreeMap::new(),
             dirty: BTreeSet::new(),
             forwarded_ports: BTreeMap::new(),
+            edited: None,
             notes: Vec::new(),
             steps: 0,
         }
@@ -173,6 +191,31 @@ impl Runtime {
     /// Returns the home directory of the workstation.
     pub(crate) fn home(&self) -> Option<&Inode> {
         self.disks.get(WORKSTATION)?.get(HOME)
+    }
+
+    /// Returns the paths of the files that the containers of a pod have written outside any volume.
+    pub(crate) fn container_files(&self, pod: PodId) -> Vec<String> {
+        let mut paths = Vec::new();
+        for container in self
+            .sandboxes
+            .get(&pod)
+            .iter()
+            .flat_map(|it| &it.containers)
+        {
+            let disk = container
+                .mounts
+                .first()
+                .and_then(|it| self.disks.get(&it.disk));
+            if let Some((disk, initial)) = disk.zip(container.initial_disk.as_ref())
+                && let Some(root) = disk.get("/").filter(|_| disk != initial)
+            {
+                let written = root.files().into_iter().filter(|(path, data)| {
+                    !data.is_empty() && initial.get(path).and_then(Inode::data) != Some(data)
+                });
+                paths.extend(written.map(|(path, _)| format!("/{path}")));
+            }
+        }
+        paths
     }
 
     pub(crate) fn container(&self, place: Place) -> Option<&Container> {

@@ -2,11 +2,12 @@
 
 use crate::challenge::{Challenge, Progress};
 use crate::limits;
-use crate::terminal::{Output, Terminal};
+use crate::terminal::{Output, Status, Terminal};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use miniz_oxide::{deflate, inflate};
 use serde::{Deserialize, Serialize};
+use std::cell::OnceCell;
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
 use tsunagu_model::time::Millis;
@@ -47,6 +48,8 @@ pub struct Entry {
     /// What it printed.
     pub output: Output,
     started_at: Millis,
+    /// The checks of a guided challenge that had passed before it.
+    steps_done: usize,
     after: Terminal,
 }
 
@@ -63,6 +66,10 @@ pub struct Session {
     moments: Vec<Moment>,
     position: usize,
     terminal: Rc<Terminal>,
+    /// That of `terminal`, once it has been asked for.
+    progress: OnceCell<Progress>,
+    /// The session as it was after a rewind, for as long as the inputs since then have only read.
+    rewound: Option<Rc<Session>>,
 }
 
 impl Session {
@@ -88,6 +95,8 @@ impl Session {
             position: 0,
             terminal: start.clone(),
             start,
+            progress: OnceCell::new(),
+            rewound: None,
         }
     }
 
@@ -96,7 +105,7 @@ impl Session {
     pub fn replay(mut self, code: &str, is_overdue: impl Fn() -> bool) -> Option<Session> {
         let compressed = URL_SAFE_NO_PAD.decode(code).ok()?;
         let json = inflate::decompress_to_vec_zlib_with_limit(&compressed, 2 * limits::TEXT_BYTES);
-        let (inputs, end): (Vec<(Millis, Input)>, Millis) =
+        let (inputs, end, moment): (Vec<(Millis, Input)>, Millis, Moment) =
             serde_json::from_slice(&json.ok()?).ok()?;
         for (time, input) in inputs {
             self.pass_time(|terminal| terminal.cluster.advance_to(time));
@@ -106,16 +115,36 @@ impl Session {
             self.record(input);
         }
         self.pass_time(|terminal| terminal.cluster.advance_to(end));
+        self.seek(
+            self.moments
+                .partition_point(|it| *it <= moment)
+                .saturating_sub(1),
+        );
         Some(self)
     }
 
-    /// Encodes the inputs up to the current moment, in characters that are safe in a URL.
+    /// Encodes all inputs and the current moment, in characters that are safe in a URL.
     #[must_use]
     pub fn encode(&self) -> String {
-        let inputs = Vec::from_iter(self.entries().iter().map(|it| (it.started_at, &it.input)));
-        let json = serde_json::json!([inputs, self.now()]).to_string();
+        let session = self.rewound.as_deref().unwrap_or(self);
+        let inputs = Vec::from_iter(session.entries.iter().map(|it| (it.started_at, &it.input)));
+        let end = session.moments[session.moments.len() - 1].1;
+        let json = serde_json::json!([inputs, end, session.moments[session.position]]).to_string();
         let compressed = deflate::compress_to_vec_zlib(json.as_bytes(), 6);
         URL_SAFE_NO_PAD.encode(compressed)
+    }
+
+    /// Forgets everything after the current moment.
+    pub fn truncate(&mut self) {
+        self.entries.truncate(self.entries().len());
+        self.moments.truncate(self.position + 1);
+        self.rewound = None;
+    }
+
+    /// Returns the state after the setup.
+    #[must_use]
+    pub fn start_state(&self) -> &Terminal {
+        &self.start
     }
 
     /// Returns the challenge.
@@ -136,15 +165,13 @@ impl Session {
         &self.entries[..self.moments[self.position].0]
     }
 
-    /// Checks the goal, if the challenge has one.
+    /// Runs the checks of the challenge at the current moment.
     #[must_use]
-    pub fn progress(&self) -> Option<Progress> {
-        Some(
-            self.challenge
-                .goal
-                .as_ref()?
-                .check(&self.start, &self.terminal),
-        )
+    pub fn progress(&self) -> &Progress {
+        self.progress.get_or_init(|| {
+            let done = self.entries().last().map_or(0, |it| it.steps_done);
+            self.challenge.progress(&self.start, &self.terminal, done)
+        })
     }
 
     /// Returns the simulated time since the end of the setup.
@@ -168,18 +195,46 @@ impl Session {
             || self.terminal.cluster.is_exhausted()
     }
 
-    /// Adds an input at the current moment, in place of everything after it.
+    /// Adds an input at the current moment. It replaces everything after that moment, unless it
+    /// only reads.
     pub fn push(&mut self, input: Input) {
-        if !self.is_full() {
-            let changes = self.terminal.cluster.changes();
-            self.record(input);
-            self.pass_time(|terminal| terminal.catch_up(changes));
-        }
+        self.save_and_push(Vec::new(), input);
     }
 
-    fn record(&mut self, input: Input) {
-        self.entries.truncate(self.entries().len());
-        self.moments.truncate(self.position + 1);
+    /// Saves files, each a name and a text, and then adds an input as [`Session::push`] does. The
+    /// files are not a change by themselves. Returns `false` if one is refused, or the session is
+    /// full; the input is then left out.
+    pub(crate) fn save_and_push(&mut self, files: Vec<(String, String)>, input: Input) -> bool {
+        let has_future = self.position + 1 < self.moments.len();
+        let rewound = (self.rewound.clone()).or_else(|| has_future.then(|| Rc::new(self.clone())));
+        let is_accepted =
+            files.into_iter().all(|(name, text)| self.save(name, text)) && !self.is_full();
+        let before = self.terminal.cluster.clone();
+        if is_accepted {
+            self.record(input);
+        }
+        self.rewound = rewound.filter(|_| !self.terminal.cluster.is_changed_since(&before));
+        if self.terminal.cluster.changes() != before.changes() {
+            self.pass_time(|terminal| terminal.catch_up(before.changes()));
+        }
+        is_accepted
+    }
+
+    /// Returns whether the file was saved. Otherwise the last entry says why not.
+    pub(crate) fn save(&mut self, name: String, text: String) -> bool {
+        // A refused text would still fill the session.
+        let text = text[..text.ceil_char_boundary(limits::FILE_BYTES + 1)].to_owned();
+        !self.is_full() && self.record(Input::Save(name, text)) == Status::Success
+    }
+
+    fn record(&mut self, input: Input) -> Status {
+        let steps_done = if self.challenge.guided {
+            self.progress().leading()
+        } else {
+            0
+        };
+        self.truncate();
+        self.progress.take();
         let started_at = self.now();
         let changes = self.terminal.cluster.changes();
         let terminal = Rc::make_mut(&mut self.terminal);
@@ -196,20 +251,24 @@ impl Session {
         if after.cluster.changes() == changes {
             self.add_moments(started_at);
         }
+        let status = output.status;
         self.entries.push(Rc::new(Entry {
             input,
             prompt,
             output,
             started_at,
+            steps_done,
             after,
         }));
         self.moments.push((self.entries.len(), self.now()));
         self.position = self.moments.len() - 1;
+        status
     }
 
     /// Advances the clock from the last moment, and adds a moment for each event on the way.
     fn pass_time(&mut self, advance: impl FnOnce(&mut Terminal)) {
         let before = self.now();
+        self.progress.take();
         let terminal = Rc::make_mut(&mut self.terminal);
         advance(terminal);
         let notes = terminal.take_notes();
@@ -235,6 +294,9 @@ impl Session {
     /// Returns the index of the current moment, and the highest one for [`Session::seek`].
     #[must_use]
     pub fn position(&self) -> (usize, usize) {
+        if let Some(rewound) = &self.rewound {
+            return rewound.position();
+        }
         let last = self.moments.len() - 1;
         let has_future =
             self.position == last && self.terminal.cluster.next_step(Millis::ZERO).is_some();
@@ -243,6 +305,8 @@ impl Session {
 
     /// Goes to a moment. An index after the last one runs the cluster up to its next step.
     pub fn seek(&mut self, position: usize) {
+        self.return_to_rewound();
+        self.progress.take();
         self.position = position.min(self.moments.len() - 1);
         let mut terminal = self
             .entries()
@@ -260,16 +324,43 @@ impl Session {
         }
     }
 
-    /// Goes back to just before the last input.
+    /// Goes back to just before the last command, and the files that were saved for it.
     pub fn undo(&mut self) {
+        self.return_to_rewound();
         // The clock may have been dragged into an input that is not shown yet.
-        let starts = (0..self.entries.len()).map(|index| self.position_before(index));
+        let starts = self.commands().map(|index| self.position_before(index));
         self.seek(starts.filter(|it| *it < self.position).max().unwrap_or(0));
     }
 
-    /// Goes forward to the result of the next input.
+    /// Goes forward to the result of the next command.
     pub fn redo(&mut self) {
-        self.seek(self.position_before(self.entries().len() + 1));
+        self.return_to_rewound();
+        let next = self.commands().find(|it| *it > self.entries().len());
+        self.seek(self.position_before(next.unwrap_or(self.entries.len())));
+    }
+
+    /// Drops the inputs that have only read since a rewind.
+    fn return_to_rewound(&mut self) {
+        if let Some(rewound) = self.rewound.take() {
+            *self = Rc::unwrap_or_clone(rewound);
+        }
+    }
+
+    /// Returns the index of the first entry of each command, which may be that of a saved file.
+    fn commands(&self) -> impl Iterator<Item = usize> {
+        let is_save =
+            |it: &Entry| matches!(it.input, Input::Save(..)) && it.output.status == Status::Success;
+        // If the command has overwritten such a file, only the step between them still has its text.
+        let belongs_to_next = move |index: usize| match &self.entries[index].input {
+            Input::Save(name, text) if is_save(&self.entries[index]) => {
+                let mut later = self.entries[index..].iter().skip_while(|it| is_save(it));
+                later
+                    .next()
+                    .is_none_or(|it| it.after.files().get(name) == Some(text))
+            }
+            _ => false,
+        };
+        (0..self.entries.len()).filter(move |&index| index == 0 || !belongs_to_next(index - 1))
     }
 
     /// Returns the moment at which an entry started, or the last one if there is no such entry.

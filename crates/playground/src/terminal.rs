@@ -5,14 +5,16 @@ mod workstation;
 
 use crate::cluster::Cluster;
 use crate::error::{Error, Result, check_size, describe_abort};
-use crate::kubectl::{Client, Formatter, Question};
+use crate::kubectl::{Client, Formatter};
 use crate::limits;
 use crate::runtime::{HOME, Place, from_unix};
-use crate::store::Kind;
+use crate::store::{Kind, validate};
+use crate::why::Question;
+use std::collections::BTreeMap;
 use tsunagu_i18n::{Lang, Text, localized};
 use tsunagu_model::cluster::{Event, World};
 use tsunagu_model::time::Millis;
-use tsunagu_shell::{Data, Environment, ProcessGroup, Wait};
+use tsunagu_shell::{Environment, ProcessGroup, Wait};
 use workstation::Workstation;
 
 /// After a change, the clock runs on for as long as the next step is this close. That covers
@@ -132,50 +134,84 @@ impl Terminal {
             .ok()
     }
 
+    /// Returns the namespace of kubectl's context.
+    #[must_use]
+    pub fn namespace(&self) -> &str {
+        self.client.namespace.as_deref().unwrap_or("default")
+    }
+
     pub(crate) fn lang(&self) -> Lang {
         self.cluster.runtime.lang
     }
 
-    /// Returns the relative path and the contents of each file in the home directory, except those
-    /// that are hidden or larger than [`limits::FILE_BYTES`].
+    /// Returns the name and the text of each file for the editor: the one that is being edited, and
+    /// the text files in the home directory that are neither hidden nor larger than
+    /// [`limits::FILE_BYTES`].
     #[must_use]
-    pub fn files(&self) -> Vec<(String, &Data)> {
-        let mut files = self
-            .cluster
-            .runtime
-            .home()
-            .map(|it| it.files())
-            .unwrap_or_default();
-        files.retain(|(path, data)| {
-            !path.starts_with('.')
+    pub fn files(&self) -> BTreeMap<String, String> {
+        let runtime = &self.cluster.runtime;
+        let mut files = BTreeMap::new();
+        for (path, data) in runtime.home().map(|it| it.files()).unwrap_or_default() {
+            if !path.starts_with('.')
                 && !path.contains("/.")
                 && data.len() <= limits::FILE_BYTES as u64
-        });
+                && let Ok(Ok(text)) = data.bytes().map(String::from_utf8)
+            {
+                files.insert(path, text);
+            }
+        }
+        if let Some(file) = &runtime.edited {
+            let world = self.cluster.world();
+            let data = (runtime.clone()).with_files(world, file.place, &file.environment, |it| {
+                it.read(&file.path)
+            });
+            let text = data.ok().and_then(|it| it.text().ok());
+            files.insert(file.name.clone(), text.unwrap_or_default());
+        }
         files
     }
 
-    /// Returns the file for which `kubectl edit` is waiting. Any input lets it go on.
+    /// Returns the one of the [`Terminal::files`] for which `kubectl edit` or `vi` is waiting. Any
+    /// line lets it go on.
     #[must_use]
     pub fn edited_file(&self) -> Option<&str> {
-        self.client.edited_file.as_deref()
+        self.cluster.runtime.edited.as_ref().map(|it| &*it.name)
     }
 
-    /// Creates or replaces a file, and the directories above it, in the home directory.
-    pub fn write_file(&mut self, path: &str, text: &str) -> Output {
+    /// Replaces the [edited file](Terminal::edited_file), or else creates or replaces a file, and
+    /// the directories above it, in the home directory.
+    pub fn write_file(&mut self, name: &str, text: &str) -> Output {
         let mut output = Output::default();
-        self.transact(&mut output, |terminal, _| {
-            check_size(path, text.len(), limits::FILE_BYTES)?;
-            let environment = terminal.cluster.runtime.environment(Place::Workstation);
-            let path = format!("{HOME}/{path}");
-            let result = terminal
-                .cluster
-                .with_files(Place::Workstation, &environment, |files| {
-                    files.create_directories(path.rsplit_once('/').unwrap_or_default().0)?;
-                    files.write(&path, &text.into())
-                });
-            result.map_err(|errno| Error::Failed(format!("{path}: {errno}")))
+        self.transact(&mut output, |Terminal { cluster, .. }, _| {
+            check_size(name, text.len(), limits::FILE_BYTES)?;
+            let result = match cluster.runtime.edited.clone().filter(|it| it.name == name) {
+                Some(file) => {
+                    cluster.touch();
+                    cluster.with_files(file.place, &file.environment, |files| {
+                        files.write(&file.path, &text.into())
+                    })
+                }
+                None => {
+                    let environment = cluster.runtime.environment(Place::Workstation);
+                    let path = format!("{HOME}/{name}");
+                    cluster.with_files(Place::Workstation, &environment, |files| {
+                        files.create_directories(path.rsplit_once('/').unwrap_or_default().0)?;
+                        files.write(&path, &text.into())
+                    })
+                }
+            };
+            result.map_err(|errno| Error::Failed(format!("{name}: {errno}")))
         });
         output
+    }
+
+    /// Returns the error that `kubectl apply` would report when it reads a file, if any.
+    #[must_use]
+    pub fn manifest_error(name: &str, text: &str) -> Option<String> {
+        match validate::parse_manifests(name, text, None, "default") {
+            Err(Error::Failed(message)) => Some(message),
+            _ => None,
+        }
     }
 
     /// Returns the shell or the program that reads the next line, and where it runs.
@@ -197,31 +233,23 @@ impl Terminal {
         let Some((environment, _)) = group.shell_state().filter(|_| group.is_at_prompt()) else {
             return ">".into();
         };
-        let host = match place {
-            Place::Workstation => {
-                return format!(
-                    "{} $",
-                    environment
-                        .directory
-                        .strip_prefix(HOME)
-                        .map_or(&*environment.directory, |it| it.trim_start_matches('/'))
-                )
-                .trim()
-                .into();
-            }
-            Place::Node(id) => world.node(id).map(|it| &it.spec.name),
-            Place::Container(id, _) => world.pod(id).map(|it| &it.name),
-        };
+        if place == Place::Workstation {
+            let directory = &environment.directory;
+            let relative = directory
+                .strip_prefix(HOME)
+                .map(|it| it.trim_start_matches('/'));
+            return format!("{} $", relative.unwrap_or(directory)).trim().into();
+        }
         format!(
             "{}:{} {}",
-            host.map_or("", |it| it.as_str()),
+            place.host(world),
             environment.directory,
             if environment.user.uid == 0 { '#' } else { '$' }
         )
     }
 
-    /// Types one or more lines, up to the first that is not simulated. After each command that changes the cluster, the clock runs up to
-    /// the next long wait.
+    /// Types one or more lines, up to the first that is not simulated. After each command that
+    /// changes the cluster, the clock runs up to the next long wait.
     pub fn run(&mut self, text: &str) -> Output {
         let changes = self.cluster.changes();
         let mut output = self.execute(text);
@@ -297,6 +325,14 @@ impl Terminal {
             });
         });
         output
+    }
+
+    /// Runs a script with `sh -e` on a copy of the cluster, in a new shell and the default
+    /// namespace.
+    pub(crate) fn try_script(&self, script: &str) -> Output {
+        let mut copy = Terminal::with_cluster(self.cluster.clone());
+        copy.cluster.work_limit = copy.cluster.work() + limits::CHECK_STEPS;
+        copy.execute_aside(&format!("set -e\n{script}"))
     }
 
     /// Presses Ctrl-C, or Ctrl-D if `is_end_of_file`.
@@ -434,6 +470,10 @@ impl Terminal {
                     self.shell = login(self.cluster.runtime.environment(Place::Workstation))
                 }
                 Wait::Input => {
+                    // The container in which `vi` was running may have stopped.
+                    if self.shell.input().is_terminal && self.foreground().0.is_at_prompt() {
+                        self.cluster.runtime.edited = None;
+                    }
                     output.status = if is_interrupted {
                         Status::Interrupted
                     } else if code.is_some_and(|it| it != 0) {
@@ -481,6 +521,7 @@ impl Terminal {
     fn interrupt(&mut self) {
         let runtime = &mut self.cluster.runtime;
         let connection = self.client.connection;
+        runtime.edited = None;
         match connection
             .and_then(|id| runtime.process_mut(id))
             .filter(|it| it.group.shell_state().is_some())
@@ -493,7 +534,7 @@ impl Terminal {
                 if let Some(id) = connection {
                     runtime.detach(id);
                 }
-                (self.client.connection, self.client.edited_file) = (None, None);
+                self.client.connection = None;
                 self.shell.interrupt();
             }
         }

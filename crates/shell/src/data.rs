@@ -8,14 +8,14 @@ use std::rc::Rc;
 const EXTENT_BYTES: usize = 8192;
 
 /// A sequence of bytes. Clones share memory, and a run of zeros takes none.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Data {
     extents: Vec<Extent>,
     len: u64,
     allocated: u64,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 enum Extent {
     Bytes(Rc<Vec<u8>>),
     Zeros(u64),

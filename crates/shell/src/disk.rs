@@ -14,7 +14,7 @@ const BLOCK_DEVICE: u32 = 0o60000;
 pub type Disks = BTreeMap<Rc<str>, Disk>;
 
 /// A file system. Clones share everything that has not changed.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Disk {
     /// What `df` shows as its source, such as `/dev/sdb`.
     pub device: Rc<str>,
@@ -29,7 +29,7 @@ pub struct Disk {
 }
 
 /// A file, directory, symbolic link or device.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Inode {
     /// The permission bits, such as `0o2775`.
     pub mode: u32,
@@ -46,7 +46,7 @@ pub struct Inode {
 }
 
 /// What an [`Inode`] holds.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Content {
     /// A regular file.
     File(Rc<Data>),
@@ -58,7 +58,7 @@ pub enum Content {
     Device,
 }
 
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Usage {
     bytes: u64,
     pub(crate) inodes: u64,

@@ -58,6 +58,11 @@ fn prerender(output: &Output) -> Result<()> {
             markup.insert(format!("{slug}.{lang}"), html.into());
         }
     }
+    for lang in Lang::ALL.map(Lang::tag) {
+        // It only reserves the height.
+        let html = snippet("playground", lang, "<slot></slot>");
+        output.write(&format!("snippets/playground.{lang}.html"), html)?;
+    }
     let style = serde_json::to_string(&minify(&stylesheet(&BUNDLES)))?;
     let markup = serde_json::to_string_pretty(&markup)?;
     let mut bundle_of = Vec::new();

@@ -22,9 +22,23 @@ const PACKAGES: &[&str] = &[
 
 #[cfg(feature = "apps")]
 const PLAYGROUND: Option<App> = {
-    use tsunagu_playground_page::{Playground, START_SCRIPT, STYLE};
+    use tsunagu_playground_page::{Playground, START_SCRIPT, STYLE, Summary, course, showcase};
+    use tsunagu_site::page::Challenge;
     Some(App {
-        view: |lang| yew::html! { <Playground {lang} /> },
+        view: |lang| yew::html! { <Playground {lang} is_page=true /> },
+        showcase,
+        challenges: |lang| {
+            let convert = |Summary {
+                               name,
+                               title,
+                               lesson,
+                           }| Challenge {
+                name,
+                title,
+                lesson,
+            };
+            course(lang).into_iter().map(convert).collect()
+        },
         style: STYLE,
         start_script: START_SCRIPT,
     })

@@ -1,104 +1,280 @@
-//! The editor for the session's files.
+//! The editor: a tab for each file, and a text area that CodeMirror replaces once it is in view.
 
+use crate::PaneProps;
+use crate::state::{Action, PREVIEW, SOURCE};
 use crate::text::Text;
-use crate::{ByAddress, quote};
-use tsunagu_i18n::Lang;
-use tsunagu_playground::{Input, Session};
+use gloo::timers::callback::Timeout;
+use js_sys::{Array, Function, Promise};
+use std::rc::Rc;
+use tsunagu_playground::{Challenge, Input, TEMPLATE, Terminal, limits};
 use tsunagu_ui::components::Button;
-use web_sys::HtmlTextAreaElement;
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{HtmlTextAreaElement, IntersectionObserver, IntersectionObserverEntry};
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
-#[derive(PartialEq, Properties)]
-pub(crate) struct EditorProps {
-    pub(crate) lang: Lang,
-    pub(crate) session: ByAddress<Session>,
-    pub(crate) oninput: Callback<Input>,
+/// How long after the last key a file is checked, in milliseconds.
+const CHECK_DELAY: u32 = 500;
+
+// See `web/playground/editor/editor.js`.
+#[wasm_bindgen]
+extern "C" {
+    type EditorModule;
+    type CodeMirror;
+
+    #[wasm_bindgen(method)]
+    fn enhance(this: &EditorModule, area: &HtmlTextAreaElement) -> CodeMirror;
+
+    #[wasm_bindgen(method)]
+    fn update(this: &CodeMirror);
+
+    #[wasm_bindgen(method, js_name = markError)]
+    fn mark_error(this: &CodeMirror, line: Option<u32>);
+
+    #[wasm_bindgen(method)]
+    fn focus(this: &CodeMirror);
+
+    #[wasm_bindgen(method)]
+    fn destroy(this: &CodeMirror);
 }
 
-/// A tab for each file, and a text area. A file is saved when the text area loses the focus.
-#[component]
-pub(crate) fn Editor(
-    EditorProps {
-        lang,
-        session,
-        oninput,
-    }: &EditorProps,
-) -> Html {
-    let (chosen, draft) = (use_state(String::new), use_state(|| None::<String>));
-    let terminal = session.0.terminal();
-    let (files, edited) = (terminal.files(), terminal.edited_file());
-    let file = files
-        .iter()
-        .find(|(name, _)| name == edited.unwrap_or(&chosen))
-        .or(files.first());
-    let (name, saved) = file.map_or(("app.yaml".to_owned(), String::new()), |(name, data)| {
-        (name.clone(), data.text().unwrap_or_default())
-    });
-    let text = (*draft).clone().unwrap_or(saved);
+#[derive(Clone)]
+enum View {
+    Waiting,
+    Loaded(Rc<CodeMirror>),
+    Unavailable,
+}
 
-    let onedit = {
-        let draft = draft.setter();
-        move |event: InputEvent| {
-            draft.set(Some(
-                event.target_unchecked_into::<HtmlTextAreaElement>().value(),
+#[component]
+pub(crate) fn Editor(PaneProps { state, dispatch }: &PaneProps) -> Html {
+    let (lang, session) = (state.props.lang, state.workspace.session());
+    let mut files = state.workspace.files();
+    files.extend(
+        state
+            .preview
+            .iter()
+            .map(|it| (SOURCE.into(), it.source.to_string())),
+    );
+    let edited = session.terminal().edited_file();
+    let (name, text) = (files.get_key_value(edited.unwrap_or(&state.file)))
+        .or(files.first_key_value())
+        .map_or(("app.yaml".into(), String::new()), |(name, text)| {
+            (name.clone(), text.clone())
+        });
+    let is_source = state.preview.is_some() && name == SOURCE;
+    let is_manifest = [".yaml", ".yml", ".json"]
+        .iter()
+        .any(|it| name.ends_with(it));
+
+    let area = use_node_ref();
+    let view = use_code_mirror(&area, state.props.load_editor.clone());
+    let code_mirror = match &view {
+        View::Loaded(it) => Some(it.clone()),
+        _ => None,
+    };
+    // While the reader types, the text here can be older than that in the text area.
+    let requests = use_mut_ref(|| state.editor_requests);
+    use_effect_with((state.revision, name.clone()), {
+        let (area, code_mirror, text) = (area.clone(), code_mirror.clone(), text.clone());
+        let count = state.editor_requests;
+        move |_| {
+            let Some(area) = area.cast::<HtmlTextAreaElement>() else {
+                return;
+            };
+            if area.value() != text {
+                area.set_value(&text);
+                let _ = area.set_selection_range(0, 0);
+            }
+            code_mirror.iter().for_each(|it| it.update());
+            match code_mirror {
+                _ if requests.replace(count) == count => {}
+                Some(code_mirror) => code_mirror.focus(),
+                None => drop(area.focus()),
+            }
+        }
+    });
+
+    let error = use_state_eq(|| None::<String>);
+    use_effect_with((name.clone(), text.clone()), {
+        let error = error.setter();
+        move |(name, text)| {
+            let (name, text) = (name.clone(), text.clone());
+            error.set(None);
+            let timer = Timeout::new(CHECK_DELAY, move || {
+                error.set(match () {
+                    () if text.len() > limits::FILE_BYTES => Some(Text::TooLarge.text(lang).into()),
+                    () if is_source => Challenge::parse(&text).err(),
+                    () if is_manifest && !text.trim().is_empty() => {
+                        Terminal::manifest_error(&name, &text)
+                    }
+                    () => None,
+                })
+            });
+            move || drop(timer)
+        }
+    });
+    let line = error.as_deref().and_then(|it| line_of(it, &name));
+    use_effect_with((line, code_mirror.is_some()), move |(line, _)| {
+        code_mirror.iter().for_each(|it| it.mark_error(*line))
+    });
+
+    let primary = match edited {
+        Some(_) => Some((
+            Text::SaveAndClose,
+            dispatch.reform(|()| Action::Input(Input::Run(String::new()))),
+        )),
+        None if is_source => Some((
+            Text::Preview,
+            dispatch.reform(|()| Action::Choose(PREVIEW.into())),
+        )),
+        None if is_manifest => {
+            let command = format!(
+                "kubectl apply -f {}",
+                shlex::try_quote(&name).unwrap_or_default()
+            );
+            Some((
+                Text::Apply,
+                dispatch.reform(move |()| Action::Input(Input::Click(command.clone()))),
             ))
         }
+        None => None,
     };
-    let save = {
-        let (name, oninput) = (name.clone(), oninput.clone());
-        move || {
-            if let Some(text) = (*draft).clone() {
-                oninput.emit(Input::Save(name.clone(), text));
-                draft.set(None);
+    let onkeydown = {
+        let primary = primary.clone();
+        move |event: KeyboardEvent| {
+            if event.key() == "Enter" && (event.ctrl_key() || event.meta_key()) {
+                event.prevent_default();
+                primary.iter().for_each(|(_, action)| action.emit(()));
             }
         }
     };
-    // Safari on a phone does not move the focus to a button.
-    let onapply = oninput.reform({
-        // `kubectl edit` goes on with any line.
-        let input = edited.map_or_else(
-            || Input::Click(format!("kubectl apply -f {}", quote(&name))),
-            |_| Input::Run(String::new()),
-        );
-        let save = save.clone();
-        move |()| {
-            save();
-            input.clone()
+    let oninput = dispatch.reform({
+        let name = name.clone();
+        move |event: InputEvent| {
+            Action::Edit(
+                name.clone(),
+                event.target_unchecked_into::<HtmlTextAreaElement>().value(),
+            )
         }
     });
-    let tab = |(file, _): &(String, _)| {
-        let (save, chosen, choice) = (save.clone(), chosen.setter(), file.clone());
-        let onclick = move |()| {
-            save();
-            chosen.set(choice.clone());
-        };
+    let replace = |name: String, text: &str| {
+        let text = text.to_owned();
+        dispatch.reform(move |()| Action::Replace(name.clone(), text.clone()))
+    };
+    let original = if is_source {
+        Some(TEMPLATE)
+    } else {
+        session.challenge().files.get(&name).map(|it| &**it)
+    };
+    let unused = (1..)
+        .map(|it| format!("new-{it}.yaml"))
+        .find(|it| !files.contains_key(it));
+    let tab = |file: &String| {
+        let choice = file.clone();
+        let onclick = dispatch.reform(move |()| Action::OpenFile(choice.clone()));
         html! { <Button action="open-file" pressed={*file == name} {onclick}>{ file }</Button> }
     };
-    let tabs: Html = files
-        .iter()
-        .filter(|(file, _)| edited.is_none_or(|it| it == file))
-        .map(tab)
-        .collect();
-    let numbers: String = (1..=text.split('\n').count())
-        .map(|it| format!("{it}\n"))
-        .collect();
+    let help = match view {
+        View::Unavailable => Text::PlainEditor,
+        _ => Text::EditorKeys,
+    };
     html! {
-        <div class="file-editor">
+        <div class="file-editor" {onkeydown}>
             <div class="tabs">
-                { tabs }
-                <Button action="apply" onclick={onapply}>{ Text::Apply.text(*lang) }</Button>
+                <div>
+                    { for files.keys().filter(|file| edited.is_none_or(|it| it == *file)).map(tab) }
+                    if edited.is_none() {
+                        <Button action="new-file" onclick={replace(unused.unwrap_or_default(), "")}>
+                            <span aria-hidden="true">{ "+" }</span><span class="visually-hidden">{ Text::NewFile.text(lang) }</span>
+                        </Button>
+                    }
+                </div>
+                if let Some(original) = original.filter(|it| *it != text) {
+                    <Button action="revert" onclick={replace(name.clone(), original)}>{ Text::Revert.text(lang) }</Button>
+                }
+                if let Some((label, onclick)) = primary {
+                    <Button action="apply" {onclick}>{ label.text(lang) }</Button>
+                }
             </div>
             <div class="sheet">
-                <pre aria-hidden="true">{ numbers }</pre>
                 <textarea
-                    aria-label={format!("{} {name}", Text::File.text(*lang))}
+                    ref={area} aria-label={format!("{} {name}", Text::File.text(lang))} aria-describedby="editor-help"
                     wrap="off" spellcheck="false" autocapitalize="off" autocorrect="off"
-                    readonly={session.0.is_full()}
-                    value={text}
-                    oninput={onedit}
-                    onblur={move |_| save()}
+                    data-file={name.clone()} {oninput}
                 />
             </div>
+            <p class="status">
+                <span role="status">{ error.as_deref().and_then(|it| it.lines().next()) }</span>
+                <span id="editor-help" class={(help == Text::EditorKeys).then_some("keys")} hidden={error.is_some()}>{ help.text(lang) }</span>
+            </p>
         </div>
     }
+}
+
+/// Loads CodeMirror when the text area first comes into view.
+#[hook]
+fn use_code_mirror(area: &NodeRef, load: Option<Function>) -> View {
+    let view = use_state(|| View::Waiting);
+    let is_seen = use_state_eq(|| false);
+    use_effect_with(area.clone(), {
+        let is_seen = is_seen.setter();
+        move |area| {
+            let callback = Closure::<dyn Fn(Array)>::new(move |entries: Array| {
+                if entries.iter().any(|it| {
+                    it.unchecked_into::<IntersectionObserverEntry>()
+                        .is_intersecting()
+                }) {
+                    is_seen.set(true);
+                }
+            });
+            let observer = IntersectionObserver::new(callback.as_ref().unchecked_ref()).ok();
+            observer
+                .iter()
+                .zip(area.cast())
+                .for_each(|(it, area)| it.observe(&area));
+            move || {
+                observer.iter().for_each(IntersectionObserver::disconnect);
+                drop(callback);
+            }
+        }
+    });
+    use_effect_with(*is_seen, {
+        let (area, view) = (area.clone(), view.setter());
+        move |&is_seen| {
+            if let Some(area) = area.cast().filter(|_| is_seen) {
+                spawn_local(async move {
+                    let loaded = enhance(load, &area).await;
+                    view.set(loaded.map_or(View::Unavailable, |it| View::Loaded(Rc::new(it))));
+                });
+            }
+        }
+    });
+    use_effect_with(matches!(*view, View::Loaded(_)), {
+        let view = View::clone(&view);
+        move |_| {
+            move || {
+                if let View::Loaded(it) = view {
+                    it.destroy()
+                }
+            }
+        }
+    });
+    View::clone(&view)
+}
+
+async fn enhance(load: Option<Function>, area: &HtmlTextAreaElement) -> Option<CodeMirror> {
+    let module = JsFuture::from(Promise::resolve(&load?.call0(&JsValue::NULL).ok()?)).await;
+    Some(module.ok()?.unchecked_into::<EditorModule>().enhance(area))
+}
+
+/// Returns the line that an error names as `FILE:LINE` or as `line LINE`.
+fn line_of(error: &str, file: &str) -> Option<u32> {
+    [&format!("{file}:"), "line "].iter().find_map(|start| {
+        let (_, rest) = error.split_once(start)?;
+        rest.split(|it: char| !it.is_ascii_digit())
+            .next()?
+            .parse()
+            .ok()
+    })
 }

@@ -4,5 +4,3 @@ title:
 description:
   en: This is the cluster of the lesson, as you left it. Start with `kubectl get pods,pvc,pv`.
   ja: レッスンで操作したクラスターをそのまま引き継いでいる。まず `kubectl get pods,pvc,pv` を実行しよう。
-files: {}
-setup: []

@@ -1,31 +1,41 @@
-//! The playground: a prompt, an editor and a picture of one session.
+//! The playground: the task, the picture, the terminal and the editor of one challenge.
 
+mod answer;
 mod editor;
 mod picture;
+mod prompt;
+mod share;
 mod state;
+mod storage;
+mod task;
 mod terminal;
 #[cfg(all(test, target_arch = "wasm32"))]
 mod tests;
 mod text;
 
+pub use task::{Summary, course};
+
 use editor::Editor;
+use gloo::events::EventListener;
+use gloo::utils::{document, window};
 use js_sys::Function;
+use picture::Picture;
 use serde_json::json;
-use state::{Action, State};
+use share::Share;
+use state::{Action, Pane, State};
 use std::rc::Rc;
-use terminal::Terminal;
+use task::Task;
+use terminal::{Terminal, Transcript};
 use text::Text;
 use tsunagu_figures::figure::Scrubber;
-use tsunagu_figures::figure::motion::Motion;
-use tsunagu_i18n::{Lang, Tone};
-use tsunagu_playground::{CHALLENGES, Challenge, Input, Progress};
-use tsunagu_ui::components::{Toolbar, Verdict};
-use tsunagu_ui::inline_code;
-use web_sys::HtmlSelectElement;
+use tsunagu_i18n::Lang;
+use tsunagu_playground::{CHALLENGES, Input, Session};
+use tsunagu_ui::components::{Button, Toolbar};
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
 /// The CSS, which must follow that of the figures.
-pub const STYLE: &str = include_str!("playground.css");
+pub const STYLE: &str = concat!(include_str!("playground.css"), include_str!("picture.css"));
 
 /// The script that starts the playground on its page of the site.
 pub const START_SCRIPT: &str = include_str!("../start.js");
@@ -46,15 +56,28 @@ pub struct PlaygroundProps {
     #[prop_or(true)]
     pub full: bool,
     /// Takes the JSON of a [`Question`](tsunagu_playground::Question), and returns a promise of the
-    /// answer in Markdown. Without it, `kubectl why` is not available.
+    /// JSON of its [`Block`](tsunagu_playground::Block)s. Without it, `kubectl why` is not available.
     #[prop_or_default]
     pub diagnose: Option<Function>,
+    /// Returns a promise of the module `web/playground/editor/editor.js`. Without it, the editor is a text area.
+    #[prop_or_default]
+    pub load_editor: Option<Function>,
+    /// Whether it fills a page of the site, whose URL fragment selects the challenge.
+    #[prop_or_default]
+    pub is_page: bool,
     /// Called with the JSON of each event in `tsunagu.d.ts`.
     #[prop_or_default]
     pub on_event: Callback<String>,
 }
 
-/// The playground. It restarts when its properties change.
+/// The properties of each pane.
+#[derive(Clone, PartialEq, Properties)]
+struct PaneProps {
+    state: ByAddress<State>,
+    dispatch: Callback<Action>,
+}
+
+/// The playground. It opens the saved work again when its properties change.
 #[component]
 pub fn Playground(props: &PlaygroundProps) -> Html {
     let lang = props.lang;
@@ -70,26 +93,31 @@ pub fn Playground(props: &PlaygroundProps) -> Html {
             props
                 .on_event
                 .emit(json!({"type": "ready", "lesson": "playground"}).to_string());
+            // Another tab may have worked on the same challenge in the meantime.
+            let listeners = ["storage", "focus", "pageshow"].map(|event| {
+                let dispatch = dispatch.clone();
+                EventListener::new(&window(), event, move |_| {
+                    if !document().hidden() {
+                        dispatch.emit(Action::Refresh);
+                    }
+                })
+            });
+            move || drop(listeners)
         },
     );
-    let titles = use_memo(lang, |&lang| {
-        CHALLENGES.map(|(name, source)| {
-            (
-                name,
-                Challenge::parse(source)
-                    .map(|it| it.title.get(lang).to_owned())
-                    .unwrap_or_default(),
-            )
-        })
-    });
 
-    let (session, code) = (&state.session, state.permalink());
-    let (challenge, terminal, (position, last)) =
-        (session.challenge(), session.terminal(), session.position());
-    let (outcome, verdict) = verdict(session.progress(), lang);
+    let session = state.workspace.session();
+    let ((position, last), progress) = (session.position(), session.progress());
+    let outcome = match progress {
+        _ if progress.loss.is_some() => "lost",
+        _ if progress.is_solved() => "solved",
+        _ if progress.passed.is_empty() => "ok",
+        _ => "unsolved",
+    };
     let event = match &state.error {
         Some(reason) => json!({"type": "error", "lesson": "playground", "reason": reason}),
         None => {
+            let code = state.permalink(&state.workspace.work().steps);
             json!({"type": "step", "lesson": "playground", "step": position, "outcome": outcome, "state": code})
         }
     };
@@ -97,113 +125,144 @@ pub fn Playground(props: &PlaygroundProps) -> Html {
         on_event.emit(event.to_string())
     });
 
-    let oninput = dispatch.reform(Action::Input);
-    let onchoose = dispatch.reform({
-        let props = props.clone();
-        move |event: Event| {
-            let state = event
-                .target_unchecked_into::<HtmlSelectElement>()
-                .value()
-                .into();
-            Action::Open(PlaygroundProps {
-                state,
-                ..props.clone()
-            })
+    // The top layer is above the host's own header and sidebar, whatever their styles.
+    let (root, is_expanded) = (use_node_ref(), use_state(|| false));
+    use_effect_with((*is_expanded, root.clone()), |(is_expanded, root)| {
+        if let Some(root) = root.cast::<HtmlElement>().filter(|_| *is_expanded) {
+            let _ = root.show_popover();
         }
     });
-    let title = challenge.title.get(lang);
+    let onexpand = {
+        let is_expanded = is_expanded.clone();
+        move |()| is_expanded.set(!*is_expanded)
+    };
+
+    let pane = PaneProps {
+        state: ByAddress(Rc::new(State::clone(&state))),
+        dispatch: dispatch.clone(),
+    };
+    let passed = progress.passed.iter().filter(|it| **it).count();
+    let tab = |(target, label): (Pane, Text)| {
+        let onclick = dispatch.reform(move |()| Action::Show(target));
+        html! {
+            <Button action={<&str>::from(target)} pressed={state.pane == target} {onclick}>
+                { label.text(lang) }
+                if target == Pane::Task && !progress.passed.is_empty() {
+                    { format!(" {passed}/{}", progress.passed.len()) }
+                }
+            </Button>
+        }
+    };
+    let tabs = [
+        (Pane::Task, Text::Task),
+        (Pane::Picture, Text::Picture),
+        (Pane::Editor, Text::Editor),
+        (Pane::Terminal, Text::Terminal),
+    ];
     html! {
-        <div class="lesson-container" lang={lang.tag()}>
-            <div class="lesson playground" data-lesson="playground" data-outcome={outcome}>
+        <div class="lesson-container workbench" lang={lang.tag()} popover={is_expanded.then_some("manual")} ref={root}>
+            <div class="lesson playground" data-lesson="playground" data-outcome={outcome} data-pane={<&str>::from(state.pane)}>
                 <div class="lesson-header">
-                    if props.challenge.is_empty() {
-                        <select aria-label={Text::Challenge.text(lang)} onchange={onchoose}>
-                            if titles.iter().all(|(name, _)| *name != state.name) {
-                                <option value={state.name.clone()} selected=true>{ title }</option>
-                            }
-                            for (index, (name, title)) in titles.iter().enumerate() {
-                                // A browser ignores `selected` on an option that the reader has
-                                // chosen before.
-                                <option key={format!("{name} {}", *name == state.name)} value={*name} selected={*name == state.name}>
-                                    { if index == 0 { title.clone() } else { format!("{index}. {title}") } }
-                                </option>
-                            }
-                        </select>
-                    } else {
-                        <h2>{ title }</h2>
-                    }
+                    <h2>{ session.challenge().title.get(lang) }</h2>
+                    <Scrubber
+                        {lang} {position} {last} interval=500 stops_at_end=true
+                        time={tsunagu_cluster_text::format_duration(session.elapsed(), lang)}
+                        suggested={position + 1 == last}
+                        onseek={dispatch.reform(Action::Seek)}
+                    />
                     <Toolbar
-                        {lang} {code} full={props.full}
+                        {lang} full={props.full}
                         onundo={dispatch.reform(|()| Action::Undo)}
                         onredo={dispatch.reform(|()| Action::Redo)}
                         onreset={dispatch.reform(|()| Action::Seek(0))}
+                        onlink={dispatch.reform(|()| Action::Share(true))}
                     />
+                    if !props.is_page {
+                        <Button action="expand" onclick={onexpand}>
+                            { if *is_expanded { Text::Collapse } else { Text::Expand }.text(lang) }
+                        </Button>
+                    }
+                    if state.is_sharing {
+                        <Share ..pane.clone() />
+                    }
                 </div>
-                if let Some(error) = state.error.as_deref().or(session.is_full().then_some(Text::Full.text(lang))) {
-                    <div class="notice" role="alert">{ error }</div>
+                <div class="notices" role="alert">{ notices(&state) }</div>
+                <div class="panes" role="group" aria-label={Text::Panes.text(lang)}>{ for tabs.map(tab) }</div>
+                // A pane forgets its own state when another challenge is opened.
+                for slot in [&*state.slot] {
+                    <key={slot}>
+                        <Task ..pane.clone() />
+                        <Picture {lang} session={ByAddress(session.clone())} cues={state.cues.clone()} dispatch={&dispatch} />
+                        <Terminal ..pane.clone() />
+                        <Editor ..pane.clone() />
+                    </>
                 }
-                <p>{ inline_code(challenge.description.get(lang)) }</p>
-                <div class="hints">{ hints(&state.name, challenge, lang) }</div>
-                { picture::view(terminal, &oninput.reform(Input::Click), lang) }
-                <Scrubber
-                    {lang} {position} {last} interval=500 stops_at_end=true
-                    time={tsunagu_cluster_text::format_duration(session.elapsed(), lang)}
-                    suggested={position + 1 == last}
-                    onseek={dispatch.reform(Action::Seek)}
-                />
-                { verdict }
-                <div class="workbench">
-                    <Terminal {lang} session={ByAddress(session.clone())} diagnose={props.diagnose.clone()} oninput={&oninput} />
-                    <Editor {lang} session={ByAddress(session.clone())} {oninput} />
-                </div>
-                <Motion run={position} cues={state.cues.clone()} />
             </div>
         </div>
     }
 }
 
-/// Returns the outcome's slug, and the verdict if there is a goal.
-fn verdict(progress: Option<Progress>, lang: Lang) -> (&'static str, Html) {
-    let (slug, tone, summary, reason) = match progress {
-        None => return ("ok", Html::default()),
-        Some(Progress::Solved) => (
-            "solved",
-            Tone::Success,
-            Text::Solved,
-            Text::HasData.text(lang).into(),
-        ),
-        Some(Progress::Unsolved(reason)) => ("unsolved", Tone::Plain, Text::Unsolved, reason),
-        Some(Progress::Lost(reason)) => ("lost", Tone::Danger, Text::Lost, reason),
-    };
-    (
-        slug,
-        html! { <Verdict rejected={tone == Tone::Danger} {tone} summary={summary.text(lang)} {reason} /> },
-    )
-}
-
-fn hints(name: &str, challenge: &Challenge, lang: Lang) -> Html {
-    let hints = (1..).zip(&challenge.hints).map(|(number, hint)| {
-        let summary = format!("{} {number}", Text::Hint.text(lang));
-        (summary, html! { <p>{ inline_code(hint.get(lang)) }</p> })
-    });
-    let solution = (!challenge.solution.is_empty()).then(|| {
-        let lines = html! { <pre>{ challenge.solution.join("\n") }</pre> };
-        (Text::Solution.text(lang).to_owned(), lines)
-    });
+fn notices(state: &State) -> Html {
+    let lang = state.props.lang;
+    let conditions = [
+        (state.workspace.session().is_full(), Text::Full),
+        (!state.is_saved, Text::NotSaved),
+    ];
+    let texts = conditions
+        .into_iter()
+        .filter(|it| it.0)
+        .map(|it| it.1.text(lang));
     html! {
-        for (summary, body) in hints.chain(solution) {
-            <details key={format!("{name} {summary}")}><summary>{ summary }</summary>{ body }</details>
+        for text in state.error.as_deref().into_iter().chain(texts) {
+            <p class="notice">{ text }</p>
         }
     }
 }
 
-/// Quotes a word for the shell, if it needs that.
-fn quote(word: &str) -> String {
-    shlex::try_quote(word).unwrap_or_default().into()
+/// Renders the picture and the transcript of a short session, without working controls. It is for
+/// the front page, and must be inside an inert element.
+///
+/// # Panics
+/// If the built-in example does not start, which a test rules out.
+#[must_use]
+pub fn showcase(lang: Lang) -> Html {
+    let mut session = Session::start(CHALLENGES[0].1, lang).expect("the example starts");
+    for line in [
+        "kubectl exec db-0 -- sh -c 'echo order-2 >> /data/orders.txt'",
+        "kubectl drain node-a",
+        "kubectl exec db-0 -- cat /data/orders.txt",
+    ] {
+        session.push(Input::Run(line.into()));
+    }
+    let (session, dispatch) = (Rc::new(session), Callback::noop());
+    html! {
+        <div class="lesson-container">
+            <div class="lesson playground showcase">
+                <div class="console">
+                    <div class="output"><Transcript {lang} session={ByAddress(session.clone())} start=0 dispatch={&dispatch} /></div>
+                </div>
+                <Picture {lang} session={ByAddress(session)} cues={Rc::default()} {dispatch} />
+            </div>
+        </div>
+    }
 }
 
 /// A property that is compared by its address.
 struct ByAddress<T>(Rc<T>);
+
+impl<T> Clone for ByAddress<T> {
+    fn clone(&self) -> ByAddress<T> {
+        ByAddress(self.0.clone())
+    }
+}
+
+impl<T> std::ops::Deref for ByAddress<T> {
+    type Target = T;
+
+    fn deref(&self) -> &T {
+        &self.0
+    }
+}
 
 impl<T> PartialEq for ByAddress<T> {
     fn eq(&self, other: &ByAddress<T>) -> bool {

@@ -36,6 +36,8 @@ impl Mount {
             state: text("state").into(),
             full: get("full") != false,
             diagnose: get("diagnose").dyn_into().ok(),
+            load_editor: get("loadEditor").dyn_into().ok(),
+            is_page: get("isPage") == true,
             on_event: Callback::from(move |event: String| {
                 // The browser already reports exceptions thrown by a listener.
                 let _ = JSON::parse(&event).and_then(|it| on_event.call1(&JsValue::NULL, &it));

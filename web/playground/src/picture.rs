@@ -1,68 +1,107 @@
-//! The zones, nodes, pods and volumes. Every control runs a command.
+//! The cluster, drawn as in the lessons: the volumes above, the nodes with their pods below, and a
+//! line from each PVC to each pod that uses it.
+//!
+//! Both rows have columns of equal width, so the lines are placed without measuring anything.
 
-use crate::quote;
+mod layout;
+
+use crate::ByAddress;
+use crate::state::Action;
 use crate::text::Text;
-use std::collections::BTreeMap;
+use layout::{Layout, Machine, Slot, Storage};
 use std::rc::Rc;
-use tsunagu_figures::figure::motion::{Cue, Direction, Token};
+use tsunagu_figures::figure::motion::{Cue, Direction, Motion, Token};
 use tsunagu_i18n::Lang;
-use tsunagu_model::cluster::{Event, EventKind, Node, Pod, PodId, Volume, VolumeId};
-use tsunagu_model::names::NodeId;
-use tsunagu_playground::{Cluster, Terminal};
-use tsunagu_ui::components::{Button, Disk, Switch};
-use yew::{Callback, Html, html};
+use tsunagu_model::cluster::{Claim, EventKind, Pod, PodId, Volume, VolumeId, World};
+use tsunagu_playground::{Cluster, Inode, Input, Session, Terminal};
+use tsunagu_ui::components::{Button, File, FileDisk, Icon, Shape, Switch, Writer};
+use yew::prelude::*;
 
-/// How many files of a volume are named.
-const MAX_FILES: usize = 4;
+/// How many stuck pods are explained.
+const MAX_REASONS: usize = 2;
+/// The size of a file whose last lines are shown, in bytes.
+const SMALL_FILE: u64 = 100_000;
 
-struct Picture<'a> {
+#[derive(PartialEq, Properties)]
+pub(crate) struct PictureProps {
+    pub(crate) lang: Lang,
+    pub(crate) session: ByAddress<Session>,
+    pub(crate) cues: Rc<[Cue]>,
+    pub(crate) dispatch: Callback<Action>,
+}
+
+struct View<'a> {
     terminal: &'a Terminal,
-    onrun: &'a Callback<String>,
+    cluster: &'a Cluster,
+    world: &'a World,
+    /// Whether to show only what the API server knows.
+    hides_machines: bool,
+    dispatch: &'a Callback<Action>,
     lang: Lang,
 }
 
-pub(crate) fn view(terminal: &Terminal, onrun: &Callback<String>, lang: Lang) -> Html {
-    let cluster = terminal.cluster();
-    let picture = Picture {
-        terminal,
-        onrun,
+#[component]
+pub(crate) fn Picture(props: &PictureProps) -> Html {
+    let PictureProps {
         lang,
+        session,
+        cues,
+        dispatch,
+    } = props;
+    let (terminal, progress) = (session.terminal(), session.progress());
+    let view = View {
+        terminal,
+        cluster: terminal.cluster(),
+        world: terminal.cluster().world(),
+        hides_machines: session.challenge().hide_machines
+            && !progress.is_solved()
+            && progress.loss.is_none(),
+        dispatch,
+        lang: *lang,
     };
-    let mut zones: BTreeMap<_, Vec<Html>> = BTreeMap::new();
-    for (id, node) in cluster.world().nodes() {
-        let zone = node.spec.zone.as_ref().map_or("", |zone| zone.as_str());
-        zones.entry(zone).or_default().push(picture.node(id, node));
-    }
-    let unbound = cluster
-        .world()
-        .claims()
-        .filter(|(_, it)| !it.removed && !it.bound);
-    let driver = picture.switch(
-        Text::Driver,
-        !cluster.is_driver_failing(),
-        ["repair-driver", "fail-driver"],
-        "",
-    );
+    let layout = Layout::new(view.cluster, view.hides_machines);
+    let zones = layout.machines.chunk_by(|a, b| a.zone == b.zone);
+    let zone = |machines: &[Machine<'_>]| {
+        html! {
+            <div class="area" data-columns={machines.iter().map(Machine::columns).sum::<usize>().to_string()}>
+                { for machines.iter().map(|it| view.machine(it)) }
+                <small>{ machines[0].zone.unwrap_or(Text::Unscheduled.text(*lang)) }</small>
+            </div>
+        }
+    };
+    let wires = layout.wires().map(|wire| {
+        let (from, to) = (wire.from, wire.to);
+        html! { <path class={wire.state} d={format!("M{from:.2} 0C{from:.2} 22 {to:.2} 10 {to:.2} 32V40")} /> }
+    });
+    let reasons = layout.slots().filter_map(|slot| match slot {
+        Slot::Pod(_, pod, blockers) if !blockers.is_empty() => Some(html! {
+            <li><Icon shape={Shape::Clock} /><span><b>{ pod.name.as_str() }</b>{ ": " }{ layout::reason(view.world, blockers, *lang) }</span></li>
+        }),
+        _ => None,
+    });
+    let is_working = !view.cluster.is_driver_failing();
     html! {
-        <div class="cluster">
-            for (zone, nodes) in zones {
-                <div class="area"><small>{ zone }</small>{ for nodes }</div>
-            }
-            <div class="area elsewhere">
-                <small>{ Text::Elsewhere.text(lang) }</small>
+        <div class="cluster" role="group" aria-label={Text::Picture.text(*lang)}>
+            <div class="canvas">
+                <div class="disks">{ for layout.storage.iter().map(|it| view.storage(it)) }</div>
+                <svg class="wires" viewBox="0 0 100 28" preserveAspectRatio="none" aria-hidden="true">{ for wires }</svg>
+                <div class="areas">{ for zones.map(zone) }</div>
+                <Motion run={Rc::as_ptr(&session.0) as usize} {cues} />
+            </div>
+            <div class="legend">
                 <div>
-                    { driver }
-                    { picture.contents(None) }
-                    for (_, claim) in unbound {
-                        <div class="object"><b>{ format!("PVC {}", claim.spec.name) }</b>{ " Pending" }</div>
+                    <ul>{ for reasons.take(MAX_REASONS) }</ul>
+                    if layout.omitted > 0 {
+                        <p>{ format!("{} {}", Text::Omitted.text(*lang), layout.omitted) }</p>
                     }
                 </div>
+                { view.switch(Text::Driver, is_working, ["repair-driver", "fail-driver"], "") }
             </div>
         </div>
     }
 }
 
-impl Picture<'_> {
+impl View<'_> {
     fn status(&self, [kind, namespace, name]: [&str; 3]) -> String {
         self.terminal
             .status(kind, namespace, name)
@@ -70,8 +109,24 @@ impl Picture<'_> {
     }
 
     fn run(&self, line: &str) -> Callback<()> {
-        let line = line.trim_end().replacen(" -n default ", " ", 1);
-        self.onrun.reform(move |()| line.clone())
+        let line = line.trim_end().to_owned();
+        self.dispatch
+            .reform(move |()| Action::Input(Input::Click(line.clone())))
+    }
+
+    /// Offers `kubectl COMMAND NAME` for each of these commands.
+    fn offer(&self, commands: &[&str], namespace: &str, name: &str) -> Callback<MouseEvent> {
+        let flag = match namespace {
+            "" => String::new(),
+            _ if namespace == self.terminal.namespace() => String::new(),
+            _ => format!(" -n {namespace}"),
+        };
+        let lines = Vec::from_iter(
+            commands
+                .iter()
+                .map(|it| format!("kubectl {it} {name}{flag}")),
+        );
+        self.dispatch.reform(move |_| Action::Offer(lines.clone()))
     }
 
     /// `commands` turn the switch on and off.
@@ -81,186 +136,247 @@ impl Picture<'_> {
         html! { <Switch {action} {on} suggested=false {ontoggle}>{ label.text(self.lang) }</Switch> }
     }
 
-    fn node(&self, id: NodeId, node: &Node) -> Html {
-        let name = node.spec.name.to_string();
+    fn machine(&self, machine: &Machine<'_>) -> Html {
+        let columns = machine.columns().to_string();
+        let slots =
+            html! { <div class="slots">{ for machine.slots.iter().map(|it| self.slot(it)) }</div> };
+        let Some((id, node)) = machine.node else {
+            return html! { <div class="machine nowhere" data-columns={columns}>{ slots }</div> };
+        };
+        let name = node.spec.name.as_str();
+        let status = self.status(["Node", "", name]);
+        let is_down =
+            status.starts_with("NotReady") || !self.hides_machines && !node.is_reachable();
+        let is_attached = self
+            .world
+            .volumes()
+            .any(|(volume, _)| layout::is_attached(self.world, volume, id));
         let taints = node.spec.taints.iter().map(|taint| &*taint.key);
         html! {
-            <div class="machine" role="group" aria-label={name.clone()} data-reachable={node.is_reachable().to_string()}>
-                <p>
-                    <b>{ &name }</b>{ " " }{ self.status(["Node", "", &name]) }
-                    for taint in taints.chain(node.out_of_service.map(|_| "out-of-service")) {
-                        <em>{ format!(" taint: {taint}") }</em>
+            <div
+                class="machine" role="group" aria-label={name.to_owned()} data-columns={columns}
+                data-down={is_down.to_string()} data-attached={is_attached.to_string()}
+            >
+                { slots }
+                <div class="controls">
+                    <button type="button" class="object" onclick={self.offer(&["describe node"], "", name)}>
+                        <b>{ name }</b>{ " " }{ status.replace(',', ", ") }
+                        for taint in taints.chain(node.out_of_service.map(|_| "out-of-service")) {
+                            <em>{ format!(" taint: {taint}") }</em>
+                        }
+                    </button>
+                    if self.hides_machines {
+                        <Button action="power-off" onclick={self.run(&format!("sim power-off {name}"))}>{ Text::PowerOff.text(self.lang) }</Button>
+                    } else {
+                        { self.switch(Text::Power, node.powered, ["power-on", "power-off"], name) }
+                        { self.switch(Text::Network, node.connected, ["connect", "disconnect"], name) }
                     }
-                </p>
-                <div class="switches">
-                    { self.switch(Text::Power, node.powered, ["power-on", "power-off"], &name) }
-                    { self.switch(Text::Network, node.connected, ["connect", "disconnect"], &name) }
                 </div>
-                { self.contents(Some(id)) }
             </div>
         }
     }
 
-    /// Renders the pods on a node and the volumes that are attached to it, or those without a node.
-    fn contents(&self, node: Option<NodeId>) -> Html {
-        let world = self.terminal.cluster().world();
-        let pods = world
-            .pods()
-            .filter(|(_, pod)| pod.node_id() == node && (!pod.removed || pod.process_running));
-        let volumes = world.volumes().filter(|&(id, volume)| {
-            let mut attachments = world.attachments_of(id).filter(|it| it.attached_in_backend);
-            match node {
-                Some(node) => attachments.any(|it| it.node == node),
-                None => {
-                    attachments.next().is_none()
-                        && (volume.exists() || !files(self.terminal.cluster(), id).is_empty())
-                }
+    fn slot(&self, slot: &Slot<'_>) -> Html {
+        match slot {
+            Slot::Pod(id, pod, _) => self.pod(*id, pod),
+            Slot::Attachments(_) => {
+                html! { <div class="slot"><span class="socket">{ Text::Attached.text(self.lang) }</span></div> }
             }
-        });
-        let pods = pods.map(|(id, pod)| self.pod(id, pod));
-        pods.chain(volumes.map(|(id, volume)| self.volume(id, volume)))
-            .collect()
+        }
     }
 
     fn pod(&self, id: PodId, pod: &Pod) -> Html {
         let (namespace, name) = (pod.spec.namespace.as_str(), pod.name.as_str());
         let status = self.status(["Pod", namespace, name]);
+        let truth = match () {
+            () if self.hides_machines => None,
+            () if pod.removed => Some(Text::StillRunning),
+            () if status == "Running" && !pod.process_running => Some(Text::Stopped),
+            () => None,
+        };
+        let (shape, class) = match (&*status, truth) {
+            ("Running" | "Completed", None) => (Shape::Check, None),
+            ("Terminating", _) | (_, Some(_)) => (Shape::Question, Some("unconfirmed")),
+            _ => (Shape::Clock, Some("waiting")),
+        };
+        let files = self
+            .cluster
+            .files_outside_claims(id)
+            .into_iter()
+            .filter(|_| !self.hides_machines);
         html! {
-            <div key={format!("pod {}", id.index())} class="object" data-pod={id.index().to_string()} data-running={pod.process_running.to_string()}>
+            <div key={id.index()} class="slot">
+                <button
+                    type="button" class={classes!("pod", class)} title={qualified(namespace, name)}
+                    data-pod={id.index().to_string()} data-writer={Writer(id.index()).attribute()}
+                    onclick={self.offer(&["describe pod", "logs"], namespace, name)}
+                >
+                    <Icon {shape} /><span>{ qualified(namespace, name) }</span>
+                </button>
                 <p>
-                    <b>{ qualified(namespace, name) }</b>{ " " }
-                    if pod.removed {
-                        <em>{ Text::StillRunning.text(self.lang) }</em>
-                    } else if status == "Running" && !pod.process_running {
-                        { "Running " }<em>{ Text::Stopped.text(self.lang) }</em>
-                    } else {
-                        { status }
-                    }
+                    { status }
+                    if let Some(truth) = truth { <em>{ " " }{ truth.text(self.lang) }</em> }
                 </p>
-                if let Some((container, path)) = self.terminal.cluster().claim_mount(id).filter(|_| pod.ready) {
-                    <Button action="write" onclick={self.run(&write_command(namespace, name, &container, &path))}>
-                        { Text::Write.text(self.lang) }
-                    </Button>
+                if let Some(budget) = self.cluster.blocking_budget(id) {
+                    <button type="button" class="object" onclick={self.offer(&["describe pdb"], namespace, budget)}>
+                        <em>{ format!("PDB {budget}: {}", Text::NoEviction.text(self.lang)) }</em>
+                    </button>
+                }
+                for (place, paths) in files {
+                    <p class="files">
+                        { place.unwrap_or(Text::InContainer.text(self.lang)) }{ ": " }
+                        <span>{ &paths[0] }</span>
+                        if paths.len() > 1 { { format!(" +{}", paths.len() - 1) } }
+                    </p>
                 }
             </div>
         }
     }
 
-    fn volume(&self, id: VolumeId, volume: &Volume) -> Html {
-        let (world, spec) = (self.terminal.cluster().world(), &volume.spec);
-        let (name, deleted) = (spec.name.to_string(), Text::Deleted.text(self.lang));
-        let files = files(self.terminal.cluster(), id);
-        let is_destroyed = self.terminal.cluster().is_destroyed(id);
+    fn storage(&self, storage: &Storage<'_>) -> Html {
+        let lang = self.lang;
+        match storage {
+            Storage::Volume(id, volume, claim) => self.volume(*id, volume, claim.map(|it| it.1)),
+            Storage::Claim(_, claim) => html! {
+                <div class="storage">
+                    <FileDisk {lang} volume={None::<AttrValue>} absent={Text::NoVolume.text(lang)} file={File::new("")} />
+                    { self.claim(claim) }
+                </div>
+            },
+            Storage::Snapshot(snapshot) => html! {
+                <div class="storage snapshot">
+                    <button type="button" class="object facts" onclick={self.offer(&["describe volumesnapshot"], snapshot.namespace, snapshot.name)}>
+                        { "VolumeSnapshot" }
+                    </button>
+                    <FileDisk
+                        {lang} volume={snapshot.contents.map(|_| AttrValue::from(snapshot.name.to_owned()))}
+                        absent={snapshot.name.to_owned()} file={listing(snapshot.contents, Writer(0))}
+                    />
+                </div>
+            },
+        }
+    }
+
+    fn volume(&self, id: VolumeId, volume: &Volume, claim: Option<&Claim>) -> Html {
+        let (lang, spec, name) = (self.lang, &volume.spec, volume.spec.name.to_string());
+        let (contents, is_destroyed) = (self.cluster.contents(id), self.cluster.is_destroyed(id));
         let status = if volume.exists() {
             self.status(["PersistentVolume", "", &name])
         } else {
-            deleted.into()
+            Text::Deleted.text(lang).into()
         };
-        let places: String = spec
+        let places = spec
             .requirements()
             .flat_map(|it| &it.values)
-            .map(|it| format!(" · {it}"))
-            .collect();
-        let claim = volume
-            .claim
-            .and_then(|id| world.claim(id))
-            .filter(|it| !it.removed);
+            .map(|it| format!(" · {it}"));
+        let writer = Writer(volume.writes.last().map_or(0, |it| it.pod.index()));
         html! {
-            <div key={format!("pv {}", id.index())} class="volume" data-volume={id.index().to_string()}>
-                <Disk volume={(!is_destroyed).then(|| name.clone())} empty={name} />
-                <div>
-                    if let Some(claim) = claim {
-                        <p>
-                            <b>{ "PVC " }{ qualified(claim.spec.namespace.as_str(), claim.spec.name.as_str()) }</b>
-                            if claim.deletion_requested_at.is_some() { <em>{ " Terminating" }</em> }
-                        </p>
-                    }
-                    <p>{ format!("{status} · {} · {}{places}", spec.size, spec.reclaim_policy) }</p>
-                    <p class="files">
-                        for (name, _) in files.iter().take(MAX_FILES) {
-                            <@{ if is_destroyed { "del" } else { "span" } }>{ name }</@>
+            <div class="storage" data-volume={id.index().to_string()}>
+                <button type="button" class="object facts" onclick={self.offer(&["describe pv"], "", &name)}>
+                    <span class="visually-hidden">{ format!("PV {name} ") }</span>
+                    if is_destroyed {
+                        for (path, _) in contents.map(Inode::files).unwrap_or_default().into_iter().take(2) {
+                            <del>{ path }</del>{ " " }
                         }
-                        if files.len() > MAX_FILES { { "…" } }
-                        if files.is_empty() { { Text::Empty.text(self.lang) } }
-                        if volume.damage().is_some() { <em>{ Text::Damaged.text(self.lang) }</em> }
-                    </p>
-                </div>
+                    } else if volume.damage().is_some() {
+                        <em>{ Text::Damaged.text(lang) }</em>
+                    } else {
+                        { format!("{status} · {} · {}{}", spec.size, spec.reclaim_policy, String::from_iter(places)) }
+                    }
+                </button>
+                <FileDisk
+                    {lang} volume={(!is_destroyed).then(|| AttrValue::from(name.clone()))}
+                    absent={format!("{name} {}", Text::Deleted.text(lang))} file={listing(contents, writer)}
+                />
+                { for claim.map(|it| self.claim(it)) }
             </div>
+        }
+    }
+
+    fn claim(&self, claim: &Claim) -> Html {
+        let (namespace, name) = (claim.spec.namespace.as_str(), claim.spec.name.as_str());
+        let status = self.status(["PersistentVolumeClaim", namespace, name]);
+        html! {
+            <button type="button" class="pvc" onclick={self.offer(&["describe pvc"], namespace, name)}>
+                { "PVC " }<b>{ qualified(namespace, name) }</b>
+                if status != "Bound" { <em>{ " " }{ status }</em> }
+            </button>
         }
     }
 }
 
 fn qualified(namespace: &str, name: &str) -> String {
-    format!("{namespace}/{name}")
-        .trim_start_matches("default/")
-        .into()
+    match namespace {
+        "default" => name.into(),
+        _ => format!("{namespace}/{name}"),
+    }
 }
 
-/// Returns the path and the size of each file on a volume.
-fn files(cluster: &Cluster, volume: VolumeId) -> Vec<(String, u64)> {
-    let files = cluster
-        .contents(volume)
-        .map(|it| it.files())
-        .unwrap_or_default();
-    files
-        .into_iter()
-        .map(|(path, data)| (path, data.len()))
-        .collect()
+/// Returns the end of the only file below a directory, or else the names of its files.
+fn listing(root: Option<&Inode>, writer: Writer) -> File {
+    let files = root.map(Inode::files).unwrap_or_default();
+    let (mut file, lines) = match &files[..] {
+        [(path, data)] if (1..=SMALL_FILE).contains(&data.len()) => {
+            let text = data.text().unwrap_or_default();
+            let lines = text
+                .lines()
+                .rev()
+                .take(File::VISIBLE_LINES)
+                .map(|it| it.chars().take(30).collect());
+            (
+                File::new(path.clone()),
+                Vec::from_iter(Vec::from_iter(lines).into_iter().rev()),
+            )
+        }
+        _ => {
+            let hidden = files.len().saturating_sub(File::VISIBLE_LINES);
+            let title = if hidden > 0 {
+                format!("/ (+{hidden})")
+            } else {
+                "/".into()
+            };
+            (
+                File::new(title),
+                files
+                    .into_iter()
+                    .map(|it| it.0)
+                    .take(File::VISIBLE_LINES)
+                    .collect(),
+            )
+        }
+    };
+    lines.into_iter().for_each(|line| file.append(writer, line));
+    file
 }
 
-/// Returns a command that appends the time to a file in a directory of a container.
-fn write_command(namespace: &str, pod: &str, container: &str, directory: &str) -> String {
-    let script = format!(
-        "date >> {}",
-        quote(&format!("{}/notes.txt", directory.trim_end_matches('/')))
-    );
-    format!(
-        "kubectl exec {pod} -n {namespace} -c {} -- sh -c {}",
-        quote(container),
-        quote(&script)
-    )
-}
-
-/// Shows data going from a pod to its volume, and a pod failing to get a volume.
+/// Shows a volume being mounted in a pod or refused to it, and data going from a pod to its volume.
 pub(crate) fn cues(before: &Cluster, after: &Cluster) -> Rc<[Cue]> {
     const MAX_CUES: usize = 4;
     let world = after.world();
-    let is_refusal = |event: &&Event| {
-        matches!(
-            event.kind,
-            EventKind::MultiAttachByNode | EventKind::MultiAttachByPod
-        )
-    };
-    let refusals = after
-        .events()
-        .skip(before.events().count())
-        .filter(is_refusal);
-    let refusals = refusals.filter_map(|it| {
-        Some((
-            it.refs.pod?,
-            it.refs.volume?,
-            Token::Rejected,
-            Direction::Bounce,
-        ))
+    let events = after.events().skip(before.events().count());
+    let attaches = events.filter_map(|event| {
+        let (token, direction) = match event.kind {
+            EventKind::MultiAttachByNode | EventKind::MultiAttachByPod => {
+                (Token::Rejected, Direction::Bounce)
+            }
+            EventKind::Running => (Token::Request, Direction::Forward),
+            _ => return None,
+        };
+        let pod = event.refs.pod?;
+        let mounted = world.pod(pod)?.volumes.iter().flatten().next().copied();
+        Some((pod, event.refs.volume.or(mounted)?, token, direction))
     });
-    let size = |cluster, volume| {
-        files(cluster, volume)
-            .iter()
-            .fold(0_u64, |sum, it| sum.saturating_add(it.1))
-    };
-    let writes = world
-        .volumes()
-        .filter(|(id, _)| size(after, *id) > size(before, *id))
-        .filter_map(|(id, volume)| {
-            let writer = volume.writes.iter().rfind(|it| it.end.is_none())?;
-            Some((writer.pod, id, Token::Data, Direction::Forward))
-        });
+    let writes = world.volumes().filter_map(|(id, volume)| {
+        let writer = volume.writes.iter().rfind(|it| it.end.is_none())?;
+        let is_written = before.contents(id)? != after.contents(id)?;
+        is_written.then_some((writer.pod, id, Token::Data, Direction::Backward))
+    });
     let cue = |(pod, volume, token, direction): (PodId, VolumeId, _, _)| {
         let route = [
+            format!("[data-volume='{}'] :is(.file-disk, .pvc)", volume.index()),
             format!("[data-pod='{}']", pod.index()),
-            format!("[data-volume='{}'] .disk", volume.index()),
         ];
         Cue::travel(0, 600, token, &route, direction)
     };
-    refusals.chain(writes).map(cue).take(MAX_CUES).collect()
+    attaches.chain(writes).map(cue).take(MAX_CUES).collect()
 }

@@ -7,15 +7,19 @@ use std::time::Duration;
 use tsunagu_i18n::Lang;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
-use web_sys::{Element, HtmlInputElement};
+use web_sys::{Element, HtmlTextAreaElement};
 use yew::platform::time::sleep;
 
 wasm_bindgen_test_configure!(run_in_browser);
 
-const PRESS: &str = "key === 'Enter' ? this.form.requestSubmit() \
-    : this.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }))";
+const PRESS: &str = "this.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }))";
 
 async fn mount() -> Element {
+    let storage = gloo::utils::window().local_storage().ok().flatten();
+    storage
+        .expect("a test page has storage")
+        .clear()
+        .expect("it can be cleared");
     let root = document().create_element("div").expect("a valid tag");
     body().append_child(&root).expect("a valid child");
     let props = yew::props!(crate::PlaygroundProps { lang: Lang::En });
@@ -36,7 +40,7 @@ async fn find(root: &Element, selector: &str) -> Element {
 
 /// Presses a key with `text` in the prompt, and returns the new text.
 async fn press(root: &Element, text: &str, key: &str) -> String {
-    let input: HtmlInputElement = find(root, "form input").await.unchecked_into();
+    let input: HtmlTextAreaElement = find(root, ".prompt textarea").await.unchecked_into();
     input.set_value(text);
     Function::new_with_args("key", PRESS)
         .call1(&input, &key.into())
@@ -50,7 +54,7 @@ async fn a_command_prints_its_output_and_changes_the_picture() {
     assert_eq!(press(&root, "kubectl drain node-a", "Enter").await, "");
     for (selector, expected) in [
         (".output", "node/node-a drained"),
-        ("[aria-label=node-b]", "orders.txt"),
+        ("[aria-label=node-b]", "db-0"),
     ] {
         assert!(find(&root, selector).await.inner_html().contains(expected));
     }

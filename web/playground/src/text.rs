@@ -2,34 +2,86 @@
 
 tsunagu_i18n::texts! {
     pub(crate) enum Text {
-        Challenge: "チャレンジ", "Challenge";
+        Panes: "表示", "View";
+        Task: "課題", "Task";
+        Picture: "図", "Picture";
+        Editor: "エディター", "Editor";
+        Terminal: "ターミナル", "Terminal";
+        Expand: "拡大", "Expand";
+        Collapse: "閉じる", "Close";
+        InvalidLink: "リンクが壊れているか大きすぎるため、開けなかった。", "The link is damaged or too large, so it was not opened.";
+        OtherVersion: "このリンクは別のバージョンで作られたため、開けなかった。", "The link was made by another version of the playground, so it was not opened.";
+        NotRestored:
+            "保存されていた操作を再生できなかった。編集したファイルと、↑ の履歴は残っている。",
+            "Your saved commands could not be replayed. Your edited files are kept, and ↑ still recalls the commands.";
+        NotSaved:
+            "ブラウザのストレージが使えないか満杯のため、ページを閉じると作業内容が消える。残すにはリンクをコピーしよう。",
+            "The browser's storage is blocked or full, so your work ends with this page. Copy a link to keep it.";
+        Full: "このセッションは上限に達した。元に戻すか、リセットしよう。", "This session has reached its limit. Undo or reset to go on.";
+
+        LinkCopied: "リンクをコピーした。ここまでのコマンドとファイルが含まれる。", "The link is copied. It has your commands and files up to this moment.";
+        HasSecret: "このリンクには Secret が含まれ、受け取った人は誰でも読める。", "This link contains a Secret, which anyone who gets it can read.";
+        CopyAnyway: "それでもコピー", "Copy anyway";
+        ShareFile: "プレビューにはリンクがない。challenge.yaml そのものを共有しよう。", "A preview has no link. Share challenge.yaml itself.";
+        Close: "閉じる", "Close";
+        FromLink: "リンクを開いている。自分の作業は別に保存されている。", "You have opened a link. Your own work is kept apart. ";
+        OwnWork: "自分の作業に戻る", "Return to it";
+
+        Challenges: "チャレンジ", "Challenges";
+        FreePlay: "自由に試す", "Free play";
+        WriteOwn: "チャレンジを作る", "Write your own";
+        SolvedMark: "解決済み", "solved";
+        Passed: "達成: ", "Passed: ";
+        NotPassed: "未達成: ", "Not yet: ";
         Hint: "ヒント", "Hint";
         Solution: "解答例", "A solution";
         Solved: "解決した。", "Solved.";
-        HasData: "アプリケーションは動いていて、データも残っている。", "The application is running, and it has its data.";
-        Unsolved: "まだ解決していない。", "Not solved yet.";
         Lost: "データが失われた。元に戻して、別の方法を試そう。", "Data was lost. Undo, and try another way.";
-        InvalidLink: "リンクが壊れているか大きすぎるため、開けなかった。", "The link is damaged or too large, so it was not opened.";
-        Full: "このセッションは上限に達した。元に戻すか、リセットしよう。", "This session has reached its limit. Undo or reset to go on.";
+        Cause: "原因", "Cause";
+        Trap: "落とし穴", "Trap";
+        Production: "本番では", "In production";
+        Next: "次へ:", "Next:";
+        Lesson: "レッスンを読む", "Read the lesson";
+        Verified: "開始時は未解決で、solution で解決する。", "The start is unsolved, and the solution solves it.";
+        NotVerified: "challenge.yaml に問題がある。", "challenge.yaml has a problem.";
+
         Power: "電源", "Power";
+        PowerOff: "電源を切る", "Power off";
         Network: "ネットワーク", "Network";
         Driver: "CSI ドライバー", "CSI driver";
-        Write: "書き込む", "Write";
-        Elsewhere: "ノードの外", "Not on a node";
+        Unscheduled: "ノードなし", "No node";
+        NoVolume: "PV なし", "no PV";
+        Attached: "アタッチ中", "attached";
+        NoEviction: "退避不可", "no eviction";
+        InContainer: "コンテナ内", "in the container";
+        Omitted: "図にない Pod とディスク:", "Pods and disks that are not drawn:";
         Deleted: "削除済み", "deleted";
-        StillRunning: "削除済みだが実行中", "deleted, but still running";
-        Stopped: "実際は停止中", "actually stopped";
-        Empty: "空", "empty";
+        StillRunning: "だが実行中", "but still running";
+        Stopped: "(実際は停止中)", "(actually stopped)";
         Damaged: "破損のおそれ", "may be corrupt";
+
         Output: "コマンドの出力", "Command output";
         Command: "コマンド", "Command";
         Run: "実行", "Run";
-        Welcome: "help でコマンドの一覧を表示する。Tab で補完、↑ で履歴。", "Type help for the commands. Tab completes, and ↑ recalls.";
+        Welcome: "help でコマンドの一覧を表示する。", "Type help for the commands. ";
+        PromptKeys:
+            "Tab で補完、↑ と Ctrl-R で履歴、Shift-Enter で改行、Shift-Tab でここから出る。",
+            "Tab completes, ↑ and Ctrl-R recall, Shift-Enter adds a line, and Shift-Tab leaves.";
+        NoMatch: "(一致なし)", "(no match)";
         Edited: "を編集", "edited";
-        File: "ファイル", "File";
-        Apply: "適用", "Apply";
         Diagnosing: "診断中…", "Diagnosing…";
         DiagnosisFailed: "診断を読み込めなかった。もう一度実行しよう。", "The diagnosis could not be loaded. Run the command again.";
         NoDiagnosis: "kubectl why は Tsunagu のサイトでだけ使える。", "kubectl why is available only on the Tsunagu site.";
+        Continue: "確認した。次へ", "Done, continue";
+
+        File: "ファイル", "File";
+        NewFile: "新しいファイル", "New file";
+        Revert: "最初の内容に戻す", "Revert";
+        Apply: "適用", "Apply";
+        SaveAndClose: "保存して閉じる", "Save and close";
+        Preview: "プレビュー", "Preview";
+        TooLarge: "64,000 バイトを超えているため、コマンドを実行できない。", "No command runs while this file exceeds 64,000 bytes.";
+        EditorKeys: "Ctrl-Enter で適用。Esc の後の Tab でここから出る。", "Ctrl-Enter applies. Esc and then Tab leaves.";
+        PlainEditor: "エディターを読み込めなかったため、色分けなしで表示している。", "The full editor could not be loaded, so this is a plain text area.";
     }
 }

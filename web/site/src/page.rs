@@ -50,10 +50,25 @@ pub struct Site<'a> {
 pub struct App {
     /// Renders its opening state.
     pub view: fn(Lang) -> Html,
+    /// Renders it at work, without controls, for the front page.
+    pub showcase: fn(Lang) -> Html,
+    /// Returns its challenges, easiest first.
+    pub challenges: fn(Lang) -> Vec<Challenge>,
     /// Its CSS.
     pub style: &'static str,
     /// The JavaScript that starts it, as for [`Site::script`].
     pub start_script: &'static str,
+}
+
+/// A challenge of the playground.
+#[derive(Clone, Debug)]
+pub struct Challenge {
+    /// The URL fragment that opens it.
+    pub name: &'static str,
+    /// Its title.
+    pub title: String,
+    /// The slug of the lesson that explains it. Each lesson ends with the first of its challenges.
+    pub lesson: Option<String>,
 }
 
 impl Page {
@@ -184,7 +199,10 @@ impl Site<'_> {
         let style = stylesheet(bundle.map_or(&[], slice::from_ref))
             + PAGE_STYLE
             + include_str!("../lesson.css")
-            + app.map_or("", |app| app.style);
+            + self
+                .playground
+                .filter(|_| matches!(page, Page::Front | Page::Playground))
+                .map_or("", |app| app.style);
         let script = module
             .map(|module| self.script(START_SCRIPT, &format!("{root}site-{module}")))
             .or(app.map(|app| self.script(app.start_script, &format!("{root}playground"))));
@@ -196,14 +214,24 @@ impl Site<'_> {
         head += script.as_deref().unwrap_or_default();
 
         let other = lang.other();
+        let challenges = self
+            .playground
+            .map(|app| (app.challenges)(lang))
+            .unwrap_or_default();
         let content = match page {
-            Page::Front => content::front(root, lang),
-            Page::Lesson(index) => content::lesson(index, lang),
+            Page::Front => content::front(
+                root,
+                self.playground.map(|app| (app.showcase)(lang)),
+                &challenges,
+                lang,
+            ),
+            Page::Lesson(index) => content::lesson(index, &challenges, lang),
             Page::Rules => content::rules(lang),
             Page::Playground => content::playground(app.map(|app| (app.view)(lang)), lang),
         };
         let width = match page {
-            Page::Front | Page::Playground => Some("wide"),
+            Page::Front => Some("wide"),
+            Page::Playground => Some("full"),
             Page::Lesson(_) => Some("with-panels"),
             Page::Rules => None,
         };

@@ -22,9 +22,12 @@ texts! {
         Lessons: "レッスン", "Lessons";
         Playground: "プレイグラウンド", "Playground";
         TryPlayground: "プレイグラウンドで試す", "Try it in the playground";
+        ContinueInPlayground: "この図のクラスターをプレイグラウンドで操作する", "Continue with this figure's cluster in the playground";
+        Challenge: "チャレンジ", "Challenge";
+        Solved: "解決済み", "Solved";
         PlaygroundLead:
-            "シミュレートしたクラスターを kubectl で操作し、10 件の障害をデータを失わずに解決する。",
-            "Type kubectl at a simulated cluster, and solve ten incidents without losing data.";
+            "シミュレートしたクラスターを kubectl で操作し、障害をデータを失わずに解決する。",
+            "Type kubectl at a simulated cluster, and solve incidents without losing data.";
         NotBuilt:
             "このページはビルド中です。完了すると自動的に表示されます。レッスンはすでに使えます。",
             "This page is still being built, and will appear when it is ready. The lessons already work.";

@@ -5,12 +5,14 @@
 
 pub mod page;
 mod panel;
+mod playground;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod reference;
 mod text;
 mod view;
 
-pub use panel::{answer, respond};
+pub use panel::respond;
+pub use playground::answer;
 
 /// The CSS of a diagnosis, and of the page around it.
 #[cfg(not(target_arch = "wasm32"))]

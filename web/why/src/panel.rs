@@ -15,7 +15,7 @@ mod quorum;
 mod virtualized_text;
 mod worker;
 
-pub use query::{answer, respond};
+pub use query::respond;
 
 use crate::text::PageText;
 use diagnosis::DiagnosisView;

@@ -11,9 +11,8 @@ use crate::store::validate::{self, CONTAINER_LISTS, LAST_APPLIED, items_mut};
 use crate::store::{DeleteOptions, Key, Object, Propagation};
 use json_patch::PatchOperation;
 use serde_json::Value;
-use tsunagu_i18n::localized;
 use tsunagu_printer::yaml::remove_nulls;
-use tsunagu_shell::{ProcessGroup, Wait};
+use tsunagu_shell::ProcessGroup;
 
 impl Kubectl<'_, '_> {
     /// Sends a request, and reports the object that results. A dry run leaves no trace. `outcomes`
@@ -250,18 +249,10 @@ impl Kubectl<'_, '_> {
             self.with_files(|files| files.write(&path, &original.as_str().into()))
                 .map_err(Error::client)?;
             self.call.remember(object.clone());
-            if !self.run_editor(&path)? {
-                self.note(&localized!(
-                    "エディターで {name} を変更し、Enter を押す。",
-                    "Change {name} in the editor, and then press Enter."
-                ));
-            }
+            self.run_editor(&path)?;
         }
-        self.client.edited_file = None;
-        if self.editor().is_none() && self.call.input.data.is_empty() && !self.call.input.is_closed
-        {
-            self.client.edited_file = Some(name);
-            return Err(Error::Wait(Wait::Input));
+        if self.editor().is_none() {
+            self.cluster.edit(&path, self.call)?;
         }
         let text = self.read_file(&path)?;
         let result = self.save_edit(&object, &name, &text, text == original);
@@ -285,10 +276,10 @@ impl Kubectl<'_, '_> {
         (!["vi", "vim", "nano", "emacs", "code", ""].contains(&program)).then(|| command.into())
     }
 
-    /// Returns whether there is an editor to run.
-    fn run_editor(&mut self, path: &str) -> Result<bool> {
+    /// Runs the editor of `$KUBE_EDITOR`, if there is one.
+    fn run_editor(&mut self, path: &str) -> Result {
         let Some(command) = self.editor() else {
-            return Ok(false);
+            return Ok(());
         };
         let mut group = ProcessGroup::new(
             &["bash", "-c", &format!("{command} {path}")],
@@ -300,7 +291,7 @@ impl Kubectl<'_, '_> {
         }
         match (group.abort(), group.exit_code()) {
             (Some(abort), _) => Err(abort.clone().into()),
-            (_, Some(0)) => Ok(true),
+            (_, Some(0)) => Ok(()),
             _ => Err(Error::client(format!(
                 "there was a problem with the editor \"{command}\""
             ))),

@@ -65,6 +65,8 @@ pub(crate) struct Container {
     /// The image with which it last started.
     pub(super) image: String,
     pub(super) command: Vec<String>,
+    /// Its own filesystem when it last started.
+    pub(super) initial_disk: Option<Disk>,
     pub(super) mounts: Vec<Mount>,
     pub(super) environment: Environment,
     /// Whether nginx is listening.

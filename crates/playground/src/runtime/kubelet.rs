@@ -354,6 +354,7 @@ impl Sync<'_> {
             spec["stdin"] == true && spec["tty"] == true,
         );
         let process = self.runtime.start(place, group, false, now);
+        let initial_disk = self.runtime.disks.get(&root_disk(self.id, index)).cloned();
         let container = &mut self.sandbox().containers[index];
         if container.has_started() {
             container.restarts += 1;
@@ -364,6 +365,7 @@ impl Sync<'_> {
             process,
         };
         container.image = spec.text("/image").into();
+        container.initial_disk = initial_disk;
         container.command = command;
         container.mounts = mounts;
         container.environment = environment;

@@ -1,7 +1,7 @@
 //! The programs that a machine has in addition to the shell's utilities.
 
 use super::container::{NGINX_FILES, NGINX_LOGS};
-use super::{Place, Runtime, to_unix};
+use super::{EDITORS, Place, Runtime, to_unix};
 use crate::json::plain;
 use crate::store::Store;
 use serde_json::Value;
@@ -31,8 +31,8 @@ impl System for Host<'_> {
 
     fn programs(&self) -> &'static [&'static str] {
         &[
-            "apk", "apt", "apt-get", "curl", "dnf", "jq", "killall", "nginx", "nslookup", "pkill",
-            "ps", "wget", "yum",
+            "apk", "apt", "apt-get", "curl", "dnf", "jq", "killall", "nano", "nginx", "nslookup",
+            "pkill", "ps", "vi", "vim", "wget", "yum",
         ]
     }
 
@@ -41,6 +41,7 @@ impl System for Host<'_> {
             "curl" | "wget" => self.fetch(call),
             "jq" => jq(call),
             "killall" | "pkill" => self.kill(call),
+            name if EDITORS.contains(&name) => self.edit(call),
             "nginx" => self.nginx(call),
             "nslookup" => self.nslookup(call),
             "ps" => self.ps(call),

@@ -196,6 +196,22 @@ impl Runtime {
         }
     }
 
+    /// Returns all disks but those of volumes that may be corrupt.
+    pub(crate) fn intact_disks(&self, world: &World) -> impl Iterator<Item = &Disk> {
+        let damaged = world.volumes().filter(|(_, it)| it.damage().is_some());
+        let damaged = Vec::from_iter(damaged.flat_map(|(id, _)| self.replicas(world, id)));
+        self.disks
+            .iter()
+            .filter(move |(name, _)| damaged.iter().all(|it| it.0 != **name))
+            .map(|(_, disk)| disk)
+    }
+
+    /// Returns the root directory of a volume of a pod, while it is mounted.
+    pub(crate) fn mounted(&self, pod: PodId, volume: &str) -> Option<&Inode> {
+        let Location { mount, .. } = self.sandboxes.get(&pod)?.volumes.as_ref()?.get(volume)?;
+        self.disks.get(&mount.disk)?.get(&mount.source)
+    }
+
     pub(crate) fn is_destroyed(&self, volume: VolumeId) -> bool {
         self.destroyed.contains_key(&volume)
     }

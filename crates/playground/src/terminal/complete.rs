@@ -13,7 +13,7 @@ impl Terminal {
     #[must_use]
     pub fn complete(&self, line: &str) -> Vec<String> {
         let command = line
-            .rsplit(['|', ';', '&', '('])
+            .rsplit(['|', ';', '&', '(', '\n'])
             .next()
             .unwrap_or_default()
             .trim_start();
@@ -80,7 +80,7 @@ impl Terminal {
     ) -> Vec<String> {
         root.build();
         let (mut command, mut kind, mut previous) = (&root, None, "");
-        let mut namespace = self.client.namespace.as_deref().unwrap_or("default");
+        let mut namespace = self.namespace();
         for &word in words {
             match command.find_subcommand(word) {
                 _ if word == "--" => return Vec::new(),

@@ -11,7 +11,9 @@ use tsunagu_model::cluster::Command;
 use tsunagu_model::names::NodeId;
 use tsunagu_shell::{Call, Disks, Mount, Stop, System};
 
-pub(super) const PROGRAMS: [&str; 8] = ["kubectl", "k", "sim", "ssh", "help", "curl", "jq", "wget"];
+pub(super) const PROGRAMS: [&str; 11] = [
+    "kubectl", "k", "sim", "ssh", "help", "curl", "jq", "nano", "vi", "vim", "wget",
+];
 
 /// Act on the machines and the driver, as the switches in the picture do
 #[derive(Parser)]
@@ -19,6 +21,8 @@ pub(super) const PROGRAMS: [&str; 8] = ["kubectl", "k", "sim", "ssh", "help", "c
 pub(super) enum Sim {
     /// Stop a machine and its pods without notice
     PowerOff { node: String },
+    /// Stop a machine for good, as if its hardware had failed
+    Break { node: String },
     /// Boot a machine
     PowerOn { node: String },
     /// Cut a machine off from the API server. Its pods keep running
@@ -96,11 +100,24 @@ impl System for Workstation<'_> {
 fn sim(cluster: &mut Cluster, call: &mut Call<'_>) -> Result {
     let (node, command): (String, fn(NodeId) -> Command) = match parse_arguments(call)? {
         Some(Sim::PowerOff { node }) => (node, Command::PowerOff),
+        Some(Sim::Break { node }) => {
+            cluster.broken_machines.insert(cluster.machine(&node)?);
+            (node, Command::PowerOff)
+        }
+        Some(Sim::PowerOn { node })
+            if cluster.broken_machines.contains(&cluster.machine(&node)?) =>
+        {
+            let text = localized!(
+                "{node} はハードウェアが故障していて、起動しない。",
+                "{node} does not boot. Its hardware has failed."
+            );
+            return Err(Error::Failed(text.get(cluster.runtime.lang).into()));
+        }
         Some(Sim::PowerOn { node }) => (node, Command::PowerOn),
         Some(Sim::Disconnect { node }) => (node, Command::Disconnect),
         Some(Sim::Connect { node }) => (node, Command::Connect),
         Some(driver) => {
-            cluster.touch();
+            cluster.begin_change();
             cluster.is_driver_failing = matches!(driver, Sim::FailDriver);
             return Ok(());
         }
@@ -163,11 +180,13 @@ fn help(kubectl: &mut Kubectl<'_, '_>) -> Result {
     let text = localized!(
         "kubectl (k)  クラスターを読み書きする。一覧は kubectl --help\n\
          ssh NODE     ノードのシェルを開く。exit で戻る\n\
+         vi FILE      ファイルをエディターで開く\n\
          sim          マシンやドライバーを故障させる。一覧は sim --help\n\
          sleep 5m     時間を進める\n\n\
          このシェル、コンテナ、ノードでは、パイプ、ヒアドキュメント、ループと次のコマンドが使える。\n  {names}",
         "kubectl (k)  Read and change the cluster. See kubectl --help\n\
          ssh NODE     Open a shell on a node. exit returns\n\
+         vi FILE      Open a file in the editor\n\
          sim          Break machines and the driver. See sim --help\n\
          sleep 5m     Let time pass\n\n\
          This shell, the containers and the nodes have pipes, here-documents, loops, and:\n  {names}"

@@ -425,6 +425,14 @@ impl Action {
         }
     }
 
+    /// Returns the node that must be powered off before this step.
+    pub(crate) fn fenced_node(&self) -> Option<&str> {
+        match self {
+            Action::TaintOutOfService(node) | Action::ForceDeletePod { node, .. } => Some(node),
+            _ => None,
+        }
+    }
+
     /// Returns whether this step taints or restarts a node, powers it on or off, or requires it to
     /// be powered off.
     pub(crate) fn affects_whole_node(&self) -> bool {
@@ -477,9 +485,6 @@ impl Action {
 
     /// Returns whether this step is safe only if the node is confirmed to be powered off.
     pub(crate) fn needs_fencing(&self) -> bool {
-        matches!(
-            self,
-            Action::TaintOutOfService(_) | Action::ForceDeletePod { .. }
-        )
+        self.fenced_node().is_some()
     }
 }

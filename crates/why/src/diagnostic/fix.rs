@@ -2,6 +2,7 @@
 
 use super::action::Action;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 
 /// A fix in one language.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -158,6 +159,16 @@ impl LocalizedFix {
     #[must_use]
     pub fn manual_work(&self) -> Vec<ManualStep> {
         self.steps.iter().filter_map(Step::work).collect()
+    }
+
+    /// Returns the nodes that a [`ManualStep::PowerOff`] refers to. Always empty for a deserialized
+    /// fix.
+    #[must_use]
+    pub fn fenced_nodes(&self) -> BTreeSet<&str> {
+        self.actions
+            .iter()
+            .filter_map(|it| it.inner().fenced_node())
+            .collect()
     }
 
     /// Returns whether the fix can stop the pods of every namespace on a node. The risk of data

@@ -616,10 +616,7 @@ pub(super) fn manual_step(action: &Action) -> ManualStep {
 
 /// Returns the node that must be powered off before an action, and what happens otherwise.
 fn fencing(action: &Action) -> Option<(&str, Risk<Text>)> {
-    let (Action::TaintOutOfService(node) | Action::ForceDeletePod { node, .. }) = action.inner()
-    else {
-        return None;
-    };
+    let node = action.inner().fenced_node()?;
     let message = localized!(
         "{node} がまだ動いていると、2 つの Pod が同じボリュームに書き込み、データが壊れるおそれがあります。",
         "If {node} is still running, two pods will write to one volume and can corrupt it."

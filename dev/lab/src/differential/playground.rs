@@ -14,6 +14,19 @@ use std::path::Path;
 use tsunagu_i18n::Lang;
 use tsunagu_playground::{CHALLENGES, Challenge, STORAGE_CLASSES, Status, Terminal};
 
+/// The challenges that do not depend on files or containers, which the lab does not have.
+const COMPARED: [&str; 10] = [
+    "pending-pvc",
+    "stuck-rollout",
+    "wrong-zone",
+    "blocked-drain",
+    "dead-node",
+    "partitioned-node",
+    "released-pv",
+    "terminating-pvc",
+    "move-namespace",
+    "expand-statefulset",
+];
 /// The number of random commands in a session.
 const COMMANDS: usize = 10;
 const GET: &str = "get po,pvc,pv,deploy,sts,jobs,pdb,sc,no,volumeattachments -A -o wide";
@@ -39,9 +52,11 @@ pub(super) fn run(
     directory: &Path,
 ) -> Result<Outcome> {
     cluster.namespace = "default".into();
+    let name = COMPARED.get(seed as usize / 2);
     let source = CHALLENGES
-        .get(1 + seed as usize / 2)
-        .map(|(_, source)| *source);
+        .iter()
+        .find(|it| Some(&it.0) == name)
+        .map(|it| it.1);
     let challenge = Challenge::parse(source.unwrap_or(include_str!("playground/random.yaml")))
         .map_err(Error::msg)?;
     let commands = match (source, seed % 2) {
@@ -117,7 +132,7 @@ impl Comparison<'_, '_> {
         match Vec::from_iter(real.split(' '))[..] {
             _ if output.status == Status::NotSimulated => return Ok(None),
             ["kubectl", "exec", ..] | ["sleep", _] => return Ok(None),
-            ["sim", "power-off", node] => self.cluster.set_power(node, Power::Off)?,
+            ["sim", "power-off" | "break", node] => self.cluster.set_power(node, Power::Off)?,
             ["sim", "disconnect", node] => self.cluster.set_power(node, Power::Disconnected)?,
             _ => {
                 let succeeded = self

@@ -1,5 +1,6 @@
 //! The main content of each page.
 
+use super::Challenge;
 use crate::lesson::{Lesson, RuleRow, island};
 use crate::lessons::LESSONS;
 use crate::paths::TO_ROOT;
@@ -9,8 +10,14 @@ use tsunagu_i18n::Lang;
 use tsunagu_i18n::template::fill;
 use yew::prelude::*;
 
-/// Renders the front page: a claim, the figure that proves it, the lessons and the diagnosis.
-pub(super) fn front(root: &str, lang: Lang) -> Html {
+/// Renders the front page: a claim, the figure that proves it, the lessons, the playground and the
+/// diagnosis.
+pub(super) fn front(
+    root: &str,
+    showcase: Option<Html>,
+    challenges: &[Challenge],
+    lang: Lang,
+) -> Html {
     let first = format!("{root}{}", paths::lesson(LESSONS[0].slug, lang));
     html! {
         <>
@@ -29,8 +36,8 @@ pub(super) fn front(root: &str, lang: Lang) -> Html {
                     </p>
                 </div>
             </div>
-            { lesson_list(root, lang) }
-            { playground_card(root, false, lang) }
+            { lesson_list(root, challenges, lang) }
+            { playground_section(root, showcase, challenges, lang) }
             { diagnosis_card(root, lang) }
             <a class="next-lesson" href={format!("{root}{}", paths::error("index", lang))}>
                 <strong>{ SiteText::ReferenceTitle.text(lang) }{ " →" }</strong>
@@ -40,7 +47,7 @@ pub(super) fn front(root: &str, lang: Lang) -> Html {
 }
 
 /// Renders the lesson with this index.
-pub(super) fn lesson(index: usize, lang: Lang) -> Html {
+pub(super) fn lesson(index: usize, challenges: &[Challenge], lang: Lang) -> Html {
     let lesson = &LESSONS[index];
     let storage = [
         volumes::FIGURE,
@@ -50,6 +57,7 @@ pub(super) fn lesson(index: usize, lang: Lang) -> Html {
         reclaim::FIGURE,
     ];
     let is_storage = storage.iter().any(|figure| figure.slug == lesson.slug);
+    let playground = format!("{TO_ROOT}{}", paths::playground(lang));
     let [body, reference] = lesson.view(lang);
     let (number, count) = ((index + 1).to_string(), LESSONS.len().to_string());
     let position = fill(
@@ -61,8 +69,15 @@ pub(super) fn lesson(index: usize, lang: Lang) -> Html {
             <p class="position">{ position }</p>
             { heading(lesson.title(lang)) }
             { body }
-            if is_storage || index + 1 == LESSONS.len() {
-                { playground_card(TO_ROOT, is_storage, lang) }
+            if let Some(Challenge { name, title, .. }) = challenge_of(lesson, challenges) {
+                <a class="next-lesson" href={format!("{playground}#{name}")}>
+                    <small>{ SiteText::Challenge.text(lang) }{ solved_mark(name, lang) }</small>
+                    <strong>{ title }{ " →" }</strong>
+                </a>
+            }
+            if is_storage {
+                // `start.js` adds the state of the figure to this link.
+                <p class="start"><a href={playground} data-keeps-state="">{ SiteText::ContinueInPlayground.text(lang) }{ " →" }</a></p>
             }
             if let Some(next) = LESSONS.get(index + 1) {
                 <a class="next-lesson" href={format!("{TO_ROOT}{}", paths::lesson(next.slug, lang))}>
@@ -128,13 +143,16 @@ fn heading(title: &'static str) -> Html {
     html! { <h1>{ &title[..start] }<span>{ &title[start..end] }</span>{ &title[end..] }</h1> }
 }
 
-fn lesson_list(root: &str, lang: Lang) -> Html {
+fn lesson_list(root: &str, challenges: &[Challenge], lang: Lang) -> Html {
     let card = |(index, lesson): (usize, &Lesson)| {
         html! {
             <a href={format!("{root}{}", paths::lesson(lesson.slug, lang))}>
                 { Html::from_html_unchecked(lesson.thumbnail.into()) }
                 <strong>{ format!("{}. {}", index + 1, lesson.title(lang)) }</strong>
-                <span>{ lesson.question.text(lang) }</span>
+                <span>
+                    { lesson.question.text(lang) }
+                    { for challenge_of(lesson, challenges).map(|it| solved_mark(it.name, lang)) }
+                </span>
             </a>
         }
     };
@@ -159,14 +177,38 @@ pub(super) fn playground(app: Option<Html>, lang: Lang) -> Html {
     }
 }
 
-/// With `keeps_state`, `start.js` adds the state of the page's figure to the link.
-fn playground_card(root: &str, keeps_state: bool, lang: Lang) -> Html {
+fn challenge_of<'a>(lesson: &Lesson, challenges: &'a [Challenge]) -> Option<&'a Challenge> {
+    challenges
+        .iter()
+        .find(|it| it.lesson.as_deref() == Some(lesson.slug))
+}
+
+/// Renders a mark that `start.js` shows once the reader has solved a challenge.
+fn solved_mark(name: &'static str, lang: Lang) -> Html {
+    html! { <em class="solved" data-challenge={name}>{ "✓ " }{ SiteText::Solved.text(lang) }</em> }
+}
+
+fn playground_section(
+    root: &str,
+    showcase: Option<Html>,
+    challenges: &[Challenge],
+    lang: Lang,
+) -> Html {
     let href = format!("{root}{}", paths::playground(lang));
     html! {
-        <a class="next-lesson" {href} data-keeps-state={keeps_state.then_some("")}>
-            <strong>{ SiteText::TryPlayground.text(lang) }{ " →" }</strong>
-            <span>{ SiteText::PlaygroundLead.text(lang) }</span>
-        </a>
+        <section class="challenges">
+            <h2>{ SiteText::Playground.text(lang) }</h2>
+            <p>{ SiteText::PlaygroundLead.text(lang) }</p>
+            <div class="example">
+                <div inert=true>{ showcase }</div>
+                <p class="start"><a href={href.clone()}>{ SiteText::TryPlayground.text(lang) }{ " →" }</a></p>
+            </div>
+            <ol>
+                for Challenge { name, title, .. } in challenges {
+                    <li><a href={format!("{href}#{name}")}>{ title }{ solved_mark(name, lang) }</a></li>
+                }
+            </ol>
+        </section>
     }
 }
 

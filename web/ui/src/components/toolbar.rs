@@ -15,6 +15,7 @@ pub struct ToolbarProps {
     /// Whether to show undo, redo and the permalink in addition to reset.
     pub full: bool,
     /// The current state, encoded as the URL fragment of its permalink.
+    #[prop_or_default]
     pub code: AttrValue,
     /// Whether to highlight the reset button as the suggested next action.
     #[prop_or_default]
@@ -25,6 +26,9 @@ pub struct ToolbarProps {
     pub onredo: Callback<()>,
     /// Called to reset the lesson.
     pub onreset: Callback<()>,
+    /// Called for the link button, which then does not copy `code`.
+    #[prop_or_default]
+    pub onlink: Option<Callback<()>>,
 }
 
 /// The result of copying the link.
@@ -47,6 +51,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
         onundo,
         onredo,
         onreset,
+        onlink,
     } = props.clone();
     let copied = use_state(|| None);
     let oncopy = {
@@ -100,7 +105,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
             }
             { tool("reset", Label::Reset, Shape::Reset, onreset) }
             if full {
-                { tool("copy-link", copy_label, copy_shape, oncopy) }
+                { tool("copy-link", copy_label, copy_shape, onlink.unwrap_or(oncopy)) }
             }
             if let Some(url) = manual_url {
                 <input

@@ -12,21 +12,6 @@ pub(super) fn render(
     lang: Lang,
 ) -> String {
     let layout = diagnostic.layout(lang);
-    render_parts(
-        diagnostic,
-        layout.brief.iter().chain(&layout.details),
-        next_steps,
-        lang,
-    )
-}
-
-/// Renders the headline, these parts of the answer, and the next steps.
-pub(super) fn render_parts<'p>(
-    diagnostic: &LocalizedDiagnostic,
-    parts: impl Iterator<Item = &'p Part<'p>>,
-    next_steps: &[LocalizedNextStep],
-    lang: Lang,
-) -> String {
     let mut text = format!("**{}**", diagnostic.headline);
     // Writing to a `String` cannot fail.
     if !diagnostic.is_about_manifests() {
@@ -40,7 +25,7 @@ pub(super) fn render_parts<'p>(
         let _ = write!(text, " (`{rule}`)");
     }
     text.push('\n');
-    for part in parts {
+    for part in layout.brief.iter().chain(&layout.details) {
         let block = match part {
             Part::Heading(label) => format!("{}:", label.text(lang)),
             Part::Paragraph(paragraph) => paragraph.clone(),

@@ -1,11 +1,9 @@
 //! Parses and diagnoses the input in a web worker, so that a long input does not block typing.
 
-use super::markdown::render_parts;
 use super::quorum::quorum_permalink;
 use serde::{Deserialize, Serialize};
 use tsunagu_i18n::Lang;
-use tsunagu_playground::Question;
-use tsunagu_why::{Diagnostics, LocalizedDiagnostic, Pictures, ResourceType, Selection, Target};
+use tsunagu_why::{Diagnostics, LocalizedDiagnostic, Pictures};
 
 /// The maximum number of lines quoted per cause.
 const MAX_QUOTED_LINES: usize = 3;
@@ -69,36 +67,6 @@ pub fn respond(request: &str, text: &str) -> Option<String> {
         diagnostics,
     };
     serde_json::to_string(&analysis).ok()
-}
-
-/// Answers the JSON of a [`Question`] from the playground, in Markdown.
-#[must_use]
-pub fn answer(question: &str, lang: Lang) -> Option<String> {
-    let Question {
-        dump,
-        namespace,
-        objects,
-    } = serde_json::from_str(question).ok()?;
-    let mut targets = Vec::new();
-    for (kind, name) in objects {
-        let Some(resource) = ResourceType::from_name(&kind) else {
-            return Some(format!("error: why does not support the type {kind}"));
-        };
-        targets.push(Target::Object(resource, name));
-    }
-    if targets.is_empty() {
-        targets.push(Target::All);
-    }
-    let (state, selection) = (
-        tsunagu_parser::read(&dump),
-        Selection { namespace, targets },
-    );
-    let Ok(diagnostics) = tsunagu_why::diagnose_selection(&state, &selection, lang) else {
-        return Some("No resources found".into());
-    };
-    let render =
-        |item: &LocalizedDiagnostic| render_parts(item, item.layout(lang).brief.iter(), &[], lang);
-    Some(Vec::from_iter(diagnostics.items.iter().map(render)).join("\n"))
 }
 
 /// Returns the input lines that support each cause, with credentials redacted.

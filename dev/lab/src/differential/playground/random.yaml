@@ -1,8 +1,8 @@
 # The starting state of the random sessions, and in `solution` the commands that they draw from.
 # `<a|b>` is a random choice, and `¦` is a pipe.
 # The real scheduler breaks ties at random, so each pod fits one node.
-title: {en: '', ja: ''}
-description: {en: '', ja: ''}
+title: Random commands
+description: ''
 files:
   web.yaml: |
     apiVersion: v1

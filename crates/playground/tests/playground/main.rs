@@ -1,11 +1,14 @@
-//! Tests the interpreter through transcripts, and the challenges and sessions built on it.
+//! Tests the interpreter through transcripts, and the sessions built on it.
+
+mod challenges;
+mod workspace;
 
 use std::fs;
 use tsunagu_i18n::Lang;
 use tsunagu_model::Model;
-use tsunagu_playground::{CHALLENGES, Input, Progress, Session, Status, Terminal, limits};
+use tsunagu_playground::{CHALLENGES, Input, Session, Status, Terminal, limits};
 
-const APP: &str = include_str!("transcripts/app.yaml");
+const APP: &str = include_str!("../transcripts/app.yaml");
 
 fn start(name: &str) -> Session {
     let (_, source) = CHALLENGES.iter().find(|it| it.0 == name).expect(name);
@@ -111,67 +114,6 @@ fn a_bad_file_gets_its_place_and_reason_and_changes_nothing() {
 }
 
 #[test]
-fn each_solution_reaches_its_goal_and_each_mistake_loses_data() {
-    for (name, _) in &CHALLENGES[1..] {
-        let start = play(name, &["sleep 1h"]);
-        let challenge = start.challenge();
-        assert!(
-            matches!(start.progress(), Some(Progress::Unsolved(_))),
-            "{name}"
-        );
-        assert_eq!(
-            play(name, &challenge.solution).progress(),
-            Some(Progress::Solved),
-            "{name}"
-        );
-        let progress = play(name, &challenge.mistake).progress();
-        assert!(
-            matches!(&progress, Some(Progress::Lost(it)) if it.contains("orders.txt")),
-            "{name}: {progress:?}"
-        );
-    }
-}
-
-#[test]
-fn a_replica_needs_its_own_data() {
-    let reserve = |pv, claim| {
-        format!("k patch pv {pv} -p 'spec: {{claimRef: {{name: {claim}, uid: null}}}}'")
-    };
-    for (claims, is_solved) in [
-        (["data-db-0", "data-db-1"], true),
-        (["data-db-1", "data-db-0"], false),
-    ] {
-        let mut lines = start("expand-statefulset").challenge().solution.clone();
-        lines.extend([
-            "k patch pv pv-1 pv-2 -p 'spec: {persistentVolumeReclaimPolicy: Retain}'".into(),
-            "k delete -f db.yaml".into(),
-            reserve("pv-1", claims[0]),
-            reserve("pv-2", claims[1]),
-            "k create -f db.yaml".into(),
-        ]);
-        let progress = play("expand-statefulset", &lines).progress();
-        assert_eq!(
-            progress == Some(Progress::Solved),
-            is_solved,
-            "{progress:?}"
-        );
-    }
-}
-
-#[test]
-fn the_data_must_be_mounted_where_it_was() {
-    let mut session = play("released-pv", &start("released-pv").challenge().solution);
-    let patch =
-        "[{op: add, path: /spec/template/spec/containers/0/volumeMounts/0/subPath, value: a}]";
-    session.push(Input::Run(format!(
-        "k patch deploy web --type=json -p '{patch}'"
-    )));
-    assert!(
-        matches!(session.progress(), Some(Progress::Unsolved(it)) if it.contains("/data/orders.txt"))
-    );
-}
-
-#[test]
 fn a_link_restores_every_moment() {
     let mut session = play(
         "example",
@@ -245,14 +187,7 @@ fn edit_waits_for_the_editor() {
         .edited_file()
         .expect("it waits")
         .to_owned();
-    let files = session.terminal().files();
-    let text = files
-        .iter()
-        .find(|it| it.0 == name)
-        .expect("the file")
-        .1
-        .text()
-        .expect("it is small");
+    let text = session.terminal().files()[&name].clone();
     session.push(Input::Save(
         name,
         text.replacen("  replicas: 1", "  replicas: 2", 1),

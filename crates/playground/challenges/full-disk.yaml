@@ -1,0 +1,91 @@
+title:
+  en: The disk is full
+  ja: ディスクが満杯になった
+description:
+  en: The shop runs, but fails to record orders with "No space left on device". Make room, and keep its orders and its transaction log.
+  ja: ショップは動いているが、注文の記録が "No space left on device" で失敗する。注文とトランザクションログを残したまま、空きを作ろう。
+files:
+  app.yaml: |
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: data
+    spec:
+      accessModes: [ReadWriteOnce]
+      resources:
+        requests:
+          storage: 1Gi
+    ---
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: web
+    spec:
+      replicas: 1
+      strategy:
+        type: Recreate
+      selector:
+        matchLabels: {app: web}
+      template:
+        metadata:
+          labels: {app: web}
+        spec:
+          containers:
+            - name: web
+              image: shop:1
+              volumeMounts:
+                - {name: data, mountPath: /data}
+          volumes:
+            - name: data
+              persistentVolumeClaim: {claimName: data}
+setup:
+  - kubectl apply -f app.yaml
+  - |
+    kubectl exec -i web-1 -- sh <<'EOF'
+    cd /data
+    echo order-1 > orders.txt
+    echo commit-1 > transactions.log
+    dd if=/dev/zero bs=1M count=900 >> transactions.log
+    dd if=/dev/zero bs=1M > debug.log || true
+    EOF
+data: [orders.txt, transactions.log]
+checks:
+  - text:
+      en: The pods of `web` are ready, with the image `shop:1`.
+      ja: web がイメージ `shop:1` で Ready になっている。
+    command: |
+      kubectl rollout status deploy/web --timeout=1s
+      test "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = shop:1
+      kubectl exec deploy/web -- true
+  - text:
+      en: The orders are in `/data/orders.txt`, and a new order survives the deletion of the pod.
+      ja: '`/data/orders.txt` に注文があり、追記した注文が Pod を作り直しても残る。'
+    command: |
+      kubectl exec deploy/web -- sh -c 'grep -q order-1 /data/orders.txt && echo order-9 >> /data/orders.txt'
+      kubectl delete pod -l app=web --timeout=1m
+      kubectl rollout status deploy/web --timeout=1m
+      kubectl exec deploy/web -- grep -q order-9 /data/orders.txt
+  - text:
+      en: '`/data` still has `transactions.log`, and at least 500Mi are free.'
+      ja: '`/data` に `transactions.log` が残っていて、500Mi 以上の空きがある。'
+    command: kubectl exec deploy/web -- sh -c 'test -s /data/transactions.log && fallocate -l 500M /data/check'
+hints:
+  - en: Start with `kubectl exec deploy/web -- df -h /data` and `kubectl exec deploy/web -- ls -lh /data`. Is the disposable file large enough?
+    ja: '`kubectl exec deploy/web -- df -h /data` と `kubectl exec deploy/web -- ls -lh /data` から始めよう。捨ててよいファイルだけで足りるだろうか。'
+  - en: '`kubectl get storageclass` allows expansion. Raise the request of the PVC, and let a minute pass with `sleep 1m`.'
+    ja: '`kubectl get storageclass` を見ると拡張できる。PVC の要求サイズを増やし、`sleep 1m` で時間を進めよう。'
+solution:
+  - kubectl patch pvc data -p '{"spec":{"resources":{"requests":{"storage":"2Gi"}}}}'
+  - sleep 1m
+mistake:
+  - kubectl exec deploy/web -- sh -c 'rm /data/*.log'
+debrief:
+  cause:
+    en: A disk is full at the capacity of its PV. Kubernetes reports no event for that, and the PVC stays Bound.
+    ja: ディスクは PV の容量で満杯になる。Kubernetes はイベントを出さず、PVC も Bound のままだ。
+  trap:
+    en: The largest file had the name of a log, but a database needs its transaction log to recover.
+    ja: 最大のファイルはログという名前だが、データベースの復旧にはトランザクションログが必要だ。
+  production:
+    en: Expand the PVC first, and clean up afterwards. Alert on `kubelet_volume_stats_available_bytes`. A volume can grow, but never shrink.
+    ja: 先に PVC を拡張し、掃除はその後にする。`kubelet_volume_stats_available_bytes` を監視する。ボリュームは拡張できるが、縮小はできない。

@@ -1,0 +1,82 @@
+title:
+  en: The volume stays empty
+  ja: ボリュームが空のまま
+description:
+  en: The shop has a PVC, yet it lost its orders at the last restart. New ones are in `/var/lib/shop/orders.txt`. Make them survive the next restart.
+  ja: ショップには PVC があるのに、前回の再起動で注文が消えた。新しい注文は `/var/lib/shop/orders.txt` にある。次の再起動で消えないようにしよう。
+files:
+  app.yaml: |
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: data
+    spec:
+      accessModes: [ReadWriteOnce]
+      resources:
+        requests:
+          storage: 1Gi
+    ---
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: web
+    spec:
+      replicas: 1
+      strategy:
+        type: Recreate
+      selector:
+        matchLabels: {app: web}
+      template:
+        metadata:
+          labels: {app: web}
+        spec:
+          containers:
+            - name: web
+              image: shop:1
+              volumeMounts:
+                - {name: data, mountPath: /data}
+          volumes:
+            - name: data
+              persistentVolumeClaim: {claimName: data}
+setup:
+  - kubectl apply -f app.yaml
+  - kubectl exec web-1 -- sh -c 'mkdir -p /var/lib/shop; echo order-1 > /var/lib/shop/orders.txt'
+data: [orders.txt]
+checks:
+  - text:
+      en: The pods of `web` are ready, with the image `shop:1`.
+      ja: web がイメージ `shop:1` で Ready になっている。
+    command: |
+      kubectl rollout status deploy/web --timeout=1s
+      test "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = shop:1
+      kubectl exec deploy/web -- true
+  - text:
+      en: The orders are in `/var/lib/shop/orders.txt`, and a new order survives the deletion of the pod.
+      ja: '`/var/lib/shop/orders.txt` に注文があり、追記した注文が Pod を作り直しても残る。'
+    command: |
+      kubectl exec deploy/web -- sh -c 'grep -q order-1 /var/lib/shop/orders.txt && echo order-9 >> /var/lib/shop/orders.txt'
+      kubectl delete pod -l app=web --timeout=1m
+      kubectl rollout status deploy/web --timeout=1m
+      kubectl exec deploy/web -- grep -q order-9 /var/lib/shop/orders.txt
+hints:
+  - en: Compare the two paths in `kubectl exec deploy/web -- df /data /var/lib/shop`.
+    ja: '`kubectl exec deploy/web -- df /data /var/lib/shop` で 2 つのパスを見比べよう。'
+  - en: Changing `mountPath` replaces the pod. Copy the file to the volume first.
+    ja: '`mountPath` を変えると Pod が置き換わる。先にファイルをボリュームへコピーしよう。'
+solution:
+  - kubectl exec deploy/web -- cp /var/lib/shop/orders.txt /data/
+  - 'sed -i ''s|mountPath: /data|mountPath: /var/lib/shop|'' app.yaml'
+  - kubectl apply -f app.yaml
+mistake:
+  - 'sed -i ''s|mountPath: /data|mountPath: /var/lib/shop|'' app.yaml'
+  - kubectl apply -f app.yaml
+debrief:
+  cause:
+    en: The volume was mounted at `/data`, but the shop writes to `/var/lib/shop`. That is the container's own filesystem, and nothing warns about it.
+    ja: ボリュームは `/data` にマウントされていたが、ショップは `/var/lib/shop` に書く。そこはコンテナ自身のファイルシステムで、警告は何も出ない。
+  trap:
+    en: Correcting `mountPath` is itself a restart, which deletes the only copy.
+    ja: '`mountPath` の修正そのものが再起動になり、唯一のコピーが消える。'
+  production:
+    en: 'Stop the writes and copy the data out before you change the pod. `readOnlyRootFilesystem: true` turns this mistake into an error on the first day.'
+    ja: '書き込みを止めてデータをコピーしてから、Pod を変更する。`readOnlyRootFilesystem: true` にしておけば、この誤りは初日にエラーになる。'

@@ -1,0 +1,125 @@
+title:
+  en: Restore from a snapshot
+  ja: スナップショットから復元する
+description:
+  en: Someone deleted `/data/orders.txt` this morning. There is a snapshot from last night. Bring the orders back, and keep today's `payments.txt`.
+  ja: 今朝、誰かが `/data/orders.txt` を削除した。昨夜のスナップショットがある。今日の `payments.txt` を残したまま、注文を復元しよう。
+files:
+  .snapshot.yaml: |
+    apiVersion: snapshot.storage.k8s.io/v1
+    kind: VolumeSnapshot
+    metadata: {name: nightly}
+    spec:
+      source: {persistentVolumeClaimName: data}
+  app.yaml: |
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: data
+    spec:
+      accessModes: [ReadWriteOnce]
+      resources:
+        requests:
+          storage: 1Gi
+    ---
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: web
+    spec:
+      replicas: 1
+      strategy:
+        type: Recreate
+      selector:
+        matchLabels: {app: web}
+      template:
+        metadata:
+          labels: {app: web}
+        spec:
+          containers:
+            - name: web
+              image: shop:1
+              volumeMounts:
+                - {name: data, mountPath: /data}
+          volumes:
+            - name: data
+              persistentVolumeClaim: {claimName: data}
+  restore.yaml: |
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: restored
+    spec:
+      accessModes: [ReadWriteOnce]
+      resources:
+        requests:
+          storage: 1Gi
+      # A new PVC can start from a snapshot:
+      # dataSource: {apiGroup: snapshot.storage.k8s.io, kind: VolumeSnapshot, name: NAME}
+    ---
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: helper
+    spec:
+      containers:
+        - name: helper
+          image: busybox
+          command: [sleep, infinity]
+          volumeMounts:
+            - {name: restored, mountPath: /restored}
+      volumes:
+        - name: restored
+          persistentVolumeClaim: {claimName: restored}
+setup:
+  - kubectl apply -f app.yaml
+  - kubectl exec web-1 -- sh -c 'echo order-1 > /data/orders.txt'
+  - kubectl apply -f .snapshot.yaml
+  - sleep 8h
+  - kubectl exec web-1 -- sh -c 'rm /data/orders.txt; echo payment-1 > /data/payments.txt'
+data: [orders.txt, payments.txt]
+checks:
+  - text:
+      en: The pods of `web` are ready, with the image `shop:1`.
+      ja: web がイメージ `shop:1` で Ready になっている。
+    command: |
+      kubectl rollout status deploy/web --timeout=1s
+      test "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = shop:1
+      kubectl exec deploy/web -- true
+  - text:
+      en: The orders are in `/data/orders.txt`, and a new order survives the deletion of the pod.
+      ja: '`/data/orders.txt` に注文があり、追記した注文が Pod を作り直しても残る。'
+    command: |
+      kubectl exec deploy/web -- sh -c 'grep -q order-1 /data/orders.txt && echo order-9 >> /data/orders.txt'
+      kubectl delete pod -l app=web --timeout=1m
+      kubectl rollout status deploy/web --timeout=1m
+      kubectl exec deploy/web -- grep -q order-9 /data/orders.txt
+  - text:
+      en: The payments are still in `/data/payments.txt`.
+      ja: '`/data/payments.txt` も残っている。'
+    command: kubectl exec deploy/web -- grep -q payment-1 /data/payments.txt
+hints:
+  - en: '`kubectl get volumesnapshots` has its name. A snapshot is restored into a new PVC, never into an existing one. `restore.yaml` is a start.'
+    ja: 名前は `kubectl get volumesnapshots` で分かる。スナップショットの復元先は常に新しい PVC で、既存の PVC には戻せない。`restore.yaml` を使おう。
+  - en: 'Once the helper pod runs, use `kubectl cp` twice: from it to your machine, and from there to the shop.'
+    ja: helper の Pod が起動したら、`kubectl cp` で手元へ、さらにショップへとコピーしよう。
+solution:
+  - sed -i 's/# dataSource/dataSource/; s/NAME/nightly/' restore.yaml
+  - kubectl apply -f restore.yaml
+  - kubectl cp helper:/restored/orders.txt orders.txt
+  - kubectl cp orders.txt web-1:/data/orders.txt
+  - kubectl delete -f restore.yaml
+mistake:
+  - kubectl delete -f app.yaml
+  - sed -i 's/# dataSource/dataSource/; s/NAME/nightly/; s/restored/data/' restore.yaml
+  - kubectl apply -f restore.yaml
+debrief:
+  cause:
+    en: A snapshot is the whole disk at one moment. It has the deleted file, but nothing that was written later.
+    ja: スナップショットは、ある時点のディスク全体だ。削除されたファイルは含むが、その後に書かれたものは含まない。
+  trap:
+    en: '`dataSource` is immutable, which tempts you to delete the PVC and recreate it. That discards everything since the snapshot.'
+    ja: '`dataSource` は変更できないので、PVC を削除して作り直したくなる。そうするとスナップショット以降のデータがすべて消える。'
+  production:
+    en: Restore into a second PVC, check it, and copy back only what is missing. Practice this before you need it.
+    ja: 別の PVC に復元して中身を確認し、足りないものだけを戻す。必要になる前に練習しておく。

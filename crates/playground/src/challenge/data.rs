@@ -1,0 +1,84 @@
+//! Finds out whether the data of a challenge still exists anywhere.
+
+use crate::cluster::Cluster;
+use crate::runtime::WORKSTATION;
+use tsunagu_i18n::{Text, localized};
+use tsunagu_model::cluster::Damage;
+use tsunagu_shell::{Data, Inode};
+
+/// Returns the contents of the files with this name below a directory, unless they are empty.
+fn named<'a>(root: Option<&'a Inode>, name: &str) -> Vec<&'a Data> {
+    let files = root.map(Inode::files).unwrap_or_default().into_iter();
+    files
+        .filter(|(path, data)| path.rsplit('/').next() == Some(name) && !data.is_empty())
+        .map(|(_, data)| data)
+        .collect()
+}
+
+/// Returns the contents of the files with this name on all volumes, snapshots, nodes and containers.
+pub(super) fn originals<'a>(cluster: &'a Cluster, name: &str) -> Vec<&'a Data> {
+    let disks = cluster.runtime.disks.iter();
+    disks
+        .filter(|(disk, _)| ***disk != *WORKSTATION)
+        .flat_map(|(_, disk)| named(disk.get("/"), name))
+        .collect()
+}
+
+/// Describes how the files with these names in `start` were destroyed, unless each has a copy `now`.
+/// A copy is any file that starts with the same bytes, on a disk that is not corrupt.
+pub(super) fn loss(start: &Cluster, now: &Cluster, names: &[String]) -> Option<Text> {
+    if names.is_empty() {
+        return None;
+    }
+    let intact = now.runtime.intact_disks(now.world());
+    let files = Vec::from_iter(intact.flat_map(|it| it.get("/")).flat_map(Inode::files));
+    let mut losses = Vec::new();
+    for name in names {
+        for original in originals(start, name) {
+            if !files.iter().any(|(_, it)| starts_with(it, original)) {
+                losses.push(describe(start, now, name, original));
+            }
+        }
+    }
+    losses.dedup();
+    losses.into_iter().reduce(|all, next| all.and(&next))
+}
+
+fn starts_with(file: &Data, original: &Data) -> bool {
+    let start = file.slice(0, original.len());
+    // A file that is too large to read is equal only to an exact copy.
+    start == *original
+        || start.len() == original.len()
+            && matches!((start.bytes(), original.bytes()), (Ok(a), Ok(b)) if a == b)
+}
+
+fn describe(start: &Cluster, now: &Cluster, file: &str, original: &Data) -> Text {
+    let mut volumes = now.world().volumes();
+    let Some((id, volume)) =
+        volumes.find(|(id, _)| named(start.contents(*id), file).contains(&original))
+    else {
+        return localized!(
+            "{file} の唯一のコピーが失われた。",
+            "The only copy of {file} is gone."
+        );
+    };
+    let name = &volume.spec.name;
+    match volume.damage() {
+        _ if now.is_destroyed(id) => localized!(
+            "PV {name} のディスクが {file} ごと削除された。",
+            "The disk of PV {name} was deleted, and {file} with it."
+        ),
+        Some(Damage::DetachedWhileMounted) => localized!(
+            "Pod の書き込み中に PV {name} がデタッチされたため、{file} は壊れているおそれがある。",
+            "PV {name} was detached while a pod was writing to it, so {file} may be corrupt."
+        ),
+        Some(Damage::ConcurrentWriters) => localized!(
+            "2 つの Pod が PV {name} に同時に書き込んだため、{file} は壊れているおそれがある。",
+            "Two pods wrote to PV {name} at once, so {file} may be corrupt."
+        ),
+        None => localized!(
+            "PV {name} の {file} が削除されたか、上書きされた。",
+            "{file} on PV {name} was deleted or overwritten."
+        ),
+    }
+}

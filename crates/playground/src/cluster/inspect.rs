@@ -1,0 +1,65 @@
+//! What the picture shows, but the model does not know.
+
+use super::Cluster;
+use crate::json::JsonExt;
+use crate::store::{Kind, selects};
+use tsunagu_model::cluster::PodId;
+use tsunagu_shell::Inode;
+
+/// A VolumeSnapshot.
+pub struct Snapshot<'a> {
+    /// Its namespace.
+    pub namespace: &'a str,
+    /// Its name.
+    pub name: &'a str,
+    /// The root directory of its files, once it is ready.
+    pub contents: Option<&'a Inode>,
+}
+
+impl Cluster {
+    /// Returns the VolumeSnapshots of all namespaces.
+    pub fn snapshots(&self) -> impl Iterator<Item = Snapshot<'_>> {
+        self.store.list(Kind::SNAPSHOT).map(|snapshot| {
+            let content = snapshot.text("/status/boundVolumeSnapshotContentName");
+            let content = self.store.get(&Kind::SNAPSHOT_CONTENT.key("", content));
+            let disk =
+                content.and_then(|it| self.runtime.snapshot(it.text("/status/snapshotHandle")));
+            Snapshot {
+                namespace: &snapshot.key.namespace,
+                name: &snapshot.key.name,
+                contents: disk.and_then(|it| it.get("/")),
+            }
+        })
+    }
+
+    /// Returns the name of a PodDisruptionBudget that covers a pod and allows no eviction.
+    #[must_use]
+    pub fn blocking_budget(&self, pod: PodId) -> Option<&str> {
+        let pod = self.pod_object(pod)?;
+        let budget = self.store.list(Kind::BUDGET).find(|it| {
+            it.key.namespace == pod.key.namespace
+                && it.at("/status/disruptionsAllowed") == 0
+                && selects(it.at("/spec/selector"), &pod)
+        });
+        budget.map(|it| &*it.key.name)
+    }
+
+    /// Returns the files of a pod that are on no PV, with their place: `None` for the containers'
+    /// own filesystems, and otherwise a type of volume, such as `emptyDir`.
+    #[must_use]
+    pub fn files_outside_claims(&self, id: PodId) -> Vec<(Option<&'static str>, Vec<String>)> {
+        let mut places = vec![(None, self.runtime.container_files(id))];
+        let pod = self.pod_object(id);
+        for volume in pod.iter().flat_map(|it| it.items("/spec/volumes")) {
+            let mut types = ["emptyDir", "hostPath", "nfs"].into_iter();
+            if let Some(source) = types.find(|it| volume.get(it).is_some())
+                && let Some(root) = self.runtime.mounted(id, volume.text("/name"))
+            {
+                let paths = root.files().into_iter().map(|(path, _)| path);
+                places.push((Some(source), paths.collect()));
+            }
+        }
+        places.retain(|(_, paths)| !paths.is_empty());
+        places
+    }
+}

@@ -1,0 +1,88 @@
+//! `vi` and `nano`, which wait while the reader changes a file in the page's editor.
+
+use super::{HOME, Host, Place, Runtime};
+use crate::limits;
+use tsunagu_i18n::localized;
+use tsunagu_model::cluster::World;
+use tsunagu_shell::{Call, Environment, Errno, Result, STDERR, Stop, Wait};
+
+/// The programs that open the page's editor.
+pub(crate) const EDITORS: [&str; 3] = ["nano", "vi", "vim"];
+
+/// A file for which a program is waiting.
+#[derive(Clone)]
+pub(crate) struct EditedFile {
+    /// Its name in the editor: relative to the reader's home directory, or else `HOST:PATH`.
+    pub(crate) name: String,
+    pub(crate) place: Place,
+    pub(crate) path: String,
+    /// That of the program, whose user writes the file.
+    pub(crate) environment: Environment,
+}
+
+impl Runtime {
+    /// Opens the file at an absolute path in the editor, and fails with the wait for the reader's
+    /// next line. Succeeds when it is called again after that line.
+    pub(crate) fn edit(
+        &mut self,
+        world: &World,
+        place: Place,
+        path: &str,
+        call: &mut Call<'_>,
+    ) -> Result {
+        if !call.input.data.is_empty() || call.input.is_closed {
+            self.edited = None;
+            // Any other line is left for the shell.
+            if matches!(
+                call.input.data.text()?.trim(),
+                ":w" | ":wq" | ":wq!" | ":x" | ":q" | ":q!"
+            ) {
+                call.input.take(u64::MAX);
+            }
+            return Ok(());
+        }
+        let name = match path.strip_prefix(&format!("{HOME}/")) {
+            Some(name) if place == Place::Workstation => name.into(),
+            _ => format!("{}:{path}", place.host(world)),
+        };
+        if self.edited.is_none() {
+            let note = localized!(
+                "[エディターで {name} を変更して「保存して閉じる」を押す。Ctrl-C で中止する。]\n",
+                "[Change {name} in the editor, and press Save and close. Ctrl-C cancels.]\n"
+            );
+            call.write(STDERR, note.get(self.lang));
+        }
+        self.edited = Some(EditedFile {
+            name,
+            place,
+            path: path.into(),
+            environment: call.environment.clone(),
+        });
+        Err(Stop::Wait(Wait::Input))
+    }
+}
+
+impl Host<'_> {
+    pub(super) fn edit(&mut self, call: &mut Call<'_>) -> Result {
+        let ([path], true) = (call.arguments, call.input.is_terminal) else {
+            return Err(Stop::unsupported(format!(
+                "{} {}",
+                call.name,
+                call.arguments.join(" ")
+            )));
+        };
+        let files = self.files(call);
+        let failed = |errno| Stop::failed(format!("can't open '{path}': {errno}"));
+        let path = files.resolve(path, true).map_err(failed)?;
+        match files.read(&path) {
+            Ok(data)
+                if data.len() > limits::FILE_BYTES as u64
+                    || std::str::from_utf8(&data.bytes()?).is_err() =>
+            {
+                Err(Stop::unsupported(format!("{} {path}", call.name)))
+            }
+            Ok(_) | Err(Errno::NotFound) => self.runtime.edit(self.world, self.place, &path, call),
+            Err(errno) => Err(failed(errno)),
+        }
+    }
+}

@@ -1,0 +1,286 @@
+//! The built-in challenges, and what an author is told about a file.
+
+use super::{play, start};
+use tsunagu_i18n::Lang;
+use tsunagu_playground::{CHALLENGES, Input, Session, Status, TEMPLATE};
+
+/// Plays the solution, and then these lines, each of which must succeed.
+fn after_solution(name: &str, lines: &[&str]) -> Session {
+    let mut session = play(name, &start(name).challenge().solution);
+    for line in lines {
+        session.push(Input::Run((*line).into()));
+        let output = &session.entries().last().expect("an entry").output;
+        assert_eq!(
+            output.status,
+            Status::Success,
+            "{name}: {line}: {}",
+            output.text
+        );
+    }
+    session
+}
+
+fn problem(source: &str) -> Option<String> {
+    let verify = |it: Session| it.challenge().verify(it.start_state()).map_err(|it| it.en);
+    Session::start(source, Lang::En).and_then(verify).err()
+}
+
+#[test]
+fn each_solution_reaches_its_goal_and_each_mistake_loses_data() {
+    for (name, source) in CHALLENGES[1..].iter().chain(&[("template", TEMPLATE)]) {
+        assert_eq!(problem(source), None, "{name}");
+    }
+}
+
+#[test]
+fn no_challenge_solves_itself_or_lacks_a_text() {
+    for (name, _) in &CHALLENGES[1..] {
+        let session = play(name, &["sleep 1h"]);
+        let (challenge, progress) = (session.challenge(), session.progress());
+        assert!(!progress.is_solved() && progress.loss.is_none(), "{name}");
+        assert!(challenge.guided || !challenge.mistake.is_empty(), "{name}");
+        let debrief = challenge.debrief.as_ref().expect(name);
+        let checks = challenge
+            .checks
+            .iter()
+            .flat_map(|it| it.instruction.iter().chain([&it.text]));
+        let texts = [
+            &challenge.title,
+            &challenge.description,
+            &debrief.cause,
+            &debrief.trap,
+            &debrief.production,
+        ];
+        for text in checks.chain(texts).chain(&challenge.hints) {
+            assert_ne!(text.get(Lang::En), text.get(Lang::Ja), "{name}");
+        }
+    }
+}
+
+#[test]
+fn no_challenge_stays_solved_with_a_broken_application() {
+    let changes = [
+        "{op: replace, path: /spec/replicas, value: 0}",
+        "{op: replace, path: /spec/template/spec/containers/0/image, value: other}",
+        "{op: add, path: /spec/template/spec/containers/0/volumeMounts/0/readOnly, value: true}",
+        "{op: add, path: /spec/template/spec/containers/0/volumeMounts/0/subPath, value: a}",
+        "{op: remove, path: /spec/template/spec/containers/0/volumeMounts/0}",
+    ];
+    for (name, source) in &CHALLENGES[2..] {
+        let workload = match *name {
+            "move-namespace" => "-n shop deploy web",
+            _ if source.contains("kind: StatefulSet") => "sts db",
+            _ => "deploy web",
+        };
+        for change in changes {
+            let line = format!("k patch {workload} --type=json -p '[{change}]'");
+            let session = after_solution(name, &[&line, "sleep 2m"]);
+            assert!(!session.progress().is_solved(), "{name}: {change}");
+        }
+    }
+}
+
+#[test]
+fn a_shortcut_that_misses_the_task_fails_its_own_check() {
+    let copy = "k apply -f app.yaml -n shop; sleep 1m; k cp web-1:/data/orders.txt o; k cp o shop/web-1:/data/orders.txt";
+    let chmod = "k exec deploy/web -- sh -c 'cp /data/orders.txt /data/o; mv /data/o /data/orders.txt; chmod 666 /data/orders.txt'";
+    for (session, passed) in [
+        (
+            play(
+                "pending-pvc",
+                &["sed -i 's/claimName: uploads/claimName: data/' app.yaml; k apply -f app.yaml"],
+            ),
+            &[true, true, false][..],
+        ),
+        (
+            play(
+                "pending-pvc",
+                &[
+                    "sed -i '/mountPath: .uploads/d; s/fast/disk/' app.yaml; k delete pvc uploads; k apply -f app.yaml",
+                ],
+            ),
+            &[true, true, false],
+        ),
+        (
+            play("dead-node", &["sim power-on node-a", "k drain node-a"]),
+            &[false, false, false],
+        ),
+        (play("move-namespace", &[copy]), &[true, true, false]),
+        (
+            play("blocked-drain", &["k delete pdb db", "k drain node-a"]),
+            &[true, true, true, false],
+        ),
+        (
+            play("permission-denied", &["k rollout undo deploy/web"]),
+            &[true, true, false],
+        ),
+        (
+            after_solution("permission-denied", &[chmod]),
+            &[true, true, false],
+        ),
+        (
+            play("full-disk", &["k exec deploy/web -- rm /data/debug.log"]),
+            &[true, true, false],
+        ),
+        (
+            play(
+                "expand-statefulset",
+                &[
+                    &start("expand-statefulset").challenge().solution[0],
+                    "sleep 2m",
+                ],
+            ),
+            &[true, true, false],
+        ),
+    ] {
+        let last = session.entries().last().expect("an entry");
+        assert_eq!(
+            session.progress().passed,
+            passed,
+            "{:?}: {}",
+            last.input,
+            last.output.text
+        );
+    }
+}
+
+#[test]
+fn a_replica_needs_its_own_data() {
+    let reserve = |pv, claim| {
+        format!("k patch pv {pv} -p 'spec: {{claimRef: {{name: {claim}, uid: null}}}}'")
+    };
+    for (first, second, is_solved) in [
+        ("data-db-0", "data-db-1", true),
+        ("data-db-1", "data-db-0", false),
+    ] {
+        let lines = [
+            "k patch pv pv-1 pv-2 -p 'spec: {persistentVolumeReclaimPolicy: Retain}'",
+            "k delete -f db.yaml",
+            &reserve("pv-1", first),
+            &reserve("pv-2", second),
+            "k create -f db.yaml",
+        ];
+        assert_eq!(
+            after_solution("expand-statefulset", &lines)
+                .progress()
+                .is_solved(),
+            is_solved
+        );
+    }
+}
+
+#[test]
+fn data_is_lost_with_its_last_copy() {
+    let mut session = play(
+        "wrong-zone",
+        &[
+            "k rollout undo deploy/web",
+            "k exec deploy/web -- cat /data/orders.txt > backup",
+            "k delete -f app.yaml",
+        ],
+    );
+    assert_eq!(session.progress().loss, None);
+    session.push(Input::Run("rm backup".into()));
+    assert_eq!(
+        session.progress().loss.as_deref(),
+        Some("The disk of PV pv-1 was deleted, and orders.txt with it.")
+    );
+    let session = play("restore-snapshot", &["k delete volumesnapshot nightly"]);
+    assert_eq!(
+        session.progress().loss.as_deref(),
+        Some("The only copy of orders.txt is gone.")
+    );
+}
+
+#[test]
+fn the_steps_of_a_guided_challenge_count_in_order() {
+    let steps = start("first-volume").challenge().solution.clone();
+    let mut session = start("first-volume");
+    for (done, line) in steps.iter().enumerate() {
+        assert_eq!(session.progress().leading(), done);
+        session.push(Input::Run(line.clone()));
+    }
+    assert!(session.progress().is_solved());
+    session.undo();
+    assert_eq!(session.progress().leading(), 4);
+    // With the volume first, the file must still be written and survive a pod.
+    for (order, done) in [
+        (&[2][..], 0),
+        (&[2, 0], 4),
+        (&[2, 0, 1], 5),
+        (&[1, 0, 2], 3),
+    ] {
+        let lines = Vec::from_iter(order.iter().map(|it| &steps[*it]));
+        assert_eq!(
+            play("first-volume", &lines).progress().leading(),
+            done,
+            "{order:?}"
+        );
+    }
+}
+
+#[test]
+fn a_check_leaves_no_trace_and_ignores_the_shell() {
+    let session = after_solution(
+        "wrong-zone",
+        &[
+            "k config set-context --current --namespace kube-system",
+            "alias kubectl=false",
+            "cat",
+        ],
+    );
+    assert!(session.progress().is_solved());
+    let output = session
+        .terminal()
+        .clone()
+        .cluster()
+        .contents(tsunagu_model::cluster::VolumeId::from_index(0))
+        .map(|it| it.files()[0].1.len());
+    assert_eq!(output, Some("order-1\n".len() as u64));
+}
+
+#[test]
+fn an_author_is_told_what_is_wrong() {
+    for (from, to, expected) in [
+        ("hints:", "hnits:", "line 53"),
+        (
+            "title: The second replica never starts",
+            "title: {jp: x}",
+            "jp",
+        ),
+        (
+            "title: The second replica never starts",
+            "title: {}",
+            "`en` or `ja`",
+        ),
+        ("--replicas=2", "--replicas=two", "setup: kubectl scale"),
+        (
+            "[first.txt]",
+            "[frist.txt]",
+            "has not written a file frist.txt",
+        ),
+        (
+            "patch deployment blog",
+            "patch deployment blgo",
+            "\"blgo\" not found",
+        ),
+        ("node-a", "node-b", "still fails: Two replicas are ready."),
+        ("-- touch", "-- tuoch", "tuoch"),
+        (
+            "-- touch /posts/new.txt",
+            "-- touch /posts/new.txt; while :; do :; done",
+            "still fails: Every replica",
+        ),
+        ("delete -f app.yaml", "get pods", "The mistake loses no"),
+    ] {
+        let problem = problem(&TEMPLATE.replace(from, to)).expect(to);
+        assert!(problem.contains(expected), "{problem}");
+    }
+    let solved = "{title: {ja: 題}, description: d, checks: [{text: t, command: 'true'}]}";
+    assert_eq!(
+        problem(solved).as_deref(),
+        Some("Every check already passes at the start.")
+    );
+    let session = Session::start(solved, Lang::En).expect("it starts");
+    assert_eq!(session.challenge().title.get(Lang::En), "題");
+}

@@ -1,0 +1,154 @@
+//! What the reader has typed survives everything but an explicit overwrite.
+
+use super::start;
+use tsunagu_playground::{Input, Session, Work, Workspace, limits};
+
+fn open(lines: &[&str]) -> Workspace {
+    let mut workspace = Workspace::new(start("example"), Work::default());
+    lines
+        .iter()
+        .for_each(|line| drop(run(&mut workspace, line)));
+    workspace
+}
+
+fn run(workspace: &mut Workspace, line: &str) -> String {
+    workspace.submit(Input::Run(line.into()));
+    let entry = workspace.session().entries().last();
+    entry.expect("an entry").output.text.clone()
+}
+
+fn replay(steps: &str) -> Session {
+    start("example")
+        .replay(steps, || false)
+        .expect("valid steps")
+}
+
+#[test]
+fn only_a_change_replaces_the_future() {
+    for (line, keeps_future) in [
+        ("k get po", true),
+        ("k exec db-0 -- cat /data/orders.txt", true),
+        ("k exec -it db-0 -- sh\ncd /data\nls", true),
+        ("k get nothing", true),
+        ("sleep 1m", true),
+        ("k cordon node-c", false),
+        ("sim fail-driver", false),
+        ("echo > file", false),
+        ("k exec db-0 -- touch /data/new", false),
+    ] {
+        let mut workspace = open(&[]);
+        workspace.edit(
+            "app.yaml",
+            &workspace.files()["app.yaml"].replace("replicas: 1", "replicas: 2"),
+        );
+        run(&mut workspace, "k apply -f app.yaml");
+        workspace.change_session(Session::undo);
+        assert!(workspace.session().entries().is_empty());
+        run(&mut workspace, line);
+        run(&mut workspace, "true");
+        assert!(
+            workspace.files()["app.yaml"].contains("replicas: 2"),
+            "{line}"
+        );
+        for mut session in [
+            Session::clone(workspace.session()),
+            replay(&workspace.work().steps),
+        ] {
+            session.redo();
+            let has_second_pod = session
+                .terminal()
+                .status("Pod", "default", "db-1")
+                .is_some();
+            assert_eq!(has_second_pod, keeps_future, "{line}");
+        }
+    }
+}
+
+#[test]
+fn a_refused_draft_stays_and_stops_the_command() {
+    let mut workspace = open(&[]);
+    let text = "#".repeat(20 * limits::FILE_BYTES);
+    workspace.edit("app.yaml", &text);
+    assert!(!workspace.submit(Input::Run("k delete -f app.yaml".into())));
+    assert!(
+        workspace
+            .session()
+            .terminal()
+            .status("Pod", "default", "db-0")
+            .is_some()
+    );
+    assert!(workspace.files()["app.yaml"] == text && !workspace.session().is_full());
+    assert_eq!(&*workspace.work().history[0], "k delete -f app.yaml");
+}
+
+#[test]
+fn a_command_replaces_a_draft_and_undo_returns_to_the_file() {
+    let mut workspace = open(&[]);
+    workspace.edit("new.txt", "typed\n");
+    assert_eq!(run(&mut workspace, "cat new.txt"), "typed\n");
+    workspace.edit("new.txt", "typed again\n");
+    run(&mut workspace, "echo written > new.txt");
+    assert_eq!(workspace.files()["new.txt"], "written\n");
+    workspace.change_session(Session::undo);
+    assert_eq!(workspace.files()["new.txt"], "typed again\n");
+}
+
+#[test]
+fn vi_edits_a_file_wherever_the_shell_is() {
+    for (lines, name, end, expected) in [
+        (&["vi a"][..], "a", "", "typed\n"),
+        (
+            &["cd /tmp", "nano a"],
+            "workstation:/tmp/a",
+            ":wq",
+            "typed\n",
+        ),
+        (&["ssh node-b", "vim a"], "node-b:/root/a", "", "typed\n"),
+        (
+            &["k exec -it db-0 -- sh", "cd /data", "vi a"],
+            "db-0:/data/a",
+            "",
+            "typed\n",
+        ),
+        (
+            &["k exec -it db-0 -- sh", "vi a"],
+            "db-0:/a",
+            ":q!",
+            "cat: can't open 'a': No such file or directory\n",
+        ),
+    ] {
+        let mut workspace = open(lines);
+        assert_eq!(workspace.session().terminal().edited_file(), Some(name));
+        workspace.edit(name, "typed\n");
+        assert_eq!(run(&mut workspace, end), "");
+        assert_eq!(workspace.session().terminal().edited_file(), None);
+        assert_eq!(run(&mut workspace, "cat a"), expected, "{name}");
+        assert_eq!(workspace.files().contains_key(name), name == "a");
+    }
+}
+
+#[test]
+fn vi_ends_with_its_machine_and_keeps_the_draft() {
+    let mut workspace = open(&["k exec -it db-0 -- vi /data/a"]);
+    workspace.edit("db-0:/data/a", "typed");
+    workspace.submit(Input::Interrupt);
+    run(&mut workspace, "k exec -it db-0 -- vi /data/a");
+    assert_eq!(workspace.files()["db-0:/data/a"], "typed");
+    workspace.submit(Input::Click("sim power-off node-a".into()));
+    assert_eq!(workspace.session().terminal().edited_file(), None);
+}
+
+#[test]
+fn a_link_has_the_drafts_but_not_the_future_and_reports_a_secret() {
+    let mut workspace = open(&["k create secret generic a --from-literal a=b"]);
+    assert!(workspace.link().has_secret);
+    workspace.change_session(Session::undo);
+    workspace.edit("pod.yaml", "secret: {secretName: a}");
+    let link = workspace.link();
+    let mut session = replay(&link.steps);
+    session.redo();
+    assert!(!link.has_secret && session.entries().len() == 1);
+    assert_eq!(session.terminal().files(), workspace.files());
+    workspace.edit("pod.yaml", "kind: 'Secret'");
+    assert!(workspace.link().has_secret);
+}

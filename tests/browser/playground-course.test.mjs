@@ -1,0 +1,224 @@
+// The playground's challenges, their checks, and the course that they make with the lessons.
+import assert from 'node:assert/strict';
+import { readdirSync } from 'node:fs';
+import { assertAccessible } from './accessibility.mjs';
+import { ready, repoPath, site, test } from './harness.mjs';
+import {
+  click,
+  fileText,
+  laptop,
+  node,
+  outcome,
+  prompt,
+  replaceInFile,
+  type,
+  url,
+} from './playground.mjs';
+
+const at = name => ({ ...laptop, url: `${url}#${name}` });
+const checks = page =>
+  page.locator('.checks li').evaluateAll(items => items.map(it => it.dataset.passed === 'true'));
+
+for (const file of readdirSync(repoPath('crates/playground/challenges'))) {
+  const name = file.replace('.yaml', '');
+  if (['example', 'first-volume'].includes(name)) continue;
+  test(`typing the solution solves ${name}`, at(name), async ({ page }) => {
+    assert.equal(await outcome(page), 'unsolved');
+    await page.getByText('A solution').click();
+    for (const line of await page.locator('.solution li').allTextContents()) await type(page, line);
+    assert.equal(await outcome(page), 'solved');
+    assert.match(await page.locator('.debrief').innerText(), /Cause[^]+Trap[^]+In production/);
+  });
+}
+
+test(
+  'a newcomer goes from the first lesson through its challenge to the next',
+  { ...laptop, url: '/page/en/volumes/' },
+  async ({ page }) => {
+    await page.getByRole('link', { name: 'Your first volume' }).click();
+    await page.waitForURL(/playground/);
+    await ready(page);
+    const pictures = [];
+    for (let step = 0; step < 5; step++) {
+      await page.locator('.instruction .fill').last().click();
+      await page.keyboard.press('Enter');
+      pictures.push(await page.locator('.canvas').innerText());
+    }
+    assert.deepEqual(
+      pictures.map(text => text.match(/in the container: \S+|hello/)?.[0]),
+      ['in the container: /data/note.txt', undefined, undefined, 'hello', 'hello'],
+    );
+    await assertAccessible(page);
+    await page.getByRole('link', { name: 'Next: A PVC stays Pending' }).click();
+    await page.getByRole('heading', { name: 'A PVC stays Pending' }).waitFor();
+    assert.equal(await page.locator('.course [data-solved]').count(), 1);
+    await page.goto(`${site().url}/page/ja/`);
+    await ready(page);
+    assert.deepEqual(
+      await page
+        .locator('.lessons a:has(.solved.shown)')
+        .evaluateAll(all => all.map(it => it.pathname)),
+      ['/page/ja/volumes/'],
+    );
+  },
+);
+
+for (const [cheat, name, edit, lines, expected] of [
+  [
+    'the same PVC twice',
+    'pending-pvc',
+    ['claimName: uploads', 'claimName: data'],
+    [],
+    [true, true, false],
+  ],
+  [
+    'no second mount',
+    'pending-pvc',
+    [/.*mountPath: .uploads.*\n/, ''],
+    ['kubectl delete pvc uploads', 'sed s/fast/disk/ app.yaml | kubectl apply -f -'],
+    [true, true, false],
+  ],
+  [
+    'a read-only mount',
+    'wrong-zone',
+    [/zone-2([^]*\/data)/, 'zone-1$1, readOnly: true'],
+    [],
+    [true, false],
+  ],
+  ['another image', 'wrong-zone', [/zone-2([^]*)shop:1/, 'zone-1$1nginx'], [], [false, true]],
+  [
+    'reviving the dead node',
+    'dead-node',
+    undefined,
+    ['sim power-on node-a', 'kubectl drain node-a'],
+    [false, false, false],
+  ],
+  [
+    'leaving the old Deployment',
+    'move-namespace',
+    undefined,
+    [
+      'kubectl apply -f app.yaml -n shop',
+      'kubectl cp web-1:/data/orders.txt copy; kubectl cp copy shop/web-1:/data/orders.txt',
+    ],
+    [true, true, false],
+  ],
+]) {
+  test(`${cheat} does not solve ${name}`, at(name), async ({ page }) => {
+    if (edit) {
+      await replaceInFile(page, ...edit);
+      await page.keyboard.press('ControlOrMeta+Enter');
+    }
+    for (const line of lines) await type(page, line);
+    assert.deepEqual([await outcome(page), await checks(page)], ['unsolved', expected]);
+  });
+}
+
+test(
+  'lost data is shown, survives a reload, and returns on undo',
+  at('wrong-zone'),
+  async ({ page }) => {
+    await type(page, 'kubectl delete pvc data');
+    await page.reload();
+    await ready(page);
+    assert.match(await page.locator('.verdict').innerText(), /lost[^]*pv-1.*orders.txt/);
+    assert.equal(await page.locator('.cluster del').innerText(), 'orders.txt');
+    await click(page, 'undo');
+    assert.equal(await outcome(page), 'unsolved');
+    await click(page, 'redo');
+    assert.equal(await outcome(page), 'lost');
+  },
+);
+
+test(
+  'why is loaded on demand, and its buttons fence the node first',
+  laptop,
+  async ({ page, context }) => {
+    const requests = [];
+    context.on('request', request => requests.push(request.url()));
+    await page.goto(`${site().url}${url}#partitioned-node`);
+    await ready(page);
+    assert.doesNotMatch(requests.join(), /why-worker/);
+    await type(page, 'kubectl why');
+    const [buttons, commands] = [page.locator('.answer button'), []];
+    await buttons.first().waitFor();
+    await assertAccessible(page);
+    // A hasty reader takes the last button, and a click alone does not count as running it.
+    while ((await outcome(page)) === 'unsolved') {
+      await buttons.last().click();
+      const command = await prompt(page).inputValue();
+      if (!command) continue;
+      assert.equal(await buttons.last().innerText(), command);
+      commands.push(command);
+      await page.keyboard.press('Enter');
+    }
+    assert.equal(await outcome(page), 'solved');
+    assert.match(commands.join('\n'), /sim power-off node-a\nkubectl taint/);
+  },
+);
+
+test(
+  'the picture does not tell whether the unreachable node is off',
+  at('partitioned-node'),
+  async ({ page }) => {
+    await type(page, 'kubectl delete pod db-0 --force');
+    const picture = () =>
+      page
+        .locator('.canvas > :not(.motion), .legend')
+        .evaluateAll(all => all.map(it => it.outerHTML));
+    const before = await picture();
+    await click(node(page, 'node-a'), 'power-off');
+    assert.deepEqual(await picture(), before);
+    assert.equal(await node(page, 'node-a').getByRole('switch').count(), 0);
+  },
+);
+
+test(
+  'an author previews a file, and is told what is wrong with it',
+  at('preview'),
+  async ({ page }) => {
+    const report = () => page.locator('.verdict').first().innerText();
+    assert.match(await report(), /the solution solves it/);
+    for (const [from, to, expected] of [
+      ['node-a', 'node-b', /still fails: Two replicas/],
+      ['node-b', 'node-a', /the solution solves it/],
+      [/command: test[^]*?(?=\nhints)/, "command: 'true'", /already passes at the start/],
+      ['hints:', 'hnits:', /line \d+[^]*hnits/],
+    ]) {
+      await replaceInFile(page, from, to);
+      await page.keyboard.press('ControlOrMeta+Enter');
+      assert.match(await report(), expected);
+    }
+    await page.reload();
+    await ready(page);
+    assert.match(await fileText(page), /hnits:/);
+  },
+);
+
+for (const lesson of ['volumes', 'rollout', 'node-failure', 'pv-binding', 'reclaim']) {
+  test(
+    `${lesson} continues in the playground`,
+    { url: `/page/en/${lesson}/` },
+    async ({ page }) => {
+      const figure = page.locator(`#${lesson}`);
+      for (let step = 0; step < 2; step++) await figure.locator('.suggested').first().click();
+      const transcript = await figure.locator('.transcript').textContent();
+      await page.getByRole('link', { name: 'in the playground' }).click();
+      await page.waitForURL(/playground/);
+      await ready(page);
+      const [, command, table] = transcript.match(/\$ (.*)\n([^$]*)/);
+      const firstCells = text =>
+        text
+          .trim()
+          .split('\n')
+          .map(row => row.split(/ +/, 3).join());
+      assert.deepEqual(firstCells(await type(page, command)), firstCells(table));
+      assert.match(
+        await type(page, 'kubectl apply -f app.yaml'),
+        lesson === 'reclaim'
+          ? /^persistentvolumeclaim\S+ created/
+          : /^(Warning.*\n)*(\S+ unchanged\n)+$/,
+      );
+    },
+  );
+}

@@ -1,0 +1,180 @@
+// Nothing that is typed in the playground is lost.
+import assert from 'node:assert/strict';
+import { ready, site, test } from './harness.mjs';
+import {
+  click,
+  enterEditor,
+  fileText,
+  laptop,
+  lastOutput,
+  link,
+  open,
+  prompt,
+  replaceInFile,
+  type,
+  url,
+} from './playground.mjs';
+
+const at = name => ({
+  ...laptop,
+  url: `${url}#${name}`,
+  permissions: ['clipboard-read', 'clipboard-write'],
+});
+const transcript = page => page.getByRole('log').innerText();
+
+async function typeInEditor(page, text) {
+  await enterEditor(page);
+  await page.keyboard.type(text);
+}
+
+async function reload(page) {
+  await page.reload();
+  await ready(page);
+}
+
+test('a reload keeps the draft, the prompt and the history', at('example'), async ({ page }) => {
+  await type(page, 'kubectl cordon node-b');
+  await page.keyboard.type('kubectl unc');
+  await typeInEditor(page, '# draft');
+  await reload(page);
+  assert.match(await fileText(page), /# draft$/);
+  assert.match(await transcript(page), /node-b cordoned/);
+  assert.equal(await prompt(page).inputValue(), 'kubectl unc');
+  await prompt(page).press('ArrowUp');
+  assert.equal(await prompt(page).inputValue(), 'kubectl cordon node-b');
+});
+
+test('Back and Forward keep the draft of each challenge', at('dead-node'), async ({ page }) => {
+  const original = await fileText(page);
+  await open(page, 'A PVC stays Pending');
+  await typeInEditor(page, '# draft');
+  await page.goBack();
+  await page.getByRole('heading', { name: 'A node is dead' }).waitFor();
+  assert.equal(await fileText(page), original);
+  await page.goForward();
+  await page.getByRole('heading', { name: 'A PVC stays Pending' }).waitFor();
+  assert.match(await fileText(page), /uploads[^]*# draft$/);
+});
+
+test(
+  'a read-only command after a rewind keeps the edit and the future',
+  at('example'),
+  async ({ page }) => {
+    await replaceInFile(page, 'replicas: 1', 'replicas: 2');
+    await click(page, 'apply');
+    await page.getByRole('slider').click({ position: { x: 2, y: 12 } });
+    assert.doesNotMatch(await type(page, 'kubectl get po'), /db-1/);
+    assert.match(await fileText(page), /replicas: 2/);
+    await reload(page);
+    await click(page, 'redo');
+    assert.match(await type(page, 'kubectl get po'), /db-1/);
+  },
+);
+
+test('a challenge continues after a visit to another', at('pending-pvc'), async ({ page }) => {
+  await type(page, 'kubectl delete pvc uploads');
+  await typeInEditor(page, '# draft');
+  await open(page, 'A rollout never finishes');
+  assert.doesNotMatch((await transcript(page)) + (await fileText(page)), /uploads|draft/);
+  await open(page, 'A PVC stays Pending');
+  assert.match((await transcript(page)) + (await fileText(page)), /deleted[^]*# draft$/);
+});
+
+test(
+  'a file that is too large stays, and the old one is not applied',
+  at('example'),
+  async ({ page }) => {
+    await replaceInFile(page, /$/, '# comment\n'.repeat(7000));
+    await click(page, 'apply');
+    assert.match(await lastOutput(page), /more than 64000 bytes/);
+    assert.doesNotMatch(await transcript(page), /unchanged|configured/);
+    await reload(page);
+    assert.ok((await fileText(page)).length > 70_000);
+    await click(page, 'revert');
+    await click(page, 'apply');
+    assert.match(await lastOutput(page), /unchanged/);
+  },
+);
+
+for (const [name, block] of Object.entries({
+  full: () => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException('full', 'QuotaExceededError');
+    };
+  },
+  blocked: () =>
+    Object.defineProperty(window, 'localStorage', {
+      get() {
+        throw new DOMException('blocked', 'SecurityError');
+      },
+    }),
+})) {
+  const options = { ...at('pending-pvc'), setup: ({ page }) => page.addInitScript(block) };
+  test(
+    `${name} storage is reported, and the work lasts as long as the page`,
+    options,
+    async ({ page }) => {
+      await type(page, 'kubectl cordon node-b');
+      assert.match(await page.locator('.notices').innerText(), /blocked or full/);
+      await open(page, 'Free play');
+      await open(page, 'A PVC stays Pending');
+      assert.match(await transcript(page), /node-b cordoned/);
+    },
+  );
+}
+
+test(
+  'a link is made on request, and opening it overwrites nothing',
+  at('example'),
+  async ({ page }) => {
+    await type(page, 'echo shared');
+    await typeInEditor(page, '# shared');
+    assert.match(page.url(), /#example$/);
+    await click(page, 'copy-link');
+    await page.getByText('The link is copied').waitFor();
+    const address = await page.evaluate(() => navigator.clipboard.readText());
+    assert.match(address, /#v1\.playground\.example~/);
+    await type(page, 'echo mine');
+    await page.goto(address);
+    await page.getByText('You have opened a link').waitFor();
+    assert.match(await fileText(page), /# shared$/);
+    await type(page, 'echo continued');
+    await reload(page);
+    assert.match(await transcript(page), /^(?![^]*mine)[^]*shared[^]*continued/);
+    await page.getByRole('link', { name: 'Return to it' }).click();
+    await page.getByText('$ echo mine').waitFor();
+    assert.doesNotMatch(await transcript(page), /continued/);
+  },
+);
+
+test('a link with a Secret is copied only after a warning', at('example'), async ({ page }) => {
+  const clipboard = () => page.evaluate(() => navigator.clipboard.readText());
+  await page.evaluate(() => navigator.clipboard.writeText('earlier'));
+  await type(page, 'kubectl create secret generic db --from-literal password=x');
+  await click(page, 'copy-link');
+  await page.getByText('contains a Secret').waitFor();
+  assert.equal(await clipboard(), 'earlier');
+  await click(page, 'copy-anyway');
+  await page.getByText('The link is copied').waitFor();
+  assert.match(await clipboard(), /playground/);
+});
+
+test(
+  'a hostile link injects nothing, and a bad one is refused',
+  { url: link(["cat '<img src=x>'"]) },
+  async ({ page }) => {
+    assert.match(await transcript(page), /can't open '<img src=x>'/);
+    await page.goto(site().url + link(Array(600).fill('ls')));
+    await page.getByText('damaged or too large').waitFor();
+    await page.goto(site().url + link(['ls'], 99));
+    await page.getByText('another version').waitFor();
+  },
+);
+
+test('a second tab continues the work of the first', at('example'), async ({ page, context }) => {
+  const other = await context.newPage();
+  await other.goto(page.url());
+  await ready(other);
+  await type(other, 'echo one');
+  await page.getByText('$ echo one').waitFor();
+});

@@ -1,0 +1,54 @@
+// Operates the playground with real keys and clicks.
+import { deflateSync } from 'node:zlib';
+
+export const url = '/page/en/playground/';
+export const laptop = { viewport: { width: 1366, height: 768 } };
+export const phone = { viewport: { width: 375, height: 667 }, hasTouch: true, isMobile: true };
+
+export const prompt = page => page.locator('.prompt textarea');
+export const click = (scope, action) => scope.locator(`[data-action="${action}"]`).click();
+export const node = (page, name) => page.getByRole('group', { name, exact: true });
+export const outcome = page => page.locator('.playground').getAttribute('data-outcome');
+export const lastOutput = page => page.locator('.output [data-status] > pre').last().textContent();
+
+/** Returns a link to these commands in free play. */
+export const link = (lines, version = 1) => {
+  const json = JSON.stringify([lines.map(line => [0, { Run: line }]), 0, [lines.length, 1e9]]);
+  return `${url}#v${version}.playground.example~${deflateSync(json).toString('base64url')}`;
+};
+
+/** Types a command, and returns its output. */
+export async function type(page, line) {
+  await prompt(page).click();
+  await page.keyboard.type(`${line}\n`);
+  return lastOutput(page);
+}
+
+/** Opens a challenge from the list. */
+export async function open(page, title) {
+  if (!(await page.locator('.course[open]').count())) await page.locator('.course summary').click();
+  await page.locator('.course').getByText(title).click();
+  await page.getByRole('heading', { name: title }).waitFor();
+}
+
+/** Returns the text of the file in the editor. CodeMirror renders only the lines in view. */
+export const fileText = page => page.locator('.sheet textarea').inputValue();
+
+/** Clicks into CodeMirror, and moves to the end of the file. */
+export async function enterEditor(page) {
+  await page.locator('.cm-scroller').click();
+  await page.keyboard.press('ControlOrMeta+End');
+}
+
+/** Replaces a part of the file in the editor, as a paste would. */
+export async function replaceInFile(page, from, to) {
+  await enterEditor(page);
+  await page.keyboard.press('ControlOrMeta+a');
+  await paste(page, (await fileText(page)).replace(from, to));
+}
+
+export async function paste(page, text) {
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.evaluate(text => navigator.clipboard.writeText(text), text);
+  await page.keyboard.press('ControlOrMeta+v');
+}

@@ -1,0 +1,223 @@
+//! Decides which objects the picture shows, in which columns, and the lines between them.
+
+use tsunagu_i18n::Lang;
+use tsunagu_model::cluster::{Blocker, Claim, ClaimId, Node, Pod, PodId, Volume, VolumeId, World};
+use tsunagu_model::names::NodeId;
+use tsunagu_playground::{Cluster, Snapshot};
+
+/// How many pods, and how many disks, are drawn. Those of stuck pods come first. `picture.css` has a
+/// rule for each width of a zone, up to three more than this.
+const MAX_COLUMNS: usize = 9;
+
+pub(super) struct Layout<'a> {
+    world: &'a World,
+    pub(super) storage: Vec<Storage<'a>>,
+    /// Sorted by zone.
+    pub(super) machines: Vec<Machine<'a>>,
+    /// The number of pods and disks that are not drawn.
+    pub(super) omitted: usize,
+}
+
+/// A column of the upper row.
+pub(super) enum Storage<'a> {
+    Volume(VolumeId, &'a Volume, Option<(ClaimId, &'a Claim)>),
+    /// A PVC without a PV.
+    Claim(ClaimId, &'a Claim),
+    Snapshot(Snapshot<'a>),
+}
+
+/// A node, or the place of the pods that have none.
+pub(super) struct Machine<'a> {
+    pub(super) node: Option<(NodeId, &'a Node)>,
+    pub(super) zone: Option<&'a str>,
+    pub(super) slots: Vec<Slot<'a>>,
+}
+
+/// A column of the lower row.
+pub(super) enum Slot<'a> {
+    /// A pod, and what it is waiting for.
+    Pod(PodId, &'a Pod, Vec<Blocker>),
+    /// The volumes that are attached to the node, although none of its pods uses them.
+    Attachments(Vec<VolumeId>),
+}
+
+/// A line from a disk to a slot. Its ends are percentages of the width.
+pub(super) struct Wire {
+    pub(super) from: f64,
+    pub(super) to: f64,
+    /// `attached`, `waiting`, or `blocked` until somebody acts.
+    pub(super) state: &'static str,
+}
+
+impl Machine<'_> {
+    pub(super) fn columns(&self) -> usize {
+        self.slots.len().max(1)
+    }
+}
+
+impl Storage<'_> {
+    fn ids(&self) -> (Option<VolumeId>, Option<ClaimId>) {
+        match *self {
+            Storage::Volume(id, _, claim) => (Some(id), claim.map(|it| it.0)),
+            Storage::Claim(id, _) => (None, Some(id)),
+            Storage::Snapshot(_) => (None, None),
+        }
+    }
+
+    fn is_used_by(&self, world: &World, pod: &Pod) -> bool {
+        let (volume, claim) = self.ids();
+        let mut claims = pod
+            .spec
+            .claims
+            .iter()
+            .map(|it| world.claim_named(&pod.spec.namespace, it));
+        pod.volumes.iter().flatten().any(|it| Some(*it) == volume)
+            || claim.is_some() && claims.any(|it| it == claim)
+    }
+}
+
+pub(super) fn is_attached(world: &World, volume: VolumeId, node: NodeId) -> bool {
+    world
+        .attachments_of(volume)
+        .any(|it| it.attached_in_backend && it.node == node)
+}
+
+/// Says what a pod is waiting for, and why. The rest of the chain is left to `kubectl why`.
+pub(super) fn reason(world: &World, blockers: &[Blocker], lang: Lang) -> String {
+    let sentences = blockers.iter().take(2).map(|it| tsunagu_cluster_text::blocker(world, it, lang));
+    Vec::from_iter(sentences).join(" ")
+}
+
+impl<'a> Layout<'a> {
+    /// With `hides_machines`, a deleted pod is left out even if it is still running.
+    pub(super) fn new(cluster: &'a Cluster, hides_machines: bool) -> Layout<'a> {
+        let world = cluster.world();
+        let is_shown = |pod: &Pod| !pod.removed || pod.process_running && !hides_machines;
+        let all_pods = Vec::from_iter(world.pods().filter(|(_, pod)| is_shown(pod)));
+        let mut pods = all_pods.clone();
+        pods.sort_by_key(|(_, pod)| pod.ready && pod.deletion_requested_at.is_none());
+        pods.truncate(MAX_COLUMNS);
+        pods.sort_by_key(|(id, _)| *id);
+
+        let mut storage = all_storage(cluster);
+        let omitted = all_pods.len() - pods.len() + storage.len().saturating_sub(MAX_COLUMNS);
+        if storage.len() > MAX_COLUMNS {
+            storage.sort_by_cached_key(|it| !pods.iter().any(|(_, pod)| it.is_used_by(world, pod)));
+            storage.truncate(MAX_COLUMNS);
+        }
+
+        let slots = |node: Option<NodeId>| {
+            let own = pods.iter().filter(|(_, pod)| pod.node_id() == node);
+            let unused = storage.iter().filter_map(|disk| {
+                let volume = disk
+                    .ids()
+                    .0
+                    .filter(|it| node.is_some_and(|node| is_attached(world, *it, node)))?;
+                let is_used = all_pods
+                    .iter()
+                    .any(|(_, pod)| pod.node_id() == node && disk.is_used_by(world, pod));
+                (!is_used).then_some(volume)
+            });
+            let unused = Some(Vec::from_iter(unused))
+                .filter(|it| !it.is_empty())
+                .map(Slot::Attachments);
+            Vec::from_iter(
+                own.map(|&(id, pod)| Slot::Pod(id, pod, world.pod_blockers(id)))
+                    .chain(unused),
+            )
+        };
+        let mut machines = Vec::from_iter(world.nodes().map(|(id, node)| Machine {
+            node: Some((id, node)),
+            zone: Some(node.spec.zone.as_ref().map_or("", |it| it.as_str())),
+            slots: slots(Some(id)),
+        }));
+        machines.sort_by_key(|it| it.zone);
+        let unscheduled = Machine {
+            node: None,
+            zone: None,
+            slots: slots(None),
+        };
+        machines.extend(Some(unscheduled).filter(|it| !it.slots.is_empty()));
+        Layout {
+            world,
+            storage,
+            machines,
+            omitted,
+        }
+    }
+
+    pub(super) fn slots(&self) -> impl Iterator<Item = &Slot<'a>> {
+        self.machines.iter().flat_map(|it| &it.slots)
+    }
+
+    pub(super) fn wires(&self) -> impl Iterator<Item = Wire> {
+        let center = |index: usize, count: usize| (index as f64 + 0.5) * 100.0 / count as f64;
+        let columns = Vec::from_iter(
+            self.machines
+                .iter()
+                .flat_map(|it| (0..it.columns()).map(|index| it.slots.get(index))),
+        );
+        let mut wires = Vec::new();
+        for (from, disk) in self.storage.iter().enumerate() {
+            for (to, slot) in columns.iter().enumerate() {
+                wires.extend(slot.and_then(|it| self.state(disk, it)).map(|state| Wire {
+                    from: center(from, self.storage.len()),
+                    to: center(to, columns.len()),
+                    state,
+                }));
+            }
+        }
+        wires.into_iter()
+    }
+
+    fn state(&self, disk: &Storage<'_>, slot: &Slot<'_>) -> Option<&'static str> {
+        let (volume, claim) = disk.ids();
+        match slot {
+            Slot::Attachments(ids) => ids.contains(&volume?).then_some("attached"),
+            Slot::Pod(_, pod, _) if !disk.is_used_by(self.world, pod) => None,
+            Slot::Pod(_, pod, _) if pod.running_since.is_some() || pod.mounted_at.is_some() => {
+                Some("attached")
+            }
+            Slot::Pod(_, _, blockers) => {
+                let is_involved = |it: &Blocker| {
+                    volume.is_some() && it.refs.volume == volume
+                        || claim.is_some() && it.refs.claim == claim
+                };
+                let is_final = blockers.last().is_some_and(|it| it.resolution.is_never());
+                Some(if is_final && blockers.iter().any(is_involved) {
+                    "blocked"
+                } else {
+                    "waiting"
+                })
+            }
+        }
+    }
+}
+
+/// Returns the PVs, the deleted ones that had files, the PVCs without a PV, and the snapshots.
+fn all_storage(cluster: &Cluster) -> Vec<Storage<'_>> {
+    let world = cluster.world();
+    let had_files = |id| {
+        cluster
+            .contents(id)
+            .is_some_and(|it| !it.files().is_empty())
+    };
+    let volumes = world
+        .volumes()
+        .filter(|(id, it)| it.exists() || had_files(*id));
+    let mut storage = Vec::from_iter(volumes.map(|(id, volume)| {
+        let claim = volume.claim.and_then(|id| Some((id, world.claim(id)?)));
+        Storage::Volume(
+            id,
+            volume,
+            claim.filter(|(_, it)| !it.removed && it.volume == Some(id)),
+        )
+    }));
+    for (id, claim) in world.claims().filter(|(_, it)| !it.removed) {
+        if storage.iter().all(|it| it.ids().1 != Some(id)) {
+            storage.push(Storage::Claim(id, claim));
+        }
+    }
+    storage.extend(cluster.snapshots().map(Storage::Snapshot));
+    storage
+}

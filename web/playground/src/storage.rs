@@ -1,0 +1,39 @@
+//! The reader's work in `localStorage`. What the browser refuses to store is kept until the page
+//! is closed.
+
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use web_sys::Storage;
+
+const PREFIX: &str = "tsunagu.playground.";
+
+thread_local! {
+    static REFUSED: RefCell<BTreeMap<String, String>> = RefCell::default();
+}
+
+fn local_storage() -> Option<Storage> {
+    // The page is also rendered at build time.
+    let window = cfg!(target_arch = "wasm32").then(gloo::utils::window)?;
+    window.local_storage().ok()?
+}
+
+pub(crate) fn load(key: &str) -> Option<String> {
+    let refused = REFUSED.with_borrow(|it| it.get(key).cloned());
+    refused.or_else(|| local_storage()?.get_item(&format!("{PREFIX}{key}")).ok()?)
+}
+
+/// Returns whether the value will survive a reload.
+pub(crate) fn save(key: &str, value: &str) -> bool {
+    let is_stored =
+        local_storage().is_some_and(|it| it.set_item(&format!("{PREFIX}{key}"), value).is_ok());
+    REFUSED.with_borrow_mut(|refused| match is_stored {
+        true => refused.remove(key),
+        false => refused.insert(key.into(), value.into()),
+    });
+    is_stored
+}
+
+/// Returns the key that exists once a challenge is solved. `web/site/start.js` reads it too.
+pub(crate) fn solved_key(challenge: &str) -> String {
+    format!("solved.{challenge}")
+}

@@ -1,0 +1,246 @@
+//! The task: the list of challenges, the checklist, the hints and the debrief.
+
+use crate::state::{Action, PREVIEW, State};
+use crate::text::Text;
+use crate::{PaneProps, storage};
+use tsunagu_i18n::{Lang, Tone};
+use tsunagu_playground::{CHALLENGES, Challenge};
+use tsunagu_ui::components::{Icon, Shape, Verdict};
+use web_sys::Element;
+use yew::prelude::*;
+
+/// A built-in challenge.
+pub struct Summary {
+    /// Its name, which is also the URL fragment that opens it.
+    pub name: &'static str,
+    /// Its title.
+    pub title: String,
+    /// The slug of the lesson that explains it.
+    pub lesson: Option<String>,
+}
+
+/// Returns the built-in challenges that have a goal, easiest first.
+#[must_use]
+pub fn course(lang: Lang) -> Vec<Summary> {
+    let summary = |(name, source): (&'static str, &str)| {
+        let Challenge { title, lesson, .. } = Challenge::parse(source).ok()?;
+        let title = title.get(lang).into();
+        Some(Summary {
+            name,
+            title,
+            lesson,
+        })
+    };
+    CHALLENGES.into_iter().skip(1).filter_map(summary).collect()
+}
+
+#[component]
+pub(crate) fn Task(props: &PaneProps) -> Html {
+    let PaneProps { state, dispatch } = props;
+    let (lang, session) = (state.props.lang, state.workspace.session());
+    let (challenge, progress) = (session.challenge(), session.progress());
+    let can_choose = state.props.challenge.is_empty();
+    let course = use_memo((lang, can_choose), |_| {
+        if can_choose { course(lang) } else { Vec::new() }
+    });
+    let index = course.iter().position(|it| *it.name == *state.name);
+
+    // What the reader needs next is at the top, or at the first open step.
+    let root = use_node_ref();
+    let is_over = progress.is_solved() || progress.loss.is_some();
+    use_effect_with(
+        (is_over, progress.leading(), root.clone()),
+        |(is_over, done, root)| {
+            if let Some(root) = root.cast::<Element>() {
+                match root.query_selector("li:has(.instruction)").ok().flatten() {
+                    Some(step) if *done > 0 => root.set_scroll_top(
+                        root.scroll_top()
+                            + (step.get_bounding_client_rect().top()
+                                - root.get_bounding_client_rect().top())
+                                as i32
+                            - 32,
+                    ),
+                    _ if *is_over => root.set_scroll_top(0),
+                    _ => {}
+                }
+            }
+        },
+    );
+
+    let checks = challenge.checks.iter().zip(&progress.passed).enumerate();
+    let check = |(index, (check, &is_passed)): (usize, (&tsunagu_playground::Check, _))| {
+        let instruction = check
+            .instruction
+            .as_ref()
+            .filter(|_| index == progress.leading());
+        let (shape, status) = if is_passed {
+            (Shape::Check, Text::Passed)
+        } else {
+            (Shape::Dot, Text::NotPassed)
+        };
+        html! {
+            <li data-passed={is_passed.to_string()}>
+                <Icon {shape} />
+                <span class="visually-hidden">{ status.text(lang) }</span>
+                <p>{ prose(check.text.get(lang), dispatch) }</p>
+                if let Some(instruction) = instruction {
+                    <p class="instruction">{ prose(instruction.get(lang), dispatch) }</p>
+                }
+            </li>
+        }
+    };
+    let list = html! {
+        if can_choose {
+            <details class="course" open={progress.passed.is_empty() && state.preview.is_none()}>
+                <summary>
+                    { Text::Challenges.text(lang) }
+                    if let Some(index) = index { { format!(" {} / {}", index + 1, course.len()) } }
+                </summary>
+                <ol>
+                    for Summary { name, title, .. } in course.iter() {
+                        <li data-solved={storage::load(&storage::solved_key(name)).map(|_| Text::SolvedMark.text(lang))}>{ link(props, name, title) }</li>
+                    }
+                </ol>
+                <p>
+                    { link(props, CHALLENGES[0].0, Text::FreePlay.text(lang)) }
+                    { link(props, PREVIEW, Text::WriteOwn.text(lang)) }
+                </p>
+            </details>
+        }
+    };
+    html! {
+        <div class="task" role="group" aria-label={Text::Task.text(lang)} tabindex="0" ref={root}>
+            if state.is_from_link {
+                <p class="notice">{ Text::FromLink.text(lang) }{ link(props, &state.name, Text::OwnWork.text(lang)) }</p>
+            }
+            <div class="verdicts" aria-live="polite">{ verdicts(state) }</div>
+            if progress.is_solved() {
+                { debrief(props, index.and_then(|it| course.get(it + 1))) }
+            } else {
+                <p>{ prose(challenge.description.get(lang), dispatch) }</p>
+            }
+            if !progress.passed.is_empty() {
+                <ul class="checks" aria-live="polite">{ for checks.map(check) }</ul>
+            }
+            if progress.passed.is_empty() {
+                { list }{ hints(challenge, dispatch, lang) }
+            } else {
+                { hints(challenge, dispatch, lang) }{ list }
+            }
+        </div>
+    }
+}
+
+/// Renders a control that opens a challenge. On the site it is a link, so that Back returns.
+fn link(PaneProps { state, dispatch }: &PaneProps, name: &str, label: &str) -> Html {
+    let current = (*state.name == *name && !state.is_from_link).then_some("page");
+    if state.props.is_page {
+        return html! { <a class="link" href={format!("#{name}")} aria-current={current}>{ label }</a> };
+    }
+    let name = std::rc::Rc::<str>::from(name);
+    let onclick = dispatch.reform(move |_| Action::Choose(name.clone()));
+    html! { <button type="button" class="link" aria-current={current} {onclick}>{ label }</button> }
+}
+
+fn verdicts(state: &State) -> Html {
+    let (lang, progress) = (state.props.lang, state.workspace.session().progress());
+    let verdict = |is_good: bool, summary: Text, reason: &str| {
+        html! { <Verdict rejected={!is_good} tone={Tone::Success} summary={summary.text(lang)} reason={reason.to_owned()} /> }
+    };
+    html! {
+        <>
+            { for state.preview.iter().map(|preview| match &preview.report {
+                Ok(()) => verdict(true, Text::Verified, ""),
+                Err(problem) => verdict(false, Text::NotVerified, problem),
+            }) }
+            if let Some(loss) = &progress.loss {
+                { verdict(false, Text::Lost, loss) }
+            } else if progress.is_solved() {
+                { verdict(true, Text::Solved, "") }
+            }
+        </>
+    }
+}
+
+fn debrief(props: &PaneProps, next: Option<&Summary>) -> Html {
+    let (options, challenge) = (
+        &props.state.props,
+        props.state.workspace.session().challenge(),
+    );
+    let lang = options.lang;
+    let parts = challenge.debrief.iter().flat_map(|it| {
+        [
+            (Text::Cause, &it.cause),
+            (Text::Trap, &it.trap),
+            (Text::Production, &it.production),
+        ]
+    });
+    // The slug of an author's file must not lead anywhere else.
+    let is_slug = |it: &&String| it.chars().all(|it| it.is_ascii_lowercase() || it == '-');
+    html! {
+        <div class="debrief">
+            for (label, text) in parts {
+                <p><strong>{ label.text(lang) }</strong>{ " " }{ prose(text.get(lang), &props.dispatch) }</p>
+            }
+            <p class="next">
+                if let Some(next) = next {
+                    { link(props, next.name, &format!("{} {} →", Text::Next.text(lang), next.title)) }
+                } else if options.challenge.is_empty() && props.state.preview.is_none() {
+                    { link(props, PREVIEW, Text::WriteOwn.text(lang)) }
+                }
+                if let Some(lesson) = challenge.lesson.as_ref().filter(is_slug).filter(|_| options.is_page) {
+                    <a class="link" href={format!("../{lesson}/")}>{ Text::Lesson.text(lang) }</a>
+                }
+            </p>
+        </div>
+    }
+}
+
+fn hints(challenge: &Challenge, dispatch: &Callback<Action>, lang: Lang) -> Html {
+    let hints = (1..).zip(&challenge.hints).map(|(number, hint)| {
+        let summary = format!("{} {number}", Text::Hint.text(lang));
+        (
+            summary,
+            html! { <p>{ prose(hint.get(lang), dispatch) }</p> },
+        )
+    });
+    let solution = (!challenge.solution.is_empty() && !challenge.guided).then(|| {
+        let lines = challenge
+            .solution
+            .iter()
+            .map(|it| html! { <li>{ command(it.trim_end(), dispatch) }</li> });
+        (
+            Text::Solution.text(lang).to_owned(),
+            html! { <ol class="solution">{ for lines }</ol> },
+        )
+    });
+    html! {
+        <div class="hints">
+            for (summary, body) in hints.chain(solution) {
+                <details><summary>{ summary }</summary>{ body }</details>
+            }
+        </div>
+    }
+}
+
+/// Renders a text in which backticks mark code. The commands among it can be clicked.
+fn prose(text: &str, dispatch: &Callback<Action>) -> Html {
+    let is_command = |it: &str| {
+        ["kubectl ", "sim ", "sleep ", "ssh "]
+            .iter()
+            .any(|start| it.starts_with(start))
+    };
+    let span = |(index, span): (usize, &str)| match index % 2 {
+        0 => html! { { span } },
+        _ if is_command(span) => command(span, dispatch),
+        _ => html! { <code>{ span }</code> },
+    };
+    text.split('`').enumerate().map(span).collect()
+}
+
+/// Renders a button that puts a command at the prompt.
+pub(crate) fn command(line: &str, dispatch: &Callback<Action>) -> Html {
+    let text = line.to_owned();
+    let onclick = dispatch.reform(move |_| Action::Fill(text.clone()));
+    html! { <button type="button" class="fill" {onclick}>{ line }</button> }
+}
