@@ -12,6 +12,7 @@ import {
   open,
   outcome,
   paste,
+  phone,
   prompt,
   replaceInFile,
   type,

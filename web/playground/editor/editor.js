@@ -2,7 +2,7 @@
 // text, so `web/playground/src/editor.rs` listens to it alone. The colors are in `playground.css`.
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
 import { yaml } from '@codemirror/lang-yaml';
-import { indentOnInput, syntaxHighlighting } from '@codemirror/language';
+import { indentService, syntaxHighlighting } from '@codemirror/language';
 import { EditorState, StateEffect, StateField } from '@codemirror/state';
 import { Decoration, EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { classHighlighter } from '@lezer/highlight';
@@ -20,6 +20,12 @@ const errorLine = StateField.define({
   provide: field => EditorView.decorations.from(field),
 });
 
+/** Indents below a key that opens a block. The grammar does so only once the block has a line. */
+const indentBlock = indentService.of((context, position) => {
+  const [, indent] = context.lineAt(position, -1).text.match(/^([ -]*)[^#]*:( [|>]-?)? *$/) ?? [];
+  return indent === undefined ? undefined : indent.length + context.unit;
+});
+
 /** Replaces a text area, whose `data-file` names the file that it shows. */
 export function enhance(area) {
   const root = area.getRootNode();
@@ -34,8 +40,7 @@ export function enhance(area) {
       extensions: [
         lineNumbers(),
         history(),
-        /\.(ya?ml|json)$/.test(area.dataset.file) ? yaml() : [],
-        indentOnInput(),
+        /\.(ya?ml|json)$/.test(area.dataset.file) ? [yaml(), indentBlock] : [],
         syntaxHighlighting(classHighlighter),
         errorLine,
         // Mod-Enter reaches the playground, and must not also insert a line.
