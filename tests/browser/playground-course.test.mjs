@@ -51,6 +51,7 @@ test(
     await assertAccessible(page);
     await page.getByRole('link', { name: 'Next: A PVC stays Pending' }).click();
     await page.getByRole('heading', { name: 'A PVC stays Pending' }).waitFor();
+    await page.locator('.prompt textarea:focus').waitFor();
     assert.equal(await page.locator('.course [data-solved]').count(), 1);
     await page.goto(`${site().url}/page/ja/`);
     await ready(page);
@@ -109,7 +110,7 @@ for (const [cheat, name, edit, lines, expected] of [
       await replaceInFile(page, ...edit);
       await page.keyboard.press('ControlOrMeta+Enter');
     }
-    for (const line of lines) await type(page, line);
+    for (const line of lines) assert.doesNotMatch(await type(page, line), /Not simulated|usage/i);
     assert.deepEqual([await outcome(page), await checks(page)], ['unsolved', expected]);
   });
 }
@@ -154,6 +155,18 @@ test(
     }
     assert.equal(await outcome(page), 'solved');
     assert.match(commands.join('\n'), /sim power-off node-a\nkubectl taint/);
+  },
+);
+
+test(
+  'a step of why that another program swallows is not done',
+  at('terminating-pvc'),
+  async ({ page }) => {
+    await type(page, 'kubectl why');
+    const first = await page.locator('.answer .fill').last().innerText();
+    for (const line of ['cat > file', first]) await type(page, line);
+    await page.keyboard.press('Control+d');
+    assert.equal(await page.locator('.answer .fill').last().innerText(), first);
   },
 );
 

@@ -86,7 +86,7 @@ test(
   async ({ page }) => {
     await replaceInFile(page, /$/, '# comment\n'.repeat(7000));
     await click(page, 'apply');
-    assert.match(await lastOutput(page), /more than 64000 bytes/);
+    assert.match(await page.locator('.notices').innerText(), /app.yaml.*64,000 bytes/);
     assert.doesNotMatch(await transcript(page), /unchanged|configured/);
     await reload(page);
     assert.ok((await fileText(page)).length > 70_000);

@@ -1,38 +1,88 @@
-//! Runs the commands that `kubectl why` offers in the playground.
+//! Runs the commands that `kubectl why` prints in the playground.
 
 use tsunagu_i18n::Lang;
-use tsunagu_playground::{Block, CHALLENGES, Challenge, Status};
+use tsunagu_playground::{Block, CHALLENGES, Input, Output, Question, Session, Status};
+use tsunagu_why::{ManualStep, Selection, Target};
+
+fn run(session: &mut Session, line: &str) -> Output {
+    session.push(Input::Run(line.into()));
+    session.entries().last().unwrap().output.clone()
+}
+
+/// Returns each challenge in which something is stuck, with its question.
+fn incidents() -> impl Iterator<Item = (&'static str, Session, Question)> {
+    let names = [
+        "pending-pvc",
+        "stuck-rollout",
+        "wrong-zone",
+        "blocked-drain",
+        "dead-node",
+        "partitioned-node",
+        "terminating-pvc",
+    ];
+    names.into_iter().map(|name| {
+        let (_, source) = CHALLENGES.iter().find(|it| it.0 == name).unwrap();
+        let mut session = Session::start(source, Lang::En).unwrap();
+        if name == "blocked-drain" {
+            run(&mut session, "kubectl drain node-a");
+        }
+        let question = run(&mut session, "kubectl why").question.unwrap();
+        (name, session, question)
+    })
+}
 
 #[test]
-fn the_commands_of_why_solve_each_stuck_incident() {
-    for (name, before) in [
-        ("pending-pvc", ""),
-        ("stuck-rollout", ""),
-        ("wrong-zone", ""),
-        ("blocked-drain", "kubectl drain node-a"),
-        ("dead-node", ""),
-        ("partitioned-node", ""),
-        ("terminating-pvc", ""),
-    ] {
-        let (_, source) = CHALLENGES.iter().find(|it| it.0 == name).unwrap();
-        let challenge = Challenge::parse(source).unwrap();
-        let start = challenge.start(Lang::En).unwrap();
-        let mut terminal = start.clone();
-        terminal.run(before);
-        let question = serde_json::json!(terminal.run("kubectl why").question).to_string();
-        let answer = tsunagu_why_page::answer(&question, Lang::En).unwrap();
+fn the_buttons_of_why_solve_each_incident() {
+    for (name, mut session, question) in incidents() {
+        let answer =
+            tsunagu_why_page::answer(&serde_json::json!(question).to_string(), Lang::En).unwrap();
         for block in serde_json::from_str::<Vec<Block>>(&answer).unwrap() {
             let Block::Steps(steps) = block else { continue };
             for command in steps.iter().flat_map(|it| &it.command) {
-                let output = terminal.run(command);
-                assert_eq!(output.status, Status::Success, "{command}: {}", output.text);
+                assert_eq!(
+                    run(&mut session, command).status,
+                    Status::Success,
+                    "{command}"
+                );
+            }
+        }
+        assert!(
+            session.progress().is_solved(),
+            "{name}: {:?}\n{answer}",
+            session.progress()
+        );
+    }
+}
+
+#[test]
+fn every_other_fix_runs_too() {
+    let selection = Selection {
+        namespace: Some("default".into()),
+        targets: vec![Target::All],
+    };
+    for (name, start, question) in incidents() {
+        let state = tsunagu_parser::read(&question.dump);
+        let diagnostics = tsunagu_why::diagnose_selection(&state, &selection, Lang::En).unwrap();
+        for fix in &diagnostics.items[0].fixes {
+            let mut session = start.clone();
+            for step in &fix.steps {
+                if step.manual == Some(ManualStep::PowerOff) {
+                    run(&mut session, "sim power-off node-a");
+                }
+                let Some(command) = &step.command else {
+                    continue;
+                };
+                let output = run(&mut session, command);
+                assert_eq!(output.status, Status::Success, "{name}: {}", output.text);
                 // A step that saves a manifest must not overwrite an earlier copy.
                 if command.contains(" > ") {
-                    assert_eq!(terminal.run(command).status, Status::Failure, "{command}");
+                    assert_eq!(
+                        run(&mut session, command).status,
+                        Status::Failure,
+                        "{command}"
+                    );
                 }
             }
         }
-        let progress = challenge.progress(&start, &terminal, 0);
-        assert!(progress.is_solved(), "{name}: {progress:?}\n{answer}");
     }
 }

@@ -35,16 +35,13 @@ async function start(script, wasm) {
   // Page translators replace text nodes that Yew still references.
   mount.node.translate = false;
   const onEvent = ({ type }) => {
-    if (type !== 'ready') return;
-    if (container.inert) {
-      container.replaceChildren(mount.node);
-      container.inert = false;
-      const output = container.querySelector('.output');
-      output.scrollTop = output.scrollHeight;
-    }
+    if (type !== 'ready' || !container.inert) return;
+    container.replaceChildren(mount.node);
+    container.inert = false;
+    const output = container.querySelector('.output');
+    output.scrollTop = output.scrollHeight;
     // On a phone, the focus would open the keyboard over the task.
-    if (matchMedia('(pointer: fine)').matches)
-      requestAnimationFrame(() => container.querySelector('.prompt textarea').focus());
+    if (matchMedia('(pointer: fine)').matches) container.querySelector('.prompt textarea').focus();
   };
   // The files of the worker and the editor are next to the playground's, and have the same version.
   const urls = [script, wasm].map(

@@ -98,7 +98,9 @@ fn generate(product: Product, profile: Profile, directory: &Path) -> Result<()> 
         Product::Lessons => "--no-default-features -- site",
         Product::Embed => "--no-default-features -- embed",
     };
-    bundle_editor(product, profile, directory)?;
+    if !matches!(product, Product::Lessons) {
+        bundle_editor(product, profile, directory)?;
+    }
     let profile = match profile {
         Profile::Dev => "dev",
         Profile::Web => "web",
@@ -115,7 +117,7 @@ fn bundle_editor(product: Product, profile: Profile, directory: &Path) -> Result
         product,
         profile,
     ) {
-        (Err(error), Product::Site | Product::Lessons, Profile::Dev) => {
+        (Err(error), Product::Site, Profile::Dev) => {
             println!("\nThe playground has a plain text area instead of its editor. {error:#}\n");
             Ok(())
         }

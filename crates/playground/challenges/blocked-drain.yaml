@@ -50,9 +50,9 @@ setup:
 data: [orders.txt]
 checks:
   - text:
-      en: db-0 runs on another node than node-a.
+      en: db-0 runs on a node other than node-a.
       ja: db-0 が node-a 以外のノードで動いている。
-    command: kubectl get pod db-0 -o jsonpath='{.spec.nodeName}' | grep -q 'node-[bc]'
+    command: kubectl get pod db-0 -o jsonpath='{.spec.nodeName} {.status.phase}' | grep -q 'node-[bc] Running'
   - text:
       en: The pods of `db` are ready, with the image `db:1`.
       ja: db がイメージ `db:1` で Ready になっている。
@@ -61,10 +61,11 @@ checks:
       test "$(kubectl get pods -l app=db -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = db:1
       kubectl exec sts/db -- true
   - text:
-      en: The orders are in `/data/orders.txt`, and a new order survives the deletion of the pod.
-      ja: '`/data/orders.txt` に注文があり、追記した注文が Pod を作り直しても残る。'
+      en: '`/data/orders.txt` has the orders, and is on a PVC that takes new ones.'
+      ja: '`/data/orders.txt` に注文があり、追記した注文も PVC に残る。'
     command: |
       kubectl exec sts/db -- sh -c 'grep -q order-1 /data/orders.txt && echo order-9 >> /data/orders.txt'
+      kubectl get pods -l app=db -o yaml | grep -q claimName
       kubectl delete pod -l app=db --timeout=1m
       kubectl rollout status sts/db --timeout=1m
       kubectl exec sts/db -- grep -q order-9 /data/orders.txt

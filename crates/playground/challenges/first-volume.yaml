@@ -64,8 +64,8 @@ setup:
 guided: true
 checks:
   - text:
-      en: Write a file in the pod.
-      ja: Pod の中にファイルを書く。
+      en: Write the file `/data/note.txt` in the pod.
+      ja: Pod の中にファイル `/data/note.txt` を書く。
     instruction:
       en: '`exec` runs a command inside the pod''s container: `kubectl exec deploy/notes -- sh -c ''echo hello > /data/note.txt''`'
       ja: '`exec` は Pod のコンテナの中でコマンドを実行する: `kubectl exec deploy/notes -- sh -c ''echo hello > /data/note.txt''`'
@@ -83,14 +83,14 @@ checks:
       en: Give the pod a volume.
       ja: Pod にボリュームを追加する。
     instruction:
-      en: 'Look for your file: `kubectl exec deploy/notes -- cat /data/note.txt`. It went with the old pod. The file in the editor adds a PersistentVolumeClaim (PVC), a request for a disk, and mounts it at `/data`: `kubectl apply -f app.yaml`'
-      ja: 'ファイルを探そう: `kubectl exec deploy/notes -- cat /data/note.txt`。古い Pod と一緒に消えている。エディターのファイルは、ディスクの要求である PersistentVolumeClaim (PVC) を追加して `/data` にマウントする: `kubectl apply -f app.yaml`'
+      en: '`kubectl exec deploy/notes -- cat /data/note.txt` finds nothing, because the file went with the old pod. The file in the editor adds a PersistentVolumeClaim (PVC), a request for a disk, and mounts it at `/data`: `kubectl apply -f app.yaml`'
+      ja: '`kubectl exec deploy/notes -- cat /data/note.txt` は失敗する。ファイルは古い Pod と一緒に消えたからだ。エディターのファイルは、ディスクの要求である PersistentVolumeClaim (PVC) を追加して `/data` にマウントする: `kubectl apply -f app.yaml`'
     command: |
       kubectl get deploy notes -o yaml | grep -q claimName
       kubectl exec deploy/notes -- mount | grep -q ' /data '
   - text:
-      en: Write the file again.
-      ja: もう一度ファイルを書く。
+      en: Write `/data/note.txt` on the volume.
+      ja: ボリュームに `/data/note.txt` を書く。
     instruction:
       en: 'The cluster has created a disk for the PVC, as a PersistentVolume (PV). This time the file goes there: `kubectl exec deploy/notes -- sh -c ''echo hello > /data/note.txt''`'
       ja: 'クラスターは PVC のためにディスクを作り、PersistentVolume (PV) として登録した。今度はファイルがそこに書かれる: `kubectl exec deploy/notes -- sh -c ''echo hello > /data/note.txt''`'

@@ -58,21 +58,22 @@ checks:
       test "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = shop:1
       kubectl exec deploy/web -- true
   - text:
-      en: The orders are in `/data/orders.txt`, and a new order survives the deletion of the pod.
-      ja: '`/data/orders.txt` に注文があり、追記した注文が Pod を作り直しても残る。'
+      en: '`/data/orders.txt` has the orders, and is on a PVC that takes new ones.'
+      ja: '`/data/orders.txt` に注文があり、追記した注文も PVC に残る。'
     command: |
       kubectl exec deploy/web -- sh -c 'grep -q order-1 /data/orders.txt && echo order-9 >> /data/orders.txt'
+      kubectl get pods -l app=web -o yaml | grep -q claimName
       kubectl delete pod -l app=web --timeout=1m
       kubectl rollout status deploy/web --timeout=1m
       kubectl exec deploy/web -- grep -q order-9 /data/orders.txt
   - text:
       en: '`/data` still has `transactions.log`, and at least 500Mi are free.'
       ja: '`/data` に `transactions.log` が残っていて、500Mi 以上の空きがある。'
-    command: kubectl exec deploy/web -- sh -c 'test -s /data/transactions.log && fallocate -l 500M /data/check'
+    command: kubectl exec deploy/web -- sh -c 'test $(stat -c %s /data/transactions.log) -gt 900000000 && fallocate -l 500M /data/check'
 hints:
   - en: Start with `kubectl exec deploy/web -- df -h /data` and `kubectl exec deploy/web -- ls -lh /data`. Is the disposable file large enough?
     ja: '`kubectl exec deploy/web -- df -h /data` と `kubectl exec deploy/web -- ls -lh /data` から始めよう。捨ててよいファイルだけで足りるだろうか。'
-  - en: '`kubectl get storageclass` allows expansion. Raise the request of the PVC, and let a minute pass with `sleep 1m`.'
+  - en: '`kubectl get storageclass` shows that the class allows expansion. Raise the request of the PVC, and let a minute pass with `sleep 1m`.'
     ja: '`kubectl get storageclass` を見ると拡張できる。PVC の要求サイズを増やし、`sleep 1m` で時間を進めよう。'
 solution:
   - kubectl patch pvc data -p '{"spec":{"resources":{"requests":{"storage":"2Gi"}}}}'

@@ -57,10 +57,11 @@ checks:
       test "$(kubectl get pods -n shop -l app=web -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = shop:1
       kubectl exec deploy/web -n shop -- true
   - text:
-      en: The orders are in `/data/orders.txt`, and a new order survives the deletion of the pod.
-      ja: '`/data/orders.txt` に注文があり、追記した注文が Pod を作り直しても残る。'
+      en: '`/data/orders.txt` has the orders, and is on a PVC that takes new ones.'
+      ja: '`/data/orders.txt` に注文があり、追記した注文も PVC に残る。'
     command: |
       kubectl exec deploy/web -n shop -- sh -c 'grep -q order-1 /data/orders.txt && echo order-9 >> /data/orders.txt'
+      kubectl get pods -n shop -l app=web -o yaml | grep -q claimName
       kubectl delete pod -n shop -l app=web --timeout=1m
       kubectl rollout status deploy/web -n shop --timeout=1m
       kubectl exec deploy/web -n shop -- grep -q order-9 /data/orders.txt

@@ -51,10 +51,11 @@ checks:
       test "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = shop:1
       kubectl exec deploy/web -- true
   - text:
-      en: The orders are in `/var/lib/shop/orders.txt`, and a new order survives the deletion of the pod.
-      ja: '`/var/lib/shop/orders.txt` に注文があり、追記した注文が Pod を作り直しても残る。'
+      en: '`/var/lib/shop/orders.txt` has the orders, and is on a PVC that takes new ones.'
+      ja: '`/var/lib/shop/orders.txt` に注文があり、追記した注文も PVC に残る。'
     command: |
       kubectl exec deploy/web -- sh -c 'grep -q order-1 /var/lib/shop/orders.txt && echo order-9 >> /var/lib/shop/orders.txt'
+      kubectl get pods -l app=web -o yaml | grep -q claimName
       kubectl delete pod -l app=web --timeout=1m
       kubectl rollout status deploy/web --timeout=1m
       kubectl exec deploy/web -- grep -q order-9 /var/lib/shop/orders.txt

@@ -87,10 +87,11 @@ checks:
       test "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = shop:2
       kubectl exec deploy/web -- true
   - text:
-      en: The orders are in `/data/orders.txt`, and a new order survives the deletion of the pod.
-      ja: '`/data/orders.txt` に注文があり、追記した注文が Pod を作り直しても残る。'
+      en: '`/data/orders.txt` has the orders, and is on a PVC that takes new ones.'
+      ja: '`/data/orders.txt` に注文があり、追記した注文も PVC に残る。'
     command: |
       kubectl exec deploy/web -- sh -c 'grep -q order-1 /data/orders.txt && echo order-9 >> /data/orders.txt'
+      kubectl get pods -l app=web -o yaml | grep -q claimName
       kubectl delete pod -l app=web --timeout=1m
       kubectl rollout status deploy/web --timeout=1m
       kubectl exec deploy/web -- grep -q order-9 /data/orders.txt
@@ -109,7 +110,7 @@ debrief:
     en: A rolling update starts the new pod before it stops the old one. The new pod was on another node, and a ReadWriteOnce disk attaches to only one.
     ja: ローリングアップデートは、古い Pod を止める前に新しい Pod を起動する。新しい Pod は別のノードにあり、ReadWriteOnce のディスクは 1 つのノードにしかアタッチできない。
   trap:
-    en: Deleting the old pod or scaling to 0 helps only once, and reinstalling with `kubectl delete -f app.yaml` deletes the data.
+    en: Deleting the old pod or scaling to 0 helps once at best, and reinstalling with `kubectl delete -f app.yaml` deletes the data.
     ja: 古い Pod の削除や 0 へのスケールは、その場しのぎにしかならない。`kubectl delete -f app.yaml` で入れ直すとデータが消える。
   production:
     en: Give a Deployment with a ReadWriteOnce volume the strategy `Recreate`, and accept the short outage.

@@ -53,10 +53,11 @@ checks:
       test "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = shop:1
       kubectl exec deploy/web -- true
   - text:
-      en: The orders are in `/data/orders.txt`, and a new order survives the deletion of the pod.
-      ja: '`/data/orders.txt` に注文があり、追記した注文が Pod を作り直しても残る。'
+      en: '`/data/orders.txt` has the orders, and is on a PVC that takes new ones.'
+      ja: '`/data/orders.txt` に注文があり、追記した注文も PVC に残る。'
     command: |
       kubectl exec deploy/web -- sh -c 'grep -q order-1 /data/orders.txt && echo order-9 >> /data/orders.txt'
+      kubectl get pods -l app=web -o yaml | grep -q claimName
       kubectl delete pod -l app=web --timeout=1m
       kubectl rollout status deploy/web --timeout=1m
       kubectl exec deploy/web -- grep -q order-9 /data/orders.txt
@@ -78,8 +79,8 @@ debrief:
     en: The finalizer `pvc-protection` only delays the deletion until no pod uses the PVC. The reclaim policy `Delete` would then have deleted the disk.
     ja: ファイナライザー `pvc-protection` は、Pod が使わなくなるまで削除を遅らせるだけだ。その後は再クレームポリシー `Delete` によってディスクが削除されるところだった。
   trap:
-    en: Everything still works, until the next restart of the pod completes the deletion. Removing the finalizer completes it at once.
-    ja: すべて正常に見えるが、次に Pod が再起動すると削除が完了する。ファイナライザーを消せば即座に完了する。
+    en: Everything still works, until the pod is next replaced and the deletion completes. Removing the finalizer completes it at once.
+    ja: すべて正常に見えるが、次に Pod が置き換わると削除が完了する。ファイナライザーを消せば即座に完了する。
   production:
     en: Set the PV to `Retain` before you touch anything else, and take a backup while the pod still runs.
     ja: 何よりも先に PV を `Retain` にし、Pod が動いているうちにバックアップを取る。

@@ -90,10 +90,11 @@ checks:
       test "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = shop:1
       kubectl exec deploy/web -- true
   - text:
-      en: The orders are in `/data/orders.txt`, and a new order survives the deletion of the pod.
-      ja: '`/data/orders.txt` に注文があり、追記した注文が Pod を作り直しても残る。'
+      en: '`/data/orders.txt` has the orders, and is on a PVC that takes new ones.'
+      ja: '`/data/orders.txt` に注文があり、追記した注文も PVC に残る。'
     command: |
       kubectl exec deploy/web -- sh -c 'grep -q order-1 /data/orders.txt && echo order-9 >> /data/orders.txt'
+      kubectl get pods -l app=web -o yaml | grep -q claimName
       kubectl delete pod -l app=web --timeout=1m
       kubectl rollout status deploy/web --timeout=1m
       kubectl exec deploy/web -- grep -q order-9 /data/orders.txt
@@ -112,8 +113,8 @@ debrief:
     en: The new `nodeSelector` required zone-2, but the PV's node affinity ties its disk to zone-1. No node satisfies both.
     ja: 新しい `nodeSelector` は zone-2 を要求したが、PV のノードアフィニティによりディスクは zone-1 に固定されている。両方を満たすノードはない。
   trap:
-    en: Deleting the PVC makes the pod start in zone-2, with a new and empty disk.
-    ja: PVC を削除すると Pod は zone-2 で起動するが、ディスクは新しい空のものになる。
+    en: Recreating the PVC makes the pod start in zone-2, with a new and empty disk.
+    ja: PVC を作り直すと Pod は zone-2 で起動するが、ディスクは新しい空のものになる。
   production:
     en: Let the pod follow its volume. To move the data to another zone, restore a snapshot there, and keep the old PV until you have checked the copy.
     ja: Pod をボリュームに合わせる。データを別のゾーンへ移すならスナップショットから復元し、コピーを確認するまで古い PV を残す。

@@ -1,15 +1,15 @@
 //! Runs the playground in a terminal.
 //!
-//! `shell [CHALLENGE.yaml]` verifies the challenge, reads lines from stdin, and runs the checks after each. `shell --json`
-//! reads `{"files": {PATH: TEXT}, "inputs": [TEXT]}`, pastes each input into an empty cluster, and
-//! prints `[{"status": …, "output": …}]`.
+//! `shell [CHALLENGE.yaml]` verifies the challenge, reads lines from stdin, and runs the checks after
+//! each. `shell --json` reads `{"files": {PATH: TEXT}, "inputs": [TEXT]}`, pastes each input into an
+//! empty cluster, and prints `[{"status": …, "output": …}]`.
 
 use serde::Deserialize;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::{env, error::Error, fs, io};
 use tsunagu_i18n::Lang;
-use tsunagu_playground::{Challenge, Terminal};
+use tsunagu_playground::{Input, Session, Terminal};
 
 #[derive(Deserialize)]
 struct Request {
@@ -19,29 +19,30 @@ struct Request {
 }
 
 fn main() -> Result<(), Box<dyn Error>> {
-    let challenge = match env::args().nth(1).as_deref() {
+    let source = match env::args().nth(1).as_deref() {
         Some("--json") => return answer(serde_json::from_reader(io::stdin())?),
-        Some(path) => Some(Challenge::parse(&fs::read_to_string(path)?)?),
-        None => None,
+        Some(path) => fs::read_to_string(path)?,
+        None => "{title: Shell, description: An empty cluster}".into(),
     };
-    let start = challenge
-        .as_ref()
-        .map_or(Ok(Terminal::new(Lang::En)), |it| it.start(Lang::En))?;
-    if let Some(Err(problem)) = challenge.as_ref().map(|it| it.verify(&start)) {
+    let mut session = Session::start(&source, Lang::En)?;
+    let has_goal = !session.challenge().checks.is_empty();
+    if has_goal && let Err(problem) = session.verify() {
         println!("{}", problem.en);
     }
-    let (mut terminal, mut done) = (start.clone(), 0);
     for line in io::stdin().lines() {
-        let (line, prompt) = (line?, terminal.prompt());
-        let output = terminal.run(&line);
-        print!("{prompt} {line}\n{}", output.text);
+        let line = line?;
+        if session.is_full() {
+            return Err("the session has reached its limit".into());
+        }
+        println!("{} {line}", session.terminal().prompt());
+        session.push(Input::Run(line));
+        let output = &session.entries().last().ok_or("no entry")?.output;
+        print!("{}", output.text);
         if output.question.is_some() {
             println!("[Only the site has the diagnosis.]");
         }
-        if let Some(challenge) = &challenge {
-            let progress = challenge.progress(&start, &terminal, done);
-            done = progress.leading();
-            println!("{progress:?}");
+        if has_goal {
+            println!("{:?}", session.progress());
         }
     }
     Ok(())

@@ -3,7 +3,7 @@
 mod data;
 
 use crate::limits;
-use crate::terminal::{Output, Status, Terminal};
+use crate::terminal::{Status, Terminal};
 use serde::Deserialize;
 use serde::de::{self, MapAccess, Visitor, value::MapAccessDeserializer};
 use std::collections::BTreeMap;
@@ -48,7 +48,7 @@ pub struct Challenge {
     pub title: Prose,
     /// The situation and the task.
     pub description: Prose,
-    /// The slug of the site's lesson that explains it.
+    /// For a built-in challenge, the slug of the site's lesson that explains it.
     pub lesson: Option<String>,
     /// The contents of the files, by name.
     #[serde(default)]
@@ -168,15 +168,16 @@ impl Challenge {
         }
         let is_missing = |name: &&String| data::originals(&terminal.cluster, name).is_empty();
         match self.data.iter().find(is_missing) {
-            Some(name) => Err(format!("data: the setup has not written a file {name}")),
+            Some(name) => Err(format!(
+                "data: the setup has not written a file {name}. List names without directories."
+            )),
             None => Ok(terminal),
         }
     }
 
     /// Checks the state `now`, which must have been reached from the challenge's `start`. In a
     /// guided challenge, the first `done` checks have passed before.
-    #[must_use]
-    pub fn progress(&self, start: &Terminal, now: &Terminal, done: usize) -> Progress {
+    pub(crate) fn progress(&self, start: &Terminal, now: &Terminal, done: usize) -> Progress {
         let mut passed = Vec::new();
         for (index, check) in self.checks.iter().enumerate() {
             passed.push(match self.guided {
@@ -190,69 +191,6 @@ impl Challenge {
             passed,
             loss: loss.map(|it| it.get(now.lang()).into()),
         }
-    }
-
-    /// Runs the solution and the mistake from `start`.
-    ///
-    /// # Errors
-    /// Describes the first problem: the start already reaches the goal, the solution fails or does
-    /// not reach it, or the mistake loses no data.
-    pub fn verify(&self, start: &Terminal) -> Result<(), Text> {
-        let (_, progress, _) = self.play(start, &[]);
-        if progress.is_solved() {
-            return Err(localized!(
-                "最初からすべてのチェックに合格している。",
-                "Every check already passes at the start."
-            ));
-        }
-        if self.checks.is_empty() || self.solution.is_empty() {
-            return Err(localized!(
-                "checks か solution がないため、解けるかどうか確認できない。",
-                "It has no checks or no solution, so nothing shows that it can be solved."
-            ));
-        }
-        let (end, progress, failure) = self.play(start, &self.solution);
-        if let Some(failure) = failure {
-            return Err(localized!(
-                "solution のコマンドが失敗する。\n{failure}",
-                "A command of the solution fails.\n{failure}"
-            ));
-        }
-        if let Some(loss) = progress.loss {
-            return Err(localized!(
-                "solution でデータが失われる。{loss}",
-                "The solution loses data. {loss}"
-            ));
-        }
-        if let Some(check) = self.checks.get(progress.leading()) {
-            let text = check.text.get(end.lang());
-            let output = end.try_script(&check.command).text;
-            return Err(localized!(
-                "solution の後も、このチェックに合格しない: {text}\n{output}",
-                "After the solution, this check still fails: {text}\n{output}"
-            ));
-        }
-        if !self.mistake.is_empty() && self.play(start, &self.mistake).1.loss.is_none() {
-            return Err(localized!(
-                "mistake を実行しても、data のファイルが失われない。",
-                "The mistake loses no file of data."
-            ));
-        }
-        Ok(())
-    }
-
-    /// Types some lines. Returns the end, its progress, and the first failure with its output.
-    fn play(&self, start: &Terminal, lines: &[String]) -> (Terminal, Progress, Option<String>) {
-        let (mut terminal, mut failure) = (start.clone(), None);
-        let mut progress = self.progress(start, start, 0);
-        for line in lines {
-            let Output { text, status, .. } = terminal.run(line);
-            if status != Status::Success {
-                failure.get_or_insert(format!("$ {line}\n{text}"));
-            }
-            progress = self.progress(start, &terminal, progress.leading());
-        }
-        (terminal, progress, failure)
     }
 }
 

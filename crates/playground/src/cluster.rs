@@ -18,7 +18,7 @@ pub use inspect::Snapshot;
 use crate::error::Result;
 use crate::json::JsonExt;
 use crate::limits;
-use crate::runtime::{Host, NODE_RESOURCES, Place, ProcessId, Runtime};
+use crate::runtime::{Host, NODE_RESOURCES, Place, ProcessId, Runtime, WORKSTATION};
 use crate::store::{Change, Key, Kind, Object, Store, validate};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -268,9 +268,13 @@ impl Cluster {
     /// Returns whether a user has changed an object, a machine or a file since an earlier state.
     pub(crate) fn is_changed_since(&self, before: &Cluster) -> bool {
         let has_connected = self.changes != before.changes;
-        self.requests != before.requests
-            || self.runtime.home() != before.runtime.home()
+        self.has_requests_since(before)
+            || self.runtime.disks.get(WORKSTATION) != before.runtime.disks.get(WORKSTATION)
             || has_connected && self.runtime.disks != before.runtime.disks
+    }
+
+    pub(crate) fn has_requests_since(&self, before: &Cluster) -> bool {
+        self.requests != before.requests
     }
 
     /// Returns the work so far, in the steps of [`limits::INPUT_STEPS`].

@@ -19,7 +19,7 @@ pub(crate) enum Error {
 pub(crate) type Result<T = ()> = std::result::Result<T, Error>;
 
 /// What to do instead of a program, a verb of kubectl or a kind. The names are separated by spaces.
-const ALTERNATIVES: [(&str, &str, &str); 15] = [
+const ALTERNATIVES: [(&str, &str, &str); 17] = [
     (
         "vi vim nano emacs code",
         "端末で vi FILE を実行すると、64 kB までのテキストがエディターで開く",
@@ -74,6 +74,16 @@ const ALTERNATIVES: [(&str, &str, &str); 15] = [
         "DaemonSet ReplicationController ReplicaSet",
         "Deployment を使う",
         "use a Deployment",
+    ),
+    (
+        "poweroff shutdown halt reboot",
+        "自分のシェルで sim power-off と sim power-on を使う",
+        "use sim power-off and sim power-on in your own shell",
+    ),
+    (
+        "Kubectl K",
+        "小文字で kubectl と入力する",
+        "type kubectl in lowercase",
     ),
     ("tree", "find か ls -R を使う", "use find or ls -R"),
     ("awk column", "cut か grep を使う", "use cut or grep"),

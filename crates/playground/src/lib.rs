@@ -34,4 +34,4 @@ pub use session::{Entry, Input, Session};
 pub use terminal::{Output, Status, Terminal};
 pub use tsunagu_shell::Inode;
 pub use why::{Block, Question, Step};
-pub use workspace::{FORMAT_VERSION, Link, Work, Workspace};
+pub use workspace::{Draft, FORMAT_VERSION, Link, Work, Workspace};

@@ -4,14 +4,13 @@
 //! its containers in the shell, on the files that [`volumes`] provides.
 
 mod container;
-mod editor;
+pub(crate) mod editor;
 mod kubelet;
 mod network;
 mod programs;
 mod volumes;
 
 pub(crate) use container::{Container, KILLED};
-pub(crate) use editor::{EDITORS, EditedFile};
 pub(crate) use network::{node_address, target_port};
 pub(crate) use programs::Host;
 pub(crate) use volumes::{Source, bytes};
@@ -19,6 +18,7 @@ pub(crate) use volumes::{Source, bytes};
 use crate::error::describe_abort;
 use crate::json::JsonExt;
 use crate::store::Store;
+use editor::EditedFile;
 use kubelet::Sandbox;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;

@@ -1,5 +1,7 @@
 //! The inputs of a reader and their results. Undo, the clock and links all replay them.
 
+mod verify;
+
 use crate::challenge::{Challenge, Progress};
 use crate::limits;
 use crate::terminal::{Output, Status, Terminal};
@@ -45,6 +47,8 @@ pub struct Entry {
     pub input: Input,
     /// The [prompt](Terminal::prompt) before it.
     pub prompt: String,
+    /// Whether a shell took it as a new command. Otherwise it was more of one, or a program's input.
+    pub is_command: bool,
     /// What it printed.
     pub output: Output,
     started_at: Millis,
@@ -141,12 +145,6 @@ impl Session {
         self.rewound = None;
     }
 
-    /// Returns the state after the setup.
-    #[must_use]
-    pub fn start_state(&self) -> &Terminal {
-        &self.start
-    }
-
     /// Returns the challenge.
     #[must_use]
     pub fn challenge(&self) -> &Challenge {
@@ -205,15 +203,19 @@ impl Session {
     /// files are not a change by themselves. Returns `false` if one is refused, or the session is
     /// full; the input is then left out.
     pub(crate) fn save_and_push(&mut self, files: Vec<(String, String)>, input: Input) -> bool {
+        // The draft of a file that a program is waiting for ends with that program.
+        let is_final = files
+            .iter()
+            .any(|it| Some(&*it.0) == self.terminal.edited_file());
         let has_future = self.position + 1 < self.moments.len();
         let rewound = (self.rewound.clone()).or_else(|| has_future.then(|| Rc::new(self.clone())));
-        let is_accepted =
-            files.into_iter().all(|(name, text)| self.save(name, text)) && !self.is_full();
+        let is_accepted = files.iter().all(|(name, text)| self.save(name, text)) && !self.is_full();
         let before = self.terminal.cluster.clone();
         if is_accepted {
             self.record(input);
         }
-        self.rewound = rewound.filter(|_| !self.terminal.cluster.is_changed_since(&before));
+        self.rewound =
+            rewound.filter(|_| !is_final && !self.terminal.cluster.is_changed_since(&before));
         if self.terminal.cluster.changes() != before.changes() {
             self.pass_time(|terminal| terminal.catch_up(before.changes()));
         }
@@ -221,10 +223,8 @@ impl Session {
     }
 
     /// Returns whether the file was saved. Otherwise the last entry says why not.
-    pub(crate) fn save(&mut self, name: String, text: String) -> bool {
-        // A refused text would still fill the session.
-        let text = text[..text.ceil_char_boundary(limits::FILE_BYTES + 1)].to_owned();
-        !self.is_full() && self.record(Input::Save(name, text)) == Status::Success
+    pub(crate) fn save(&mut self, name: &str, text: &str) -> bool {
+        !self.is_full() && self.record(Input::Save(name.into(), text.into())) == Status::Success
     }
 
     fn record(&mut self, input: Input) -> Status {
@@ -239,6 +239,7 @@ impl Session {
         let changes = self.terminal.cluster.changes();
         let terminal = Rc::make_mut(&mut self.terminal);
         let prompt = terminal.prompt();
+        let is_command = terminal.is_at_prompt() || matches!(input, Input::Click(_));
         let mut output = match &input {
             Input::Run(text) => terminal.execute(text),
             Input::Click(command) => terminal.execute_aside(command),
@@ -255,6 +256,7 @@ impl Session {
         self.entries.push(Rc::new(Entry {
             input,
             prompt,
+            is_command,
             output,
             started_at,
             steps_done,
@@ -301,6 +303,13 @@ impl Session {
         let has_future =
             self.position == last && self.terminal.cluster.next_step(Millis::ZERO).is_some();
         (self.position, last + usize::from(has_future))
+    }
+
+    /// Returns whether the reader has changed something, and the controllers have steps left.
+    #[must_use]
+    pub fn is_waiting(&self) -> bool {
+        let cluster = &self.terminal.cluster;
+        cluster.has_requests_since(&self.start.cluster) && cluster.next_control_step().is_some()
     }
 
     /// Goes to a moment. An index after the last one runs the cluster up to its next step.
@@ -350,17 +359,8 @@ impl Session {
     fn commands(&self) -> impl Iterator<Item = usize> {
         let is_save =
             |it: &Entry| matches!(it.input, Input::Save(..)) && it.output.status == Status::Success;
-        // If the command has overwritten such a file, only the step between them still has its text.
-        let belongs_to_next = move |index: usize| match &self.entries[index].input {
-            Input::Save(name, text) if is_save(&self.entries[index]) => {
-                let mut later = self.entries[index..].iter().skip_while(|it| is_save(it));
-                later
-                    .next()
-                    .is_none_or(|it| it.after.files().get(name) == Some(text))
-            }
-            _ => false,
-        };
-        (0..self.entries.len()).filter(move |&index| index == 0 || !belongs_to_next(index - 1))
+        (0..self.entries.len())
+            .filter(move |&index| index == 0 || !is_save(&self.entries[index - 1]))
     }
 
     /// Returns the moment at which an entry started, or the last one if there is no such entry.

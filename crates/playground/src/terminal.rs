@@ -171,8 +171,8 @@ impl Terminal {
         files
     }
 
-    /// Returns the one of the [`Terminal::files`] for which `kubectl edit` or `vi` is waiting. Any
-    /// line lets it go on.
+    /// Returns the one of the [`Terminal::files`] for which `kubectl edit` or `vi` is waiting. An
+    /// empty line lets it go on.
     #[must_use]
     pub fn edited_file(&self) -> Option<&str> {
         self.cluster.runtime.edited.as_ref().map(|it| &*it.name)
@@ -223,6 +223,18 @@ impl Terminal {
         remote.map_or((&self.shell, Place::Workstation), |it| {
             (&it.group, it.place)
         })
+    }
+
+    /// Returns whether a shell is waiting for a new command, and not a program for its input.
+    #[must_use]
+    pub fn is_at_prompt(&self) -> bool {
+        self.foreground().0.is_at_prompt()
+    }
+
+    /// Returns whether the terminal is connected to a container or a node.
+    #[must_use]
+    pub fn is_remote(&self) -> bool {
+        self.foreground().1 != Place::Workstation
     }
 
     /// Returns the prompt: `$` on the workstation, one such as `db-0:/data #` elsewhere, and `>`

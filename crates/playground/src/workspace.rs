@@ -1,6 +1,7 @@
 //! A session together with what the reader has typed, which no rewind takes back.
 
 use crate::limits;
+use crate::runtime::editor;
 use crate::session::{Input, Session};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -19,11 +20,20 @@ pub struct Work {
     /// The result of [`Session::encode`], or nothing.
     pub steps: Rc<str>,
     /// What was last typed in the editor, by the name of the file.
-    pub drafts: BTreeMap<String, Rc<str>>,
+    pub drafts: BTreeMap<String, Draft>,
     /// The lines that were run, oldest first.
     pub history: Vec<Rc<str>>,
     /// The text at the prompt.
     pub line: String,
+}
+
+/// What was last typed in a file.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Draft {
+    text: Rc<str>,
+    /// The number of entries after which a command had changed the file. The draft applies only
+    /// before that.
+    until: Option<usize>,
 }
 
 /// Everything that the reader has done in one challenge.
@@ -40,6 +50,8 @@ pub struct Link {
     pub steps: String,
     /// Whether one of the inputs writes a Secret.
     pub has_secret: bool,
+    /// Whether it has every draft. One can be too large, or the session full.
+    pub is_complete: bool,
 }
 
 impl Workspace {
@@ -86,19 +98,31 @@ impl Workspace {
     /// Returns the drafts that differ from these files. That of a file outside the home directory
     /// counts only while the file is open.
     fn unsaved(&self, files: &BTreeMap<String, String>) -> Vec<(String, String)> {
-        let is_unsaved = |(name, draft): &(&String, &Rc<str>)| match files.get(*name) {
-            Some(text) => *text != ***draft,
+        let count = self.session.entries().len();
+        let is_unsaved = |(name, draft): &(&String, &Draft)| match files.get(*name) {
+            _ if draft.until.is_some_and(|it| it <= count) => false,
+            Some(text) => **text != *draft.text,
             None => !name.contains(":/"),
         };
         let drafts = self.work.drafts.iter().filter(is_unsaved);
         drafts
-            .map(|(name, text)| (name.clone(), text.to_string()))
+            .map(|(name, it)| (name.clone(), it.text.to_string()))
             .collect()
+    }
+
+    /// Returns a file that is too large to save. Until it is shortened, no command runs.
+    #[must_use]
+    pub fn oversized_file(&self) -> Option<String> {
+        let mut drafts = self.unsaved(&self.session.terminal().files()).into_iter();
+        drafts
+            .find(|it| it.1.len() > limits::FILE_BYTES)
+            .map(|it| it.0)
     }
 
     /// Replaces the draft of a file, which need not exist. The next command saves it.
     pub fn edit(&mut self, name: &str, text: &str) {
-        self.work.drafts.insert(name.into(), text.into());
+        let (text, until) = (text.into(), None);
+        self.work.drafts.insert(name.into(), Draft { text, until });
     }
 
     /// Replaces the text at the prompt.
@@ -106,62 +130,92 @@ impl Workspace {
         self.work.line = line;
     }
 
-    /// Saves the drafts, unless the input cancels, and adds the input to the session. Returns
-    /// `false` if it was left out, because the session is full or a draft was refused.
-    pub fn submit(&mut self, input: Input) -> bool {
-        if let Input::Run(line) = &input
-            && !line.trim().is_empty()
-            && line.len() <= limits::FILE_BYTES
-        {
+    /// Puts a command at the prompt. What it replaces can be recalled.
+    pub fn fill_line(&mut self, line: String) {
+        let old = std::mem::replace(&mut self.work.line, line);
+        if !self.work.line.starts_with(&old) {
+            self.remember(&old);
+        }
+    }
+
+    fn remember(&mut self, line: &str) {
+        if !line.trim().is_empty() && line.len() <= limits::FILE_BYTES {
             let history = &mut self.work.history;
-            history.retain(|it| **it != **line);
-            history.push(line.as_str().into());
+            history.retain(|it| **it != *line);
+            history.push(line.into());
             history.drain(..history.len().saturating_sub(limits::HISTORY));
         }
-        let mut before = self.session.terminal().files();
-        let mut saves = self.unsaved(&before);
-        let edited = self.session.terminal().edited_file();
-        match &input {
-            Input::Interrupt => saves.clear(),
-            Input::Run(line) if line.trim() == ":q!" => saves.retain(|it| Some(&*it.0) != edited),
-            _ => {}
+    }
+
+    /// Saves the drafts, and adds an input to the session. The draft of the
+    /// [edited file](crate::Terminal::edited_file) is saved only when the editor is closed.
+    /// Returns `false` if the input was left out, because the session is full or a draft was refused.
+    pub fn submit(&mut self, input: Input) -> bool {
+        let edited = self.session.terminal().edited_file().map(str::to_owned);
+        let mut is_closing = input == Input::EndOfFile;
+        if let Input::Run(line) = &input {
+            self.remember(line);
+            is_closing = editor::saves(line);
+            if let Some(name) = edited.as_ref().filter(|_| line.trim() == editor::DISCARD) {
+                self.work.drafts.remove(name);
+            }
         }
-        before.extend(saves.clone());
-        if !self.change_session(|session| session.save_and_push(saves, input)) {
+        if input != Input::Interrupt && self.oversized_file().is_some() {
             return false;
         }
-        // A draft ends when a command changes its file.
-        let after = self.session.terminal().files();
-        self.work.drafts.retain(|name, draft| {
-            before.get(name) == after.get(name) || before.get(name).is_none_or(|it| **it != **draft)
+        let (mut before, count) = (
+            self.session.terminal().files(),
+            self.session.entries().len(),
+        );
+        let mut saves = self.unsaved(&before);
+        saves.retain(|it| {
+            input != Input::Interrupt && (is_closing || Some(&it.0) != edited.as_ref())
         });
-        true
+        before.extend(saves.clone());
+        let is_accepted = self.change_session(|session| session.save_and_push(saves, input));
+
+        let (after, end) = (
+            self.session.terminal().files(),
+            self.session.entries().len(),
+        );
+        self.work.drafts.retain(|name, draft| {
+            if draft.until.is_none_or(|it| it > count) {
+                let is_saved = before.get(name).is_some_and(|it| **it == *draft.text);
+                draft.until = (is_saved && before.get(name) != after.get(name)).then_some(end);
+            }
+            // The program that was waiting for this file has taken it.
+            draft.until.is_none() || Some(name) != edited.as_ref()
+        });
+        is_accepted
     }
 
     /// Makes a link.
     #[must_use]
     pub fn link(&self) -> Link {
         let mut session = Session::clone(&self.session);
-        for (name, text) in self.unsaved(&session.terminal().files()) {
-            session.save(name, text);
-        }
+        let drafts = self.unsaved(&session.terminal().files()).into_iter();
+        let is_complete = drafts
+            .filter(|(name, text)| text.len() > limits::FILE_BYTES || !session.save(name, text))
+            .count()
+            == 0;
         session.truncate();
-        let has_secret = session.entries().iter().any(|entry| match &entry.input {
-            Input::Run(text) | Input::Click(text) | Input::Save(_, text) => mentions_secret(text),
-            Input::Interrupt | Input::EndOfFile => false,
-        });
+        let mut texts = String::new();
+        for entry in session.entries() {
+            if let Input::Run(text) | Input::Click(text) | Input::Save(_, text) = &entry.input {
+                texts = texts + text + "\n";
+            }
+        }
         Link {
             steps: session.encode(),
-            has_secret,
+            has_secret: texts.replace("\\\n", "").lines().any(mentions_secret),
+            is_complete,
         }
     }
 }
 
-/// Returns whether a text has the manifest of a Secret, or a command that can write one.
-fn mentions_secret(text: &str) -> bool {
-    text.lines().any(|line| {
-        let words = Vec::from_iter(line.split(|it: char| !it.is_ascii_alphanumeric()));
-        let has = |any: &[&str]| words.iter().any(|it| any.contains(it));
-        has(&["Secret"]) || has(&["secret", "secrets"]) && has(&["create", "patch", "edit"])
-    })
+/// Returns whether a line is from the manifest of a Secret, or has a command that can write one.
+fn mentions_secret(line: &str) -> bool {
+    let words = Vec::from_iter(line.split(|it: char| !it.is_ascii_alphanumeric()));
+    let has = |any: &[&str]| words.iter().any(|it| any.contains(it));
+    has(&["Secret"]) || has(&["secret", "secrets"]) && has(&["create", "patch", "edit"])
 }

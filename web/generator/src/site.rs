@@ -22,23 +22,11 @@ const PACKAGES: &[&str] = &[
 
 #[cfg(feature = "apps")]
 const PLAYGROUND: Option<App> = {
-    use tsunagu_playground_page::{Playground, START_SCRIPT, STYLE, Summary, course, showcase};
-    use tsunagu_site::page::Challenge;
+    use tsunagu_playground_page::{Playground, START_SCRIPT, STYLE, course, showcase};
     Some(App {
         view: |lang| yew::html! { <Playground {lang} is_page=true /> },
         showcase,
-        challenges: |lang| {
-            let convert = |Summary {
-                               name,
-                               title,
-                               lesson,
-                           }| Challenge {
-                name,
-                title,
-                lesson,
-            };
-            course(lang).into_iter().map(convert).collect()
-        },
+        challenges: course,
         style: STYLE,
         start_script: START_SCRIPT,
     })

@@ -69,8 +69,11 @@ pub(crate) fn Answer(props: &AnswerProps) -> Html {
                 yaml,
             },
         ): (usize, &Step)| {
-            let confirmed = confirmed.clone();
-            let onclick = move |()| confirmed.set(&*confirmed | &[(block, index)].into());
+            let (confirmed, dispatch) = (confirmed.clone(), props.dispatch.clone());
+            let onclick = move |()| {
+                confirmed.set(&*confirmed | &[(block, index)].into());
+                dispatch.emit(Action::FocusPrompt);
+            };
             html! {
                 <li data-done={(index < done).to_string()}>
                     <p>{ inline_code(text) }</p>

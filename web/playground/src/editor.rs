@@ -1,7 +1,7 @@
 //! The editor: a tab for each file, and a text area that CodeMirror replaces once it is in view.
 
 use crate::PaneProps;
-use crate::state::{Action, PREVIEW, SOURCE};
+use crate::state::{Action, SOURCE};
 use crate::text::Text;
 use gloo::timers::callback::Timeout;
 use js_sys::{Array, Function, Promise};
@@ -74,7 +74,7 @@ pub(crate) fn Editor(PaneProps { state, dispatch }: &PaneProps) -> Html {
         _ => None,
     };
     // While the reader types, the text here can be older than that in the text area.
-    let requests = use_mut_ref(|| state.editor_requests);
+    let requests = use_mut_ref(|| 0);
     use_effect_with((state.revision, name.clone()), {
         let (area, code_mirror, text) = (area.clone(), code_mirror.clone(), text.clone());
         let count = state.editor_requests;
@@ -124,10 +124,7 @@ pub(crate) fn Editor(PaneProps { state, dispatch }: &PaneProps) -> Html {
             Text::SaveAndClose,
             dispatch.reform(|()| Action::Input(Input::Run(String::new()))),
         )),
-        None if is_source => Some((
-            Text::Preview,
-            dispatch.reform(|()| Action::Choose(PREVIEW.into())),
-        )),
+        None if is_source => Some((Text::Preview, dispatch.reform(|()| Action::Preview))),
         None if is_manifest => {
             let command = format!(
                 "kubectl apply -f {}",

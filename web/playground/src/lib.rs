@@ -13,7 +13,7 @@ mod terminal;
 mod tests;
 mod text;
 
-pub use task::{Summary, course};
+pub use task::course;
 
 use editor::Editor;
 use gloo::events::EventListener;

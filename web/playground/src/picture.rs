@@ -297,7 +297,7 @@ impl View<'_> {
         let (namespace, name) = (claim.spec.namespace.as_str(), claim.spec.name.as_str());
         let status = self.status(["PersistentVolumeClaim", namespace, name]);
         html! {
-            <button type="button" class="pvc" onclick={self.offer(&["describe pvc"], namespace, name)}>
+            <button type="button" class="pvc" title={qualified(namespace, name)} onclick={self.offer(&["describe pvc"], namespace, name)}>
                 { "PVC " }<b>{ qualified(namespace, name) }</b>
                 if status != "Bound" { <em>{ " " }{ status }</em> }
             </button>

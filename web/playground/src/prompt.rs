@@ -66,7 +66,7 @@ pub(crate) fn Prompt(props: &PromptProps) -> Html {
         mode: use_mut_ref(Mode::default),
         onclear: props.onclear.clone(),
     };
-    let requests = use_mut_ref(|| state.prompt_requests);
+    let requests = use_mut_ref(|| 0);
     use_effect_with((state.prompt_requests, state.openings), {
         let (keys, line) = (keys.clone(), line.clone());
         move |&(count, _)| {
@@ -81,13 +81,18 @@ pub(crate) fn Prompt(props: &PromptProps) -> Html {
     });
 
     let (mode, prompt) = (keys.mode.borrow().clone(), terminal.prompt());
-    let offer = |label: &str, action: Callback<MouseEvent>| html! { <button type="button" class="button" onclick={action}>{ label }</button> };
-    let send = |label: &str, input: Input| {
-        offer(
-            label,
-            dispatch.reform(move |_| Action::Input(input.clone())),
-        )
+    let offer = |label: &str, action: Box<dyn Fn() -> Action>| {
+        let dispatch = dispatch.clone();
+        // The second click of a double click lands on the offer that has replaced this one.
+        let onclick = move |event: MouseEvent| {
+            if event.detail() < 2 {
+                dispatch.emit(action())
+            }
+        };
+        html! { <button type="button" class="button" {onclick}>{ label }</button> }
     };
+    let send =
+        |label: &str, input: Input| offer(label, Box::new(move || Action::Input(input.clone())));
     // A screen reader is told what a key has found, but not what every letter could start.
     let found = match mode {
         Mode::Searching(skipped) => search(keys.history(), line, skipped)
@@ -108,10 +113,10 @@ pub(crate) fn Prompt(props: &PromptProps) -> Html {
         let words = terminal.complete(line).into_iter();
         let choose = |word: String| {
             let line = format!("{}{}", head(line), finished(&word));
-            offer(&word, dispatch.reform(move |_| Action::Fill(line.clone())))
+            offer(&word, Box::new(move || Action::Fill(line.clone())))
         };
         words.map(choose).collect()
-    } else if prompt != "$" {
+    } else if terminal.is_remote() || !terminal.is_at_prompt() {
         // A phone has no Ctrl key.
         html! { <>{ send("Ctrl-C", Input::Interrupt) }{ send("Ctrl-D", Input::EndOfFile) }</> }
     } else {
@@ -137,6 +142,7 @@ pub(crate) fn Prompt(props: &PromptProps) -> Html {
         move |event: InputEvent| {
             mode.replace_with(|mode| match mode {
                 Mode::Searching(_) => Mode::Searching(0),
+                Mode::Recalling(..) => mode.clone(),
                 _ => Mode::Typing,
             });
             dispatch.emit(Action::Type(
@@ -194,7 +200,7 @@ impl Keys {
         let text = self.area()?.value();
         Some(match *self.mode.borrow() {
             Mode::Searching(skipped) => search(self.history(), &text, skipped)
-                .unwrap_or_default()
+                .unwrap_or(&text)
                 .into(),
             _ => text,
         })
@@ -206,6 +212,12 @@ impl Keys {
 
     fn run(&self) -> Option<()> {
         let text = self.chosen()?;
+        // A search without a match only ends.
+        if matches!(*self.mode.borrow(), Mode::Searching(_))
+            && !self.history().iter().any(|it| **it == *text)
+        {
+            return self.set(&text, "", Mode::Typing);
+        }
         self.send(Input::Run(text.trim_end_matches('\n').into()))
     }
 
@@ -245,16 +257,15 @@ impl Keys {
                 Some(())
             }
             (true, "u", mode) => self.set(before.trim_end_matches(|it| it != '\n'), &after, mode),
+            // Within a command of several lines, the arrow keys move the caret.
             (false, "arrowup", mode)
-                if matches!(mode, Mode::Recalling(..)) || !before.contains('\n') =>
+                if !before.contains('\n')
+                    || after.is_empty() && matches!(mode, Mode::Recalling(..)) =>
             {
                 self.recall(mode, text, 1)
             }
-            (false, "arrowdown", mode @ Mode::Recalling(..)) => self.recall(mode, text, -1),
-            (false, "arrowleft" | "arrowright" | "home", Mode::Recalling(..)) => {
-                // The arrow keys move within a recalled command from here on.
-                self.mode.take();
-                None
+            (false, "arrowdown", mode @ Mode::Recalling(..)) if !after.contains('\n') => {
+                self.recall(mode, text, -1)
             }
             // On an empty line, Tab leaves the terminal.
             (false, "tab", _) if !text.is_empty() => {

@@ -32,6 +32,7 @@ pub(crate) fn Share(PaneProps { state, dispatch }: &PaneProps) -> Html {
     });
     let message = match *is_copied {
         _ if is_preview => Text::ShareFile.text(lang),
+        Some(_) if !link.is_complete => Text::LinkIncomplete.text(lang),
         Some(true) => Text::LinkCopied.text(lang),
         Some(false) => Label::CopyManually.text(lang),
         None if link.has_secret => Text::HasSecret.text(lang),

@@ -78,6 +78,8 @@ pub(crate) enum Action {
     Open(PlaygroundProps),
     /// Opens the challenge with this `START`.
     Choose(Rc<str>),
+    /// Starts the author's file afresh.
+    Preview,
     /// Opens the saved work again, if somebody else has changed it.
     Refresh,
     Input(Input),
@@ -88,6 +90,7 @@ pub(crate) enum Action {
     Type(String),
     /// Puts a command at the prompt.
     Fill(String),
+    FocusPrompt,
     /// The text of this file has changed in the editor.
     Edit(String, String),
     /// Replaces the text of this file, and shows it.
@@ -129,7 +132,6 @@ impl State {
         } else if name == PREVIEW {
             let source = storage::load(SOURCE).unwrap_or(TEMPLATE.into());
             let (session, report) = run_preview(&source, lang)?;
-            slot = checksum(&source);
             let source = source.into();
             preview = Some(Preview { source, report });
             session
@@ -154,7 +156,7 @@ impl State {
             slot = format!("{slot}~{}", checksum(steps));
         }
         let (work, mut error) = (load(&slot), None);
-        if let Some(work) = &work {
+        if let Some(work) = work.as_ref().filter(|it| !it.steps.is_empty()) {
             let replayed = (work.version == FORMAT_VERSION)
                 .then(|| session.clone().replay(&work.steps, || false));
             match replayed.flatten() {
@@ -193,23 +195,29 @@ impl State {
         format!("v{FORMAT_VERSION}.playground.{}~{steps}", self.name)
     }
 
-    fn reopen(&mut self, props: &PlaygroundProps) {
-        *self = State {
-            is_saved: self.is_saved,
-            prompt_requests: self.prompt_requests,
-            openings: self.openings + 1,
-            editor_requests: self.editor_requests,
-            revision: self.revision,
-            ..State::open(props)
-        };
+    fn reopen(&mut self, props: &PlaygroundProps, is_chosen: bool) {
+        let mut state = State::open(props);
+        (state.is_saved, state.openings, state.revision) =
+            (self.is_saved, self.openings + 1, self.revision);
+        if state.slot == self.slot {
+            (state.prompt_requests, state.editor_requests) =
+                (self.prompt_requests, self.editor_requests);
+        } else if is_chosen && has_mouse() {
+            // The reader has chosen it, and the control for that is gone.
+            state.prompt_requests = 1;
+        }
+        *self = state;
+    }
+
+    fn save(&mut self, work: &Work) {
+        self.is_saved = storage::save(&self.slot, &serde_json::json!(work).to_string());
     }
 
     /// Changes the workspace, and saves it.
     fn change<T>(&mut self, change: impl FnOnce(&mut Workspace) -> T) -> T {
         let before = self.workspace.session().clone();
         let result = change(Rc::make_mut(&mut self.workspace));
-        let work = serde_json::json!(self.workspace.work()).to_string();
-        self.is_saved = storage::save(&self.slot, &work);
+        self.save(self.workspace.clone().work());
         self.is_sharing = false;
         let after = self.workspace.session();
         if !Rc::ptr_eq(&before, after) {
@@ -231,7 +239,7 @@ impl State {
     fn submit(&mut self, input: Input) {
         let before = self.workspace.session().clone();
         // Enter on an empty line matters only to a command that is reading.
-        if input == Input::Run(String::new()) && before.terminal().prompt() != ">" {
+        if input == Input::Run(String::new()) && before.terminal().is_at_prompt() {
             return;
         }
         let pane = self.pane;
@@ -239,6 +247,11 @@ impl State {
             && let Input::Run(line) = input
         {
             self.fill(line);
+        }
+        if let Some(name) = self.workspace.oversized_file() {
+            self.error = Some(format!("{name}: {}", Text::TooLarge.text(self.props.lang)));
+            (self.file, self.pane) = (name, Pane::Editor);
+            return;
         }
         let session = self.workspace.session().clone();
         let (old, new) = (before.terminal(), session.terminal());
@@ -273,7 +286,7 @@ impl State {
     }
 
     fn fill(&mut self, line: String) {
-        self.change(|it| it.type_line(line));
+        self.change(|it| it.fill_line(line));
         self.prompt_requests += 1;
     }
 
@@ -288,6 +301,11 @@ impl State {
     }
 }
 
+/// On a phone, the focus would open the keyboard over the task.
+fn has_mouse() -> bool {
+    matches!(gloo::utils::window().match_media("(pointer: fine)"), Ok(Some(list)) if list.matches())
+}
+
 fn load(slot: &str) -> Option<Work> {
     serde_json::from_str(&storage::load(slot)?).ok()
 }
@@ -296,7 +314,7 @@ fn load(slot: &str) -> Option<Work> {
 fn run_preview(source: &str, lang: Lang) -> Result<(Session, Result<(), String>), String> {
     Ok(match Session::start(source, lang) {
         Ok(session) => {
-            let report = session.challenge().verify(session.start_state());
+            let report = session.verify();
             (session, report.map_err(|it| it.get(lang).into()))
         }
         Err(error) => (
@@ -313,12 +331,22 @@ impl Reducible for State {
         let mut state = State::clone(&self);
         state.revision += usize::from(!matches!(action, Action::Type(_) | Action::Edit(..)));
         match action {
-            Action::Open(props) => state.reopen(&props),
+            Action::Open(props) => state.reopen(&props, props.is_page),
             Action::Choose(name) => {
-                state.reopen(&PlaygroundProps {
-                    state: name.into(),
-                    ..self.props.clone()
+                state.reopen(
+                    &PlaygroundProps {
+                        state: name.into(),
+                        ..self.props.clone()
+                    },
+                    true,
+                );
+            }
+            Action::Preview => {
+                state.save(&Work {
+                    steps: Rc::default(),
+                    ..self.workspace.work().clone()
                 });
+                state.reopen(&self.props, false);
             }
             Action::Refresh => {
                 let source = self.preview.as_ref().map(|it| &*it.source);
@@ -329,7 +357,7 @@ impl Reducible for State {
                 {
                     return self;
                 }
-                state.reopen(&self.props);
+                state.reopen(&self.props, false);
             }
             Action::Input(input) => state.submit(input),
             Action::Seek(position) => state.change(|it| it.change_session(|it| it.seek(position))),
@@ -340,6 +368,7 @@ impl Reducible for State {
                 state.change(|it| it.type_line(line));
             }
             Action::Fill(line) => state.fill(line),
+            Action::FocusPrompt => state.prompt_requests += 1,
             Action::Edit(name, text) => state.edit(&name, &text),
             Action::Replace(name, text) => {
                 state.edit(&name, &text);

@@ -5,33 +5,27 @@ use crate::text::Text;
 use crate::{PaneProps, storage};
 use tsunagu_i18n::{Lang, Tone};
 use tsunagu_playground::{CHALLENGES, Challenge};
+use tsunagu_ui::ChallengeSummary;
 use tsunagu_ui::components::{Icon, Shape, Verdict};
 use web_sys::Element;
 use yew::prelude::*;
 
-/// A built-in challenge.
-pub struct Summary {
-    /// Its name, which is also the URL fragment that opens it.
-    pub name: &'static str,
-    /// Its title.
-    pub title: String,
-    /// The slug of the lesson that explains it.
-    pub lesson: Option<String>,
-}
-
 /// Returns the built-in challenges that have a goal, easiest first.
+///
+/// # Panics
+/// If one does not parse, which a test rules out.
 #[must_use]
-pub fn course(lang: Lang) -> Vec<Summary> {
+pub fn course(lang: Lang) -> Vec<ChallengeSummary> {
     let summary = |(name, source): (&'static str, &str)| {
-        let Challenge { title, lesson, .. } = Challenge::parse(source).ok()?;
+        let Challenge { title, lesson, .. } = Challenge::parse(source).expect(name);
         let title = title.get(lang).into();
-        Some(Summary {
+        ChallengeSummary {
             name,
             title,
             lesson,
-        })
+        }
     };
-    CHALLENGES.into_iter().skip(1).filter_map(summary).collect()
+    CHALLENGES.into_iter().skip(1).map(summary).collect()
 }
 
 #[component]
@@ -67,6 +61,7 @@ pub(crate) fn Task(props: &PaneProps) -> Html {
         },
     );
 
+    let is_waiting = !is_over && !progress.passed.is_empty() && session.is_waiting();
     let checks = challenge.checks.iter().zip(&progress.passed).enumerate();
     let check = |(index, (check, &is_passed)): (usize, (&tsunagu_playground::Check, _))| {
         let instruction = check
@@ -97,7 +92,7 @@ pub(crate) fn Task(props: &PaneProps) -> Html {
                     if let Some(index) = index { { format!(" {} / {}", index + 1, course.len()) } }
                 </summary>
                 <ol>
-                    for Summary { name, title, .. } in course.iter() {
+                    for ChallengeSummary { name, title, .. } in course.iter() {
                         <li data-solved={storage::load(&storage::solved_key(name)).map(|_| Text::SolvedMark.text(lang))}>{ link(props, name, title) }</li>
                     }
                 </ol>
@@ -113,7 +108,7 @@ pub(crate) fn Task(props: &PaneProps) -> Html {
             if state.is_from_link {
                 <p class="notice">{ Text::FromLink.text(lang) }{ link(props, &state.name, Text::OwnWork.text(lang)) }</p>
             }
-            <div class="verdicts" aria-live="polite">{ verdicts(state) }</div>
+            <div class={classes!("verdicts", state.preview.as_ref().map(|_| "report"))} aria-live="polite">{ verdicts(state) }</div>
             if progress.is_solved() {
                 { debrief(props, index.and_then(|it| course.get(it + 1))) }
             } else {
@@ -121,6 +116,9 @@ pub(crate) fn Task(props: &PaneProps) -> Html {
             }
             if !progress.passed.is_empty() {
                 <ul class="checks" aria-live="polite">{ for checks.map(check) }</ul>
+            }
+            if is_waiting {
+                <p class="waiting">{ prose(Text::Waiting.text(lang), dispatch) }</p>
             }
             if progress.passed.is_empty() {
                 { list }{ hints(challenge, dispatch, lang) }
@@ -162,7 +160,7 @@ fn verdicts(state: &State) -> Html {
     }
 }
 
-fn debrief(props: &PaneProps, next: Option<&Summary>) -> Html {
+fn debrief(props: &PaneProps, next: Option<&ChallengeSummary>) -> Html {
     let (options, challenge) = (
         &props.state.props,
         props.state.workspace.session().challenge(),
@@ -175,8 +173,7 @@ fn debrief(props: &PaneProps, next: Option<&Summary>) -> Html {
             (Text::Production, &it.production),
         ]
     });
-    // The slug of an author's file must not lead anywhere else.
-    let is_slug = |it: &&String| it.chars().all(|it| it.is_ascii_lowercase() || it == '-');
+    let is_on_site = options.is_page && props.state.preview.is_none();
     html! {
         <div class="debrief">
             for (label, text) in parts {
@@ -188,7 +185,7 @@ fn debrief(props: &PaneProps, next: Option<&Summary>) -> Html {
                 } else if options.challenge.is_empty() && props.state.preview.is_none() {
                     { link(props, PREVIEW, Text::WriteOwn.text(lang)) }
                 }
-                if let Some(lesson) = challenge.lesson.as_ref().filter(is_slug).filter(|_| options.is_page) {
+                if let Some(lesson) = challenge.lesson.as_ref().filter(|_| is_on_site) {
                     <a class="link" href={format!("../{lesson}/")}>{ Text::Lesson.text(lang) }</a>
                 }
             </p>

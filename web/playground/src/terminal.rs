@@ -25,7 +25,7 @@ pub(crate) fn Terminal(props: &PaneProps) -> Html {
         cleared.set(0);
     }
     let is_clear = |it: &Rc<Entry>| {
-        it.prompt != ">" && matches!(&it.input, Input::Run(line) if line.trim() == "clear")
+        it.is_command && matches!(&it.input, Input::Run(line) if line.trim() == "clear")
     };
     let start = entries.iter().rposition(is_clear).map_or(0, |it| it + 1);
     let start = start.max(*cleared).min(entries.len());
@@ -117,7 +117,9 @@ pub(crate) fn Transcript(props: &TranscriptProps) -> Html {
         let later = entries[index + 1..]
             .iter()
             .filter_map(|it| match &it.input {
-                Input::Run(line) | Input::Click(line) if it.output.status == Status::Success => {
+                Input::Run(line) | Input::Click(line)
+                    if it.is_command && it.output.status == Status::Success =>
+                {
                     Some(line.trim().to_owned())
                 }
                 _ => None,

@@ -20,6 +20,7 @@ tsunagu_i18n::texts! {
         Full: "このセッションは上限に達した。元に戻すか、リセットしよう。", "This session has reached its limit. Undo or reset to go on.";
 
         LinkCopied: "リンクをコピーした。ここまでのコマンドとファイルが含まれる。", "The link is copied. It has your commands and files up to this moment.";
+        LinkIncomplete: "リンクには、エディターの変更の一部が入らなかった。ファイルは別に保存しよう。", "Some changes in the editor did not fit into the link. Save those files separately.";
         HasSecret: "このリンクには Secret が含まれ、受け取った人は誰でも読める。", "This link contains a Secret, which anyone who gets it can read.";
         CopyAnyway: "それでもコピー", "Copy anyway";
         ShareFile: "プレビューにはリンクがない。challenge.yaml そのものを共有しよう。", "A preview has no link. Share challenge.yaml itself.";
@@ -33,6 +34,7 @@ tsunagu_i18n::texts! {
         SolvedMark: "解決済み", "solved";
         Passed: "達成: ", "Passed: ";
         NotPassed: "未達成: ", "Not yet: ";
+        Waiting: "クラスターに処理が残っているが、時計は止まっている。時間を進めるには `sleep 1m`", "The cluster has work left, but its clock stands still. To let time pass, run `sleep 1m`";
         Hint: "ヒント", "Hint";
         Solution: "解答例", "A solution";
         Solved: "解決した。", "Solved.";

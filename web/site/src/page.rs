@@ -10,6 +10,7 @@ use tsunagu_figures::prerender::render;
 use tsunagu_figures::style::{minify, stylesheet};
 use tsunagu_figures::{BUNDLES, Bundle, CHAPTER};
 use tsunagu_i18n::Lang;
+use tsunagu_ui::ChallengeSummary;
 use tsunagu_ui::style::PAGE_STYLE;
 use yew::prelude::*;
 
@@ -53,22 +54,11 @@ pub struct App {
     /// Renders it at work, without controls, for the front page.
     pub showcase: fn(Lang) -> Html,
     /// Returns its challenges, easiest first.
-    pub challenges: fn(Lang) -> Vec<Challenge>,
+    pub challenges: fn(Lang) -> Vec<ChallengeSummary>,
     /// Its CSS.
     pub style: &'static str,
     /// The JavaScript that starts it, as for [`Site::script`].
     pub start_script: &'static str,
-}
-
-/// A challenge of the playground.
-#[derive(Clone, Debug)]
-pub struct Challenge {
-    /// The URL fragment that opens it.
-    pub name: &'static str,
-    /// Its title.
-    pub title: String,
-    /// The slug of the lesson that explains it. Each lesson ends with the first of its challenges.
-    pub lesson: Option<String>,
 }
 
 impl Page {

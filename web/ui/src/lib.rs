@@ -1,5 +1,6 @@
 //! The Yew components and stylesheets that the lessons and the diagnosis page share.
 
+mod challenge;
 pub mod clipboard;
 pub mod components;
 mod history;
@@ -8,6 +9,7 @@ mod panic;
 pub mod style;
 mod text;
 
+pub use challenge::ChallengeSummary;
 pub use history::{fragment, replace_url};
 pub use panic::panic_hook;
 pub use text::inline_code;

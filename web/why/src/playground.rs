@@ -24,7 +24,9 @@ fn diagnose(question: Question, lang: Lang) -> Result<Vec<Block>, String> {
     if targets.is_empty() {
         targets.push(Target::All);
     }
-    let (state, namespace) = (tsunagu_parser::read(&question.dump), question.namespace);
+    let (mut state, namespace) = (tsunagu_parser::read(&question.dump), question.namespace);
+    // Unlike a paste, the dump has every object.
+    state.is_from_api = true;
     let diagnostics =
         tsunagu_why::diagnose_selection(&state, &Selection { namespace, targets }, lang)
             .map_err(|_| "No resources found")?;

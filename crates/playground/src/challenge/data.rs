@@ -3,7 +3,7 @@
 use crate::cluster::Cluster;
 use crate::runtime::WORKSTATION;
 use tsunagu_i18n::{Text, localized};
-use tsunagu_model::cluster::Damage;
+use tsunagu_model::cluster::{Damage, Volume, VolumeId, VolumePhase};
 use tsunagu_shell::{Data, Inode};
 
 /// Returns the contents of the files with this name below a directory, unless they are empty.
@@ -25,7 +25,8 @@ pub(super) fn originals<'a>(cluster: &'a Cluster, name: &str) -> Vec<&'a Data> {
 }
 
 /// Describes how the files with these names in `start` were destroyed, unless each has a copy `now`.
-/// A copy is any file that starts with the same bytes, on a disk that is not corrupt.
+/// A copy is any file that starts with the same bytes, on a disk that is not corrupt. It does not
+/// help while the corrupt volume is still bound.
 pub(super) fn loss(start: &Cluster, now: &Cluster, names: &[String]) -> Option<Text> {
     if names.is_empty() {
         return None;
@@ -35,8 +36,13 @@ pub(super) fn loss(start: &Cluster, now: &Cluster, names: &[String]) -> Option<T
     let mut losses = Vec::new();
     for name in names {
         for original in originals(start, name) {
-            if !files.iter().any(|(_, it)| starts_with(it, original)) {
-                losses.push(describe(start, now, name, original));
+            let mut volumes = now.world().volumes();
+            let volume =
+                volumes.find(|(id, _)| named(start.contents(*id), name).contains(&original));
+            let uses_corrupt_copy = volume
+                .is_some_and(|(_, it)| it.damage().is_some() && it.phase == VolumePhase::Bound);
+            if uses_corrupt_copy || !files.iter().any(|(_, it)| starts_with(it, original)) {
+                losses.push(describe(now, name, volume));
             }
         }
     }
@@ -52,11 +58,8 @@ fn starts_with(file: &Data, original: &Data) -> bool {
             && matches!((start.bytes(), original.bytes()), (Ok(a), Ok(b)) if a == b)
 }
 
-fn describe(start: &Cluster, now: &Cluster, file: &str, original: &Data) -> Text {
-    let mut volumes = now.world().volumes();
-    let Some((id, volume)) =
-        volumes.find(|(id, _)| named(start.contents(*id), file).contains(&original))
-    else {
+fn describe(now: &Cluster, file: &str, volume: Option<(VolumeId, &Volume)>) -> Text {
+    let Some((id, volume)) = volume else {
         return localized!(
             "{file} の唯一のコピーが失われた。",
             "The only copy of {file} is gone."

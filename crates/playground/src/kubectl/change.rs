@@ -233,24 +233,18 @@ impl Kubectl<'_, '_> {
 
     /// Without `$KUBE_EDITOR`, this waits for a line, while the reader changes the file on the page.
     pub(super) fn edit(&mut self, targets: &Targets) -> Result {
-        let object = match self.call.recall::<Object>() {
-            Some(object) => object,
+        let (object, name) = match self.call.recall::<(Object, String)>() {
+            Some(waiting) => waiting,
             None => match &self.select(&targets.or_all())?[..] {
                 [] if self.has_failed() => return Ok(()),
                 [] => return Err(Error::client("edit cancelled, no objects found")),
-                [object] => object.clone(),
+                [object] => (object.clone(), self.start_edit(object)?),
                 _ => return Err(Error::not_simulated("kubectl edit TYPE/NAME TYPE/NAME")),
             },
         };
-        let name = format!("kubectl-edit-{}.yaml", object.key.name);
+        self.call.remember((object.clone(), name.clone()));
         let path = format!("{HOME}/{name}");
         let original = super::print::to_yaml(&object)?;
-        if self.call.recall::<Object>().is_none() {
-            self.with_files(|files| files.write(&path, &original.as_str().into()))
-                .map_err(Error::client)?;
-            self.call.remember(object.clone());
-            self.run_editor(&path)?;
-        }
         if self.editor().is_none() {
             self.cluster.edit(&path, self.call)?;
         }
@@ -265,6 +259,22 @@ impl Kubectl<'_, '_> {
                     .map_err(Error::client)
             }),
         }
+    }
+
+    /// Writes an object to a new file, runs `$KUBE_EDITOR`, and returns the name of the file.
+    fn start_edit(&mut self, object: &Object) -> Result<String> {
+        // The file of a failed edit still has the reader's changes.
+        let mut name = format!("kubectl-edit-{}.yaml", object.key.name);
+        for number in 2.. {
+            if self.with_files(|files| files.stat(&format!("{HOME}/{name}")).is_err()) {
+                break;
+            }
+            name = format!("kubectl-edit-{}-{number}.yaml", object.key.name);
+        }
+        let (path, text) = (format!("{HOME}/{name}"), super::print::to_yaml(object)?);
+        self.with_files(|files| files.write(&path, &text.into()))
+            .map_err(Error::client)?;
+        self.run_editor(&path).map(|()| name)
     }
 
     /// Returns the command of an editor that needs no screen.

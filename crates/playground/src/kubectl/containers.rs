@@ -285,9 +285,14 @@ impl Kubectl<'_, '_> {
 
     pub(super) fn copy(&mut self, source: &str, target: &str, container: Option<&str>) -> Result {
         if source.contains(':') == target.contains(':') {
-            return Err(Error::client(
-                "one of src or dest must be a remote file specification",
-            ));
+            let missing = if source.contains(':') {
+                "local"
+            } else {
+                "remote"
+            };
+            return Err(Error::client(format!(
+                "one of src or dest must be a {missing} file specification"
+            )));
         }
         let mut open = |operand: &'_ str| {
             let Some((pod, path)) = operand.split_once(':') else {

@@ -6,8 +6,13 @@ use tsunagu_i18n::localized;
 use tsunagu_model::cluster::World;
 use tsunagu_shell::{Call, Environment, Errno, Result, STDERR, Stop, Wait};
 
-/// The programs that open the page's editor.
-pub(crate) const EDITORS: [&str; 3] = ["nano", "vi", "vim"];
+/// The line that closes the editor without saving.
+pub(crate) const DISCARD: &str = ":q!";
+
+/// Returns whether a line saves the edited file and closes the editor.
+pub(crate) fn saves(line: &str) -> bool {
+    matches!(line.trim(), "" | ":wq" | ":wq!" | ":x")
+}
 
 /// A file for which a program is waiting.
 #[derive(Clone)]
@@ -22,7 +27,7 @@ pub(crate) struct EditedFile {
 
 impl Runtime {
     /// Opens the file at an absolute path in the editor, and fails with the wait for the reader's
-    /// next line. Succeeds when it is called again after that line.
+    /// next line. Succeeds when it is called again after a line that closes the editor.
     pub(crate) fn edit(
         &mut self,
         world: &World,
@@ -30,25 +35,19 @@ impl Runtime {
         path: &str,
         call: &mut Call<'_>,
     ) -> Result {
-        if !call.input.data.is_empty() || call.input.is_closed {
+        let line = call.input.take(u64::MAX).text()?;
+        if call.input.is_closed || !line.is_empty() && (saves(&line) || line.trim() == DISCARD) {
             self.edited = None;
-            // Any other line is left for the shell.
-            if matches!(
-                call.input.data.text()?.trim(),
-                ":w" | ":wq" | ":wq!" | ":x" | ":q" | ":q!"
-            ) {
-                call.input.take(u64::MAX);
-            }
             return Ok(());
         }
         let name = match path.strip_prefix(&format!("{HOME}/")) {
             Some(name) if place == Place::Workstation => name.into(),
             _ => format!("{}:{path}", place.host(world)),
         };
-        if self.edited.is_none() {
+        if self.edited.is_none() || !line.is_empty() {
             let note = localized!(
-                "[エディターで {name} を変更して「保存して閉じる」を押す。Ctrl-C で中止する。]\n",
-                "[Change {name} in the editor, and press Save and close. Ctrl-C cancels.]\n"
+                "[エディターで {name} を変更して「保存して閉じる」を押す。ここで :q! と入力すると変更を破棄する。]\n",
+                "[Change {name} in the editor, and press Save and close. To discard the change, type :q! here.]\n"
             );
             call.write(STDERR, note.get(self.lang));
         }

@@ -1,7 +1,7 @@
 //! The programs that a machine has in addition to the shell's utilities.
 
 use super::container::{NGINX_FILES, NGINX_LOGS};
-use super::{EDITORS, Place, Runtime, to_unix};
+use super::{Place, Runtime, to_unix};
 use crate::json::plain;
 use crate::store::Store;
 use serde_json::Value;
@@ -41,7 +41,7 @@ impl System for Host<'_> {
             "curl" | "wget" => self.fetch(call),
             "jq" => jq(call),
             "killall" | "pkill" => self.kill(call),
-            name if EDITORS.contains(&name) => self.edit(call),
+            "nano" | "vi" | "vim" => self.edit(call),
             "nginx" => self.nginx(call),
             "nslookup" => self.nslookup(call),
             "ps" => self.ps(call),

@@ -99,7 +99,15 @@ impl System for Workstation<'_> {
 
 fn sim(cluster: &mut Cluster, call: &mut Call<'_>) -> Result {
     let (node, command): (String, fn(NodeId) -> Command) = match parse_arguments(call)? {
-        Some(Sim::PowerOff { node }) => (node, Command::PowerOff),
+        Some(Sim::PowerOff { node }) => {
+            // The picture may hide the machine.
+            cluster.machine(&node)?;
+            call.print(
+                localized!("{node} の電源は切れている。", "{node} is off.")
+                    .get(cluster.runtime.lang),
+            );
+            (node, Command::PowerOff)
+        }
         Some(Sim::Break { node }) => {
             cluster.broken_machines.insert(cluster.machine(&node)?);
             (node, Command::PowerOff)

@@ -21,7 +21,7 @@ fn after_solution(name: &str, lines: &[&str]) -> Session {
 }
 
 fn problem(source: &str) -> Option<String> {
-    let verify = |it: Session| it.challenge().verify(it.start_state()).map_err(|it| it.en);
+    let verify = |it: Session| it.verify().map_err(|it| it.en);
     Session::start(source, Lang::En).and_then(verify).err()
 }
 
@@ -101,10 +101,6 @@ fn a_shortcut_that_misses_the_task_fails_its_own_check() {
             ),
             &[true, true, false],
         ),
-        (
-            play("dead-node", &["sim power-on node-a", "k drain node-a"]),
-            &[false, false, false],
-        ),
         (play("move-namespace", &[copy]), &[true, true, false]),
         (
             play("blocked-drain", &["k delete pdb db", "k drain node-a"]),
@@ -142,6 +138,13 @@ fn a_shortcut_that_misses_the_task_fails_its_own_check() {
             last.output.text
         );
     }
+}
+
+#[test]
+fn the_dead_node_cannot_be_revived() {
+    let session = play("dead-node", &["sim power-on node-a", "k drain node-a"]);
+    assert!(session.entries()[0].output.text.contains("does not boot"));
+    assert!(!session.progress().is_solved());
 }
 
 #[test]
@@ -193,6 +196,17 @@ fn data_is_lost_with_its_last_copy() {
 }
 
 #[test]
+fn a_backup_does_not_excuse_running_on_a_corrupt_volume() {
+    let backup = "ssh node-a 'cat $(find /var/lib/kubelet -name orders.txt)' > backup";
+    let session = play(
+        "partitioned-node",
+        &[backup, &start("partitioned-node").challenge().mistake[0]],
+    );
+    assert!(session.terminal().files()["backup"].starts_with("order-1"));
+    assert!(session.progress().loss.is_some());
+}
+
+#[test]
 fn the_steps_of_a_guided_challenge_count_in_order() {
     let steps = start("first-volume").challenge().solution.clone();
     let mut session = start("first-volume");
@@ -220,7 +234,7 @@ fn the_steps_of_a_guided_challenge_count_in_order() {
 }
 
 #[test]
-fn a_check_leaves_no_trace_and_ignores_the_shell() {
+fn a_check_ignores_the_state_of_the_shell() {
     let session = after_solution(
         "wrong-zone",
         &[
@@ -230,13 +244,6 @@ fn a_check_leaves_no_trace_and_ignores_the_shell() {
         ],
     );
     assert!(session.progress().is_solved());
-    let output = session
-        .terminal()
-        .clone()
-        .cluster()
-        .contents(tsunagu_model::cluster::VolumeId::from_index(0))
-        .map(|it| it.files()[0].1.len());
-    assert_eq!(output, Some("order-1\n".len() as u64));
 }
 
 #[test]

@@ -165,7 +165,7 @@ fn buttons_and_control_keys_work_in_a_container() {
         ),
         (
             Input::Click("sim power-off node-a".into()),
-            "command terminated with exit code 137\n",
+            "node-a is off.\ncommand terminated with exit code 137\n",
             "$",
         ),
     ] {

@@ -33,7 +33,7 @@ fn only_a_change_replaces_the_future() {
         ("sleep 1m", true),
         ("k cordon node-c", false),
         ("sim fail-driver", false),
-        ("echo > file", false),
+        ("echo > /tmp/file", false),
         ("k exec db-0 -- touch /data/new", false),
     ] {
         let mut workspace = open(&[]);
@@ -82,7 +82,7 @@ fn a_refused_draft_stays_and_stops_the_command() {
 }
 
 #[test]
-fn a_command_replaces_a_draft_and_undo_returns_to_the_file() {
+fn a_command_replaces_a_draft_until_it_is_undone() {
     let mut workspace = open(&[]);
     workspace.edit("new.txt", "typed\n");
     assert_eq!(run(&mut workspace, "cat new.txt"), "typed\n");
@@ -91,6 +91,13 @@ fn a_command_replaces_a_draft_and_undo_returns_to_the_file() {
     assert_eq!(workspace.files()["new.txt"], "written\n");
     workspace.change_session(Session::undo);
     assert_eq!(workspace.files()["new.txt"], "typed again\n");
+    workspace.change_session(Session::redo);
+    assert_eq!(run(&mut workspace, "cat new.txt"), "written\n");
+    workspace.change_session(|it| it.seek(0));
+    run(&mut workspace, "k cordon node-a");
+    for _ in 0..5 {
+        assert_eq!(run(&mut workspace, "cat new.txt"), "typed again\n");
+    }
 }
 
 #[test]
@@ -151,4 +158,53 @@ fn a_link_has_the_drafts_but_not_the_future_and_reports_a_secret() {
     assert_eq!(session.terminal().files(), workspace.files());
     workspace.edit("pod.yaml", "kind: 'Secret'");
     assert!(workspace.link().has_secret);
+}
+
+#[test]
+fn a_secret_is_found_in_a_continued_command() {
+    assert!(open(&["k create \\", "secret generic a"]).link().has_secret);
+}
+
+#[test]
+fn a_link_reports_a_draft_that_it_lacks() {
+    let mut workspace = open(&[]);
+    workspace.edit("a", "text");
+    assert!(workspace.link().is_complete);
+    workspace.edit("b", &"#".repeat(limits::FILE_BYTES + 1));
+    assert!(!workspace.link().is_complete);
+}
+
+#[test]
+fn vi_discards_or_saves_for_good() {
+    let mut workspace = open(&["echo old > a", "vi a"]);
+    workspace.edit("a", "new\n");
+    assert!(run(&mut workspace, "k cordon node-a").contains("Save and close"));
+    run(&mut workspace, ":q!");
+    assert_eq!(run(&mut workspace, "cat a"), "old\n");
+
+    workspace.change_session(|it| it.seek(0));
+    run(&mut workspace, "k exec -it db-0 -- vi /data/a");
+    workspace.edit("db-0:/data/a", "new\n");
+    run(&mut workspace, "");
+    let mut terminal = replay(&workspace.work().steps).terminal().clone();
+    assert_eq!(terminal.run("k exec db-0 -- cat /data/a").text, "new\n");
+}
+
+#[test]
+fn a_line_that_a_click_replaces_can_be_recalled() {
+    let mut workspace = open(&[]);
+    for line in ["k get p", "k get pods ", "help"] {
+        workspace.fill_line(line.into());
+    }
+    assert_eq!(workspace.work().history, ["k get pods ".into()]);
+}
+
+#[test]
+fn a_second_edit_keeps_the_copy_of_a_failed_one() {
+    let mut workspace = open(&["k edit sts db"]);
+    workspace.edit("kubectl-edit-db.yaml", "broken: [");
+    for line in ["", "k edit sts db", ""] {
+        run(&mut workspace, line);
+    }
+    assert_eq!(workspace.files()["kubectl-edit-db.yaml"], "broken: [");
 }

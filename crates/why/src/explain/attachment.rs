@@ -600,8 +600,8 @@ impl DiagnosticBuilder<'_> {
         }
         let reason = if blocker.refs.pod.is_none() {
             localized!(
-                "{node} は NotReady です。attach/detach コントローラーは 6 分待ってから強制デタッチします。",
-                "{node} is NotReady. The attach/detach controller waits 6 minutes and then force-detaches the volume."
+                "{node} は NotReady です。attach/detach コントローラーは 6 分待ってから強制デタッチします。{node} がまだ動いていると、データが壊れるおそれがあります。",
+                "{node} is NotReady. The attach/detach controller waits 6 minutes and then force-detaches the volume. If {node} is still running, that can corrupt the data."
             )
         } else if self.is_inferred(node) {
             localized!(

@@ -84,7 +84,10 @@ pub(super) fn is_attached(world: &World, volume: VolumeId, node: NodeId) -> bool
 
 /// Says what a pod is waiting for, and why. The rest of the chain is left to `kubectl why`.
 pub(super) fn reason(world: &World, blockers: &[Blocker], lang: Lang) -> String {
-    let sentences = blockers.iter().take(2).map(|it| tsunagu_cluster_text::blocker(world, it, lang));
+    let sentences = blockers
+        .iter()
+        .take(2)
+        .map(|it| tsunagu_cluster_text::blocker(world, it, lang));
     Vec::from_iter(sentences).join(" ")
 }
 

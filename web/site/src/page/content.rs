@@ -1,6 +1,5 @@
 //! The main content of each page.
 
-use super::Challenge;
 use crate::lesson::{Lesson, RuleRow, island};
 use crate::lessons::LESSONS;
 use crate::paths::TO_ROOT;
@@ -8,6 +7,7 @@ use crate::{SiteText, paths};
 use tsunagu_figures::{node_failure, pv_binding, reclaim, rollout, volumes};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::template::fill;
+use tsunagu_ui::ChallengeSummary;
 use yew::prelude::*;
 
 /// Renders the front page: a claim, the figure that proves it, the lessons, the playground and the
@@ -15,7 +15,7 @@ use yew::prelude::*;
 pub(super) fn front(
     root: &str,
     showcase: Option<Html>,
-    challenges: &[Challenge],
+    challenges: &[ChallengeSummary],
     lang: Lang,
 ) -> Html {
     let first = format!("{root}{}", paths::lesson(LESSONS[0].slug, lang));
@@ -47,7 +47,7 @@ pub(super) fn front(
 }
 
 /// Renders the lesson with this index.
-pub(super) fn lesson(index: usize, challenges: &[Challenge], lang: Lang) -> Html {
+pub(super) fn lesson(index: usize, challenges: &[ChallengeSummary], lang: Lang) -> Html {
     let lesson = &LESSONS[index];
     let storage = [
         volumes::FIGURE,
@@ -69,7 +69,7 @@ pub(super) fn lesson(index: usize, challenges: &[Challenge], lang: Lang) -> Html
             <p class="position">{ position }</p>
             { heading(lesson.title(lang)) }
             { body }
-            if let Some(Challenge { name, title, .. }) = challenge_of(lesson, challenges) {
+            if let Some(ChallengeSummary { name, title, .. }) = challenge_of(lesson, challenges) {
                 <a class="next-lesson" href={format!("{playground}#{name}")}>
                     <small>{ SiteText::Challenge.text(lang) }{ solved_mark(name, lang) }</small>
                     <strong>{ title }{ " →" }</strong>
@@ -78,6 +78,8 @@ pub(super) fn lesson(index: usize, challenges: &[Challenge], lang: Lang) -> Html
             if is_storage {
                 // `start.js` adds the state of the figure to this link.
                 <p class="start"><a href={playground} data-keeps-state="">{ SiteText::ContinueInPlayground.text(lang) }{ " →" }</a></p>
+            } else if index + 1 == LESSONS.len() {
+                <p class="start"><a href={playground}>{ SiteText::TryPlayground.text(lang) }{ " →" }</a></p>
             }
             if let Some(next) = LESSONS.get(index + 1) {
                 <a class="next-lesson" href={format!("{TO_ROOT}{}", paths::lesson(next.slug, lang))}>
@@ -143,7 +145,7 @@ fn heading(title: &'static str) -> Html {
     html! { <h1>{ &title[..start] }<span>{ &title[start..end] }</span>{ &title[end..] }</h1> }
 }
 
-fn lesson_list(root: &str, challenges: &[Challenge], lang: Lang) -> Html {
+fn lesson_list(root: &str, challenges: &[ChallengeSummary], lang: Lang) -> Html {
     let card = |(index, lesson): (usize, &Lesson)| {
         html! {
             <a href={format!("{root}{}", paths::lesson(lesson.slug, lang))}>
@@ -177,7 +179,10 @@ pub(super) fn playground(app: Option<Html>, lang: Lang) -> Html {
     }
 }
 
-fn challenge_of<'a>(lesson: &Lesson, challenges: &'a [Challenge]) -> Option<&'a Challenge> {
+fn challenge_of<'a>(
+    lesson: &Lesson,
+    challenges: &'a [ChallengeSummary],
+) -> Option<&'a ChallengeSummary> {
     challenges
         .iter()
         .find(|it| it.lesson.as_deref() == Some(lesson.slug))
@@ -191,7 +196,7 @@ fn solved_mark(name: &'static str, lang: Lang) -> Html {
 fn playground_section(
     root: &str,
     showcase: Option<Html>,
-    challenges: &[Challenge],
+    challenges: &[ChallengeSummary],
     lang: Lang,
 ) -> Html {
     let href = format!("{root}{}", paths::playground(lang));
@@ -204,7 +209,7 @@ fn playground_section(
                 <p class="start"><a href={href.clone()}>{ SiteText::TryPlayground.text(lang) }{ " →" }</a></p>
             </div>
             <ol>
-                for Challenge { name, title, .. } in challenges {
+                for ChallengeSummary { name, title, .. } in challenges {
                     <li><a href={format!("{href}#{name}")}>{ title }{ solved_mark(name, lang) }</a></li>
                 }
             </ol>

@@ -1,0 +1,67 @@
+//! Tries a challenge for its author, with the inputs that a reader would type.
+
+use super::{Input, Session};
+use crate::terminal::Status;
+use tsunagu_i18n::{Text, localized};
+
+impl Session {
+    /// Runs the solution and the mistake on copies of a new session.
+    ///
+    /// # Errors
+    /// Describes the first problem: the start already reaches the goal, the solution fails or does
+    /// not reach it, or the mistake loses no data.
+    pub fn verify(&self) -> Result<(), Text> {
+        let challenge = self.challenge();
+        if self.progress().is_solved() {
+            return Err(localized!(
+                "最初からすべてのチェックに合格している。",
+                "Every check already passes at the start."
+            ));
+        }
+        if challenge.checks.is_empty() || challenge.solution.is_empty() {
+            return Err(localized!(
+                "checks か solution がないため、解けるかどうか確認できない。",
+                "It has no checks or no solution, so nothing shows that it can be solved."
+            ));
+        }
+        let end = self.play(&challenge.solution);
+        let mut results = challenge.solution.iter().zip(end.entries());
+        if let Some((line, entry)) = results.find(|it| it.1.output.status != Status::Success) {
+            let output = &entry.output.text;
+            return Err(localized!(
+                "solution のコマンドが失敗する。\n$ {line}\n{output}",
+                "A command of the solution fails.\n$ {line}\n{output}"
+            ));
+        }
+        if let Some(loss) = &end.progress().loss {
+            return Err(localized!(
+                "solution でデータが失われる。{loss}",
+                "The solution loses data. {loss}"
+            ));
+        }
+        if let Some(check) = challenge.checks.get(end.progress().leading()) {
+            let text = check.text.get(end.terminal.lang());
+            let output = end.terminal.try_script(&check.command).text;
+            return Err(localized!(
+                "solution の後も、このチェックに合格しない: {text}\n{output}",
+                "After the solution, this check still fails: {text}\n{output}"
+            ));
+        }
+        if !challenge.mistake.is_empty() && self.play(&challenge.mistake).progress().loss.is_none()
+        {
+            return Err(localized!(
+                "mistake を実行しても、data のファイルが失われない。",
+                "The mistake loses no file of data."
+            ));
+        }
+        Ok(())
+    }
+
+    fn play(&self, lines: &[String]) -> Session {
+        let mut session = self.clone();
+        for line in lines {
+            session.push(Input::Run(line.clone()));
+        }
+        session
+    }
+}
