@@ -124,13 +124,13 @@ test(
   async ({ page }) => {
     await page.locator('.tok-propertyName').first().waitFor();
     await click(page, 'new-file');
-    await page.keyboard.type('apiVersion: v1\nkind: Namespace\nmetadata:\nnmae: shop');
-    assert.match(await fileText(page), /metadata:\n  nmae: shop$/);
-    assert.equal(await page.locator('.error-line').innerText(), '  nmae: shop');
-    assert.match(await page.locator('.status').innerText(), /new-1.yaml:4: unknown field/);
+    await page.keyboard.type('apiVersion: v1\nkind: Namespace\nmetadata:\nname: shop\nlables: x');
+    assert.match(await fileText(page), /metadata:\n  name: shop\n  lables: x$/);
+    assert.equal(await page.locator('.error-line').innerText(), '  lables: x');
+    assert.match(await page.locator('.status').innerText(), /new-1.yaml:5: unknown field/);
     await assertAccessible(page);
     await press(page, 'Shift+Home');
-    await page.keyboard.type('name: shop');
+    await page.keyboard.type('# shop');
     await press(page, 'ControlOrMeta+Enter');
     assert.equal(await lastOutput(page), 'namespace/shop created\n');
     assert.match(await fileText(page), /shop$/);

@@ -20,7 +20,8 @@ files:
         spec:
           containers:
             - name: db
-              image: db:1
+              image: busybox
+              command: [sleep, infinity]
               volumeMounts:
                 - {name: data, mountPath: /data}
       volumeClaimTemplates:

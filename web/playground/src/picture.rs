@@ -250,7 +250,7 @@ impl View<'_> {
                     </button>
                     <FileDisk
                         {lang} volume={snapshot.contents.map(|_| AttrValue::from(snapshot.name.to_owned()))}
-                        absent={snapshot.name.to_owned()} file={listing(snapshot.contents, Writer(0))}
+                        absent={snapshot.name.to_owned()} file={listing(snapshot.contents)}
                     />
                 </div>
             },
@@ -269,7 +269,6 @@ impl View<'_> {
             .requirements()
             .flat_map(|it| &it.values)
             .map(|it| format!(" · {it}"));
-        let writer = Writer(volume.writes.last().map_or(0, |it| it.pod.index()));
         html! {
             <div class="storage" data-volume={id.index().to_string()}>
                 <button type="button" class="object facts" onclick={self.offer(&["describe pv"], "", &name)}>
@@ -286,7 +285,7 @@ impl View<'_> {
                 </button>
                 <FileDisk
                     {lang} volume={(!is_destroyed).then(|| AttrValue::from(name.clone()))}
-                    absent={format!("{name} {}", Text::Deleted.text(lang))} file={listing(contents, writer)}
+                    absent={format!("{name} {}", Text::Deleted.text(lang))} file={listing(contents)}
                 />
                 { for claim.map(|it| self.claim(it)) }
             </div>
@@ -298,7 +297,7 @@ impl View<'_> {
         let status = self.status(["PersistentVolumeClaim", namespace, name]);
         html! {
             <button type="button" class="pvc" title={qualified(namespace, name)} onclick={self.offer(&["describe pvc"], namespace, name)}>
-                { "PVC " }<b>{ qualified(namespace, name) }</b>
+                { "PVC " }<b><bdi>{ qualified(namespace, name) }</bdi></b>
                 if status != "Bound" { <em>{ " " }{ status }</em> }
             </button>
         }
@@ -313,7 +312,7 @@ fn qualified(namespace: &str, name: &str) -> String {
 }
 
 /// Returns the end of the only file below a directory, or else the names of its files.
-fn listing(root: Option<&Inode>, writer: Writer) -> File {
+fn listing(root: Option<&Inode>) -> File {
     let files = root.map(Inode::files).unwrap_or_default();
     let (mut file, lines) = match &files[..] {
         [(path, data)] if (1..=SMALL_FILE).contains(&data.len()) => {
@@ -345,7 +344,9 @@ fn listing(root: Option<&Inode>, writer: Writer) -> File {
             )
         }
     };
-    lines.into_iter().for_each(|line| file.append(writer, line));
+    lines
+        .into_iter()
+        .for_each(|line| file.append(Writer(0), line));
     file
 }
 

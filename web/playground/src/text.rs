@@ -39,9 +39,9 @@ tsunagu_i18n::texts! {
         Solution: "解答例", "A solution";
         Solved: "解決した。", "Solved.";
         Lost: "データが失われた。元に戻して、別の方法を試そう。", "Data was lost. Undo, and try another way.";
-        Cause: "原因", "Cause";
-        Trap: "落とし穴", "Trap";
-        Production: "本番では", "In production";
+        Cause: "原因:", "Cause:";
+        Trap: "落とし穴:", "Trap:";
+        Production: "本番では:", "In production:";
         Next: "次へ:", "Next:";
         Lesson: "レッスンを読む", "Read the lesson";
         Verified: "開始時は未解決で、solution で解決する。", "The start is unsolved, and the solution solves it.";
