@@ -65,7 +65,7 @@ checks:
       ja: '`/data/orders.txt` に注文があり、追記した注文も PVC に残る。'
     command: |
       kubectl exec sts/db -- sh -c 'grep -q order-1 /data/orders.txt && echo order-9 >> /data/orders.txt'
-      kubectl get pods -l app=db -o yaml | grep -q claimName
+      test -z "$(kubectl get pods -l app=db -o jsonpath='{.items[*].spec.volumes[*].hostPath}')"
       kubectl delete pod -l app=db --timeout=1m
       kubectl rollout status sts/db --timeout=1m
       kubectl exec sts/db -- grep -q order-9 /data/orders.txt

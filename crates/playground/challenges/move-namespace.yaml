@@ -61,7 +61,7 @@ checks:
       ja: '`/data/orders.txt` に注文があり、追記した注文も PVC に残る。'
     command: |
       kubectl exec deploy/web -n shop -- sh -c 'grep -q order-1 /data/orders.txt && echo order-9 >> /data/orders.txt'
-      kubectl get pods -n shop -l app=web -o yaml | grep -q claimName
+      test -z "$(kubectl get pods -n shop -l app=web -o jsonpath='{.items[*].spec.volumes[*].hostPath}')"
       kubectl delete pod -n shop -l app=web --timeout=1m
       kubectl rollout status deploy/web -n shop --timeout=1m
       kubectl exec deploy/web -n shop -- grep -q order-9 /data/orders.txt

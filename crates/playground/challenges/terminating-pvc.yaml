@@ -57,7 +57,7 @@ checks:
       ja: '`/data/orders.txt` に注文があり、追記した注文も PVC に残る。'
     command: |
       kubectl exec deploy/web -- sh -c 'grep -q order-1 /data/orders.txt && echo order-9 >> /data/orders.txt'
-      kubectl get pods -l app=web -o yaml | grep -q claimName
+      test -z "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.volumes[*].hostPath}')"
       kubectl delete pod -l app=web --timeout=1m
       kubectl rollout status deploy/web --timeout=1m
       kubectl exec deploy/web -- grep -q order-9 /data/orders.txt

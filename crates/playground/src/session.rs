@@ -139,7 +139,7 @@ impl Session {
     }
 
     /// Forgets everything after the current moment.
-    pub fn truncate(&mut self) {
+    pub(crate) fn truncate(&mut self) {
         self.entries.truncate(self.entries().len());
         self.moments.truncate(self.position + 1);
         self.rewound = None;
@@ -161,6 +161,16 @@ impl Session {
     #[must_use]
     pub fn entries(&self) -> &[Rc<Entry>] {
         &self.entries[..self.moments[self.position].0]
+    }
+
+    /// Returns whether the inputs since a rewind have only read, so that the later ones are kept.
+    pub(crate) fn is_rewound(&self) -> bool {
+        self.rewound.is_some()
+    }
+
+    /// Returns the number of entries up to the current moment, without such inputs.
+    pub(crate) fn depth(&self) -> usize {
+        self.rewound.as_deref().unwrap_or(self).entries().len()
     }
 
     /// Runs the checks of the challenge at the current moment.
@@ -357,8 +367,13 @@ impl Session {
 
     /// Returns the index of the first entry of each command, which may be that of a saved file.
     fn commands(&self) -> impl Iterator<Item = usize> {
-        let is_save =
-            |it: &Entry| matches!(it.input, Input::Save(..)) && it.output.status == Status::Success;
+        // Undoing the end of `vi` returns to the editor, with the text that was saved.
+        let is_save = |it: &Entry| match &it.input {
+            Input::Save(name, _) => {
+                it.output.status == Status::Success && it.after.edited_file() != Some(name)
+            }
+            _ => false,
+        };
         (0..self.entries.len())
             .filter(move |&index| index == 0 || !is_save(&self.entries[index - 1]))
     }

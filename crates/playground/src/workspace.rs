@@ -21,7 +21,7 @@ pub struct Work {
     pub steps: Rc<str>,
     /// What was last typed in the editor, by the name of the file.
     pub drafts: BTreeMap<String, Draft>,
-    /// The lines that were run, oldest first.
+    /// The lines that were run or replaced at the prompt, oldest first.
     pub history: Vec<Rc<str>>,
     /// The text at the prompt.
     pub line: String,
@@ -98,7 +98,7 @@ impl Workspace {
     /// Returns the drafts that differ from these files. That of a file outside the home directory
     /// counts only while the file is open.
     fn unsaved(&self, files: &BTreeMap<String, String>) -> Vec<(String, String)> {
-        let count = self.session.entries().len();
+        let count = self.session.depth();
         let is_unsaved = |(name, draft): &(&String, &Draft)| match files.get(*name) {
             _ if draft.until.is_some_and(|it| it <= count) => false,
             Some(text) => **text != *draft.text,
@@ -157,22 +157,28 @@ impl Workspace {
             self.remember(line);
             is_closing = editor::saves(line);
             if let Some(name) = edited.as_ref().filter(|_| line.trim() == editor::DISCARD) {
-                self.work.drafts.remove(name);
+                // What was typed before it was opened is in the file.
+                let saved = self.session.terminal().files().remove(name);
+                if let Some(text) = saved.filter(|_| self.work.drafts.contains_key(name)) {
+                    self.edit(name, &text);
+                }
             }
         }
         if input != Input::Interrupt && self.oversized_file().is_some() {
             return false;
         }
-        let (mut before, count) = (
-            self.session.terminal().files(),
-            self.session.entries().len(),
-        );
+        let (mut before, count) = (self.session.terminal().files(), self.session.depth());
         let mut saves = self.unsaved(&before);
         saves.retain(|it| {
             input != Input::Interrupt && (is_closing || Some(&it.0) != edited.as_ref())
         });
         before.extend(saves.clone());
-        let is_accepted = self.change_session(|session| session.save_and_push(saves, input));
+        if !self.change_session(|session| session.save_and_push(saves, input)) {
+            return false;
+        }
+        if self.session.is_rewound() {
+            return true;
+        }
 
         let (after, end) = (
             self.session.terminal().files(),
@@ -186,7 +192,7 @@ impl Workspace {
             // The program that was waiting for this file has taken it.
             draft.until.is_none() || Some(name) != edited.as_ref()
         });
-        is_accepted
+        true
     }
 
     /// Makes a link.

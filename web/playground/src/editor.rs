@@ -103,7 +103,7 @@ pub(crate) fn Editor(PaneProps { state, dispatch }: &PaneProps) -> Html {
             error.set(None);
             let timer = Timeout::new(CHECK_DELAY, move || {
                 error.set(match () {
-                    () if text.len() > limits::FILE_BYTES => Some(Text::TooLarge.text(lang).into()),
+                    () if text.len() > limits::FILE_BYTES => None,
                     () if is_source => Challenge::parse(&text).err(),
                     () if is_manifest && !text.trim().is_empty() => {
                         Terminal::manifest_error(&name, &text)

@@ -204,6 +204,10 @@ pub fn Playground(props: &PlaygroundProps) -> Html {
 
 fn notices(state: &State) -> Html {
     let lang = state.props.lang;
+    let oversized = state
+        .workspace
+        .oversized_file()
+        .map(|name| format!("{name}: {}", Text::TooLarge.text(lang)));
     let conditions = [
         (state.workspace.session().is_full(), Text::Full),
         (!state.is_saved, Text::NotSaved),
@@ -213,7 +217,7 @@ fn notices(state: &State) -> Html {
         .filter(|it| it.0)
         .map(|it| it.1.text(lang));
     html! {
-        for text in state.error.as_deref().into_iter().chain(texts) {
+        for text in state.error.iter().chain(&oversized).map(String::as_str).chain(texts) {
             <p class="notice">{ text }</p>
         }
     }

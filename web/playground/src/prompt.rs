@@ -286,11 +286,14 @@ impl Keys {
     }
 
     fn recall(&self, mode: Mode, text: String, step: isize) -> Option<()> {
+        let history = self.history();
         let (depth, draft) = match mode {
-            Mode::Recalling(depth, draft) => (depth, draft),
+            // A recalled command that has been changed is what the reader is typing.
+            Mode::Recalling(depth, draft) if history.iter().any(|it| **it == *text) => {
+                (depth, draft)
+            }
             _ => (0, text),
         };
-        let history = self.history();
         match depth.saturating_add_signed(step).min(history.len()) {
             0 => self.set(&draft, "", Mode::Typing),
             depth => self.set(

@@ -18,6 +18,8 @@ use yew::Reducible;
 pub(crate) const PREVIEW: &str = "preview";
 /// The name of that file in the editor, and its key in the storage.
 pub(crate) const SOURCE: &str = "challenge.yaml";
+/// The key of that file as it was last previewed.
+const PREVIEWED: &str = "previewed.yaml";
 /// How long a link may take to replay, in milliseconds.
 const REPLAY_TIMEOUT: f64 = 5_000.0;
 /// The lines of output that a narrow screen has room for below another pane.
@@ -130,8 +132,9 @@ impl State {
         let mut session = if let Some((_, source)) = CHALLENGES.iter().find(|it| it.0 == name) {
             Session::start(source, lang)?
         } else if name == PREVIEW {
-            let source = storage::load(SOURCE).unwrap_or(TEMPLATE.into());
-            let (session, report) = run_preview(&source, lang)?;
+            let [source, previewed] =
+                [SOURCE, PREVIEWED].map(|it| storage::load(it).unwrap_or(TEMPLATE.into()));
+            let (session, report) = run_preview(&previewed, lang)?;
             let source = source.into();
             preview = Some(Preview { source, report });
             session
@@ -249,7 +252,6 @@ impl State {
             self.fill(line);
         }
         if let Some(name) = self.workspace.oversized_file() {
-            self.error = Some(format!("{name}: {}", Text::TooLarge.text(self.props.lang)));
             (self.file, self.pane) = (name, Pane::Editor);
             return;
         }
@@ -346,7 +348,11 @@ impl Reducible for State {
                     steps: Rc::default(),
                     ..self.workspace.work().clone()
                 });
+                if let Some(preview) = &self.preview {
+                    storage::save(PREVIEWED, &preview.source);
+                }
                 state.reopen(&self.props, false);
+                state.save(state.workspace.clone().work());
             }
             Action::Refresh => {
                 let source = self.preview.as_ref().map(|it| &*it.source);

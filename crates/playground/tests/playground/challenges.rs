@@ -141,6 +141,21 @@ fn a_shortcut_that_misses_the_task_fails_its_own_check() {
 }
 
 #[test]
+fn a_directory_of_the_node_is_no_substitute_for_a_pvc() {
+    let patch = "k patch deploy web --type=json -p '[{op: replace, path: /spec/template/spec/volumes/0, value: {name: data, hostPath: {path: /mnt}}}]'";
+    let lines = [
+        "k cordon node-b node-c",
+        "k cp web-1:/data/orders.txt o",
+        patch,
+        "k cp o web-2:/data/orders.txt",
+        "k exec web-2 -- cat /data/orders.txt",
+    ];
+    let session = play("terminating-pvc", &lines);
+    assert!(session.entries()[4].output.text.ends_with("order-1\n"));
+    assert_eq!(session.progress().passed, [true, false]);
+}
+
+#[test]
 fn the_dead_node_cannot_be_revived() {
     let session = play("dead-node", &["sim power-on node-a", "k drain node-a"]);
     assert!(session.entries()[0].output.text.contains("does not boot"));

@@ -91,6 +91,9 @@ fn a_command_replaces_a_draft_until_it_is_undone() {
     assert_eq!(workspace.files()["new.txt"], "written\n");
     workspace.change_session(Session::undo);
     assert_eq!(workspace.files()["new.txt"], "typed again\n");
+    for _ in 0..3 {
+        assert_eq!(run(&mut workspace, "cat new.txt"), "typed again\n");
+    }
     workspace.change_session(Session::redo);
     assert_eq!(run(&mut workspace, "cat new.txt"), "written\n");
     workspace.change_session(|it| it.seek(0));
@@ -207,4 +210,28 @@ fn a_second_edit_keeps_the_copy_of_a_failed_one() {
         run(&mut workspace, line);
     }
     assert_eq!(workspace.files()["kubectl-edit-db.yaml"], "broken: [");
+}
+
+#[test]
+fn a_file_that_cannot_be_written_stays_in_the_editor() {
+    let name = "db-0:/data/a";
+    let mut workspace = open(&[
+        "k exec db-0 -- fallocate -l 900M /data/big",
+        "k exec db-0 -- dd if=/dev/zero of=/data/rest bs=1M",
+        "k exec -it db-0 -- vi /data/a",
+    ]);
+    workspace.edit(name, &"typed".repeat(2000));
+    assert!(run(&mut workspace, "").contains("No space left"));
+    assert_eq!(workspace.files()[name].len(), 10_000);
+}
+
+#[test]
+fn undo_returns_to_the_text_of_an_edit() {
+    let mut workspace = open(&["k edit sts db"]);
+    let name = "kubectl-edit-db.yaml";
+    let text = workspace.files()[name].replace("replicas: 1", "replicas: 2");
+    workspace.edit(name, &text);
+    run(&mut workspace, "");
+    workspace.change_session(Session::undo);
+    assert_eq!(workspace.files()[name], text);
 }
