@@ -59,6 +59,7 @@ checks:
       has_room() { kubectl exec $1 -- sh -c 'df /data | grep -q /dev/ && fallocate -l 1500M /data/check'; }
       has_room db-0
       has_room db-1
+      test "$(kubectl get sts db -o jsonpath='{.spec.volumeClaimTemplates[0].spec.resources.requests.storage}')" != 1Gi
       kubectl scale sts db --replicas=3
       kubectl rollout status sts/db --timeout=1m
       has_room db-2

@@ -113,9 +113,19 @@ checks:
       ja: '`/uploads` に書いたファイルが PVC `uploads` に保存される。'
     command: |
       kubectl exec deploy/web -- touch /uploads/check
-      kubectl exec deploy/web -- test ! -e /data/check
-      volume=$(kubectl get pvc uploads -o jsonpath='{.spec.volumeName}')
-      ssh $(kubectl get pods -l app=web -o jsonpath='{.items[0].spec.nodeName}') find /var/lib/kubelet -name check | grep -q "/$volume/"
+      node=$(kubectl get pods -l app=web -o jsonpath='{.items[0].spec.nodeName}')
+      kubectl delete deploy web --cascade=foreground --timeout=1m
+      kubectl create -f - <<EOF
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: check}
+      spec:
+        nodeName: $node
+        containers: [{name: check, image: nginx, volumeMounts: [{name: uploads, mountPath: /uploads}]}]
+        volumes: [{name: uploads, persistentVolumeClaim: {claimName: uploads}}]
+      EOF
+      kubectl wait pod check --for=condition=Ready --timeout=2m
+      kubectl exec check -- find /uploads | grep -q check
 hints:
   - en: Compare `kubectl describe pvc uploads` with `kubectl get storageclass`.
     ja: '`kubectl describe pvc uploads` と `kubectl get storageclass` を見比べよう。'

@@ -126,6 +126,12 @@ impl Progress {
         !self.passed.is_empty() && self.leading() == self.passed.len() && self.loss.is_none()
     }
 
+    /// Returns the number of checks that pass.
+    #[must_use]
+    pub fn count(&self) -> usize {
+        self.passed.iter().filter(|it| **it).count()
+    }
+
     /// Returns the number of checks before the first one that fails.
     #[must_use]
     pub fn leading(&self) -> usize {

@@ -268,13 +268,9 @@ impl Cluster {
     /// Returns whether a user has changed an object, a machine or a file since an earlier state.
     pub(crate) fn is_changed_since(&self, before: &Cluster) -> bool {
         let has_connected = self.changes != before.changes;
-        self.has_requests_since(before)
+        self.requests != before.requests
             || self.runtime.disks.get(WORKSTATION) != before.runtime.disks.get(WORKSTATION)
             || has_connected && self.runtime.disks != before.runtime.disks
-    }
-
-    pub(crate) fn has_requests_since(&self, before: &Cluster) -> bool {
-        self.requests != before.requests
     }
 
     /// Returns the work so far, in the steps of [`limits::INPUT_STEPS`].

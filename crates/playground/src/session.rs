@@ -315,11 +315,17 @@ impl Session {
         (self.position, last + usize::from(has_future))
     }
 
-    /// Returns whether the reader has changed something, and the controllers have steps left.
+    /// Returns whether more checks will pass, and no data be lost, if only two minutes go by.
     #[must_use]
-    pub fn is_waiting(&self) -> bool {
-        let cluster = &self.terminal.cluster;
-        cluster.has_requests_since(&self.start.cluster) && cluster.next_control_step().is_some()
+    pub fn improves_with_time(&self) -> bool {
+        if self.progress().passed.is_empty() || self.terminal.cluster.next_control_step().is_none()
+        {
+            return false;
+        }
+        let mut later = self.clone();
+        later.truncate();
+        later.pass_time(|terminal| terminal.cluster.advance_to(self.now() + Millis::minutes(2)));
+        later.progress().loss.is_none() && later.progress().count() > self.progress().count()
     }
 
     /// Goes to a moment. An index after the last one runs the cluster up to its next step.

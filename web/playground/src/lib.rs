@@ -141,7 +141,7 @@ pub fn Playground(props: &PlaygroundProps) -> Html {
         state: ByAddress(Rc::new(State::clone(&state))),
         dispatch: dispatch.clone(),
     };
-    let passed = progress.passed.iter().filter(|it| **it).count();
+    let passed = progress.count();
     let tab = |(target, label): (Pane, Text)| {
         let onclick = dispatch.reform(move |()| Action::Show(target));
         html! {
@@ -228,7 +228,6 @@ fn notices(state: &State) -> Html {
 ///
 /// # Panics
 /// If the built-in example does not start, which a test rules out.
-#[must_use]
 pub fn showcase(lang: Lang) -> Html {
     let mut session = Session::start(CHALLENGES[0].1, lang).expect("the example starts");
     for line in [

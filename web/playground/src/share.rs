@@ -5,6 +5,8 @@ use crate::state::Action;
 use crate::text::Text;
 use tsunagu_ui::components::Button;
 use tsunagu_ui::{Label, clipboard};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -38,15 +40,27 @@ pub(crate) fn Share(PaneProps { state, dispatch }: &PaneProps) -> Html {
         None if link.has_secret => Text::HasSecret.text(lang),
         None => "",
     };
+    let root = use_node_ref();
+    let onclose = dispatch.reform({
+        let root = root.clone();
+        move |()| {
+            let header = root.cast::<Element>().and_then(|it| it.parent_element());
+            let opener =
+                header.and_then(|it| it.query_selector("[data-action='copy-link']").ok()?);
+            opener.map(|it| it.unchecked_into::<HtmlElement>().focus());
+            Action::Share(false)
+        }
+    });
     html! {
-        <div class="share">
+        <div class="share" ref={root}>
             <p role="alert">{ message }</p>
             if is_copied.is_some() {
                 <input readonly=true value={url} aria-label={Label::CopyManually.text(lang)} />
-            } else if link.has_secret && !is_preview {
+            }
+            if link.has_secret && !is_preview {
                 <Button action="copy-anyway" onclick={copy}>{ Text::CopyAnyway.text(lang) }</Button>
             }
-            <Button action="close" onclick={dispatch.reform(|()| Action::Share(false))}>{ Text::Close.text(lang) }</Button>
+            <Button action="close" onclick={onclose}>{ Text::Close.text(lang) }</Button>
         </div>
     }
 }

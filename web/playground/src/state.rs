@@ -230,8 +230,8 @@ impl State {
             if after.is_solved() && !self.is_from_link {
                 storage::save(&storage::solved_key(&self.name), "true");
             }
-            if after.is_solved() > before.is_solved()
-                || after.loss.is_some() > before.loss.is_some()
+            if after.is_solved() && !before.is_solved()
+                || after.loss.is_some() && before.loss.is_none()
             {
                 self.pane = Pane::Task;
             }

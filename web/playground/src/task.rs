@@ -2,7 +2,7 @@
 
 use crate::state::{Action, PREVIEW, State};
 use crate::text::Text;
-use crate::{PaneProps, storage};
+use crate::{ByAddress, PaneProps, storage};
 use tsunagu_i18n::{Lang, Tone};
 use tsunagu_playground::{CHALLENGES, Challenge};
 use tsunagu_ui::ChallengeSummary;
@@ -61,7 +61,9 @@ pub(crate) fn Task(props: &PaneProps) -> Html {
         },
     );
 
-    let is_waiting = !is_over && !progress.passed.is_empty() && session.is_waiting();
+    let is_waiting = *use_memo(ByAddress(session.clone()), |it| {
+        !is_over && it.improves_with_time()
+    });
     let checks = challenge.checks.iter().zip(&progress.passed).enumerate();
     let check = |(index, (check, &is_passed)): (usize, (&tsunagu_playground::Check, _))| {
         let instruction = check

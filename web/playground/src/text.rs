@@ -34,7 +34,7 @@ tsunagu_i18n::texts! {
         SolvedMark: "解決済み", "solved";
         Passed: "達成: ", "Passed: ";
         NotPassed: "未達成: ", "Not yet: ";
-        Waiting: "クラスターに処理が残っているが、時計は止まっている。時間を進めるには `sleep 1m`", "The cluster has work left, but its clock stands still. To let time pass, run `sleep 1m`";
+        Waiting: "クラスターは処理の途中で、時計が止まっている。時間を進めるには `sleep 1m`", "The cluster is still at work, but its clock stands still. To let time pass, run `sleep 1m`";
         Hint: "ヒント", "Hint";
         Solution: "解答例", "A solution";
         Solved: "解決した。", "Solved.";

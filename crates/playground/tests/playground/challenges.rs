@@ -156,6 +156,27 @@ fn a_directory_of_the_node_is_no_substitute_for_a_pvc() {
 }
 
 #[test]
+fn any_provisioner_can_serve_the_pending_pvc() {
+    let class = "{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: fast}, provisioner: rancher.io/local-path, volumeBindingMode: WaitForFirstConsumer}";
+    let session = play(
+        "pending-pvc",
+        &[&format!("echo '{class}' | k apply -f -"), "sleep 1m"],
+    );
+    assert!(session.progress().is_solved(), "{:?}", session.progress());
+}
+
+#[test]
+fn waiting_is_suggested_only_if_it_helps() {
+    let expand = &start("full-disk").challenge().solution[0].clone();
+    assert!(play("full-disk", &[expand]).improves_with_time());
+    for wait in ["sleep 1s", "sleep 5m"] {
+        assert!(
+            !play("partitioned-node", &["k delete pod db-0 --force", wait]).improves_with_time()
+        );
+    }
+}
+
+#[test]
 fn the_dead_node_cannot_be_revived() {
     let session = play("dead-node", &["sim power-on node-a", "k drain node-a"]);
     assert!(session.entries()[0].output.text.contains("does not boot"));
