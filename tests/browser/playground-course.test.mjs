@@ -110,7 +110,8 @@ for (const [cheat, name, edit, lines, expected] of [
       await replaceInFile(page, ...edit);
       await page.keyboard.press('ControlOrMeta+Enter');
     }
-    for (const line of lines) assert.doesNotMatch(await type(page, line), /^(Not simulated|usage|error)/im);
+    for (const line of lines)
+      assert.doesNotMatch(await type(page, line), /^(Not simulated|usage|error)/im);
     assert.deepEqual([await outcome(page), await checks(page)], ['unsolved', expected]);
   });
 }
