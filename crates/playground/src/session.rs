@@ -349,9 +349,12 @@ impl Session {
         }
     }
 
-    /// Goes back to just before the last command, and the files that were saved for it.
+    /// Goes back to just before the last command, and the files that were saved for it. Commands
+    /// that have only read since a rewind count as one.
     pub fn undo(&mut self) {
-        self.return_to_rewound();
+        if self.is_rewound() {
+            return self.return_to_rewound();
+        }
         // The clock may have been dragged into an input that is not shown yet.
         let starts = self.commands().map(|index| self.position_before(index));
         self.seek(starts.filter(|it| *it < self.position).max().unwrap_or(0));

@@ -235,3 +235,12 @@ fn undo_returns_to_the_text_of_an_edit() {
     workspace.change_session(Session::undo);
     assert_eq!(workspace.files()[name], text);
 }
+
+#[test]
+fn undo_takes_back_a_read_after_a_rewind_and_nothing_else() {
+    let mut workspace = open(&["k cordon node-a", "k cordon node-b"]);
+    workspace.change_session(Session::undo);
+    run(&mut workspace, "k get nodes");
+    workspace.change_session(Session::undo);
+    assert_eq!(workspace.session().entries().len(), 1);
+}
