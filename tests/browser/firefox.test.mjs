@@ -100,10 +100,17 @@ test(
   'an embedded playground is solved in its editor',
   host('playground.html', embedded),
   async page => {
-    const find = selector => page.waitForSelector(`tsunagu-demo >>> ${selector}`);
+    // `waitForSelector` does not notice a change inside a shadow root.
+    const find = selector =>
+      page.waitForFunction(
+        selector => document.querySelector('tsunagu-demo').shadowRoot.querySelector(selector),
+        { polling: 50 },
+        selector,
+      );
     const click = async selector => (await find(selector)).click();
     await click('.prompt textarea');
-    await page.keyboard.type('kubectl get pvc d\t\n');
+    await page.keyboard.type('kubectl get pvc d');
+    for (const key of ['Tab', 'Enter']) await page.keyboard.press(key);
     assert.match(await (await find('.output pre')).evaluate(it => it.textContent), /data +Bound/);
     await click('[data-action="expand"]');
     await find(':popover-open');

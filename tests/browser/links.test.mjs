@@ -12,6 +12,8 @@ const pages = new Map(
     .filter(file => file.endsWith('.html'))
     .map(file => [file, readFileSync(repoPath(`dist/page/${file}`), 'utf8')]),
 );
+/** What the fragment of the playground can open. */
+const starts = [...readdirSync(repoPath('crates/playground/challenges')), 'preview.yaml'];
 
 /** Returns the URLs of a page's links, assets, preview image and module. */
 function linksOf(file, html) {
@@ -26,6 +28,8 @@ function resolves({ origin, pathname, hash }) {
   // A fragment is an ID, or a permalink of the form `<version>.<slug>.<body>`.
   const [id, slug] = hash.slice(1).split('.');
   if (!id || file === 'why.html') return files.has(file);
+  if (file.endsWith('/playground/index.html') && starts.includes(`${id}.yaml`))
+    return files.has(file);
   return pages.get(file)?.includes(` id="${slug ?? id}"`);
 }
 
