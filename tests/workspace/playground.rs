@@ -46,6 +46,13 @@ fn the_buttons_of_why_solve_each_incident() {
                 );
             }
         }
+        // The answer only unblocks the drain. The reader repeats it, and restores the budget.
+        if name == "blocked-drain" {
+            run(
+                &mut session,
+                "kubectl drain node-a && kubectl delete pdb db && kubectl apply -f app.yaml",
+            );
+        }
         assert!(
             session.progress().is_solved(),
             "{name}: {:?}\n{answer}",

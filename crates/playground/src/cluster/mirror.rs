@@ -518,16 +518,15 @@ impl Cluster {
             let Some(budget) = convert::budget(&object, &self.world) else {
                 continue;
             };
-            let healthy = self
-                .world
-                .pods()
-                .filter(|(_, pod)| pod.ready && budget.covers(pod))
-                .count() as u32;
+            let pods = || self.world.pods().filter(|(_, pod)| budget.covers(pod));
+            let healthy = pods().filter(|(_, pod)| pod.ready).count() as u32;
             let allowed = healthy.saturating_sub(budget.desired_healthy.unwrap_or(healthy));
             let status = json!({
                 "currentHealthy": healthy,
                 "desiredHealthy": budget.desired_healthy.unwrap_or(0),
                 "disruptionsAllowed": allowed,
+                "expectedPods": pods().filter(|(_, pod)| !pod.removed).count(),
+                "observedGeneration": object.at("/metadata/generation"),
             });
             self.store.set(&object.key, [("/status", status)]);
         }
