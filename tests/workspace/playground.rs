@@ -1,7 +1,7 @@
 //! Runs the commands that `kubectl why` prints in the playground.
 
 use tsunagu_i18n::Lang;
-use tsunagu_playground::{Block, CHALLENGES, Input, Output, Question, Session, Status};
+use tsunagu_playground::{Block, Challenge, Input, Output, Question, Session, Status};
 use tsunagu_why::{ManualStep, Selection, Target};
 
 fn run(session: &mut Session, line: &str) -> Output {
@@ -21,7 +21,7 @@ fn incidents() -> impl Iterator<Item = (&'static str, Session, Question)> {
         "terminating-pvc",
     ];
     names.into_iter().map(|name| {
-        let (_, source) = CHALLENGES.iter().find(|it| it.0 == name).unwrap();
+        let source = Challenge::built_in(name).unwrap();
         let mut session = Session::start(source, Lang::En).unwrap();
         if name == "blocked-drain" {
             run(&mut session, "kubectl drain node-a");

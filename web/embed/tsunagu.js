@@ -68,7 +68,7 @@ const viewportObserver = new IntersectionObserver(
 );
 
 class TsunaguDemo extends HTMLElement {
-  static observedAttributes = ['lesson', 'lang', 'state', 'controls', 'challenge'];
+  static observedAttributes = ['lesson', 'lang', 'state', 'controls', 'challenge', 'scenario'];
 
   // The shadow root may already exist as declarative shadow DOM.
   #root = this.shadowRoot ?? this.attachShadow({ mode: 'open' });
@@ -198,7 +198,8 @@ class TsunaguDemo extends HTMLElement {
       lesson,
       lang: /^en\b/i.test(this.closest('[lang]')?.lang) ? 'en' : 'ja',
       state: this.getAttribute('state') ?? (lessonOf(this.#link) === lesson ? this.#link : ''),
-      challenge: this.getAttribute('challenge'),
+      // Free play in a scenario is the built-in challenge of that name.
+      challenge: this.getAttribute('challenge') ?? this.getAttribute('scenario'),
       loadEditor,
       // Whether to show the undo, redo and permalink controls.
       full: this.getAttribute('controls') !== 'chapter',

@@ -14,6 +14,7 @@ export default defineComponent({
     state: String,
     controls: String,
     challenge: String,
+    scenario: String,
   },
   setup(props) {
     const demo = ref();

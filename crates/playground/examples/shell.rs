@@ -1,15 +1,15 @@
 //! Runs the playground in a terminal.
 //!
 //! `shell [CHALLENGE.yaml]` verifies the challenge, reads lines from stdin, and runs the checks after
-//! each. `shell --json` reads `{"files": {PATH: TEXT}, "inputs": [TEXT]}`, pastes each input into an
-//! empty cluster, and prints `[{"status": …, "output": …}]`.
+//! each. `shell --json` reads `{"scenario": NAME, "files": {PATH: TEXT}, "inputs": [TEXT]}`, pastes
+//! each input into an empty cluster, and prints `[{"status": …, "output": …}]`.
 
 use serde::Deserialize;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::{env, error::Error, fs, io};
 use tsunagu_i18n::Lang;
-use tsunagu_playground::{Input, Session, Terminal};
+use tsunagu_playground::{Challenge, Input, Session};
 
 #[derive(Deserialize)]
 struct Request {
@@ -49,13 +49,8 @@ fn main() -> Result<(), Box<dyn Error>> {
 }
 
 fn answer(request: Request) -> Result<(), Box<dyn Error>> {
-    if let Some(name) = request.scenario {
-        return Err(format!("there is no scenario {name}").into());
-    }
-    let mut terminal = Terminal::new(Lang::En);
-    for (path, text) in &request.files {
-        terminal.write_file(path, text);
-    }
+    let start = json!({"title": "Shell", "description": "", "scenario": request.scenario, "files": request.files});
+    let mut terminal = Challenge::parse(&start.to_string())?.start(Lang::En)?;
     let outputs = request.inputs.iter().map(|input| terminal.run(input));
     println!(
         "{:#}",

@@ -3,6 +3,8 @@
 mod data;
 
 use crate::limits;
+use crate::placement::Placement;
+use crate::scenario::Scenario;
 use crate::terminal::{Status, Terminal};
 use serde::Deserialize;
 use serde::de::{self, MapAccess, Visitor, value::MapAccessDeserializer};
@@ -16,10 +18,12 @@ macro_rules! challenges {
     };
 }
 
-/// The name and the source of each built-in challenge, easiest first. The first is an example
-/// without checks.
-pub const CHALLENGES: [(&str, &str); 16] = challenges![
-    "example",
+/// The name and the source of each start without a goal: in the default cluster, and then in each
+/// [`Scenario`], whose name it has.
+pub const FREE_PLAY: [(&str, &str); 3] = challenges!["example", "late-binding", "quorum"];
+
+/// The name and the source of each built-in challenge, easiest first.
+pub const CHALLENGES: [(&str, &str); 18] = challenges![
     "first-volume",
     "pending-pvc",
     "outside-mount",
@@ -35,6 +39,9 @@ pub const CHALLENGES: [(&str, &str); 16] = challenges![
     "terminating-pvc",
     "move-namespace",
     "expand-statefulset",
+    "resume-agent",
+    "maintenance",
+    "lost-site",
 ];
 
 /// The source of the complete example in the guide, from which an author starts.
@@ -50,6 +57,10 @@ pub struct Challenge {
     pub description: Prose,
     /// For a built-in challenge, the slug of the site's lesson that explains it.
     pub lesson: Option<String>,
+    /// The cluster and the files to start with, instead of the default cluster.
+    pub scenario: Option<Scenario>,
+    /// The machines, instead of those of the scenario.
+    pub placement: Option<Placement>,
     /// The contents of the files, by name.
     #[serde(default)]
     pub files: BTreeMap<String, String>,
@@ -140,6 +151,13 @@ impl Progress {
 }
 
 impl Challenge {
+    /// Returns the source of one of the [`FREE_PLAY`] and the [`CHALLENGES`].
+    #[must_use]
+    pub fn built_in(name: &str) -> Option<&'static str> {
+        let mut all = FREE_PLAY.iter().chain(&CHALLENGES);
+        all.find(|it| it.0 == name).map(|it| it.1)
+    }
+
     /// Parses a challenge in YAML or JSON.
     ///
     /// # Errors
@@ -156,11 +174,16 @@ impl Challenge {
     /// Runs the setup on a new cluster.
     ///
     /// # Errors
-    /// Returns the first command that does not succeed, with its output. Also fails if the setup
-    /// has not written a file of [`Challenge::data`].
+    /// Returns the first command that does not succeed, with its output. Also fails if the placement
+    /// is not valid, or the setup has not written a file of [`Challenge::data`].
     pub fn start(&self, lang: Lang) -> Result<Terminal, String> {
-        let mut terminal = Terminal::new(lang);
-        for (name, text) in &self.files {
+        let scenario = self.scenario.map(Scenario::definition).unwrap_or_default();
+        let placement = self.placement.clone().unwrap_or(scenario.placement);
+        placement
+            .validate()
+            .map_err(|reason| format!("placement: {reason}"))?;
+        let mut terminal = Terminal::with_placement(placement, lang);
+        for (name, text) in scenario.files.iter().chain(&self.files) {
             let output = terminal.write_file(name, text);
             if output.status != Status::Success {
                 return Err(format!("files: {}", output.text));

@@ -2,34 +2,40 @@
 //!
 //! The store owns the objects, and the model decides what happens to storage and pods. One adapter
 //! connects them: [`requests`] turns writes and deletions into commands, and [`mirror`] writes the
-//! results back. [`jobs`] and [`snapshots`] are controllers that the model does not have.
+//! results back. The controllers that the model does not have work on the store alone.
 
 mod convert;
+mod daemon_sets;
+mod endpoints;
 mod import;
 mod inspect;
 mod jobs;
+mod machines;
 mod mirror;
 mod requests;
+mod sandboxes;
 mod snapshots;
 mod workloads;
 
+pub(crate) use endpoints::API_ADDRESS;
 pub use inspect::Snapshot;
 
-use crate::error::Result;
+use crate::error::{Error, Result};
 use crate::json::JsonExt;
 use crate::limits;
-use crate::runtime::{Host, NODE_RESOURCES, Place, ProcessId, Runtime, WORKSTATION};
-use crate::store::{Change, Key, Kind, Object, Store, validate};
-use serde_json::json;
-use std::collections::{BTreeMap, BTreeSet};
+use crate::placement::Placement;
+use crate::runtime::{FailureDomains, Host, Place, ProcessId, Runtime, WORKSTATION};
+use crate::store::{Change, Key, Kind, OWNERS, Object, Store, Verb, validate};
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
-    Command, CsiDriver, DisruptionBudget, EVENT_TTL, Event, EventKind, InitialState, Label,
-    NodeSpec, Operation, Rejection, ResourceList, VolumeId, WorkloadId, World,
+    Command, CsiDriver, DisruptionBudget, EVENT_TTL, Event, EventKind, InitialState, Operation,
+    Rejection, VolumeId, WorkloadId, World,
 };
-use tsunagu_model::names::{Name, NodeId, Zone};
+use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::time::Millis;
 use tsunagu_printer::yaml::timestamp;
 use tsunagu_shell::{Call, Environment, Files, Inode};
@@ -78,48 +84,37 @@ pub struct Cluster {
     /// The [`Cluster::work`] at which the clock stops.
     pub(crate) work_limit: u64,
     pub(crate) is_driver_failing: bool,
-    /// The machines that cannot be powered on again.
-    pub(crate) broken_machines: BTreeSet<NodeId>,
+    /// Whether the reader has been told about the label of a claimed pod.
+    has_explained_label: bool,
 }
 
 impl Cluster {
-    /// The name and the zone of each node.
-    pub const NODES: [(&str, &str); 3] = [
-        ("node-a", "zone-1"),
-        ("node-b", "zone-1"),
-        ("node-c", "zone-2"),
-    ];
-
-    pub(crate) fn new(lang: Lang) -> Cluster {
-        let allocatable = NODE_RESOURCES.map(|(name, amount)| (name, amount * ResourceList::UNIT));
-        let node = |(name, zone)| NodeSpec {
-            zone: Some(Zone::new_unchecked(zone)),
-            labels: vec![
-                Label::new("kubernetes.io/arch", "amd64"),
-                Label::new("kubernetes.io/os", "linux"),
-            ],
-            allocatable: Some(ResourceList::from_iter(allocatable)),
-            ..NodeSpec::new(Name::new_unchecked(name))
-        };
+    /// The placement must be valid.
+    pub(crate) fn new(placement: Placement, lang: Lang) -> Cluster {
         let initial = InitialState {
             drivers: vec![
                 CsiDriver::disk(Name::new_unchecked("disk.csi.example")),
                 CsiDriver::file(Name::new_unchecked("share.csi.example")),
             ],
-            nodes: Cluster::NODES.map(node).into(),
+            nodes: placement.nodes.iter().map(machines::node_spec).collect(),
             ..InitialState::default()
         };
-        let mut cluster =
-            Cluster::with_world(World::new(initial).expect("the names are distinct"), lang);
+        let world = World::new(initial).expect("the names are distinct");
+        let mut cluster = Cluster::with_world(world, placement, lang);
         cluster.create_all(STORAGE_CLASSES);
         cluster.settle();
+        if cluster.domains().etcd().is_some() {
+            // The static pods start.
+            cluster.advance_to(Millis::minutes(1));
+        }
         cluster
     }
 
-    fn with_world(world: World, lang: Lang) -> Cluster {
+    fn with_world(world: World, placement: Placement, lang: Lang) -> Cluster {
+        let has_gvisor = placement.nodes.iter().any(|it| it.gvisor);
         let mut cluster = Cluster {
             store: Store::default(),
-            runtime: Runtime::new(&world, lang),
+            runtime: Runtime::new(&world, placement, lang),
             world,
             mirrored: None,
             unmirrored: Vec::new(),
@@ -137,27 +132,36 @@ impl Cluster {
             steps: 0,
             work_limit: limits::SESSION_STEPS,
             is_driver_failing: false,
-            broken_machines: BTreeSet::new(),
+            has_explained_label: false,
         };
         for name in ["default", "kube-node-lease", "kube-public", "kube-system"] {
             cluster
                 .create(&Kind::NAMESPACE.key("", name), json!({}))
                 .expect("the name is valid");
         }
-        for kind in Kind::all().filter(|it| it.info().is_custom) {
+        let is_installed =
+            |it: &Kind| it.info().is_custom && (has_gvisor || !it.info().needs_gvisor);
+        for kind in Kind::all().filter(is_installed) {
             let spec = json!({"spec": {"names": {"kind": kind.name()}}});
             cluster
                 .store
                 .create(&Kind::CRD.key("", &kind.plural()), spec);
         }
         cluster.create_all(include_str!("cluster/objects.yaml"));
+        if has_gvisor {
+            cluster.create_all(include_str!("cluster/gvisor.yaml"));
+        }
         cluster
     }
 
     fn create_all(&mut self, manifests: &str) {
         let objects = validate::parse_manifests("", manifests, None, "default");
         for (key, manifest) in objects.expect("the built-in manifests parse") {
-            self.create(&key, manifest).expect("they are valid");
+            if key.kind.require(Verb::Create).is_ok() {
+                self.create(&key, manifest).expect("they are valid");
+            } else {
+                self.store.create(&key, manifest);
+            }
         }
     }
 
@@ -165,6 +169,12 @@ impl Cluster {
     #[must_use]
     pub fn world(&self) -> &World {
         &self.world
+    }
+
+    /// Returns the machines, what they depend on, and what of that has failed.
+    #[must_use]
+    pub fn domains(&self) -> &FailureDomains {
+        &self.runtime.domains
     }
 
     /// Returns everything that has happened in the simulator, oldest first.
@@ -222,10 +232,14 @@ impl Cluster {
             .with_files(&self.world, place, environment, action)
     }
 
-    /// Waits for the reader to change a file on the workstation. See [`Runtime::edit`].
-    pub(crate) fn edit(&mut self, path: &str, call: &mut Call<'_>) -> tsunagu_shell::Result {
-        self.runtime
-            .edit(&self.world, Place::Workstation, path, call)
+    /// Waits for the reader to change a file. See [`Runtime::edit`].
+    pub(crate) fn edit(
+        &mut self,
+        place: Place,
+        path: &str,
+        call: &mut Call<'_>,
+    ) -> tsunagu_shell::Result {
+        self.runtime.edit(&self.world, place, path, call)
     }
 
     /// Returns a place as the shell sees it.
@@ -355,10 +369,33 @@ impl Cluster {
                 self.requests,
                 std::mem::take(&mut self.is_new_line),
             );
-            self.sync_jobs();
-            self.sync_snapshots();
+            if self.world.api_outage_since().is_none() {
+                self.sync_static_pods();
+                self.sync_daemon_sets();
+                self.sync_jobs();
+                self.sync_sandboxes();
+                self.sync_snapshots();
+                self.sync_endpoints();
+            }
             (self.changes, self.requests, self.is_new_line) = user;
         }
+    }
+
+    /// Returns the objects of a kind that are not being deleted.
+    fn active(&self, kind: Kind) -> Vec<Object> {
+        let all = self.store.list(kind);
+        all.filter(|it| !it.is_terminating()).cloned().collect()
+    }
+
+    /// Creates a pod for a controller on the store. An empty name is generated from the owner's.
+    fn create_pod(&mut self, owner: &Object, name: &str, mut template: Value) -> Result<Object> {
+        if self.store.list(Kind::POD).count() >= limits::OBJECTS {
+            return Err(Error::too_many(Kind::POD.name()));
+        }
+        let prefix = name.is_empty().then(|| format!("{}-", owner.key.name));
+        template.set("/metadata/generateName", prefix);
+        template.set(OWNERS, owner.as_owner());
+        self.create(&owner.key.sibling(Kind::POD, name), template)
     }
 
     /// Asks for the controllers on the store to run at this time. Returns whether it has come.

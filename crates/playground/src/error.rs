@@ -1,5 +1,6 @@
 //! The ways in which a command can fail.
 
+use crate::limits::OBJECTS;
 use std::fmt::Display;
 use tsunagu_convert::request;
 use tsunagu_i18n::{Text, localized};
@@ -19,7 +20,7 @@ pub(crate) enum Error {
 pub(crate) type Result<T = ()> = std::result::Result<T, Error>;
 
 /// What to do instead of a program, a verb of kubectl or a kind. The names are separated by spaces.
-const ALTERNATIVES: [(&str, &str, &str); 17] = [
+const ALTERNATIVES: [(&str, &str, &str); 19] = [
     (
         "vi vim nano emacs code",
         "端末で vi FILE を実行すると、64 kB までのテキストがエディターで開く",
@@ -71,19 +72,29 @@ const ALTERNATIVES: [(&str, &str, &str); 17] = [
         "use kubectl get -o yaml or -o jsonpath",
     ),
     (
-        "DaemonSet ReplicationController ReplicaSet",
+        "ReplicationController ReplicaSet",
         "Deployment を使う",
         "use a Deployment",
     ),
     (
         "poweroff shutdown halt reboot",
-        "自分のシェルで sim power-off と sim power-on を使う",
-        "use sim power-off and sim power-on in your own shell",
+        "sim power-off と sim power-on を使う",
+        "use sim power-off and sim power-on",
     ),
     (
         "Kubectl K",
         "小文字で kubectl と入力する",
         "type kubectl in lowercase",
+    ),
+    (
+        "Sandbox SandboxClaim SandboxTemplate SandboxWarmPool runtimeClassName",
+        "late-binding シナリオには gvisor と Agent Sandbox がある",
+        "the late-binding scenario has gvisor and Agent Sandbox",
+    ),
+    (
+        "etcdctl",
+        "quorum シナリオで member list、endpoint status、endpoint health が使える",
+        "the quorum scenario has member list, endpoint status and endpoint health",
     ),
     ("tree", "find か ls -R を使う", "use find or ls -R"),
     ("awk column", "cut か grep を使う", "use cut or grep"),
@@ -129,6 +140,14 @@ impl Error {
     /// Creates an error of the API server, with a reason such as `NotFound`.
     pub(crate) fn server(reason: &str, message: impl Display) -> Error {
         Error::Failed(format!("Error from server ({reason}): {message}"))
+    }
+
+    /// Rejects an object beyond the [limit](OBJECTS) for its kind.
+    pub(crate) fn too_many(kind: &str) -> Error {
+        Error::NotSimulated(localized!(
+            "{OBJECTS} 個を超える {kind}",
+            "more than {OBJECTS} objects of kind {kind}"
+        ))
     }
 
     /// Rejects a verb, flag, kind or field, whose name needs no translation.

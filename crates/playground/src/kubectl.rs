@@ -9,11 +9,12 @@ mod functions;
 mod nodes;
 mod print;
 mod rollout;
+mod server;
 
-use connection::Connection;
+pub(crate) use connection::Connection;
 pub(crate) use functions::Formatter;
 
-use crate::cluster::Cluster;
+use crate::cluster::{API_ADDRESS, Cluster};
 use crate::error::{Error, Result, check_size};
 use crate::json::{JsonExt, plain};
 use crate::limits;
@@ -44,8 +45,9 @@ const CONTEXT: &str = "tsunagu";
 pub(crate) struct Client {
     /// The namespace of the context.
     pub(crate) namespace: Option<String>,
-    /// The remote process to which the terminal is connected.
-    pub(crate) connection: Option<ProcessId>,
+    /// The remote process to which the terminal is connected, then the one to which that is, and so
+    /// on.
+    pub(crate) connections: Vec<ProcessId>,
     pub(crate) question: Option<Question>,
 }
 
@@ -54,6 +56,10 @@ pub(crate) struct Kubectl<'a, 'c> {
     pub(crate) cluster: &'a mut Cluster,
     pub(crate) client: &'a mut Client,
     pub(crate) call: &'a mut Call<'c>,
+    /// The workstation, or the node on which the reader has logged in.
+    pub(crate) place: Place,
+    /// The number of [`Client::connections`] that lead there.
+    pub(crate) depth: usize,
     /// The argument of `-n`.
     pub(crate) namespace: Option<String>,
 }
@@ -139,6 +145,7 @@ impl Kubectl<'_, '_> {
             return Ok(());
         };
         self.namespace = namespace;
+        self.reach_server(&verb)?;
         match verb {
             Verb::Get(args) => self.get(args),
             Verb::Describe(targets) => self.describe(&targets),
@@ -209,7 +216,9 @@ impl Kubectl<'_, '_> {
             Verb::Config(config) => self.config(config),
             Verb::ApiResources => self.api_resources(),
             Verb::ClusterInfo => {
-                self.print("Kubernetes control plane is running at https://192.0.2.10:6443");
+                self.print(format!(
+                    "Kubernetes control plane is running at https://{API_ADDRESS}:6443"
+                ));
                 Ok(())
             }
             Verb::Version { client } => {
@@ -293,10 +302,10 @@ impl Kubectl<'_, '_> {
         }
     }
 
-    /// Runs an action on the files of the workstation.
+    /// Runs an action on the files of the machine on which it runs.
     fn with_files<T>(&mut self, action: impl FnOnce(&mut Files<'_>) -> T) -> T {
         self.cluster
-            .with_files(Place::Workstation, self.call.environment, action)
+            .with_files(self.place, self.call.environment, action)
     }
 
     fn read_file(&mut self, path: &str) -> Result<String> {
@@ -374,6 +383,7 @@ impl Kubectl<'_, '_> {
         );
         let mut kinds = Vec::new();
         for (kind, name) in targets.parse()? {
+            self.cluster.store.require(kind)?;
             match name {
                 Some(_) if targets.all || targets.selector.is_some() => {
                     return Err(Error::client(
@@ -591,12 +601,9 @@ impl Targets {
         for (kind, name) in parse_operands(&self.operands)? {
             parsed.push((Kind::parse(kind)?, name));
         }
-        parsed.extend(
-            self.operands
-                .first()
-                .filter(|it| it.split(',').any(|it| it == "all"))
-                .map(|_| (Kind::JOB, None)),
-        );
+        if (self.operands.first()).is_some_and(|it| it.split(',').any(|it| it == "all")) {
+            parsed.extend([Kind::DAEMON_SET, Kind::JOB].map(|it| (it, None)));
+        }
         let mut seen = BTreeSet::new();
         parsed.retain(|target| seen.insert(*target));
         Ok(parsed)

@@ -33,3 +33,10 @@ pub const HISTORY: usize = 200;
 pub const SESSION_STEPS: u64 = 10 * INPUT_STEPS;
 /// The simulated time at which the clock stops.
 pub const TIME: Millis = Millis::hours(24);
+/// The number of nodes in a placement.
+pub const NODES: usize = 9;
+/// The number of its nodes, zones, links and other domains together. The `quorum` simulator has 64
+/// domains, of which each takes one for its power and one for its network.
+pub const DOMAINS: usize = 32;
+/// The number of entries in a mount table after which `mount` fails.
+pub const MOUNTS: usize = 200;

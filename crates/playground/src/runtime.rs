@@ -4,19 +4,25 @@
 //! its containers in the shell, on the files that [`volumes`] provides.
 
 mod container;
+mod domains;
 pub(crate) mod editor;
+pub(crate) mod etcdctl;
 mod kubelet;
+mod mounts;
 mod network;
 mod programs;
 mod volumes;
 
 pub(crate) use container::{Container, KILLED};
-pub(crate) use network::{node_address, target_port};
-pub(crate) use programs::Host;
-pub(crate) use volumes::{Source, bytes};
+pub(crate) use domains::Api;
+pub use domains::{FailureDomains, Supply};
+pub(crate) use network::{node_address, selected_pods, target_port};
+pub(crate) use programs::{Host, NODE_PROGRAMS};
+pub(crate) use volumes::{FILESTORE_ADDRESS, Source, bytes};
 
 use crate::error::describe_abort;
 use crate::json::JsonExt;
+use crate::placement::Placement;
 use crate::store::Store;
 use editor::EditedFile;
 use kubelet::Sandbox;
@@ -70,6 +76,23 @@ impl Place {
         };
         name.map_or(WORKSTATION, |it| it.as_str())
     }
+
+    /// Returns its node, unless it is the workstation.
+    pub(crate) fn node(self, world: &World) -> Option<NodeId> {
+        match self {
+            Place::Workstation => None,
+            Place::Node(id) => Some(id),
+            Place::Container(id, _) => world.pod(id)?.node_id(),
+        }
+    }
+
+    /// Returns the place whose mounts a process here sees.
+    fn namespace(self, world: &World, environment: &Environment) -> Place {
+        let node = self
+            .node(world)
+            .filter(|_| environment.is_in_host_namespace);
+        node.map_or(self, Place::Node)
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -90,8 +113,11 @@ pub(crate) struct Runtime {
     /// The language of the messages that a real machine does not have.
     pub(crate) lang: Lang,
     pub(crate) disks: Disks,
+    pub(crate) domains: FailureDomains,
     /// The mount table of each node.
     nodes: BTreeMap<NodeId, Vec<Mount>>,
+    /// The last [`Mount::id`]. The kubelet's mounts have none.
+    last_mount: u32,
     sandboxes: BTreeMap<PodId, Rc<Sandbox>>,
     processes: BTreeMap<ProcessId, Rc<Process>>,
     last_process: u32,
@@ -111,7 +137,7 @@ pub(crate) struct Runtime {
 }
 
 impl Runtime {
-    pub(crate) fn new(world: &World, lang: Lang) -> Runtime {
+    pub(crate) fn new(world: &World, placement: Placement, lang: Lang) -> Runtime {
         let names = world.nodes().map(|(_, node)| node.spec.name.as_str());
         Runtime {
             lang,
@@ -123,6 +149,8 @@ impl Runtime {
                 .nodes()
                 .map(|(id, node)| (id, vec![Mount::root(node.spec.name.as_str().into())]))
                 .collect(),
+            domains: FailureDomains::new(placement, world),
+            last_mount: 0,
             sandboxes: BTreeMap::new(),
             processes: BTreeMap::new(),
             last_process: 0,
@@ -138,15 +166,22 @@ impl Runtime {
 
     /// Returns the mounts of a place. Those of a detached disk lead nowhere.
     pub(crate) fn mounts(&self, world: &World, place: Place) -> Vec<Mount> {
-        let (node, mounts) = match place {
-            Place::Workstation => return vec![Mount::root(WORKSTATION.into())],
-            Place::Node(node) => (Some(node), self.nodes.get(&node)),
-            Place::Container(id, _) => (
-                world.pod(id).and_then(|it| it.node_id()),
-                self.container(place).map(|it| &it.mounts),
-            ),
+        let node = place.node(world);
+        let on_node = node
+            .and_then(|it| self.nodes.get(&it))
+            .map_or(&[][..], |it| it);
+        let mut mounts = match (place, self.container(place)) {
+            (Place::Workstation, _) => return vec![Mount::root(WORKSTATION.into())],
+            (Place::Node(_), _) => on_node.to_vec(),
+            (_, Some(container)) => {
+                let propagated = container
+                    .bindings
+                    .iter()
+                    .flat_map(|it| it.propagated(on_node));
+                container.mounts.iter().cloned().chain(propagated).collect()
+            }
+            (_, None) => Vec::new(),
         };
-        let mut mounts = mounts.cloned().unwrap_or_default();
         for mount in mounts.iter_mut().skip(1) {
             let source = Source::Disk(mount.disk.clone());
             let reachable = self
@@ -167,7 +202,11 @@ impl Runtime {
             .map(|it| it.environment.clone())
             .unwrap_or_else(|| {
                 let mut environment = Environment::default();
-                environment.directory = HOME.into();
+                environment.enter(HOME);
+                let is_member = self.domains.members().any(|it| place == Place::Node(it.1));
+                if self.domains.etcd().is_some() && !is_member {
+                    environment.export("ETCDCTL_ENDPOINTS", &etcdctl::endpoints(&self.domains));
+                }
                 environment
             })
     }
@@ -180,7 +219,7 @@ impl Runtime {
         environment: &Environment,
         action: impl FnOnce(&mut Files<'_>) -> T,
     ) -> T {
-        let mounts = self.mounts(world, place);
+        let mounts = self.mounts(world, place.namespace(world, environment));
         action(&mut Files::new(
             (&mut self.disks, &mounts),
             environment,
@@ -265,6 +304,15 @@ impl Runtime {
         self.processes.get_mut(&id).map(Rc::make_mut)
     }
 
+    /// Takes a process out, so that it can run on a system that has the whole cluster.
+    pub(crate) fn take_process(&mut self, id: ProcessId) -> Option<Process> {
+        self.processes.remove(&id).map(Rc::unwrap_or_clone)
+    }
+
+    pub(crate) fn return_process(&mut self, id: ProcessId, process: Process) {
+        self.processes.insert(id, Rc::new(process));
+    }
+
     /// Ends the connection to a process. Only its background jobs, or a container's command, go on.
     pub(crate) fn detach(&mut self, id: ProcessId) {
         let is_main = self
@@ -283,6 +331,7 @@ impl Runtime {
 
     pub(crate) fn power_off(&mut self, node: NodeId) {
         self.kill_all(Place::Node(node));
+        self.nodes.entry(node).or_default().retain(|it| it.id == 0);
     }
 
     /// Returns when a kubelet, or a process that started at or after `since`, next acts by itself.
@@ -306,12 +355,29 @@ impl Runtime {
         for id in Vec::from_iter(due.map(|(id, _)| *id)) {
             self.run(store, world, id);
         }
+        // A loop that goes on has to sleep before it is suspended again, so this ends.
+        while let Some(id) = self.notified_process(world) {
+            self.run(store, world, id);
+        }
         self.dirty.extend(
             self.sandboxes
                 .iter()
                 .filter(|(_, it)| it.timer.is_some_and(|it| it <= now))
                 .map(|(id, _)| *id),
         );
+    }
+
+    /// Returns a process that is polling files, which have changed.
+    fn notified_process(&self, world: &World) -> Option<ProcessId> {
+        let mut polling = self
+            .processes
+            .iter()
+            .filter(|(_, it)| it.group.is_polling());
+        let (id, _) = polling.find(|(_, it)| {
+            it.group
+                .sees_change(&self.disks, &self.mounts(world, it.place))
+        })?;
+        Some(*id)
     }
 
     /// Runs a process until it blocks.
@@ -321,9 +387,11 @@ impl Runtime {
         };
         let (process, lang) = (Rc::make_mut(&mut shared), self.lang);
         let was_aborted = process.group.abort().is_some();
-        let steps = process
-            .group
-            .run(&mut Host::new(self, store, world, process.place));
+        // A client has to know when its command next wakes up.
+        process.group.suspends_polling = !process.is_attached;
+        let mut host = Host::new(self, store, world, process.place);
+        host.has_client = process.is_attached;
+        let steps = process.group.run(&mut host);
         self.steps += steps;
         let abort = process
             .group

@@ -11,6 +11,7 @@ pub(crate) mod validate;
 
 pub(crate) use kind::{Key, Kind, Verb};
 
+use crate::error::{Error, Result};
 use crate::json::{JsonExt, hash, non_empty};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -81,6 +82,13 @@ pub(crate) struct DeleteOptions {
     pub(crate) grace: Option<u64>,
 }
 
+impl DeleteOptions {
+    pub(crate) const IMMEDIATE: DeleteOptions = DeleteOptions {
+        propagation: Propagation::Background,
+        grace: Some(0),
+    };
+}
+
 impl Deref for Object {
     type Target = Value;
 
@@ -136,6 +144,11 @@ impl Object {
 
     pub(crate) fn is_owned_by(&self, owner: &Object) -> bool {
         self.items(OWNERS).iter().any(|it| it["uid"] == owner.uid())
+    }
+
+    /// Returns whether its controller has this kind. That of a static pod is its Node.
+    pub(crate) fn is_controlled_by(&self, kind: Kind) -> bool {
+        self.at("/metadata/ownerReferences/0/kind") == kind.name()
     }
 
     /// Returns the `ownerReferences` of an object that this one controls.
@@ -214,6 +227,19 @@ impl Store {
             .get(&kind)
             .into_iter()
             .flat_map(|objects| objects.values())
+    }
+
+    /// Returns whether the cluster has a kind. A custom one needs its definition.
+    pub(crate) fn serves(&self, kind: Kind) -> bool {
+        !kind.info().is_custom || self.get(&Kind::CRD.key("", &kind.plural())).is_some()
+    }
+
+    /// Fails unless it [serves](Store::serves) a kind.
+    pub(crate) fn require(&self, kind: Kind) -> Result {
+        match self.serves(kind) {
+            true => Ok(()),
+            false => Err(Error::not_simulated(format!("kind: {}", kind.name()))),
+        }
     }
 
     /// Returns the objects of a kind that an object owns.

@@ -7,7 +7,8 @@ use crate::cluster::Cluster;
 use crate::error::{Error, Result, check_size, describe_abort};
 use crate::kubectl::{Client, Formatter};
 use crate::limits;
-use crate::runtime::{HOME, Place, from_unix};
+use crate::placement::Placement;
+use crate::runtime::{HOME, Place, Process, from_unix};
 use crate::store::{Kind, validate};
 use crate::why::Question;
 use std::collections::BTreeMap;
@@ -80,11 +81,17 @@ fn login(environment: Environment) -> ProcessGroup {
 }
 
 impl Terminal {
-    /// Creates a cluster with [`Cluster::NODES`] and [`STORAGE_CLASSES`](crate::STORAGE_CLASSES).
-    /// `lang` is the language of the messages that the real programs do not have.
+    /// Creates a cluster with the default [`Placement`] and the
+    /// [`STORAGE_CLASSES`](crate::STORAGE_CLASSES). `lang` is the language of the messages that the
+    /// real programs do not have.
     #[must_use]
     pub fn new(lang: Lang) -> Terminal {
-        Terminal::with_cluster(Cluster::new(lang))
+        Terminal::with_placement(Placement::default(), lang)
+    }
+
+    /// The placement must be valid.
+    pub(crate) fn with_placement(placement: Placement, lang: Lang) -> Terminal {
+        Terminal::with_cluster(Cluster::new(placement, lang))
     }
 
     fn with_cluster(cluster: Cluster) -> Terminal {
@@ -214,12 +221,24 @@ impl Terminal {
         }
     }
 
+    fn remote_processes(&self) -> impl Iterator<Item = &Process> {
+        let connections = self.client.connections.iter();
+        connections.map_while(|id| self.cluster.runtime.process(*id))
+    }
+
+    /// Returns the zone from which the next command reaches the control plane, unless that is managed
+    /// elsewhere.
+    #[must_use]
+    pub fn zone(&self) -> Option<&str> {
+        let (domains, (_, place)) = (self.cluster.domains(), self.foreground());
+        let own = domains.workstation_zone()?;
+        let node = place.node(self.cluster.world());
+        Some(node.map_or(own, |it| &domains.placement().nodes[it.index()].zone))
+    }
+
     /// Returns the shell or the program that reads the next line, and where it runs.
     fn foreground(&self) -> (&ProcessGroup, Place) {
-        let remote = self
-            .client
-            .connection
-            .and_then(|id| self.cluster.runtime.process(id));
+        let remote = self.remote_processes().last();
         remote.map_or((&self.shell, Place::Workstation), |it| {
             (&it.group, it.place)
         })
@@ -434,7 +453,7 @@ impl Terminal {
 
     /// Lets a connection notice what has happened at its other end.
     fn resume(&mut self, output: &mut Output) -> Result {
-        if self.client.connection.is_none() {
+        if self.client.connections.is_empty() {
             return Ok(());
         }
         self.shell.wake();
@@ -445,7 +464,8 @@ impl Terminal {
     fn drive(&mut self, output: &mut Output) -> Result {
         let (mut sleeps, mut polls, mut is_interrupted) = (0, 0, false);
         loop {
-            let mut workstation = Workstation::new(&mut self.cluster, &mut self.client);
+            let mut workstation =
+                Workstation::new(&mut self.cluster, &mut self.client, Place::Workstation, 0);
             let steps = self.shell.run(&mut workstation);
             if let Some(abort) = self.shell.abort() {
                 return Err(Error::NotSimulated(
@@ -529,26 +549,22 @@ impl Terminal {
         }
     }
 
-    /// Sends Ctrl-C to a remote shell if there is one, and otherwise to the local one.
+    /// Sends Ctrl-C to the innermost shell, and ends the connections that it has made.
     fn interrupt(&mut self) {
-        let runtime = &mut self.cluster.runtime;
-        let connection = self.client.connection;
+        let has_shell = Vec::from_iter(
+            self.remote_processes()
+                .map(|it| it.group.shell_state().is_some()),
+        );
+        let depth = has_shell.iter().rposition(|it| *it).map_or(0, |it| it + 1);
+        let (runtime, connections) = (&mut self.cluster.runtime, &mut self.client.connections);
         runtime.edited = None;
-        match connection
-            .and_then(|id| runtime.process_mut(id))
-            .filter(|it| it.group.shell_state().is_some())
-        {
+        connections.drain(depth..).for_each(|id| runtime.detach(id));
+        match connections.last().and_then(|id| runtime.process_mut(*id)) {
             Some(remote) => {
                 remote.group.interrupt();
                 self.shell.wake();
             }
-            None => {
-                if let Some(id) = connection {
-                    runtime.detach(id);
-                }
-                self.client.connection = None;
-                self.shell.interrupt();
-            }
+            None => self.shell.interrupt(),
         }
     }
 }

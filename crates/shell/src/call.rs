@@ -22,11 +22,12 @@ pub trait System {
     /// Returns the time in Unix milliseconds.
     fn now(&self) -> u64;
 
-    /// Returns the disks, and where they are mounted.
-    fn storage(&mut self) -> (&mut Disks, &[Mount]);
+    /// Returns the disks, and where they are mounted for a process.
+    fn storage(&mut self, environment: &Environment) -> (&mut Disks, &[Mount]);
 
-    /// Returns the names of the programs that [`System::run`] adds to the utilities. `kill 1`
-    /// calls `killall 1`, because PID 1 belongs to the system.
+    /// Returns the names of the programs that [`System::run`] adds to the utilities. One with the name of
+    /// a utility replaces it if it is given arguments. `kill 1` calls `killall 1`, because PID 1
+    /// belongs to the system.
     fn programs(&self) -> &'static [&'static str] {
         &[]
     }
@@ -170,6 +171,9 @@ pub struct Call<'a> {
     pub now: u64,
     /// Whether the standard output goes to a terminal.
     pub is_terminal: bool,
+    /// For a program of the system, the [`busy_mounts`](crate::ProcessGroup::busy_mounts) of its
+    /// own group, which the system cannot look at while that runs.
+    pub busy_mounts: Vec<u32>,
     /// `$?`
     pub(crate) last_status: u8,
     pub(crate) programs: &'static [&'static str],
@@ -275,6 +279,16 @@ impl Call<'_> {
     pub(crate) fn ask(&mut self, request: Request) -> Result {
         self.request = Some(request);
         Ok(())
+    }
+
+    /// Runs another program after this call has returned, and takes its exit code. It inherits
+    /// what programs inherit of this environment.
+    pub fn run_program(&mut self, environment: &Environment, arguments: Vec<String>) {
+        self.request = Some(Request::Spawn {
+            environment: environment.inherited(),
+            task: Task::Program(arguments),
+            deadline: None,
+        });
     }
 
     /// Starts another program with this environment.

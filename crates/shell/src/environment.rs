@@ -1,5 +1,6 @@
 //! What a process passes on to its children.
 
+use crate::files::Mount;
 use crate::syntax::Command;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -28,6 +29,10 @@ pub struct Environment {
     pub user: User,
     /// The absolute path of the working directory.
     pub directory: Rc<str>,
+    /// Whether it has entered the mount namespace of its host, as with `nsenter`.
+    pub is_in_host_namespace: bool,
+    /// What the working directory led to when it was entered. It is filled in before the next step.
+    pub(crate) directory_mount: Option<Rc<Mount>>,
     pub(crate) umask: u32,
     /// The state behind `$RANDOM`.
     pub(crate) seed: u64,
@@ -35,7 +40,7 @@ pub struct Environment {
     pub(crate) shell: Rc<ShellState>,
 }
 
-#[derive(Clone, Default)]
+#[derive(Clone, Default, PartialEq)]
 pub(crate) struct Variable {
     /// `None` if the variable is exported but has no value yet.
     pub(crate) value: Option<Rc<str>>,
@@ -62,6 +67,8 @@ impl Default for Environment {
         let mut environment = Environment {
             user: User::default(),
             directory: "/".into(),
+            is_in_host_namespace: false,
+            directory_mount: None,
             umask: 0o022,
             seed: 0,
             variables: Rc::default(),
@@ -77,6 +84,11 @@ impl Default for Environment {
 }
 
 impl Environment {
+    /// Changes the working directory to an absolute path, without checking it.
+    pub fn enter(&mut self, directory: &str) {
+        (self.directory, self.directory_mount) = (directory.into(), None);
+    }
+
     /// Sets a variable that programs inherit.
     pub fn export(&mut self, name: &str, value: &str) {
         *self.variable_mut(name) = Variable {

@@ -1,7 +1,7 @@
 //! The files as one process sees them: through its mounts, and with its permissions.
 
 use crate::data::Data;
-use crate::disk::{Content, Disk, Disks, Inode, components, join, split};
+use crate::disk::{Content, Disk, Disks, Inode, components, join, normalize, split};
 use crate::environment::Environment;
 use crate::limits;
 use std::cell::Cell;
@@ -14,10 +14,15 @@ const SET_GID: u32 = 0o2000;
 const STICKY: u32 = 0o1000;
 /// The length of `/dev/zero` and `/dev/urandom`, which exceeds every disk.
 const ENDLESS: u64 = 1 << 60;
+/// Stands for the working directory, once no path leads to it any more.
+const UNREACHABLE: &str = "/(unreachable)";
 
 /// A directory or file of a disk that appears at another path.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mount {
+    /// Identifies a mount that can come or go while processes run, and is 0 for any other. An open
+    /// file and a working directory stay on the mount on which they were opened.
+    pub id: u32,
     /// The absolute path at which it appears, without a trailing slash unless it is `/`.
     pub target: String,
     /// The key in [`Disks`]. If there is no such disk, every access fails with [`Errno::Io`].
@@ -35,6 +40,7 @@ impl Mount {
     #[must_use]
     pub fn root(disk: Rc<str>) -> Mount {
         Mount {
+            id: 0,
             target: "/".into(),
             disk,
             source: "/".into(),
@@ -149,6 +155,8 @@ pub struct OpenFile {
     /// Its resolved path when it was opened.
     pub(crate) path: Rc<str>,
     number: u64,
+    /// The [`Mount::id`] and the disk of that path then.
+    pub(crate) mount: (u32, Rc<str>),
 }
 
 /// What [`Files::walk`] finds.
@@ -166,6 +174,8 @@ pub struct Entry {
 pub struct Files<'a> {
     disks: &'a mut Disks,
     mounts: &'a [Mount],
+    /// The working directory, if it has been unmounted or covered by a mount.
+    unreachable: Option<Mount>,
     environment: Environment,
     now: u64,
     /// Counts on from the steps that the group has taken in this run.
@@ -182,9 +192,18 @@ impl<'a> Files<'a> {
         environment: &Environment,
         now: u64,
     ) -> Files<'a> {
+        let is_unreachable = |directory: &&Mount| {
+            (directory.id != 0 || mounts.iter().any(|it| it.id != 0))
+                && locate(mounts, &directory.target).is_ok_and(|(it, _)| it.id != directory.id)
+        };
+        let directory = environment.directory_mount.as_deref();
         Files {
             disks,
             mounts,
+            unreachable: directory.filter(is_unreachable).map(|it| Mount {
+                target: UNREACHABLE.into(),
+                ..it.clone()
+            }),
             environment: environment.clone(),
             now,
             steps: Cell::new(0),
@@ -210,8 +229,20 @@ impl<'a> Files<'a> {
     }
 
     /// Returns the mount that holds a resolved path, and the path on its disk.
-    pub(crate) fn locate(&self, path: &str) -> Result<(&'a Mount, String)> {
-        locate(self.mounts, path)
+    pub(crate) fn locate(&self, path: &str) -> Result<(&Mount, String)> {
+        locate(self.unreachable.as_slice(), path).or_else(|_| locate(self.mounts, path))
+    }
+
+    /// Returns a mount of what a path leads to, as for `mount --bind`. Its target is that path,
+    /// resolved. The last name need not exist.
+    pub fn bind(&self, path: &str) -> Result<Mount> {
+        let target = self.resolve(path, true)?;
+        let (mount, source) = self.locate(&target)?;
+        Ok(Mount {
+            target,
+            source: normalize(&source),
+            ..mount.clone()
+        })
     }
 
     fn inode(&self, path: &str) -> Result<&Inode> {
@@ -230,7 +261,8 @@ impl<'a> Files<'a> {
         if mount.is_read_only {
             return Err(Errno::ReadOnly);
         }
-        Ok((self.disks.get_mut(&mount.disk).ok_or(Errno::Io)?, path))
+        let disk = mount.disk.clone();
+        Ok((self.disks.get_mut(&disk).ok_or(Errno::Io)?, path))
     }
 
     /// Returns the absolute path without symbolic links, except in the last name unless `follow`.
@@ -242,6 +274,7 @@ impl<'a> Files<'a> {
         let directory = match path.chars().next() {
             None => return Err(Errno::NotFound),
             Some('/') => "",
+            Some(_) if self.unreachable.is_some() => UNREACHABLE,
             Some(_) => &self.environment.directory,
         };
         let mut pending = Vec::from_iter(components(directory).chain(components(path)).rev());
@@ -252,7 +285,9 @@ impl<'a> Files<'a> {
                 return Err(Errno::NotADirectory);
             }
             self.require(inode, EXECUTE)?;
-            let next = if name == ".." {
+            let next = if name == ".." && resolved == UNREACHABLE {
+                continue;
+            } else if name == ".." {
                 split(&resolved).0.into()
             } else {
                 join(&resolved, name)
@@ -437,14 +472,12 @@ impl<'a> Files<'a> {
             }
         }
         let (mount, on_disk) = self.locate(&path)?;
-        let number = self
-            .disks
-            .get_mut(&mount.disk)
-            .ok_or(Errno::Io)?
-            .number(&on_disk)?;
+        let mount = (mount.id, mount.disk.clone());
+        let disk = self.disks.get_mut(&mount.1).ok_or(Errno::Io)?;
         Ok(OpenFile {
             path: path.into(),
-            number,
+            number: disk.number(&on_disk)?,
+            mount,
         })
     }
 
@@ -452,14 +485,20 @@ impl<'a> Files<'a> {
     pub fn append(&mut self, file: &OpenFile, data: &Data) -> Result {
         self.spend(data.allocated() / limits::BYTES_PER_STEP)?;
         let (mount, path) = self.locate(&file.path)?;
-        let disk = self.disks.get(&mount.disk).ok_or(Errno::Io)?;
+        let (id, opened_on) = &file.mount;
+        let name = if mount.id == *id && !file.path.starts_with(UNREACHABLE) {
+            mount.disk.clone()
+        } else {
+            opened_on.clone()
+        };
+        let disk = self.disks.get(&name).ok_or(Errno::Io)?;
         let path = match disk.get(&path) {
             Some(inode) if inode.number == file.number => Some(path),
             _ => self
                 .spend(disk.inodes() / 8)
                 .map(|()| disk.find(file.number))?,
         };
-        match path.zip(self.disks.get_mut(&mount.disk)) {
+        match path.zip(self.disks.get_mut(&name)) {
             Some((path, disk)) => disk.write(&path, data, false, self.now),
             None => Ok(()),
         }

@@ -2,7 +2,9 @@
 
 use crate::call::{Abort, Input, Result, System, Task, Wait};
 use crate::data::Data;
+use crate::disk::Disks;
 use crate::environment::Environment;
+use crate::files::Mount;
 use crate::limits;
 use crate::process::{Blocker, Frame, Process, Step, Stream};
 use std::collections::BTreeMap;
@@ -24,6 +26,11 @@ const TIME_SLICE: usize = 64;
 /// A program and its descendants.
 #[derive(Clone)]
 pub struct ProcessGroup {
+    /// Whether a loop that only looks at files and sleeps for up to a second is suspended. It then
+    /// has no [`ProcessGroup::next_wakeup`], and goes on in the first run after a file has changed.
+    pub suspends_polling: bool,
+    /// Counts what makes an iteration of a loop more than polling.
+    pub(crate) effects: u64,
     /// While a process runs, its entry is `None`.
     pub(crate) processes: BTreeMap<Pid, Option<Box<Process>>>,
     /// The processes that have ended, until somebody waits for them.
@@ -58,6 +65,8 @@ impl ProcessGroup {
             ..Input::default()
         };
         ProcessGroup {
+            suspends_polling: false,
+            effects: 0,
             processes: [(
                 LEADER,
                 Some(Box::new(Process::leader(environment, Frame::of(task)))),
@@ -113,6 +122,7 @@ impl ProcessGroup {
         while let Some(pid) = self
             .next_ready(next, system.now())
             .or_else(|| self.next_ready(0, system.now()))
+            .or_else(|| self.next_notified(system))
         {
             if let Err(abort) = self.run_slice(pid, system) {
                 self.processes.clear();
@@ -128,7 +138,7 @@ impl ProcessGroup {
         let is_ready = |process: &Process| match &process.blocker {
             None => true,
             Some(Blocker::Wait(Wait::Until(time) | Wait::Poll(time))) => *time <= now,
-            Some(Blocker::Wait(_)) => false,
+            Some(Blocker::Wait(_) | Blocker::Files(_)) => false,
             Some(Blocker::Pipe(id, unread)) => self
                 .pipes
                 .get(id)
@@ -143,6 +153,33 @@ impl ProcessGroup {
             .map(|(pid, _)| *pid)
     }
 
+    /// Returns a suspended process whose files have changed.
+    fn next_notified(&self, system: &mut dyn System) -> Option<Pid> {
+        let mut suspended = self.all().filter(|it| it.is_suspended());
+        let notified = suspended.find(|it| {
+            let (disks, mounts) = system.storage(&it.environment);
+            it.sees_change(disks, mounts)
+        });
+        notified.map(|it| it.pid)
+    }
+
+    /// Returns whether a loop is [suspended](ProcessGroup::suspends_polling).
+    #[must_use]
+    pub fn is_polling(&self) -> bool {
+        self.all().any(Process::is_suspended)
+    }
+
+    /// Returns whether such a loop would go on with these files.
+    #[must_use]
+    pub fn sees_change(&self, disks: &Disks, mounts: &[Mount]) -> bool {
+        self.all().any(|it| it.sees_change(disks, mounts))
+    }
+
+    /// Returns the [`Mount::id`] of each working directory and open file.
+    pub fn busy_mounts(&self) -> impl Iterator<Item = u32> {
+        self.all().flat_map(Process::busy_mounts)
+    }
+
     fn run_slice(&mut self, pid: Pid, system: &mut dyn System) -> std::result::Result<(), Abort> {
         let Some(mut process) = self.processes.get_mut(&pid).and_then(Option::take) else {
             return Ok(());
@@ -154,8 +191,11 @@ impl ProcessGroup {
                 return Ok(());
             };
             self.steps += 1;
-            process.environment.seed = self.generator.u64(..);
+            let seed = self.generator.u64(..);
+            process.environment.seed = seed;
             let has_written = Step::new(self, &mut process, system).run(frame)?;
+            // It has used `$RANDOM`.
+            self.effects += u64::from(process.environment.seed != seed);
             if self.steps > limits::STEPS || process.frames.len() > limits::FRAMES {
                 return Err(Abort::TooLong);
             }
@@ -345,6 +385,7 @@ impl ProcessGroup {
 
     /// Adds to the output, and returns how many bytes have not been taken.
     pub(crate) fn print(&mut self, descriptor: usize, data: &Data) -> u64 {
+        self.effects += 1;
         match self.output.last_mut() {
             Some((last, buffer)) if *last == descriptor => buffer.append(data),
             _ => self.output.push((descriptor, data.clone())),

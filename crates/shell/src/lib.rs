@@ -29,6 +29,7 @@ pub mod limits;
 mod machine;
 mod options;
 mod pattern;
+mod polling;
 mod process;
 mod syntax;
 mod utilities;

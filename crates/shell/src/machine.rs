@@ -2,6 +2,7 @@
 
 use crate::call::{Abort, System};
 use crate::disk::{Disk, Disks};
+use crate::environment::Environment;
 use crate::files::Mount;
 use crate::group::ProcessGroup;
 use crate::limits;
@@ -51,7 +52,7 @@ impl System for Machine {
         self.now
     }
 
-    fn storage(&mut self) -> (&mut Disks, &[Mount]) {
+    fn storage(&mut self, _: &Environment) -> (&mut Disks, &[Mount]) {
         (&mut self.disks, &self.mounts)
     }
 }

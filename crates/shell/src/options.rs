@@ -82,7 +82,8 @@ impl Options {
         self.values(letter).last()
     }
 
-    pub(crate) fn values(&self, letter: char) -> impl Iterator<Item = &str> {
+    /// Returns every value of an option.
+    pub fn values(&self, letter: char) -> impl Iterator<Item = &str> {
         self.given
             .iter()
             .filter(move |it| it.0 == letter)

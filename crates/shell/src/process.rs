@@ -5,12 +5,13 @@ use crate::call::{
     Abort, Call, Input, Memory, Request, Result, STDERR, STDOUT, Stop, System, Task, Wait,
 };
 use crate::data::Data;
-use crate::disk::split;
+use crate::disk::{Disks, split};
 use crate::environment::{Environment, Variable};
 use crate::expand::Expander;
-use crate::files::{Errno, Files, OpenFile};
+use crate::files::{Errno, Files, Mount, OpenFile};
 use crate::group::{CONSOLE, LEADER, Pid, PipeId, ProcessGroup};
 use crate::pattern::glob;
+use crate::polling::{Iteration, MAX_PERIOD, PURE_PROGRAMS, State, View};
 use crate::syntax::{self, Branches, Command, Loop, Mode, Node, Parsed, Redirect, Word};
 use crate::{limits, utilities};
 use brush_parser::ast::BinaryPredicate;
@@ -68,6 +69,8 @@ pub(crate) enum Blocker {
     Pipe(PipeId, u64),
     /// The end of a child, or a deadline.
     Child(Pid, Option<u64>),
+    /// A change of the files that a loop is polling.
+    Files(Rc<State>),
 }
 
 #[derive(Clone)]
@@ -80,9 +83,9 @@ pub(crate) enum Frame {
     Branch(Branches),
     Negate,
     /// Follows the condition of a loop. The number is the status of the last iteration.
-    WhileTested(Rc<Loop>, u8),
+    WhileTested(Rc<Loop>, u8, Option<Iteration>),
     /// Follows the body of a loop.
-    While(Rc<Loop>),
+    While(Rc<Loop>, Option<Iteration>),
     /// Runs the body for the values from the index `next` on.
     For {
         name: Rc<str>,
@@ -128,7 +131,7 @@ impl Frame {
     fn is_loop(&self) -> bool {
         matches!(
             self,
-            Frame::While(_) | Frame::WhileTested(..) | Frame::For { .. }
+            Frame::While(..) | Frame::WhileTested(..) | Frame::For { .. }
         )
     }
 }
@@ -200,22 +203,43 @@ impl Process {
         }
     }
 
+    pub(crate) fn is_suspended(&self) -> bool {
+        matches!(self.blocker, Some(Blocker::Files(_)))
+    }
+
+    /// Returns whether it is suspended, and the files differ from those that it last saw.
+    pub(crate) fn sees_change(&self, disks: &Disks, mounts: &[Mount]) -> bool {
+        let directory = self.environment.directory_mount.as_deref();
+        matches!(&self.blocker, Some(Blocker::Files(it)) if it.files != View::new(disks, mounts, directory))
+    }
+
+    /// Returns the streams that it uses, or will use again.
+    fn all_streams(&self) -> impl Iterator<Item = &Stream> {
+        let saved = self.frames.iter().filter_map(|frame| match frame {
+            Frame::RestoreStreams(streams) => Some(streams),
+            _ => None,
+        });
+        saved.chain([&self.streams]).flat_map(|it| it.values())
+    }
+
+    pub(crate) fn busy_mounts(&self) -> impl Iterator<Item = u32> {
+        let files = self.all_streams().filter_map(|stream| match stream {
+            Stream::File(file) => Some(file.mount.0),
+            _ => None,
+        });
+        files.chain(self.environment.directory_mount.as_ref().map(|it| it.id))
+    }
+
     /// Returns the pipes that it uses, or will use again.
-    pub(crate) fn pipes(&self) -> Vec<PipeId> {
-        let (mut pipes, mut tables) = (Vec::new(), vec![&self.streams]);
-        for frame in &self.frames {
-            match frame {
-                Frame::Capture(_, pipe) => pipes.push(*pipe),
-                Frame::RestoreStreams(streams) => tables.push(streams),
-                _ => {}
-            }
-        }
-        for stream in tables.into_iter().flat_map(|streams| streams.values()) {
-            if let Stream::Pipe(pipe) = stream {
-                pipes.push(*pipe);
-            }
-        }
-        pipes
+    pub(crate) fn pipes(&self) -> impl Iterator<Item = PipeId> {
+        let captured = self.frames.iter().filter_map(|frame| match frame {
+            Frame::Capture(_, pipe) => Some(*pipe),
+            _ => None,
+        });
+        captured.chain(self.all_streams().filter_map(|stream| match stream {
+            Stream::Pipe(pipe) => Some(*pipe),
+            _ => None,
+        }))
     }
 
     fn stream(&self, descriptor: usize) -> Stream {
@@ -292,6 +316,10 @@ impl<'a> Step<'a> {
 
     /// Returns whether the process has written to a pipe.
     pub(crate) fn run(mut self, frame: Frame) -> std::result::Result<bool, Abort> {
+        if self.process.environment.directory_mount.is_none() {
+            let mount = self.with_files(|files| files.bind("."));
+            self.process.environment.directory_mount = mount.ok().map(Rc::new);
+        }
         let result = match self.dispatch(frame) {
             // An error of the shell itself ends a script.
             Err(Stop::Failed(message)) => {
@@ -329,13 +357,15 @@ impl<'a> Step<'a> {
                 self.push(if status == 0 { on_success } else { on_failure }.map(Frame::Run))
             }
             Frame::Negate => self.process.status = (status == 0).into(),
-            Frame::WhileTested(body, _) if status == 0 => {
-                self.push([Frame::While(body.clone()), Frame::Run(body.body.clone())])
-            }
-            Frame::WhileTested(_, last) => self.process.status = last,
-            Frame::While(body) => {
+            Frame::WhileTested(body, _, iteration) if status == 0 => self.push([
+                Frame::While(body.clone(), iteration),
+                Frame::Run(body.body.clone()),
+            ]),
+            Frame::WhileTested(_, last, _) => self.process.status = last,
+            Frame::While(body, last) => {
+                let iteration = self.next_iteration(last);
                 self.push([
-                    Frame::WhileTested(body.clone(), status),
+                    Frame::WhileTested(body.clone(), status, Some(iteration)),
                     Frame::Run(body.condition.clone()),
                 ]);
                 self.push(body.step.clone().map(Frame::Run));
@@ -394,6 +424,37 @@ impl<'a> Step<'a> {
             frame => self.process.restore(frame),
         }
         Ok(())
+    }
+
+    /// Suspends the process if this iteration would only repeat the last one.
+    fn next_iteration(&mut self, last: Option<Iteration>) -> Iteration {
+        let (now, effects, process) = (self.system.now(), self.group.effects, &*self.process);
+        let is_idle = |last: &Iteration| {
+            self.group.suspends_polling
+                && last.effects == effects
+                && (1..=MAX_PERIOD).contains(&(now - last.started_at))
+                // The view has neither other processes, nor the files of the host.
+                && process.pipes().all(|it| it == CONSOLE)
+                && !process.environment.is_in_host_namespace
+        };
+        let last = last.filter(is_idle);
+        let state = last.as_ref().map(|_| {
+            let (disks, mounts) = self.system.storage(&process.environment);
+            let directory = process.environment.directory_mount.as_deref();
+            Rc::new(State {
+                status: process.status,
+                variables: process.environment.variables.clone(),
+                files: View::new(disks, mounts, directory),
+            })
+        });
+        if state.is_some() && last.is_some_and(|it| it.state == state) {
+            self.process.blocker = state.clone().map(Blocker::Files);
+        }
+        Iteration {
+            started_at: now,
+            effects,
+            state,
+        }
     }
 
     fn wait_for(&mut self, children: Vec<Pid>, deadline: Option<u64>) {
@@ -502,7 +563,7 @@ impl<'a> Step<'a> {
             ]),
             Node::Not(command) => self.push([Frame::Negate, Frame::Run(command.clone())]),
             Node::While(body) => self.push([
-                Frame::WhileTested(body.clone(), 0),
+                Frame::WhileTested(body.clone(), 0, None),
                 Frame::Run(body.condition.clone()),
             ]),
             Node::Pipeline(commands) => self.start_pipeline(commands)?,
@@ -515,6 +576,7 @@ impl<'a> Step<'a> {
                 self.process.status = 0;
             }
             Node::Background(command) => {
+                self.group.effects += 1;
                 let mut job = Process {
                     is_background: true,
                     ..self.process.fork(Frame::Run(command.clone()))
@@ -679,7 +741,11 @@ impl<'a> Step<'a> {
         expand: impl FnOnce(&mut Expander<'_>) -> Result<T>,
     ) -> Result<T> {
         let (now, process) = (self.system.now(), &*self.process);
-        let files = Files::new(self.system.storage(), &process.environment, now);
+        let files = Files::new(
+            self.system.storage(&process.environment),
+            &process.environment,
+            now,
+        );
         files.steps.set(self.group.steps);
         let mut expander = Expander {
             environment: process.environment.clone(),
@@ -717,7 +783,8 @@ impl<'a> Step<'a> {
 
     fn with_files<T>(&mut self, action: impl FnOnce(&mut Files<'_>) -> T) -> T {
         let now = self.system.now();
-        let mut files = Files::new(self.system.storage(), &self.process.environment, now);
+        let environment = &self.process.environment;
+        let mut files = Files::new(self.system.storage(environment), environment, now);
         files.steps.set(self.group.steps);
         files.seed = self.process.environment.seed;
         let result = action(&mut files);
@@ -833,6 +900,7 @@ impl<'a> Step<'a> {
         let buffered = match self.process.stream(descriptor) {
             Stream::Null => 0,
             Stream::File(file) => {
+                self.group.effects += u64::from(*file.path != *"/dev/null");
                 return Ok(self.with_files(|files| files.append(&file, data)).err());
             }
             Stream::Console(descriptor) => self.group.print(descriptor, data),
@@ -883,9 +951,14 @@ impl<'a> Step<'a> {
         let is_installed =
             !path.contains('/') || (directory.starts_with('/') && directory.ends_with("bin"));
         let utility = utilities::find(name).filter(|_| is_installed);
-        let is_system = is_installed && self.system.programs().contains(&name);
+        let is_system = is_installed
+            && self.system.programs().contains(&name)
+            && (utility.is_none() || !rest.is_empty());
+        self.group.effects += u64::from(is_system || !PURE_PROGRAMS.contains(&path.as_str()));
         let mut environment = self.process.environment.clone();
         let is_terminal = self.group.is_terminal(&self.process.stream(STDOUT));
+        let busy_mounts = self.group.busy_mounts().chain(self.process.busy_mounts());
+        let busy_mounts = busy_mounts.take_while(|_| is_system).collect();
         let (result, mut status, output, request) = self.with_input(|step, input| {
             let mut call = Call {
                 name: if is_system || utility.is_some() {
@@ -899,6 +972,7 @@ impl<'a> Step<'a> {
                 status: 0,
                 now: step.system.now(),
                 is_terminal,
+                busy_mounts,
                 last_status: step.process.status,
                 programs: step.system.programs(),
                 memory: &mut memory,

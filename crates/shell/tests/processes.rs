@@ -272,3 +272,48 @@ fn no_mixture_of_syntax_panics() {
         assert!(std::panic::catch_unwind(run).is_ok(), "{script:?}");
     }
 }
+
+#[test]
+fn only_a_loop_that_polls_is_suspended() {
+    for (script, is_suspended) in [
+        ("until [ -f /ready ]; do sleep 0.05; done", true),
+        (
+            "while :; do [ \"$(ls /ready 2>/dev/null | wc -l)\" = 0 ] || break; sleep 1; done",
+            true,
+        ),
+        ("until [ -f /ready ]; do sleep 2; done", false),
+        ("until [ -f /ready ]; do echo waiting; sleep 1; done", false),
+        ("until [ -f /ready ]; do ls /tmp/x; sleep 1; done", false),
+        (
+            "until [ -f /ready ]; do : > /tmp/alive; sleep 1; done",
+            false,
+        ),
+        (
+            "until [ -f /ready ] || [ $((i += 1)) = 99 ]; do sleep 1; done",
+            false,
+        ),
+        (
+            "until [ -f /ready ] || [ $RANDOM = -1 ]; do sleep 1; done",
+            false,
+        ),
+        (
+            "until [ -f /ready ] || [ $(date +%s) = 99 ]; do sleep 1; done",
+            false,
+        ),
+        ("until [ -f /ready ]; do ls /; sleep 1; done | wc -l", false),
+    ] {
+        let (mut machine, mut group) = (Machine::new("box"), bash(script));
+        group.suspends_polling = true;
+        for _ in 0..5 {
+            group.run(&mut machine);
+            machine.now = group.next_wakeup().unwrap_or(machine.now);
+        }
+        assert_eq!(group.next_wakeup().is_none(), is_suspended, "{script}");
+        run(&mut machine, "touch /ready");
+        assert_eq!(
+            group.sees_change(&machine.disks, &machine.mounts),
+            is_suspended
+        );
+        assert_eq!(machine.run(&mut group), Ok(0), "{script}");
+    }
+}

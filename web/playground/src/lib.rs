@@ -29,7 +29,7 @@ use terminal::{Terminal, Transcript};
 use text::Text;
 use tsunagu_figures::figure::Scrubber;
 use tsunagu_i18n::Lang;
-use tsunagu_playground::{CHALLENGES, Input, Session};
+use tsunagu_playground::{FREE_PLAY, Input, Session};
 use tsunagu_ui::components::{Button, Toolbar};
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -229,7 +229,7 @@ fn notices(state: &State) -> Html {
 /// # Panics
 /// If the built-in example does not start, which a test rules out.
 pub fn showcase(lang: Lang) -> Html {
-    let mut session = Session::start(CHALLENGES[0].1, lang).expect("the example starts");
+    let mut session = Session::start(FREE_PLAY[0].1, lang).expect("the example starts");
     for line in [
         "kubectl exec db-0 -- sh -c 'echo order-2 >> /data/orders.txt'",
         "kubectl drain node-a",

@@ -11,9 +11,10 @@ use crate::text::Text;
 use layout::{Layout, Machine, Slot, Storage};
 use std::rc::Rc;
 use tsunagu_figures::figure::motion::{Cue, Direction, Motion, Token};
-use tsunagu_i18n::Lang;
-use tsunagu_model::cluster::{Claim, EventKind, Pod, PodId, Volume, VolumeId, World};
-use tsunagu_playground::{Cluster, Inode, Input, Session, Terminal};
+use tsunagu_i18n::{Lang, fill};
+use tsunagu_model::cluster::{Claim, EventKind, Node, Pod, PodId, Volume, VolumeId, World};
+use tsunagu_model::names::NodeId;
+use tsunagu_playground::{Cluster, Inode, Input, Session, Supply, Terminal};
 use tsunagu_ui::components::{Button, File, FileDisk, Icon, Shape, Switch, Writer};
 use yew::prelude::*;
 
@@ -65,7 +66,12 @@ pub(crate) fn Picture(props: &PictureProps) -> Html {
         html! {
             <div class="area" data-columns={machines.iter().map(Machine::columns).sum::<usize>().to_string()}>
                 { for machines.iter().map(|it| view.machine(it)) }
-                <small>{ machines[0].zone.unwrap_or(Text::Unscheduled.text(*lang)) }</small>
+                <small>
+                    { machines[0].zone.unwrap_or(Text::Unscheduled.text(*lang)) }
+                    if terminal.zone().is_some_and(|it| Some(it) == machines[0].zone) {
+                        { " · " }<b>{ Text::YourShell.text(*lang) }</b>
+                    }
+                </small>
             </div>
         }
     };
@@ -90,12 +96,14 @@ pub(crate) fn Picture(props: &PictureProps) -> Html {
             </div>
             <div class="legend">
                 <div>
+                    { view.votes() }
                     <ul>{ for reasons.take(MAX_REASONS) }</ul>
                     if layout.omitted > 0 {
                         <p>{ format!("{} {}", Text::Omitted.text(*lang), layout.omitted) }</p>
                     }
                 </div>
-                { view.switch(Text::Driver, is_working, ["repair-driver", "fail-driver"], "") }
+                { view.domain_switches() }
+                { view.switch(Text::Driver.text(*lang), is_working, ["repair-driver", "fail-driver"], "") }
             </div>
         </div>
     }
@@ -130,10 +138,91 @@ impl View<'_> {
     }
 
     /// `commands` turn the switch on and off.
-    fn switch(&self, label: Text, on: bool, commands: [&'static str; 2], operand: &str) -> Html {
+    fn switch(&self, label: &str, on: bool, commands: [&'static str; 2], operand: &str) -> Html {
         let action = commands[usize::from(on)];
         let ontoggle = self.run(&format!("sim {action} {operand}"));
-        html! { <Switch {action} {on} suggested=false {ontoggle}>{ label.text(self.lang) }</Switch> }
+        html! { <Switch {action} {on} suggested=false {ontoggle}>{ label }</Switch> }
+    }
+
+    fn supply_switch(&self, label: &str, domain: &str, supply: Supply) -> Html {
+        let commands = match supply {
+            Supply::Power => ["power-on", "power-off"],
+            Supply::Network => ["connect", "disconnect"],
+        };
+        self.switch(
+            label,
+            self.cluster.domains().has(domain, supply),
+            commands,
+            domain,
+        )
+    }
+
+    /// Renders a switch for each domain that nodes share. Zones have one if etcd is in them.
+    fn domain_switches(&self) -> Html {
+        let domains = self.cluster.domains();
+        let placement = domains.placement();
+        let zones = placement
+            .zones()
+            .into_iter()
+            .filter(|_| domains.etcd().is_some());
+        let powered = zones
+            .chain(placement.shared_domains())
+            .map(|it| (it, Supply::Power));
+        let links = placement.links.keys().map(|it| (&**it, Supply::Network));
+        let all = powered.chain(links).filter(|_| !self.hides_machines);
+        all.map(|(name, supply)| self.supply_switch(name, name, supply))
+            .collect()
+    }
+
+    fn votes(&self) -> Html {
+        let Some(etcd) = self
+            .cluster
+            .domains()
+            .etcd()
+            .filter(|_| !self.hides_machines)
+        else {
+            return Html::default();
+        };
+        let votes = etcd.votes();
+        let [count, total, needed] =
+            [votes.connected.len(), votes.total, votes.needed].map(|it| it.to_string());
+        let values = [("count", &*count), ("total", &total), ("needed", &needed)];
+        html! {
+            <p class="votes">
+                { fill(Text::Votes.text(self.lang), &values) }
+                if etcd.leader().is_none() { { " " }<em>{ Text::NoQuorum.text(self.lang) }</em> }
+            </p>
+        }
+    }
+
+    /// Renders what a node depends on, and the state of its member of etcd.
+    fn roles(&self, id: NodeId, node: &Node) -> Html {
+        let (domains, lang) = (self.cluster.domains(), self.lang);
+        let machine = &domains.placement().nodes[id.index()];
+        let member = domains
+            .etcd()
+            .and_then(|it| Some((it, it.member_named(&machine.name).ok()?)));
+        let state = match member {
+            _ if self.hides_machines => return Html::default(),
+            _ if !node.powered => (member.is_some() || domains.has(&machine.name, Supply::Power))
+                .then(|| html! { <em>{ Text::Off.text(lang) }</em> }),
+            Some((etcd, member)) => Some(match etcd.leader() {
+                _ if !etcd.endpoint(member).writes => {
+                    html! { <>{ "etcd " }<em>{ Text::NoLeader.text(lang) }</em></> }
+                }
+                Some(leader) if leader == member => {
+                    html! { <>{ "etcd " }<b>{ Text::Leader.text(lang) }</b></> }
+                }
+                _ => html! { <>{ "etcd " }{ Text::Follower.text(lang) }</> },
+            }),
+            None => None,
+        };
+        html! {
+            <>
+                if let Some(state) = state { <p class="role">{ state }</p> }
+                for domain in machine.domains.values() { <p class="role">{ domain }</p> }
+            </>
+        }
     }
 
     fn machine(&self, machine: &Machine<'_>) -> Html {
@@ -145,22 +234,26 @@ impl View<'_> {
         };
         let name = node.spec.name.as_str();
         let status = self.status(["Node", "", name]);
-        let is_down =
-            status.starts_with("NotReady") || !self.hides_machines && !node.is_reachable();
+        let is_down = status.starts_with("NotReady")
+            || !self.hides_machines && !(node.powered && node.connected);
         let is_attached = self
             .world
             .volumes()
             .any(|(volume, _)| layout::is_attached(self.world, volume, id));
+        // Its role stands for the taint that comes with it.
+        let spec = &self.cluster.domains().placement().nodes[id.index()];
         let taints = node.spec.taints.iter().map(|taint| &*taint.key);
+        let taints = taints.filter(|key| spec.roles().all(|it| it.0 != *key));
         html! {
             <div
                 class="machine" role="group" aria-label={name.to_owned()} data-columns={columns}
                 data-down={is_down.to_string()} data-attached={is_attached.to_string()}
             >
-                { slots }
+                <div>{ slots }{ self.roles(id, node) }</div>
                 <div class="controls">
                     <button type="button" class="object" onclick={self.offer(&["describe node"], "", name)}>
                         <b>{ name }</b>{ " " }{ status.replace(',', ", ") }
+                        if spec.gvisor { { " · gVisor" } }
                         for taint in taints.chain(node.out_of_service.map(|_| "out-of-service")) {
                             <em>{ format!(" taint: {taint}") }</em>
                         }
@@ -168,8 +261,8 @@ impl View<'_> {
                     if self.hides_machines {
                         <Button action="power-off" onclick={self.run(&format!("sim power-off {name}"))}>{ Text::PowerOff.text(self.lang) }</Button>
                     } else {
-                        { self.switch(Text::Power, node.powered, ["power-on", "power-off"], name) }
-                        { self.switch(Text::Network, node.connected, ["connect", "disconnect"], name) }
+                        { self.supply_switch(Text::Power.text(self.lang), name, Supply::Power) }
+                        { self.supply_switch(Text::Network.text(self.lang), name, Supply::Network) }
                     }
                 </div>
             </div>
@@ -190,7 +283,12 @@ impl View<'_> {
         let status = self.status(["Pod", namespace, name]);
         let truth = match () {
             () if self.hides_machines => None,
-            () if pod.removed => Some(Text::StillRunning),
+            () if pod.removed && pod.process_running => Some(Text::StillRunning),
+            () if pod.process_running
+                && self.cluster.late_bound_volumes(id).iter().any(|it| !it.1) =>
+            {
+                Some(Text::NotVisible)
+            }
             () if status == "Running" && !pod.process_running => Some(Text::Stopped),
             () => None,
         };
@@ -217,6 +315,15 @@ impl View<'_> {
                     { status }
                     if let Some(truth) = truth { <em>{ " " }{ truth.text(self.lang) }</em> }
                 </p>
+                { match self.cluster.controller(id) {
+                    Some([kind, _]) if kind == "SandboxWarmPool" => html! { <p>{ Text::Warm.text(self.lang) }</p> },
+                    Some([kind, claim]) if kind == "SandboxClaim" => html! {
+                        <button type="button" class="object" onclick={self.offer(&["describe sandboxclaim"], namespace, &claim)}>
+                            <b>{ claim }</b>
+                        </button>
+                    },
+                    _ => Html::default(),
+                } }
                 if let Some(budget) = self.cluster.blocking_budget(id) {
                     <button type="button" class="object" onclick={self.offer(&["describe pdb"], namespace, budget)}>
                         <em>{ format!("PDB {budget}: {}", Text::NoEviction.text(self.lang)) }</em>

@@ -5,12 +5,12 @@ use crate::text::Text;
 use crate::{PlaygroundProps, picture, storage};
 use js_sys::Date;
 use std::rc::Rc;
-use tsunagu_figures::figure::motion::Cue;
+use tsunagu_figures::figure::motion::{Cue, matches_media};
 use tsunagu_figures::terminal;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::checksum;
 use tsunagu_playground::{
-    CHALLENGES, Challenge, FORMAT_VERSION, Input, Session, TEMPLATE, Terminal, Work, Workspace,
+    Challenge, FORMAT_VERSION, FREE_PLAY, Input, Session, TEMPLATE, Terminal, Work, Workspace,
 };
 use yew::Reducible;
 
@@ -125,11 +125,11 @@ impl State {
         let mut names = [challenge, linked].into_iter();
         let mut name = names
             .find(|it| !it.is_empty())
-            .unwrap_or(CHALLENGES[0].0)
+            .unwrap_or(FREE_PLAY[0].0)
             .to_owned();
         let (mut slot, mut preview) = (name.clone(), None);
         let invalid = Text::InvalidLink.text(lang);
-        let mut session = if let Some((_, source)) = CHALLENGES.iter().find(|it| it.0 == name) {
+        let mut session = if let Some(source) = Challenge::built_in(&name) {
             Session::start(source, lang)?
         } else if name == PREVIEW {
             let [source, previewed] =
@@ -205,8 +205,9 @@ impl State {
         if state.slot == self.slot {
             (state.prompt_requests, state.editor_requests) =
                 (self.prompt_requests, self.editor_requests);
-        } else if is_chosen && has_mouse() {
-            // The reader has chosen it, and the control for that is gone.
+        } else if is_chosen && matches_media("(pointer: fine)") {
+            // The reader has chosen it, and the control for that is gone. On a phone, the focus would
+            // open the keyboard over the task.
             state.prompt_requests = 1;
         }
         *self = state;
@@ -301,11 +302,6 @@ impl State {
             _ => self.change(|it| it.edit(name, text)),
         }
     }
-}
-
-/// On a phone, the focus would open the keyboard over the task.
-fn has_mouse() -> bool {
-    matches!(gloo::utils::window().match_media("(pointer: fine)"), Ok(Some(list)) if list.matches())
 }
 
 fn load(slot: &str) -> Option<Work> {

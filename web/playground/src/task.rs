@@ -4,7 +4,7 @@ use crate::state::{Action, PREVIEW, State};
 use crate::text::Text;
 use crate::{ByAddress, PaneProps, storage};
 use tsunagu_i18n::{Lang, Tone};
-use tsunagu_playground::{CHALLENGES, Challenge};
+use tsunagu_playground::{CHALLENGES, Challenge, FREE_PLAY};
 use tsunagu_ui::ChallengeSummary;
 use tsunagu_ui::components::{Icon, Shape, Verdict};
 use web_sys::Element;
@@ -25,7 +25,7 @@ pub fn course(lang: Lang) -> Vec<ChallengeSummary> {
             lesson,
         }
     };
-    CHALLENGES.into_iter().skip(1).map(summary).collect()
+    CHALLENGES.map(summary).into()
 }
 
 #[component]
@@ -86,9 +86,10 @@ pub(crate) fn Task(props: &PaneProps) -> Html {
             </li>
         }
     };
+    let leads_with_list = progress.passed.is_empty() && challenge.scenario.is_none();
     let list = html! {
         if can_choose {
-            <details class="course" open={progress.passed.is_empty() && state.preview.is_none()}>
+            <details class="course" open={leads_with_list && state.preview.is_none()}>
                 <summary>
                     { Text::Challenges.text(lang) }
                     if let Some(index) = index { { format!(" {} / {}", index + 1, course.len()) } }
@@ -99,7 +100,9 @@ pub(crate) fn Task(props: &PaneProps) -> Html {
                     }
                 </ol>
                 <p>
-                    { link(props, CHALLENGES[0].0, Text::FreePlay.text(lang)) }
+                    for ((name, _), label) in FREE_PLAY.iter().zip([Text::FreePlay, Text::LateBinding, Text::Quorum]) {
+                        { link(props, name, label.text(lang)) }
+                    }
                     { link(props, PREVIEW, Text::WriteOwn.text(lang)) }
                 </p>
             </details>
@@ -122,7 +125,7 @@ pub(crate) fn Task(props: &PaneProps) -> Html {
             if is_waiting {
                 <p class="waiting">{ prose(Text::Waiting.text(lang), dispatch) }</p>
             }
-            if progress.passed.is_empty() {
+            if leads_with_list {
                 { list }{ hints(challenge, dispatch, lang) }
             } else {
                 { hints(challenge, dispatch, lang) }{ list }
@@ -225,7 +228,7 @@ fn hints(challenge: &Challenge, dispatch: &Callback<Action>, lang: Lang) -> Html
 /// Renders a text in which backticks mark code. The commands among it can be clicked.
 fn prose(text: &str, dispatch: &Callback<Action>) -> Html {
     let is_command = |it: &str| {
-        ["kubectl ", "sim ", "sleep ", "ssh "]
+        ["etcdctl ", "kubectl ", "sh ", "sim ", "sleep ", "ssh "]
             .iter()
             .any(|start| it.starts_with(start))
     };

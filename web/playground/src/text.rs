@@ -30,6 +30,8 @@ tsunagu_i18n::texts! {
 
         Challenges: "チャレンジ", "Challenges";
         FreePlay: "自由に試す", "Free play";
+        LateBinding: "遅延バインディング", "Late binding";
+        Quorum: "2 拠点の etcd", "etcd in two sites";
         WriteOwn: "チャレンジを作る", "Write your own";
         SolvedMark: "解決済み", "solved";
         Passed: "達成: ", "Passed: ";
@@ -50,6 +52,15 @@ tsunagu_i18n::texts! {
         Power: "電源", "Power";
         PowerOff: "電源を切る", "Power off";
         Network: "ネットワーク", "Network";
+        Off: "停止中", "off";
+        Leader: "リーダー", "leader";
+        Follower: "フォロワー", "follower";
+        NoLeader: "リーダーなし", "no leader";
+        Votes: "etcd: {total} 票中 {count} 票が接続、必要なのは {needed} 票。", "etcd: {count} of {total} voters connected, {needed} needed.";
+        NoQuorum: "API は止まり、表示は最後に記録された状態。", "The API is down, so each status is the last one recorded.";
+        YourShell: "シェルはここ", "your shell";
+        Warm: "ウォーム", "warm";
+        NotVisible: "マウントが見えない", "does not see the mount";
         Driver: "CSI ドライバー", "CSI driver";
         Unscheduled: "ノードなし", "No node";
         NoVolume: "PV なし", "no PV";

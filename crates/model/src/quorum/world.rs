@@ -140,6 +140,13 @@ impl World {
         self.leader
     }
 
+    /// Returns the last Raft term from which a member has an entry, or 0.
+    #[must_use]
+    pub fn term_of(&self, id: MemberId) -> u32 {
+        let last = self.logs.get(id.index()).and_then(|log| log.last());
+        last.map_or(0, |entry| entry.term)
+    }
+
     /// Returns how the last command affected leadership, which determines how long writes were
     /// unavailable.
     #[must_use]

@@ -4,7 +4,7 @@ use crate::error::{Error, Result};
 use crate::json::JsonExt;
 use crate::limits;
 use crate::store::validate::{LAST_APPLIED, MIGRATED_DISKS, containers, csi_source, items_mut};
-use crate::store::{Key, Kind, Object};
+use crate::store::{Key, Kind, Object, Store};
 use serde_json::{Value, json};
 use std::sync::Arc;
 use tsunagu_convert::manifests::drivers::regional_parameter;
@@ -22,12 +22,13 @@ use tsunagu_parser::unapplied::{self, Manifest, Spec};
 
 /// The fields that would change the outcome, and that the parser does not report as unmodeled.
 /// They may have their default values.
-const NOT_SIMULATED: [&str; 6] = [
+const NOT_SIMULATED: [&str; 7] = [
     "/metadata/labels/pod-security.kubernetes.io~1enforce",
     "/spec/completionMode",
     "/spec/paused",
     "/spec/persistentVolumeReclaimPolicy",
     "/spec/successPolicy",
+    "/spec/updateStrategy/rollingUpdate/maxSurge",
     "/spec/updateStrategy/rollingUpdate/maxUnavailable",
 ];
 /// Likewise anywhere in the spec of a pod, by their names.
@@ -51,9 +52,13 @@ fn is_default(value: &Value) -> bool {
 }
 
 /// Returns an object's counterpart in the model, if its kind has one.
-pub(super) fn admit(object: &Object, world: &World) -> Result<Option<Resource>> {
+pub(super) fn admit(object: &Object, store: &Store, world: &World) -> Result<Option<Resource>> {
     let (key, mut value) = (&object.key, Value::clone(object));
-    if let Some(field) = NOT_SIMULATED.iter().find(|it| !is_default(object.at(it))) {
+    let is_set = |field: &&&str| match object.at(field) {
+        value if field.ends_with("maxUnavailable") => !value.is_null() && value != 1,
+        value => !is_default(value),
+    };
+    if let Some(field) = NOT_SIMULATED.iter().find(is_set) {
         return Err(key.not_simulated(&format!("{field}: {}", object.at(field))));
     }
     if let Some(pod) = key
@@ -63,6 +68,10 @@ pub(super) fn admit(object: &Object, world: &World) -> Result<Option<Resource>> 
         .as_ref()
         .and_then(|it| value.pointer_mut(it))
     {
+        if apply_runtime_class(store, pod) {
+            check_gvisor(key, pod)?;
+            pod.set("/runtimeClassName", Value::Null);
+        }
         prepare_pod(key, pod)?;
     }
     if key.kind == Kind::STATEFUL_SET && value.at("/spec/template/metadata/finalizers").is_array() {
@@ -127,6 +136,10 @@ pub(super) fn admit(object: &Object, world: &World) -> Result<Option<Resource>> 
                 .preferred_nodes
                 .clone();
             check_placement(key, template, world)?;
+            // The controller deletes such a pod from a node that is out of service.
+            if !object.is_controlled_by(Kind::DAEMON_SET) {
+                check_out_of_service(key, template)?;
+            }
         }
         _ => {}
     }
@@ -142,13 +155,58 @@ pub(super) fn admit(object: &Object, world: &World) -> Result<Option<Resource>> 
     Ok(Some(resource))
 }
 
+/// Adds the node selector and the tolerations of its RuntimeClass to the spec of a pod. Returns
+/// whether it has one.
+pub(super) fn apply_runtime_class(store: &Store, pod: &mut Value) -> bool {
+    let Some(class) = store.get(&Kind::RUNTIME_CLASS.key("", pod.text("/runtimeClassName"))) else {
+        return false;
+    };
+    let tolerations = [
+        pod.items("/tolerations"),
+        class.items("/scheduling/tolerations"),
+    ]
+    .concat();
+    let patch =
+        json!({"nodeSelector": class.at("/scheduling/nodeSelector"), "tolerations": tolerations});
+    json_patch::merge(pod, &patch);
+    true
+}
+
+/// Rejects what would let a pod out of its sandbox, as GKE does.
+fn check_gvisor(key: &Key, pod: &Value) -> Result {
+    let uses = [
+        (
+            "privileged",
+            containers(pod).any(|it| it.at("/securityContext/privileged") == true),
+        ),
+        (
+            "hostPath",
+            pod.items("/volumes")
+                .iter()
+                .any(|it| it["hostPath"].is_object()),
+        ),
+        ("hostPID", pod["hostPID"] == true),
+        ("hostNetwork", pod["hostNetwork"] == true),
+    ];
+    match uses.into_iter().find(|it| it.1) {
+        Some((field, _)) => Err(key.error(
+            "Forbidden",
+            format!("is forbidden: {field} is not allowed with gVisor"),
+        )),
+        None => Ok(()),
+    }
+}
+
 /// Rejects the fields that are not simulated, and turns ephemeral volumes into PVCs.
 fn prepare_pod(key: &Key, pod: &mut Value) -> Result {
     if containers(pod).count() > limits::CONTAINERS {
         return Err(key.not_simulated(&format!("containers[{}]", limits::CONTAINERS)));
     }
     if let Some(field) = find_unsimulated(pod) {
-        return Err(key.not_simulated(field));
+        return Err(match field {
+            "runtimeClassName" => Error::not_simulated(field),
+            _ => key.not_simulated(field),
+        });
     }
     for volume in items_mut(pod, "/volumes") {
         match (volume["ephemeral"].is_object(), key.kind) {
@@ -228,7 +286,11 @@ fn check_placement(key: &Key, pod: &PodSpec, world: &World) -> Result {
             request::check_toleration(pod, &node.spec.name, taint)?;
         }
     }
-    // The model does not tell the tolerations for unreachable and out-of-service apart.
+    Ok(())
+}
+
+/// The model does not tell the tolerations for unreachable and out-of-service apart.
+fn check_out_of_service(key: &Key, pod: &PodSpec) -> Result {
     let toleration = pod.scheduling.toleration(
         Taint::OUT_OF_SERVICE,
         "nodeshutdown",

@@ -2,6 +2,7 @@
 
 use super::Cluster;
 use crate::json::{JsonExt, non_empty};
+use crate::placement::Placement;
 use crate::store::{Key, Kind, validate};
 use serde_json::{Value, json};
 use tsunagu_i18n::Lang;
@@ -12,7 +13,7 @@ use tsunagu_printer::yaml::{claim_spec, pod_spec, remove_nulls};
 impl Cluster {
     /// Returns the cluster, and manifests for its PVCs, workloads and bare pods.
     pub(crate) fn import(world: World, history: Vec<Event>, lang: Lang) -> (Cluster, Vec<Value>) {
-        let mut cluster = Cluster::with_world(world.clone(), lang);
+        let mut cluster = Cluster::with_world(world.clone(), Placement::of(&world), lang);
         for class in Printer::new(&world, &[]).manifests(Kind::CLASS.name(), |_| true) {
             cluster.add(&Kind::CLASS.key("", class.text("/metadata/name")), class);
         }

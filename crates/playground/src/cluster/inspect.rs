@@ -2,8 +2,8 @@
 
 use super::Cluster;
 use crate::json::JsonExt;
-use crate::store::{Kind, selects};
-use tsunagu_model::cluster::PodId;
+use crate::store::{Kind, OWNERS, selects};
+use tsunagu_model::cluster::{PodId, VolumeId};
 use tsunagu_shell::Inode;
 
 /// A VolumeSnapshot.
@@ -30,6 +30,26 @@ impl Cluster {
                 contents: disk.and_then(|it| it.get("/")),
             }
         })
+    }
+
+    /// Returns the kind and the name of a pod's controller, which are empty if it has none, unless
+    /// the pod has been removed from the API.
+    #[must_use]
+    pub fn controller(&self, pod: PodId) -> Option<[String; 2]> {
+        let mut object = self.pod_object(pod)?;
+        // What tells sandboxes apart is whether a pool or a claim has them.
+        if object.is_controlled_by(Kind::SANDBOX) {
+            let sandbox = self.get(&object.key.sibling(Kind::SANDBOX, &object.key.name));
+            object = sandbox.unwrap_or(object);
+        }
+        Some(["/0/kind", "/0/name"].map(|it| object.at(OWNERS).text(it).into()))
+    }
+
+    /// Returns the PVs that have been mounted by hand in the directory of a pod on its node, each
+    /// with whether a container of the pod sees it.
+    #[must_use]
+    pub fn late_bound_volumes(&self, pod: PodId) -> Vec<(VolumeId, bool)> {
+        self.runtime.late_bound_volumes(&self.world, pod)
     }
 
     /// Returns the name of a PodDisruptionBudget that covers a pod and allows no eviction.

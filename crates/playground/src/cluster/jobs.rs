@@ -15,12 +15,7 @@ const TRACKING: &str = "batch.kubernetes.io/job-tracking";
 
 impl Cluster {
     pub(super) fn sync_jobs(&mut self) {
-        for job in Vec::from_iter(
-            self.store
-                .list(Kind::JOB)
-                .filter(|it| !it.is_terminating())
-                .cloned(),
-        ) {
+        for job in self.active(Kind::JOB) {
             self.sync_job(&job);
         }
         let is_running =
@@ -151,19 +146,9 @@ impl Cluster {
 
     /// Returns whether it succeeded.
     fn create_job_pod(&mut self, job: &Object) -> bool {
-        if self.store.list(Kind::POD).count() >= crate::limits::OBJECTS {
-            return false;
-        }
         let mut pod = job.at("/spec/template").clone();
-        json_patch::merge(
-            &mut pod,
-            &json!({"metadata": {
-                "finalizers": [TRACKING],
-                "generateName": format!("{}-", job.key.name),
-                "ownerReferences": job.as_owner(),
-            }}),
-        );
-        let Ok(pod) = self.create(&job.key.sibling(Kind::POD, ""), pod) else {
+        pod.set("/metadata/finalizers", json!([TRACKING]));
+        let Ok(pod) = self.create_pod(job, "", pod) else {
             return false;
         };
         let message = format!("Created pod: {}", pod.key.name);

@@ -2,7 +2,7 @@
 
 use super::{Cluster, convert};
 use crate::json::{JsonExt, non_empty, suffix};
-use crate::runtime::node_address;
+use crate::runtime::{FILESTORE_ADDRESS, node_address};
 use crate::store::validate::normalize;
 use crate::store::{DeleteOptions, Key, Kind, Notice, Object};
 use serde_json::{Value, json};
@@ -421,6 +421,10 @@ impl Cluster {
         } else {
             None
         };
+        if provisioner.starts_with("filestore.") {
+            let attributes = json!({"ip": FILESTORE_ADDRESS, "volume": name});
+            manifest.set("/spec/csi/volumeAttributes", attributes);
+        }
         let mut parameters = class.into_iter().flat_map(|it| it.fields("/parameters"));
         let format = parameters.find(|(name, _)| name.to_lowercase().ends_with("fstype"));
         manifest.set("/spec/csi/fsType", format.map(|it| it.1.clone()));
@@ -503,10 +507,13 @@ impl Cluster {
             )],
         );
         if pod.deletion_requested_at.is_some() || pod.removed {
+            // The model does not know that the kubelet cannot remove the pod's directory yet.
+            let is_stuck = node.is_some_and(|it| it.is_reachable())
+                && !self.runtime.host_mounts(&self.world, id).is_empty();
             self.store.delete(
                 &key,
                 DeleteOptions {
-                    grace: pod.removed.then_some(0),
+                    grace: (pod.removed && !is_stuck).then_some(0),
                     ..DeleteOptions::default()
                 },
             );

@@ -57,7 +57,7 @@ impl Cluster {
     pub(crate) fn create(&mut self, key: &Key, manifest: Value) -> Result<Object> {
         let object = self.store.check_create(key, manifest)?;
         let key = &object.key;
-        let resource = convert::admit(&object, &self.world)?;
+        let resource = convert::admit(&object, &self.store, &self.world)?;
         self.begin_change();
         match resource {
             Some(Resource::Claim(spec)) => {
@@ -218,7 +218,10 @@ impl Cluster {
             return Ok(false);
         }
         self.begin_change();
-        let commands = match (convert::admit(&new, &self.world)?, self.id(&old)) {
+        let commands = match (
+            convert::admit(&new, &self.store, &self.world)?,
+            self.id(&old),
+        ) {
             (Some(Resource::Claim(spec)), Some(id)) => {
                 let id = ClaimId::from_index(id);
                 vec![
@@ -405,9 +408,14 @@ impl Cluster {
                 pods = pods.max(max_surge.into());
             }
         }
+        let warm = self
+            .store
+            .list(Kind::WARM_POOL)
+            .map(|it| it.count("/spec/replicas"));
         let counts = [
             (Kind::POD, pods),
             (Kind::CLAIM, claims),
+            (Kind::SANDBOX, warm.fold(0, u64::saturating_add)),
             (changed, self.store.list(changed).count() as u64),
         ];
         match counts
@@ -415,10 +423,7 @@ impl Cluster {
             .map(|(kind, count)| (kind.name(), count))
             .find(|&(_, count)| count > OBJECTS as u64)
         {
-            Some((kind, _)) => Err(Error::NotSimulated(localized!(
-                "{OBJECTS} 個を超える {kind}",
-                "more than {OBJECTS} objects of kind {kind}"
-            ))),
+            Some((kind, _)) => Err(Error::too_many(kind)),
             None => Ok(()),
         }
     }

@@ -43,7 +43,7 @@ impl Cluster {
             }
         }
         let is_restoring = |claim: &&Object| {
-            data_source(claim)["kind"] == "VolumeSnapshot" && claim.at("/spec/volumeName").is_null()
+            !data_source(claim).is_null() && claim.at("/spec/volumeName").is_null()
         };
         for claim in Vec::from_iter(self.store.list(Kind::CLAIM).filter(is_restoring).cloned()) {
             let class = self
@@ -55,11 +55,13 @@ impl Cluster {
             };
             let error = self.check_restore(&claim, &class).err();
             if let Some(error) = &error {
-                let name = data_source(&claim).text("/name");
+                let source = data_source(&claim);
                 let message = format!(
                     "failed to provision volume with StorageClass \"{}\": error getting handle \
-                     for DataSource Type VolumeSnapshot by Name {name}: {error}",
-                    class.key.name
+                     for DataSource Type {} by Name {}: {error}",
+                    class.key.name,
+                    source.text("/kind"),
+                    source.text("/name")
                 );
                 self.record_once(
                     &claim.key,
@@ -197,9 +199,9 @@ impl Cluster {
             )));
         }
         let handle = format!("snapshot-{}", snapshot.uid());
-        if let Some(id) = self.id(&volume) {
-            self.runtime
-                .take_snapshot(VolumeId::from_index(id), &handle);
+        if let Some(id) = self.id(&volume).map(VolumeId::from_index) {
+            self.check_zone(id).map_err(failed)?;
+            self.runtime.take_snapshot(id, &handle);
         }
         self.store.set(
             &snapshot.key,
@@ -238,6 +240,12 @@ impl Cluster {
     }
 
     fn check_restore(&self, claim: &Object, class: &Object) -> Result<(), String> {
+        // The model checks a clone otherwise.
+        if data_source(claim)["kind"] != "VolumeSnapshot" {
+            return self
+                .cloned_volume(claim)
+                .map_or(Ok(()), |it| self.check_zone(it));
+        }
         let content = self.restored_content(claim)?;
         let name = data_source(claim).text("/name");
         let requested = Quantity::parse(claim.text("/spec/resources/requests/storage"))
@@ -273,14 +281,15 @@ impl Cluster {
                 .get("/")
                 .cloned();
         }
-        let original = self
-            .store
-            .get(&claim.key.sibling(Kind::CLAIM, source.get("name")?.text("")))?;
-        self.contents(
-            self.world
-                .claim(ClaimId::from_index(self.id(original)?))?
-                .volume?,
-        )
-        .cloned()
+        self.contents(self.cloned_volume(claim)?).cloned()
+    }
+
+    /// Returns the volume of the PVC that another one is cloned from.
+    fn cloned_volume(&self, claim: &Object) -> Option<VolumeId> {
+        let name = data_source(claim).get("name")?.text("");
+        let original = self.store.get(&claim.key.sibling(Kind::CLAIM, name))?;
+        self.world
+            .claim(ClaimId::from_index(self.id(original)?))?
+            .volume
     }
 }

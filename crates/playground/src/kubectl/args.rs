@@ -532,7 +532,7 @@ pub(crate) struct Drain {
     pub(crate) force: bool,
     /// Leave the pods of DaemonSets
     #[arg(long)]
-    ignore_daemonsets: bool,
+    pub(crate) ignore_daemonsets: bool,
     /// Also evict the pods that have an emptyDir
     #[arg(long, alias = "delete-local-data")]
     pub(crate) delete_emptydir_data: bool,

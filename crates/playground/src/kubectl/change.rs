@@ -5,7 +5,7 @@ use super::args::{Changes, Delete, DryRun, Manifests, Patch, PatchFormat, Sendin
 use crate::cluster::Cluster;
 use crate::error::{Error, Result};
 use crate::json::JsonExt;
-use crate::runtime::{HOME, Place};
+use crate::runtime::HOME;
 use crate::store::patch::merge;
 use crate::store::validate::{self, CONTAINER_LISTS, LAST_APPLIED, items_mut};
 use crate::store::{DeleteOptions, Key, Object, Propagation};
@@ -246,7 +246,7 @@ impl Kubectl<'_, '_> {
         let path = format!("{HOME}/{name}");
         let original = super::print::to_yaml(&object)?;
         if self.editor().is_none() {
-            self.cluster.edit(&path, self.call)?;
+            self.cluster.edit(self.place, &path, self.call)?;
         }
         let text = self.read_file(&path)?;
         let result = self.save_edit(&object, &name, &text, text == original);
@@ -295,7 +295,7 @@ impl Kubectl<'_, '_> {
             &["bash", "-c", &format!("{command} {path}")],
             self.call.environment.clone(),
         );
-        self.cluster.runtime.steps += group.run(&mut self.cluster.host(Place::Workstation));
+        self.cluster.runtime.steps += group.run(&mut self.cluster.host(self.place));
         for (descriptor, data) in group.take_output() {
             self.call.write(descriptor, data);
         }

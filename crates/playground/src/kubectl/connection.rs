@@ -15,11 +15,32 @@ pub(crate) struct Connection {
     pub(super) removes: Option<Key>,
     /// The container, if the process is its command.
     pub(super) main: Option<Place>,
+    /// Runs the process until it blocks, in place of the runtime.
+    pub(super) run: Option<Runner>,
+}
+
+type Runner = fn(&mut Kubectl<'_, '_>, ProcessId) -> Result;
+
+impl Connection {
+    /// Creates that of `ssh`.
+    pub(crate) fn login(run: Runner) -> Connection {
+        Connection {
+            sends_input: true,
+            run: Some(run),
+            ..Connection::default()
+        }
+    }
 }
 
 impl Kubectl<'_, '_> {
     /// Runs a program at a place, and passes its input and its output on.
-    pub(crate) fn connect(&mut self, place: Place, words: &[String], sends_input: bool) -> Result {
+    pub(crate) fn connect(
+        &mut self,
+        place: Place,
+        words: &[String],
+        connection: Connection,
+    ) -> Result {
+        let sends_input = connection.sends_input;
         let mut group = ProcessGroup::new(words, self.cluster.runtime.environment(place));
         (group.input().is_closed, group.input().is_terminal) =
             (!sends_input, sends_input && self.call.input.is_terminal);
@@ -30,8 +51,7 @@ impl Kubectl<'_, '_> {
         );
         self.communicate(Connection {
             process,
-            sends_input,
-            ..Connection::default()
+            ..connection
         })
     }
 
@@ -67,7 +87,14 @@ impl Kubectl<'_, '_> {
                 process.group.input().is_closed = self.call.input.is_closed;
             }
             self.cluster.touch();
-            self.cluster.run_process(id);
+            if self.client.connections.get(self.depth) != Some(&id) {
+                self.client.connections.truncate(self.depth);
+                self.client.connections.push(id);
+            }
+            match connection.run {
+                Some(run) => run(self, id)?,
+                None => self.cluster.run_process(id),
+            }
             let output = self
                 .cluster
                 .runtime
@@ -93,14 +120,12 @@ impl Kubectl<'_, '_> {
                 )
             });
         }
-        self.client.connection = None;
         let container = connection
             .main
             .and_then(|it| self.cluster.runtime.container(it));
         let code = match state {
             Some((Some(abort), ..)) => return Err(abort.into()),
             Some((_, None, wait)) => {
-                self.client.connection = connection.process;
                 self.call.remember(connection);
                 return Err(Error::Wait(wait));
             }
@@ -109,7 +134,16 @@ impl Kubectl<'_, '_> {
                 .and_then(|it| it.last_exit_code())
                 .unwrap_or(KILLED),
         };
-        if let Some(id) = connection.process {
+        let connections = &mut self.client.connections;
+        let is_own = connections.get(self.depth) == connection.process.as_ref();
+        let ended = connections.drain(
+            if is_own {
+                self.depth.min(connections.len())
+            } else {
+                connections.len()
+            }..,
+        );
+        for id in ended.chain(connection.process) {
             self.cluster.runtime.detach(id);
         }
         if let Some(key) = &connection.removes {

@@ -1,7 +1,7 @@
 //! The verbs that reach into containers: `exec`, `logs` and `cp`.
 
-use super::Kubectl;
 use super::args::{Exec, Logs, Targets};
+use super::{Connection, Kubectl};
 use crate::error::{Error, Result, describe_abort};
 use crate::json::JsonExt;
 use crate::runtime::{Place, target_port, to_unix};
@@ -137,13 +137,19 @@ impl Kubectl<'_, '_> {
             ));
         }
         let place = self.enter(&args.pod, args.container.as_deref(), args.terminal.quiet)?;
-        self.connect(place, &args.words, args.terminal.stdin)
+        let connection = Connection {
+            sends_input: args.terminal.stdin,
+            ..Connection::default()
+        };
+        self.connect(place, &args.words, connection)
     }
 
     /// Returns at once, as if the command went on in another terminal.
     pub(super) fn port_forward(&mut self, operand: &str, ports: &str) -> Result {
         let (local, remote) = ports.split_once(':').unwrap_or((ports, ports));
-        let (Ok(local @ 1..), Ok(remote)) = (local.parse::<u16>(), remote.parse::<u16>()) else {
+        let (Ok(local @ 1..), Ok(remote), Place::Workstation) =
+            (local.parse::<u16>(), remote.parse::<u16>(), self.place)
+        else {
             return Err(Error::not_simulated(format!(
                 "kubectl port-forward {ports}"
             )));
@@ -297,7 +303,7 @@ impl Kubectl<'_, '_> {
         let mut open = |operand: &'_ str| {
             let Some((pod, path)) = operand.split_once(':') else {
                 return Ok::<_, Error>((
-                    Place::Workstation,
+                    self.place,
                     self.call.environment.clone(),
                     operand.to_owned(),
                 ));
@@ -317,10 +323,11 @@ impl Kubectl<'_, '_> {
         {
             self.warn(format!("warning: skipping symlink: \"{target}{rest}\""));
         }
+        let is_upload = from == self.place;
         self.cluster.with_files(to, &writer, |files| {
             // A directory from a pod is copied onto the target, and anything else into it.
-            let is_into = files.is_directory(&target)
-                && (from == Place::Workstation || !entries[0].1.is_directory());
+            let is_into =
+                files.is_directory(&target) && (is_upload || !entries[0].1.is_directory());
             let name = source
                 .trim_end_matches('/')
                 .rsplit('/')

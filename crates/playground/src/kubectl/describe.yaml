@@ -137,6 +137,15 @@ StatefulSet: |
     Capacity:|{{.spec.resources.requests.storage}}
     Access Modes:|{{.spec.accessModes}}{{else}}|<none>{{end}}
 
+DaemonSet: |
+  Selector:|{{list .spec.selector.matchLabels}}
+  Node-Selector:|{{list .spec.template.spec.nodeSelector}}
+  Desired Number of Nodes Scheduled: {{.status.desiredNumberScheduled}}
+  Current Number of Nodes Scheduled: {{.status.currentNumberScheduled}}
+  Number of Nodes Scheduled with Up-to-date Pods: {{.status.updatedNumberScheduled}}
+  Number of Nodes Scheduled with Available Pods: {{.status.numberAvailable}}
+  {{include "template" .spec.template}}
+
 ReplicaSet: |
   Selector:|{{list .spec.selector.matchLabels}}
   {{include "owner" .}}Replicas:|{{.status.replicas}} current / {{.spec.replicas}} desired

@@ -4,7 +4,7 @@
 //! Source: Kubernetes v1.34 `pkg/printers/internalversion`, and kubectl `pkg/describe`.
 
 use crate::error::Result;
-use crate::json::{JsonExt, plain};
+use crate::json::{JsonExt, built_in, plain};
 use crate::store::validate::MIGRATED_DISKS;
 use crate::store::{Kind, Object, Store};
 use crate::template::go;
@@ -22,8 +22,7 @@ use tsunagu_printer::yaml::parse_timestamp;
 const NONE: &str = "<none>";
 
 static TEMPLATES: LazyLock<BTreeMap<String, String>> = LazyLock::new(|| {
-    let mut templates: BTreeMap<String, String> =
-        serde_saphyr::from_str(include_str!("describe.yaml")).expect("describe.yaml is valid");
+    let mut templates: BTreeMap<String, String> = built_in(include_str!("describe.yaml"));
     templates
         .values_mut()
         .for_each(|it| *it = it.replace('|', "\t"));
@@ -95,6 +94,7 @@ impl Formatter<'_> {
             "containers" => self
                 .include(name, &json!({"containers": first, "statuses": second}))
                 .ok()?,
+            "endpoints" => endpoints(first),
             "fields" => fields(first).join("\n"),
             "include" => self.include(first.text(""), second).ok()?,
             "indent" => {
@@ -331,6 +331,42 @@ fn source(spec: &Value) -> String {
 
 fn commas(items: impl Iterator<Item = impl Borrow<str>>) -> String {
     Vec::from_iter(items).join(",")
+}
+
+/// Returns the ENDPOINTS column of an Endpoints or an EndpointSlice.
+fn endpoints(object: &Value) -> String {
+    const SHOWN: usize = 3;
+    let mut all = Vec::from_iter(
+        object
+            .items("/endpoints")
+            .iter()
+            .map(|it| it.text("/addresses/0").to_owned()),
+    );
+    for subset in object.items("/subsets") {
+        let ports = Vec::from_iter(
+            subset
+                .items("/ports")
+                .iter()
+                .map(|it| format!(":{}", it["port"])),
+        );
+        for port in Some(ports)
+            .filter(|it| !it.is_empty())
+            .unwrap_or(vec![String::new()])
+        {
+            all.extend(
+                subset
+                    .items("/addresses")
+                    .iter()
+                    .map(|it| format!("{}{port}", it.text("/ip"))),
+            );
+        }
+    }
+    match all.len() {
+        0 if object["kind"] == "EndpointSlice" => "<unset>".into(),
+        0 if object["subsets"].is_null() => NONE.into(),
+        ..=SHOWN => all.join(","),
+        count => format!("{} + {} more...", all[..SHOWN].join(","), count - SHOWN),
+    }
 }
 
 fn node_status(node: &Value) -> String {

@@ -42,6 +42,7 @@ impl Kubectl<'_, '_> {
         for Object { key, .. } in self.cordon(&args.nodes, true)? {
             let mut pods = Vec::from_iter(self.cluster.store.list(Kind::POD).cloned());
             pods.retain(|pod| pod.manifest.text("/spec/nodeName") == &*key.name);
+            pods.retain(|pod| !pod.is_controlled_by(Kind::NODE));
             let result = check_drain(&key, &pods, args).and_then(|()| self.evict(pods, args));
             if self.tolerate(result)?.is_some() {
                 self.print(format!("{key} drained"));
@@ -51,7 +52,16 @@ impl Kubectl<'_, '_> {
     }
 
     /// Evicts pods as their PodDisruptionBudgets allow, and waits until they are gone.
-    fn evict(&mut self, pods: Vec<Object>, args: &Drain) -> Result {
+    fn evict(&mut self, mut pods: Vec<Object>, args: &Drain) -> Result {
+        let daemons = pods.extract_if(.., |it| it.is_controlled_by(Kind::DAEMON_SET));
+        let daemons =
+            Vec::from_iter(daemons.map(|it| format!("{}/{}", it.key.namespace, it.key.name)));
+        if !daemons.is_empty() {
+            self.warn(format!(
+                "Warning: ignoring DaemonSet-managed Pods: {}",
+                daemons.join(", ")
+            ));
+        }
         let (budgets, outcome) = if args.disable_eviction {
             (Vec::new(), "deleted")
         } else {
@@ -131,19 +141,23 @@ impl Kubectl<'_, '_> {
 /// Fails if a pod may be evicted only with a flag that was not given.
 fn check_drain(node: &Key, pods: &[Object], args: &Drain) -> Result {
     let is_empty_dir = |volume: &Value| !volume["emptyDir"].is_null();
-    for Object { key, manifest } in pods.iter().filter(|it| !it.is_finished()) {
-        let reason = if !args.force && manifest.at("/metadata/ownerReferences").is_null() {
-            "that declare no controller (use --force to override)"
-        } else if !args.delete_emptydir_data
-            && manifest.items("/spec/volumes").iter().any(is_empty_dir)
+    for pod in pods.iter().filter(|it| !it.is_finished()) {
+        let reason = if pod.is_controlled_by(Kind::DAEMON_SET) {
+            if args.ignore_daemonsets {
+                continue;
+            }
+            "DaemonSet-managed Pods (use --ignore-daemonsets to ignore)"
+        } else if !args.force && pod.at("/metadata/ownerReferences").is_null() {
+            "Pods that declare no controller (use --force to override)"
+        } else if !args.delete_emptydir_data && pod.items("/spec/volumes").iter().any(is_empty_dir)
         {
-            "with local storage (use --delete-emptydir-data to override)"
+            "Pods with local storage (use --delete-emptydir-data to override)"
         } else {
             continue;
         };
         return Err(Error::client(format!(
-            "unable to drain node \"{}\" due to error: cannot delete Pods {reason}: {}/{}",
-            node.name, key.namespace, key.name
+            "unable to drain node \"{}\" due to error: cannot delete {reason}: {}/{}",
+            node.name, pod.key.namespace, pod.key.name
         )));
     }
     Ok(())

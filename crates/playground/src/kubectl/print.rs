@@ -102,7 +102,20 @@ impl Kubectl<'_, '_> {
         }
         let targets = args.targets.or_all();
         let (keys, mut kinds) = self.scope(&targets)?;
+        if (keys.iter().map(|it| &it.kind).chain(&kinds)).any(|it| *it == Kind::ENDPOINTS) {
+            self.warn("Warning: v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice");
+        }
         let mut objects = self.select_in(&targets, &keys, &kinds)?;
+        if self.has_failed()
+            && keys
+                .iter()
+                .any(|it| it.to_string() == "endpoints/kube-apiserver")
+        {
+            self.note(&localized!(
+                "API サーバーのエンドポイントの名前は kubernetes だ。kubectl get endpoints kubernetes を試そう。",
+                "The endpoints of the API server are named kubernetes. Try kubectl get endpoints kubernetes."
+            ));
+        }
         if let Some(path) = &args.sort_by {
             sort(&mut objects, path)?;
         }
@@ -191,7 +204,8 @@ impl Kubectl<'_, '_> {
     pub(super) fn warn_empty(&mut self, noun: &str, in_namespace: bool) {
         let place = in_namespace.then(|| format!(" in {} namespace.", self.namespace()));
         self.warn(format!("No {noun} found{}", place.unwrap_or_default()));
-        if in_namespace && self.namespace() == "kube-system" {
+        let is_managed = self.cluster.domains().etcd().is_none();
+        if in_namespace && self.namespace() == "kube-system" && is_managed {
             self.note(&localized!(
                 "コントロールプレーンとドライバーは Pod なしで動いている。kubectl get csidrivers で確認できる。",
                 "The control plane and the drivers run without pods here. Try kubectl get csidrivers."
@@ -381,7 +395,10 @@ impl Kubectl<'_, '_> {
             STDOUT,
             table(
                 &["NAME", "SHORTNAMES", "APIVERSION", "NAMESPACED", "KIND"],
-                Kind::all().map(row).collect(),
+                Kind::all()
+                    .filter(|it| self.cluster.store.serves(*it))
+                    .map(row)
+                    .collect(),
                 "   ",
             ),
         );

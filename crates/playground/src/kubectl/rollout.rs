@@ -13,7 +13,10 @@ use tsunagu_printer::yaml::timestamp;
 
 impl Kubectl<'_, '_> {
     pub(super) fn scale(&mut self, object: &Object, replicas: u32) -> Result {
-        let key = workload(object, "scaling")?;
+        let key = match object.key.kind {
+            Kind::SANDBOX | Kind::WARM_POOL => &object.key,
+            _ => workload(object, "scaling")?,
+        };
         self.cluster.set_field(key, "/spec/replicas", replicas)?;
         self.print(format!("{key} scaled"));
         Ok(())
@@ -141,10 +144,12 @@ fn template(revision: &Object) -> Value {
 
 fn workload<'o>(Object { key, .. }: &'o Object, action: &str) -> Result<&'o Key> {
     key.kind.require(Verb::Update)?;
-    if key.kind.is_workload() {
-        return Ok(key);
+    match (key.kind, action) {
+        (Kind::DAEMON_SET, "rollout history" | "rolling back") => Err(key.not_simulated(action)),
+        (Kind::DAEMON_SET, "restarting" | "rollout status") => Ok(key),
+        (kind, _) if kind.is_workload() => Ok(key),
+        _ => Err(Error::client(format!("{key}: {action} is not supported"))),
     }
-    Err(Error::client(format!("{key}: {action} is not supported")))
 }
 
 /// Returns whether a rollout has finished, and the line that says so.
@@ -153,6 +158,26 @@ fn progress(Object { key, manifest, .. }: &Object) -> (bool, String) {
     let [total, updated, ready] =
         ["/replicas", "/updatedReplicas", "/readyReplicas"].map(|it| manifest["status"].count(it));
     let waiting = |reason| (false, format!("Waiting for {reason}..."));
+    if key.kind == Kind::DAEMON_SET {
+        let [desired, updated, available] = [
+            "/desiredNumberScheduled",
+            "/updatedNumberScheduled",
+            "/numberAvailable",
+        ]
+        .map(|it| manifest["status"].count(it));
+        let name = format!("daemon set \"{}\"", key.name);
+        return if updated < desired {
+            waiting(format!(
+                "{name} rollout to finish: {updated} out of {desired} new pods have been updated"
+            ))
+        } else if available < desired {
+            waiting(format!(
+                "{name} rollout to finish: {available} of {desired} updated pods are available"
+            ))
+        } else {
+            (true, format!("{name} successfully rolled out"))
+        };
+    }
     if key.kind == Kind::STATEFUL_SET {
         let due =
             desired.saturating_sub(manifest.count("/spec/updateStrategy/rollingUpdate/partition"));

@@ -1,5 +1,6 @@
 //! A container: its state, its log, and what its image and its spec make it start with.
 
+use super::mounts::Binding;
 use super::{NODE_RESOURCES, ProcessId, to_unix};
 use crate::json::{JsonExt, plain};
 use crate::limits;
@@ -67,7 +68,9 @@ pub(crate) struct Container {
     pub(super) command: Vec<String>,
     /// Its own filesystem when it last started.
     pub(super) initial_disk: Option<Disk>,
+    /// Without those that propagate from its node.
     pub(super) mounts: Vec<Mount>,
+    pub(super) bindings: Vec<Binding>,
     pub(super) environment: Environment,
     /// Whether nginx is listening.
     pub(super) is_serving: bool,
@@ -427,7 +430,7 @@ pub(super) fn environment(
     if environment.user.uid == 0 && context("runAsNonRoot") == true {
         return Err("container has runAsNonRoot and image will run as root".into());
     }
-    environment.directory = format!("/{}", spec.text("/workingDir").trim_matches('/')).into();
+    environment.enter(&format!("/{}", spec.text("/workingDir").trim_matches('/')));
     environment.export(
         "HOME",
         if environment.user.uid == 0 {

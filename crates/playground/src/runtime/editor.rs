@@ -80,7 +80,10 @@ impl Host<'_> {
             {
                 Err(Stop::unsupported(format!("{} {path}", call.name)))
             }
-            Ok(_) | Err(Errno::NotFound) => self.runtime.edit(self.world, self.place, &path, call),
+            Ok(_) | Err(Errno::NotFound) => {
+                let place = self.place.namespace(self.world, call.environment);
+                self.runtime.edit(self.world, place, &path, call)
+            }
             Err(errno) => Err(failed(errno)),
         }
     }

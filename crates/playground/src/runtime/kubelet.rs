@@ -9,7 +9,7 @@ use super::{Place, Runtime};
 use crate::error::describe_abort;
 use crate::json::{JsonExt, non_empty};
 use crate::store::validate::{containers, parse_image};
-use crate::store::{Kind, Notice, Object, Store};
+use crate::store::{DeleteOptions, Kind, Notice, Object, Store};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -25,6 +25,8 @@ const SOURCE: &str = "kubelet";
 const LOST: u8 = 255;
 /// A container that has run this long restarts without a delay.
 const STABLE: Millis = Millis::minutes(10);
+/// The longest delay before it tries again to remove the volumes of a pod.
+const TEARDOWN_RETRY: Millis = Millis::minutes(2);
 
 /// What a kubelet knows of a pod.
 #[derive(Clone)]
@@ -118,9 +120,8 @@ impl Runtime {
         if exists {
             sync.report();
         }
-        if pod.removed && !pod.process_running {
-            self.remove_volumes(world, id);
-            self.sandboxes.remove(&id);
+        if (pod.removed || pod.is_finished()) && !pod.process_running {
+            sync.tear_down(exists);
         }
         commands
     }
@@ -299,7 +300,8 @@ impl Sync<'_> {
         json_patch::merge(&mut pod, &json!({"status": self.addresses()}));
         let pod = Object::new(self.object.key.clone(), pod);
         let prepared = container::environment(self.store, &pod, spec).and_then(|environment| {
-            let mut disk = container::image(&pod, spec, &pod_address(self.id), now);
+            let mut disk =
+                container::image(&pod, spec, &pod_address(self.world, self.id, &pod), now);
             if disk.get(&environment.directory).is_none() {
                 disk.install(
                     &environment.directory,
@@ -314,7 +316,7 @@ impl Sync<'_> {
             self.runtime.disks.insert(root.disk.clone(), disk);
             Ok((
                 self.runtime
-                    .container_mounts(self.id, spec, root, &environment)?,
+                    .container_mounts(self.world, self.id, spec, root, &environment)?,
                 environment,
             ))
         });
@@ -328,7 +330,7 @@ impl Sync<'_> {
         } else {
             prepared.map_err(|message| ("CreateContainerConfigError", message))
         };
-        let (mounts, environment) = match prepared {
+        let ((mounts, bindings), environment) = match prepared {
             Ok(prepared) => prepared,
             Err((reason, message)) => {
                 let state = State::Waiting {
@@ -368,6 +370,7 @@ impl Sync<'_> {
         container.initial_disk = initial_disk;
         container.command = command;
         container.mounts = mounts;
+        container.bindings = bindings;
         container.environment = environment;
         self.record(Notice::normal(
             SOURCE,
@@ -481,6 +484,23 @@ impl Sync<'_> {
         self.runtime.unmount_volumes(self.world, self.id);
     }
 
+    /// Removes the directory of a pod that has ended. Finalizers do not delay this. The deletion of
+    /// the object, if it `exists`, is completed only once no mount is in the way.
+    fn tear_down(&mut self, exists: bool) {
+        if !self.runtime.host_mounts(self.world, self.id).is_empty() {
+            self.runtime
+                .remove_through_mounts(self.world, self.id, &self.object);
+            self.wake_at(self.world.now() + TEARDOWN_RETRY);
+        } else if self.pod.removed {
+            self.runtime.remove_volumes(self.world, self.id);
+            self.runtime.sandboxes.remove(&self.id);
+            if exists {
+                self.store
+                    .delete(&self.object.key, DeleteOptions::IMMEDIATE);
+            }
+        }
+    }
+
     /// Returns since when all containers that serve have been running.
     fn ready_since(&self) -> Option<Millis> {
         self.containers()[self.init_count()..]
@@ -546,7 +566,7 @@ impl Sync<'_> {
     fn addresses(&self) -> Value {
         json!({
             "hostIP": self.pod.node_id().map(|it| node_address(it.index())),
-            "podIP": pod_address(self.id),
+            "podIP": pod_address(self.world, self.id, &self.object),
         })
     }
 

@@ -4,9 +4,9 @@ use super::container::{DOCUMENT_ROOT, NGINX_FILES, NGINX_LOGS};
 use super::{Host, Place};
 use crate::json::JsonExt;
 use crate::store::validate::containers;
-use crate::store::{Kind, Object, selects};
+use crate::store::{Kind, Object, Store, selects};
 use serde_json::{Value, json};
-use tsunagu_model::cluster::PodId;
+use tsunagu_model::cluster::{PodId, World};
 use tsunagu_shell::{Abort, Call, Data, Environment, Errno, Files, Result, STDOUT, Stop, User};
 
 /// The user of nginx's workers.
@@ -16,8 +16,11 @@ pub(crate) fn node_address(index: usize) -> String {
     format!("192.0.2.{}", index + 11)
 }
 
-pub(super) fn pod_address(pod: PodId) -> String {
-    format!("10.244.{}.{}", pod.index() / 250, pod.index() % 250 + 2)
+pub(super) fn pod_address(world: &World, id: PodId, pod: &Object) -> String {
+    match world.pod(id).and_then(|it| it.node_id()) {
+        Some(node) if pod.at("/spec/hostNetwork") == true => node_address(node.index()),
+        _ => format!("10.244.{}.{}", id.index() / 250, id.index() % 250 + 2),
+    }
 }
 
 /// Returns the port of a pod to which a port of a Service leads.
@@ -27,8 +30,27 @@ pub(crate) fn target_port(port: &Value, pod: &Object) -> u64 {
     named.map_or(port.count("/targetPort"), |it| it.count("/containerPort"))
 }
 
+/// Returns the pods that a Service selects, each with whether it gets requests.
+pub(crate) fn selected_pods<'s>(
+    store: &'s Store,
+    service: &'s Object,
+) -> impl Iterator<Item = (&'s Object, bool)> {
+    let selector = json!({"matchLabels": service.at("/spec/selector")});
+    let pods = store.list(Kind::POD).filter(move |pod| {
+        selector["matchLabels"].is_object()
+            && pod.key.namespace == service.key.namespace
+            && selects(&selector, pod)
+    });
+    pods.map(|pod| {
+        (
+            pod,
+            pod.is("Ready") || service.at("/spec/publishNotReadyAddresses") == true,
+        )
+    })
+}
+
 impl Host<'_> {
-    fn own_pod(&self) -> Option<&Object> {
+    pub(super) fn own_pod(&self) -> Option<&Object> {
         let Place::Container(pod, _) = self.place else {
             return None;
         };
@@ -36,14 +58,7 @@ impl Host<'_> {
     }
 
     fn endpoints<'s>(&'s self, service: &'s Object) -> impl Iterator<Item = &'s Object> {
-        let selector = json!({"matchLabels": service.at("/spec/selector")});
-        self.store.list(Kind::POD).filter(move |pod| {
-            let is_ready = pod.is("Ready") || service.at("/spec/publishNotReadyAddresses") == true;
-            is_ready
-                && pod.key.namespace == service.key.namespace
-                && selector["matchLabels"].is_object()
-                && selects(&selector, pod)
-        })
+        selected_pods(self.store, service).filter_map(|(pod, is_ready)| is_ready.then_some(pod))
     }
 
     /// Returns the addresses of a name, each with its full name. Only pods can ask.
@@ -149,14 +164,17 @@ impl Host<'_> {
                 })
                 .or(is_inside.then_some((address, port)))?,
         };
-        Some((
-            *self
-                .runtime
-                .sandboxes
-                .keys()
-                .find(|pod| pod_address(**pod) == address)?,
-            port,
-        ))
+        let mut sandboxes = self.runtime.sandboxes.iter();
+        let (pod, _) =
+            sandboxes.rfind(|(id, it)| pod_address(self.world, **id, &it.pod) == address)?;
+        let (from, to) = (
+            self.place.node(self.world),
+            self.world.pod(*pod)?.node_id()?,
+        );
+        self.runtime
+            .domains
+            .reaches(from, to)
+            .then_some((*pod, port))
     }
 
     /// Requests a file. Returns the HTTP status and the body, or `None` if nobody listens.

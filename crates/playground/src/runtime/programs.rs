@@ -7,7 +7,17 @@ use crate::store::Store;
 use serde_json::Value;
 use tsunagu_i18n::localized;
 use tsunagu_model::cluster::World;
-use tsunagu_shell::{Call, Disks, Files, Mount, Result, STDERR, Stop, System, Wait};
+use tsunagu_shell::{Call, Disks, Environment, Files, Mount, Result, STDERR, Stop, System, Wait};
+
+/// The programs of a node for a user who is logged in. Without the first [`CLIENT_PROGRAMS`], they
+/// are those of every machine and container.
+pub(crate) const NODE_PROGRAMS: [&str; 25] = [
+    "help", "k", "kubectl", "sim", "ssh", "apk", "apt", "apt-get", "curl", "dnf", "etcdctl", "jq",
+    "killall", "mount", "nano", "nginx", "nsenter", "nslookup", "pkill", "ps", "umount", "vi",
+    "vim", "wget", "yum",
+];
+/// The number of those that only the terminal can run, because they act on the whole cluster.
+const CLIENT_PROGRAMS: usize = 5;
 
 /// A place, as the shell sees it.
 pub(crate) struct Host<'a> {
@@ -15,7 +25,11 @@ pub(crate) struct Host<'a> {
     pub(super) store: &'a Store,
     pub(super) world: &'a World,
     pub(super) place: Place,
+    /// Whether the terminal is connected to the process.
+    pub(super) has_client: bool,
     mounts: Vec<Mount>,
+    /// Those of its node, once a process has entered that.
+    host_mounts: Option<Vec<Mount>>,
     /// The HTTP requests so far.
     pub(super) requests: u64,
 }
@@ -25,20 +39,34 @@ impl System for Host<'_> {
         to_unix(self.world.now())
     }
 
-    fn storage(&mut self) -> (&mut Disks, &[Mount]) {
-        (&mut self.runtime.disks, &self.mounts)
+    fn storage(&mut self, environment: &Environment) -> (&mut Disks, &[Mount]) {
+        let mounts = match self.place.namespace(self.world, environment) {
+            place if place == self.place => &self.mounts,
+            node => {
+                &*(self.host_mounts).get_or_insert_with(|| self.runtime.mounts(self.world, node))
+            }
+        };
+        (&mut self.runtime.disks, mounts)
     }
 
     fn programs(&self) -> &'static [&'static str] {
-        &[
-            "apk", "apt", "apt-get", "curl", "dnf", "jq", "killall", "nano", "nginx", "nslookup",
-            "pkill", "ps", "vi", "vim", "wget", "yum",
-        ]
+        match self.place {
+            Place::Node(_) if self.has_client => &NODE_PROGRAMS,
+            _ => &NODE_PROGRAMS[CLIENT_PROGRAMS..],
+        }
     }
 
     fn run(&mut self, call: &mut Call<'_>) -> Result {
         match call.name {
+            // The terminal wakes the process, and runs it.
+            name if NODE_PROGRAMS[..CLIENT_PROGRAMS].contains(&name) => {
+                Err(Stop::Wait(Wait::Forever))
+            }
             "curl" | "wget" => self.fetch(call),
+            "etcdctl" => self.etcdctl(call),
+            "mount" => self.mount(call),
+            "nsenter" => self.nsenter(call),
+            "umount" => self.umount(call),
             "jq" => jq(call),
             "killall" | "pkill" => self.kill(call),
             "nano" | "vi" | "vim" => self.edit(call),
@@ -71,12 +99,19 @@ impl<'a> Host<'a> {
             store,
             world,
             place,
+            has_client: false,
+            host_mounts: None,
             requests: 0,
         }
     }
 
+    /// Must follow a change of a mount table.
+    pub(super) fn refresh(&mut self) {
+        (self.mounts, self.host_mounts) = (self.runtime.mounts(self.world, self.place), None);
+    }
+
     pub(super) fn files(&mut self, call: &Call<'_>) -> Files<'_> {
-        Files::new(self.storage(), call.environment, call.now)
+        Files::new(self.storage(call.environment), call.environment, call.now)
     }
 
     fn nginx(&mut self, call: &mut Call<'_>) -> Result {

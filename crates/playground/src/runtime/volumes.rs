@@ -4,6 +4,7 @@
 
 use super::container::{TOKEN, entries, expand, field, resource};
 use super::kubelet::root_disk;
+use super::mounts::{Binding, template};
 use super::{Place, Runtime, to_unix};
 use crate::json::{JsonExt, hash};
 use crate::store::validate::{containers, csi_source};
@@ -17,6 +18,8 @@ use tsunagu_model::time::Millis;
 use tsunagu_printer::yaml::timestamp;
 use tsunagu_shell::{Content, Disk, Environment, Errno, Files, Inode, Mount, normalize};
 
+/// The NFS server that has the volumes of the Filestore driver, and exports nothing else.
+pub(crate) const FILESTORE_ADDRESS: &str = "10.0.0.2";
 /// The size of an NFS export, whose PV limits nothing.
 const EXPORT_BYTES: u64 = 10 << 40;
 /// The default size of a tmpfs, which is the memory of a node.
@@ -44,6 +47,8 @@ pub(crate) enum Source {
 pub(super) struct Location {
     /// Its mount, without a target.
     mount: Mount,
+    /// Where the node has it.
+    path: String,
     /// For files that come from the API, a hash of them.
     projection: Option<u64>,
     /// Whether it is an emptyDir on the node's disk.
@@ -94,7 +99,7 @@ fn node_disk(world: &World, node: NodeId) -> Rc<str> {
         .into()
 }
 
-fn pod_directory(pod: &Object) -> String {
+pub(super) fn pod_directory(pod: &Object) -> String {
     format!("/var/lib/kubelet/pods/{}", pod.uid())
 }
 
@@ -131,8 +136,12 @@ impl Runtime {
                 return Disk::new(&device, if is_xfs { "xfs" } else { "ext4" }, size, root);
             }
             let has_quota = !driver_name.contains("nfs") && !driver_name.starts_with("efs");
-            let device = format!("{driver_name}:/{}", object.key.name);
-            let root = contents.unwrap_or(Inode::directory(0o777, now));
+            let attributes = object.at("/spec/csi/volumeAttributes");
+            let (device, mode) = match ["/ip", "/volume"].map(|it| attributes.text(it)) {
+                ["", _] | [_, ""] => (format!("{driver_name}:/{}", object.key.name), 0o777),
+                [server, share] => (format!("{server}:/{share}"), 0o755),
+            };
+            let root = contents.unwrap_or(Inode::directory(mode, now));
             Disk::new(
                 &device,
                 "nfs4",
@@ -159,6 +168,60 @@ impl Runtime {
             // A tiny disk may have no room for it.
             let _ = disk.install(path, inode);
         }
+    }
+
+    /// Returns whether a PV or a pod has named this NFS server.
+    pub(super) fn has_server(&self, server: &str) -> bool {
+        let prefix = format!("{server}:");
+        server == FILESTORE_ADDRESS
+            || self.disks.values().any(|it| it.device.starts_with(&prefix))
+            || (self.sources.values())
+                .any(|it| matches!(it, Source::Export(it, _) if **it == prefix))
+    }
+
+    /// Returns a mount of a path on an NFS server such as `nfs.example:`, or the reason why there is
+    /// none. A server that has the volumes of a CSI driver exports those, and any other every path.
+    pub(super) fn export(
+        &mut self,
+        server: &str,
+        path: &str,
+        now: Millis,
+    ) -> Result<Mount, String> {
+        let (address, mut source) = (format!("{server}{path}"), path.to_owned());
+        let volumes = self.sources.values().filter_map(|it| match it {
+            Source::Disk(name) => Some((name, self.disks.get(name)?)),
+            _ => None,
+        });
+        let mut shares = volumes
+            .filter(|it| it.1.device.starts_with(server))
+            .peekable();
+        let mut name = Rc::<str>::from(server);
+        if shares.peek().is_some() || server.strip_suffix(':') == Some(FILESTORE_ADDRESS) {
+            let found = shares.find_map(|(name, disk)| {
+                let rest = address.strip_prefix(&*disk.device)?;
+                let is_inside =
+                    (rest.is_empty() || rest.starts_with('/')) && disk.get(rest).is_some();
+                is_inside.then(|| (name.clone(), normalize(rest)))
+            });
+            (name, source) = found.ok_or_else(|| {
+                format!(
+                    "mounting {address} failed, reason given by server: {}",
+                    Errno::NotFound
+                )
+            })?;
+        } else {
+            let empty = Inode::directory(0o777, to_unix(now));
+            let disk = self.disks.entry(name.clone());
+            let disk =
+                disk.or_insert_with(|| Disk::new(server, "nfs4", EXPORT_BYTES, empty.clone()));
+            if disk.get(path).is_none() {
+                disk.install(path, empty).map_err(|it| it.to_string())?;
+            }
+        }
+        Ok(Mount {
+            source,
+            ..Mount::root(name)
+        })
     }
 
     pub(crate) fn resize(&mut self, volume: VolumeId, size: &Quantity) {
@@ -317,7 +380,7 @@ impl Runtime {
         self.nodes
             .entry(node)
             .or_default()
-            .retain(|mount| !mount.target.starts_with(&directory));
+            .retain(|mount| mount.id != 0 || !mount.target.starts_with(&directory));
         self.disks.retain(|name, _| !name.starts_with(&directory));
         self.update_devices(world, node);
     }
@@ -392,19 +455,19 @@ impl Runtime {
         })
     }
 
-    /// Returns the mount table of a container.
+    /// Returns the mount table of a container, and where its volumes are on the node.
     pub(super) fn container_mounts(
         &mut self,
+        world: &World,
         id: PodId,
         spec: &Value,
         root: Mount,
         environment: &Environment,
-    ) -> Result<Vec<Mount>, String> {
-        let locations = self
-            .sandboxes
-            .get(&id)
-            .and_then(|it| it.volumes.clone())
-            .unwrap_or_default();
+    ) -> Result<(Vec<Mount>, Vec<Binding>), String> {
+        let sandbox = self.sandboxes.get(&id).cloned().ok_or("the pod is gone")?;
+        let locations = sandbox.volumes.clone().unwrap_or_default();
+        let node = world.pod(id).and_then(|it| self.nodes.get(&it.node_id()?));
+        let on_node = node.cloned().unwrap_or_default();
         let target =
             |it: &Value| normalize(it.get("devicePath").unwrap_or(&it["mountPath"]).text(""));
         let mut requests = Vec::from_iter(
@@ -413,10 +476,13 @@ impl Runtime {
                 .chain(spec.items("/volumeDevices")),
         );
         requests.sort_by_cached_key(|it| target(it));
-        let mut mounts = vec![root.clone()];
+        let (mut mounts, mut bindings) = (vec![root.clone()], Vec::new());
         for request in requests {
             let Some(Location {
-                mount, projection, ..
+                mount,
+                path,
+                projection,
+                ..
             }) = locations.get(request.text("/name"))
             else {
                 continue;
@@ -463,9 +529,16 @@ impl Runtime {
                     disk.install(&mount.source, empty).map_err(failed)?;
                 }
             }
+            let binding = Binding {
+                source: normalize(&format!("{path}{sub_path}")),
+                target: mount.target.clone(),
+                template: template(&sandbox.pod, request.text("/name"), request),
+            };
             mount.attach(&mut self.disks, &mut mounts).map_err(failed)?;
+            mounts.extend(self.private_copies(&on_node, &binding));
+            bindings.push(binding);
         }
-        Ok(mounts)
+        Ok((mounts, bindings))
     }
 }
 
@@ -504,14 +577,18 @@ impl Mounter<'_> {
         );
         let mut location = Location {
             mount: Mount::root(directory.as_str().into()),
+            path: String::new(),
             projection: None,
             is_ephemeral: false,
             limit: None,
         };
         let size = Quantity::parse(source.text("/sizeLimit")).ok();
         let now = self.now();
+        let is_on_node = template(self.pod, volume.text("/name"), &Value::Null).shares_empty_dir();
         let takes_group = match kind.as_str() {
-            "emptyDir" if source["medium"] == "Memory" => {
+            // gVisor keeps its own files, and the directory on the node stays empty.
+            "emptyDir" if source["medium"] == "Memory" || !is_on_node => {
+                self.host_path(&directory, "DirectoryOrCreate", 0o777)?;
                 let disk = Disk::new(
                     "tmpfs",
                     "tmpfs",
@@ -567,9 +644,14 @@ impl Mounter<'_> {
         if takes_group {
             self.apply_fs_group(&location.mount);
         }
+        location.path = match kind.as_str() {
+            "hostPath" => location.mount.target.clone(),
+            _ => directory.clone(),
+        };
         let disks = &mut self.runtime.disks;
         let mounts = self.runtime.nodes.entry(self.node).or_default();
-        if location.mount.disk != node_disk(self.world, self.node)
+        if is_on_node
+            && location.mount.disk != node_disk(self.world, self.node)
             && mounts.iter().all(|it| it.target != directory)
         {
             Mount {
@@ -643,22 +725,11 @@ impl Mounter<'_> {
                 .map_err(|_| format!("path \"{path}\" does not exist"))?,
             Source::Host(path) => self.host_path(&path, spec.text("/hostPath/type"), mode)?,
             Source::Disk(name) => Mount::root(name),
-            // Every path of every server is exported.
-            Source::Export(server, source) => {
-                let empty = Inode::directory(0o777, self.now());
-                let disk = self.runtime.disks.entry(server.clone());
-                let disk =
-                    disk.or_insert_with(|| Disk::new(&server, "nfs4", EXPORT_BYTES, empty.clone()));
-                if disk.get(&source).is_none() {
-                    disk.install(&source, empty).map_err(|it| it.to_string())?;
-                }
-                Mount {
-                    source,
-                    ..Mount::root(server)
-                }
+            Source::Export(server, path) => {
+                self.runtime.export(&server, &path, self.world.now())?
             }
         };
-        mount.is_read_only = is_read_only;
+        mount.is_read_only |= is_read_only;
         if !options.is_empty() {
             mount.options = options.into();
         }
@@ -666,18 +737,23 @@ impl Mounter<'_> {
     }
 
     fn host_path(&mut self, path: &str, kind: &str, mode: u32) -> Result<Mount, String> {
-        let resolve = |files: &mut Files<'_>| files.resolve(path, true);
-        let resolved = self.runtime.with_files(
-            self.world,
-            Place::Node(self.node),
-            &Environment::default(),
-            resolve,
-        );
-        let path = resolved.as_deref().unwrap_or(path);
-        let mount = Mount {
-            source: path.into(),
-            ..Mount::root(node_disk(self.world, self.node))
+        // A path that does not exist yet is on the mount of its nearest ancestor.
+        let locate = |files: &mut Files<'_>| {
+            let ends = path.match_indices('/').map(|it| it.0).chain([path.len()]);
+            ends.rev().find_map(|end| {
+                let mut mount = files.bind(&format!("/{}", &path[..end])).ok()?;
+                for it in [&mut mount.source, &mut mount.target] {
+                    *it = normalize(&format!("{it}{}", &path[end..]));
+                }
+                Some(Mount { id: 0, ..mount })
+            })
         };
+        let node = Place::Node(self.node);
+        let mount = self
+            .runtime
+            .with_files(self.world, node, &Environment::default(), locate);
+        let mount = mount.ok_or("the node has no disk")?;
+        let (path, on_disk) = (&mount.target, &mount.source);
         let now = self.now();
         let disk = self
             .runtime
@@ -685,7 +761,7 @@ impl Mounter<'_> {
             .get_mut(&mount.disk)
             .ok_or("the node has no disk")?;
         let wants_directory = kind.is_empty() || kind.starts_with("Directory");
-        match disk.get(path).map(Inode::is_directory) {
+        match disk.get(on_disk).map(Inode::is_directory) {
             Some(is_directory) if kind.is_empty() || is_directory == wants_directory => {}
             None if kind.is_empty() || kind.ends_with("OrCreate") => {
                 let inode = if wants_directory {
@@ -693,7 +769,7 @@ impl Mounter<'_> {
                 } else {
                     Inode::file("", 0o644, now)
                 };
-                disk.install(path, inode)
+                disk.install(on_disk, inode)
                     .map_err(|errno| format!("mkdir {path}: {errno}"))?;
             }
             _ => {

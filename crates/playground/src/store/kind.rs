@@ -1,6 +1,7 @@
 //! The kinds of objects, which `kinds.yaml` describes.
 
 use crate::error::{Error, Result};
+use crate::json::built_in;
 use serde::Deserialize;
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -21,7 +22,9 @@ pub(crate) struct KindInfo {
     pub(crate) names: Vec<String>,
     pub(crate) is_cluster_scoped: bool,
     pub(crate) is_custom: bool,
+    pub(crate) needs_gvisor: bool,
     pub(crate) has_generation: bool,
+    pub(crate) fields: Option<Vec<String>>,
     verbs: Option<Vec<Verb>>,
     pub(crate) pod_spec: Option<String>,
     pub(crate) required: Vec<String>,
@@ -53,10 +56,8 @@ pub(crate) enum Update {
     ForbiddenOnceSet(String),
 }
 
-static KINDS: LazyLock<BTreeMap<String, KindInfo>> = LazyLock::new(|| {
-    let table = serde_saphyr::from_str(include_str!("kinds.yaml")).expect("kinds.yaml is YAML");
-    serde_json::from_value(table).expect("kinds.yaml is valid")
-});
+static KINDS: LazyLock<BTreeMap<String, KindInfo>> =
+    LazyLock::new(|| built_in(include_str!("kinds.yaml")));
 
 /// The kinds that a controller acts on.
 impl Kind {
@@ -69,13 +70,20 @@ impl Kind {
     pub(crate) const CRD: Kind = Kind("CustomResourceDefinition");
     pub(crate) const CSI_DRIVER: Kind = Kind("CSIDriver");
     pub(crate) const CSI_NODE: Kind = Kind("CSINode");
+    pub(crate) const DAEMON_SET: Kind = Kind("DaemonSet");
     pub(crate) const DEPLOYMENT: Kind = Kind("Deployment");
+    pub(crate) const ENDPOINTS: Kind = Kind("Endpoints");
+    pub(crate) const ENDPOINT_SLICE: Kind = Kind("EndpointSlice");
     pub(crate) const EVENT: Kind = Kind("Event");
     pub(crate) const JOB: Kind = Kind("Job");
     pub(crate) const NAMESPACE: Kind = Kind("Namespace");
     pub(crate) const NODE: Kind = Kind("Node");
     pub(crate) const POD: Kind = Kind("Pod");
     pub(crate) const REPLICA_SET: Kind = Kind("ReplicaSet");
+    pub(crate) const RUNTIME_CLASS: Kind = Kind("RuntimeClass");
+    pub(crate) const SANDBOX: Kind = Kind("Sandbox");
+    pub(crate) const SANDBOX_CLAIM: Kind = Kind("SandboxClaim");
+    pub(crate) const SANDBOX_TEMPLATE: Kind = Kind("SandboxTemplate");
     pub(crate) const SECRET: Kind = Kind("Secret");
     pub(crate) const SERVICE: Kind = Kind("Service");
     pub(crate) const SERVICE_ACCOUNT: Kind = Kind("ServiceAccount");
@@ -84,6 +92,7 @@ impl Kind {
     pub(crate) const SNAPSHOT_CONTENT: Kind = Kind("VolumeSnapshotContent");
     pub(crate) const STATEFUL_SET: Kind = Kind("StatefulSet");
     pub(crate) const VOLUME: Kind = Kind("PersistentVolume");
+    pub(crate) const WARM_POOL: Kind = Kind("SandboxWarmPool");
 }
 
 impl Kind {

@@ -4,6 +4,8 @@
 #
 # names     the plural, and then the short names
 # isCustom  whether it is a custom resource, which takes no strategic merge patch
+# needsGvisor  whether only a cluster with gVisor nodes has it
+# fields    the fields of its spec that are simulated, unless all are
 # verbs     the requests that are simulated apart from reading, unless all are
 # podSpec   where the object has the spec of a pod, which gets the defaults of a Pod's spec
 # required  the fields that an object must have
@@ -243,6 +245,28 @@ StatefulSet:
   columns: [*ready, *age]
   wide: [*containers, *images]
 
+DaemonSet:
+  apiVersion: apps/v1
+  names: [daemonsets, ds]
+  podSpec: /spec/template/spec
+  hasGeneration: true
+  fields: [revisionHistoryLimit, selector, template, updateStrategy]
+  required: [/spec/selector]
+  defaults:
+    /spec/revisionHistoryLimit: 10
+    /spec/updateStrategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}
+    /spec/updateStrategy/type: RollingUpdate
+  updates: {/spec/selector: {forbidden: 'spec.selector: Invalid value: field is immutable'}}
+  columns:
+    - DESIRED=or .status.desiredNumberScheduled 0
+    - CURRENT=or .status.currentNumberScheduled 0
+    - READY=or .status.numberReady 0
+    - UP-TO-DATE=or .status.updatedNumberScheduled 0
+    - AVAILABLE=or .status.numberAvailable 0
+    - NODE SELECTOR=list .spec.template.spec.nodeSelector
+    - *age
+  wide: *wide
+
 ReplicaSet:
   apiVersion: apps/v1
   names: [replicasets, rs]
@@ -306,6 +330,64 @@ Service:
     - 'PORT(S)={{range $i, $p := .spec.ports}}{{if $i}},{{end}}{{.port}}{{with .nodePort}}:{{.}}{{end}}/{{.protocol}}{{else}}<none>{{end}}'
     - *age
   wide: [SELECTOR=list .spec.selector]
+
+Endpoints:
+  apiVersion: v1
+  names: [endpoints, ep]
+  verbs: []
+  columns: [ENDPOINTS=endpoints ., *age]
+
+EndpointSlice:
+  apiVersion: discovery.k8s.io/v1
+  names: [endpointslices]
+  verbs: []
+  columns: [ADDRESSTYPE=.addressType, 'PORTS=or (and .ports (list .ports "port")) "<unset>"', ENDPOINTS=endpoints ., *age]
+
+RuntimeClass:
+  apiVersion: node.k8s.io/v1
+  names: [runtimeclasses]
+  isClusterScoped: true
+  verbs: []
+  columns: [HANDLER=.handler, *age]
+
+# Agent Sandbox, in the version that GKE serves. Source: kubernetes-sigs/agent-sandbox.
+Sandbox:
+  apiVersion: agents.x-k8s.io/v1alpha1
+  names: [sandboxes]
+  isCustom: true
+  needsGvisor: true
+  hasGeneration: true
+  podSpec: /spec/podTemplate/spec
+  fields: [podTemplate, replicas]
+  defaults: {/spec/replicas: 1}
+
+SandboxTemplate:
+  apiVersion: &agents extensions.agents.x-k8s.io/v1alpha1
+  names: [sandboxtemplates]
+  isCustom: true
+  needsGvisor: true
+  hasGeneration: true
+  podSpec: /spec/podTemplate/spec
+  fields: [networkPolicyManagement, podTemplate]
+
+SandboxWarmPool:
+  apiVersion: *agents
+  names: [sandboxwarmpools, swp]
+  isCustom: true
+  needsGvisor: true
+  hasGeneration: true
+  fields: [replicas, sandboxTemplateRef]
+  required: [/spec/replicas, /spec/sandboxTemplateRef/name]
+  columns: [READY=.status.readyReplicas, DESIRED=.spec.replicas, *age]
+
+SandboxClaim:
+  apiVersion: *agents
+  names: [sandboxclaims]
+  isCustom: true
+  needsGvisor: true
+  hasGeneration: true
+  fields: [sandboxTemplateRef]
+  required: [/spec/sandboxTemplateRef/name]
 
 ConfigMap:
   apiVersion: v1

@@ -19,7 +19,11 @@ use tsunagu_parser::unapplied::{self, FieldPath, Spec};
 use tsunagu_printer::yaml::remove_nulls;
 
 /// The values of the enumerations that the parser does not validate.
-const ENUMERATIONS: [(&str, &[&str]); 7] = [
+const ENUMERATIONS: [(&str, &[&str]); 8] = [
+    (
+        "mountPropagation",
+        &["Bidirectional", "HostToContainer", "None"],
+    ),
     (
         "persistentVolumeReclaimPolicy",
         &["Delete", "Recycle", "Retain"],
@@ -165,6 +169,18 @@ pub(crate) fn remove_unknown_fields(key: &Key, manifest: &mut Value) -> Result<V
         "ObjectMeta",
         &"metadata".into(),
     )?);
+    // The schema has no custom kinds.
+    if key.kind.info().is_custom
+        && let Some(Value::Object(spec)) = manifest.get_mut("spec")
+    {
+        for (name, value) in spec.iter_mut().filter(|it| !it.1.is_null()) {
+            let path = FieldPath::from("spec").key(name);
+            check_field(key, name, value, &path)?;
+            if name == "podTemplate" {
+                unknown.extend(visit(key, value, "PodTemplateSpec", &path)?);
+            }
+        }
+    }
     Ok(unknown)
 }
 
@@ -256,6 +272,7 @@ impl Store {
             }
             _ => key.clone(),
         };
+        self.require(key.kind)?;
         key.kind.require(Verb::Create)?;
         let namespace = Kind::NAMESPACE.key("", &key.namespace);
         if key.kind.is_namespaced()
@@ -548,6 +565,10 @@ fn check(key: &Key, manifest: &Value) -> Result {
         )?;
     }
     let spec = &manifest["spec"];
+    let is_simulated = |name: &String| info.fields.as_ref().is_none_or(|it| it.contains(name));
+    if let Some((name, _)) = spec.fields("").find(|it| !is_simulated(it.0)) {
+        return Err(key.not_simulated(&format!("spec.{name}")));
+    }
     match key.kind {
         Kind::SECRET => require(
             manifest
@@ -585,6 +606,7 @@ fn check_workload(
     path: &str,
     require: impl Fn(bool, &str) -> Result,
 ) -> Result {
+    let is_workload = kind.is_workload() || kind == Kind::DAEMON_SET;
     let volumes = pod.items("/volumes").iter().map(|it| it.text("/name"));
     let templates = spec.items("/volumeClaimTemplates").iter();
     let names = Vec::from_iter(
@@ -599,12 +621,12 @@ fn check_workload(
         &format!("{path}.volumes: Forbidden: may not specify more than 1 volume type"),
     )?;
     require(
-        pod["activeDeadlineSeconds"].is_null() || !kind.is_workload(),
+        pod["activeDeadlineSeconds"].is_null() || !is_workload,
         &format!("{path}.activeDeadlineSeconds: Forbidden: not supported in this kind"),
     )?;
     let restarts = pod["restartPolicy"] == "Always";
     require(
-        restarts || !kind.is_workload(),
+        restarts || !is_workload,
         &format!("{path}.restartPolicy: Unsupported value: must be \"Always\""),
     )?;
     require(
@@ -654,6 +676,14 @@ fn check_workload(
                         mount[target].is_string(),
                         &format!("{path}.{target}: Required value"),
                     )?;
+                    require(
+                        mount["mountPropagation"] != "Bidirectional"
+                            || container.at("/securityContext/privileged") == true,
+                        &format!(
+                            "{path}.mountPropagation: Forbidden: Bidirectional mount propagation \
+                             is available only to privileged containers"
+                        ),
+                    )?;
                 }
                 require_unique(
                     &format!("{path}.{list}"),
@@ -663,7 +693,7 @@ fn check_workload(
         }
     }
     require(
-        !kind.is_workload()
+        !is_workload
             || (spec["selector"].fields("").any(|it| *it.1 != json!({}))
                 && selects(&spec["selector"], &spec["template"])),
         "spec.template.metadata.labels: Invalid value: `selector` does not match template `labels`",

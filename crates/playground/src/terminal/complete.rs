@@ -19,7 +19,7 @@ impl Terminal {
             .trim_start();
         let (head, partial) = command.rsplit_once(' ').unwrap_or(("", command));
         let words = Vec::from_iter(head.split_whitespace());
-        let is_local = self.foreground().1 == Place::Workstation;
+        let is_local = !matches!(self.foreground().1, Place::Container(..));
         let mut candidates = match words[..] {
             [] => tsunagu_shell::utilities()
                 .chain(PROGRAMS.into_iter().filter(|it| is_local && *it != "k"))
@@ -27,6 +27,9 @@ impl Terminal {
                 .collect(),
             [.., "-f" | "--filename" | ">" | ">>" | "<"] => self.paths(partial),
             ["ssh"] => self.names(Kind::NODE, "", ""),
+            ["etcdctl"] => ["endpoint", "member"].map(Into::into).into(),
+            ["etcdctl", "endpoint"] => ["health", "status"].map(Into::into).into(),
+            ["etcdctl", "member"] => vec!["list".into()],
             ["kubectl" | "k", ..] => {
                 self.complete_arguments(Kubectl::command(), &words[1..], partial)
             }
@@ -106,7 +109,11 @@ impl Terminal {
                 .get_subcommands()
                 .map(|it| it.get_name().into())
                 .collect(),
-            (_, Some("node" | "names"), ..) => names(Kind::NODE, ""),
+            (_, Some("domain"), ..) => {
+                let names = self.cluster.domains().placement().names();
+                names.into_iter().map(Into::into).collect()
+            }
+            (_, Some("names"), ..) => names(Kind::NODE, ""),
             (_, Some("operands" | "pod"), Some((name, _)), _) => {
                 Kind::parse(name).map_or(Vec::new(), |kind| names(kind, &format!("{name}/")))
             }
@@ -114,6 +121,7 @@ impl Terminal {
             (_, Some("operands"), _, Some(kind)) => names(kind, ""),
             // Each kind is offered once: by its plural, or else by its short name.
             (_, Some("operands"), ..) => Kind::all()
+                .filter(|kind| self.cluster.store.serves(*kind))
                 .filter_map(|kind| kind.info().names.iter().find(|it| it.starts_with(partial)))
                 .cloned()
                 .collect(),

@@ -27,14 +27,14 @@ fn problem(source: &str) -> Option<String> {
 
 #[test]
 fn each_solution_reaches_its_goal_and_each_mistake_loses_data() {
-    for (name, source) in CHALLENGES[1..].iter().chain(&[("template", TEMPLATE)]) {
+    for (name, source) in CHALLENGES.iter().chain(&[("template", TEMPLATE)]) {
         assert_eq!(problem(source), None, "{name}");
     }
 }
 
 #[test]
 fn no_challenge_solves_itself_or_lacks_a_text() {
-    for (name, _) in &CHALLENGES[1..] {
+    for (name, _) in &CHALLENGES {
         let session = play(name, &["sleep 1h"]);
         let (challenge, progress) = (session.challenge(), session.progress());
         assert!(!progress.is_solved() && progress.loss.is_none(), "{name}");
@@ -66,8 +66,9 @@ fn no_challenge_stays_solved_with_a_broken_application() {
         "{op: add, path: /spec/template/spec/containers/0/volumeMounts/0/subPath, value: a}",
         "{op: remove, path: /spec/template/spec/containers/0/volumeMounts/0}",
     ];
-    for (name, source) in &CHALLENGES[2..] {
+    for (name, source) in &CHALLENGES[1..] {
         let workload = match *name {
+            "resume-agent" => continue,
             "move-namespace" => "-n shop deploy web",
             _ if source.contains("kind: StatefulSet") => "sts db",
             _ => "deploy web",
@@ -84,13 +85,40 @@ fn no_challenge_stays_solved_with_a_broken_application() {
 fn a_shortcut_that_misses_the_task_fails_its_own_check() {
     let copy = "k apply -f app.yaml -n shop; sleep 1m; k cp web-1:/data/orders.txt o; k cp o shop/web-1:/data/orders.txt";
     let chmod = "k exec deploy/web -- sh -c 'cp /data/orders.txt /data/o; mv /data/o /data/orders.txt; chmod 666 /data/orders.txt'";
+    let resume = start("resume-agent").challenge().solution.clone();
+    let retype = "sh on-node.sh session-2 'mkdir -m 777 data && echo a day of work > data/notes.txt && chmod 666 data/notes.txt && touch .ready'";
+    let empty_claim = &start("lost-site").challenge().solution.clone();
     for (session, passed) in [
+        (play("resume-agent", &resume[3..]), &[false, true, true][..]),
+        (
+            play("resume-agent", &[&resume[..4], &[retype.into()]].concat()),
+            &[true, true, false],
+        ),
+        (
+            play("maintenance", &["sim power-off hv-2"]),
+            &[false, true, true, true],
+        ),
+        (
+            play("maintenance", &["sim power-off hv-1", "sim power-off hv-2"]),
+            &[true, false, false, false],
+        ),
+        (
+            play("maintenance", &["sim power-off hv-2", "sim power-off hv-4"]),
+            &[true, true, false, false],
+        ),
+        (
+            play(
+                "lost-site",
+                &[&empty_claim[..3], &empty_claim[4..]].concat(),
+            ),
+            &[true, true, false],
+        ),
         (
             play(
                 "pending-pvc",
                 &["sed -i 's/claimName: uploads/claimName: data/' app.yaml; k apply -f app.yaml"],
             ),
-            &[true, true, false][..],
+            &[true, true, false],
         ),
         (
             play(

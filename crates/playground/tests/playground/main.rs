@@ -1,18 +1,23 @@
 //! Tests the interpreter through transcripts, and the sessions built on it.
 
 mod challenges;
+mod scenarios;
 mod workspace;
 
 use std::fs;
 use tsunagu_i18n::Lang;
 use tsunagu_model::Model;
-use tsunagu_playground::{CHALLENGES, Input, Session, Status, Terminal, limits};
+use tsunagu_playground::{Challenge, Input, Session, Status, Terminal, limits};
 
 const APP: &str = include_str!("../transcripts/app.yaml");
 
 fn start(name: &str) -> Session {
-    let (_, source) = CHALLENGES.iter().find(|it| it.0 == name).expect(name);
-    Session::start(source, Lang::En).expect(name)
+    Session::start(Challenge::built_in(name).expect(name), Lang::En).expect(name)
+}
+
+/// Starts a challenge that has only these fields.
+fn start_with(fields: &str) -> Result<Terminal, String> {
+    Challenge::parse(&format!("{{title: t, description: d, {fields}}}"))?.start(Lang::En)
 }
 
 fn play(challenge: &str, lines: &[impl AsRef<str>]) -> Session {
@@ -33,16 +38,23 @@ fn dump(terminal: &Terminal) -> String {
 }
 
 /// Types the lines that start with `$`, each with those after it that start with `>`.
-/// `UPDATE_EXPECT=1` rewrites the rest.
-fn check_transcript(name: &str) {
+/// `UPDATE_EXPECT=1` rewrites the rest, apart from comments after `##`. A `scenario` has its own `app.yaml`, if any.
+fn check_transcript(name: &str, scenario: Option<&str>) {
     let path = format!(
         "{}/tests/transcripts/{name}.txt",
         env!("CARGO_MANIFEST_DIR")
     );
     let (mut terminal, mut actual) = (Terminal::new(Lang::En), String::new());
-    terminal.write_file("app.yaml", APP);
+    match scenario {
+        Some(scenario) => terminal = start_with(&format!("scenario: {scenario}")).expect(name),
+        None => drop(terminal.write_file("app.yaml", APP)),
+    }
     let text = fs::read_to_string(&path).expect(name).replace("\n> ", "\0");
-    for line in text.lines().filter_map(|it| it.strip_prefix("$ ")) {
+    for line in text.lines() {
+        let Some(line) = line.strip_prefix("$ ") else {
+            actual.extend(line.starts_with("## ").then(|| format!("{line}\n")));
+            continue;
+        };
         let (mut before, output) = (terminal.clone(), terminal.run(&line.replace('\0', "\n")));
         actual += &format!("$ {}\n{}", line.replace('\0', "\n> "), output.text);
         match output.status {
@@ -68,13 +80,15 @@ fn check_transcript(name: &str) {
 }
 
 macro_rules! transcripts {
-    ($($name:ident),*) => {
-        $(#[test] fn $name() { check_transcript(stringify!($name)) })*
+    ($scenario:expr => $($name:ident),*) => {
+        $(#[test] fn $name() { check_transcript(stringify!($name), $scenario) })*
     };
 }
 
+transcripts!(Some("late-binding") => late_binding, late_binding_mistakes);
+transcripts!(Some("quorum") => quorum, logins);
 transcripts!(
-    read,
+    None => read,
     change,
     nodes,
     objects,
@@ -83,6 +97,8 @@ transcripts!(
     mounts,
     snapshots,
     jobs,
+    daemon_sets,
+    host_mounts,
     prompt,
     not_simulated
 );
@@ -246,7 +262,7 @@ fn completes_verbs_flags_and_names() {
         ("k drain node-a --dis", "--disable-eviction"),
         ("ls | k exec d", "db-0"),
         ("cat /etc/host", "/etc/hostname /etc/hosts"),
-        ("sim power-off ", "node-a node-b node-c"),
+        ("sim power-off ", "node-a node-b node-c zone-1 zone-2"),
     ] {
         assert_eq!(
             session.terminal().complete(line).join(" "),

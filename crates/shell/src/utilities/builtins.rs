@@ -137,9 +137,9 @@ pub(super) fn cd(call: &mut Call<'_>, files: &mut Files<'_>) -> Result {
         }
         files.require(inode, EXECUTE).map(|()| directory)
     });
-    call.environment.directory = entered
-        .map_err(|errno| call.fail(2, format!("can't cd to {path}: {errno}")))?
-        .into();
+    let directory =
+        entered.map_err(|errno| call.fail(2, format!("can't cd to {path}: {errno}")))?;
+    call.environment.enter(&directory);
     call.environment.set("OLDPWD", &environment.directory);
     Ok(())
 }

@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 use tsunagu_i18n::Lang;
-use tsunagu_playground::{CHALLENGES, Challenge, STORAGE_CLASSES, Status, Terminal};
+use tsunagu_playground::{Challenge, Placement, STORAGE_CLASSES, Status, Terminal};
 
 /// The challenges that do not depend on files or containers, which the lab does not have.
 const COMPARED: [&str; 10] = [
@@ -53,10 +53,7 @@ pub(super) fn run(
 ) -> Result<Outcome> {
     cluster.namespace = "default".into();
     let name = COMPARED.get(seed as usize / 2);
-    let source = CHALLENGES
-        .iter()
-        .find(|it| Some(&it.0) == name)
-        .map(|it| it.1);
+    let source = name.and_then(|it| Challenge::built_in(it));
     let challenge = Challenge::parse(source.unwrap_or(include_str!("playground/random.yaml")))
         .map_err(Error::msg)?;
     let commands = match (source, seed % 2) {
@@ -66,7 +63,7 @@ pub(super) fn run(
     };
     // Controllers remember the nodes of earlier seeds.
     let real_name = |name| format!("{name}{seed}");
-    let nodes = tsunagu_playground::Cluster::NODES;
+    let nodes = Placement::DEFAULT_NODES;
     cluster.add_nodes(&nodes.map(|(name, zone)| Node {
         name: real_name(name),
         zone,

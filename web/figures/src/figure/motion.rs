@@ -168,7 +168,9 @@ extern "C" {
     fn cancel(this: &Animation);
 }
 
-pub(super) fn matches_media(query: &str) -> bool {
+/// Returns whether the browser matches a CSS media query.
+#[must_use]
+pub fn matches_media(query: &str) -> bool {
     matches!(window().match_media(query), Ok(Some(list)) if list.matches())
 }
 

@@ -5,12 +5,14 @@ use tsunagu_model::cluster::{Blocker, Claim, ClaimId, Node, Pod, PodId, Volume, 
 use tsunagu_model::names::NodeId;
 use tsunagu_playground::{Cluster, Snapshot};
 
-/// How many pods, and how many disks, are drawn. Those of stuck pods come first. `picture.css` has a
-/// rule for each width of a zone, up to three more than this.
-const MAX_COLUMNS: usize = 9;
+/// How many disks are drawn. Those of stuck pods come first.
+const MAX_DISKS: usize = 9;
+/// How many pods and nodes are drawn together, stuck pods first. `picture.css` has a rule for each
+/// width of a zone up to this.
+const MAX_COLUMNS: usize = 12;
 
 pub(super) struct Layout<'a> {
-    world: &'a World,
+    cluster: &'a Cluster,
     pub(super) storage: Vec<Storage<'a>>,
     /// Sorted by zone.
     pub(super) machines: Vec<Machine<'a>>,
@@ -95,18 +97,22 @@ impl<'a> Layout<'a> {
     /// With `hides_machines`, a deleted pod is left out even if it is still running.
     pub(super) fn new(cluster: &'a Cluster, hides_machines: bool) -> Layout<'a> {
         let world = cluster.world();
-        let is_shown = |pod: &Pod| !pod.removed || pod.process_running && !hides_machines;
-        let all_pods = Vec::from_iter(world.pods().filter(|(_, pod)| is_shown(pod)));
+        // A node shows its static pods as its role.
+        let is_shown = |(id, pod): &(PodId, &Pod)| match cluster.controller(*id) {
+            Some([kind, _]) => kind != "Node",
+            None => pod.process_running && !hides_machines,
+        };
+        let all_pods = Vec::from_iter(world.pods().filter(is_shown));
         let mut pods = all_pods.clone();
         pods.sort_by_key(|(_, pod)| pod.ready && pod.deletion_requested_at.is_none());
-        pods.truncate(MAX_COLUMNS);
+        pods.truncate(MAX_COLUMNS.saturating_sub(world.nodes().count()));
         pods.sort_by_key(|(id, _)| *id);
 
         let mut storage = all_storage(cluster);
-        let omitted = all_pods.len() - pods.len() + storage.len().saturating_sub(MAX_COLUMNS);
-        if storage.len() > MAX_COLUMNS {
+        let omitted = all_pods.len() - pods.len() + storage.len().saturating_sub(MAX_DISKS);
+        if storage.len() > MAX_DISKS {
             storage.sort_by_cached_key(|it| !pods.iter().any(|(_, pod)| it.is_used_by(world, pod)));
-            storage.truncate(MAX_COLUMNS);
+            storage.truncate(MAX_DISKS);
         }
 
         let slots = |node: Option<NodeId>| {
@@ -142,7 +148,7 @@ impl<'a> Layout<'a> {
         };
         machines.extend(Some(unscheduled).filter(|it| !it.slots.is_empty()));
         Layout {
-            world,
+            cluster,
             storage,
             machines,
             omitted,
@@ -177,7 +183,11 @@ impl<'a> Layout<'a> {
         let (volume, claim) = disk.ids();
         match slot {
             Slot::Attachments(ids) => ids.contains(&volume?).then_some("attached"),
-            Slot::Pod(_, pod, _) if !disk.is_used_by(self.world, pod) => None,
+            Slot::Pod(id, pod, _) if !disk.is_used_by(self.cluster.world(), pod) => {
+                let mut late_bound = self.cluster.late_bound_volumes(*id).into_iter();
+                let (_, is_visible) = late_bound.find(|it| Some(it.0) == volume)?;
+                Some(if is_visible { "attached" } else { "blocked" })
+            }
             Slot::Pod(_, pod, _) if pod.running_since.is_some() || pod.mounted_at.is_some() => {
                 Some("attached")
             }

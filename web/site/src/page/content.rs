@@ -57,6 +57,10 @@ pub(super) fn lesson(index: usize, challenges: &[ChallengeSummary], lang: Lang) 
         reclaim::FIGURE,
     ];
     let is_storage = storage.iter().any(|figure| figure.slug == lesson.slug);
+    let scenario = match lesson.slug {
+        "outage" => "quorum",
+        slug => slug,
+    };
     let playground = format!("{TO_ROOT}{}", paths::playground(lang));
     let [body, reference] = lesson.view(lang);
     let (number, count) = ((index + 1).to_string(), LESSONS.len().to_string());
@@ -78,8 +82,8 @@ pub(super) fn lesson(index: usize, challenges: &[ChallengeSummary], lang: Lang) 
             if is_storage {
                 // `start.js` adds the state of the figure to this link.
                 <p class="start"><a href={playground} data-keeps-state="">{ SiteText::ContinueInPlayground.text(lang) }{ " →" }</a></p>
-            } else if index + 1 == LESSONS.len() {
-                <p class="start"><a href={playground}>{ SiteText::TryPlayground.text(lang) }{ " →" }</a></p>
+            } else {
+                <p class="start"><a href={format!("{playground}#{scenario}")}>{ SiteText::TryPlayground.text(lang) }{ " →" }</a></p>
             }
             if let Some(next) = LESSONS.get(index + 1) {
                 <a class="next-lesson" href={format!("{TO_ROOT}{}", paths::lesson(next.slug, lang))}>

@@ -96,6 +96,21 @@ impl Template {
     pub const fn shares_empty_dir(&self) -> bool {
         matches!(self.runtime, Runtime::Runc) || self.force_shared
     }
+
+    /// Returns `true` if a path lookup in the running container finds a mount that the node has
+    /// made at `target` since the container started, provided that the node's mounts are shared.
+    ///
+    /// On plain Linux, a lookup sees a mount over the emptyDir itself. Under gVisor it does not,
+    /// because gVisor's file proxy (the Gofer) keeps the old directory open.
+    #[must_use]
+    pub fn receives_mount(&self, target: MountTarget) -> bool {
+        let is_in_view = match target {
+            MountTarget::Subdirectory => true,
+            MountTarget::Root => self.runtime == Runtime::Runc,
+            MountTarget::HostPath => false,
+        };
+        is_in_view && self.shares_empty_dir() && self.propagation != MountPropagation::None
+    }
 }
 
 /// What happens to a claim when it expires (`shutdownPolicy`).

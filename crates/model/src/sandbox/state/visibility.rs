@@ -7,7 +7,7 @@ use super::world::World;
 use crate::sandbox::api::object::{
     Agent, ContainerState, Cwd, EmptyDirRemoval, Mount, NodeHealth, Pod,
 };
-use crate::sandbox::api::spec::{MountPropagation, MountTarget, PodId, Runtime, VolumeId};
+use crate::sandbox::api::spec::{MountPropagation, MountTarget, PodId, VolumeId};
 
 /// What the path `user_data` currently resolves to inside the container.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -33,9 +33,6 @@ impl World {
     }
 
     /// Returns what a fresh path lookup inside the container finds.
-    ///
-    /// On plain Linux, a lookup sees a mount over the emptyDir itself. Under gVisor it does not,
-    /// because gVisor's file proxy (the Gofer) keeps the old directory open.
     #[must_use]
     pub fn mount_view(&self, pod: &Pod) -> MountView {
         let template = &self.sandbox(pod.sandbox).template;
@@ -45,11 +42,7 @@ impl World {
         if let Some(private_mount) = pod.private_mount {
             return MountView::Volume(private_mount);
         }
-        let is_visible = |mount: &&Mount| match mount.location {
-            MountTarget::Subdirectory => true,
-            MountTarget::Root => template.runtime == Runtime::Runc,
-            MountTarget::HostPath => false,
-        };
+        let is_visible = |mount: &&Mount| template.receives_mount(mount.location);
         let visible = if self.propagates_mounts(pod) && !pod.unmounted_inside {
             pod.mounts.iter().rev().find(is_visible)
         } else {

@@ -1,0 +1,110 @@
+title:
+  en: Quorum, but no service
+  ja: クォーラムはあるのにサービスがない
+description:
+  en: site-b burned down ten minutes ago. etcd still has its quorum and kubectl works, but the database is down. Bring it back in site-a, with as many of its orders as can be saved.
+  ja: site-b は 10 分前に焼失した。etcd はクォーラムを保ち kubectl も動くが、データベースは止まっている。救える注文をできるだけ残して、site-a で復旧させよう。
+lesson: outage
+scenario: quorum
+files:
+  app.yaml: |
+    apiVersion: apps/v1
+    kind: StatefulSet
+    metadata:
+      name: db
+    spec:
+      replicas: 1
+      selector:
+        matchLabels: {app: db}
+      template:
+        metadata:
+          labels: {app: db}
+        spec:
+          containers:
+            - name: db
+              image: db:1
+              volumeMounts:
+                - {name: data, mountPath: /data}
+      volumeClaimTemplates:
+        - metadata:
+            name: data
+          spec:
+            accessModes: [ReadWriteOnce]
+            resources:
+              requests:
+                storage: 1Gi
+  backup.yaml: |
+    apiVersion: snapshot.storage.k8s.io/v1
+    kind: VolumeSnapshot
+    metadata:
+      name: nightly
+    spec:
+      source:
+        persistentVolumeClaimName: data-db-0
+  restore.yaml: |
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: restore-test
+    spec:
+      accessModes: [ReadWriteOnce]
+      dataSource: {apiGroup: snapshot.storage.k8s.io, kind: VolumeSnapshot, name: nightly}
+      resources:
+        requests:
+          storage: 1Gi
+setup:
+  - kubectl cordon worker-a
+  - kubectl apply -f app.yaml
+  - kubectl uncordon worker-a
+  - kubectl exec db-0 -- sh -c 'echo order-1 > /data/orders.txt'
+  - kubectl apply -f backup.yaml
+  - kubectl exec db-0 -- sh -c 'echo order-2 >> /data/orders.txt'
+  - sim break site-b
+  - sleep 10m
+data: [orders.txt]
+checks:
+  - text:
+      en: db-0 runs in site-a.
+      ja: db-0 が site-a で動いている。
+    command: kubectl get pod db-0 -o jsonpath='{.spec.nodeName} {.status.phase}' | grep -qE '(worker-a|cp-[12]) Running'
+  - text:
+      en: The pods of `db` are ready, with the image `db:1`.
+      ja: db がイメージ `db:1` で Ready になっている。
+    command: |
+      kubectl rollout status sts/db --timeout=1s
+      test "$(kubectl get pods -l app=db -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = db:1
+      kubectl exec sts/db -- true
+  - text:
+      en: '`/data/orders.txt` has the orders, and is on a PVC that takes new ones.'
+      ja: '`/data/orders.txt` に注文があり、追記した注文も PVC に残る。'
+    command: |
+      kubectl exec sts/db -- sh -c 'grep -q order-1 /data/orders.txt && echo order-9 >> /data/orders.txt'
+      test -z "$(kubectl get pods -l app=db -o jsonpath='{.items[*].spec.volumes[*].hostPath}')"
+      kubectl delete pod -l app=db --timeout=1m
+      kubectl rollout status sts/db --timeout=1m
+      kubectl exec sts/db -- grep -q order-9 /data/orders.txt
+hints:
+  - en: db-0 stays Terminating until Kubernetes knows that worker-b is off. Its replacement then stays Pending, because the disk was in site-b.
+    ja: worker-b が止まっていると Kubernetes に伝えるまで、db-0 は Terminating のままだ。伝えた後も、ディスクが site-b にあったため、代わりの Pod は Pending になる。
+  - en: '`kubectl get volumesnapshots` shows a copy that was kept outside the site.'
+    ja: '`kubectl get volumesnapshots` を見ると、拠点の外に保管されたコピーがある。'
+  - en: The StatefulSet uses whichever PVC is named `data-db-0`. Scale it to zero, so that it does not create an empty one while you replace that.
+    ja: StatefulSet は `data-db-0` という名前の PVC を使う。差し替えている間に空の PVC を作られないよう、レプリカ数を 0 にしておこう。
+solution:
+  - kubectl scale statefulset db --replicas=0
+  - kubectl taint node worker-b node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
+  - kubectl delete pvc data-db-0
+  - sed s/restore-test/data-db-0/ restore.yaml | kubectl apply -f -
+  - kubectl scale statefulset db --replicas=1
+mistake:
+  - kubectl replace --force -f backup.yaml
+debrief:
+  cause:
+    en: A quorum keeps only the API writable. The disk existed only in site-b, so `order-2`, which came after the snapshot, is lost.
+    ja: クォーラムが保つのは、API への書き込みだけだ。ディスクは site-b にしかなかったので、スナップショットより後の `order-2` は失われた。
+  trap:
+    en: Taking the snapshot again deletes the only copy, and there is no disk left to copy. With a new, empty PVC, the pod is Ready and has no orders.
+    ja: スナップショットを取り直すと唯一のコピーが消え、コピー元のディスクはもうない。新しい空の PVC を使うと、Pod は Ready になるが注文は残らない。
+  production:
+    en: Keep snapshots outside the site of their disk, and rehearse the restore. If you cannot lose a write, replicate the data. Also replace cp-3, because the two voters that are left have no margin.
+    ja: スナップショットはディスクと別の拠点に保管し、復元を練習しておく。書き込みを 1 件も失えないなら、データを複製する。残る 2 台の投票者には余裕がないので、cp-3 も置き換える。

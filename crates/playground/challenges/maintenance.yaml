@@ -1,0 +1,110 @@
+title:
+  en: Which machines can be switched off?
+  ja: どのマシンなら止められるか
+description:
+  en: The cluster runs on the hypervisors hv-1 to hv-4, and all four need new firmware. `plan.txt` says that any one of them can go. Find out what really depends on each. Then use `sim power-off` on two at once, without stopping the writes of the API or of the database.
+  ja: クラスターはハイパーバイザー hv-1 から hv-4 の上で動いていて、4 台ともファームウェアの更新が必要だ。`plan.txt` には、どの 1 台を止めても問題ないと書いてある。実際に何がどれに依存しているか調べよう。そして API の書き込みもデータベースの書き込みも止めずに、`sim power-off` で 2 台を同時に止めよう。
+lesson: quorum
+placement:
+  nodes:
+    - {name: cp-1, zone: site-a, controlPlane: true, domains: {hypervisor: hv-1}}
+    - {name: cp-2, zone: site-a, controlPlane: true, domains: {hypervisor: hv-1}}
+    - {name: cp-3, zone: site-b, controlPlane: true, domains: {hypervisor: hv-3}}
+    - {name: worker-a, zone: site-a, domains: {hypervisor: hv-2}}
+    - {name: worker-b, zone: site-b, domains: {hypervisor: hv-4}}
+  links:
+    vpn: [site-a, site-b]
+hideMachines: true
+files:
+  plan.txt: |
+    site-a  hv-1  cp-1
+    site-a  hv-2  cp-2, worker-a
+    site-b  hv-3  cp-3
+    site-b  hv-4  worker-b
+
+    One voter on each hypervisor, and a spare worker: any one of them can go.
+  app.yaml: |
+    apiVersion: apps/v1
+    kind: StatefulSet
+    metadata:
+      name: db
+    spec:
+      replicas: 1
+      selector:
+        matchLabels: {app: db}
+      template:
+        metadata:
+          labels: {app: db}
+        spec:
+          containers:
+            - name: db
+              image: db:1
+              volumeMounts:
+                - {name: data, mountPath: /data}
+      volumeClaimTemplates:
+        - metadata:
+            name: data
+          spec:
+            accessModes: [ReadWriteOnce]
+            resources:
+              requests:
+                storage: 1Gi
+setup:
+  - kubectl cordon worker-a
+  - kubectl apply -f app.yaml
+  - kubectl uncordon worker-a
+  - kubectl exec db-0 -- sh -c 'echo order-1 > /data/orders.txt'
+data: [orders.txt]
+checks:
+  - text:
+      en: The nodes of two hypervisors are off.
+      ja: 2 台のハイパーバイザーのノードが止まっている。
+    command: |
+      off=0
+      for nodes in 'cp-1 cp-2' worker-a cp-3 worker-b; do
+        test -n "$(for node in $nodes; do ssh $node echo on || true; done)" || off=$((off + 1))
+      done
+      test $off -ge 2
+  - text:
+      en: The API accepts writes.
+      ja: API が書き込みを受け付ける。
+    command: kubectl annotate namespace default probe=1 --overwrite
+  - text:
+      en: The pods of `db` are ready, with the image `db:1`.
+      ja: db がイメージ `db:1` で Ready になっている。
+    command: |
+      kubectl rollout status sts/db --timeout=1s
+      test "$(kubectl get pods -l app=db -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = db:1
+      kubectl exec sts/db -- true
+  - text:
+      en: '`/data/orders.txt` has the orders, and is on a PVC that takes new ones.'
+      ja: '`/data/orders.txt` に注文があり、追記した注文も PVC に残る。'
+    command: |
+      kubectl exec sts/db -- sh -c 'grep -q order-1 /data/orders.txt && echo order-9 >> /data/orders.txt'
+      test -z "$(kubectl get pods -l app=db -o jsonpath='{.items[*].spec.volumes[*].hostPath}')"
+      kubectl delete pod -l app=db --timeout=1m
+      kubectl rollout status sts/db --timeout=1m
+      kubectl exec sts/db -- grep -q order-9 /data/orders.txt
+hints:
+  - en: '`etcdctl member list -w table` shows the voters, and `kubectl get nodes -L hypervisor` where they really run.'
+    ja: '`etcdctl member list -w table` で投票者が、`kubectl get nodes -L hypervisor` で実際の配置が分かる。'
+  - en: etcd needs two of its three voters. The database needs a worker in the zone of its disk, which `kubectl describe pv` shows.
+    ja: etcd には 3 台中 2 台の投票者が必要だ。データベースには、ディスクと同じゾーンのワーカーが必要だ。ゾーンは `kubectl describe pv` で分かる。
+solution:
+  - kubectl get nodes -L hypervisor,topology.kubernetes.io/zone
+  - kubectl drain worker-a cp-3
+  - sim power-off hv-2
+  - sim power-off hv-3
+mistake:
+  - kubectl drain worker-b
+  - kubectl delete pvc data-db-0
+debrief:
+  cause:
+    en: Two of the three voters share hv-1, so that one machine holds the quorum. The database depends on hv-4, because no other worker is in the zone of its disk.
+    ja: 3 台の投票者のうち 2 台が hv-1 に同居しているので、この 1 台がクォーラムを握っている。データベースは hv-4 に依存する。ディスクと同じゾーンに他のワーカーがないからだ。
+  trap:
+    en: The plan was out of date, and three Ready control plane nodes say nothing about what they share. A drained database stays Pending, and deleting its PVC to move it deletes the data.
+    ja: 計画書は古く、コントロールプレーンノードが 3 台 Ready でも、何を共有しているかは分からない。drain したデータベースは Pending のままになり、移そうとして PVC を削除するとデータが消える。
+  production:
+    en: Check that every member is healthy before you stop one, because the two that are left have no margin. Move cp-2 to another hypervisor before the turn of hv-1.
+    ja: 残る 2 台には余裕がないので、1 台止める前に全メンバーが正常か確認する。hv-1 の番が来る前に、cp-2 を別のハイパーバイザーへ移す。

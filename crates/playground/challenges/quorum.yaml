@@ -1,0 +1,49 @@
+title:
+  en: etcd in two sites
+  ja: 2 拠点の etcd
+description:
+  en: cp-1, cp-2 and cp-3 each have an API server and a member of etcd. Start with `etcdctl endpoint status -w table`. Then switch off a site, the hypervisor or the VPN, and see whether `kubectl create namespace test` still works, and whether the pod in site-b keeps writing.
+  ja: cp-1、cp-2、cp-3 は、それぞれ API サーバーと etcd のメンバーを持つ。まず `etcdctl endpoint status -w table` を実行しよう。次に拠点、ハイパーバイザー、VPN のどれかを止めて、`kubectl create namespace test` が通るか、site-b の Pod が書き込みを続けるか確かめよう。
+scenario: quorum
+files:
+  app.yaml: |
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: data
+    spec:
+      accessModes: [ReadWriteOnce]
+      resources:
+        requests:
+          storage: 1Gi
+    ---
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: clock
+    spec:
+      selector:
+        matchLabels: {app: clock}
+      template:
+        metadata:
+          labels: {app: clock}
+        spec:
+          nodeSelector: {topology.kubernetes.io/zone: site-b}
+          containers:
+            - name: clock
+              image: busybox
+              command: [sh, -c, 'while true; do date +%T >> /data/clock.txt; sleep 30; done']
+              volumeMounts:
+                - {name: data, mountPath: /data}
+          volumes:
+            - name: data
+              persistentVolumeClaim: {claimName: data}
+setup:
+  - kubectl apply -f app.yaml
+hints:
+  - en: '`kubectl get nodes -L topology.kubernetes.io/zone,hypervisor` shows what the nodes share.'
+    ja: ノードが何を共有しているかは `kubectl get nodes -L topology.kubernetes.io/zone,hypervisor` で分かる。
+  - en: Your shell is in site-a. Run `sim disconnect vpn`, and try kubectl both here and after `ssh site-b`.
+    ja: シェルは site-a にある。`sim disconnect vpn` の後、ここと `ssh site-b` の先の両方で kubectl を試そう。
+  - en: '`sim power-off hv-1` stops one machine, and two of the three voters.'
+    ja: '`sim power-off hv-1` で止まるマシンは 1 台だが、投票者は 3 台中 2 台が止まる。'

@@ -1,0 +1,63 @@
+title:
+  en: Pause and resume an agent
+  ja: エージェントを一時停止して再開する
+description:
+  en: The agent of the claim `session-1` works on `notes.txt`, on a volume that `bind.sh` mounted into its running pod. End that session, and resume the work in a claim `session-2`. `on-node.sh` runs a command in a claim's emptyDir on the node, as in `sh on-node.sh session-1 'ls -A . data'`.
+  ja: クレーム `session-1` のエージェントは `notes.txt` を編集している。そのボリュームは、`bind.sh` が実行中の Pod にマウントしたものだ。このセッションを終了し、クレーム `session-2` で作業を再開しよう。`on-node.sh` は、ノード上のクレームの emptyDir でコマンドを実行する。例は `sh on-node.sh session-1 'ls -A . data'`。
+lesson: late-binding
+scenario: late-binding
+setup:
+  - kubectl apply -f app.yaml
+  - kubectl apply -f claim.yaml
+  - sh bind.sh session-1
+  - sh on-node.sh session-1 'echo "a day of work" >> data/notes.txt'
+data: [notes.txt]
+checks:
+  - text:
+      en: '`session-1` and its pod are gone.'
+      ja: '`session-1` とその Pod がなくなっている。'
+    command: |
+      test -z "$(kubectl get sandboxclaim session-1 --ignore-not-found -o name)"
+      test -z "$(kubectl get pods -l extensions.agents.x-k8s.io/claimed-by=session-1 -o name)"
+  - text:
+      en: The agent of `session-2` has added its own line to the old `notes.txt`.
+      ja: '`session-2` のエージェントが、元の `notes.txt` に自分の行を追記している。'
+    command: |
+      pod=$(kubectl get sandboxclaim session-2 -o jsonpath='{.status.sandbox.name}')
+      kubectl exec "$pod" -- sh -ec 'cd /work/data; grep -q "a day of work" notes.txt; grep -q "from $HOSTNAME" notes.txt'
+  - text:
+      en: What it writes goes to the PVC `notes`.
+      ja: その書き込みが PVC `notes` に届く。
+    command: |
+      pod=$(kubectl get sandboxclaim session-2 -o jsonpath='{.status.sandbox.name}')
+      kubectl exec "$pod" -- touch /work/data/probe
+      pv=$(kubectl get pvc notes -o jsonpath='{.spec.volumeName}')
+      ssh node-c "mount -t nfs $(kubectl get pv "$pv" -o jsonpath='{.spec.csi.volumeAttributes.ip}'):/$pv /mnt && test -f /mnt/probe"
+hints:
+  - en: When a pod ends, the kubelet deletes everything in its emptyDir, including what is mounted there. Unmount `data` first.
+    ja: Pod が終了すると、kubelet は emptyDir の中身を、そこにマウントされているものも含めてすべて削除する。先に `data` をアンマウントしよう。
+  - en: The mount is busy because the agent works in it. Its script in `app.yaml` shows what makes it stop.
+    ja: マウントが busy なのは、エージェントがその中で作業しているからだ。止め方は `app.yaml` のスクリプトを読むと分かる。
+  - en: The claim has a finalizer, which you have to remove yourself. Then apply a claim with the new name, and run `sh bind.sh session-2`.
+    ja: クレームにはファイナライザーがあり、自分で外す必要がある。その後、新しい名前のクレームを適用して `sh bind.sh session-2` を実行しよう。
+solution:
+  - kubectl delete sandboxclaim session-1 --wait=false
+  - sh on-node.sh session-1 'rm .ready && sleep 1 && umount data'
+  - |
+    kubectl patch sandboxclaim session-1 --type=merge -p '{"metadata":{"finalizers":null}}'
+  - sed s/session-1/session-2/ claim.yaml | kubectl apply -f -
+  - sh bind.sh session-2
+mistake:
+  - kubectl delete sandboxclaim session-1 --wait=false
+  - |
+    kubectl patch sandboxclaim session-1 --type=merge -p '{"metadata":{"finalizers":null}}'
+debrief:
+  cause:
+    en: The files are on a PVC that no pod refers to, so they can follow the session to any warm pod. For the same reason, Kubernetes does not know about the mount, and never unmounts it.
+    ja: ファイルはどの Pod も参照していない PVC にあるので、どのウォーム Pod にでもセッションと一緒に移せる。同じ理由で Kubernetes はこのマウントを知らず、アンマウントもしない。
+  trap:
+    en: If you remove the finalizer before the unmount, the kubelet empties the volume along with the emptyDir. A finalizer on the pod does not prevent that. After `umount -l`, an agent that is still running can go on writing.
+    ja: アンマウントの前にファイナライザーを外すと、kubelet が emptyDir と一緒にボリュームの中身も消す。Pod のファイナライザーでは防げない。`umount -l` の後も、動いているエージェントは書き込みを続けられる。
+  production:
+    en: Stop the agent, unmount, and only then release the claim. A drain or an eviction skips these steps, so keep backups of the volumes.
+    ja: エージェントを止め、アンマウントし、その後でクレームを解放する。drain や退避ではこの手順が飛ばされるので、ボリュームのバックアップも取っておく。

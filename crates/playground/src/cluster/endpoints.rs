@@ -1,0 +1,117 @@
+//! The Endpoints and the EndpointSlice of each Service. They are only shown, and all pods of a
+//! Service are taken to have the ports of the first.
+//!
+//! Source: Kubernetes v1.34 `pkg/controller/endpoint`, and `pkg/controlplane/reconcilers` for those
+//! of the API server, which change here without waiting for a lease to expire.
+
+use super::Cluster;
+use crate::json::{JsonExt, hash, non_empty, suffix};
+use crate::runtime::{node_address, selected_pods, target_port};
+use crate::store::{Kind, Object};
+use serde_json::{Value, json};
+use tsunagu_printer::yaml::remove_nulls;
+
+/// The address of the load balancer in front of the API servers.
+pub(crate) const API_ADDRESS: &str = "192.0.2.10";
+
+impl Cluster {
+    pub(super) fn sync_endpoints(&mut self) {
+        for service in self.active(Kind::SERVICE) {
+            let name = &*service.key.name;
+            let (slice, addresses, ports) =
+                if service.key == Kind::SERVICE.key("default", "kubernetes") {
+                    (
+                        name.into(),
+                        self.api_servers(),
+                        vec![json!({"name": "https", "port": 6443, "protocol": "TCP"})],
+                    )
+                } else if service.at("/spec/selector").is_object() {
+                    let (addresses, ports) = self.backends(&service);
+                    (
+                        format!("{name}-{}", suffix(hash(service.uid()), 5)),
+                        addresses,
+                        ports,
+                    )
+                } else {
+                    continue;
+                };
+            let with_readiness = |is_ready| {
+                let all = addresses.iter().filter(move |it| it.1 == is_ready);
+                non_empty(all.map(|it| json!({"ip": it.0})))
+            };
+            let subsets = (!addresses.is_empty()).then(|| {
+                json!([{
+                    "addresses": with_readiness(true),
+                    "notReadyAddresses": with_readiness(false),
+                    "ports": non_empty(ports.clone()),
+                }])
+            });
+            let endpoints = addresses.iter().map(
+                |(ip, is_ready)| json!({"addresses": [ip], "conditions": {"ready": is_ready}}),
+            );
+            self.publish(
+                &service,
+                Kind::ENDPOINTS,
+                name,
+                [("/subsets", subsets.into())],
+            );
+            self.publish(
+                &service,
+                Kind::ENDPOINT_SLICE,
+                &slice,
+                [
+                    ("/addressType", "IPv4".into()),
+                    ("/endpoints", non_empty(endpoints)),
+                    ("/metadata/labels/kubernetes.io~1service-name", name.into()),
+                    ("/ports", non_empty(ports)),
+                ],
+            );
+        }
+    }
+
+    fn api_servers(&self) -> Vec<(String, bool)> {
+        let domains = &self.runtime.domains;
+        let serving = domains.members().filter(|it| domains.is_serving(it.0));
+        let managed = domains.etcd().is_none().then(|| API_ADDRESS.into());
+        let addresses = serving.map(|it| node_address(it.1.index())).chain(managed);
+        addresses.map(|it| (it, true)).collect()
+    }
+
+    /// Returns the address of each pod of a Service with whether it is ready, and their ports.
+    fn backends(&self, service: &Object) -> (Vec<(String, bool)>, Vec<Value>) {
+        let pods = Vec::from_iter(selected_pods(&self.store, service).filter(|(pod, _)| {
+            pod.at("/status/podIP").is_string() && !pod.is_terminating() && !pod.is_finished()
+        }));
+        let ports = pods.first().into_iter().flat_map(|(pod, _)| {
+            let port = |it: &Value| json!({"name": it["name"], "port": target_port(it, pod), "protocol": it["protocol"]});
+            service.items("/spec/ports").iter().map(port)
+        });
+        let addresses = pods
+            .iter()
+            .map(|(pod, is_ready)| (pod.text("/status/podIP").into(), *is_ready));
+        (addresses.collect(), ports.collect())
+    }
+
+    /// Sets fields of an object that lasts as long as a Service.
+    fn publish<const N: usize>(
+        &mut self,
+        service: &Object,
+        kind: Kind,
+        name: &str,
+        mut fields: [(&str, Value); N],
+    ) {
+        let key = service.key.sibling(kind, name);
+        if self
+            .store
+            .get(&key)
+            .is_none_or(|it| !it.is_owned_by(service))
+        {
+            self.store.create(
+                &key,
+                json!({"metadata": {"ownerReferences": service.as_owner()}}),
+            );
+        }
+        fields.iter_mut().for_each(|it| remove_nulls(&mut it.1));
+        self.store.set(&key, fields);
+    }
+}

@@ -1,0 +1,152 @@
+//! Turns a placement into nodes and static pods, and its failures into commands of the model.
+
+use super::Cluster;
+use crate::json::hash;
+use crate::placement::Machine;
+use crate::runtime::{Api, NODE_RESOURCES, Source, Supply, etcdctl};
+use crate::store::Kind;
+use serde_json::json;
+use tsunagu_model::cluster::{
+    Command, Label, NodeSpec, ResourceList, Taint, TaintEffect, VolumeId,
+};
+use tsunagu_model::names::{Name, Zone};
+
+pub(super) fn node_spec(machine: &Machine) -> NodeSpec {
+    let platform = [
+        ("kubernetes.io/arch", "amd64"),
+        ("kubernetes.io/os", "linux"),
+    ];
+    let labels = platform
+        .into_iter()
+        .chain(machine.roles())
+        .map(|(key, value)| Label::new(key, value));
+    let domains = machine
+        .domains
+        .iter()
+        .map(|(key, value)| Label::new(key, value));
+    let taint = |(key, value): (&str, &str)| Taint {
+        key: key.into(),
+        value: value.into(),
+        effect: TaintEffect::NoSchedule,
+    };
+    let allocatable = NODE_RESOURCES.map(|(name, amount)| (name, amount * ResourceList::UNIT));
+    NodeSpec {
+        zone: Some(Zone::new_unchecked(&machine.zone)),
+        labels: labels.chain(domains).collect(),
+        taints: machine.roles().map(taint).collect(),
+        allocatable: Some(ResourceList::from_iter(allocatable)),
+        ..NodeSpec::new(Name::new_unchecked(&machine.name))
+    }
+}
+
+impl Cluster {
+    /// Fails or repairs a failure domain.
+    pub(crate) fn supply(&mut self, domain: &str, supply: Supply, is_up: bool) {
+        self.begin_change();
+        self.runtime
+            .domains
+            .set(domain, supply, is_up, self.store.version);
+        let (domains, mut commands) = (&self.runtime.domains, Vec::new());
+        for (id, node) in self.world.nodes() {
+            let is_powered = domains.power_failure(id).is_none();
+            // Without a quorum, the outage cuts off every node anyway.
+            let is_connected = match domains.has_quorum() {
+                true => domains.api(Some(id)) == Api::Serving,
+                false => node.connected,
+            };
+            if is_powered != node.powered {
+                commands.push(if is_powered {
+                    Command::PowerOn
+                } else {
+                    Command::PowerOff
+                }(id));
+            }
+            if is_connected != node.connected {
+                commands.push(if is_connected {
+                    Command::Connect
+                } else {
+                    Command::Disconnect
+                }(id));
+            }
+        }
+        commands.push(match domains.has_quorum() {
+            true => Command::EndApiOutage,
+            false => Command::StartApiOutage,
+        });
+        for command in commands {
+            self.notify(&command);
+        }
+    }
+
+    /// Powers off a failure domain for good. A zone takes its disks with it.
+    pub(crate) fn break_domain(&mut self, domain: &str) {
+        self.supply(domain, Supply::Power, false);
+        self.runtime.domains.broken.insert(domain.into());
+        let volumes = self.world.volumes().map(|(id, _)| id);
+        for id in Vec::from_iter(volumes.filter(|it| self.zone_of(*it) == Some(domain))) {
+            self.runtime.destroy(&self.world, id);
+        }
+    }
+
+    /// Returns the zone of a disk, if only nodes of that zone can use it.
+    fn zone_of(&self, id: VolumeId) -> Option<&str> {
+        let is_disk = matches!(self.runtime.source(id), Some(Source::Disk(_)));
+        let spec = &self.world.volume(id)?.spec;
+        let nodes = self
+            .world
+            .nodes()
+            .filter(|(_, it)| spec.is_accessible_from(&it.labels));
+        let mut zones =
+            nodes.map(|(id, _)| &*self.runtime.domains.placement().nodes[id.index()].zone);
+        let zone = zones
+            .next()
+            .filter(|_| is_disk && spec.node_affinity.is_some())?;
+        zones.all(|it| it == zone).then_some(zone)
+    }
+
+    /// Returns why the driver cannot read a volume, if its zone is off.
+    pub(super) fn check_zone(&self, id: VolumeId) -> Result<(), String> {
+        match self
+            .zone_of(id)
+            .filter(|it| !self.runtime.domains.has(it, Supply::Power))
+        {
+            Some(zone) => Err(format!(
+                "rpc error: code = Unavailable desc = zone {zone} is down"
+            )),
+            None => Ok(()),
+        }
+    }
+
+    /// Keeps the mirror pods of etcd and the API servers. They only stand for those programs.
+    pub(super) fn sync_static_pods(&mut self) {
+        let names = Vec::from_iter(self.runtime.domains.members().map(|it| it.2.name.clone()));
+        for node in names
+            .iter()
+            .flat_map(|it| self.get(&Kind::NODE.key("", it)))
+            .collect::<Vec<_>>()
+        {
+            for (component, version) in [("etcd", etcdctl::VERSION), ("kube-apiserver", "v1.36.0")]
+            {
+                let key = Kind::POD.key("kube-system", &format!("{component}-{}", node.key.name));
+                if self.store.get(&key).is_some() || !node.is("Ready") || node.is_terminating() {
+                    continue;
+                }
+                let pod = json!({
+                    "metadata": {
+                        "annotations": {"kubernetes.io/config.mirror": format!("{:x}", hash(&key.name))},
+                        "labels": {"component": component, "tier": "control-plane"},
+                        "ownerReferences": node.as_owner(),
+                    },
+                    "spec": {
+                        "containers": [{"name": component, "image": format!("{component}:{version}"), "command": ["sleep", "infinity"]}],
+                        "hostNetwork": true,
+                        "nodeName": &*node.key.name,
+                        "tolerations": [{"effect": "NoExecute", "operator": "Exists"}],
+                    },
+                });
+                // There may be too many pods.
+                let _ = self.create(&key, pod);
+            }
+        }
+    }
+}

@@ -1,0 +1,153 @@
+//! The machines of a cluster, and the failure domains that they share.
+
+use crate::limits;
+use crate::runtime::WORKSTATION;
+use serde::Deserialize;
+use std::collections::{BTreeMap, BTreeSet};
+use tsunagu_model::cluster::World;
+use tsunagu_model::names::Name;
+
+/// The nodes of a cluster, and the links between its zones. Each name is a failure domain.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Placement {
+    /// The index of a node is its ID in the model. The reader's shell is in the zone of the first.
+    pub nodes: Vec<Machine>,
+    /// The two zones that each link connects. Zones without a link always reach each other.
+    #[serde(default)]
+    pub links: BTreeMap<String, [String; 2]>,
+}
+
+/// A node of a [`Placement`].
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+pub struct Machine {
+    /// The name of the Node.
+    pub name: String,
+    /// Its zone or site.
+    pub zone: String,
+    /// What else it depends on, such as `hypervisor: hv-1`. Each entry is also a label of the Node.
+    pub domains: BTreeMap<String, String>,
+    /// Whether it has an API server and a voting member of etcd. Without any such node, the control
+    /// plane is managed elsewhere, and never fails.
+    pub control_plane: bool,
+    /// Whether it is reserved for pods with the RuntimeClass `gvisor`.
+    pub gvisor: bool,
+}
+
+impl Machine {
+    /// Returns the key and the value of each label that reserves it, and that is also a taint.
+    pub fn roles(&self) -> impl Iterator<Item = (&'static str, &'static str)> {
+        let control_plane = self
+            .control_plane
+            .then_some(("node-role.kubernetes.io/control-plane", ""));
+        let gvisor = self.gvisor.then_some(("sandbox.gke.io/runtime", "gvisor"));
+        control_plane.into_iter().chain(gvisor)
+    }
+
+    /// Returns the domains that it needs, starting with itself.
+    pub(crate) fn dependencies(&self) -> Vec<&str> {
+        let all = [&self.name, &self.zone].into_iter();
+        all.chain(self.domains.values()).map(|it| &**it).collect()
+    }
+}
+
+impl Default for Placement {
+    fn default() -> Placement {
+        Placement::plain(Placement::DEFAULT_NODES)
+    }
+}
+
+impl Placement {
+    /// The name and the zone of each node of the default placement.
+    pub const DEFAULT_NODES: [(&str, &str); 3] = [
+        ("node-a", "zone-1"),
+        ("node-b", "zone-1"),
+        ("node-c", "zone-2"),
+    ];
+
+    fn plain<'a>(nodes: impl IntoIterator<Item = (&'a str, &'a str)>) -> Placement {
+        let machine = |(name, zone): (&str, &str)| Machine {
+            name: name.into(),
+            zone: zone.into(),
+            ..Machine::default()
+        };
+        Placement {
+            nodes: nodes.into_iter().map(machine).collect(),
+            links: BTreeMap::new(),
+        }
+    }
+
+    /// Returns that of a lesson's cluster, in which a zone can be empty.
+    pub(crate) fn of(world: &World) -> Placement {
+        Placement::plain(world.nodes().map(|(_, node)| {
+            let zone = node.spec.zone.as_ref().map_or("", |it| it.as_str());
+            (node.spec.name.as_str(), zone)
+        }))
+    }
+
+    /// Returns the zones, sorted.
+    #[must_use]
+    pub fn zones(&self) -> BTreeSet<&str> {
+        self.nodes.iter().map(|it| &*it.zone).collect()
+    }
+
+    /// Returns the domains that are neither nodes, zones nor links, sorted.
+    #[must_use]
+    pub fn shared_domains(&self) -> BTreeSet<&str> {
+        let all = self.nodes.iter().flat_map(|it| it.domains.values());
+        all.map(|it| &**it).collect()
+    }
+
+    /// Returns the names of the nodes, the zones, the shared domains and the links.
+    pub(crate) fn names(&self) -> Vec<&str> {
+        let nodes = self.nodes.iter().map(|it| &*it.name);
+        let links = self.links.keys().map(|it| &**it);
+        Vec::from_iter(
+            nodes
+                .chain(self.zones())
+                .chain(self.shared_domains())
+                .chain(links),
+        )
+    }
+
+    /// Returns the domains whose networks lie between two machines with these dependencies.
+    pub(crate) fn route<'a>(&'a self, from: &[&'a str], to: &[&'a str]) -> Vec<&'a str> {
+        let is_crossed = |it: &&str| from.contains(it) != to.contains(it);
+        let mut route = Vec::from_iter(from.iter().chain(to).copied().filter(is_crossed));
+        for (link, ends) in &self.links {
+            if ends.iter().all(|it| route.contains(&&**it)) {
+                route.push(link);
+            }
+        }
+        route
+    }
+
+    /// Returns the reason why a cluster cannot have this placement.
+    pub(crate) fn validate(&self) -> Result<(), String> {
+        let names = self.names();
+        if !(1..=limits::NODES).contains(&self.nodes.len()) || names.len() > limits::DOMAINS {
+            return Err(format!(
+                "there must be 1 to {} nodes, and at most {} names",
+                limits::NODES,
+                limits::DOMAINS
+            ));
+        }
+        for (index, name) in names.iter().enumerate() {
+            if Name::new(name).is_err() || *name == WORKSTATION {
+                return Err(format!(
+                    "\"{name}\" is not a valid name. Each node needs a name and a zone, in lowercase"
+                ));
+            }
+            if names[..index].contains(name) {
+                return Err(format!("{name} is the name of two things"));
+            }
+        }
+        for (link, [a, b]) in &self.links {
+            if a == b || ![a, b].iter().all(|it| self.zones().contains(it.as_str())) {
+                return Err(format!("the link {link} must connect two zones of nodes"));
+            }
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,35 @@
+//! The clusters in which a challenge can take place.
+
+use crate::json::built_in;
+use crate::placement::Placement;
+use serde::Deserialize;
+use std::collections::BTreeMap;
+
+/// A built-in cluster other than the default one.
+#[derive(Clone, Copy, Debug, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Scenario {
+    /// gVisor nodes with Agent Sandbox, as in the guide to late binding.
+    LateBinding,
+    /// Stacked etcd in two sites, as in the article on voters and failure domains.
+    Quorum,
+}
+
+/// A file in `scenarios/`.
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub(crate) struct Definition {
+    pub(crate) placement: Placement,
+    /// The files in the reader's home directory.
+    pub(crate) files: BTreeMap<String, String>,
+}
+
+impl Scenario {
+    pub(crate) fn definition(self) -> Definition {
+        let source = match self {
+            Scenario::LateBinding => include_str!("../scenarios/late-binding.yaml"),
+            Scenario::Quorum => include_str!("../scenarios/quorum.yaml"),
+        };
+        built_in(source)
+    }
+}

@@ -1,0 +1,59 @@
+//! Recognizes a loop that only polls, such as `until [ -f ready ]; do sleep 0.05; done`. It would
+//! take 1.7 million iterations a day, so it is suspended until a file changes.
+
+use crate::disk::{Disks, Inode};
+use crate::environment::Variable;
+use crate::files::Mount;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// The longest iteration that is suspended, in milliseconds. The loop goes on as soon as a file
+/// changes, so it can be this much too early.
+pub(crate) const MAX_PERIOD: u64 = 1_000;
+
+/// The programs that depend on nothing but their arguments, their input and the files.
+pub(crate) const PURE_PROGRAMS: [&str; 14] = [
+    ":",
+    "[",
+    "cat",
+    "continue",
+    "df",
+    "false",
+    "grep",
+    "ls",
+    "mount",
+    "mountpoint",
+    "sleep",
+    "test",
+    "true",
+    "wc",
+];
+
+/// Everything that a process can see of the files.
+#[derive(PartialEq)]
+pub(crate) struct View(Vec<(Mount, Option<Inode>)>);
+
+impl View {
+    pub(crate) fn new(disks: &Disks, mounts: &[Mount], directory: Option<&Mount>) -> View {
+        let root = |it: &Mount| disks.get(&it.disk)?.get(&it.source).cloned();
+        let all = mounts.iter().chain(directory);
+        View(all.map(|it| (it.clone(), root(it))).collect())
+    }
+}
+
+/// The start of an iteration of a loop.
+#[derive(Clone)]
+pub(crate) struct Iteration {
+    pub(crate) started_at: u64,
+    /// The effects of the group so far.
+    pub(crate) effects: u64,
+    /// All that it depends on, if the iteration before it was short and had no effect.
+    pub(crate) state: Option<Rc<State>>,
+}
+
+#[derive(PartialEq)]
+pub(crate) struct State {
+    pub(crate) status: u8,
+    pub(crate) variables: Rc<BTreeMap<Rc<str>, Variable>>,
+    pub(crate) files: View,
+}
