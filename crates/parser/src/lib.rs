@@ -13,6 +13,7 @@
 //! ```
 
 pub mod etcdctl;
+pub mod json;
 pub mod message;
 pub mod observed;
 pub mod parse;

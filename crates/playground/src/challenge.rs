@@ -2,10 +2,10 @@
 
 mod data;
 
-use crate::limits;
 use crate::placement::Placement;
 use crate::scenario::Scenario;
 use crate::terminal::{Status, Terminal};
+use crate::{limits, yaml};
 use serde::Deserialize;
 use serde::de::{self, MapAccess, Visitor, value::MapAccessDeserializer};
 use std::collections::BTreeMap;
@@ -163,8 +163,7 @@ impl Challenge {
     /// # Errors
     /// Returns the place and the reason if the text is not in the format, or exceeds the [`limits`].
     pub fn parse(text: &str) -> Result<Challenge, String> {
-        let challenge: Challenge =
-            serde_saphyr::from_str(text).map_err(|error| error.to_string())?;
+        let challenge: Challenge = yaml::parse(text)?;
         if challenge.checks.len() > limits::CHECKS {
             return Err(format!("checks: there are more than {}", limits::CHECKS));
         }

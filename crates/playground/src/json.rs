@@ -1,6 +1,5 @@
-//! Reads and changes JSON. No accessor panics on a value of an unexpected type.
+//! Reads and changes JSON. No function panics on a value of an unexpected type.
 
-use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use std::borrow::Cow;
 
@@ -80,12 +79,6 @@ fn unescape(step: &str) -> Cow<'_, str> {
     } else {
         step.into()
     }
-}
-
-/// Parses one of this crate's own YAML files.
-pub(crate) fn built_in<T: DeserializeOwned>(yaml: &str) -> T {
-    let value = serde_saphyr::from_str(yaml).expect("the file is YAML");
-    serde_json::from_value(value).expect("the file is valid")
 }
 
 /// Formats a value as JSON, but a string without quotes.

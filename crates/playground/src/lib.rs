@@ -29,6 +29,7 @@ mod template;
 mod terminal;
 mod why;
 mod workspace;
+mod yaml;
 
 pub use challenge::{CHALLENGES, Challenge, Check, Debrief, FREE_PLAY, Progress, Prose, TEMPLATE};
 pub use cluster::{Cluster, STORAGE_CLASSES, Snapshot};

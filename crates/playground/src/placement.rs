@@ -3,7 +3,7 @@
 use crate::limits;
 use crate::runtime::WORKSTATION;
 use serde::Deserialize;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use tsunagu_model::cluster::World;
 use tsunagu_model::names::Name;
 
@@ -88,15 +88,14 @@ impl Placement {
 
     /// Returns the zones, sorted.
     #[must_use]
-    pub fn zones(&self) -> BTreeSet<&str> {
-        self.nodes.iter().map(|it| &*it.zone).collect()
+    pub fn zones(&self) -> Vec<&str> {
+        distinct(self.nodes.iter().map(|it| &it.zone))
     }
 
     /// Returns the domains that are neither nodes, zones nor links, sorted.
     #[must_use]
-    pub fn shared_domains(&self) -> BTreeSet<&str> {
-        let all = self.nodes.iter().flat_map(|it| it.domains.values());
-        all.map(|it| &**it).collect()
+    pub fn shared_domains(&self) -> Vec<&str> {
+        distinct(self.nodes.iter().flat_map(|it| it.domains.values()))
     }
 
     /// Returns the names of the nodes, the zones, the shared domains and the links.
@@ -144,10 +143,17 @@ impl Placement {
             }
         }
         for (link, [a, b]) in &self.links {
-            if a == b || ![a, b].iter().all(|it| self.zones().contains(it.as_str())) {
+            if a == b || ![a, b].iter().all(|it| self.zones().contains(&it.as_str())) {
                 return Err(format!("the link {link} must connect two zones of nodes"));
             }
         }
         Ok(())
     }
+}
+
+fn distinct<'a>(names: impl Iterator<Item = &'a String>) -> Vec<&'a str> {
+    let mut names = Vec::from_iter(names.map(String::as_str));
+    names.sort_unstable();
+    names.dedup();
+    names
 }

@@ -1,7 +1,7 @@
 //! The clusters in which a challenge can take place.
 
-use crate::json::built_in;
 use crate::placement::Placement;
+use crate::yaml::built_in;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 

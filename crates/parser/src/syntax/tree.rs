@@ -11,6 +11,8 @@ use std::str::FromStr;
 pub(crate) struct YamlNode<'t> {
     /// The 1-based input line. For a value in a mapping, the line of its key.
     pub(crate) line: u32,
+    /// Whether it is a quoted, block or tagged scalar. Only a verbatim loader records that.
+    pub(crate) is_string: bool,
     pub(crate) value: Value<'t>,
 }
 
@@ -29,7 +31,11 @@ pub(crate) type Entry<'t> = (Cow<'t, str>, YamlNode<'t>);
 
 impl<'t> YamlNode<'t> {
     pub(crate) fn new(line: u32, value: Value<'t>) -> YamlNode<'t> {
-        YamlNode { line, value }
+        YamlNode {
+            line,
+            is_string: false,
+            value,
+        }
     }
 
     /// Returns a copy that does not borrow from the input.

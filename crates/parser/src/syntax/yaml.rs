@@ -61,12 +61,22 @@ pub(crate) type Duplicates = HashMap<(u32, String), Vec<YamlNode<'static>>>;
 /// Parses the documents of one input, which share a budget for alias expansion.
 #[derive(Default)]
 pub(crate) struct Loader {
+    /// Whether scalars keep their control characters and their style.
+    is_verbatim: bool,
     alias_bytes: usize,
     /// The duplicate keys in the streams that were parsed successfully.
     pub(crate) duplicates: Duplicates,
 }
 
 impl Loader {
+    /// Creates a loader for text that is stored rather than printed.
+    pub(crate) fn verbatim() -> Loader {
+        Loader {
+            is_verbatim: true,
+            ..Loader::default()
+        }
+    }
+
     /// Parses `text`, which starts on line `first_line` of the input.
     pub(crate) fn parse<'t>(&mut self, text: &'t str, first_line: u32) -> Parsed<'t> {
         let parsed = self.parse_with_key_limit(text, first_line, MAX_YAML_KEY_LENGTH);
@@ -145,6 +155,7 @@ impl Loader {
         TreeBuilder {
             parser: Parser::new_from_str_with_options(text, options),
             first_line,
+            is_verbatim: self.is_verbatim,
             anchors: HashMap::new(),
             alias_bytes: &mut self.alias_bytes,
             error: None,
@@ -215,6 +226,7 @@ pub(crate) fn replace_unsupported(text: &str) -> Cow<'_, str> {
 struct TreeBuilder<'l, 't> {
     parser: Parser<'t, StrInput<'t>>,
     first_line: u32,
+    is_verbatim: bool,
     anchors: HashMap<usize, (YamlNode<'t>, Size)>,
     alias_bytes: &'l mut usize,
     error: Option<SyntaxError>,
@@ -279,21 +291,33 @@ impl<'t> TreeBuilder<'_, 't> {
     /// expanded.
     fn build_node(&mut self, event: Event<'t>, line: u32, depth: usize) -> Option<YamlNode<'t>> {
         let anchor = event.anchor_id();
+        let mut is_string = false;
         let value = match event {
             Event::Scalar(text, style, _, tag) => {
-                scalar(text, style == ScalarStyle::Plain && tag.is_none())
+                let is_untyped = style == ScalarStyle::Plain && tag.is_none();
+                is_string = self.is_verbatim && !is_untyped;
+                match text {
+                    text if is_untyped && is_null(&text) => Value::Null,
+                    text if self.is_verbatim => Value::Text(text),
+                    text => Value::Text(on_one_line(text)),
+                }
             }
             Event::SequenceStart(..) => self.build_sequence(depth + 1),
             Event::MappingStart(..) => self.build_mapping(depth + 1),
             _ => {
-                let Some(value) = event.alias_id().and_then(|id| self.expand(id, depth)) else {
+                let Some(node) = event.alias_id().and_then(|id| self.expand(id, depth)) else {
                     self.skip(line, "the alias is undefined, or expands to too much data");
                     return None;
                 };
-                value
+                is_string = node.is_string;
+                node.value
             }
         };
-        let node = YamlNode::new(line, value);
+        let node = YamlNode {
+            line,
+            is_string,
+            value,
+        };
         if let Some(id) = anchor {
             let size = Size::of(&node);
             if self.reserve(size) {
@@ -383,10 +407,10 @@ impl<'t> TreeBuilder<'_, 't> {
     }
 
     /// Copies an anchored value, unless that would exceed a limit.
-    fn expand(&mut self, id: usize, depth: usize) -> Option<Value<'t>> {
+    fn expand(&mut self, id: usize, depth: usize) -> Option<YamlNode<'t>> {
         let size = self.anchors.get(&id)?.1;
         let allowed = depth + size.depth <= MAX_DEPTH && self.reserve(size);
-        allowed.then(|| self.anchors[&id].0.value.clone())
+        allowed.then(|| self.anchors[&id].0.clone())
     }
 
     /// Counts a copy against [`MAX_ALIAS_BYTES`]. Returns `false` if it does not fit.
@@ -399,22 +423,16 @@ impl<'t> TreeBuilder<'_, 't> {
     }
 }
 
-/// Converts a scalar. It can be null only if it is `untyped`, that is, neither quoted nor tagged.
-///
-/// Line breaks and other control characters become spaces, because values are printed on one line
-/// of a terminal.
-fn scalar(text: Cow<'_, str>, untyped: bool) -> Value<'_> {
-    if untyped && is_null(&text) {
-        Value::Null
-    } else if text.contains(char::is_control) {
-        let parts = text
-            .split(char::is_control)
-            .map(str::trim)
-            .filter(|part| !part.is_empty());
-        Value::Text(Vec::from_iter(parts).join(" ").into())
-    } else {
-        Value::Text(text)
+/// Replaces line breaks and other control characters with spaces, because values are printed on one
+/// line of a terminal.
+fn on_one_line(text: Cow<'_, str>) -> Cow<'_, str> {
+    if !text.contains(char::is_control) {
+        return text;
     }
+    let parts = text.split(char::is_control).map(str::trim);
+    Vec::from_iter(parts.filter(|part| !part.is_empty()))
+        .join(" ")
+        .into()
 }
 
 /// Whether a plain scalar stands for null.

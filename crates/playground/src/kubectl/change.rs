@@ -9,6 +9,7 @@ use crate::runtime::HOME;
 use crate::store::patch::merge;
 use crate::store::validate::{self, CONTAINER_LISTS, LAST_APPLIED, items_mut};
 use crate::store::{DeleteOptions, Key, Object, Propagation};
+use crate::yaml;
 use json_patch::PatchOperation;
 use serde_json::Value;
 use tsunagu_printer::yaml::remove_nulls;
@@ -396,11 +397,8 @@ fn remember_configuration(manifest: &mut Value) {
 
 fn patched(object: &Object, text: &str, format: PatchFormat) -> Result<Value> {
     let malformed = |reason: String| Error::client(format!("unable to parse the patch: {reason}"));
-    let (mut manifest, patch): (_, Value) = (
-        Value::clone(object),
-        serde_saphyr::from_str_with_options(text, validate::yaml_options())
-            .map_err(|it| malformed(it.to_string()))?,
-    );
+    let (mut manifest, patch): (_, Value) =
+        (Value::clone(object), yaml::parse(text).map_err(malformed)?);
     match format {
         PatchFormat::Json => {
             let steps: Vec<PatchOperation> =

@@ -4,10 +4,11 @@
 //! Source: Kubernetes v1.34 `pkg/printers/internalversion`, and kubectl `pkg/describe`.
 
 use crate::error::Result;
-use crate::json::{JsonExt, built_in, plain};
+use crate::json::{JsonExt, plain};
 use crate::store::validate::MIGRATED_DISKS;
 use crate::store::{Kind, Object, Store};
 use crate::template::go;
+use crate::yaml::built_in;
 use serde_json::{Value, json};
 use std::borrow::Borrow;
 use std::collections::BTreeMap;

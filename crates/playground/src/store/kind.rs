@@ -1,7 +1,7 @@
 //! The kinds of objects, which `kinds.yaml` describes.
 
 use crate::error::{Error, Result};
-use crate::json::built_in;
+use crate::yaml::built_in;
 use serde::Deserialize;
 use serde_json::Value;
 use std::collections::BTreeMap;

@@ -2,7 +2,7 @@ use super::patch::merge;
 use super::*;
 
 fn yaml(text: &str) -> Value {
-    serde_saphyr::from_str(text).expect(text)
+    crate::yaml::parse(text).expect(text)
 }
 
 fn key(name: &str) -> Key {

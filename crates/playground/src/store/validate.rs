@@ -91,11 +91,6 @@ pub(crate) fn csi_source(spec: &Value) -> Option<Value> {
     )
 }
 
-/// Returns the options for YAML 1.1 as kubectl reads it, in which `0644` is an octal number.
-pub(crate) fn yaml_options() -> serde_saphyr::Options {
-    serde_saphyr::options! { legacy_octal_numbers: true }
-}
-
 /// Returns the objects in a file. `namespace` is the argument of `-n`.
 pub(crate) fn parse_manifests(
     file: &str,
@@ -103,15 +98,16 @@ pub(crate) fn parse_manifests(
     namespace: Option<&str>,
     default_namespace: &str,
 ) -> Result<Vec<(Key, Value)>> {
-    // This parser knows the line of each field, but not the types of scalars.
+    // The manifests know the line of each field, and what is invalid for storage.
     let parsed = unapplied::parse(file, text);
     if let Some(error) = parsed.errors.first() {
         return Err(Error::client(error));
     }
-    let documents: Vec<Value> = serde_saphyr::from_multiple_with_options(text, yaml_options())
+    let documents = tsunagu_parser::json::parse(text)
         .map_err(|error| Error::client(format!("{file}: {error}")))?;
     let values = documents
         .into_iter()
+        .map(|document| document.value)
         .flat_map(|document| match document.text("/kind") {
             "List" => document.items("/items").to_vec(),
             _ => vec![document],

@@ -313,7 +313,13 @@ fn a_check_ignores_the_state_of_the_shell() {
 #[test]
 fn an_author_is_told_what_is_wrong() {
     for (from, to, expected) in [
-        ("hints:", "hnits:", "line 53"),
+        ("hints:", "hnits:", "line 53: unknown field `hnits`"),
+        (
+            "    command: test",
+            "    comand: test",
+            "line 46: unknown field `comand`",
+        ),
+        ("hints:", "data:", "line 53: duplicate key data"),
         (
             "title: The second replica never starts",
             "title: {jp: x}",

@@ -234,7 +234,7 @@ fn an_author_is_told_what_is_wrong_with_a_placement() {
     let many =
         String::from_iter((0..=limits::NODES).map(|it| format!("{{name: n{it}, zone: z}},")));
     for (fields, expected) in [
-        ("scenario: qourum", "late-binding, quorum"),
+        ("scenario: qourum", "`late-binding` or `quorum`"),
         ("placement: {nodes: []}", "1 to 9 nodes"),
         (&format!("placement: {{nodes: [{many}]}}"), "1 to 9 nodes"),
         ("placement: {nodes: [{name: a}]}", "needs a name and a zone"),

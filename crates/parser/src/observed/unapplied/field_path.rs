@@ -1,5 +1,6 @@
 //! The position of a field within a manifest.
 
+use crate::syntax::tree::YamlNode;
 use std::fmt;
 
 /// The keys and list indices that lead to a field. It is displayed as
@@ -50,6 +51,18 @@ impl FieldPath {
         self.0.iter().filter_map(|segment| match segment {
             Segment::Key(key) => Some(key.as_str()),
             Segment::Index(_) => None,
+        })
+    }
+
+    /// Returns the nodes along it, starting with the root, as far as they exist.
+    pub(crate) fn walk<'n, 't>(
+        &self,
+        root: &'n YamlNode<'t>,
+    ) -> impl Iterator<Item = &'n YamlNode<'t>> {
+        let mut segments = self.0.iter();
+        std::iter::successors(Some(root), move |node| match segments.next()? {
+            Segment::Key(key) => node.at(&[key]),
+            Segment::Index(index) => node.list().get(*index),
         })
     }
 

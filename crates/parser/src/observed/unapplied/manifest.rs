@@ -1,6 +1,5 @@
 //! A Kubernetes object as it is written in a manifest file, before it is applied.
 
-use super::field_path::Segment;
 use super::{FieldPath, Spec};
 use crate::syntax::tree::{Value, YamlNode};
 use crate::syntax::yaml::Duplicates;
@@ -118,17 +117,8 @@ impl Manifest {
         values.filter(|value| !value.is_empty())
     }
 
-    /// Returns the nodes along a path, starting with the root, as far as they exist.
-    fn walk<'m>(&'m self, path: &FieldPath) -> impl Iterator<Item = &'m YamlNode<'static>> {
-        let mut segments = path.segments().iter();
-        std::iter::successors(Some(&self.root), move |node| match segments.next()? {
-            Segment::Key(key) => node.at(&[key]),
-            Segment::Index(index) => node.list().get(*index),
-        })
-    }
-
     pub(crate) fn node(&self, path: &FieldPath) -> Option<&YamlNode<'static>> {
-        self.walk(path)
+        path.walk(&self.root)
             .nth(path.segments().len())
             .filter(|node| node.value != Value::Null)
     }
@@ -187,7 +177,7 @@ impl Manifest {
     /// is the object itself, returns the line of `metadata.name`.
     #[must_use]
     pub fn line_of(&self, path: &FieldPath) -> u32 {
-        let closest = self.walk(path).skip(1).last();
+        let closest = path.walk(&self.root).skip(1).last();
         let name = || self.root.at(&["metadata", "name"]);
         closest.or_else(name).unwrap_or(&self.root).line
     }

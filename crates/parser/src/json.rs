@@ -1,0 +1,135 @@
+//! Converts YAML to JSON as kubectl does before it sends a manifest.
+//!
+//! Source: `sigs.k8s.io/yaml`, which reads YAML 1.1: `on` is a Boolean, and `0644` is octal.
+//!
+//! ```
+//! let documents = tsunagu_parser::json::parse("mode: 0644\nlist: [on, 'on']").unwrap();
+//! assert_eq!(documents[0].value.to_string(), r#"{"list":[true,"on"],"mode":420}"#);
+//! assert_eq!(documents[0].line_of(&"list".into()), 2);
+//! ```
+
+use crate::observed::unapplied::FieldPath;
+use crate::syntax::tree::{Value, YamlNode};
+use crate::syntax::yaml::Loader;
+
+/// A document of a YAML stream.
+pub struct Document<'t> {
+    /// Its contents, which are null if it is empty.
+    pub value: serde_json::Value,
+    root: YamlNode<'t>,
+}
+
+impl Document<'_> {
+    /// Returns the 1-based line of a field or, if it is missing, of its closest ancestor.
+    #[must_use]
+    pub fn line_of(&self, path: &FieldPath) -> u32 {
+        path.walk(&self.root).last().unwrap_or(&self.root).line
+    }
+}
+
+/// Parses a stream of YAML or JSON documents.
+///
+/// # Errors
+/// Returns `line N: REASON` for a syntax error or a duplicate key.
+pub fn parse(text: &str) -> Result<Vec<Document<'_>>, String> {
+    let mut loader = Loader::verbatim();
+    let roots = loader.parse_stream(text, 1);
+    let roots = roots.map_err(|error| format!("line {}: {}", error.line, error.message))?;
+    if let Some((line, key)) = loader.duplicates.keys().min() {
+        return Err(format!("line {line}: duplicate key {key}"));
+    }
+    let document = |root| Document {
+        value: convert(&root),
+        root,
+    };
+    Ok(roots.into_iter().map(document).collect())
+}
+
+fn convert(node: &YamlNode<'_>) -> serde_json::Value {
+    match &node.value {
+        Value::Null => serde_json::Value::Null,
+        Value::Text(text) => {
+            let typed = || boolean(node, text).or_else(|| number(text));
+            (!node.is_string)
+                .then(typed)
+                .flatten()
+                .unwrap_or_else(|| (**text).into())
+        }
+        Value::List(items) => items.iter().map(convert).collect(),
+        Value::Map(entries) => entries
+            .iter()
+            .map(|(key, it)| (&**key, convert(it)))
+            .collect(),
+    }
+}
+
+/// Accepts `true`, `True` and `TRUE`, but not `tRUE`.
+fn boolean(node: &YamlNode<'_>, text: &str) -> Option<serde_json::Value> {
+    let is_regular = !text.chars().skip(1).any(char::is_uppercase) || text == text.to_uppercase();
+    node.bool().filter(|_| is_regular).map(Into::into)
+}
+
+fn number(text: &str) -> Option<serde_json::Value> {
+    let digits = text.strip_prefix(['+', '-']).unwrap_or(text);
+    if !digits.starts_with(|it: char| it.is_ascii_digit() || it == '.') {
+        return None;
+    }
+    let (digits, sign) = (
+        digits.replace('_', ""),
+        if text.starts_with('-') { -1 } else { 1 },
+    );
+    let prefixes = [("0x", 16), ("0o", 8), ("0b", 2), ("0", 8), ("", 10)];
+    let integer = prefixes.into_iter().find_map(|(prefix, radix)| {
+        let rest = digits
+            .strip_prefix(prefix)
+            .filter(|it| !it.starts_with(['+', '-']))?;
+        i64::from_str_radix(rest, radix).ok()
+    });
+    match integer {
+        Some(integer) => Some((integer * i64::from(sign)).into()),
+        None => serde_json::Number::from_f64(digits.parse::<f64>().ok()? * f64::from(sign))
+            .map(Into::into),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn only_plain_scalars_have_types() {
+        for (yaml, json) in [
+            (
+                "[0, -12, +7, 1_000, 0x1f, 0o17, 017, 0b11, 1.5, -.5, 1e3]",
+                "[0,-12,7,1000,31,15,15,3,1.5,-0.5,1000.0]",
+            ),
+            (
+                "[1Gi, 1.2.3, 0-1, ., inf, _1, 1e999, tRue]",
+                r#"["1Gi","1.2.3","0-1",".","inf","_1","1e999","tRue"]"#,
+            ),
+            (
+                "[y, No, TRUE, off, ~, null]",
+                "[true,false,true,false,null,null]",
+            ),
+            (
+                "['1', \"no\", !!str 2, 'null', &a '3', *a, &b 4, *b]",
+                r#"["1","no","2","null","3","3",4,4]"#,
+            ),
+            (
+                "a: &m {on: 1}\nb:\n  <<: *m\nc: |\n  5\n  \tx\n",
+                r#"{"a":{"on":1},"b":{"on":1},"c":"5\n\tx\n"}"#,
+            ),
+        ] {
+            assert_eq!(super::parse(yaml).expect(yaml)[0].value.to_string(), json);
+        }
+    }
+
+    #[test]
+    fn an_error_has_its_line() {
+        for (yaml, expected) in [
+            ("a: 1\na: 2", "line 2: duplicate key a"),
+            ("a: 1\nb: [", "line 2: "),
+        ] {
+            let error = super::parse(yaml).err().expect(yaml);
+            assert!(error.starts_with(expected), "{error}");
+        }
+    }
+}

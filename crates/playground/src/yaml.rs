@@ -1,0 +1,29 @@
+//! Reads files with one YAML document.
+
+use serde::de::DeserializeOwned;
+use serde_path_to_error::Segment;
+use tsunagu_parser::json;
+use tsunagu_parser::unapplied::FieldPath;
+
+/// Parses a document. An error has the line and the reason.
+pub(crate) fn parse<T: DeserializeOwned>(text: &str) -> Result<T, String> {
+    let mut documents = json::parse(text)?;
+    let (Some(mut document), None) = (documents.pop(), documents.pop()) else {
+        return Err("expected one YAML document".into());
+    };
+    serde_path_to_error::deserialize(document.value.take()).map_err(|error| {
+        let path = error
+            .path()
+            .iter()
+            .fold(FieldPath::default(), |path, it| match it {
+                Segment::Seq { index } => path.index(*index),
+                key => path.key(&key.to_string()),
+            });
+        format!("line {}: {}", document.line_of(&path), error.inner())
+    })
+}
+
+/// Parses one of this crate's own files.
+pub(crate) fn built_in<T: DeserializeOwned>(text: &str) -> T {
+    parse(text).expect("the file is valid")
+}
