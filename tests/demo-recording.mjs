@@ -1,4 +1,4 @@
-// Generates docs/demo.gif, the recording in the README, and docs/playground.png.
+// Generates docs/demo.gif and docs/playground.gif, the recordings in the README.
 //
 // Install ffmpeg and run `cargo xtask build` and `cargo xtask embed`.
 // Then run `node tests/demo-recording.mjs`.
@@ -24,7 +24,7 @@ const pointer = `
   onmousemove = ({ x, y }) => Object.assign(pointer.style, { left: x + 'px', top: y + 'px' });
 </script>`;
 
-const frames = [];
+const [frames, playgroundFrames] = [[], []];
 const server = await serve(mounts);
 const browser = await launch();
 try {
@@ -73,14 +73,31 @@ try {
   await click('node-b', 'start-pod', 'ReadWriteOnce allows only one node');
   await hold(5);
 
-  const playground = await browser.newPage({ viewport: { width: 1280, height: 760 } });
-  await playground.goto(`${server.url}/page/en/playground/#stuck-rollout`);
+  const playground = await browser.newPage({
+    viewport: { width: 1100, height: 700 },
+    reducedMotion: 'reduce',
+  });
+  await playground.goto(`${server.url}/page/en/playground/`);
   await ready(playground);
-  for (const line of ['kubectl get pods -o wide', 'kubectl exec web-1 -- df -h /data'])
-    await playground.locator('.prompt textarea').pressSequentially(`${line}\n`);
-  await playground
-    .locator('.playground')
-    .screenshot({ path: repoPath('docs/playground.png'), animations: 'disabled' });
+  await playground.locator('.course summary').click();
+  /** Records one picture of the playground for this many frames. */
+  async function still(count) {
+    const picture = await playground.locator('.playground').screenshot();
+    playgroundFrames.push(...Array(count).fill(picture));
+  }
+  await still(FRAMES_PER_SECOND);
+  for (const line of [
+    "kubectl exec db-0 -- sh -c 'echo order-2 >> /data/orders.txt'",
+    'kubectl drain node-a',
+    'kubectl exec db-0 -- cat /data/orders.txt',
+  ]) {
+    for (const keys of line.match(/.{1,3}/g)) {
+      await playground.locator('.prompt textarea').pressSequentially(keys);
+      await still(2);
+    }
+    await playground.keyboard.press('Enter');
+    await still(3 * FRAMES_PER_SECOND);
+  }
 } finally {
   await browser.close();
   await server.close();
@@ -88,8 +105,10 @@ try {
 
 const input = `-f image2pipe -framerate ${FRAMES_PER_SECOND} -i -`;
 const palette = 'split[a][b];[a]palettegen[colors];[b][colors]paletteuse=dither=none';
-execFileSync(
-  'ffmpeg',
-  [...`-y -loglevel error ${input} -vf ${palette}`.split(' '), repoPath('docs/demo.gif')],
-  { input: Buffer.concat(frames) },
-);
+for (const [name, pictures] of Object.entries({ demo: frames, playground: playgroundFrames })) {
+  execFileSync(
+    'ffmpeg',
+    [...`-y -loglevel error ${input} -vf ${palette}`.split(' '), repoPath(`docs/${name}.gif`)],
+    { input: Buffer.concat(pictures) },
+  );
+}

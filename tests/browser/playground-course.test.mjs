@@ -2,12 +2,13 @@
 import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
 import { assertAccessible } from './accessibility.mjs';
-import { ready, repoPath, site, test } from './harness.mjs';
+import { host, ready, repoPath, site, test } from './harness.mjs';
 import {
   click,
   fileText,
   laptop,
   node,
+  open,
   outcome,
   prompt,
   replaceInFile,
@@ -21,7 +22,7 @@ const checks = page =>
 
 for (const file of readdirSync(repoPath('crates/playground/challenges'))) {
   const name = file.replace('.yaml', '');
-  if (['example', 'first-volume'].includes(name)) continue;
+  if (['example', 'late-binding', 'quorum', 'first-volume'].includes(name)) continue;
   test(`typing the solution solves ${name}`, at(name), async ({ page }) => {
     assert.equal(await outcome(page), 'unsolved');
     await page.getByText('A solution').click();
@@ -236,3 +237,76 @@ for (const lesson of ['volumes', 'rollout', 'node-failure', 'pv-binding', 'recla
     },
   );
 }
+
+for (const [lesson, scenario, challenge] of [
+  ['late-binding', 'Late binding', 'Pause and resume an agent'],
+  ['quorum', 'etcd in two sites', 'Which machines can be switched off?'],
+  ['outage', 'etcd in two sites', 'Quorum, but no service'],
+]) {
+  test(
+    `${lesson} ends with its challenge and its scenario`,
+    { url: `/page/en/${lesson}/` },
+    async ({ page }) => {
+      await page.getByRole('link', { name: challenge }).waitFor();
+      await page.getByRole('link', { name: 'Try it in the playground' }).click();
+      await page.getByRole('heading', { name: scenario }).waitFor();
+    },
+  );
+}
+
+test('the switches act on sites, hypervisors and links', laptop, async ({ page }) => {
+  await open(page, 'etcd in two sites');
+  const toggle = name => page.getByRole('switch', { name, exact: true }).click();
+  const leaderless = () =>
+    page
+      .locator('.machine', { hasText: 'no leader' })
+      .evaluateAll(all => all.map(it => it.ariaLabel));
+  for (const [domain, isolated, fromA, fromB] of [
+    ['site-b', [], /created/, /Connection timed out/],
+    ['site-a', ['cp-3'], /deadline exceeded/, /deadline exceeded/],
+    ['hv-1', ['cp-3'], /deadline exceeded/, /deadline exceeded/],
+    ['vpn', ['cp-3'], /created/, /deadline exceeded/],
+  ]) {
+    await toggle(domain);
+    assert.deepEqual(await leaderless(), isolated);
+    assert.match(await type(page, `kubectl create namespace a-${domain}`), fromA);
+    assert.match(await type(page, `ssh site-b kubectl create namespace b-${domain}`), fromB);
+    await assertAccessible(page);
+    await toggle(domain);
+  }
+  await type(page, 'ssh site-b');
+  assert.match(await page.locator('.area', { hasText: 'your shell' }).innerText(), /site-b/);
+});
+
+test(
+  'the picture shows a late mount, and who cannot see it',
+  at('late-binding'),
+  async ({ page }) => {
+    const bind = [
+      'kubectl apply -f app.yaml',
+      'kubectl apply -f claim.yaml',
+      'sh bind.sh session-1',
+    ];
+    for (const line of bind) await type(page, line);
+    assert.equal(await page.locator('.wires .attached').count(), 1);
+    assert.match(await page.locator('.storage').innerText(), /hello from pool-/);
+    await click(page, 'reset');
+    await replaceInFile(page, 'HostToContainer', 'None');
+    for (const line of bind) await type(page, line);
+    assert.equal(await page.locator('.wires .blocked').count(), 1);
+    assert.match(await page.locator('.slot', { hasText: 'session-1' }).innerText(), /does not see/);
+  },
+);
+
+test(
+  'an embed chooses a scenario',
+  {
+    url: host(
+      'scenario.html',
+      '<tsunagu-demo lesson="playground" scenario="quorum" lang="en"></tsunagu-demo>',
+    ),
+  },
+  async ({ page }) => {
+    assert.match(await type(page, 'etcdctl member list'), /started, cp-3/);
+  },
+);
