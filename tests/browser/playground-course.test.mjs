@@ -8,7 +8,6 @@ import {
   fileText,
   laptop,
   node,
-  open,
   outcome,
   prompt,
   replaceInFile,
@@ -254,8 +253,8 @@ for (const [lesson, scenario, challenge] of [
   );
 }
 
-test('the switches act on sites, hypervisors and links', laptop, async ({ page }) => {
-  await open(page, 'etcd in two sites');
+test('the switches act on sites, hypervisors and links', at('example'), async ({ page }) => {
+  await page.getByRole('link', { name: 'etcd in two sites' }).click();
   const toggle = name => page.getByRole('switch', { name, exact: true }).click();
   const leaderless = () =>
     page

@@ -110,8 +110,8 @@ mod tests {
                 "[true,false,true,false,null,null]",
             ),
             (
-                "['1', \"no\", !!str 2, 'null', &a '3', *a, &b 4, *b]",
-                r#"["1","no","2","null","3","3",4,4]"#,
+                "['1', \"no\", !!str 2, 'null', &a '3', *a, &b 4, *b, !!int '5']",
+                r#"["1","no","2","null","3","3",4,4,5]"#,
             ),
             (
                 "a: &m {on: 1}\nb:\n  <<: *m\nc: |\n  5\n  \tx\n",
@@ -126,7 +126,8 @@ mod tests {
     fn an_error_has_its_line() {
         for (yaml, expected) in [
             ("a: 1\na: 2", "line 2: duplicate key a"),
-            ("a: 1\nb: [", "line 2: "),
+            ("a: 1\nb: [", "line 2: unclosed bracket"),
+            ("~: 1", "line 1: a key must"),
         ] {
             let error = super::parse(yaml).err().expect(yaml);
             assert!(error.starts_with(expected), "{error}");

@@ -53,7 +53,8 @@ setup:
   - kubectl cordon worker-a
   - kubectl apply -f app.yaml
   - kubectl uncordon worker-a
-  - kubectl exec db-0 -- sh -c 'echo order-1 > /data/orders.txt'
+  - kubectl exec db-0 -- sh -c 'echo order-1 > /data/orders.txt; touch /tmp/started'
+  - for node in cp-1 cp-2; do kubectl -n kube-system exec etcd-$node -- touch /tmp/started; done
 data: [orders.txt]
 checks:
   - text:
@@ -66,9 +67,13 @@ checks:
       done
       test $off -ge 2
   - text:
-      en: The API accepts writes.
-      ja: API が書き込みを受け付ける。
-    command: kubectl annotate namespace default probe=1 --overwrite
+      en: The API accepts writes, and neither it nor the database has been stopped. If one has, undo.
+      ja: API が書き込みを受け付け、API もデータベースも途中で止めていない。止めてしまったら元に戻そう。
+    # A container's own files are gone once it has stopped.
+    command: |
+      kubectl annotate namespace default probe=1 --overwrite
+      kubectl exec db-0 -- test -f /tmp/started
+      kubectl -n kube-system exec etcd-cp-1 -- test -f /tmp/started || kubectl -n kube-system exec etcd-cp-2 -- test -f /tmp/started
   - text:
       en: The pods of `db` are ready, with the image `db:1`.
       ja: db がイメージ `db:1` で Ready になっている。
@@ -93,8 +98,7 @@ hints:
 solution:
   - kubectl get nodes -L hypervisor,topology.kubernetes.io/zone
   - kubectl drain worker-a cp-3
-  - sim power-off hv-2
-  - sim power-off hv-3
+  - sim power-off hv-2 hv-3
 mistake:
   - kubectl drain worker-b
   - kubectl delete pvc data-db-0

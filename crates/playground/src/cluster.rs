@@ -18,13 +18,13 @@ mod snapshots;
 mod workloads;
 
 pub(crate) use endpoints::API_ADDRESS;
-pub use inspect::Snapshot;
+pub use inspect::{SandboxOwner, Snapshot};
 
 use crate::error::{Error, Result};
 use crate::json::JsonExt;
 use crate::limits;
-use crate::placement::Placement;
-use crate::runtime::{FailureDomains, Host, Place, ProcessId, Runtime, WORKSTATION};
+use crate::placement::{Placement, WORKSTATION};
+use crate::runtime::{FailureDomains, Host, Place, ProcessId, Runtime};
 use crate::store::{Change, Key, Kind, OWNERS, Object, Store, Verb, validate};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;

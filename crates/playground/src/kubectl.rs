@@ -18,7 +18,7 @@ use crate::cluster::{API_ADDRESS, Cluster};
 use crate::error::{Error, Result, check_size};
 use crate::json::{JsonExt, plain};
 use crate::limits;
-use crate::runtime::{Place, ProcessId};
+use crate::runtime::{Place, ProcessId, VERSION};
 use crate::store::{Key, Kind, Object, labels, validate};
 use crate::template::jsonpath;
 use crate::why::Question;
@@ -222,9 +222,9 @@ impl Kubectl<'_, '_> {
                 Ok(())
             }
             Verb::Version { client } => {
-                self.print("Client Version: v1.36.0");
+                self.print(format!("Client Version: {VERSION}"));
                 if !client {
-                    self.print("Server Version: v1.36.0");
+                    self.print(format!("Server Version: {VERSION}"));
                 }
                 Ok(())
             }
@@ -385,6 +385,7 @@ impl Kubectl<'_, '_> {
         for (kind, name) in targets.parse()? {
             self.cluster.store.require(kind)?;
             match name {
+                Some("") => return Err(Error::client("resource name may not be empty")),
                 Some(_) if targets.all || targets.selector.is_some() => {
                     return Err(Error::client(
                         "name cannot be provided when a selector is specified",

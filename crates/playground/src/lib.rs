@@ -32,7 +32,7 @@ mod workspace;
 mod yaml;
 
 pub use challenge::{CHALLENGES, Challenge, Check, Debrief, FREE_PLAY, Progress, Prose, TEMPLATE};
-pub use cluster::{Cluster, STORAGE_CLASSES, Snapshot};
+pub use cluster::{Cluster, STORAGE_CLASSES, SandboxOwner, Snapshot};
 pub use placement::{Machine, Placement};
 pub use runtime::{FailureDomains, Supply};
 pub use scenario::Scenario;

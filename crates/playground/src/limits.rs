@@ -38,5 +38,8 @@ pub const NODES: usize = 9;
 /// The number of its nodes, zones, links and other domains together. The `quorum` simulator has 64
 /// domains, of which each takes one for its power and one for its network.
 pub const DOMAINS: usize = 32;
-/// The number of entries in a mount table after which `mount` fails.
+/// The number of entries in a mount table after which `mount` fails, and of the node's mounts that
+/// one container gets.
 pub const MOUNTS: usize = 200;
+/// The number of volume mounts of a container that have a `mountPropagation`.
+pub const PROPAGATIONS: usize = 10;

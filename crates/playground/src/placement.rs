@@ -1,11 +1,13 @@
 //! The machines of a cluster, and the failure domains that they share.
 
 use crate::limits;
-use crate::runtime::WORKSTATION;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use tsunagu_model::cluster::World;
 use tsunagu_model::names::Name;
+
+/// The name of the reader's own machine, and of its disk.
+pub(crate) const WORKSTATION: &str = "workstation";
 
 /// The nodes of a cluster, and the links between its zones. Each name is a failure domain.
 #[derive(Clone, Debug, Deserialize)]
@@ -141,6 +143,12 @@ impl Placement {
             if names[..index].contains(name) {
                 return Err(format!("{name} is the name of two things"));
             }
+        }
+        let mut kinds = self.nodes.iter().flat_map(|it| it.domains.keys());
+        if let Some(kind) = kinds.find(|it| Name::new(it).is_err()) {
+            return Err(format!(
+                "\"{kind}\" is not a valid kind of domain, such as rack"
+            ));
         }
         for (link, [a, b]) in &self.links {
             if a == b || ![a, b].iter().all(|it| self.zones().contains(&it.as_str())) {

@@ -17,12 +17,13 @@ pub(crate) use container::{Container, KILLED};
 pub(crate) use domains::Api;
 pub use domains::{FailureDomains, Supply};
 pub(crate) use network::{node_address, selected_pods, target_port};
-pub(crate) use programs::{Host, NODE_PROGRAMS};
+pub(crate) use programs::{Host, NODE_PROGRAMS, TERMINAL_PROGRAMS};
 pub(crate) use volumes::{FILESTORE_ADDRESS, Source, bytes};
 
 use crate::error::describe_abort;
 use crate::json::JsonExt;
-use crate::placement::Placement;
+use crate::limits;
+use crate::placement::{Placement, WORKSTATION};
 use crate::store::Store;
 use editor::EditedFile;
 use kubelet::Sandbox;
@@ -37,6 +38,8 @@ use tsunagu_shell::{Disk, Disks, Environment, Files, Inode, Mount, ProcessGroup}
 
 /// The home directory on the workstation and on the nodes.
 pub(crate) const HOME: &str = "/root";
+/// The version of Kubernetes.
+pub(crate) const VERSION: &str = "v1.36.0";
 /// What each node can allocate.
 pub(crate) const NODE_RESOURCES: [(&str, u64); 4] = [
     ("cpu", 16),
@@ -44,8 +47,6 @@ pub(crate) const NODE_RESOURCES: [(&str, u64); 4] = [
     ("ephemeral-storage", 100 << 30),
     ("pods", 110),
 ];
-/// The name of the disk of the reader's own machine.
-pub(crate) const WORKSTATION: &str = "workstation";
 
 /// Converts a simulated time to the shell's Unix milliseconds.
 pub(crate) fn to_unix(time: Millis) -> u64 {
@@ -178,7 +179,12 @@ impl Runtime {
                     .bindings
                     .iter()
                     .flat_map(|it| it.propagated(on_node));
-                container.mounts.iter().cloned().chain(propagated).collect()
+                container
+                    .mounts
+                    .iter()
+                    .cloned()
+                    .chain(propagated.take(limits::MOUNTS))
+                    .collect()
             }
             (_, None) => Vec::new(),
         };
@@ -331,7 +337,10 @@ impl Runtime {
 
     pub(crate) fn power_off(&mut self, node: NodeId) {
         self.kill_all(Place::Node(node));
-        self.nodes.entry(node).or_default().retain(|it| it.id == 0);
+        self.nodes
+            .entry(node)
+            .or_default()
+            .retain(|it| !it.is_dynamic());
     }
 
     /// Returns when a kubelet, or a process that started at or after `since`, next acts by itself.
@@ -368,16 +377,17 @@ impl Runtime {
     }
 
     /// Returns a process that is polling files, which have changed.
-    fn notified_process(&self, world: &World) -> Option<ProcessId> {
-        let mut polling = self
-            .processes
-            .iter()
-            .filter(|(_, it)| it.group.is_polling());
-        let (id, _) = polling.find(|(_, it)| {
-            it.group
-                .sees_change(&self.disks, &self.mounts(world, it.place))
-        })?;
-        Some(*id)
+    fn notified_process(&mut self, world: &World) -> Option<ProcessId> {
+        for (id, process) in &self.processes {
+            if let loops @ 1.. = process.group.polling_loops() {
+                let mounts = self.mounts(world, process.place);
+                self.steps += (loops * mounts.len()) as u64;
+                if process.group.sees_change(&self.disks, &mounts) {
+                    return Some(*id);
+                }
+            }
+        }
+        None
     }
 
     /// Runs a process until it blocks.

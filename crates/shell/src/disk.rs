@@ -208,6 +208,14 @@ pub fn normalize(path: &str) -> String {
     format!("/{}", names.join("/"))
 }
 
+/// Returns what follows a directory in a path that is that directory or below it: nothing, or a
+/// slash and more.
+#[must_use]
+pub fn strip_directory<'p>(path: &'p str, directory: &str) -> Option<&'p str> {
+    let rest = path.strip_prefix(directory.trim_end_matches('/'))?;
+    (rest.is_empty() || rest.starts_with('/')).then_some(rest)
+}
+
 /// Returns the directory and the last name of a path.
 pub(crate) fn split(path: &str) -> (&str, &str) {
     match path.trim_end_matches('/').rsplit_once('/') {

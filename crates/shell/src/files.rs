@@ -1,7 +1,9 @@
 //! The files as one process sees them: through its mounts, and with its permissions.
 
 use crate::data::Data;
-use crate::disk::{Content, Disk, Disks, Inode, components, join, normalize, split};
+use crate::disk::{
+    Content, Disk, Disks, Inode, components, join, normalize, split, strip_directory,
+};
 use crate::environment::Environment;
 use crate::limits;
 use std::cell::Cell;
@@ -49,6 +51,12 @@ impl Mount {
         }
     }
 
+    /// Returns whether it has an [`id`](Mount::id).
+    #[must_use]
+    pub fn is_dynamic(&self) -> bool {
+        self.id != 0
+    }
+
     /// Returns the source that `df` and `mount` show. That of an NFS mount includes the path.
     pub(crate) fn device(&self, disk: &Disk) -> String {
         let is_export = disk.format == "nfs4" && (self.source != "/" || disk.device.ends_with(':'));
@@ -92,17 +100,11 @@ impl Mount {
     }
 }
 
-/// Returns the mount that holds a resolved path, and the path on its disk.
+/// Returns the mount that holds a resolved path, and the path on its disk. A mount covers all earlier
+/// ones at or below its target.
 fn locate<'m>(mounts: &'m [Mount], path: &str) -> Result<(&'m Mount, String)> {
-    let below = |mount: &'m Mount| {
-        let rest = path.strip_prefix(mount.target.trim_end_matches('/'))?;
-        (rest.is_empty() || rest.starts_with('/')).then_some((mount, rest))
-    };
-    let (mount, rest) = mounts
-        .iter()
-        .filter_map(below)
-        .max_by_key(|(it, _)| it.target.len())
-        .ok_or(Errno::Io)?;
+    let holder = |it: &'m Mount| Some((it, strip_directory(path, &it.target)?));
+    let (mount, rest) = mounts.iter().rev().find_map(holder).ok_or(Errno::Io)?;
     Ok((mount, [&mount.source, rest].concat()))
 }
 
@@ -193,7 +195,7 @@ impl<'a> Files<'a> {
         now: u64,
     ) -> Files<'a> {
         let is_unreachable = |directory: &&Mount| {
-            (directory.id != 0 || mounts.iter().any(|it| it.id != 0))
+            (directory.is_dynamic() || mounts.iter().any(Mount::is_dynamic))
                 && locate(mounts, &directory.target).is_ok_and(|(it, _)| it.id != directory.id)
         };
         let directory = environment.directory_mount.as_deref();
@@ -246,7 +248,7 @@ impl<'a> Files<'a> {
     }
 
     fn inode(&self, path: &str) -> Result<&Inode> {
-        self.spend(1)?;
+        self.spend(1 + self.mounts.len() as u64 / 16)?;
         let (mount, path) = self.locate(path)?;
         self.disks
             .get(&mount.disk)

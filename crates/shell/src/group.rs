@@ -154,19 +154,24 @@ impl ProcessGroup {
     }
 
     /// Returns a suspended process whose files have changed.
-    fn next_notified(&self, system: &mut dyn System) -> Option<Pid> {
-        let mut suspended = self.all().filter(|it| it.is_suspended());
+    fn next_notified(&mut self, system: &mut dyn System) -> Option<Pid> {
+        let mut suspended = self
+            .processes
+            .values()
+            .flatten()
+            .filter(|it| it.is_suspended());
         let notified = suspended.find(|it| {
             let (disks, mounts) = system.storage(&it.environment);
+            self.steps += mounts.len() as u64;
             it.sees_change(disks, mounts)
         });
         notified.map(|it| it.pid)
     }
 
-    /// Returns whether a loop is [suspended](ProcessGroup::suspends_polling).
+    /// Returns the number of loops that are [suspended](ProcessGroup::suspends_polling).
     #[must_use]
-    pub fn is_polling(&self) -> bool {
-        self.all().any(Process::is_suspended)
+    pub fn polling_loops(&self) -> usize {
+        self.all().filter(|it| it.is_suspended()).count()
     }
 
     /// Returns whether such a loop would go on with these files.

@@ -36,7 +36,7 @@ mod utilities;
 
 pub use call::{Abort, Call, Input, Result, STDERR, STDOUT, Stop, System, Wait};
 pub use data::Data;
-pub use disk::{Content, Disk, Disks, Inode, normalize};
+pub use disk::{Content, Disk, Disks, Inode, normalize, strip_directory};
 pub use environment::{Environment, User};
 pub use files::{Entry, Errno, Files, Mount, OpenFile};
 pub use group::ProcessGroup;

@@ -12,12 +12,11 @@ use std::rc::Rc;
 pub(crate) const MAX_PERIOD: u64 = 1_000;
 
 /// The programs that depend on nothing but their arguments, their input and the files.
-pub(crate) const PURE_PROGRAMS: [&str; 14] = [
+pub(crate) const PURE_PROGRAMS: [&str; 13] = [
     ":",
     "[",
     "cat",
     "continue",
-    "df",
     "false",
     "grep",
     "ls",
@@ -33,11 +32,26 @@ pub(crate) const PURE_PROGRAMS: [&str; 14] = [
 #[derive(PartialEq)]
 pub(crate) struct View(Vec<(Mount, Option<Inode>)>);
 
+fn root<'d>(disks: &'d Disks, mount: &Mount) -> Option<&'d Inode> {
+    disks.get(&mount.disk)?.get(&mount.source)
+}
+
 impl View {
-    pub(crate) fn new(disks: &Disks, mounts: &[Mount], directory: Option<&Mount>) -> View {
-        let root = |it: &Mount| disks.get(&it.disk)?.get(&it.source).cloned();
-        let all = mounts.iter().chain(directory);
-        View(all.map(|it| (it.clone(), root(it))).collect())
+    pub(crate) fn new<'m>(disks: &Disks, mounts: impl Iterator<Item = &'m Mount>) -> View {
+        View(
+            mounts
+                .map(|it| (it.clone(), root(disks, it).cloned()))
+                .collect(),
+        )
+    }
+
+    pub(crate) fn is_current<'m>(
+        &self,
+        disks: &Disks,
+        mounts: impl Iterator<Item = &'m Mount>,
+    ) -> bool {
+        let seen = self.0.iter().map(|(mount, root)| (mount, root.as_ref()));
+        seen.eq(mounts.map(|it| (it, root(disks, it))))
     }
 }
 

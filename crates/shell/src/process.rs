@@ -210,7 +210,7 @@ impl Process {
     /// Returns whether it is suspended, and the files differ from those that it last saw.
     pub(crate) fn sees_change(&self, disks: &Disks, mounts: &[Mount]) -> bool {
         let directory = self.environment.directory_mount.as_deref();
-        matches!(&self.blocker, Some(Blocker::Files(it)) if it.files != View::new(disks, mounts, directory))
+        matches!(&self.blocker, Some(Blocker::Files(it)) if !it.files.is_current(disks, mounts.iter().chain(directory)))
     }
 
     /// Returns the streams that it uses, or will use again.
@@ -444,7 +444,7 @@ impl<'a> Step<'a> {
             Rc::new(State {
                 status: process.status,
                 variables: process.environment.variables.clone(),
-                files: View::new(disks, mounts, directory),
+                files: View::new(disks, mounts.iter().chain(directory)),
             })
         });
         if state.is_some() && last.is_some_and(|it| it.state == state) {
@@ -957,8 +957,10 @@ impl<'a> Step<'a> {
         self.group.effects += u64::from(is_system || !PURE_PROGRAMS.contains(&path.as_str()));
         let mut environment = self.process.environment.clone();
         let is_terminal = self.group.is_terminal(&self.process.stream(STDOUT));
-        let busy_mounts = self.group.busy_mounts().chain(self.process.busy_mounts());
-        let busy_mounts = busy_mounts.take_while(|_| is_system).collect();
+        let mut busy_mounts = Vec::new();
+        if is_system {
+            busy_mounts.extend(self.group.busy_mounts().chain(self.process.busy_mounts()));
+        }
         let (result, mut status, output, request) = self.with_input(|step, input| {
             let mut call = Call {
                 name: if is_system || utility.is_some() {

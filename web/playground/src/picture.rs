@@ -13,9 +13,9 @@ use std::rc::Rc;
 use tsunagu_figures::figure::motion::{Cue, Direction, Motion, Token};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::template::fill;
-use tsunagu_model::cluster::{Claim, EventKind, Node, Pod, PodId, Volume, VolumeId, World};
+use tsunagu_model::cluster::{Claim, EventKind, Pod, PodId, Volume, VolumeId, World};
 use tsunagu_model::names::NodeId;
-use tsunagu_playground::{Cluster, Inode, Input, Session, Supply, Terminal};
+use tsunagu_playground::{Cluster, Inode, Input, SandboxOwner, Session, Supply, Terminal};
 use tsunagu_ui::components::{Button, File, FileDisk, Icon, Shape, Switch, Writer};
 use yew::prelude::*;
 
@@ -197,17 +197,20 @@ impl View<'_> {
     }
 
     /// Renders what a node depends on, and the state of its member of etcd.
-    fn roles(&self, id: NodeId, node: &Node) -> Html {
+    fn roles(&self, id: NodeId) -> Html {
         let (domains, lang) = (self.cluster.domains(), self.lang);
         let machine = &domains.placement().nodes[id.index()];
         let member = domains
             .etcd()
             .and_then(|it| Some((it, it.member_named(&machine.name).ok()?)));
-        let state = match member {
+        let state = match (domains.power_failure(id), member) {
             _ if self.hides_machines => return Html::default(),
-            _ if !node.powered => (member.is_some() || domains.has(&machine.name, Supply::Power))
-                .then(|| html! { <em>{ Text::Off.text(lang) }</em> }),
-            Some((etcd, member)) => Some(match etcd.leader() {
+            // Its own switch shows that.
+            (Some(cause), _) if cause == machine.name => None,
+            (Some(cause), _) => {
+                Some(html! { <em>{ fill(Text::Off.text(lang), &[("domain", cause)]) }</em> })
+            }
+            (_, Some((etcd, member))) => Some(match etcd.leader() {
                 _ if !etcd.endpoint(member).writes => {
                     html! { <>{ "etcd " }<em>{ Text::NoLeader.text(lang) }</em></> }
                 }
@@ -216,7 +219,7 @@ impl View<'_> {
                 }
                 _ => html! { <>{ "etcd " }{ Text::Follower.text(lang) }</> },
             }),
-            None => None,
+            (None, None) => None,
         };
         html! {
             <>
@@ -250,7 +253,7 @@ impl View<'_> {
                 class="machine" role="group" aria-label={name.to_owned()} data-columns={columns}
                 data-down={is_down.to_string()} data-attached={is_attached.to_string()}
             >
-                <div>{ slots }{ self.roles(id, node) }</div>
+                <div>{ slots }{ self.roles(id) }</div>
                 <div class="controls">
                     <button type="button" class="object" onclick={self.offer(&["describe node"], "", name)}>
                         <b>{ name }</b>{ " " }{ status.replace(',', ", ") }
@@ -316,14 +319,14 @@ impl View<'_> {
                     { status }
                     if let Some(truth) = truth { <em>{ " " }{ truth.text(self.lang) }</em> }
                 </p>
-                { match self.cluster.controller(id) {
-                    Some([kind, _]) if kind == "SandboxWarmPool" => html! { <p>{ Text::Warm.text(self.lang) }</p> },
-                    Some([kind, claim]) if kind == "SandboxClaim" => html! {
-                        <button type="button" class="object" onclick={self.offer(&["describe sandboxclaim"], namespace, &claim)}>
+                { match self.cluster.sandbox_owner(id) {
+                    Some(SandboxOwner::Pool) => html! { <p>{ Text::Warm.text(self.lang) }</p> },
+                    Some(SandboxOwner::Claim(claim)) => html! {
+                        <button type="button" class="object" onclick={self.offer(&["describe sandboxclaim"], namespace, claim)}>
                             <b>{ claim }</b>
                         </button>
                     },
-                    _ => Html::default(),
+                    None => Html::default(),
                 } }
                 if let Some(budget) = self.cluster.blocking_budget(id) {
                     <button type="button" class="object" onclick={self.offer(&["describe pdb"], namespace, budget)}>
@@ -393,7 +396,7 @@ impl View<'_> {
                 </button>
                 <FileDisk
                     {lang} volume={(!is_destroyed).then(|| AttrValue::from(name.clone()))}
-                    absent={format!("{name} {}", Text::Deleted.text(lang))} file={listing(contents)}
+                    absent={format!("{name} {}", if volume.exists() { Text::DiskLost } else { Text::Deleted }.text(lang))} file={listing(contents)}
                 />
                 { for claim.map(|it| self.claim(it)) }
             </div>

@@ -16,7 +16,11 @@ use yew::prelude::*;
 /// If one does not parse, which a test rules out.
 #[must_use]
 pub fn course(lang: Lang) -> Vec<ChallengeSummary> {
-    let summary = |(name, source): (&'static str, &str)| {
+    summaries(&CHALLENGES, lang)
+}
+
+fn summaries(sources: &[(&'static str, &str)], lang: Lang) -> Vec<ChallengeSummary> {
+    let summary = |&(name, source)| {
         let Challenge { title, lesson, .. } = Challenge::parse(source).expect(name);
         let title = title.get(lang).into();
         ChallengeSummary {
@@ -25,7 +29,7 @@ pub fn course(lang: Lang) -> Vec<ChallengeSummary> {
             lesson,
         }
     };
-    CHALLENGES.map(summary).into()
+    sources.iter().map(summary).collect()
 }
 
 #[component]
@@ -34,9 +38,11 @@ pub(crate) fn Task(props: &PaneProps) -> Html {
     let (lang, session) = (state.props.lang, state.workspace.session());
     let (challenge, progress) = (session.challenge(), session.progress());
     let can_choose = state.props.challenge.is_empty();
-    let course = use_memo((lang, can_choose), |_| {
-        if can_choose { course(lang) } else { Vec::new() }
+    let lists = use_memo((lang, can_choose), |_| {
+        let lists = || (course(lang), summaries(&FREE_PLAY, lang));
+        can_choose.then(lists).unwrap_or_default()
     });
+    let (course, free_play) = &*lists;
     let index = course.iter().position(|it| *it.name == *state.name);
 
     // What the reader needs next is at the top, or at the first open step.
@@ -95,13 +101,13 @@ pub(crate) fn Task(props: &PaneProps) -> Html {
                     if let Some(index) = index { { format!(" {} / {}", index + 1, course.len()) } }
                 </summary>
                 <ol>
-                    for ChallengeSummary { name, title, .. } in course.iter() {
+                    for ChallengeSummary { name, title, .. } in course {
                         <li data-solved={storage::load(&storage::solved_key(name)).map(|_| Text::SolvedMark.text(lang))}>{ link(props, name, title) }</li>
                     }
                 </ol>
                 <p>
-                    for ((name, _), label) in FREE_PLAY.iter().zip([Text::FreePlay, Text::LateBinding, Text::Quorum]) {
-                        { link(props, name, label.text(lang)) }
+                    for ChallengeSummary { name, title, .. } in free_play {
+                        { link(props, name, title) }
                     }
                     { link(props, PREVIEW, Text::WriteOwn.text(lang)) }
                 </p>

@@ -29,9 +29,6 @@ tsunagu_i18n::texts! {
         OwnWork: "自分の作業に戻る", "Return to it";
 
         Challenges: "チャレンジ", "Challenges";
-        FreePlay: "自由に試す", "Free play";
-        LateBinding: "遅延バインディング", "Late binding";
-        Quorum: "2 拠点の etcd", "etcd in two sites";
         WriteOwn: "チャレンジを作る", "Write your own";
         SolvedMark: "解決済み", "solved";
         Passed: "達成: ", "Passed: ";
@@ -52,7 +49,7 @@ tsunagu_i18n::texts! {
         Power: "電源", "Power";
         PowerOff: "電源を切る", "Power off";
         Network: "ネットワーク", "Network";
-        Off: "停止中", "off";
+        Off: "{domain} ごと停止中", "off with {domain}";
         Leader: "リーダー", "leader";
         Follower: "フォロワー", "follower";
         NoLeader: "リーダーなし", "no leader";
@@ -69,6 +66,7 @@ tsunagu_i18n::texts! {
         InContainer: "コンテナ内", "in the container";
         Omitted: "図にない Pod とディスク:", "Pods and disks that are not drawn:";
         Deleted: "削除済み", "deleted";
+        DiskLost: "のディスクは消失", "has lost its disk";
         StillRunning: "だが実行中", "but still running";
         Stopped: "(実際は停止中)", "(actually stopped)";
         Damaged: "破損のおそれ", "may be corrupt";

@@ -11,7 +11,7 @@ use std::str::FromStr;
 pub(crate) struct YamlNode<'t> {
     /// The 1-based input line. For a value in a mapping, the line of its key.
     pub(crate) line: u32,
-    /// Whether it is a quoted, block or tagged scalar. Only a verbatim loader records that.
+    /// Whether it is a scalar that is quoted, a block, or tagged as a string. Only a verbatim loader records that.
     pub(crate) is_string: bool,
     pub(crate) value: Value<'t>,
 }

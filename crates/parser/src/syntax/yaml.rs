@@ -295,7 +295,9 @@ impl<'t> TreeBuilder<'_, 't> {
         let value = match event {
             Event::Scalar(text, style, _, tag) => {
                 let is_untyped = style == ScalarStyle::Plain && tag.is_none();
-                is_string = self.is_verbatim && !is_untyped;
+                let is_typed =
+                    tag.is_some_and(|it| ["bool", "float", "int"].contains(&it.suffix()));
+                is_string = self.is_verbatim && !is_untyped && !is_typed;
                 match text {
                     text if is_untyped && is_null(&text) => Value::Null,
                     text if self.is_verbatim => Value::Text(text),
@@ -355,6 +357,7 @@ impl<'t> TreeBuilder<'_, 't> {
                 (Some(Value::Map(_) | Value::List(_)), _) => {
                     self.skip(line, "a key must be a string")
                 }
+                _ if self.is_verbatim => self.skip(line, "a key must be a string"),
                 _ => self.skipped_lines.push(line),
             }
         }

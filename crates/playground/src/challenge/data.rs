@@ -1,7 +1,7 @@
 //! Finds out whether the data of a challenge still exists anywhere.
 
 use crate::cluster::Cluster;
-use crate::runtime::WORKSTATION;
+use crate::placement::WORKSTATION;
 use tsunagu_i18n::{Text, localized};
 use tsunagu_model::cluster::{Damage, Volume, VolumeId, VolumePhase};
 use tsunagu_shell::{Data, Inode};

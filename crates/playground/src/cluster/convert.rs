@@ -1,7 +1,7 @@
 //! Converts objects for the model, and rejects what it would get wrong.
 
 use crate::error::{Error, Result};
-use crate::json::JsonExt;
+use crate::json::{JsonExt, plain};
 use crate::limits;
 use crate::store::validate::{LAST_APPLIED, MIGRATED_DISKS, containers, csi_source, items_mut};
 use crate::store::{Key, Kind, Object, Store};
@@ -21,17 +21,20 @@ use tsunagu_parser::observed::NO_PROVISIONER;
 use tsunagu_parser::unapplied::{self, Manifest, Spec};
 
 /// The fields that would change the outcome, and that the parser does not report as unmodeled.
-/// They may have their default values.
-const NOT_SIMULATED: [&str; 7] = [
-    "/metadata/labels/pod-security.kubernetes.io~1enforce",
-    "/spec/completionMode",
-    "/spec/paused",
-    "/spec/persistentVolumeReclaimPolicy",
-    "/spec/successPolicy",
-    "/spec/updateStrategy/rollingUpdate/maxSurge",
-    "/spec/updateStrategy/rollingUpdate/maxUnavailable",
+/// Each may have one of the values that follow it.
+const NOT_SIMULATED: [(&str, &[&str]); 7] = [
+    (
+        "/metadata/labels/pod-security.kubernetes.io~1enforce",
+        &["privileged"],
+    ),
+    ("/spec/completionMode", &["NonIndexed"]),
+    ("/spec/paused", &["false"]),
+    ("/spec/persistentVolumeReclaimPolicy", &["Delete", "Retain"]),
+    ("/spec/successPolicy", &[]),
+    ("/spec/updateStrategy/rollingUpdate/maxSurge", &["0"]),
+    ("/spec/updateStrategy/rollingUpdate/maxUnavailable", &["1"]),
 ];
-/// Likewise anywhere in the spec of a pod, by their names.
+/// Likewise anywhere in the spec of a pod, by their names. They may be 0.
 const NOT_SIMULATED_IN_POD: [&str; 7] = [
     "clusterTrustBundle",
     "csi",
@@ -44,21 +47,13 @@ const NOT_SIMULATED_IN_POD: [&str; 7] = [
 /// The fields that the parser reports as unmodeled, but that the playground implements.
 const IMPLEMENTED: [&str; 3] = ["spec.dataSource", "spec.dataSourceRef", "spec.hostPath"];
 
-fn is_default(value: &Value) -> bool {
-    value.is_null()
-        || value == 0
-        || value == false
-        || ["NonIndexed", "Delete", "Retain", "privileged"].contains(&value.text(""))
-}
-
 /// Returns an object's counterpart in the model, if its kind has one.
 pub(super) fn admit(object: &Object, store: &Store, world: &World) -> Result<Option<Resource>> {
     let (key, mut value) = (&object.key, Value::clone(object));
-    let is_set = |field: &&&str| match object.at(field) {
-        value if field.ends_with("maxUnavailable") => !value.is_null() && value != 1,
-        value => !is_default(value),
+    let is_unusual = |(field, values): &&(&str, &[&str])| {
+        !object.at(field).is_null() && !values.contains(&&*plain(object.at(field)))
     };
-    if let Some(field) = NOT_SIMULATED.iter().find(is_set) {
+    if let Some((field, _)) = NOT_SIMULATED.iter().find(is_unusual) {
         return Err(key.not_simulated(&format!("{field}: {}", object.at(field))));
     }
     if let Some(pod) = key
@@ -202,6 +197,15 @@ fn prepare_pod(key: &Key, pod: &mut Value) -> Result {
     if containers(pod).count() > limits::CONTAINERS {
         return Err(key.not_simulated(&format!("containers[{}]", limits::CONTAINERS)));
     }
+    let propagations = |container: &Value| {
+        let mounts = container.items("/volumeMounts").iter();
+        mounts
+            .filter(|it| it["mountPropagation"].is_string())
+            .count()
+    };
+    if containers(pod).any(|it| propagations(it) > limits::PROPAGATIONS) {
+        return Err(key.not_simulated(&format!("mountPropagation × {}", limits::PROPAGATIONS + 1)));
+    }
     if let Some(field) = find_unsimulated(pod) {
         return Err(match field {
             "runtimeClassName" => Error::not_simulated(field),
@@ -231,7 +235,7 @@ fn find_unsimulated(value: &Value) -> Option<&str> {
         .fields("")
         .filter(|(name, _)| !["labels", "matchLabels", "nodeSelector"].contains(&name.as_str()));
     let mut found = fields.map(|(name, value)| {
-        if NOT_SIMULATED_IN_POD.contains(&name.as_str()) && !is_default(value) {
+        if NOT_SIMULATED_IN_POD.contains(&name.as_str()) && !value.is_null() && value != 0 {
             Some(name.as_str())
         } else {
             find_unsimulated(value)

@@ -4,7 +4,7 @@
 
 use super::{Cluster, convert};
 use crate::json::{JsonExt, hash, suffix};
-use crate::store::{DeleteOptions, Kind, Object, selects};
+use crate::store::{DeleteOptions, Kind, OWNERS, Object, selects};
 use serde_json::{Value, json};
 use tsunagu_model::cluster::Taint;
 
@@ -28,13 +28,15 @@ fn fits(pod: &Value, node: &Object, effects: &[&str]) -> bool {
     };
     let mut taints = node.items("/spec/taints").iter();
     taints.all(|it| !effects.contains(&it.text("/effect")) || is_tolerated(it))
+        && ["", &node.key.name].contains(&pod.text("/spec/nodeName"))
         && selects(&json!({"matchLabels": pod.at("/spec/nodeSelector")}), node)
         && (pod.at(TERMS).is_null() || pod.items(TERMS).iter().any(matches))
 }
 
 /// Returns the node for which a pod was created.
 fn node_of(pod: &Object) -> &str {
-    pod.at(TERMS).text("/0/matchFields/0/values/0")
+    let assigned = pod.at("/spec/nodeName").as_str();
+    assigned.unwrap_or(pod.at(TERMS).text("/0/matchFields/0/values/0"))
 }
 
 impl Cluster {
@@ -64,6 +66,14 @@ impl Cluster {
     }
 
     fn sync_daemon_set(&mut self, set: &Object) {
+        let is_orphan = |pod: &&Object| {
+            pod.at(OWNERS).is_null()
+                && pod.key.namespace == set.key.namespace
+                && selects(set.at("/spec/selector"), pod)
+        };
+        for orphan in Vec::from_iter(self.store.list(Kind::POD).filter(is_orphan).cloned()) {
+            self.store.set(&orphan.key, [(OWNERS, set.as_owner())]);
+        }
         let (template, pods) = (
             self.daemon_template(set),
             self.store.dependents(Kind::POD, set),

@@ -7,7 +7,7 @@
 use super::Cluster;
 use crate::json::{JsonExt, hash, non_empty, suffix};
 use crate::runtime::{node_address, selected_pods, target_port};
-use crate::store::{Kind, Object};
+use crate::store::{DeleteOptions, Key, Kind, Object};
 use serde_json::{Value, json};
 use tsunagu_printer::yaml::remove_nulls;
 
@@ -16,6 +16,7 @@ pub(crate) const API_ADDRESS: &str = "192.0.2.10";
 
 impl Cluster {
     pub(super) fn sync_endpoints(&mut self) {
+        let mut published = Vec::new();
         for service in self.active(Kind::SERVICE) {
             let name = &*service.key.name;
             let (slice, addresses, ports) =
@@ -25,7 +26,7 @@ impl Cluster {
                         self.api_servers(),
                         vec![json!({"name": "https", "port": 6443, "protocol": "TCP"})],
                     )
-                } else if service.at("/spec/selector").is_object() {
+                } else if service.fields("/spec/selector").next().is_some() {
                     let (addresses, ports) = self.backends(&service);
                     (
                         format!("{name}-{}", suffix(hash(service.uid()), 5)),
@@ -49,23 +50,27 @@ impl Cluster {
             let endpoints = addresses.iter().map(
                 |(ip, is_ready)| json!({"addresses": [ip], "conditions": {"ready": is_ready}}),
             );
+            let keys = [(Kind::ENDPOINTS, name), (Kind::ENDPOINT_SLICE, &slice)]
+                .map(|(kind, name)| service.key.sibling(kind, name));
+            self.publish(&keys[0], vec![("/subsets", subsets.into())]);
             self.publish(
-                &service,
-                Kind::ENDPOINTS,
-                name,
-                [("/subsets", subsets.into())],
-            );
-            self.publish(
-                &service,
-                Kind::ENDPOINT_SLICE,
-                &slice,
-                [
+                &keys[1],
+                vec![
                     ("/addressType", "IPv4".into()),
                     ("/endpoints", non_empty(endpoints)),
                     ("/metadata/labels/kubernetes.io~1service-name", name.into()),
                     ("/ports", non_empty(ports)),
                 ],
             );
+            published.extend(keys);
+        }
+        for object in [Kind::ENDPOINTS, Kind::ENDPOINT_SLICE]
+            .map(|it| self.active(it))
+            .concat()
+        {
+            if !published.contains(&object.key) {
+                self.store.delete(&object.key, DeleteOptions::default());
+            }
         }
     }
 
@@ -92,26 +97,12 @@ impl Cluster {
         (addresses.collect(), ports.collect())
     }
 
-    /// Sets fields of an object that lasts as long as a Service.
-    fn publish<const N: usize>(
-        &mut self,
-        service: &Object,
-        kind: Kind,
-        name: &str,
-        mut fields: [(&str, Value); N],
-    ) {
-        let key = service.key.sibling(kind, name);
-        if self
-            .store
-            .get(&key)
-            .is_none_or(|it| !it.is_owned_by(service))
-        {
-            self.store.create(
-                &key,
-                json!({"metadata": {"ownerReferences": service.as_owner()}}),
-            );
+    /// Sets fields of an object, which need not exist.
+    fn publish(&mut self, key: &Key, mut fields: Vec<(&str, Value)>) {
+        if self.store.get(key).is_none() {
+            self.store.create(key, json!({}));
         }
         fields.iter_mut().for_each(|it| remove_nulls(&mut it.1));
-        self.store.set(&key, fields);
+        self.store.set(key, fields);
     }
 }

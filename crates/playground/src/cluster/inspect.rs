@@ -16,6 +16,14 @@ pub struct Snapshot<'a> {
     pub contents: Option<&'a Inode>,
 }
 
+/// The controller of a Sandbox.
+pub enum SandboxOwner<'a> {
+    /// A SandboxWarmPool.
+    Pool,
+    /// The SandboxClaim with this name.
+    Claim(&'a str),
+}
+
 impl Cluster {
     /// Returns the VolumeSnapshots of all namespaces.
     pub fn snapshots(&self) -> impl Iterator<Item = Snapshot<'_>> {
@@ -32,17 +40,34 @@ impl Cluster {
         })
     }
 
-    /// Returns the kind and the name of a pod's controller, which are empty if it has none, unless
-    /// the pod has been removed from the API.
+    /// Returns whether a pod still has its object, which a finalizer can keep after its end.
     #[must_use]
-    pub fn controller(&self, pod: PodId) -> Option<[String; 2]> {
-        let mut object = self.pod_object(pod)?;
-        // What tells sandboxes apart is whether a pool or a claim has them.
-        if object.is_controlled_by(Kind::SANDBOX) {
-            let sandbox = self.get(&object.key.sibling(Kind::SANDBOX, &object.key.name));
-            object = sandbox.unwrap_or(object);
-        }
-        Some(["/0/kind", "/0/name"].map(|it| object.at(OWNERS).text(it).into()))
+    pub fn is_in_api(&self, pod: PodId) -> bool {
+        self.pod_object(pod).is_some()
+    }
+
+    /// Returns whether a pod is a part of the control plane.
+    #[must_use]
+    pub fn is_static(&self, pod: PodId) -> bool {
+        self.pod_object(pod)
+            .is_some_and(|it| it.is_controlled_by(Kind::NODE))
+    }
+
+    /// Returns who has the Sandbox of a pod.
+    #[must_use]
+    pub fn sandbox_owner(&self, pod: PodId) -> Option<SandboxOwner<'_>> {
+        let pod = self.pod_object(pod)?;
+        let sandbox = self
+            .store
+            .get(&pod.key.sibling(Kind::SANDBOX, &pod.key.name))?;
+        let owner = sandbox
+            .items(OWNERS)
+            .first()
+            .filter(|_| pod.is_owned_by(sandbox))?;
+        Some(match sandbox.is_controlled_by(Kind::WARM_POOL) {
+            true => SandboxOwner::Pool,
+            false => SandboxOwner::Claim(owner.text("/name")),
+        })
     }
 
     /// Returns the PVs that have been mounted by hand in the directory of a pod on its node, each

@@ -3,7 +3,7 @@
 use super::Cluster;
 use crate::json::hash;
 use crate::placement::Machine;
-use crate::runtime::{Api, NODE_RESOURCES, Source, Supply, etcdctl};
+use crate::runtime::{Api, NODE_RESOURCES, Source, Supply, VERSION, etcdctl};
 use crate::store::Kind;
 use serde_json::json;
 use tsunagu_model::cluster::{
@@ -54,19 +54,15 @@ impl Cluster {
                 true => domains.api(Some(id)) == Api::Serving,
                 false => node.connected,
             };
-            if is_powered != node.powered {
-                commands.push(if is_powered {
-                    Command::PowerOn
-                } else {
-                    Command::PowerOff
-                }(id));
+            match (node.powered, is_powered) {
+                (true, false) => commands.push(Command::PowerOff(id)),
+                (false, true) => commands.push(Command::PowerOn(id)),
+                _ => {}
             }
-            if is_connected != node.connected {
-                commands.push(if is_connected {
-                    Command::Connect
-                } else {
-                    Command::Disconnect
-                }(id));
+            match (node.connected, is_connected) {
+                (true, false) => commands.push(Command::Disconnect(id)),
+                (false, true) => commands.push(Command::Connect(id)),
+                _ => {}
             }
         }
         commands.push(match domains.has_quorum() {
@@ -125,12 +121,12 @@ impl Cluster {
             .flat_map(|it| self.get(&Kind::NODE.key("", it)))
             .collect::<Vec<_>>()
         {
-            for (component, version) in [("etcd", etcdctl::VERSION), ("kube-apiserver", "v1.36.0")]
-            {
+            for (component, version) in [("etcd", etcdctl::VERSION), ("kube-apiserver", VERSION)] {
                 let key = Kind::POD.key("kube-system", &format!("{component}-{}", node.key.name));
                 if self.store.get(&key).is_some() || !node.is("Ready") || node.is_terminating() {
                     continue;
                 }
+                let script = format!("echo This pod only stands for {component}.; sleep infinity");
                 let pod = json!({
                     "metadata": {
                         "annotations": {"kubernetes.io/config.mirror": format!("{:x}", hash(&key.name))},
@@ -138,7 +134,7 @@ impl Cluster {
                         "ownerReferences": node.as_owner(),
                     },
                     "spec": {
-                        "containers": [{"name": component, "image": format!("{component}:{version}"), "command": ["sleep", "infinity"]}],
+                        "containers": [{"name": component, "image": format!("{component}:{version}"), "command": ["sh", "-c", script]}],
                         "hostNetwork": true,
                         "nodeName": &*node.key.name,
                         "tolerations": [{"effect": "NoExecute", "operator": "Exists"}],

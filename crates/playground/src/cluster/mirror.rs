@@ -2,7 +2,7 @@
 
 use super::{Cluster, convert};
 use crate::json::{JsonExt, non_empty, suffix};
-use crate::runtime::{FILESTORE_ADDRESS, node_address};
+use crate::runtime::{FILESTORE_ADDRESS, VERSION, node_address};
 use crate::store::validate::normalize;
 use crate::store::{DeleteOptions, Key, Kind, Notice, Object};
 use serde_json::{Value, json};
@@ -262,7 +262,7 @@ impl Cluster {
             "/status/addresses",
             json!([{"type": "InternalIP", "address": node_address(index)}]),
         );
-        printed.set("/status/nodeInfo/kubeletVersion", "v1.36.0");
+        printed.set("/status/nodeInfo/kubeletVersion", VERSION);
         let heartbeat = "/status/conditions/0/lastHeartbeatTime";
         let Some(old) = self.store.get(&key) else {
             return drop(self.add(&key, printed));

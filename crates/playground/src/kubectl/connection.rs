@@ -134,17 +134,15 @@ impl Kubectl<'_, '_> {
                 .and_then(|it| it.last_exit_code())
                 .unwrap_or(KILLED),
         };
-        let connections = &mut self.client.connections;
-        let is_own = connections.get(self.depth) == connection.process.as_ref();
-        let ended = connections.drain(
-            if is_own {
-                self.depth.min(connections.len())
-            } else {
-                connections.len()
-            }..,
-        );
-        for id in ended.chain(connection.process) {
-            self.cluster.runtime.detach(id);
+        if let Some(id) = connection.process {
+            let connections = &mut self.client.connections;
+            let ended = match connections.get(self.depth) {
+                Some(own) if *own == id => connections.split_off(self.depth),
+                _ => vec![id],
+            };
+            ended
+                .into_iter()
+                .for_each(|it| self.cluster.runtime.detach(it));
         }
         if let Some(key) = &connection.removes {
             self.cluster.delete(key, DeleteOptions::default())?;

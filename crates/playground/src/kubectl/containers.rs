@@ -257,13 +257,17 @@ impl Kubectl<'_, '_> {
                             .items("/status/initContainerStatuses")
                             .iter()
                             .chain(pod.items("/status/containerStatuses"));
-                        let reason = statuses
-                            .find(|it| it["name"] == name)
-                            .map_or("", |it| it.text("/state/waiting/reason"));
-                        Error::server(
-                            "BadRequest",
-                            format!("{subject} is waiting to start: {reason}"),
-                        )
+                        let status = statuses.find(|it| it["name"] == name);
+                        let state = match status.map(|it| &it["state"]) {
+                            Some(state) if state["terminated"].is_object() => {
+                                "is terminated".into()
+                            }
+                            state => format!(
+                                "is waiting to start: {}",
+                                state.map_or("", |it| it.text("/waiting/reason"))
+                            ),
+                        };
+                        Error::server("BadRequest", format!("{subject} {state}"))
                     })?;
                 let log = if args.previous {
                     container.previous_log()

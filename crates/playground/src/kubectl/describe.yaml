@@ -59,7 +59,8 @@ owner: |-
   {{end}}
 
 Pod: |
-  Node:|{{with .spec.nodeName}}{{.}}/{{$.status.hostIP}}{{else}}<none>{{end}}
+  {{with .spec.runtimeClassName}}Runtime Class Name:|{{.}}
+  {{end}}Node:|{{with .spec.nodeName}}{{.}}/{{$.status.hostIP}}{{else}}<none>{{end}}
   Status:|{{phase .}}
   {{with .status.reason}}Reason:|{{.}}
   Message:|{{$.status.message}}

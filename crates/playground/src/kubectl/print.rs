@@ -204,11 +204,10 @@ impl Kubectl<'_, '_> {
     pub(super) fn warn_empty(&mut self, noun: &str, in_namespace: bool) {
         let place = in_namespace.then(|| format!(" in {} namespace.", self.namespace()));
         self.warn(format!("No {noun} found{}", place.unwrap_or_default()));
-        let is_managed = self.cluster.domains().etcd().is_none();
-        if in_namespace && self.namespace() == "kube-system" && is_managed {
+        if in_namespace && self.namespace() == "kube-system" {
             self.note(&localized!(
-                "コントロールプレーンとドライバーは Pod なしで動いている。kubectl get csidrivers で確認できる。",
-                "The control plane and the drivers run without pods here. Try kubectl get csidrivers."
+                "コントロールプレーンとドライバーのオブジェクトは、大半を省略している。kubectl get csidrivers は使える。",
+                "Most objects of the control plane and the drivers are left out here. Try kubectl get csidrivers."
             ));
         }
     }
@@ -431,6 +430,18 @@ impl Kubectl<'_, '_> {
                     .is_some()
             })
         };
+        let others =
+            Kind::all().filter(|it| it.info().is_custom && kinds().all(|known| known != *it));
+        let held = others
+            .flat_map(|it| self.cluster.store.list(it))
+            .filter(|it| it.is_terminating());
+        for Object { key, manifest } in Vec::from_iter(held.cloned()) {
+            let finalizers = manifest.at("/metadata/finalizers");
+            self.note(&localized!(
+                "{key} は削除中で、ファイナライザー {finalizers} が外れるのを待っている。以下の診断はこの種類を対象にしない。",
+                "{key} is being deleted, and waits for its finalizers {finalizers}. The diagnosis below does not cover this kind."
+            ));
+        }
         let mut items = Vec::new();
         for object in kinds().flat_map(|kind| self.cluster.store.list(kind)) {
             let mut manifest = Value::clone(object);

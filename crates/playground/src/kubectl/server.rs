@@ -4,7 +4,7 @@
 //! writes both need one, and every verb but `create` and `run` starts with a read.
 
 use super::Kubectl;
-use super::args::Verb;
+use super::args::{DryRun, Verb};
 use crate::cluster::API_ADDRESS;
 use crate::error::{Error, Result};
 use crate::runtime::Api;
@@ -18,14 +18,13 @@ impl Kubectl<'_, '_> {
             .cluster
             .domains()
             .api(self.place.node(self.cluster.world()));
-        let is_write = matches!(verb, Verb::Create { .. } | Verb::Run(_));
+        let sending = match verb {
+            Verb::Create { manifests, .. } => Some(&manifests.sending),
+            Verb::Run(args) => Some(&args.sending),
+            _ => None,
+        };
         let is_local = matches!(verb, Verb::Config(_) | Verb::Version { client: true })
-            || is_write
-                && self
-                    .call
-                    .arguments
-                    .iter()
-                    .any(|it| it == "--dry-run=client");
+            || sending.is_some_and(|it| matches!(it.dry_run, Some(DryRun::Client)));
         let (seconds, message) = match (api, verb) {
             _ if is_local => return Ok(()),
             (Api::Serving, _) | (Api::WithoutQuorum, Verb::ApiResources | Verb::Version { .. }) => {
@@ -37,7 +36,7 @@ impl Kubectl<'_, '_> {
                     "Unable to connect to the server: dial tcp {API_ADDRESS}:6443: i/o timeout"
                 ),
             ),
-            _ if is_write => (
+            _ if sending.is_some() => (
                 7,
                 "Error from server: rpc error: code = Unknown desc = context deadline exceeded"
                     .into(),

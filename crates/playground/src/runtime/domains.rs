@@ -187,7 +187,8 @@ impl FailureDomains {
     }
 
     /// Returns a domain without which a node is off.
-    pub(crate) fn power_failure(&self, node: NodeId) -> Option<&str> {
+    #[must_use]
+    pub fn power_failure(&self, node: NodeId) -> Option<&str> {
         let mut domains = self.around(Some(node)).into_iter();
         domains.find(|it| !self.has(it, Supply::Power))
     }

@@ -27,7 +27,10 @@ struct Report {
     lines: Option<Vec<String>>,
     /// JSON as text, because its fields are not sorted.
     json: String,
+    /// The lines about requests that have failed.
     errors: String,
+    /// Why the command as a whole has failed.
+    failure: Option<String>,
     /// The number of requests that time out, one after the other.
     timeouts: u64,
 }
@@ -111,8 +114,14 @@ impl Host<'_> {
         let has_failed = !report.errors.is_empty();
         call.write(STDERR, report.errors);
         call.write(STDOUT, output);
-        if has_failed && report.headers.contains(&"HEALTH") {
-            call.write(STDERR, "Error: unhealthy cluster\n");
+        if let Some(failure) = report.failure {
+            call.write(
+                STDERR,
+                format!(
+                    "Error: {failure}
+"
+                ),
+            );
         }
         call.status = has_failed.into();
         Ok(())
@@ -166,7 +175,8 @@ impl Client<'_> {
         reached
             .find(|it| self.domains.is_serving(*it))
             .ok_or_else(|| Report {
-                errors: format!("{}Error: {DEADLINE}\n", self.warning(&self.endpoints[0])),
+                errors: self.warning(&self.endpoints[0]),
+                failure: Some(DEADLINE.into()),
                 timeouts: 1,
                 ..Report::default()
             })
@@ -175,10 +185,9 @@ impl Client<'_> {
     /// Replaces the endpoints with those of all members, for `--cluster`.
     fn discover(&mut self) -> std::result::Result<(), Report> {
         self.serving_member().map_err(|report| Report {
-            errors: report.errors.replace(
-                "\nError: ",
-                "\nError: failed to fetch endpoints from etcd cluster member list: ",
-            ),
+            failure: Some(format!(
+                "failed to fetch endpoints from etcd cluster member list: {DEADLINE}"
+            )),
             ..report
         })?;
         self.endpoints = self.members().iter().map(|it| url(it.1, 2379)).collect();
@@ -323,6 +332,7 @@ impl Client<'_> {
                 json!(endpoint)
             ));
             report.errors += &self.warning(endpoint);
+            report.failure = Some("unhealthy cluster".into());
             report.timeouts = 1;
         }
         Report {

@@ -14,7 +14,9 @@ use serde_json::Value;
 use tsunagu_i18n::localized;
 use tsunagu_model::cluster::{PodId, VolumeId, World};
 use tsunagu_model::sandbox::{self, MountPropagation, MountTarget, Template};
-use tsunagu_shell::{Call, Environment, Errno, Mount, Result, STDERR, Stop, System, normalize};
+use tsunagu_shell::{
+    Call, Environment, Errno, Mount, Result, STDERR, Stop, System, normalize, strip_directory,
+};
 
 /// The exit code of `mount` and `umount` after a failed system call.
 const FAILURE: u8 = 32;
@@ -50,12 +52,11 @@ pub(super) fn template(pod: &Object, volume: &str, request: &Value) -> Template 
 
 /// If `path` is `from` or below it, returns the same place below `to`.
 fn rebase(path: &str, from: &str, to: &str) -> Option<String> {
-    let rest = path.strip_prefix(from.trim_end_matches('/'))?;
-    (rest.is_empty() || rest.starts_with('/')).then(|| normalize(&format!("{to}/{rest}")))
+    strip_directory(path, from).map(|rest| normalize(&format!("{to}/{rest}")))
 }
 
 fn is_within(path: &str, directory: &str) -> bool {
-    rebase(path, directory, "").is_some()
+    strip_directory(path, directory).is_some()
 }
 
 impl Binding {
@@ -72,7 +73,7 @@ impl Binding {
     pub(super) fn propagated(&self, mounts: &[Mount]) -> impl Iterator<Item = Mount> {
         let is_received = |it: &&Mount| match it.target == self.source {
             // The kubelet's own mount there is the volume itself.
-            true => it.id != 0 && self.template.receives_mount(MountTarget::Root),
+            true => it.is_dynamic() && self.template.receives_mount(MountTarget::Root),
             false => self.template.receives_mount(MountTarget::Subdirectory),
         };
         mounts
@@ -86,13 +87,12 @@ impl Runtime {
     /// Returns the copies of a user's mounts that a new container keeps, because nothing propagates
     /// to it. They stay after the node has unmounted the originals.
     pub(super) fn private_copies(&mut self, node: &[Mount], binding: &Binding) -> Vec<Mount> {
-        let template = &binding.template;
-        if template.propagation != MountPropagation::None || !template.shares_empty_dir() {
+        if !binding.template.shares_empty_dir() {
             return Vec::new();
         }
         let below = node
             .iter()
-            .filter(|it| it.id != 0 && it.target != binding.source);
+            .filter(|it| it.is_dynamic() && it.target != binding.source);
         let mut copies = Vec::from_iter(below.filter_map(|it| binding.translate(it)));
         for copy in &mut copies {
             copy.id = self.new_mount_id();
@@ -119,7 +119,7 @@ impl Runtime {
             return Vec::new();
         };
         let is_inside =
-            |it: &&Mount| it.id != 0 && is_within(&it.target, &pod_directory(&sandbox.pod));
+            |it: &&Mount| it.is_dynamic() && is_within(&it.target, &pod_directory(&sandbox.pod));
         mounts.iter().filter(is_inside).collect()
     }
 
@@ -346,12 +346,20 @@ impl Host<'_> {
         // A mount whose volume is gone cannot be looked at.
         let files = self.files(call);
         let exists = files.stat(path).is_ok();
-        let target = files
-            .resolve(path, true)
-            .unwrap_or_else(|_| normalize(path));
+        let target = files.resolve(path, true).unwrap_or_else(|_| {
+            let start = if path.starts_with('/') {
+                ""
+            } else {
+                &call.environment.directory
+            };
+            normalize(&format!("{start}/{path}"))
+        });
         let (place, _) = self.destination(call, &target);
         let (_, visible) = self.storage(call.environment);
-        let Some(index) = visible.iter().rposition(|it| it.target == target) else {
+        let top = visible
+            .iter()
+            .rposition(|it| is_within(&target, &it.target));
+        let Some(index) = top.filter(|it| visible[*it].target == target) else {
             let reason = if exists {
                 "not mounted"
             } else {

@@ -37,7 +37,7 @@ pub(crate) fn selected_pods<'s>(
 ) -> impl Iterator<Item = (&'s Object, bool)> {
     let selector = json!({"matchLabels": service.at("/spec/selector")});
     let pods = store.list(Kind::POD).filter(move |pod| {
-        selector["matchLabels"].is_object()
+        service.fields("/spec/selector").next().is_some()
             && pod.key.namespace == service.key.namespace
             && selects(&selector, pod)
     });

@@ -5,19 +5,21 @@ use super::{Place, Runtime, to_unix};
 use crate::json::plain;
 use crate::store::Store;
 use serde_json::Value;
+use std::sync::LazyLock;
 use tsunagu_i18n::localized;
 use tsunagu_model::cluster::World;
 use tsunagu_shell::{Call, Disks, Environment, Files, Mount, Result, STDERR, Stop, System, Wait};
 
-/// The programs of a node for a user who is logged in. Without the first [`CLIENT_PROGRAMS`], they
-/// are those of every machine and container.
-pub(crate) const NODE_PROGRAMS: [&str; 25] = [
-    "help", "k", "kubectl", "sim", "ssh", "apk", "apt", "apt-get", "curl", "dnf", "etcdctl", "jq",
-    "killall", "mount", "nano", "nginx", "nsenter", "nslookup", "pkill", "ps", "umount", "vi",
-    "vim", "wget", "yum",
+/// The programs of every node and container.
+const PROGRAMS: [&str; 20] = [
+    "apk", "apt", "apt-get", "curl", "dnf", "etcdctl", "jq", "killall", "mount", "nano", "nginx",
+    "nsenter", "nslookup", "pkill", "ps", "umount", "vi", "vim", "wget", "yum",
 ];
-/// The number of those that only the terminal can run, because they act on the whole cluster.
-const CLIENT_PROGRAMS: usize = 5;
+/// The programs that only the terminal can run, because they act on the whole cluster.
+pub(crate) const TERMINAL_PROGRAMS: [&str; 5] = ["help", "k", "kubectl", "sim", "ssh"];
+/// The programs of a node for a user who is logged in.
+pub(crate) static NODE_PROGRAMS: LazyLock<Vec<&str>> =
+    LazyLock::new(|| [&PROGRAMS[..], &TERMINAL_PROGRAMS].concat());
 
 /// A place, as the shell sees it.
 pub(crate) struct Host<'a> {
@@ -52,16 +54,14 @@ impl System for Host<'_> {
     fn programs(&self) -> &'static [&'static str] {
         match self.place {
             Place::Node(_) if self.has_client => &NODE_PROGRAMS,
-            _ => &NODE_PROGRAMS[CLIENT_PROGRAMS..],
+            _ => &PROGRAMS,
         }
     }
 
     fn run(&mut self, call: &mut Call<'_>) -> Result {
         match call.name {
             // The terminal wakes the process, and runs it.
-            name if NODE_PROGRAMS[..CLIENT_PROGRAMS].contains(&name) => {
-                Err(Stop::Wait(Wait::Forever))
-            }
+            name if TERMINAL_PROGRAMS.contains(&name) => Err(Stop::Wait(Wait::Forever)),
             "curl" | "wget" => self.fetch(call),
             "etcdctl" => self.etcdctl(call),
             "mount" => self.mount(call),

@@ -7,6 +7,7 @@ use super::kubelet::root_disk;
 use super::mounts::{Binding, template};
 use super::{Place, Runtime, to_unix};
 use crate::json::{JsonExt, hash};
+use crate::limits;
 use crate::store::validate::{containers, csi_source};
 use crate::store::{Kind, Object, Store};
 use serde_json::Value;
@@ -14,9 +15,12 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 use tsunagu_model::cluster::{PodId, Quantity, VolumeId, World};
 use tsunagu_model::names::{Name, NodeId};
+use tsunagu_model::sandbox::MountPropagation;
 use tsunagu_model::time::Millis;
 use tsunagu_printer::yaml::timestamp;
-use tsunagu_shell::{Content, Disk, Environment, Errno, Files, Inode, Mount, normalize};
+use tsunagu_shell::{
+    Content, Disk, Environment, Errno, Files, Inode, Mount, normalize, strip_directory,
+};
 
 /// The NFS server that has the volumes of the Filestore driver, and exports nothing else.
 pub(crate) const FILESTORE_ADDRESS: &str = "10.0.0.2";
@@ -198,10 +202,8 @@ impl Runtime {
         let mut name = Rc::<str>::from(server);
         if shares.peek().is_some() || server.strip_suffix(':') == Some(FILESTORE_ADDRESS) {
             let found = shares.find_map(|(name, disk)| {
-                let rest = address.strip_prefix(&*disk.device)?;
-                let is_inside =
-                    (rest.is_empty() || rest.starts_with('/')) && disk.get(rest).is_some();
-                is_inside.then(|| (name.clone(), normalize(rest)))
+                let rest = strip_directory(&address, &disk.device)?;
+                disk.get(rest).map(|_| (name.clone(), normalize(rest)))
             });
             (name, source) = found.ok_or_else(|| {
                 format!(
@@ -380,7 +382,7 @@ impl Runtime {
         self.nodes
             .entry(node)
             .or_default()
-            .retain(|mount| mount.id != 0 || !mount.target.starts_with(&directory));
+            .retain(|mount| mount.is_dynamic() || !mount.target.starts_with(&directory));
         self.disks.retain(|name, _| !name.starts_with(&directory));
         self.update_devices(world, node);
     }
@@ -455,7 +457,7 @@ impl Runtime {
         })
     }
 
-    /// Returns the mount table of a container, and where its volumes are on the node.
+    /// Returns the mount table of a container, and those of its volumes to which mounts propagate.
     pub(super) fn container_mounts(
         &mut self,
         world: &World,
@@ -535,8 +537,11 @@ impl Runtime {
                 template: template(&sandbox.pod, request.text("/name"), request),
             };
             mount.attach(&mut self.disks, &mut mounts).map_err(failed)?;
-            mounts.extend(self.private_copies(&on_node, &binding));
-            bindings.push(binding);
+            if binding.template.propagation != MountPropagation::None {
+                bindings.push(binding);
+            } else if mounts.len() < limits::MOUNTS {
+                mounts.extend(self.private_copies(&on_node, &binding));
+            }
         }
         Ok((mounts, bindings))
     }

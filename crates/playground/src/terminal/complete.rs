@@ -22,7 +22,7 @@ impl Terminal {
         let is_local = !matches!(self.foreground().1, Place::Container(..));
         let mut candidates = match words[..] {
             [] => tsunagu_shell::utilities()
-                .chain(PROGRAMS.into_iter().filter(|it| is_local && *it != "k"))
+                .chain(PROGRAMS.iter().copied().filter(|it| is_local && *it != "k"))
                 .map(Into::into)
                 .collect(),
             [.., "-f" | "--filename" | ">" | ">>" | "<"] => self.paths(partial),
@@ -109,7 +109,7 @@ impl Terminal {
                 .get_subcommands()
                 .map(|it| it.get_name().into())
                 .collect(),
-            (_, Some("domain"), ..) => {
+            (_, Some("domains"), ..) => {
                 let names = self.cluster.domains().placement().names();
                 names.into_iter().map(Into::into).collect()
             }

@@ -3,36 +3,46 @@
 use crate::cluster::Cluster;
 use crate::error::{Error, Result};
 use crate::kubectl::{Client, Connection, Kubectl, parse_arguments};
-use crate::runtime::{NODE_PROGRAMS, Place, ProcessId, Supply, node_address, to_unix};
-use clap::Parser;
+use crate::runtime::{
+    NODE_PROGRAMS, Place, ProcessId, Supply, TERMINAL_PROGRAMS, node_address, to_unix,
+};
+use clap::{Args, Parser};
+use std::sync::LazyLock;
 use tsunagu_i18n::{Text, localized};
 use tsunagu_shell::{Call, Disks, Environment, Mount, Stop, System};
 
-pub(super) const PROGRAMS: [&str; 12] = [
-    "kubectl", "k", "sim", "ssh", "help", "curl", "etcdctl", "jq", "nano", "vi", "vim", "wget",
-];
+pub(super) static PROGRAMS: LazyLock<Vec<&str>> = LazyLock::new(|| {
+    let others = ["curl", "etcdctl", "jq", "nano", "vi", "vim", "wget"];
+    [&TERMINAL_PROGRAMS[..], &others].concat()
+});
 /// How often `ssh` can go on from one node to another.
 const MAX_LOGINS: usize = 4;
 
-/// Act on the machines and the driver, as the switches in the picture do. A domain is a node, a
-/// zone, a link or something else that nodes share
+/// Act on the machines and the driver, as the switches in the picture do
 #[derive(Parser)]
 #[command(name = "sim")]
 pub(super) enum Sim {
     /// Stop the machines of a domain and their pods without notice
-    PowerOff { domain: String },
+    PowerOff(Domains),
     /// Stop them for good, as if the hardware had failed. A zone loses its disks
-    Break { domain: String },
+    Break(Domains),
     /// Boot them
-    PowerOn { domain: String },
+    PowerOn(Domains),
     /// Cut a domain off from everything outside it. Its pods keep running
-    Disconnect { domain: String },
+    Disconnect(Domains),
     /// Restore its connection
-    Connect { domain: String },
+    Connect(Domains),
     /// Make every attach and detach fail
     FailDriver,
     /// Let the next retries succeed
     RepairDriver,
+}
+
+#[derive(Args)]
+pub(super) struct Domains {
+    /// Nodes, zones, links, or what else nodes share
+    #[arg(required = true)]
+    domains: Vec<String>,
 }
 
 pub(super) struct Workstation<'a> {
@@ -62,6 +72,36 @@ impl<'a> Workstation<'a> {
             refusal: None,
         }
     }
+
+    fn is_off(&self) -> bool {
+        let node = self.place.node(self.cluster.world());
+        node.is_some_and(|it| self.cluster.domains().power_failure(it).is_some())
+    }
+
+    /// Runs one of the [`TERMINAL_PROGRAMS`].
+    fn run_on_cluster(&mut self, call: &mut Call<'_>) -> tsunagu_shell::Result {
+        let mut kubectl = Kubectl {
+            cluster: self.cluster,
+            client: self.client,
+            call,
+            place: self.place,
+            depth: self.depth,
+            namespace: None,
+        };
+        let result = match kubectl.call.name {
+            "sim" => sim(kubectl.cluster, kubectl.call),
+            "ssh" => ssh(&mut kubectl),
+            "help" => help(&mut kubectl),
+            _ => kubectl.run(),
+        };
+        let result = kubectl.tolerate(result);
+        self.cluster.settle();
+        result.map(drop).map_err(|error| match error {
+            Error::Failed(message) => Stop::Failed(message),
+            Error::Wait(wait) => Stop::Wait(wait),
+            Error::NotSimulated(subject) => Stop::unsupported(&self.refusal.insert(subject).en),
+        })
+    }
 }
 
 impl System for Workstation<'_> {
@@ -87,39 +127,20 @@ impl System for Workstation<'_> {
             return Err(Stop::Wait(tsunagu_shell::Wait::Forever));
         }
         self.cluster.runtime.steps += STEPS;
-        let mut kubectl = Kubectl {
-            cluster: self.cluster,
-            client: self.client,
-            call,
-            place: self.place,
-            depth: self.depth,
-            namespace: None,
+        let result = if TERMINAL_PROGRAMS.contains(&call.name) {
+            self.run_on_cluster(call)
+        } else {
+            self.cluster.host(self.place).run(call)
         };
-        let result = match kubectl.call.name {
-            "kubectl" | "k" => kubectl.run(),
-            "sim" => sim(kubectl.cluster, kubectl.call),
-            "ssh" => ssh(&mut kubectl),
-            "help" => help(&mut kubectl),
-            _ => {
-                let result = self.cluster.host(self.place).run(call);
-                self.mounts = self
-                    .cluster
-                    .runtime
-                    .mounts(self.cluster.world(), self.place);
-                return result;
-            }
-        };
-        let result = kubectl.tolerate(result);
-        self.cluster.settle();
         self.mounts = self
             .cluster
             .runtime
             .mounts(self.cluster.world(), self.place);
-        result.map(drop).map_err(|error| match error {
-            Error::Failed(message) => Stop::Failed(message),
-            Error::Wait(wait) => Stop::Wait(wait),
-            Error::NotSimulated(subject) => Stop::unsupported(&self.refusal.insert(subject).en),
-        })
+        // It may have powered off its own machine.
+        if self.is_off() {
+            return Err(Stop::Wait(tsunagu_shell::Wait::Forever));
+        }
+        result
     }
 }
 
@@ -127,55 +148,71 @@ fn sim(cluster: &mut Cluster, call: &mut Call<'_>) -> Result {
     let Some(command) = parse_arguments(call)? else {
         return Ok(());
     };
-    let (domain, supply, is_up) = match &command {
-        Sim::PowerOff { domain } | Sim::Break { domain } => (domain, Supply::Power, false),
-        Sim::PowerOn { domain } => (domain, Supply::Power, true),
-        Sim::Disconnect { domain } => (domain, Supply::Network, false),
-        Sim::Connect { domain } => (domain, Supply::Network, true),
+    let (Domains { domains }, supply, is_up) = match &command {
+        Sim::PowerOff(domains) | Sim::Break(domains) => (domains, Supply::Power, false),
+        Sim::PowerOn(domains) => (domains, Supply::Power, true),
+        Sim::Disconnect(domains) => (domains, Supply::Network, false),
+        Sim::Connect(domains) => (domains, Supply::Network, true),
         Sim::FailDriver | Sim::RepairDriver => {
             cluster.begin_change();
             cluster.is_driver_failing = matches!(command, Sim::FailDriver);
             return Ok(());
         }
     };
-    let (lang, domains) = (cluster.runtime.lang, cluster.domains());
-    let fail = |text: Text| Err(Error::Failed(text.get(lang).into()));
-    let names = domains.placement().names();
+    let lang = cluster.runtime.lang;
+    let mut refusals = domains
+        .iter()
+        .filter_map(|it| refusal(cluster, it, supply, is_up));
+    if let Some(text) = refusals.next() {
+        return Err(Error::Failed(text.get(lang).into()));
+    }
+    for domain in domains {
+        match command {
+            Sim::Break(_) => cluster.break_domain(domain),
+            _ => cluster.supply(domain, supply, is_up),
+        }
+        // The picture may hide the machines.
+        let node = cluster.machine(domain).ok();
+        let text = match (
+            &command,
+            node.and_then(|it| cluster.domains().power_failure(it)),
+        ) {
+            (Sim::PowerOff(_), _) => {
+                localized!("{domain} の電源は切れている。", "{domain} is off.")
+            }
+            (Sim::PowerOn(_), Some(cause)) => localized!(
+                "{cause} の電源が切れている間、{domain} は起動しない。",
+                "{domain} stays off while {cause} is off."
+            ),
+            (Sim::PowerOn(_), None) => localized!(
+                "{domain} の電源は入っている。起動を待つには sleep 1m",
+                "{domain} is on. To wait for it to boot, run sleep 1m"
+            ),
+            _ => continue,
+        };
+        call.print(text.get(lang));
+    }
+    Ok(())
+}
+
+/// Returns why a domain cannot be switched.
+fn refusal(cluster: &Cluster, domain: &String, supply: Supply, is_up: bool) -> Option<Text> {
+    let placement = cluster.domains().placement();
+    let names = placement.names();
     if domain.is_empty() || !names.contains(&&**domain) {
         let names = names.join(" ");
-        return fail(localized!(
+        return Some(localized!(
             "{domain} は存在しない。指定できるのは {names}",
             "There is no {domain}. Choose from: {names}"
         ));
     }
-    let is_link = domains.placement().links.contains_key(domain);
-    if is_up && (supply == Supply::Power || is_link) && domains.broken.contains(domain) {
-        return fail(localized!(
+    let is_hardware = supply == Supply::Power || placement.links.contains_key(domain);
+    (is_up && is_hardware && cluster.domains().broken.contains(domain)).then(|| {
+        localized!(
             "{domain} はハードウェアが故障していて、起動しない。",
             "{domain} does not boot. Its hardware has failed."
-        ));
-    }
-    match command {
-        Sim::Break { .. } => cluster.break_domain(domain),
-        _ => cluster.supply(domain, supply, is_up),
-    }
-    // The picture may hide the machines.
-    let node = cluster.machine(domain).ok();
-    let text = match (
-        &command,
-        node.and_then(|it| cluster.domains().power_failure(it)),
-    ) {
-        (Sim::PowerOff { .. }, _) => {
-            localized!("{domain} の電源は切れている。", "{domain} is off.")
-        }
-        (Sim::PowerOn { .. }, Some(cause)) => localized!(
-            "{cause} の電源が切れている間、{domain} は起動しない。",
-            "{domain} stays off while {cause} is off."
-        ),
-        _ => return Ok(()),
-    };
-    call.print(text.get(lang));
-    Ok(())
+        )
+    })
 }
 
 /// Logs in as root, whichever user is named, over a management network that no failure affects. A
@@ -243,16 +280,13 @@ fn run_on_node(kubectl: &mut Kubectl<'_, '_>, id: ProcessId) -> Result {
     );
     process.group.wake();
     let steps = process.group.run(&mut node);
-    if let Some(subject) = node.refusal {
+    if let Some(subject) = node.refusal.take() {
         return Err(Error::NotSimulated(subject));
     }
-    let cluster = &mut *kubectl.cluster;
-    cluster.runtime.steps += steps;
-    // It may have powered off its own machine.
-    let node = process.place.node(cluster.world());
-    if node.is_some_and(|it| cluster.domains().power_failure(it).is_none()) {
-        cluster.runtime.return_process(id, process);
+    if !node.is_off() {
+        kubectl.cluster.runtime.return_process(id, process);
     }
+    kubectl.cluster.runtime.steps += steps;
     Ok(())
 }
 

@@ -104,7 +104,19 @@ fn a_shortcut_that_misses_the_task_fails_its_own_check() {
         ),
         (
             play("maintenance", &["sim power-off hv-2", "sim power-off hv-4"]),
-            &[true, true, false, false],
+            &[true, false, false, false],
+        ),
+        (
+            play(
+                "maintenance",
+                &[
+                    "sim power-off hv-1",
+                    "sim power-on hv-1",
+                    "sleep 2m",
+                    "sim power-off hv-2 hv-3",
+                ],
+            ),
+            &[true, false, true, true],
         ),
         (
             play(

@@ -201,12 +201,17 @@ fn each_free_play_starts_without_a_goal() {
 }
 
 fn accepts_writes(terminal: &Terminal, failure: &str) -> bool {
-    let script = format!("sim {failure}\nk create namespace test");
-    terminal.clone().run(&script).status == Status::Success
+    let mut terminal = terminal.clone();
+    assert_eq!(
+        terminal.run(&format!("sim {failure}")).status,
+        Status::Success,
+        "{failure}"
+    );
+    terminal.run("k create namespace test").status == Status::Success
 }
 
 #[test]
-fn a_third_site_survives_any_one_loss_unless_its_traffic_is_cut_twice() {
+fn three_sites_survive_one_loss_but_not_a_site_and_a_link() {
     let nodes =
         ["a", "b", "c"].map(|it| format!("{{name: cp-{it}, zone: site-{it}, controlPlane: true}}"));
     let links = "{ab: [site-a, site-b], ac: [site-a, site-c], bc: [site-b, site-c]}";
@@ -225,7 +230,7 @@ fn a_third_site_survives_any_one_loss_unless_its_traffic_is_cut_twice() {
     }
     assert!(!accepts_writes(
         &terminal,
-        "disconnect ab; sim power-off site-c"
+        "disconnect ab && sim power-off site-c"
     ));
 }
 
@@ -235,6 +240,10 @@ fn an_author_is_told_what_is_wrong_with_a_placement() {
         String::from_iter((0..=limits::NODES).map(|it| format!("{{name: n{it}, zone: z}},")));
     for (fields, expected) in [
         ("scenario: qourum", "`late-binding` or `quorum`"),
+        (
+            "placement: {nodes: [{name: a, zone: z, domains: {a/b: c}}]}",
+            "kind of domain",
+        ),
         ("placement: {nodes: []}", "1 to 9 nodes"),
         (&format!("placement: {{nodes: [{many}]}}"), "1 to 9 nodes"),
         ("placement: {nodes: [{name: a}]}", "needs a name and a zone"),
@@ -251,4 +260,35 @@ fn an_author_is_told_what_is_wrong_with_a_placement() {
         let problem = start_with(fields).err().expect(fields);
         assert!(problem.contains(expected), "{problem}");
     }
+}
+
+#[test]
+fn watching_many_mounts_counts_as_work() {
+    let pod = |name: &str, script: &str| {
+        let container = format!(
+            "{{name: c, image: busybox, command: [sh, -c, '{script}'], volumeMounts: [{{name: v, mountPath: /h}}]}}"
+        );
+        format!(
+            "k apply -f - <<'EOF'\n{{apiVersion: v1, kind: Pod, metadata: {{name: {name}}}, spec: {{nodeName: node-a, containers: [{container}], volumes: [{{name: v, hostPath: {{path: /mnt}}}}]}}}}\nEOF"
+        )
+    };
+    let session = play(
+        "example",
+        &[
+            "ssh node-a 'for i in $(seq 150); do mkdir /mnt/$i; mount --bind /srv /mnt/$i; done'"
+                .into(),
+            pod(
+                "polls",
+                "for i in $(seq 25); do until [ -f /x ]; do sleep 1; done & done; wait",
+            ),
+            pod("ticks", "while :; do echo; sleep 0.01; done"),
+            "sleep 20".into(),
+        ],
+    );
+    assert!(
+        session.entries()[3]
+            .output
+            .text
+            .contains("reached its limit")
+    );
 }

@@ -98,9 +98,14 @@ impl<'a> Layout<'a> {
     pub(super) fn new(cluster: &'a Cluster, hides_machines: bool) -> Layout<'a> {
         let world = cluster.world();
         // A node shows its static pods as its role.
-        let is_shown = |(id, pod): &(PodId, &Pod)| match cluster.controller(*id) {
-            Some([kind, _]) => kind != "Node",
-            None => pod.process_running && !hides_machines,
+        let is_shown = |(id, pod): &(PodId, &Pod)| {
+            !cluster.is_static(*id)
+                && (cluster.is_in_api(*id) || pod.process_running && !hides_machines)
+        };
+        // To the model, every node is unreachable during an outage, but a running pod waits for nothing.
+        let blockers = |id, pod: &Pod| match world.api_outage_since() {
+            Some(_) if pod.process_running => Vec::new(),
+            _ => world.pod_blockers(id),
         };
         let all_pods = Vec::from_iter(world.pods().filter(is_shown));
         let mut pods = all_pods.clone();
@@ -131,7 +136,7 @@ impl<'a> Layout<'a> {
                 .filter(|it| !it.is_empty())
                 .map(Slot::Attachments);
             Vec::from_iter(
-                own.map(|&(id, pod)| Slot::Pod(id, pod, world.pod_blockers(id)))
+                own.map(|&(id, pod)| Slot::Pod(id, pod, blockers(id, pod)))
                     .chain(unused),
             )
         };
