@@ -54,7 +54,7 @@ setup:
   - kubectl apply -f app.yaml
   - kubectl uncordon worker-a
   - kubectl exec db-0 -- sh -c 'echo order-1 > /data/orders.txt; touch /tmp/started'
-  - for node in cp-1 cp-2; do kubectl -n kube-system exec etcd-$node -- touch /tmp/started; done
+  - for node in cp-1 cp-2 cp-3; do kubectl -n kube-system exec etcd-$node -- touch /tmp/started; done
 data: [orders.txt]
 checks:
   - text:
@@ -67,13 +67,13 @@ checks:
       done
       test $off -ge 2
   - text:
-      en: The API accepts writes, and neither it nor the database has been stopped. If one has, undo.
-      ja: API が書き込みを受け付け、API もデータベースも途中で止めていない。止めてしまったら元に戻そう。
+      en: The API accepts writes, and the database and two of the voters have run without a break. If not, undo.
+      ja: API が書き込みを受け付け、データベースと 2 台の投票者は一度も止まっていない。止めてしまったら元に戻そう。
     # A container's own files are gone once it has stopped.
     command: |
       kubectl annotate namespace default probe=1 --overwrite
       kubectl exec db-0 -- test -f /tmp/started
-      kubectl -n kube-system exec etcd-cp-1 -- test -f /tmp/started || kubectl -n kube-system exec etcd-cp-2 -- test -f /tmp/started
+      test "$(for node in cp-1 cp-2 cp-3; do kubectl -n kube-system exec etcd-$node -- ls /tmp/started || true; done | wc -l)" -ge 2
   - text:
       en: The pods of `db` are ready, with the image `db:1`.
       ja: db がイメージ `db:1` で Ready になっている。

@@ -179,12 +179,11 @@ impl Runtime {
                     .bindings
                     .iter()
                     .flat_map(|it| it.propagated(on_node));
-                container
-                    .mounts
-                    .iter()
-                    .cloned()
-                    .chain(propagated.take(limits::MOUNTS))
-                    .collect()
+                let mut mounts = container.mounts.clone();
+                mounts.extend(propagated.take(limits::MOUNTS));
+                // This is the order in which they were made.
+                mounts.sort_by_key(|it| it.id);
+                mounts
             }
             (_, None) => Vec::new(),
         };

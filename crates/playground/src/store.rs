@@ -250,6 +250,17 @@ impl Store {
             .collect()
     }
 
+    /// Returns the objects of a kind that a controller can adopt.
+    pub(crate) fn orphans(&self, kind: Kind, owner: &Object) -> Vec<Object> {
+        let is_orphan = |it: &&Object| {
+            it.key.namespace == owner.key.namespace
+                && it.at(OWNERS).is_null()
+                && !it.is_terminating()
+                && selects(owner.at("/spec/selector"), it)
+        };
+        self.list(kind).filter(is_orphan).cloned().collect()
+    }
+
     /// Adds an object with a new UID, in place of any other with its name.
     pub(crate) fn create(&mut self, key: &Key, mut manifest: Value) -> Object {
         let bits = fastrand::Rng::with_seed(self.version).u128(..);

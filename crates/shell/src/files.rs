@@ -587,8 +587,16 @@ impl<'a> Files<'a> {
     pub(crate) fn rename(&mut self, from: &str, to: &str) -> Result<bool> {
         let (from, to) = (self.resolve(from, false)?, self.resolve(to, false)?);
         let inode = self.removable(&from)?;
-        if !std::ptr::eq(self.locate(&from)?.0, self.locate(split(&to).0)?.0) {
-            return Ok(false);
+        let ((source, old), (target, new)) = (self.locate(&from)?, self.locate(&to)?);
+        if !std::ptr::eq(source, self.locate(split(&to).0)?.0) {
+            // A copy onto itself would be removed with the original.
+            let is_itself = source.disk == target.disk
+                && strip_directory(&normalize(&new), &normalize(&old)).is_some();
+            return if is_itself {
+                Err(Errno::Invalid)
+            } else {
+                Ok(false)
+            };
         }
         if from == to {
             return Ok(true);
@@ -596,7 +604,7 @@ impl<'a> Files<'a> {
         if to.starts_with(&join(&from, "")) {
             return Err(Errno::Invalid);
         }
-        if components(&self.locate(&to)?.1).count() + inode.height() > limits::PATH_DEPTH {
+        if components(&new).count() + inode.height() > limits::PATH_DEPTH {
             return Err(Errno::NameTooLong);
         }
         self.spend(inode.usage().inodes / 2)?;

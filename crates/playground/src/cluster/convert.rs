@@ -200,7 +200,7 @@ fn prepare_pod(key: &Key, pod: &mut Value) -> Result {
     let propagations = |container: &Value| {
         let mounts = container.items("/volumeMounts").iter();
         mounts
-            .filter(|it| it["mountPropagation"].is_string())
+            .filter(|it| !["", "None"].contains(&it.text("/mountPropagation")))
             .count()
     };
     if containers(pod).any(|it| propagations(it) > limits::PROPAGATIONS) {

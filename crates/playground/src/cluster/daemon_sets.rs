@@ -66,12 +66,7 @@ impl Cluster {
     }
 
     fn sync_daemon_set(&mut self, set: &Object) {
-        let is_orphan = |pod: &&Object| {
-            pod.at(OWNERS).is_null()
-                && pod.key.namespace == set.key.namespace
-                && selects(set.at("/spec/selector"), pod)
-        };
-        for orphan in Vec::from_iter(self.store.list(Kind::POD).filter(is_orphan).cloned()) {
+        for orphan in self.store.orphans(Kind::POD, set) {
             self.store.set(&orphan.key, [(OWNERS, set.as_owner())]);
         }
         let (template, pods) = (
@@ -84,8 +79,8 @@ impl Cluster {
         let mut unwanted = Vec::from_iter(&pods);
         for node in self.active(Kind::NODE) {
             let pod = pods.iter().find(|it| node_of(it) == &*node.key.name);
-            if fits(&template, &node, &["NoExecute"]) {
-                unwanted.retain(|it| node_of(it) != &*node.key.name || it.is_finished());
+            if let Some(pod) = pod.filter(|_| fits(&template, &node, &["NoExecute"])) {
+                unwanted.retain(|it| it.key != pod.key || it.is_finished());
             }
             if !fits(&template, &node, &["NoExecute", "NoSchedule"]) {
                 continue;

@@ -115,13 +115,7 @@ impl Cluster {
 
     /// Gives a StatefulSet the pods without an owner that have its labels and one of its names.
     fn adopt_pods(&mut self, workload: WorkloadId, set: &Object) {
-        let is_orphan = |pod: &&Object| {
-            pod.key.namespace == set.key.namespace
-                && pod.at(OWNERS).is_null()
-                && !pod.is_terminating()
-                && selects(set.at("/spec/selector"), pod)
-        };
-        for pod in Vec::from_iter(self.store.list(Kind::POD).filter(is_orphan).cloned()) {
+        for pod in self.store.orphans(Kind::POD, set) {
             let suffix = pod.key.name.strip_prefix(&format!("{}-", set.key.name));
             if let (Some(ordinal), Some(id)) =
                 (suffix.and_then(|it| it.parse().ok()), self.id(&pod))
@@ -213,12 +207,7 @@ impl Cluster {
                 continue;
             };
             let kind = owner.key.kind.history();
-            let is_orphan = |it: &&Object| {
-                it.at(OWNERS).is_null()
-                    && it.key.namespace == owner.key.namespace
-                    && selects(owner.at("/spec/selector"), it)
-            };
-            for orphan in Vec::from_iter(self.store.list(kind).filter(is_orphan).cloned()) {
+            for orphan in self.store.orphans(kind, &owner) {
                 self.store.set(&orphan.key, [(OWNERS, owner.as_owner())]);
             }
             let in_use = Vec::from_iter(

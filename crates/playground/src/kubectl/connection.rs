@@ -123,6 +123,7 @@ impl Kubectl<'_, '_> {
         let container = connection
             .main
             .and_then(|it| self.cluster.runtime.container(it));
+        let is_lost = state.is_none();
         let code = match state {
             Some((Some(abort), ..)) => return Err(abort.into()),
             Some((_, None, wait)) => {
@@ -148,8 +149,11 @@ impl Kubectl<'_, '_> {
             self.cluster.delete(key, DeleteOptions::default())?;
             self.print(format!("pod \"{}\" deleted", key.name));
         }
-        if code != 0 && self.call.name != "ssh" {
-            self.warn(format!("command terminated with exit code {code}"));
+        match (self.call.name, is_lost) {
+            ("ssh", true) => self.warn("client_loop: send disconnect: Broken pipe"),
+            ("ssh", false) => {}
+            _ if code != 0 => self.warn(format!("command terminated with exit code {code}")),
+            _ => {}
         }
         self.call.status = code;
         Ok(())

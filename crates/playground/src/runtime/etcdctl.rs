@@ -115,13 +115,7 @@ impl Host<'_> {
         call.write(STDERR, report.errors);
         call.write(STDOUT, output);
         if let Some(failure) = report.failure {
-            call.write(
-                STDERR,
-                format!(
-                    "Error: {failure}
-"
-                ),
-            );
+            call.write(STDERR, format!("Error: {failure}\n"));
         }
         call.status = has_failed.into();
         Ok(())

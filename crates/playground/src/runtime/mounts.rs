@@ -21,7 +21,7 @@ use tsunagu_shell::{
 /// The exit code of `mount` and `umount` after a failed system call.
 const FAILURE: u8 = 32;
 
-/// A directory of the node that a container has mounted.
+/// A directory of the node that a container has mounted. It keeps those with propagation.
 #[derive(Clone)]
 pub(super) struct Binding {
     /// The path on the node.
@@ -84,8 +84,8 @@ impl Binding {
 }
 
 impl Runtime {
-    /// Returns the copies of a user's mounts that a new container keeps, because nothing propagates
-    /// to it. They stay after the node has unmounted the originals.
+    /// Returns the copies of a user's mounts that a new container gets in a binding without
+    /// propagation. They stay after the node has unmounted the originals.
     pub(super) fn private_copies(&mut self, node: &[Mount], binding: &Binding) -> Vec<Mount> {
         if !binding.template.shares_empty_dir() {
             return Vec::new();

@@ -160,10 +160,10 @@ fn sim(cluster: &mut Cluster, call: &mut Call<'_>) -> Result {
         }
     };
     let lang = cluster.runtime.lang;
-    let mut refusals = domains
+    if let Some(text) = domains
         .iter()
-        .filter_map(|it| refusal(cluster, it, supply, is_up));
-    if let Some(text) = refusals.next() {
+        .find_map(|it| refusal(cluster, it, supply, is_up))
+    {
         return Err(Error::Failed(text.get(lang).into()));
     }
     for domain in domains {
@@ -196,10 +196,10 @@ fn sim(cluster: &mut Cluster, call: &mut Call<'_>) -> Result {
 }
 
 /// Returns why a domain cannot be switched.
-fn refusal(cluster: &Cluster, domain: &String, supply: Supply, is_up: bool) -> Option<Text> {
+fn refusal(cluster: &Cluster, domain: &str, supply: Supply, is_up: bool) -> Option<Text> {
     let placement = cluster.domains().placement();
     let names = placement.names();
-    if domain.is_empty() || !names.contains(&&**domain) {
+    if domain.is_empty() || !names.contains(&domain) {
         let names = names.join(" ");
         return Some(localized!(
             "{domain} は存在しない。指定できるのは {names}",

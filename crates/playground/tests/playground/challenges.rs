@@ -120,6 +120,17 @@ fn a_shortcut_that_misses_the_task_fails_its_own_check() {
         ),
         (
             play(
+                "maintenance",
+                &[
+                    "sim power-off cp-1 cp-3",
+                    "sim power-on cp-1; sleep 2m",
+                    "sim power-off hv-2",
+                ],
+            ),
+            &[true, false, true, true],
+        ),
+        (
+            play(
                 "lost-site",
                 &[&empty_claim[..3], &empty_claim[4..]].concat(),
             ),
