@@ -239,7 +239,7 @@ impl View<'_> {
         let name = node.spec.name.as_str();
         let status = self.status(["Node", "", name]);
         let is_down = status.starts_with("NotReady")
-            || !self.hides_machines && !(node.powered && node.connected);
+            || !(self.hides_machines || node.powered && node.connected);
         let is_attached = self
             .world
             .volumes()

@@ -127,8 +127,8 @@ pub(crate) fn Transcript(props: &TranscriptProps) -> Html {
         html! {
             <div key={Rc::as_ptr(entry) as usize} data-status={output.status.to_string()}>
                 <b>{ line }</b>
-                // Errors and sentences wrap, but not columns or indented lines.
-                <pre class={(output.status != Status::Success || !output.text.contains("   ")).then_some("wraps")}>{ &output.text }</pre>
+                // Sentences wrap, but not columns or indented lines.
+                <pre class={(!output.text.contains("   ")).then_some("wraps")}>{ &output.text }</pre>
                 if output.question.is_some() {
                     <Answer
                         {lang} entry={ByAddress(entry.clone())} later={Vec::from_iter(later)}

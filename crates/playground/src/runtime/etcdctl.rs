@@ -80,10 +80,17 @@ impl Host<'_> {
                 return Ok(());
             }
             "member list" if !options.has('C') => client.member_list(),
+            "endpoint status" | "endpoint health"
+                if options.has('C') && client.serving_member().is_none() =>
+            {
+                client.time_out("failed to fetch endpoints from etcd cluster member list: ")
+            }
             "endpoint status" | "endpoint health" => {
-                match options.has('C').then(|| client.discover()) {
-                    Some(Err(report)) => report,
-                    _ if command == "endpoint status" => client.status(),
+                if options.has('C') {
+                    client.endpoints = client.members().iter().map(|it| url(it.1, 2379)).collect();
+                }
+                match &*command {
+                    "endpoint status" => client.status(),
                     _ => client.health(),
                 }
             }
@@ -164,28 +171,19 @@ impl Client<'_> {
     }
 
     /// Returns the member that lists the others, which needs a leader.
-    fn serving_member(&self) -> std::result::Result<MemberId, Report> {
+    fn serving_member(&self) -> Option<MemberId> {
         let mut reached = self.endpoints.iter().filter_map(|it| self.dial(it));
-        reached
-            .find(|it| self.domains.is_serving(*it))
-            .ok_or_else(|| Report {
-                errors: self.warning(&self.endpoints[0]),
-                failure: Some(DEADLINE.into()),
-                timeouts: 1,
-                ..Report::default()
-            })
+        reached.find(|it| self.domains.is_serving(*it))
     }
 
-    /// Replaces the endpoints with those of all members, for `--cluster`.
-    fn discover(&mut self) -> std::result::Result<(), Report> {
-        self.serving_member().map_err(|report| Report {
-            failure: Some(format!(
-                "failed to fetch endpoints from etcd cluster member list: {DEADLINE}"
-            )),
-            ..report
-        })?;
-        self.endpoints = self.members().iter().map(|it| url(it.1, 2379)).collect();
-        Ok(())
+    /// Returns the report of a command that has found no such member.
+    fn time_out(&self, context: &str) -> Report {
+        Report {
+            errors: self.warning(&self.endpoints[0]),
+            failure: Some(format!("{context}{DEADLINE}")),
+            timeouts: 1,
+            ..Report::default()
+        }
     }
 
     /// Returns the ID, the node and the name of each member, sorted.
@@ -197,9 +195,8 @@ impl Client<'_> {
     }
 
     fn member_list(&self) -> Report {
-        let via = match self.serving_member() {
-            Ok(via) => via,
-            Err(report) => return report,
+        let Some(via) = self.serving_member() else {
+            return self.time_out("");
         };
         let (mut rows, mut items) = (Vec::new(), Vec::new());
         for (id, node, name) in self.members() {
