@@ -4,7 +4,7 @@
 use super::failures::DriverFailure;
 use super::{name_ordinal, workload_key};
 use crate::ObjectRef;
-use std::collections::{BTreeMap, HashMap, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::ptr;
 use std::sync::{Mutex, OnceLock};
 use tsunagu_model::cluster::ResourceList;
@@ -35,6 +35,9 @@ pub struct Index<'s> {
     ownerless: Vec<&'s Pod>,
     /// The PVCs and their positions in the input, by namespace and by name up to the last `-`.
     claims_by_prefix: ClaimsByPrefix<'s>,
+    /// The PVCs in input order, by the name of each pod that they list as a user or may be named
+    /// after.
+    claims_by_user: HashMap<&'s str, Vec<&'s Claim>>,
     /// The first pod that uses each `priorityClassName`.
     pub(super) priority_classes: HashMap<Option<&'s str>, &'s Pod>,
     /// The pods that have anti-affinity terms and set a field that is not simulated.
@@ -114,6 +117,7 @@ impl<'s> Index<'s> {
                 .collect(),
             owned_claims,
             claims_by_prefix: claims_by_prefix(observed),
+            claims_by_user: claims_by_user(observed),
             priority_classes: HashMap::new(),
             unmodeled_anti_affinity: Vec::new(),
             filtered_out_nodes: observed
@@ -431,24 +435,19 @@ impl<'s> Index<'s> {
             let claim = |name| ObjectRef::new(Kind::Pvc, &pod.meta.namespace, name);
             return pod.claim_names().map(claim).collect();
         }
-        let is_used = |claim: &&Claim| {
-            let mut users = claim.used_by.iter().flat_map(|users| &users.value);
-            claim.meta.may_be_in(&object.namespace)
-                && (claim.meta.name.ends_with(&format!("-{}", object.name))
-                    || users.any(|user| *user == object.name))
-        };
-        let claims = self.observed.claims.iter().filter(is_used);
-        claims.map(ObjectRef::from_object).collect()
+        let claims = self.claims_by_user.get(object.name.as_str()).into_iter();
+        claims
+            .flatten()
+            .filter(|claim| claim.meta.may_be_in(&object.namespace))
+            .map(|claim| ObjectRef::from_object(*claim))
+            .collect()
     }
 
     /// Returns the pods for which [`Index::claims_of`] includes a PVC.
     pub fn users_of(&self, claim: &ObjectRef) -> Vec<&'s Pod> {
         let mut users = Vec::from_iter(self.consumers(&claim.namespace, &claim.name));
-        let suffixes = claim.name.match_indices('-');
-        let pods = suffixes.filter_map(|(start, _)| {
-            let name = Some(&claim.name[start + 1..]).filter(|name| !name.is_empty())?;
-            self.observed.pods.get(&claim.namespace, name)
-        });
+        let pods = name_suffixes(&claim.name)
+            .filter_map(|name| self.observed.pods.get(&claim.namespace, name));
         users.extend(pods.filter(|pod| pod.claims.is_none()));
         users
     }
@@ -560,6 +559,24 @@ fn claims_by_prefix(observed: &ObservedState) -> ClaimsByPrefix<'_> {
     claims
 }
 
+fn claims_by_user(observed: &ObservedState) -> HashMap<&str, Vec<&Claim>> {
+    let mut claims: HashMap<_, Vec<_>> = HashMap::new();
+    for claim in observed.claims.iter() {
+        let listed = claim.used_by.iter().flat_map(|users| &users.value);
+        let users = name_suffixes(claim.name()).chain(listed.map(String::as_str));
+        for user in BTreeSet::from_iter(users) {
+            claims.entry(user).or_default().push(claim);
+        }
+    }
+    claims
+}
+
+/// Returns the pod names that a PVC may be named after: `db-0` and `0` for `data-db-0`.
+fn name_suffixes(claim: &str) -> impl Iterator<Item = &str> {
+    let suffixes = claim.match_indices('-').map(|(dash, _)| &claim[dash + 1..]);
+    suffixes.filter(|suffix| !suffix.is_empty())
+}
+
 /// Returns the PVCs that can be garbage-collected when a pod is deleted. A PVC that a pod owns is
 /// paired with that pod. A PVC owned by a Job that is deleted once it finishes is paired with the
 /// Job's unfinished pods.
@@ -606,4 +623,31 @@ fn owned_claims(observed: &ObservedState) -> Vec<(&Claim, Vec<&Pod>)> {
 pub fn is_same_replica(a: &str, b: &str) -> bool {
     let key = |name| Some((str::split_once(name, '-')?.0, name_ordinal(name)?));
     key(a).is_some() && key(a) == key(b)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_pod_without_a_spec_has_the_claims_that_list_it_or_are_named_after_it() {
+        let describe = |(namespace, name, user)| {
+            format!(
+                "Name: {name}\nNamespace: {namespace}\nStorageClass: disk\nStatus: Bound\n\
+                 Volume: pv-{namespace}-{name}\nUsed By: {user}\n\n\n"
+            )
+        };
+        let claims = [
+            ("shop", "shared", "db-0"),
+            ("shop", "data-db-0", "db-0"),
+            ("shop", "cache-db-0", "<none>"),
+            ("shop", "data-mydb-0", "mydb-0"),
+            ("blog", "data-db-0", "db-0"),
+        ];
+        let observed = tsunagu_parser::read(&claims.map(describe).concat());
+        assert_eq!(
+            Index::new(&observed).claims_of(&ObjectRef::new(Kind::Pod, "shop", "db-0")),
+            ["shared", "data-db-0", "cache-db-0"].map(|it| ObjectRef::new(Kind::Pvc, "shop", it))
+        );
+    }
 }

@@ -11,6 +11,8 @@ use super::script::Script;
 use crate::diagnostic::action::{Action, Advice};
 use crate::diagnostic::plan::PlannedStep;
 use crate::diagnostic::{LocalizedFix, ManualStep, Plan, Risk, RiskKind, Step};
+use std::cell::RefCell;
+use std::rc::Rc;
 use tsunagu_convert::shell::cluster_warning;
 use tsunagu_convert::{Index, ObjectRef};
 use tsunagu_effects::{Change, Effects, Loss};
@@ -40,6 +42,9 @@ struct Check<'a, 's> {
     /// The diagnosed object.
     subject: &'a ObjectRef,
     plan: Plan,
+    /// The results of [`Check::effects_of`]. Most precautions leave the changes as they are, and a
+    /// change to a node involves all of its pods.
+    analyzed: RefCell<Vec<(Vec<Change>, Rc<Effects<'s>>)>>,
 }
 
 impl Fix {
@@ -50,6 +55,7 @@ impl Fix {
             input: index.observed,
             subject,
             plan,
+            analyzed: RefCell::default(),
         };
         check.add_precautions();
         let effects = check.possible_effects();
@@ -84,7 +90,7 @@ impl Fix {
             deletes: effects.deletes(),
             strands: effects.strands(),
             interrupts_pods: effects.stops.iter().any(|stop| stop.is_running),
-            losses: effects.losses,
+            losses: effects.losses.clone(),
         }
     }
 
@@ -183,24 +189,35 @@ impl<'s> Check<'_, 's> {
     }
 
     /// Returns the effects of the plan as it stands.
-    fn effects(&self) -> Effects<'s> {
-        Effects::of(self.index, &self.changes())
+    fn effects(&self) -> Rc<Effects<'s>> {
+        self.effects_of(self.changes())
+    }
+
+    fn effects_of(&self, changes: Vec<Change>) -> Rc<Effects<'s>> {
+        let mut analyzed = self.analyzed.borrow_mut();
+        if let Some((_, effects)) = analyzed.iter().find(|(known, _)| *known == changes) {
+            return effects.clone();
+        }
+        let effects = Rc::new(Effects::of(self.index, &changes));
+        analyzed.push((changes, effects.clone()));
+        effects
     }
 
     /// Like [`Check::effects`], if the user also does all that the instructions suggest. Of the
     /// further losses, only those that the input proves count: a warning on every such sentence
     /// would not be read.
-    fn possible_effects(&self) -> Effects<'s> {
+    fn possible_effects(&self) -> Rc<Effects<'s>> {
         let certain = self.effects();
         let advice = self.plan.iter().filter_map(Action::advice);
         let possible = Vec::from_iter(advice.flat_map(|it| it.possible_changes.clone()));
         if possible.is_empty() {
             return certain;
         }
-        let mut effects = Effects::of(self.index, &[self.changes(), possible].concat());
+        let mut effects = self.effects_of([self.changes(), possible].concat());
         let is_known = |loss: &Loss| certain.losses.iter().any(|it| it.volume == loss.volume);
         let is_proven = |loss: &Loss| loss.is_certain() && !is_unnamed(&loss.volume.name);
-        (effects.losses).retain(|loss| is_proven(loss) || is_known(loss));
+        let losses = &mut Rc::make_mut(&mut effects).losses;
+        losses.retain(|loss| is_proven(loss) || is_known(loss));
         effects
     }
 }

@@ -62,7 +62,7 @@ impl Check<'_, '_> {
         };
         self.plan.steps.sort_by_key(|step| !is_retain(step));
 
-        let mut unobserved = self.effects().unobserved;
+        let mut unobserved = self.effects().unobserved.clone();
         if let Some(namespace) = unobserved.namespace.as_mut().filter(|it| it.is_empty()) {
             namespace.clone_from(&self.subject.namespace);
         }
@@ -185,11 +185,11 @@ impl Check<'_, '_> {
     /// Recreates the pods without a controller that use a PVC and disappear as a side effect.
     fn restore_pods(&mut self) {
         let own_claims = self.index.claims_of(self.subject);
-        for Stop { pod, observed, .. } in self.effects().stops {
+        for Stop { pod, observed, .. } in &self.effects().stops {
             let Some(observed) = observed.filter(|pod| !pod.is_finished()) else {
                 continue;
             };
-            let claims = self.index.claims_of(&pod);
+            let claims = self.index.claims_of(pod);
             let node = (observed.node_name()).and_then(|name| self.input.nodes.get("", name));
             // A Terminating pod on an unreachable node was evicted, and any other was deleted on
             // purpose. An evicted pod is not recreated if it would compete with the diagnosed one.
@@ -205,7 +205,7 @@ impl Check<'_, '_> {
                 None => !is_evicted && !is_unnamed(&pod.name) && infer_owner(&pod.name).is_none(),
             };
             let is_saved = |action: &Action| match action.inner() {
-                Action::Save(it) | Action::Create(it) => *it.object() == pod,
+                Action::Save(it) | Action::Create(it) => it.object() == pod,
                 _ => false,
             };
             if is_bare
@@ -213,7 +213,8 @@ impl Check<'_, '_> {
                 && (is_subject || !claims.is_empty())
                 && !self.plan.iter().any(is_saved)
             {
-                self.plan.recreate(Manifest::Pod(pod, PodEdit::Reschedule));
+                self.plan
+                    .recreate(Manifest::Pod(pod.clone(), PodEdit::Reschedule));
             }
         }
     }
@@ -232,9 +233,10 @@ impl Check<'_, '_> {
                 changes.extend(Action::Create(rebinding(volume)).changes());
             }
         }
-        let bindings = Effects::of(self.index, &changes).bindings.into_iter();
+        let reserved = self.effects_of(changes);
+        let bindings = reserved.bindings.iter();
         let rebound = bindings.filter(|it| matches!(it.after, Destination::Volume(_)));
-        let rebound = BTreeSet::from_iter(rebound.map(|it| it.claim));
+        let rebound = BTreeSet::from_iter(rebound.map(|it| &it.claim));
         let (claims, others): (Vec<_>, Vec<_>) = claims
             .into_iter()
             .partition(|(it, _)| rebound.contains(&it.claim));
@@ -345,7 +347,7 @@ impl Check<'_, '_> {
         let pods = |effects: &Effects<'_>| {
             BTreeSet::from_iter(effects.stops.iter().map(|it| it.pod.clone()))
         };
-        let mut uncertain = &pods(effects) - &pods(&Effects::of(self.index, &changes));
+        let mut uncertain = &pods(effects) - &pods(&self.effects_of(changes));
         let restart = self
             .plan
             .iter()
