@@ -263,3 +263,15 @@ test('a figure opts out of automatic page translation', japanesePage, async ({ p
     true,
   );
 });
+
+for (const lang of ['en', 'ja']) {
+  test(
+    `the ${lang} header has one line on the narrowest phone`,
+    { url: `/page/${lang}/playground/`, viewport: { width: 320, height: 568 } },
+    async ({ page }) => {
+      const brand = await page.locator('.banner .brand').boundingBox();
+      const last = await page.locator('.banner [data-control="lang"]').boundingBox();
+      assert.equal(last.y, brand.y);
+    },
+  );
+}

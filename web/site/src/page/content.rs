@@ -10,6 +10,9 @@ use tsunagu_i18n::template::fill;
 use tsunagu_ui::ChallengeSummary;
 use yew::prelude::*;
 
+/// Ends the text of a link, and stays on the line of its last word.
+const ARROW: &str = "\u{a0}→";
+
 /// Renders the front page: a claim, the figure that proves it, the lessons, the playground and the
 /// diagnosis.
 pub(super) fn front(
@@ -29,9 +32,9 @@ pub(super) fn front(
                 <div>
                     { island(&volumes::SHARING, None, lang) }
                     <p class="start">
-                        <a href={first.clone()}>{ SiteText::Start.text(lang) }{ " →" }</a>
+                        <a href={first.clone()}>{ SiteText::Start.text(lang) }{ ARROW }</a>
                         <a href={format!("{first}#{}", volumes::FIGURE.slug)}>
-                            { SiteText::ChapterDemo.text(lang) }{ " →" }
+                            { SiteText::ChapterDemo.text(lang) }{ ARROW }
                         </a>
                     </p>
                 </div>
@@ -40,7 +43,7 @@ pub(super) fn front(
             { playground_section(root, showcase, challenges, lang) }
             { diagnosis_card(root, lang) }
             <a class="next-lesson" href={format!("{root}{}", paths::error("index", lang))}>
-                <strong>{ SiteText::ReferenceTitle.text(lang) }{ " →" }</strong>
+                <strong>{ SiteText::ReferenceTitle.text(lang) }{ ARROW }</strong>
             </a>
         </>
     }
@@ -76,19 +79,19 @@ pub(super) fn lesson(index: usize, challenges: &[ChallengeSummary], lang: Lang) 
             if let Some(ChallengeSummary { name, title, .. }) = challenge_of(lesson, challenges) {
                 <a class="next-lesson" href={format!("{playground}#{name}")}>
                     <small>{ SiteText::Challenge.text(lang) }{ solved_mark(name, lang) }</small>
-                    <strong>{ title }{ " →" }</strong>
+                    <strong>{ title }{ ARROW }</strong>
                 </a>
             }
             if is_storage {
                 // `start.js` adds the state of the figure to this link.
-                <p class="start"><a href={playground} data-keeps-state="">{ SiteText::ContinueInPlayground.text(lang) }{ " →" }</a></p>
+                <p class="start"><a href={playground} data-keeps-state="">{ SiteText::ContinueInPlayground.text(lang) }{ ARROW }</a></p>
             } else {
-                <p class="start"><a href={format!("{playground}#{scenario}")}>{ SiteText::TryPlayground.text(lang) }{ " →" }</a></p>
+                <p class="start"><a href={format!("{playground}#{scenario}")}>{ SiteText::TryPlayground.text(lang) }{ ARROW }</a></p>
             }
             if let Some(next) = LESSONS.get(index + 1) {
                 <a class="next-lesson" href={format!("{TO_ROOT}{}", paths::lesson(next.slug, lang))}>
                     <small>{ SiteText::NextLesson.text(lang) }</small>
-                    <strong>{ next.title(lang) }{ " →" }</strong>
+                    <strong>{ next.title(lang) }{ ARROW }</strong>
                     <span>{ next.question.text(lang) }</span>
                 </a>
             } else {
@@ -210,7 +213,7 @@ fn playground_section(
             <p>{ SiteText::PlaygroundLead.text(lang) }</p>
             <div class="example">
                 <div inert=true>{ showcase }</div>
-                <p class="start"><a href={href.clone()}>{ SiteText::TryPlayground.text(lang) }{ " →" }</a></p>
+                <p class="start"><a href={href.clone()}>{ SiteText::TryPlayground.text(lang) }{ ARROW }</a></p>
             </div>
             <ol>
                 for ChallengeSummary { name, title, .. } in challenges {
@@ -224,7 +227,7 @@ fn playground_section(
 fn diagnosis_card(root: &str, lang: Lang) -> Html {
     html! {
         <a class="next-lesson" href={format!("{root}{}", paths::diagnosis(lang))}>
-            <strong>{ SiteText::DiagnosisTitle.text(lang) }{ " →" }</strong>
+            <strong>{ SiteText::DiagnosisTitle.text(lang) }{ ARROW }</strong>
             <span>{ SiteText::DiagnosisLead.text(lang) }</span>
         </a>
     }
