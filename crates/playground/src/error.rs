@@ -155,6 +155,12 @@ impl Error {
         let name = name.to_string();
         Error::NotSimulated(with_alternative(&name, name.rsplit(' ').next()))
     }
+
+    /// Like [`Error::not_simulated`], for a field of an object.
+    pub(crate) fn not_simulated_in(field: &str, object: impl Display) -> Error {
+        let name = format!("{field} ({object})");
+        Error::NotSimulated(with_alternative(&name, Some(field)))
+    }
 }
 
 /// Adds the alternative for one word of a name, if there is one.

@@ -54,7 +54,7 @@ pub struct Entry {
     started_at: Millis,
     /// The checks of a guided challenge that had passed before it.
     steps_done: usize,
-    after: Terminal,
+    after: Rc<Terminal>,
 }
 
 /// A point to which the clock can be dragged: a number of entries, and a time after the last.
@@ -220,12 +220,13 @@ impl Session {
         let has_future = self.position + 1 < self.moments.len();
         let rewound = (self.rewound.clone()).or_else(|| has_future.then(|| Rc::new(self.clone())));
         let is_accepted = files.iter().all(|(name, text)| self.save(name, text)) && !self.is_full();
-        let before = self.terminal.cluster.clone();
+        let previous = self.terminal.clone();
+        let before = &previous.cluster;
         if is_accepted {
             self.record(input);
         }
         self.rewound =
-            rewound.filter(|_| !is_final && !self.terminal.cluster.is_changed_since(&before));
+            rewound.filter(|_| !is_final && !self.terminal.cluster.is_changed_since(before));
         if self.terminal.cluster.changes() != before.changes() {
             self.pass_time(|terminal| terminal.catch_up(before.changes()));
         }
@@ -257,7 +258,7 @@ impl Session {
             Input::Save(name, text) => terminal.write_file(name, text),
         };
         output.text += &terminal.take_notes();
-        let after = terminal.clone();
+        let after = self.terminal.clone();
         // The clock can be dragged into a command that only waits, such as `sleep`.
         if after.cluster.changes() == changes {
             self.add_moments(started_at);
@@ -333,11 +334,8 @@ impl Session {
         self.return_to_rewound();
         self.progress.take();
         self.position = position.min(self.moments.len() - 1);
-        let mut terminal = self
-            .entries()
-            .last()
-            .map_or(&*self.start, |it| &it.after)
-            .clone();
+        let last = self.entries().last();
+        let mut terminal = Terminal::clone(last.map_or(&self.start, |it| &it.after));
         terminal.cluster.advance_to(self.moments[self.position].1);
         // The entries have them already.
         terminal.take_notes();

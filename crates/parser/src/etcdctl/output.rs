@@ -4,6 +4,8 @@
 
 mod formats;
 
+pub use formats::{MEMBER_COLUMNS, STATUS_COLUMNS};
+
 use crate::syntax::lines::{Line, clean};
 use std::collections::HashSet;
 

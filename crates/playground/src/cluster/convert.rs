@@ -207,10 +207,7 @@ fn prepare_pod(key: &Key, pod: &mut Value) -> Result {
         return Err(key.not_simulated(&format!("mountPropagation × {}", limits::PROPAGATIONS + 1)));
     }
     if let Some(field) = find_unsimulated(pod) {
-        return Err(match field {
-            "runtimeClassName" => Error::not_simulated(field),
-            _ => key.not_simulated(field),
-        });
+        return Err(key.not_simulated(field));
     }
     for volume in items_mut(pod, "/volumes") {
         match (volume["ephemeral"].is_object(), key.kind) {

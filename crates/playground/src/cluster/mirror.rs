@@ -6,6 +6,7 @@ use crate::runtime::{FILESTORE_ADDRESS, VERSION, node_address};
 use crate::store::validate::normalize;
 use crate::store::{DeleteOptions, Key, Kind, Notice, Object};
 use serde_json::{Value, json};
+use std::cell::LazyCell;
 use std::rc::Rc;
 use tsunagu_model::cluster::{
     Claim, ClaimId, Event, EventKind, Pod, PodId, Volume, VolumeId, World,
@@ -115,7 +116,8 @@ impl Cluster {
     }
 
     fn mirror_objects(&mut self, world: &World, old: Option<&World>) {
-        let printer = Printer::new(world, &[]);
+        // Most steps change only pods, which do not need it.
+        let printer = LazyCell::new(|| Printer::new(world, &[]));
         let nodes = Vec::from_iter(
             world
                 .nodes()

@@ -410,15 +410,21 @@ impl Cluster {
     /// The PVCs of a replica get their owner only while its pod exists.
     fn mirror_ownership(&mut self, set: &Object, id: WorkloadId) {
         let pods = self.world.workload(id).into_iter().flat_map(|it| &it.pods);
+        let owner = set.as_owner();
+        let claim_owner = Value::from(deletes_claims(set).then(|| owner.clone()));
         for pod in Vec::from_iter(pods.filter_map(|it| self.pod_object(*it))) {
-            self.store.set(&pod.key, [(OWNERS, set.as_owner())]);
+            if *pod.at(OWNERS) != owner {
+                self.store.set(&pod.key, [(OWNERS, owner.clone())]);
+            }
             for template in set.items("/spec/volumeClaimTemplates") {
                 let name = format!("{}-{}", template.text("/metadata/name"), pod.key.name);
                 let key = set.key.sibling(Kind::CLAIM, &name);
-                let is_free = |claim: &Object| claim.at(OWNERS).is_null() || claim.is_owned_by(set);
-                if self.store.get(&key).is_some_and(is_free) {
-                    let owners = deletes_claims(set).then(|| set.as_owner());
-                    self.store.set(&key, [(OWNERS, owners.into())]);
+                let needs_update = |claim: &Object| {
+                    let owners = claim.at(OWNERS);
+                    *owners != claim_owner && (owners.is_null() || claim.is_owned_by(set))
+                };
+                if self.store.get(&key).is_some_and(needs_update) {
+                    self.store.set(&key, [(OWNERS, claim_owner.clone())]);
                 }
             }
         }

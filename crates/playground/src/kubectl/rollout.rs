@@ -13,17 +13,14 @@ use tsunagu_printer::yaml::timestamp;
 
 impl Kubectl<'_, '_> {
     pub(super) fn scale(&mut self, object: &Object, replicas: u32) -> Result {
-        let key = match object.key.kind {
-            Kind::SANDBOX | Kind::WARM_POOL => &object.key,
-            _ => workload(object, "scaling")?,
-        };
+        let key = workload(object, Action::Scale)?;
         self.cluster.set_field(key, "/spec/replicas", replicas)?;
         self.print(format!("{key} scaled"));
         Ok(())
     }
 
     pub(super) fn restart(&mut self, object: &Object) -> Result {
-        let key = workload(object, "restarting")?;
+        let key = workload(object, Action::Restart)?;
         // Two restarts within one second would have the same pod template.
         let now = self.cluster.world().now() + Millis::secs(1);
         self.cluster.advance_to(now);
@@ -44,7 +41,7 @@ impl Kubectl<'_, '_> {
     }
 
     pub(super) fn history(&mut self, object: &Object, number: Option<u64>) -> Result {
-        let key = workload(object, "rollout history")?;
+        let key = workload(object, Action::History)?;
         let history = self.revisions(object);
         let row = |it: &Object| {
             let cause = it
@@ -74,7 +71,7 @@ impl Kubectl<'_, '_> {
 
     /// Rolls back to the revision with this number, or for 0 to the previous one.
     pub(super) fn undo(&mut self, object: &Object, number: u64) -> Result {
-        let key = workload(object, "rolling back")?;
+        let key = workload(object, Action::Undo)?;
         let history = self.revisions(object);
         let (found, error) = match number {
             0 => (
@@ -106,7 +103,7 @@ impl Kubectl<'_, '_> {
         timeout: Option<Millis>,
         waits: bool,
     ) -> Result {
-        let key = workload(object, "rollout status")?;
+        let key = workload(object, Action::Status)?;
         if object.manifest.text("/spec/updateStrategy/type") == "OnDelete" {
             return Err(Error::client(
                 "rollout status is only available for RollingUpdate strategy type",
@@ -142,11 +139,30 @@ fn template(revision: &Object) -> Value {
     template
 }
 
-fn workload<'o>(Object { key, .. }: &'o Object, action: &str) -> Result<&'o Key> {
+/// What a command does to a workload. It is displayed as in kubectl's errors.
+#[derive(Clone, Copy, strum::Display)]
+enum Action {
+    #[strum(to_string = "scaling")]
+    Scale,
+    #[strum(to_string = "restarting")]
+    Restart,
+    #[strum(to_string = "rollout history")]
+    History,
+    #[strum(to_string = "rolling back")]
+    Undo,
+    #[strum(to_string = "rollout status")]
+    Status,
+}
+
+/// Returns the key of an object, if its kind supports an action.
+fn workload(Object { key, .. }: &Object, action: Action) -> Result<&Key> {
     key.kind.require(Verb::Update)?;
     match (key.kind, action) {
-        (Kind::DAEMON_SET, "rollout history" | "rolling back") => Err(key.not_simulated(action)),
-        (Kind::DAEMON_SET, "restarting" | "rollout status") => Ok(key),
+        (Kind::DAEMON_SET, Action::History | Action::Undo) => {
+            Err(key.not_simulated(&action.to_string()))
+        }
+        (Kind::DAEMON_SET, Action::Restart | Action::Status)
+        | (Kind::SANDBOX | Kind::WARM_POOL, Action::Scale) => Ok(key),
         (kind, _) if kind.is_workload() => Ok(key),
         _ => Err(Error::client(format!("{key}: {action} is not supported"))),
     }

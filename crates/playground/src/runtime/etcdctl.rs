@@ -8,6 +8,7 @@ use crate::json::{JsonExt, hash};
 use serde_json::json;
 use tsunagu_model::names::NodeId;
 use tsunagu_model::quorum::{MemberId, World};
+use tsunagu_parser::etcdctl::output::{MEMBER_COLUMNS, STATUS_COLUMNS};
 use tsunagu_printer::yaml::timestamp;
 use tsunagu_shell::{Abort, Call, Result, STDERR, STDOUT, Stop, Wait};
 
@@ -214,14 +215,7 @@ impl Client<'_> {
             ));
         }
         Report {
-            headers: &[
-                "ID",
-                "STATUS",
-                "NAME",
-                "PEER ADDRS",
-                "CLIENT ADDRS",
-                "IS LEARNER",
-            ],
+            headers: &MEMBER_COLUMNS,
             rows,
             json: format!(
                 r#"{{"header":{{"cluster_id":{CLUSTER_ID},"member_id":{},"raft_term":{}}},"members":[{}]}}"#,
@@ -279,18 +273,7 @@ impl Client<'_> {
             ));
         }
         Report {
-            headers: &[
-                "ENDPOINT",
-                "ID",
-                "VERSION",
-                "DB SIZE",
-                "IS LEADER",
-                "IS LEARNER",
-                "RAFT TERM",
-                "RAFT INDEX",
-                "RAFT APPLIED INDEX",
-                "ERRORS",
-            ],
+            headers: &STATUS_COLUMNS,
             json: format!("[{}]", items.join(",")),
             ..report
         }

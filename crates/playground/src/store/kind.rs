@@ -232,7 +232,7 @@ impl Key {
 
     /// Rejects a field, given as a JSON pointer or a dotted path.
     pub(crate) fn not_simulated(&self, field: &str) -> Error {
-        Error::not_simulated(format!("{} ({self})", dotted(field)))
+        Error::not_simulated_in(&dotted(field), self)
     }
 }
 

@@ -6,7 +6,8 @@ use crate::syntax::lines::Line;
 use crate::syntax::tree::{Value, YamlNode};
 use crate::syntax::yaml::parse_json;
 
-const MEMBER_COLUMNS: [&str; 6] = [
+/// The header of `etcdctl member list -w table`.
+pub const MEMBER_COLUMNS: [&str; 6] = [
     "ID",
     "STATUS",
     "NAME",
@@ -15,7 +16,8 @@ const MEMBER_COLUMNS: [&str; 6] = [
     "IS LEARNER",
 ];
 
-const STATUS_COLUMNS: [&str; 10] = [
+/// The header of `etcdctl endpoint status -w table` in etcdctl 3.4 and 3.5.
+pub const STATUS_COLUMNS: [&str; 10] = [
     "ENDPOINT",
     "ID",
     "VERSION",
