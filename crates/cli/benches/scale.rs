@@ -233,22 +233,25 @@ fn verify_why(cluster: &Cluster, answer: &Value) -> Result<()> {
     Ok(())
 }
 
-/// Checks that every pod on the node would run elsewhere.
+/// Checks that every pod on the node would run elsewhere. While the driver fails to attach some
+/// volume, that must be left open for the pods that have one.
 fn verify_drain(cluster: &Cluster, answer: &Value) -> Result<()> {
+    let outcomes = outcomes(answer);
+    let mut verdict = "safe";
+    for (pod, has_volume) in cluster.replicas_on(|node| node_name(node) == "node-0000") {
+        let mut expected = "yes";
+        if has_volume && cluster.has_attach_error() {
+            (expected, verdict) = ("unknown", "unknown");
+        }
+        let runs = outcomes.get(&pod);
+        ensure!(runs == Some(&expected), "{pod:?}: {runs:?}");
+    }
     ensure!(
-        answer["verdict"] == "safe",
+        answer["verdict"] == verdict,
         "{} {}",
         answer["sentence"],
         answer["unknown"]
     );
-    let outcomes = outcomes(answer);
-    for (pod, _) in cluster.replicas_on(|node| node_name(node) == "node-0000") {
-        ensure!(
-            outcomes.get(&pod) == Some(&"yes"),
-            "{pod:?}: {:?}",
-            outcomes.get(&pod)
-        );
-    }
     Ok(())
 }
 

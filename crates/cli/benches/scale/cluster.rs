@@ -107,6 +107,12 @@ impl Cluster {
         stuck.map(|pod| pod.key()).collect()
     }
 
+    /// Returns whether the driver fails to attach the volume of a stuck pod.
+    pub(crate) fn has_attach_error(&self) -> bool {
+        let mut problems = self.workloads.iter().map(|workload| workload.problem);
+        problems.any(|problem| problem == Some(Problem::AttachFails))
+    }
+
     /// Returns the namespace and name of each running pod of a Deployment or StatefulSet on the
     /// selected nodes, and whether it has a volume.
     pub(crate) fn replicas_on(
