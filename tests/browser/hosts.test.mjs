@@ -102,6 +102,19 @@ for (const [name, url] of Object.entries(hosts)) {
     );
   }
 
+  test(`${name}: a link opens at its figure`, { url }, async ({ page, context }) => {
+    await lesson(page).clickOnNode('node-b', 'attach');
+    const code = await page.locator('[data-permalink]').getAttribute('data-permalink');
+    const other = await context.newPage();
+    await other.setViewportSize({ width: 375, height: 300 });
+    await other.goto(`${page.url()}#${code}`);
+    await other.waitForFunction(() => scrollY > 0);
+    await ready(other);
+    const { y } = await lesson(other).root.boundingBox();
+    assert.ok(y >= 0 && y < 60, `${y}`);
+    assert.equal(await lesson(other).attached('node-b'), true);
+  });
+
   test(
     `${name}: the prerendered lesson has the same layout with and without JavaScript`,
     { url },
@@ -250,6 +263,9 @@ for (const [name, url] of [
       await page.locator('.offers .button').click();
       assert.match(await playground.lastOutput(page), /Bound/);
       await playground.click(page, 'expand');
+      assert.equal((await box('.workbench')).width, reserved.width);
+      await playground.click(page, 'expand');
+      await page.keyboard.press('Escape');
       assert.equal((await box('.workbench')).width, reserved.width);
     },
   );

@@ -4,7 +4,7 @@ import './tsunagu.js';
 
 const demo = document.createElement('tsunagu-demo');
 for (const [name, value] of new URLSearchParams(location.search)) demo.setAttribute(name, value);
-document.body.style.margin = 0;
+document.body.style.margin = demo.style.margin = 0;
 document.body.append(demo);
 
 new ResizeObserver(() => {

@@ -44,6 +44,9 @@ const loadEditor = () => import('./editor.js');
 /** Returns the lesson in a permalink, which has the form `v1.<lesson>.<body>.<checksum>`. */
 const lessonOf = link => link.split('.')[1];
 
+/** Free play in a scenario is the built-in challenge of that name. */
+const challengeOf = demo => demo.getAttribute('challenge') ?? demo.getAttribute('scenario');
+
 /** Downloads and instantiates a bundle once, and returns its exports. A failure can be retried. */
 async function load(bundle) {
   // Both downloads start at once, which saves a round trip.
@@ -66,6 +69,17 @@ const viewportObserver = new IntersectionObserver(
   entries => entries.filter(entry => entry.isIntersecting).forEach(entry => entry.target.start()),
   { rootMargin: '400px' },
 );
+
+/** Scrolls to the element that the permalink in the URL is for. A frame leaves that to its host. */
+function showLinked() {
+  const [, lesson, challenge] = location.hash.match(/^#v\d+\.([\w-]+)\.([\w-]*)/) ?? [];
+  const demos = [...document.querySelectorAll('tsunagu-demo')].filter(
+    demo => (demo.getAttribute('lesson') ?? 'volumes') === lesson,
+  );
+  const demo = demos.find(demo => challengeOf(demo) === challenge) ?? demos[0];
+  if (window === top) demo?.scrollIntoView();
+}
+addEventListener('hashchange', showLinked);
 
 class TsunaguDemo extends HTMLElement {
   static observedAttributes = ['lesson', 'lang', 'state', 'controls', 'challenge', 'scenario'];
@@ -95,6 +109,8 @@ class TsunaguDemo extends HTMLElement {
     if (!this.#root.childElementCount) this.#showPrerendered();
     this.#updateRecording();
     viewportObserver.observe(this);
+    // This waits for the host's router, and keeps a position that the reader or the browser has set.
+    if (lessonOf(this.#link)) requestAnimationFrame(() => scrollY === 0 && showLinked());
   }
 
   disconnectedCallback() {
@@ -198,8 +214,7 @@ class TsunaguDemo extends HTMLElement {
       lesson,
       lang: /^en\b/i.test(this.closest('[lang]')?.lang) ? 'en' : 'ja',
       state: this.getAttribute('state') ?? (lessonOf(this.#link) === lesson ? this.#link : ''),
-      // Free play in a scenario is the built-in challenge of that name.
-      challenge: this.getAttribute('challenge') ?? this.getAttribute('scenario'),
+      challenge: challengeOf(this),
       loadEditor,
       // Whether to show the undo, redo and permalink controls.
       full: this.getAttribute('controls') !== 'chapter',

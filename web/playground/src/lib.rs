@@ -31,6 +31,7 @@ use tsunagu_figures::figure::Scrubber;
 use tsunagu_i18n::Lang;
 use tsunagu_playground::{FREE_PLAY, Input, Session};
 use tsunagu_ui::components::{Button, Toolbar};
+use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
@@ -127,11 +128,29 @@ pub fn Playground(props: &PlaygroundProps) -> Html {
 
     // The top layer is above the host's own header and sidebar, whatever their styles.
     let (root, is_expanded) = (use_node_ref(), use_state(|| false));
-    use_effect_with((*is_expanded, root.clone()), |(is_expanded, root)| {
-        if let Some(root) = root.cast::<HtmlElement>().filter(|_| *is_expanded) {
-            let _ = root.show_popover();
-        }
-    });
+    use_effect_with(
+        (is_expanded.clone(), root.clone()),
+        |(is_expanded, root)| {
+            let is_expanded = is_expanded.clone();
+            let listener = root
+                .cast::<HtmlElement>()
+                .filter(|_| *is_expanded)
+                .map(|root| {
+                    let _ = root.show_popover();
+                    EventListener::new(&window(), "keydown", move |event| {
+                        let event: &KeyboardEvent = event.unchecked_ref();
+                        // Esc also ends a search at the prompt, and lets Tab leave the editor.
+                        let is_taken = event.default_prevented()
+                            || event.is_composing()
+                            || matches!(root.query_selector(".cm-focused"), Ok(Some(_)));
+                        if event.key() == "Escape" && !is_taken {
+                            is_expanded.set(false);
+                        }
+                    })
+                });
+            move || drop(listener)
+        },
+    );
     let onexpand = {
         let is_expanded = is_expanded.clone();
         move |()| is_expanded.set(!*is_expanded)
