@@ -16,7 +16,7 @@ const pointer = `
   <path d="M0 0v20l5-5 4 8 3-1-4-8h7z" stroke="white" stroke-width="1.5" />
 </svg>
 <style>
-  body { padding: 8px 0 }
+  tsunagu-demo { margin: 8px 0 }
   #pointer { position: fixed; margin: -24px; z-index: 100; pointer-events: none }
   body:not(:active) #pointer circle { display: none }
 </style>
@@ -28,15 +28,15 @@ const [frames, playgroundFrames] = [[], []];
 const server = await serve(mounts);
 const browser = await launch();
 try {
-  const page = await browser.newPage({ viewport: { width: 704, height: 440 } });
-  const figure = '<tsunagu-demo lesson="sharing" lang="en"></tsunagu-demo>';
+  const page = await browser.newPage({ viewport: { width: 704, height: 600 } });
+  const figure = '<tsunagu-demo lesson="volumes" lang="en"></tsunagu-demo>';
   await page.goto(server.url + host('recording.html', figure + pointer));
   await ready(page);
   // `hold` advances the animations, so the frames do not depend on how long a screenshot takes.
   const devTools = await page.context().newCDPSession(page);
   await devTools.send('Animation.setPlaybackRate', { playbackRate: 0 });
 
-  let position = { x: 200, y: 110 };
+  let position = { x: 200, y: 200 };
   await page.mouse.move(position.x, position.y);
 
   /** Records the page for `seconds`. */
@@ -68,9 +68,13 @@ try {
   }
 
   await hold(1);
-  await click('node-a', 'start-pod', '2 pods on node-a share pv-1');
+  await click('node-a', 'attach', 'pv-1 is attached to node-a');
+  await hold(1.5);
+  await click('node-a', 'mount', 'web-1 on node-a uses pv-1');
+  await hold(1.5);
+  await click('node-a', 'mount', '2 pods on node-a share pv-1');
   await hold(3);
-  await click('node-b', 'start-pod', 'ReadWriteOnce allows only one node');
+  await click('node-b', 'attach', 'ReadWriteOnce allows only one node');
   await hold(5);
 
   const playground = await browser.newPage({

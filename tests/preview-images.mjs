@@ -9,7 +9,7 @@ const style = `
     gap: 20px 56px; padding: 64px; border: 0; border-radius: 0; background: var(--tsunagu-bg);
     svg { grid-row: 1 / -1; align-self: center; width: 420px; margin: 0; }
     strong { grid-area: 2 / 2; font-size: 52px; line-height: 1.25; }
-    span { grid-area: 3 / 2; font-size: 28px; line-height: 1.45; word-break: auto-phrase; }
+    > span { grid-area: 3 / 2; font-size: 28px; line-height: 1.45; word-break: auto-phrase; }
     &::before {
       content: 'Tsunagu'; grid-area: 1 / 2; align-self: end;
       color: var(--tsunagu-accent); font-size: 32px; font-weight: 700;

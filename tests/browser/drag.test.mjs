@@ -66,10 +66,12 @@ for (const [device, move] of Object.entries(devices)) {
   );
 }
 
-test('Escape cancels a drag', { url: '/page/en/' }, async ({ page }) => {
-  await page.locator('[data-drag]').hover();
+test('Escape cancels a drag', { url: '/page/en/volumes/' }, async ({ page }) => {
+  const figure = page.locator('#sharing');
+  await figure.scrollIntoViewIfNeeded();
+  await figure.locator('[data-drag]').hover();
   await page.mouse.down();
-  await page.locator('[data-node="node-b"] header').hover({ force: true });
+  await figure.locator('[data-node="node-b"] header').hover({ force: true });
   await page.locator('[data-dragging]').waitFor();
   await page.keyboard.press('Escape');
   await page.mouse.up();

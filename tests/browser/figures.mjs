@@ -8,7 +8,7 @@ export const maxHeights = {
   sharing: { wide: 520, narrow: 620 },
   moving: { wide: 560, narrow: 720 },
   zones: { wide: 560, narrow: 720 },
-  volumes: { wide: 600, narrow: 960 },
+  volumes: { wide: 600, narrow: 760 },
   rollout: { wide: 640, narrow: 840 },
   unreachable: { wide: 560, narrow: 620 },
   downtime: { wide: 520, narrow: 660 },
@@ -164,6 +164,11 @@ export const layoutProblems = root => {
   const hasSuggestedControl = root.querySelector('.suggested') !== null;
   if (hasHint !== hasSuggestedControl)
     problems.add('a hint and a suggested control must appear together');
+  const [, named] =
+    root.querySelector('[data-role="hint"]')?.textContent.match(/.*[“「](.+)[”」]/) ?? [];
+  const { textContent, ariaLabel } = root.querySelector('.suggested') ?? {};
+  if (named && !`${textContent} ${ariaLabel}`.includes(named))
+    problems.add(`the hint names ${named}, but outlines another control`);
   if (root.querySelector(':disabled')) problems.add('a control is disabled');
   if (document.documentElement.scrollWidth > innerWidth) problems.add('the page scrolls sideways');
   return [...problems];

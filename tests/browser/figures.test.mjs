@@ -1,5 +1,6 @@
 // Tests every figure with real mouse clicks: follows its hints, clicks at random, and follows the
-// hints again. After each click, the layout must be intact and the DOM must match the model.
+// hints again. After each click, the control must be where it was, the layout must be intact and
+// the DOM must match the model.
 //
 // TSUNAGU_FIGURES=a,b selects the figures to test, and TSUNAGU_SEED changes the random clicks.
 import assert from 'node:assert/strict';
@@ -22,12 +23,16 @@ const defineInspect = ({ slug, controls, maxHeight, seed }) => {
   // The Park-Miller generator, because Math.random() cannot be seeded.
   const random = () => (seed = (seed * 48271) % 2147483647) / 2147483647;
   window.states = new Map();
+  let hasMoved = () => false;
   window.inspect = mode => {
     const root = document.querySelector(`[data-lesson="${slug}"]`);
+    const moved = hasMoved();
+    hasMoved = () => false;
     const { top, height } = root.getBoundingClientRect();
     if (top < 0 || top + height > innerHeight) root.scrollIntoView();
 
     const problems = window.layoutProblems(root);
+    if (moved) problems.push(`the click moved ${moved}`);
     if (height > maxHeight) problems.push(`${height} px high`);
     const { permalink } = root.querySelector('[data-permalink]').dataset;
     window.states.set(permalink, [...(window.states.get(permalink) ?? []), root.cloneNode(true)]);
@@ -36,6 +41,10 @@ const defineInspect = ({ slug, controls, maxHeight, seed }) => {
     const clicked = candidates[Math.floor(random() * candidates.length)];
     if (!clicked) return { problems, permalink };
     const box = clicked.getBoundingClientRect();
+    hasMoved = () => {
+      const { x, y } = clicked.getBoundingClientRect();
+      return clicked.isConnected && Math.hypot(x - box.x, y - box.y) > 1.5 && clicked.outerHTML;
+    };
     const onSlider = mode === 'hint' ? 0.99 : random();
     const x = box.left + box.width * (clicked.type === 'range' ? onSlider : 0.5);
     return { problems, permalink, point: [x, box.top + box.height / 2] };

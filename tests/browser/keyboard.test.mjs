@@ -9,10 +9,10 @@ const press = (page, key) => page.keyboard.press(key);
 const hasFocus = control =>
   control.evaluateAll(elements => elements.includes(document.activeElement));
 
-/** Presses Tab until `control` has the focus. */
-async function tabTo(control, maxPresses = 60) {
+/** Presses Tab, or another key, until `control` has the focus. */
+async function tabTo(control, maxPresses = 60, key = 'Tab') {
   for (let count = 0; count < maxPresses; count++) {
-    await press(control.page(), 'Tab');
+    await press(control.page(), key);
     if (await hasFocus(control)) return;
   }
   assert.fail(`Tab never reaches ${control}`);
@@ -25,7 +25,7 @@ test(
     const demo = lesson(page);
     const modes = demo.find('[data-control="mode"] input');
     const attachButton = node => demo.find(`[data-node="${node}"] [data-action="attach"]`);
-    await demo.find('[data-action="force-detach"]').focus();
+    await demo.find('[data-action="copy-link"]').focus();
     await tabTo(modes);
     await press(page, 'ArrowRight');
     assert.notEqual(await demo.chosen('mode'), 'ReadWriteOnce', 'arrow keys change the selection');
@@ -68,10 +68,10 @@ test(
     await press(page, 'ArrowLeft');
     assert.equal(await slider.getAttribute('aria-valuetext'), 'act after 9 min');
 
-    await tabTo(figure.locator('[data-value="out-of-service"]'), 10);
+    await tabTo(figure.locator('[data-value="out-of-service"]'), 10, 'Shift+Tab');
     await press(page, 'Enter');
     assert.equal(await outcome(figure), 'ok');
-    await tabTo(figure.locator('[data-value="power"]'), 10);
+    await tabTo(figure.locator('[data-value="power"]'), 10, 'Shift+Tab');
     await press(page, 'ArrowRight');
     assert.equal(await outcome(figure), 'concurrent-writers');
   },

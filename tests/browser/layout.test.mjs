@@ -1,13 +1,6 @@
 // Visual checks: overflow, phones, touch target sizes and forced colors.
 import assert from 'node:assert/strict';
-import {
-  layoutProblems,
-  lessons,
-  memberStates,
-  openFigure,
-  press,
-  selectedFigures,
-} from './figures.mjs';
+import { layoutProblems, lessons, memberStates, openFigure } from './figures.mjs';
 import { choose, demo, host, lesson, sample, test } from './harness.mjs';
 import { runActions } from './actions.mjs';
 
@@ -58,42 +51,6 @@ for (const { width, lang } of sample(combinations, 3)) {
   );
 }
 
-for (const lang of sample(['ja', 'en'], 2)) {
-  const viewport = { width: 375, height: 667 };
-  test(
-    `on a small phone, the result of a tap and its verdict are both in view, ${lang}`,
-    { url: `/page/${lang}/volumes/`, viewport, hasTouch: true, reducedMotion: 'reduce' },
-    async ({ page }) => {
-      const problems = [];
-      for (const slug of selectedFigures) {
-        const figure = await openFigure(page, slug, lang);
-        const control = figure.locator('.suggested').first();
-        while (await control.count()) {
-          await control.evaluate(control => control.scrollIntoView({ block: 'center' }));
-          const isReset = (await control.getAttribute('data-action')) === 'reset';
-          const isSlider = (await control.getAttribute('type')) === 'range';
-          await (isSlider ? press(control) : control.tap());
-          // The toolbar stays under the finger.
-          if (isReset) continue;
-          const feedback = await figure.locator('.feedback').boundingBox();
-          const result = await figure.evaluate(figure =>
-            figure.querySelector('[data-role="result"]')?.getBoundingClientRect(),
-          );
-          const isVisible = ({ y, height }) => y >= -1 && y + height <= viewport.height + 1;
-          const overlap =
-            Math.min(result.bottom, feedback.y + feedback.height) -
-            Math.max(result.top, feedback.y);
-          if (!isVisible(feedback) || !isVisible(result) || overlap > 1)
-            problems.push(
-              `${slug}: verdict at ${feedback.y}, result at ${result.top} to ${result.bottom} px`,
-            );
-        }
-      }
-      assert.deepEqual(problems, []);
-    },
-  );
-}
-
 for (const lang of ['ja', 'en']) {
   test(
     `volumes: the settings fill two rows in a 624 px column, ${lang}`,
@@ -116,6 +73,23 @@ for (const lang of ['ja', 'en']) {
     },
   );
 }
+
+test(
+  "in a 624 px column, the playground's title has at most two lines, and a gap follows it",
+  {
+    url: host(
+      'book.html',
+      `<tsunagu-demo lesson="playground" challenge="first-volume"></tsunagu-demo>${demo()}`,
+    ),
+    viewport: { width: 624, height: 900 },
+  },
+  async ({ page }) => {
+    const box = selector => page.locator(selector).boundingBox();
+    assert.ok((await box('.playground .lesson-header h2')).height <= 40);
+    const { y, height } = await box('.playground');
+    assert.ok((await box('[lesson="volumes"]')).y - y - height >= 16);
+  },
+);
 
 test(
   'touch targets are at least 24 px, and the attach and mount buttons at least 40 px',

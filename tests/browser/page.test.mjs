@@ -25,7 +25,7 @@ for (const [locale, query, lang] of [
     async ({ page }) => {
       await page.goto(`${site().url}/page/${query}`, { waitUntil: 'commit' });
       await page.locator(`html[lang="${lang}"] [data-ready]`).waitFor();
-      assert.equal(japanese.test(await sharing(page).verdict()), lang === 'ja');
+      assert.equal(japanese.test(await lesson(page).verdict()), lang === 'ja');
     },
   );
 }
@@ -123,7 +123,24 @@ test(
     assert.doesNotMatch(await lesson(page).verdict(), japanese);
     await page.goto(`${site().url}/page/`);
     await ready(page);
-    assert.doesNotMatch(await sharing(page).verdict(), japanese);
+    assert.doesNotMatch(await lesson(page).verdict(), japanese);
+  },
+);
+
+test(
+  'an earned takeaway survives a reload, until the next reset',
+  englishPage,
+  async ({ page }) => {
+    const { find, clickAction } = lesson(page, '', 'moving');
+    const takeawaysAfterReload = async () => {
+      await page.reload();
+      await ready(page);
+      return find('[data-role="takeaway"]').count();
+    };
+    while (await find('.suggested').count()) await find('.suggested').click();
+    assert.equal(await takeawaysAfterReload(), 1);
+    await clickAction('reset');
+    assert.equal(await takeawaysAfterReload(), 0);
   },
 );
 
@@ -150,16 +167,17 @@ test(
 );
 
 test(
-  'works when localStorage is blocked',
+  'works when storage is blocked',
   {
     ...japanesePage,
     setup: ({ page }) =>
       page.addInitScript(() => {
-        Object.defineProperty(window, 'localStorage', {
-          get() {
-            throw new DOMException('no', 'SecurityError');
-          },
-        });
+        for (const storage of ['localStorage', 'sessionStorage'])
+          Object.defineProperty(window, storage, {
+            get() {
+              throw new DOMException('no', 'SecurityError');
+            },
+          });
       }),
   },
   async ({ page }) => {

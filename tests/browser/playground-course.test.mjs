@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
 import { assertAccessible } from './accessibility.mjs';
+import { pathOf } from './figures.mjs';
 import { host, ready, repoPath, site, test } from './harness.mjs';
 import {
   click,
@@ -233,6 +234,32 @@ for (const lesson of ['volumes', 'rollout', 'node-failure', 'pv-binding', 'recla
           ? /^persistentvolumeclaim\S+ created/
           : /^(Warning.*\n)*(\S+ unchanged\n)+$/,
       );
+    },
+  );
+}
+
+for (const [slug, clicks, pod, directory] of [
+  ['volumes', 8, 'web-3', 'data'],
+  ['rollout', 1, 'deploy/web', 'data'],
+  ['unreachable', 1, 'web-0', 'data'],
+  ['reclaim', 1, 'web', 'uploads'],
+]) {
+  test(
+    `the playground has the file that ${slug} drew`,
+    { url: pathOf(slug, 'ja') },
+    async ({ page }) => {
+      const figure = page.locator(`#${slug}`);
+      for (let step = 0; step < clicks; step++) await figure.locator('.suggested').click();
+      const drawn = await figure
+        .locator('.file')
+        .first()
+        .locator('[data-writer]')
+        .allTextContents();
+      await page.locator('[data-keeps-state]').click();
+      await page.waitForURL(/playground/);
+      await ready(page);
+      const text = await type(page, `kubectl exec ${pod} -- cat /${directory}/orders.txt`);
+      assert.ok(drawn.length > 0 && text.replaceAll('\n', '').endsWith(drawn.join('')), text);
     },
   );
 }

@@ -3,19 +3,19 @@ import assert from 'node:assert/strict';
 import { example, knownError, readDiagnosis } from './diagnosis.mjs';
 import { lesson, ready } from './harness.mjs';
 
-/** Starts a pod on each node in the figure of the front page. The second one is rejected. */
-export async function startTwoPods(page) {
+/** Attaches the volume to each node in the demo of the front page. The second one is rejected. */
+export async function attachToBothNodes(page) {
   await ready(page);
-  const demo = lesson(page, '', 'sharing');
-  await demo.clickOnNode('node-a', 'start-pod');
+  const demo = lesson(page);
+  await demo.clickOnNode('node-a', 'attach');
   assert.equal(await demo.outcome(), 'ok');
-  await demo.clickOnNode('node-b', 'start-pod');
+  await demo.clickOnNode('node-b', 'attach');
   assert.equal(await demo.outcome(), 'attached-elsewhere');
 }
 
 /** Uses a lesson, the diagnosis and the error reference. `page` shows the English front page. */
 export async function walkThroughSite(page) {
-  await startTwoPods(page);
+  await attachToBothNodes(page);
   // These lessons load one module each.
   for (const slug of ['volumes', 'rollout', 'quorum']) {
     await page.locator(`.lessons a[href$="/${slug}/"]`).click();

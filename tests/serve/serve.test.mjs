@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { binaryPath, mounts, repoPath, site, test } from '../browser/harness.mjs';
-import { startTwoPods, walkThroughSite } from '../browser/walkthrough.mjs';
+import { attachToBothNodes, walkThroughSite } from '../browser/walkthrough.mjs';
 import { temporaryDirectory, waitForOutput } from '../dist/support.mjs';
 
 const timeout = 45 * 60_000;
@@ -31,7 +31,7 @@ test(
     });
     mounts.unshift({ at: '/first/', from: first });
     await page.goto(`${site().url}/first/`);
-    await startTwoPods(page);
+    await attachToBothNodes(page);
     await page.getByRole('link', { name: 'Diagnose', exact: true }).click();
     await page.getByText('still being built').waitFor();
 

@@ -16,7 +16,6 @@ pub mod warm_pool;
 use crate::permalink::{self, LinkError};
 use alloc::string::String;
 use alloc::vec::Vec;
-use core::hash::Hash;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use tsunagu_model::sandbox::presets::VOLUME;
@@ -34,7 +33,7 @@ pub trait Scenario: Sized {
 
     /// The figure's name in permalinks.
     const SLUG: &'static str;
-    /// What there is to discover, the most basic first.
+    /// What there is to discover, in the order in which it is taught.
     const DISCOVERIES: &'static [Self::Discovery];
 
     /// Returns the state after these actions.
@@ -45,12 +44,6 @@ pub trait Scenario: Sized {
 
     /// Returns whether this state shows a discovery.
     fn shows(&self, discovery: Self::Discovery) -> bool;
-
-    /// Returns the actions that may lead to one of the discoveries that are `left`.
-    fn moves(&self, left: &[Self::Discovery]) -> Vec<Self::Action>;
-
-    /// Returns what the discoveries depend on, without the history that led here.
-    fn situation(&self) -> impl Hash;
 
     /// Returns a link to the state after these actions.
     fn permalink(actions: &[Self::Action]) -> String {

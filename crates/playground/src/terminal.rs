@@ -105,10 +105,16 @@ impl Terminal {
     }
 
     /// Continues a lesson's cluster, and writes its objects to `app.yaml`. The cluster must use
-    /// only the default namespace, and label the pods of each workload with `app=NAME`.
+    /// only the default namespace, and label the pods of each workload with `app=NAME`. `file` is the
+    /// name and the text of the file on its first PV.
     #[must_use]
-    pub fn import(world: World, history: Vec<Event>, lang: Lang) -> Terminal {
-        let (cluster, manifests) = Cluster::import(world, history, lang);
+    pub fn import(
+        world: World,
+        history: Vec<Event>,
+        file: Option<(&str, String)>,
+        lang: Lang,
+    ) -> Terminal {
+        let (cluster, manifests) = Cluster::import(world, history, file, lang);
         let mut terminal = Terminal::with_cluster(cluster);
         terminal.write_file(
             "app.yaml",

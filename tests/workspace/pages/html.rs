@@ -12,7 +12,17 @@ static FIGURES: LazyLock<Vec<Figure>> = LazyLock::new(|| figures().copied().coll
 /// Renders a figure from a permalink, or from its initial state if `state` is empty.
 pub(crate) fn figure_html(slug: &str, state: &str, lang: Lang) -> String {
     let (slug, state) = (slug.to_owned(), state.to_owned());
-    render(html! { <FigureView figures={FIGURES.as_slice()} {slug} {state} {lang} /> })
+    let html = render(html! { <FigureView figures={FIGURES.as_slice()} {slug} {state} {lang} /> });
+    searchable(&html)
+}
+
+/// Removes the spans that prevent line breaks, so that a sentence can be searched for.
+pub(crate) fn searchable(html: &str) -> String {
+    let mut pieces = html.split(r#"<span class="unbroken">"#);
+    let start = pieces.next().unwrap_or_default().to_owned();
+    pieces.fold(start, |html, piece| {
+        html + &piece.replacen("</span>", "", 1)
+    })
 }
 
 /// Renders a figure in its initial state, as with the attribute `controls="chapter"`.

@@ -1,6 +1,6 @@
 //! Renders every lesson to HTML on the host, without a browser.
 
-use super::html::{between, count, figure_html, figure_html_with_chapter_controls};
+use super::html::{between, count, figure_html, figure_html_with_chapter_controls, searchable};
 use std::collections::BTreeSet;
 use tsunagu_figures::BUNDLES;
 use tsunagu_figures::style::stylesheet;
@@ -141,9 +141,9 @@ fn lesson_pages() -> impl Iterator<Item = (&'static tsunagu_site::lesson::Lesson
 #[test]
 fn front_page_lists_the_numbered_lessons_before_the_diagnosis() {
     for lang in Lang::ALL {
-        let html = SITE.render(Page::Front, lang);
+        let html = searchable(&SITE.render(Page::Front, lang));
         let mut rest = html
-            .split_once("data-lesson=\"sharing\"")
+            .split_once("data-lesson=\"volumes\"")
             .expect("the figure")
             .1;
         for (number, lesson) in (1..).zip(LESSONS) {

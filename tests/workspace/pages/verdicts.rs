@@ -133,7 +133,9 @@ const CLAIMS: &[(&str, &[&str])] = &[
     ("point of failure", &["m1 Ready", "m3 Ready"]),
     ("Changes are blocked", &["no leader"]),
     ("etcd has quorum, but", &["! no leader", "1/1 Running"]),
-    ("Changes still work", &["NotReady", "Running"]),
+    ("Changes still work", &["! no leader", "Running"]),
+    ("node-a1 is unconfirmed", &["node-a1 NotReady"]),
+    ("only on store-a", &["node-a1 NotReady"]),
 ];
 
 /// Checks states against [`CLAIMS`], and records the phrases that occurred.

@@ -11,19 +11,23 @@ mod drag;
 mod frame;
 mod hint;
 pub mod motion;
+mod progress;
 mod scrubber;
 mod settings;
 mod state;
+#[cfg(test)]
+pub(crate) mod testing;
 
 #[cfg(any(test, feature = "testing"))]
 pub(crate) use demo::Demo;
 pub(crate) use drag::NewPod;
 pub(crate) use frame::{failure_view, frame, verdict_view};
+pub(crate) use hint::{Hint, Instruction};
 pub use scrubber::{Scrubber, ScrubberProps};
 pub(crate) use settings::{SettingChoices, SettingOption};
 #[cfg(test)]
-pub(crate) use state::{Action, Tool};
-pub(crate) use state::{Context, State, View};
+pub(crate) use state::Tool;
+pub(crate) use state::{Action, Context, State, View};
 
 use serde::Serialize;
 use tsunagu_i18n::Lang;
@@ -47,6 +51,8 @@ pub struct Figure {
     /// Follows the hints from the state in a permalink body, which may be empty.
     #[cfg(feature = "testing")]
     pub hints: fn(&str) -> Vec<HintStep>,
+    #[cfg(test)]
+    pub(crate) script: fn(Lang) -> String,
 }
 
 /// The state of a figure after following one hint, for tests in other crates.
@@ -73,13 +79,15 @@ macro_rules! figure {
             opening: || State::permalink(&$opening),
             #[cfg(feature = "testing")]
             hints: |body| {
-                let steps = std::rc::Rc::new($crate::figure::Demo::new($opening, body)).follow();
+                let steps = std::rc::Rc::new($crate::figure::Demo::new($opening, body, 0)).follow();
                 let steps = steps.iter().map(|demo| $crate::figure::HintStep {
                     code: demo.code.to_string(),
                     outcome: demo.state.outcome(),
                 });
                 steps.collect()
             },
+            #[cfg(test)]
+            script: |lang| $crate::figure::testing::script($opening, lang),
         }
     }};
 }
@@ -102,6 +110,9 @@ pub struct FigureProps {
     /// Whether to show the undo, redo and permalink controls. A small figure never does.
     #[prop_or(true)]
     pub full: bool,
+    /// Whether the reader's discoveries survive a reload.
+    #[prop_or_default]
+    pub saves_progress: bool,
     /// Called for each event.
     #[prop_or_default]
     pub on_event: Callback<FigureEvent>,
@@ -202,6 +213,7 @@ pub fn FigureView(props: &FigureViewProps) -> Html {
         lang,
         state: resolved.body.clone(),
         full,
+        saves_progress: true,
         on_event,
     });
     // A figure reads its state only when it is mounted, so the key must change with the state.

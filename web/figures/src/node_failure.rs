@@ -9,7 +9,9 @@ mod quiz;
 mod settings;
 pub mod unreachable;
 
-use crate::figure::{Context, Figure, Scrubber, State, View, figure, verdict_view};
+use crate::figure::{
+    Context, Figure, Hint, Instruction, Scrubber, State, View, figure, verdict_view,
+};
 use fixes::Fixes;
 use picture::Picture;
 use quiz::Quiz;
@@ -21,9 +23,7 @@ use tsunagu_i18n::Lang;
 use tsunagu_lessons::node_failure::simulation::{FixResult, Risk, Simulation};
 use tsunagu_lessons::node_failure::text::{self as messages, Label, Question};
 use tsunagu_lessons::node_failure::trace::WaitReason;
-use tsunagu_lessons::node_failure::{
-    Guess, LAST_TICK, LessonState, MAX_FIX_DELAY_MINUTES, Scene, fix_delay,
-};
+use tsunagu_lessons::node_failure::{Guess, LAST_TICK, LessonState, QUIZ, Scene};
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_model::cluster::Damage;
 use tsunagu_model::cluster::examples::{Failure, Fix, Outage, Workload};
@@ -67,7 +67,7 @@ struct NodeFailure {
     choices: LessonState,
     /// The fixes whose results the reader has seen.
     tried: Vec<Fix>,
-    /// This is computed on first use, which the search for a hint does not need.
+    /// This is computed on first use.
     simulation: OnceCell<Rc<Simulation>>,
 }
 
@@ -157,11 +157,7 @@ impl State for NodeFailure {
             Question::Repair => outage.fix == Fix::Repair,
             Question::TwoWriters => {
                 outage.failure == Failure::Network
-                    && matches!(
-                        result().risk,
-                        Risk::Damage(Damage::ConcurrentWriters) | Risk::SharedWriters
-                    )
-                    && outage.fix != Fix::Wait
+                    && result().risk == Risk::Damage(Damage::ConcurrentWriters)
             }
             Question::Unaided => outage.shared && result().recovers_unaided(),
         }
@@ -171,35 +167,60 @@ impl State for NodeFailure {
         question.text(lang)
     }
 
-    fn moves(&self, _left: &[Question]) -> Vec<Click> {
-        let LessonState { outage, guess, .. } = self.choices;
-        let with_fix = |&fix| Click::Select(Outage { fix, ..outage });
-        match (self.scene, guess) {
+    fn hint(&self, question: Question, lang: Lang) -> Hint<Click> {
+        use Instruction::{BackTo, Choose};
+        let outage = self.choices.outage;
+        let with_fix = |fix| Outage { fix, ..QUIZ };
+        let Outage {
+            failure,
+            fix,
+            workload,
+            shared,
+            ..
+        } = match question {
+            Question::Earlier if self.choices.guess.is_some() => {
+                return Hint::next_moment(Click::Seek(0), lang);
+            }
             // The quiz highlights all of its answers, so as not to reveal the right one.
-            (Scene::Downtime, None) => vec![Click::Guess(Guess::Never)],
-            (Scene::Downtime, Some(_)) => vec![Click::Seek(0)],
-            (Scene::Failover, _) => self.scene.fixes().iter().map(with_fix).collect(),
-            (Scene::Full, _) => vec![
-                Click::Select(Outage {
-                    failure: Failure::Network,
-                    ..outage
-                }),
-                with_fix(&Fix::Taint),
-                Click::Select(Outage {
-                    workload: Workload::Deployment,
-                    ..outage
-                }),
-                Click::Select(Outage {
-                    shared: !outage.shared,
-                    ..outage
-                }),
-                with_fix(&Fix::Wait),
-                Click::Delay(Outage {
-                    fix_delay: fix_delay(MAX_FIX_DELAY_MINUTES),
-                    ..outage
-                }),
-            ],
-        }
+            Question::Guess | Question::Earlier => {
+                return Instruction::Guess.hint(Click::Guess(Guess::Never), "");
+            }
+            Question::ForceDelete => with_fix(Fix::ForceDelete),
+            Question::Taint => with_fix(Fix::Taint),
+            Question::Repair => with_fix(Fix::Repair),
+            Question::TwoWriters => {
+                Outage::new(Workload::StatefulSet, Failure::Network, Fix::Taint)
+            }
+            Question::Unaided => Outage {
+                workload: Workload::Deployment,
+                shared: true,
+                ..QUIZ
+            },
+        };
+        let (instruction, next, label) = if outage.failure != failure {
+            let instruction = if failure == QUIZ.failure {
+                BackTo
+            } else {
+                Choose
+            };
+            (
+                instruction,
+                Outage { failure, ..outage },
+                messages::failure_label(failure).text(lang),
+            )
+        } else if outage.fix != fix {
+            (
+                Choose,
+                Outage { fix, ..outage },
+                messages::fix_label(fix, failure).text(lang),
+            )
+        } else if outage.workload != workload {
+            (Choose, Outage { workload, ..outage }, workload.as_str())
+        } else {
+            let next = Outage { shared, ..outage };
+            (Choose, next, settings::access_mode(next).as_str())
+        };
+        instruction.hint(Click::Select(next), label)
     }
 
     fn view(&self, context: &Context<Click>) -> View {
@@ -211,7 +232,7 @@ impl State for NodeFailure {
         let (lang, scene, simulation) = (context.lang, self.scene, self.simulation());
         let onselect = context.on_click.reform(Click::Select);
         let next = match context.next {
-            Some(Click::Select(outage) | Click::Delay(outage)) => Some(outage),
+            Some(Click::Select(outage)) => Some(outage),
             _ => None,
         };
         let now = Some(self.choices.elapsed()).filter(|_| scene.reveals(self.choices));
@@ -228,39 +249,41 @@ impl State for NodeFailure {
         View {
             class: "node-failure".into(),
             body: html! {
-                <div class="time" data-role="result">
-                    if scene == Scene::Downtime {
-                        <Quiz {lang} {guess} onguess={context.on_click.reform(Click::Guess)} />
-                    }
-                    <Picture {lang} simulation={simulation.clone()} {now} has_marker={scene == Scene::Full} />
+                <>
                     if scene == Scene::Full {
-                        <DelaySlider {lang} {outage} {next} onselect={context.on_click.reform(Click::Delay)} />
+                        <SettingsPanel {lang} {outage} {next} onselect={&onselect} />
                     }
-                    if let Some(now) = now.filter(|_| scene != Scene::Failover) {
-                        <Scrubber
-                            {lang}
-                            position={usize::from(tick)}
-                            last={usize::from(LAST_TICK)}
-                            time={format_duration(now, lang)}
-                            interval=180
-                            suggested={matches!(context.next, Some(Click::Seek(_)))}
-                            onseek={context.on_click.reform(|tick| Click::Seek(tick as u8))}
-                        />
+                    if scene != Scene::Downtime {
+                        <Fixes {lang} {scene} tried={self.tried.clone()} simulation={simulation.clone()} {next} {onselect} />
                     }
-                </div>
+                    <div class="time">
+                        if scene == Scene::Downtime {
+                            <Quiz {lang} {guess} onguess={context.on_click.reform(Click::Guess)} />
+                        }
+                        <Picture {lang} simulation={simulation.clone()} {now} has_marker={scene == Scene::Full} />
+                        if scene == Scene::Full {
+                            <DelaySlider {lang} {outage} onselect={context.on_click.reform(Click::Delay)} />
+                        }
+                        if let Some(now) = now.filter(|_| scene != Scene::Failover) {
+                            <Scrubber
+                                {lang}
+                                position={usize::from(tick)}
+                                last={usize::from(LAST_TICK)}
+                                time={format_duration(now, lang)}
+                                interval=180
+                                suggested={matches!(context.next, Some(Click::Seek(_)))}
+                                onseek={context.on_click.reform(|tick| Click::Seek(tick as u8))}
+                            />
+                        }
+                    </div>
+                </>
             },
             verdict: verdict_view(verdict, is_over && self.outcome() != "ok"),
             takeaway: takeaway.text(lang),
             footer: html! {
-                <>
-                    if scene != Scene::Downtime {
-                        <Fixes {lang} {scene} tried={self.tried.clone()} simulation={simulation.clone()} {next} onselect={&onselect} />
-                        <Command {lang} line={messages::command(outage.fix, &simulation.old_pod)} />
-                    }
-                    if scene == Scene::Full {
-                        <SettingsPanel {lang} {outage} {next} {onselect} />
-                    }
-                </>
+                if scene != Scene::Downtime {
+                    <Command {lang} line={messages::command(outage.fix, &simulation.old_pod)} />
+                }
             },
             ..View::default()
         }
@@ -270,8 +293,9 @@ impl State for NodeFailure {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::figure::testing::explore;
     use crate::figure::{Action, Demo, Tool};
-    use tsunagu_lessons::node_failure::{MIN_FIX_DELAY, QUIZ, outages};
+    use tsunagu_lessons::node_failure::{MIN_FIX_DELAY, outages};
     use tsunagu_model::time::Millis;
     use yew::Reducible;
 
@@ -285,20 +309,20 @@ mod tests {
             .fixes()
             .iter()
             .map(|&fix| Click::Select(Outage { fix, ..QUIZ }));
-        Demo::explore(opening(Scene::Failover), &Vec::from_iter(fixes));
-        // The scrubber exists only after the guess.
-        for guess in Guess::ALL {
-            assert_eq!(
-                Demo::after(opening(Scene::Downtime), [Click::Guess(guess)])
-                    .follow()
-                    .len(),
-                1
-            );
-        }
+        explore(
+            opening(Scene::Failover),
+            &Vec::from_iter(fixes),
+            State::permalink,
+        );
+        explore(
+            opening(Scene::Downtime),
+            &Guess::ALL.map(Click::Guess),
+            State::permalink,
+        );
     }
 
     /// With the shortest delay, the fix is applied while the failed node is still reported as
-    /// Ready. The hints may then have to suggest a longer delay too, so this is the worst case.
+    /// Ready. This is the worst case.
     #[test]
     fn the_hints_end_from_every_outage_with_an_immediate_fix() {
         for outage in outages()

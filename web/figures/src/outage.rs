@@ -6,10 +6,11 @@ mod impact;
 pub mod request_path;
 pub mod runbook;
 
-use crate::figure::{Context, Figure, Scrubber, State, View, failure_view, figure};
+use crate::figure::{
+    Context, Figure, Hint, Instruction, Scrubber, State, View, failure_view, figure,
+};
 use diagram::Diagram;
 use std::cell::OnceCell;
-use std::hash::Hash;
 use std::rc::Rc;
 use tsunagu_cluster_text::format_duration;
 use tsunagu_i18n::Lang;
@@ -198,7 +199,7 @@ impl State for Outage {
             }
             Question::Node => failed_domain == Some("node-a1"),
             Question::NoService => has_outcome(Outcome::QuorumOnly),
-            Question::Earlier => failed_domain.is_some() && moment.is_some(),
+            Question::Earlier => failed_domain == Some("node-a1") && moment.is_some(),
         }
     }
 
@@ -206,34 +207,26 @@ impl State for Outage {
         question.text(lang)
     }
 
-    fn moves(&self, _left: &[Question]) -> Vec<UserAction> {
+    fn hint(&self, question: Question, lang: Lang) -> Hint<UserAction> {
         let scenario = self.scenario();
-        let mut clicks = self.scene.controls().map_or_else(
-            || {
-                vec![
-                    UserAction::ToggleFailure("lb-a"),
-                    UserAction::SelectExample(Example::TwoSites),
-                    UserAction::Seek(0),
-                ]
-            },
-            <[_]>::to_vec,
-        );
-        clicks.retain(|click| match click {
-            UserAction::SelectExample(example) => *example != scenario.example,
-            UserAction::Seek(_) => scenario.failed_domain.is_some(),
-            _ => true,
-        });
-        clicks
-    }
-
-    fn situation(&self) -> impl Hash {
-        let Scenario {
-            example,
-            failed_domain,
-            duration,
-            moment,
-        } = self.scenario();
-        (example as u8, failed_domain, duration as u8, moment)
+        let (example, domain) = match question {
+            Question::Earlier if scenario.failed_domain == Some("node-a1") => {
+                return Hint::next_moment(UserAction::Seek(0), lang);
+            }
+            Question::OnlyQuorum => (Example::TwoSites, "hv-a"),
+            Question::Everything => (Example::TwoSites, "site-a"),
+            Question::Node | Question::Earlier => (scenario.example, "node-a1"),
+            Question::ThreeSites => (Example::ThreeSites, "site-a"),
+            Question::NoService => (Example::TwoSites, "lb-a"),
+        };
+        if scenario.example == example {
+            Instruction::Click.hint(UserAction::ToggleFailure(domain), domain)
+        } else {
+            Instruction::Choose.hint(
+                UserAction::SelectExample(example),
+                example_label(example).text(lang),
+            )
+        }
     }
 
     fn view(&self, context: &Context<UserAction>) -> View {
@@ -269,6 +262,13 @@ impl State for Outage {
     }
 }
 
+const fn example_label(example: Example) -> Label {
+    match example {
+        Example::TwoSites => Label::TwoSites,
+        Example::ThreeSites => Label::ThreeSites,
+    }
+}
+
 /// Renders the choice of cluster and of outage duration.
 fn settings(
     state: &Outage,
@@ -281,10 +281,7 @@ fn settings(
         value: value.into(),
         label: label.text(lang).into(),
     };
-    let examples = Example::ALL.map(|example| match example {
-        Example::TwoSites => option(example.as_str(), Label::TwoSites),
-        Example::ThreeSites => option(example.as_str(), Label::ThreeSites),
-    });
+    let examples = Example::ALL.map(|example| option(example.as_str(), example_label(example)));
     let durations = OutageDuration::ALL.map(|duration| match duration {
         OutageDuration::OneMinute => option(duration.as_str(), Label::OneMinute),
         OutageDuration::FifteenMinutes => option(duration.as_str(), Label::FifteenMinutes),
@@ -323,41 +320,17 @@ fn settings(
 mod tests {
     use super::*;
     use crate::figure::Demo;
+    use crate::figure::testing::explore;
 
     #[test]
     fn the_hints_of_a_small_figure_work_in_every_state() {
         for scene in Scene::ALL {
             if let Some(controls) = scene.controls() {
-                Demo::explore(Outage::new(scene, Vec::new()), controls);
+                explore(Outage::new(scene, Vec::new()), controls, |it| {
+                    (it.scenario().example as u8, it.scenario().failed_domain)
+                });
             }
         }
-    }
-
-    #[test]
-    fn each_question_leads_to_its_answer() {
-        let steps =
-            Scene::ALL.map(|scene| Demo::after(Outage::new(scene, Vec::new()), []).follow());
-        let summary = |demo: &Rc<Demo<Outage>>| {
-            let report = demo.state.report().expect("every step has an outage");
-            messages::verdict(demo.state.layout(), report, Lang::En).summary
-        };
-        assert_eq!(
-            steps
-                .each_ref()
-                .map(|steps| Vec::from_iter(steps.iter().map(summary))),
-            [
-                &[
-                    "Apps are usable, but changes are blocked.",
-                    "Changes are blocked, and no app is usable."
-                ][..],
-                &[
-                    "Changes still work, but users cannot use wiki.",
-                    "Changes still work, but users cannot use wiki.",
-                    "Changes still work, but users cannot use db and wiki.",
-                ],
-                &["etcd has quorum, but no app is usable."; 2],
-            ]
-        );
     }
 
     #[test]

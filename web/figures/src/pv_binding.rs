@@ -3,9 +3,8 @@
 mod manifests;
 mod volumes;
 
-use crate::figure::{Context, Figure, State, View, figure, verdict_view};
+use crate::figure::{Context, Figure, Hint, Instruction, State, View, figure, verdict_view};
 use manifests::Manifests;
-use std::hash::Hash;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::pv_binding::static_provisioning::{
@@ -14,6 +13,7 @@ use tsunagu_lessons::pv_binding::static_provisioning::{
 use tsunagu_lessons::pv_binding::text::{self as messages, Label, Question};
 use tsunagu_lessons::pv_binding::{Scene, UserAction};
 use tsunagu_model::cluster::Rule;
+use tsunagu_model::volume::AccessMode;
 use volumes::VolumeList;
 use yew::prelude::*;
 
@@ -153,30 +153,43 @@ impl State for PvBinding {
         question.text(lang)
     }
 
-    fn moves(&self, _left: &[Question]) -> Vec<UserAction> {
-        let mut controls = self.request.scene.controls();
-        controls.retain(|click| match click {
-            UserAction::CheckVolume(index) => *index == 2,
-            // A selected option cannot be clicked again.
+    fn hint(&self, question: Question, lang: Lang) -> Hint<UserAction> {
+        let size = |size: &str| UserAction::SetSize(size.into());
+        let mode = |mode: AccessMode| UserAction::SetAccessMode(mode as usize);
+        let set = |field: Field, value| {
+            let index = field.options().iter().position(|&it| it == value);
+            UserAction::SelectOption(field, index.expect("the field has this option"))
+        };
+        let [now, later] = ["Immediate", "WaitForFirstConsumer"].map(|it| set(Field::Binding, it));
+        let (once, manual) = (mode(AccessMode::ReadWriteOnce), set(Field::Class, "manual"));
+        let needed = match question {
+            Question::ExactSize => vec![size("10G")],
+            Question::TooSmall => vec![size("10Gi")],
+            Question::Provisioned => vec![set(Field::Class, "")],
+            Question::NoClass => vec![set(Field::Class, "\"\"")],
+            Question::WrongNode => vec![now, set(Field::Node, "node-b")],
+            Question::RightNode => vec![later, set(Field::Node, "node-b")],
+            Question::Outranked => {
+                vec![size("10Gi"), once, manual, now, UserAction::CheckVolume(2)]
+            }
+            Question::SizeOnly => vec![size("10Gi"), once, manual, later],
+            Question::Unsupported => vec![
+                size("10Gi"),
+                set(Field::Class, ""),
+                mode(AccessMode::ReadWriteMany),
+            ],
+        };
+        let is_left = |click: &UserAction| match *click {
+            UserAction::CheckVolume(index) => self.inspected() != Some(index),
             _ => !(self.has_selection() && self.request.is_unchanged_by(click)),
-        });
-        controls
-    }
-
-    fn situation(&self) -> impl Hash {
-        let Request {
-            size,
-            modes,
-            selected_options,
-            ..
-        } = &self.request;
-        (
-            size,
-            modes,
-            selected_options,
-            self.inspected(),
-            self.clicks.is_empty(),
-        )
+        };
+        match needed.into_iter().find(is_left) {
+            Some(click) => {
+                Instruction::Choose.hint(click.clone(), &manifests::option(&click, lang).label)
+            }
+            // A link has set a field that has no control.
+            None => Hint::reset(lang),
+        }
     }
 
     fn view(&self, context: &Context<UserAction>) -> View {
@@ -215,28 +228,23 @@ impl State for PvBinding {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::figure::testing::explore;
     use crate::figure::{Action, Demo, Tool};
 
     #[test]
-    fn the_hints_of_a_small_figure_work_in_every_state() {
-        for scene in [Scene::Size, Scene::Class, Scene::Node] {
-            assert!(scene.controls().len() <= 4, "{scene:?}");
-            Demo::explore(PvBinding::new(scene, Vec::new()), &scene.controls());
-        }
-    }
-
-    #[test]
-    fn the_hints_of_the_full_figure_end_after_any_two_clicks() {
-        let controls = Scene::Full.controls();
-        for (first, second) in controls
-            .iter()
-            .flat_map(|a| controls.iter().map(move |b| (a, b)))
-        {
-            Demo::after(
-                PvBinding::new(Scene::Full, Vec::new()),
-                [first.clone(), second.clone()],
-            )
-            .follow();
+    fn the_hints_work_in_every_state() {
+        for scene in Scene::ALL {
+            assert!(
+                scene == Scene::Full || scene.controls().len() <= 4,
+                "{scene:?}"
+            );
+            explore(PvBinding::new(scene, Vec::new()), &scene.controls(), |it| {
+                (
+                    format!("{:?}", it.request),
+                    it.inspected(),
+                    it.clicks.is_empty(),
+                )
+            });
         }
     }
 
@@ -246,8 +254,8 @@ mod tests {
         let steps = Demo::after(PvBinding::new(Scene::Full, Vec::new()), [block]);
         let mut demos = [steps.clone()].into_iter().chain(steps.follow());
         assert!(demos.any(|it| {
-            it.hint()
-                .is_some_and(|(_, action)| action == Action::Tool(Tool::Reset))
+            it.hint(Lang::En)
+                .is_some_and(|(action, _)| action == Action::Tool(Tool::Reset))
         }));
     }
 }

@@ -14,9 +14,8 @@ mod votes;
 pub use diagram::ClickTarget;
 pub use failures::FailurePicture;
 
-use crate::figure::{Context, Figure, State, View, figure, verdict_view};
+use crate::figure::{Context, Figure, Hint, Instruction, State, View, figure, verdict_view};
 use std::collections::BTreeSet;
-use std::hash::Hash;
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::Verdict;
@@ -180,20 +179,27 @@ impl State for Quorum {
         question.text(lang)
     }
 
-    fn moves(&self, _left: &[Question]) -> Vec<Click> {
+    fn hint(&self, question: Question, lang: Lang) -> Hint<Click> {
+        let (preset, name) = match question {
+            Question::TwoSites => (Preset::TwoSites, "site-a"),
+            Question::ThreeSites => (Preset::ThreeSites, "site-a"),
+            Question::Disconnected => (Preset::SharedIsp, "isp"),
+        };
         let world = self.world();
-        let others = PLACEMENTS
-            .into_iter()
-            .filter(|&it| self.preset() != Some(it));
-        // The order of the repairs does not matter, so only one is tried.
-        let named = ["site-a", "isp"].map(|name| world.placement().domain_named(name));
-        let domains = named.into_iter().chain([world.failed().lowest()]).flatten();
-        let toggles = domains.map(|domain| Click::Toggle(ClickTarget::standalone(domain)));
-        toggles.chain(others.map(Click::Choose)).collect()
-    }
-
-    fn situation(&self) -> impl Hash {
-        (self.preset().map(Preset::as_str), self.world().failed())
+        let goal = world.placement().domain_named(name);
+        let other = world.failed().iter().find(|&it| Some(it) != goal);
+        let (instruction, domain) = match (self.preset(), other, goal) {
+            (Some(_), Some(other), _) => (Instruction::BackOn, other),
+            (Some(current), _, Some(goal)) if current == preset => (Instruction::SwitchOff, goal),
+            _ => {
+                return Instruction::Choose.hint(
+                    Click::Choose(preset),
+                    messages::placement_name(preset, lang),
+                );
+            }
+        };
+        let click = Click::Toggle(ClickTarget::standalone(domain));
+        instruction.hint(click, &picture::domain_name(world, domain))
     }
 
     fn view(&self, context: &Context<Click>) -> View {
@@ -285,22 +291,13 @@ mod tests {
     }
 
     #[test]
-    fn the_hints_alternate_between_losing_and_keeping_quorum() {
-        let steps = Demo::after(Quorum::opening(), []).follow();
-        let mut writable =
-            Vec::from_iter(steps.iter().map(|it| it.state.world().leader().is_some()));
-        writable.dedup();
-        assert_eq!(writable, [false, true, false]);
-    }
-
-    #[test]
     fn the_hints_end_from_every_placement() {
         for preset in Preset::ALL {
             let fail_all = Command::Fail(preset.placement().domain_ids());
             for failure in [None, Some(&fail_all)] {
                 let code = Plan::from_preset(preset).permalink(failure);
                 let (_, body) = permalink::decode(&code).expect("a valid link");
-                Rc::new(Demo::new(Quorum::opening(), body)).follow();
+                Rc::new(Demo::new(Quorum::opening(), body, 0)).follow();
             }
         }
     }

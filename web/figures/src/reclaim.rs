@@ -3,9 +3,10 @@
 
 mod picture;
 
-use crate::figure::{Context, Figure, State, View, failure_view, figure};
+pub(crate) use picture::file;
+
+use crate::figure::{Context, Figure, Hint, State, View, failure_view, figure};
 use picture::Picture;
-use std::hash::Hash;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::reclaim::text::{self as messages, Label, Question};
@@ -77,27 +78,27 @@ impl State for Reclaim {
         question.text(lang)
     }
 
-    fn moves(&self, left: &[Question]) -> Vec<UserAction> {
-        use UserAction::{Reserve, ToggleClaim, TogglePod, TogglePolicy};
-        match reclaim::is_retained(&self.world) {
-            false => UserAction::ALL.into(),
-            // Data that the reader has saved is not put at risk before it has been recovered.
-            true if left.contains(&Question::Recovered) => vec![ToggleClaim, TogglePod, Reserve],
-            // With the policy first, the data goes with its PVC.
-            true => vec![TogglePolicy, ToggleClaim, TogglePod, Reserve],
-        }
-    }
-
-    fn situation(&self) -> impl Hash {
+    fn hint(&self, question: Question, lang: Lang) -> Hint<UserAction> {
+        use DataLocation::{Available, Claimed, Deleted, Released, Terminating};
         let world = &self.world;
+        let needs_retain = question != Question::Deleted;
         let claim = reclaim::current_claim(world).and_then(|id| world.claim(id));
-        (
-            self.outcome(),
-            reclaim::is_retained(world),
-            reclaim::current_pod(world).is_some(),
-            claim.map(|claim| claim.deletion_requested_at.is_some()),
-            world.claims().count() > 1,
-        )
+        let (object, click) = match (DataLocation::from_world(world), claim) {
+            (Deleted, _) => return Hint::reset(lang),
+            (Released | Available, _) if !needs_retain => return Hint::reset(lang),
+            (Claimed | Terminating, _) if reclaim::is_retained(world) != needs_retain => {
+                ("pv-1", UserAction::TogglePolicy)
+            }
+            (_, Some(claim)) if claim.deletion_requested_at.is_some() => {
+                ("Pod web", UserAction::TogglePod)
+            }
+            (Claimed, _) if needs_retain && reclaim::current_pod(world).is_some() => {
+                ("Pod web", UserAction::TogglePod)
+            }
+            (Released, None) if question == Question::Recovered => ("pv-1", UserAction::Reserve),
+            _ => ("PVC uploads", UserAction::ToggleClaim),
+        };
+        Hint::on(object, click, picture::label(world, click).text(lang))
     }
 
     fn view(&self, context: &Context<UserAction>) -> View {
@@ -115,35 +116,20 @@ impl State for Reclaim {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::figure::Demo;
-
-    #[test]
-    fn the_hints_lose_the_data_and_then_rescue_it() {
-        let outcomes = Demo::after(Reclaim::new(Vec::new()), []).outcomes();
-        let expected = "claim-in-use deleted ok claim-in-use claim-in-use released released \
-                        released available ok";
-        assert_eq!(outcomes.join(" "), expected);
-    }
-
-    #[test]
-    fn the_hints_recover_retained_data_before_they_destroy_it() {
-        use UserAction::{ToggleClaim, TogglePod, TogglePolicy};
-        let outcomes = Demo::after(
-            Reclaim::new(Vec::new()),
-            [TogglePolicy, TogglePod, ToggleClaim],
-        )
-        .outcomes();
-        let first = |outcome| {
-            outcomes
-                .iter()
-                .position(|it| *it == outcome)
-                .expect(outcome)
-        };
-        assert!(first("ok") < first("deleted"), "{outcomes:?}");
-    }
+    use crate::figure::testing::explore;
 
     #[test]
     fn the_hints_work_in_every_state() {
-        Demo::explore(Reclaim::new(Vec::new()), &UserAction::ALL);
+        explore(Reclaim::new(Vec::new()), &UserAction::ALL, |state| {
+            let world = &state.world;
+            let claim = reclaim::current_claim(world).and_then(|id| world.claim(id));
+            (
+                state.outcome(),
+                reclaim::is_retained(world),
+                reclaim::current_pod(world).is_some(),
+                claim.map(|claim| claim.deletion_requested_at.is_some()),
+                world.claims().count() > 1,
+            )
+        });
     }
 }

@@ -4,8 +4,11 @@ pub mod comparison;
 mod picture;
 mod timeline;
 
+pub(crate) use picture::file;
+
 use crate::figure::{
-    Context, Figure, FigureProps, Scrubber, State, View, figure, frame, verdict_view,
+    Context, Figure, FigureProps, Hint, Instruction, Scrubber, State, View, figure, frame,
+    verdict_view,
 };
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
@@ -178,15 +181,22 @@ impl State for Rollout {
         question.text(lang)
     }
 
-    fn moves(&self, _left: &[Question]) -> Vec<Click> {
-        let setups = Setup::ALL
-            .into_iter()
-            .filter(|&it| it != self.choices.scenario.setup);
-        Target::ALL
-            .map(Click::Schedule)
-            .into_iter()
-            .chain(setups.map(Click::Choose))
-            .collect()
+    fn hint(&self, question: Question, lang: Lang) -> Hint<Click> {
+        let (setup, target) = match question {
+            Question::SameNode => (Setup::Default, Target::SameNode),
+            Question::Deadlock => (Setup::Default, Target::OtherNode),
+            Question::Downtime => (Setup::Recreate, Target::OtherNode),
+            Question::Shared => (Setup::ReadWriteMany, Target::OtherNode),
+        };
+        if self.choices.scenario.setup == setup {
+            Hint::on(
+                target.name(),
+                Click::Schedule(target),
+                Label::Schedule.text(lang),
+            )
+        } else {
+            Instruction::Choose.hint(Click::Choose(setup), messages::setup(setup, lang))
+        }
     }
 
     fn dropped(&self, _pod: &str, node: &str) -> Option<Click> {
@@ -246,6 +256,7 @@ fn setup_choice(current: Setup, context: &Context<Click>) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::figure::testing::explore;
     use crate::figure::{Action, Demo, Tool};
     use yew::Reducible;
 
@@ -256,7 +267,11 @@ mod tests {
             Target::ALL.map(Click::Schedule),
         );
         let clicks = [&setups[..], &targets, &[Click::Seek(1)]].concat();
-        Demo::explore(Rollout::new(None, Scenario::default()), &clicks);
+        explore(
+            Rollout::new(None, Scenario::default()),
+            &clicks,
+            State::permalink,
+        );
     }
 
     #[test]

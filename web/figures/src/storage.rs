@@ -2,46 +2,60 @@
 //! and the motion along it.
 
 use crate::figure::motion::{Cue, Direction, Token};
+use tsunagu_i18n::{Lang, texts};
 use tsunagu_ui::components::{File, Icon, Shape, Writer};
 use yew::prelude::*;
 
 /// The color and the name of whoever signs a line.
 type Author<'a> = (Writer, &'a str);
 
-/// The file that the pods of the lessons append their orders to.
-#[derive(Default)]
-pub(crate) struct Orders<'a> {
-    /// The author of each order, and whoever wrote over it at the same time.
-    writes: Vec<(Author<'a>, Option<Author<'a>>)>,
+texts! {
+    /// The orders that the pods take turns to write.
+    enum Order {
+        Tea: "お茶 2", "2 tea";
+        Rice: "ご飯 1", "1 rice";
+        Miso: "味噌 3", "3 miso";
+        Tofu: "豆腐 1", "1 tofu";
+        Soba: "そば 4", "4 soba";
+    }
 }
 
-impl<'a> Orders<'a> {
+/// The file that the pods of the lessons append their orders to.
+pub(crate) struct Orders {
+    lang: Lang,
+    count: usize,
+    file: File,
+}
+
+impl Orders {
+    pub(crate) fn new(lang: Lang) -> Orders {
+        Orders {
+            lang,
+            count: 0,
+            file: File::new("orders.txt"),
+        }
+    }
+
     /// Adds a line that is signed with `name`.
-    pub(crate) fn write(&mut self, writer: Writer, name: &'a str) {
-        self.writes.push(((writer, name), None));
+    pub(crate) fn write(&mut self, writer: Writer, name: &str) {
+        let line = self.next_line(name);
+        self.file.append(writer, line);
     }
 
     /// Adds the lines of two pods that do not know of each other.
-    pub(crate) fn collide(&mut self, [first, second]: [Author<'a>; 2]) {
-        self.writes.push((first, Some(second)));
+    pub(crate) fn collide(&mut self, authors: [Author; 2]) {
+        let lines = authors.map(|(writer, name)| (writer, self.next_line(name)));
+        self.file.append_garbled(lines);
     }
 
-    /// Returns as much of the end of the file as a disk can show.
-    pub(crate) fn file(&self) -> File {
-        const ORDERS: [&str; 5] = ["2 tea", "1 rice", "3 miso", "1 tofu", "4 soba"];
-        let line = |(writer, name): Author, index: usize| {
-            (writer, format!("{name}: {}", ORDERS[index % ORDERS.len()]))
-        };
-        let mut file = File::new("orders.txt");
-        let hidden = self.writes.len().saturating_sub(File::VISIBLE_LINES);
-        for (index, &(author, other)) in self.writes.iter().enumerate().skip(hidden) {
-            let (writer, text) = line(author, index);
-            match other {
-                Some(other) => file.append_garbled([(writer, text), line(other, index + 1)]),
-                None => file.append(writer, text),
-            }
-        }
-        file
+    pub(crate) fn file(self) -> File {
+        self.file
+    }
+
+    fn next_line(&mut self, name: &str) -> String {
+        let order = Order::ALL[self.count % Order::ALL.len()];
+        self.count += 1;
+        [name, order.text(self.lang)].join(": ")
     }
 }
 

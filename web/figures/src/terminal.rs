@@ -6,7 +6,7 @@
 mod cluster;
 mod sandbox_quorum;
 
-pub use cluster::{chapter, cluster, outage};
+pub use cluster::{chapter, cluster, drawn_file, outage};
 pub use sandbox_quorum::sandbox_quorum;
 
 use tsunagu_i18n::texts;
@@ -49,8 +49,8 @@ texts! {
             "ロードバランサーが停止しているので、kubectl は API サーバーに直接接続する必要がある。",
             "The load balancer is down, so kubectl must connect to an API server directly.";
         WaitingPod:
-            "実際のクラスターでは、この操作は Pod が始める。失敗の見え方を示すため、ここだけ Pod「example」を足した。",
-            "In a real cluster, a pod triggers this step. To show how it fails, this output alone has a pod named example.";
+            "実際のクラスターでは、この操作は Pod が始める。ここでは Pod「example」がクリックの代わりをする。",
+            "In a real cluster, a pod triggers this step. The pod example stands in for your click.";
         ForceDetached:
             "古い Pod はまだ動いているかもしれないが、kubectl には現れない。",
             "The old pod may still be running, which kubectl cannot show.";

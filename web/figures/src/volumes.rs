@@ -7,13 +7,16 @@ mod log;
 mod motion;
 mod picture;
 mod settings;
+#[cfg(test)]
+mod tests;
 mod verdict;
 
-use crate::figure::{Context, Figure, State, View, figure};
+pub(crate) use picture::file;
+
+use crate::figure::{Context, Figure, Hint, State, View, figure};
 use log::EventLog;
 use picture::Picture;
 use settings::SettingsPanel;
-use std::hash::Hash;
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
@@ -117,12 +120,8 @@ impl State for Volumes {
         question.text(lang)
     }
 
-    fn moves(&self, left: &[Question]) -> Vec<Click> {
-        discoveries::moves(&self.session, left)
-    }
-
-    fn situation(&self) -> impl Hash {
-        discoveries::situation(self.session.cluster())
+    fn hint(&self, question: Question, lang: Lang) -> Hint<Click> {
+        discoveries::hint(&self.session, question, lang)
     }
 
     fn dropped(&self, _pod: &str, node: &str) -> Option<Click> {
@@ -146,17 +145,23 @@ impl State for Volumes {
                 ),
                 ("data-volume-zone", zone.map(|zone| zone.to_string().into())),
             ],
-            body: Picture { session, context }.render(),
+            body: html! {
+                <>
+                    if scene == Scene::Full {
+                        <SettingsPanel
+                            {lang}
+                            settings={session.cluster().settings}
+                            next={context.next.filter(|next| matches!(next, Click::Choose(_)))}
+                            onclick={&context.on_click}
+                        />
+                    }
+                    { Picture { session, context }.render() }
+                </>
+            },
             verdict: verdict::view(session, self.before_change.as_deref(), lang),
             takeaway: messages::takeaway(scene, lang),
             footer: html! {
                 if scene == Scene::Full {
-                    <SettingsPanel
-                        {lang}
-                        settings={session.cluster().settings}
-                        next={context.next.filter(|next| matches!(next, Click::Choose(_)))}
-                        onclick={&context.on_click}
-                    />
                     <EventLog {lang} session={session.clone()} />
                 }
             },

@@ -140,9 +140,15 @@ impl State {
             session
         } else if challenge.is_empty() {
             let (world, history) = terminal::storage_cluster(linked).ok_or(invalid)?;
+            let file = terminal::drawn_file(linked, lang);
             Session::new(
                 Challenge::parse(include_str!("lesson.yaml"))?,
-                Terminal::import(world, history, lang),
+                Terminal::import(
+                    world,
+                    history,
+                    file.as_ref().and_then(|it| it.contents()),
+                    lang,
+                ),
             )
         } else {
             name = checksum(challenge);

@@ -12,7 +12,14 @@ texts! {
             "Kubernetes のボリュームの仕組みと壊れ方を、シミュレーターで動かして学ぶ。",
             "A short course on how Kubernetes volumes work and fail, with a simulator in every lesson.";
         Start: "最初のレッスンから始める", "Start with lesson 1";
-        ChapterDemo: "すべての操作を試す", "Open the full demo";
+        Chapter: "『sharin』の章「CSI とボリューム」のデモ", "From the chapter “CSI とボリューム” of the book sharin";
+        Embedding: "本に埋め込む", "Embed it in your book";
+        EmbeddingSteps:
+            "Tsunagu のリポジトリで `cargo xtask dist npm` を実行し、`dist/release` にできたパッケージを VitePress のサイトに `npm install` する。章にはこう書く。",
+            "Run `cargo xtask dist npm` in Tsunagu's repository, and `npm install` the package from `dist/release` in your VitePress site. Then add this to a chapter:";
+        OtherHosts:
+            "ほかの図と、mdBook、HTML、iframe での手順は、リポジトリの `docs/embedding.md` にある。",
+            "`docs/embedding.md` in the repository lists the other figures, and covers mdBook, plain HTML and iframes.";
         Position: "レッスン {number} / {count}", "Lesson {number} of {count}";
         Terminal: "YAML と kubectl", "YAML and kubectl";
         EtcdTerminal: "kubectl と etcdctl", "kubectl and etcdctl";

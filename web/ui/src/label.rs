@@ -7,8 +7,6 @@ texts! {
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
         Reset: "リセット", "Reset";
-        // This is followed by a question, so the English text ends with a space.
-        ResetFirst: "リセットして確かめよう。", "Reset, and find out. ";
         Undo: "元に戻す", "Undo";
         Redo: "やり直す", "Redo";
         Copy: "コピー", "Copy";

@@ -48,7 +48,7 @@ fn expect_cluster(expected: &mut Expected, cluster: &Cluster) {
         .filter(|it| matches!(it, Event::Mounted { .. }))
         .count();
     let has_lines =
-        mounts > 0 && volume.is_some() && cluster.settings.mode != AccessMode::ReadOnlyMany;
+        volume.is_some() && (mounts > 0 || cluster.settings.mode == AccessMode::ReadOnlyMany);
 
     count(".file-disk.present", volume.is_some().into());
     count(".file ol", has_lines.into());

@@ -125,14 +125,6 @@ impl Scenario for Race {
     fn shows(&self, conditions: Conditions) -> bool {
         self.is_started && self.conditions == conditions
     }
-
-    fn moves(&self, left: &[Conditions]) -> Vec<Conditions> {
-        left.to_vec()
-    }
-
-    fn situation(&self) -> impl core::hash::Hash {
-        (self.is_started, self.conditions.as_str())
-    }
 }
 
 #[cfg(test)]

@@ -267,18 +267,6 @@ impl Scenario for GuideRun {
     fn shows(&self, deviation: Deviation) -> bool {
         self.deviations.len() == 1 && self.deviations.contains(&deviation)
     }
-
-    fn moves(&self, left: &[Deviation]) -> Vec<Deviation> {
-        // The order in which deviations are undone matters only for the last two.
-        match self.deviations.len() {
-            0 => left.to_vec(),
-            _ => self.deviations.iter().copied().take(2).collect(),
-        }
-    }
-
-    fn situation(&self) -> impl core::hash::Hash {
-        Vec::from_iter(Deviation::all().map(|it| self.deviations.contains(&it)))
-    }
 }
 
 fn is_performed(stage: Stage, deviations: &BTreeSet<Deviation>) -> bool {

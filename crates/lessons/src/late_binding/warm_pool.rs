@@ -298,31 +298,6 @@ impl Scenario for WarmPool {
         // Once a pod has written to the volume, later sessions are `Resumed` instead of `Working`.
         self.status() == status || (status == Status::Working && self.status() == Status::Resumed)
     }
-
-    fn moves(&self, _left: &[Status]) -> Vec<Action> {
-        // Of the steps, only the next one of the session and a pause are ever accepted.
-        let steps: &[Step] = match self.status() {
-            Status::Idle | Status::Paused => &[Step::Claim],
-            Status::Claimed => &[Step::Mount, Step::Pause],
-            Status::Mounted | Status::MountNotVisible => &[Step::Signal, Step::Pause],
-            _ => &[Step::Pause],
-        };
-        steps
-            .iter()
-            .copied()
-            .map(Action::Perform)
-            .chain(Setting::ALL.map(Action::Toggle))
-            .collect()
-    }
-
-    fn situation(&self) -> impl core::hash::Hash {
-        let settings = Setting::ALL.map(|setting| setting.is_on(self.world.template()));
-        (
-            self.status() as u8,
-            settings,
-            self.world.volume(VOLUME).written_by.is_empty(),
-        )
-    }
 }
 
 #[cfg(test)]

@@ -29,7 +29,7 @@ texts! {
             "Pod の停止を確認できるのはそのノードだけ。だから Kubernetes は待ち続ける。",
             "Only the node can confirm that its pod stopped, so Kubernetes keeps waiting.";
         FailoverTakeaway:
-            "速い対処は、確認を省いているから速い。",
+            "強制的な対処は、ノードの確認を省いている。",
             "The forced fixes work by skipping the node's confirmation.";
         Guess: "予想", "Your guess";
         Correct: "（正解）", " (correct)";
@@ -87,8 +87,8 @@ texts! {
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Question {
         Guess:
-            "何もしなければ、web-0 はいつ復旧する？ 時間を選ぼう。",
-            "If you do nothing, when does the pod run again? Pick a time.";
+            "何もしなければ、web-0 はいつ復旧する？",
+            "If you do nothing, when does the pod run again?";
         Earlier: "障害の直後、Kubernetes からはどう見えていた？", "What did Kubernetes see right after the failure?";
         ForceDelete:
             "Pod を強制削除しても、何を待つことになる？",

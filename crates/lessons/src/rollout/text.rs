@@ -51,11 +51,11 @@ texts! {
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Question {
         SameNode:
-            "デフォルトの設定で、新しい Pod が同じノードに載ったら？",
-            "By default, what if the new pod is on the same node?";
+            "デフォルトで、新 Pod が同じノードなら？",
+            "By default, what happens on the same node?";
         Deadlock:
-            "デフォルトの設定で、新しい Pod が別のノードに載ったら？",
-            "By default, what if the new pod is on the other node?";
+            "デフォルトで、新 Pod が別のノードなら？",
+            "By default, what happens on the other node?";
         Downtime: "古い Pod を先に止めれば、node-b に移れる？", "Can it move to node-b if the old pod stops first?";
         Shared: "両方のノードからボリュームを使えたら？", "What if both nodes can use the volume?";
     }

@@ -60,12 +60,50 @@ impl Cluster {
         world.volume_of(latest_claim(world)).ok()
     }
 
-    /// Returns whether two nodes have written to a volume at the same time. Stopping one of
+    /// Returns why the last step was rejected, if it was.
+    #[must_use]
+    pub fn rejection(&self) -> Option<&Rejection> {
+        self.history.last()?.rejection()
+    }
+
+    /// Returns whether a pod on this node mounts the volume.
+    #[must_use]
+    pub fn is_used_on(&self, node: NodeId) -> bool {
+        let attachment = self.volume().and_then(|volume| volume.attachment_on(node));
+        attachment.is_some_and(|it| !it.pods.is_empty())
+    }
+
+    /// Returns whether a pod on this node mounts the volume, or may have outlived a force detach.
+    #[must_use]
+    pub fn may_be_used_on(&self, node: NodeId) -> bool {
+        let mut unconfirmed = self.volume().into_iter().flat_map(|it| &it.unconfirmed);
+        self.is_used_on(node) || unconfirmed.any(|pod| pod.node == node)
+    }
+
+    /// Returns each pod that has mounted the volume, oldest first, with a pod that may have been
+    /// writing to the same block storage from another node. Pods on one node share its kernel, and
+    /// a file server orders the writes of its clients, so neither corrupts a file.
+    pub fn mounts(&self) -> impl Iterator<Item = (&Name, Option<&Name>)> {
+        let is_exclusive = !self.settings.mode.is_multi_attach_allowed();
+        let mut unconfirmed = Vec::new();
+        self.history.events().filter_map(move |event| match event {
+            Event::PodUnconfirmed { node, pod, .. } if is_exclusive => {
+                unconfirmed.push((node, pod));
+                None
+            }
+            Event::Mounted { node, pod, .. } => {
+                let rival = unconfirmed.iter().find(|(other, _)| *other != node);
+                Some((pod, rival.map(|&(_, pod)| pod)))
+            }
+            _ => None,
+        })
+    }
+
+    /// Returns whether two nodes have written to block storage at the same time. Stopping one of
     /// them does not repair it.
     #[must_use]
     pub fn is_damaged(&self) -> bool {
-        let mut events = self.history.events();
-        events.any(|event| matches!(event, Event::ConcurrentWritersPossible { .. }))
+        self.mounts().any(|(_, rival)| rival.is_some())
     }
 
     /// Returns why the volume cannot be attached to a node, or `None` if it can be or already is.

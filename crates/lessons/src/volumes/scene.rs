@@ -2,6 +2,7 @@
 
 use super::demo::{NODE_A, NODE_B, UserAction};
 use strum::VariantArray;
+use tsunagu_model::names::NodeId;
 use tsunagu_model::variants;
 
 /// A figure of the lesson.
@@ -43,6 +44,18 @@ impl Scene {
     #[must_use]
     pub fn from_slug(slug: &str) -> Option<Scene> {
         Scene::ALL.into_iter().find(|scene| scene.slug() == slug)
+    }
+
+    /// Returns the node that has the button of an action, or `None` if it is below the picture.
+    #[must_use]
+    pub fn node_with(self, action: UserAction) -> Option<NodeId> {
+        use UserAction::{Attach, Mount, StartPod, StopPods};
+        match action {
+            // One button acts on both clusters.
+            _ if self == Scene::Zones => None,
+            Attach(node) | Mount(node) | StartPod(node) | StopPods(node) => Some(node),
+            _ => None,
+        }
     }
 
     /// Returns the actions that have a button.

@@ -1,11 +1,11 @@
 //! Messages for [`tsunagu_model::volume`].
 
 mod chapter;
+mod cluster;
 mod label;
 pub(crate) mod messages;
 mod state;
 mod template_args;
-mod waiting;
 
 use super::latest_claim;
 use crate::Verdict;
@@ -13,11 +13,9 @@ use alloc::borrow::ToOwned;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 pub use chapter::in_words_of;
+pub use cluster::{cluster_verdict, replay_verdict};
 pub use label::{Label, Question, Title, button, takeaway};
-use messages::{
-    CommandText, ComparisonText, EventText, Reason, RefusalText, RejectionText, StatusText,
-    StepText,
-};
+use messages::{CommandText, EventText, Reason, RefusalText, RejectionText, StatusText, StepText};
 use state::State;
 use template_args::TemplateArgs;
 use tsunagu_i18n::template::{Punctuation, fill};
@@ -25,7 +23,6 @@ use tsunagu_i18n::{Lang, Tone};
 use tsunagu_model::names::{Name, NodeId, Zone};
 use tsunagu_model::volume::{AccessMode, ClaimId, Command, Event, Rejection, Rule, World};
 use tsunagu_model::{Model, Step};
-pub use waiting::cluster_verdict;
 
 /// Describes an event.
 #[must_use]
@@ -438,39 +435,6 @@ fn command(world: &World, command: &Command, lang: Lang) -> String {
         ..TemplateArgs::default()
     };
     args.fill(template.text(lang), world)
-}
-
-/// The result of replaying the reader's clicks after a setting has changed.
-#[derive(Clone, Copy, Debug)]
-pub enum Comparison<'a> {
-    /// Every step has the same outcome.
-    Same,
-    /// Every step has the same outcome, because both binding modes choose node-a's zone.
-    SameZone,
-    /// Every step has the same outcome, and this one, the last, is rejected.
-    StillRejected(&'a Step<World>),
-    /// This step has a different outcome.
-    Differs(&'a Step<World>),
-}
-
-/// Describes the effect of selecting the option labeled `setting`.
-#[must_use]
-pub fn comparison(world: &World, comparison: &Comparison, setting: &str, lang: Lang) -> String {
-    let (template, step) = match comparison {
-        Comparison::Same => (ComparisonText::Same, None),
-        Comparison::SameZone => (ComparisonText::SameZone, None),
-        Comparison::StillRejected(step) => (ComparisonText::StillRejected, Some(step)),
-        Comparison::Differs(step) if step.outcome.is_ok() => (ComparisonText::Allowed, Some(step)),
-        Comparison::Differs(step) => (ComparisonText::Rejected, Some(step)),
-    };
-    let command = step.map(|step| command(world, &step.command, lang));
-    fill(
-        template.text(lang),
-        &[
-            ("setting", setting),
-            ("command", &command.unwrap_or_default()),
-        ],
-    )
 }
 
 /// Returns a short status badge: the volume and the nodes that it is attached to.

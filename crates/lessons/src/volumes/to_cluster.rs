@@ -79,6 +79,7 @@ fn empty_cluster(lesson: &Cluster) -> World {
         topology_key: has_zones.then(|| ZONE.into()),
         // The lesson has chosen a driver that supports the access mode.
         multi_node: MultiNodeSupport::Always,
+        attach_required: lesson.settings.mode != volume::AccessMode::ReadWriteMany,
         ..CsiDriver::disk(initial_state.classes()[0].name.clone())
     };
     let class = |class: &volume::StorageClass| StorageClass {

@@ -6,13 +6,18 @@ use crate::placement::Placement;
 use crate::store::{Key, Kind, validate};
 use serde_json::{Value, json};
 use tsunagu_i18n::Lang;
-use tsunagu_model::cluster::{Event, PodSpec, Workload, WorkloadKind, World};
+use tsunagu_model::cluster::{Event, PodSpec, VolumeId, Workload, WorkloadKind, World};
 use tsunagu_printer::Printer;
 use tsunagu_printer::yaml::{claim_spec, pod_spec, remove_nulls};
 
 impl Cluster {
     /// Returns the cluster, and manifests for its PVCs, workloads and bare pods.
-    pub(crate) fn import(world: World, history: Vec<Event>, lang: Lang) -> (Cluster, Vec<Value>) {
+    pub(crate) fn import(
+        world: World,
+        history: Vec<Event>,
+        file: Option<(&str, String)>,
+        lang: Lang,
+    ) -> (Cluster, Vec<Value>) {
         let mut cluster = Cluster::with_world(world.clone(), Placement::of(&world), lang);
         for class in Printer::new(&world, &[]).manifests(Kind::CLASS.name(), |_| true) {
             cluster.add(&Kind::CLASS.key("", class.text("/metadata/name")), class);
@@ -65,6 +70,11 @@ impl Cluster {
         cluster.store.now = world.now();
         cluster.unmirrored = history;
         cluster.settle();
+        if let Some((name, text)) = file {
+            cluster
+                .runtime
+                .install(&world, VolumeId::from_index(0), name, &text);
+        }
         (cluster, manifests)
     }
 }

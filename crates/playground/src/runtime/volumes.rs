@@ -153,19 +153,12 @@ impl Runtime {
                 root,
             )
         });
-        // The lessons know only the names of the records on a volume.
-        let records = String::from_iter(world.contents(id).iter().map(|it| format!("{it}\n")));
         let files = [
             (volume.spec.block, BLOCK_DEVICE, Inode::block_device(now)),
             (
                 !volume.spec.block && driver.attach_required && !is_xfs,
                 "/lost+found",
                 Inode::directory(0o700, now),
-            ),
-            (
-                !records.is_empty(),
-                "/data.txt",
-                Inode::file(&records, 0o644, now),
             ),
         ];
         for (_, path, inode) in files.into_iter().filter(|it| is_new && it.0) {
@@ -224,6 +217,16 @@ impl Runtime {
             source,
             ..Mount::root(name)
         })
+    }
+
+    /// Writes a file to the root of a PV, unless its storage is gone or full.
+    pub(crate) fn install(&mut self, world: &World, id: VolumeId, name: &str, text: &str) {
+        for (disk, path) in self.replicas(world, id) {
+            if let Some(disk) = self.disks.get_mut(&disk) {
+                let file = Inode::file(text, 0o644, to_unix(world.now()));
+                let _ = disk.install(&normalize(&format!("{path}/{name}")), file);
+            }
+        }
     }
 
     pub(crate) fn resize(&mut self, volume: VolumeId, size: &Quantity) {

@@ -1,6 +1,7 @@
 //! Mounts a figure in the document as the custom element does, and operates it through the DOM.
 
 use crate::Mount;
+use gloo::storage::{SessionStorage, Storage};
 use gloo::utils::{body, document, window};
 use js_sys::{Function, JSON, Promise};
 use wasm_bindgen::JsCast;
@@ -20,6 +21,7 @@ impl MountedFigure {
 
     /// Mounts the figure with this slug in the state of a permalink code.
     pub(super) async fn with_state(slug: &str, state: &str) -> MountedFigure {
+        SessionStorage::clear();
         let node = document().create_element("div").expect("a valid tag");
         body().append_child(&node).expect("a valid child");
         let attributes =

@@ -90,6 +90,38 @@ impl Demo {
 }
 
 #[wasm_bindgen_test]
+async fn the_hints_teach_the_chapter_in_its_order() {
+    let figure = MountedFigure::new("volumes").await;
+    let script = include_str!("../../../figures/hints/volumes.txt");
+    let (_, english) = script.split_once("# CSI and volumes\n").expect("a title");
+    let mut outcomes = Vec::new();
+    for line in english.lines() {
+        let (margin, text) = line.split_at(4);
+        if margin.trim().is_empty() {
+            figure.assert_verdict_contains(text.rsplit("] ").next().unwrap_or(text));
+            continue;
+        }
+        assert!(figure.text(".guide").ends_with(text), "{line}");
+        if !figure.has_takeaway() {
+            figure.click_suggestion().await;
+            outcomes.push(figure.outcome());
+            assert_eq!(figure.count(".garbled") > 0, outcomes.len() == 8, "{line}");
+        }
+    }
+    outcomes.retain(|it| it != "ok");
+    assert_eq!(
+        outcomes,
+        [
+            "attached-elsewhere",
+            "still-mounted",
+            "zone-mismatch",
+            "single-pod-only"
+        ]
+    );
+    assert!(figure.has_takeaway());
+}
+
+#[wasm_bindgen_test]
 async fn a_volume_is_provisioned_then_attached_then_mounted() {
     let demo = Demo::new(&[]).await;
     assert_eq!(
@@ -149,7 +181,8 @@ async fn force_detach_leaves_an_unconfirmed_pod_and_risks_two_writers() {
     demo.assert_accepts("attach node-b, mount node-b").await;
     assert_eq!(demo.diagram().pods, ["node-b/web-2"]);
     assert_eq!(demo.diagram().unconfirmed_pods, ["node-a/web-1"]);
-    demo.figure.assert_verdict_contains("two writers");
+    demo.figure
+        .assert_verdict_contains("Two nodes may be writing");
 }
 
 #[wasm_bindgen_test]
@@ -157,7 +190,7 @@ async fn read_only_many_attaches_to_both_nodes() {
     let demo = Demo::new(&[("mode", "ReadOnlyMany")]).await;
     demo.assert_accepts("attach node-a, attach node-b").await;
     assert_eq!(demo.diagram().attached_nodes, ["node-a", "node-b"]);
-    demo.figure.assert_verdict_contains("No pod mounts it");
+    demo.figure.assert_verdict_contains("none can write");
 }
 
 #[wasm_bindgen_test]
@@ -239,10 +272,11 @@ async fn the_verdict_lists_only_the_nodes_that_have_pods() {
 }
 
 #[wasm_bindgen_test]
-async fn read_write_many_does_not_cross_zones() {
+async fn a_file_share_is_bound_to_a_zone_only_as_a_simplification() {
     let demo = Demo::new(&[("zones", "on"), ("mode", "ReadWriteMany")]).await;
     demo.assert_accepts("attach node-a").await;
     demo.assert_rejects("attach node-b", "zone-mismatch").await;
+    demo.figure.assert_verdict_contains("usually spans zones");
 }
 
 #[wasm_bindgen_test]

@@ -2,14 +2,12 @@
 
 use super::demo::Demo;
 use super::drag::use_drag;
-use super::motion::{Cue, Motion, matches_media, prefers_reduced_motion};
+use super::motion::{Cue, Motion};
 use super::state::{Action, Context, State, Tool};
-use super::{FigureEvent, FigureProps, use_change};
+use super::{FigureEvent, FigureProps, progress, use_change};
 use std::rc::Rc;
 use tsunagu_i18n::Tone;
-use tsunagu_ui::Label;
 use tsunagu_ui::components::{Guide, Toolbar, Verdict};
-use web_sys::{Element, ScrollBehavior, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
 /// Renders an interactive figure. `opening` is called once, for the state before the first click.
@@ -40,8 +38,25 @@ impl<S> PartialEq for FrameProps<S> {
 #[component]
 fn Frame<S: State>(props: &FrameProps<S>) -> Html {
     let FrameProps { slug, title, .. } = *props;
-    let FigureProps { lang, full, .. } = props.host;
-    let demo = use_reducer(|| Demo::new(props.opening.emit(()), &props.host.state));
+    let FigureProps {
+        lang,
+        full,
+        saves_progress,
+        ..
+    } = props.host;
+    let demo = use_reducer(|| {
+        let found = saves_progress.then(|| progress::load(slug)).flatten();
+        Demo::new(
+            props.opening.emit(()),
+            &props.host.state,
+            found.unwrap_or(0),
+        )
+    });
+    use_effect_with(demo.found, move |&found| {
+        if saves_progress {
+            progress::save(slug, found);
+        }
+    });
     let full = full && !demo.state.is_small();
     // The callbacks are memoized, so that a click re-renders only the components that it changes.
     let callbacks = use_memo(demo.dispatcher(), |demo| {
@@ -73,26 +88,9 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
             }
         })
     });
-    let root_ref = use_node_ref();
-    // The page must not move under a finger that is still on a slider.
-    let is_tap = (demo.last_click.as_ref()).is_some_and(|click| !S::is_slide(click));
-    use_change(demo.action_count, {
-        let root = root_ref.clone();
-        move |_| {
-            root.cast().filter(|_| is_tap).and_then(show_result);
-        }
-    });
 
-    let (discovery, next) = demo.hint().unzip();
+    let (next, hint) = demo.hint(lang).unzip();
     let suggest_reset = next == Some(Action::Tool(Tool::Reset));
-    let hint = discovery.map(|discovery| {
-        let reset = if suggest_reset {
-            Label::ResetFirst.text(lang)
-        } else {
-            ""
-        };
-        AttrValue::from([reset, demo.state.question(discovery, lang)].concat())
-    });
     let view = demo.state.view(&Context {
         lang,
         next: match next {
@@ -119,7 +117,6 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
             aria-label={title}
             data-lesson={slug}
             data-outcome={outcome}
-            ref={root_ref}
             {onpointerdown}
         >
             <header class="lesson-header">
@@ -127,7 +124,7 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
                 <Toolbar {lang} {full} code={&demo.code} {suggest_reset} {onundo} {onredo} {onreset} />
             </header>
             { view.body }
-            <div class={classes!("feedback", (demo.action_count > 0).then_some("answer"))}>
+            <div class="feedback">
                 { view.verdict }
                 <Guide {lang} {hint} takeaway={view.takeaway} />
             </div>
@@ -143,21 +140,6 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
         }
     }
     root
-}
-
-/// On a phone, scrolls as little as is needed to show the result of a tap next to its verdict.
-/// `figure.css` has the same media query, and reserves the space for the verdict.
-fn show_result(root: Element) -> Option<()> {
-    let result = root.query_selector("[data-role=result]").ok()??;
-    if matches_media("(max-width: 600px) and (min-height: 480px)") {
-        let options = ScrollIntoViewOptions::new();
-        options.set_block(ScrollLogicalPosition::Nearest);
-        if !prefers_reduced_motion() {
-            options.set_behavior(ScrollBehavior::Smooth);
-        }
-        result.scroll_into_view_with_scroll_into_view_options(&options);
-    }
-    Some(())
 }
 
 /// Renders a verdict. If `rejected` is true, it is styled as a failure regardless of its tone.

@@ -174,10 +174,6 @@ pub fn matches_media(query: &str) -> bool {
     matches!(window().match_media(query), Ok(Some(list)) if list.matches())
 }
 
-pub(super) fn prefers_reduced_motion() -> bool {
-    matches_media("(prefers-reduced-motion: reduce)")
-}
-
 /// Cues that are about to play, or playing. Dropping this stops them.
 struct Playback {
     player: Rc<Player>,
@@ -187,7 +183,7 @@ struct Playback {
 
 impl Playback {
     fn start(layer: Element, cues: Rc<[Cue]>) -> Option<Playback> {
-        if prefers_reduced_motion() {
+        if matches_media("(prefers-reduced-motion: reduce)") {
             return None;
         }
         let player = Rc::new(Player {

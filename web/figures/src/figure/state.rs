@@ -1,7 +1,7 @@
 //! What each figure implements, and the actions that the reader takes on it.
 
+use super::hint::Hint;
 use super::motion::Cue;
-use std::hash::Hash;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
 use yew::prelude::*;
@@ -51,24 +51,19 @@ pub(crate) trait State: Clone + 'static {
     /// Returns `ok`, the slug of the rule that rejected the last click, or a figure-specific slug.
     fn outcome(&self) -> &'static str;
 
-    /// Returns what there is to discover. The opening state shows none. Of two that are equally
-    /// near, the hint points to the first.
+    /// Returns what there is to discover, in the order in which the hints teach it. There are at
+    /// most 32, and the opening state shows none.
     fn discoveries(&self) -> Vec<Self::Discovery>;
 
-    /// Returns whether this state shows a discovery.
+    /// Returns whether this state shows a discovery, under settings in which it makes its point.
     fn shows(&self, discovery: Self::Discovery) -> bool;
 
-    /// Returns the question that a discovery answers. It is the hint all the way there.
+    /// Returns the question that a discovery answers. It opens every hint on the way there.
     fn question(&self, discovery: Self::Discovery, lang: Lang) -> &'static str;
 
-    /// Returns the clicks that the search for one of the discoveries that are `left` tries here.
-    fn moves(&self, left: &[Self::Discovery]) -> Vec<Self::Click>;
-
-    /// Returns what the discoveries depend on, now and after further clicks. The search visits each
-    /// value once, so there must be few. The default suits a permalink that has no history.
-    fn situation(&self) -> impl Hash {
-        self.permalink()
-    }
+    /// Returns the next action toward a discovery that this state does not show: a change to a
+    /// setting that it needs, one of its steps, or a reset. Repeating this must reach it.
+    fn hint(&self, discovery: Self::Discovery, lang: Lang) -> Hint<Self::Click>;
 
     /// Returns the click that dropping an element stands for. The arguments are the values of its
     /// `data-drag` and of the target's `data-drop`.
@@ -98,13 +93,13 @@ pub(crate) struct View {
     pub(crate) class: Classes,
     /// Additional `data-*` attributes of the root element. `None` omits one.
     pub(crate) data: Vec<(&'static str, Option<AttrValue>)>,
-    /// The picture and its controls. The part that a click changes has `data-role="result"`.
+    /// The settings, the picture and its controls. Nothing may change its size above a control.
     pub(crate) body: Html,
     /// The result of the last click.
     pub(crate) verdict: Html,
     /// The sentence that replaces the hints once everything has been discovered.
     pub(crate) takeaway: &'static str,
-    /// Secondary controls.
+    /// Further output. It moves with the length of the verdict, so nothing in it changes the state.
     pub(crate) footer: Html,
     /// The animation that shows how a click led to this state.
     pub(crate) motion: Vec<Cue>,

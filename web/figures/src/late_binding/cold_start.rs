@@ -1,7 +1,7 @@
 //! The `cold-start` figure: waterfall charts of a cold and a warm start, on one time axis.
 
 use super::session::{Drawn, Scene};
-use crate::figure::{Context, Figure, figure};
+use crate::figure::{Context, Figure, Hint, Instruction, figure};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::late_binding::Scenario;
 use tsunagu_lessons::late_binding::cold_start::{Conditions, Race};
@@ -26,6 +26,14 @@ impl Drawn for Race {
 
     fn question(discovery: Conditions, lang: Lang) -> &'static str {
         messages::question(discovery, lang)
+    }
+
+    fn hint(&self, conditions: Conditions, lang: Lang) -> Hint<Conditions> {
+        if conditions == self.conditions {
+            Instruction::Click.hint(conditions, Label::Start.text(lang))
+        } else {
+            Instruction::Choose.hint(conditions, messages::conditions(conditions, lang))
+        }
     }
 
     fn picture(&self, _: &Scene<Race>, context: &Context<Conditions>) -> Html {
@@ -60,7 +68,7 @@ fn picture(race: &Race, context: &Context<Conditions>) -> Html {
                     onchoose={start.reform(|index: usize| Conditions::ALL[index])}
                 />
             </div>
-            <div data-role="result">
+            <div>
                 // A new key restarts the animation.
                 <div
                     key={context.action_count}
@@ -134,9 +142,12 @@ pub(super) fn basis_link(phase: &PhaseLatency, lang: Lang) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::figure::testing::explore;
 
     #[test]
     fn the_hints_work_in_every_state() {
-        crate::figure::Demo::explore(Scene::<Race>::WHOLE.open(), &Conditions::ALL);
+        explore(Scene::<Race>::WHOLE.open(), &Conditions::ALL, |it| {
+            (it.scenario.is_started, it.scenario.conditions.as_str())
+        });
     }
 }

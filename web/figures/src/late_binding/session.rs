@@ -1,8 +1,7 @@
 //! The state that the figures of the `late-binding` lesson share: a list of actions, and the
 //! [`Scenario`] that results from it.
 
-use crate::figure::{Context, State, View, failure_view};
-use std::hash::Hash;
+use crate::figure::{Action, Context, Hint, State, View, failure_view};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::late_binding::Scenario;
 use tsunagu_lessons::late_binding::text::Captions;
@@ -16,6 +15,9 @@ pub(super) trait Drawn: Scenario + Clone + 'static {
 
     /// Returns the question that a discovery answers.
     fn question(discovery: Self::Discovery, lang: Lang) -> &'static str;
+
+    /// See [`State::hint`].
+    fn hint(&self, discovery: Self::Discovery, lang: Lang) -> Hint<Self::Action>;
 
     /// Renders the picture and its controls.
     fn picture(&self, scene: &Scene<Self>, context: &Context<Self::Action>) -> Html;
@@ -64,7 +66,7 @@ pub(super) struct Session<S: Drawn> {
     scene: Scene<S>,
     /// All actions, including those of the opening.
     actions: Vec<S::Action>,
-    scenario: S,
+    pub(super) scenario: S,
 }
 
 impl<S: Drawn> State for Session<S> {
@@ -114,14 +116,12 @@ impl<S: Drawn> State for Session<S> {
         S::question(discovery, lang)
     }
 
-    fn moves(&self, left: &[S::Discovery]) -> Vec<S::Action> {
-        let mut actions = self.scenario.moves(left);
-        actions.retain(|&action| self.scene.has_control(action));
-        actions
-    }
-
-    fn situation(&self) -> impl Hash {
-        self.scenario.situation()
+    fn hint(&self, discovery: S::Discovery, lang: Lang) -> Hint<S::Action> {
+        let hint = self.scenario.hint(discovery, lang);
+        match hint.action {
+            Action::Click(action) if self.scene.has_control(action) => hint,
+            _ => Hint::reset(lang),
+        }
     }
 
     fn view(&self, context: &Context<S::Action>) -> View {

@@ -2,10 +2,10 @@
 
 use super::session::{Drawn, Scene};
 use super::volume::Volume;
-use crate::figure::{Context, Figure, figure};
+use crate::figure::{Context, Figure, Hint, Instruction, figure};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::late_binding::Scenario;
-use tsunagu_lessons::late_binding::steps::{Deviation, Frame, GuideRun};
+use tsunagu_lessons::late_binding::steps::{Deviation, Frame, GuideRun, Stage};
 use tsunagu_lessons::late_binding::text::Captions;
 use tsunagu_lessons::late_binding::text::steps::{self as messages, Label};
 use tsunagu_model::sandbox::presets::{POD, VOLUME};
@@ -27,6 +27,18 @@ impl Drawn for GuideRun {
 
     fn question(discovery: Deviation, lang: Lang) -> &'static str {
         messages::question(discovery, lang)
+    }
+
+    fn hint(&self, goal: Deviation, lang: Lang) -> Hint<Deviation> {
+        let other = self.deviations.iter().copied().find(|&it| it != goal);
+        let click = other.unwrap_or(goal);
+        let (instruction, stage) = match (click, other) {
+            (Deviation::Skip(step), Some(_)) => (Instruction::BackOn, Stage::Step(step)),
+            (Deviation::Skip(step), None) => (Instruction::SwitchOff, Stage::Step(step)),
+            (Deviation::Drain, Some(_)) => (Instruction::BackOff, Stage::Drain),
+            (Deviation::Drain, None) => (Instruction::SwitchOn, Stage::Drain),
+        };
+        instruction.hint(click, messages::stage(stage, lang))
     }
 
     fn picture(&self, _: &Scene<GuideRun>, context: &Context<Deviation>) -> Html {
@@ -54,7 +66,7 @@ fn picture(run: &GuideRun, context: &Context<Deviation>) -> Html {
         );
         let before = run.frames[..index].last().map(|frame| &frame.world);
         html! {
-            <li {class} data-stage={stage.as_str()} data-role={(index + 1 == run.frames.len()).then_some("result")}>
+            <li {class} data-stage={stage.as_str()}>
                 if let Some(deviation) = stage.deviation() {
                     <Switch
                         action={stage.as_str()}
@@ -180,17 +192,13 @@ fn columns(world: &World, before: Option<&World>, next_pod: PodId, lang: Lang) -
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::figure::Demo;
+    use crate::figure::testing::explore;
 
     #[test]
-    fn the_hints_end_from_every_combination_of_switches() {
-        for mask in 0..1_u32 << Deviation::all().count() {
-            let switched = Deviation::all()
-                .enumerate()
-                .filter(|(bit, _)| mask >> bit & 1 == 1);
-            let link = GuideRun::permalink(&Vec::from_iter(switched.map(|(_, it)| it)));
-            let (_, body) = tsunagu_lessons::permalink::decode(&link).expect("a link");
-            std::rc::Rc::new(Demo::new(Scene::<GuideRun>::WHOLE.open(), body)).follow();
-        }
+    fn the_hints_work_in_every_state() {
+        let switches = Vec::from_iter(Deviation::all());
+        explore(Scene::<GuideRun>::WHOLE.open(), &switches, |it| {
+            it.scenario.deviations.clone()
+        });
     }
 }

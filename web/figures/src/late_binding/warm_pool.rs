@@ -2,7 +2,7 @@
 //! smaller figures lead up to it.
 
 use super::session::{Drawn, Scene};
-use crate::figure::{Context, Figure, figure};
+use crate::figure::{Context, Figure, Hint, Instruction, figure};
 use crate::storage::writer_of;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::late_binding::Scenario;
@@ -52,6 +52,29 @@ impl Drawn for WarmPool {
         messages::question(discovery, lang)
     }
 
+    fn hint(&self, goal: Status, lang: Lang) -> Hint<Action> {
+        let omitted = match goal {
+            Status::WorkingOutsideVolume => Some(Setting::HostToContainer),
+            Status::ReadyNotVisible => Some(Setting::ForceShared),
+            _ => None,
+        };
+        let is_on = |setting: &Setting| setting.is_on(self.world.template());
+        let mut needed = Setting::ALL.into_iter().filter(|&it| Some(it) != omitted);
+        if let Some(setting) = needed.find(|it| !is_on(it)) {
+            return Instruction::BackOn.hint(Action::Toggle(setting), setting.into());
+        }
+        if let Some(setting) = omitted.filter(is_on) {
+            return Instruction::SwitchOff.hint(Action::Toggle(setting), setting.into());
+        }
+        let step = match self.status() {
+            Status::Idle | Status::Paused => Step::Claim,
+            Status::Claimed if goal != Status::Paused => Step::Mount,
+            Status::Mounted | Status::MountNotVisible => Step::Signal,
+            _ => Step::Pause,
+        };
+        Instruction::Click.hint(Action::Perform(step), messages::step(self, step, lang))
+    }
+
     fn picture(&self, scene: &Scene<WarmPool>, context: &Context<Action>) -> Html {
         Picture {
             state: self,
@@ -85,7 +108,7 @@ impl Picture<'_> {
         html! {
             <>
                 if has_step(&Step::Claim) {
-                    <div class="supply" data-role={(!has_step(&Step::Mount)).then_some("result")}>
+                    <div class="supply">
                         if is_whole {
                             <div class="card template" role="group" aria-label="SandboxTemplate">
                                 <p>{ "SandboxTemplate" }</p>
@@ -210,7 +233,7 @@ impl Picture<'_> {
         }
         let writer = pod_name.as_deref().map(|name| writer_of(name).attribute());
         html! {
-            <div class={classes!("session", pod.is_none().then_some("vacant"))} data-role="result">
+            <div class={classes!("session", pod.is_none().then_some("vacant"))}>
                 <div class="storage">
                     <FileDisk {lang} volume={volume.spec.name.to_string()} {file} />
                 </div>
@@ -282,7 +305,7 @@ fn link(is_on_node: bool, is_in_pod: bool) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::figure::Demo;
+    use crate::figure::testing::explore;
 
     #[test]
     fn the_hints_work_in_every_state() {
@@ -292,7 +315,15 @@ mod tests {
         ]
         .concat();
         for scene in [CLAIM_SCENE, MOUNT_SCENE, Scene::WHOLE] {
-            Demo::explore(scene.clone().open(), scene.controls.unwrap_or(&all));
+            explore(scene.clone().open(), scene.controls.unwrap_or(&all), |it| {
+                let world = &it.scenario.world;
+                let settings = Setting::ALL.map(|setting| setting.is_on(world.template()));
+                (
+                    it.scenario.status() as u8,
+                    settings,
+                    world.volume(VOLUME).written_by.is_empty(),
+                )
+            });
         }
     }
 }

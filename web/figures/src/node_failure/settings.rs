@@ -19,6 +19,7 @@ pub(super) struct SettingsProps {
     pub(super) outage: Outage,
     /// The outage that the hint suggests next. The control that would change the current
     /// outage into it is highlighted.
+    #[prop_or_default]
     pub(super) next: Option<Outage>,
     /// Called with the new outage.
     pub(super) onselect: Callback<Outage>,
@@ -67,9 +68,6 @@ pub(super) fn SettingsPanel(props: &SettingsProps) -> Html {
 #[component]
 pub(super) fn DelaySlider(props: &SettingsProps) -> Html {
     let SettingsProps { lang, outage, .. } = *props;
-    let is_suggested = props
-        .next
-        .is_some_and(|next| next.fix_delay != outage.fix_delay);
     let oninput = props.onselect.reform(move |event: InputEvent| {
         let slider: HtmlInputElement = event.target_unchecked_into();
         Outage {
@@ -80,7 +78,6 @@ pub(super) fn DelaySlider(props: &SettingsProps) -> Html {
     html! {
         <input
             type="range"
-            class={classes!(is_suggested.then_some("suggested"))}
             data-action="fix-time"
             min="0"
             max={MAX_FIX_DELAY_MINUTES.to_string()}

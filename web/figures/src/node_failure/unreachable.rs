@@ -1,9 +1,8 @@
 //! The `unreachable` figure: a node that is off and one that is cut off look the same in kubectl.
 
 use crate::figure::motion::Cue;
-use crate::figure::{Context, Figure, State, View, failure_view, figure};
+use crate::figure::{Context, Figure, Hint, Instruction, State, View, failure_view, figure};
 use crate::storage::{Column, Line, Orders, Script};
-use std::hash::Hash;
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::node_failure::text::failure_label;
@@ -97,21 +96,24 @@ impl State for Unreachable {
         question.text(lang)
     }
 
-    fn moves(&self, _left: &[Question]) -> Vec<Click> {
-        Failure::ALL
-            .map(|failure| (failure, UserAction::Force))
-            .into()
-    }
-
-    fn situation(&self) -> impl Hash {
-        (self.clusters.each_ref()).map(|it| (it.is_forced, it.is_powered(), it.is_damaged()))
+    fn hint(&self, question: Question, lang: Lang) -> Hint<Click> {
+        let failure = match question {
+            Question::Off => Failure::Power,
+            Question::CutOff if self.clusters[Failure::Network as usize].is_powered() => {
+                Failure::Network
+            }
+            Question::CutOff => return Hint::reset(lang),
+        };
+        let hint =
+            Instruction::ClickUnder.hint((failure, UserAction::Force), Text::Force.text(lang));
+        hint.of(failure_label(failure).text(lang))
     }
 
     fn view(&self, context: &Context<Click>) -> View {
         let clusters = self.clusters.iter().map(|it| cluster(it, context));
         View {
             class: "unreachable".into(),
-            body: html! { <div class="clusters" data-role="result">{ for clusters }</div> },
+            body: html! { <div class="clusters">{ for clusters }</div> },
             verdict: failure_view(unreachable::verdict(self.last(), context.lang)),
             takeaway: Text::Takeaway.text(context.lang),
             motion: self.cues().unwrap_or_default(),
@@ -164,7 +166,7 @@ fn cluster(cluster: &Cluster, context: &Context<Click>) -> Html {
     html! {
         <div class="stages" role="group" aria-label={name} data-failure={failure.as_str()}>
             <strong>{ name }</strong>
-            <div class="volume"><FileDisk {lang} volume="pv-1" file={file(cluster)} /></div>
+            <div class="volume"><FileDisk {lang} volume="pv-1" file={file(cluster, lang)} /></div>
             { line(Column::Left, old_line) }
             { line(Column::Right, new_line) }
             { node("node-a", Column::Left, Some(problem), cluster.is_powered()) }
@@ -183,12 +185,12 @@ fn writer(node: Column) -> Writer {
     Writer(usize::from(node == Column::Right))
 }
 
-fn file(cluster: &Cluster) -> File {
+pub(crate) fn file(cluster: &Cluster, lang: Lang) -> File {
     let [old, new] = [
         (writer(Column::Left), "node-a"),
         (writer(Column::Right), "node-b"),
     ];
-    let mut orders = Orders::default();
+    let mut orders = Orders::new(lang);
     orders.write(old.0, old.1);
     if cluster.is_damaged() {
         orders.collide([old, new]);
@@ -219,12 +221,19 @@ fn kubectl(cluster: &Cluster) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::figure::Demo;
+    use crate::figure::testing::explore;
 
     #[test]
     fn the_hints_work_in_every_state() {
         let clicks = Failure::ALL
             .map(|failure| [UserAction::PowerOff, UserAction::Force].map(|step| (failure, step)));
-        Demo::explore(Unreachable::new(Vec::new()), clicks.as_flattened());
+        explore(
+            Unreachable::new(Vec::new()),
+            clicks.as_flattened(),
+            |state| {
+                (state.clusters.each_ref())
+                    .map(|it| (it.is_forced, it.is_powered(), it.is_damaged()))
+            },
+        );
     }
 }

@@ -27,7 +27,7 @@ pub(super) fn view(state: &Outage, lang: Lang) -> Html {
         Label::Disruption,
     ];
     html! {
-        <table class="impact" aria-label={Label::Impact.text(lang)} data-role="result">
+        <table class="impact" aria-label={Label::Impact.text(lang)}>
             <thead>
                 <tr>{ for headings.map(|label| html! { <th scope="col">{ label.text(lang) }</th> }) }</tr>
             </thead>

@@ -1,6 +1,6 @@
 //! The `request-path` figure: app requests and API writes depend on different components.
 
-use crate::figure::{Context, Figure, State, View, failure_view, figure};
+use crate::figure::{Context, Figure, Hint, Instruction, State, View, failure_view, figure};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::outage::Availability;
 use tsunagu_lessons::outage::request_path::{self, Part, Status};
@@ -58,12 +58,8 @@ impl State for RequestPath {
         messages::part(part, lang).hint
     }
 
-    fn moves(&self, left: &[Part]) -> Vec<Part> {
-        left.to_vec()
-    }
-
-    fn situation(&self) -> impl std::hash::Hash {
-        request_path::failed_part(&self.clicks).map(Part::as_str)
+    fn hint(&self, part: Part, lang: Lang) -> Hint<Part> {
+        Instruction::Click.hint(part, messages::part(part, lang).name)
     }
 
     fn view(&self, context: &Context<Part>) -> View {
@@ -106,7 +102,7 @@ impl State for RequestPath {
         View {
             class: "request-path".into(),
             body: html! {
-                <div class="paths" data-role="result">
+                <div class="paths">
                     { path("request", Label::Request, &Part::PATH, is_served) }
                     { path("write", Label::Write, &[Part::Etcd], status.has_quorum) }
                 </div>
@@ -121,9 +117,12 @@ impl State for RequestPath {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::figure::testing::explore;
 
     #[test]
     fn the_hints_work_in_every_state() {
-        crate::figure::Demo::explore(RequestPath { clicks: Vec::new() }, &Part::ALL);
+        explore(RequestPath { clicks: Vec::new() }, &Part::ALL, |it| {
+            request_path::failed_part(&it.clicks).map(Part::as_str)
+        });
     }
 }

@@ -117,7 +117,7 @@ pub(super) fn Manifests(props: &ManifestsProps) -> Html {
     }
 }
 
-fn option(click: &UserAction, lang: Lang) -> ChoiceOption {
+pub(super) fn option(click: &UserAction, lang: Lang) -> ChoiceOption {
     let value = match click {
         UserAction::SetSize(size) => size,
         UserAction::SetAccessMode(index) => AccessMode::ALL[*index].as_str(),

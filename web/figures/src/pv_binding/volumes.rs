@@ -39,7 +39,7 @@ pub(super) fn VolumeList(props: &VolumeListProps) -> Html {
         .iter()
         .map(|&index| volume_row(props, index, &scale));
     html! {
-        <ul class="volumes" data-role="result" aria-label={Label::Volumes.text(props.lang)}>
+        <ul class="volumes" aria-label={Label::Volumes.text(props.lang)}>
             <li key="scale" class="scale" aria-hidden="true">
                 { scale.label(&props.request.size) }
             </li>

@@ -4,8 +4,9 @@ mod motion;
 
 use super::diagram::{ClickTarget, Group, MemberSlot};
 use super::picture::{Badge, DomainSwitch, Picture, domain_name, member_name};
-use crate::figure::{Context, Figure, Scrubber, State, View, figure, verdict_view};
-use std::hash::Hash;
+use crate::figure::{
+    Context, Figure, Hint, Instruction, Scrubber, State, View, figure, verdict_view,
+};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::quorum::MemberStatus;
@@ -86,24 +87,31 @@ impl State for Vpn {
         question.text(lang)
     }
 
-    fn moves(&self, _left: &[Question]) -> Vec<Click> {
-        let sides = [Side::Majority, Side::Minority];
-        let mut clicks = Vec::from_iter(self.state.next_stage().map(Click::Seek));
-        clicks.extend(sides.map(Click::Write));
-        clicks.extend(sides.map(|side| Click::MoveLeader(side.first_member())));
-        clicks.push(Click::ToggleVpn);
-        clicks
-    }
-
-    fn situation(&self) -> impl Hash {
+    fn hint(&self, question: Question, lang: Lang) -> Hint<Click> {
         let state = &self.state;
-        let stage = state.failover.map(|failover| failover.stage as u8);
-        (
-            state.leader(),
-            state.is_cut(),
-            stage,
-            self.finding().map(|it| it as u8),
-        )
+        let write = |site, side| Hint::on(site, Click::Write(side), Label::Write.text(lang));
+        let leading_side = match question {
+            Question::LocalCommit => Side::Majority,
+            _ => Side::Minority,
+        };
+        match (question, state.next_stage()) {
+            (Question::Failover | Question::MinorityWrite, Some(stage)) => {
+                Hint::next_moment(Click::Seek(stage), lang)
+            }
+            (Question::MinorityWrite, _) if state.is_cut() => write("site-b", Side::Minority),
+            _ if state.is_cut() => Instruction::BackOn.hint(Click::ToggleVpn, "vpn"),
+            _ if question != Question::MinorityWrite
+                && Side::of(state.leader()) != leading_side =>
+            {
+                let member = leading_side.first_member();
+                Instruction::Click.hint(
+                    Click::MoveLeader(member),
+                    &member_name(&state.world, member),
+                )
+            }
+            (Question::LocalCommit | Question::RemoteCommit, _) => write("site-a", Side::Majority),
+            _ => Instruction::SwitchOff.hint(Click::ToggleVpn, "vpn"),
+        }
     }
 
     fn view(&self, context: &Context<Click>) -> View {
@@ -258,6 +266,7 @@ fn step_item(step: Step, progress: &'static str) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::figure::testing::explore;
     use tsunagu_model::quorum::{MemberId, Numbered};
 
     #[test]
@@ -283,6 +292,9 @@ mod tests {
         ];
         clicks.extend([0, 1, 2].map(MemberId::numbered).map(Click::MoveLeader));
         clicks.extend(Stage::ALL.map(Click::Seek));
-        crate::figure::Demo::explore(Vpn::new(Vec::new()), &clicks);
+        explore(Vpn::new(Vec::new()), &clicks, |Vpn { state, .. }| {
+            let stage = state.failover.map(|failover| failover.stage as u8);
+            (state.leader(), state.is_cut(), stage)
+        });
     }
 }

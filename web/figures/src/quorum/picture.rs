@@ -42,7 +42,7 @@ impl Picture<'_> {
             }
         };
         html! {
-            <div class="picture" data-role="result">
+            <div class="picture">
                 if let Some(link) = self.link.filter(|_| !diagram.ungrouped.is_empty()) {
                     <div class="line non-adjacent">{ for diagram.ungrouped.iter().map(link) }</div>
                 }

@@ -3,8 +3,7 @@
 use super::diagram::Group;
 use super::picture::{Badge, Picture, domain_name, member_name};
 use super::votes::VoteBar;
-use crate::figure::{Context, Figure, State, View, figure, verdict_view};
-use std::hash::Hash;
+use crate::figure::{Context, Figure, Hint, Instruction, State, View, figure, verdict_view};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::quorum::MemberStatus;
@@ -91,17 +90,30 @@ impl State for Placement {
         question.text(lang)
     }
 
-    fn moves(&self, _left: &[Question]) -> Vec<Click> {
-        let mut clicks = Vec::from(FourthMember::ALL.map(Click::SetFourth));
-        if self.layout.fourth() == FourthMember::Absent {
-            clicks.extend(Host::ALL.map(|host| Click::Move(self.selected, host)));
-            clicks.extend(self.layout.members().map(|(id, _)| Click::Select(id)));
+    fn hint(&self, question: Question, lang: Lang) -> Hint<Click> {
+        let choose = |fourth| {
+            Instruction::Choose.hint(Click::SetFourth(fourth), messages::fourth(fourth, lang))
+        };
+        let hosts = match question {
+            Question::Learner => return choose(FourthMember::Learner),
+            Question::Voter => return choose(FourthMember::Voter),
+            Question::SeparateHosts => [Host::A1, Host::A2, Host::B1],
+            Question::ThreeSites => [Host::A1, Host::C1, Host::B1],
+        };
+        let misplaced = self
+            .layout
+            .members()
+            .zip(hosts)
+            .find(|((_, from), to)| from != to);
+        match misplaced.filter(|_| self.layout.fourth() == FourthMember::Absent) {
+            Some(((id, _), host)) if id == self.selected => {
+                Hint::on(host.name(), Click::Move(id, host), "+")
+            }
+            Some(((id, _), _)) => {
+                Instruction::Choose.hint(Click::Select(id), &member_name(&self.layout.world(), id))
+            }
+            None => choose(FourthMember::Absent),
         }
-        clicks
-    }
-
-    fn situation(&self) -> impl Hash {
-        (self.permalink(), self.selected)
     }
 
     fn dropped(&self, member: &str, host: &str) -> Option<Click> {
@@ -208,11 +220,14 @@ impl Parts<'_> {
     }
 
     fn host(&self, host: Host) -> Html {
-        let slots = self.layout.members().filter_map(|(id, current)| {
+        // Each member has its own place on every host, so that no click moves a button.
+        let slots = self.layout.members().map(|(id, current)| {
             if current == host {
-                Some(self.member(id))
+                self.member(id)
+            } else if id == self.selected {
+                self.destination(host)
             } else {
-                (id == self.selected).then(|| self.destination(host))
+                html! { <i key={id.index()} /> }
             }
         });
         self.card(
@@ -296,22 +311,17 @@ impl Parts<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::figure::Demo;
+    use crate::figure::testing::explore;
 
     #[test]
-    fn the_hints_end_from_every_placement_of_three_members() {
-        for hosts in 0..Host::ALL.len().pow(3) {
-            let host = |member: u8| {
-                Host::ALL[hosts / Host::ALL.len().pow(member.into()) % Host::ALL.len()]
-            };
-            let moves =
-                [0, 1, 2].map(|member| Click::Move(MemberId::numbered(member), host(member)));
-            let state = Demo::after(Placement::new(Layout::default()), moves)
-                .state
-                .clone();
-            let link = state.permalink();
-            let (_, body) = tsunagu_lessons::permalink::decode(&link).expect("a link");
-            std::rc::Rc::new(Demo::new(Placement::new(Layout::default()), body)).follow();
-        }
+    fn the_hints_work_in_every_placement_of_three_members() {
+        let moves =
+            [0, 1, 2].map(|id| Host::ALL.map(|host| Click::Move(MemberId::numbered(id), host)));
+        let clicks = [
+            moves.as_flattened(),
+            &FourthMember::ALL.map(Click::SetFourth),
+        ]
+        .concat();
+        explore(Placement::new(Layout::default()), &clicks, State::permalink);
     }
 }

@@ -2,7 +2,7 @@
 
 use super::diagram::{ClickTarget, Group, MemberSlot};
 use super::picture::{Badge, Picture, domain_name, member_name};
-use crate::figure::{Context, Figure, State, View, figure, verdict_view};
+use crate::figure::{Context, Figure, Hint, Instruction, State, View, figure, verdict_view};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::quorum::slow_vpn::{Question, ROUND_TRIPS, SLUG, SlowVpn, Text};
@@ -75,8 +75,16 @@ impl State for SlowVpn {
         question.text(lang)
     }
 
-    fn moves(&self, _left: &[Question]) -> Vec<Click> {
-        vec![Click::Slide(ROUND_TRIPS.len() - 1), Click::ToggleLeader]
+    fn hint(&self, question: Question, lang: Lang) -> Hint<Click> {
+        let stop = Text::FailLeader.text(lang);
+        match (question, self.is_leader_down) {
+            (Question::Local, true) => Instruction::BackOff.hint(Click::ToggleLeader, stop),
+            (Question::Election, false) => Instruction::SwitchOn.hint(Click::ToggleLeader, stop),
+            _ => Instruction::Slide.hint(
+                Click::Slide(ROUND_TRIPS.len() - 1),
+                Text::RoundTrip.text(lang),
+            ),
+        }
     }
 
     fn view(&self, context: &Context<Click>) -> View {
@@ -146,12 +154,17 @@ impl State for SlowVpn {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::figure::testing::explore;
 
     #[test]
     fn the_hints_work_in_every_state() {
         let clicks = (0..ROUND_TRIPS.len())
             .map(Click::Slide)
             .chain([Click::ToggleLeader]);
-        crate::figure::Demo::explore(SlowVpn::default(), &Vec::from_iter(clicks));
+        explore(
+            SlowVpn::default(),
+            &Vec::from_iter(clicks),
+            State::permalink,
+        );
     }
 }

@@ -2,11 +2,11 @@
 
 use crate::figure::Context;
 use crate::storage::Orders;
+use tsunagu_i18n::Lang;
 use tsunagu_lessons::reclaim::text::Label;
 use tsunagu_lessons::reclaim::{self, CLAIM_NAME, ORIGINAL_VOLUME, UserAction};
 use tsunagu_model::cluster::{PodPhase, Volume, VolumeId, VolumePhase, World};
-use tsunagu_model::volume::ReclaimPolicy;
-use tsunagu_ui::components::{Button, FileDisk, Icon, Shape, Writer};
+use tsunagu_ui::components::{Button, File, FileDisk, Icon, Shape, Writer};
 use yew::prelude::*;
 
 /// The pod and its PVC, next to the original PV and the newest one.
@@ -23,7 +23,7 @@ impl Picture<'_> {
         // The PVs between these two had the policy `Delete`, and are gone.
         let shown = [volumes.next(), volumes.last()].into_iter().flatten();
         html! {
-            <div class="objects" data-role="result">
+            <div class="objects">
                 <div class="consumers">
                     { self.object("Pod", "web", self.pod_status(), UserAction::TogglePod) }
                     { self.object("PVC", CLAIM_NAME, self.claim_status(), UserAction::ToggleClaim) }
@@ -65,7 +65,6 @@ impl Picture<'_> {
         status: Option<&'static str>,
         toggle: UserAction,
     ) -> Html {
-        let label = status.map_or(Label::Recreate, |_| Label::Delete);
         html! {
             <div
                 class={classes!("object", status.is_none().then_some("absent"))}
@@ -84,7 +83,7 @@ impl Picture<'_> {
                         { status.unwrap_or(Label::Deleted.text(self.context.lang)) }
                     </span>
                 </header>
-                { self.button(toggle, label) }
+                { self.button(toggle) }
             </div>
         }
     }
@@ -102,10 +101,6 @@ impl Picture<'_> {
         };
         let claim = reclaim::current_claim(world).and_then(|claim| world.claim(claim));
         let is_claimed = claim.is_some_and(|claim| claim.bound && claim.volume == Some(id));
-        let mut orders = Orders::default();
-        if !world.contents(id).is_empty() {
-            (0..3).for_each(|_| orders.write(Writer(0), "web"));
-        }
         html! {
             <div
                 key={name.as_str()}
@@ -115,7 +110,7 @@ impl Picture<'_> {
                 data-volume={&name}
                 data-phase={phase}
             >
-                <FileDisk {lang} volume={phase.map(|_| name.clone())} absent={&name} file={orders.file()} />
+                <FileDisk {lang} volume={phase.map(|_| name.clone())} absent={&name} file={file(world, id, lang)} />
                 <div>
                     <span class="phase">{ phase.unwrap_or(Label::Deleted.text(lang)) }</span>
                     if id == ORIGINAL_VOLUME {
@@ -129,27 +124,23 @@ impl Picture<'_> {
     /// Renders the reclaim policy of the original PV, and the buttons that edit that PV.
     fn volume_controls(&self, volume: &Volume) -> Html {
         let policy = volume.spec.reclaim_policy;
-        let toggle = match policy {
-            ReclaimPolicy::Delete => Label::SetRetain,
-            ReclaimPolicy::Retain => Label::SetDelete,
-        };
         html! {
             <>
                 if volume.phase != VolumePhase::Deleted {
                     <small data-policy={policy.as_str()}>{ "reclaim policy: " }<b>{ policy.as_str() }</b></small>
                 }
                 <div class="edits">
-                    { self.button(UserAction::TogglePolicy, toggle) }
+                    { self.button(UserAction::TogglePolicy) }
                     // The button stays after the click, so that it keeps the focus.
                     if reclaim::can_reserve(self.world) {
-                        { self.button(UserAction::Reserve, Label::Reserve) }
+                        { self.button(UserAction::Reserve) }
                     }
                 </div>
             </>
         }
     }
 
-    fn button(&self, user_action: UserAction, label: Label) -> Html {
+    fn button(&self, user_action: UserAction) -> Html {
         let action = match user_action {
             UserAction::ToggleClaim => "claim",
             UserAction::TogglePod => "pod",
@@ -159,8 +150,29 @@ impl Picture<'_> {
         let onclick = self.context.on_click.reform(move |()| user_action);
         html! {
             <Button {action} suggested={self.context.next == Some(user_action)} {onclick}>
-                { label.text(self.context.lang) }
+                { label(self.world, user_action).text(self.context.lang) }
             </Button>
         }
     }
+}
+
+/// Returns the label of an action's button.
+pub(super) fn label(world: &World, action: UserAction) -> Label {
+    match action {
+        UserAction::ToggleClaim if reclaim::current_claim(world).is_some() => Label::Delete,
+        UserAction::TogglePod if reclaim::current_pod(world).is_some() => Label::Delete,
+        UserAction::ToggleClaim | UserAction::TogglePod => Label::Recreate,
+        UserAction::TogglePolicy if reclaim::is_retained(world) => Label::SetDelete,
+        UserAction::TogglePolicy => Label::SetRetain,
+        UserAction::Reserve => Label::Reserve,
+    }
+}
+
+/// Returns the file on a PV.
+pub(crate) fn file(world: &World, volume: VolumeId, lang: Lang) -> File {
+    let mut orders = Orders::new(lang);
+    if !world.contents(volume).is_empty() {
+        (0..3).for_each(|_| orders.write(Writer(0), "web"));
+    }
+    orders.file()
 }

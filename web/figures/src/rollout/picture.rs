@@ -15,11 +15,16 @@ use yew::prelude::*;
 /// Renders the current frame.
 pub(super) fn view(state: &Rollout, context: &Context<Click>) -> Html {
     let (frame, lang) = (state.frame(), context.lang);
+    let file = file(
+        &state.run.frames()[..=state.choices.frame],
+        state.names.is_some(),
+        lang,
+    );
     html! {
-        <div class="stages" data-role="result">
+        <div class="stages">
             { labels(state.choices.scenario.setup, lang) }
             <div class="volume">
-                <FileDisk {lang} volume={state.volume_label().to_owned()} file={file(state)} />
+                <FileDisk {lang} volume={state.volume_label().to_owned()} {file} />
             </div>
             <NewPod {lang} />
             <>{ for Target::ALL.map(|target| attachment(frame, target)) }</>
@@ -112,16 +117,20 @@ fn writers(frame: &Frame) -> impl Iterator<Item = &PodView> {
 
 /// Returns the file, to which each pod adds a line in every frame in which it can write. Two pods
 /// share one filesystem here, so their lines alternate, but stay intact.
-fn file(state: &Rollout) -> File {
-    let mut orders = Orders::default();
-    for frame in &state.run.frames()[..=state.choices.frame] {
+pub(crate) fn file(frames: &[Frame], has_own_names: bool, lang: Lang) -> File {
+    let mut orders = Orders::new(lang);
+    for frame in frames {
         for pod in writers(frame) {
             // The reader's own names can be too long for the disk.
             let writer = writer_of(pod.name.as_str());
             let short = ["old", "new"][writer.0.min(1)];
             orders.write(
                 writer,
-                state.names.as_ref().map_or(pod.name.as_str(), |_| short),
+                if has_own_names {
+                    short
+                } else {
+                    pod.name.as_str()
+                },
             );
         }
     }

@@ -31,7 +31,6 @@ pub(super) fn view(state: &Rollout, context: &Context<Click>) -> Html {
             <th scope="col" data-frame={index.to_string()}>
                 <Button
                     action="seek"
-                    suggested={context.next == Some(action)}
                     pressed={index == current}
                     onclick={context.on_click.reform(move |()| action)}
                 >

@@ -3,9 +3,10 @@
 use super::sandbox_quorum::etcd;
 use super::{Caveat, Dump, Terminal};
 use std::fmt::Write;
+use tsunagu_i18n::Lang;
 use tsunagu_lessons::node_failure::unreachable;
 use tsunagu_lessons::outage::state::Scenario;
-use tsunagu_lessons::permalink::LinkError;
+use tsunagu_lessons::permalink::{self, LinkError};
 use tsunagu_lessons::volumes::{self, Scene, Session, to_cluster};
 use tsunagu_lessons::{node_failure, outage, pv_binding, reclaim, rollout};
 use tsunagu_model::cluster::examples::Failure;
@@ -16,6 +17,7 @@ use tsunagu_model::time::{Millis, TimingCase};
 use tsunagu_model::{Model, Step};
 use tsunagu_printer::Resource::{Attachments, Claims, Nodes, Pods, Volumes};
 use tsunagu_printer::{Printer, Resource, manifest};
+use tsunagu_ui::components::File;
 
 /// The [`Observe`](super::Observe) function of [`CHAPTER`](crate::CHAPTER).
 ///
@@ -74,7 +76,7 @@ pub fn chapter(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
 ///
 /// Source: the CSI specification, "Volume Lifecycle".
 fn csi_calls(cluster: &volumes::Cluster) -> Vec<String> {
-    use tsunagu_model::volume::Event;
+    use tsunagu_model::volume::{AccessMode, Event};
     let world = cluster.history.now();
     let name = |node| world.node(node).map_or("", |node| node.name.as_str());
     let controller = |call: &str| format!("{call:<26}# Controller service");
@@ -85,6 +87,9 @@ fn csi_calls(cluster: &volumes::Cluster) -> Vec<String> {
         match **event {
             Event::Provisioned { .. } => calls.push(controller("CreateVolume")),
             Event::VolumeDeleted { .. } => calls.push(controller("DeleteVolume")),
+            // An NFS driver has no attach step.
+            Event::Attached { .. } | Event::Detached { .. } | Event::ForceDetached { .. }
+                if cluster.settings.mode == AccessMode::ReadWriteMany => {}
             Event::Attached { .. } => calls.push(controller("ControllerPublishVolume")),
             Event::Detached { .. } | Event::ForceDetached { .. } => {
                 calls.push(controller("ControllerUnpublishVolume"))
@@ -139,11 +144,8 @@ pub fn cluster(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
             let frame = &run.frames()[state.frame];
             terminal(&frame.world, &frame.history, &[deployment, claim], &[Pods])
         }
-        // The cluster that the reader acted on last. Until then, both look the same.
         unreachable::SLUG => {
-            let clicks = unreachable::parse_permalink(body)?;
-            let failure = clicks.last().map_or(Failure::Power, |click| click.0);
-            let cluster = unreachable::Cluster::after(failure, &clicks);
+            let cluster = last_unreachable(body)?;
             failed_node(&cluster.world, &cluster.events)
         }
         reclaim::SLUG => {
@@ -172,6 +174,38 @@ pub fn cluster(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
         }
         _ => return Ok(None),
     }))
+}
+
+/// Returns the cluster that the reader acted on last. Until then, both look the same.
+fn last_unreachable(body: &str) -> Result<unreachable::Cluster, LinkError> {
+    let clicks = unreachable::parse_permalink(body)?;
+    let failure = clicks.last().map_or(Failure::Power, |click| click.0);
+    Ok(unreachable::Cluster::after(failure, &clicks))
+}
+
+/// Returns the file that a figure draws on the first PV of its
+/// [`storage_cluster`](super::storage_cluster), or `None` if it draws none or the code is invalid.
+#[must_use]
+pub fn drawn_file(code: &str, lang: Lang) -> Option<File> {
+    let (slug, body) = permalink::decode(code).ok()?;
+    Some(match slug {
+        rollout::SLUG => {
+            let state = rollout::LessonState::parse_permalink(body).ok()?;
+            let run = state.scenario.simulate(TimingCase::Typical);
+            crate::rollout::file(&run.frames()[..=state.frame], false, lang)
+        }
+        unreachable::SLUG => {
+            crate::node_failure::unreachable::file(&last_unreachable(body).ok()?, lang)
+        }
+        reclaim::SLUG => {
+            let world = reclaim::replay(&reclaim::parse_permalink(body).ok()?);
+            crate::reclaim::file(&world, reclaim::ORIGINAL_VOLUME, lang)
+        }
+        _ => {
+            let session = Session::parse_permalink(Scene::from_slug(slug)?, body).ok()?;
+            crate::volumes::file(session.cluster(), lang)
+        }
+    })
 }
 
 /// Shows the time on the scrubber. Until the reader has guessed, that is the moment of the failure,

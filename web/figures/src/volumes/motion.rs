@@ -31,7 +31,7 @@ pub(super) fn cues(cluster: &Cluster) -> Vec<Cue> {
             Event::ConcurrentWritersPossible { .. } => {
                 let unconfirmed = cluster.volume().into_iter().flat_map(|it| &it.unconfirmed);
                 mounted.extend(unconfirmed.map(|old| (column(old.node), old.pod.as_str())));
-                lines += 1;
+                lines += usize::from(cluster.is_damaged());
             }
             _ => {}
         }

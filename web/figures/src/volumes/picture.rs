@@ -7,10 +7,9 @@ use crate::storage::{Column, Line, Orders, writer_of};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::volumes::text::{self as messages, Label, in_words_of};
 use tsunagu_lessons::volumes::{Cluster, NODE_A, NODE_B, Scene, Session, UserAction, latest_claim};
-use tsunagu_model::Step;
 use tsunagu_model::names::{Name, NodeId};
-use tsunagu_model::volume::{AccessMode, Event};
-use tsunagu_ui::components::{Button, File, FileDisk, PodPicture, PodState, Pods};
+use tsunagu_model::volume::AccessMode;
+use tsunagu_ui::components::{Button, File, FileDisk, PodPicture, PodState, Pods, Writer};
 use yew::prelude::*;
 
 /// The state to draw, with the controls of its scene.
@@ -33,7 +32,7 @@ impl Picture<'_> {
         let clusters = self.session.clusters().iter();
         html! {
             <>
-                <div class="side-by-side" data-role="result">{ for clusters.map(|cluster| self.cluster(cluster)) }</div>
+                <div class="side-by-side">{ for clusters.map(|cluster| self.cluster(cluster)) }</div>
                 <div class="actions">{ for self.buttons(None) }</div>
             </>
         }
@@ -71,7 +70,7 @@ impl Picture<'_> {
                         {lang}
                         volume={volume.map(|volume| volume.name.to_string())}
                         absent={Label::NoVolume.text(lang)}
-                        file={file(cluster)}
+                        file={file(cluster, lang)}
                     />
                 </div>
                 if matches!(scene, Scene::Sharing | Scene::Moving) {
@@ -121,12 +120,11 @@ impl Picture<'_> {
 
     fn line(&self, cluster: &Cluster, node: NodeId, from: Column) -> Html {
         let (world, lang) = (cluster.history.now(), self.context.lang);
-        let rejection = cluster.history.last().and_then(Step::rejection).cloned();
         // What a pod waits for stays in the picture for as long as the pod does.
         let obstacle = waiting_pods(cluster, node)
             .next()
             .and_then(|_| cluster.obstacle(node));
-        let refusal = (rejection.iter().chain(&obstacle))
+        let refusal = (cluster.rejection().into_iter().chain(&obstacle))
             .filter_map(|rejection| messages::refusal(world, rejection, lang))
             .find(|refusal| refusal.node == node && cluster.scene != Scene::Zones);
         let state = match cluster.volume() {
@@ -185,15 +183,7 @@ impl Picture<'_> {
     /// Renders the scene's buttons that belong on a node, or those that belong below the diagram.
     fn buttons(&self, node: Option<NodeId>) -> impl Iterator<Item = Html> {
         let scene = self.session.scene();
-        let is_here = move |action: &&UserAction| match **action {
-            // One button acts on both clusters.
-            _ if scene == Scene::Zones => node.is_none(),
-            UserAction::Attach(id)
-            | UserAction::Mount(id)
-            | UserAction::StartPod(id)
-            | UserAction::StopPods(id) => node == Some(id),
-            _ => node.is_none(),
-        };
+        let is_here = move |action: &&UserAction| scene.node_with(**action) == node;
         scene.controls().iter().filter(is_here).map(move |&action| {
             html! {
                 <ActionButton
@@ -215,18 +205,19 @@ struct StageLabelsProps {
 /// The name of each stage, with its scope and the component that performs it.
 #[component]
 fn StageLabels(&StageLabelsProps { lang }: &StageLabelsProps) -> Html {
-    let stage = |slug: &'static str, name: Label, detail: Label| {
+    let stage = |slug: &'static str, name: Label, unit: Label, detail: Label| {
         html! {
             <p class="stage" data-stage={slug}>
-                <strong>{ name.text(lang) }</strong>{ " " }<small>{ detail.text(lang) }</small>
+                <strong>{ name.text(lang) }</strong>{ " " }
+                <small>{ unit.text(lang) }<span>{ detail.text(lang) }</span></small>
             </p>
         }
     };
     html! {
         <div class="stage-labels">
-            { stage("provision", Label::ProvisionStage, Label::ProvisionDetail) }
-            { stage("attach", Label::AttachStage, Label::AttachDetail) }
-            { stage("mount", Label::MountStage, Label::MountDetail) }
+            { stage("provision", Label::ProvisionStage, Label::ProvisionUnit, Label::ProvisionDetail) }
+            { stage("attach", Label::AttachStage, Label::AttachUnit, Label::AttachDetail) }
+            { stage("mount", Label::MountStage, Label::MountUnit, Label::MountDetail) }
         </div>
     }
 }
@@ -294,24 +285,20 @@ fn pod(name: &Name, state: PodState) -> PodPicture {
 }
 
 /// Returns the file on the volume. Each pod writes one line when it mounts the volume, and a pod
-/// that was force detached is drawn as if it never stopped.
-fn file(cluster: &Cluster) -> File {
-    let mut orders = Orders::default();
-    let mut unconfirmed = "";
-    let mut events = cluster.history.events().peekable();
-    while let Some(event) = events.next() {
-        match event {
-            Event::PodUnconfirmed { pod, .. } => unconfirmed = pod.as_str(),
-            Event::Mounted { pod, .. } if cluster.settings.mode != AccessMode::ReadOnlyMany => {
-                let pod = pod.as_str();
-                match events.peek() {
-                    Some(Event::ConcurrentWritersPossible { .. }) => {
-                        orders.collide([unconfirmed, pod].map(|pod| (writer_of(pod), pod)));
-                    }
-                    _ => orders.write(writer_of(pod), pod),
-                }
+/// that was force detached is drawn as if it never stopped. A read-only volume is restored from a
+/// backup, since nobody could fill it later.
+pub(crate) fn file(cluster: &Cluster, lang: Lang) -> File {
+    let mut orders = Orders::new(lang);
+    if cluster.settings.mode == AccessMode::ReadOnlyMany {
+        orders.write(Writer(2), "backup");
+        return orders.file();
+    }
+    for (pod, rival) in cluster.mounts() {
+        match rival {
+            Some(rival) => {
+                orders.collide([rival, pod].map(|it| (writer_of(it.as_str()), it.as_str())))
             }
-            _ => {}
+            None => orders.write(writer_of(pod.as_str()), pod.as_str()),
         }
     }
     orders.file()

@@ -7,14 +7,17 @@ use crate::{SiteText, paths};
 use tsunagu_figures::{node_failure, pv_binding, reclaim, rollout, volumes};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::template::fill;
-use tsunagu_ui::ChallengeSummary;
+use tsunagu_ui::{ChallengeSummary, inline_code, unbroken};
 use yew::prelude::*;
 
 /// Ends the text of a link, and stays on the line of its last word.
 const ARROW: &str = "\u{a0}→";
 
-/// Renders the front page: a claim, the figure that proves it, the lessons, the playground and the
-/// diagnosis.
+/// The chapter that the demo is from.
+const CHAPTER_URL: &str = "https://sharin-2a1.pages.dev/parts/csi";
+
+/// Renders the front page: the chapter's demo, the lessons, the playground, how to embed a figure,
+/// and the diagnosis.
 pub(super) fn front(
     root: &str,
     showcase: Option<Html>,
@@ -25,22 +28,19 @@ pub(super) fn front(
     html! {
         <>
             <div class="hero">
-                <hgroup>
-                    { heading(LESSONS[0].title(lang)) }
-                    <p>{ SiteText::Lead.text(lang) }</p>
-                </hgroup>
-                <div>
-                    { island(&volumes::SHARING, None, lang) }
-                    <p class="start">
-                        <a href={first.clone()}>{ SiteText::Start.text(lang) }{ ARROW }</a>
-                        <a href={format!("{first}#{}", volumes::FIGURE.slug)}>
-                            { SiteText::ChapterDemo.text(lang) }{ ARROW }
-                        </a>
-                    </p>
-                </div>
+                // The figure shows the same title.
+                <h1 class="visually-hidden">{ (volumes::FIGURE.title)(lang) }</h1>
+                { island(&volumes::FIGURE, None, lang) }
+                <p class="source">
+                    <a href={CHAPTER_URL}>{ SiteText::Chapter.text(lang) }</a>
+                    <a href="#embedding">{ SiteText::Embedding.text(lang) }{ ARROW }</a>
+                </p>
+                <p>{ SiteText::Lead.text(lang) }</p>
+                <p class="start"><a href={first}>{ SiteText::Start.text(lang) }{ ARROW }</a></p>
             </div>
             { lesson_list(root, challenges, lang) }
             { playground_section(root, showcase, challenges, lang) }
+            { embedding_section(lang) }
             { diagnosis_card(root, lang) }
             <a class="next-lesson" href={format!("{root}{}", paths::error("index", lang))}>
                 <strong>{ SiteText::ReferenceTitle.text(lang) }{ ARROW }</strong>
@@ -157,7 +157,7 @@ fn lesson_list(root: &str, challenges: &[ChallengeSummary], lang: Lang) -> Html 
         html! {
             <a href={format!("{root}{}", paths::lesson(lesson.slug, lang))}>
                 { Html::from_html_unchecked(lesson.thumbnail.into()) }
-                <strong>{ format!("{}. {}", index + 1, lesson.title(lang)) }</strong>
+                <strong>{ index + 1 }{ ". " }{ unbroken(lesson.title(lang)) }</strong>
                 <span>
                     { lesson.question.text(lang) }
                     { for challenge_of(lesson, challenges).map(|it| solved_mark(it.name, lang)) }
@@ -220,6 +220,22 @@ fn playground_section(
                     <li><a href={format!("{href}#{name}")}>{ title }{ solved_mark(name, lang) }</a></li>
                 }
             </ol>
+        </section>
+    }
+}
+
+fn embedding_section(lang: Lang) -> Html {
+    let recipe = format!(
+        "<script setup>\nimport Tsunagu from 'tsunagu-embed/vue'\n</script>\n\n\
+         <Tsunagu lesson=\"volumes\" lang=\"{}\" />",
+        lang.tag()
+    );
+    html! {
+        <section class="prose" id="embedding">
+            <h2>{ SiteText::Embedding.text(lang) }</h2>
+            <p>{ inline_code(SiteText::EmbeddingSteps.text(lang)) }</p>
+            <pre><code>{ recipe }</code></pre>
+            <p>{ inline_code(SiteText::OtherHosts.text(lang)) }</p>
         </section>
     }
 }

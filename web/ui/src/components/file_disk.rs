@@ -40,6 +40,14 @@ impl File {
         }
     }
 
+    /// Returns the name and the whole text, or `None` if the disk is drawn blank.
+    #[must_use]
+    pub fn contents(&self) -> Option<(&str, String)> {
+        let lines = self.lines.iter();
+        let pieces = lines.flat_map(|line| line.iter().map(|(_, text)| &**text).chain(["\n"]));
+        (!self.lines.is_empty()).then(|| (&*self.name, pieces.collect()))
+    }
+
     /// Adds a line. About 15 characters fit.
     pub fn append(&mut self, writer: Writer, text: String) {
         self.lines.push(vec![(writer, text)]);
@@ -73,7 +81,7 @@ pub struct FileDiskProps {
     /// The label of the outline.
     #[prop_or_default]
     pub absent: AttrValue,
-    /// The file. Only its last lines are shown.
+    /// The file. Only its last lines are shown, but damage never scrolls out of view.
     pub file: File,
 }
 
@@ -102,7 +110,13 @@ pub fn FileDisk(props: &FileDiskProps) -> Html {
             </li>
         }
     };
-    let shown = &file.lines[file.lines.len().saturating_sub(File::VISIBLE_LINES)..];
+    let garbled = file.lines.iter().rposition(|pieces| pieces.len() > 1);
+    let start = file
+        .lines
+        .len()
+        .saturating_sub(File::VISIBLE_LINES)
+        .min(garbled.unwrap_or(usize::MAX));
+    let shown = &file.lines[start..];
     let label = volume.as_ref().unwrap_or(absent);
     html! {
         <div
@@ -117,7 +131,7 @@ pub fn FileDisk(props: &FileDiskProps) -> Html {
                     <em>{ Label::Blank.text(*lang) }</em>
                 } else if volume.is_some() {
                     <small>{ &file.name }</small>
-                    <ol>{ for shown.iter().map(line) }</ol>
+                    <ol>{ for shown.iter().take(File::VISIBLE_LINES).map(line) }</ol>
                 }
             </div>
         </div>

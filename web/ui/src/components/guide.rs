@@ -1,6 +1,6 @@
 //! The hints and the takeaway of a figure.
 
-use crate::Label;
+use crate::{Label, unbroken};
 use tsunagu_i18n::Lang;
 use yew::prelude::*;
 
@@ -9,7 +9,7 @@ use yew::prelude::*;
 pub struct GuideProps {
     /// The display language.
     pub lang: Lang,
-    /// A question that prompts the user to click the highlighted control, or `None` if the user has
+    /// A question with the instruction to use the highlighted control, or `None` if the user has
     /// completed all suggested steps.
     pub hint: Option<AttrValue>,
     /// The sentence that sums up the figure.
@@ -26,8 +26,8 @@ pub fn Guide(props: &GuideProps) -> Html {
     };
     html! {
         <p class="guide" data-role={role}>
-            <span>{ label.text(props.lang) }</span>
-            { text }
+            <span class="tag">{ label.text(props.lang) }</span>
+            { unbroken(text) }
         </p>
     }
 }

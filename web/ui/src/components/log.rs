@@ -25,8 +25,7 @@ pub struct LogProps {
     pub lines: Vec<LogLine>,
 }
 
-/// An event log with the newest line on top. The style sheet shows only the two newest lines, or
-/// one on a phone.
+/// An event log with the newest line on top. The style sheet shows the others only in print.
 #[component]
 pub fn Log(LogProps { lang, lines }: &LogProps) -> Html {
     let line = |line: &LogLine| html! { <Line key={line.step} ..line.clone() /> };

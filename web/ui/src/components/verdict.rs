@@ -1,6 +1,7 @@
 //! The status message of a lesson.
 
 use super::icon::{Icon, Shape};
+use crate::unbroken;
 use tsunagu_i18n::Tone;
 use yew::prelude::*;
 
@@ -36,8 +37,8 @@ pub fn Verdict(props: &VerdictProps) -> Html {
     html! {
         <div class="verdict" data-role="verdict" data-tone={data_tone} role="status">
             <Icon {shape} />
-            <strong>{ summary }</strong>
-            <p>{ reason }</p>
+            <strong>{ unbroken(summary) }</strong>
+            <p>{ unbroken(reason) }</p>
         </div>
     }
 }

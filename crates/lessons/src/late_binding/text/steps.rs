@@ -25,7 +25,7 @@ texts! {
         PodFinalizer: "Pod finalizer", "Pod finalizer";
         Mount: "マウント", "Mount";
         Ready: ".ready を書く", "Write .ready";
-        Drain: "中断: ノードの drain", "Disruption: node drain";
+        Drain: "割り込み：drain", "Disruption: node drain";
         Pause: "一時停止", "Pause";
         StopAgent: "エージェントを停止", "Stop the agent";
         Unmount: "アンマウント", "Unmount";
@@ -38,7 +38,7 @@ texts! {
     /// What happened in a stage.
     enum Narration {
         Skipped: "省略した。", "Skipped.";
-        NotDrained: "手順ではない。オンにすると起きる。", "Switch this on to drain the node.";
+        NotDrained: "オンにするとノードを drain する。", "Switch this on to drain the node.";
         NoEffect: "もう何も変わらない。", "This no longer changes anything.";
         Claimed: "{pod} を確保し、ファイナライザーで保持する。", "The SandboxClaim adopts {pod}.";
         PodProtected: "Pod オブジェクトの削除を待たせる。", "The finalizer delays deletion of the Pod.";

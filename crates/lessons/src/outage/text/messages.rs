@@ -89,7 +89,7 @@ texts! {
         ThreeSites: "3 拠点なら、site-a を失ってもアプリは助かる？", "With three sites, do the apps survive losing site-a?";
         Node: "ノード 1 台の障害でも、アプリは止まる？", "Can losing just one node stop an app?";
         NoService: "クォーラムを保ったまま、全アプリが止まる？", "Can every app be down while etcd has quorum?";
-        Earlier: "障害の直後は、どうなっていた？", "What was it like right after the failure?";
+        Earlier: "ノード障害の直後、アプリは応答する？", "Do the apps respond right after a node fails?";
     }
 }
 

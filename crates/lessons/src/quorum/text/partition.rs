@@ -31,15 +31,15 @@ texts! {
     /// Something to discover, as the question that it answers.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Question {
-        Failover:
-            "リーダーが VPN の向こうに取り残されると、どうなるだろうか？",
-            "What happens to a leader that the VPN cuts off?";
         LocalCommit:
             "リーダーのいる site-a での書き込みは、VPN を待つだろうか？",
             "With the leader in site-a, does a write there wait for the VPN?";
         RemoteCommit:
             "リーダーが site-b にいると、書き込みにどれだけかかるだろうか？",
             "How long does a write take with the leader in site-b?";
+        Failover:
+            "リーダーが VPN の向こうに取り残されると、どうなるだろうか？",
+            "What happens to a leader that the VPN cuts off?";
         MinorityWrite:
             "site-b は、独立したクラスターとして書き込めるだろうか？",
             "Can site-b continue as a separate cluster?";

@@ -10,13 +10,14 @@ texts! {
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
         ProvisionStage: "① 作る", "1. Provision";
-        ProvisionDetail: "プロビジョニング。\nPVC ごとに\nCSI ドライバーが行う", "per PVC, by the\nCSI provisioner";
+        ProvisionUnit: "PVC ごと", "per PVC";
+        ProvisionDetail: "に\nCSI ドライバーが\nプロビジョニング", ", by the\nCSI provisioner";
         AttachStage: "② 繋ぐ", "2. Attach";
-        AttachDetail:
-            "アタッチ。\nノードごとに\nコントローラーが行う",
-            "per node, by the\nattach/detach\ncontroller";
+        AttachUnit: "ノードごと", "per node";
+        AttachDetail: "に\nコントローラーが\nアタッチ", ", by the\nattach/detach\ncontroller";
         MountStage: "③ 見せる", "3. Mount";
-        MountDetail: "マウント。\nPod ごとに\nkubelet が行う", "per pod, by\nthe kubelet";
+        MountUnit: "Pod ごと", "per pod";
+        MountDetail: "に\nkubelet がマウント", ", by\nthe kubelet";
         Mode: "アクセスモード", "Access mode";
         Binding: "PV を作る時期", "Volume binding";
         Zones: "区画（ゾーン）", "Zones";
@@ -86,7 +87,7 @@ texts! {
         Sharing: "2 つ目の Pod は使える？", "Can a second pod use it?";
         Moving: "node-b へ移す", "Moving to node-b";
         Zones: "どのゾーンにできる？", "Which zone gets the volume?";
-        Full: "一つのボリューム、二つのノード", "One volume, two nodes";
+        Full: "CSI とボリューム", "CSI and volumes";
     }
 }
 
@@ -129,17 +130,19 @@ texts! {
     pub enum Question {
         Provisioned: "20 GiB を要求すると、何ができる？", "What appears when you request 20 GiB?";
         Deleted: "PVC がなくなると、PV はどうなる？", "What happens to the volume without its PVC?";
-        Attached: "ボリュームは、まずどこに接続される？", "What must the volume be connected to first?";
-        Mounted: "ノードに届いた。Pod から使うには？", "The node has the volume. How does the pod get it?";
+        Attached: "pv-1 を Pod で使うには、まず何が要る？", "What comes first, before a pod can use pv-1?";
+        Mounted: "ノードから Pod へは、どう届く？", "How does it get from the node to a pod?";
         SecondPod: "同じノードなら、2 つの Pod で使える？", "Can two pods on the same node use it?";
         SecondNode: "2 台のノードで、同時に使える？", "Can two nodes use it at the same time?";
         Moved: "データを壊さずに node-b へ移すには？", "How does the file get to node-b intact?";
-        TwoWriters: "強制的に外した後、新しい Pod が書き込むと？", "After a force detach, what if a new pod writes?";
+        StillMounted: "Pod に見せたまま、外せる？", "Can you detach it while a pod uses it?";
+        Forced: "使用中のノードが応答しなくなったら？", "What if the node that uses it stops responding?";
+        TwoWriters: "強制的に外して、別のノードが書くと？", "After a force detach, what if the other node writes?";
         FullZone: "zone-a に空きがない。Pod は起動できる？", "zone-a is full. Can a pod still start?";
-        BothNodes: "どのモードなら、両方のノードに繋げる？", "Which mode lets both nodes attach it?";
-        OnlyPod: "見せる Pod を 1 つに限るには？", "Which mode allows only one pod?";
-        StillMounted: "Pod に見せたまま、ノードから外せる？", "Can you detach it while a pod uses it?";
-        WrongZone: "先に PV を作ると、別の区画の node-b に繋げる？", "Can node-b use a volume from another zone?";
-        RightZone: "node-b に繋ぐときまで、作るのを待てば？", "What if provisioning waits for node-b?";
+        WrongZone: "先に作った PV は、別の区画で使える？", "Can a volume that exists be used in another zone?";
+        RightZone: "node-b に繋ぐまで、作るのを待てば？", "What if provisioning waits for node-b?";
+        BothRead: "読むだけなら、両方のノードで使える？", "Can both nodes use it if they only read?";
+        BothWrite: "両方のノードから書くには？", "What does it take for both nodes to write?";
+        OnlyPod: "同じノードでも、Pod を 1 つに限れる？", "Can it be limited to one pod, even on one node?";
     }
 }

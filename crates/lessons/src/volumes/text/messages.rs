@@ -95,18 +95,18 @@ texts! {
             "No pod on {node} can use {volume}: {volume} is in {zone}, and {node} is in {other}.";
         AttachedElsewhere:
             "{node} にはアタッチできない。{volume} は {holder} にあり、{mode} はノード 1 台まで。",
-            "{volume} cannot be attached to {node}: it is attached to {holder}, and {mode} allows only one node.";
+            "{node} cannot attach {volume}: {holder} has it, and {mode} allows only one node.";
         UsedByOnlyPod:
             "{node} では使えない。{volume} は {other} が使っていて、ReadWriteOncePod は Pod 1 個まで。",
             "No pod on {node} can use {volume}: {other} uses it, and ReadWriteOncePod allows one pod.";
         AttachedToOtherNode:
-            "{node} ではマウントできない。{volume} のアタッチ先は {holder}。",
-            "No pod on {node} can mount {volume}: it is attached to {holder}.";
+            "{node} ではマウントできない。{volume} のアタッチ先は {holder} だけ。",
+            "No pod on {node} can mount {volume}: it is attached only to {holder}.";
         NotAttached:
             "{node} ではマウントできない。{volume} がアタッチされていない。",
             "No pod on {node} can mount {volume}: it is not attached.";
         ReadWriteOncePodConflict:
-            "{pod} にはマウントできない。{volume} は {other} が使っていて、ReadWriteOncePod は Pod 1 個まで。",
+            "{pod} にはマウントできない。{other} が使用中で、ReadWriteOncePod は Pod 1 個まで。",
             "{pod} cannot mount {volume}: {other} uses it, and ReadWriteOncePod allows one pod.";
         MountedByOne:
             "{volume} はデタッチできない。{count} 個の Pod が使用中。",
@@ -177,15 +177,15 @@ texts! {
             "PVC {claim} は削除中。",
             "PVC {claim} is being deleted.";
         ConcurrentWriters:
-            "{volume} に二重に書き込んでいるかもしれない。",
-            "{volume} may have two writers.";
+            "2 台のノードが {volume} に書いているかもしれない。",
+            "Two nodes may be writing to {volume}.";
         Unconfirmed:
             "{unreachable} の {unconfirmed}は、まだ {volume} に書いているかもしれない。",
             "{unconfirmed} on {unreachable} may still be writing to {volume}.";
         UnconfirmedReaders:
             "{unreachable} の {unconfirmed}は、まだ {volume} を読んでいるかもしれない。",
             "{unconfirmed} on {unreachable} may still be reading {volume}.";
-        Provisioned: "PVC {claim} に {volume} ができた。", "{volume} was provisioned for PVC {claim}.";
+        Provisioned: "PVC {claim} 用に {volume} が作られた。", "{volume} was provisioned for PVC {claim}.";
         Zoned:
             "{volume} は {zone} にある。",
             "{volume} is in {zone}.";
@@ -262,7 +262,7 @@ texts! {
             "The pvc-protection finalizer blocks deletion while the PVC is used by {pods}.";
         ConcurrentWriters:
             "{unreachable} の {unconfirmed}が動いていれば、図のようにファイルが壊れる。",
-            "If {unconfirmed} on {unreachable} did not stop, both write and corrupt the file, as drawn.";
+            "If {unconfirmed} on {unreachable} did not stop, the file is corrupted, as drawn.";
         MayBeRunning:
             "{unreachable} の {unconfirmed}の停止を確認できていない。",
             "{unconfirmed} on {unreachable} may still be running.";
@@ -271,12 +271,12 @@ texts! {
             "By default, a PV is deleted with its PVC.";
         Unconfirmed:
             "強制デタッチしたので、止まったかどうか分からない。",
-            "After a force detach, pod termination is unconfirmed.";
+            "A force detach does not wait for the node to confirm that its pods have stopped.";
         Zoned:
             "どのノードにもアタッチされていない。ほかのゾーンへは移せない。",
             "It is not attached, and it cannot leave its zone.";
         Unattached:
-            "Pod がマウントできるのは、アタッチしたノードの上だけ。",
+            "Pod にマウントできるのは、アタッチしたノードの上だけ。",
             "Pods can mount it only where it is attached.";
         Attached:
             "マウントしている Pod はまだない。",
@@ -289,31 +289,6 @@ texts! {
             "{mode} は同じノードなら複数の Pod で使える。",
             "{mode} allows multiple pods on the same node.";
         ManyNodes: "{mode} は何台のノードでもよい。", "{mode} allows any number of nodes.";
-        FileStorage:
-            "{mode} はノードの数を限らないが、NFS などのファイルストレージが要る。",
-            "{mode} allows many nodes, but needs file storage such as NFS.";
-    }
-}
-
-texts! {
-    /// Messages that report whether the result differs after the reader changes a setting and the
-    /// previous commands are replayed.
-    pub(crate) enum ComparisonText {
-        Allowed:
-            "「{setting}」で操作をやり直すと、{command}が通る。",
-            "Replayed with {setting}: the {command} succeeds.";
-        Rejected:
-            "「{setting}」で操作をやり直すと、{command}は拒否される。",
-            "Replayed with {setting}: the {command} is rejected.";
-        StillRejected:
-            "「{setting}」でも、{command}は拒否される。",
-            "Even with {setting}, the {command} fails.";
-        Same:
-            "「{setting}」でやり直しても、通る操作は同じ。",
-            "Replayed with {setting}: the same steps succeed.";
-        SameZone:
-            "「{setting}」でやり直しても同じ。最初のアタッチ先が node-b なら変わる。",
-            "Replayed with {setting}: same result, unless you start with node-b.";
     }
 }
 

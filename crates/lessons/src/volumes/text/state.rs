@@ -9,7 +9,7 @@ use tsunagu_i18n::template::{fill, list};
 use tsunagu_i18n::{Lang, Tone};
 use tsunagu_model::names::Zone;
 use tsunagu_model::volume::{
-    AccessMode, ClaimId, ClaimPhase, ReclaimPolicy, Volume, VolumePhase, World,
+    AccessMode, ClaimId, ClaimPhase, PodRef, ReclaimPolicy, Volume, VolumePhase, World,
 };
 
 /// The status of a PVC, and the names that its messages refer to.
@@ -35,6 +35,9 @@ struct VolumeUsage<'w> {
     unconfirmed: Vec<&'w str>,
     /// The nodes of the unconfirmed pods.
     unreachable_nodes: Vec<&'w str>,
+    /// Whether two nodes may be writing to block storage. `unconfirmed` then has only the pods of
+    /// the node that lost the volume.
+    has_two_writing_nodes: bool,
 }
 
 impl<'w> State<'w> {
@@ -109,7 +112,6 @@ impl<'w> State<'w> {
             StatusText::Provisioned => StatusReason::Provisioned,
             // A pod that may still be running takes precedence over the reasons below.
             _ if !usage.unconfirmed.is_empty() => StatusReason::MayBeRunning,
-            _ if usage.volume.mode == AccessMode::ReadWriteMany => StatusReason::FileStorage,
             StatusText::Zoned => StatusReason::Zoned,
             StatusText::Unattached => StatusReason::Unattached,
             StatusText::Attached | StatusText::AttachedInZone => StatusReason::Attached,
@@ -180,9 +182,16 @@ impl<'w> VolumeUsage<'w> {
             }
         }
 
+        let is_elsewhere = |pod: &PodRef| volume.attachment_on(pod.node).is_none();
+        let has_two_writing_nodes =
+            volume.may_have_concurrent_writers() && volume.unconfirmed.iter().any(is_elsewhere);
         let mut unconfirmed = Vec::new();
         let mut unreachable_nodes = Vec::new();
-        for entry in &volume.unconfirmed {
+        for entry in volume
+            .unconfirmed
+            .iter()
+            .filter(|it| !has_two_writing_nodes || is_elsewhere(it))
+        {
             unconfirmed.push(entry.pod.as_str());
             let node = world.node(entry.node).map_or("", |node| node.name.as_str());
             if !unreachable_nodes.contains(&node) {
@@ -196,13 +205,14 @@ impl<'w> VolumeUsage<'w> {
             pods,
             unconfirmed,
             unreachable_nodes,
+            has_two_writing_nodes,
         }
     }
 
     /// Selects the status message for a bound volume.
     fn bound_status(&self) -> StatusText {
         match (self.nodes.len(), self.pods.len()) {
-            _ if self.volume.may_have_concurrent_writers() => StatusText::ConcurrentWriters,
+            _ if self.has_two_writing_nodes => StatusText::ConcurrentWriters,
             (0, _) if !self.unconfirmed.is_empty() => match self.volume.mode {
                 AccessMode::ReadOnlyMany => StatusText::UnconfirmedReaders,
                 _ => StatusText::Unconfirmed,

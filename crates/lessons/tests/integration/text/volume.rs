@@ -369,7 +369,7 @@ fn the_chapters_demo_speaks_in_the_words_on_its_buttons() {
             let others = [
                 volume::log_line(world, step, Lang::Ja),
                 volume::badge(world, latest_claim(world), Lang::Ja),
-                volume::comparison(world, &volume::Comparison::Differs(step), "", Lang::Ja),
+                volume::replay_verdict(cluster, cluster, "", Lang::Ja).full_text(Lang::Ja),
                 refusal.map(|it| it.text).unwrap_or_default(),
             ];
             texts.extend(others.map(|text| volume::in_words_of(Scene::Full, text, Lang::Ja)));

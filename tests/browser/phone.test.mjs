@@ -1,0 +1,85 @@
+// The figures on a small phone, with real touches: they stay still, and the chapter's demo fits.
+import assert from 'node:assert/strict';
+import { CONTROLS, openFigure, selectedFigures } from './figures.mjs';
+import { test } from './harness.mjs';
+
+const viewport = { width: 375, height: 667 };
+const phone = { viewport, hasTouch: true, isMobile: true, reducedMotion: 'reduce' };
+
+/** Runs in the page. Returns where a control is on the screen, and how far the page has scrolled. */
+const measure = control => {
+  const { x, y, width, height } = control.getBoundingClientRect();
+  return { x, y, width, height, scrollY, exists: control.isConnected };
+};
+
+/** Touches a control in the middle of the screen. Returns a problem, if there is one. */
+async function tap(page, locator) {
+  const control = await locator.elementHandle();
+  const { name, isSlider, isCovered } = await control.evaluate(control => {
+    control.scrollIntoView({ block: 'center' });
+    const { x, y, width, height } = control.getBoundingClientRect();
+    return {
+      name: control.dataset.value ?? control.ariaLabel ?? control.textContent,
+      isSlider: control.type === 'range',
+      isCovered: !control.contains(document.elementFromPoint(x + width / 2, y + height / 2)),
+    };
+  });
+  if (isCovered) return `${name} is covered`;
+  const before = await control.evaluate(measure);
+  const x = before.x + (isSlider ? before.width - 2 : before.width / 2);
+  await page.touchscreen.tap(x, before.y + before.height / 2);
+  await page.evaluate(() => new Promise(requestAnimationFrame));
+  const after = await control.evaluate(measure);
+  // The answers of a quiz give way to the result.
+  const moved = ['scrollY', ...(after.exists ? ['x', 'y'] : [])].find(
+    key => Math.abs(after[key] - before[key]) > 1,
+  );
+  return moved && `${name} changes ${moved} by ${Math.round(after[moved] - before[moved])} px`;
+}
+
+for (const lang of ['ja', 'en']) {
+  test(
+    `no tap scrolls the page or moves its control, ${lang}`,
+    { ...phone, url: `/page/${lang}/volumes/` },
+    async ({ page }) => {
+      const problems = new Set();
+      for (const slug of selectedFigures) {
+        const figure = await openFigure(page, slug, lang);
+        const check = async control => {
+          const problem = await tap(page, control);
+          if (problem) problems.add(`${slug}: ${problem}`);
+        };
+        const suggested = figure.locator('.suggested').first();
+        for (let step = 0; await suggested.count(); step++) {
+          assert.ok(step < 40, `${slug}: the taps do not reach the takeaway`);
+          await check(suggested);
+        }
+        // Then every control, ending with the toolbar.
+        const controls = figure.locator(CONTROLS);
+        for (let index = (await controls.count()) - 1; index >= 0; index--)
+          if (index < (await controls.count())) await check(controls.nth(index));
+      }
+      assert.deepEqual([...problems], []);
+    },
+  );
+
+  for (const [name, options] of [
+    ['a small phone', phone],
+    ['a laptop', { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' }],
+  ])
+    test(
+      `on ${name}, the front page's demo can be followed to its end without scrolling, ${lang}`,
+      { ...options, url: `/page/${lang}/` },
+      async ({ page }) => {
+        const figure = page.locator('[data-lesson="volumes"]');
+        if (options.isMobile) await figure.evaluate(figure => figure.scrollIntoView());
+        const { y: top } = await figure.boundingBox();
+        while (await figure.locator('.suggested').count()) {
+          await figure.locator('.suggested')[options.isMobile ? 'tap' : 'click']();
+          const { y, height } = await figure.locator('.feedback').boundingBox();
+          assert.ok(y + height <= options.viewport.height, `the hint ends at ${y + height} px`);
+          assert.equal((await figure.boundingBox()).y, top);
+        }
+      },
+    );
+}

@@ -1,0 +1,25 @@
+//! Keeps a reader's discoveries in `sessionStorage`, so that they survive a reload but a later
+//! visit starts with the first hint. If the storage is blocked, nothing is kept.
+
+use web_sys::Storage;
+
+/// Returns the storage, and the key of a figure in it.
+fn slot(slug: &str) -> Option<(Storage, String)> {
+    // Figures are also rendered at build time.
+    let window = cfg!(target_arch = "wasm32").then(gloo::utils::window)?;
+    Some((
+        window.session_storage().ok()??,
+        format!("tsunagu.found.{slug}"),
+    ))
+}
+
+pub(super) fn load(slug: &str) -> Option<u32> {
+    let (storage, key) = slot(slug)?;
+    storage.get_item(&key).ok()??.parse().ok()
+}
+
+pub(super) fn save(slug: &str, found: u32) {
+    if let Some((storage, key)) = slot(slug) {
+        let _ = storage.set_item(&key, &found.to_string());
+    }
+}

@@ -1,0 +1,154 @@
+//! Explores the states of a figure, and writes its hinted route as a script.
+
+use super::{Action, Context, Demo, State, View};
+use crate::prerender::render;
+use std::collections::{HashSet, VecDeque};
+use std::hash::Hash;
+use std::rc::Rc;
+use tsunagu_i18n::Lang;
+use yew::prelude::*;
+
+impl<S: State> Demo<S> {
+    /// Returns the figure after these clicks.
+    pub(crate) fn after(opening: S, clicks: impl IntoIterator<Item = S::Click>) -> Rc<Demo<S>> {
+        let actions = clicks.into_iter().map(Action::Click);
+        actions.fold(Rc::new(Demo::new(opening, "", 0)), Reducible::reduce)
+    }
+}
+
+/// Returns one state for each `situation` that these clicks can reach from `start`. A situation is
+/// what the future of a state depends on, without its history.
+pub(crate) fn reachable<S: State, K: Hash + Eq>(
+    start: S,
+    clicks: &[S::Click],
+    situation: impl Fn(&S) -> K,
+) -> Vec<S> {
+    let (mut seen, mut states) = (HashSet::new(), Vec::new());
+    let mut queue = VecDeque::from([start]);
+    while let Some(state) = queue.pop_front() {
+        if seen.insert(situation(&state)) {
+            for click in clicks {
+                let mut next = state.clone();
+                next.apply(click.clone());
+                queue.push_back(next);
+            }
+            states.push(state);
+        }
+    }
+    states
+}
+
+/// Asserts that the hints lead from `start` to each discovery. Returns the states on the way.
+pub(crate) fn hinted_from<S: State>(opening: &S, start: &S) -> Vec<S> {
+    let mut states = Vec::new();
+    for goal in opening.discoveries() {
+        let (mut state, limit) = (start.clone(), states.len() + 12);
+        while !state.shows(goal) {
+            match state.hint(goal, Lang::En).action {
+                Action::Click(click) => state.apply(click),
+                Action::Tool(_) => state = opening.clone(),
+            }
+            states.push(state.clone());
+            let question = state.question(goal, Lang::En);
+            assert!(
+                states.len() < limit,
+                "{question} loops from {}",
+                start.permalink()
+            );
+        }
+    }
+    states
+}
+
+/// Asserts that the hints lead to each discovery from every [`reachable`] state, by controls that
+/// are drawn.
+pub(crate) fn explore<S: State, K: Hash + Eq>(
+    opening: S,
+    clicks: &[S::Click],
+    situation: impl Fn(&S) -> K,
+) {
+    for state in reachable(opening.clone(), clicks, situation) {
+        hinted_from(&opening, &state);
+        for goal in state
+            .discoveries()
+            .into_iter()
+            .filter(|&it| !state.shows(it))
+        {
+            if let Action::Click(click) = state.hint(goal, Lang::En).action {
+                let body = render(view(&state, Some(click), Lang::En).body);
+                assert!(
+                    body.contains("suggested"),
+                    "no outline in {}",
+                    state.permalink()
+                );
+            }
+        }
+    }
+}
+
+pub(crate) fn view<S: State>(state: &S, next: Option<S::Click>, lang: Lang) -> View {
+    state.view(&Context {
+        lang,
+        next,
+        on_click: Callback::noop(),
+        action_count: 0,
+    })
+}
+
+/// Returns a verdict as lines: the tone of its icon in brackets with its headline, and its detail.
+pub(crate) fn verdict_text(verdict: Html) -> String {
+    let mut text = String::new();
+    for (tag, content) in render(verdict)
+        .split('<')
+        .filter_map(|it| it.split_once('>'))
+    {
+        if let Some((_, tone)) = tag.split_once("data-tone=\"") {
+            text += &format!("[{}] ", tone.split('"').next().unwrap_or_default());
+        } else if matches!(tag, "/strong" | "/p") {
+            text.push('\n');
+        }
+        text += content;
+    }
+    text
+}
+
+/// Returns every hint and verdict of a reader who only follows the hints. Asserts that this reader
+/// is asked every question, in order.
+pub(crate) fn script<S: State>(opening: S, lang: Lang) -> String {
+    let start = Demo::after(opening, []);
+    let (mut script, mut goals) = (String::new(), Vec::new());
+    for (demo, number) in [start.clone()]
+        .into_iter()
+        .chain(start.clone().follow())
+        .zip(1..)
+    {
+        let view = view(&demo.state, None, lang);
+        for line in verdict_text(view.verdict)
+            .lines()
+            .filter(|it| !it.is_empty())
+        {
+            script += &format!("    {line}\n");
+        }
+        script += &match demo.hint(lang) {
+            Some((_, hint)) => format!("{number:2}. {hint}\n"),
+            None => format!(" => {}\n", view.takeaway),
+        };
+        goals.extend(demo.goal());
+    }
+    goals.dedup();
+    assert!(
+        goals == start.state.discoveries(),
+        "a question is skipped:\n{script}"
+    );
+    script
+}
+
+#[test]
+fn the_hints_of_each_figure_follow_its_script() {
+    for figure in crate::BUNDLES.iter().flat_map(|bundle| bundle.figures) {
+        let scripts =
+            Lang::ALL.map(|lang| format!("# {}\n{}", (figure.title)(lang), (figure.script)(lang)));
+        expect_test::expect_file![format!("../../hints/{}.txt", figure.slug)]
+            .assert_eq(&scripts.join("\n"));
+    }
+}
