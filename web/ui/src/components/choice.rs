@@ -59,6 +59,8 @@ pub fn Choice(props: &ChoiceProps) -> Html {
                     autocomplete="off"
                     name={group.to_string()}
                     data-value={&option.value}
+                    // A `<wbr>` in the label would split the accessible name.
+                    aria-label={notes.is_empty().then(|| option.label.clone())}
                     checked={index == *chosen}
                     {onchange}
                 />
