@@ -15,11 +15,12 @@ const measure = control => {
 /** Touches a control in the middle of the screen. Returns a problem, if there is one. */
 async function tap(page, locator) {
   const control = await locator.elementHandle();
-  const { name, isSlider, isCovered } = await control.evaluate(control => {
+  const { name, action, isSlider, isCovered } = await control.evaluate(control => {
     control.scrollIntoView({ block: 'center' });
     const { x, y, width, height } = control.getBoundingClientRect();
     return {
       name: control.dataset.value ?? control.ariaLabel ?? control.textContent,
+      action: control.dataset.action,
       isSlider: control.type === 'range',
       isCovered: !control.contains(document.elementFromPoint(x + width / 2, y + height / 2)),
     };
@@ -30,7 +31,8 @@ async function tap(page, locator) {
   await page.touchscreen.tap(x, before.y + before.height / 2);
   await page.evaluate(() => new Promise(requestAnimationFrame));
   const after = await control.evaluate(measure);
-  // The answers of a quiz give way to the result.
+  // The answers of a quiz give way to the result, and a “+” to the member that it moves.
+  if (!after.exists && !['guess', 'move'].includes(action)) return `${name} disappears`;
   const moved = ['scrollY', ...(after.exists ? ['x', 'y'] : [])].find(
     key => Math.abs(after[key] - before[key]) > 1,
   );

@@ -73,7 +73,7 @@ const viewportObserver = new IntersectionObserver(
 /** Scrolls to the element that the permalink in the URL is for. A frame leaves that to its host. */
 function showLinked() {
   const [, lesson, challenge] = location.hash.match(/^#v\d+\.([\w-]+)\.([\w-]*)/) ?? [];
-  const demos = [...document.querySelectorAll('tsunagu-demo')].filter(
+  const demos = [...document.querySelectorAll('tsunagu-demo:not([state])')].filter(
     demo => (demo.getAttribute('lesson') ?? 'volumes') === lesson,
   );
   const demo = demos.find(demo => challengeOf(demo) === challenge) ?? demos[0];

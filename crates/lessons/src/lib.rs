@@ -14,7 +14,7 @@
 //! let rejection = step.rejection().expect("the volume is attached to node-a");
 //! assert_eq!(
 //!     text::rejection(timeline.now(), rejection, Lang::En),
-//!     "pv-1 cannot be attached to node-b: it is attached to node-a, and ReadWriteOnce allows only one node."
+//!     "node-b cannot attach pv-1: node-a has it, and ReadWriteOnce allows only one node."
 //! );
 //! ```
 #![no_std]

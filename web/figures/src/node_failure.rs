@@ -295,7 +295,7 @@ mod tests {
     use super::*;
     use crate::figure::testing::explore;
     use crate::figure::{Action, Demo, Tool};
-    use tsunagu_lessons::node_failure::{MIN_FIX_DELAY, outages};
+    use tsunagu_lessons::node_failure::{MAX_FIX_DELAY_MINUTES, fix_delay, outages};
     use tsunagu_model::time::Millis;
     use yew::Reducible;
 
@@ -321,13 +321,12 @@ mod tests {
         );
     }
 
-    /// With the shortest delay, the fix is applied while the failed node is still reported as
-    /// Ready. This is the worst case.
     #[test]
-    fn the_hints_end_from_every_outage_with_an_immediate_fix() {
+    fn the_hints_end_from_every_outage_with_the_shortest_and_the_longest_delay() {
+        let delays = [0, MAX_FIX_DELAY_MINUTES].map(fix_delay);
         for outage in outages()
             .into_iter()
-            .filter(|it| it.fix_delay == MIN_FIX_DELAY)
+            .filter(|it| delays.contains(&it.fix_delay))
         {
             Demo::after(opening(Scene::Full), [Click::Select(outage)]).follow();
         }

@@ -185,7 +185,11 @@ impl State for PvBinding {
         };
         match needed.into_iter().find(is_left) {
             Some(click) => {
-                Instruction::Choose.hint(click.clone(), &manifests::option(&click, lang).label)
+                let instruction = match question {
+                    Question::NoClass => Instruction::ChooseEmpty,
+                    _ => Instruction::Choose,
+                };
+                instruction.hint(click.clone(), &manifests::option(&click, lang).label)
             }
             // A link has set a field that has no control.
             None => Hint::reset(lang),

@@ -3,7 +3,7 @@
 
 mod picture;
 
-pub(crate) use picture::file;
+pub(crate) use picture::orders;
 
 use crate::figure::{Context, Figure, Hint, State, View, failure_view, figure};
 use picture::Picture;

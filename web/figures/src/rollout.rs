@@ -4,7 +4,7 @@ pub mod comparison;
 mod picture;
 mod timeline;
 
-pub(crate) use picture::file;
+pub(crate) use picture::orders;
 
 use crate::figure::{
     Context, Figure, FigureProps, Hint, Instruction, Scrubber, State, View, figure, frame,

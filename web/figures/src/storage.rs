@@ -7,7 +7,7 @@ use tsunagu_ui::components::{File, Icon, Shape, Writer};
 use yew::prelude::*;
 
 /// The color and the name of whoever signs a line.
-type Author<'a> = (Writer, &'a str);
+type Author = (Writer, String);
 
 texts! {
     /// The orders that the pods take turns to write.
@@ -21,41 +21,41 @@ texts! {
 }
 
 /// The file that the pods of the lessons append their orders to.
+#[derive(Debug, Default)]
 pub(crate) struct Orders {
-    lang: Lang,
-    count: usize,
-    file: File,
+    /// The author of each order, and whoever wrote over it at the same time.
+    writes: Vec<(Author, Option<Author>)>,
 }
 
 impl Orders {
-    pub(crate) fn new(lang: Lang) -> Orders {
-        Orders {
-            lang,
-            count: 0,
-            file: File::new("orders.txt"),
-        }
-    }
-
     /// Adds a line that is signed with `name`.
     pub(crate) fn write(&mut self, writer: Writer, name: &str) {
-        let line = self.next_line(name);
-        self.file.append(writer, line);
+        self.writes.push(((writer, name.into()), None));
     }
 
     /// Adds the lines of two pods that do not know of each other.
-    pub(crate) fn collide(&mut self, authors: [Author; 2]) {
-        let lines = authors.map(|(writer, name)| (writer, self.next_line(name)));
-        self.file.append_garbled(lines);
+    pub(crate) fn collide(&mut self, authors: [(Writer, &str); 2]) {
+        let [first, second] = authors.map(|(writer, name)| (writer, name.into()));
+        self.writes.push((first, Some(second)));
     }
 
-    pub(crate) fn file(self) -> File {
-        self.file
-    }
-
-    fn next_line(&mut self, name: &str) -> String {
-        let order = Order::ALL[self.count % Order::ALL.len()];
-        self.count += 1;
-        [name, order.text(self.lang)].join(": ")
+    pub(crate) fn file(&self, lang: Lang) -> File {
+        let mut orders = Order::ALL.iter().cycle().map(|order| order.text(lang));
+        let mut line = |(writer, name): &Author| {
+            (
+                *writer,
+                [name, orders.next().unwrap_or_default()].join(": "),
+            )
+        };
+        let mut file = File::new("orders.txt");
+        for (author, other) in &self.writes {
+            let (writer, text) = line(author);
+            match other {
+                Some(other) => file.append_garbled([(writer, text), line(other)]),
+                None => file.append(writer, text),
+            }
+        }
+        file
     }
 }
 

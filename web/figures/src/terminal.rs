@@ -6,13 +6,15 @@
 mod cluster;
 mod sandbox_quorum;
 
-pub use cluster::{chapter, cluster, drawn_file, outage};
+pub use cluster::{chapter, cluster, outage};
 pub use sandbox_quorum::sandbox_quorum;
 
-use tsunagu_i18n::texts;
+use crate::storage::Orders;
+use tsunagu_i18n::{Lang, texts};
 use tsunagu_lessons::permalink::{self, LinkError};
 use tsunagu_model::cluster::{Event, World};
 use tsunagu_printer::Printer;
+use tsunagu_ui::components::File;
 
 /// The manifests and commands for one state of a figure.
 #[derive(Debug, Default)]
@@ -29,6 +31,8 @@ pub struct Terminal {
     dump: Option<Dump>,
     /// The cluster and its history, if the figure has one.
     source: Option<(World, Vec<Event>)>,
+    /// The file that the figure draws on the cluster's first PV.
+    orders: Orders,
 }
 
 /// The source of the input for the diagnosis page. Only that page includes the code to render it.
@@ -112,14 +116,15 @@ pub fn observe(code: &str) -> Result<Option<Terminal>, LinkError> {
     permalink::decode(code).and_then(|(slug, body)| any(slug, body))
 }
 
-/// Returns the cluster and its history for the permalink code of a storage figure, or `None` for
-/// any other code.
+/// Returns the cluster, its history and the file on its first PV for the permalink code of a storage
+/// figure, or `None` for any other code.
 #[must_use]
-pub fn storage_cluster(code: &str) -> Option<(World, Vec<Event>)> {
+pub fn storage_cluster(code: &str, lang: Lang) -> Option<(World, Vec<Event>, File)> {
     let (slug, body) = permalink::decode(code).ok()?;
-    [chapter, cluster]
-        .iter()
-        .find_map(|observe| observe(slug, body).ok()??.source)
+    let observers = [chapter, cluster];
+    let terminal = observers.iter().find_map(|it| it(slug, body).ok()?)?;
+    let (world, history) = terminal.source?;
+    Some((world, history, terminal.orders.file(lang)))
 }
 
 #[cfg(test)]

@@ -11,7 +11,7 @@ mod settings;
 mod tests;
 mod verdict;
 
-pub(crate) use picture::file;
+pub(crate) use picture::orders;
 
 use crate::figure::{Context, Figure, Hint, State, View, figure};
 use log::EventLog;

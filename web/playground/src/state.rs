@@ -139,16 +139,10 @@ impl State {
             preview = Some(Preview { source, report });
             session
         } else if challenge.is_empty() {
-            let (world, history) = terminal::storage_cluster(linked).ok_or(invalid)?;
-            let file = terminal::drawn_file(linked, lang);
+            let (world, history, file) = terminal::storage_cluster(linked, lang).ok_or(invalid)?;
             Session::new(
                 Challenge::parse(include_str!("lesson.yaml"))?,
-                Terminal::import(
-                    world,
-                    history,
-                    file.as_ref().and_then(|it| it.contents()),
-                    lang,
-                ),
+                Terminal::import(world, history, file.contents(), lang),
             )
         } else {
             name = checksum(challenge);

@@ -64,7 +64,7 @@ fn expect_cluster(expected: &mut Expected, cluster: &Cluster) {
         let zone = world.node(id).and_then(|node| node.zone.as_ref());
         let is_here = zone.is_some() && zone == volume.and_then(|volume| volume.zone.as_ref());
         let attachment = volume.and_then(|volume| volume.attachment_on(id));
-        let unconfirmed = volume.into_iter().flat_map(|volume| &volume.unconfirmed);
+        let unconfirmed = cluster.unconfirmed().iter();
         count(&format!(".volume.{side}"), is_here.into());
         count(
             &format!("[data-node={name}][data-attached=true]"),

@@ -18,6 +18,9 @@ pub struct Cluster {
     pub history: History,
     /// The pods that exist but do not mount the volume yet, oldest first. [`Scene::Full`] has none.
     pub waiting: Vec<PodRef>,
+    /// Each pod that has mounted the volume, oldest first, with one of the
+    /// [`rival_writers`](Volume::rival_writers) of that moment.
+    pub mounts: Vec<(Name, Option<Name>)>,
     /// The number of pods that have been created, so that no name is used twice.
     created: usize,
     /// The index of the first step of the reader's last action.
@@ -35,6 +38,7 @@ impl Cluster {
                 _ => settings.initial_state(),
             }),
             waiting: Vec::new(),
+            mounts: Vec::new(),
             created: 0,
             last_action: 0,
         };
@@ -73,37 +77,23 @@ impl Cluster {
         attachment.is_some_and(|it| !it.pods.is_empty())
     }
 
+    /// Returns the pods that may have outlived a force detach.
+    #[must_use]
+    pub fn unconfirmed(&self) -> &[PodRef] {
+        self.volume().map_or(&[], |volume| &volume.unconfirmed)
+    }
+
     /// Returns whether a pod on this node mounts the volume, or may have outlived a force detach.
     #[must_use]
     pub fn may_be_used_on(&self, node: NodeId) -> bool {
-        let mut unconfirmed = self.volume().into_iter().flat_map(|it| &it.unconfirmed);
-        self.is_used_on(node) || unconfirmed.any(|pod| pod.node == node)
-    }
-
-    /// Returns each pod that has mounted the volume, oldest first, with a pod that may have been
-    /// writing to the same block storage from another node. Pods on one node share its kernel, and
-    /// a file server orders the writes of its clients, so neither corrupts a file.
-    pub fn mounts(&self) -> impl Iterator<Item = (&Name, Option<&Name>)> {
-        let is_exclusive = !self.settings.mode.is_multi_attach_allowed();
-        let mut unconfirmed = Vec::new();
-        self.history.events().filter_map(move |event| match event {
-            Event::PodUnconfirmed { node, pod, .. } if is_exclusive => {
-                unconfirmed.push((node, pod));
-                None
-            }
-            Event::Mounted { node, pod, .. } => {
-                let rival = unconfirmed.iter().find(|(other, _)| *other != node);
-                Some((pod, rival.map(|&(_, pod)| pod)))
-            }
-            _ => None,
-        })
+        self.is_used_on(node) || self.unconfirmed().iter().any(|pod| pod.node == node)
     }
 
     /// Returns whether two nodes have written to block storage at the same time. Stopping one of
     /// them does not repair it.
     #[must_use]
     pub fn is_damaged(&self) -> bool {
-        self.mounts().any(|(_, rival)| rival.is_some())
+        self.mounts.iter().any(|(_, rival)| rival.is_some())
     }
 
     /// Returns why the volume cannot be attached to a node, or `None` if it can be or already is.
@@ -127,7 +117,7 @@ impl Cluster {
                 self.waiting.retain(|pod| pod.node != node);
                 let attachment = self.volume().and_then(|volume| volume.attachment_on(node));
                 for pod in attachment.map(|it| it.pods.clone()).unwrap_or_default() {
-                    self.history.apply(Command::Unmount { claim, node, pod });
+                    self.execute(Command::Unmount { claim, node, pod });
                 }
                 self.run(action);
                 self.retry(false);
@@ -135,12 +125,7 @@ impl Cluster {
             // The reader takes the place of the controllers, for the one pod of this scene.
             UserAction::Mount(node) if self.scene == Scene::AttachMount => {
                 let pod = Name::numbered("web-", self.created);
-                if self
-                    .history
-                    .apply(Command::Mount { claim, node, pod })
-                    .outcome
-                    .is_ok()
-                {
+                if self.execute(Command::Mount { claim, node, pod }) {
                     self.waiting.clear();
                 }
             }
@@ -152,10 +137,23 @@ impl Cluster {
         }
     }
 
-    /// Applies the command of an action, and returns whether it was accepted.
     fn run(&mut self, action: UserAction) -> bool {
-        let command = action.command(self.settings, self.history.now());
-        self.history.apply(command).outcome.is_ok()
+        self.execute(action.command(self.settings, self.history.now()))
+    }
+
+    /// Applies a command, and returns whether it was accepted.
+    fn execute(&mut self, command: Command) -> bool {
+        let step = self.history.apply(command);
+        let is_accepted = step.outcome.is_ok();
+        let mounted = step.events().iter().find_map(|event| match event {
+            Event::Mounted { pod, .. } => Some(pod.clone()),
+            _ => None,
+        });
+        if let Some(pod) = mounted {
+            let rival = self.volume().and_then(|it| it.rival_writers().next());
+            self.mounts.push((pod, rival.map(|it| it.pod.clone())));
+        }
+        is_accepted
     }
 
     fn create_pod(&mut self, node: NodeId) {
@@ -178,12 +176,8 @@ impl Cluster {
     fn attach_and_mount(&mut self, index: usize) -> bool {
         let PodRef { node, pod } = self.waiting[index].clone();
         let claim = latest_claim(self.history.now());
-        let has_started = self.run(UserAction::Attach(node))
-            && self
-                .history
-                .apply(Command::Mount { claim, node, pod })
-                .outcome
-                .is_ok();
+        let has_started =
+            self.run(UserAction::Attach(node)) && self.execute(Command::Mount { claim, node, pod });
         if has_started {
             self.waiting.remove(index);
         }

@@ -134,4 +134,14 @@ impl Volume {
             .filter(|attachment| !attachment.pods.is_empty())
             .any(|attachment| self.conflicting_pods(attachment.node).next().is_some())
     }
+
+    /// Returns the unconfirmed pods that may be writing to block storage while another node does,
+    /// which corrupts it. Pods on one node share its kernel, and a file server orders the writes of
+    /// its clients, so neither corrupts a file.
+    pub fn rival_writers(&self) -> impl Iterator<Item = &PodRef> {
+        self.unconfirmed.iter().filter(|pod| {
+            let mut others = self.attachments.iter().filter(|it| it.node != pod.node);
+            !self.mode.is_multi_attach_allowed() && others.any(|it| !it.pods.is_empty())
+        })
+    }
 }

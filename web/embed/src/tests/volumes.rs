@@ -260,12 +260,12 @@ async fn a_change_of_settings_can_be_undone() {
 }
 
 #[wasm_bindgen_test]
-async fn the_verdict_lists_only_the_nodes_that_have_pods() {
+async fn the_verdict_tells_an_attached_node_from_one_that_has_pods() {
     let demo = Demo::new(&[("mode", "ReadWriteMany")]).await;
     demo.run("attach node-a, attach node-b, mount node-a, mount node-a")
         .await;
     demo.figure
-        .assert_verdict_contains("2 pods on node-a share");
+        .assert_verdict_contains("attached to node-a and node-b and used by 2 pods");
     demo.run("mount node-b, force-detach").await;
     demo.figure
         .assert_verdict_contains("3 pods on node-a and node-b may still be writing");

@@ -52,7 +52,7 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
             found.unwrap_or(0),
         )
     });
-    use_effect_with(demo.found, move |&found| {
+    use_change(demo.found, move |&found| {
         if saves_progress {
             progress::save(slug, found);
         }

@@ -12,6 +12,7 @@ texts! {
         ClickOn: "{object} の「{control}」を押そう。", "Click “{control}” on {object}.";
         ClickUnder: "{object}のほうの「{control}」を押そう。", "Under {object}, click “{control}”.";
         Choose: "「{control}」を選ぼう。", "Choose “{control}”.";
+        ChooseEmpty: "空文字列の {control} を選ぼう。", "Choose the empty string, {control}.";
         Guess: "時間を選ぼう。", "Pick a time.";
         Slide: "「{control}」を右端まで動かそう。", "Drag “{control}” to the end.";
         SwitchOn: "「{control}」をオンにしよう。", "Switch “{control}” on.";

@@ -69,19 +69,18 @@ pub(crate) fn explore<S: State, K: Hash + Eq>(
 ) {
     for state in reachable(opening.clone(), clicks, situation) {
         hinted_from(&opening, &state);
-        for goal in state
-            .discoveries()
-            .into_iter()
-            .filter(|&it| !state.shows(it))
+        assert_outlined(&state);
+    }
+}
+
+/// Asserts that each hint of a state has a control to outline.
+pub(crate) fn assert_outlined<S: State>(state: &S) {
+    for goal in state.discoveries() {
+        if !state.shows(goal)
+            && let Action::Click(click) = state.hint(goal, Lang::En).action
         {
-            if let Action::Click(click) = state.hint(goal, Lang::En).action {
-                let body = render(view(&state, Some(click), Lang::En).body);
-                assert!(
-                    body.contains("suggested"),
-                    "no outline in {}",
-                    state.permalink()
-                );
-            }
+            let body = render(view(state, Some(click), Lang::En).body);
+            assert!(body.contains("suggested"), "{}", state.permalink());
         }
     }
 }

@@ -11,7 +11,7 @@ use tsunagu_lessons::node_failure::unreachable::{
 };
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_model::cluster::examples::Failure;
-use tsunagu_ui::components::{Button, File, FileDisk, PodPicture, PodState, Pods, Writer};
+use tsunagu_ui::components::{Button, FileDisk, PodPicture, PodState, Pods, Writer};
 use yew::prelude::*;
 
 /// The interactive figure.
@@ -166,7 +166,7 @@ fn cluster(cluster: &Cluster, context: &Context<Click>) -> Html {
     html! {
         <div class="stages" role="group" aria-label={name} data-failure={failure.as_str()}>
             <strong>{ name }</strong>
-            <div class="volume"><FileDisk {lang} volume="pv-1" file={file(cluster, lang)} /></div>
+            <div class="volume"><FileDisk {lang} volume="pv-1" file={orders(cluster).file(lang)} /></div>
             { line(Column::Left, old_line) }
             { line(Column::Right, new_line) }
             { node("node-a", Column::Left, Some(problem), cluster.is_powered()) }
@@ -185,19 +185,19 @@ fn writer(node: Column) -> Writer {
     Writer(usize::from(node == Column::Right))
 }
 
-pub(crate) fn file(cluster: &Cluster, lang: Lang) -> File {
+pub(crate) fn orders(cluster: &Cluster) -> Orders {
     let [old, new] = [
         (writer(Column::Left), "node-a"),
         (writer(Column::Right), "node-b"),
     ];
-    let mut orders = Orders::new(lang);
+    let mut orders = Orders::default();
     orders.write(old.0, old.1);
     if cluster.is_damaged() {
         orders.collide([old, new]);
     } else if cluster.is_forced {
         orders.write(new.0, new.1);
     }
-    orders.file()
+    orders
 }
 
 /// Renders the name and the status of node-a and of the pod, as the API server has them.

@@ -2,11 +2,10 @@
 
 use crate::figure::Context;
 use crate::storage::Orders;
-use tsunagu_i18n::Lang;
 use tsunagu_lessons::reclaim::text::Label;
 use tsunagu_lessons::reclaim::{self, CLAIM_NAME, ORIGINAL_VOLUME, UserAction};
 use tsunagu_model::cluster::{PodPhase, Volume, VolumeId, VolumePhase, World};
-use tsunagu_ui::components::{Button, File, FileDisk, Icon, Shape, Writer};
+use tsunagu_ui::components::{Button, FileDisk, Icon, Shape, Writer};
 use yew::prelude::*;
 
 /// The pod and its PVC, next to the original PV and the newest one.
@@ -110,7 +109,7 @@ impl Picture<'_> {
                 data-volume={&name}
                 data-phase={phase}
             >
-                <FileDisk {lang} volume={phase.map(|_| name.clone())} absent={&name} file={file(world, id, lang)} />
+                <FileDisk {lang} volume={phase.map(|_| name.clone())} absent={&name} file={orders(world, id).file(lang)} />
                 <div>
                     <span class="phase">{ phase.unwrap_or(Label::Deleted.text(lang)) }</span>
                     if id == ORIGINAL_VOLUME {
@@ -169,10 +168,10 @@ pub(super) fn label(world: &World, action: UserAction) -> Label {
 }
 
 /// Returns the file on a PV.
-pub(crate) fn file(world: &World, volume: VolumeId, lang: Lang) -> File {
-    let mut orders = Orders::new(lang);
+pub(crate) fn orders(world: &World, volume: VolumeId) -> Orders {
+    let mut orders = Orders::default();
     if !world.contents(volume).is_empty() {
         (0..3).for_each(|_| orders.write(Writer(0), "web"));
     }
-    orders.file()
+    orders
 }

@@ -9,17 +9,14 @@ use tsunagu_lessons::rollout::text::Label;
 use tsunagu_lessons::rollout::{Frame, Health, PodStatus, PodView, Setup, Target};
 use tsunagu_model::cluster::WorkloadKind;
 use tsunagu_model::volume::AccessMode;
-use tsunagu_ui::components::{Button, File, FileDisk, Icon, Shape};
+use tsunagu_ui::components::{Button, FileDisk, Icon, Shape};
 use yew::prelude::*;
 
 /// Renders the current frame.
 pub(super) fn view(state: &Rollout, context: &Context<Click>) -> Html {
     let (frame, lang) = (state.frame(), context.lang);
-    let file = file(
-        &state.run.frames()[..=state.choices.frame],
-        state.names.is_some(),
-        lang,
-    );
+    let frames = &state.run.frames()[..=state.choices.frame];
+    let file = orders(frames, state.names.is_some()).file(lang);
     html! {
         <div class="stages">
             { labels(state.choices.scenario.setup, lang) }
@@ -117,24 +114,18 @@ fn writers(frame: &Frame) -> impl Iterator<Item = &PodView> {
 
 /// Returns the file, to which each pod adds a line in every frame in which it can write. Two pods
 /// share one filesystem here, so their lines alternate, but stay intact.
-pub(crate) fn file(frames: &[Frame], has_own_names: bool, lang: Lang) -> File {
-    let mut orders = Orders::new(lang);
+pub(crate) fn orders(frames: &[Frame], has_own_names: bool) -> Orders {
+    let mut orders = Orders::default();
     for frame in frames {
         for pod in writers(frame) {
             // The reader's own names can be too long for the disk.
             let writer = writer_of(pod.name.as_str());
             let short = ["old", "new"][writer.0.min(1)];
-            orders.write(
-                writer,
-                if has_own_names {
-                    short
-                } else {
-                    pod.name.as_str()
-                },
-            );
+            let name = pod.name.as_str();
+            orders.write(writer, if has_own_names { short } else { name });
         }
     }
-    orders.file()
+    orders
 }
 
 fn node(state: &Rollout, target: Target, context: &Context<Click>) -> Html {

@@ -3,10 +3,9 @@
 use super::sandbox_quorum::etcd;
 use super::{Caveat, Dump, Terminal};
 use std::fmt::Write;
-use tsunagu_i18n::Lang;
 use tsunagu_lessons::node_failure::unreachable;
 use tsunagu_lessons::outage::state::Scenario;
-use tsunagu_lessons::permalink::{self, LinkError};
+use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::volumes::{self, Scene, Session, to_cluster};
 use tsunagu_lessons::{node_failure, outage, pv_binding, reclaim, rollout};
 use tsunagu_model::cluster::examples::Failure;
@@ -17,7 +16,6 @@ use tsunagu_model::time::{Millis, TimingCase};
 use tsunagu_model::{Model, Step};
 use tsunagu_printer::Resource::{Attachments, Claims, Nodes, Pods, Volumes};
 use tsunagu_printer::{Printer, Resource, manifest};
-use tsunagu_ui::components::File;
 
 /// The [`Observe`](super::Observe) function of [`CHAPTER`](crate::CHAPTER).
 ///
@@ -37,11 +35,11 @@ pub fn chapter(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
     };
     let observe = |cluster: &volumes::Cluster| {
         let (world, history) = to_cluster::convert(cluster);
-        let mut volumes = cluster.history.now().volumes();
-        let is_unconfirmed = volumes.any(|volume| !volume.unconfirmed.is_empty());
+        let is_unconfirmed = !cluster.unconfirmed().is_empty();
         let waiting = to_cluster::implied_pod(cluster).map(|_| Caveat::WaitingPod);
         Terminal {
             behind: csi_calls(cluster),
+            orders: crate::volumes::orders(cluster),
             caveat: is_unconfirmed.then_some(Caveat::ForceDetached).or(waiting),
             ..terminal(&world, &history, manifests, resources)
         }
@@ -51,25 +49,20 @@ pub fn chapter(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
         return Ok(Some(observe(cluster)));
     }
 
-    // Each cluster is a context of kubectl. The diagnosis is for the first.
-    let mut all = Terminal::default();
-    for cluster in session.clusters() {
-        let context = cluster.settings.binding.as_str();
-        let Terminal {
-            manifests,
-            commands,
-            dump,
-            source,
-            ..
-        } = observe(cluster);
-        all.manifests.extend(manifests);
-        all.dump = all.dump.or(dump);
-        all.source = all.source.or(source);
-        let commands = commands.into_iter();
-        all.commands
-            .extend(commands.map(|(line, output)| (format!("{line} --context {context}"), output)));
-    }
-    Ok(Some(all))
+    // Each cluster is a context of kubectl. The diagnosis and the playground get the first.
+    let terminals = session.clusters().iter().map(|cluster| {
+        let mut terminal = observe(cluster);
+        for (line, _) in &mut terminal.commands {
+            let _ = write!(line, " --context {}", cluster.settings.binding.as_str());
+        }
+        terminal.behind.clear();
+        terminal
+    });
+    Ok(terminals.reduce(|mut all, other| {
+        all.manifests.extend(other.manifests);
+        all.commands.extend(other.commands);
+        all
+    }))
 }
 
 /// Returns the calls to the CSI driver that the last action made. A rejected step makes none.
@@ -142,11 +135,20 @@ pub fn cluster(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
             let state = rollout::LessonState::parse_permalink(body)?;
             let run = state.scenario.simulate(TimingCase::Typical);
             let frame = &run.frames()[state.frame];
-            terminal(&frame.world, &frame.history, &[deployment, claim], &[Pods])
+            Terminal {
+                orders: crate::rollout::orders(&run.frames()[..=state.frame], false),
+                ..terminal(&frame.world, &frame.history, &[deployment, claim], &[Pods])
+            }
         }
+        // The cluster that the reader acted on last. Until then, both look the same.
         unreachable::SLUG => {
-            let cluster = last_unreachable(body)?;
-            failed_node(&cluster.world, &cluster.events)
+            let clicks = unreachable::parse_permalink(body)?;
+            let failure = clicks.last().map_or(Failure::Power, |click| click.0);
+            let cluster = unreachable::Cluster::after(failure, &clicks);
+            Terminal {
+                orders: crate::node_failure::unreachable::orders(&cluster),
+                ..failed_node(&cluster.world, &cluster.events)
+            }
         }
         reclaim::SLUG => {
             let mut world = reclaim::world();
@@ -169,43 +171,12 @@ pub fn cluster(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
                 .map(|it| manifest::claim(it, reclaim::current_claim(&world)));
             Terminal {
                 manifests: volume.into_iter().chain(claim).collect(),
+                orders: crate::reclaim::orders(&world, reclaim::ORIGINAL_VOLUME),
                 ..terminal(&world, &history, &[], &[Claims, Volumes, Pods])
             }
         }
         _ => return Ok(None),
     }))
-}
-
-/// Returns the cluster that the reader acted on last. Until then, both look the same.
-fn last_unreachable(body: &str) -> Result<unreachable::Cluster, LinkError> {
-    let clicks = unreachable::parse_permalink(body)?;
-    let failure = clicks.last().map_or(Failure::Power, |click| click.0);
-    Ok(unreachable::Cluster::after(failure, &clicks))
-}
-
-/// Returns the file that a figure draws on the first PV of its
-/// [`storage_cluster`](super::storage_cluster), or `None` if it draws none or the code is invalid.
-#[must_use]
-pub fn drawn_file(code: &str, lang: Lang) -> Option<File> {
-    let (slug, body) = permalink::decode(code).ok()?;
-    Some(match slug {
-        rollout::SLUG => {
-            let state = rollout::LessonState::parse_permalink(body).ok()?;
-            let run = state.scenario.simulate(TimingCase::Typical);
-            crate::rollout::file(&run.frames()[..=state.frame], false, lang)
-        }
-        unreachable::SLUG => {
-            crate::node_failure::unreachable::file(&last_unreachable(body).ok()?, lang)
-        }
-        reclaim::SLUG => {
-            let world = reclaim::replay(&reclaim::parse_permalink(body).ok()?);
-            crate::reclaim::file(&world, reclaim::ORIGINAL_VOLUME, lang)
-        }
-        _ => {
-            let session = Session::parse_permalink(Scene::from_slug(slug)?, body).ok()?;
-            crate::volumes::file(session.cluster(), lang)
-        }
-    })
 }
 
 /// Shows the time on the scrubber. Until the reader has guessed, that is the moment of the failure,

@@ -26,9 +26,10 @@ pub(super) const fn of(scene: Scene) -> &'static [Question] {
             Question::TwoWriters,
             Question::WrongZone,
             Question::RightZone,
+            // Each of these modes allows more than the last, so that a replay loses no click.
+            Question::OnlyPod,
             Question::BothRead,
             Question::BothWrite,
-            Question::OnlyPod,
         ],
     }
 }
@@ -42,9 +43,9 @@ fn settings_for(question: Question, current: Settings) -> Settings {
         Question::SecondNode | Question::TwoWriters => (ReadWriteOnce, false, binding),
         Question::WrongZone => (ReadWriteOnce, true, VolumeBindingMode::Immediate),
         Question::RightZone => (ReadWriteOnce, true, VolumeBindingMode::WaitForFirstConsumer),
+        Question::OnlyPod => (ReadWriteOncePod, false, binding),
         Question::BothRead => (ReadOnlyMany, false, binding),
         Question::BothWrite => (ReadWriteMany, false, binding),
-        Question::OnlyPod => (ReadWriteOncePod, zones, binding),
         _ => (ReadWriteOnce, zones, binding),
     };
     Settings {
@@ -59,9 +60,7 @@ fn settings_for(question: Question, current: Settings) -> Settings {
 /// The verdict then warns of this pod instead of answering.
 fn is_sidetracked(cluster: &Cluster, question: Question) -> bool {
     !matches!(question, Question::Forced | Question::TwoWriters)
-        && cluster
-            .volume()
-            .is_some_and(|it| !it.unconfirmed.is_empty())
+        && !cluster.unconfirmed().is_empty()
 }
 
 /// Returns whether a cluster answers a question.
@@ -86,8 +85,8 @@ pub(super) fn answers(cluster: &Cluster, question: Question) -> bool {
         Question::SecondNode => rule == Some(Rule::AttachedElsewhere),
         Question::StillMounted => rule == Some(Rule::StillMounted),
         Question::Moved => cluster.is_used_on(NODE_B),
-        Question::Forced => !volume.unconfirmed.is_empty(),
-        Question::TwoWriters => volume.may_have_concurrent_writers(),
+        Question::Forced => !cluster.unconfirmed().is_empty(),
+        Question::TwoWriters => volume.rival_writers().next().is_some(),
         Question::FullZone | Question::WrongZone => rule == Some(Rule::ZoneMismatch),
         Question::RightZone => volume.attachment_on(NODE_B).is_some() && rule.is_none(),
         Question::BothRead | Question::BothWrite => {
@@ -100,7 +99,13 @@ pub(super) fn answers(cluster: &Cluster, question: Question) -> bool {
 /// Returns the next action toward the answer to a question.
 pub(super) fn hint(session: &Session, question: Question, lang: Lang) -> Hint<Click> {
     let (scene, cluster) = (session.scene(), session.cluster());
-    let action = next_action(cluster, question);
+    // WaitForFirstConsumer makes its point as a contrast, so the way there leads past the refusal.
+    let lacks_refusal = question == Question::RightZone
+        && cluster.settings.binding == VolumeBindingMode::Immediate
+        && !answers(cluster, Question::WrongZone);
+    if lacks_refusal {
+        return hint(session, Question::WrongZone, lang);
+    }
     // The binding modes differ only if the first attach is to node-b.
     let first_attach = session
         .actions()
@@ -139,6 +144,7 @@ pub(super) fn hint(session: &Session, question: Question, lang: Lang) -> Hint<Cl
         return instruction.hint(Click::Choose(next), changed_label(current, next, lang));
     }
 
+    let action = next_action(cluster, question);
     let (click, label) = (Click::Do(action), messages::button(scene, action, lang));
     match scene.node_with(action) {
         Some(NODE_A) => Hint::on("node-a", click, label),
@@ -160,7 +166,7 @@ fn next_action(cluster: &Cluster, question: Question) -> UserAction {
         _ => Attach(node),
     };
     // `home` is the node that the volume was forced from, or else one that has it or can get it.
-    let forced_from = volume.and_then(|it| Some(it.unconfirmed.first()?.node));
+    let forced_from = cluster.unconfirmed().first().map(|pod| pod.node);
     let (home, other) = match (forced_from, cluster.obstacle(NODE_A)) {
         (Some(NODE_A), _) | (None, None) => (NODE_A, NODE_B),
         _ => (NODE_B, NODE_A),

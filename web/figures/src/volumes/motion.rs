@@ -15,7 +15,6 @@ pub(super) fn cues(cluster: &Cluster) -> Vec<Cue> {
     let mut script = Script::new(format!("[data-binding={binding}]"));
     let column = |node| column_of(cluster.scene, node);
     let mut mounted = Vec::new();
-    let mut lines = 0;
     for event in cluster.last_steps().iter().flat_map(Step::events) {
         match event {
             Event::Provisioned { .. } => script.provision(),
@@ -26,15 +25,15 @@ pub(super) fn cues(cluster: &Cluster) -> Vec<Cue> {
             Event::Mounted { node, pod, .. } => {
                 script.start(pod.as_str());
                 mounted.push((column(*node), pod.as_str()));
-                lines += 1;
-            }
-            Event::ConcurrentWritersPossible { .. } => {
-                let unconfirmed = cluster.volume().into_iter().flat_map(|it| &it.unconfirmed);
-                mounted.extend(unconfirmed.map(|old| (column(old.node), old.pod.as_str())));
-                lines += usize::from(cluster.is_damaged());
             }
             _ => {}
         }
+    }
+    let mut lines = mounted.len();
+    if let Some(volume) = cluster.volume().filter(|_| lines > 0) {
+        let rivals = volume.rival_writers();
+        mounted.extend(rivals.map(|old| (column(old.node), old.pod.as_str())));
+        lines += usize::from(mounted.len() > lines);
     }
     match mounted[..] {
         [(node, pod)] if cluster.settings.mode == AccessMode::ReadOnlyMany => {

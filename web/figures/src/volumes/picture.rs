@@ -9,7 +9,7 @@ use tsunagu_lessons::volumes::text::{self as messages, Label, in_words_of};
 use tsunagu_lessons::volumes::{Cluster, NODE_A, NODE_B, Scene, Session, UserAction, latest_claim};
 use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::volume::AccessMode;
-use tsunagu_ui::components::{Button, File, FileDisk, PodPicture, PodState, Pods, Writer};
+use tsunagu_ui::components::{Button, FileDisk, PodPicture, PodState, Pods, Writer};
 use yew::prelude::*;
 
 /// The state to draw, with the controls of its scene.
@@ -70,7 +70,7 @@ impl Picture<'_> {
                         {lang}
                         volume={volume.map(|volume| volume.name.to_string())}
                         absent={Label::NoVolume.text(lang)}
-                        file={file(cluster, lang)}
+                        file={orders(cluster).file(lang)}
                     />
                 </div>
                 if matches!(scene, Scene::Sharing | Scene::Moving) {
@@ -287,13 +287,13 @@ fn pod(name: &Name, state: PodState) -> PodPicture {
 /// Returns the file on the volume. Each pod writes one line when it mounts the volume, and a pod
 /// that was force detached is drawn as if it never stopped. A read-only volume is restored from a
 /// backup, since nobody could fill it later.
-pub(crate) fn file(cluster: &Cluster, lang: Lang) -> File {
-    let mut orders = Orders::new(lang);
+pub(crate) fn orders(cluster: &Cluster) -> Orders {
+    let mut orders = Orders::default();
     if cluster.settings.mode == AccessMode::ReadOnlyMany {
         orders.write(Writer(2), "backup");
-        return orders.file();
+        return orders;
     }
-    for (pod, rival) in cluster.mounts() {
+    for (pod, rival) in &cluster.mounts {
         match rival {
             Some(rival) => {
                 orders.collide([rival, pod].map(|it| (writer_of(it.as_str()), it.as_str())))
@@ -301,5 +301,5 @@ pub(crate) fn file(cluster: &Cluster, lang: Lang) -> File {
             None => orders.write(writer_of(pod.as_str()), pod.as_str()),
         }
     }
-    orders.file()
+    orders
 }

@@ -1,11 +1,15 @@
 //! Checks the hints, the picture and the verdict in every reachable state.
 
 use super::*;
-use crate::figure::testing::{explore, hinted_from, reachable, verdict_text, view};
+use crate::figure::Demo;
+use crate::figure::testing::{
+    assert_outlined, explore, hinted_from, reachable, verdict_text, view,
+};
 use crate::prerender::render;
 use std::hash::Hash;
 use tsunagu_lessons::volumes::{NODE_A, NODE_B};
-use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
+use tsunagu_model::Step;
+use tsunagu_model::volume::{AccessMode, Event, VolumeBindingMode};
 
 fn buttons(scene: Scene) -> Vec<Click> {
     scene.controls().iter().copied().map(Click::Do).collect()
@@ -21,7 +25,7 @@ fn situation(state: &Volumes) -> impl Hash + Eq + use<> {
         (
             attachment.map(|it| it.pods.len().min(2)),
             waiting.count().min(2),
-            volume.is_some_and(|it| it.unconfirmed.iter().any(|pod| pod.node == node)),
+            cluster.unconfirmed().iter().any(|pod| pod.node == node),
         )
     });
     let first_attach = actions
@@ -106,9 +110,25 @@ fn the_hints_of_a_small_figure_work_in_every_state() {
 fn the_hints_reach_every_discovery_without_binding_a_file_share_to_a_zone() {
     let opening = Volumes::new(Session::opening(Scene::Full));
     for state in states() {
+        if state.before_change.is_none() {
+            assert_outlined(&state);
+        }
         let route = hinted_from(&opening, &state);
         assert!(!route.iter().any(is_zonal_share), "{}", state.permalink());
     }
+}
+
+#[test]
+fn a_reader_who_found_the_wrong_zone_early_still_sees_the_contrast() {
+    let zonal = Settings {
+        zones: true,
+        ..Settings::default()
+    };
+    let clicks = [Click::Choose(zonal), Click::Do(UserAction::Attach(NODE_B))];
+    let route = Demo::after(Volumes::new(Session::opening(Scene::Full)), clicks).follow();
+    let verdict = |it: &Rc<Demo<_>>| verdict_text(view(&it.state, None, Lang::En).verdict);
+    let contrast = "WaitForFirstConsumer: the attach to node-b succeeds";
+    assert!(route.iter().any(|it| verdict(it).contains(contrast)));
 }
 
 #[test]
@@ -128,6 +148,12 @@ fn the_icon_the_words_and_the_picture_describe_the_last_click() {
         check(
             state.outcome() != "still-mounted" || verdict.contains("still use"),
             "cause",
+        );
+        let events = state.session.cluster().history.last().map(Step::events);
+        check(
+            !headline.contains("succeeds")
+                || !matches!(events, Some([Event::NothingAttached { .. }])),
+            "a detach without effect",
         );
         let has_mark = is_rejected && state.outcome() != "not-provisioned";
         check(picture.contains("refusal") == has_mark, "mark");

@@ -110,13 +110,12 @@ pub fn FileDisk(props: &FileDiskProps) -> Html {
             </li>
         }
     };
+    let hidden = file.lines.len().saturating_sub(File::VISIBLE_LINES);
+    let mut shown = Vec::from_iter(&file.lines[hidden..]);
     let garbled = file.lines.iter().rposition(|pieces| pieces.len() > 1);
-    let start = file
-        .lines
-        .len()
-        .saturating_sub(File::VISIBLE_LINES)
-        .min(garbled.unwrap_or(usize::MAX));
-    let shown = &file.lines[start..];
+    if let Some(index) = garbled.filter(|&index| index < hidden) {
+        shown[0] = &file.lines[index];
+    }
     let label = volume.as_ref().unwrap_or(absent);
     html! {
         <div
@@ -131,7 +130,7 @@ pub fn FileDisk(props: &FileDiskProps) -> Html {
                     <em>{ Label::Blank.text(*lang) }</em>
                 } else if volume.is_some() {
                     <small>{ &file.name }</small>
-                    <ol>{ for shown.iter().take(File::VISIBLE_LINES).map(line) }</ol>
+                    <ol>{ for shown.into_iter().map(line) }</ol>
                 }
             </div>
         </div>

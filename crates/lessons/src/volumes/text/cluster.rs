@@ -2,7 +2,7 @@
 
 use super::messages::StatusText;
 use super::state::State;
-use super::{command, in_words_of, step_verdict};
+use super::{command, in_words_of, is_noop, step_verdict};
 use crate::Verdict;
 use crate::volumes::{Cluster, Scene, Settings, UserAction, latest_claim};
 use tsunagu_i18n::template::{Punctuation, fill};
@@ -71,15 +71,14 @@ pub fn replay_verdict(before: &Cluster, cluster: &Cluster, setting: &str, lang: 
     let (world, step) = (cluster.history.now(), cluster.history.last());
     let rejected = step.filter(|step| step.outcome.is_err());
     let verdict = describe(cluster, rejected, None, lang);
+    let now_succeeds = before.rejection().is_some() && step.is_some_and(|it| !is_noop(it.events()));
     let (headline, reason) = match rejected {
         // The detail is about the simplification, so the cause stays in the headline.
         Some(_) if cluster.settings.mode == AccessMode::ReadWriteMany => {
             (Text::Replayed, verdict.reason)
         }
         Some(_) => (Text::Rejected, verdict.summary.clone()),
-        None if before.rejection().is_some() && verdict.tone != Tone::Danger => {
-            (Text::NowAccepted, verdict.reason)
-        }
+        None if now_succeeds && verdict.tone != Tone::Danger => (Text::NowAccepted, verdict.reason),
         None => (Text::Replayed, verdict.reason),
     };
     let command = step
@@ -147,9 +146,7 @@ fn describe(
             last,
             None | Some(UserAction::StartPod(_) | UserAction::Mount(_))
         );
-        let is_about_pods = cluster
-            .volume()
-            .is_some_and(|it| !it.unconfirmed.is_empty())
+        let is_about_pods = !cluster.unconfirmed().is_empty()
             || cluster
                 .rejection()
                 .is_some_and(|it| it.rule() == Rule::StillMounted);
@@ -165,8 +162,10 @@ fn describe(
                 VolumeBindingMode::WaitForFirstConsumer => Text::Waited,
             }),
             _ if has_mounted && !is_by_hand => Some(Text::Started),
-            // What the access mode allows is for the reader to find out.
-            (AccessMode::ReadWriteOnce, StatusText::Used) if is_by_hand => Some(Text::HasWritten),
+            // What the access mode allows is for the reader to find out, unless they chose it.
+            (AccessMode::ReadWriteOnce, StatusText::Used) if is_by_hand && step.is_some() => {
+                Some(Text::HasWritten)
+            }
             _ => None,
         };
         if let Some(reason) = reason {

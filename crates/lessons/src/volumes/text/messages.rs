@@ -208,8 +208,8 @@ texts! {
             "{volume} は {nodes} にアタッチされ、{pods}が使っている。",
             "{volume} is attached to {nodes} and used by {pods}.";
         SharedMultiNode:
-            "{nodes_with_pods} の {count} 個の Pod が {volume} を共有している。",
-            "{count} pods on {nodes_with_pods} share {volume}.";
+            "{nodes} の {count} 個の Pod が {volume} を共有している。",
+            "{count} pods on {nodes} share {volume}.";
         Deleted:
             "PVC {claim} は消え、{volume} も中身ごと消えた。",
             "PVC {claim} was deleted, along with {volume} and its data.";

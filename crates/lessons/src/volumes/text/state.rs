@@ -9,7 +9,7 @@ use tsunagu_i18n::template::{fill, list};
 use tsunagu_i18n::{Lang, Tone};
 use tsunagu_model::names::Zone;
 use tsunagu_model::volume::{
-    AccessMode, ClaimId, ClaimPhase, PodRef, ReclaimPolicy, Volume, VolumePhase, World,
+    AccessMode, ClaimId, ClaimPhase, ReclaimPolicy, Volume, VolumePhase, World,
 };
 
 /// The status of a PVC, and the names that its messages refer to.
@@ -27,8 +27,6 @@ struct VolumeUsage<'w> {
     volume: &'w Volume,
     /// The nodes that the volume is attached to.
     nodes: Vec<&'w str>,
-    /// The nodes on which a pod mounts the volume.
-    nodes_with_pods: Vec<&'w str>,
     /// The pods that mount the volume.
     pods: Vec<&'w str>,
     /// The pods that may still be running because the volume was force detached from their node.
@@ -155,7 +153,6 @@ impl<'w> State<'w> {
                 ("zone", usage.volume.zone.as_ref().map_or("", Zone::as_str)),
                 ("mode", usage.volume.mode.as_str()),
                 ("nodes", &join(&usage.nodes)),
-                ("nodes_with_pods", &join(&usage.nodes_with_pods)),
                 ("pods", &pods(&usage.pods, &usage.nodes)),
                 (
                     "unconfirmed",
@@ -171,27 +168,22 @@ impl<'w> State<'w> {
 impl<'w> VolumeUsage<'w> {
     fn new(world: &'w World, volume: &'w Volume) -> VolumeUsage<'w> {
         let mut nodes = Vec::new();
-        let mut nodes_with_pods = Vec::new();
         let mut pods = Vec::new();
         for attachment in &volume.attachments {
-            let name = world.node(attachment.node).map(|node| node.name.as_str());
-            nodes.extend(name);
-            nodes_with_pods.extend(name.filter(|_| !attachment.pods.is_empty()));
+            nodes.extend(world.node(attachment.node).map(|node| node.name.as_str()));
             for pod in &attachment.pods {
                 pods.push(pod.as_str());
             }
         }
 
-        let is_elsewhere = |pod: &PodRef| volume.attachment_on(pod.node).is_none();
-        let has_two_writing_nodes =
-            volume.may_have_concurrent_writers() && volume.unconfirmed.iter().any(is_elsewhere);
+        let mut suspects = Vec::from_iter(volume.rival_writers());
+        let has_two_writing_nodes = !suspects.is_empty();
+        if !has_two_writing_nodes {
+            suspects.extend(&volume.unconfirmed);
+        }
         let mut unconfirmed = Vec::new();
         let mut unreachable_nodes = Vec::new();
-        for entry in volume
-            .unconfirmed
-            .iter()
-            .filter(|it| !has_two_writing_nodes || is_elsewhere(it))
-        {
+        for entry in suspects {
             unconfirmed.push(entry.pod.as_str());
             let node = world.node(entry.node).map_or("", |node| node.name.as_str());
             if !unreachable_nodes.contains(&node) {
@@ -201,7 +193,6 @@ impl<'w> VolumeUsage<'w> {
         VolumeUsage {
             volume,
             nodes,
-            nodes_with_pods,
             pods,
             unconfirmed,
             unreachable_nodes,
@@ -211,6 +202,7 @@ impl<'w> VolumeUsage<'w> {
 
     /// Selects the status message for a bound volume.
     fn bound_status(&self) -> StatusText {
+        let has_idle_node = self.volume.attachments.iter().any(|it| it.pods.is_empty());
         match (self.nodes.len(), self.pods.len()) {
             _ if self.has_two_writing_nodes => StatusText::ConcurrentWriters,
             (0, _) if !self.unconfirmed.is_empty() => match self.volume.mode {
@@ -223,7 +215,7 @@ impl<'w> VolumeUsage<'w> {
             (_, 0) => StatusText::Attached,
             (1, 1) if !self.volume.mode.is_multi_attach_allowed() => StatusText::Used,
             (1, _) if !self.volume.mode.is_multi_attach_allowed() => StatusText::Shared,
-            (_, 1) => StatusText::UsedMultiNode,
+            (_, pods) if pods == 1 || has_idle_node => StatusText::UsedMultiNode,
             _ => StatusText::SharedMultiNode,
         }
     }
