@@ -113,7 +113,11 @@ impl State for Volumes {
     }
 
     fn shows(&self, question: Question) -> bool {
+        let was_refused = |it: &Session| discoveries::answers(it.cluster(), Question::WrongZone);
+        // WaitForFirstConsumer makes its point only as a contrast.
         discoveries::answers(self.session.cluster(), question)
+            && (question != Question::RightZone
+                || self.before_change.as_deref().is_some_and(was_refused))
     }
 
     fn question(&self, question: Question, lang: Lang) -> &'static str {

@@ -69,6 +69,14 @@ impl Default for Settings {
 }
 
 impl Settings {
+    /// Returns how many of the three settings that have a control differ from `other`.
+    #[must_use]
+    pub fn distance(self, other: Settings) -> u8 {
+        u8::from(self.mode != other.mode)
+            + u8::from(self.zones != other.zones)
+            + u8::from(self.binding != other.binding)
+    }
+
     /// Returns the state just after the PVC was created, and the PVC's ID.
     #[must_use]
     pub fn world(self) -> (World, ClaimId) {

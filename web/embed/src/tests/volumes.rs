@@ -288,7 +288,7 @@ async fn repeating_an_action_is_accepted_and_changes_nothing() {
     assert_eq!(demo.diagram(), unattached);
     demo.assert_accepts("attach node-a, attach node-a").await;
     assert_eq!(demo.diagram().attached_nodes, ["node-a"]);
-    demo.figure.assert_verdict_contains("Nothing to do");
+    demo.figure.assert_verdict_contains("Nothing changes");
 }
 
 #[wasm_bindgen_test]

@@ -99,11 +99,8 @@ pub(super) fn answers(cluster: &Cluster, question: Question) -> bool {
 /// Returns the next action toward the answer to a question.
 pub(super) fn hint(session: &Session, question: Question, lang: Lang) -> Hint<Click> {
     let (scene, cluster) = (session.scene(), session.cluster());
-    // WaitForFirstConsumer makes its point as a contrast, so the way there leads past the refusal.
-    let lacks_refusal = question == Question::RightZone
-        && cluster.settings.binding == VolumeBindingMode::Immediate
-        && !answers(cluster, Question::WrongZone);
-    if lacks_refusal {
+    // The contrast starts at the refusal.
+    if question == Question::RightZone && !answers(cluster, Question::WrongZone) {
         return hint(session, Question::WrongZone, lang);
     }
     // The binding modes differ only if the first attach is to node-b.
@@ -129,18 +126,21 @@ pub(super) fn hint(session: &Session, question: Question, lang: Lang) -> Hint<Cl
     } = settings_for(question, current);
     // Zones go off before the mode changes and on after it, so that no file share is bound to one.
     let changes = [
-        (
-            Instruction::BackTo,
-            Settings {
-                zones: zones && current.zones,
-                ..current
-            },
-        ),
-        (Instruction::Choose, Settings { mode, ..current }),
-        (Instruction::Choose, Settings { zones, ..current }),
-        (Instruction::Choose, Settings { binding, ..current }),
+        Settings {
+            zones: zones && current.zones,
+            ..current
+        },
+        Settings { mode, ..current },
+        Settings { zones, ..current },
+        Settings { binding, ..current },
     ];
-    if let Some((instruction, next)) = changes.into_iter().find(|it| it.1 != current) {
+    if let Some(next) = changes.into_iter().find(|&it| it != current) {
+        let opening = Settings::default();
+        let instruction = if next.distance(opening) < current.distance(opening) {
+            Instruction::BackTo
+        } else {
+            Instruction::Choose
+        };
         return instruction.hint(Click::Choose(next), changed_label(current, next, lang));
     }
 

@@ -254,19 +254,14 @@ fn ActionButton(props: &ActionButtonProps) -> Html {
     }
 }
 
-/// Returns the pods on a node: those that mount the volume, those whose termination is
-/// unconfirmed, and those that wait.
+/// Returns the pods on a node: those whose termination is unconfirmed, those that mount the
+/// volume, and those that wait. If there are too many, the last ones are only counted.
 fn pods(cluster: &Cluster, node: NodeId) -> Vec<PodPicture> {
-    let mut pods = Vec::new();
-    if let Some(volume) = cluster.volume() {
-        let mounted = volume
-            .attachment_on(node)
-            .into_iter()
-            .flat_map(|it| &it.pods);
-        pods.extend(mounted.map(|name| pod(name, PodState::Using)));
-        let unconfirmed = volume.unconfirmed.iter().filter(|it| it.node == node);
-        pods.extend(unconfirmed.map(|it| pod(&it.pod, PodState::Unconfirmed)));
-    }
+    let unconfirmed = cluster.unconfirmed().iter().filter(|it| it.node == node);
+    let mut pods = Vec::from_iter(unconfirmed.map(|it| pod(&it.pod, PodState::Unconfirmed)));
+    let attachment = cluster.volume().and_then(|it| it.attachment_on(node));
+    let mounted = attachment.into_iter().flat_map(|it| &it.pods);
+    pods.extend(mounted.map(|name| pod(name, PodState::Using)));
     pods.extend(waiting_pods(cluster, node).filter(|_| cluster.scene != Scene::Zones));
     pods
 }

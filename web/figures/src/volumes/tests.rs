@@ -56,15 +56,9 @@ fn states() -> Vec<Volumes> {
     }
     let mut states = Vec::new();
     for &from in &all {
-        let is_one_change = |to: &&Settings| {
-            u8::from(to.mode != from.mode)
-                + u8::from(to.zones != from.zones)
-                + u8::from(to.binding != from.binding)
-                == 1
-        };
         let start = Volumes::new(Session::replay(Scene::Full, from, []));
         for state in reachable(start, &buttons(Scene::Full), situation) {
-            for &to in all.iter().filter(is_one_change) {
+            for &to in all.iter().filter(|to| to.distance(from) == 1) {
                 let mut replayed = state.clone();
                 replayed.apply(Click::Choose(to));
                 states.push(replayed);
@@ -119,16 +113,19 @@ fn the_hints_reach_every_discovery_without_binding_a_file_share_to_a_zone() {
 }
 
 #[test]
-fn a_reader_who_found_the_wrong_zone_early_still_sees_the_contrast() {
-    let zonal = Settings {
-        zones: true,
-        ..Settings::default()
-    };
-    let clicks = [Click::Choose(zonal), Click::Do(UserAction::Attach(NODE_B))];
-    let route = Demo::after(Volumes::new(Session::opening(Scene::Full)), clicks).follow();
-    let verdict = |it: &Rc<Demo<_>>| verdict_text(view(&it.state, None, Lang::En).verdict);
-    let contrast = "WaitForFirstConsumer: the attach to node-b succeeds";
-    assert!(route.iter().any(|it| verdict(it).contains(contrast)));
+fn a_reader_who_tried_a_binding_mode_early_still_sees_the_contrast() {
+    for binding in VolumeBindingMode::ALL {
+        let zonal = Settings {
+            zones: true,
+            binding,
+            ..Settings::default()
+        };
+        let clicks = [Click::Choose(zonal), Click::Do(UserAction::Attach(NODE_B))];
+        let route = Demo::after(Volumes::new(Session::opening(Scene::Full)), clicks).follow();
+        let verdict = |it: &Rc<Demo<_>>| verdict_text(view(&it.state, None, Lang::En).verdict);
+        let contrast = "WaitForFirstConsumer: the attach to node-b succeeds";
+        assert!(route.iter().any(|it| verdict(it).contains(contrast)));
+    }
 }
 
 #[test]

@@ -31,6 +31,9 @@ texts! {
         Immediate:
             "Immediate は、使うノードが決まる前に区画を決める。",
             "Immediate picks the zone before any node is chosen.";
+        Waiting:
+            "このデモでは「繋ぐ」がその Pod のノードを決め、そこに PV ができる。",
+            "In this demo, Attach picks that pod's node, and the PV is provisioned there.";
         Waited:
             "ノードが決まるまで待ち、その区画に作った。",
             "Provisioning waited for a node, and took its zone.";
@@ -39,10 +42,10 @@ texts! {
             "Many nodes can read, but none can write. The file comes from a backup.";
         FileShare:
             "複数のノードで書くには NFS などのファイルストレージが要る。実物はふつう、繋ぐ段を省く。",
-            "Writing from many nodes needs file storage such as NFS, which usually skips the attach.";
+            "Writing from many nodes needs file storage such as NFS. Real NFS usually skips the attach.";
         ZonalShare:
-            "区画への固定は章の簡略化。実際の NFS はふつう区画をまたげる。",
-            "The chapter ties every volume to a zone. Real NFS usually spans zones.";
+            "区画への固定はデモの簡略化。実際の NFS はふつう区画をまたげる。",
+            "This demo ties every volume to a zone. Real NFS usually spans zones.";
         Replayed: "「{setting}」でやり直した。{summary}", "Replayed with {setting}: {summary}";
         NowAccepted:
             "「{setting}」でやり直すと、{command}が通る。",
@@ -155,7 +158,7 @@ fn describe(
             _ if is_about_pods => None,
             (AccessMode::ReadWriteMany, _) => Some(Text::FileShare),
             _ if !is_routine => None,
-            (_, StatusText::Waiting) => None,
+            (_, StatusText::Waiting) => Some(Text::Waiting),
             (AccessMode::ReadOnlyMany, _) => Some(Text::ReadOnly),
             (_, StatusText::Zoned | StatusText::AttachedInZone) => Some(match binding {
                 VolumeBindingMode::Immediate => Text::Immediate,

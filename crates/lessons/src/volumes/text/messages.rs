@@ -309,7 +309,7 @@ texts! {
 texts! {
     /// Messages for a step that changed nothing.
     pub(crate) enum StepText {
-        NothingToDo: "すでにその状態なので、何も変わらない。", "Nothing to do.";
+        NothingToDo: "何も変わらない。", "Nothing changes.";
         Unchanged: "{command}：変化なし", "{command}: no change";
         Rejected: "{command}：拒否", "{command}: rejected";
     }
@@ -318,10 +318,10 @@ texts! {
 texts! {
     /// The reason for a rejection in a few words, for the place in the diagram where it happened.
     pub(crate) enum RefusalText {
-        AttachedElsewhere: "{holder} が使用中", "held by {holder}";
+        AttachedElsewhere: "{holder} が占有中", "held by {holder}";
         ZoneMismatch: "ゾーンが違う", "wrong zone";
         NotAttached: "未アタッチ", "not attached";
         OnePod: "Pod は 1 つまで", "one pod only";
-        StillMounted: "マウント中", "still mounted";
+        StillMounted: "まだマウント中", "still mounted";
     }
 }
