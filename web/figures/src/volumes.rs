@@ -121,7 +121,7 @@ impl State for Volumes {
     }
 
     fn question(&self, question: Question, lang: Lang) -> &'static str {
-        question.text(lang)
+        discoveries::to_ask(self.session.cluster(), question).text(lang)
     }
 
     fn hint(&self, question: Question, lang: Lang) -> Hint<Click> {

@@ -361,8 +361,8 @@ pub fn step_verdict(
             },
         },
         Some(Ok(events)) if is_noop(events) => Verdict {
-            summary: StepText::NothingToDo.text(lang).to_owned(),
-            reason: status.summary,
+            summary: [StepText::NothingToDo.text(lang), &status.summary]
+                .join(Punctuation::Space.text(lang)),
             ..status
         },
         _ => status,

@@ -96,13 +96,18 @@ pub(super) fn answers(cluster: &Cluster, question: Question) -> bool {
     }
 }
 
+/// Returns the question to ask on the way to `goal`. A contrast starts at the refusal.
+pub(super) fn to_ask(cluster: &Cluster, goal: Question) -> Question {
+    match goal {
+        Question::RightZone if !answers(cluster, Question::WrongZone) => Question::WrongZone,
+        _ => goal,
+    }
+}
+
 /// Returns the next action toward the answer to a question.
 pub(super) fn hint(session: &Session, question: Question, lang: Lang) -> Hint<Click> {
     let (scene, cluster) = (session.scene(), session.cluster());
-    // The contrast starts at the refusal.
-    if question == Question::RightZone && !answers(cluster, Question::WrongZone) {
-        return hint(session, Question::WrongZone, lang);
-    }
+    let question = to_ask(cluster, question);
     // The binding modes differ only if the first attach is to node-b.
     let first_attach = session
         .actions()
@@ -184,9 +189,7 @@ fn next_action(cluster: &Cluster, question: Question) -> UserAction {
         Question::Forced | Question::TwoWriters if is_used => ForceDetach,
         Question::TwoWriters if forced_from.is_some() && is_attached(home) => Detach,
         Question::TwoWriters if forced_from.is_some() => start_on(other),
-        Question::Moved | Question::FullZone | Question::WrongZone | Question::RightZone => {
-            start_on(NODE_B)
-        }
+        Question::Moved | Question::FullZone | Question::WrongZone => start_on(NODE_B),
         Question::BothRead | Question::BothWrite if is_used => start_on(other),
         _ => start_on(home),
     }

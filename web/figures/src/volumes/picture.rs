@@ -130,7 +130,7 @@ impl Picture<'_> {
         let state = match cluster.volume() {
             Some(volume) if volume.attachment_on(node).is_some() => Some("attached"),
             _ if refusal.as_ref().is_some_and(|it| it.is_attach) => Some("blocked"),
-            Some(volume) if volume.unconfirmed.iter().any(|it| it.node == node) => Some("stale"),
+            _ if cluster.may_be_used_on(node) => Some("stale"),
             _ => None,
         };
         Line {

@@ -146,6 +146,10 @@ fn the_icon_the_words_and_the_picture_describe_the_last_click() {
             state.outcome() != "still-mounted" || verdict.contains("still use"),
             "cause",
         );
+        check(
+            !state.shows(Question::RightZone) || headline.contains("attach to node-b succeeds"),
+            "contrast",
+        );
         let events = state.session.cluster().history.last().map(Step::events);
         check(
             !headline.contains("succeeds")

@@ -2,7 +2,7 @@
 
 use super::messages::StatusText;
 use super::state::State;
-use super::{command, in_words_of, is_noop, step_verdict};
+use super::{command, in_words_of, step_verdict};
 use crate::Verdict;
 use crate::volumes::{Cluster, Scene, Settings, UserAction, latest_claim};
 use tsunagu_i18n::template::{Punctuation, fill};
@@ -31,9 +31,6 @@ texts! {
         Immediate:
             "Immediate は、使うノードが決まる前に区画を決める。",
             "Immediate picks the zone before any node is chosen.";
-        Waiting:
-            "このデモでは「繋ぐ」がその Pod のノードを決め、そこに PV ができる。",
-            "In this demo, Attach picks that pod's node, and the PV is provisioned there.";
         Waited:
             "ノードが決まるまで待ち、その区画に作った。",
             "Provisioning waited for a node, and took its zone.";
@@ -74,7 +71,12 @@ pub fn replay_verdict(before: &Cluster, cluster: &Cluster, setting: &str, lang: 
     let (world, step) = (cluster.history.now(), cluster.history.last());
     let rejected = step.filter(|step| step.outcome.is_err());
     let verdict = describe(cluster, rejected, None, lang);
-    let now_succeeds = before.rejection().is_some() && step.is_some_and(|it| !is_noop(it.events()));
+    // If the replay refused the attach, a detach only seems to succeed.
+    let had_no_volume = matches!(
+        step.map(Step::events),
+        Some([Event::NothingAttached { .. }])
+    );
+    let now_succeeds = before.rejection().is_some() && !had_no_volume;
     let (headline, reason) = match rejected {
         // The detail is about the simplification, so the cause stays in the headline.
         Some(_) if cluster.settings.mode == AccessMode::ReadWriteMany => {
@@ -158,14 +160,15 @@ fn describe(
             _ if is_about_pods => None,
             (AccessMode::ReadWriteMany, _) => Some(Text::FileShare),
             _ if !is_routine => None,
-            (_, StatusText::Waiting) => Some(Text::Waiting),
+            (_, StatusText::Waiting) => None,
             (AccessMode::ReadOnlyMany, _) => Some(Text::ReadOnly),
             (_, StatusText::Zoned | StatusText::AttachedInZone) => Some(match binding {
                 VolumeBindingMode::Immediate => Text::Immediate,
                 VolumeBindingMode::WaitForFirstConsumer => Text::Waited,
             }),
             _ if has_mounted && !is_by_hand => Some(Text::Started),
-            // What the access mode allows is for the reader to find out, unless they chose it.
+            // What the access mode allows is for the reader to find out. A replay, which has no
+            // `step`, states it, because it may be why a pod is gone.
             (AccessMode::ReadWriteOnce, StatusText::Used) if is_by_hand && step.is_some() => {
                 Some(Text::HasWritten)
             }

@@ -255,8 +255,8 @@ texts! {
             "CSI ドライバーがディスクを作り、Kubernetes がそれを PVC にバインドした。",
             "The CSI driver created the disk, and Kubernetes bound it to the PVC.";
         Waiting:
-            "ノードが決まってから、そこに PV を作る。",
-            "The PV will be provisioned where that pod is scheduled.";
+            "このデモでは、アタッチ先がその Pod のノードになり、そこに PV ができる。",
+            "In this demo, an attach picks that pod's node, and the PV is provisioned there.";
         Terminating:
             "{pods}が使っているあいだ、pvc-protection が削除を止める。",
             "The pvc-protection finalizer blocks deletion while the PVC is used by {pods}.";
