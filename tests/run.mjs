@@ -1,7 +1,7 @@
 // Runs the browser test suites in parallel. The last line of output is `N passed, M failed`.
 // `node run.mjs element` runs only the files whose name contains "element".
 // Firefox, mdBook and the size budgets are tested only with TSUNAGU_FULL=1.
-// `--dist` and `--serve` select the suites in those directories instead of `browser`.
+// `--diagnosis`, `--dist` and `--serve` select other suites than the demo's.
 import { readdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { basename } from 'node:path';
@@ -13,21 +13,30 @@ const SUITE_TIMEOUT_MS = 60 * 60_000;
 /** The slowest suites. They start first to shorten the total run time. */
 const SLOW_SUITES = ['figures.test.mjs', 'hosts.test.mjs', 'why.test.mjs'];
 
+const DIRECTORIES = {
+  demo: ['browser/'],
+  diagnosis: ['../diagnosis/tests/browser/'],
+  dist: ['dist/', '../diagnosis/tests/dist/'],
+  serve: ['serve/'],
+};
+
 const { values, positionals } = parseArgs({
-  options: { dist: { type: 'boolean' }, serve: { type: 'boolean' } },
+  options: Object.fromEntries(Object.keys(DIRECTORIES).map(name => [name, { type: 'boolean' }])),
   allowPositionals: true,
 });
-const [group = 'browser'] = Object.keys(values);
-const directory = fileURLToPath(new URL(`${group}/`, import.meta.url));
+const [group = 'demo'] = Object.keys(values);
 const [filter = ''] = positionals;
-const files = readdirSync(directory)
-  .filter(name => name.endsWith('.test.mjs') && name.includes(filter))
-  .filter(name => name !== 'firefox.test.mjs' || process.env.TSUNAGU_FULL === '1')
-  .sort((a, b) => SLOW_SUITES.includes(b) - SLOW_SUITES.includes(a) || a.localeCompare(b));
+const isSlow = file => SLOW_SUITES.includes(basename(file));
+const files = DIRECTORIES[group]
+  .map(directory => fileURLToPath(new URL(directory, import.meta.url)))
+  .flatMap(directory => readdirSync(directory).map(name => directory + name))
+  .filter(file => file.endsWith('.test.mjs') && basename(file).includes(filter))
+  .filter(file => basename(file) !== 'firefox.test.mjs' || process.env.TSUNAGU_FULL === '1')
+  .sort((a, b) => isSlow(b) - isSlow(a) || a.localeCompare(b));
 
 const total = { passed: 0, failed: 0 };
 if (!files.length) {
-  console.log(`no suite in ${directory} has "${filter}" in its name`);
+  console.log(`no ${group} suite has "${filter}" in its name`);
   total.failed = 1;
 }
 // Each worker takes the next file from the shared iterator.
@@ -54,7 +63,7 @@ async function runSuite(file) {
   const counts = { passed: 0, failed: 0 };
   let stderr = '';
   await new Promise(resolve => {
-    run({ files: [directory + file], concurrency: 1, timeout: SUITE_TIMEOUT_MS })
+    run({ files: [file], concurrency: 1, timeout: SUITE_TIMEOUT_MS })
       .on('test:pass', test => {
         if (isTestCase(test)) counts.passed += 1;
       })

@@ -3,31 +3,22 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { markup } from '../../dist/embed/prerendered.js';
-import { knownError } from './diagnosis.mjs';
 import { lessons } from './figures.mjs';
-import { delayRequests, host, lesson, mounts, ready, repoPath, site, test } from './harness.mjs';
+import {
+  delayRequests,
+  host,
+  lesson,
+  openSlowly,
+  ready,
+  repoPath,
+  site,
+  test,
+} from './harness.mjs';
 
 const WASM = /\.wasm/;
 const read = path => readFileSync(repoPath(path), 'utf8');
 const embedded = slug => host(`${slug}.html`, read(`dist/embed/snippets/${slug}.en.html`));
 const volumes = { site: '/page/en/volumes/', embed: embedded('volumes') };
-
-/** Opens a page without the responses that match `pattern`. Returns a function that sends them. */
-async function openSlowly(page, url, pattern) {
-  const release = await delayRequests(page, pattern);
-  await page.goto(site().url + url, { waitUntil: 'commit' });
-  return release;
-}
-
-/** Opens a page of which only the HTML before `text` arrives, until the result is called. */
-async function openPartly(page, file, text) {
-  let release;
-  const pause = { before: text, until: new Promise(resolve => (release = resolve)) };
-  mounts.unshift({ at: `/page/${file}`, from: { 'index.html': read(`dist/page/${file}`) }, pause });
-  await page.goto(`${site().url}/page/${file}`, { waitUntil: 'commit' });
-  mounts.shift();
-  return release;
-}
 
 /** Waits until every control of a figure is dimmed and ignores the mouse, or until none does. */
 async function waitForDimmed(figure, expected) {
@@ -245,38 +236,3 @@ test('a panel that was closed before loading stays closed', {}, async ({ page })
   release();
   await page.locator('#sharing[data-ready] .terminal:not([open])').waitFor();
 });
-
-test(
-  'the diagnosis page has no controls without its module, and keeps text for its worker',
-  {},
-  async ({ page }) => {
-    const releaseWorker = await delayRequests(page, /why-worker/);
-    const release = await openSlowly(page, '/page/why.html?lang=en', /why-page/);
-    await page.waitForLoadState('domcontentloaded');
-    assert.match(await page.locator('body').innerText(), /^Tsunagu\s+Loading…$/);
-    release();
-    await page.locator('#why-field').fill(knownError);
-    releaseWorker();
-    await page.getByRole('link', { name: 'nfs-client-missing' }).waitFor();
-  },
-);
-
-test('the filters of the index apply to the rows that arrive later', {}, async ({ page }) => {
-  const release = await openPartly(page, 'errors/en/index.html', '<section id="nfs"');
-  await page.getByLabel('Driver').selectOption('nfs');
-  await page.getByLabel('Filter').pressSequentially('client-missing');
-  release();
-  await page.getByText('Errors shown: 1', { exact: true }).waitFor();
-  assert.ok(await page.locator('[data-rule="nfs-client-missing"]').isVisible());
-});
-
-test(
-  'a command can be copied as soon as it is shown',
-  { permissions: ['clipboard-read', 'clipboard-write'] },
-  async ({ page }) => {
-    const release = await openPartly(page, 'errors/en/nfs-client-missing.html', '</main>');
-    await page.getByRole('button', { name: 'Copy' }).first().click();
-    release();
-    await page.getByRole('button', { name: 'Copied' }).waitFor();
-  },
-);

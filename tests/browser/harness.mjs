@@ -1,5 +1,6 @@
 // The browser test harness: one Chromium per file, a fresh context per test, and no ignored errors.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { after, before, test as nodeTest } from 'node:test';
 import {
   ACTION_TIMEOUT_MS,
@@ -8,6 +9,7 @@ import {
   mounts,
   ready,
   renderWithoutYielding,
+  repoPath,
 } from './setup.mjs';
 import { serve } from './server.mjs';
 
@@ -83,6 +85,19 @@ export function test(
   });
 }
 
+/** Defines the test that a page says so if its module cannot be downloaded. */
+export const testFailedDownload = url =>
+  test(
+    `${url} shows a notice if the wasm cannot be downloaded`,
+    {
+      url,
+      wait: false,
+      allowedErrors: /wasm|fetch|ERR_FAILED/i,
+      setup: ({ page }) => page.route(/\.wasm/, route => route.abort()),
+    },
+    ({ page }) => page.getByRole('alert').getByText('could not be loaded').waitFor(),
+  );
+
 /** Holds back the requests that match `pattern`. Returns a function that lets them through. */
 export async function delayRequests(page, pattern) {
   let release;
@@ -91,6 +106,24 @@ export async function delayRequests(page, pattern) {
     await released;
     await route.continue();
   });
+  return release;
+}
+
+/** Opens a page without the responses that match `pattern`. Returns a function that sends them. */
+export async function openSlowly(page, url, pattern) {
+  const release = await delayRequests(page, pattern);
+  await page.goto(site().url + url, { waitUntil: 'commit' });
+  return release;
+}
+
+/** Opens a page of which only the HTML before `text` arrives, until the result is called. */
+export async function openPartly(page, file, text) {
+  let release;
+  const pause = { before: text, until: new Promise(resolve => (release = resolve)) };
+  const html = readFileSync(repoPath(`dist/page/${file}`), 'utf8');
+  mounts.unshift({ at: `/page/${file}`, from: { 'index.html': html }, pause });
+  await page.goto(`${site().url}/page/${file}`, { waitUntil: 'commit' });
+  mounts.shift();
   return release;
 }
 

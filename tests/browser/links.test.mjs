@@ -1,44 +1,11 @@
-// The links of every page that Trunk has written to dist/page.
+// The links of the demo's pages. The tests of the diagnosis check those of the whole site.
 import assert from 'node:assert/strict';
-import { readFileSync, readdirSync } from 'node:fs';
 import test from 'node:test';
-import { repoPath } from './setup.mjs';
+import { brokenLinks, pages } from './links.mjs';
 
-// The subpath reveals links that leave the site's directory.
-const base = 'http://site.test/page/';
-const files = new Set(readdirSync(repoPath('dist/page'), { recursive: true }));
-const pages = new Map(
-  [...files]
-    .filter(file => file.endsWith('.html'))
-    .map(file => [file, readFileSync(repoPath(`dist/page/${file}`), 'utf8')]),
-);
-/** What the fragment of the playground can open. */
-const starts = [...readdirSync(repoPath('crates/playground/challenges')), 'preview.yaml'];
-
-/** Returns the URLs of a page's links, assets, preview image and module. */
-function linksOf(file, html) {
-  const pattern =
-    /<\w[^<>]* (?:href|src|property="og:image" content)="([^"]*)"|start\("(.+)", "(.+)"\)/g;
-  const links = [...html.matchAll(pattern)].flatMap(([, ...urls]) => urls.filter(Boolean));
-  return links.map(link => new URL(link, base + file));
-}
-
-function resolves({ origin, pathname, hash }) {
-  const file = (origin + pathname).replace(/\/$/, '/index.html').replace(base, '');
-  // A fragment is an ID, or a permalink of the form `<version>.<slug>.<body>`.
-  const [id, slug] = hash.slice(1).split('.');
-  if (!id || file === 'why.html') return files.has(file);
-  if (file.endsWith('/playground/index.html') && starts.includes(`${id}.yaml`))
-    return files.has(file);
-  return pages.get(file)?.includes(` id="${slug ?? id}"`);
-}
-
-test('every link within the site resolves', () => {
-  assert.ok(pages.size > 100);
-  const broken = [...pages].flatMap(([file, html]) => {
-    const links = linksOf(file, html).filter(url => url.host === new URL(base).host);
-    assert.ok(links.length > 5, `${file} lacks the links of the header`);
-    return links.filter(url => !resolves(url)).map(url => `${file}: ${url}`);
-  });
+test('every link within the demo resolves', () => {
+  const demo = [...pages].filter(([file]) => !/^(errors\/|why\.html)/.test(file));
+  assert.ok(demo.length > 20);
+  const broken = brokenLinks(demo).filter(link => !link.includes('/page/errors/'));
   assert.deepEqual(broken, []);
 });

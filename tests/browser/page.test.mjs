@@ -3,7 +3,15 @@
 import assert from 'node:assert/strict';
 import { assertFitsViewport } from './accessibility.mjs';
 import { lessons } from './figures.mjs';
-import { lesson, ready, site, takeLayoutShifts, test, recordLayoutShifts } from './harness.mjs';
+import {
+  lesson,
+  ready,
+  site,
+  takeLayoutShifts,
+  test,
+  testFailedDownload,
+  recordLayoutShifts,
+} from './harness.mjs';
 
 const japanesePage = { url: '/page/ja/volumes/?theme=light' };
 const englishPage = { url: '/page/en/volumes/', reducedMotion: 'reduce' };
@@ -215,27 +223,15 @@ test(
   },
 );
 
-test(
-  'the panel highlights what a click changed and links to the diagnosis, and going back works',
-  englishPage,
-  async ({ page }) => {
-    const panel = page.locator('#sharing [data-role="terminal"]');
-    assert.equal(await panel.locator('summary').first().innerText(), 'YAML and kubectl');
-    assert.equal(await panel.locator('mark').count(), 0);
-    await sharing(page).clickOnNode('node-b', 'start-pod');
-    const changed = (await panel.locator('mark').allInnerTexts()).join('');
-    assert.match(changed, /web-2 +0\/1 +ContainerCreating[^]*Multi-Attach error for volume "pv-1"/);
-    assert.doesNotMatch(changed, /web-1 +1\/1/);
-
-    await panel.locator('[data-action="diagnose"]').click();
-    assert.match(
-      await page.locator('.why [data-role="verdict"]').innerText(),
-      /web-2 is waiting for a volume that is in use by Pod web-1 on node-a/,
-    );
-    await page.goBack();
-    await page.locator('[data-lesson="sharing"][data-outcome="attached-elsewhere"]').waitFor();
-  },
-);
+test('the panel highlights what a click changed', englishPage, async ({ page }) => {
+  const panel = page.locator('#sharing [data-role="terminal"]');
+  assert.equal(await panel.locator('summary').first().innerText(), 'YAML and kubectl');
+  assert.equal(await panel.locator('mark').count(), 0);
+  await sharing(page).clickOnNode('node-b', 'start-pod');
+  const changed = (await panel.locator('mark').allInnerTexts()).join('');
+  assert.match(changed, /web-2 +0\/1 +ContainerCreating[^]*Multi-Attach error for volume "pv-1"/);
+  assert.doesNotMatch(changed, /web-1 +1\/1/);
+});
 
 test(
   'on a wide screen, the panel is beside its figure, and only changed YAML is unfolded',
@@ -262,18 +258,7 @@ test('pointing at a term highlights its object', englishPage, async ({ page }) =
   assert.equal(await outline(), 'solid');
 });
 
-for (const url of [englishPage.url, '/page/why.html?lang=en']) {
-  test(
-    `${url} shows a notice if the wasm cannot be downloaded`,
-    {
-      url,
-      wait: false,
-      allowedErrors: /wasm|fetch|ERR_FAILED/i,
-      setup: ({ page }) => page.route(/\.wasm/, route => route.abort()),
-    },
-    ({ page }) => page.getByRole('alert').getByText('could not be loaded').waitFor(),
-  );
-}
+testFailedDownload(englishPage.url);
 
 test('a figure opts out of automatic page translation', japanesePage, async ({ page }) => {
   assert.equal(

@@ -4,17 +4,7 @@ import { readdirSync } from 'node:fs';
 import { assertAccessible } from './accessibility.mjs';
 import { pathOf } from './figures.mjs';
 import { host, ready, repoPath, site, test } from './harness.mjs';
-import {
-  click,
-  fileText,
-  laptop,
-  node,
-  outcome,
-  prompt,
-  replaceInFile,
-  type,
-  url,
-} from './playground.mjs';
+import { click, fileText, laptop, node, outcome, replaceInFile, type, url } from './playground.mjs';
 
 const at = name => ({ ...laptop, url: `${url}#${name}` });
 const checks = page =>
@@ -130,45 +120,6 @@ test(
     assert.equal(await outcome(page), 'unsolved');
     await click(page, 'redo');
     assert.equal(await outcome(page), 'lost');
-  },
-);
-
-test(
-  'why is loaded on demand, and its buttons fence the node first',
-  laptop,
-  async ({ page, context }) => {
-    const requests = [];
-    context.on('request', request => requests.push(request.url()));
-    await page.goto(`${site().url}${url}#partitioned-node`);
-    await ready(page);
-    assert.doesNotMatch(requests.join(), /why-worker/);
-    await type(page, 'kubectl why');
-    const [buttons, commands] = [page.locator('.answer button'), []];
-    await buttons.first().waitFor();
-    await assertAccessible(page);
-    // A hasty reader takes the last button, and a click alone does not count as running it.
-    while ((await outcome(page)) === 'unsolved') {
-      await buttons.last().click();
-      const command = await prompt(page).inputValue();
-      if (!command) continue;
-      assert.equal(await buttons.last().innerText(), command);
-      commands.push(command);
-      await page.keyboard.press('Enter');
-    }
-    assert.equal(await outcome(page), 'solved');
-    assert.match(commands.join('\n'), /sim power-off node-a\nkubectl taint/);
-  },
-);
-
-test(
-  'a step of why that another program swallows is not done',
-  at('terminating-pvc'),
-  async ({ page }) => {
-    await type(page, 'kubectl why');
-    const first = await page.locator('.answer .fill').last().innerText();
-    for (const line of ['cat > file', first]) await type(page, line);
-    await page.keyboard.press('Control+d');
-    assert.equal(await page.locator('.answer .fill').last().innerText(), first);
   },
 );
 

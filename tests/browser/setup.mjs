@@ -5,7 +5,7 @@ import { chromium } from 'playwright-core';
 
 export const repoPath = path => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 
-/** Returns the path of a binary or example that `cargo test --workspace` builds. */
+/** Returns the path of a binary or example that `cargo test` builds. */
 export const binaryPath = name =>
   join(process.env.TSUNAGU_BINARIES ?? repoPath('target/debug'), name);
 
@@ -20,8 +20,6 @@ export const sample = (cases, stride) =>
 // unoptimized and CI runs other checks on the same cores.
 export const ACTION_TIMEOUT_MS = 3 * 60_000;
 export const TEST_TIMEOUT_MS = 15 * 60_000;
-
-export const cliPath = binaryPath('tsunagu');
 
 const flags =
   '--disable-gpu --disable-quic --no-first-run --disable-background-networking --disable-component-update --disable-sync';

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import nodeTest from 'node:test';
 import { mounts, site, test } from '../browser/harness.mjs';
-import { walkThroughSite } from '../browser/walkthrough.mjs';
 import { assertLicensed, unpack, version } from './support.mjs';
+import { walkThroughSite } from './walkthrough.mjs';
 
 const directory = unpack(`tsunagu-site-${version}`);
 const subpath = '/some/project/';

@@ -2,8 +2,8 @@
 import { spawn } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { binaryPath, mounts, repoPath, site, test } from '../browser/harness.mjs';
-import { attachToBothNodes, walkThroughSite } from '../browser/walkthrough.mjs';
 import { temporaryDirectory, waitForOutput } from '../dist/support.mjs';
+import { attachToBothNodes, walkThroughSite } from '../dist/walkthrough.mjs';
 
 const timeout = 45 * 60_000;
 
@@ -33,7 +33,7 @@ test(
     await page.goto(`${site().url}/first/`);
     await attachToBothNodes(page);
     await page.getByRole('link', { name: 'Diagnose', exact: true }).click();
-    await page.getByText('still being built').waitFor();
+    await page.getByText('has not been built').waitFor();
 
     await built;
     await page.goto(address);

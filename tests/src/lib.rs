@@ -6,6 +6,9 @@ pub mod placements;
 pub mod text;
 pub mod volume_fixture;
 
+/// The directory of the story files.
+pub const STORIES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/stories");
+
 /// Returns `true` if long-running tests should run in their full form.
 ///
 /// `cargo xtask test --full` enables this by setting `TSUNAGU_FULL=1`.

@@ -1,4 +1,4 @@
-//! Checks of user-facing messages.
+//! Checks of user-facing messages and of stylesheets.
 
 use tsunagu_i18n::Lang;
 
@@ -34,4 +34,20 @@ pub fn assert_statement(text: &str, lang: Lang) {
     assert!(!text.contains('?'), "a name is missing: {text}");
     let is_untranslated = text.contains("kubelet") && !text.chars().any(is_japanese);
     assert_well_formed(text, if is_untranslated { Lang::En } else { lang });
+}
+
+/// Asserts that a stylesheet defines each of our custom properties that it uses. An undefined one
+/// yields no color: a box turns black and a badge loses its background.
+#[track_caller]
+pub fn assert_custom_properties_defined(sheet: &str) {
+    for kind in ["default", "tsunagu"] {
+        let uses: Vec<&str> = sheet.split(&format!("var(--{kind}-")).skip(1).collect();
+        assert!(uses.len() > 10, "{kind}");
+        for name in uses.iter().filter_map(|rest| rest.split([')', ',']).next()) {
+            assert!(
+                sheet.contains(&format!("--{kind}-{name}:")),
+                "--{kind}-{name}"
+            );
+        }
+    }
 }

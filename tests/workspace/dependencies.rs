@@ -6,14 +6,14 @@ use std::path::Path;
 use std::process::Command;
 use std::sync::LazyLock;
 
-/// The crates that both products use.
-const SHARED: &[&str] = &[
+/// The simulators and their texts.
+const MODEL: &[&str] = &[
     "crates/model",
     "crates/i18n",
     "crates/cluster-text",
     "crates/printer",
 ];
-const DEMO: &[&str] = &[
+const LESSONS: &[&str] = &[
     "crates/lessons",
     "web/ui",
     "web/figures",
@@ -28,13 +28,13 @@ const INPUT: &[&str] = &[
     "crates/playground",
 ];
 const CLI: &[&str] = &[
-    "crates/catalog",
-    "crates/check",
-    "crates/effects",
-    "crates/what-if",
-    "crates/why",
-    "crates/live",
-    "crates/cli",
+    "diagnosis/catalog",
+    "diagnosis/check",
+    "diagnosis/effects",
+    "diagnosis/what-if",
+    "diagnosis/why",
+    "diagnosis/live",
+    "diagnosis/cli",
 ];
 
 /// A dependency on another member of the workspace.
@@ -94,37 +94,37 @@ fn assert_only_compiles(members: &[&str], with_tests: bool, allowed: &[&[&str]])
 }
 
 #[test]
-fn shared_crates_depend_on_neither_product() {
-    assert_only_compiles(SHARED, false, &[SHARED]);
+fn the_model_depends_on_neither_product() {
+    assert_only_compiles(MODEL, false, &[MODEL]);
 }
 
 #[test]
-fn the_demo_is_built_and_tested_without_the_parser_or_the_diagnosis() {
-    assert_only_compiles(DEMO, false, &[SHARED, DEMO]);
-    assert_only_compiles(DEMO, true, &[SHARED, DEMO, &["tests"]]);
+fn the_lessons_are_built_and_tested_without_the_parser_or_the_diagnosis() {
+    assert_only_compiles(LESSONS, false, &[MODEL, LESSONS]);
+    assert_only_compiles(LESSONS, true, &[MODEL, LESSONS, &["tests"]]);
 }
 
 #[test]
 fn the_cli_depends_on_no_lesson_and_nothing_under_web() {
-    assert_only_compiles(CLI, false, &[SHARED, INPUT, CLI]);
+    assert_only_compiles(CLI, false, &[MODEL, INPUT, CLI]);
 }
 
 #[test]
 fn only_why_needs_the_catalog_to_simulate_input() {
-    assert_only_compiles(INPUT, true, &[SHARED, INPUT]);
-    let commands = ["crates/check", "crates/what-if"];
-    assert_only_compiles(&commands, false, &[SHARED, INPUT, &["crates/effects"]]);
+    assert_only_compiles(INPUT, true, &[MODEL, INPUT]);
+    let commands = ["diagnosis/check", "diagnosis/what-if"];
+    assert_only_compiles(&commands, false, &[MODEL, INPUT, &["diagnosis/effects"]]);
 }
 
 #[test]
-fn only_the_diagnosis_page_and_the_playground_use_both_products() {
-    let page = ["web/why"];
-    assert_only_compiles(&page, false, &[SHARED, DEMO, INPUT, CLI]);
+fn each_page_uses_only_its_crates_and_each_member_has_a_place() {
+    let page = ["diagnosis/page"];
+    assert_only_compiles(&page, false, &[MODEL, LESSONS, INPUT, CLI]);
     let playground = ["web/playground"];
-    assert_only_compiles(&playground, true, &[SHARED, DEMO, INPUT]);
+    assert_only_compiles(&playground, true, &[MODEL, LESSONS, INPUT]);
     let products = [
-        SHARED,
-        DEMO,
+        MODEL,
+        LESSONS,
         INPUT,
         CLI,
         &page,
@@ -134,7 +134,21 @@ fn only_the_diagnosis_page_and_the_playground_use_both_products() {
     .concat();
     for member in WORKSPACE.keys().map(String::as_str) {
         let is_for_development =
-            matches!(member.split('/').next(), Some("dev" | "tests" | "xtask"));
+            member.starts_with("dev/") || member.ends_with("tests") || member == "xtask";
         assert_ne!(products.contains(&member), is_for_development, "{member}");
+    }
+}
+
+#[test]
+fn plain_cargo_commands_compile_nothing_from_the_diagnosis_or_the_lab() {
+    let output = Command::new(env!("CARGO"))
+        .args(["tree", "--offline", "--prefix=none"])
+        .current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/.."))
+        .output()
+        .unwrap();
+    let tree = String::from_utf8(output.stdout).unwrap();
+    for member in WORKSPACE.keys() {
+        let is_demo = !member.starts_with("diagnosis/") && member != "dev/lab";
+        assert_eq!(tree.contains(&format!("/{member})")), is_demo, "{member}");
     }
 }

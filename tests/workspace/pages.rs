@@ -1,7 +1,6 @@
-//! Tests of the server-rendered HTML of the lessons, and of their terminal output.
+//! Tests of the server-rendered HTML of the lessons.
 
 mod html;
 mod lessons;
 mod quorum;
-mod terminal;
 mod verdicts;

@@ -9,9 +9,8 @@ use tsunagu_story::{Story, cluster};
 
 /// Runs every story of the `cluster` model and returns its file stem and timeline.
 pub(crate) fn cluster_stories(timing_case: TimingCase) -> Vec<(String, Timeline<World>)> {
-    let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("stories");
     let mut stories = Vec::new();
-    for file in tsunagu_story::files(&dir).unwrap() {
+    for file in tsunagu_story::files(Path::new(tsunagu_tests::STORIES)).unwrap() {
         let name = file.file_stem().unwrap().to_str().unwrap().to_owned();
         let story = Story::read(&name, &fs::read(&file).unwrap()).unwrap();
         if let Some(timeline) = cluster::timeline(&story, timing_case).unwrap() {

@@ -64,7 +64,7 @@ const BENCHMARKS: [Benchmark; 10] = [
         run: || {
             Requirement::install_all(&BROWSER)?;
             build_site(Profile::Web)?;
-            run("node tests/bench-why.mjs")
+            run("node diagnosis/tests/bench.mjs")
         },
     },
     Benchmark {

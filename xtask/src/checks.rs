@@ -2,14 +2,14 @@
 
 use crate::process::{self, workspace_root};
 use crate::tools::Requirement;
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, ensure};
 use std::fs::{self, File};
 use std::path::PathBuf;
 use std::process::{Command, ExitCode};
 use std::thread;
 use std::time::{Duration, Instant};
 
-/// How often a running check reports its latest line of output.
+/// How often a running check reports its latest line of output, if that is new.
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(15);
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
@@ -17,12 +17,14 @@ const POLL_INTERVAL: Duration = Duration::from_millis(100);
 struct Check {
     name: &'static str,
     command: &'static str,
+    /// The product that it tests, whose name selects it too.
+    product: Option<&'static str>,
     /// Arguments that are appended unless `--full` is given.
     short_args: &'static str,
     requires: &'static [Requirement],
     /// What it also needs if `--full` is given.
     full_requires: &'static [Requirement],
-    /// The checks of an earlier stage that build what this one tests.
+    /// The checks of an earlier stage, or earlier in its lane, that build what this one tests.
     depends_on: &'static [&'static str],
     /// Whether the command reports test counts. Such a check fails if it ran no test.
     runs_tests: bool,
@@ -35,6 +37,7 @@ impl Check {
         Check {
             name,
             command,
+            product: None,
             short_args: "",
             requires: &[],
             full_requires: &[],
@@ -48,6 +51,13 @@ impl Check {
         Check {
             runs_tests: true,
             ..Check::new(name, command)
+        }
+    }
+
+    const fn of(self, product: &'static str) -> Check {
+        Check {
+            product: Some(product),
+            ..self
         }
     }
 
@@ -88,11 +98,15 @@ pub(crate) struct Suite {
     stages: &'static [&'static [Lane]],
 }
 
+const DEMO: &str = "demo";
+const DIAGNOSIS: &str = "diagnosis";
+
 pub(crate) const TEST: Suite = Suite {
-    usage: "test [--full] [CHECK…]",
+    usage: "test [--full] [demo | diagnosis | CHECK]…\n\n\
+            Without a name, it tests the demo, and with --full everything.",
     stages: &[
-        &[BUILD],
-        &[BROWSER, CLUSTER, TIMEOUTS, NATIVE],
+        &[COMPILE],
+        &[NATIVE, WEB, CLUSTER, TIMEOUTS],
         &[RELEASE, PACKAGES],
         &[DIST, SERVE],
     ],
@@ -103,78 +117,112 @@ pub(crate) const LINT: Suite = Suite {
     stages: &[&[LINTS]],
 };
 
-const WASM_PACK_TEST: &[Requirement] = &[
-    Requirement::WasmPack,
-    Requirement::Chrome,
-    Requirement::ChromeDriver,
+/// A `cargo test` command for the members of the workspace that are not default members.
+macro_rules! test_diagnosis {
+    ($args:literal) => {
+        concat!(
+            "cargo test -p tsunagu -p tsunagu-catalog -p tsunagu-check -p tsunagu-diagnosis-tests \
+             -p tsunagu-effects -p tsunagu-lab -p tsunagu-live -p tsunagu-what-if -p tsunagu-why* ",
+            $args
+        )
+    };
+}
+
+const COMPILE: Lane = &[
+    Check::new("compile", "cargo test --no-run --locked").of(DEMO),
+    Check::new("diagnosis-compile", test_diagnosis!("--no-run --locked")).of(DIAGNOSIS),
 ];
 
-/// With `--full`, the site and the embed are optimized as for a release.
-const BUILD: Lane = &[
-    Check::new("page", "cargo xtask build")
+const NATIVE: Lane = &[
+    Check::tests("native", "cargo test --no-fail-fast")
+        .of(DEMO)
+        .depends_on(&["compile"]),
+    Check::tests("diagnosis-native", test_diagnosis!("--no-fail-fast"))
+        .of(DIAGNOSIS)
+        .depends_on(&["diagnosis-compile"]),
+];
+
+const PLAYWRIGHT: &[Requirement] = &[Requirement::NodePackages, Requirement::Chrome];
+
+/// With `--full`, the site and the embed are optimized as for a release, and Firefox, mdBook and
+/// the size budgets are tested too. Both products use `dist/page`, so they share a lane.
+const WEB: Lane = &[
+    Check::new("page", "cargo xtask build demo")
+        .of(DEMO)
         .short_args("--dev")
         .requires(&[Requirement::Trunk]),
-    Check::new("embed", "cargo xtask embed").short_args("--dev"),
+    Check::new("embed", "cargo xtask embed")
+        .of(DEMO)
+        .short_args("--dev"),
+    // In one call, the two packages reuse the dependencies that the pages were built with.
     Check::tests(
         "wasm",
-        "wasm-pack test --headless --chrome --mode no-install web/embed",
+        "wasm-pack test --headless --chrome --mode no-install web/embed \
+         --lib --no-fail-fast -p tsunagu-embed -p tsunagu-playground-page",
     )
-    .requires(WASM_PACK_TEST),
-    Check::tests(
-        "prompt",
-        "wasm-pack test --headless --chrome --mode no-install web/playground --lib",
-    )
-    .requires(WASM_PACK_TEST),
-    Check::new(
-        "no-std",
-        "cargo check --package tsunagu-lessons --target thumbv7em-none-eabi",
-    )
-    .requires(&[Requirement::BareMetalTarget]),
-    Check::new("compile", "cargo test --workspace --no-run --locked"),
+    .of(DEMO)
+    .requires(&[
+        Requirement::WasmPack,
+        Requirement::Chrome,
+        Requirement::ChromeDriver,
+    ]),
+    Check::tests("browser", "node tests/run.mjs")
+        .of(DEMO)
+        .depends_on(&["compile", "page", "embed"])
+        .requires(PLAYWRIGHT)
+        .full_requires(&[Requirement::Firefox, Requirement::MdBook]),
+    Check::new("diagnosis-page", "cargo xtask build")
+        .of(DIAGNOSIS)
+        .short_args("--dev")
+        .requires(&[Requirement::Trunk]),
+    Check::tests("diagnosis-browser", "node tests/run.mjs --diagnosis")
+        .of(DIAGNOSIS)
+        .depends_on(&["diagnosis-compile", "diagnosis-page"])
+        .requires(PLAYWRIGHT)
+        .full_requires(&[Requirement::Firefox]),
 ];
-
-/// With `--full`, this also tests Firefox, mdBook and the size budgets.
-const BROWSER: Lane = &[Check::tests("browser", "node tests/run.mjs")
-    .depends_on(&["compile", "page", "embed"])
-    .requires(&[Requirement::NodePackages, Requirement::Chrome])
-    .full_requires(&[Requirement::Firefox, Requirement::MdBook])];
 
 /// The tests on a real control plane. They mostly wait, so they use more threads than cores.
 /// Selected by name, the check skips those named `slow_*` unless `--full` is given too.
 const CLUSTER: Lane = &[Check::tests(
     "cluster",
-    "cargo test --workspace --no-fail-fast --test *cluster* -- --ignored --test-threads 16",
+    test_diagnosis!("--no-fail-fast --test *cluster* -- --ignored --test-threads 16"),
 )
+.of(DIAGNOSIS)
 .short_args("--skip slow_")
-.depends_on(&["compile"])
+.depends_on(&["diagnosis-compile"])
 .full_only()];
 
 /// The tests that wait for the CLI's real timeouts.
 const TIMEOUTS: Lane = &[Check::tests(
     "timeouts",
-    "cargo test --workspace --test api_server -- --ignored",
+    test_diagnosis!("--test api_server -- --ignored"),
 )
-.depends_on(&["compile"])
+.of(DIAGNOSIS)
+.depends_on(&["diagnosis-compile"])
 .full_only()];
-
-const NATIVE: Lane =
-    &[Check::tests("test", "cargo test --workspace --no-fail-fast").depends_on(&["compile"])];
 
 const LINTS: Lane = &[
     Check::new("fmt", "cargo fmt --all --check"),
     Check::new(
         "prettier",
-        "node tests/node_modules/.bin/prettier --check {tests,web}/**/*.{js,mjs,ts} web/**/*.css",
+        "node tests/node_modules/.bin/prettier --check \
+         {diagnosis,tests,web}/**/*.{js,mjs,ts} {diagnosis,web}/**/*.css",
     )
     .requires(&[Requirement::NodePackages]),
     Check::new(
         "clippy",
-        "cargo clippy --workspace --all-targets -- -D warnings",
+        "cargo clippy --workspace --all-targets --all-features -- -D warnings",
     ),
     Check::new("doc", "cargo doc --workspace --no-deps"),
+    Check::new(
+        "no-std",
+        "cargo check --package tsunagu-lessons --target thumbv7em-none-eabi",
+    )
+    .requires(&[Requirement::BareMetalTarget]),
 ];
 
-/// Builds the release files. This replaces `dist/embed`, so it cannot run alongside [`BROWSER`].
+/// Builds the release files. This replaces `dist/embed`, so it cannot run alongside [`WEB`].
 const RELEASE: Lane = &[Check::new("release", "cargo xtask dist")
     .requires(&[Requirement::Trunk, Requirement::BundleLicenses])
     .full_only()];
@@ -188,8 +236,8 @@ const PACKAGES: Lane = &[
 
 /// Installs and uses each release file.
 const DIST: Lane = &[Check::tests("dist", "node tests/run.mjs --dist")
-    .depends_on(&["compile", "release"])
-    .requires(&[Requirement::NodePackages, Requirement::Chrome])
+    .depends_on(&["diagnosis-compile", "release"])
+    .requires(PLAYWRIGHT)
     .full_only()];
 
 /// Runs `cargo xtask serve`, and edits a file.
@@ -218,7 +266,7 @@ struct Outcome {
 }
 
 impl Suite {
-    /// Runs the checks named in `args`, or all of them. A failure does not stop the other checks.
+    /// Runs the checks that `args` select. A failure does not stop the other checks.
     ///
     /// `--full` adds the slow checks, runs the exploration and fuzz tests in their long form, and
     /// tests optimized WebAssembly. The last line of output is `N passed, M failed`.
@@ -234,7 +282,8 @@ impl Suite {
                 } else {
                     ""
                 };
-                println!("  {:10}{}{note}", check.name, check.command);
+                let product = check.product.unwrap_or_default();
+                println!("  {:18}{product:11}{}{note}", check.name, check.command);
             }
             return Ok(ExitCode::SUCCESS);
         }
@@ -255,15 +304,15 @@ impl Suite {
         Requirement::install_all(&requirements)?;
 
         let run_lane = |lane: Lane, earlier: &[Outcome]| -> Result<Vec<Outcome>> {
-            let checks = lane.iter().filter(|check| selected.contains(&check.name));
-            checks
-                .map(
-                    |check| match skip(check, earlier, names.contains(&check.name)) {
-                        Some(outcome) => Ok(outcome),
-                        None => run_check(check, full),
-                    },
-                )
-                .collect()
+            let mut outcomes = Vec::new();
+            for check in lane.iter().filter(|check| selected.contains(&check.name)) {
+                let earlier = earlier.iter().chain(&outcomes);
+                outcomes.push(match skip(check, earlier, names.contains(&check.name)) {
+                    Some(outcome) => outcome,
+                    None => run_check(check, full)?,
+                });
+            }
+            Ok(outcomes)
         };
         let mut outcomes = Vec::new();
         for lanes in self.stages {
@@ -296,23 +345,28 @@ impl Suite {
         self.stages.iter().copied().flatten().copied().flatten()
     }
 
-    /// Returns the given check names plus their dependencies, or the default ones if none is given.
+    /// Returns the named checks, the checks of the named products, and what they depend on. Without
+    /// a name, the diagnosis is left out unless `full` is set.
     fn select(&self, names: &[&str], full: bool) -> Result<Vec<&'static str>> {
-        let known: Vec<&str> = self.checks().map(|check| check.name).collect();
-        if names.is_empty() {
-            let checks = self.checks().filter(|check| full || !check.full_only);
-            return Ok(checks.map(|check| check.name).collect());
+        let is_named = |check: &Check, name: &str| {
+            check.name == name || (check.product == Some(name) && (full || !check.full_only))
+        };
+        for name in names {
+            ensure!(
+                self.checks().any(|check| is_named(check, name)),
+                "unknown check `{name}`; --help lists the checks"
+            );
         }
         let mut selected = Vec::new();
-        for name in names {
-            let Some(check) = self.checks().find(|check| check.name == *name) else {
-                bail!(
-                    "unknown check `{name}`; expected one of {}",
-                    known.join(", ")
-                );
+        for check in self.checks() {
+            let is_selected = match names {
+                [] => full || !(check.full_only || check.product == Some(DIAGNOSIS)),
+                names => names.iter().any(|name| is_named(check, name)),
             };
-            selected.extend(check.depends_on);
-            selected.push(check.name);
+            if is_selected {
+                selected.extend(check.depends_on);
+                selected.push(check.name);
+            }
         }
         Ok(selected)
     }
@@ -321,10 +375,13 @@ impl Suite {
 /// Returns the outcome of a check that cannot run, or `None` if it can.
 ///
 /// A missing control plane is a failure only if the user asked for that check by name.
-fn skip(check: &Check, earlier: &[Outcome], requested: bool) -> Option<Outcome> {
+fn skip<'a>(
+    check: &Check,
+    mut earlier: impl Iterator<Item = &'a Outcome>,
+    requested: bool,
+) -> Option<Outcome> {
     let name = check.name;
     let failed_dependency = earlier
-        .iter()
         .find(|outcome| outcome.counts.failed > 0 && check.depends_on.contains(&outcome.name));
     let (reason, is_failure) = match failed_dependency {
         Some(dependency) => (format!("{} failed", dependency.name), true),
@@ -337,7 +394,7 @@ fn skip(check: &Check, earlier: &[Outcome], requested: bool) -> Option<Outcome> 
             passed: 0,
             failed: is_failure.into(),
         },
-        summary: format!("{name:12} skipped: {reason}"),
+        summary: format!("{name:18} skipped: {reason}"),
     })
 }
 
@@ -357,7 +414,7 @@ fn run_check(check: &Check, full: bool) -> Result<Outcome> {
     let (succeeded, log) = run_logged(name, command)?;
     let counts = count_tests(&log, succeeded, check.runs_tests);
     let summary = format!(
-        "{name:12} {:>6} passed {:>4} failed {:>5} s",
+        "{name:18} {:>6} passed {:>4} failed {:>5} s",
         counts.passed,
         counts.failed,
         start.elapsed().as_secs()
@@ -383,24 +440,25 @@ fn run_logged(name: &str, mut command: Command) -> Result<(bool, String)> {
     let mut child = command
         .spawn()
         .with_context(|| format!("cannot start {command:?}"))?;
-    let mut reported = Instant::now();
+    let (mut checked, mut reported) = (Instant::now(), String::new());
     loop {
         if let Some(status) = child.try_wait()? {
             return Ok((status.success(), read_log()?));
         }
-        if reported.elapsed() >= PROGRESS_INTERVAL {
-            reported = Instant::now();
+        if checked.elapsed() >= PROGRESS_INTERVAL {
+            checked = Instant::now();
             let log = read_log()?;
-            println!(
-                "[{name}] {}",
-                log.trim().lines().last().unwrap_or("running").trim()
-            );
+            let line = log.trim().lines().last().unwrap_or_default().trim();
+            if line != reported {
+                println!("[{name}] {line}");
+                reported = line.to_owned();
+            }
         }
         thread::sleep(POLL_INTERVAL);
     }
 }
 
-/// Returns the directory of the binaries that the `compile` check has built.
+/// Returns the directory of the binaries that the [`COMPILE`] checks have built.
 fn binary_dir() -> Result<PathBuf> {
     Ok(std::env::current_exe()?.with_file_name(""))
 }
@@ -489,9 +547,38 @@ mod tests {
     }
 
     #[test]
+    fn the_two_products_have_separate_checks_and_the_demo_is_the_default() -> Result<()> {
+        let demo = TEST.select(&[], false)?;
+        let diagnosis = TEST.select(&[DIAGNOSIS], false)?;
+        assert_eq!(demo, TEST.select(&[DEMO], false)?);
+        for check in TEST.checks().filter(|check| !check.full_only) {
+            let name = &check.name;
+            assert_ne!(demo.contains(name), diagnosis.contains(name), "{name}");
+        }
+        Ok(())
+    }
+
+    /// A member that neither command selects would never be tested.
+    #[test]
+    fn each_member_of_the_workspace_is_tested_with_one_product() {
+        let members = |selection: &str| {
+            let line = format!("cargo tree --offline --depth 0 --prefix none {selection}");
+            let tree = process::output(&line).expect("cargo tree");
+            Vec::from_iter(tree.lines().filter(|it| !it.is_empty()).map(String::from))
+        };
+        let diagnosis = test_diagnosis!("").trim_start_matches("cargo test");
+        let mut tested = [members(""), members(diagnosis)].concat();
+        let mut all = members("--workspace");
+        tested.sort();
+        all.sort();
+        assert_eq!(tested, all);
+    }
+
+    #[test]
     fn slow_checks_run_only_by_name_or_with_full() -> Result<()> {
         for name in ["cluster", "timeouts", "dist"] {
             assert!(!TEST.select(&[], false)?.contains(&name));
+            assert!(!TEST.select(&[DEMO, DIAGNOSIS], false)?.contains(&name));
             assert!(TEST.select(&[], true)?.contains(&name));
             assert!(TEST.select(&[name], false)?.contains(&name));
         }

@@ -124,13 +124,16 @@ fn cli() -> Result<()> {
     run_command(build.arg(format!("build.rustflags=[{remap:?}]")))?;
 
     let target = output("rustc --print host-tuple").context("cannot run rustc")?;
-    let stage = stage(&format!("tsunagu-{VERSION}-{target}"), "crates/cli")?;
+    let stage = stage(&format!("tsunagu-{VERSION}-{target}"), "diagnosis/cli")?;
     let binary = stage.join("tsunagu");
     copy("target/dist/tsunagu", &binary)?;
     // A copy, because krew rejects archives that contain links.
     copy(&binary, stage.join("kubectl-why"))?;
-    copy_into(&stage, &["README.md", "SECURITY.md"])?;
-    copy_into(&empty_dir(stage.join("deploy"))?, &["deploy/rbac.yaml"])?;
+    copy_into(&stage, &["diagnosis/README.md", "SECURITY.md"])?;
+    copy_into(
+        &empty_dir(stage.join("deploy"))?,
+        &["diagnosis/deploy/rbac.yaml"],
+    )?;
 
     let tsunagu = || std::process::Command::new(&binary);
     run_command(tsunagu().arg("man").arg(empty_dir(stage.join("man/man1"))?))?;
@@ -210,7 +213,7 @@ fn npm() -> Result<()> {
 fn site() -> Result<()> {
     build_site(Profile::Web)?;
     // The diagnosis page depends on every crate that the lessons depend on.
-    let stage = stage(&format!("tsunagu-site-{VERSION}"), "web/why")?;
+    let stage = stage(&format!("tsunagu-site-{VERSION}"), "diagnosis/page")?;
     run_command(command("cp -R dist/page/.").arg(&stage))?;
     archive(&stage)
 }

@@ -20,11 +20,14 @@ Usage: cargo xtask COMMAND
 Commands:
   serve                   Serve the site on the first free port from 8080, and rebuild it after each edit
   build [--dev]           Build the site into dist/page/; --dev skips optimization
+  build demo [--dev]      Likewise, with placeholders for the pages of the diagnosis
   embed [--dev]           Build the embeddable component into dist/embed/; likewise
   dist [PART…]            Build the release files into dist/release/ (see --help)
   package                 Check that the library crates can be packaged; publishes nothing
-  test [--full] [CHECK…]  Run all tests or the named ones; --full adds the long-running tests
-  lint [CHECK…]           Run rustfmt, Prettier, Clippy and rustdoc, or the named ones
+  test                    Test the demo
+  test diagnosis          Test the diagnosis and the lab
+  test --full             Test both and the release files, with the long-running tests (see --help)
+  lint [CHECK…]           Run rustfmt, Prettier, Clippy, rustdoc and the no_std check, or the named ones
   story run PATH…         Run story files and report the expectations that fail (see --help)
   cluster                 Start a real Kubernetes control plane with fake nodes and CSI drivers
   cluster record [FILE…]  Record stories on it and regenerate docs/on-cluster.md
@@ -39,6 +42,8 @@ fn main() -> Result<ExitCode> {
         ["serve"] => web::serve()?,
         ["build"] => web::build_site(Profile::Web)?,
         ["build", "--dev"] => web::build_site(Profile::Dev)?,
+        ["build", "demo"] => web::build_demo(Profile::Web)?,
+        ["build", "demo", "--dev"] => web::build_demo(Profile::Dev)?,
         ["embed"] => web::build_embed(Profile::Web)?,
         ["embed", "--dev"] => web::build_embed(Profile::Dev)?,
         ["trunk-hook"] => web::trunk_hook()?,

@@ -1,16 +1,19 @@
 //! Builds and serves the site with Trunk, and builds the embed. `web/generator` writes both.
 
 use crate::files::{LICENSES, copy_into, empty_dir, write};
-use crate::process::{command, run, run_command};
+use crate::process::{command, run_command};
 use crate::tools::Requirement;
 use anyhow::{Context, Result};
 use std::env;
 use std::net::{TcpListener, TcpStream};
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 /// The environment variable in which [`serve`] passes the server's address to [`trunk_hook`].
 const SERVER_ADDRESS: &str = "TSUNAGU_SERVER_ADDRESS";
+/// The environment variable with which [`build_demo`] makes [`trunk_hook`] leave out the diagnosis.
+const DEMO_ONLY: &str = "TSUNAGU_DEMO_ONLY";
 
 /// The Cargo profile of the WebAssembly modules.
 #[derive(Clone, Copy)]
@@ -25,6 +28,8 @@ pub(crate) enum Profile {
 #[derive(Clone, Copy)]
 enum Product {
     Site,
+    /// The site, with placeholders for the diagnosis.
+    Demo,
     /// The site, with placeholders for everything but the lessons.
     Lessons,
     Embed,
@@ -32,6 +37,9 @@ enum Product {
 
 /// Replaces this process with `trunk serve` on the first free port from 8080.
 pub(crate) fn serve() -> Result<()> {
+    println!(
+        "The first build takes several minutes. The demo's address is printed when it is ready.\n"
+    );
     Requirement::install_all(&[Requirement::Trunk])?;
     let address = (8080..8100)
         .find_map(|port| TcpListener::bind(("127.0.0.1", port)).ok())
@@ -47,11 +55,20 @@ pub(crate) fn serve() -> Result<()> {
 
 /// Builds `dist/page/`.
 pub(crate) fn build_site(profile: Profile) -> Result<()> {
+    run_command(&mut trunk_build(profile)?)
+}
+
+/// Builds `dist/page/` without compiling the diagnosis.
+pub(crate) fn build_demo(profile: Profile) -> Result<()> {
+    run_command(trunk_build(profile)?.env(DEMO_ONLY, "1"))
+}
+
+fn trunk_build(profile: Profile) -> Result<Command> {
     Requirement::install_all(&[Requirement::Trunk])?;
-    match profile {
-        Profile::Dev => run("trunk build --skip-version-check"),
-        Profile::Web => run("trunk build --skip-version-check --release"),
-    }
+    Ok(match profile {
+        Profile::Dev => command("trunk build --skip-version-check"),
+        Profile::Web => command("trunk build --skip-version-check --release"),
+    })
 }
 
 /// Builds `dist/embed/`.
@@ -72,6 +89,9 @@ pub(crate) fn trunk_hook() -> Result<()> {
         Ok("release") => Profile::Web,
         _ => Profile::Dev,
     };
+    if env::var_os(DEMO_ONLY).is_some() {
+        return generate(Product::Demo, profile, &directory);
+    }
     let Ok(address) = env::var(SERVER_ADDRESS) else {
         return generate(Product::Site, profile, &directory);
     };
@@ -94,7 +114,8 @@ pub(crate) fn trunk_hook() -> Result<()> {
 fn generate(product: Product, profile: Profile, directory: &Path) -> Result<()> {
     Requirement::install_all(&[Requirement::WasmTarget])?;
     let args = match product {
-        Product::Site => "-- site",
+        Product::Site => "--features diagnosis -- site",
+        Product::Demo => "-- site",
         Product::Lessons => "--no-default-features -- site",
         Product::Embed => "--no-default-features -- embed",
     };
@@ -117,7 +138,7 @@ fn bundle_editor(product: Product, profile: Profile, directory: &Path) -> Result
         product,
         profile,
     ) {
-        (Err(error), Product::Site, Profile::Dev) => {
+        (Err(error), Product::Site | Product::Demo, Profile::Dev) => {
             println!("\nThe playground has a plain text area instead of its editor. {error:#}\n");
             Ok(())
         }

@@ -461,7 +461,7 @@ fn check_read_only(command: &str) -> Result<(), String> {
             .filter(|line| !line.is_empty() && !line.starts_with('#'));
         ensure!(
             allowed.any(|prefix| starts_with_words(stage, prefix)),
-            "`{stage}` is not one of the read-only commands in crates/catalog/src/read_only.txt; omit sudo"
+            "`{stage}` is not one of the read-only commands in diagnosis/catalog/src/read_only.txt; omit sudo"
         );
     }
     Ok(())

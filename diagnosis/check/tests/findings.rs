@@ -249,7 +249,7 @@ fn every_case_fails_at_exactly_the_expected_steps() {
 
 #[test]
 fn every_rule_is_documented() {
-    let docs = include_str!("../../../docs/check.md");
+    let docs = include_str!("../../docs/check.md");
     for rule in CheckRule::ALL {
         let row = format!("| `{}` | {} |", rule.as_str(), rule.description());
         assert!(docs.contains(&row), "docs/check.md lacks {row}");
@@ -1065,7 +1065,7 @@ fn a_pvc_is_unused_unless_something_mounts_or_names_it() {
 
 #[test]
 fn a_duplicate_key_is_reported_only_if_it_discards_storage() {
-    let web = include_str!("../../../docs/web.yaml").to_owned() + "  strategy: {type: Recreate}\n";
+    let web = include_str!("../../docs/web.yaml").to_owned() + "  strategy: {type: Recreate}\n";
     let mounts = "          volumeMounts:\n";
     let first_mount = format!("{mounts}            - {{name: data, mountPath: /old}}\n{mounts}");
     for (from, to, field) in [

@@ -18,7 +18,7 @@ fn main() -> Result<()> {
         let folder = root.path().join(format!("team-{}/app-{index}", index % 20));
         fs::create_dir_all(&folder)?;
         let strategy = ["", "  strategy: {type: Recreate}\n"][index % 2];
-        let web = format!("{}{strategy}", include_str!("../../../docs/web.yaml"));
+        let web = format!("{}{strategy}", include_str!("../../docs/web.yaml"));
         for (number, text) in web
             .split("---\n")
             .chain([&*config, &config, &settings])

@@ -1,10 +1,12 @@
 // Inputs and helpers for testing the diagnosis page in any browser.
 import { spawnSync } from 'node:child_process';
 import { readFileSync, readdirSync } from 'node:fs';
-import { repoPath, cliPath } from './setup.mjs';
+import { binaryPath, repoPath } from '../../../tests/browser/setup.mjs';
+
+export const cliPath = binaryPath('tsunagu');
 
 export const example = name =>
-  readFileSync(repoPath(`web/why/src/panel/examples/${name}.txt`), 'utf8');
+  readFileSync(repoPath(`diagnosis/page/src/panel/examples/${name}.txt`), 'utf8');
 
 /** A single log line that matches the rule `nfs-client-missing`. */
 export const knownError =
@@ -16,7 +18,7 @@ export const knownError =
  * sections to concatenate.
  */
 export function cases() {
-  const folder = repoPath('crates/why/tests/fixtures');
+  const folder = repoPath('diagnosis/why/tests/fixtures');
   const forms = [
     ['get', 'describe-pod', 'describe-pvc', 'events'],
     ['describe-pod'],

@@ -1,7 +1,7 @@
 // The diagnosis page, as used by someone with manifests that have not been applied.
 import assert from 'node:assert/strict';
-import { assertAccessible, assertFitsViewport } from './accessibility.mjs';
-import { choose, site, test } from './harness.mjs';
+import { assertAccessible, assertFitsViewport } from '../../../tests/browser/accessibility.mjs';
+import { choose, site, test } from '../../../tests/browser/harness.mjs';
 import { diagnoseWithCli, example, paste, readDiagnosis, why } from './diagnosis.mjs';
 
 const manifests = example('manifests');

@@ -4,9 +4,9 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import nodeTest from 'node:test';
-import { assertAccessible, assertFitsViewport } from './accessibility.mjs';
-import { knownError, paste, why } from './diagnosis.mjs';
-import { cliPath, repoPath, site, test } from './harness.mjs';
+import { assertAccessible, assertFitsViewport } from '../../../tests/browser/accessibility.mjs';
+import { cliPath, knownError, paste, why } from './diagnosis.mjs';
+import { repoPath, site, test } from '../../../tests/browser/harness.mjs';
 
 const rules = JSON.parse(
   execFileSync(cliPath, ['explain', '--json', '--lang', 'en'], { maxBuffer: Infinity }),

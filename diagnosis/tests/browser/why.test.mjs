@@ -1,7 +1,7 @@
 // The diagnosis page, as used by someone with an error message in the clipboard.
 import assert from 'node:assert/strict';
-import { assertAccessible, assertFitsViewport } from './accessibility.mjs';
-import { site, sample, test } from './harness.mjs';
+import { assertAccessible, assertFitsViewport } from '../../../tests/browser/accessibility.mjs';
+import { site, sample, test } from '../../../tests/browser/harness.mjs';
 import {
   cases,
   diagnoseWithCli,

@@ -7,7 +7,7 @@ import { homedir } from 'node:os';
 import { basename, delimiter, join } from 'node:path';
 import { after, describe, before, test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
-import { binaryPath, repoPath } from '../browser/setup.mjs';
+import { binaryPath, repoPath } from '../../../tests/browser/setup.mjs';
 import {
   assertLicensed,
   releasePath,
@@ -16,7 +16,7 @@ import {
   unpack,
   version,
   waitForOutput,
-} from './support.mjs';
+} from '../../../tests/dist/support.mjs';
 
 const name = `tsunagu-${version}-${run('rustc', ['--print', 'host-tuple']).trim()}`;
 const archive = releasePath(`${name}.tar.gz`);
@@ -34,7 +34,10 @@ test('SHA256SUMS has the checksum of every file', () => {
 
 test('the binary diagnoses a file', () => {
   assert.equal(run(tsunagu, ['--version']), `tsunagu ${version}\n`);
-  assert.match(run(tsunagu, ['why', repoPath('docs/nfs-error.txt')]), /nfs-client-missing/);
+  assert.match(
+    run(tsunagu, ['why', repoPath('diagnosis/docs/nfs-error.txt')]),
+    /nfs-client-missing/,
+  );
 });
 
 test("the binary has no symbols and none of the builder's paths", () => {

@@ -9,6 +9,7 @@ use tsunagu_lessons::permalink;
 use tsunagu_site::lessons::{LESSONS, figures};
 use tsunagu_site::page::{Page, Site};
 use tsunagu_site::paths;
+use tsunagu_tests::text::assert_custom_properties_defined;
 use tsunagu_ui::style::PAGE_STYLE;
 
 #[test]
@@ -307,18 +308,7 @@ fn every_figure_is_in_exactly_one_bundle() {
     assert_eq!(bundled, all);
 }
 
-/// An undefined property yields no color: a box turns black and a badge loses its background.
 #[test]
 fn every_used_css_custom_property_is_defined() {
-    let sheet = stylesheet(&BUNDLES) + PAGE_STYLE + include_str!("../../../web/why/src/why.css");
-    for kind in ["default", "tsunagu"] {
-        let uses: Vec<&str> = sheet.split(&format!("var(--{kind}-")).skip(1).collect();
-        assert!(uses.len() > 10, "{kind}");
-        for name in uses.iter().filter_map(|rest| rest.split([')', ',']).next()) {
-            assert!(
-                sheet.contains(&format!("--{kind}-{name}:")),
-                "--{kind}-{name}"
-            );
-        }
-    }
+    assert_custom_properties_defined(&(stylesheet(&BUNDLES) + PAGE_STYLE));
 }

@@ -18,7 +18,7 @@ mod state;
 #[cfg(test)]
 pub(crate) mod testing;
 
-#[cfg(any(test, feature = "testing"))]
+#[cfg(not(target_arch = "wasm32"))]
 pub(crate) use demo::Demo;
 pub(crate) use drag::NewPod;
 pub(crate) use frame::{failure_view, frame, verdict_view};
@@ -49,14 +49,14 @@ pub struct Figure {
     /// Returns the permalink code of the state before the first click.
     pub opening: fn() -> String,
     /// Follows the hints from the state in a permalink body, which may be empty.
-    #[cfg(feature = "testing")]
+    #[cfg(not(target_arch = "wasm32"))]
     pub hints: fn(&str) -> Vec<HintStep>,
     #[cfg(test)]
     pub(crate) script: fn(Lang) -> String,
 }
 
 /// The state of a figure after following one hint, for tests in other crates.
-#[cfg(feature = "testing")]
+#[cfg(not(target_arch = "wasm32"))]
 pub struct HintStep {
     /// The permalink code of the state.
     pub code: String,
@@ -77,7 +77,7 @@ macro_rules! figure {
             },
             validate: |body| $opening.restore(body).map(drop),
             opening: || State::permalink(&$opening),
-            #[cfg(feature = "testing")]
+            #[cfg(not(target_arch = "wasm32"))]
             hints: |body| {
                 let steps = std::rc::Rc::new($crate::figure::Demo::new($opening, body, 0)).follow();
                 let steps = steps.iter().map(|demo| $crate::figure::HintStep {

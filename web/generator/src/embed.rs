@@ -25,13 +25,15 @@ const ASSETS: [&str; 9] = [
 
 /// Builds the embed into an empty directory.
 pub(crate) fn build(profile: &str, output: &Output) -> Result<()> {
+    let packages = ["tsunagu-embed", "tsunagu-playground-page"];
     for bundle in BUNDLES {
-        for module in wasm::compile("tsunagu-embed", bundle.name, profile)? {
-            module.write(bundle.name, output)?;
+        for module in wasm::compile(&packages, bundle.name, profile)? {
+            let name = match module.name.as_str() {
+                "tsunagu_embed" => bundle.name,
+                name => name,
+            };
+            module.write(name, output)?;
         }
-    }
-    for module in wasm::compile("tsunagu-playground-page", "", profile)? {
-        module.write(&module.name, output)?;
     }
     for asset in ASSETS {
         output.copy("web/embed", asset)?;

@@ -14,13 +14,13 @@ use tsunagu_site::paths;
 /// The packages whose binaries are the modules of the site.
 const PACKAGES: &[&str] = &[
     "tsunagu-site",
-    #[cfg(feature = "apps")]
-    "tsunagu-why-page",
-    #[cfg(feature = "apps")]
+    #[cfg(feature = "playground")]
     "tsunagu-playground-page",
+    #[cfg(feature = "diagnosis")]
+    "tsunagu-why-page",
 ];
 
-#[cfg(feature = "apps")]
+#[cfg(feature = "playground")]
 const PLAYGROUND: Option<App> = {
     use tsunagu_playground_page::{Playground, START_SCRIPT, STYLE, course, showcase};
     Some(App {
@@ -32,18 +32,16 @@ const PLAYGROUND: Option<App> = {
     })
 };
 
-#[cfg(not(feature = "apps"))]
+#[cfg(not(feature = "playground"))]
 const PLAYGROUND: Option<App> = None;
 
 /// Builds the site into a directory in which Trunk has put the template, `index.html`.
 pub(crate) fn build(profile: &str, output: &Output) -> Result<()> {
     let (template, base_url) = (template(output)?, base_url()?);
     let mut version = 0;
-    for package in PACKAGES {
-        for module in wasm::compile(package, "", profile)? {
-            module.write(&module.name, output)?;
-            version ^= module.hash;
-        }
+    for module in wasm::compile(PACKAGES, "", profile)? {
+        module.write(&module.name, output)?;
+        version ^= module.hash;
     }
     let site = Site {
         template: &template,
@@ -66,7 +64,7 @@ pub(crate) fn build(profile: &str, output: &Output) -> Result<()> {
 }
 
 /// Writes the diagnosis page and the error reference.
-#[cfg(feature = "apps")]
+#[cfg(feature = "diagnosis")]
 fn write_diagnosis(site: Site, output: &Output) -> Result<()> {
     use tsunagu_why_page::{page, reference};
 
@@ -75,7 +73,7 @@ fn write_diagnosis(site: Site, output: &Output) -> Result<()> {
 }
 
 /// Writes placeholders for the diagnosis page and the index of the error reference.
-#[cfg(not(feature = "apps"))]
+#[cfg(not(feature = "diagnosis"))]
 fn write_diagnosis(site: Site, output: &Output) -> Result<()> {
     let placeholder = site.render_placeholder();
     for lang in Lang::ALL {

@@ -28,11 +28,14 @@ struct Message {
     filenames: Vec<PathBuf>,
 }
 
-/// Compiles a package with only these features, and returns a module for each of its binaries, or
-/// for its `cdylib`.
-pub(crate) fn compile(package: &str, features: &str, profile: &str) -> Result<Vec<Module>> {
+/// Compiles packages with only these features, and returns a module for each binary and `cdylib`.
+///
+/// Cargo chooses the features of a dependency anew for each selection of packages. Every selection
+/// that has the playground gets the same ones, so its dependencies are compiled only once.
+pub(crate) fn compile(packages: &[&str], features: &str, profile: &str) -> Result<Vec<Module>> {
     let cargo = Command::new(env!("CARGO"))
-        .args(["build", "--package", package, "--profile", profile])
+        .args(["build", "--profile", profile])
+        .args(packages.iter().flat_map(|package| ["--package", package]))
         .args(["--no-default-features", "--features", features])
         .args(["--target", "wasm32-unknown-unknown"])
         .args(["--message-format", "json-render-diagnostics"])
@@ -40,28 +43,29 @@ pub(crate) fn compile(package: &str, features: &str, profile: &str) -> Result<Ve
         .stderr(Stdio::inherit())
         .output()
         .context("cannot start cargo")?;
-    ensure!(cargo.status.success(), "cannot compile {package}");
+    ensure!(
+        cargo.status.success(),
+        "cannot compile {}",
+        packages.join(", ")
+    );
 
     let mut paths = Vec::new();
     for message in serde_json::Deserializer::from_slice(&cargo.stdout).into_iter::<Message>() {
         paths.extend(message?.filenames);
     }
     paths.retain(|path| path.extension().is_some_and(|it| it == "wasm"));
-    paths
-        .iter()
-        .map(|path| Module::open(path, features))
-        .collect()
+    paths.iter().map(|path| Module::open(path)).collect()
 }
 
 impl Module {
-    fn open(path: &Path, features: &str) -> Result<Module> {
+    fn open(path: &Path) -> Result<Module> {
         let bytes = fs::read(path)?;
         let mut hasher = DefaultHasher::new();
         hasher.write(&bytes);
         hasher.write(include_bytes!("wasm.rs"));
         let name = path.file_stem().unwrap_or_default().to_string_lossy();
         Ok(Module {
-            cache: path.with_file_name(format!("bindgen/{name}+{features}")),
+            cache: path.with_file_name("bindgen"),
             name: name.into_owned(),
             hash: hasher.finish(),
             bytes,
@@ -70,8 +74,8 @@ impl Module {
 
     /// Writes `NAME.js` and `NAME_bg.wasm`.
     pub(crate) fn write(&self, name: &str, output: &Output) -> Result<()> {
-        let cache = &self.cache;
-        let stamp = cache.join(format!("{name}-{:x}", self.hash));
+        let cache = &self.cache.join(name);
+        let stamp = cache.join(format!("{:x}", self.hash));
         if !stamp.exists() {
             if cache.exists() {
                 fs::remove_dir_all(cache)?;

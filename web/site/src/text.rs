@@ -36,8 +36,8 @@ texts! {
             "シミュレートしたクラスターを kubectl で操作し、障害をデータを失わずに解決する。",
             "Type kubectl at a simulated cluster, and solve incidents without losing data.";
         NotBuilt:
-            "このページはビルド中です。完了すると自動的に表示されます。レッスンはすでに使えます。",
-            "This page is still being built, and will appear when it is ready. The lessons already work.";
+            "このページはまだビルドされていません。cargo xtask serve の実行中は、完了すると自動的に表示されます。レッスンはすでに使えます。",
+            "This page has not been built yet. While cargo xtask serve runs, it appears when it is ready. The lessons already work.";
         DiagnosisLink: "診断", "Diagnose";
         DiagnosisTitle: "Pod が動かないとき", "Is your pod stuck?";
         DiagnosisLead:

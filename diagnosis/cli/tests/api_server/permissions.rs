@@ -43,7 +43,7 @@ fn the_cluster_roles_allow_exactly_what_is_requested() {
 fn allowed_requests() -> BTreeSet<String> {
     let mut allowed = BTreeSet::new();
     let items = |list: &Value| serde_json::from_value::<Vec<String>>(list.clone()).unwrap();
-    for document in include_str!("../../../../deploy/rbac.yaml").split("\n---\n") {
+    for document in include_str!("../../../deploy/rbac.yaml").split("\n---\n") {
         let role: Value = serde_saphyr::from_str(document).unwrap();
         let name = role["metadata"]["name"].as_str().unwrap();
         for rule in role["rules"].as_array().unwrap() {

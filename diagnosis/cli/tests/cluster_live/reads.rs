@@ -71,7 +71,7 @@ fn the_cluster_role_is_enough_for_every_command() {
     // "role" is the name of the test's namespace, as in `--serviceaccount role:reader` below.
     let env = TestEnv::new("role");
     env.create_workload("Deployment", "web", Null, Null);
-    LAB.apply(include_str!("../../../../deploy/rbac.yaml"))
+    LAB.apply(include_str!("../../../deploy/rbac.yaml"))
         .unwrap();
     env.kubectl("create serviceaccount reader");
     env.kubectl(

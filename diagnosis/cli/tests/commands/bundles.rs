@@ -12,7 +12,7 @@ use std::process::Output;
 /// The output of `kubectl cluster-info dump`. Its container logs start with `Request log error`,
 /// which some tests replace in order to insert their own log lines.
 const DUMP_TEXT: &str = include_str!("../fixtures/cluster-info-dump.txt");
-const NFS_ERROR: &str = include_str!("../../../../docs/nfs-error.txt");
+const NFS_ERROR: &str = include_str!("../../../docs/nfs-error.txt");
 
 /// Splits the dump into one file per list, as `--output-directory` does.
 fn lists() -> Vec<(String, Vec<u8>)> {
@@ -189,7 +189,7 @@ fn a_damaged_file_in_an_archive_is_reported_and_makes_the_diagnosis_inconclusive
 #[test]
 fn links_in_a_directory_are_not_followed() {
     let directory = tempfile::tempdir().unwrap();
-    let outside = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/nfs-error.txt");
+    let outside = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/nfs-error.txt");
     std::os::unix::fs::symlink(outside, directory.path().join("error.txt")).unwrap();
     assert_eq!(
         code(&cli(&["why"]).arg(directory.path()).output().unwrap()),

@@ -3,7 +3,7 @@
 use crate::support::{cli, code, err, out, run_with_stdin};
 use crate::{as_json, run};
 
-const CASES: &str = "crates/check/tests/fixtures/basic";
+const CASES: &str = "check/tests/fixtures/basic";
 /// A manifest with a Deployment whose rolling update can deadlock.
 const DEADLOCK: &str = "docs/web.yaml";
 
@@ -30,7 +30,7 @@ fn exit_code_is_1_with_findings_and_0_without() {
 fn the_printed_fix_works_when_it_is_pasted() {
     let report = as_json(&run(&["check", DEADLOCK, "--json"]));
     let edit = &report["findings"][0]["fixes"][0]["edits"][0];
-    let mut lines: Vec<String> = include_str!("../../../../docs/web.yaml")
+    let mut lines: Vec<String> = include_str!("../../../docs/web.yaml")
         .lines()
         .map(Into::into)
         .collect();

@@ -217,9 +217,9 @@ https://m3:2379 is unhealthy: failed to commit proposal: context deadline exceed
 #[test]
 fn an_answer_is_short_unless_it_is_verbose() {
     for (input, detail) in [
-        (include_str!("../../../../docs/stuck.txt"), "Alternative"),
+        (include_str!("../../../docs/stuck.txt"), "Alternative"),
         (
-            include_str!("../../../../docs/nfs-error.txt"),
+            include_str!("../../../docs/nfs-error.txt"),
             "command -v mount.nfs",
         ),
     ] {

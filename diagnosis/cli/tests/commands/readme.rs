@@ -4,9 +4,9 @@ use crate::support::{cli, out};
 
 #[test]
 fn examples_match_the_actual_output() {
-    assert_examples(include_str!("../../../../README.md"));
-    assert_examples(include_str!("../../../../docs/why.md"));
-    assert_examples(include_str!("../../../../docs/check.md"));
+    assert_examples(include_str!("../../../README.md"));
+    assert_examples(include_str!("../../../docs/why.md"));
+    assert_examples(include_str!("../../../docs/check.md"));
 }
 
 fn assert_examples(document: &str) {

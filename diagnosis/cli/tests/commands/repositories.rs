@@ -10,7 +10,7 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 
 /// A PVC and a Deployment whose rolling update can deadlock.
-const WEB: &str = include_str!("../../../../docs/web.yaml");
+const WEB: &str = include_str!("../../../docs/web.yaml");
 const CHART: &str = "apiVersion: v2\nname: web\nversion: 1.0.0\n";
 
 /// Runs `check` in a directory, with only the tools in its `bin`. Asserts the exit code, and returns

@@ -11,7 +11,7 @@ pub(crate) fn cli(args: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_tsunagu"));
     command
         .args(args)
-        .current_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../.."));
+        .current_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join(".."));
     for name in [
         "COLUMNS",
         "NO_COLOR",

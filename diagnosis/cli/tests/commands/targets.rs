@@ -4,7 +4,7 @@ use crate::support::{cli, code, err, out, run_with_stdin};
 use serde_json::{Value, json};
 
 /// The output of `kubectl cluster-info dump` on a test cluster, during a deadlocked rolling update.
-pub(crate) const DUMP: &str = "crates/cli/tests/fixtures/cluster-info-dump.txt";
+pub(crate) const DUMP: &str = "cli/tests/fixtures/cluster-info-dump.txt";
 /// The diagnosis of [`DUMP`], in the format of [`answers`]. `needs-action` means that the pod will not
 /// recover without action.
 pub(crate) const STUCK_POD: &str = "pod/web-6d4ff5896c-wsr49 needs-action";

@@ -143,7 +143,7 @@ impl<S: State> Reducible for Demo<S> {
     }
 }
 
-#[cfg(any(test, feature = "testing"))]
+#[cfg(not(target_arch = "wasm32"))]
 impl<S: State> Demo<S> {
     /// Follows the hints until nothing is left. Returns the figure after each action.
     pub(crate) fn follow(mut self: Rc<Self>) -> Vec<Rc<Self>> {

@@ -108,7 +108,7 @@ pub struct ApiKind {
 }
 
 impl ApiKind {
-    /// Returns the kinds that the parser reads. The CLI lists them all, so `deploy/rbac.yaml` must
+    /// Returns the kinds that the parser reads. The CLI lists them all, so its `rbac.yaml` must
     /// allow each.
     pub fn parsed() -> impl Iterator<Item = &'static ApiKind> {
         KINDS.iter().filter(|it| it.kind != Kind::Other)

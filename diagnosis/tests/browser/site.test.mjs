@@ -1,0 +1,66 @@
+// Where the demo leads to the diagnosis: links, the panel of a figure, and `kubectl why`.
+import assert from 'node:assert/strict';
+import nodeTest from 'node:test';
+import { assertAccessible } from '../../../tests/browser/accessibility.mjs';
+import { lesson, ready, site, test } from '../../../tests/browser/harness.mjs';
+import { brokenLinks, pages } from '../../../tests/browser/links.mjs';
+import { laptop, outcome, prompt, type, url } from '../../../tests/browser/playground.mjs';
+
+nodeTest('every link within the site resolves', () => {
+  assert.ok(pages.size > 100);
+  assert.deepEqual(brokenLinks([...pages]), []);
+});
+
+test(
+  'the panel of a figure links to the diagnosis, and going back works',
+  { url: '/page/en/volumes/', reducedMotion: 'reduce' },
+  async ({ page }) => {
+    await lesson(page, '', 'sharing').clickOnNode('node-b', 'start-pod');
+    await page.locator('#sharing [data-role="terminal"] [data-action="diagnose"]').click();
+    assert.match(
+      await page.locator('.why [data-role="verdict"]').innerText(),
+      /web-2 is waiting for a volume that is in use by Pod web-1 on node-a/,
+    );
+    await page.goBack();
+    await page.locator('[data-lesson="sharing"][data-outcome="attached-elsewhere"]').waitFor();
+  },
+);
+
+test(
+  'why is loaded on demand, and its buttons fence the node first',
+  laptop,
+  async ({ page, context }) => {
+    const requests = [];
+    context.on('request', request => requests.push(request.url()));
+    await page.goto(`${site().url}${url}#partitioned-node`);
+    await ready(page);
+    assert.doesNotMatch(requests.join(), /why-worker/);
+    await type(page, 'kubectl why');
+    const [buttons, commands] = [page.locator('.answer button'), []];
+    await buttons.first().waitFor();
+    await assertAccessible(page);
+    // A hasty reader takes the last button, and a click alone does not count as running it.
+    while ((await outcome(page)) === 'unsolved') {
+      await buttons.last().click();
+      const command = await prompt(page).inputValue();
+      if (!command) continue;
+      assert.equal(await buttons.last().innerText(), command);
+      commands.push(command);
+      await page.keyboard.press('Enter');
+    }
+    assert.equal(await outcome(page), 'solved');
+    assert.match(commands.join('\n'), /sim power-off node-a\nkubectl taint/);
+  },
+);
+
+test(
+  'a step of why that another program swallows is not done',
+  { ...laptop, url: `${url}#terminating-pvc` },
+  async ({ page }) => {
+    await type(page, 'kubectl why');
+    const first = await page.locator('.answer .fill').last().innerText();
+    for (const line of ['cat > file', first]) await type(page, line);
+    await page.keyboard.press('Control+d');
+    assert.equal(await page.locator('.answer .fill').last().innerText(), first);
+  },
+);

@@ -1,0 +1,9 @@
+//! Diagnoses the states that the demo's stories, figures and challenges reach.
+#![allow(clippy::unwrap_used, reason = "a panic is how a test fails")]
+
+mod figures;
+mod kubectl_round_trip;
+mod playground;
+mod style;
+#[path = "../../../tests/workspace/support.rs"]
+mod support;
