@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { assertAccessible } from './accessibility.mjs';
 import { lessons } from './figures.mjs';
-import { choose, demo, host, lesson, ready, sample, site, test } from './harness.mjs';
+import { choose, demo, distribute, host, lesson, ready, sample, site, test } from './harness.mjs';
 import { runActions } from './actions.mjs';
 
 const colorModes = {
@@ -31,28 +31,32 @@ const combinations = Object.keys(colorModes).flatMap(colorMode =>
 
 // Testing every fourth of the nine combinations covers each color mode and each target once. A full
 // run tests all of them.
-for (const { colorMode, target } of sample(combinations, 4)) {
+for (const [{ colorMode, target }, checked] of distribute(
+  Object.keys(states),
+  sample(combinations, 4),
+)) {
   test(
     `${target}, ${colorMode}`,
     { url: targets[target], reducedMotion: 'reduce', ...colorModes[colorMode] },
     async ({ page }) => {
       for (const [state, actions] of Object.entries(states)) {
         await runActions(lesson(page), actions);
-        await assertAccessible(page, state);
+        if (checked.includes(state)) await assertAccessible(page, state);
       }
     },
   );
 }
 
-for (const [lang, colorScheme] of [
+const allPaths = ['', 'rules/', ...Object.keys(lessons).map(slug => `${slug}/`)];
+for (const [[lang, colorScheme], paths] of distribute(allPaths, [
   ['ja', 'light'],
   ['en', 'dark'],
-]) {
+])) {
   test(
-    `every page, ${lang}, ${colorScheme}`,
+    `the pages, ${lang}, ${colorScheme}`,
     { reducedMotion: 'reduce', colorScheme },
     async ({ page }) => {
-      for (const path of ['', 'rules/', ...Object.keys(lessons).map(slug => `${slug}/`)]) {
+      for (const path of paths) {
         await page.goto(`${site().url}/page/${lang}/${path}`);
         for (const figure of await page.locator('.figure').all()) {
           await ready(page);
@@ -67,15 +71,16 @@ for (const [lang, colorScheme] of [
 }
 
 test(
-  'node-failure, in every color mode',
+  'node-failure, before and after a failure',
   { url: '/page/ja/node-failure/', reducedMotion: 'reduce' },
   async ({ page }) => {
     const figure = page.locator('[data-lesson="node-failure"]');
-    for (const media of [
+    const modes = [
       { colorScheme: 'light' },
       { colorScheme: 'dark' },
       { colorScheme: 'light', forcedColors: 'active' },
-    ]) {
+    ];
+    for (const media of sample(modes, 3)) {
       const mode = Object.values(media).join(', ');
       await page.emulateMedia(media);
       for (const reset of await page.locator('[data-action="reset"]').all()) await reset.click();

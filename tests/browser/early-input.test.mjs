@@ -11,6 +11,7 @@ import {
   openSlowly,
   ready,
   repoPath,
+  sample,
   site,
   test,
 } from './harness.mjs';
@@ -37,7 +38,7 @@ async function waitForDimmed(figure, expected) {
 
 const permalink = figure => figure.locator('[data-permalink]').getAttribute('data-permalink');
 
-for (const [slug, figures] of Object.entries(lessons)) {
+for (const [slug, figures] of sample(Object.entries(lessons), 4)) {
   test(
     `${slug}: each kind of control does the same before and after loading`,
     { reducedMotion: 'reduce' },

@@ -6,7 +6,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { CONTROLS, layoutProblems, maxHeights, openFigure, selectedFigures } from './figures.mjs';
-import { binaryPath, isFullRun, sample, test } from './harness.mjs';
+import { binaryPath, distribute, isFullRun, test } from './harness.mjs';
 
 /** The number of random clicks for each combination of figure, language and screen width. */
 const RANDOM_CLICKS = isFullRun ? 200 : 30;
@@ -129,8 +129,7 @@ let seed = Number(process.env.TSUNAGU_SEED ?? 1) * 1000;
 const combinations = ['ja', 'en'].flatMap(lang =>
   Object.entries(screens).map(([screen, width]) => ({ lang, screen, width })),
 );
-// The sample covers each language and each screen once.
-for (const { lang, screen, width } of sample(combinations, 3)) {
+for (const [{ lang, screen, width }, slugs] of distribute(selectedFigures, combinations)) {
   test(
     `${lang}, ${width} px: figures work without console errors`,
     {
@@ -140,7 +139,7 @@ for (const { lang, screen, width } of sample(combinations, 3)) {
     },
     async ({ page, context, t }) => {
       const devTools = await context.newCDPSession(page);
-      for (const slug of selectedFigures) {
+      for (const slug of slugs) {
         await t.test(
           `${slug}, ${lang}, ${width} px: hints and ${RANDOM_CLICKS} random clicks`,
           () =>

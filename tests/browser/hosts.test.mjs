@@ -9,6 +9,7 @@ import { build } from '../hosts/build.mjs';
 import { assertFitsViewport } from './accessibility.mjs';
 import {
   delayRequests,
+  distribute,
   isFullRun,
   repoPath,
   lesson,
@@ -73,8 +74,8 @@ if (isFullRun) {
   mounts.unshift({ at: '/mdbook/', from: build('mdbook') });
   hosts.mdBook = '/mdbook/volumes.html';
 }
-for (const [name, url] of Object.entries(hosts)) {
-  for (const width of [1280, 360]) {
+for (const [width, entries] of distribute(Object.entries(hosts), [1280, 360]))
+  for (const [name, url] of entries) {
     test(
       `${name}, ${width} px: the lesson becomes interactive without a layout shift`,
       { viewport: { width, height: 900 }, setup: recordLayoutShifts },
@@ -102,6 +103,7 @@ for (const [name, url] of Object.entries(hosts)) {
     );
   }
 
+for (const [name, url] of Object.entries(hosts)) {
   test(`${name}: a link opens at its figure`, { url }, async ({ page, context }) => {
     await lesson(page).clickOnNode('node-b', 'attach');
     const code = await page.locator('[data-permalink]').getAttribute('data-permalink');

@@ -1,7 +1,7 @@
 // Visual checks: overflow, phones, touch target sizes and forced colors.
 import assert from 'node:assert/strict';
 import { layoutProblems, lessons, memberStates, openFigure } from './figures.mjs';
-import { choose, demo, host, lesson, sample, test } from './harness.mjs';
+import { choose, demo, distribute, host, lesson, sample, test } from './harness.mjs';
 import { runActions } from './actions.mjs';
 
 const midLesson = 'attach node-a, mount node-a, mount node-a, attach node-b';
@@ -35,13 +35,13 @@ const problemsWhileFollowingHints = async () => {
 
 // figures.test.mjs covers 360 and 688 px. A 656 px screen leaves a 624 px column.
 const combinations = [320, 656].flatMap(width => ['ja', 'en'].map(lang => ({ width, lang })));
-for (const { width, lang } of sample(combinations, 3)) {
+for (const [{ width, lang }, slugs] of distribute(sample(Object.keys(lessons), 4), combinations)) {
   test(
-    `every lesson fits a ${width} px screen, ${lang}`,
+    `the lessons fit a ${width} px screen, ${lang}`,
     { url: `/page/${lang}/volumes/`, viewport: { width, height: 1200 }, reducedMotion: 'reduce' },
     async ({ page }) => {
       const problems = [];
-      for (const slug of Object.keys(lessons)) {
+      for (const slug of slugs) {
         await openFigure(page, slug, lang);
         await page.evaluate(`window.layoutProblems = ${layoutProblems}`);
         problems.push(...(await page.evaluate(problemsWhileFollowingHints)));

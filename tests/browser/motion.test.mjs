@@ -1,7 +1,7 @@
 // The animations that show the cause of a change, and the scrubber of the figures with a clock.
 import assert from 'node:assert/strict';
 import { openFigure } from './figures.mjs';
-import { test } from './harness.mjs';
+import { sample, test } from './harness.mjs';
 
 const site = { url: '/page/en/volumes/' };
 
@@ -135,7 +135,7 @@ test(
   },
 );
 
-for (const slug of ['rollout', 'node-failure', 'partition', 'outage']) {
+for (const slug of sample(['rollout', 'node-failure', 'partition', 'outage'], 4)) {
   test(
     `${slug}: the scrubber can be dragged, played and used with keys`,
     site,

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { assertFitsViewport } from './accessibility.mjs';
 import { lessons } from './figures.mjs';
 import {
+  distribute,
   lesson,
   ready,
   site,
@@ -38,15 +39,16 @@ for (const [locale, query, lang] of [
   );
 }
 
-for (const [lang, width] of [
+const pathsWithFigures = paths.filter(path => path !== 'rules/');
+for (const [[lang, width], paths] of distribute(pathsWithFigures, [
   ['ja', 1280],
   ['en', 360],
-]) {
+])) {
   test(
-    `every lesson loads one module, and becomes interactive without a layout shift: ${lang}, ${width} px`,
+    `a lesson loads one module, and becomes interactive without a layout shift: ${lang}, ${width} px`,
     { viewport: { width, height: 900 }, setup: recordLayoutShifts },
     async ({ page }) => {
-      for (const path of paths.filter(path => path !== 'rules/')) {
+      for (const path of paths) {
         await page.goto(`${site().url}/page/${lang}/${path}`);
         await ready(page);
         assert.deepEqual(await takeLayoutShifts(page), [], path);

@@ -1,7 +1,7 @@
 // The figures on a small phone, with real touches: they stay still, and the chapter's demo fits.
 import assert from 'node:assert/strict';
 import { CONTROLS, openFigure, selectedFigures } from './figures.mjs';
-import { test } from './harness.mjs';
+import { distribute, sample, test } from './harness.mjs';
 
 const viewport = { width: 375, height: 667 };
 const phone = { viewport, hasTouch: true, isMobile: true, reducedMotion: 'reduce' };
@@ -39,13 +39,14 @@ async function tap(page, locator) {
   return moved && `${name} changes ${moved} by ${Math.round(after[moved] - before[moved])} px`;
 }
 
-for (const lang of ['ja', 'en']) {
+// The sample includes `volumes`.
+for (const [lang, slugs] of distribute(sample(selectedFigures, 5), ['en', 'ja']))
   test(
     `no tap scrolls the page or moves its control, ${lang}`,
     { ...phone, url: `/page/${lang}/volumes/` },
     async ({ page }) => {
       const problems = new Set();
-      for (const slug of selectedFigures) {
+      for (const slug of slugs) {
         const figure = await openFigure(page, slug, lang);
         const check = async control => {
           const problem = await tap(page, control);
@@ -65,6 +66,7 @@ for (const lang of ['ja', 'en']) {
     },
   );
 
+for (const lang of ['ja', 'en']) {
   for (const [name, options] of [
     ['a small phone', phone],
     ['a laptop', { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' }],

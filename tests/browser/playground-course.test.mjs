@@ -3,16 +3,19 @@ import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
 import { assertAccessible } from './accessibility.mjs';
 import { pathOf } from './figures.mjs';
-import { host, ready, repoPath, site, test } from './harness.mjs';
+import { host, ready, repoPath, sample, site, test } from './harness.mjs';
 import { click, fileText, laptop, node, outcome, replaceInFile, type, url } from './playground.mjs';
 
 const at = name => ({ ...laptop, url: `${url}#${name}` });
 const checks = page =>
   page.locator('.checks li').evaluateAll(items => items.map(it => it.dataset.passed === 'true'));
 
-for (const file of readdirSync(repoPath('crates/playground/challenges'))) {
-  const name = file.replace('.yaml', '');
-  if (['example', 'late-binding', 'quorum', 'first-volume'].includes(name)) continue;
+const challenges = readdirSync(repoPath('crates/playground/challenges'))
+  .map(file => file.replace('.yaml', ''))
+  .filter(name => !['example', 'late-binding', 'quorum', 'first-volume'].includes(name));
+
+// The native tests solve them all, and try the shortcuts.
+for (const name of sample(challenges, 8)) {
   test(`typing the solution solves ${name}`, at(name), async ({ page }) => {
     assert.equal(await outcome(page), 'unsolved');
     await page.getByText('A solution').click();
@@ -55,7 +58,7 @@ test(
   },
 );
 
-for (const [cheat, name, edit, lines, expected] of [
+const cheats = [
   [
     'the same PVC twice',
     'pending-pvc',
@@ -95,7 +98,8 @@ for (const [cheat, name, edit, lines, expected] of [
     ],
     [true, true, false],
   ],
-]) {
+];
+for (const [cheat, name, edit, lines, expected] of sample(cheats, 6)) {
   test(`${cheat} does not solve ${name}`, at(name), async ({ page }) => {
     if (edit) {
       await replaceInFile(page, ...edit);
@@ -161,7 +165,7 @@ test(
   },
 );
 
-for (const lesson of ['volumes', 'rollout', 'node-failure', 'pv-binding', 'reclaim']) {
+for (const lesson of sample(['volumes', 'rollout', 'node-failure', 'pv-binding', 'reclaim'], 4)) {
   test(
     `${lesson} continues in the playground`,
     { url: `/page/en/${lesson}/` },

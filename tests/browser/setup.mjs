@@ -16,6 +16,18 @@ export const isFullRun = process.env.TSUNAGU_FULL === '1';
 export const sample = (cases, stride) =>
   cases.filter((_, index) => isFullRun || index % stride === 0);
 
+/**
+ * Returns `[variant, cases]` for each variant, such as a language or a width, that has a case. The
+ * cases take turns, so that each runs once. In a full run, each runs in every variant.
+ */
+export const distribute = (cases, variants) =>
+  variants
+    .map((variant, turn) => [
+      variant,
+      cases.filter((_, index) => isFullRun || index % variants.length === turn),
+    ])
+    .filter(([, cases]) => cases.length > 0);
+
 // These limits only end a test that hangs. They are generous, because the modules may be
 // unoptimized and CI runs other checks on the same cores.
 export const ACTION_TIMEOUT_MS = 3 * 60_000;

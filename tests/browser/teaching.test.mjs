@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { lessons, openFigure, press, selectedFigures } from './figures.mjs';
-import { repoPath, test } from './harness.mjs';
+import { distribute, repoPath, test } from './harness.mjs';
 
 const codeSpans = cell => [...cell.matchAll(/`([^`]+)`/g)].map(([, text]) => text);
 const rows = readFileSync(repoPath('docs/teaching.md'), 'utf8')
@@ -58,8 +58,8 @@ const instructions = () => {
   return figures;
 };
 
-for (const lang of ['ja', 'en'])
-  for (const lesson of Object.keys(lessons))
+for (const [lang, slugs] of distribute(Object.keys(lessons), ['ja', 'en']))
+  for (const lesson of slugs)
     test(
       `${lesson}, ${lang}: doing what the article says earns every takeaway`,
       { url: `/page/${lang}/${lesson}/`, reducedMotion: 'reduce' },
