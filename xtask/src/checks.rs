@@ -158,7 +158,7 @@ const WEB: Lane = &[
     Check::tests(
         "wasm",
         "wasm-pack test --headless --chrome --mode no-install web/embed \
-         --lib --no-fail-fast -p tsunagu-embed -p tsunagu-playground-page",
+         --lib -p tsunagu-embed -p tsunagu-playground-page",
     )
     .of(DEMO)
     .requires(&[
