@@ -16,7 +16,6 @@ pub(crate) use pod::{PodLifecycle, infer_owner, may_finish, workload_of};
 pub(crate) use stage::{MODIFY_FAILED, failing_stage, stage_of_reason, words};
 pub(crate) use storage_terms::mentions_storage;
 
-use crate::diagnostic::Diagnostic;
 use std::cell::RefCell;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -80,8 +79,6 @@ impl<'s> Subject<'s> {
 
 /// The observed state, with indexes for frequent lookups.
 pub(crate) struct Evidence<'s> {
-    /// The diagnostics of the blocked objects so far, by kind, namespace and name.
-    pub(crate) explained: RefCell<BTreeMap<(Kind, String, String), Diagnostic>>,
     pub(crate) observed: &'s ObservedState,
     pub(crate) index: Index<'s>,
     pub(crate) topology: TopologyIndex<'s>,
@@ -121,7 +118,6 @@ impl<'s> Evidence<'s> {
 
         let mut evidence = Evidence {
             clue_lines: RefCell::default(),
-            explained: RefCell::default(),
             observed,
             workloads,
             index: Index::new(observed),

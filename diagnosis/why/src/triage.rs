@@ -19,13 +19,40 @@ use crate::explain;
 use crate::simulation::Resolution;
 use crate::text::localized;
 use known_errors::finding;
-use std::collections::HashMap;
+use std::cell::RefCell;
+use std::collections::{BTreeMap, HashMap};
 use tsunagu_parser::observed::{
     Claim, ClaimStatus, Kind, Meta, Observation, ObservedState, Pod, text,
 };
 
 /// The maximum number of diagnostics per kind: pods, PVCs and PVs.
 const MAX_DIAGNOSTICS: usize = 200;
+
+/// Explains each blocked object once, although several targets, pods and nodes may ask about it.
+struct Explainer<'s> {
+    evidence: &'s Evidence<'s>,
+    /// The diagnostics so far, by kind, namespace and name.
+    explained: RefCell<BTreeMap<(Kind, String, String), Diagnostic>>,
+}
+
+impl<'s> Explainer<'s> {
+    fn new(evidence: &'s Evidence<'s>) -> Explainer<'s> {
+        Explainer {
+            evidence,
+            explained: RefCell::default(),
+        }
+    }
+
+    fn explain(&self, subject: Subject<'_>) -> Diagnostic {
+        let meta = subject.meta();
+        let key = (subject.kind(), meta.namespace.clone(), meta.name.clone());
+        let mut explained = self.explained.borrow_mut();
+        let diagnostic = explained.entry(key);
+        diagnostic
+            .or_insert_with(|| explain::diagnostic(self.evidence, subject))
+            .clone()
+    }
+}
 
 /// Diagnoses every blocked object. If there is none, reports what is healthy.
 pub(crate) fn diagnostics(observed: &ObservedState) -> Vec<Diagnostic> {
@@ -38,7 +65,7 @@ pub(crate) fn diagnostics(observed: &ObservedState) -> Vec<Diagnostic> {
         .iter()
         .partition(|pod| pod.claims.as_ref().is_some_and(Vec::is_empty));
     let pods = may_have_claims.into_iter().chain(without_claims);
-    diagnostics.extend(diagnose_blocked(&evidence, pods));
+    diagnostics.extend(diagnose_blocked(&Explainer::new(&evidence), pods));
 
     let blocked_count = observed
         .pods
@@ -114,13 +141,14 @@ fn report_limit(count: usize) -> Option<Diagnostic> {
 
 /// Reports on an object that is not blocked: a problem with its storage, an inconclusive state, or
 /// that it is healthy.
-fn diagnose_unblocked(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagnostic {
+fn diagnose_unblocked(explainer: &Explainer<'_>, subject: Subject<'_>) -> Diagnostic {
+    let evidence = explainer.evidence;
     match subject {
         Subject::Pod(pod) => {
             // Report a PVC that is Terminating, Lost or about to lose its data, or a Terminating
             // PV, even though the pod is running. The pod may not be able to start again.
             let at_risk = |claim: &Claim| {
-                let diagnostic = diagnose(evidence, Subject::Claim(claim))?;
+                let diagnostic = diagnose(explainer, Subject::Claim(claim))?;
                 (is_terminating_or_lost(claim)
                     || !diagnostic.deletes.is_empty()
                     || matches!(diagnostic.cause, Cause::ReleasedPv | Cause::ClaimDeleted))
@@ -129,7 +157,7 @@ fn diagnose_unblocked(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagnost
             let terminating_volume = |claim: &Claim| {
                 let volume = evidence.index.volume_of(claim);
                 let volume = volume.filter(|volume| volume.is_terminating())?;
-                diagnose(evidence, Subject::Volume(volume))
+                diagnose(explainer, Subject::Volume(volume))
             };
             evidence
                 .claims_of(pod)
@@ -141,7 +169,7 @@ fn diagnose_unblocked(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagnost
         Subject::Claim(claim) => evidence
             .index
             .volume_of(claim)
-            .and_then(|volume| diagnose(evidence, Subject::Volume(volume)))
+            .and_then(|volume| diagnose(explainer, Subject::Volume(volume)))
             .or_else(|| inconclusive::diagnose_claim(evidence, claim))
             .unwrap_or_else(|| healthy::report_bound_claim(claim)),
         Subject::Volume(volume) => {
@@ -153,25 +181,15 @@ fn diagnose_unblocked(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagnost
 }
 
 /// Diagnoses an object. Returns `None` if it has no problem.
-fn diagnose(evidence: &Evidence<'_>, subject: Subject<'_>) -> Option<Diagnostic> {
+fn diagnose(explainer: &Explainer<'_>, subject: Subject<'_>) -> Option<Diagnostic> {
+    let evidence = explainer.evidence;
     let diagnostic = match subject {
-        _ if evidence.is_blocked(subject) => Some(explain_once(evidence, subject)),
+        _ if evidence.is_blocked(subject) => Some(explainer.explain(subject)),
         Subject::Claim(claim) => rejected::diagnose_resize(evidence, claim),
         _ => None,
     };
     let diagnostic = data::check(evidence, subject, diagnostic)?;
     Some(with_namespace(subject.meta(), diagnostic))
-}
-
-/// Diagnoses a blocked object, which several targets, pods and nodes may ask about.
-fn explain_once(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagnostic {
-    let meta = subject.meta();
-    let key = (subject.kind(), meta.namespace.clone(), meta.name.clone());
-    let mut explained = evidence.explained.borrow_mut();
-    let diagnostic = explained.entry(key);
-    diagnostic
-        .or_insert_with(|| explain::diagnostic(evidence, subject))
-        .clone()
 }
 
 fn is_terminating_or_lost(claim: &Claim) -> bool {
@@ -192,11 +210,12 @@ fn with_namespace(object: &Meta, diagnostic: Diagnostic) -> Diagnostic {
 /// Diagnoses the blocked pods among `pods`, then the PVCs and PVs that their diagnostics do not
 /// mention.
 fn diagnose_blocked<'s>(
-    evidence: &Evidence<'s>,
+    explainer: &Explainer<'s>,
     pods: impl Iterator<Item = &'s Pod>,
 ) -> Vec<Diagnostic> {
+    let evidence = explainer.evidence;
     let (blocked_pods, mut diagnostics): (Vec<&Pod>, Vec<Diagnostic>) = pods
-        .filter_map(|pod| Some((pod, diagnose(evidence, Subject::Pod(pod))?)))
+        .filter_map(|pod| Some((pod, diagnose(explainer, Subject::Pod(pod))?)))
         .take(MAX_DIAGNOSTICS)
         .unzip();
 
@@ -233,7 +252,7 @@ fn diagnose_blocked<'s>(
         .iter()
         .map(Subject::Claim)
         .filter(is_unmentioned)
-        .filter_map(|claim| diagnose(evidence, claim))
+        .filter_map(|claim| diagnose(explainer, claim))
         .filter(|diagnostic| !is_covered_by_pod(diagnostic, &blocked_pods));
     diagnostics.extend(claim_diagnostics.take(MAX_DIAGNOSTICS));
 
@@ -243,7 +262,7 @@ fn diagnose_blocked<'s>(
         .volumes
         .iter()
         .filter(|volume| is_unmentioned(&Subject::Volume(volume)) || volume.is_terminating())
-        .filter_map(|volume| diagnose(evidence, Subject::Volume(volume)));
+        .filter_map(|volume| diagnose(explainer, Subject::Volume(volume)));
     diagnostics.extend(volume_diagnostics.take(MAX_DIAGNOSTICS));
     diagnostics
 }

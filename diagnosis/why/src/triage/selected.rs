@@ -4,8 +4,8 @@ use super::known_errors;
 use super::known_errors::finding::{self, Finding};
 use super::scope::{Gap, Group, Scope};
 use super::{
-    MAX_DIAGNOSTICS, diagnose, diagnose_blocked, diagnose_unblocked, drain, grouping, healthy,
-    inconclusive, rejected, report_limit, sort_by_severity, with_namespace,
+    Explainer, MAX_DIAGNOSTICS, diagnose, diagnose_blocked, diagnose_unblocked, drain, grouping,
+    healthy, inconclusive, rejected, report_limit, sort_by_severity, with_namespace,
 };
 use crate::diagnostic::{Cause, Diagnostic};
 use crate::evidence::{Evidence, PodLifecycle, Subject};
@@ -29,7 +29,8 @@ pub(crate) fn diagnostics<'t>(
     selection: &'t Selection,
 ) -> Result<Vec<Diagnostic>, &'t Target> {
     let evidence = Evidence::new(observed);
-    let known_errors = KnownErrors::new(&evidence);
+    let explainer = Explainer::new(&evidence);
+    let known_errors = KnownErrors::new(&explainer);
     let namespace = selection.namespace.as_deref().unwrap_or_default();
     let mut diagnostics = Vec::new();
     let mut empty_type = None;
@@ -47,10 +48,10 @@ pub(crate) fn diagnostics<'t>(
                 Scope::Named(subjects) => {
                     let named = subjects
                         .iter()
-                        .map(|subject| diagnose_subject(&evidence, *subject));
+                        .map(|subject| diagnose_subject(&explainer, *subject));
                     known_errors.add_to(named.collect(), &[])
                 }
-                Scope::Group(group) => diagnose_group(&evidence, &known_errors, namespace, &group),
+                Scope::Group(group) => diagnose_group(&explainer, &known_errors, namespace, &group),
             });
         }
     }
@@ -75,9 +76,9 @@ fn remove_duplicates(diagnostics: &mut Vec<Diagnostic>) {
     });
 }
 
-fn diagnose_subject(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagnostic {
+fn diagnose_subject(explainer: &Explainer<'_>, subject: Subject<'_>) -> Diagnostic {
     let diagnostic =
-        diagnose(evidence, subject).unwrap_or_else(|| diagnose_unblocked(evidence, subject));
+        diagnose(explainer, subject).unwrap_or_else(|| diagnose_unblocked(explainer, subject));
     with_namespace(subject.meta(), diagnostic)
 }
 
@@ -88,7 +89,7 @@ fn is_about_same_object(a: &Diagnostic, b: &Diagnostic) -> bool {
 
 /// The known errors in the input, which are looked up once for all targets.
 struct KnownErrors<'a> {
-    evidence: &'a Evidence<'a>,
+    explainer: &'a Explainer<'a>,
     findings: Vec<Finding<'a>>,
     /// The diagnostics of all blocked objects, selected or not. An error in a log is attributed to
     /// an object only if it cannot be about another one.
@@ -96,10 +97,10 @@ struct KnownErrors<'a> {
 }
 
 impl<'a> KnownErrors<'a> {
-    fn new(evidence: &'a Evidence<'a>) -> KnownErrors<'a> {
+    fn new(explainer: &'a Explainer<'a>) -> KnownErrors<'a> {
         KnownErrors {
-            evidence,
-            findings: finding::find(evidence),
+            explainer,
+            findings: finding::find(explainer.evidence),
             all_blocked: OnceCell::new(),
         }
     }
@@ -111,13 +112,13 @@ impl<'a> KnownErrors<'a> {
         mut selected: Vec<Diagnostic>,
         workloads: &[(Kind, &Workload)],
     ) -> Vec<Diagnostic> {
-        let evidence = self.evidence;
+        let evidence = self.explainer.evidence;
         if self.findings.is_empty() {
             return selected;
         }
         let all_blocked = self
             .all_blocked
-            .get_or_init(|| diagnose_blocked(evidence, evidence.observed.pods.iter()));
+            .get_or_init(|| diagnose_blocked(self.explainer, evidence.observed.pods.iter()));
         let is_healthy = |diagnostic: &Diagnostic| diagnostic.resolution == Resolution::Healthy;
         let unhealthy = || selected.iter().filter(|diagnostic| !is_healthy(diagnostic));
         let others = all_blocked
@@ -155,28 +156,30 @@ impl<'a> KnownErrors<'a> {
     /// Returns whether the input contains an error that does not identify its object. Such an error
     /// may be about any of the selected objects.
     fn has_unattributed(&self) -> bool {
-        let unnamed_pod = self.evidence.observed.pods.get("", "");
+        let evidence = self.explainer.evidence;
+        let unnamed_pod = evidence.observed.pods.get("", "");
         let is_unattributed = |finding: &Finding<'_>| {
             finding.scope != finding::Scope::Etcd && finding.name.is_empty()
         };
-        unnamed_pod.is_some_and(|pod| self.evidence.is_blocked(Subject::Pod(pod)))
+        unnamed_pod.is_some_and(|pod| evidence.is_blocked(Subject::Pod(pod)))
             || self.findings.iter().any(is_unattributed)
     }
 }
 
 /// Returns a diagnostic for each problem in a group, or a single summary if there is none.
 fn diagnose_group(
-    evidence: &Evidence<'_>,
+    explainer: &Explainer<'_>,
     known_errors: &KnownErrors<'_>,
     namespace: &str,
     group: &Group<'_>,
 ) -> Vec<Diagnostic> {
+    let evidence = explainer.evidence;
     let (blocked, unblocked): (Vec<_>, Vec<_>) = subjects_to_diagnose(evidence, group)
         .into_iter()
         .partition(|subject| evidence.is_blocked(*subject));
     let subjects = blocked.iter().take(MAX_DIAGNOSTICS).chain(&unblocked);
     let mut diagnostics: Vec<_> = subjects
-        .map(|subject| diagnose_subject(evidence, *subject))
+        .map(|subject| diagnose_subject(explainer, *subject))
         .collect();
 
     let controllers: HashSet<_> = group
@@ -189,7 +192,7 @@ fn diagnose_group(
     diagnostics.extend(failed_creations.take(MAX_DIAGNOSTICS));
     let candidates = pods_that_may_wait_for(evidence, namespace, &group.nodes);
     diagnostics.extend(diagnose_blocked_by_nodes(
-        evidence,
+        explainer,
         &candidates,
         &group.nodes,
     ));
@@ -311,23 +314,24 @@ fn pods_that_may_wait_for<'s>(
 /// Diagnoses the pods in `candidates`, and any PVCs and PVs, that are blocked because of `nodes`.
 /// If there are none, diagnoses the overdue attachments of the nodes.
 fn diagnose_blocked_by_nodes<'s>(
-    evidence: &Evidence<'s>,
+    explainer: &Explainer<'s>,
     candidates: &[&'s Pod],
     nodes: &[&Node],
 ) -> Vec<Diagnostic> {
     if nodes.is_empty() {
         return Vec::new();
     }
-    let observed = evidence.observed;
+    let evidence = explainer.evidence;
     let names: HashSet<&str> = nodes.iter().map(|node| &*node.meta.name).collect();
     let is_selected = |object: &String| {
         let name = object.strip_prefix("node/");
         name.is_some_and(|name| names.contains(name))
     };
-    let mut diagnostics = diagnose_blocked(evidence, candidates.iter().copied());
+    let mut diagnostics = diagnose_blocked(explainer, candidates.iter().copied());
     diagnostics.retain(|diagnostic| mentioned_objects(diagnostic).any(is_selected));
     if diagnostics.is_empty() {
-        let attachments = observed
+        let attachments = evidence
+            .observed
             .attachments
             .iter()
             .filter(|attachment| text(&attachment.node).is_some_and(|node| names.contains(node)))
