@@ -16,9 +16,9 @@ use serde::{Deserialize, Serialize};
 use strum::{IntoStaticStr, VariantArray};
 use tsunagu_catalog::{Rule, catalog};
 use tsunagu_check::Finding;
+use tsunagu_convert::ObjectRef;
 use tsunagu_convert::shell::is_safe;
 use tsunagu_convert::text::format_time_range;
-use tsunagu_convert::{Index, ObjectRef};
 use tsunagu_i18n::{Lang, Text};
 use tsunagu_parser::Lines;
 use tsunagu_parser::observed::Kind;
@@ -360,56 +360,6 @@ impl LocalizedNextStep {
 }
 
 impl Diagnostic {
-    /// Returns the diagnostic in one language.
-    pub(crate) fn localized(&self, index: &Index<'_>, lang: Lang) -> LocalizedDiagnostic {
-        let observed = index.observed;
-        let reasons = self.reasons.iter().map(|reason| LocalizedReason {
-            message: reason.message.get(lang).into(),
-            objects: reason.objects.clone(),
-            lines: reason
-                .lines
-                .iter()
-                .copied()
-                // Line numbers start at 1. A value that has no input line has 0.
-                .filter(|(first, _)| *first > 0)
-                .collect(),
-            background: false,
-        });
-        let background = self.rule().map(|rule| LocalizedReason {
-            message: rule.explanation.get(lang).into(),
-            objects: Vec::new(),
-            lines: Vec::new(),
-            background: true,
-        });
-        let confirm = self
-            .rule()
-            .map(|rule| known_error::confirmation(rule, self, observed, lang));
-        let fixes = crate::fix::check_all(index, self).into_iter();
-        let fixes = fixes.map(|fix| fix.localized(observed, lang));
-        LocalizedDiagnostic {
-            object: self.object.clone(),
-            namespace: self.namespace.clone(),
-            resolution: self.resolution,
-            recovery_secs: self.recovery_secs,
-            cause: self.cause,
-            headline: self.headline().get(lang).into(),
-            outlook: self.outlook().get(lang).into(),
-            reasons: reasons.chain(background).collect(),
-            deletes: self.deletes.clone(),
-            fixes: fixes.collect(),
-            rule: self.rule().map(|rule| rule.id.clone()),
-            reference: self.reference().map(|rule| rule.page().into()),
-            confirm_first: self
-                .rule()
-                .zip(confirm.as_ref())
-                .is_some_and(known_error::is_needed_first),
-            confirm,
-            lesson: self.reference().and_then(|rule| rule.lesson.clone()),
-            also_affected: self.also_affected.clone(),
-            finding: None,
-        }
-    }
-
     /// Creates a diagnostic with the default outlook and no reasons or fixes.
     pub(crate) fn new(
         object: String,
@@ -472,12 +422,12 @@ impl Diagnostic {
     }
 
     /// Returns the entry of the catalog that describes the cause.
-    fn reference(&self) -> Option<&'static Rule> {
+    pub(crate) fn reference(&self) -> Option<&'static Rule> {
         self.rule().or_else(|| catalog().rule(self.cause.into()))
     }
 
     /// Returns what is at risk, what is blocked, and why.
-    fn headline(&self) -> Text {
+    pub(crate) fn headline(&self) -> Text {
         let Text { ja, en } = &self.finding;
         let finding = if self.is_likely {
             localized!("最も可能性が高い原因: {ja}", "Most likely cause: {en}")

@@ -35,7 +35,7 @@ use tsunagu_convert::{Index, ObjectRef};
 use tsunagu_effects::{Change, Effects, LossCause, concurrent_writers};
 use tsunagu_i18n::Text;
 use tsunagu_model::cluster::Eta;
-use tsunagu_parser::observed::Kind;
+use tsunagu_parser::observed::{Kind, ObservedState};
 
 /// The maximum number of causes that one fix may address.
 const MAX_CAUSES: usize = 3;
@@ -53,6 +53,25 @@ impl Confidence {
     fn allows<'a>(self, actions: impl IntoIterator<Item = &'a Action>) -> bool {
         self == Confidence::Certain || !actions.into_iter().any(is_risky)
     }
+}
+
+/// A diagnostic whose plans have passed the safety check. Only this can be localized.
+pub(crate) struct CheckedDiagnostic {
+    pub(crate) diagnostic: Diagnostic,
+    pub(crate) fixes: Vec<Fix>,
+}
+
+/// Runs the safety check on the diagnostics that will be shown.
+pub(crate) fn check_diagnostics(
+    observed: &ObservedState,
+    diagnostics: Vec<Diagnostic>,
+) -> Vec<CheckedDiagnostic> {
+    let index = Index::new(observed);
+    let check = |diagnostic| CheckedDiagnostic {
+        fixes: check_all(&index, &diagnostic),
+        diagnostic,
+    };
+    diagnostics.into_iter().map(check).collect()
 }
 
 /// Returns the fixes of a diagnostic as they are shown. If none of them keeps the data that is at

@@ -9,7 +9,8 @@
 //! 3. `simulation` runs each hypothesis in the model, after [`tsunagu_convert`] has translated it.
 //! 4. `fix` proposes and verifies fixes, and `explain` turns the result into a `diagnostic`.
 //! 5. `triage` selects the objects to diagnose and ranks the diagnostics.
-//! 6. `report` renders them.
+//! 6. `fix::check_diagnostics` runs the safety check on the plans of those diagnostics.
+//! 7. `report` localizes and renders them.
 //!
 //! Manifests that have not been applied are passed to [`tsunagu_check`].
 

@@ -231,7 +231,7 @@ pub(crate) fn persistent_error_outlook() -> Text {
 
 /// Returns the command that confirms a rule, with its instruction. Placeholders such as `POD_NAME`
 /// are replaced with names from the input where possible. The instruction lists the remaining ones.
-pub(super) fn confirmation(
+pub(crate) fn confirmation(
     rule: &Rule,
     diagnostic: &Diagnostic,
     observed: &ObservedState,
@@ -253,7 +253,7 @@ pub(super) fn confirmation(
 
 /// Returns whether a rule describes a mere symptom, whose fix depends on its confirmation, and the
 /// reader can run that command without first finding a value such as `DRIVER_POD`.
-pub(super) fn is_needed_first((rule, confirm): (&Rule, &LocalizedConfirmation)) -> bool {
+pub(crate) fn is_needed_first((rule, confirm): (&Rule, &LocalizedConfirmation)) -> bool {
     let is_placeholder =
         |word: &str| word.len() > 2 && word.bytes().all(|c| c.is_ascii_uppercase() || c == b'_');
     rule.confidence == Confidence::Generic

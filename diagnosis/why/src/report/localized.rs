@@ -3,10 +3,12 @@
 use super::namespace::disambiguate;
 use super::next_step::next_steps;
 use super::unapplied;
-use crate::diagnostic::{Diagnostic, Diagnostics, LocalizedDiagnostic, LocalizedNextStep};
+use crate::diagnostic::{
+    Diagnostics, LocalizedDiagnostic, LocalizedNextStep, LocalizedReason, known_error,
+};
+use crate::fix::{self, CheckedDiagnostic};
 use crate::selection::{ResourceType, Selection, Target};
 use crate::triage;
-use tsunagu_convert::Index;
 use tsunagu_convert::shell::with_cluster_options;
 use tsunagu_i18n::Lang;
 use tsunagu_parser::observed::ObservedState;
@@ -15,7 +17,8 @@ use tsunagu_parser::observed::ObservedState;
 /// reports the findings of [`check`](tsunagu_check::check).
 #[must_use]
 pub fn diagnose_all(observed: &ObservedState, lang: Lang) -> Diagnostics {
-    let mut diagnostics = Diagnostics::new(&triage::diagnostics(observed), observed, lang);
+    let checked = fix::check_diagnostics(observed, triage::diagnostics(observed));
+    let mut diagnostics = Diagnostics::new(checked, observed, lang);
     unapplied::add_findings(&mut diagnostics, observed, lang);
     diagnostics
 }
@@ -33,7 +36,8 @@ pub fn diagnose_selection<'t>(
     lang: Lang,
 ) -> Result<Diagnostics, &'t Target> {
     let diagnostics = triage::selected::diagnostics(observed, selection)?;
-    Ok(Diagnostics::new(&diagnostics, observed, lang))
+    let checked = fix::check_diagnostics(observed, diagnostics);
+    Ok(Diagnostics::new(checked, observed, lang))
 }
 
 /// Like [`diagnose_selection`], but takes object names and searches all namespaces.
@@ -66,11 +70,11 @@ pub fn diagnose_objects(
 }
 
 impl Diagnostics {
-    fn new(items: &[Diagnostic], observed: &ObservedState, lang: Lang) -> Diagnostics {
+    fn new(items: Vec<CheckedDiagnostic>, observed: &ObservedState, lang: Lang) -> Diagnostics {
         let mut steps: Vec<LocalizedNextStep> = Vec::new();
         for step in items
             .iter()
-            .flat_map(|diagnostic| next_steps(diagnostic, observed))
+            .flat_map(|item| next_steps(&item.diagnostic, observed))
         {
             if steps.iter().all(|known| known.command != step.command) {
                 steps.push(LocalizedNextStep {
@@ -82,7 +86,7 @@ impl Diagnostics {
         }
         if items
             .iter()
-            .any(|item| item.object == triage::last_resort::API_SERVER)
+            .any(|item| item.diagnostic.object == triage::last_resort::API_SERVER)
         {
             steps.retain(|step| !step.command.starts_with("kubectl "));
         }
@@ -90,16 +94,66 @@ impl Diagnostics {
             step.command = with_cluster_options(&step.command, observed);
         }
 
-        let index = Index::new(observed);
         let mut items: Vec<LocalizedDiagnostic> = items
-            .iter()
-            .map(|diagnostic| diagnostic.localized(&index, lang))
+            .into_iter()
+            .map(|item| item.localized(observed, lang))
             .collect();
         disambiguate(&mut items, observed, lang);
         Diagnostics {
             items,
             next_steps: steps,
             unparsed_lines: observed.unparsed_lines.clone(),
+        }
+    }
+}
+
+impl CheckedDiagnostic {
+    /// Returns the diagnostic in one language.
+    fn localized(self, observed: &ObservedState, lang: Lang) -> LocalizedDiagnostic {
+        let CheckedDiagnostic { diagnostic, fixes } = self;
+        let reasons = diagnostic.reasons.iter().map(|reason| LocalizedReason {
+            message: reason.message.get(lang).into(),
+            objects: reason.objects.clone(),
+            lines: reason
+                .lines
+                .iter()
+                .copied()
+                // Line numbers start at 1. A value that has no input line has 0.
+                .filter(|(first, _)| *first > 0)
+                .collect(),
+            background: false,
+        });
+        let background = diagnostic.rule().map(|rule| LocalizedReason {
+            message: rule.explanation.get(lang).into(),
+            objects: Vec::new(),
+            lines: Vec::new(),
+            background: true,
+        });
+        let confirm = diagnostic
+            .rule()
+            .map(|rule| known_error::confirmation(rule, &diagnostic, observed, lang));
+        let fixes = fixes.into_iter().map(|fix| fix.localized(observed, lang));
+        LocalizedDiagnostic {
+            object: diagnostic.object.clone(),
+            namespace: diagnostic.namespace.clone(),
+            resolution: diagnostic.resolution,
+            recovery_secs: diagnostic.recovery_secs,
+            cause: diagnostic.cause,
+            headline: diagnostic.headline().get(lang).into(),
+            outlook: diagnostic.outlook().get(lang).into(),
+            reasons: reasons.chain(background).collect(),
+            deletes: diagnostic.deletes.clone(),
+            fixes: fixes.collect(),
+            rule: diagnostic.rule().map(|rule| rule.id.clone()),
+            reference: diagnostic.reference().map(|rule| rule.page().into()),
+            confirm_first: diagnostic
+                .rule()
+                .zip(confirm.as_ref())
+                .is_some_and(known_error::is_needed_first),
+            confirm,
+            lesson: diagnostic.reference().and_then(|rule| rule.lesson.clone()),
+            also_affected: diagnostic.also_affected.clone(),
+            finding: None,
         }
     }
 }
