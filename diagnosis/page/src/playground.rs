@@ -77,17 +77,7 @@ fn steps(fix: &LocalizedFix, lang: Lang) -> Vec<Step> {
     );
     let steps = fix.steps.iter().map(|step| {
         let caution = Label::Caution.text(lang);
-        let mut lines = Vec::from_iter(
-            step.risks
-                .iter()
-                .map(|it| format!("{caution}: {}", it.message)),
-        );
-        let position = if step.leads_with_risks() {
-            lines.len()
-        } else {
-            0
-        };
-        lines.insert(position, fix.instruction(step).into());
+        let lines = fix.paragraphs(step, str::to_owned, |risk| format!("{caution}: {risk}"));
         let is_power_off = step.manual == Some(ManualStep::PowerOff) && !power_off.is_empty();
         Step {
             text: lines.join("\n"),

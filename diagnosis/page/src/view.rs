@@ -91,15 +91,10 @@ fn risk(text: &str, lang: Lang) -> Html {
 /// Renders the steps of a fix and its expected duration.
 pub(crate) fn steps(fix: &LocalizedFix, lang: Lang) -> Html {
     let step = |step: &Step<Option<String>, String>| {
-        let risks = Html::from_iter(step.risks.iter().map(|found| risk(&found.message, lang)));
-        let instruction = html! { <p class="instruction">{ fix.instruction(step) }</p> };
+        let instruction = |text: &str| html! { <p class="instruction">{ text }</p> };
         html! {
             <li>
-                if step.leads_with_risks() {
-                    { risks }{ instruction }
-                } else {
-                    { instruction }{ risks }
-                }
+                { for fix.paragraphs(step, instruction, |text| risk(text, lang)) }
                 if let Some(line) = &step.command {
                     <Command {lang} line={line.clone()} />
                 }

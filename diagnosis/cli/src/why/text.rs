@@ -224,15 +224,9 @@ fn citation(reason: &LocalizedReason, locations: &Locations, lang: Lang) -> Opti
 pub(crate) fn render_fix(text: &mut String, fix: &LocalizedFix, lang: Lang) {
     for (number, step) in (1..).zip(&fix.steps) {
         let label = Label::Caution.text(lang);
-        let risks = step.risks.iter();
-        let mut lines =
-            Vec::from_iter(risks.map(|risk| format!("{BAD}{label}:{BAD:#} {}", risk.message)));
-        let position = if step.leads_with_risks() {
-            lines.len()
-        } else {
-            0
-        };
-        lines.insert(position, fix.instruction(step).into());
+        let lines = fix.paragraphs(step, str::to_owned, |risk| {
+            format!("{BAD}{label}:{BAD:#} {risk}")
+        });
 
         let marker = if fix.steps.len() > 1 {
             format!("  {number}. ")

@@ -59,17 +59,7 @@ fn render_fix(fix: &LocalizedFix, lang: Lang) -> String {
     let label = Label::Caution.text(lang);
     let mut blocks = Vec::new();
     for (number, step) in (1..).zip(&fix.steps) {
-        let risks = step
-            .risks
-            .iter()
-            .map(|risk| format!("{label}: {}", risk.message));
-        let mut parts: Vec<String> = risks.collect();
-        let position = if step.leads_with_risks() {
-            parts.len()
-        } else {
-            0
-        };
-        parts.insert(position, fix.instruction(step).into());
+        let mut parts = fix.paragraphs(step, str::to_owned, |risk| format!("{label}: {risk}"));
         parts.extend(
             step.command
                 .iter()

@@ -129,13 +129,6 @@ impl ManualStep {
 }
 
 impl<I, T> Step<I, T> {
-    /// Returns whether the risks are shown before the instruction. They precede what the reader
-    /// would act on, which is the instruction only if there is no command or YAML.
-    #[must_use]
-    pub fn leads_with_risks(&self) -> bool {
-        self.command.is_none() && self.yaml.is_none()
-    }
-
     /// Returns the manual work that the step needs. Checks and powering off a node do not count.
     pub(crate) fn work(&self) -> Option<ManualStep> {
         self.manual.filter(|manual| manual.is_work())
@@ -147,6 +140,22 @@ impl LocalizedFix {
     #[must_use]
     pub fn instruction<'a>(&'a self, step: &'a Step<Option<String>, String>) -> &'a str {
         step.instruction.as_ref().unwrap_or(&self.description)
+    }
+
+    /// Formats the instruction and the cautions of a step, in the order in which they are shown.
+    /// Cautions precede what the reader would act on, which is the instruction only if there is no
+    /// command or YAML.
+    pub fn paragraphs<T>(
+        &self,
+        step: &Step<Option<String>, String>,
+        instruction: impl FnOnce(&str) -> T,
+        caution: impl Fn(&str) -> T,
+    ) -> Vec<T> {
+        let mut paragraphs = Vec::from_iter(step.risks.iter().map(|risk| caution(&risk.message)));
+        let has_code = step.command.is_some() || step.yaml.is_some();
+        let position = if has_code { 0 } else { paragraphs.len() };
+        paragraphs.insert(position, instruction(self.instruction(step)));
+        paragraphs
     }
 
     /// Returns the risks of all steps, in order.
