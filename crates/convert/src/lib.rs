@@ -2,7 +2,7 @@
 //!
 //! [`snapshot()`] converts everything that `tsunagu_parser` has read, an [`Index`] converts a
 //! [`Slice`] of it, and [`manifests`] converts objects that do not exist yet. [`coverage`] finds
-//! what the model leaves out, and [`request`] turns kubectl's changes into its commands.
+//! what the model leaves out, and [`request`] turns kubectl's taints into its commands.
 //!
 //! The other modules report results under the names of the input, for `why`, `what-if` and `check`
 //! alike: [`ObjectRef`] for objects, [`text`] for sentences and [`shell`] for commands.

@@ -1,8 +1,7 @@
-//! Interprets kubectl's operands, deletions and taints as commands of the model.
+//! Interprets kubectl's operands, and its taints as commands of the model.
 
 use tsunagu_model::cluster::{Command, PodSpec, Taint, TaintEffect, World};
 use tsunagu_model::names::{Name, NodeId};
-use tsunagu_parser::observed::Kind;
 
 /// The reason why a request has no commands.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -45,70 +44,6 @@ pub fn parse_operands(operands: &[String]) -> Result<Vec<(&str, Option<&str>)>, 
         }
     }
     Ok(parsed)
-}
-
-/// The flags of `kubectl delete` that change its result.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct DeleteOptions {
-    /// `--force`: removes a pod without waiting for its kubelet.
-    pub force: bool,
-    /// `--cascade=orphan`: keeps the pods of a StatefulSet.
-    pub orphan: bool,
-}
-
-/// Returns the commands for `kubectl delete`. There are none if `world` lacks the object.
-///
-/// # Errors
-/// Fails for a protected namespace, and for orphaning the dependents of anything but a StatefulSet.
-pub fn delete(
-    world: &World,
-    kind: Kind,
-    [namespace, name]: &[Name; 2],
-    DeleteOptions { force, orphan }: DeleteOptions,
-) -> Result<Vec<Command>, Error> {
-    Ok(Vec::from_iter(match kind {
-        _ if orphan && kind != Kind::StatefulSet => {
-            return Err(Error::NotSimulated("--cascade=orphan".into()));
-        }
-        Kind::Pod if force => world
-            .pod_named(namespace, name)
-            .map(Command::ForceDeletePod),
-        Kind::Pod => world.pod_named(namespace, name).map(Command::DeletePod),
-        Kind::Pvc => world.claim_named(namespace, name).map(Command::DeleteClaim),
-        Kind::Pv => world.volume_named(name).map(Command::DeleteVolume),
-        Kind::Node => world.node_named(name).map(Command::DeleteNode),
-        Kind::Deployment | Kind::StatefulSet => world
-            .workload_named(namespace, name)
-            .map(|workload| Command::DeleteWorkload { workload, orphan }),
-        Kind::Namespace => return delete_namespace(world, name),
-        _ => None,
-    }))
-}
-
-/// Deletes the dependents before their owners, so that each still exists when its turn comes.
-fn delete_namespace(world: &World, name: &Name) -> Result<Vec<Command>, Error> {
-    if ["default", "kube-system", "kube-public"].contains(&name.as_str()) {
-        return Err(Error::Rejected(format!(
-            "Error from server (Forbidden): namespaces \"{name}\" is forbidden: this namespace \
-             may not be deleted"
-        )));
-    }
-    let claims = world
-        .claims()
-        .filter(|(_, it)| !it.removed && it.spec.namespace == *name)
-        .map(|(id, _)| Command::DeleteClaim(id));
-    let pods = world
-        .pods()
-        .filter(|(_, it)| !it.removed && it.spec.namespace == *name)
-        .map(|(id, _)| Command::DeletePod(id));
-    let workloads = world
-        .workloads()
-        .filter(|(_, it)| !it.removed && it.spec.template.namespace == *name)
-        .map(|(workload, _)| Command::DeleteWorkload {
-            workload,
-            orphan: false,
-        });
-    Ok(claims.chain(pods).chain(workloads).collect())
 }
 
 /// An argument of `kubectl taint`.

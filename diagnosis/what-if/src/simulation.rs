@@ -4,13 +4,14 @@ use crate::Action;
 use crate::target::Target;
 use std::ptr;
 use tsunagu_convert::coverage::{Coverage, Gap};
-use tsunagu_convert::request::{self, DeleteOptions};
+use tsunagu_convert::request;
 use tsunagu_convert::{self as convert, Index, Slice};
 use tsunagu_model::cluster::observed::{ClaimOwner, ClusterSnapshot};
 use tsunagu_model::cluster::{
     Command, Disruption, DisruptionBudget, Forecast, Impact, Operation, PodId, PodPhase,
-    PodSelector,
+    PodSelector, World,
 };
+use tsunagu_model::names::Name;
 use tsunagu_model::time::Millis;
 use tsunagu_parser::observed::{self, Kind, Pod};
 
@@ -316,14 +317,11 @@ fn deletions(
     name: &str,
     orphan: bool,
 ) -> Result<Vec<Command>, request::Error> {
-    let options = DeleteOptions {
-        orphan,
-        force: false,
-    };
     let delete = |kind, namespace, name: &str| {
         let names = convert::name(namespace).zip(convert::name(name));
-        let names = names.ok_or(request::Error::NotSimulated("metadata.name".into()))?;
-        request::delete(forecast.world(), kind, &names.into(), options)
+        let (namespace, name) =
+            names.ok_or(request::Error::NotSimulated("metadata.name".into()))?;
+        delete_object(forecast.world(), kind, &namespace, &name, orphan)
     };
     if kind == Kind::Namespace {
         return delete(kind, "default", name);
@@ -337,6 +335,55 @@ fn deletions(
         commands.extend(delete(kind, meta.namespace_or_default(), &meta.name)?);
     }
     Ok(commands)
+}
+
+/// Returns the commands for `kubectl delete`. There are none if `world` lacks the object.
+fn delete_object(
+    world: &World,
+    kind: Kind,
+    namespace: &Name,
+    name: &Name,
+    orphan: bool,
+) -> Result<Vec<Command>, request::Error> {
+    Ok(Vec::from_iter(match kind {
+        _ if orphan && kind != Kind::StatefulSet => {
+            return Err(request::Error::NotSimulated("--cascade=orphan".into()));
+        }
+        Kind::Pod => world.pod_named(namespace, name).map(Command::DeletePod),
+        Kind::Pvc => world.claim_named(namespace, name).map(Command::DeleteClaim),
+        Kind::Pv => world.volume_named(name).map(Command::DeleteVolume),
+        Kind::Deployment | Kind::StatefulSet => world
+            .workload_named(namespace, name)
+            .map(|workload| Command::DeleteWorkload { workload, orphan }),
+        Kind::Namespace => return delete_namespace(world, name),
+        _ => None,
+    }))
+}
+
+/// Deletes the dependents before their owners, so that each still exists when its turn comes.
+fn delete_namespace(world: &World, name: &Name) -> Result<Vec<Command>, request::Error> {
+    if ["default", "kube-system", "kube-public"].contains(&name.as_str()) {
+        return Err(request::Error::Rejected(format!(
+            "Error from server (Forbidden): namespaces \"{name}\" is forbidden: this namespace \
+             may not be deleted"
+        )));
+    }
+    let claims = world
+        .claims()
+        .filter(|(_, it)| !it.removed && it.spec.namespace == *name)
+        .map(|(id, _)| Command::DeleteClaim(id));
+    let pods = world
+        .pods()
+        .filter(|(_, it)| !it.removed && it.spec.namespace == *name)
+        .map(|(id, _)| Command::DeletePod(id));
+    let workloads = world
+        .workloads()
+        .filter(|(_, it)| !it.removed && it.spec.template.namespace == *name)
+        .map(|(workload, _)| Command::DeleteWorkload {
+            workload,
+            orphan: false,
+        });
+    Ok(claims.chain(pods).chain(workloads).collect())
 }
 
 /// Returns the PodDisruptionBudgets that cover any of the target's pods.
