@@ -35,9 +35,9 @@ pub struct Index<'s> {
     ownerless: Vec<&'s Pod>,
     /// The PVCs and their positions in the input, by namespace and by name up to the last `-`.
     claims_by_prefix: ClaimsByPrefix<'s>,
-    /// The PVCs in input order, by the name of each pod that they list as a user or may be named
-    /// after.
-    claims_by_user: HashMap<&'s str, Vec<&'s Claim>>,
+    /// The positions of the PVCs, by the name of each pod that they list as a user or may be named
+    /// after. References in a `OnceLock` would make `Index` invariant in `'s`.
+    claims_by_user: OnceLock<HashMap<String, Vec<usize>>>,
     /// The first pod that uses each `priorityClassName`.
     pub(super) priority_classes: HashMap<Option<&'s str>, &'s Pod>,
     /// The pods that have anti-affinity terms and set a field that is not simulated.
@@ -117,7 +117,7 @@ impl<'s> Index<'s> {
                 .collect(),
             owned_claims,
             claims_by_prefix: claims_by_prefix(observed),
-            claims_by_user: claims_by_user(observed),
+            claims_by_user: OnceLock::new(),
             priority_classes: HashMap::new(),
             unmodeled_anti_affinity: Vec::new(),
             filtered_out_nodes: observed
@@ -435,11 +435,12 @@ impl<'s> Index<'s> {
             let claim = |name| ObjectRef::new(Kind::Pvc, &pod.meta.namespace, name);
             return pod.claim_names().map(claim).collect();
         }
-        let claims = self.claims_by_user.get(object.name.as_str()).into_iter();
-        claims
-            .flatten()
+        let by_user = (self.claims_by_user).get_or_init(|| claims_by_user(self.observed));
+        let positions = by_user.get(object.name.as_str()).into_iter().flatten();
+        positions
+            .map(|&position| &self.observed.claims[position])
             .filter(|claim| claim.meta.may_be_in(&object.namespace))
-            .map(|claim| ObjectRef::from_object(*claim))
+            .map(ObjectRef::from_object)
             .collect()
     }
 
@@ -559,13 +560,13 @@ fn claims_by_prefix(observed: &ObservedState) -> ClaimsByPrefix<'_> {
     claims
 }
 
-fn claims_by_user(observed: &ObservedState) -> HashMap<&str, Vec<&Claim>> {
+fn claims_by_user(observed: &ObservedState) -> HashMap<String, Vec<usize>> {
     let mut claims: HashMap<_, Vec<_>> = HashMap::new();
-    for claim in observed.claims.iter() {
+    for (position, claim) in observed.claims.iter().enumerate() {
         let listed = claim.used_by.iter().flat_map(|users| &users.value);
         let users = name_suffixes(claim.name()).chain(listed.map(String::as_str));
         for user in BTreeSet::from_iter(users) {
-            claims.entry(user).or_default().push(claim);
+            claims.entry(user.to_owned()).or_default().push(position);
         }
     }
     claims
