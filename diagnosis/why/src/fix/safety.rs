@@ -216,8 +216,10 @@ impl<'s> Check<'_, 's> {
         let mut effects = self.effects_of([self.changes(), possible].concat());
         let is_known = |loss: &Loss| certain.losses.iter().any(|it| it.volume == loss.volume);
         let is_proven = |loss: &Loss| loss.is_certain() && !is_unnamed(&loss.volume.name);
-        let losses = &mut Rc::make_mut(&mut effects).losses;
-        losses.retain(|loss| is_proven(loss) || is_known(loss));
+        let counts = |loss: &Loss| is_proven(loss) || is_known(loss);
+        if !effects.losses.iter().all(counts) {
+            Rc::make_mut(&mut effects).losses.retain(counts);
+        }
         effects
     }
 }
