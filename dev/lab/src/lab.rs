@@ -30,7 +30,6 @@ pub(crate) const WAIT_TIMEOUT: Duration = Duration::from_secs(240);
 /// exited.
 pub struct Lab {
     runtime: Runtime,
-    api: Api,
     pub(crate) fakes: Arc<Fakes>,
     control_plane: Mutex<ControlPlane>,
     kubeconfig: PathBuf,
@@ -69,11 +68,10 @@ impl Lab {
             .enable_all()
             .build()?;
         let api = runtime.block_on(connect(&kubeconfig))?;
-        let fakes = runtime.block_on(async { Fakes::start(api.clone(), flags.speed) });
+        let fakes = runtime.block_on(async { Fakes::start(api, flags.speed) });
         let kubectl = binaries.path("kubectl");
         let lab = Lab {
             runtime,
-            api,
             fakes,
             control_plane: Mutex::new(control_plane),
             kubeconfig,
@@ -81,7 +79,7 @@ impl Lab {
         };
         // An empty patch succeeds once the API server has created the `default` namespace.
         let namespace = Kind::Namespace.named("default");
-        lab.retry(|| Ok(lab.block_on(lab.api.patch(&namespace, json!({})))?))?;
+        lab.retry(|| Ok(lab.block_on(lab.fakes.api.patch(&namespace, json!({})))?))?;
         lab.wait_for("get --raw /readyz", "ok")?;
         lab.control_plane().start(CONTROLLER_MANAGER)?;
         lab.control_plane().start(SCHEDULER)?;
@@ -97,7 +95,7 @@ impl Lab {
                 "spec": {"containers": [{"name": "app", "image": "app"}]},
             },
         }});
-        lab.block_on(lab.api.create(&probe, deployment))?;
+        lab.block_on(lab.fakes.api.create(&probe, deployment))?;
         let pods = || lab.fakes.cache.all(Kind::Pod);
         lab.retry(|| {
             pods()
@@ -105,7 +103,7 @@ impl Lab {
                 .context("the scheduler has not processed the probe pod")
         })?;
 
-        lab.block_on(lab.api.delete(&probe, &DeleteParams::background()))?;
+        lab.block_on(lab.fakes.api.delete(&probe, &DeleteParams::background()))?;
         lab.retry(|| {
             ensure!(
                 pods().next().is_none(),
@@ -126,7 +124,7 @@ impl Lab {
     /// nodes, PVs, VolumeAttachments or StorageClasses. The namespace is created if needed.
     pub fn namespaced_kubeconfig(&self, namespace: &str) -> Result<PathBuf> {
         let key = Kind::Namespace.named(namespace);
-        self.block_on(self.api.ensure(&key, json!({})))?;
+        self.block_on(self.fakes.api.ensure(&key, json!({})))?;
 
         let metadata = json!({"namespace": namespace, "name": "developer"});
         let account = json!({"apiVersion": "v1", "kind": "ServiceAccount", "metadata": metadata});
