@@ -6,7 +6,8 @@ mod fix;
 pub(crate) mod known_error;
 pub(crate) mod plan;
 
-pub use fix::{LocalizedFix, ManualStep, Risk, RiskKind, Step};
+pub use action::ManualStep;
+pub use fix::{LocalizedFix, Risk, RiskKind, Step};
 pub(crate) use plan::Plan;
 
 use crate::evidence::KnownError;

@@ -1,7 +1,7 @@
 //! The steps of a fix. `fix::script` turns them into commands, `fix::simulation` runs them, and
 //! `fix::safety` analyzes their effects.
 
-use super::ManualStep;
+use serde::{Deserialize, Serialize};
 use tsunagu_convert::{ObjectRef, VolumeRef};
 use tsunagu_effects::{Change, Unobserved};
 use tsunagu_model::cluster::Command;
@@ -486,5 +486,43 @@ impl Action {
     /// Returns whether this step is safe only if the node is confirmed to be powered off.
     pub(crate) fn needs_fencing(&self) -> bool {
         self.fenced_node().is_some()
+    }
+}
+
+/// What the user has to do in a step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum ManualStep {
+    /// Run a read-only command, and decide from its output whether to continue.
+    Review,
+    /// Run a read-only command, whose output replaces the uppercase word in the next command.
+    LookUp,
+    /// Restart a node if that is possible, and then skip the next two steps.
+    TryRestart,
+    /// Power off a node.
+    PowerOff,
+    /// Restart a node or its kubelet.
+    StartNode,
+    /// Remove the cause of a failing volume operation.
+    RepairDriver,
+    /// Add a node on which the pod can run.
+    AddNode,
+    /// Raise a ResourceQuota.
+    RaiseQuota,
+    /// Create a missing PVC.
+    CreateClaim,
+    /// Run the command later, to start a workload that had to stop.
+    ScaleBack,
+    /// Run the diagnosis again, because the other steps may not be enough.
+    DiagnoseAgain,
+    /// Anything else, such as editing a manifest.
+    Other,
+}
+
+impl ManualStep {
+    /// Returns whether the step is work whose duration is unknown, as opposed to a check.
+    pub(super) fn is_work(self) -> bool {
+        use ManualStep::{LookUp, PowerOff, Review, ScaleBack, TryRestart};
+        !matches!(self, ScaleBack | Review | LookUp | TryRestart | PowerOff)
     }
 }

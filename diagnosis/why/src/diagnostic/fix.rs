@@ -1,6 +1,6 @@
 //! A fix: numbered steps, each with its risks and at most one command.
 
-use super::action::Action;
+use super::action::{Action, ManualStep};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
@@ -87,44 +87,6 @@ impl RiskKind {
             kind: self,
             message,
         }
-    }
-}
-
-/// What the user has to do in a step.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum ManualStep {
-    /// Run a read-only command, and decide from its output whether to continue.
-    Review,
-    /// Run a read-only command, whose output replaces the uppercase word in the next command.
-    LookUp,
-    /// Restart a node if that is possible, and then skip the next two steps.
-    TryRestart,
-    /// Power off a node.
-    PowerOff,
-    /// Restart a node or its kubelet.
-    StartNode,
-    /// Remove the cause of a failing volume operation.
-    RepairDriver,
-    /// Add a node on which the pod can run.
-    AddNode,
-    /// Raise a ResourceQuota.
-    RaiseQuota,
-    /// Create a missing PVC.
-    CreateClaim,
-    /// Run the command later, to start a workload that had to stop.
-    ScaleBack,
-    /// Run the diagnosis again, because the other steps may not be enough.
-    DiagnoseAgain,
-    /// Anything else, such as editing a manifest.
-    Other,
-}
-
-impl ManualStep {
-    /// Returns whether the step is work whose duration is unknown, as opposed to a check.
-    fn is_work(self) -> bool {
-        use ManualStep::{LookUp, PowerOff, Review, ScaleBack, TryRestart};
-        !matches!(self, ScaleBack | Review | LookUp | TryRestart | PowerOff)
     }
 }
 
