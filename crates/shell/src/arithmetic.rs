@@ -1,7 +1,7 @@
 //! Evaluates `$((…))`, in wrapping 64-bit integers.
 
-use crate::call::{Abort, Result, Stop};
 use crate::environment::Environment;
+use crate::error::{Abort, Result, Stop};
 use crate::heredoc::SHIFT;
 use crate::limits;
 use brush_parser::ast::{

@@ -6,6 +6,7 @@
 use crate::data::Data;
 use crate::disk::Disks;
 use crate::environment::Environment;
+use crate::error::{Result, Stop, Wait};
 use crate::files::Mount;
 use crate::limits;
 use std::any::Any;
@@ -38,64 +39,6 @@ pub trait System {
     /// Returns why the program did not reach its end.
     fn run(&mut self, call: &mut Call<'_>) -> Result {
         Err(Stop::unsupported(call.name))
-    }
-}
-
-/// The result of a program, or of one of its steps.
-pub type Result<T = ()> = std::result::Result<T, Stop>;
-
-/// The reason why a program did not reach its end.
-#[derive(Debug)]
-pub enum Stop {
-    /// It failed with this message, which the shell prints after the program's name.
-    Failed(String),
-    /// It has to be called again.
-    Wait(Wait),
-    /// The simulation cannot go on.
-    Abort(Abort),
-}
-
-/// What a process is blocked on.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Wait {
-    /// More input, or its end.
-    Input,
-    /// This time, in Unix milliseconds.
-    Until(u64),
-    /// This time, at which it looks for news, as `tail -f` does. It never ends by itself.
-    Poll(u64),
-    /// Nothing that will ever happen.
-    Forever,
-}
-
-/// The reason why a group cannot be simulated any further.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Abort {
-    /// It runs this program, which does not exist here.
-    UnknownProgram(String),
-    /// It uses this option or construct, which is not implemented.
-    Unsupported(String),
-    /// It exceeds the [`limits`](crate::limits) on steps, processes or recursion.
-    TooLong,
-    /// It exceeds the [`limits`](crate::limits) on the size of a text or a command.
-    TooLarge,
-}
-
-impl From<Abort> for Stop {
-    fn from(abort: Abort) -> Stop {
-        Stop::Abort(abort)
-    }
-}
-
-impl Stop {
-    /// Creates [`Stop::Failed`].
-    pub fn failed(message: impl Display) -> Stop {
-        Stop::Failed(message.to_string())
-    }
-
-    /// Creates [`Abort::Unsupported`].
-    pub fn unsupported(what: impl Display) -> Stop {
-        Abort::Unsupported(what.to_string()).into()
     }
 }
 

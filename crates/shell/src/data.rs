@@ -1,6 +1,6 @@
 //! The contents of a file or a pipe.
 
-use crate::call::Abort;
+use crate::error::Abort;
 use crate::limits;
 use std::rc::Rc;
 

@@ -2,7 +2,7 @@
 //! links and permissions.
 
 use crate::data::Data;
-use crate::files::Errno;
+use crate::error::Errno;
 use crate::limits;
 use std::collections::BTreeMap;
 use std::rc::Rc;

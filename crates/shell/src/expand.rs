@@ -5,13 +5,12 @@
 //! again, on a fresh copy of its environment.
 
 use crate::arithmetic;
-use crate::call::{Abort, Result, Stop};
 use crate::disk::join;
 use crate::environment::Environment;
+use crate::error::{Abort, END_OF_STEP, Result, Stop};
 use crate::files::Files;
 use crate::limits;
 use crate::pattern::{escape_glob, glob};
-use crate::process::END_OF_STEP;
 use crate::syntax::{Command, Modifier, Part, Source, Word};
 use brush_parser::pattern::pattern_has_glob_metacharacters;
 

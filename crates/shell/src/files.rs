@@ -5,6 +5,7 @@ use crate::disk::{
     Content, Disk, Disks, Inode, components, join, normalize, split, strip_directory,
 };
 use crate::environment::Environment;
+use crate::error::Errno;
 use crate::limits;
 use std::cell::Cell;
 use std::rc::Rc;
@@ -106,47 +107,6 @@ fn locate<'m>(mounts: &'m [Mount], path: &str) -> Result<(&'m Mount, String)> {
     let holder = |it: &'m Mount| Some((it, strip_directory(path, &it.target)?));
     let (mount, rest) = mounts.iter().rev().find_map(holder).ok_or(Errno::Io)?;
     Ok((mount, [&mount.source, rest].concat()))
-}
-
-/// The reason why a file operation failed. It is displayed as by `strerror`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::Display)]
-#[allow(missing_docs, reason = "the messages describe the variants")]
-pub enum Errno {
-    #[strum(to_string = "No such file or directory")]
-    NotFound,
-    #[strum(to_string = "Permission denied")]
-    PermissionDenied,
-    #[strum(to_string = "Operation not permitted")]
-    NotPermitted,
-    #[strum(to_string = "Read-only file system")]
-    ReadOnly,
-    #[strum(to_string = "No space left on device")]
-    NoSpace,
-    #[strum(to_string = "File exists")]
-    Exists,
-    #[strum(to_string = "Not a directory")]
-    NotADirectory,
-    #[strum(to_string = "Is a directory")]
-    IsADirectory,
-    #[strum(to_string = "Directory not empty")]
-    NotEmpty,
-    #[strum(to_string = "Device or resource busy")]
-    Busy,
-    #[strum(to_string = "Input/output error")]
-    Io,
-    #[strum(to_string = "Invalid argument")]
-    Invalid,
-    #[strum(to_string = "Too many levels of symbolic links")]
-    Loop,
-    #[strum(to_string = "File name too long")]
-    NameTooLong,
-    #[strum(to_string = "File too large (the simulator keeps up to 1 MB of text in a file)")]
-    FileTooLarge,
-    #[strum(to_string = "Not simulated")]
-    NotSimulated,
-    /// The process has used up its [`limits::STEPS`], and is about to be aborted.
-    #[strum(to_string = "Interrupted system call")]
-    Interrupted,
 }
 
 type Result<T = ()> = std::result::Result<T, Errno>;

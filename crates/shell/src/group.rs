@@ -1,9 +1,10 @@
 //! Schedules the processes that one command has started, and owns their pipes.
 
-use crate::call::{Abort, Input, Result, System, Task, Wait};
+use crate::call::{Input, System, Task};
 use crate::data::Data;
 use crate::disk::Disks;
 use crate::environment::Environment;
+use crate::error::{Abort, Result, Wait};
 use crate::files::Mount;
 use crate::limits;
 use crate::process::{Blocker, Frame, Process, Step, Stream};

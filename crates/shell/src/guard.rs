@@ -3,7 +3,7 @@
 //!
 //! Each function checks the exact input of one of its entry points, and returns its cost in steps.
 
-use crate::call::{Abort, Result, Stop};
+use crate::error::{Abort, Result, Stop};
 use crate::limits::{CONSTRUCTS, NESTING, STEPS};
 use brush_parser::Token;
 

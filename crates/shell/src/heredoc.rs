@@ -1,7 +1,7 @@
 //! Takes the here-documents out of a script. The tokenizer of `brush-parser` 0.4 garbles a
 //! substitution that shares a line with one, as in `cat <<EOF | kubectl apply -n ${NS} -f -`.
 
-use crate::call::{Result, Stop};
+use crate::error::{Result, Stop};
 use brush_parser::{TokenizerError, TokenizerOptions, uncached_tokenize_str, unquote_str};
 
 /// Starts the word that stands for a document. Its index follows.

@@ -1,8 +1,9 @@
 //! A machine on its own, for tests, fuzzing and examples.
 
-use crate::call::{Abort, System};
+use crate::call::System;
 use crate::disk::{Disk, Disks};
 use crate::environment::Environment;
+use crate::error::Abort;
 use crate::files::Mount;
 use crate::group::ProcessGroup;
 use crate::limits;

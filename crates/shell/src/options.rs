@@ -1,6 +1,7 @@
 //! Parses the options of a program.
 
-use crate::call::{Call, Result, Stop};
+use crate::call::Call;
+use crate::error::{Result, Stop};
 use lexopt::{Arg, Parser};
 use std::ffi::OsString;
 

@@ -1,6 +1,6 @@
 //! Compiles glob patterns and POSIX regular expressions, and decodes backslash escapes.
 
-use crate::call::{Abort, Result, Stop};
+use crate::error::{Abort, Result, Stop};
 use crate::files::Files;
 use brush_parser::pattern::pattern_to_regex_str;
 use regex_lite::{Regex, RegexBuilder};

@@ -1,14 +1,13 @@
 //! Runs commands. Everything that a process has yet to do is a [`Frame`] on its stack, so that it
 //! can stop at any point, and be cloned.
 
-use crate::call::{
-    Abort, Call, Input, Memory, Request, Result, STDERR, STDOUT, Stop, System, Task, Wait,
-};
+use crate::call::{Call, Input, Memory, Request, STDERR, STDOUT, System, Task};
 use crate::data::Data;
 use crate::disk::{Disks, split};
 use crate::environment::{Environment, Variable};
+use crate::error::{Abort, END_OF_STEP, Errno, Result, Stop, Wait};
 use crate::expand::Expander;
-use crate::files::{Errno, Files, Mount, OpenFile};
+use crate::files::{Files, Mount, OpenFile};
 use crate::group::{CONSOLE, LEADER, Pid, PipeId, ProcessGroup};
 use crate::pattern::glob;
 use crate::polling::{Iteration, MAX_PERIOD, PURE_PROGRAMS, State, View};
@@ -24,8 +23,6 @@ use std::rc::Rc;
 const MISUSE: u8 = 2;
 /// The exit code after writing to a pipe that nobody reads.
 const BROKEN_PIPE: u8 = 141;
-/// Leaves a step early, after pushing the frames with which the process goes on at once.
-pub(crate) const END_OF_STEP: Stop = Stop::Wait(Wait::Until(0));
 
 #[derive(Clone)]
 pub(crate) struct Process {

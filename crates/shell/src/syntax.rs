@@ -1,7 +1,7 @@
 //! Parses commands with `brush-parser`, and reduces them to the few forms that a process runs.
 
-use crate::call::{Abort, Result, Stop};
 use crate::environment::Environment;
+use crate::error::{Abort, Result, Stop};
 use crate::heredoc::{self, DOCUMENT, Document, Extracted};
 use crate::pattern::unescape;
 use crate::{guard, limits};

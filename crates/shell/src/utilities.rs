@@ -16,8 +16,9 @@ mod test;
 pub(crate) use system::run_script;
 pub(crate) use test::{binary, unary};
 
-use crate::call::{Call, Result};
+use crate::call::Call;
 use crate::data::Data;
+use crate::error::Result;
 use crate::files::Files;
 use crate::options::Options;
 

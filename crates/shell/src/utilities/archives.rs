@@ -3,9 +3,10 @@
 use super::files::copy_inode;
 use super::listing::{mode_text, owners};
 use super::printing::format_time;
-use crate::call::{Abort, Call, Result, STDERR, STDOUT, Stop};
+use crate::call::{Call, STDERR, STDOUT};
 use crate::data::Data;
 use crate::disk::{Content, Inode, join, split};
+use crate::error::{Abort, Result, Stop};
 use crate::files::Files;
 use crate::limits;
 use crate::options::Options;

@@ -1,7 +1,8 @@
 //! The one-line form of `awk` that picks columns: `[CONDITION] [{print ITEM, …}]`.
 
 use super::filters::lines;
-use crate::call::{Abort, Call, Result, Stop};
+use crate::call::Call;
+use crate::error::{Abort, Result, Stop};
 use crate::files::Files;
 use crate::limits;
 use crate::pattern::{pay_for_search, regex, translate, unescape};

@@ -1,8 +1,9 @@
 //! The commands that change the shell itself.
 
-use crate::call::{Call, Request, Result, STDERR, Stop};
+use crate::call::{Call, Request, STDERR};
 use crate::disk::{join, normalize};
-use crate::files::{EXECUTE, Errno, Files};
+use crate::error::{Errno, Result, Stop};
+use crate::files::{EXECUTE, Files};
 use crate::group::{LEADER, TERMINATED};
 use std::rc::Rc;
 

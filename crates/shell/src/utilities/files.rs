@@ -1,9 +1,10 @@
 //! The utilities that change files.
 
-use crate::call::{Call, Result, STDERR, STDOUT, Stop, Wait};
+use crate::call::{Call, STDERR, STDOUT};
 use crate::data::Data;
 use crate::disk::{Content, Inode, join, split};
-use crate::files::{Entry, Errno, Files};
+use crate::error::{Errno, Result, Stop, Wait};
+use crate::files::{Entry, Files};
 use crate::options::{Options, size};
 use std::rc::Rc;
 

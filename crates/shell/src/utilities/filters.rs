@@ -1,7 +1,8 @@
 //! The utilities that read files or the standard input.
 
-use crate::call::{Abort, Call, Result, STDERR, STDOUT, Stop, Wait};
+use crate::call::{Call, STDERR, STDOUT};
 use crate::data::Data;
+use crate::error::{Abort, Result, Stop, Wait};
 use crate::files::{Files, OpenFile};
 use crate::limits;
 use crate::options::{Options, size};

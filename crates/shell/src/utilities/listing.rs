@@ -2,8 +2,9 @@
 
 use super::printing::format_time;
 use super::quote_all;
-use crate::call::{Abort, Call, Result, Stop, Task};
+use crate::call::{Call, Task};
 use crate::disk::{Content, Disk, Inode, join, split};
+use crate::error::{Abort, Result, Stop};
 use crate::files::{Entry, Files, Mount};
 use crate::options::Options;
 use crate::pattern::glob;

@@ -1,8 +1,9 @@
 //! The utilities that print their arguments in another form.
 
 use crate::arithmetic;
-use crate::call::{Abort, Call, Result, STDOUT, Stop, Wait};
+use crate::call::{Call, STDOUT};
 use crate::disk::split;
+use crate::error::{Abort, Result, Stop, Wait};
 use crate::files::Files;
 use crate::limits;
 use crate::pattern::unescape;

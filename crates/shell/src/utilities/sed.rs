@@ -1,7 +1,8 @@
 //! `sed`, with addresses, blocks, and the commands `s`, `d`, `p`, `q`, `a`, `i`, `c` and `=`.
 
 use super::filters::lines;
-use crate::call::{Abort, Call, Result, STDOUT, Stop};
+use crate::call::{Call, STDOUT};
+use crate::error::{Abort, Result, Stop};
 use crate::files::Files;
 use crate::limits;
 use crate::pattern::{pay_for_search, regex, translate, unescape};

@@ -2,10 +2,11 @@
 
 use super::builtins::set_options;
 use super::quote_all;
-use crate::call::{Abort, Call, Request, Result, STDOUT, Stop, Task, Wait};
+use crate::call::{Call, Request, STDOUT, Task};
 use crate::disk::split;
 use crate::environment::{Environment, User};
-use crate::files::{EXECUTE, Errno, Files};
+use crate::error::{Abort, Errno, Result, Stop, Wait};
+use crate::files::{EXECUTE, Files};
 use crate::pattern::regex;
 use std::rc::Rc;
 

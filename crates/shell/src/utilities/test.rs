@@ -1,7 +1,8 @@
 //! `test`, `[` and the tests of `[[`.
 
-use crate::call::{Abort, Call, Result, Stop};
+use crate::call::Call;
 use crate::disk::Content;
+use crate::error::{Abort, Result, Stop};
 use crate::files::{EXECUTE, Files, READ, WRITE};
 use crate::limits;
 use crate::pattern::{glob, regex, translate};
