@@ -1,6 +1,6 @@
 //! What a process passes on to its children.
 
-use crate::files::Mount;
+use crate::mount::Mount;
 use crate::syntax::Command;
 use std::collections::BTreeMap;
 use std::rc::Rc;

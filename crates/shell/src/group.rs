@@ -5,8 +5,8 @@ use crate::data::Data;
 use crate::disk::Disks;
 use crate::environment::Environment;
 use crate::error::{Abort, Result, Wait};
-use crate::files::Mount;
 use crate::limits;
+use crate::mount::Mount;
 use crate::process::{Blocker, Frame, Process, Step, Stream};
 use std::collections::BTreeMap;
 

@@ -4,9 +4,9 @@ use crate::call::System;
 use crate::disk::{Disk, Disks};
 use crate::environment::Environment;
 use crate::error::Abort;
-use crate::files::Mount;
 use crate::group::ProcessGroup;
 use crate::limits;
+use crate::mount::Mount;
 
 /// A computer with one disk, whose clock jumps ahead whenever all processes sleep.
 #[derive(Clone)]

@@ -1,7 +1,6 @@
 //! Compiles glob patterns and POSIX regular expressions, and decodes backslash escapes.
 
-use crate::error::{Abort, Result, Stop};
-use crate::files::Files;
+use crate::error::{Result, Stop};
 use brush_parser::pattern::pattern_to_regex_str;
 use regex_lite::{Regex, RegexBuilder};
 
@@ -16,36 +15,6 @@ pub(crate) fn glob(pattern: &str) -> Result<Regex> {
         .size_limit(REGEX_BYTES)
         .build()
         .map_err(|_| unsupported())
-}
-
-/// Counts the worst case of searching `bytes` of text, for the first match or for all.
-pub(crate) fn pay_for_search(
-    files: &Files<'_>,
-    regex: &Regex,
-    bytes: usize,
-    is_global: bool,
-) -> Result {
-    /// About how many states fit in [`REGEX_BYTES`], which a counted repetition can fill.
-    const MAX_STATES: u64 = 500;
-    /// How many states are advanced by one byte in one step.
-    const PER_STEP: u64 = 128;
-    let (pattern, bytes) = (regex.as_str(), bytes as u64);
-    let bounds = pattern.split('{').skip(1).map(|rest| {
-        let numbers = rest.split('}').next().unwrap_or_default().split(',');
-        numbers.flat_map(str::parse).max().unwrap_or(1_u64)
-    });
-    let states = bounds
-        .fold(pattern.len() as u64, u64::saturating_mul)
-        .min(MAX_STATES);
-    // Each match can look ahead to the end, although lines of the usual length do not feel it.
-    let passes = if is_global && pattern.contains(['*', '+', '{']) {
-        1 + bytes / 64
-    } else {
-        1
-    };
-    Ok(files
-        .spend(1 + bytes * states * passes / PER_STEP)
-        .map_err(|_| Abort::TooLong)?)
 }
 
 /// Returns a glob pattern that matches only `text`.

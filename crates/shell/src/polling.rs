@@ -3,7 +3,7 @@
 
 use crate::disk::{Disks, Inode};
 use crate::environment::Variable;
-use crate::files::Mount;
+use crate::mount::Mount;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 

@@ -7,8 +7,9 @@ use crate::disk::{Disks, split};
 use crate::environment::{Environment, Variable};
 use crate::error::{Abort, END_OF_STEP, Errno, Result, Stop, Wait};
 use crate::expand::Expander;
-use crate::files::{Files, Mount, OpenFile};
+use crate::files::{Files, OpenFile};
 use crate::group::{CONSOLE, LEADER, Pid, PipeId, ProcessGroup};
+use crate::mount::Mount;
 use crate::pattern::glob;
 use crate::polling::{Iteration, MAX_PERIOD, PURE_PROGRAMS, State, View};
 use crate::syntax::{self, Branches, Command, Loop, Mode, Node, Parsed, Redirect, Word};
@@ -524,7 +525,9 @@ impl<'a> Step<'a> {
             return Ok(());
         }
         let steps = Cell::new(self.group.steps);
-        let parsed = syntax::parse(&script.pending, &self.process.environment, &steps);
+        let environment = &self.process.environment;
+        let aliases = &environment.shell.aliases;
+        let parsed = syntax::parse(&script.pending, aliases, environment.is_bash(), &steps);
         self.group.steps = steps.get();
         match parsed? {
             Parsed::Complete(command) => {

@@ -1,6 +1,5 @@
 //! Parses commands with `brush-parser`, and reduces them to the few forms that a process runs.
 
-use crate::environment::Environment;
 use crate::error::{Abort, Result, Stop};
 use crate::heredoc::{self, DOCUMENT, Document, Extracted};
 use crate::pattern::unescape;
@@ -11,6 +10,7 @@ use brush_parser::word::{
 };
 use brush_parser::{ParseError, ParserOptions, Token};
 use std::cell::{Cell, RefCell};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 pub(crate) type Command = Rc<Node>;
@@ -123,9 +123,15 @@ pub(crate) enum Parsed {
 }
 
 /// Parses whole lines, and adds the work to `steps`.
-pub(crate) fn parse(text: &str, environment: &Environment, steps: &Cell<u64>) -> Result<Parsed> {
+pub(crate) fn parse(
+    text: &str,
+    aliases: &BTreeMap<String, String>,
+    is_bash: bool,
+    steps: &Cell<u64>,
+) -> Result<Parsed> {
     Parser {
-        environment,
+        aliases,
+        is_bash,
         steps,
         documents: &RefCell::default(),
         depth: 0,
@@ -135,7 +141,8 @@ pub(crate) fn parse(text: &str, environment: &Environment, steps: &Cell<u64>) ->
 
 #[derive(Clone, Copy)]
 struct Parser<'a> {
-    environment: &'a Environment,
+    aliases: &'a BTreeMap<String, String>,
+    is_bash: bool,
     steps: &'a Cell<u64>,
     documents: &'a RefCell<Vec<Document>>,
     depth: usize,
@@ -229,13 +236,7 @@ impl Parser<'_> {
             let is_command = expanded
                 .last()
                 .is_none_or(|it| STARTS.contains(&it.to_str()));
-            match self
-                .environment
-                .shell
-                .aliases
-                .get(token.to_str())
-                .filter(|_| is_command)
-            {
+            match self.aliases.get(token.to_str()).filter(|_| is_command) {
                 Some(value) if value.contains("<<") => {
                     return Err(Stop::unsupported("<< in an alias"));
                 }
@@ -565,7 +566,7 @@ impl Parser<'_> {
     /// Parses a word, which in Bash can stand for several, as `{a,b}` does.
     fn words(self, word: &ast::Word) -> Result<Vec<Word>> {
         let mut texts = vec![word.value.clone()];
-        if self.environment.is_bash()
+        if self.is_bash
             && word.value.contains('{')
             && (word.value.contains(',') || word.value.contains(".."))
         {

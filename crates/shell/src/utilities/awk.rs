@@ -1,11 +1,11 @@
 //! The one-line form of `awk` that picks columns: `[CONDITION] [{print ITEM, …}]`.
 
-use super::filters::lines;
+use super::filters::{lines, pay_for_search};
 use crate::call::Call;
 use crate::error::{Abort, Result, Stop};
 use crate::files::Files;
 use crate::limits;
-use crate::pattern::{pay_for_search, regex, translate, unescape};
+use crate::pattern::{regex, translate, unescape};
 
 /// A field, `NR`, `NF`, a string or an integer.
 const ITEM: &str = r#"\$\d+|\$NF|NR|NF|"[^"]*"|\d+"#;

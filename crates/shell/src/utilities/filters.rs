@@ -6,10 +6,11 @@ use crate::error::{Abort, Result, Stop, Wait};
 use crate::files::{Files, OpenFile};
 use crate::limits;
 use crate::options::{Options, size};
-use crate::pattern::{pay_for_search, regex, translate, unescape};
+use crate::pattern::{regex, translate, unescape};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use md5::{Digest, Md5};
+use regex_lite::Regex;
 use sha2::Sha256;
 use std::cmp::Ordering;
 
@@ -18,6 +19,36 @@ const CANNOT_OPEN: &str = "can't open '{}'";
 /// Splits text into lines. Unlike [`str::lines`], this keeps carriage returns.
 pub(super) fn lines(text: &str) -> impl DoubleEndedIterator<Item = &str> {
     text.split_terminator('\n')
+}
+
+/// Counts the worst case of searching `bytes` of text, for the first match or for all.
+pub(super) fn pay_for_search(
+    files: &Files<'_>,
+    regex: &Regex,
+    bytes: usize,
+    is_global: bool,
+) -> Result {
+    /// About how many states fit in a compiled expression, which a counted repetition can fill.
+    const MAX_STATES: u64 = 500;
+    /// How many states are advanced by one byte in one step.
+    const PER_STEP: u64 = 128;
+    let (pattern, bytes) = (regex.as_str(), bytes as u64);
+    let bounds = pattern.split('{').skip(1).map(|rest| {
+        let numbers = rest.split('}').next().unwrap_or_default().split(',');
+        numbers.flat_map(str::parse).max().unwrap_or(1_u64)
+    });
+    let states = bounds
+        .fold(pattern.len() as u64, u64::saturating_mul)
+        .min(MAX_STATES);
+    // Each match can look ahead to the end, although lines of the usual length do not feel it.
+    let passes = if is_global && pattern.contains(['*', '+', '{']) {
+        1 + bytes / 64
+    } else {
+        1
+    };
+    Ok(files
+        .spend(1 + bytes * states * passes / PER_STEP)
+        .map_err(|_| Abort::TooLong)?)
 }
 
 pub(super) fn cat(call: &mut Call<'_>, files: &mut Files<'_>) -> Result {

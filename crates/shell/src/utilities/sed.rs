@@ -1,11 +1,11 @@
 //! `sed`, with addresses, blocks, and the commands `s`, `d`, `p`, `q`, `a`, `i`, `c` and `=`.
 
-use super::filters::lines;
+use super::filters::{lines, pay_for_search};
 use crate::call::{Call, STDOUT};
 use crate::error::{Abort, Result, Stop};
 use crate::files::Files;
 use crate::limits;
-use crate::pattern::{pay_for_search, regex, translate, unescape};
+use crate::pattern::{regex, translate, unescape};
 use regex_lite::Regex;
 
 enum Address {
