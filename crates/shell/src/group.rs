@@ -1,28 +1,17 @@
-//! Schedules the processes that one command has started, and owns their pipes.
+//! The processes that one command has started, and their pipes.
 
-use crate::call::{Input, System, Task};
+use crate::call::{Input, Task};
 use crate::data::Data;
 use crate::disk::Disks;
 use crate::environment::Environment;
 use crate::error::{Abort, Result, Wait};
 use crate::limits;
 use crate::mount::Mount;
-use crate::process::{Blocker, Frame, Process, Step, Stream};
+use crate::process::{CONSOLE, Frame, LEADER, Pid, PipeId, Process, Stream, TERMINATED};
 use std::collections::BTreeMap;
 
-pub(crate) type Pid = u32;
-pub(crate) type PipeId = u32;
-
-/// The first process. PID 1 is left to the [`System`].
-pub(crate) const LEADER: Pid = 7;
-/// The pipe that holds the input of the group.
-pub(crate) const CONSOLE: PipeId = 0;
 /// The exit code after Ctrl-C.
 const INTERRUPTED: u8 = 130;
-/// The exit code after `kill`.
-pub(crate) const TERMINATED: u8 = 143;
-/// How many frames a process runs before the next one gets its turn.
-const TIME_SLICE: usize = 64;
 
 /// A program and its descendants.
 #[derive(Clone)]
@@ -43,8 +32,8 @@ pub struct ProcessGroup {
     output_bytes: u64,
     /// The steps of the current run.
     pub(crate) steps: u64,
-    abort: Option<Abort>,
-    generator: fastrand::Rng,
+    pub(crate) abort: Option<Abort>,
+    pub(crate) generator: fastrand::Rng,
 }
 
 #[derive(Clone, Default)]
@@ -116,59 +105,6 @@ impl ProcessGroup {
             .collect()
     }
 
-    /// Runs the processes until all are blocked or have ended, and returns the number of steps.
-    pub fn run(&mut self, system: &mut dyn System) -> u64 {
-        self.steps = 0;
-        let mut next = 0;
-        while let Some(pid) = self
-            .next_ready(next, system.now())
-            .or_else(|| self.next_ready(0, system.now()))
-            .or_else(|| self.next_notified(system))
-        {
-            if let Err(abort) = self.run_slice(pid, system) {
-                self.processes.clear();
-                self.abort = Some(abort);
-            }
-            self.drop_unused_pipes();
-            next = pid + 1;
-        }
-        self.steps
-    }
-
-    fn next_ready(&self, first: Pid, now: u64) -> Option<Pid> {
-        let is_ready = |process: &Process| match &process.blocker {
-            None => true,
-            Some(Blocker::Wait(Wait::Until(time) | Wait::Poll(time))) => *time <= now,
-            Some(Blocker::Wait(_) | Blocker::Files(_)) => false,
-            Some(Blocker::Pipe(id, unread)) => self
-                .pipes
-                .get(id)
-                .is_none_or(|it| it.input.is_closed || it.input.data.len() != *unread),
-            Some(Blocker::Child(pid, deadline)) => {
-                !self.processes.contains_key(pid) || deadline.is_some_and(|it| it <= now)
-            }
-        };
-        self.processes
-            .range(first..)
-            .find(|(_, it)| it.as_deref().is_some_and(is_ready))
-            .map(|(pid, _)| *pid)
-    }
-
-    /// Returns a suspended process whose files have changed.
-    fn next_notified(&mut self, system: &mut dyn System) -> Option<Pid> {
-        let mut suspended = self
-            .processes
-            .values()
-            .flatten()
-            .filter(|it| it.is_suspended());
-        let notified = suspended.find(|it| {
-            let (disks, mounts) = system.storage(&it.environment);
-            self.steps += mounts.len() as u64;
-            it.sees_change(disks, mounts)
-        });
-        notified.map(|it| it.pid)
-    }
-
     /// Returns the number of loops that are [suspended](ProcessGroup::suspends_polling).
     #[must_use]
     pub fn polling_loops(&self) -> usize {
@@ -186,36 +122,6 @@ impl ProcessGroup {
         self.all().flat_map(Process::busy_mounts)
     }
 
-    fn run_slice(&mut self, pid: Pid, system: &mut dyn System) -> std::result::Result<(), Abort> {
-        let Some(mut process) = self.processes.get_mut(&pid).and_then(Option::take) else {
-            return Ok(());
-        };
-        process.blocker = None;
-        for _ in 0..TIME_SLICE {
-            let Some(frame) = process.next_frame() else {
-                self.end(pid, process.status);
-                return Ok(());
-            };
-            self.steps += 1;
-            let seed = self.generator.u64(..);
-            process.environment.seed = seed;
-            let has_written = Step::new(self, &mut process, system).run(frame)?;
-            // It has used `$RANDOM`.
-            self.effects += u64::from(process.environment.seed != seed);
-            if self.steps > limits::STEPS || process.frames.len() > limits::FRAMES {
-                return Err(Abort::TooLong);
-            }
-            // A reader gets its turn at once, so that the pipe does not fill up.
-            if process.blocker.is_some() || has_written {
-                break;
-            }
-        }
-        if let Some(entry) = self.processes.get_mut(&pid) {
-            *entry = Some(process);
-        }
-        Ok(())
-    }
-
     pub(crate) fn start(&mut self, mut process: Process) -> Result<Pid> {
         if self.processes.len() >= limits::PROCESSES {
             return Err(Abort::TooLong.into());
@@ -226,7 +132,7 @@ impl ProcessGroup {
         Ok(self.last_id)
     }
 
-    fn end(&mut self, pid: Pid, status: u8) {
+    pub(crate) fn end(&mut self, pid: Pid, status: u8) {
         self.processes.remove(&pid);
         self.exit_codes.insert(pid, status);
         if self.exit_codes.len() > limits::FRAMES {
@@ -273,7 +179,7 @@ impl ProcessGroup {
         self.last_id
     }
 
-    fn drop_unused_pipes(&mut self) {
+    pub(crate) fn drop_unused_pipes(&mut self) {
         if self.pipes.len() > 1 {
             let used = Vec::from_iter(self.all().flat_map(Process::pipes));
             self.pipes

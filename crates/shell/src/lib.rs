@@ -34,6 +34,8 @@ mod options;
 mod pattern;
 mod polling;
 mod process;
+mod scheduler;
+mod step;
 mod syntax;
 mod utilities;
 

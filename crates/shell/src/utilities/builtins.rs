@@ -4,7 +4,7 @@ use crate::call::{Call, Request, STDERR};
 use crate::disk::{join, normalize};
 use crate::error::{Errno, Result, Stop};
 use crate::files::{EXECUTE, Files};
-use crate::group::{LEADER, TERMINATED};
+use crate::process::{LEADER, TERMINATED};
 use std::rc::Rc;
 
 /// Parses the only argument as a number.
