@@ -59,7 +59,7 @@ mod world;
 pub use advice::RunbookStep;
 pub use example::Example;
 pub use health::{Health, ServiceStatus};
-pub use layout::{AppSpec, InvalidLayout, Layout, Machine, MachineRole};
+pub use layout::{AppSpec, Layout, Machine, MachineRole};
 pub use report::{
     AtCheckpoints, Checkpoint, LoadBalancerReport, ModelEvent, OutageReport, Recovery, Risk,
     SessionReport, TimedEvent, VolumeReport, WorkloadReport,

@@ -75,11 +75,8 @@ pub(super) fn runbook_steps(layout: &Layout, report: &OutageReport) -> Vec<Runbo
         }
     }
 
-    let mut balancers = layout
-        .machines_with_role(MachineRole::LoadBalancer)
-        .peekable();
-    let has_balancers = balancers.peek().is_some();
-    if has_balancers && !balancers.any(|balancer| connectivity.is_up(balancer)) {
+    let mut balancers = layout.machines_with_role(MachineRole::LoadBalancer);
+    if !balancers.any(|balancer| connectivity.is_up(balancer)) {
         steps.push(RunbookStep::BypassLoadBalancers);
     }
 

@@ -1,18 +1,15 @@
 //! The physical layout of a cluster: its machines, their dependencies and its workloads.
 
 use alloc::vec::Vec;
-use strum::{VariantArray, VariantNames};
 use tsunagu_model::cluster::{self, VolumeSpec};
 use tsunagu_model::names::{Name, NodeId, Zone};
 use tsunagu_model::quorum::{
     Dependencies, Domain, DomainId, DomainKind, Domains, InvalidPlacement, Link, Member, MemberId,
     Numbered, Placement, Reachability,
 };
-use tsunagu_model::variants;
 
 /// The role of a machine.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, VariantNames, VariantArray)]
-#[strum(serialize_all = "kebab-case")]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum MachineRole {
     /// A control plane node in kubeadm's stacked topology: an etcd voting member, an API server
     /// that uses only that member, and the controllers.
@@ -27,15 +24,6 @@ pub enum MachineRole {
 }
 
 impl MachineRole {
-    /// All roles.
-    pub const ALL: [MachineRole; 4] = variants();
-
-    /// Returns the stable slug.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        <Self as VariantNames>::VARIANTS[self as usize]
-    }
-
     const fn domain_kind(self) -> DomainKind {
         match self {
             MachineRole::ControlPlane | MachineRole::Node => DomainKind::Host,
@@ -52,7 +40,7 @@ pub struct Machine {
     pub name: Name,
     /// The role of the machine.
     pub role: MachineRole,
-    /// The failure domains that the machine depends on. [`Layout::new`] adds the machine's own.
+    /// The failure domains that the machine depends on. The layout adds the machine's own.
     pub dependencies: Dependencies,
 }
 
@@ -84,29 +72,15 @@ pub struct Layout {
     etcd_placement: Placement,
 }
 
-/// The reason why a layout is invalid.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum InvalidLayout {
-    /// The domains, members or links are invalid.
-    Placement(InvalidPlacement),
-    /// A node, load balancer or storage backend does not belong to a single site.
-    NoSite(Name),
-    /// Two workloads have the same name.
-    DuplicateName(Name),
-}
-
 impl Layout {
     /// Creates a layout. Each machine becomes its own failure domain, appended to `domains`.
-    ///
-    /// # Errors
-    /// See [`InvalidLayout`].
-    pub fn new(
+    pub(super) fn new(
         mut domains: Vec<Domain>,
         mut machines: Vec<Machine>,
         links: Vec<Link>,
         workloads: Vec<AppSpec>,
         sessions: usize,
-    ) -> Result<Layout, InvalidLayout> {
+    ) -> Result<Layout, InvalidPlacement> {
         let mut members = Vec::new();
         let mut voters = Vec::new();
         for machine in &mut machines {
@@ -125,30 +99,15 @@ impl Layout {
                 members.push(Member::learner(name, machine.dependencies.clone()));
             }
         }
-        let etcd_placement = Placement::new(domains.clone(), voters, links.clone())
-            .map_err(InvalidLayout::Placement)?;
-        let network = Placement::new(domains, members, links).map_err(InvalidLayout::Placement)?;
-
-        for (index, workload) in workloads.iter().enumerate() {
-            let earlier = &workloads[..index];
-            if earlier.iter().any(|other| other.name == workload.name) {
-                return Err(InvalidLayout::DuplicateName(workload.name.clone()));
-            }
-        }
-
-        let layout = Layout {
+        let etcd_placement = Placement::new(domains.clone(), voters, links.clone())?;
+        let network = Placement::new(domains, members, links)?;
+        Ok(Layout {
             machines,
             workloads,
             sessions,
             network,
             etcd_placement,
-        };
-        for (index, machine) in layout.machines.iter().enumerate() {
-            if machine.role != MachineRole::ControlPlane && layout.site(index).is_none() {
-                return Err(InvalidLayout::NoSite(machine.name.clone()));
-            }
-        }
-        Ok(layout)
+        })
     }
 
     /// Returns the machines in order.

@@ -219,12 +219,7 @@ fn all_served_since(run: &SimulationResult, index: usize) -> Option<Millis> {
         .into_iter()
         .filter_map(|from| Some((from, best_at(from)?)))
         .collect();
-    // Without load balancers, there are no requests to fail.
-    if best.is_empty() {
-        Some(Millis::ZERO)
-    } else {
-        holds_since(&best, |&availability| availability == Availability::All)
-    }
+    holds_since(&best, |&availability| availability == Availability::All)
 }
 
 /// Returns the value of a time series at the given time.

@@ -275,8 +275,7 @@ impl<'l> Simulation<'l> {
         }
     }
 
-    /// Returns `true` if the node can reach a serving API server, through a load balancer if the
-    /// layout has any.
+    /// Returns `true` if the node can reach a serving API server through a load balancer.
     fn reaches_api(&self, node: usize) -> bool {
         let control_planes = || {
             self.layout
@@ -289,13 +288,7 @@ impl<'l> Simulation<'l> {
                     && self.connectivity.can_reach(machine, control_plane)
             })
         };
-        let mut balancers = self
-            .layout
-            .machines_with_role(MachineRole::LoadBalancer)
-            .peekable();
-        if balancers.peek().is_none() {
-            return reaches_api_from(node);
-        }
+        let mut balancers = self.layout.machines_with_role(MachineRole::LoadBalancer);
         balancers.any(|balancer| {
             self.connectivity.can_reach(node, balancer) && reaches_api_from(balancer)
         })
@@ -469,7 +462,7 @@ fn steady_state(layout: &Layout, timing_case: TimingCase) -> cluster::World {
         if workload.has_volume && !workload.stateful {
             let claim = examples::claim(&(String::from("data-") + workload.name.as_str()));
             claim_names.push(claim.name.clone());
-            // `Layout::new` checked that workload names are unique, so PVC names are too.
+            // Workload names are unique, so PVC names are too.
             let _ = world.apply(&Command::CreateClaim(claim));
         }
         // The name is unique and the API is writable, so this is not rejected.

@@ -36,7 +36,7 @@ pub struct World {
 impl World {
     /// Creates a state in which no outage has been simulated.
     #[must_use]
-    pub const fn new(layout: Layout) -> World {
+    pub(super) const fn new(layout: Layout) -> World {
         World {
             layout,
             report: None,
