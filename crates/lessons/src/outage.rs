@@ -1,5 +1,5 @@
 //! The `outage` lesson: when a failure domain goes down, does the API still accept writes, which
-//! pods recover, and which data is at risk?
+//! pods recover, and which requests are served?
 //!
 //! A [`Layout`] is a small cluster that spans a few sites, and an [`Outage`] defines what fails and
 //! for how long. The [`OutageReport`] combines three models on one timeline:
@@ -56,12 +56,12 @@ pub mod state;
 pub mod text;
 mod world;
 
-pub use advice::RunbookStep;
+pub use advice::{RunbookStep, runbook_steps};
 pub use example::Example;
 pub use health::{Health, ServiceStatus};
 pub use layout::{AppSpec, Layout, Machine, MachineRole};
 pub use report::{
-    AtCheckpoints, Checkpoint, LoadBalancerReport, ModelEvent, OutageReport, Recovery, Risk,
+    AtCheckpoints, Checkpoint, LoadBalancerReport, ModelEvent, OutageReport, Recovery,
     SessionReport, TimedEvent, VolumeReport, WorkloadReport,
 };
 pub use rule::{Rejection, Rule};

@@ -7,8 +7,8 @@ steps:
     expect:
       writes: {duringOutage: false, from: never, to: never}
       workloads:
-        web: {minWorkingPods: 1, firstPodTo: 0s, allPodsTo: never, runsOn: {end: [node-b1]}}
-        db: {minWorkingPods: 0, firstPodFrom: never}
-      volumes: {pv-1: {attached: {end: [node-a1]}, risk: {end: storage-down}}}
+        web: {minWorkingPods: 1, allPodsTo: never, runsOn: {end: [node-b1]}}
+        db: {minWorkingPods: 0, allPodsFrom: never}
+      volumes: {pv-1: {storageDown: true}}
       sessions: {session-2: {status: {end: api-unavailable}}}
-      steps: [restore-quorum, bypass-load-balancers, repair-storage]
+      steps: [bypass-load-balancers, repair-storage]

@@ -13,7 +13,7 @@ steps:
         web: {minWorkingPods: 1, runsOn: {duringOutage: [node-b1], end: [node-a1, node-a2, node-b1]}, blockedBy: {duringOutage: api-not-writable, end: absent}}
         db: {minWorkingPods: 0, runsOn: {duringOutage: [], end: [node-a1, node-a2]}}
         shop: {minWorkingPods: 1, allPodsTo: 0s}
-      volumes: {pv-1: {storageBackend: store-a, risk: {duringOutage: storage-down, end: none}}, pv-3: {risk: {duringOutage: none}}}
+      volumes: {pv-1: {storageBackend: store-a, storageDown: true}, pv-3: {storageDown: false}}
       sessions:
         session-1: {node: node-a1, status: {duringOutage: api-unavailable, end: resumable}}
         session-3: {node: node-b1, status: {duringOutage: hung, end: working}}

@@ -10,9 +10,9 @@ steps:
       loadBalancers: {lb-a: {web: {first: some, duringOutage: all}, shop: {first: none, end: none, why: no-working-endpoints}}}
       workloads:
         web: {minWorkingPods: 2, allPodsFrom: 5m41s100ms, allPodsTo: 6m10s100ms, runsOn: {end: [node-a1, node-a2, node-a2]}}
-        shop: {minWorkingPods: 0, firstPodTo: never, blockedBy: {duringOutage: volume-node-affinity-conflict, end: volume-node-affinity-conflict}}
+        shop: {minWorkingPods: 0, allPodsTo: never, blockedBy: {duringOutage: volume-node-affinity-conflict, end: volume-node-affinity-conflict}}
         db: {minWorkingPods: 2}
-      volumes: {pv-3: {storageBackend: store-b, risk: {end: storage-down}}}
+      volumes: {pv-3: {storageBackend: store-b, storageDown: true}}
       sessions: {session-3: {status: {duringOutage: resumable-after-fencing}, why: {duringOutage: node-unreachable}}}
       steps: [taint, repair-storage]
       taints: [node-b1]

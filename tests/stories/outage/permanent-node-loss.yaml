@@ -10,8 +10,8 @@ steps:
       workloads:
         web: {minWorkingPods: 2, runsOn: {end: [node-a2, node-b1, node-a2]}}
         db: {minWorkingPods: 1, allPodsFrom: never, blockedBy: {end: termination-unconfirmed}}
-        wiki: {minWorkingPods: 0, firstPodFrom: never, blockedBy: {end: termination-unconfirmed}}
-      volumes: {pv-1: {attached: {end: [node-a1]}, risk: {end: on-unreachable-node}}}
+        wiki: {minWorkingPods: 0, allPodsFrom: never, blockedBy: {end: termination-unconfirmed}}
+      volumes: {pv-1: {storageDown: false}}
       sessions: {session-1: {status: {end: resumable-after-fencing}}}
       steps: [taint]
       taints: [node-a1]

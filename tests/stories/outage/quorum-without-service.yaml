@@ -13,6 +13,6 @@ steps:
           db: {duringOutage: none, end: all}
           shop: {duringOutage: none, end: all}
       workloads: {web: {minWorkingPods: 3, runsOn: {end: [node-a1, node-a2, node-b1]}}, wiki: {minWorkingPods: 1}}
-      volumes: {pv-1: {risk: {duringOutage: on-unreachable-node, end: none}}}
+      volumes: {pv-1: {storageDown: false}}
       steps: [bypass-load-balancers, do-not-taint, do-not-taint, do-not-taint]
       taints: []

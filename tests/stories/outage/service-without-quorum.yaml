@@ -10,6 +10,5 @@ steps:
       apiServers: {cp-1: {duringOutage: false}, cp-3: {duringOutage: false, end: false}}
       loadBalancers: {lb-a: {web: {first: all, end: all}, db: {end: all}}}
       workloads: {web: {minWorkingPods: 3, allPodsTo: 0s}, db: {minWorkingPods: 2}}
-      volumes: {pv-1: {risk: {duringOutage: none, end: none}}}
+      volumes: {pv-1: {storageDown: false}}
       sessions: {session-1: {status: {duringOutage: working, end: working}}}
-      steps: [restore-quorum]

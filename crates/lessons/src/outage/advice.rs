@@ -2,14 +2,13 @@
 //! lets a workload recover or an agent's sandbox session resume.
 
 use super::layout::{Connectivity, Layout, MachineRole};
-use super::report::{OutageReport, Risk, is_owned_by};
+use super::report::{OutageReport, is_owned_by};
 use super::sessions::SessionStatus;
 use alloc::vec::Vec;
 use strum::{IntoStaticStr, VariantNames};
 use tsunagu_model::Model;
-use tsunagu_model::cluster::{self, Command, TaintEffect, VolumeId, WorkloadId};
+use tsunagu_model::cluster::{self, Command, TaintEffect, WorkloadId};
 use tsunagu_model::names::NodeId;
-use tsunagu_model::quorum::{self, MemberId};
 use tsunagu_model::time::Millis;
 
 /// A step of the runbook.
@@ -18,14 +17,6 @@ use tsunagu_model::time::Millis;
 pub enum RunbookStep {
     /// Quorum is lost, but the failed voting members will return. Wait, and do not force anything.
     WaitForQuorum,
-    /// Quorum is permanently lost. Make sure that the failed members are shut down, then start a
-    /// new etcd cluster from a surviving member.
-    RestoreQuorum {
-        /// The surviving member to restore from.
-        from: MemberId,
-        /// Whether the member is guaranteed to have every committed write.
-        has_all_writes: bool,
-    },
     /// All load balancers are down. Route users and kubelets to the API servers and pods some other
     /// way.
     BypassLoadBalancers,
@@ -46,8 +37,6 @@ pub enum RunbookStep {
         /// The index of the storage backend among the machines.
         machine: usize,
     },
-    /// Check the volume's filesystem before trusting its contents.
-    CheckFilesystem(VolumeId),
 }
 
 impl RunbookStep {
@@ -61,18 +50,17 @@ impl RunbookStep {
 /// How long to simulate after applying a fix.
 const OBSERVATION_PERIOD: Millis = Millis::hours(1);
 
-/// Returns the recommended steps as of the end of the outage.
-pub(super) fn runbook_steps(layout: &Layout, report: &OutageReport) -> Vec<RunbookStep> {
+/// Returns the recommended steps as of the end of the outage. They do not cover a permanent loss of
+/// quorum.
+#[must_use]
+pub fn runbook_steps(layout: &Layout, report: &OutageReport) -> Vec<RunbookStep> {
     let during_outage = &report.during_outage;
     let connectivity = layout.connectivity(during_outage.failed);
     let writable = during_outage.quorum.leader().is_some();
     let mut steps = Vec::new();
 
-    if !writable {
-        match report.outage.duration {
-            Some(_) => steps.push(RunbookStep::WaitForQuorum),
-            None => steps.extend(restore_quorum_step(&during_outage.quorum)),
-        }
+    if !writable && report.outage.duration.is_some() {
+        steps.push(RunbookStep::WaitForQuorum);
     }
 
     let mut balancers = layout.machines_with_role(MachineRole::LoadBalancer);
@@ -94,11 +82,6 @@ pub(super) fn runbook_steps(layout: &Layout, report: &OutageReport) -> Vec<Runbo
     for machine in layout.machines_with_role(MachineRole::Storage) {
         if !connectivity.is_up(machine) {
             steps.push(RunbookStep::RepairStorage { machine });
-        }
-    }
-    for volume in &report.volumes {
-        if volume.risk.end >= Risk::UnflushedWritesLost {
-            steps.push(RunbookStep::CheckFilesystem(volume.volume));
         }
     }
     steps
@@ -144,16 +127,6 @@ fn sessions_resumable_after_fencing(report: &OutageReport, node: NodeId) -> Vec<
     indices
 }
 
-/// Returns the step that restores quorum from the first surviving member. Without a survivor only
-/// an etcd snapshot can help, which the runbook does not cover.
-fn restore_quorum_step(world: &quorum::World) -> Option<RunbookStep> {
-    let survivors = world.voters_up();
-    survivors.lowest().map(|from| RunbookStep::RestoreQuorum {
-        from,
-        has_all_writes: world.have_all_writes(survivors),
-    })
-}
-
 /// Returns the workloads that have more working pods an hour after the taint than they would
 /// without it.
 fn workloads_recovered_by_taint(
@@ -191,8 +164,8 @@ fn workloads_recovered_by_taint(
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::outage::Example;
     use crate::outage::state::{OutageDuration, Scenario};
-    use crate::outage::{Example, Recovery};
 
     /// Returns whether the simulated state meets the step's preconditions.
     fn is_justified(step: &RunbookStep, layout: &Layout, report: &OutageReport) -> bool {
@@ -208,10 +181,6 @@ mod tests {
         let has_quorum = state.quorum.leader().is_some();
         match *step {
             RunbookStep::WaitForQuorum => !has_quorum && report.write_recovery.is_guaranteed(),
-            RunbookStep::RestoreQuorum { from, .. } => {
-                report.write_recovery == Recovery::Never
-                    && state.quorum.reachability().up.contains(from)
-            }
             RunbookStep::BypassLoadBalancers => {
                 !any_up(MachineRole::LoadBalancer)
                     && any_up(MachineRole::Node)
@@ -224,10 +193,6 @@ mod tests {
             RunbookStep::RepairStorage { machine } => {
                 let mut volumes = report.volumes.iter();
                 !is_up(machine) && volumes.any(|volume| volume.storage_backend == Some(machine))
-            }
-            RunbookStep::CheckFilesystem(id) => {
-                let volume = report.end.cluster.volume(id);
-                volume.is_some_and(|volume| volume.damage().is_some())
             }
         }
     }
@@ -245,13 +210,14 @@ mod tests {
                     };
                     let world = scenario.simulate();
                     let report = world.report().expect("a domain has failed");
-                    for step in &report.steps {
+                    let steps = runbook_steps(world.layout(), report);
+                    for step in &steps {
                         assert!(
                             is_justified(step, world.layout(), report),
                             "{scenario:?}: {step:?}"
                         );
                     }
-                    if report.steps.is_empty() && duration != OutageDuration::Permanent {
+                    if steps.is_empty() && duration != OutageDuration::Permanent {
                         let mut apps = report.workloads.iter();
                         assert!(
                             report.write_recovery.is_guaranteed()

@@ -67,7 +67,12 @@ impl ServiceStatus {
             };
         };
         // A partitioned pod may still be running after it was replaced, so cap the count.
-        let running = report.workloads[index].nodes.during_outage.len().min(total);
+        let workload = report.workloads[index].workload;
+        let running = report
+            .during_outage
+            .running_nodes(workload)
+            .len()
+            .min(total);
         let health = match report.availability(index) {
             Availability::All if running == total => Health::Healthy,
             Availability::All => Health::Reduced,

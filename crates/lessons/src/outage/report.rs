@@ -1,15 +1,13 @@
 //! Combines the results of the three models into one report: [`quorum`] for etcd, [`cluster`] for
 //! pods and volumes, and [`sandbox`] for sessions (agents that work on a volume in a sandbox pod).
 
-use super::advice::{self, RunbookStep};
 use super::layout::{AppSpec, Layout, MachineRole};
 use super::service::Availability;
 use super::sessions::{SessionStatus, session_status};
 use super::simulation::{SimulationResult, TimeSeries, simulate};
 use super::world::Outage;
 use alloc::vec::Vec;
-use strum::VariantNames;
-use tsunagu_model::cluster::{self, Blocker, Damage, VolumeId, WorkloadId};
+use tsunagu_model::cluster::{self, Blocker, VolumeId, WorkloadId};
 use tsunagu_model::names::NodeId;
 use tsunagu_model::quorum::{self, Domains};
 use tsunagu_model::sandbox;
@@ -23,8 +21,6 @@ pub struct OutageReport {
     pub outage: Outage,
     /// When the API becomes writable again.
     pub write_recovery: Recovery,
-    /// Whether each API server is serving, in machine order.
-    pub api_servers: Vec<AtCheckpoints<bool>>,
     /// The result for each load balancer, in machine order.
     pub balancers: Vec<LoadBalancerReport>,
     /// The result for each workload, in layout order.
@@ -33,8 +29,6 @@ pub struct OutageReport {
     pub volumes: Vec<VolumeReport>,
     /// The result for each session.
     pub sessions: Vec<SessionReport>,
-    /// The recommended actions as of the end of the outage.
-    pub steps: Vec<RunbookStep>,
     /// The events of all models, in chronological order.
     pub events: Vec<TimedEvent>,
     /// The healthy state just before the outage.
@@ -91,16 +85,10 @@ pub struct WorkloadReport {
     pub workload: WorkloadId,
     /// The number of working pods over time.
     pub working: TimeSeries<u32>,
-    /// When at least one pod is working again.
-    pub first_pod_recovery: Recovery,
     /// When all pods are working again.
     pub all_pods_recovery: Recovery,
     /// When all pods are working and all requests are served again.
     pub service_recovery: Recovery,
-    /// The nodes on which the pods run.
-    pub nodes: AtCheckpoints<Vec<NodeId>>,
-    /// Why the workload does not have all of its pods.
-    pub blockers: AtCheckpoints<Vec<Blocker>>,
 }
 
 /// The effect of an outage on a volume.
@@ -110,34 +98,8 @@ pub struct VolumeReport {
     pub volume: VolumeId,
     /// The index of the storage backend that holds the volume.
     pub storage_backend: Option<usize>,
-    /// The nodes to which the cluster considers the volume attached.
-    pub attached: AtCheckpoints<Vec<NodeId>>,
-    /// The risk to the volume's data.
-    pub risk: AtCheckpoints<Risk>,
-}
-
-/// The risk to a volume's data, from least to most severe.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, VariantNames)]
-#[strum(serialize_all = "kebab-case")]
-pub enum Risk {
-    /// There is no risk.
-    None,
-    /// The volume is attached to an unreachable node. A force detach may interrupt a writer.
-    OnUnreachableNode,
-    /// The storage backend is down, so the volume cannot be read or written.
-    StorageDown,
-    /// The volume was detached from a writer, and unflushed writes are lost.
-    UnflushedWritesLost,
-    /// Two writers wrote to the volume at the same time.
-    ConcurrentWriters,
-}
-
-impl Risk {
-    /// Returns the stable slug.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        <Self as VariantNames>::VARIANTS[self as usize]
-    }
+    /// Whether that backend is down during the outage.
+    pub is_storage_down: bool,
 }
 
 /// The effect of an outage on a session.
@@ -267,14 +229,6 @@ pub(super) fn build_report(layout: &Layout, outage: Outage) -> OutageReport {
 
     // Everything else is reported with typical timing only.
     let [mut typical, ..] = runs;
-    let api_server_count = layout.machines_with_role(MachineRole::ControlPlane).count();
-    let api_servers = (0..api_server_count)
-        .map(|index| {
-            at_checkpoints(&typical, |checkpoint| {
-                checkpoint.quorum.api_server_status(index).serving
-            })
-        })
-        .collect();
     let volumes = volume_reports(layout, &typical);
     let sessions = session_reports(layout, &typical);
     let balancers = layout
@@ -284,22 +238,18 @@ pub(super) fn build_report(layout: &Layout, outage: Outage) -> OutageReport {
         .collect();
     typical.events.sort_by_key(|event| event.at);
 
-    let mut report = OutageReport {
+    OutageReport {
         outage,
         write_recovery,
-        api_servers,
         balancers,
         workloads,
         volumes,
         sessions,
-        steps: Vec::new(),
         events: typical.events,
         before: typical.before,
         during_outage: typical.during_outage,
         end: typical.end,
-    };
-    report.steps = advice::runbook_steps(layout, &report);
-    report
+    }
 }
 
 /// Builds the report of the workload at `index` in the layout. The first run has typical timing.
@@ -309,35 +259,27 @@ fn workload_report(
     spec: &AppSpec,
     workload: WorkloadId,
 ) -> WorkloadReport {
-    let typical = &runs[0];
     WorkloadReport {
         workload,
-        working: typical.working[index].clone(),
-        first_pod_recovery: recovery_range(runs, |run| {
-            holds_since(&run.working[index], |&working| working > 0)
-        }),
+        working: runs[0].working[index].clone(),
         all_pods_recovery: recovery_range(runs, |run| all_pods_working_since(run, index, spec)),
         service_recovery: recovery_range(runs, |run| {
             let working_since = all_pods_working_since(run, index, spec)?;
             let served_since = all_served_since(run, index)?;
             Some(working_since.max(served_since))
         }),
-        nodes: at_checkpoints(typical, |checkpoint| checkpoint.running_nodes(workload)),
-        blockers: at_checkpoints(typical, |checkpoint| {
-            missing_pod_blockers(&checkpoint.cluster, workload)
-        }),
     }
 }
 
 fn volume_reports(layout: &Layout, run: &SimulationResult) -> Vec<VolumeReport> {
+    let connectivity = layout.connectivity(run.during_outage.failed);
     let mut reports = Vec::new();
     for (id, volume) in run.end.cluster.volumes() {
         let storage = layout.storage_of(&run.during_outage.cluster, &volume.spec);
         reports.push(VolumeReport {
             volume: id,
             storage_backend: storage,
-            attached: at_checkpoints(run, |checkpoint| checkpoint.attached_nodes(id)),
-            risk: at_checkpoints(run, |checkpoint| checkpoint.risk(layout, id, storage)),
+            is_storage_down: storage.is_some_and(|machine| !connectivity.is_up(machine)),
         });
     }
     reports
@@ -375,19 +317,6 @@ pub(super) fn is_owned_by(pod: &cluster::Pod, workload: WorkloadId) -> bool {
     pod.owner.is_some_and(|owner| owner.workload == workload)
 }
 
-/// Returns why a workload lacks some of its pods. While the API is not writable, stopped pods are
-/// still listed as running, so this falls back to the blockers of the first stopped pod.
-fn missing_pod_blockers(world: &cluster::World, workload: WorkloadId) -> Vec<Blocker> {
-    let blockers = world.workload_blockers(workload);
-    let stopped = world
-        .pods()
-        .find(|(_, pod)| is_owned_by(pod, workload) && !pod.process_running && !pod.removed);
-    match stopped {
-        Some((pod, _)) if blockers.is_empty() => world.pod_blockers(pod),
-        _ => blockers,
-    }
-}
-
 impl Checkpoint {
     /// Returns the nodes of the workload's pods whose processes are running.
     #[must_use]
@@ -397,6 +326,21 @@ impl Checkpoint {
             .filter(|(_, pod)| pod.process_running && is_owned_by(pod, workload))
             .filter_map(|(_, pod)| pod.node_id())
             .collect()
+    }
+
+    /// Returns why a workload lacks some of its pods. While the API is not writable, stopped pods
+    /// are still listed as running, so this falls back to the blockers of the first stopped pod.
+    #[must_use]
+    pub fn blockers(&self, workload: WorkloadId) -> Vec<Blocker> {
+        let world = &self.cluster;
+        let blockers = world.workload_blockers(workload);
+        let stopped = world
+            .pods()
+            .find(|(_, pod)| is_owned_by(pod, workload) && !pod.process_running && !pod.removed);
+        match stopped {
+            Some((pod, _)) if blockers.is_empty() => world.pod_blockers(pod),
+            _ => blockers,
+        }
     }
 
     fn session_node(&self, claim: sandbox::ClaimId) -> Option<NodeId> {
@@ -429,30 +373,5 @@ impl Checkpoint {
         layout
             .connectivity(self.failed)
             .can_reach(machine, file_server)
-    }
-
-    fn attached_nodes(&self, volume: VolumeId) -> Vec<NodeId> {
-        let entries = self.cluster.attach_detach().entries(volume);
-        entries
-            .filter(|entry| entry.confirmed)
-            .map(|entry| entry.node)
-            .collect()
-    }
-
-    fn risk(&self, layout: &Layout, id: VolumeId, storage: Option<usize>) -> Risk {
-        let volume = self.cluster.volume(id);
-        let is_unreachable = |node: &NodeId| {
-            self.cluster
-                .node(*node)
-                .is_some_and(|node| !(node.powered && node.connected))
-        };
-        let is_down = |machine| !layout.connectivity(self.failed).is_up(machine);
-        match volume.and_then(cluster::Volume::damage) {
-            Some(Damage::ConcurrentWriters) => Risk::ConcurrentWriters,
-            Some(Damage::DetachedWhileMounted) => Risk::UnflushedWritesLost,
-            None if storage.is_some_and(is_down) => Risk::StorageDown,
-            None if self.attached_nodes(id).iter().any(is_unreachable) => Risk::OnUnreachableNode,
-            None => Risk::None,
-        }
     }
 }

@@ -221,12 +221,6 @@ texts! {
         WaitForQuorum:
             "待つ。停止したメンバーはデータを保持したまま復帰する。`--force-new-cluster` もスナップショットからの復元も行わない（復帰時にスプリットブレインになる）。",
             "Wait. The failed members will rejoin with their data. Do not use `--force-new-cluster` or restore a snapshot: that causes a split brain when they rejoin.";
-        RestoreUpToDate:
-            "失われたメンバーが二度と起動しないことを確認してから、{from} で新しいクラスターを起動する（`etcd --force-new-cluster`）。{from} にはコミット済みの書き込みがすべてある。",
-            "Make sure that the lost members can never start again, then start a new cluster from {from} (`etcd --force-new-cluster`). It has every committed write.";
-        RestoreBehind:
-            "失われたメンバーが二度と起動しないことを確認してから、{from} かスナップショットから新しいクラスターを起動する（`etcd --force-new-cluster`、`etcdutl snapshot restore`）。{from} は遅れていた可能性があり、その分の書き込みは失われる。",
-            "Make sure that the lost members can never start again, then start a new cluster from {from} or from a snapshot (`etcd --force-new-cluster`, `etcdutl snapshot restore`). {from} may have been lagging; any writes it missed are lost.";
         BypassLoadBalancers:
             "ロードバランサーがすべて停止している。DNS か仮想 IP を切り替え、ユーザーの通信は残ったノードへ、API のアドレスは残ったコントロールプレーンノードへ向ける。",
             "All load balancers are down. Change the DNS records or virtual IPs to send users to a surviving node, and API clients to a surviving control plane node.";
@@ -239,9 +233,6 @@ texts! {
         RepairStorage:
             "{store} を復旧する。ボリュームはそこにしかないので、Pod を移しても解決しない。",
             "Bring {store} back. Its volumes exist nowhere else, so moving the pods does not help.";
-        CheckFilesystem:
-            "{volume} は整合性を確認してから使う（fsck、データベースの検査）。",
-            "Verify {volume} before using it (fsck, or the database's integrity check).";
         Session: "セッション {number}", "session {number}";
     }
 }

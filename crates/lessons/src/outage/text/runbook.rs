@@ -2,7 +2,7 @@
 
 use super::messages::Runbook;
 use super::{join_names, machine_name, node_list, node_name, workload_name};
-use crate::outage::{OutageReport, RunbookStep, World};
+use crate::outage::{OutageReport, RunbookStep, World, runbook_steps};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use tsunagu_i18n::Lang;
@@ -15,7 +15,7 @@ use tsunagu_model::names::NodeId;
 pub fn runbook(world: &World, report: &OutageReport, lang: Lang) -> Vec<String> {
     let mut texts = Vec::new();
     let mut unreachable = Vec::new();
-    for runbook_step in &report.steps {
+    for runbook_step in &runbook_steps(world.layout(), report) {
         match runbook_step {
             RunbookStep::DoNotTaint(node) => unreachable.push(*node),
             other => texts.push(step(world, report, other, lang)),
@@ -37,21 +37,6 @@ fn step(world: &World, report: &OutageReport, step: &RunbookStep, lang: Lang) ->
     let layout = world.layout();
     match step {
         RunbookStep::WaitForQuorum => Runbook::WaitForQuorum.text(lang).to_string(),
-        RunbookStep::RestoreQuorum {
-            from,
-            has_all_writes,
-        } => {
-            let from = layout
-                .etcd_placement()
-                .member(*from)
-                .map_or("?", |member| &member.name);
-            let template = if *has_all_writes {
-                Runbook::RestoreUpToDate
-            } else {
-                Runbook::RestoreBehind
-            };
-            fill(template.text(lang), &[("from", from)])
-        }
         RunbookStep::BypassLoadBalancers => Runbook::BypassLoadBalancers.text(lang).to_string(),
         RunbookStep::Taint {
             node,
@@ -84,13 +69,5 @@ fn step(world: &World, report: &OutageReport, step: &RunbookStep, lang: Lang) ->
             Runbook::RepairStorage.text(lang),
             &[("store", machine_name(layout, *machine))],
         ),
-        RunbookStep::CheckFilesystem(volume) => {
-            let name = report
-                .end
-                .cluster
-                .volume(*volume)
-                .map_or("?", |volume| volume.spec.name.as_str());
-            fill(Runbook::CheckFilesystem.text(lang), &[("volume", name)])
-        }
     }
 }

@@ -4,7 +4,7 @@ use super::messages::{Cause, RecoveryText, ShortCause, Status, Summary};
 use super::{domain_list, join_names, machine_name, node_name, workload_name};
 use crate::Verdict;
 use crate::outage::{
-    Availability, Layout, MachineRole, OutageReport, Outcome, Recovery, Risk, Rule, WorkloadReport,
+    Availability, Layout, MachineRole, OutageReport, Outcome, Recovery, Rule, WorkloadReport,
 };
 use alloc::collections::BTreeSet;
 use alloc::string::{String, ToString};
@@ -269,7 +269,7 @@ impl VerdictBuilder<'_> {
             .report
             .volumes
             .iter()
-            .filter(|volume| volume.risk.during_outage == Risk::StorageDown)
+            .filter(|volume| volume.is_storage_down)
             .filter_map(|volume| volume.storage_backend)
             .filter(|&backend| seen.insert(backend))
             .map(|backend| machine_name(self.layout, backend))
@@ -306,7 +306,13 @@ impl VerdictBuilder<'_> {
             .nodes()
             .filter(|(_, node)| !node.powered);
         let powered_off: Vec<&str> = nodes.map(|(id, _)| node_name(self.report, id)).collect();
-        match app.blockers.during_outage.last()?.rule {
+        match self
+            .report
+            .during_outage
+            .blockers(app.workload)
+            .last()?
+            .rule
+        {
             cluster::Rule::TerminationUnconfirmed => Some(self.with_names(
                 Cause::ShutdownUnconfirmed,
                 &join_names(&powered_off, self.lang),

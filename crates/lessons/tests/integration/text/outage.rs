@@ -39,8 +39,8 @@ use std::fmt::Write;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::outage::text as messages;
 use tsunagu_lessons::outage::{
-    Availability, Command, Example, Layout, MachineRole, Outage, OutageReport, Outcome, Recovery,
-    Risk, RunbookStep, SessionStatus,
+    Availability, Checkpoint, Command, Example, Layout, MachineRole, Outage, OutageReport, Outcome,
+    Recovery, RunbookStep, SessionStatus, runbook_steps,
 };
 use tsunagu_model::Model;
 use tsunagu_model::cluster::VolumeId;
@@ -97,7 +97,7 @@ fn format_changes(layout: &Layout, report: &OutageReport) -> String {
     changes.add_apps();
     changes.add_volumes();
     changes.add_sessions();
-    for step in &report.steps {
+    for step in &runbook_steps(layout, report) {
         changes.add_line("runbook", &changes.format_step(step));
     }
     if changes.text.is_empty() {
@@ -165,11 +165,12 @@ impl<'a> Changes<'a> {
         let mut unavailable = Vec::new();
         let mut final_state = "available";
         let machines = self.layout.machines_with_role(MachineRole::ControlPlane);
-        for (index, serving) in machines.zip(&self.report.api_servers) {
-            if !serving.during_outage {
-                unavailable.push(self.machine_name(index));
+        for (index, machine) in machines.enumerate() {
+            let is_serving = |at: &Checkpoint| at.quorum.api_server_status(index).serving;
+            if !is_serving(&self.report.during_outage) {
+                unavailable.push(self.machine_name(machine));
             }
-            if !serving.end {
+            if !is_serving(&self.report.end) {
                 final_state = "still unavailable";
             }
         }
@@ -216,20 +217,19 @@ impl<'a> Changes<'a> {
 
             let min_working = app.working.iter().map(|(_, count)| *count).min().unwrap();
             let mut summary = format!("{min_working} of {}", workload.replicas);
-            if min_working == 0 {
-                let recovery = format_recovery(app.first_pod_recovery);
-                write!(summary, ", first pod recovers {recovery}").unwrap();
-            }
             let recovery = format_recovery(app.all_pods_recovery);
-            let nodes = self.format_nodes(&app.nodes.end);
+            let nodes = self.format_nodes(&self.report.end.running_nodes(app.workload));
             write!(summary, ", all pods recover {recovery}, finally on {nodes}").unwrap();
 
             // List what blocked the pods, unless they recover without the outage ever ending.
             let recovers_during_permanent_outage =
                 self.report.outage.duration.is_none() && app.all_pods_recovery.is_guaranteed();
             if !recovers_during_permanent_outage {
-                let blockers = app.blockers.during_outage.iter();
-                let rules: Vec<_> = blockers.map(|blocker| blocker.rule.as_str()).collect();
+                let blockers = self.report.during_outage.blockers(app.workload);
+                let rules: Vec<_> = blockers
+                    .iter()
+                    .map(|blocker| blocker.rule.as_str())
+                    .collect();
                 if !rules.is_empty() {
                     write!(summary, "; blocked by {}", rules.join(" > ")).unwrap();
                 }
@@ -240,16 +240,9 @@ impl<'a> Changes<'a> {
 
     fn add_volumes(&mut self) {
         for volume in &self.report.volumes {
-            if volume.risk.during_outage == Risk::None && volume.risk.end == Risk::None {
-                continue;
+            if volume.is_storage_down {
+                self.add_line(self.volume_name(volume.volume), "storage-down");
             }
-            let describe = |risk: Risk, nodes: &[NodeId]| {
-                format!("{} on {}", risk.as_str(), self.format_nodes(nodes))
-            };
-            let during = describe(volume.risk.during_outage, &volume.attached.during_outage);
-            let end = describe(volume.risk.end, &volume.attached.end);
-            let name = self.volume_name(volume.volume);
-            self.add_line(name, &format!("{during}; finally {end}"));
         }
     }
 
@@ -268,18 +261,6 @@ impl<'a> Changes<'a> {
     fn format_step(&self, step: &RunbookStep) -> String {
         match step {
             RunbookStep::WaitForQuorum => "wait for quorum".into(),
-            RunbookStep::RestoreQuorum {
-                from,
-                has_all_writes,
-            } => {
-                let from = &self.layout.etcd_placement().member(*from).unwrap().name;
-                let writes = if *has_all_writes {
-                    "has all writes"
-                } else {
-                    "may lack writes"
-                };
-                format!("restore from {from}, {writes}")
-            }
             RunbookStep::BypassLoadBalancers => "bypass the load balancers".into(),
             RunbookStep::Taint {
                 node,
@@ -299,9 +280,6 @@ impl<'a> Changes<'a> {
             RunbookStep::DoNotTaint(id) => format!("do not taint {}", self.node_name(*id)),
             RunbookStep::RepairStorage { machine } => {
                 format!("repair {}", self.machine_name(*machine))
-            }
-            RunbookStep::CheckFilesystem(id) => {
-                format!("check the file system of {}", self.volume_name(*id))
             }
         }
     }

@@ -4,8 +4,9 @@
 use crate::expect::{Count, Fact, List, Map, Time, Variant, facts};
 use crate::format::{Name, Set};
 use tsunagu_lessons::outage::{
-    AtCheckpoints, Availability, Layout, LoadBalancerReport, MachineRole, OutageReport, Recovery,
-    Risk, RunbookStep, SessionReport, SessionStatus, VolumeReport, WorkloadReport, World,
+    AtCheckpoints, Availability, Checkpoint, Layout, LoadBalancerReport, MachineRole, OutageReport,
+    Recovery, RunbookStep, SessionReport, SessionStatus, VolumeReport, WorkloadReport, World,
+    runbook_steps,
 };
 use tsunagu_model::names::NodeId;
 use tsunagu_model::time::Millis;
@@ -58,10 +59,6 @@ facts! {
     struct WorkloadFacts {
         /// The lowest number of working pods.
         min_working_pods: Count,
-        /// The earliest time at which one pod works again.
-        first_pod_from: Time,
-        /// The latest time at which one pod works again.
-        first_pod_to: Time,
         /// The earliest time at which all pods work again.
         all_pods_from: Time,
         /// The latest time at which all pods work again.
@@ -75,10 +72,8 @@ facts! {
     struct VolumeFacts {
         /// The storage machine that holds the volume.
         storage_backend: Name,
-        /// The nodes that Kubernetes considers the volume attached to.
-        attached: Phases<Set<Name>>,
-        /// The risk to its data.
-        risk: Phases<Variant<Risk>>,
+        /// Whether that machine is down during the outage.
+        storage_down: bool,
     }
 
     struct SessionFacts {
@@ -107,10 +102,10 @@ pub(super) fn observe(world: &World) -> Fact {
     ];
     let api_servers = layout
         .machines_with_role(MachineRole::ControlPlane)
-        .zip(&report.api_servers)
-        .map(|(index, serves)| {
-            let facts = phases(serves, |serves| Fact::Bool(*serves));
-            (machine_name(index), facts)
+        .enumerate()
+        .map(|(index, machine)| {
+            let serves = |at: &Checkpoint| Fact::Bool(at.quorum.api_server_status(index).serving);
+            (machine_name(machine), checkpoints(report, serves))
         });
     let load_balancers = report.balancers.iter().map(|balancer| {
         let facts = observe_load_balancer(layout, report, balancer);
@@ -123,17 +118,17 @@ pub(super) fn observe(world: &World) -> Fact {
         .map(|(spec, workload)| (spec.name.as_str(), observe_workload(report, workload)));
     let volumes = report.volumes.iter().filter_map(|volume| {
         let name = report.end.cluster.volume(volume.volume)?.spec.name.as_str();
-        Some((name, observe_volume(layout, report, volume)))
+        Some((name, observe_volume(layout, volume)))
     });
     let sessions = (1..).zip(&report.sessions).map(|(number, session)| {
         let facts = observe_session(report, session);
         (format!("session-{number}"), facts)
     });
-    let tainted = report.steps.iter().filter_map(|step| match step {
+    let steps = runbook_steps(layout, report);
+    let tainted = steps.iter().filter_map(|step| match step {
         RunbookStep::Taint { node, .. } => Some(node_name(report, *node)),
         _ => None,
     });
-    let steps = report.steps.iter().map(|step| step.as_str());
 
     Fact::record([
         ("writes", Fact::record(writes)),
@@ -142,7 +137,7 @@ pub(super) fn observe(world: &World) -> Fact {
         ("workloads", Fact::record(workloads)),
         ("volumes", Fact::record(volumes)),
         ("sessions", Fact::record(sessions)),
-        ("steps", Fact::texts(steps)),
+        ("steps", Fact::texts(steps.iter().map(RunbookStep::as_str))),
         ("taints", Fact::List(tainted.collect())),
     ])
 }
@@ -155,6 +150,13 @@ fn recovery_times(recovery: Recovery) -> (Fact, Fact) {
         Recovery::Uncertain(from) => (Fact::time(from), Fact::Never),
         Recovery::Never => (Fact::Never, Fact::Never),
     }
+}
+
+fn checkpoints(report: &OutageReport, observe: impl Fn(&Checkpoint) -> Fact) -> Fact {
+    Fact::record([
+        ("duringOutage", observe(&report.during_outage)),
+        ("end", observe(&report.end)),
+    ])
 }
 
 fn phases<T>(values: &AtCheckpoints<T>, observe: impl Fn(&T) -> Fact) -> Fact {
@@ -197,33 +199,30 @@ fn observe_workload(report: &OutageReport, workload: &WorkloadReport) -> Fact {
         .map(|(_, pods)| *pods)
         .min()
         .unwrap_or_default();
-    let (first_from, first_to) = recovery_times(workload.first_pod_recovery);
     let (all_from, all_to) = recovery_times(workload.all_pods_recovery);
-    let runs_on = phases(&workload.nodes, |nodes| node_names(report, nodes));
-    let blocked_by = phases(&workload.blockers, |blockers| {
+    let runs_on = checkpoints(report, |at| {
+        node_names(report, &at.running_nodes(workload.workload))
+    });
+    let blocked_by = checkpoints(report, |at| {
+        let blockers = at.blockers(workload.workload);
         Fact::optional(blockers.last().map(|blocker| blocker.rule.as_str()))
     });
     Fact::record([
         ("minWorkingPods", Fact::count(min_working as usize)),
         ("runsOn", runs_on),
         ("blockedBy", blocked_by),
-        ("firstPodFrom", first_from),
-        ("firstPodTo", first_to),
         ("allPodsFrom", all_from),
         ("allPodsTo", all_to),
     ])
 }
 
-fn observe_volume(layout: &Layout, report: &OutageReport, volume: &VolumeReport) -> Fact {
+fn observe_volume(layout: &Layout, volume: &VolumeReport) -> Fact {
     let backend = volume
         .storage_backend
         .map(|index| &layout.machines()[index].name);
-    let attached = phases(&volume.attached, |nodes| node_names(report, nodes));
-    let risk = phases(&volume.risk, |risk| Fact::text(risk.as_str()));
     Fact::record([
         ("storageBackend", Fact::optional(backend)),
-        ("attached", attached),
-        ("risk", risk),
+        ("storageDown", Fact::Bool(volume.is_storage_down)),
     ])
 }
 
