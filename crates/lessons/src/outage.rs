@@ -61,10 +61,11 @@ pub use example::Example;
 pub use health::{Health, ServiceStatus};
 pub use layout::{AppSpec, Layout, Machine, MachineRole};
 pub use report::{
-    AtCheckpoints, Checkpoint, LoadBalancerReport, ModelEvent, OutageReport, Recovery,
-    SessionReport, TimedEvent, VolumeReport, WorkloadReport,
+    AtCheckpoints, LoadBalancerReport, OutageReport, Recovery, SessionReport, VolumeReport,
+    WorkloadReport,
 };
 pub use rule::{Rejection, Rule};
 pub use service::{Availability, Outcome};
 pub use sessions::SessionStatus;
-pub use world::{Command, Outage, World};
+pub use simulation::{Checkpoint, ModelEvent, Outage, TimedEvent};
+pub use world::{Command, World};

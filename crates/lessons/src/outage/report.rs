@@ -1,15 +1,13 @@
-//! Combines the results of the three models into one report: [`quorum`] for etcd, [`cluster`] for
-//! pods and volumes, and [`sandbox`] for sessions (agents that work on a volume in a sandbox pod).
+//! Combines the results of the three models into one report: etcd, pods and volumes, and sessions.
 
 use super::layout::{AppSpec, Layout, MachineRole};
-use super::service::Availability;
+use super::rule::Rule;
+use super::service::{Availability, Outcome};
 use super::sessions::{SessionStatus, session_status};
-use super::simulation::{SimulationResult, TimeSeries, simulate};
-use super::world::Outage;
+use super::simulation::{Checkpoint, Outage, SimulationResult, TimeSeries, TimedEvent, simulate};
 use alloc::vec::Vec;
 use tsunagu_model::cluster::{self, Blocker, VolumeId, WorkloadId};
 use tsunagu_model::names::NodeId;
-use tsunagu_model::quorum::{self, Domains};
 use tsunagu_model::sandbox;
 use tsunagu_model::time::{Millis, TimingCase};
 
@@ -37,6 +35,78 @@ pub struct OutageReport {
     pub during_outage: Checkpoint,
     /// The state an hour after the outage ends, or a day after it starts if it is permanent.
     pub end: Checkpoint,
+}
+
+impl OutageReport {
+    /// Returns the availability of the workload with the given index through `balancer`, at the end
+    /// of the outage.
+    #[must_use]
+    pub fn availability_through(
+        &self,
+        balancer: &LoadBalancerReport,
+        workload: usize,
+    ) -> Availability {
+        let series = balancer.served.get(workload);
+        series
+            .and_then(|series| value_at(series, self.just_before_recovery()))
+            .unwrap_or(Availability::All)
+    }
+
+    /// Returns the best availability of a workload across all load balancers. The reason is
+    /// [`Rule::LoadBalancerDown`] only if all of them are down.
+    #[must_use]
+    pub fn availability(&self, workload: usize) -> Availability {
+        self.balancers
+            .iter()
+            .map(|balancer| self.availability_through(balancer, workload))
+            .min_by_key(|availability| {
+                (
+                    availability.rule() == Some(Rule::LoadBalancerDown),
+                    *availability,
+                )
+            })
+            .unwrap_or(Availability::All)
+    }
+
+    /// Returns the number of working pods of a workload at the end of the outage.
+    #[must_use]
+    pub fn working_pods(&self, workload: usize) -> u32 {
+        self.workloads
+            .get(workload)
+            .and_then(|report| value_at(&report.working, self.just_before_recovery()))
+            .unwrap_or_default()
+    }
+
+    /// Returns the last instant at which the failed domains are still down.
+    fn just_before_recovery(&self) -> Millis {
+        Millis(self.during_outage.at.0.saturating_sub(1))
+    }
+
+    /// Returns whether the API was writable and requests were served at the end of the outage.
+    #[must_use]
+    pub fn outcome(&self) -> Outcome {
+        let availabilities =
+            || (0..self.workloads.len()).map(|workload| self.availability(workload));
+        let all_served = availabilities().all(|availability| availability == Availability::All);
+        let none_served =
+            availabilities().all(|availability| matches!(availability, Availability::None(_)));
+        let has_quorum = self.during_outage.quorum.leader().is_some();
+        let (with_quorum, without_quorum) = if all_served {
+            (Outcome::QuorumAndService, Outcome::ServiceOnly)
+        } else if none_served {
+            (Outcome::QuorumOnly, Outcome::Neither)
+        } else {
+            (
+                Outcome::QuorumAndPartialService,
+                Outcome::PartialServiceOnly,
+            )
+        };
+        if has_quorum {
+            with_quorum
+        } else {
+            without_quorum
+        }
+    }
 }
 
 /// A value sampled at the end of the outage and at the end of the simulation.
@@ -115,42 +185,6 @@ pub struct SessionReport {
     pub status: AtCheckpoints<SessionStatus>,
 }
 
-/// An event and the time at which it occurred.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct TimedEvent {
-    /// The time since the start of the outage.
-    pub at: Millis,
-    /// The event.
-    pub event: ModelEvent,
-}
-
-/// An event from one of the three models.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[allow(
-    missing_docs,
-    reason = "each variant wraps the event type of the model that it names"
-)]
-pub enum ModelEvent {
-    Quorum(quorum::Event),
-    Cluster(cluster::Event),
-    Sandbox(sandbox::Event),
-}
-
-/// The state of the three models at one instant.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Checkpoint {
-    /// The time since the start of the outage.
-    pub at: Millis,
-    /// The failure domains that are down at that time.
-    pub failed: Domains,
-    /// The state of etcd membership and leadership.
-    pub quorum: quorum::World,
-    /// The state of the cluster.
-    pub cluster: cluster::World,
-    /// The state of the sessions.
-    pub sandbox: sandbox::World,
-}
-
 /// Returns the time from which `holds` stays true until the end of the series, if there is one.
 fn holds_since<T>(series: &TimeSeries<T>, holds: impl Fn(&T) -> bool) -> Option<Millis> {
     let start = series
@@ -185,7 +219,7 @@ fn all_served_since(run: &SimulationResult, index: usize) -> Option<Millis> {
 }
 
 /// Returns the value of a time series at the given time.
-pub(super) fn value_at<T: Copy>(series: &TimeSeries<T>, time: Millis) -> Option<T> {
+fn value_at<T: Copy>(series: &TimeSeries<T>, time: Millis) -> Option<T> {
     series
         .iter()
         .rfind(|(from, _)| *from <= time)

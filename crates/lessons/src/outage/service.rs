@@ -1,11 +1,20 @@
 //! Request availability. A load balancer forwards requests to the endpoints listed in the API.
 
-use super::report::{LoadBalancerReport, OutageReport, value_at};
 use super::rule::Rule;
-use super::simulation::Endpoint;
 use strum::{IntoStaticStr, VariantArray, VariantNames};
-use tsunagu_model::time::Millis;
+use tsunagu_model::names::NodeId;
 use tsunagu_model::variants;
+
+/// A pod from the point of view of a load balancer.
+pub(super) struct Endpoint {
+    pub(super) node: NodeId,
+    /// The pod is a ready endpoint.
+    pub(super) ready: bool,
+    /// The pod's process is running and can reach its volumes.
+    pub(super) working: bool,
+    /// The pod's process is running but blocked on volume I/O.
+    pub(super) hung: bool,
+}
 
 /// The availability of one workload through one load balancer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr, VariantNames)]
@@ -91,77 +100,5 @@ impl Outcome {
     #[must_use]
     pub fn as_str(self) -> &'static str {
         self.into()
-    }
-}
-
-impl OutageReport {
-    /// Returns the availability of the workload with the given index through `balancer`, at the end
-    /// of the outage.
-    #[must_use]
-    pub fn availability_through(
-        &self,
-        balancer: &LoadBalancerReport,
-        workload: usize,
-    ) -> Availability {
-        let series = balancer.served.get(workload);
-        series
-            .and_then(|series| value_at(series, self.just_before_recovery()))
-            .unwrap_or(Availability::All)
-    }
-
-    /// Returns the best availability of a workload across all load balancers. The reason is
-    /// [`Rule::LoadBalancerDown`] only if all of them are down.
-    #[must_use]
-    pub fn availability(&self, workload: usize) -> Availability {
-        self.balancers
-            .iter()
-            .map(|balancer| self.availability_through(balancer, workload))
-            .min_by_key(|availability| {
-                (
-                    availability.rule() == Some(Rule::LoadBalancerDown),
-                    *availability,
-                )
-            })
-            .unwrap_or(Availability::All)
-    }
-
-    /// Returns the number of working pods of a workload at the end of the outage.
-    #[must_use]
-    pub fn working_pods(&self, workload: usize) -> u32 {
-        self.workloads
-            .get(workload)
-            .and_then(|report| value_at(&report.working, self.just_before_recovery()))
-            .unwrap_or_default()
-    }
-
-    /// Returns the last instant at which the failed domains are still down.
-    fn just_before_recovery(&self) -> Millis {
-        Millis(self.during_outage.at.0.saturating_sub(1))
-    }
-
-    /// Returns whether the API was writable and requests were served at the end of the outage.
-    #[must_use]
-    pub fn outcome(&self) -> Outcome {
-        let availabilities =
-            || (0..self.workloads.len()).map(|workload| self.availability(workload));
-        let all_served = availabilities().all(|availability| availability == Availability::All);
-        let none_served =
-            availabilities().all(|availability| matches!(availability, Availability::None(_)));
-        let has_quorum = self.during_outage.quorum.leader().is_some();
-        let (with_quorum, without_quorum) = if all_served {
-            (Outcome::QuorumAndService, Outcome::ServiceOnly)
-        } else if none_served {
-            (Outcome::QuorumOnly, Outcome::Neither)
-        } else {
-            (
-                Outcome::QuorumAndPartialService,
-                Outcome::PartialServiceOnly,
-            )
-        };
-        if has_quorum {
-            with_quorum
-        } else {
-            without_quorum
-        }
     }
 }

@@ -2,10 +2,8 @@
 //! cluster and sandbox models, and their state is sampled after every change.
 
 use super::layout::{AppSpec, Connectivity, Layout, MachineRole};
-use super::report::{Checkpoint, ModelEvent, TimedEvent};
-use super::service::Availability;
+use super::service::{Availability, Endpoint};
 use super::sessions;
-use super::world::Outage;
 use alloc::string::String;
 use alloc::vec;
 use alloc::vec::Vec;
@@ -27,6 +25,51 @@ const MAX_WAKEUPS: usize = 100_000;
 
 /// A value over time. Each entry holds the time of a change and the new value.
 pub(super) type TimeSeries<T> = Vec<(Millis, T)>;
+
+/// A set of failure domains that fail at the same time, and for how long.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Outage {
+    /// The domains that fail.
+    pub failed: Domains,
+    /// The duration of the outage, or `None` if it is permanent.
+    pub duration: Option<Millis>,
+}
+
+/// An event and the time at which it occurred.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct TimedEvent {
+    /// The time since the start of the outage.
+    pub at: Millis,
+    /// The event.
+    pub event: ModelEvent,
+}
+
+/// An event from one of the three models.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[allow(
+    missing_docs,
+    reason = "each variant wraps the event type of the model that it names"
+)]
+pub enum ModelEvent {
+    Quorum(quorum::Event),
+    Cluster(cluster::Event),
+    Sandbox(sandbox::Event),
+}
+
+/// The state of the three models at one instant.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Checkpoint {
+    /// The time since the start of the outage.
+    pub at: Millis,
+    /// The failure domains that are down at that time.
+    pub failed: Domains,
+    /// The state of etcd membership and leadership.
+    pub quorum: quorum::World,
+    /// The state of the cluster.
+    pub cluster: cluster::World,
+    /// The state of the sessions.
+    pub sandbox: sandbox::World,
+}
 
 /// The result of one simulation.
 pub(super) struct SimulationResult {
@@ -418,17 +461,6 @@ impl<'l> Simulation<'l> {
         }
         endpoints
     }
-}
-
-/// A pod from the point of view of a load balancer.
-pub(super) struct Endpoint {
-    node: NodeId,
-    /// The pod is a ready endpoint.
-    pub(super) ready: bool,
-    /// The pod's process is running and can reach its volumes.
-    pub(super) working: bool,
-    /// The pod's process is running but blocked on volume I/O.
-    pub(super) hung: bool,
 }
 
 fn record_change<T: PartialEq>(series: &mut TimeSeries<T>, now: Millis, value: T) {

@@ -2,7 +2,8 @@
 //! and their permalink.
 
 use super::example::Example;
-use super::world::{Command, Outage, World};
+use super::simulation::Outage;
+use super::world::{Command, World};
 use crate::permalink::{self, LinkError};
 use alloc::string::String;
 use alloc::vec::Vec;

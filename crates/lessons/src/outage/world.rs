@@ -1,23 +1,14 @@
 //! The state of the model: a layout and the report of the last simulated outage.
 
 use super::layout::Layout;
-use super::report::{Checkpoint, OutageReport, TimedEvent, build_report};
+use super::report::{OutageReport, build_report};
 use super::rule::Rejection;
-use super::simulation::Simulation;
+use super::simulation::{Checkpoint, Outage, Simulation, TimedEvent};
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 use tsunagu_model::Model;
-use tsunagu_model::quorum::{DomainId, Domains};
-use tsunagu_model::time::{Millis, TimingCase};
-
-/// A set of failure domains that fail at the same time, and for how long.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Outage {
-    /// The domains that fail.
-    pub failed: Domains,
-    /// The duration of the outage, or `None` if it is permanent.
-    pub duration: Option<Millis>,
-}
+use tsunagu_model::quorum::DomainId;
+use tsunagu_model::time::TimingCase;
 
 /// A command of the outage model.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
