@@ -2,12 +2,10 @@
 //! pods recover, and which requests are served?
 //!
 //! A [`Layout`] is a small cluster that spans a few sites, and an [`Outage`] defines what fails and
-//! for how long. The [`OutageReport`] combines three models on one timeline:
+//! for how long. The [`OutageReport`] combines two models on one timeline:
 //!
 //! - [`quorum`](tsunagu_model::quorum) for etcd leadership and reachability,
-//! - [`cluster`](tsunagu_model::cluster) for controllers, kubelets and pods,
-//! - [`sandbox`](tsunagu_model::sandbox) for sessions, which are agents that work on a volume in a
-//!   sandbox pod.
+//! - [`cluster`](tsunagu_model::cluster) for controllers, kubelets and pods.
 //!
 //! This module adds only the rules that connect them: which requests each load balancer can serve,
 //! and what depends on a failed storage backend.
@@ -50,7 +48,6 @@ mod report;
 pub mod request_path;
 mod rule;
 mod service;
-mod sessions;
 mod simulation;
 pub mod state;
 pub mod text;
@@ -60,12 +57,8 @@ pub use advice::{RunbookStep, runbook_steps};
 pub use example::Example;
 pub use health::{Health, ServiceStatus};
 pub use layout::{AppSpec, Layout, Machine, MachineRole};
-pub use report::{
-    AtCheckpoints, LoadBalancerReport, OutageReport, Recovery, SessionReport, VolumeReport,
-    WorkloadReport,
-};
+pub use report::{LoadBalancerReport, OutageReport, Recovery, VolumeReport, WorkloadReport};
 pub use rule::{Rejection, Rule};
 pub use service::{Availability, Outcome};
-pub use sessions::SessionStatus;
 pub use simulation::{Checkpoint, ModelEvent, Outage, TimedEvent};
 pub use world::{Command, World};

@@ -7,7 +7,6 @@ steps:
   - simulate-outage: {domains: [node-a1], duration: 1m}
     expect:
       workloads: {web: {runsOn: {end: [node-a1, node-a2, node-b1]}, blockedBy: {duringOutage: taint-tolerated}}, wiki: {runsOn: {end: [node-a1]}}}
-      sessions: {session-1: {status: {duringOutage: resumable-after-fencing, end: resumable}}}
   - simulate-outage: {domains: [node-a1], duration: 15m}
     expect:
       workloads: {web: {runsOn: {end: [node-a2, node-b1, node-a2]}}, wiki: {runsOn: {end: [node-a2]}}}

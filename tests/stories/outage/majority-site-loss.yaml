@@ -10,5 +10,4 @@ steps:
         web: {minWorkingPods: 1, allPodsTo: never, runsOn: {end: [node-b1]}}
         db: {minWorkingPods: 0, allPodsFrom: never}
       volumes: {pv-1: {storageDown: true}}
-      sessions: {session-2: {status: {end: api-unavailable}}}
       steps: [bypass-load-balancers, repair-storage]

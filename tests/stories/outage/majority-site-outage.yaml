@@ -14,7 +14,4 @@ steps:
         db: {minWorkingPods: 0, runsOn: {duringOutage: [], end: [node-a1, node-a2]}}
         shop: {minWorkingPods: 1, allPodsTo: 0s}
       volumes: {pv-1: {storageBackend: store-a, storageDown: true}, pv-3: {storageDown: false}}
-      sessions:
-        session-1: {node: node-a1, status: {duringOutage: api-unavailable, end: resumable}}
-        session-3: {node: node-b1, status: {duringOutage: hung, end: working}}
       steps: [wait-for-quorum, bypass-load-balancers, repair-storage]

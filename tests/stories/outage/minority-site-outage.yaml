@@ -13,6 +13,5 @@ steps:
         shop: {minWorkingPods: 0, allPodsTo: never, blockedBy: {duringOutage: volume-node-affinity-conflict, end: volume-node-affinity-conflict}}
         db: {minWorkingPods: 2}
       volumes: {pv-3: {storageBackend: store-b, storageDown: true}}
-      sessions: {session-3: {status: {duringOutage: resumable-after-fencing}, why: {duringOutage: node-unreachable}}}
-      steps: [taint, repair-storage]
-      taints: [node-b1]
+      steps: [repair-storage]
+      taints: []

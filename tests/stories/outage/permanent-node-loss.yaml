@@ -12,6 +12,5 @@ steps:
         db: {minWorkingPods: 1, allPodsFrom: never, blockedBy: {end: termination-unconfirmed}}
         wiki: {minWorkingPods: 0, allPodsFrom: never, blockedBy: {end: termination-unconfirmed}}
       volumes: {pv-1: {storageDown: false}}
-      sessions: {session-1: {status: {end: resumable-after-fencing}}}
       steps: [taint]
       taints: [node-a1]

@@ -11,4 +11,3 @@ steps:
       loadBalancers: {lb-a: {web: {first: all, end: all}, db: {end: all}}}
       workloads: {web: {minWorkingPods: 3, allPodsTo: 0s}, db: {minWorkingPods: 2}}
       volumes: {pv-1: {storageDown: false}}
-      sessions: {session-1: {status: {duringOutage: working, end: working}}}

@@ -9,5 +9,4 @@ steps:
       loadBalancers: {lb-a: {web: {duringOutage: all}, db: {duringOutage: none, end: all, why: storage-down}}}
       workloads: {db: {minWorkingPods: 0, runsOn: {duringOutage: [node-a1, node-a2]}, blockedBy: {duringOutage: absent}}, web: {minWorkingPods: 3}}
       volumes: {pv-1: {storageDown: true}, pv-3: {storageDown: false}}
-      sessions: {session-2: {status: {duringOutage: hung, end: working}}, session-3: {status: {duringOutage: hung}}}
       steps: [repair-storage]

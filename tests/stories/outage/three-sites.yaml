@@ -16,7 +16,6 @@ steps:
         web: {minWorkingPods: 1, runsOn: {end: [node-b1, node-b1, node-b1]}}
         db: {minWorkingPods: 0, allPodsTo: never}
         wiki: {minWorkingPods: 0, blockedBy: {end: volume-node-affinity-conflict}}
-      sessions: {session-1: {status: {duringOutage: blocked}, why: {duringOutage: storage-unreachable}}}
       steps: [repair-storage]
   - simulate-outage: {domains: [lb-a], duration: 15m}
     expect:

@@ -14,5 +14,4 @@ steps:
         web: {minWorkingPods: 3, runsOn: {duringOutage: [node-a1, node-a2, node-b1, node-a2], end: [node-a1, node-a2, node-a2]}}
         shop: {runsOn: {duringOutage: [node-b1], end: [node-b1]}, blockedBy: {duringOutage: volume-node-affinity-conflict}}
       volumes: {pv-3: {storageDown: false}}
-      sessions: {session-3: {status: {duringOutage: hung, end: working}}}
       steps: [do-not-taint]

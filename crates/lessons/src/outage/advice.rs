@@ -1,9 +1,8 @@
 //! Recommends what to do during an outage. The out-of-service taint is recommended only if it
-//! lets a workload recover or an agent's sandbox session resume.
+//! lets a workload recover.
 
 use super::layout::{Connectivity, Layout, MachineRole};
 use super::report::{OutageReport, is_owned_by};
-use super::sessions::SessionStatus;
 use alloc::vec::Vec;
 use strum::{IntoStaticStr, VariantNames};
 use tsunagu_model::Model;
@@ -27,8 +26,6 @@ pub enum RunbookStep {
         node: NodeId,
         /// The workloads that recover only with the taint.
         recovered_workloads: Vec<WorkloadId>,
-        /// The indices of the sessions that can then resume on another node.
-        sessions: Vec<usize>,
     },
     /// The node is unreachable but still running. Do not taint it or force delete its pods.
     DoNotTaint(NodeId),
@@ -103,28 +100,13 @@ fn taint_step(
         return None;
     }
     let recovered_workloads = workloads_recovered_by_taint(layout, connectivity, report, node);
-    let sessions = sessions_resumable_after_fencing(report, node);
-    if recovered_workloads.is_empty() && sessions.is_empty() {
+    if recovered_workloads.is_empty() {
         return None;
     }
     Some(RunbookStep::Taint {
         node,
         recovered_workloads,
-        sessions,
     })
-}
-
-/// Returns the indices of the node's sessions that can resume once it is fenced.
-fn sessions_resumable_after_fencing(report: &OutageReport, node: NodeId) -> Vec<usize> {
-    let mut indices = Vec::new();
-    for (index, session) in report.sessions.iter().enumerate() {
-        if session.node == Some(node)
-            && let SessionStatus::ResumableAfterFencing(_) = session.status.during_outage
-        {
-            indices.push(index);
-        }
-    }
-    indices
 }
 
 /// Returns the workloads that have more working pods an hour after the taint than they would

@@ -157,8 +157,7 @@ impl Example {
 
     /// Returns the layout. `web` is a Deployment with three replicas and no volume, and `db` is a
     /// StatefulSet with two replicas. `shop` and `wiki` are single-replica Deployments with a
-    /// volume, in sites B and A respectively. Three agent sessions are active (see
-    /// [`Layout::sessions`]).
+    /// volume, in sites B and A respectively.
     #[must_use]
     pub fn layout(self) -> Layout {
         let Tables {
@@ -203,14 +202,12 @@ impl Example {
             app("shop", 1),
             app("wiki", 1),
         ];
-        let sessions = 3;
 
         Layout::new(
             domains.iter().map(domain).collect(),
             machines.iter().map(machine).collect(),
             links.iter().map(link).collect(),
             workloads.into(),
-            sessions,
         )
         .expect("the example layouts are valid")
     }

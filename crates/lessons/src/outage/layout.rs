@@ -18,8 +18,7 @@ pub enum MachineRole {
     Node,
     /// A load balancer. It receives user traffic, and kubelets reach the API servers through it.
     LoadBalancer,
-    /// The storage backend of a site. The first one in the layout also serves the volumes of the
-    /// agent sessions (see [`Layout::sessions`]).
+    /// The storage backend of a site.
     Storage,
 }
 
@@ -63,7 +62,6 @@ pub struct AppSpec {
 pub struct Layout {
     machines: Vec<Machine>,
     workloads: Vec<AppSpec>,
-    sessions: usize,
     /// The network between all machines. To reuse the reachability computation of the etcd model,
     /// every machine is added as an etcd member: control plane nodes as voting members, and all
     /// others as learners.
@@ -79,7 +77,6 @@ impl Layout {
         mut machines: Vec<Machine>,
         links: Vec<Link>,
         workloads: Vec<AppSpec>,
-        sessions: usize,
     ) -> Result<Layout, InvalidPlacement> {
         let mut members = Vec::new();
         let mut voters = Vec::new();
@@ -104,7 +101,6 @@ impl Layout {
         Ok(Layout {
             machines,
             workloads,
-            sessions,
             network,
             etcd_placement,
         })
@@ -120,13 +116,6 @@ impl Layout {
     #[must_use]
     pub fn workloads(&self) -> &[AppSpec] {
         &self.workloads
-    }
-
-    /// Returns the number of active sessions. A session is an agent that works on a volume in a
-    /// sandbox pod.
-    #[must_use]
-    pub fn sessions(&self) -> usize {
-        self.sessions
     }
 
     /// Returns the failure domains: the configured ones, followed by one for each machine.

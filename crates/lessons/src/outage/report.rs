@@ -1,14 +1,12 @@
-//! Combines the results of the three models into one report: etcd, pods and volumes, and sessions.
+//! Combines the simulations of an outage with early, typical and late timing into one report.
 
 use super::layout::{AppSpec, Layout, MachineRole};
 use super::rule::Rule;
 use super::service::{Availability, Outcome};
-use super::sessions::{SessionStatus, session_status};
 use super::simulation::{Checkpoint, Outage, SimulationResult, TimeSeries, TimedEvent, simulate};
 use alloc::vec::Vec;
 use tsunagu_model::cluster::{self, Blocker, VolumeId, WorkloadId};
 use tsunagu_model::names::NodeId;
-use tsunagu_model::sandbox;
 use tsunagu_model::time::{Millis, TimingCase};
 
 /// The result of simulating one outage. Times are relative to the start of the outage. Values that
@@ -25,9 +23,7 @@ pub struct OutageReport {
     pub workloads: Vec<WorkloadReport>,
     /// The result for each volume of the workloads.
     pub volumes: Vec<VolumeReport>,
-    /// The result for each session.
-    pub sessions: Vec<SessionReport>,
-    /// The events of all models, in chronological order.
+    /// The events of both models, in chronological order.
     pub events: Vec<TimedEvent>,
     /// The healthy state just before the outage.
     pub before: Checkpoint,
@@ -109,15 +105,6 @@ impl OutageReport {
     }
 }
 
-/// A value sampled at the end of the outage and at the end of the simulation.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct AtCheckpoints<T> {
-    /// The value just before anything is restored.
-    pub during_outage: T,
-    /// The value at the end of the simulation.
-    pub end: T,
-}
-
 /// When the API or a workload returns to normal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Recovery {
@@ -170,19 +157,6 @@ pub struct VolumeReport {
     pub storage_backend: Option<usize>,
     /// Whether that backend is down during the outage.
     pub is_storage_down: bool,
-}
-
-/// The effect of an outage on a session.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct SessionReport {
-    /// The session's claim in the sandbox model of the checkpoints.
-    pub claim: sandbox::ClaimId,
-    /// The session's volume in the same model.
-    pub volume: sandbox::VolumeId,
-    /// The node on which the session ran when the outage started.
-    pub node: Option<NodeId>,
-    /// The status of the session.
-    pub status: AtCheckpoints<SessionStatus>,
 }
 
 /// Returns the time from which `holds` stays true until the end of the series, if there is one.
@@ -243,7 +217,7 @@ fn recovery_range(
     }
 }
 
-/// Simulates the outage in all three models with early, typical and late timing.
+/// Simulates the outage in both models with early, typical and late timing.
 pub(super) fn build_report(layout: &Layout, outage: Outage) -> OutageReport {
     let runs = [
         TimingCase::Typical,
@@ -264,7 +238,6 @@ pub(super) fn build_report(layout: &Layout, outage: Outage) -> OutageReport {
     // Everything else is reported with typical timing only.
     let [mut typical, ..] = runs;
     let volumes = volume_reports(layout, &typical);
-    let sessions = session_reports(layout, &typical);
     let balancers = layout
         .machines_with_role(MachineRole::LoadBalancer)
         .zip(typical.served)
@@ -278,7 +251,6 @@ pub(super) fn build_report(layout: &Layout, outage: Outage) -> OutageReport {
         balancers,
         workloads,
         volumes,
-        sessions,
         events: typical.events,
         before: typical.before,
         during_outage: typical.during_outage,
@@ -319,33 +291,6 @@ fn volume_reports(layout: &Layout, run: &SimulationResult) -> Vec<VolumeReport> 
     reports
 }
 
-fn session_reports(layout: &Layout, run: &SimulationResult) -> Vec<SessionReport> {
-    let sandbox = &run.during_outage.sandbox;
-    sandbox
-        .claim_ids()
-        .zip(sandbox.volume_ids())
-        .take(layout.sessions())
-        .map(|(claim, volume)| SessionReport {
-            claim,
-            volume,
-            node: run.during_outage.session_node(claim),
-            status: at_checkpoints(run, |checkpoint| {
-                checkpoint.session_status(layout, claim, volume)
-            }),
-        })
-        .collect()
-}
-
-fn at_checkpoints<T>(
-    run: &SimulationResult,
-    observe: impl Fn(&Checkpoint) -> T,
-) -> AtCheckpoints<T> {
-    AtCheckpoints {
-        during_outage: observe(&run.during_outage),
-        end: observe(&run.end),
-    }
-}
-
 /// Returns `true` if the pod belongs to the workload.
 pub(super) fn is_owned_by(pod: &cluster::Pod, workload: WorkloadId) -> bool {
     pod.owner.is_some_and(|owner| owner.workload == workload)
@@ -375,37 +320,5 @@ impl Checkpoint {
             Some((pod, _)) if blockers.is_empty() => world.pod_blockers(pod),
             _ => blockers,
         }
-    }
-
-    fn session_node(&self, claim: sandbox::ClaimId) -> Option<NodeId> {
-        self.sandbox.pod(self.sandbox.pod_of(claim)?).node
-    }
-
-    fn session_status(
-        &self,
-        layout: &Layout,
-        claim: sandbox::ClaimId,
-        volume: sandbox::VolumeId,
-    ) -> SessionStatus {
-        let writable = self.quorum.leader().is_some();
-        match session_status(&self.sandbox, claim, volume, writable) {
-            // The sandbox model has a single file server and does not model the network path to it.
-            SessionStatus::Working if !self.reaches_storage(layout, claim) => SessionStatus::Hung,
-            status => status,
-        }
-    }
-
-    /// Returns `true` if the session's node can reach the file server.
-    fn reaches_storage(&self, layout: &Layout, claim: sandbox::ClaimId) -> bool {
-        let machine = self
-            .session_node(claim)
-            .and_then(|node| layout.node_machine(node));
-        let file_server = layout.machines_with_role(MachineRole::Storage).next();
-        let (Some(machine), Some(file_server)) = (machine, file_server) else {
-            return true;
-        };
-        layout
-            .connectivity(self.failed)
-            .can_reach(machine, file_server)
     }
 }

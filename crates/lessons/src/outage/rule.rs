@@ -1,5 +1,5 @@
 //! The rules of the outage simulation, which reject a command or explain why requests fail. The
-//! simulation combines the quorum, cluster and sandbox models, which define their own rules.
+//! simulation combines the quorum and cluster models, which define their own rules.
 
 use alloc::sync::Arc;
 use tsunagu_model::rules;

@@ -1,19 +1,18 @@
-//! Simulates one outage for one [`TimingCase`]. The same failures are applied to the quorum (etcd),
-//! cluster and sandbox models, and their state is sampled after every change.
+//! Simulates one outage for one [`TimingCase`]. The same failures are applied to the quorum (etcd)
+//! and cluster models, and their state is sampled after every change.
 
 use super::layout::{AppSpec, Connectivity, Layout, MachineRole};
 use super::service::{Availability, Endpoint};
-use super::sessions;
 use alloc::string::String;
 use alloc::vec;
 use alloc::vec::Vec;
+use tsunagu_model::Model;
 use tsunagu_model::cluster::{
     self, Command, EventKind, InitialState, NodeSpec, PodSpec, WorkloadKind, WorkloadSpec, examples,
 };
 use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::quorum::{self, Domains, Event, Settings, WritePause};
 use tsunagu_model::time::{Millis, TimingCase};
-use tsunagu_model::{Model, sandbox};
 
 /// How long to keep simulating after the failed domains are restored.
 const POST_RECOVERY_PERIOD: Millis = Millis::hours(1);
@@ -44,7 +43,7 @@ pub struct TimedEvent {
     pub event: ModelEvent,
 }
 
-/// An event from one of the three models.
+/// An event from one of the two models.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[allow(
     missing_docs,
@@ -53,10 +52,9 @@ pub struct TimedEvent {
 pub enum ModelEvent {
     Quorum(quorum::Event),
     Cluster(cluster::Event),
-    Sandbox(sandbox::Event),
 }
 
-/// The state of the three models at one instant.
+/// The state of both models at one instant.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Checkpoint {
     /// The time since the start of the outage.
@@ -67,8 +65,6 @@ pub struct Checkpoint {
     pub quorum: quorum::World,
     /// The state of the cluster.
     pub cluster: cluster::World,
-    /// The state of the sessions.
-    pub sandbox: sandbox::World,
 }
 
 /// The result of one simulation.
@@ -94,7 +90,7 @@ struct Stage {
     failed: Domains,
 }
 
-/// The quorum, cluster and sandbox models, kept in sync during an outage.
+/// The quorum and cluster models, kept in sync during an outage.
 pub(super) struct Simulation<'l> {
     layout: &'l Layout,
     /// The machine index of each worker node.
@@ -105,7 +101,6 @@ pub(super) struct Simulation<'l> {
     timing_case: TimingCase,
     quorum: quorum::World,
     cluster: cluster::World,
-    sandbox: sandbox::World,
     result: SimulationResult,
 }
 
@@ -167,13 +162,11 @@ impl<'l> Simulation<'l> {
         let quorum = quorum::World::new(layout.etcd_placement().clone(), Settings::default(), None)
             .expect("only an explicit leader can be invalid");
         let cluster = steady_state(layout, timing_case);
-        let sandbox = sessions::with_active_sessions(layout);
         let checkpoint = Checkpoint {
             at: Millis::ZERO,
             failed: Domains::EMPTY,
             quorum: quorum.clone(),
             cluster: cluster.clone(),
-            sandbox: sandbox.clone(),
         };
         let mut simulation = Simulation {
             layout,
@@ -184,7 +177,6 @@ impl<'l> Simulation<'l> {
             timing_case,
             quorum,
             cluster,
-            sandbox,
             result: SimulationResult {
                 writable: vec![(Millis::ZERO, true)],
                 working: vec![Vec::new(); layout.workloads().len()],
@@ -208,7 +200,6 @@ impl<'l> Simulation<'l> {
             failed: self.failed,
             quorum: self.quorum.clone(),
             cluster: self.cluster.clone(),
-            sandbox: self.sandbox.clone(),
         }
     }
 
@@ -267,7 +258,6 @@ impl<'l> Simulation<'l> {
             }
         }
 
-        self.update_sandbox();
         self.sample();
     }
 
@@ -347,45 +337,6 @@ impl<'l> Simulation<'l> {
                 EventKind::TimePassed | EventKind::NothingToDo | EventKind::ReportedInUse
             ) {
                 self.record_event(at, ModelEvent::Cluster(event));
-            }
-        }
-    }
-
-    /// Applies the current failures to the sandbox model. It has no clock, so its controllers react
-    /// immediately.
-    fn update_sandbox(&mut self) {
-        use sandbox::{Command as SandboxCommand, NodeHealth};
-        let writable = self.quorum.leader().is_some();
-        let mut commands = Vec::new();
-        for (index, &machine) in self.nodes.iter().enumerate() {
-            let node = NodeId::from_index(index as u32);
-            let health = self.sandbox.nodes()[index].health;
-            if !self.connectivity.is_up(machine) {
-                commands.push(SandboxCommand::PowerOff { node });
-            } else if writable {
-                let reaches_api = self.reaches_api(machine);
-                if reaches_api && health != NodeHealth::Up {
-                    commands.push(SandboxCommand::RestoreNode { node });
-                } else if !reaches_api && health == NodeHealth::Up {
-                    commands.push(SandboxCommand::Disconnect { node });
-                }
-            }
-        }
-        let file_server = self.layout.machines_with_role(MachineRole::Storage).next();
-        if file_server.is_none_or(|machine| self.connectivity.is_up(machine)) {
-            commands.push(SandboxCommand::StorageUp);
-        } else {
-            commands.push(SandboxCommand::StorageDown);
-        }
-        if writable {
-            commands.push(SandboxCommand::Settle);
-        }
-
-        for command in commands {
-            for event in self.sandbox.apply(&command).unwrap_or_default() {
-                if event != sandbox::Event::NothingToDo {
-                    self.record_event(self.now(), ModelEvent::Sandbox(event));
-                }
             }
         }
     }

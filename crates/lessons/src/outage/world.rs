@@ -46,7 +46,7 @@ impl World {
         self.report.as_deref()
     }
 
-    /// Returns the state of the quorum, cluster and sandbox models before any outage.
+    /// Returns the state of the quorum and cluster models before any outage.
     #[must_use]
     pub fn healthy_checkpoint(&self) -> Checkpoint {
         Simulation::new(&self.layout, TimingCase::Typical).checkpoint()
@@ -99,7 +99,6 @@ impl Model for World {
                 .quorum
                 .violated_invariant()
                 .or_else(|| checkpoint.cluster.violated_invariant())
-                .or_else(|| checkpoint.sandbox.violated_invariant())
         };
         let is_temporary = report.outage.duration.is_some();
         match checkpoints.into_iter().find_map(violation) {

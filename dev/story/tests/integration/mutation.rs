@@ -24,7 +24,7 @@ const REPLACEMENTS: &[&str] = &[
     "busy [empty-dir-stuck] Expired cold Suspended",
     "starting exited present Released all root",
     // The `outage` model.
-    "none working taint [taint] no-failed-domains",
+    "none taint [taint] no-failed-domains",
 ];
 
 /// Returns the byte range of the scalar or flow collection that starts at `location`.

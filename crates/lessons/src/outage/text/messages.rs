@@ -233,6 +233,5 @@ texts! {
         RepairStorage:
             "{store} を復旧する。ボリュームはそこにしかないので、Pod を移しても解決しない。",
             "Bring {store} back. Its volumes exist nowhere else, so moving the pods does not help.";
-        Session: "セッション {number}", "session {number}";
     }
 }

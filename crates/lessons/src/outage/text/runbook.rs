@@ -41,23 +41,12 @@ fn step(world: &World, report: &OutageReport, step: &RunbookStep, lang: Lang) ->
         RunbookStep::Taint {
             node,
             recovered_workloads,
-            sessions,
         } => {
             let recovered = report
                 .workloads
                 .iter()
                 .filter(|app| recovered_workloads.contains(&app.workload));
-            let mut names: Vec<String> = recovered
-                .map(|app| workload_name(report, app).to_string())
-                .collect();
-            let session_name = |index: &usize| {
-                fill(
-                    Runbook::Session.text(lang),
-                    &[("number", &(index + 1).to_string())],
-                )
-            };
-            names.extend(sessions.iter().map(session_name));
-
+            let names: Vec<&str> = recovered.map(|app| workload_name(report, app)).collect();
             let values = [
                 ("node", node_name(report, *node)),
                 ("names", &*join_names(&names, lang)),

@@ -31,8 +31,6 @@
 //!   evicted `web` pod is replaced in site A. A `shop` pod is not, because its disk is in site B.
 //! - `runbook`: Tainting a node is suggested only if the node is powered off and the simulation
 //!   shows that the taint unblocks a pod.
-//! - `session-N`: A session cannot resume while writes fail, or before its unreachable node is
-//!   fenced. A node that loses power also loses its mounts.
 
 use expect_test::expect_file;
 use std::fmt::Write;
@@ -40,7 +38,7 @@ use tsunagu_i18n::Lang;
 use tsunagu_lessons::outage::text as messages;
 use tsunagu_lessons::outage::{
     Availability, Checkpoint, Command, Example, Layout, MachineRole, Outage, OutageReport, Outcome,
-    Recovery, RunbookStep, SessionStatus, runbook_steps,
+    Recovery, RunbookStep, runbook_steps,
 };
 use tsunagu_model::Model;
 use tsunagu_model::cluster::VolumeId;
@@ -78,13 +76,6 @@ fn format_availability(availability: Availability) -> String {
     })
 }
 
-fn format_session_status(status: SessionStatus) -> String {
-    match status.rule() {
-        Some(rule) => format!("{} ({})", status.as_str(), rule.as_str()),
-        None => status.as_str().to_string(),
-    }
-}
-
 /// Formats everything that an outage changed, one line each.
 fn format_changes(layout: &Layout, report: &OutageReport) -> String {
     let mut changes = Changes {
@@ -96,7 +87,6 @@ fn format_changes(layout: &Layout, report: &OutageReport) -> String {
     changes.add_balancers();
     changes.add_apps();
     changes.add_volumes();
-    changes.add_sessions();
     for step in &runbook_steps(layout, report) {
         changes.add_line("runbook", &changes.format_step(step));
     }
@@ -246,18 +236,6 @@ impl<'a> Changes<'a> {
         }
     }
 
-    fn add_sessions(&mut self) {
-        for (index, session) in self.report.sessions.iter().enumerate() {
-            let statuses = [session.status.during_outage, session.status.end];
-            if statuses == [SessionStatus::Working; 2] {
-                continue;
-            }
-            let [during, end] = statuses.map(format_session_status);
-            let label = format!("session-{}", index + 1);
-            self.add_line(&label, &format!("{during}; finally {end}"));
-        }
-    }
-
     fn format_step(&self, step: &RunbookStep) -> String {
         match step {
             RunbookStep::WaitForQuorum => "wait for quorum".into(),
@@ -265,16 +243,12 @@ impl<'a> Changes<'a> {
             RunbookStep::Taint {
                 node,
                 recovered_workloads,
-                sessions,
             } => {
                 let cluster = &self.report.end.cluster;
                 let workloads = recovered_workloads
                     .iter()
                     .map(|id| cluster.workload(*id).unwrap().name().to_string());
-                let sessions = sessions
-                    .iter()
-                    .map(|index| format!("session-{}", index + 1));
-                let recovered: Vec<_> = workloads.chain(sessions).collect();
+                let recovered: Vec<_> = workloads.collect();
                 format!("taint {}: {}", self.node_name(*node), recovered.join(" "))
             }
             RunbookStep::DoNotTaint(id) => format!("do not taint {}", self.node_name(*id)),

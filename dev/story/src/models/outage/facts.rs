@@ -4,9 +4,8 @@
 use crate::expect::{Count, Fact, List, Map, Time, Variant, facts};
 use crate::format::{Name, Set};
 use tsunagu_lessons::outage::{
-    AtCheckpoints, Availability, Checkpoint, Layout, LoadBalancerReport, MachineRole, OutageReport,
-    Recovery, RunbookStep, SessionReport, SessionStatus, VolumeReport, WorkloadReport, World,
-    runbook_steps,
+    Availability, Checkpoint, Layout, LoadBalancerReport, MachineRole, OutageReport, Recovery,
+    RunbookStep, VolumeReport, WorkloadReport, World, runbook_steps,
 };
 use tsunagu_model::names::NodeId;
 use tsunagu_model::time::Millis;
@@ -21,8 +20,6 @@ facts! {
         load_balancers: Map<Name, Map<Name, TrafficFacts>>,
         workloads: Map<Name, WorkloadFacts>,
         volumes: Map<Name, VolumeFacts>,
-        /// The agent sessions, named `session-1`, `session-2` and so on.
-        sessions: Map<Name, SessionFacts>,
         /// The recommended recovery steps, in order.
         steps: List<Variant<RunbookStep>>,
         /// The nodes that should get the `out-of-service` taint.
@@ -75,15 +72,6 @@ facts! {
         /// Whether that machine is down during the outage.
         storage_down: bool,
     }
-
-    struct SessionFacts {
-        /// The node on which the session ran before the outage.
-        node: Name,
-        /// The status of the session.
-        status: Phases<Variant<SessionStatus>>,
-        /// The rule of the `sandbox` model that blocks it.
-        why: Phases<Name>,
-    }
 }
 
 pub(super) fn observe(world: &World) -> Fact {
@@ -105,7 +93,7 @@ pub(super) fn observe(world: &World) -> Fact {
         .enumerate()
         .map(|(index, machine)| {
             let serves = |at: &Checkpoint| Fact::Bool(at.quorum.api_server_status(index).serving);
-            (machine_name(machine), checkpoints(report, serves))
+            (machine_name(machine), phases(report, serves))
         });
     let load_balancers = report.balancers.iter().map(|balancer| {
         let facts = observe_load_balancer(layout, report, balancer);
@@ -120,10 +108,6 @@ pub(super) fn observe(world: &World) -> Fact {
         let name = report.end.cluster.volume(volume.volume)?.spec.name.as_str();
         Some((name, observe_volume(layout, volume)))
     });
-    let sessions = (1..).zip(&report.sessions).map(|(number, session)| {
-        let facts = observe_session(report, session);
-        (format!("session-{number}"), facts)
-    });
     let steps = runbook_steps(layout, report);
     let tainted = steps.iter().filter_map(|step| match step {
         RunbookStep::Taint { node, .. } => Some(node_name(report, *node)),
@@ -136,7 +120,6 @@ pub(super) fn observe(world: &World) -> Fact {
         ("loadBalancers", Fact::record(load_balancers)),
         ("workloads", Fact::record(workloads)),
         ("volumes", Fact::record(volumes)),
-        ("sessions", Fact::record(sessions)),
         ("steps", Fact::texts(steps.iter().map(RunbookStep::as_str))),
         ("taints", Fact::List(tainted.collect())),
     ])
@@ -152,17 +135,10 @@ fn recovery_times(recovery: Recovery) -> (Fact, Fact) {
     }
 }
 
-fn checkpoints(report: &OutageReport, observe: impl Fn(&Checkpoint) -> Fact) -> Fact {
+fn phases(report: &OutageReport, observe: impl Fn(&Checkpoint) -> Fact) -> Fact {
     Fact::record([
         ("duringOutage", observe(&report.during_outage)),
         ("end", observe(&report.end)),
-    ])
-}
-
-fn phases<T>(values: &AtCheckpoints<T>, observe: impl Fn(&T) -> Fact) -> Fact {
-    Fact::record([
-        ("duringOutage", observe(&values.during_outage)),
-        ("end", observe(&values.end)),
     ])
 }
 
@@ -200,10 +176,10 @@ fn observe_workload(report: &OutageReport, workload: &WorkloadReport) -> Fact {
         .min()
         .unwrap_or_default();
     let (all_from, all_to) = recovery_times(workload.all_pods_recovery);
-    let runs_on = checkpoints(report, |at| {
+    let runs_on = phases(report, |at| {
         node_names(report, &at.running_nodes(workload.workload))
     });
-    let blocked_by = checkpoints(report, |at| {
+    let blocked_by = phases(report, |at| {
         let blockers = at.blockers(workload.workload);
         Fact::optional(blockers.last().map(|blocker| blocker.rule.as_str()))
     });
@@ -224,17 +200,6 @@ fn observe_volume(layout: &Layout, volume: &VolumeReport) -> Fact {
         ("storageBackend", Fact::optional(backend)),
         ("storageDown", Fact::Bool(volume.is_storage_down)),
     ])
-}
-
-fn observe_session(report: &OutageReport, session: &SessionReport) -> Fact {
-    let node = session
-        .node
-        .map_or(Fact::Absent, |node| node_name(report, node));
-    let status = phases(&session.status, |status| Fact::text(status.as_str()));
-    let rule = phases(&session.status, |status| {
-        Fact::optional(status.rule().map(|rule| rule.as_str()))
-    });
-    Fact::record([("node", node), ("status", status), ("why", rule)])
 }
 
 fn node_name(report: &OutageReport, id: NodeId) -> Fact {
