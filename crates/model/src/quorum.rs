@@ -67,7 +67,5 @@ pub use reach::{Reachability, VoteCount};
 pub use rule::{Rejection, Rule};
 pub use service::{ApiServerStatus, CACHED_READS, ClusterFunction, EndpointStatus};
 pub use set::{BitSet, Numbered};
-pub use tally::{
-    VoteResult, blocking_failures, fault_tolerance, joint_vote_result, quorum, vote_result,
-};
+pub use tally::{fault_tolerance, quorum};
 pub use world::{Settings, World};

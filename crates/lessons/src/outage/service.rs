@@ -1,9 +1,8 @@
 //! Request availability. A load balancer forwards requests to the endpoints listed in the API.
 
 use super::rule::Rule;
-use strum::{IntoStaticStr, VariantArray, VariantNames};
+use strum::{IntoStaticStr, VariantNames};
 use tsunagu_model::names::NodeId;
-use tsunagu_model::variants;
 
 /// A pod from the point of view of a load balancer.
 pub(super) struct Endpoint {
@@ -75,7 +74,7 @@ impl Availability {
 
 /// Whether the API is writable, and whether requests are served. The two are independent: a cluster
 /// can have quorum and serve no requests, or serve all requests without quorum.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr, VariantArray)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr)]
 #[allow(missing_docs, reason = "the variant names are self-explanatory")]
 pub enum Outcome {
     #[strum(serialize = "ok")]
@@ -93,9 +92,6 @@ pub enum Outcome {
 }
 
 impl Outcome {
-    /// All outcomes.
-    pub const ALL: [Outcome; 6] = variants();
-
     /// Returns the stable slug.
     #[must_use]
     pub fn as_str(self) -> &'static str {

@@ -7,8 +7,7 @@ use proptest::prelude::*;
 use std::collections::BTreeSet;
 use tsunagu_model::quorum::{
     BitSet, Dependencies, Domain, DomainId, DomainKind, Domains, Link, LinkEnds, Member, MemberId,
-    Members, Numbered, Placement, VoteResult, blocking_failures, fault_tolerance,
-    joint_vote_result, quorum, vote_result,
+    Members, Numbered, Placement, fault_tolerance, quorum,
 };
 use tsunagu_model::time::Millis;
 
@@ -166,14 +165,6 @@ fn numbers<T: Numbered>(set: BitSet<T>) -> BTreeSet<u8> {
     set.iter().map(Numbered::number).collect()
 }
 
-/// Returns the members whose bits are set, with the lowest bit for the first member.
-fn members(bits: u8) -> Members {
-    (0..8)
-        .filter(|index| (bits >> index) & 1 == 1)
-        .map(MemberId::numbered)
-        .collect()
-}
-
 /// Runs `full_cases` cases in a full run, and a tenth of them otherwise.
 fn config(full_cases: u32) -> ProptestConfig {
     let cases = if tsunagu_tests::is_full_run() {
@@ -306,44 +297,6 @@ proptest! {
             }
         }
     }
-
-    #[test]
-    fn joint_vote_needs_both_majorities(
-        old in 0..=127_u8,
-        new in 0..=127_u8,
-        yes in 0..=127_u8,
-        no in 0..=127_u8,
-    ) {
-        let old = members(old);
-        let new = members(new);
-        let yes = members(yes);
-        let no = members(no).difference(yes);
-        let both = [vote_result(old, yes, no), vote_result(new, yes, no)];
-        let expected = match both {
-            [VoteResult::Won, VoteResult::Won] => VoteResult::Won,
-            both if both.contains(&VoteResult::Lost) => VoteResult::Lost,
-            _ => VoteResult::Pending,
-        };
-        prop_assert_eq!(joint_vote_result(old, new, yes, no), expected);
-        prop_assert_eq!(
-            joint_vote_result(old, Members::EMPTY, yes, no),
-            vote_result(old, yes, no),
-            "a joint vote with one empty half is a plain vote"
-        );
-
-        // A vote without a majority is pending only if the missing votes could still provide one.
-        let missing = old.difference(yes).difference(no);
-        let is_majority =
-            |yes: Members| 2 * yes.intersection(old).len() > old.len() || old.is_empty();
-        let expected = if is_majority(yes) {
-            VoteResult::Won
-        } else if is_majority(yes.union(missing)) {
-            VoteResult::Pending
-        } else {
-            VoteResult::Lost
-        };
-        prop_assert_eq!(vote_result(old, yes, no), expected);
-    }
 }
 
 #[test]
@@ -351,20 +304,6 @@ fn quorum_sizes_match_raft() {
     let voters = [1, 2, 3, 4, 5, 6, 7];
     assert_eq!(voters.map(quorum), [1, 2, 2, 3, 3, 4, 4]);
     assert_eq!(voters.map(fault_tolerance), [0, 0, 1, 1, 2, 2, 3]);
-    assert_eq!(voters.map(blocking_failures), [1, 1, 2, 2, 3, 3, 4]);
-
-    // During a change from members {1, 2, 3} to {3, 4, 5}, the votes of {1, 2, 4, 5} are enough,
-    // but those of {1, 2, 3} are not.
-    let old = members(0b0_0111);
-    let new = members(0b1_1100);
-    assert_eq!(
-        joint_vote_result(old, new, members(0b1_1011), Members::EMPTY),
-        VoteResult::Won
-    );
-    assert_eq!(
-        joint_vote_result(old, new, members(0b0_0111), Members::EMPTY),
-        VoteResult::Pending
-    );
 }
 
 /// Builds a placement with `counts[i]` voting members in site `i`, with all sites connected.

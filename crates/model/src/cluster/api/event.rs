@@ -7,7 +7,6 @@ use super::rule::Rule;
 use crate::names::{Name, NodeId};
 use crate::time::Millis;
 use alloc::boxed::Box;
-use strum::VariantArray;
 
 /// Something that happened in the cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -126,7 +125,7 @@ impl ObjectRefs {
 }
 
 /// The kind of an event.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, VariantArray)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum EventKind {
     /// Time passed without any other event.
     TimePassed,
@@ -327,9 +326,4 @@ pub enum EventKind {
     Stalled,
     /// The cause of a stalled operation was removed, so its next retry will succeed.
     Repaired,
-}
-
-impl EventKind {
-    /// All event kinds.
-    pub const ALL: &[EventKind] = EventKind::VARIANTS;
 }
