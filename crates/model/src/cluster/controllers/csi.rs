@@ -10,13 +10,11 @@
 
 pub(crate) mod access_mode;
 
-use crate::cluster::api::event::{Event, EventKind, ObjectRefs};
 use crate::cluster::api::id::{PodId, VolumeId};
 use crate::cluster::api::rule::Rule;
 use crate::cluster::state::world::World;
 use crate::names::NodeId;
 use crate::variants::variants;
-use alloc::vec::Vec;
 use strum::{IntoStaticStr, VariantArray, VariantNames};
 
 pub use access_mode::CsiAccessMode;
@@ -80,21 +78,6 @@ pub enum VolumeState {
     Published,
 }
 
-/// A completed CSI call.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct RpcCall {
-    /// The RPC that was called.
-    pub rpc: Rpc,
-    /// The volume, or `None` if no volume was created.
-    pub volume: Option<VolumeId>,
-    /// The node, for RPCs that refer to one.
-    pub node: Option<NodeId>,
-    /// The pod that owns the target path, for `NodePublishVolume` and `NodeUnpublishVolume`.
-    pub pod: Option<PodId>,
-    /// The resulting status code.
-    pub code: Code,
-}
-
 impl Rpc {
     /// All RPCs.
     pub const ALL: [Rpc; 10] = variants();
@@ -103,27 +86,6 @@ impl Rpc {
     #[must_use]
     pub fn as_str(self) -> &'static str {
         self.into()
-    }
-
-    /// Returns the states before and after this RPC in the lifecycle diagram. Publishing to another
-    /// pod, or unpublishing from one of several, leaves the volume PUBLISHED. Drivers that do not
-    /// attach or stage skip those transitions.
-    ///
-    /// Returns `None` for an RPC that does not move a volume between two [`VolumeState`]s.
-    #[must_use]
-    pub const fn transition(self) -> Option<(VolumeState, VolumeState)> {
-        match self {
-            Rpc::CreateVolume
-            | Rpc::DeleteVolume
-            | Rpc::ControllerExpandVolume
-            | Rpc::NodeExpandVolume => None,
-            Rpc::ControllerPublishVolume => Some((VolumeState::Created, VolumeState::NodeReady)),
-            Rpc::ControllerUnpublishVolume => Some((VolumeState::NodeReady, VolumeState::Created)),
-            Rpc::NodeStageVolume => Some((VolumeState::NodeReady, VolumeState::VolReady)),
-            Rpc::NodeUnstageVolume => Some((VolumeState::VolReady, VolumeState::NodeReady)),
-            Rpc::NodePublishVolume => Some((VolumeState::VolReady, VolumeState::Published)),
-            Rpc::NodeUnpublishVolume => Some((VolumeState::Published, VolumeState::VolReady)),
-        }
     }
 
     /// Returns the reasons why a driver rejects this RPC, with their status codes.
@@ -227,73 +189,5 @@ impl World {
     pub(crate) fn needs_staging(&self, volume: VolumeId) -> bool {
         self.driver_of(volume)
             .is_some_and(|driver| driver.stage_unstage)
-    }
-
-    /// Returns the CSI calls behind an event, in order. Operations that Kubernetes itself blocks
-    /// make no call.
-    #[must_use]
-    pub fn csi_calls(&self, event: &Event) -> Vec<RpcCall> {
-        let ObjectRefs {
-            volume,
-            node,
-            pod,
-            rule,
-            ..
-        } = event.refs;
-        let code = match event.kind {
-            EventKind::AttachFailed
-            | EventKind::DetachFailed
-            | EventKind::ProvisioningFailed
-            | EventKind::VolumeResizeFailed
-            | EventKind::VolumeNotDeleted => rule.and_then(Rule::code),
-            _ => Some(Code::Ok),
-        };
-
-        let (Some(rpc), Some(code)) = (event.kind.rpc(), code) else {
-            return Vec::new();
-        };
-        if matches!(rpc, Rpc::NodePublishVolume | Rpc::NodeUnpublishVolume) {
-            let volumes = pod
-                .and_then(|pod| self.pod(pod)?.volumes.as_deref())
-                .unwrap_or(&[]);
-            return volumes
-                .iter()
-                .map(|&id| RpcCall {
-                    rpc,
-                    volume: Some(id),
-                    node,
-                    pod,
-                    code,
-                })
-                .collect();
-        }
-
-        Vec::from([RpcCall {
-            rpc,
-            volume,
-            node,
-            pod: None,
-            code,
-        }])
-    }
-}
-
-impl EventKind {
-    /// Returns the RPC whose completion this event reports.
-    #[must_use]
-    pub const fn rpc(self) -> Option<Rpc> {
-        Some(match self {
-            EventKind::Provisioned | EventKind::ProvisioningFailed => Rpc::CreateVolume,
-            EventKind::VolumeDeleted | EventKind::VolumeNotDeleted => Rpc::DeleteVolume,
-            EventKind::Attached | EventKind::AttachFailed => Rpc::ControllerPublishVolume,
-            EventKind::Detached | EventKind::DetachFailed => Rpc::ControllerUnpublishVolume,
-            EventKind::VolumeResized | EventKind::VolumeResizeFailed => Rpc::ControllerExpandVolume,
-            EventKind::FileSystemResized => Rpc::NodeExpandVolume,
-            EventKind::Staged => Rpc::NodeStageVolume,
-            EventKind::Unstaged => Rpc::NodeUnstageVolume,
-            EventKind::Mounted => Rpc::NodePublishVolume,
-            EventKind::Unmounted => Rpc::NodeUnpublishVolume,
-            _ => return None,
-        })
     }
 }

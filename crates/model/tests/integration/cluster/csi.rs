@@ -2,8 +2,103 @@
 //! error codes. `explorer.rs` checks that the transitions hold in every interleaving.
 
 use tsunagu_model::cluster::csi::{Code, CsiAccessMode, Rpc, VolumeState};
-use tsunagu_model::cluster::{AccessModes, Rule};
+use tsunagu_model::cluster::{AccessModes, Event, EventKind, ObjectRefs, Rule, VolumeId, World};
+use tsunagu_model::names::NodeId;
 use tsunagu_model::volume::AccessMode;
+
+/// A completed CSI call.
+pub(super) struct RpcCall {
+    /// The RPC that was called.
+    pub(super) rpc: Rpc,
+    /// The volume, or `None` if no volume was created.
+    pub(super) volume: Option<VolumeId>,
+    /// The node, for RPCs that refer to one.
+    pub(super) node: Option<NodeId>,
+    /// The resulting status code.
+    pub(super) code: Code,
+}
+
+/// Returns the CSI calls behind an event, in order. Operations that Kubernetes itself blocks
+/// make no call.
+pub(super) fn csi_calls(world: &World, event: &Event) -> Vec<RpcCall> {
+    let ObjectRefs {
+        volume,
+        node,
+        pod,
+        rule,
+        ..
+    } = event.refs;
+    let code = match event.kind {
+        EventKind::AttachFailed
+        | EventKind::DetachFailed
+        | EventKind::ProvisioningFailed
+        | EventKind::VolumeResizeFailed
+        | EventKind::VolumeNotDeleted => rule.and_then(Rule::code),
+        _ => Some(Code::Ok),
+    };
+
+    let (Some(rpc), Some(code)) = (rpc(event.kind), code) else {
+        return Vec::new();
+    };
+    if matches!(rpc, Rpc::NodePublishVolume | Rpc::NodeUnpublishVolume) {
+        let volumes = pod
+            .and_then(|pod| world.pod(pod)?.volumes.as_deref())
+            .unwrap_or(&[]);
+        return volumes
+            .iter()
+            .map(|&id| RpcCall {
+                rpc,
+                volume: Some(id),
+                node,
+                code,
+            })
+            .collect();
+    }
+
+    Vec::from([RpcCall {
+        rpc,
+        volume,
+        node,
+        code,
+    }])
+}
+
+/// Returns the RPC whose completion an event reports.
+fn rpc(kind: EventKind) -> Option<Rpc> {
+    Some(match kind {
+        EventKind::Provisioned | EventKind::ProvisioningFailed => Rpc::CreateVolume,
+        EventKind::VolumeDeleted | EventKind::VolumeNotDeleted => Rpc::DeleteVolume,
+        EventKind::Attached | EventKind::AttachFailed => Rpc::ControllerPublishVolume,
+        EventKind::Detached | EventKind::DetachFailed => Rpc::ControllerUnpublishVolume,
+        EventKind::VolumeResized | EventKind::VolumeResizeFailed => Rpc::ControllerExpandVolume,
+        EventKind::FileSystemResized => Rpc::NodeExpandVolume,
+        EventKind::Staged => Rpc::NodeStageVolume,
+        EventKind::Unstaged => Rpc::NodeUnstageVolume,
+        EventKind::Mounted => Rpc::NodePublishVolume,
+        EventKind::Unmounted => Rpc::NodeUnpublishVolume,
+        _ => return None,
+    })
+}
+
+/// Returns the states before and after an RPC in the lifecycle diagram. Publishing to another
+/// pod, or unpublishing from one of several, leaves the volume PUBLISHED. Drivers that do not
+/// attach or stage skip those transitions.
+///
+/// Returns `None` for an RPC that does not move a volume between two [`VolumeState`]s.
+pub(super) fn transition(rpc: Rpc) -> Option<(VolumeState, VolumeState)> {
+    match rpc {
+        Rpc::CreateVolume
+        | Rpc::DeleteVolume
+        | Rpc::ControllerExpandVolume
+        | Rpc::NodeExpandVolume => None,
+        Rpc::ControllerPublishVolume => Some((VolumeState::Created, VolumeState::NodeReady)),
+        Rpc::ControllerUnpublishVolume => Some((VolumeState::NodeReady, VolumeState::Created)),
+        Rpc::NodeStageVolume => Some((VolumeState::NodeReady, VolumeState::VolReady)),
+        Rpc::NodeUnstageVolume => Some((VolumeState::VolReady, VolumeState::NodeReady)),
+        Rpc::NodePublishVolume => Some((VolumeState::VolReady, VolumeState::Published)),
+        Rpc::NodeUnpublishVolume => Some((VolumeState::Published, VolumeState::VolReady)),
+    }
+}
 
 /// Returns the CSI mode that a driver receives without and with the SINGLE_NODE_MULTI_WRITER
 /// capability. Sets that are not listed have no CSI equivalent.
@@ -88,7 +183,7 @@ fn error_codes_match_rule_sources() {
 #[test]
 fn every_transition_has_an_inverse() {
     let transitions: Vec<(VolumeState, VolumeState)> =
-        Rpc::ALL.iter().filter_map(|rpc| rpc.transition()).collect();
+        Rpc::ALL.into_iter().filter_map(transition).collect();
     // Attach, stage and mount, and their inverses.
     assert_eq!(transitions.len(), 6);
     for (from, to) in &transitions {

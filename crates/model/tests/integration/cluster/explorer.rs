@@ -8,11 +8,12 @@
 //! [`Search::max_actions`] user actions and faults, and lasts at most [`HORIZON`]. The histories
 //! that reach the time limit are counted in [`Counts::truncated`].
 
+use super::csi::{RpcCall, csi_calls, transition};
 use std::collections::hash_map::DefaultHasher;
 use std::collections::{BTreeSet, HashMap, VecDeque};
 use std::hash::{Hash, Hasher};
 use tsunagu_model::Model;
-use tsunagu_model::cluster::csi::{Code, Rpc, RpcCall, VolumeState};
+use tsunagu_model::cluster::csi::{Code, Rpc, VolumeState};
 use tsunagu_model::cluster::{Command, ControllerAction, Damage, Event, EventKind, World};
 use tsunagu_model::time::Millis;
 
@@ -248,7 +249,7 @@ fn check_step(before: &World, command: &Command, events: &[Event], after: &World
 fn check_csi(before: &World, command: &Command, events: &[Event], after: &World) {
     let calls: Vec<RpcCall> = events
         .iter()
-        .flat_map(|event| before.csi_calls(event))
+        .flat_map(|event| csi_calls(before, event))
         .collect();
 
     let mount_count = |world: &World, volume, node| {
@@ -266,7 +267,7 @@ fn check_csi(before: &World, command: &Command, events: &[Event], after: &World)
             let is_for_pair =
                 |call: &&RpcCall| call.volume == Some(volume) && call.node == Some(node);
             for call in calls.iter().filter(is_for_pair) {
-                let Some((from, to)) = call.rpc.transition() else {
+                let Some((from, to)) = transition(call.rpc) else {
                     continue;
                 };
                 match call.rpc {
