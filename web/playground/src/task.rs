@@ -5,8 +5,8 @@ use crate::text::Text;
 use crate::{ByAddress, PaneProps, storage};
 use tsunagu_i18n::{Lang, Tone};
 use tsunagu_playground::{CHALLENGES, Challenge, FREE_PLAY};
-use tsunagu_ui::ChallengeSummary;
 use tsunagu_ui::components::{Icon, Shape, Verdict};
+use tsunagu_ui::{ARROW, ChallengeSummary};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -192,7 +192,7 @@ fn debrief(props: &PaneProps, next: Option<&ChallengeSummary>) -> Html {
             }
             <p class="next">
                 if let Some(next) = next {
-                    { link(props, next.name, &format!("{} {} →", Text::Next.text(lang), next.title)) }
+                    { link(props, next.name, &format!("{} {}{ARROW}", Text::Next.text(lang), next.title)) }
                 } else if options.challenge.is_empty() && props.state.preview.is_none() {
                     { link(props, PREVIEW, Text::WriteOwn.text(lang)) }
                 }

@@ -2,6 +2,9 @@
 
 use yew::prelude::*;
 
+/// Ends the text of a link, and stays on the line of its last word.
+pub const ARROW: &str = "\u{a0}→";
+
 /// Renders text, formatting the spans between backticks as code.
 pub fn inline_code(text: &str) -> Html {
     let span = |(index, span): (usize, &str)| {

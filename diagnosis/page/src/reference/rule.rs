@@ -8,6 +8,7 @@ use tsunagu_i18n::Lang;
 use tsunagu_site::lesson::Lesson;
 use tsunagu_site::lessons::LESSONS;
 use tsunagu_site::paths;
+use tsunagu_ui::ARROW;
 use tsunagu_ui::components::Command;
 use tsunagu_why::{LocalizedFix, text as why};
 use yew::prelude::*;
@@ -51,7 +52,7 @@ pub(super) fn view(rule: &'static Rule, lang: Lang) -> Html {
             if let Some(lesson) = lesson(rule) {
                 <a class="next-lesson" href={site_url(&paths::lesson(lesson.slug, lang))}>
                     <small>{ Label::Lesson.text(lang) }</small>
-                    <strong>{ lesson.title(lang) }{ " →" }</strong>
+                    <strong>{ lesson.title(lang) }{ ARROW }</strong>
                     <span>{ lesson.question.text(lang) }</span>
                 </a>
             }

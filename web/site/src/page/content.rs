@@ -7,11 +7,8 @@ use crate::{SiteText, paths};
 use tsunagu_figures::{node_failure, pv_binding, reclaim, rollout, volumes};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::template::fill;
-use tsunagu_ui::{ChallengeSummary, inline_code, unbroken};
+use tsunagu_ui::{ARROW, ChallengeSummary, inline_code, unbroken};
 use yew::prelude::*;
-
-/// Ends the text of a link, and stays on the line of its last word.
-const ARROW: &str = "\u{a0}→";
 
 /// The chapter that the demo is from.
 const CHAPTER_URL: &str = "https://sharin-2a1.pages.dev/parts/csi";
