@@ -6,7 +6,7 @@ use crate::{ByAddress, PaneProps, storage};
 use tsunagu_i18n::{Lang, Tone};
 use tsunagu_playground::{CHALLENGES, Challenge, FREE_PLAY};
 use tsunagu_ui::components::{Icon, Shape, Verdict};
-use tsunagu_ui::{ARROW, ChallengeSummary};
+use tsunagu_ui::{ARROW, ChallengeSummary, inline_code_with};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -238,12 +238,9 @@ fn prose(text: &str, dispatch: &Callback<Action>) -> Html {
             .iter()
             .any(|start| it.starts_with(start))
     };
-    let span = |(index, span): (usize, &str)| match index % 2 {
-        0 => html! { { span } },
-        _ if is_command(span) => command(span, dispatch),
-        _ => html! { <code>{ span }</code> },
-    };
-    text.split('`').enumerate().map(span).collect()
+    inline_code_with(text, |code| {
+        is_command(code).then(|| command(code, dispatch))
+    })
 }
 
 /// Renders a button that puts a command at the prompt.

@@ -12,6 +12,6 @@ mod text;
 pub use challenge::ChallengeSummary;
 pub use history::{fragment, replace_url};
 pub use panic::panic_hook;
-pub use text::{ARROW, inline_code, unbroken};
+pub use text::{ARROW, inline_code, inline_code_with, unbroken};
 
 pub use label::Label;

@@ -7,9 +7,14 @@ pub const ARROW: &str = "\u{a0}→";
 
 /// Renders text, formatting the spans between backticks as code.
 pub fn inline_code(text: &str) -> Html {
+    inline_code_with(text, |_| None)
+}
+
+/// Like [`inline_code`], but `replace` can render a span of code differently.
+pub fn inline_code_with(text: &str, replace: impl Fn(&str) -> Option<Html>) -> Html {
     let span = |(index, span): (usize, &str)| {
         if index % 2 == 1 {
-            html! { <code>{ span }</code> }
+            replace(span).unwrap_or_else(|| html! { <code>{ span }</code> })
         } else {
             html! { { span } }
         }
