@@ -4,13 +4,14 @@ use crate::PaneProps;
 use crate::state::{Action, SOURCE};
 use crate::text::Text;
 use gloo::timers::callback::Timeout;
-use js_sys::{Array, Function, Promise};
+use js_sys::{Function, Promise};
 use std::rc::Rc;
+use tsunagu_figures::figure::motion::ViewportObserver;
 use tsunagu_playground::{Challenge, Input, TEMPLATE, Terminal, limits};
 use tsunagu_ui::components::Button;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{HtmlTextAreaElement, IntersectionObserver, IntersectionObserverEntry};
+use web_sys::HtmlTextAreaElement;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -217,23 +218,10 @@ fn use_code_mirror(area: &NodeRef, load: Option<Function>) -> View {
     use_effect_with(area.clone(), {
         let is_seen = is_seen.setter();
         move |area| {
-            let callback = Closure::<dyn Fn(Array)>::new(move |entries: Array| {
-                if entries.iter().any(|it| {
-                    it.unchecked_into::<IntersectionObserverEntry>()
-                        .is_intersecting()
-                }) {
-                    is_seen.set(true);
-                }
-            });
-            let observer = IntersectionObserver::new(callback.as_ref().unchecked_ref()).ok();
-            observer
-                .iter()
-                .zip(area.cast())
-                .for_each(|(it, area)| it.observe(&area));
-            move || {
-                observer.iter().for_each(IntersectionObserver::disconnect);
-                drop(callback);
-            }
+            let observer = area
+                .cast()
+                .and_then(|area| ViewportObserver::on_enter(&area, move || is_seen.set(true)));
+            move || drop(observer)
         }
     });
     use_effect_with(*is_seen, {

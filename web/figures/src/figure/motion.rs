@@ -215,7 +215,7 @@ impl Drop for Playback {
 struct Player {
     layer: Element,
     animations: RefCell<Vec<Animation>>,
-    off_screen: RefCell<Option<OffScreen>>,
+    off_screen: RefCell<Option<ViewportObserver>>,
 }
 
 impl Player {
@@ -251,7 +251,8 @@ impl Player {
         }
         let player = Rc::downgrade(&self);
         let stop = move || player.upgrade().iter().for_each(|player| player.stop());
-        self.off_screen.replace(OffScreen::watch(&self.layer, stop));
+        self.off_screen
+            .replace(ViewportObserver::on_leave(&self.layer, stop));
     }
 
     fn stop(&self) {
@@ -328,30 +329,40 @@ fn keyframes(mut points: Vec<Point>, direction: Direction) -> String {
     format!("[{}]", frames.join(","))
 }
 
-/// Calls a function whenever an element leaves the viewport, until this is dropped.
-pub(super) struct OffScreen {
+/// Watches an element enter or leave the viewport, until this is dropped.
+pub struct ViewportObserver {
     observer: IntersectionObserver,
     _callback: Closure<dyn Fn(Array)>,
 }
 
-impl OffScreen {
-    pub(super) fn watch(element: &Element, on_leave: impl Fn() + 'static) -> Option<OffScreen> {
+impl ViewportObserver {
+    /// Calls `action` if the element is in the viewport, and whenever it enters it.
+    pub fn on_enter(element: &Element, action: impl Fn() + 'static) -> Option<Self> {
+        Self::new(element, true, action)
+    }
+
+    /// Calls `action` if the element is outside the viewport, and whenever it leaves it.
+    pub(super) fn on_leave(element: &Element, action: impl Fn() + 'static) -> Option<Self> {
+        Self::new(element, false, action)
+    }
+
+    fn new(element: &Element, is_inside: bool, action: impl Fn() + 'static) -> Option<Self> {
         let callback = Closure::<dyn Fn(Array)>::new(move |entries: Array| {
             let latest: IntersectionObserverEntry = entries.at(-1).unchecked_into();
-            if !latest.is_intersecting() {
-                on_leave();
+            if latest.is_intersecting() == is_inside {
+                action();
             }
         });
         let observer = IntersectionObserver::new(callback.as_ref().unchecked_ref()).ok()?;
         observer.observe(element);
-        Some(OffScreen {
+        Some(ViewportObserver {
             observer,
             _callback: callback,
         })
     }
 }
 
-impl Drop for OffScreen {
+impl Drop for ViewportObserver {
     fn drop(&mut self) {
         self.observer.disconnect();
     }

@@ -1,6 +1,6 @@
 //! The control for the clock of a figure.
 
-use super::motion::OffScreen;
+use super::motion::ViewportObserver;
 use gloo::timers::callback::Timeout;
 use tsunagu_i18n::Lang;
 use tsunagu_ui::Label;
@@ -71,7 +71,7 @@ pub fn Scrubber(props: &ScrubberProps) -> Html {
                 let timer = Timeout::new(interval, move || seek.emit((position + 1, true)));
                 (
                     timer,
-                    OffScreen::watch(&figure, move || requested.set(None)),
+                    ViewportObserver::on_leave(&figure, move || requested.set(None)),
                 )
             });
             move || drop(playback)
