@@ -10,21 +10,17 @@ const OBJECTS = ['data-node', 'data-volume', 'data-member', 'data-domain', 'data
 function keyOf(control) {
   const object = control.closest(OBJECTS.map(name => `[${name}]`).join());
   const { action, value } = control.dataset;
-  return [
-    control.localName,
-    action,
-    value,
-    ...OBJECTS.map(name => object?.getAttribute(name)),
-  ].join();
+  return [action, value, ...OBJECTS.map(name => object?.getAttribute(name))].join();
 }
 
-const findAll = (root, key) =>
-  [...root.querySelectorAll(key.split(',')[0])].filter(control => keyOf(control) === key);
+const findAll = (root, tag, key) =>
+  [...root.querySelectorAll(tag)].filter(control => keyOf(control) === key);
 
 /** Returns what finds the counterpart of `control` in the live figure. */
 function locate(root, control) {
+  const tag = control.localName;
   const key = keyOf(control);
-  return { key, index: findAll(root, key).indexOf(control) };
+  return { tag, key, index: findAll(root, tag, key).indexOf(control) };
 }
 
 /**
@@ -79,9 +75,9 @@ export async function replaceFigure(root, live, steps) {
   const hadFocus = focused !== root && root.contains(focused);
   if (hadFocus) steps.push({ ...locate(root, focused), focusOnly: true });
   root.replaceChildren(live);
-  for (const { key, index, focusOnly } of steps) {
+  for (const { tag, key, index, focusOnly } of steps) {
     await rendered();
-    const control = findAll(root, key)[index];
+    const control = findAll(root, tag, key)[index];
     if (hadFocus) control?.focus({ preventScroll: true });
     if (!focusOnly) control?.click();
   }
