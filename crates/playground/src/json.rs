@@ -25,22 +25,11 @@ impl JsonExt for Value {
     fn at(&self, pointer: &str) -> &Value {
         debug_assert!(pointer.is_empty() || pointer.starts_with('/'), "{pointer}");
         // `Value::pointer` allocates twice for every step.
-        let (mut value, mut rest) = (self, pointer);
-        while let Some(steps) = rest.strip_prefix('/') {
-            let end = steps.bytes().position(|byte| byte == b'/');
-            let step;
-            (step, rest) = steps.split_at(end.unwrap_or(steps.len()));
-            let child = match value {
-                Value::Array(items) => step.parse().ok().and_then(|it: usize| items.get(it)),
-                Value::Object(fields) => fields.get(&*unescape(step)),
-                _ => None,
-            };
-            let Some(child) = child else {
-                return &Value::Null;
-            };
-            value = child;
-        }
-        value
+        let steps = pointer.split('/').skip(1);
+        steps.fold(self, |value, step| match value {
+            Value::Array(_) => step.parse().map_or(&Value::Null, |it: usize| &value[it]),
+            _ => &value[&*unescape(step)],
+        })
     }
 
     fn text(&self, pointer: &str) -> &str {
@@ -82,7 +71,7 @@ impl JsonExt for Value {
 }
 
 fn unescape(step: &str) -> Cow<'_, str> {
-    if step.bytes().any(|byte| byte == b'~') {
+    if step.contains('~') {
         step.replace("~1", "/").into()
     } else {
         step.into()
