@@ -1,5 +1,6 @@
 //! What a process passes on to its children.
 
+use crate::disk::{join, normalize};
 use crate::mount::Mount;
 use crate::syntax::Command;
 use std::collections::BTreeMap;
@@ -87,6 +88,16 @@ impl Environment {
     /// Changes the working directory to an absolute path, without checking it.
     pub fn enter(&mut self, directory: &str) {
         (self.directory, self.directory_mount) = (directory.into(), None);
+    }
+
+    /// Makes a path absolute and [normalizes](normalize) it, without following links.
+    #[must_use]
+    pub fn absolute(&self, path: &str) -> String {
+        if path.starts_with('/') {
+            normalize(path)
+        } else {
+            normalize(&join(&self.directory, path))
+        }
     }
 
     /// Sets a variable that programs inherit.

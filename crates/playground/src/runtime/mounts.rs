@@ -346,14 +346,9 @@ impl Host<'_> {
         // A mount whose volume is gone cannot be looked at.
         let files = self.files(call);
         let exists = files.stat(path).is_ok();
-        let target = files.resolve(path, true).unwrap_or_else(|_| {
-            let start = if path.starts_with('/') {
-                ""
-            } else {
-                &call.environment.directory
-            };
-            normalize(&format!("{start}/{path}"))
-        });
+        let target = files
+            .resolve(path, true)
+            .unwrap_or_else(|_| call.environment.absolute(path));
         let (place, _) = self.destination(call, &target);
         let (_, visible) = self.storage(call.environment);
         let top = visible

@@ -1,7 +1,6 @@
 //! The commands that change the shell itself.
 
 use crate::call::{Call, Request, STDERR};
-use crate::disk::{join, normalize};
 use crate::error::{Errno, Result, Stop};
 use crate::files::{EXECUTE, Files};
 use crate::process::{LEADER, TERMINATED};
@@ -127,11 +126,7 @@ pub(super) fn cd(call: &mut Call<'_>, files: &mut Files<'_>) -> Result {
         Some(path) => path,
     };
     // The directory keeps the names of the links that lead to it.
-    let directory = normalize(&if path.starts_with('/') {
-        path.into()
-    } else {
-        join(&environment.directory, path)
-    });
+    let directory = environment.absolute(path);
     let entered = files.stat(&directory).and_then(|inode| {
         if !inode.is_directory() {
             return Err(Errno::NotADirectory);
