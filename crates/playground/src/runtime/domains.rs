@@ -35,7 +35,9 @@ pub(crate) enum Api {
 #[derive(Clone)]
 pub struct FailureDomains {
     placement: Rc<Placement>,
-    /// Each name of the placement has two entries, one for each [`Supply`].
+    /// The result of [`Placement::names`].
+    names: Rc<[String]>,
+    /// Each name has two entries, one for each [`Supply`].
     failed: Domains,
     /// The domains that cannot be powered on again.
     pub(crate) broken: BTreeSet<String>,
@@ -48,6 +50,7 @@ impl FailureDomains {
     /// Starts with the failures that the nodes of `world` have. The placement must be valid.
     pub(super) fn new(placement: Placement, world: &World) -> FailureDomains {
         let mut domains = FailureDomains {
+            names: placement.names().into_iter().map(String::from).collect(),
             placement: Rc::new(placement),
             failed: Domains::EMPTY,
             broken: BTreeSet::new(),
@@ -93,7 +96,7 @@ impl FailureDomains {
     }
 
     fn id(&self, name: &str, supply: Supply) -> Option<DomainId> {
-        let index = self.placement.names().iter().position(|it| *it == name)?;
+        let index = self.names.iter().position(|it| it == name)?;
         let is_network = supply == Supply::Network || self.placement.links.contains_key(name);
         Some(DomainId::numbered(2 * index as u8 + u8::from(is_network)))
     }
