@@ -31,7 +31,7 @@ pub(crate) fn object_gap<'m>(manifest: &'m Manifest, all: &Group<'_>) -> Option<
             .any(|other| std::ptr::eq(*other, manifest))
     };
     let (field, reason) = match &manifest.spec {
-        Spec::Custom if release_gap(manifest).is_none() && has_storage_fields(manifest) => (
+        Spec::Custom if !is_deployer(manifest) && has_storage_fields(manifest) => (
             "kind".into(),
             localized!(
                 "kind {kind} のストレージはシミュレートしません。",
@@ -66,19 +66,32 @@ pub(crate) fn object_gap<'m>(manifest: &'m Manifest, all: &Group<'_>) -> Option<
     Some(Gap::new(manifest, field, reason))
 }
 
-/// Returns a gap for a custom resource that installs other manifests.
-pub(crate) fn release_gap(manifest: &Manifest) -> Option<Gap<'_>> {
-    let (kind, version) = (manifest.kind(), manifest.text(&"apiVersion".into())?);
-    let command = match kind {
-        "HelmRelease" | "HelmChart" => "helm get manifest",
-        "Application" | "ApplicationSet" if version.starts_with("argoproj.io/") => {
-            "argocd app manifests"
+/// Returns whether an object deploys other manifests, as those of Flux and Argo CD do.
+#[must_use]
+pub fn is_deployer(manifest: &Manifest) -> bool {
+    render_command(manifest).is_some()
+}
+
+/// Returns the command that prints the manifests that an object deploys.
+fn render_command(manifest: &Manifest) -> Option<&'static str> {
+    let group = manifest.text(&"apiVersion".into())?.split('/').next()?;
+    Some(match (group, manifest.kind()) {
+        (_, "HelmRelease" | "HelmChart") => "helm get manifest NAME",
+        ("argoproj.io", "Application" | "ApplicationSet") => "argocd app manifests NAME",
+        ("kustomize.toolkit.fluxcd.io", "Kustomization") => {
+            "flux build kustomization NAME --path DIR"
         }
+        ("kustomize.config.k8s.io", "Kustomization") => "kubectl kustomize DIR",
         _ => return None,
-    };
+    })
+}
+
+/// Returns a gap for an object that deploys other manifests.
+pub(crate) fn release_gap(manifest: &Manifest) -> Option<Gap<'_>> {
+    let (kind, command) = (manifest.kind(), render_command(manifest)?);
     let reason = localized!(
-        "入力からはレンダリングできない {kind} です。`{command} NAME | tsunagu check -` で検査できます。",
-        "{kind} that cannot be rendered from the input. Run `{command} NAME | tsunagu check -`."
+        "{kind} はレンダリングしません。信頼できる場合は、`{command} | tsunagu check -` で検査できます。",
+        "{kind}s are not rendered. If you trust the source, run `{command} | tsunagu check -`."
     );
     Some(Gap::new(manifest, "kind".into(), reason))
 }

@@ -31,6 +31,7 @@ mod shared;
 mod symptoms;
 pub mod text;
 
+pub use coverage::is_deployer;
 pub use report::{
     Certainty, CheckReport, CheckRule, Edit, Finding, IGNORE_ANNOTATION, Location, NotChecked,
     Scope, Severity, Step, Suggestion, Suppressed,
@@ -48,7 +49,7 @@ use tsunagu_i18n::{Lang, localized};
 use tsunagu_parser::ObservedState;
 use tsunagu_parser::unapplied::{Manifest, Spec};
 
-/// Manifests that are applied together, such as a chart or a kustomization.
+/// Manifests that are applied together, such as a folder or the output of `helm template`.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Application<'a> {
     /// Its directory, separated by `/`. If several applications define storage

@@ -57,7 +57,7 @@ impl CheckReport {
         self.checked_workloads_with_pvcs == 0 && self.not_checked.iter().any(may_have_pvcs)
     }
 
-    /// Returns whether a file could not be parsed, or an application could not be rendered in full.
+    /// Returns whether a file could not be parsed, or an application was not rendered.
     #[must_use]
     pub fn is_incomplete(&self) -> bool {
         let is_unloaded =
@@ -98,29 +98,15 @@ impl CheckReport {
             }));
     }
 
-    /// Replaces each file name and line for which `find` returns another, such as a line of rendered
-    /// output with its source.
-    pub fn relocate(&mut self, mut find: impl FnMut(&str, u32) -> Option<(String, u32)>) {
-        let mut relocate = |file: &mut String, line: &mut u32| {
-            if let Some(found) = find(file, *line) {
-                (*file, *line) = found;
-            }
-        };
-        for finding in &mut self.findings {
-            for location in std::iter::once(&mut finding.location).chain(&mut finding.related) {
-                relocate(&mut location.file, &mut location.line);
-            }
-            for edit in finding.fixes.iter_mut().flat_map(|fix| &mut fix.edits) {
-                relocate(&mut edit.file, &mut edit.line);
-            }
-        }
-        for entry in &mut self.not_checked {
-            relocate(&mut entry.location.file, &mut entry.location.line);
-        }
+    /// Returns the locations of the findings and of what was not checked.
+    pub fn locations_mut(&mut self) -> impl Iterator<Item = &mut Location> {
+        let findings = (self.findings.iter_mut())
+            .flat_map(|finding| std::iter::once(&mut finding.location).chain(&mut finding.related));
+        findings.chain(self.not_checked.iter_mut().map(|entry| &mut entry.location))
     }
 
     /// Sorts the entries, and removes those that were reported more than once for a shared object,
-    /// such as one in the base of several overlays.
+    /// such as a PV that several applications use.
     pub fn sort_and_deduplicate(&mut self) {
         let position = |location: &Location| (location.file.clone(), location.line);
         self.findings
@@ -197,13 +183,8 @@ pub struct Finding {
 impl Finding {
     /// Returns whether another finding at the same position needs no entry of its own.
     fn has_same_cause(&self, other: &Finding) -> bool {
-        let is_same_object = if self.application == other.application {
-            (&self.object, &self.namespace) == (&other.object, &other.namespace)
-        } else {
-            // Overlays and releases give one object different names.
-            self.object == other.object || self.location.line > 0
-        };
-        is_same_object
+        let is_same_object = (&self.object, &self.namespace) == (&other.object, &other.namespace);
+        (is_same_object || self.application != other.application)
             && (self.rule, self.severity, &self.location.field)
                 == (other.rule, other.severity, &other.location.field)
     }
@@ -221,6 +202,10 @@ pub struct Location {
     pub field: String,
     /// Why the field matters. May be empty.
     pub label: String,
+    /// The chart template that Helm's `# Source:` comment names. It is not verified, and
+    /// [`line`](Self::line) does not refer to it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub template: Option<String>,
 }
 
 impl Location {
@@ -230,6 +215,7 @@ impl Location {
             line: manifest.line_of(field),
             field: field.to_string(),
             label: label.into(),
+            template: None,
         }
     }
 }
@@ -383,7 +369,7 @@ pub struct NotChecked {
 pub enum Scope {
     /// A file, or an object in it, cannot be parsed.
     File,
-    /// A chart, kustomization or GitOps release cannot be rendered.
+    /// A chart, kustomization or GitOps release is not rendered.
     Application,
     /// An object, or a step of its life cycle, is not simulated.
     Object,

@@ -1,5 +1,5 @@
-//! Measures `tsunagu check` on a tree of 5,000 YAML files that need no rendering. Each of its 1,000
-//! folders has a workload with a PVC, and every second one has a finding.
+//! Measures `tsunagu check` on a tree of 5,000 YAML files. Each of its 1,000 folders has a workload
+//! with a PVC, and every second one has a finding.
 
 use anyhow::{Result, ensure};
 use std::fs;

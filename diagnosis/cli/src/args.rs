@@ -34,8 +34,8 @@ pub(crate) enum Command {
     Why(Why),
     /// Find the storage failures in manifests before they are applied
     ///
-    /// In a directory, each chart, top-level kustomization and folder of manifests is checked as
-    /// one application. Charts and kustomizations are rendered offline with your helm and kubectl.
+    /// In a directory, each folder of manifests is checked as one application. Charts and
+    /// kustomizations are listed as not checked: render those that you trust, and pipe the output.
     ///
     /// Simulates an install, a rolling update, scaling up to the autoscaler's maximum, a drain and,
     /// with --previous, a Helm upgrade. No cluster is contacted unless you pass --context or
@@ -43,8 +43,8 @@ pub(crate) enum Command {
     ///
     /// To suppress a finding, annotate its object with tsunagu/ignore: RULE.
     ///
-    /// Exit codes: 0 no findings, 1 findings, 2 usage error or no readable input, 3 no workload or
-    /// release could be checked or, with --strict, something could not be loaded.
+    /// Exit codes: 0 no findings, 1 findings, 2 usage error or no readable input, 3 no workload
+    /// could be checked or, with --strict, a file or application was not checked.
     #[command(after_help = CHECK_EXAMPLES)]
     Check(Check),
     /// Describe a known error: its cause, how to confirm it, and how to fix it
@@ -139,22 +139,9 @@ pub(crate) struct Check {
     /// Skip the paths that match this .gitignore pattern; can be repeated
     #[arg(long, value_name = "PATTERN")]
     pub(crate) exclude: Vec<String>,
-    /// A values file for every chart; can be repeated
-    #[arg(long, value_name = "FILE")]
-    pub(crate) values: Vec<PathBuf>,
-    /// The release name with which charts are rendered
-    #[arg(long, value_name = "NAME")]
-    pub(crate) release_name: Option<String>,
-    /// Exit with code 3 if any file or application cannot be loaded
+    /// Exit with code 3 if any file, chart, kustomization or GitOps release is not checked
     #[arg(long)]
     pub(crate) strict: bool,
-    /// Download remote kustomize resources and missing subcharts; only for repositories that you
-    /// trust
-    #[arg(long)]
-    pub(crate) allow_downloads: bool,
-    /// The time limit for each run of helm or kubectl
-    #[arg(long, value_name = "SECONDS", default_value_t = 30)]
-    pub(crate) render_timeout: u32,
     /// Also show the steps to each failure, the other fixes and everything that was not checked
     #[arg(short, long)]
     pub(crate) verbose: bool,
@@ -396,8 +383,8 @@ Examples:
 const CHECK_EXAMPLES: &str = "\
 Examples:
   tsunagu check . --exclude examples/
-  tsunagu check ./chart --values prod.yaml
-  helm get manifest shop | tsunagu check -
+  helm template shop ./chart -f prod.yaml | tsunagu check -
+  kubectl kustomize overlays/prod | tsunagu check -
   tsunagu check k8s/ --previous old.yaml
   tsunagu check k8s/ --context staging -n shop
   tsunagu check k8s/ -o sarif > tsunagu.sarif";

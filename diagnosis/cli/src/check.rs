@@ -1,25 +1,22 @@
 //! `tsunagu check`: finds the storage failures in manifests before they are applied.
 
 mod application;
-mod chart;
-mod gitops;
 mod helm;
 mod input;
-mod kustomize;
 mod locate;
 mod plain;
 mod previous;
 mod repository;
 mod sarif;
 mod text;
-mod tool;
+mod unrendered;
 
 use crate::args::{Check, CheckFormat};
 use crate::files::{InputError, STDIN};
 use crate::output::{FAILED, INCONCLUSIVE, Output, to_json};
 use crate::progress;
 use crate::source::{self, Loaded};
-use application::{Application, Origin};
+use application::Application;
 use locate::SourceMap;
 use rayon::prelude::*;
 use std::io::{self, IsTerminal};
@@ -38,9 +35,11 @@ pub(crate) fn check(args: &Check) -> Result<Output, InputError> {
     report
         .not_checked
         .extend(all().flat_map(|application| application.not_checked.clone()));
-    let mut sources = SourceMap::new(all());
+    let sources = SourceMap::new(all());
     helm::replace_placeholder_name(&mut report, &sources, lang);
-    report.relocate(|file, line| sources.source(file, line));
+    for location in report.locations_mut() {
+        location.template = sources.template(&location.file, location.line);
+    }
     report.sort_and_deduplicate();
     let stdout = match args.format {
         _ if args.json => to_json(&report)?,
@@ -81,22 +80,17 @@ fn load(args: &Check) -> Result<(Vec<Application>, Vec<Application>), InputError
             "standard input can be used only once",
         ));
     }
-    if let Some(path) = args.values.iter().find(|path| !path.is_file()) {
-        return Err(InputError::new(
-            path.to_string_lossy(),
-            "--values needs an existing file",
-        ));
-    }
-    let inputs = || paths.iter().chain(&args.previous);
-    for path in inputs().chain(&args.values).chain(&args.dump) {
+    let inputs = || {
+        paths
+            .iter()
+            .chain(&args.previous)
+            .filter(|path| path.as_os_str() != STDIN)
+    };
+    for path in inputs().chain(&args.dump) {
         repository::reject_link(path)?;
     }
-    repository::confine_to(inputs().filter_map(|path| input::extent(path)));
+    repository::confine_to(inputs().flat_map(|path| path.canonicalize()));
     let mut current = input::load(paths, args)?;
-    let is_chart = |application: &Application| matches!(application.origin, Origin::Chart(_));
-    if !args.values.is_empty() && !current.iter().any(is_chart) {
-        return Err(InputError::new("--values", "the input contains no chart"));
-    }
     let installed = match &args.previous[..] {
         [] => Vec::new(),
         paths => input::load(paths, args)?,
@@ -106,16 +100,11 @@ fn load(args: &Check) -> Result<(Vec<Application>, Vec<Application>), InputError
 }
 
 fn simulate(loaded: &[Application], cluster: Option<&ObservedState>, args: &Check) -> CheckReport {
-    let applications = Vec::from_iter(loaded.iter().map(|each| {
-        tsunagu_check::Application {
-            name: &each.name,
-            manifests: &each.manifests,
-            previous: each.previous.as_deref(),
-            namespace: each
-                .namespace
-                .as_deref()
-                .or(args.cluster.namespace.as_deref()),
-        }
+    let applications = Vec::from_iter(loaded.iter().map(|each| tsunagu_check::Application {
+        name: &each.name,
+        manifests: &each.manifests,
+        previous: each.previous.as_deref(),
+        namespace: args.cluster.namespace.as_deref(),
     }));
     let checker = Checker::new(&applications, cluster, args.language.lang());
     let reports = applications.par_iter().map(|each| checker.check(each));

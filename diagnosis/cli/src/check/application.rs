@@ -11,39 +11,22 @@ use tsunagu_parser::unapplied::{self, Manifest, Spec};
 /// The name of standard input in locations.
 pub(super) const STDIN_NAME: &str = "<stdin>";
 
-/// A chart, a kustomization, a GitOps release or a set of plain manifests.
+/// A set of plain manifests, or a chart or kustomization, which has none.
 #[derive(Default)]
 pub(super) struct Application {
     /// Starts with its path. Empty for the files on the command line.
     pub(super) name: String,
-    pub(super) origin: Origin,
-    pub(super) namespace: Option<String>,
     pub(super) manifests: Vec<Manifest>,
     pub(super) previous: Option<Vec<Manifest>>,
-    /// Its HelmReleases, Flux Kustomizations and Argo CD Applications.
-    pub(super) deployers: Vec<Manifest>,
     /// The text behind each [`Manifest::file`].
     pub(super) texts: HashMap<String, String>,
     pub(super) not_checked: Vec<NotChecked>,
 }
 
-/// What the manifests of an application were rendered from. The paths are canonical.
-#[derive(Default)]
-pub(super) enum Origin {
-    /// They were not rendered.
-    #[default]
-    Files,
-    /// The chart in this directory.
-    Chart(PathBuf),
-    /// This kustomization file, which uses those files.
-    Kustomization(PathBuf, Vec<PathBuf>),
-}
-
 impl Application {
-    pub(super) fn new(name: String, origin: Origin) -> Application {
+    pub(super) fn new(name: String) -> Application {
         Application {
             name,
-            origin,
             ..Application::default()
         }
     }

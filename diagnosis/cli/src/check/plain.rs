@@ -1,6 +1,6 @@
 //! Loads the plain manifests that are found in a directory tree.
 
-use super::application::{Application, Origin, display};
+use super::application::{Application, display};
 use super::repository::read;
 use crate::args::Check;
 use rayon::prelude::*;
@@ -22,12 +22,9 @@ pub(super) fn load(files: &[PathBuf], args: &Check) -> Vec<Application> {
             continue;
         }
         let directory = path.parent().unwrap_or(path);
-        let (folder, defined) = folders.entry(directory).or_insert_with(|| {
-            (
-                Application::new(display(directory), Origin::Files),
-                HashSet::new(),
-            )
-        });
+        let (folder, defined) = folders
+            .entry(directory)
+            .or_insert_with(|| (Application::new(display(directory)), HashSet::new()));
         let objects = file
             .manifests
             .iter()
@@ -50,9 +47,9 @@ pub(super) fn load(files: &[PathBuf], args: &Check) -> Vec<Application> {
 }
 
 /// Loads the objects of a file. The result is empty if the file is not a manifest.
-pub(super) fn load_file(path: &Path, args: &Check) -> Application {
+fn load_file(path: &Path, args: &Check) -> Application {
     let name = display(path);
-    let mut file = Application::new(name.clone(), Origin::Files);
+    let mut file = Application::new(name.clone());
     match read(path) {
         Ok(text) if text.contains("apiVersion") => {
             let is_manifest = has_top_level_kind(&text);

@@ -1,21 +1,19 @@
 //! Decides which application each object of `--previous` belongs to.
 
-use super::application::{Application, Origin, display};
+use super::application::{Application, display};
 use super::helm::PLACEHOLDER_NAME;
 use crate::args::Check;
 use std::collections::{HashMap, HashSet};
-use std::mem::discriminant;
 use std::path::PathBuf;
-use tsunagu_check::Scope;
+use tsunagu_check::{Scope, is_deployer};
 use tsunagu_convert::manifests::group;
 use tsunagu_i18n::{Text, localized};
 use tsunagu_parser::unapplied::{Manifest, Spec};
 
 /// Sets the `previous` manifests of the `current` applications, which were loaded from `paths`.
 ///
-/// The successor of an application is the one at the same relative path. A chart or kustomization
-/// deletes what its successor lacks. Other objects may have moved, which is a guess and is reported
-/// as not checked.
+/// The successor of an application is the one at the same relative path. An object that its successor
+/// lacks may have moved to another, which is a guess and is reported as not checked.
 pub(super) fn assign(
     installed: &[Application],
     current: &mut Vec<Application>,
@@ -70,10 +68,10 @@ impl Upgrade<'_> {
         let targets: HashSet<_> = self
             .current
             .iter()
-            .flat_map(|new| &new.deployers)
+            .flat_map(deployers)
             .map(target)
             .collect();
-        for deployer in installed.iter().flat_map(|old| &old.deployers) {
+        for deployer in installed.iter().flat_map(deployers) {
             if !targets.contains(&target(deployer)) {
                 self.doubt(deployer, &localized!(
                     "削除されるか Namespace が変わるため、デプロイした PVC が削除されることがあります。",
@@ -86,22 +84,10 @@ impl Upgrade<'_> {
     fn assign(&mut self, old: &Application, successor: Option<usize>) {
         let unknown = self.why_deletions_are_unknown(old, successor);
         let home = successor.unwrap_or_else(|| {
-            self.current
-                .push(Application::new(old.name.clone(), Origin::Files));
+            self.current.push(Application::new(old.name.clone()));
             self.current.len() - 1
         });
-        let can_move = successor.is_none() || matches!(old.origin, Origin::Files);
-        // If an application gains a namespace, its objects were presumably in the default one.
-        let default = self.current[home]
-            .namespace
-            .as_ref()
-            .filter(|_| !old.name.is_empty())
-            .map(|_| "default");
-        let namespace = old
-            .namespace
-            .as_deref()
-            .or(self.args.cluster.namespace.as_deref())
-            .or(default);
+        let namespace = self.args.cluster.namespace.as_deref();
         for object in old
             .manifests
             .iter()
@@ -112,15 +98,9 @@ impl Upgrade<'_> {
                 |name| object.with_default_namespace(name),
             );
             let has_data = group::claims(&object).next().is_some();
-            if has_data && matches!(old.origin, Origin::Chart(_)) && !self.args.values.is_empty() {
-                self.doubt(&object, &localized!(
-                    "両方のバージョンに同じ --values を使ったため、その変更は検査していません。",
-                    "Both versions are rendered with the same --values, so a change in those is not checked."
-                ));
-            }
             let owners = if defines(&self.current[home], &object) {
                 home..home + 1
-            } else if can_move && let Some(owner) = self.new_owner(&object) {
+            } else if let Some(owner) = self.new_owner(&object) {
                 if has_data && !old.name.is_empty() {
                     let name = &self.current[owner].name;
                     self.doubt(&object, &localized!(
@@ -190,15 +170,10 @@ impl Upgrade<'_> {
                 .iter()
                 .any(|object| object.name().contains(PLACEHOLDER_NAME))
         };
-        let has_other_name = |new: &Application| match (&old.origin, &new.origin) {
-            (Origin::Files, Origin::Chart(_)) => has_default_name(new) && !has_default_name(old),
-            (Origin::Chart(_), Origin::Chart(_)) => successor.is_none() && has_default_name(old),
-            _ => false,
-        };
-        heirs.any(has_other_name).then(|| {
+        (heirs.any(has_default_name) && !has_default_name(old)).then(|| {
             localized!(
-                "アップグレードで削除されるかどうかを調べるには、--release-name が必要です。",
-                "The upgrade may delete it. Pass --release-name to find out."
+                "アップグレードで削除されるかどうかを調べるには、`helm template` にリリース名を指定してください。",
+                "The upgrade may delete it. Pass the release name to `helm template` to find out."
             )
         })
     }
@@ -215,10 +190,10 @@ fn successors(
     let key = |application: &Application, roots: &[PathBuf]| {
         let mut roots = roots.iter().flat_map(|root| root.canonicalize());
         let relative = roots.find_map(|root| application.name.strip_prefix(&display(&root)));
-        let path = relative
+        relative
             .unwrap_or(&application.name)
-            .trim_start_matches(['/', '.']);
-        (path.to_owned(), discriminant(&application.origin))
+            .trim_start_matches(['/', '.'])
+            .to_owned()
     };
     let mut by_path: HashMap<_, Vec<usize>> = HashMap::new();
     for (index, new) in current.iter().enumerate() {
@@ -241,6 +216,13 @@ fn successors(
         candidates.pop()
     };
     installed.iter().map(successor).collect()
+}
+
+fn deployers(application: &Application) -> impl Iterator<Item = &Manifest> {
+    application
+        .manifests
+        .iter()
+        .filter(|object| is_deployer(object))
 }
 
 fn defines(application: &Application, object: &Manifest) -> bool {

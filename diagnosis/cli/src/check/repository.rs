@@ -8,15 +8,14 @@ use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 use std::{fs, io};
 
-/// The directories that are never searched or copied.
+/// The directories that are never searched.
 pub(super) const DEFAULT_EXCLUDES: [&str; 4] = [GIT, ".terraform", ".venv", "node_modules"];
 /// Marks the root of a repository. It is not a part of it, because it can contain credentials.
-pub(super) const GIT: &str = ".git";
-/// The size above which a file in a directory, or the output of a tool, is not read.
-pub(super) const MAX_FILE_BYTES: u64 = 64 << 20;
-
-/// The longest name that a file can have (`NAME_MAX`).
-const MAX_NAME_BYTES: usize = 255;
+const GIT: &str = ".git";
+/// The size above which a file in a directory is not read.
+const MAX_FILE_BYTES: u64 = 64 << 20;
+/// The files that list what is not searched.
+const IGNORE_FILES: [&str; 2] = [".gitignore", ".ignore"];
 
 /// The canonical paths below which files can be read. Until they are set, none can.
 static ROOTS: OnceLock<Vec<PathBuf>> = OnceLock::new();
@@ -64,7 +63,7 @@ fn is_within(path: &Path, root: &Path) -> bool {
 /// # Errors
 /// [`io::ErrorKind::PermissionDenied`] if it is outside the repositories, or is neither a regular
 /// file nor a directory.
-pub(super) fn resolve(path: &Path) -> io::Result<PathBuf> {
+fn resolve(path: &Path) -> io::Result<PathBuf> {
     let path = path.canonicalize()?;
     let reason = if !ROOTS
         .get()
@@ -79,17 +78,6 @@ pub(super) fn resolve(path: &Path) -> io::Result<PathBuf> {
         return Ok(path);
     };
     Err(io::Error::new(io::ErrorKind::PermissionDenied, reason))
-}
-
-/// Returns why [`resolve`] fails, unless nothing is at the path. A tool may be able to follow links
-/// that it cannot.
-pub(super) fn refusal(path: &Path) -> Option<io::Error> {
-    use io::ErrorKind::{InvalidFilename, InvalidInput, NotADirectory, NotFound};
-    resolve(path).err().filter(|error| match error.kind() {
-        NotFound | NotADirectory | InvalidInput => false,
-        InvalidFilename => path.iter().all(|name| name.len() <= MAX_NAME_BYTES),
-        _ => true,
-    })
 }
 
 /// Reads a file that the user did not name, and which therefore may be anything.
@@ -109,10 +97,13 @@ pub(super) fn list(directory: &Path) -> io::Result<Vec<PathBuf>> {
         .collect()
 }
 
-/// Reads the files with these `names` in a directory as `.gitignore` patterns.
-pub(super) fn ignore_patterns(directory: &Path, names: &[&str]) -> Gitignore {
+/// Reads the patterns in the [`IGNORE_FILES`] of a directory.
+pub(super) fn ignore_patterns(directory: &Path) -> Gitignore {
     let mut builder = GitignoreBuilder::new(directory);
-    for text in names.iter().flat_map(|name| read(&directory.join(name))) {
+    for text in IGNORE_FILES
+        .iter()
+        .flat_map(|name| read(&directory.join(name)))
+    {
         for line in text.lines() {
             // Git skips an invalid pattern too.
             let _ = builder.add_line(None, line);

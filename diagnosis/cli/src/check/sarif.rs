@@ -1,9 +1,10 @@
 //! Converts a check report to [SARIF 2.1.0](https://docs.oasis-open.org/sarif/sarif/v2.1.0/), which
 //! code scanning services read.
 
+use super::application::STDIN_NAME;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::{Value, json};
-use tsunagu_check::text::Label;
+use tsunagu_check::text::{Label, rendered_from};
 use tsunagu_check::{CheckReport, CheckRule, Finding, Location};
 use tsunagu_i18n::Lang;
 
@@ -58,6 +59,8 @@ pub(super) fn log(report: &CheckReport, lang: Lang) -> Value {
 
 fn result(finding: &Finding, lang: Lang) -> Value {
     let mut paragraphs = vec![finding.message.clone(), finding.steps.join(" ")];
+    let template = finding.location.template.as_ref();
+    paragraphs.extend(template.map(|path| rendered_from(path, lang)));
     let assumes = Label::Assumes.text(lang);
     paragraphs.extend(
         finding
@@ -98,15 +101,18 @@ fn result(finding: &Finding, lang: Lang) -> Value {
     })
 }
 
+/// Converts a location. Standard input is no file, so its template takes its place, without a line.
 fn location(location: &Location) -> Value {
-    let path = location.file.replace('\\', "/");
+    let (file, line) = match &location.template {
+        Some(template) if location.file == STDIN_NAME => (template, 0),
+        _ => (&location.file, location.line),
+    };
+    let path = file.replace('\\', "/");
     let uri = utf8_percent_encode(path.trim_start_matches("./"), URI_PATH).to_string();
-    let mut value = json!({
-        "physicalLocation": {
-            "artifactLocation": { "uri": uri },
-            "region": { "startLine": location.line.max(1) },
-        },
-    });
+    let mut value = json!({ "physicalLocation": { "artifactLocation": { "uri": uri } } });
+    if line > 0 {
+        value["physicalLocation"]["region"] = json!({ "startLine": line });
+    }
     if !location.label.is_empty() {
         value["message"] = json!({ "text": location.label });
     }

@@ -13,6 +13,7 @@ use std::ops::Range;
 use std::path::Path;
 use tsunagu_check::text::{self as messages, Label};
 use tsunagu_check::{CheckReport, Finding, Location, NotChecked, Scope, Severity};
+use tsunagu_i18n::Lang;
 
 /// How many entries of a list are shown without `--verbose`.
 const MAX_LISTED: usize = 3;
@@ -36,8 +37,9 @@ pub(super) fn render(report: &CheckReport, sources: &SourceMap<'_>, args: &Check
             } = finding;
             let _ = writeln!(
                 text,
-                "{BOLD}note[{}]{BOLD:#}: {message} {DIM}({location}){DIM:#}",
-                rule.as_str()
+                "{BOLD}note[{}]{BOLD:#}: {message} {}",
+                rule.as_str(),
+                inline_location(location, lang)
             );
             continue;
         }
@@ -73,6 +75,13 @@ pub(super) fn render(report: &CheckReport, sources: &SourceMap<'_>, args: &Check
     };
     let _ = writeln!(text, "{style}{}{style:#}", messages::summary(report, lang));
     findings + &wrap::for_stdout(&text)
+}
+
+/// Formats a location in parentheses, with its template if it has one.
+fn inline_location(location: &Location, lang: Lang) -> String {
+    let template = (location.template.as_ref())
+        .map(|path| format!(", {}", messages::rendered_from(path, lang)));
+    format!("{DIM}({location}{}){DIM:#}", template.unwrap_or_default())
 }
 
 /// Returns a value that is equal for two findings if their best fixes differ only in which of the
@@ -135,8 +144,8 @@ fn render_finding(
             .message(wrap_note(text))
     };
     let mut elements = quote(location, AnnotationKind::Primary, sources);
-    let template = sources.helm_template(&location.file, location.line);
-    let mut notes = Vec::from_iter(template.map(|path| messages::rendered_from(&path, lang)));
+    let template = location.template.as_ref();
+    let mut notes = Vec::from_iter(template.map(|path| messages::rendered_from(path, lang)));
     if args.verbose {
         elements.extend(
             finding
@@ -220,6 +229,7 @@ fn quote<'a>(
         line,
         field,
         label,
+        ..
     } = location;
     let Some(text) = sources.line(file, *line) else {
         let message = Level::NOTE
@@ -227,7 +237,7 @@ fn quote<'a>(
             .message(wrap_note(&format!("{field}: {label}")));
         return vec![Origin::path(file).into(), message.into()];
     };
-    let text = tsunagu_parser::redact(&text).to_string();
+    let text = tsunagu_parser::redact(text).to_string();
     let annotation = kind.span(field_span(&text, field)).label(label);
     vec![
         Snippet::source(text)
@@ -243,7 +253,7 @@ fn quote<'a>(
 fn field_span(line: &str, field: &str) -> Range<usize> {
     let content = line.trim_end();
     let whole = content.len() - content.trim_start().len()..content.len();
-    if !content.contains('{') || content.contains("{{") {
+    if !content.contains('{') {
         return whole;
     }
     let find = |key: &str| {
@@ -286,16 +296,21 @@ fn render_not_checked(entries: &[NotChecked], args: &Check) -> String {
 /// Renders the entries that have the same reason. Objects take one line in all.
 fn render_reason(entries: &[&NotChecked], args: &Check) -> String {
     let NotChecked { object, reason, .. } = entries[0];
+    let lang = args.language.lang();
     if !object.is_empty() && !args.verbose {
         return format!(
             "{}: {reason}",
-            messages::and_more(object, entries.len() - 1, args.language.lang())
+            messages::and_more(object, entries.len() - 1, lang)
         );
     }
     let mut lines = Vec::from_iter(entries.iter().map(|entry| match &entry.command {
         Some(command) => format!("{VERBATIM}{command}{VERBATIM:#}"),
         None if entry.object.is_empty() => entry.position(),
-        None => format!("{} {DIM}({}){DIM:#}", entry.object, entry.location),
+        None => format!(
+            "{} {}",
+            entry.object,
+            inline_location(&entry.location, lang)
+        ),
     }));
     lines.dedup();
     format!(

@@ -68,47 +68,6 @@ fn a_predicted_deadlock_happens_and_its_fix_works() {
 }
 
 #[test]
-#[ignore = "needs helm and kubectl"]
-fn charts_kustomizations_and_gitops_releases_are_rendered() {
-    let tools = LAB.kubectl_path().parent().unwrap().display();
-    let path = format!("{tools}:{}", std::env::var("PATH").unwrap());
-    let check = |args: &str| {
-        let mut command = support::cli(&["check"]);
-        command.args(args.split(' ')).env("PATH", &path);
-        command
-            .current_dir("tests/fixtures/gitops")
-            .output()
-            .unwrap()
-    };
-    let output = check(".");
-    for part in [
-        "--> base/web.yaml:15:",
-        "in: overlays/dev, overlays/prod\n",
-        "type: {{ include",
-        "in: clusters (Application file), clusters (HelmRelease quoted)\n",
-        "subcharts that are not in the input: db.",
-        "2 findings. Checked 7 of 7",
-        "Not checked: 1 application, 1 field.",
-    ] {
-        assert!(support::out(&output).contains(part), "{part}: {output:?}");
-    }
-    let codes = ["charts/web", "charts/web --values charts/web/rolling.yaml"]
-        .map(|args| support::code(&check(args)));
-    assert_eq!(codes, [0, 1]);
-
-    for (chart, code, part) in [
-        ("disabled-dependency", 1, "on an assumed cluster.\n"),
-        ("duplicate-keys", 1, "no --- separator"),
-        ("persistence-off", 0, "persistence is off"),
-        ("release-name", 1, "app: {{ .Release.Name }}"),
-    ] {
-        let output = check(&format!("../charts/{chart}"));
-        assert_eq!(support::code(&output), code, "{output:?}");
-        assert!(support::out(&output).contains(part), "{part}: {output:?}");
-    }
-}
-
-#[test]
 #[ignore = "needs a control plane"]
 fn the_api_server_rejects_exactly_the_pods_with_an_invalid_field() {
     let env = TestEnv::new("check_fields");

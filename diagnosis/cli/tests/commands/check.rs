@@ -6,6 +6,8 @@ use crate::{as_json, run};
 const CASES: &str = "check/tests/fixtures/basic";
 /// A manifest with a Deployment whose rolling update can deadlock.
 const DEADLOCK: &str = "docs/web.yaml";
+/// The output of `helm template` for a chart whose hook shares a disk with a Deployment.
+const RENDERED: &str = include_str!("../fixtures/rendered/release-name.yaml");
 
 #[test]
 fn exit_code_is_1_with_findings_and_0_without() {
@@ -126,6 +128,58 @@ fn sarif_results_refer_to_declared_rules_and_to_the_file() {
         ),
         (&DEADLOCK.into(), &15.into())
     );
+}
+
+#[test]
+fn a_finding_in_helms_output_names_its_template_but_no_line_of_it() {
+    let pipe = |format| run_with_stdin(&mut cli(&["check", "-o", format]), RENDERED);
+    let template = "notes/templates/app.yaml";
+    let output = pipe("text");
+    assert_eq!(code(&output), 1);
+    for part in [
+        &format!("rendered from {template}"),
+        "app: {{ .Release.Name }}",
+    ] {
+        assert!(out(&output).contains(part), "{}", out(&output));
+    }
+    let location = &as_json(&pipe("json"))["findings"][0]["location"];
+    assert_eq!(
+        [&location["file"], &location["template"]],
+        ["<stdin>", template]
+    );
+    assert_eq!(
+        as_json(&pipe("sarif"))["runs"][0]["results"][0]["locations"][0]["physicalLocation"],
+        serde_json::json!({"artifactLocation": {"uri": template}})
+    );
+
+    let output = run(&["check", "cli/tests/fixtures/rendered/duplicate-keys.yaml"]);
+    assert_eq!(code(&output), 1);
+    for part in [
+        "no --- separator",
+        "duplicate-keys.yaml:",
+        "templates/claims.yaml",
+    ] {
+        assert!(out(&output).contains(part), "{}", out(&output));
+    }
+}
+
+#[test]
+fn a_source_comment_applies_to_its_own_document_and_cannot_leave_the_chart() {
+    for (separator, template) in [
+        (
+            "---\n# Source: a/templates/\tb",
+            Some(r"a/templates/\u0009b"),
+        ),
+        ("# Source: a/templates/b\n---", None),
+        ("---\n# Source: /a/templates/b", None),
+        ("---\n# Source: a/templates/../../b", None),
+    ] {
+        let input = include_str!("../../../docs/web.yaml").replace("---", separator);
+        let report = as_json(&run_with_stdin(&mut cli(&["check", "--json"]), &input));
+        let finding = &report["findings"][0];
+        assert_eq!(finding["object"], "deployment/web");
+        assert_eq!(finding["location"]["template"].as_str(), template);
+    }
 }
 
 #[test]

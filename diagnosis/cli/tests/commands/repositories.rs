@@ -1,13 +1,11 @@
-//! Tests how `tsunagu check` finds applications. `cluster_live` has the tests with real tools.
+//! Tests how `tsunagu check` finds applications.
 
 use crate::support::{cli, code, err, out, tree};
 use regex::Regex;
 use serde::Deserialize;
 use std::fs;
-use std::io::Read;
 use std::os::unix::fs::symlink;
 use std::path::Path;
-use std::process::{Command, Stdio};
 
 /// A PVC and a Deployment whose rolling update can deadlock.
 const WEB: &str = include_str!("../../../docs/web.yaml");
@@ -131,54 +129,81 @@ fn only_a_pvc_that_no_application_defines_any_more_is_deleted() {
 }
 
 #[test]
-fn a_tool_that_is_missing_fails_or_hangs_is_reported_with_a_command() {
-    for (name, script, message) in [
-        ("bin/other", "", "helm is not on the PATH"),
+fn charts_and_kustomizations_are_not_checked_and_no_process_is_started() {
+    let recorder = "#!/bin/sh\n: > \"$0.ran\"";
+    let root = tree(&[
+        (".git/config", ""),
+        ("chart/Chart.yaml", CHART),
+        ("chart/templates/web.yaml", WEB),
+        ("chart/charts/db/Chart.yaml", CHART),
+        ("app/kustomization.yaml", "patches: [{path: more/web.yaml}]"),
+        ("app/more/web.yaml", WEB),
+        ("app/prod/Kustomization", "resources: [https://example.com]"),
         (
-            "bin/helm",
-            "echo 'Error: no password' >&2; exit 1",
-            "helm failed: no password",
+            "pod.yaml",
+            "{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{image: a}]}}",
         ),
-        ("bin/helm", "exec /bin/sleep 600", "did not finish"),
+        ("bin/git", recorder),
+        ("bin/helm", recorder),
+        ("bin/kubectl", recorder),
+        ("bin/kustomize", recorder),
+    ]);
+    let helm = "helm template ./chart | tsunagu check -";
+    let kustomize = "kubectl kustomize ./app | tsunagu check -";
+    for (args, parts) in [
+        (".", &[helm, kustomize, "Not checked: 3 applications."][..]),
+        (". --previous .", &[helm, kustomize]),
+        ("pod.yaml --previous chart", &[helm]),
+        ("chart/Chart.yaml", &[helm, "If you trust"]),
+        ("app/kustomization.yaml", &[kustomize, "If you trust"]),
     ] {
-        let root = tree(&[
-            ("my chart/Chart.yaml", CHART),
-            (
-                "pod.yaml",
-                "{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{image: a}]}}",
-            ),
-            (name, &format!("#!/bin/sh\n{script}")),
-        ]);
-        let timeout = if script.contains("sleep") { 0 } else { 600 };
-        let text = check(&root, &format!(". --render-timeout {timeout}"), &[3]);
-        assert_contains(
-            &text,
-            &[message, "helm template './my chart' | tsunagu check -"],
+        assert_contains(&check(&root, args, &[3]), parts);
+    }
+    assert_eq!(fs::read_dir(root.path().join("bin")).unwrap().count(), 4);
+}
+
+#[test]
+fn the_command_for_a_chart_is_safe_to_paste() {
+    for (name, path) in [
+        ("my chart", Some("'./my chart'")),
+        ("--post-renderer=x", Some("./--post-renderer=x")),
+        ("a'$(b)", Some(r"'./a'\''$(b)'")),
+        ("a\nb", None),
+        (r"a\'b", None),
+    ] {
+        let root = tree(&[(&format!("{name}/Chart.yaml"), CHART)]);
+        let report: serde_json::Value =
+            serde_json::from_str(&check(&root, ". --json", &[3])).unwrap();
+        let command = path.map(|path| format!("helm template {path} | tsunagu check -"));
+        assert_eq!(
+            report["not_checked"][0]["command"].as_str(),
+            command.as_deref()
         );
     }
 }
 
 #[test]
-fn a_remote_resource_is_fetched_only_on_request_and_hides_no_local_one() {
-    let root = tree(&[
-        ("kustomization.yaml", "resources: [remote, web.yaml]"),
+fn what_a_gitops_object_deploys_is_not_checked() {
+    for (group, kind, command) in [
+        ("helm.toolkit.fluxcd.io", "HelmRelease", "helm get manifest"),
+        ("kustomize.toolkit.fluxcd.io", "Kustomization", "flux build"),
         (
-            "remote/kustomization.yaml",
-            "resources: [https://example.com/a.yaml]",
+            "kustomize.config.k8s.io",
+            "Kustomization",
+            "kubectl kustomize",
         ),
-        ("web.yaml", WEB),
-        (
-            "bin/kubectl",
-            "#!/bin/sh\ncd \"$2\"; /bin/cat web.yaml; : > ran",
-        ),
-    ]);
-    assert_contains(
-        &check(&root, ".", &[1]),
-        &["--allow-downloads", "web.yaml:15"],
-    );
-    assert!(!root.path().join("ran").exists());
-    assert_contains(&check(&root, ". --allow-downloads", &[1]), &["web.yaml:15"]);
-    assert!(root.path().join("ran").exists());
+        ("argoproj.io", "Application", "argocd app manifests"),
+    ] {
+        let object = format!("{{apiVersion: {group}/v1, kind: {kind}, metadata: {{name: a}}}}");
+        let text = check(tree(&[("a.yaml", &object)]), ".", &[3]);
+        assert_contains(&text, &[command, "Not checked: 1 application."]);
+    }
+}
+
+#[test]
+fn a_directory_cannot_take_the_place_of_standard_input() {
+    let root = tree(&[("-/web.yaml", WEB)]);
+    assert_contains(&check(&root, "-", &[2]), &["no Kubernetes objects"]);
 }
 
 #[test]
@@ -190,20 +215,22 @@ fn an_upgrade_is_followed_across_folders() {
         ("old/base/namespace.yaml", namespace),
         ("new/app/pvc.yaml", claim),
         ("invalid/pvc.yaml", &claim.replace("Once", "Onc")),
-        ("listed/kustomization.yaml", "resources: [out.yaml]"),
-        ("listed/out.yaml", claim),
-        ("unlisted/kustomization.yaml", "resources: [out.yaml]"),
-        ("unlisted/out.yaml", namespace),
-        ("unlisted/pvc.yaml", claim),
-        ("bin/kubectl", "#!/bin/sh\n/bin/cat \"$2/out.yaml\""),
+        ("listed.yaml", claim),
+        ("unlisted.yaml", namespace),
+        (
+            "unnamed.yaml",
+            &claim.replace("name: ", "name: release-name-"),
+        ),
     ]);
     for (args, rule) in [
         ("new --previous old", "pvc-deleted"),
-        ("unlisted --previous listed", "pvc-deleted"),
+        ("unlisted.yaml --previous listed.yaml", "pvc-deleted"),
         ("invalid --previous new", "invalid-field"),
     ] {
         assert_contains(&check(&root, args, &[1]), &[rule, "1 finding."]);
     }
+    let text = check(&root, "unnamed.yaml --previous listed.yaml", &[3]);
+    assert_contains(&text, &["Pass the release name"]);
 }
 
 #[test]
@@ -218,130 +245,40 @@ fn removing_a_gitops_object_is_reported_although_its_files_remain() {
     assert!(warns("new --previous old") && !warns("old --previous old"));
 }
 
-/// A `kubectl` or `helm` that leaves a file beside itself, and prints nothing.
-const RECORDER: &str = "#!/bin/sh\n: > \"$0.ran\"";
-
-#[test]
-fn an_unsafe_kustomization_never_reaches_kubectl_and_gets_no_command() {
-    for (text, reason) in [
-        ("resources: ['https://example.com/a/b?ref=-x']", "option"),
-        ("components: ['github.com/a/b?version=%2Dx']", "option"),
-        ("Bases: ['ssh://-x/a/b']", "option"),
-        ("resources: ['file:///a/b']", "HTTP(S)"),
-        ("resources: ['me@example.com:a/b']", "HTTP(S)"),
-        ("resources: [../../outside/web.yaml]", "outside the"),
-        ("RESOURCES: [missing/../link]", "outside the"),
-        ("patches: [{path: link/web.yaml}]", "outside the"),
-        (
-            "secretGenerator: [{files: [a=../.git/config]}]",
-            "outside the",
-        ),
-        ("<<: {resources: [link]}", "Not rendered"),
-        ("#\u{2028}resources: [link]", "Not rendered"),
-        ("helmCharts: [{name: a}]", "plugin"),
-    ] {
-        let root = tree(&[
-            ("repo/.git/config", ""),
-            ("repo/kustomization.yaml", "resources: [base]"),
-            ("repo/base/kustomization.yaml", text),
-            ("outside/web.yaml", WEB),
-            ("bin/kubectl", RECORDER),
-        ]);
-        symlink("../../outside", root.path().join("repo/base/link")).unwrap();
-        let output = check(&root, "repo --allow-downloads", &[3]);
-        assert_contains(&output, &[reason]);
-        assert!(!output.contains("kubectl"), "{output}");
-        assert!(!root.path().join("bin/kubectl.ran").exists(), "{text}");
-    }
-}
-
 #[test]
 fn nothing_is_read_through_a_link_that_leaves_the_repository() {
-    let argo = "{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: a}, spec: {source: {path: other}}}";
-    let chart = format!("{CHART}dependencies: [{{name: web, repository: 'file://../../other'}}]");
     let root = tree(&[
-        ("repo/.git/config", "marker"),
-        ("repo/argo.yaml", argo),
-        ("repo/chart/Chart.yaml", &chart),
-        ("repo/inside.txt", "inside"),
-        ("other/Chart.yaml", CHART),
-        ("other/web.yaml", &WEB.replace("web", "marker")),
-        // Fails with what it can read of the chart, which is its last argument.
+        ("repo/.git/config", &WEB.replace("web", "marker")),
         (
-            "bin/helm",
-            "#!/bin/sh\nfor last; do :; done; /bin/cat $last/*.txt $last/charts/*/web.yaml >&2; exit 1",
+            "repo/inside.txt",
+            "{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{image: a}]}}",
         ),
+        ("other/web.yaml", &WEB.replace("web", "marker")),
     ]);
     for (link, target) in [
         ("web.yaml", "../other/web.yaml"),
         ("other", "../other"),
         (".gitignore", "/dev/zero"),
-        ("chart/a.txt", "../inside.txt"),
-        ("chart/b.txt", "../../other/web.yaml"),
-        ("chart/c.txt", "../.git/config"),
+        ("inside.yaml", "inside.txt"),
+        ("git.yaml", ".git/config"),
     ] {
         symlink(target, root.path().join("repo").join(link)).unwrap();
     }
-    let text = check(&root, "repo --verbose", &[3]);
+    let text = check(&root, "repo --verbose --strict", &[3]);
     assert_contains(
         &text,
         &[
-            "failed: inside",
+            "Checked 1 workload",
             "repo/web.yaml",
             "repo/other",
-            "b.txt",
-            "c.txt",
-            "../../other",
+            "repo/git.yaml",
         ],
     );
-    assert!(
-        !text.contains("marker") && !text.contains("helm template"),
-        "{text}"
-    );
+    assert!(!text.contains("marker"), "{text}");
     for path in ["repo/other/web.yaml", "repo/other/", "repo/other/."] {
         assert_contains(&check(&root, path, &[2]), &["leads out"]);
     }
     assert_contains(&check(&root, "repo other/web.yaml", &[1]), &["marker"]);
-}
-
-#[test]
-fn a_tool_inherits_neither_the_environment_nor_the_working_directory() {
-    let root = tree(&[
-        ("Chart.yaml", CHART),
-        (
-            "bin/helm",
-            "#!/bin/sh\necho [$CARGO_MANIFEST_DIR] $GIT_ALLOW_PROTOCOL Chart.* >&2; exit 1",
-        ),
-    ]);
-    assert_contains(&check(&root, ".", &[3]), &["[] none Chart.*"]);
-    assert_contains(
-        &check(&root, ". --allow-downloads", &[3]),
-        &["[] https Chart.*"],
-    );
-}
-
-#[test]
-fn the_children_of_a_tool_end_with_it_or_with_tsunagu() {
-    for (rest, is_killed) in [("exit 1", false), ("wait", true)] {
-        let script = format!("#!/bin/sh\nexec 3> \"$0.fifo\"; /bin/sleep 6000 & echo >&3; {rest}");
-        let root = tree(&[("web/Chart.yaml", CHART), ("bin/helm", &script)]);
-        let path = root.path().join("bin/helm.fifo");
-        Command::new("mkfifo").arg(&path).status().unwrap();
-        let mut command = cli(&["check", ".", "--render-timeout", "6000"]);
-        command
-            .current_dir(&root)
-            .env("PATH", root.path().join("bin"))
-            .env("TMPDIR", root.path());
-        let mut tsunagu = command.stdout(Stdio::null()).spawn().unwrap();
-        let mut fifo = fs::File::open(path).unwrap();
-        fifo.read_exact(&mut [0]).unwrap();
-        if is_killed {
-            tsunagu.kill().unwrap();
-        }
-        tsunagu.wait().unwrap();
-        // This blocks for as long as `sleep` has the pipe open.
-        assert_eq!(fifo.read(&mut [0]).unwrap(), 0);
-    }
 }
 
 #[test]
@@ -388,76 +325,8 @@ fn a_fix_that_findings_share_is_printed_once() {
 }
 
 #[test]
-fn a_generator_is_not_run_where_it_can_read_the_git_directory() {
-    let root = tree(&[
-        (".git/config", ""),
-        ("kustomization.yaml", "generators: [read.yaml]"),
-        ("bin/kubectl", RECORDER),
-    ]);
-    assert_contains(&check(&root, ".", &[3]), &["can read .git"]);
-    assert!(!root.path().join("bin/kubectl.ran").exists());
-}
-
-#[test]
-fn a_reference_that_kustomize_could_read_differently_never_reaches_it() {
-    // Together, these names are longer than a path can be.
-    let long_name = "a".repeat(250);
-    let long_path = format!(
-        "resources: [{}.git/config]",
-        format!("{long_name}/").repeat(17)
-    );
-    for field in [
-        &long_path,
-        "resources: [link-0]",
-        "resources: ['user@host/org/repo']",
-        "configMapGenerator: [{name: a, files: [tRUE]}]",
-        "configMapGenerator: [{name: a, env: nULL}]",
-    ] {
-        let root = tree(&[
-            (".git/config", ""),
-            ("kustomization.yaml", field),
-            ("bin/kubectl", RECORDER),
-        ]);
-        // This is more links than the kernel follows, but not more than Go does.
-        for index in 0..50 {
-            let link = root.path().join(format!("link-{index}"));
-            symlink(format!("link-{}", index + 1), link).unwrap();
-        }
-        symlink(".", root.path().join(&long_name)).unwrap();
-        for link in ["link-50", "tRUE", "nULL"] {
-            symlink(".git/config", root.path().join(link)).unwrap();
-        }
-        let text = check(&root, ". --allow-downloads", &[3]);
-        assert!(!root.path().join("bin/kubectl.ran").exists(), "{field}");
-        assert!(!text.contains("kubectl kustomize"), "{text}");
-    }
-}
-
-#[test]
 fn a_named_link_that_cannot_be_resolved_is_refused() {
     let root = tree(&[(".git/config", "")]);
     symlink("missing.yaml", root.path().join("web.yaml")).unwrap();
     assert_contains(&check(&root, "web.yaml", &[2]), &["leads out"]);
-}
-
-#[test]
-fn a_chart_that_depends_on_itself_many_times_is_refused() {
-    let dependency = |index| format!("- {{name: c{index}, repository: 'file://.'}}\n");
-    let chart = format!(
-        "{CHART}dependencies:\n{}",
-        String::from_iter((0..100).map(dependency))
-    );
-    let root = tree(&[("Chart.yaml", &chart), (".helmignore", "*")]);
-    assert_contains(&check(&root, ".", &[3]), &["too large"]);
-}
-
-#[test]
-fn a_file_with_an_at_sign_is_not_taken_for_a_url() {
-    let root = tree(&[
-        ("kustomization.yaml", "resources: [web@prod.yaml]"),
-        ("web@prod.yaml", WEB),
-        ("bin/kubectl", RECORDER),
-    ]);
-    check(&root, ".", &[0, 1, 2, 3]);
-    assert!(root.path().join("bin/kubectl.ran").exists());
 }

@@ -158,21 +158,6 @@ impl Manifest {
         }
     }
 
-    /// Returns the innermost field that starts on a 1-based line.
-    #[must_use]
-    pub fn field_at(&self, line: u32) -> Option<FieldPath> {
-        let (mut node, mut path) = (&self.root, FieldPath::default());
-        loop {
-            let entry = node.pairs().iter().rfind(|(_, child)| child.line <= line);
-            let item = node.list().iter().rposition(|child| child.line <= line);
-            (node, path) = match (entry, item) {
-                (Some((key, child)), _) => (child, path.key(key)),
-                (_, Some(index)) => (&node.list()[index], path.index(index)),
-                _ => return (node.line == line).then_some(path),
-            };
-        }
-    }
-
     /// Returns the 1-based line of a field or, if it is missing, of its closest ancestor. If that
     /// is the object itself, returns the line of `metadata.name`.
     #[must_use]
