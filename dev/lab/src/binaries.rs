@@ -8,8 +8,6 @@ use std::{env, fmt};
 /// The Kubernetes versions that the model is tested against. The first is the default.
 pub const VERSIONS: [&str; 2] = ["1.34.3", "1.33.4"];
 const ETCD_VERSION: &str = "3.4.16";
-/// Only the tests of `tsunagu check` use Helm.
-const HELM_VERSION: &str = "4.2.0";
 const REQUIRED: [&str; 5] = [
     "etcd",
     "kube-apiserver",
@@ -148,7 +146,6 @@ fn install(version: &str) -> Result<Binaries, String> {
         .arg(format!("kubernetes-server={version}"))
         .arg(format!("kubernetes-client={version}"))
         .arg(format!("etcd={ETCD_VERSION}"))
-        .arg(format!("kubernetes-helm={HELM_VERSION}"))
         .output()
         .map_err(|error| format!("micromamba: {error}"))?;
     let stderr = String::from_utf8_lossy(&output.stderr);
