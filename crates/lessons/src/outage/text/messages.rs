@@ -75,7 +75,9 @@ texts! {
         Failure: "障害箇所", "Failure";
         Impact: "影響", "Impact";
         Steps: "対処", "What to do";
-        NoSteps: "Kubernetes 側の操作は不要。", "No Kubernetes action needed.";
+        NoSteps:
+            "止まった箇所を復旧する。Kubernetes 側の操作は不要。",
+            "Restore the failed part. No Kubernetes action is needed.";
         Replayed: "同じ障害でやり直した。", "Same outage, replayed. ";
     }
 }
