@@ -44,7 +44,7 @@ pub(crate) enum Command {
     /// To suppress a finding, annotate its object with tsunagu/ignore: RULE.
     ///
     /// Exit codes: 0 no findings, 1 findings, 2 usage error or no readable input, 3 no workload
-    /// could be checked or, with --strict, a file or application was not checked.
+    /// with a PVC could be checked or, with --strict, a file or application was not checked.
     #[command(after_help = CHECK_EXAMPLES)]
     Check(Check),
     /// Describe a known error: its cause, how to confirm it, and how to fix it

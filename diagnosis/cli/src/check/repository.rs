@@ -1,6 +1,6 @@
-//! Confines what `check` reads to the repositories of the paths on the command line.
+//! Confines what `check` reads to the paths on the command line.
 //!
-//! A repository may be a stranger's, so every path that is found in one goes through [`resolve`].
+//! A repository may be a stranger's, so every manifest that is found in one goes through [`resolve`].
 
 use crate::files::{self, InputError};
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
@@ -20,10 +20,9 @@ const IGNORE_FILES: [&str; 2] = [".gitignore", ".ignore"];
 /// The canonical paths below which files can be read. Until they are set, none can.
 static ROOTS: OnceLock<Vec<PathBuf>> = OnceLock::new();
 
-/// Allows reading the Git repository around each path or, if there is none, the path itself.
+/// Allows reading these canonical paths, and what is below them.
 pub(super) fn confine_to(paths: impl Iterator<Item = PathBuf>) {
-    let root = |path: PathBuf| git_root(&path).unwrap_or(&path).to_owned();
-    ROOTS.get_or_init(|| paths.map(root).collect());
+    ROOTS.get_or_init(|| paths.collect());
 }
 
 /// Returns the root of the Git repository around a canonical path.
@@ -61,7 +60,7 @@ fn is_within(path: &Path, root: &Path) -> bool {
 /// Returns the canonical form of a path.
 ///
 /// # Errors
-/// [`io::ErrorKind::PermissionDenied`] if it is outside the repositories, or is neither a regular
+/// [`io::ErrorKind::PermissionDenied`] if it is outside the named paths, or is neither a regular
 /// file nor a directory.
 fn resolve(path: &Path) -> io::Result<PathBuf> {
     let path = path.canonicalize()?;
@@ -71,7 +70,7 @@ fn resolve(path: &Path) -> io::Result<PathBuf> {
         .flatten()
         .any(|root| is_within(&path, root))
     {
-        "outside the repository and the paths on the command line"
+        "outside the paths on the command line"
     } else if !path.is_file() && !path.is_dir() {
         "not a regular file"
     } else {
@@ -82,8 +81,11 @@ fn resolve(path: &Path) -> io::Result<PathBuf> {
 
 /// Reads a file that the user did not name, and which therefore may be anything.
 pub(super) fn read(path: &Path) -> io::Result<String> {
-    let path = resolve(path)?;
-    if fs::metadata(&path)?.len() > MAX_FILE_BYTES {
+    read_limited(&resolve(path)?)
+}
+
+fn read_limited(path: &Path) -> io::Result<String> {
+    if fs::metadata(path)?.len() > MAX_FILE_BYTES {
         return Err(io::ErrorKind::FileTooLarge.into());
     }
     fs::read(path).map(files::decode)
@@ -97,13 +99,13 @@ pub(super) fn list(directory: &Path) -> io::Result<Vec<PathBuf>> {
         .collect()
 }
 
-/// Reads the patterns in the [`IGNORE_FILES`] of a directory.
+/// Reads the patterns in the [`IGNORE_FILES`] of a directory, which may be above the named paths.
+/// Like Git, it follows no link to one.
 pub(super) fn ignore_patterns(directory: &Path) -> Gitignore {
     let mut builder = GitignoreBuilder::new(directory);
-    for text in IGNORE_FILES
-        .iter()
-        .flat_map(|name| read(&directory.join(name)))
-    {
+    let files = (IGNORE_FILES.iter().map(|name| directory.join(name)))
+        .filter(|path| path.symlink_metadata().is_ok_and(|file| file.is_file()));
+    for text in files.flat_map(|path| read_limited(&path)) {
         for line in text.lines() {
             // Git skips an invalid pattern too.
             let _ = builder.add_line(None, line);

@@ -282,6 +282,22 @@ fn nothing_is_read_through_a_link_that_leaves_the_repository() {
 }
 
 #[test]
+fn the_rest_of_the_repository_supplies_only_its_ignore_patterns() {
+    let marked = WEB.replace("web", "marker");
+    let root = tree(&[
+        (".git/config", ""),
+        (".gitignore", "*.local.yaml"),
+        ("private.yaml", &marked),
+        ("k8s/web.local.yaml", &marked),
+        ("k8s/web.yaml", WEB),
+    ]);
+    symlink("../private.yaml", root.path().join("k8s/link.yaml")).unwrap();
+    let text = check(&root, "k8s --verbose", &[1]);
+    assert_contains(&text, &["k8s/link.yaml", "outside the paths"]);
+    assert!(!text.contains("marker"), "{text}");
+}
+
+#[test]
 fn a_name_cannot_inject_a_command_for_a_ci_runner_or_a_terminal() {
     let broken = "apiVersion: v1\nkind: Pod\n a: b";
     let root = tree(&[
