@@ -14,7 +14,7 @@ const challenges = readdirSync(repoPath('crates/playground/challenges'))
   .map(file => file.replace('.yaml', ''))
   .filter(name => !['example', 'late-binding', 'quorum', 'first-volume'].includes(name));
 
-// The native tests solve them all, and try the shortcuts.
+// The native tests solve them all, and try more shortcuts.
 for (const name of sample(challenges, 8)) {
   test(`typing the solution solves ${name}`, at(name), async ({ page }) => {
     assert.equal(await outcome(page), 'unsolved');

@@ -5,5 +5,6 @@ mod figures;
 mod kubectl_round_trip;
 mod playground;
 mod style;
+// It is not in `tsunagu_tests`, because the tests of the model would then compile the stories.
 #[path = "../../../tests/workspace/support.rs"]
 mod support;

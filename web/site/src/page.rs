@@ -42,7 +42,7 @@ pub struct Site<'a> {
     pub base_url: Option<&'a str>,
     /// Changes with the WebAssembly modules, so that a browser does not use cached ones.
     pub version: &'a str,
-    /// The application on [`Page::Playground`]. Without it, the page says that it is being built.
+    /// The application on [`Page::Playground`]. Without it, the page says that it is not built yet.
     pub playground: Option<App>,
 }
 
@@ -150,7 +150,7 @@ impl Site<'_> {
         self.fill(r#"lang="en" data-root"#, &head, body)
     }
 
-    /// Returns the HTML that stands in for a page while `cargo xtask serve` builds it.
+    /// Returns the HTML that stands in for a page that this build leaves out.
     #[must_use]
     pub fn render_placeholder(self) -> String {
         let head = format!("<title>Tsunagu</title><style>{PAGE_STYLE}</style>");
