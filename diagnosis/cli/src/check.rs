@@ -95,6 +95,14 @@ fn load(args: &Check) -> Result<(Vec<Application>, Vec<Application>), InputError
         [] => Vec::new(),
         paths => input::load(paths, args)?,
     };
+    if let Some(path) = args.previous.first()
+        && installed.iter().all(|each| each.manifests.is_empty())
+    {
+        return Err(InputError::new(
+            path.to_string_lossy(),
+            "--previous needs plain manifests; render them and save them to a file",
+        ));
+    }
     previous::assign(&installed, &mut current, paths, args);
     Ok((current, installed))
 }

@@ -12,40 +12,43 @@ use ignore::gitignore::{Gitignore, GitignoreBuilder};
 use std::collections::{BTreeSet, HashSet};
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
+use std::slice;
 use tsunagu_check::Scope;
 
 /// Loads the applications at `paths`. The files among them are one application.
 ///
 /// # Errors
-/// If a path does not exist, a pattern of `--exclude` is invalid, or nothing can be read.
+/// If a path does not exist, a pattern of `--exclude` is invalid, or standard input or all
+/// of the paths contain nothing.
 pub(super) fn load(paths: &[PathBuf], args: &Check) -> Result<Vec<Application>, InputError> {
     let mut named = Application::default();
     let mut found = BTreeSet::new();
     for path in paths {
-        if (path.as_os_str() != files::STDIN && path.is_dir()) || Format::of(path).is_some() {
-            let root = path
-                .canonicalize()
-                .map_err(|error| InputError::new(name_of(path), error))?;
-            found.extend(walk(&root, &excludes(args)?, &mut named));
-            continue;
-        }
-        match files::read_text(path) {
-            Ok(text) => named.parse(name_of(path), text),
-            Err(error) if path.exists() => {
-                _ = named.skip(Scope::File, &error.source, error.message)
+        if path.as_os_str() == files::STDIN {
+            // It is empty if the command before the pipe has failed, which other paths must not hide.
+            let mut piped = Application::default();
+            piped.parse(STDIN_NAME.into(), files::read_text(path)?);
+            require_input(slice::from_ref(path), slice::from_ref(&piped))?;
+            named.merge(piped);
+        } else if path.is_dir() {
+            let files = walk(&canonical(path)?, &excludes(args)?, &mut named);
+            found.extend(without_kustomized(files));
+        } else if let (Some(_), Some(name)) = (Format::of(path), path.file_name()) {
+            // The name tells the format, so a link is not resolved.
+            let directory = canonical(path).and(canonical(&path.with_file_name(".")))?;
+            found.insert(directory.join(name));
+        } else {
+            match files::read_text(path) {
+                Ok(text) => named.parse(name_of(path), text),
+                Err(error) if path.exists() => {
+                    _ = named.skip(Scope::File, &error.source, error.message)
+                }
+                Err(error) => return Err(error),
             }
-            Err(error) => return Err(error),
         }
     }
     let _stage = progress::stage("Parsing the input");
-    // Any file below a kustomization may be a patch, or a resource that a patch changes.
-    let kustomizations: HashSet<_> = (found.iter())
-        .filter(|path| Format::of(path) == Some(Format::Kustomization))
-        .filter_map(|path| path.parent())
-        .collect();
-    let is_plain = |path: &&PathBuf| {
-        Format::of(path).is_none() && !path.ancestors().any(|path| kustomizations.contains(path))
-    };
+    let is_plain = |path: &&PathBuf| Format::of(path).is_none();
 
     let mut applications = vec![named];
     applications.retain(|named| !named.manifests.is_empty() || !named.not_checked.is_empty());
@@ -61,6 +64,24 @@ pub(super) fn load(paths: &[PathBuf], args: &Check) -> Result<Vec<Application>, 
     );
     require_input(paths, &applications)?;
     Ok(applications)
+}
+
+fn canonical(path: &Path) -> Result<PathBuf, InputError> {
+    path.canonicalize()
+        .map_err(|error| InputError::new(name_of(path), error))
+}
+
+/// Leaves out the manifests below a kustomization. Any of them may be a patch, or a resource that a
+/// patch changes.
+fn without_kustomized(mut files: Vec<PathBuf>) -> Vec<PathBuf> {
+    let kustomizations: HashSet<PathBuf> = (files.iter())
+        .filter(|path| Format::of(path) == Some(Format::Kustomization))
+        .filter_map(|path| Some(path.parent()?.to_owned()))
+        .collect();
+    files.retain(|path| {
+        Format::of(path).is_some() || !path.ancestors().any(|path| kustomizations.contains(path))
+    });
+    files
 }
 
 fn name_of(path: &Path) -> String {
@@ -108,7 +129,7 @@ fn walk(root: &Path, excludes: &Gitignore, errors: &mut Application) -> Vec<Path
                 .extend((files::is_manifest(&path) || Format::of(&path).is_some()).then_some(path));
             continue;
         }
-        let entries = repository::list(&path).unwrap_or_else(|error| {
+        let mut entries = repository::list(&path).unwrap_or_else(|error| {
             errors.skip(Scope::File, &display(&path), error);
             Vec::new()
         });
@@ -116,27 +137,25 @@ fn walk(root: &Path, excludes: &Gitignore, errors: &mut Application) -> Vec<Path
             continue;
         }
         ignored.insert(0, patterns(&path));
-        let is_chart = entries
-            .iter()
-            .any(|entry| Format::of(entry) == Some(Format::Chart));
-        for entry in entries {
+        entries.retain(|entry| {
             let is_dir = entry.is_dir();
             let is_excluded = |path: &Path| excludes.matched(path, is_dir).is_ignore();
             let mut matches = ignored
                 .iter()
-                .map(|patterns| patterns.matched(&entry, is_dir));
-            let is_in_chart =
-                is_chart && CHART_DIRECTORIES.iter().any(|name| entry.ends_with(name));
-            if !is_in_chart
-                && !matches
-                    .find(|found| !found.is_none())
-                    .is_some_and(|found| found.is_ignore())
-                && !is_excluded(display(&entry).as_ref())
+                .map(|patterns| patterns.matched(entry, is_dir));
+            !matches
+                .find(|found| !found.is_none())
+                .is_some_and(|found| found.is_ignore())
+                && !is_excluded(display(entry).as_ref())
                 && !entry.strip_prefix(root).is_ok_and(is_excluded)
-            {
-                pending.push((entry, ignored.clone()));
-            }
+        });
+        // Only a chart that will be reported can hide its directories.
+        let is_chart =
+            |entry: &PathBuf| Format::of(entry) == Some(Format::Chart) && !entry.is_dir();
+        if entries.iter().any(is_chart) {
+            entries.retain(|entry| !CHART_DIRECTORIES.iter().any(|name| entry.ends_with(name)));
         }
+        pending.extend(entries.into_iter().map(|entry| (entry, ignored.clone())));
     }
     files
 }

@@ -26,12 +26,8 @@ pub(super) fn log(report: &CheckReport, lang: Lang) -> Value {
         .iter()
         .map(|text| json!({ "level": "note", "message": { "text": text } }));
     let not_checked = report.not_checked.iter().map(|entry| {
-        let text = format!(
-            "{}: {}: {}",
-            Label::NotChecked.text(lang),
-            entry.object,
-            entry.reason
-        );
+        let parts = [Label::NotChecked.text(lang), &entry.object, &entry.reason];
+        let text = Vec::from_iter(parts.into_iter().filter(|part| !part.is_empty())).join(": ");
         json!({
             "level": "note",
             "message": { "text": text },

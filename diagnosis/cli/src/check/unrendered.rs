@@ -35,26 +35,33 @@ impl Format {
 /// Returns the application without manifests that stands for a chart or kustomization, if the
 /// canonical path `file` defines one.
 pub(super) fn application(file: &Path, lang: Lang) -> Option<Application> {
-    let (ja, en, tool) = match Format::of(file)? {
-        Format::Chart => ("チャート", "Charts", "helm template"),
-        Format::Kustomization => ("kustomization ", "Kustomizations", "kubectl kustomize"),
+    let (tool, reason) = match Format::of(file)? {
+        Format::Chart => (
+            "helm template",
+            localized!(
+                "チャートはレンダリングしません。信頼できる場合は、実際の values を指定してレンダリングし、パイプで渡してください。",
+                "Charts are not rendered. If you trust the source, render it with your values and pipe it in."
+            ),
+        ),
+        Format::Kustomization => (
+            "kubectl kustomize",
+            localized!(
+                "kustomization とその下のファイルは読みません。信頼できる場合は、レンダリングしてパイプで渡してください。",
+                "Kustomizations and the files below them are skipped. If you trust the source, render it and pipe it in."
+            ),
+        ),
     };
-    let reason = localized!(
-        "{ja}はレンダリングしません。信頼できる場合は、`{tool}` の出力をパイプで渡してください。",
-        "{en} are not rendered. If you trust the source, pipe in the output of `{tool}`."
-    );
     let name = display(file.parent()?);
     let mut application = Application::new(name.clone());
-    application
-        .skip(Scope::Application, &name, reason.get(lang))
-        .command = shell_path(&name).map(|path| format!("{tool} {path} | tsunagu check -"));
+    let entry = application.skip(Scope::Application, &name, reason.get(lang));
+    entry.command = Some(format!("{tool} {} | tsunagu check -", shell_path(&name)));
     Some(application)
 }
 
-/// Quotes a path so that it is neither an option nor a remote source. Returns `None` if it has a
-/// backslash, which stands for an escaped control character, or can end the quotation in fish.
-fn shell_path(path: &str) -> Option<String> {
+/// Quotes a path so that it is neither an option nor a remote source. A backslash stays outside the
+/// quotes, because inside them it can end the quotation in fish.
+fn shell_path(path: &str) -> String {
     let is_explicit = path == "." || path.starts_with('/');
     let prefix = if is_explicit { "" } else { "./" };
-    (!path.contains('\\')).then(|| quoted(&format!("{prefix}{path}")))
+    Vec::from_iter(format!("{prefix}{path}").split('\\').map(quoted)).join(r"\\")
 }

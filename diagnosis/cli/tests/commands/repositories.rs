@@ -153,32 +153,28 @@ fn charts_and_kustomizations_are_not_checked_and_no_process_is_started() {
     for (args, parts) in [
         (".", &[helm, kustomize, "Not checked: 3 applications."][..]),
         (". --previous .", &[helm, kustomize]),
-        ("pod.yaml --previous chart", &[helm]),
         ("chart/Chart.yaml", &[helm, "If you trust"]),
         ("app/kustomization.yaml", &[kustomize, "If you trust"]),
     ] {
         assert_contains(&check(&root, args, &[3]), parts);
     }
+    let text = check(&root, "pod.yaml --previous chart", &[2]);
+    assert_contains(&text, &["needs plain manifests"]);
     assert_eq!(fs::read_dir(root.path().join("bin")).unwrap().count(), 4);
 }
 
 #[test]
 fn the_command_for_a_chart_is_safe_to_paste() {
     for (name, path) in [
-        ("my chart", Some("'./my chart'")),
-        ("--post-renderer=x", Some("./--post-renderer=x")),
-        ("a'$(b)", Some(r"'./a'\''$(b)'")),
-        ("a\nb", None),
-        (r"a\'b", None),
+        ("my chart", "'./my chart'"),
+        ("--post-renderer=x", "./--post-renderer=x"),
+        ("a'$(b)", r"'./a'\''$(b)'"),
+        (r"a\'b", r"./a\\''\''b'"),
+        (r"a; b #\", r"'./a; b #'\\''"),
     ] {
         let root = tree(&[(&format!("{name}/Chart.yaml"), CHART)]);
-        let report: serde_json::Value =
-            serde_json::from_str(&check(&root, ". --json", &[3])).unwrap();
-        let command = path.map(|path| format!("helm template {path} | tsunagu check -"));
-        assert_eq!(
-            report["not_checked"][0]["command"].as_str(),
-            command.as_deref()
-        );
+        let command = format!("helm template {path} | tsunagu check -");
+        assert_contains(&check(&root, ".", &[3]), &[&command]);
     }
 }
 
@@ -197,6 +193,36 @@ fn what_a_gitops_object_deploys_is_not_checked() {
         let object = format!("{{apiVersion: {group}/v1, kind: {kind}, metadata: {{name: a}}}}");
         let text = check(tree(&[("a.yaml", &object)]), ".", &[3]);
         assert_contains(&text, &[command, "Not checked: 1 application."]);
+    }
+}
+
+#[test]
+fn nothing_is_skipped_for_a_chart_or_kustomization_that_is_not_reported() {
+    let root = tree(&[
+        ("fake/Chart.yaml/empty.txt", ""),
+        ("fake/templates/web.yaml", WEB),
+        ("chart/Chart.yaml", CHART),
+        ("chart/templates/web.yaml", WEB),
+        ("app/kustomization.yaml", ""),
+        ("app/other/web.yaml", WEB),
+        ("linked/meta.txt", CHART),
+    ]);
+    for args in ["fake", "chart --exclude Chart.yaml", "app app/other"] {
+        assert_contains(&check(&root, args, &[1]), &["rolling-update-deadlock"]);
+    }
+    symlink("meta.txt", root.path().join("linked/Chart.yaml")).unwrap();
+    let text = check(&root, "linked/Chart.yaml", &[3]);
+    assert_contains(&text, &["helm template ./linked"]);
+}
+
+#[test]
+fn another_path_does_not_hide_that_nothing_was_piped() {
+    let root = tree(&[("web.yaml", WEB)]);
+    for args in ["web.yaml -", "web.yaml --previous - --previous web.yaml"] {
+        assert_contains(
+            &check(&root, args, &[2]),
+            &["<stdin>", "no Kubernetes objects"],
+        );
     }
 }
 
