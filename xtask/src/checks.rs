@@ -374,7 +374,7 @@ impl Suite {
 
 /// Returns the outcome of a check that cannot run, or `None` if it can.
 ///
-/// A missing control plane is a failure only if the user asked for that check by name.
+/// A missing control plane is a failure only in CI, or if the user asked for that check by name.
 fn skip<'a>(
     check: &Check,
     mut earlier: impl Iterator<Item = &'a Outcome>,
@@ -385,7 +385,10 @@ fn skip<'a>(
         .find(|outcome| outcome.counts.failed > 0 && check.depends_on.contains(&outcome.name));
     let (reason, is_failure) = match failed_dependency {
         Some(dependency) => (format!("{} failed", dependency.name), true),
-        None if name == "cluster" => (missing_control_plane()?, requested),
+        None if name == "cluster" => (
+            missing_control_plane()?,
+            requested || std::env::var_os("CI").is_some(),
+        ),
         None => return None,
     };
     Some(Outcome {
@@ -484,7 +487,9 @@ fn count_tests(log: &str, succeeded: bool, runs_tests: bool) -> Counts {
         total.passed += counts.passed;
         total.failed += counts.failed;
     }
-    if total.failed == 0 && (!succeeded || total.passed == 0) {
+    // wasm-pack says this about each package without a test.
+    let is_empty = total.passed == 0 || log.contains("no tests to run!");
+    if total.failed == 0 && (!succeeded || is_empty) {
         total.failed = 1;
     }
     total
@@ -532,6 +537,8 @@ mod tests {
         assert_eq!(count_tests("0 passed, 0 failed", true, true), counts(0, 1));
         assert_eq!(count_tests("2 passed, 0 failed", false, true), counts(2, 1));
         assert_eq!(count_tests("2 passed, 0 failed", true, true), counts(2, 0));
+        let log = "2 passed, 0 failed\nno tests to run!";
+        assert_eq!(count_tests(log, true, true), counts(2, 1));
         assert_eq!(count_tests("", false, false), counts(0, 1));
     }
 
