@@ -18,16 +18,17 @@ use tsunagu_check::Scope;
 /// Loads the applications at `paths`. The files among them are one application.
 ///
 /// # Errors
-/// If a path does not exist, a pattern of `--exclude` is invalid, or standard input or all
-/// of the paths contain nothing.
+/// If a path does not exist, a pattern of `--exclude` is invalid, or a pipe or all of the
+/// paths contain nothing.
 pub(super) fn load(paths: &[PathBuf], args: &Check) -> Result<Vec<Application>, InputError> {
     let mut named = Application::default();
     let mut found = BTreeSet::new();
     for path in paths {
-        if path.as_os_str() == files::STDIN {
-            // It is empty if the command before the pipe has failed, which other paths must not hide.
+        let is_pipe = path.exists() && !path.is_file() && !path.is_dir();
+        if path.as_os_str() == files::STDIN || is_pipe {
+            // It is empty if the command that fills it has failed, which other paths must not hide.
             let mut piped = Application::default();
-            piped.parse(STDIN_NAME.into(), files::read_text(path)?);
+            piped.parse(name_of(path), files::read_text(path)?);
             require_input(slice::from_ref(path), slice::from_ref(&piped))?;
             named.merge(piped);
         } else if path.is_dir() {

@@ -32,8 +32,8 @@ impl Format {
     }
 }
 
-/// Returns the application without manifests that stands for a chart or kustomization, if the
-/// canonical path `file` defines one.
+/// Returns the application without manifests that stands for a chart or kustomization, if `file`
+/// defines one. Its directory must be canonical.
 pub(super) fn application(file: &Path, lang: Lang) -> Option<Application> {
     let (tool, reason) = match Format::of(file)? {
         Format::Chart => (
@@ -46,8 +46,8 @@ pub(super) fn application(file: &Path, lang: Lang) -> Option<Application> {
         Format::Kustomization => (
             "kubectl kustomize",
             localized!(
-                "kustomization とその下のファイルは読みません。信頼できる場合は、レンダリングしてパイプで渡してください。",
-                "Kustomizations and the files below them are skipped. If you trust the source, render it and pipe it in."
+                "kustomization はレンダリングせず、その下のファイルも探しません。信頼できる場合は、レンダリングしてパイプで渡してください。",
+                "Kustomizations are neither rendered nor searched for manifests. If you trust the source, render it and pipe it in."
             ),
         ),
     };

@@ -218,10 +218,14 @@ fn nothing_is_skipped_for_a_chart_or_kustomization_that_is_not_reported() {
 #[test]
 fn another_path_does_not_hide_that_nothing_was_piped() {
     let root = tree(&[("web.yaml", WEB)]);
-    for args in ["web.yaml -", "web.yaml --previous - --previous web.yaml"] {
+    for args in [
+        "web.yaml -",
+        "web.yaml /dev/stdin",
+        "web.yaml --previous - --previous web.yaml",
+    ] {
         assert_contains(
             &check(&root, args, &[2]),
-            &["<stdin>", "no Kubernetes objects"],
+            &["stdin", "no Kubernetes objects"],
         );
     }
 }
