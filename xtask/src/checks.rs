@@ -569,7 +569,7 @@ mod tests {
     #[test]
     fn each_member_of_the_workspace_is_tested_with_one_product() {
         let members = |selection: &str| {
-            let line = format!("cargo tree --offline --depth 0 --prefix none {selection}");
+            let line = format!("cargo tree --locked --depth 0 --prefix none {selection}");
             let tree = process::output(&line).expect("cargo tree");
             Vec::from_iter(tree.lines().filter(|it| !it.is_empty()).map(String::from))
         };
