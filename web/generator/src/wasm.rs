@@ -30,8 +30,8 @@ struct Message {
 
 /// Compiles packages with only these features, and returns a module for each binary and `cdylib`.
 ///
-/// Cargo chooses the features of a dependency anew for each selection of packages. Every selection
-/// that has the playground gets the same ones, so its dependencies are compiled only once.
+/// Cargo chooses the features of a dependency anew for each selection of packages. Those of the
+/// demo all have the playground, so they get the same features and share one build.
 pub(crate) fn compile(packages: &[&str], features: &str, profile: &str) -> Result<Vec<Module>> {
     let cargo = Command::new(env!("CARGO"))
         .args(["build", "--profile", profile])
