@@ -1,7 +1,7 @@
 //! `cargo xtask bench`: runs the benchmarks sequentially, so that they do not compete for CPU.
 
 use crate::process::run;
-use crate::tools::Requirement;
+use crate::tools::{PLAYWRIGHT, Requirement};
 use crate::web::{Profile, build_embed, build_site};
 use anyhow::{Result, bail, ensure};
 
@@ -52,7 +52,7 @@ const BENCHMARKS: [Benchmark; 10] = [
         name: "embed",
         description: "Clicks and startup of the embedded demo in Chrome",
         run: || {
-            Requirement::install_all(&BROWSER)?;
+            Requirement::install_all(PLAYWRIGHT)?;
             build_embed(Profile::Web)?;
             build_site(Profile::Web)?;
             run("node tests/bench.mjs")
@@ -62,7 +62,7 @@ const BENCHMARKS: [Benchmark; 10] = [
         name: "paste",
         description: "The diagnosis page in Chrome",
         run: || {
-            Requirement::install_all(&BROWSER)?;
+            Requirement::install_all(PLAYWRIGHT)?;
             build_site(Profile::Web)?;
             run("node diagnosis/tests/bench.mjs")
         },
@@ -71,14 +71,12 @@ const BENCHMARKS: [Benchmark; 10] = [
         name: "playground",
         description: "Commands on 50 pods in Chrome",
         run: || {
-            Requirement::install_all(&BROWSER)?;
+            Requirement::install_all(PLAYWRIGHT)?;
             build_site(Profile::Web)?;
             run("node tests/bench-playground.mjs")
         },
     },
 ];
-
-const BROWSER: [Requirement; 2] = [Requirement::NodePackages, Requirement::Chrome];
 
 /// Runs the named benchmarks, or all of them.
 ///

@@ -1,7 +1,7 @@
 //! `cargo xtask test` and `cargo xtask lint`: every check that CI runs.
 
 use crate::process::{self, workspace_root};
-use crate::tools::Requirement;
+use crate::tools::{PLAYWRIGHT, Requirement};
 use anyhow::{Context, Result, ensure};
 use std::fs::{self, File};
 use std::path::PathBuf;
@@ -141,8 +141,6 @@ const NATIVE: Lane = &[
         .of(DIAGNOSIS)
         .depends_on(&["diagnosis-compile"]),
 ];
-
-const PLAYWRIGHT: &[Requirement] = &[Requirement::NodePackages, Requirement::Chrome];
 
 /// With `--full`, the site and the embed are optimized as for a release, and Firefox, mdBook and
 /// the size budgets are tested too. Both products use `dist/page`, so they share a lane.

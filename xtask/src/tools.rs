@@ -28,6 +28,9 @@ pub(crate) enum Requirement {
     Firefox,
 }
 
+/// What the browser tests and benchmarks need.
+pub(crate) const PLAYWRIGHT: &[Requirement] = &[Requirement::NodePackages, Requirement::Chrome];
+
 impl Requirement {
     /// Installs those of `requirements` that are missing.
     ///
