@@ -144,7 +144,14 @@ impl Cluster {
         // The files are found by the handle alone, wherever the disk is.
         let is_same_disk =
             |id| matches!(source, Source::Disk(_)) && self.runtime.source(id) == Some(&source);
+        // In the model, the handle of a provisioned disk is the name of its PV.
+        if let Source::Disk(disk) = &source
+            && (self.world.volumes()).any(|(_, it)| it.spec.handle == spec.handle)
+        {
+            spec.handle = (**disk).into();
+        }
         for (id, other) in self.world.volumes().filter(|(id, _)| is_same_disk(*id)) {
+            spec.handle = other.spec.handle.clone();
             // Without an affinity, the pods happen to start where the disk is.
             spec.node_affinity = spec.node_affinity.or(other.spec.node_affinity.clone());
             if other.spec.node_affinity != spec.node_affinity || self.runtime.is_destroyed(id) {
@@ -347,14 +354,24 @@ impl Cluster {
             || self
                 .referenced_claim(new)
                 .is_some_and(|it| claim_ref["name"] == *it.key.name);
+        // A Lost PVC takes its PV back by itself.
+        let is_own_lost_claim = |claim: &Object| {
+            has_no_stale_uid
+                && claim.text("/status/phase") == "Lost"
+                && claim.text("/spec/volumeName") == &*new.key.name
+        };
         let rebinding = match spec.claim_ref.clone() {
             _ if ["namespace", "name", "uid"].into_iter().all(is_same) => None,
             // The controllers would race to bind it again and to remove it.
             _ if old.is_terminating() => return Err(new.key.not_simulated("spec.claimRef")),
-            None if claim_ref.is_null() => Some(Command::ClearClaimRef {
-                volume,
-                uid_only: false,
-            }),
+            _ if claim_ref.is_null()
+                || self.referenced_claim(new).is_some_and(is_own_lost_claim) =>
+            {
+                Some(Command::ClearClaimRef {
+                    volume,
+                    uid_only: false,
+                })
+            }
             Some(claim) if has_no_stale_uid && claim_ref["namespace"].is_string() => {
                 Some(Command::SetClaimRef(volume, claim))
             }

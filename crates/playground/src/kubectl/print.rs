@@ -443,7 +443,8 @@ impl Kubectl<'_, '_> {
             ));
         }
         let mut items = Vec::new();
-        for object in kinds().flat_map(|kind| self.cluster.store.list(kind)) {
+        let dumped = kinds().chain([Kind::SNAPSHOT]);
+        for object in dumped.flat_map(|kind| self.cluster.store.list(kind)) {
             let mut manifest = Value::clone(object);
             // The diagnosis takes the time of the dump from the heartbeats.
             let node = self

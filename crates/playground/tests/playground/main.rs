@@ -94,6 +94,7 @@ transcripts!(
     objects,
     containers,
     volumes,
+    disks,
     mounts,
     snapshots,
     jobs,

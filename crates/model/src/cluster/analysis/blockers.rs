@@ -390,7 +390,7 @@ impl World {
             }
             (Rule::NotAttached | Rule::NotReportedInUse, Some(volume)) => {
                 chain.push(Rule::NotAttached, refs);
-                self.explain_attach(volume, node_id, chain);
+                self.explain_attach(self.attached_as(volume, node_id), node_id, chain);
             }
             (Rule::NodeDeleted, _) => {
                 let removed_at = node.removed_at.unwrap_or_default();
@@ -409,8 +409,7 @@ impl World {
     fn explain_attach(&self, volume: VolumeId, node: NodeId, chain: &mut BlockerChain) {
         let refs = || ObjectRefs::volume(volume).with_node(Some(node));
         let multi_attach_allowed = self.access_modes_of(volume).is_multi_attach_allowed();
-        let mut entries = self.attach_detach.entries(volume);
-        let elsewhere = entries.find(|entry| entry.confirmed && entry.node != node);
+        let elsewhere = self.attach_detach.entries_elsewhere(volume, node).next();
         if !multi_attach_allowed && let Some(entry) = elsewhere {
             chain.push(
                 Rule::AttachedElsewhere,
@@ -432,17 +431,17 @@ impl World {
         }
 
         let other_attachment = self
-            .attachments_of(volume)
+            .disk_attachments(volume)
             .find(|attachment| attachment.attached_in_backend && attachment.node != node);
         match (last_error, other_attachment) {
             (Some(rule), Some(other)) => {
                 chain.push(rule, refs().with_other_node(Some(other.node)));
                 match other.last_error {
                     Some(rule) => {
-                        let refs = ObjectRefs::volume(volume).with_node(Some(other.node));
+                        let refs = ObjectRefs::volume(other.volume).with_node(Some(other.node));
                         chain.push_permanent(rule, refs);
                     }
-                    None => self.explain_stale_attachment(volume, other.node, chain),
+                    None => self.explain_stale_attachment(other.volume, other.node, chain),
                 }
             }
             (Some(Rule::CallFailed), None) => {
@@ -483,9 +482,7 @@ impl World {
 
     /// Returns the pods on a node that have the volume mounted.
     fn pods_mounting(&self, volume: VolumeId, node: &Node) -> impl Iterator<Item = PodId> {
-        let has_mounted = move |pod: &Pod| {
-            pod.mounted_at.is_some() && pod.volumes.iter().flatten().any(|&id| id == volume)
-        };
+        let has_mounted = move |pod: &Pod| pod.mounted_at.is_some() && self.uses_disk(pod, volume);
         node.pods
             .iter()
             .copied()

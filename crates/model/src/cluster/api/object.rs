@@ -265,7 +265,7 @@ pub struct Volume {
     pub phase: VolumePhase,
     /// Why the PV has not been deleted although it should be.
     pub delete_blocker: Option<Rule>,
-    /// The periods in which pods could write to the volume, sorted by start time.
+    /// The periods in which pods could write to the disk through any PV, sorted by start time.
     pub writes: Vec<WriteSession>,
     /// Since when the provisioner has been failing to delete it.
     pub delete_failing_since: Option<Millis>,

@@ -79,6 +79,7 @@ impl World {
             if !self.is_attachable(volume) {
                 continue;
             }
+            let volume = self.attached_as(volume, node);
             let multi_attach_allowed = self.access_modes_of(volume).is_multi_attach_allowed();
             if needs_volumes {
                 let scheduled_pod = ScheduledPod {
@@ -97,6 +98,7 @@ impl World {
 
     /// Adds a volume that is attached in the initial state.
     pub(crate) fn add_initial_attachment(&mut self, volume: VolumeId, node: NodeId) {
+        let volume = self.attached_as(volume, node);
         if let Err(index) = self.attachment_index(volume, node) {
             let attachment = VolumeAttachment {
                 volume,
@@ -157,8 +159,8 @@ impl World {
         };
         let other_node = self
             .attach_detach
-            .entries(error.volume)
-            .find(|entry| entry.confirmed && entry.node != error.node)
+            .entries_elsewhere(error.volume, error.node)
+            .next()
             .map(|entry| entry.node);
 
         let pod = &mut self.pods[error.pod.index()];
@@ -269,7 +271,7 @@ impl World {
             (OperationKind::Detach, Some(_)) => EventKind::DetachFailed,
         };
         let holder = self
-            .attachments_of(call.volume)
+            .disk_attachments(call.volume)
             .find(|attachment| attachment.attached_in_backend && attachment.node != call.node);
         let refs = ObjectRefs {
             node: Some(call.node),
@@ -368,7 +370,7 @@ impl World {
         let modes = self.access_modes_of(call.volume);
         let volume = &self.volumes[call.volume.index()];
         let is_attached_elsewhere = self
-            .attachments_of(call.volume)
+            .disk_attachments(call.volume)
             .any(|attachment| attachment.attached_in_backend && attachment.node != call.node);
 
         // The driver's SINGLE_NODE_MULTI_WRITER capability does not affect which combinations of

@@ -180,8 +180,7 @@ impl World {
             .filter(|&&pod| Some(pod) != except)
             .any(|pod| {
                 let pod = &self.pods[pod.index()];
-                pod.mounted_at.is_some()
-                    && pod.volumes.iter().flatten().any(|&other| other == volume)
+                pod.mounted_at.is_some() && self.uses_disk(pod, volume)
             })
     }
 

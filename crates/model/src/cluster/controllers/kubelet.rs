@@ -175,6 +175,7 @@ impl World {
             return Some(Rule::MountNodeAffinityMismatch);
         }
         if self.is_attachable(volume) {
+            let volume = self.attached_as(volume, pod.node_id()?);
             if node.volumes_in_use.binary_search(&volume).is_err() {
                 return Some(Rule::NotReportedInUse);
             }
@@ -198,7 +199,7 @@ impl World {
             let other = &self.pods[id.index()];
             other.mounted_at.is_some()
                 && !core::ptr::eq(other, pod)
-                && other.volumes.iter().flatten().any(|&id| id == volume)
+                && self.uses_disk(other, volume)
         };
         if !node.pods.iter().any(is_other_user) {
             return None;
@@ -357,7 +358,7 @@ impl World {
             if needs_volumes || pod.process_running || pod.mounted_at.is_some() {
                 for &volume in pod.volumes.iter().flatten() {
                     if self.is_attachable(volume) {
-                        insert_sorted(&mut volumes, volume);
+                        insert_sorted(&mut volumes, self.attached_as(volume, node));
                     }
                 }
             }

@@ -112,6 +112,10 @@ impl World {
             world.restore_volume_binding(index, volume)?;
         }
 
+        // A pod's disk may be attached in the name of another PV, so the attachments come first.
+        for attachment in &observed.attachments {
+            world.restore_attachment(attachment)?;
+        }
         for workload in &observed.workloads {
             world.restore_workload(workload);
         }
@@ -121,9 +125,6 @@ impl World {
         world.restore_claim_owners(&observed.claims);
         world.restore_replica_sets(&observed.workloads);
 
-        for attachment in &observed.attachments {
-            world.restore_attachment(attachment)?;
-        }
         for (index, node) in observed.nodes.iter().enumerate() {
             world.restore_volume_usage(NodeId(index as u32), node);
         }
@@ -516,7 +517,8 @@ impl World {
         let has_unreported_volume = |pod: &&object::Pod| {
             let mut volumes = pod.volumes.iter().flatten();
             volumes.any(|volume| {
-                !node_object.volumes_in_use.contains(volume) && self.is_attachable(*volume)
+                !(node_object.volumes_in_use).contains(&self.attached_as(*volume, id))
+                    && self.is_attachable(*volume)
             })
         };
         let pods = node_object
@@ -553,7 +555,7 @@ impl World {
                         end: None,
                         interrupted,
                     };
-                    self.volumes[volume.index()].writes.push(session);
+                    self.update_writes(volume, |writes| writes.push(session));
                 }
             }
         }

@@ -21,7 +21,7 @@ impl World {
             {
                 for &volume in pod.volumes.iter().flatten() {
                     if self.is_attachable(volume) {
-                        insert_sorted(&mut desired, (node, volume, id));
+                        insert_sorted(&mut desired, (node, self.attached_as(volume, node), id));
                     }
                 }
             }

@@ -44,6 +44,8 @@ pub struct AttachDetachController {
     actual: Vec<AttachedVolume>,
     nodes: Vec<NodeState>,
     operations: PendingOperations,
+    /// The pairs of PVs that have the same driver and volume handle, in both orders. Sorted.
+    aliases: Vec<(VolumeId, VolumeId)>,
 }
 
 /// A scheduled pod that needs a volume on its node.
@@ -119,6 +121,20 @@ impl AttachDetachController {
             disable_force_detach,
             ..AttachDetachController::default()
         }
+    }
+
+    /// Records that two PVs refer to the same disk.
+    pub(crate) fn add_alias(&mut self, volume: VolumeId, alias: VolumeId) {
+        insert_sorted(&mut self.aliases, (volume, alias));
+        insert_sorted(&mut self.aliases, (alias, volume));
+    }
+
+    /// Returns a PV, followed by the other PVs of its disk.
+    pub(crate) fn disk_volumes(&self, volume: VolumeId) -> impl Iterator<Item = VolumeId> {
+        let start = self.aliases.partition_point(|pair| pair.0 < volume);
+        let pairs = self.aliases[start..].iter();
+        let aliases = pairs.map_while(move |pair| (pair.0 == volume).then_some(pair.1));
+        core::iter::once(volume).chain(aliases)
     }
 
     /// Records that a pod needs a volume on its node. This is idempotent.
@@ -303,6 +319,17 @@ impl AttachDetachController {
         self.actual[start..]
             .iter()
             .take_while(move |entry| entry.volume == volume)
+    }
+
+    /// Returns the confirmed attachments of a volume's disk to nodes other than `node`.
+    pub(crate) fn entries_elsewhere(
+        &self,
+        volume: VolumeId,
+        node: NodeId,
+    ) -> impl Iterator<Item = &AttachedVolume> {
+        self.disk_volumes(volume)
+            .flat_map(|volume| self.entries(volume))
+            .filter(move |entry| entry.confirmed && entry.node != node)
     }
 
     /// Returns the pods that need a volume on a node.

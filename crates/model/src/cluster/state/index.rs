@@ -7,7 +7,7 @@ use super::world::World;
 use crate::cluster::api::id::{ClaimId, PodId, VolumeId, WorkloadId};
 use crate::cluster::api::object::{Claim, Node, Pod, Volume, Workload};
 use crate::cluster::api::scheduling::{PodSelector, Scheduling, SelectorKey};
-use crate::hash::fnv_1a_all;
+use crate::hash::{fnv_1a, fnv_1a_all};
 use crate::names::{Name, NodeId};
 use alloc::collections::BTreeSet;
 use alloc::sync::Arc;
@@ -19,6 +19,8 @@ pub(crate) enum Table {
     PodsByName,
     ClaimsByName,
     VolumesByName,
+    /// By volume handle, for attachable PVs.
+    VolumesByHandle,
     WorkloadsByName,
     /// By the namespace and name of each PVC that the pod mounts.
     PodsByClaim,
@@ -160,11 +162,25 @@ impl World {
         self.claims.push(claim);
     }
 
+    /// Adds a PV. The pods that are writing to its disk through an alias count as its writers.
     pub(crate) fn push_volume(&mut self, volume: Volume) {
         let id = VolumeId(self.volumes.len() as u32);
         self.index
             .insert_name(Table::VolumesByName, &[&volume.spec.name], id.0);
+        let hash = fnv_1a(volume.spec.handle.as_bytes());
         self.volumes.push(volume);
+        if !self.is_attachable(id) {
+            return;
+        }
+        for other in self.index.get(Table::VolumesByHandle, hash).map(VolumeId) {
+            let [old, new] = [other, id].map(|id| &self.volumes[id.index()]);
+            if (&old.spec.driver, &old.spec.handle) == (&new.spec.driver, &new.spec.handle) {
+                let writers = old.writes.iter().filter(|session| session.end.is_none());
+                self.volumes[id.index()].writes = writers.copied().collect();
+                self.attach_detach.add_alias(id, other);
+            }
+        }
+        self.index.insert(Table::VolumesByHandle, hash, id.0);
     }
 
     pub(crate) fn push_workload(&mut self, workload: Workload) {

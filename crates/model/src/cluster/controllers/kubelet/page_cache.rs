@@ -86,8 +86,8 @@ impl World {
     #[must_use]
     pub fn is_disk_reachable(&self, volume: VolumeId, node: NodeId) -> bool {
         let attached = self
-            .attachment_index(volume, node)
-            .is_ok_and(|index| self.attachments[index].attached_in_backend);
+            .disk_attachments(volume)
+            .any(|attachment| attachment.node == node && attachment.attached_in_backend);
         attached || !self.is_attachable(volume)
     }
 

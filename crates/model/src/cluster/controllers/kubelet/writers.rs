@@ -5,6 +5,7 @@ use crate::cluster::api::command::Actor;
 use crate::cluster::api::event::{EventKind, ObjectRefs};
 use crate::cluster::api::id::{PodId, VolumeId};
 use crate::cluster::api::object::{Volume, WriteSession};
+use crate::cluster::sorted_set::insert_sorted;
 use crate::cluster::state::world::{EventLog, World};
 use crate::names::{Name, NodeId};
 use crate::volume::AccessMode;
@@ -82,6 +83,17 @@ impl Volume {
 }
 
 impl World {
+    /// Changes the write sessions of a disk, of which each of its PVs has a copy.
+    pub(crate) fn update_writes(
+        &mut self,
+        volume: VolumeId,
+        mut change: impl FnMut(&mut Vec<WriteSession>),
+    ) {
+        for id in self.attach_detach.disk_volumes(volume) {
+            change(&mut self.volumes[id.index()].writes);
+        }
+    }
+
     /// Records that a pod's process starts writing to its volumes.
     pub(crate) fn begin_writing(&mut self, id: PodId, log: &mut EventLog) {
         let Some(node) = self.pods[id.index()].node_id() else {
@@ -98,13 +110,13 @@ impl World {
             if self.is_read_only(id, volume_id) {
                 continue;
             }
-            let volume = &mut self.volumes[volume_id.index()];
+            let volume = &self.volumes[volume_id.index()];
             let conflict = volume
                 .writes
                 .iter()
                 .find(|other| other.end.is_none() && volume.forbids_sharing(&session, other))
                 .copied();
-            volume.writes.push(session);
+            self.update_writes(volume_id, |writes| writes.push(session));
             if let Some(other) = conflict {
                 let refs = ObjectRefs::pod(id)
                     .with_volume(Some(volume_id))
@@ -145,12 +157,11 @@ impl World {
     pub(crate) fn end_writing(&mut self, id: PodId) {
         let now = self.now;
         for volume in self.pods[id.index()].volumes.clone().unwrap_or_default() {
-            let writes = &mut self.volumes[volume.index()].writes;
-            for session in writes {
-                if session.pod == id && session.end.is_none() {
-                    session.end = Some(now);
+            self.update_writes(volume, |writes| {
+                for session in writes.iter_mut().filter(|session| session.pod == id) {
+                    session.end.get_or_insert(now);
                 }
-            }
+            });
         }
     }
 
@@ -164,12 +175,14 @@ impl World {
     ) {
         self.discard_cached_writes(volume_id, node, log);
         let mut writers = Vec::new();
-        for session in &mut self.volumes[volume_id.index()].writes {
-            if session.node == node && session.end.is_none() && !session.interrupted {
-                session.interrupted = true;
-                writers.push(session.pod);
+        self.update_writes(volume_id, |writes| {
+            for session in writes {
+                if session.node == node && session.end.is_none() && !session.interrupted {
+                    session.interrupted = true;
+                    insert_sorted(&mut writers, session.pod);
+                }
             }
-        }
+        });
         for pod in writers {
             let refs = ObjectRefs::pod(pod)
                 .with_volume(Some(volume_id))

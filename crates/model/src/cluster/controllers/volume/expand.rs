@@ -173,7 +173,7 @@ impl World {
     /// Returns `true` if the volume is attached to any node or mounted by any pod.
     fn is_attached_or_mounted(&self, volume: VolumeId) -> bool {
         let is_mounted_on = |(node, _)| self.is_published(volume, node, None);
-        self.attachments_of(volume)
+        self.disk_attachments(volume)
             .any(|attachment| attachment.attached_in_backend)
             || self.nodes().any(is_mounted_on)
     }

@@ -10,7 +10,7 @@
 use crate::cluster::api::command::Actor;
 use crate::cluster::api::event::{EventKind, ObjectRefs};
 use crate::cluster::api::id::{ClaimId, PodId, VolumeId};
-use crate::cluster::api::object::{Volume, VolumePhase};
+use crate::cluster::api::object::{Volume, VolumeAttachment, VolumePhase};
 use crate::cluster::api::rule::Rule;
 use crate::cluster::api::spec::HOSTNAME;
 use crate::cluster::state::world::{EventLog, World};
@@ -91,7 +91,10 @@ impl World {
         {
             return Some(Rule::NoDeleter);
         }
-        if self.attachments_of(id).next().is_some() {
+        // A driver does not delete a disk that is attached through another PV either.
+        let blocks =
+            |it: &VolumeAttachment| it.volume == id || volume.should_delete_backing_volume();
+        if self.disk_attachments(id).any(blocks) {
             return Some(Rule::StillAttached);
         }
 
@@ -145,7 +148,7 @@ impl World {
                 if rule == Rule::NoDeleter {
                     volume.phase = VolumePhase::Failed;
                 }
-                let holder = self.attachments_of(id).next().map(|it| it.node);
+                let holder = self.disk_attachments(id).next().map(|it| it.node);
                 let refs = refs.with_rule(rule).with_other_node(holder);
                 self.record_event(log, actor, EventKind::VolumeNotDeleted, refs);
             }

@@ -167,7 +167,8 @@ impl AttachDetachController {
             ..
         } = self.desired[index];
         let key = operation_key(multi_attach_allowed, node);
-        if self.operations.is_pending(volume, key) {
+        let is_pending = |volume| self.operations.is_pending(volume, key);
+        if self.disk_volumes(volume).any(is_pending) {
             return;
         }
         if let Ok(index) = self.actual_index(volume, node)
@@ -181,7 +182,7 @@ impl AttachDetachController {
         // It does not block attaching to another node. If the volume is in fact still attached,
         // only the storage backend can reject the second attach.
         let attached_elsewhere =
-            !multi_attach_allowed && self.entries(volume).any(|entry| entry.confirmed);
+            !multi_attach_allowed && self.entries_elsewhere(volume, node).next().is_some();
         if attached_elsewhere {
             if !self.desired[index].multi_attach_reported {
                 self.report_multi_attach_error(index, result);
@@ -211,11 +212,9 @@ impl AttachDetachController {
     fn report_multi_attach_error(&self, index: usize, result: &mut ReconcileResult) {
         let waiting = &self.desired[index];
         let (volume, node) = (waiting.volume, waiting.node);
-        let holders = self
-            .entries(volume)
-            .filter(|entry| entry.confirmed && entry.node != node);
-        let users: Vec<_> = holders
-            .flat_map(|entry| self.scheduled_pods(entry.node, volume))
+        let users: Vec<_> = self
+            .entries_elsewhere(volume, node)
+            .flat_map(|entry| self.scheduled_pods(entry.node, entry.volume))
             .collect();
         for scheduled_pod in &waiting.scheduled_pods {
             let mut same_namespace = Vec::new();
