@@ -61,6 +61,8 @@ pub enum Gap {
         object: String,
         error: String,
     },
+    /// A pod needs the controller plugin of this driver, and `object`, which runs it, is not Ready.
+    ControllerStopped { driver: String, object: String },
     /// A new pod may preempt others.
     Preemption,
     /// The result depends on which feasible node the scheduler picks.
@@ -202,6 +204,10 @@ impl Gap {
             } => localized!(
                 "必要な {driver} の操作は、{object} で現在失敗しています: {error}",
                 "This needs an operation of {driver} that is currently failing for {object}: {error}"
+            ),
+            Gap::ControllerStopped { driver, object } => localized!(
+                "{driver} の CSI コントローラーが必要ですが、Ready の Pod がありません ({object})。",
+                "This needs the CSI controller of {driver}, which has no Ready pod ({object})."
             ),
             Gap::Preemption => localized!(
                 "spec.priority: 新しい Pod が優先度の低い Pod をプリエンプトする可能性があり、対象は予測できません。",
@@ -410,17 +416,19 @@ impl<'a, 's> Coverage<'a, 's> {
             let Some(volume) = self.index.volume_of(claim) else {
                 continue;
             };
-            let requires_attach = |driver| {
-                observed
-                    .drivers
-                    .get("", driver)
-                    .is_none_or(|driver| driver.attach_required != Some(false))
-            };
+            let name = &volume.meta.name;
+            // Without its PVC, the pods that use the disk through another PV are unknown.
+            let aliases = self.index.aliases(name).filter(|alias| alias.is_bound());
+            for (namespace, claim) in aliases.filter_map(Volume::claim_ref) {
+                if (observed.claims.get(namespace, claim)).is_none_or(|it| !it.meta.has_manifest) {
+                    self.add_missing(Kind::Pvc, &format!("{claim} -n {namespace}"));
+                }
+            }
             // A Ready pod has its volumes attached, so a missing VolumeAttachment means that the
             // input is incomplete.
             if pod.is_ready()
-                && text(&volume.driver).is_some_and(requires_attach)
-                && self.index.attachments(&volume.meta.name).is_empty()
+                && text(&volume.driver).is_some_and(|it| self.index.requires_attach(it))
+                && self.index.disk_attachments(name).next().is_none()
             {
                 self.gaps.push(Gap::MissingKind(Kind::VolumeAttachment));
                 if !observed.lists(Kind::CsiDriver) {
@@ -586,7 +594,8 @@ impl<'a, 's> Coverage<'a, 's> {
         self.check_driver(driver, &[Provision, Attach, Mount]);
     }
 
-    /// Reports each of a driver's operations that is failing, for whichever volume.
+    /// Reports each of a driver's operations that is failing, for whichever volume, or that no
+    /// controller is running to make.
     fn check_driver(&mut self, driver: Option<&str>, calls: &[DriverCall]) {
         let failures = self.index.driver_failures().iter();
         let needed = failures.filter(|it| Some(&*it.driver) == driver && calls.contains(&it.call));
@@ -594,6 +603,14 @@ impl<'a, 's> Coverage<'a, 's> {
             driver: failure.driver.clone(),
             object: failure.object.clone(),
             error: failure.error.clone(),
+        }));
+        let mut stopped = self.index.stopped_controllers().iter();
+        let needed = stopped.find(|it| {
+            Some(&*it.driver) == driver && it.calls.iter().any(|call| calls.contains(call))
+        });
+        self.gaps.extend(needed.map(|it| Gap::ControllerStopped {
+            driver: it.driver.clone(),
+            object: it.object.clone(),
         }));
     }
 

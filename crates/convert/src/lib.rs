@@ -30,6 +30,6 @@ pub mod text;
 pub use reference::{ObjectRef, VolumeRef};
 pub use snapshot::{
     AffinityScope, Index, Slice, affinity, claim, class, is_accessible, is_same_replica,
-    is_same_topology, is_zone_key, name, name_ordinal, namespace, node, ordinal, pod_id, policy,
-    snapshot, volume, workload_key,
+    is_same_topology, is_zone_key, mismatches, name, name_ordinal, namespace, node, ordinal,
+    pod_id, policy, snapshot, volume, workload_key,
 };

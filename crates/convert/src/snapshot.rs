@@ -4,11 +4,13 @@
 //! objects that those pods depend on, called a [`Slice`], are simulated. The other pods count only
 //! as load on the nodes.
 
+mod controllers;
 mod failures;
 mod index;
 mod objects;
 mod placement;
 mod replacement;
+mod static_volumes;
 mod workloads;
 
 pub(crate) use failures::DriverCall;
@@ -18,6 +20,7 @@ pub use objects::{
     policy, volume,
 };
 pub use placement::AffinityScope;
+pub use static_volumes::mismatches;
 pub use workloads::{name_ordinal, ordinal, workload_key};
 
 pub(crate) use objects::driver_name;

@@ -82,6 +82,15 @@ pub fn format_english_list(names: &[&str]) -> String {
     }
 }
 
+/// Formats names with [`format_list`] in Japanese, and [`format_english_list`] in English.
+pub fn list_names<'n>(names: impl IntoIterator<Item = &'n str>) -> Text {
+    let names = Vec::from_iter(names);
+    Text {
+        ja: format_list(&names),
+        en: format_english_list(&names),
+    }
+}
+
 /// Joins up to [`MAX_LISTED_NAMES`] names. `format_rest` formats the number of omitted names.
 fn abbreviate_list(names: &[&str], format_rest: fn(usize) -> String) -> String {
     match names.split_at_checked(MAX_LISTED_NAMES) {

@@ -202,6 +202,14 @@ impl Message {
     }
 }
 
+/// The words that precede the quoted name of an object in a message.
+const NAME_LABELS: [&str; 4] = [
+    "for volume ",
+    "persistentvolumeclaim ",
+    "storageclass.storage.k8s.io ",
+    "with StorageClass ",
+];
+
 /// Collapses whitespace, and restores the quotation marks that were escaped or replaced.
 fn normalize(text: &str) -> String {
     let text = if text.contains('\\') {
@@ -213,14 +221,21 @@ fn normalize(text: &str) -> String {
     restore_double_quotes(&text).unwrap_or(text)
 }
 
-/// Replaces the single quotation marks in the first clause of a message with double ones, if the
-/// message is recognized only in that form. Some tools convert them when they export text.
+/// Restores the double quotation marks in the first clause of a message, if it is recognized only
+/// with them. Some tools convert them to single ones, and people mask a name together with them.
 fn restore_double_quotes(text: &str) -> Option<String> {
     let (clause, rest) = text.split_at(text.find(": ").unwrap_or(text.len()));
-    if !clause.contains('\'') || clause.contains('"') {
+    if clause.contains('"') {
         return None;
     }
-    let restored = clause.replace('\'', "\"") + rest;
+    let restored = if clause.contains('\'') {
+        clause.replace('\'', "\"") + rest
+    } else {
+        let name_start = |label: &&str| Some(text.find(label)? + label.len());
+        let (before, after) = text.split_at(NAME_LABELS.iter().find_map(name_start)?);
+        let (name, after) = after.split_once(' ')?;
+        format!("{before}\"{name}\" {after}")
+    };
     let is_known = |text: &str| classify(MESSAGES, &MESSAGE_INDEX, text).is_some();
     (is_known(&restored) && !is_known(text)).then_some(restored)
 }

@@ -1,6 +1,7 @@
 //! Indexes the references between observed objects, and finds the part of the cluster that some
 //! pods depend on.
 
+use super::controllers::StoppedController;
 use super::failures::DriverFailure;
 use super::{name_ordinal, workload_key};
 use crate::ObjectRef;
@@ -11,7 +12,7 @@ use tsunagu_model::cluster::ResourceList;
 use tsunagu_parser::message::MessageKind;
 use tsunagu_parser::observed::{
     Attachment, Claim, Kind, Node, Observation, ObservedState, ObservedTime, Pod, Volume,
-    VolumeStatus, Workload, WorkloadKey, text,
+    VolumeStatus, Workload, WorkloadKey, non_empty, text,
 };
 
 /// The observed state, with reverse lookups for its references.
@@ -49,7 +50,14 @@ pub struct Index<'s> {
     /// The result of [`Index::driver_failures`].
     pub(super) driver_failures: OnceLock<Vec<DriverFailure>>,
     /// The Released and reserved PVs, by the namespace in their `claimRef`.
-    unbound: BTreeMap<&'s str, Vec<&'s Volume>>,
+    pub(super) unbound: BTreeMap<&'s str, Vec<&'s Volume>>,
+    /// The result of [`Index::stopped_controllers`].
+    pub(super) stopped_controllers: OnceLock<Vec<StoppedController>>,
+    /// The CSI PVs, by driver and `volumeHandle`.
+    disks: HashMap<(&'s str, &'s str), Vec<&'s Volume>>,
+    /// The Available PVs without a `claimRef` that may hold data: those that no provisioner
+    /// created, and those that one created for an earlier PVC, which are named `pvc-UID`.
+    pub(super) static_volumes: Vec<&'s Volume>,
     /// The VolumeAttachments, by PV name.
     attachments: HashMap<&'s str, Vec<&'s Attachment>>,
     /// The pods that have not terminated, by node.
@@ -128,6 +136,14 @@ impl<'s> Index<'s> {
             rolling_out: Mutex::default(),
             driver_failures: OnceLock::new(),
             unbound: BTreeMap::new(),
+            stopped_controllers: OnceLock::new(),
+            disks: HashMap::new(),
+            static_volumes: (observed.volumes.iter())
+                .filter(|it| {
+                    it.status.is(VolumeStatus::Available) && non_empty(&it.claim).is_none()
+                })
+                .filter(|it| it.provisioned != Some(true) || it.meta.name.starts_with("pvc-"))
+                .collect(),
             attachments: HashMap::new(),
             newest_replica_sets: HashMap::new(),
             attachment_counts: HashMap::new(),
@@ -139,6 +155,11 @@ impl<'s> Index<'s> {
         index.add_replica_sets();
         index.add_attachments();
         index.add_node_events();
+        for volume in observed.volumes.iter() {
+            if let Some(disk) = volume.disk() {
+                index.disks.entry(disk).or_default().push(volume);
+            }
+        }
         let is_unbound = |pv: &&Volume| pv.is_released() || pv.status.is(VolumeStatus::Available);
         for volume in observed.volumes.iter().filter(is_unbound) {
             // The next pod is not meant to get the data of an ephemeral volume.
@@ -151,6 +172,30 @@ impl<'s> Index<'s> {
             }
         }
         index
+    }
+
+    /// Returns whether the volumes of a CSI driver have to be attached, which is the default.
+    pub fn requires_attach(&self, driver: &str) -> bool {
+        let driver = self.observed.drivers.get("", driver);
+        driver.is_none_or(|driver| driver.attach_required != Some(false))
+    }
+
+    /// Like [`Index::volumes_sharing_disk`], but empty if the driver attaches nothing, as for a file
+    /// share.
+    pub fn aliases<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'s Volume> + use<'a, 's> {
+        let is_attached =
+            |it: &&Volume| text(&it.driver).is_some_and(|it| self.requires_attach(it));
+        self.volumes_sharing_disk(name).take_while(is_attached)
+    }
+
+    /// Returns the other PVs that have the driver and `volumeHandle` of the PV with this name.
+    pub fn volumes_sharing_disk<'a>(
+        &'a self,
+        name: &'a str,
+    ) -> impl Iterator<Item = &'s Volume> + use<'a, 's> {
+        let disk = self.observed.volumes.get("", name).and_then(Volume::disk);
+        let volumes = disk.and_then(|disk| self.disks.get(&disk));
+        (volumes.into_iter().flatten().copied()).filter(move |it| it.meta.name != name)
     }
 
     /// Returns all Released PVs that have a `claimRef`, by namespace.
@@ -390,6 +435,21 @@ impl<'s> Index<'s> {
         self.attachments.get(volume).map_or(&[], Vec::as_slice)
     }
 
+    /// Returns the VolumeAttachments of a PV's disk, whichever of its PVs they name.
+    pub fn disk_attachments<'a>(
+        &'a self,
+        volume: &'a str,
+    ) -> impl Iterator<Item = &'s Attachment> + use<'a, 's> {
+        let aliases = self.aliases(volume).map(|alias| alias.meta.name.as_str());
+        let names = [volume].into_iter().chain(aliases);
+        names.flat_map(|name| self.attachments(name)).copied()
+    }
+
+    /// Returns the PV that a PVC names, if the input shows that it exists and is not Terminating.
+    pub fn lasting_volume_of(&self, claim: &Claim) -> Option<&'s Volume> {
+        (self.volume_of(claim)).filter(|it| it.status.is_some() && !it.is_terminating())
+    }
+
     /// Returns the PV that a PVC names, if it is in the input.
     pub fn volume_of(&self, claim: &Claim) -> Option<&'s Volume> {
         self.observed.volumes.get("", text(&claim.volume)?)
@@ -453,7 +513,7 @@ impl<'s> Index<'s> {
         users
     }
 
-    /// Returns the slice with these pods and PVCs, every pod that transitively shares a PVC or a
+    /// Returns the slice with these pods and PVCs, every pod that transitively shares a disk or a
     /// workload with them, their storage, and all nodes.
     pub fn slice(
         &self,
@@ -476,6 +536,7 @@ impl<'s> Index<'s> {
             claim_queue.extend(self.claims_for(workload));
         }
 
+        let mut aliases = Vec::new();
         let mut seen_pods = HashSet::new();
         let mut seen_claims = HashSet::new();
         let mut seen_workloads = HashSet::new();
@@ -504,11 +565,15 @@ impl<'s> Index<'s> {
                     );
                 }
             }
-            for (namespace, name) in claim_queue.drain(..) {
+            for (namespace, name) in std::mem::take(&mut claim_queue) {
                 if let Some(claim) = self.observed.claims.get(namespace, name)
                     && seen_claims.insert(ptr::from_ref(claim))
                 {
                     slice.claims.push(claim);
+                    for alias in self.aliases(text(&claim.volume).unwrap_or_default()) {
+                        aliases.push(alias);
+                        claim_queue.extend(alias.claim_ref().filter(|_| alias.is_bound()));
+                    }
                     // A terminated pod still blocks the deletion of a PVC.
                     let consumers = self.consumers(&claim.meta.namespace, &claim.meta.name);
                     pod_queue.extend(consumers.filter(|pod| {
@@ -541,6 +606,7 @@ impl<'s> Index<'s> {
                 .volumes
                 .extend(volumes.filter(|volume| volume.status.is(VolumeStatus::Available)));
         }
+        slice.volumes.extend(aliases);
         let mut seen_volumes = HashSet::new();
         slice
             .volumes

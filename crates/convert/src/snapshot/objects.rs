@@ -103,7 +103,7 @@ pub fn volume(volume: &observed::Volume, driver: Name) -> Option<Volume> {
     spec.access_modes = modes(volume.modes.value());
     spec.block = volume.volume_mode.is(VolumeMode::Block);
     spec.reclaim_policy = policy(volume.reclaim.value());
-    if let Some(handle) = text(&volume.handle) {
+    if let Some((_, handle)) = volume.disk() {
         spec.handle = handle.into();
     }
     if let Some(size) = volume.capacity.value().and_then(Size::quantity) {

@@ -25,7 +25,9 @@ pub use policy::{
 };
 pub(crate) use resources::ContainerType;
 pub use resources::{Container, PodResources, Requirements};
-pub use storage::{Attachment, Claim, Driver, NO_PROVISIONER, StorageClass, Volume, is_multi_node};
+pub use storage::{
+    Attachment, Claim, Driver, NO_PROVISIONER, Snapshot, StorageClass, Volume, is_multi_node,
+};
 pub use table::Table;
 pub(crate) use workload::REVISION_LABEL;
 pub use workload::{Pod, Workload, WorkloadKey};

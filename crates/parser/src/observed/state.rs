@@ -2,8 +2,8 @@
 
 use super::objects::{
     Attachment, Autoscaler, Claim, DisruptionBudget, Driver, Event, FreeText, JobPolicy,
-    LimitRange, Meta, Namespace, Node, Pod, ResourceQuota, StorageClass, Table, Volume, Workload,
-    WorkloadKey,
+    LimitRange, Meta, Namespace, Node, Pod, ResourceQuota, Snapshot, StorageClass, Table, Volume,
+    Workload, WorkloadKey,
 };
 use super::unapplied::Manifest;
 use super::values::{ClaimStatus, Fact, Kind, Observation, VolumeStatus};
@@ -61,6 +61,8 @@ pub struct ObservedState {
     pub autoscalers: Table<Autoscaler>,
     /// Namespaces. Nothing is known about one that is not here.
     pub namespaces: Table<Namespace>,
+    /// The VolumeSnapshots that are ready to use.
+    pub snapshots: Vec<Snapshot>,
     /// Table rows of Deployments and StatefulSets, which show only replica counts.
     pub workload_rows: Vec<(Kind, Workload)>,
     /// The first file system error in container logs, by pod name (empty if the input does not name
@@ -99,6 +101,8 @@ pub struct ObservedState {
     pub cluster_ambiguity: Option<ClusterAmbiguity>,
     /// The single namespace that the input covers, if that is known.
     pub scope: Option<String>,
+    /// Whether a single-node PV in `scope` shares its disk with a PV that was left out.
+    pub shares_disk_outside_scope: bool,
     /// The kind and name of the object in the last row, if the input ends with a table. The rows
     /// after it may have been cut off.
     pub last_row: Option<(Kind, String)>,

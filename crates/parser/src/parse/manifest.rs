@@ -132,6 +132,9 @@ fn add_object(manifest: &YamlNode<'_>, kind: Kind, observed: &mut ObservedState)
             .entry(namespace, name, line)
             .read(manifest),
         Kind::Namespace => read_namespace(manifest, observed.namespaces.entry("", name, line)),
+        Kind::Other if manifest.text_at(&["kind"]) == Some("VolumeSnapshot") => {
+            (observed.snapshots).extend(storage::ready_snapshot(manifest, namespace));
+        }
         Kind::Event | Kind::Other => {}
     }
 }

@@ -6,7 +6,7 @@ use crate::message::MessageKind;
 use crate::observed::{
     Attachment, Autoscaler, Claim, DisruptionBudget, Driver, Event, Kind, LimitRange, Namespace,
     Node, Object, Observation, ObservedState, Pod, ResourceQuota, StorageClass, Table, Volume,
-    VolumeStatus, Workload, text,
+    VolumeStatus, Workload, is_multi_node, text,
 };
 use crate::syntax::yaml::{parse_json, replace_unsupported};
 use std::borrow::Borrow;
@@ -118,14 +118,22 @@ impl ObservedState {
         }
         let claims = observed.claims.iter();
         let named: HashSet<&str> = claims.filter_map(|claim| text(&claim.volume)).collect();
-        for resource in volumes {
-            if let ResourceData::Volume(volume) = &resource.borrow().0
-                && (named.contains(&*volume.meta.name)
-                    || scope.is_none_or(|namespace| !is_bound_outside(volume, namespace)))
+        let mut outside = HashSet::new();
+        for resource in &volumes {
+            let ResourceData::Volume(volume) = &resource.borrow().0 else {
+                continue;
+            };
+            if named.contains(&*volume.meta.name)
+                || scope.is_none_or(|namespace| !is_bound_outside(volume, namespace))
             {
                 insert_copy(&mut observed.volumes, volume);
+            } else {
+                outside.extend(volume.disk());
             }
         }
+        observed.shares_disk_outside_scope = (observed.volumes.iter())
+            .filter(|volume| volume.is_bound() && !is_multi_node(&volume.modes))
+            .any(|volume| volume.disk().is_some_and(|disk| outside.contains(&disk)));
         for csi_node in csi_nodes {
             if let Some(node) = observed.nodes.get_mut("", &csi_node.meta.name) {
                 node.drivers = csi_node.drivers;

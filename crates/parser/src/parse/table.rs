@@ -4,7 +4,8 @@ use super::event;
 use super::field::{strip_none, update};
 use crate::message::Message;
 use crate::observed::{
-    Event, Fact, Kind, Object, ObservedState, ObservedTime, Table, TextFact, Workload, fact, parsed,
+    Event, Fact, Kind, Object, ObservedState, ObservedTime, Snapshot, Table, TextFact, Workload,
+    fact, parsed,
 };
 use crate::syntax::time::parse_age;
 
@@ -252,6 +253,13 @@ pub(crate) fn parse_row(
         None => (header.kind, full_name),
     };
 
+    if let (Some("true"), Some(claim)) = (cells.get("READYTOUSE"), cells.get("SOURCEPVC")) {
+        observed.snapshots.push(Snapshot {
+            namespace: namespace.into(),
+            name: Fact::new(name.into(), number),
+            claim: claim.into(),
+        });
+    }
     if matches!(kind, Kind::Deployment | Kind::StatefulSet) {
         if let Some(workload) = cells.to_workload(namespace, name) {
             observed.workload_rows.push((kind, workload));

@@ -36,7 +36,7 @@ pub(crate) struct CachedWrite {
 
 impl World {
     /// Returns a PV, followed by its aliases. Deleted ones are included, as they may be attached.
-    pub(crate) fn disk_volumes(&self, volume: VolumeId) -> impl Iterator<Item = VolumeId> {
+    fn disk_volumes(&self, volume: VolumeId) -> impl Iterator<Item = VolumeId> {
         self.attach_detach.disk_volumes(volume)
     }
 

@@ -56,6 +56,10 @@ pub struct Constraints {
     pub inline_drivers: Vec<String>,
     /// The kinds of the objects that must exist for the pod to start, other than PVCs.
     pub referenced_kinds: Vec<&'static str>,
+    /// Whether a container is the external-attacher of a CSI driver.
+    pub has_csi_attacher: bool,
+    /// Whether a container is the external-provisioner of a CSI driver.
+    pub has_csi_provisioner: bool,
     /// How the pod violates the Pod Security level `baseline`, if it does.
     pub baseline_violation: Option<SecurityViolation>,
     /// How the pod violates the Pod Security level `restricted`, if it does.

@@ -11,6 +11,8 @@ objects! {
     DisruptionBudget: DisruptionBudget {
         /// `spec.selector`; `None` selects no pod.
         selector: Option<Vec<Requirement>>,
+        /// `spec.minAvailable`, unless it is a percentage.
+        min_available: Option<u32>,
         /// `status.desiredHealthy`; `None` if the controller could not compute it.
         desired_healthy: Option<u32>,
         /// `status.currentHealthy`

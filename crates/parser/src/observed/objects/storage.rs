@@ -1,9 +1,9 @@
-//! PVCs, PVs, StorageClasses, VolumeAttachments and CSIDrivers.
+//! PVCs, PVs, StorageClasses, VolumeAttachments, CSIDrivers and VolumeSnapshots.
 
 use super::meta::{Meta, Object, objects};
 use crate::observed::values::{
     AccessModeList, ClaimStatus, Fact, Kind, Observation, Owner, Parsed, Size, TextFact, Topology,
-    VolumeMode, VolumeStatus, text,
+    VolumeMode, VolumeStatus, non_empty, text,
 };
 use crate::unnamed::Unnamed;
 use tsunagu_model::cluster::{Label, NodeSelectorTerm, Requirement};
@@ -15,6 +15,8 @@ pub const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";
 objects! {
     /// A PersistentVolumeClaim.
     Claim: Pvc {
+        /// Its `metadata.uid`.
+        uid: Option<String>,
         /// Pending, Bound, Lost or Terminating.
         status: Option<Fact<ClaimStatus>>,
         /// The name of its PV, or an empty string if it has none.
@@ -111,6 +113,17 @@ objects! {
     }
 }
 
+/// A VolumeSnapshot of a PVC that is ready to use.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Snapshot {
+    /// Its namespace, or an empty string if that is unknown.
+    pub namespace: String,
+    /// Its name.
+    pub name: Fact<String>,
+    /// The name of the PVC from which it was taken.
+    pub claim: String,
+}
+
 impl Claim {
     /// Returns the name for use in messages, or a placeholder if it is unknown.
     pub fn name(&self) -> &str {
@@ -134,6 +147,23 @@ impl Volume {
     /// The namespace and name in `spec.claimRef`. The namespace is empty if the input omits it.
     pub fn claim_ref(&self) -> Option<(&str, &str)> {
         text(&self.claim)?.split_once('/')
+    }
+
+    /// Returns whether its `claimRef` has the name of a PVC, whatever the UID.
+    pub fn refers_to(&self, claim: &Claim) -> bool {
+        (self.claim_ref()).is_some_and(|(namespace, name)| {
+            name == claim.meta.name && claim.meta.may_be_in(namespace)
+        })
+    }
+
+    /// The CSI driver and `volumeHandle`, which identify its disk. `None` if either is missing, or
+    /// if the handle looks masked, so that different disks would share it.
+    pub fn disk(&self) -> Option<(&str, &str)> {
+        let handle = non_empty(&self.handle)?;
+        let id = handle.rsplit('/').next()?.to_ascii_lowercase();
+        let masks = ["<", "*", "$", "…", "...", "xxx", "redacted"];
+        let is_masked = masks.iter().any(|mask| id.contains(mask)) || id.ends_with(']');
+        non_empty(&self.driver).zip((!is_masked).then_some(handle))
     }
 
     /// Returns whether the deletion of the PV has been requested.

@@ -68,11 +68,20 @@ impl Constraints {
                 .map(Into::into)
                 .collect(),
             referenced_kinds: referenced_kinds(spec),
+            has_csi_attacher: has_sidecar(spec, ["csi-attacher", "external-attacher"]),
+            has_csi_provisioner: has_sidecar(spec, ["csi-provisioner", "external-provisioner"]),
             baseline_violation,
             restricted_violation,
             unmodeled,
         }
     }
+}
+
+/// Returns whether the name or the image of a container contains one of a sidecar's names.
+fn has_sidecar(spec: &YamlNode<'_>, names: [&str; 2]) -> bool {
+    let containers = spec.list_at(&["containers"]).iter();
+    let mut texts = containers.flat_map(|it| [it.text_at(&["name"]), it.text_at(&["image"])]);
+    texts.any(|text| text.is_some_and(|text| names.iter().any(|name| text.contains(name))))
 }
 
 /// Returns the kinds of the objects that a pod spec refers to by name, other than PVCs.

@@ -49,6 +49,7 @@ impl DisruptionBudget {
             && manifest.text_at(&["status", "observedGeneration"])
                 == manifest.text_at(&["metadata", "generation"]);
         self.selector = optional_selector(manifest.at(&["spec", "selector"]));
+        self.min_available = manifest.parsed_at(&["spec", "minAvailable"]);
         self.always_evicts_unhealthy =
             manifest.text_at(&["spec", "unhealthyPodEvictionPolicy"]) == Some("AlwaysAllow");
         self.is_status_outdated = !is_current && !sync_failed;

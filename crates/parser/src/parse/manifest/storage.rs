@@ -5,8 +5,8 @@ use super::meta::{annotation, built_in_kind, owner_references, parse_owner, read
 use super::selector::{labels, selector, terms};
 use super::{strings, text_fact};
 use crate::observed::{
-    AccessModeList, Attachment, Claim, ClaimStatus, Fact, Kind, Parsed, StorageClass, TextFact,
-    Volume, VolumeStatus, fact, parsed,
+    AccessModeList, Attachment, Claim, ClaimStatus, Fact, Kind, Parsed, Snapshot, StorageClass,
+    TextFact, Volume, VolumeStatus, fact, parsed,
 };
 use crate::syntax::tree::{Value, YamlNode};
 use tsunagu_model::volume::VolumeBindingMode;
@@ -14,6 +14,7 @@ use tsunagu_model::volume::VolumeBindingMode;
 /// Reads a PVC or a PVC template.
 pub(super) fn read_claim(manifest: &YamlNode<'_>, claim: &mut Claim) {
     read_meta(manifest, &mut claim.meta);
+    claim.uid = manifest.text_at(&["metadata", "uid"]).map(Into::into);
     claim.meta.unmodeled = unmodeled_fields(Kind::Pvc, manifest);
     // A PVC is garbage-collected only once all its owners are gone, so record the longest-lived
     // owner. Pods and Jobs are the only owners that an eviction can delete.
@@ -107,6 +108,20 @@ pub(super) fn read_volume(manifest: &YamlNode<'_>, volume: &mut Volume) {
         Some(deleted) => Some(Fact::new(VolumeStatus::Terminating, deleted.line)),
         None => parsed(text_fact(manifest, &["status", "phase"])),
     };
+}
+
+/// Reads a VolumeSnapshot. Returns `None` unless it is of a PVC, ready and not being deleted.
+pub(super) fn ready_snapshot(manifest: &YamlNode<'_>, namespace: &str) -> Option<Snapshot> {
+    let is_ready = manifest.bool_at(&["status", "readyToUse"]) == Some(true)
+        && manifest
+            .text_at(&["metadata", "deletionTimestamp"])
+            .is_none();
+    let claim = manifest.text_at(&["spec", "source", "persistentVolumeClaimName"]);
+    Some(Snapshot {
+        namespace: namespace.into(),
+        name: text_fact(manifest, &["metadata", "name"])?,
+        claim: claim.filter(|_| is_ready)?.into(),
+    })
 }
 
 pub(super) fn read_class(manifest: &YamlNode<'_>, class: &mut StorageClass) {

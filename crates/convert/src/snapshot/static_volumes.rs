@@ -1,0 +1,120 @@
+//! Finds the statically provisioned PVs that may hold the data of a Pending PVC.
+
+use super::Index;
+use std::cmp::Ordering;
+use tsunagu_model::cluster::Rule;
+use tsunagu_model::volume::AccessMode;
+use tsunagu_parser::observed::{Claim, Kind, Observation, Size, Volume, non_empty, text};
+
+/// Returns the requirements of a PVC that the input shows a PV not to meet.
+pub fn mismatches(claim: &Claim, volume: &Volume) -> Vec<Rule> {
+    let differs = |(wanted, has): (&str, &str)| wanted != has;
+    let lacks_mode = claim
+        .modes
+        .value()
+        .zip(volume.modes.value())
+        .is_some_and(|(wanted, has)| {
+            let mut modes = AccessMode::ALL.into_iter();
+            modes.any(|mode| wanted.contains(mode) && !has.contains(mode))
+        });
+    let volume_modes = claim.volume_mode.value().zip(volume.volume_mode.value());
+    let mut selector = claim.selector.iter().flat_map(|it| &it.value);
+    let checks = [
+        (
+            Rule::StorageClassMismatch,
+            text(&claim.class)
+                .zip(text(&volume.class))
+                .is_some_and(differs),
+        ),
+        (
+            Rule::VolumeTooSmall,
+            compare_sizes(claim, volume).is_some_and(Ordering::is_gt),
+        ),
+        (Rule::AccessModesMismatch, lacks_mode),
+        (
+            Rule::VolumeModeMismatch,
+            volume_modes.is_some_and(|(wanted, has)| wanted != has),
+        ),
+        (
+            Rule::LabelsMismatch,
+            volume.provisioned.is_some() && selector.any(|it| !it.matches(&volume.labels)),
+        ),
+    ];
+    let failed = checks.into_iter().filter(|(_, has_failed)| *has_failed);
+    failed.map(|(rule, _)| rule).collect()
+}
+
+/// Compares the request of a PVC with the capacity of a PV, if the input shows both.
+fn compare_sizes(claim: &Claim, volume: &Volume) -> Option<Ordering> {
+    let [request, capacity] =
+        [&claim.request, &volume.capacity].map(|it| it.value().and_then(Size::quantity));
+    request?.partial_cmp(capacity?)
+}
+
+impl<'s> Index<'s> {
+    /// Returns the static PVs that miss `count` requirements of a PVC.
+    fn static_matches(&self, claim: &Claim, count: usize) -> Vec<&'s Volume> {
+        let volumes = self.static_volumes.iter().copied();
+        Vec::from_iter(volumes.filter(|volume| mismatches(claim, volume).len() == count))
+    }
+
+    /// Returns the static PVs that a PVC could bind to.
+    pub fn exact_matches(&self, claim: &Claim) -> Vec<&'s Volume> {
+        self.static_matches(claim, 0)
+    }
+
+    /// Returns the static PVs that miss one requirement of a PVC, unless one matches exactly.
+    /// A PV of another size counts only if the PVC cannot be provisioned, and if the PV has its
+    /// StorageClass or none of the others has.
+    pub fn near_matches(&self, claim: &Claim) -> Vec<&'s Volume> {
+        if !self.exact_matches(claim).is_empty() {
+            return Vec::new();
+        }
+        let has_class = |volume: &Volume| text(&claim.class) == text(&volume.class);
+        let mut volumes = self.static_matches(claim, 1);
+        let is_class_met = volumes.iter().any(|volume| has_class(volume));
+        volumes.retain(|volume| {
+            compare_sizes(claim, volume) == Some(Ordering::Equal)
+                || (!self.may_provision(claim) && (has_class(volume) || !is_class_met))
+        });
+        volumes
+    }
+
+    /// Returns whether another PVC names a PV in `volumeName`, or is bound to its disk.
+    pub fn is_meant_for_other(&self, volume: &Volume, claim: &Claim) -> bool {
+        let name = volume.meta.name.as_str();
+        let mut claims = self.observed.claims.iter();
+        text(&claim.volume) != Some(name)
+            && (self.aliases(name).any(Volume::is_bound)
+                || claims.any(|other| text(&other.volume) == Some(name)))
+    }
+
+    /// Returns those whose data a PVC may be meant to get: the exact matches, or else the near
+    /// ones, or else all of them if nothing can provision the PVC. Those that are reserved for a
+    /// missing PVC of its name follow.
+    pub fn closest_matches(&self, claim: &Claim) -> Vec<&'s Volume> {
+        let mut volumes = [self.exact_matches(claim), self.near_matches(claim)].concat();
+        if volumes.is_empty() && !self.may_provision(claim) {
+            volumes.clone_from(&self.static_volumes);
+        }
+        // A `claimRef` may have the wrong namespace.
+        volumes.extend(self.unbound.values().flatten().filter(|volume| {
+            let (namespace, name) = volume.claim_ref().unwrap_or_default();
+            !volume.is_released()
+                && name == claim.name()
+                && self.observed.claims.get(namespace, name).is_none()
+        }));
+        volumes
+    }
+
+    /// Returns whether a PVC has a StorageClass with a provisioner, or may have.
+    fn may_provision(&self, claim: &Claim) -> bool {
+        let Some(name) = non_empty(&claim.class) else {
+            return claim.class.is_none() && !claim.classless;
+        };
+        match self.observed.classes.get("", name) {
+            Some(class) => !class.is_static(),
+            None => !self.observed.would_list(Kind::StorageClass, name),
+        }
+    }
+}
