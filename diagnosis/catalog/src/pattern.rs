@@ -105,6 +105,22 @@ impl Pattern {
         self.find_cut_off(&text.to_ascii_lowercase())
     }
 
+    /// Returns the byte ranges of the literal text in the match that [`Self::locate`] finds. None of
+    /// them is empty.
+    #[must_use]
+    pub fn locate_literals(&self, text: &str) -> Vec<Range<usize>> {
+        let text = text.to_ascii_lowercase();
+        let Range { mut start, end } = self.find_cut_off(&text).unwrap_or_default();
+        let ranges = self.literals().map(|literal| {
+            // Only the last literal can be cut off.
+            let offset = text[start..end].find(literal);
+            let range = offset.map_or(start..end, |it| start + it..start + it + literal.len());
+            start = range.end;
+            range
+        });
+        ranges.filter(|range| !range.is_empty()).collect()
+    }
+
     /// Returns what the only wildcard of the pattern matches in a [normalized](normalize) text.
     #[must_use]
     pub fn capture<'t>(&self, text: &'t str) -> Option<&'t str> {

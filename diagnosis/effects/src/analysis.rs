@@ -51,6 +51,8 @@ pub(crate) struct Analysis<'a, 's> {
     pub(crate) unblocked: Vec<&'s Pod>,
     /// The StorageClasses of [`Change::Provision`].
     pub(crate) classes: Vec<String>,
+    /// Whether a change creates a PV, or has one provisioned.
+    pub(crate) creates_volume: bool,
     /// The objects of [`Change::AssumePending`].
     pub(crate) pending: BTreeSet<ObjectRef>,
     /// The keys of the PVs that a change has set to Retain.
@@ -83,6 +85,7 @@ impl<'a, 's> Analysis<'a, 's> {
             deleted_namespaces: BTreeSet::new(),
             unblocked: Vec::new(),
             classes: Vec::new(),
+            creates_volume: false,
             pending: BTreeSet::new(),
             retained: BTreeSet::new(),
             reserved: BTreeMap::new(),
@@ -97,6 +100,7 @@ impl<'a, 's> Analysis<'a, 's> {
     }
 
     pub(crate) fn apply(&mut self, change: &Change) {
+        self.creates_volume |= matches!(change, Change::Provision(_) | Change::CreateVolume);
         match change {
             Change::AssumePending(object) => drop(self.pending.insert(object.clone())),
             Change::Unblock(object) => self.unblock(object),
@@ -106,12 +110,17 @@ impl<'a, 's> Analysis<'a, 's> {
                 }
                 self.affect(object, Fate::Stops);
             }
+            Change::Interrupt(pod) => {
+                self.take_down(pod, false);
+                self.affect(pod, Fate::MayStop);
+            }
             Change::Restart(object) => self.affect(object, Fate::Stops),
             Change::MayStop(object) => self.affect(object, Fate::MayStop),
             Change::FinishDeletion(object) => self.finish_deletion(object),
             Change::AwaitReady => self.record_outages(),
             Change::CreatePod(pod) => self.involve_pod(pod, Fate::Related).is_recreated = true,
             Change::Scale(workload, replicas) => {
+                self.check_budgets(workload, *replicas);
                 self.scale(workload, *replicas);
                 self.check_operator(workload);
                 if let Some(enforced) = self.check_autoscalers(workload, *replicas) {
@@ -319,6 +328,11 @@ impl<'a, 's> Analysis<'a, 's> {
             return;
         };
         let replicas = self.replicas(workload).unwrap_or(0) as usize;
+        let is_needed =
+            |name: &&str| replicas > 0 && !set.template.ephemeral.iter().any(|it| it == name);
+        for name in set.template.claim_names().filter(is_needed) {
+            self.involve_claim(&ObjectRef::new(Kind::Pvc, &set.meta.namespace, name));
+        }
         let ordinals = set.stateful.start_ordinal..=i32::MAX as u32;
         for ordinal in ordinals.take(replicas.min(MAX_REPLICAS)) {
             for template in &set.claim_templates {
@@ -379,6 +393,7 @@ impl<'a, 's> Analysis<'a, 's> {
     }
 
     fn delete_workload(&mut self, workload: &ObjectRef) {
+        self.check_budgets(workload, 0);
         self.involve_workload(workload).is_deleted = true;
         self.affect(workload, Fate::Stops);
         let set = self.manifest(workload);

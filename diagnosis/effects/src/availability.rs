@@ -5,8 +5,9 @@ use crate::analysis::Analysis;
 use std::collections::BTreeMap;
 use tsunagu_convert::coverage::Coverage;
 use tsunagu_convert::text::format_object;
-use tsunagu_convert::{ObjectRef, workload_key};
+use tsunagu_convert::{ObjectRef, name_ordinal, workload_key};
 use tsunagu_i18n::{Text, localized};
+use tsunagu_parser::observed::{Kind, Pod};
 
 /// Pods that are down at the same time.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -15,6 +16,15 @@ pub enum Outage {
     AllReplicas(ObjectRef),
     /// More than the PodDisruptionBudget with this name allows. It only restricts evictions.
     BudgetBypassed(String),
+    /// Fewer pods remain than a PodDisruptionBudget requires.
+    BelowBudget {
+        /// The name of the budget.
+        name: String,
+        /// How many of the Ready pods that it covers remain.
+        remaining: u32,
+        /// How many it requires.
+        required: u32,
+    },
 }
 
 /// Something that would undo a change to a workload.
@@ -53,6 +63,14 @@ impl Outage {
             Outage::BudgetBypassed(name) => localized!(
                 "PodDisruptionBudget {name} は退避にしか適用されないため、許容数を超える Pod が同時に停止します。",
                 "This bypasses PodDisruptionBudget {name}, and stops more pods at once than it allows."
+            ),
+            Outage::BelowBudget {
+                name,
+                remaining,
+                required,
+            } => localized!(
+                "残る Ready の Pod は {remaining} 個で、PodDisruptionBudget {name} が求める {required} 個を下回ります。",
+                "The number of Ready pods falls to {remaining}, below PodDisruptionBudget {name}, which requires {required}."
             ),
         }
     }
@@ -128,6 +146,40 @@ impl Analysis<'_, '_> {
         }
         outages.retain(|outage| !self.effects.outages.contains(outage));
         self.effects.outages.extend(outages);
+    }
+
+    /// Records the budgets that a workload falls below if it is scaled down to `replicas`. A
+    /// percentage or a `maxUnavailable` shrinks with the count. The quorum of a StatefulSet does
+    /// not, so that is held to what the budget requires now.
+    pub(crate) fn check_budgets(&mut self, workload: &ObjectRef, replicas: u32) {
+        if self.replicas(workload).is_some_and(|old| old <= replicas) {
+            return;
+        }
+        let own = self.index.pods_of(workload);
+        // A StatefulSet keeps its first pods, and another workload its Ready ones.
+        let is_stateful = workload.kind == Kind::StatefulSet;
+        let mut kept = Vec::from_iter(own.iter().filter(|pod| is_stateful || pod.is_ready()));
+        kept.sort_by_key(|pod| name_ordinal(pod.name()));
+        let kept = kept.iter().take(replicas as usize);
+        let kept = kept.filter(|pod| pod.is_ready()).count();
+        let budgets = self.input.budgets.iter();
+        for budget in budgets.filter(|budget| own.iter().any(|pod| budget.covers(pod))) {
+            let pods = self.input.pods.in_namespace(&budget.meta.namespace);
+            let is_other = |pod: &&Pod| !own.iter().any(|own| std::ptr::eq(*own, *pod));
+            let others = pods
+                .filter(|pod| pod.is_ready() && budget.covers(pod))
+                .filter(is_other);
+            let remaining = (kept + others.count()) as u32;
+            let required =
+                (budget.min_available).or(budget.desired_healthy.filter(|_| is_stateful));
+            if let Some(required) = required.filter(|it| remaining < *it) {
+                self.effects.outages.push(Outage::BelowBudget {
+                    name: budget.meta.name.clone(),
+                    remaining,
+                    required,
+                });
+            }
+        }
     }
 
     pub(crate) fn record_failing_calls(&mut self) {

@@ -33,6 +33,7 @@ pub use loss::{Loss, LossCause, LossKind, concurrent_writers, rebind_instruction
 pub use unobserved::Unobserved;
 
 use analysis::Analysis;
+use std::collections::BTreeSet;
 use tsunagu_convert::coverage::Gap;
 use tsunagu_convert::{Index, ObjectRef, VolumeRef};
 use tsunagu_parser::observed::{Kind, Pod, Volume};
@@ -54,6 +55,8 @@ pub enum Change {
     Evict(ObjectRef),
     /// The pods of this object stop, without counting as an [`Outage`], as in a rollout.
     Restart(ObjectRef),
+    /// This pod goes down with its node, and is not removed while that stays down.
+    Interrupt(ObjectRef),
     /// Any of the pods of this object may stop.
     MayStop(ObjectRef),
     /// This pod or PVC, or the Terminating pods of this node, finally go away.
@@ -125,11 +128,13 @@ pub struct Effects<'s> {
     pub terminating: Vec<ObjectRef>,
     /// The Terminating PVs whose running pod stops. They cannot be attached again.
     pub detached: Vec<&'s Volume>,
+    /// The PVs involved whose disk another PVC uses too, each with the PV of that PVC.
+    pub shared_disks: Vec<(VolumeRef, VolumeRef)>,
     /// The StatefulSets that are scaled down although their `whenScaled` may be `Delete`.
     pub unretained_sets: Vec<ObjectRef>,
     /// The workloads that lose too many pods at once.
     pub outages: Vec<Outage>,
-    /// The [`Gap::DriverFailing`] for each call that a pod needs in order to stop or start.
+    /// The gap for each driver call that a pod needs in order to stop or start, and that fails.
     pub failing_calls: Vec<Gap>,
     /// What would undo a change.
     pub reversals: Vec<Reversal>,
@@ -172,6 +177,8 @@ pub struct Binding<'s> {
     /// If it gets a new volume, the Released PVs that may have its data from an installation under
     /// another name or in another namespace.
     pub predecessors: Vec<&'s Volume>,
+    /// If it gets a new volume, the Available PVs that may have its data.
+    pub unused_volumes: Vec<&'s Volume>,
 }
 
 /// Where a PVC ends up.
@@ -199,20 +206,27 @@ impl<'s> Effects<'s> {
     /// Returns the PVs that are deleted, now or later, as `pv/NAME`, or `pv/?` without a name.
     #[must_use]
     pub fn deletes(&self) -> Vec<String> {
-        self.volumes(LossKind::is_deletion)
+        format_volumes(self.lost_volumes(true))
     }
 
-    /// Returns the PVs whose data their pods no longer get, in the same form.
+    /// Returns the PVs whose data their pods do not get, or may not, in the same form.
     #[must_use]
     pub fn strands(&self) -> Vec<String> {
-        self.volumes(|kind| kind == LossKind::Stranded)
+        let unused = self.bindings.iter().flat_map(|it| &it.unused_volumes);
+        format_volumes(
+            self.lost_volumes(false)
+                .chain(unused.map(|it| &it.meta.name)),
+        )
     }
 
-    fn volumes(&self, is_selected: impl Fn(LossKind) -> bool) -> Vec<String> {
-        let selected = self.losses.iter().filter(|loss| is_selected(loss.kind));
-        let mut names = Vec::from_iter(selected.map(|it| Kind::Pv.format_object(&it.volume.name)));
-        names.sort();
-        names.dedup();
-        names
+    fn lost_volumes(&self, is_deletion: bool) -> impl Iterator<Item = &String> {
+        let losses = self.losses.iter();
+        losses
+            .filter_map(move |it| (it.kind.is_deletion() == is_deletion).then_some(&it.volume.name))
     }
+}
+
+fn format_volumes<'n>(names: impl Iterator<Item = &'n String>) -> Vec<String> {
+    let names = BTreeSet::from_iter(names.map(|name| Kind::Pv.format_object(name)));
+    names.into_iter().collect()
 }

@@ -1,8 +1,8 @@
 //! A loss of data, and the sentences that describe it.
 
-use crate::Effects;
+use crate::{Binding, Effects};
 use tsunagu_convert::VolumeRef;
-use tsunagu_convert::text::{format_english_list, format_list, format_pods};
+use tsunagu_convert::text::{format_list, format_pods, list_names};
 use tsunagu_i18n::{Text, localized};
 use tsunagu_parser::unnamed::observed_name;
 
@@ -17,6 +17,8 @@ pub struct Loss {
     pub volume: VolumeRef,
     /// Whether it is a generic ephemeral volume, which is meant to be deleted with its pod.
     pub is_ephemeral: bool,
+    /// If this PV is not deleted itself, the PV of the same disk that is.
+    pub same_disk_as: Option<String>,
     /// Whether the pod gets existing data, or none, instead of an empty volume.
     pub(crate) has_other_volume: bool,
     /// Whether the input omits the PV's reclaim policy.
@@ -81,6 +83,17 @@ impl Loss {
     /// empty.
     #[must_use]
     pub fn description(&self, namespace: &str) -> Text {
+        if let Some(deleted) = &self.same_disk_as {
+            let VolumeRef { name, claim } = &self.volume;
+            let claim = match &*claim.name {
+                "" => String::new(),
+                claim_name => format!(" (PVC {}/{claim_name})", claim.namespace),
+            };
+            return localized!(
+                "PV {deleted} と同じディスクのため、PV {name}{claim} のデータも失われます。",
+                "PV {name}{claim} loses its data too, because it is the same disk as PV {deleted}."
+            );
+        }
         let Text { ja, en } = self.conditional_subject(namespace);
         match self.kind {
             LossKind::Deleted => localized!(
@@ -178,6 +191,40 @@ impl Effects<'_> {
         self.losses.iter().filter(|loss| !loss.is_ephemeral)
     }
 
+    /// Describes each PVC that gets an empty volume although an Available PV may have its data.
+    /// `namespace` is as for [`Loss::description`].
+    #[must_use]
+    pub fn describe_unused_volumes(&self, namespace: &str) -> Vec<Text> {
+        let describe = |binding: &Binding<'_>| {
+            let (claim, unused) = (binding.claim.name_from(namespace), &binding.unused_volumes);
+            let Text { ja, en } = list_names(unused.iter().map(|it| &*it.meta.name));
+            let volumes = if unused.len() == 1 { "PV" } else { "PVs" };
+            localized!(
+                "PVC {claim} には、新しい空のボリュームが割り当てられます。そのデータは、Available の PV {ja} にあるかもしれません。",
+                "PVC {claim} gets a new, empty volume. Its data may be on the Available {volumes} {en}."
+            )
+        };
+        let bindings = self.bindings.iter();
+        Vec::from_iter(
+            bindings
+                .filter(|it| !it.unused_volumes.is_empty())
+                .map(describe),
+        )
+    }
+
+    /// Describes each of the [`Effects::shared_disks`].
+    #[must_use]
+    pub fn describe_shared_disks(&self) -> Vec<Text> {
+        Vec::from_iter(self.shared_disks.iter().map(|(volume, alias)| {
+            let (name, other) = (&volume.name, &alias.name);
+            let claim = alias.claim.name_from(&volume.claim.namespace);
+            localized!(
+                "PV {name} は PV {other} (PVC {claim}) と同じディスクです。一方への書き込みは、他方のデータも変更します。",
+                "PV {name} is the same disk as PV {other} (PVC {claim}), so a pod that writes to one changes the data of both."
+            )
+        }))
+    }
+
     /// Describes the ephemeral volumes and the `emptyDir` volumes that go with their pods, in up to
     /// two sentences. `namespace` is as for [`Loss::description`].
     #[must_use]
@@ -188,7 +235,7 @@ impl Effects<'_> {
         let pods = Vec::from_iter(discarding.map(|stop| stop.pod.name_from(namespace)));
         let [claims, pods] = [&claims, &pods].map(|it| Vec::from_iter(it.iter().map(|it| &**it)));
 
-        let (ja, en) = (format_list(&claims), format_english_list(&claims));
+        let Text { ja, en } = list_names(claims.iter().copied());
         let ephemeral = localized!(
             "エフェメラルボリューム {ja} は、Pod とともに削除されます。",
             "These ephemeral volumes will be deleted with their pods: {en}."

@@ -5,10 +5,11 @@
 
 use crate::analysis::{Analysis, Fate};
 use crate::{Binding, Destination, Loss, LossCause, LossKind};
-use tsunagu_convert::{ObjectRef, VolumeRef, name_ordinal};
-use tsunagu_model::volume::{AccessMode, ReclaimPolicy};
+use tsunagu_convert::{ObjectRef, VolumeRef, mismatches, name_ordinal};
+use tsunagu_model::cluster::Rule;
+use tsunagu_model::volume::ReclaimPolicy;
 use tsunagu_parser::observed::{
-    Claim, ClaimStatus, Kind, Observation, Pod, PodStatus, Size, Volume, Workload, non_empty, text,
+    Claim, ClaimStatus, Kind, Observation, Pod, PodStatus, Volume, Workload, non_empty, text,
 };
 use tsunagu_parser::unnamed::{Unnamed, is_unnamed};
 
@@ -304,6 +305,7 @@ impl<'s> Analysis<'_, 's> {
                 is_ephemeral: claim.is_some_and(|claim| claim.is_ephemeral),
                 has_other_volume: cause == LossCause::Unmounted
                     || (self.reserved.get(&volume.claim)).is_some_and(|it| *it != volume.name),
+                same_disk_as: None,
                 is_policy_assumed: observed.is_none_or(|volume| volume.reclaim.is_none()),
             });
         }
@@ -320,6 +322,13 @@ impl<'s> Analysis<'_, 's> {
             let after = binding.as_ref().map(|binding| &binding.after);
             if let Some(volume) = &state.volume {
                 self.record_own_volume(volume, &state, is_removed, after);
+                if !is_removed {
+                    self.record_shared_disk(volume, self.index.aliases(&volume.name));
+                }
+            }
+            if let Some(Destination::Volume(name)) = after {
+                let volume = VolumeRef::new(name, &claim.namespace, &claim.name);
+                self.record_shared_disk(&volume, self.index.volumes_sharing_disk(name));
             }
             let earlier = Vec::from_iter(self.index.unbound_volumes(&claim.namespace, &claim.name));
             let gets_other =
@@ -339,6 +348,42 @@ impl<'s> Analysis<'_, 's> {
             self.effects.bindings.extend(binding);
         }
         self.record_unmounted_volumes();
+        self.record_losses_of_shared_disks();
+    }
+
+    /// Extends each deletion to the PVs of the same disk that are not deleted themselves.
+    fn record_losses_of_shared_disks(&mut self) {
+        let deletions = self
+            .effects
+            .losses
+            .iter()
+            .filter(|it| it.kind.is_deletion());
+        for loss in Vec::from_iter(deletions.cloned()) {
+            for other in self.index.volumes_sharing_disk(&loss.volume.name) {
+                let volume = VolumeRef::from_volume(other);
+                self.effects.released.retain(|it| it.name != volume.name);
+                if self.recorded.insert((key(&volume), true)) {
+                    self.effects.losses.push(Loss {
+                        volume,
+                        same_disk_as: Some(loss.volume.name.clone()),
+                        ..loss.clone()
+                    });
+                }
+            }
+        }
+    }
+
+    /// Records the first Bound PV among `others`, which have the disk of `volume`.
+    fn record_shared_disk(
+        &mut self,
+        volume: &VolumeRef,
+        mut others: impl Iterator<Item = &'s Volume>,
+    ) {
+        let pairs = &mut self.effects.shared_disks;
+        let is_new = pairs.iter().all(|(_, alias)| alias.name != volume.name);
+        let alias = others.find(|alias| alias.is_bound());
+        let alias = alias.filter(|_| is_new).map(VolumeRef::from_volume);
+        pairs.extend(alias.map(|alias| (volume.clone(), alias)));
     }
 
     fn record_own_volume(
@@ -431,7 +476,7 @@ impl<'s> Analysis<'_, 's> {
         let can_bind = |name: &&String| {
             self.input.volumes.get("", name).is_none_or(|volume| {
                 let fits = state.creation == Some(Creation::MatchingVolume)
-                    || spec.is_none_or(|it| fits(it, volume));
+                    || spec.is_none_or(|it| fits_reserved(it, volume));
                 fits && !volume.is_terminating()
             })
         };
@@ -443,8 +488,18 @@ impl<'s> Analysis<'_, 's> {
             None => Destination::Empty,
         };
         let pending = (state.observed).filter(|_| after == Destination::Empty && !is_removed);
+        let unbound = state.observed.filter(|claim| {
+            after == Destination::Empty
+                && self.index.volume_of(claim).is_none()
+                && state.volume.is_none()
+                && state.creation != Some(Creation::MatchingVolume)
+        });
+        // Left to itself, a PVC takes a PV that matches.
+        let unmatched =
+            unbound.filter(|it| self.creates_volume || self.index.exact_matches(it).is_empty());
         Some(Binding {
             claim: claim.clone(),
+            unused_volumes: unmatched.map_or(Vec::new(), |it| self.index.closest_matches(it)),
             user,
             before: state.volume.clone(),
             after,
@@ -521,17 +576,9 @@ impl<'s> Analysis<'_, 's> {
 }
 
 /// Returns whether a PVC binds to a PV that is reserved for it, as far as the input shows. The
-/// StorageClass is not compared in that case (`FindMatchingVolume`).
-fn fits(claim: &Claim, volume: &Volume) -> bool {
-    let request = claim.request.value().and_then(Size::quantity);
-    let capacity = volume.capacity.value().and_then(Size::quantity);
-    let modes = claim.modes.value().zip(volume.modes.value());
-    let supports =
-        |mode| modes.is_none_or(|(wanted, has)| !wanted.contains(mode) || has.contains(mode));
-    let volume_modes = claim.volume_mode.value().zip(volume.volume_mode.value());
-    request
-        .zip(capacity)
-        .is_none_or(|(wanted, has)| wanted <= has)
-        && AccessMode::ALL.into_iter().all(supports)
-        && volume_modes.is_none_or(|(wanted, has)| wanted == has)
+/// StorageClass and the selector are not compared in that case (`FindMatchingVolume`).
+fn fits_reserved(claim: &Claim, volume: &Volume) -> bool {
+    let is_skipped =
+        |rule: &Rule| matches!(rule, Rule::StorageClassMismatch | Rule::LabelsMismatch);
+    mismatches(claim, volume).iter().all(is_skipped)
 }

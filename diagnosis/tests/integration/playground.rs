@@ -93,3 +93,27 @@ fn every_other_fix_runs_too() {
         }
     }
 }
+
+#[test]
+fn why_names_the_lost_zone_and_its_snapshot() {
+    let source = Challenge::built_in("lost-site").unwrap();
+    let mut session = Session::start(source, Lang::En).unwrap();
+    let taint =
+        "kubectl taint node worker-b node.kubernetes.io/out-of-service=nodeshutdown:NoExecute";
+    for line in ["true", taint] {
+        run(&mut session, line);
+        let question = run(&mut session, "kubectl why").question.unwrap();
+        let state = tsunagu_parser::read(&question.dump);
+        let diagnostics = tsunagu_why::diagnose_objects(&state, &["pod/db-0"], Lang::En).unwrap();
+        let diagnostic = &diagnostics.items[0];
+        assert!(
+            diagnostic.headline.contains("zone site-b"),
+            "{diagnostic:#?}"
+        );
+        let mut reasons = diagnostic.reasons.iter();
+        assert!(
+            reasons.any(|it| it.message.contains("nightly")),
+            "{diagnostic:#?}"
+        );
+    }
+}

@@ -84,7 +84,7 @@ pub enum Cause {
     TooManyVolumes,
     /// The PVC of the pod does not exist.
     ClaimMissing,
-    /// The PV of a bound PVC no longer exists.
+    /// The PV of a bound PVC no longer exists, or does not refer back to it.
     ClaimLost,
     /// An expansion is in progress, has failed or was rejected.
     Resize,
@@ -134,6 +134,8 @@ pub enum Cause {
 pub(crate) struct Reason {
     /// The explanation of this step.
     pub(crate) message: Text,
+    /// See [`LocalizedReason::brief`].
+    pub(crate) brief: Option<Text>,
     /// The objects involved, as `kind/name`.
     pub(crate) objects: Vec<String>,
     /// The input lines that support it.
@@ -144,6 +146,7 @@ impl Reason {
     pub(crate) fn new(message: Text) -> Reason {
         Reason {
             message,
+            brief: None,
             objects: Vec::new(),
             lines: Vec::new(),
         }
@@ -324,6 +327,10 @@ pub struct LocalizedReason {
     /// The explanation of this step.
     #[serde(rename = "summary")]
     pub message: String,
+    /// `message` with less of its quote, if it quotes a known error. The words that identify the
+    /// error are kept. This is not serialized.
+    #[serde(skip)]
+    pub brief: Option<String>,
     /// The objects involved, as `kind/name`.
     pub objects: Vec<String>,
     /// The input lines that support it.

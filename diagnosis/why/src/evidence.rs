@@ -8,6 +8,7 @@ mod pod;
 mod stage;
 mod storage_terms;
 mod topology;
+mod values;
 
 pub(crate) use claim::{ClaimState, Expansion, similar_claim};
 pub(crate) use known_error::{KnownError, Source, failed_operation, is_driver_name};
@@ -295,11 +296,7 @@ impl<'s> Evidence<'s> {
     /// `attachRequired: false`, or if it is known to have no CSI driver, like an NFS or local PV.
     pub(crate) fn is_attachable(&self, volume: &Volume) -> bool {
         match text(&volume.driver) {
-            Some(driver) => self
-                .observed
-                .drivers
-                .get("", driver)
-                .is_none_or(|driver| driver.attach_required != Some(false)),
+            Some(driver) => self.index.requires_attach(driver),
             // `provisioned` is set only from a manifest or from `kubectl describe`, which would
             // also show a CSI driver. If it is unset, the PV may have a driver that is not shown.
             None => volume.provisioned.is_none(),
@@ -308,21 +305,19 @@ impl<'s> Evidence<'s> {
 
     pub(crate) fn attachment(&self, volume: &str, node: &str) -> Option<&'s Attachment> {
         self.index
-            .attachments(volume)
-            .iter()
-            .copied()
+            .disk_attachments(volume)
             .find(|attachment| text(&attachment.node) == Some(node))
     }
 
-    /// Returns a VolumeAttachment of a PV to a node other than `node`, preferring one with a detach
+    /// Returns a VolumeAttachment of a PV's disk to a node other than `node`, preferring one with a detach
     /// error. Ignores those whose `status.attached` is false.
     pub(crate) fn attachment_to_other_node(
         &self,
         volume: &str,
         node: &str,
     ) -> Option<&'s Attachment> {
-        let attachments = self.index.attachments(volume).iter().copied();
-        attachments
+        self.index
+            .disk_attachments(volume)
             .filter(|attachment| {
                 text(&attachment.node) != Some(node)
                     && (attachment.attached.is_none() || attachment.is_attached())

@@ -9,6 +9,9 @@ mod question;
 mod scheduling;
 mod unknown_error;
 mod usual_causes;
+mod zone;
+
+pub(crate) use zone::SNAPSHOT_PREFIX;
 
 use crate::diagnostic::known_error::{persistent_error_outlook, uncertain_outlook};
 use crate::diagnostic::{Cause, Diagnostic, NextStep, Reason};
@@ -76,6 +79,9 @@ pub(crate) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagn
         }
         fix::qualify_recovery(&evidence.index, most_likely, &mut diagnostic);
         fix::announce_data_loss(&evidence.index, most_likely, &mut diagnostic);
+    }
+    if let Subject::Pod(pod) = subject {
+        diagnostic = zone::explain_outage(evidence, pod, diagnostic);
     }
     // Even an error that is not recognized shows which operation fails.
     if diagnostic.cause == Cause::Unknown

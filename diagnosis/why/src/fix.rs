@@ -20,7 +20,9 @@ mod volume;
 pub(crate) use estimate::qualify_recovery;
 pub(crate) use safety::Fix;
 pub(crate) use simulation::Simulation;
-pub(crate) use volume::{reclaim, recreate_volumes, return_to_released};
+pub(crate) use volume::{
+    assign_volume, equal_candidates, reclaim, recreate_volumes, return_to_released,
+};
 
 use crate::diagnostic::action::Action;
 use crate::diagnostic::plan::{Intent, PlannedStep, Simulated};
@@ -197,7 +199,7 @@ impl Candidate {
         Harm {
             deletes_volume: loses(true),
             intent: self.proposed.intent,
-            replaces_volume: loses(false),
+            replaces_volume: loses(false) || fix.leaves_volume_unused(),
             risks_corruption: !self.trial.corrupted.is_empty() || self.proposed.needs_fencing(),
             has_any_loss: !fix.losses().is_empty() || !self.trial.corrupted.is_empty(),
             stays_stuck: !self.recovers(),
@@ -272,6 +274,7 @@ impl Context<'_> {
                 self.propose_for_failure(blocker, &mut plans);
                 self.propose_for_pod(blocker, &mut plans);
                 self.propose_for_claim(blocker, &mut plans);
+                plans.extend(self.bind_near_match(blocker));
             }
             None => plans.extend(self.recreate_after_deletion()),
         }

@@ -26,7 +26,7 @@ use tsunagu_catalog::{Driver, Persistence};
 use tsunagu_model::cluster::{Goal, Operation, Timings};
 use tsunagu_parser::Lines;
 use tsunagu_parser::message::{Fault, Message, MessageKind};
-use tsunagu_parser::observed::{Event, Kind, Object, ObservedState};
+use tsunagu_parser::observed::{Claim, Event, Kind, Object, ObservedState, Pod};
 use tsunagu_parser::unnamed::observed_name;
 
 /// The maximum number of questions for which both answers are simulated. If another question comes
@@ -138,6 +138,7 @@ impl Hypothesis {
                 namespace: &subject.meta().namespace,
                 preset_answers: &preset_answers,
                 missing_claim: None,
+                alias_users: Vec::new(),
                 hypothesis: Hypothesis::default(),
             };
             let goal = match subject {
@@ -195,6 +196,9 @@ struct HypothesisBuilder<'s> {
     /// The name of a PVC that a pod references but that does not exist. Unlike other PVCs that are
     /// absent from the input, it is not added to the hypothesis.
     missing_claim: Option<String>,
+    /// The pods that use a disk of the blocked pod through another PV, each with its PVC. They can
+    /// be in any namespace, so they are added last and as they were observed.
+    alias_users: Vec<(&'s Pod, &'s Claim)>,
     hypothesis: Hypothesis,
 }
 

@@ -13,12 +13,17 @@ use shorten::shorten;
 use tsunagu_catalog::{Pattern, normalize};
 use tsunagu_parser::redact;
 
+/// The length in bytes up to which a message is quoted whole.
+const MAX_LEN: usize = 440;
+/// The same for a short answer, whose headline already says what the message means.
+const MAX_BRIEF_LEN: usize = 140;
+
 /// Quotes the message in `text`, without credentials.
 pub(crate) fn quote(text: &str) -> String {
     // Redact even a text that `Message::parse` has redacted. `normalize` removes more escapes than
     // the parser does, and some credentials are recognized only before that, others only after it.
     let text = redact(&normalize(&redact(text)));
-    shorten(&isolate(&text, None), None)
+    shorten(&isolate(&text, None), None, MAX_LEN)
 }
 
 /// Quotes the message that contains a match of `pattern`. `text` must already be normalized and
@@ -28,7 +33,12 @@ pub(crate) fn quote_match(text: &str, pattern: &Pattern) -> String {
     if pattern.locate(text).is_none() {
         return pattern.to_string();
     }
-    shorten(&isolate(text, Some(pattern)), Some(pattern))
+    shorten(&isolate(text, Some(pattern)), Some(pattern), MAX_LEN)
+}
+
+/// Shortens the result of [`quote_match`] for a short answer.
+pub(crate) fn brief_quote(quote: &str, pattern: &Pattern) -> String {
+    shorten(quote, Some(pattern), MAX_BRIEF_LEN)
 }
 
 /// Returns whether `line` is a plain sentence, such as a hint, that belongs to the `error` above it.

@@ -83,7 +83,8 @@ pub(crate) fn diagnostics(observed: &ObservedState) -> Vec<Diagnostic> {
     diagnostics.extend(unmatched_errors);
     diagnostics.extend(drain::diagnose(&evidence, observed.pods.iter()));
     diagnostics.extend(drain::diagnose_output(observed, &diagnostics));
-    if diagnostics.iter().all(has_no_cause) {
+    let timeout = last_resort::diagnose_timeout(observed);
+    if timeout.is_none() && diagnostics.iter().all(has_no_cause) {
         let error = unknown_error::diagnose(&evidence, &diagnostics);
         diagnostics.extend(error);
     }
@@ -111,7 +112,14 @@ pub(crate) fn diagnostics(observed: &ObservedState) -> Vec<Diagnostic> {
     }
     let is_inconclusive =
         |found: &Diagnostic| found.resolution == Resolution::Unknown && found.known_error.is_none();
-    if diagnostics.iter().all(is_inconclusive) {
+    // A diagnosis of etcd already explains a timeout.
+    let explains_timeout =
+        |found: &Diagnostic| found.object == "etcd" && found.resolution != Resolution::Healthy;
+    if let Some(timeout) = timeout.filter(|_| !diagnostics.iter().any(explains_timeout)) {
+        diagnostics
+            .retain(|found| found.resolution != Resolution::Healthy || found.object == "etcd");
+        diagnostics.push(timeout);
+    } else if diagnostics.iter().all(is_inconclusive) {
         diagnostics.extend(last_resort::diagnose_api_server(observed));
     }
     sort_by_severity(&mut diagnostics);

@@ -26,6 +26,8 @@ then:
     ja: そのオブジェクトだけを削除し、すぐにアップグレードをやり直します。
     risky: true
     command: kubectl delete csidriver DRIVER_NAME
+values:
+  DRIVER_NAME: 'CSIDriver "*" is invalid'
 risk:
   en: >-
     Deleting the CSIDriver object can make new attachments and mounts fail until it is recreated.

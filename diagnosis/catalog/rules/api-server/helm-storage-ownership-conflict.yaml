@@ -38,9 +38,9 @@ confirm:
   ja: エラーに示されたオブジェクトの app.kubernetes.io/managed-by ラベルを確認します。
 fix:
   en: >-
-    If nothing else manages the object, let Helm adopt it. Take KIND, NAME and the release from the
-    error. Otherwise, use another name in the chart.
-  ja: ほかに管理しているものがなければ、オブジェクトを Helm の管理下に移します。KIND、NAME、リリース名はエラーで確認します。ほかで管理されている場合は、チャートで別の名前を使います。
+    If nothing else manages the object, let Helm adopt it. The error gives its kind (KIND), its name
+    (NAME) and the release. Otherwise, use another name in the chart.
+  ja: ほかに管理しているものがなければ、オブジェクトを Helm の管理下に移します。種類(KIND)、名前(NAME)、リリース名はエラーで確認します。ほかで管理されている場合は、チャートで別の名前を使います。
   command: kubectl annotate KIND NAME -n NAMESPACE meta.helm.sh/release-name=RELEASE meta.helm.sh/release-namespace=RELEASE_NAMESPACE helm.sh/resource-policy=keep
 then:
   - en: Label it, and run Helm again.

@@ -20,12 +20,13 @@ confirm:
   ja: Used に新しい要求を足すと Hard を超えることを確認します。
 fix:
   en: >-
-    As the cluster administrator, raise the limit. The error shows QUOTA_NAME after "exceeded
-    quota", and RESOURCE after "limited".
-  ja: クラスター管理者の権限で上限を引き上げます。QUOTA_NAME はエラーの「exceeded quota」の後に、RESOURCE は「limited」の後に示されています。
+    As the cluster administrator, raise the limit. The error names the quota (QUOTA_NAME) after
+    "exceeded quota", and the resource (RESOURCE) after "limited".
+  ja: クラスター管理者の権限で上限を引き上げます。クォータ(QUOTA_NAME)はエラーの「exceeded quota」の後に、リソース(RESOURCE)は「limited」の後に示されています。
   command: kubectl patch resourcequota QUOTA_NAME -n NAMESPACE -p '{"spec":{"hard":{"RESOURCE":"NEW_LIMIT"}}}'
 values:
   QUOTA_NAME: 'exceeded quota: *, requested'
+  RESOURCE: 'limited: *='
 sources:
   - https://github.com/redhat-developer/rh-che/pull/425
   - https://github.com/kubernetes/kubernetes/pull/34554

@@ -18,8 +18,8 @@ explanation:
 confirm:
   command: aws ec2 describe-volumes-modifications --volume-ids VOLUME_ID
   en: >-
-    Check StartTime and ModificationState, which describe the volume's last modification. Replace
-    VOLUME_ID with the volume ID in the message.
+    Check StartTime and ModificationState, which describe the volume's last modification. Use the
+    volume ID in the message (VOLUME_ID).
   ja: メッセージの vol- で始まる ID を指定します。StartTime と ModificationState が前回の変更を示します。
 fix:
   en: >-

@@ -26,7 +26,7 @@ confirm:
   command: aws ec2 describe-volumes --volume-ids VOLUME_ID
   en: >-
     Check the volume's attachment state. If it is not attached after several minutes, the operation
-    is stuck. Replace VOLUME_ID with the volume ID in the message.
+    is stuck. Use the volume ID in the message (VOLUME_ID).
   ja: メッセージの vol- で始まる ID を指定します。数分たっても attached にならなければ、処理が止まっています。
 fix:
   en: Wait a few minutes. If the error persists, cordon the node.

@@ -15,7 +15,7 @@ explanation:
   ja: EC2 がアタッチできるのは available 状態のボリュームだけです。新しいボリュームはまもなくこの状態になり、再試行で成功します。error や deleting 状態のボリュームは回復しません。
 confirm:
   command: aws ec2 describe-volumes --volume-ids VOLUME_ID
-  en: Check the volume's State. Replace VOLUME_ID with the volume ID in the message.
+  en: Check the volume's State. Use the volume ID in the message (VOLUME_ID).
   ja: メッセージの vol- で始まる ID を指定し、State を確認します。
 fix:
   en: >-

@@ -25,7 +25,7 @@ confirm:
   command: aws ec2 describe-volumes --volume-ids VOLUME_ID
   en: >-
     Check whether the volume exists in the cluster's account and region. CloudTrail shows any
-    DeleteVolume call. Replace VOLUME_ID with the volume ID in the message.
+    DeleteVolume call. Use the volume ID in the message (VOLUME_ID).
   ja: クラスターと同じアカウントとリージョンで、メッセージの vol- で始まる ID を指定します。DeleteVolume の呼び出しは CloudTrail で確認できます。
 fix:
   en: If the volume was deleted, restore its latest snapshot in a zone that has nodes.

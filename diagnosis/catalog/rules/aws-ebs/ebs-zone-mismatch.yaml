@@ -19,8 +19,8 @@ explanation:
 confirm:
   command: aws ec2 describe-volumes --volume-ids VOLUME_ID
   en: >-
-    Compare the volume's AvailabilityZone with the node's topology.kubernetes.io/zone label. Replace
-    VOLUME_ID with the volume ID in the message.
+    Compare the volume's AvailabilityZone with the node's topology.kubernetes.io/zone label. Use the
+    volume ID in the message (VOLUME_ID).
   ja: メッセージの vol- で始まる ID を指定し、AvailabilityZone をノードの topology.kubernetes.io/zone ラベルと比較します。
 fix:
   en: >-

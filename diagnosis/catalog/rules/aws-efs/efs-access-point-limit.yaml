@@ -19,8 +19,8 @@ explanation:
 confirm:
   command: aws efs describe-access-points --file-system-id FILE_SYSTEM_ID
   en: >-
-    Compare the number of access points with the quota and the GID range. Replace FILE_SYSTEM_ID
-    with the StorageClass's fileSystemId.
+    Compare the number of access points with the quota and the GID range. Use the StorageClass's
+    fileSystemId (FILE_SYSTEM_ID).
   ja: StorageClass の fileSystemId を指定し、件数をクォータおよび GID の範囲と比較します。
 fix:
   en: >-

@@ -30,7 +30,7 @@ confirm:
   command: aws efs describe-file-system-policy --file-system-id FILE_SYSTEM_ID
   en: >-
     Check who is allowed elasticfilesystem:ClientMount. If there is no policy, check the access
-    point and the subpath. Replace FILE_SYSTEM_ID with the PV's file system ID.
+    point and the subpath. Use the PV's file system ID (FILE_SYSTEM_ID).
   ja: PV の fs- で始まる ID を指定し、elasticfilesystem:ClientMount が誰に許可されているか確認します。ポリシーがなければ、アクセスポイントとサブパスを確認します。
 fix:
   en: Mount with IAM authorization.

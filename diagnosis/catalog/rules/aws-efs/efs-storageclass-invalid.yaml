@@ -44,7 +44,7 @@ fix:
     provisioner: efs.csi.aws.com
     parameters:
       provisioningMode: efs-ap
-      fileSystemId: FILE_SYSTEM_ID
+      fileSystemId: EXISTING_FILE_SYSTEM_ID
       directoryPerms: "700"
 risk:
   en: Recreate only a PVC that is still Pending. Deleting a Bound PVC can delete its data.

@@ -31,7 +31,7 @@ fix:
     spec:
       csi:
         driver: efs.csi.aws.com
-        volumeHandle: FILE_SYSTEM_ID::ACCESS_POINT_ID
+        volumeHandle: CORRECT_FILE_SYSTEM_ID::ACCESS_POINT_ID
 risk:
   en: Before you replace the PV, set its reclaim policy to Retain, or its data can be deleted.
   ja: PV を置き換える前に、回収ポリシーを Retain にしてください。そうしないと、データが削除されることがあります。

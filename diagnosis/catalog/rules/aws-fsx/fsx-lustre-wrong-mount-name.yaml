@@ -33,7 +33,7 @@ fix:
     spec:
       csi:
         driver: fsx.csi.aws.com
-        volumeHandle: FILE_SYSTEM_ID
+        volumeHandle: CORRECT_FILE_SYSTEM_ID
         volumeAttributes:
           dnsname: DNS_NAME
           mountname: MOUNT_NAME

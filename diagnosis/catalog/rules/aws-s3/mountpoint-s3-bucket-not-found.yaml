@@ -17,7 +17,7 @@ confirm:
   command: aws s3api head-bucket --bucket BUCKET_NAME
   en: >-
     Check that the bucket exists, and compare BucketRegion with the PV's region mount option.
-    Replace BUCKET_NAME with the bucket in the message.
+    Use the bucket in the message (BUCKET_NAME).
   ja: メッセージのバケットを指定します。存在することを確認し、BucketRegion を PV の region オプションと比較します。
 fix:
   en: >-
@@ -30,6 +30,9 @@ fix:
     spec:
       mountOptions:
         - region BUCKET_REGION
+values:
+  BUCKET_NAME: 'failed for bucket * in region'
+  BUCKET_REGION: 'Wrong region (expecting *)'
 risk:
   en: Before you replace the PV, set its reclaim policy to Retain, or its data can be deleted.
   ja: PV を置き換える前に、回収ポリシーを Retain にしてください。そうしないと、データが削除されることがあります。

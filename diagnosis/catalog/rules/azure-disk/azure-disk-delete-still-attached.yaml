@@ -20,8 +20,8 @@ confirm:
   command: az disk show --ids DISK_ID --query managedBy
   en: >-
     Check whether the disk is still attached. If the command prints nothing, it is now detached.
-    Replace DISK_ID with the PV's volumeHandle or diskURI.
-  ja: DISK_ID は PV の volumeHandle または diskURI です。出力が空なら、デタッチは完了しています。
+    Use the PV's volumeHandle or diskURI (DISK_ID).
+  ja: PV の volumeHandle または diskURI(DISK_ID)を指定します。出力が空なら、デタッチは完了しています。
 fix:
   en: Wait a few minutes. If the disk stays attached, find out what uses it, and take a snapshot.
   ja: 数分待ちます。アタッチされたままの場合は、何が使っているかを調べ、スナップショットを作成します。
@@ -32,6 +32,8 @@ then:
       detach for a scale set.
     ja: その VM でディスクをアンマウントするか、VM を停止します。その後、az vm disk detach(スケールセットでは az vmss disk detach)を実行します。
     risky: true
+values:
+  DISK_ID: 'disk(*) already attached to node'
 risk:
   en: Detaching lets the pending deletion proceed immediately, which destroys the disk and its data.
   ja: デタッチすると保留中の削除がすぐに実行され、ディスクとデータは失われます。

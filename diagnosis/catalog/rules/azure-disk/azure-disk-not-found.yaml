@@ -35,7 +35,7 @@ explanation:
 confirm:
   command: az disk list -g RESOURCE_GROUP -o table
   en: >-
-    Check whether the disk is listed. Replace RESOURCE_GROUP with the resource group in the message.
+    Check whether the disk is listed. Use the resource group in the message (RESOURCE_GROUP).
   ja: メッセージのリソースグループを指定します。該当するディスクが一覧にありません。
 fix:
   en: >-
@@ -43,6 +43,8 @@ fix:
     restore it from a snapshot or backup. If the missing disk is not this PV's, remove its entry
     from the VM's data disks.
   ja: ディスクが別の場所にある場合は、現在のリソース ID で PV を作成します。削除されている場合は、スナップショットやバックアップから復元します。この PV とは別のディスクの場合は、VM のデータディスクからその項目を取り除きます。
+values:
+  RESOURCE_GROUP: "under resource group '*' was not found"
 risk:
   en: >-
     A PV's volume source cannot be edited. Before you recreate the PV or its PVC, set

@@ -16,8 +16,8 @@ explanation:
   ja: 状態はメッセージに示されます。ActiveSAS は、バックアップやコピーなどのためのエクスポート URL があることを示します。ReadyToUpload と ActiveUpload は未完了のアップロードを、Attached、Reserved、Frozen は実行中、割り当て解除済み、休止中の VM を示します。
 confirm:
   command: az disk show --ids DISK_ID
-  en: Check the disk's diskState and managedBy. Replace DISK_ID with the ID in the message.
-  ja: DISK_ID はメッセージにある ID です。diskState と managedBy を確認します。
+  en: Check the disk's diskState and managedBy. Use the ID in the message (DISK_ID).
+  ja: メッセージにある ID(DISK_ID)を指定します。diskState と managedBy を確認します。
 fix:
   en: Let the export or upload finish. End an abandoned one with az disk revoke-access.
   ja: エクスポートやアップロードの完了を待ちます。放置されたものは az disk revoke-access で終了します。
@@ -29,6 +29,8 @@ then:
       Unmount the disk on that VM, or stop the VM. Then run az vm disk detach, or az vmss disk
       detach for a scale set.
     ja: その VM でディスクをアンマウントするか、VM を停止します。その後、az vm disk detach(スケールセットでは az vmss disk detach)を実行します。
+values:
+  DISK_ID: 'state of disk(*) is'
 risk:
   en: Revoking access interrupts a running copy. Detaching a mounted disk can corrupt it.
   ja: アクセスを取り消すと、実行中のコピーが中断されます。マウント中のディスクをデタッチすると、破損することがあります。

@@ -47,8 +47,8 @@ explanation:
 confirm:
   command: kubectl describe secret SECRET_NAME -n SECRET_NAMESPACE
   en: >-
-    Check that the Secret exists and has both keys. Replace SECRET_NAME and SECRET_NAMESPACE with
-    the values in the message or the PV.
+    Check that the Secret exists and has both keys. The message or the PV gives its name
+    (SECRET_NAME) and namespace (SECRET_NAMESPACE).
   ja: メッセージまたは PV にある Secret と Namespace を指定します。Secret が存在し、両方のキーがあるかを確認します。
 fix:
   en: >-
@@ -56,6 +56,8 @@ fix:
     the pod's namespace.
   ja: PV が指定する名前と Namespace で Secret を作成します。インラインボリュームでは、Pod の Namespace を使います。
   command: kubectl create secret generic SECRET_NAME -n SECRET_NAMESPACE --from-literal=azurestorageaccountname=STORAGE_ACCOUNT --from-literal=azurestorageaccountkey=ACCOUNT_KEY
+values:
+  SECRET_NAME: 'could not get secret(*)'
 risk:
   en: The account key gives full access to all data in the account.
   ja: アカウントキーがあれば、アカウント内のすべてのデータにアクセスできます。

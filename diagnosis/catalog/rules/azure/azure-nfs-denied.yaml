@@ -25,7 +25,7 @@ confirm:
   command: az storage account show -n STORAGE_ACCOUNT --query '[publicNetworkAccess,networkRuleSet,allowSharedKeyAccess,enableHttpsTrafficOnly]'
   en: >-
     Check whether the network rules list the nodes' subnet. The last value is true if secure
-    transfer is required. Replace STORAGE_ACCOUNT with the account in the message.
+    transfer is required. Use the account in the message (STORAGE_ACCOUNT).
   ja: メッセージのアカウントを指定します。最後の値が true なら安全な転送が必須です。ノードのサブネットが含まれているかも確認します。
 fix:
   en: >-
@@ -33,6 +33,8 @@ fix:
     "true" on the volume (this requires a recent driver), or turn off "Secure transfer required".
   ja: >-
     ノードのサブネットを許可するか、プライベートエンドポイントを追加します。Azure Files ではさらに、新しいドライバーでボリュームに encryptInTransit: "true" を設定するか、「安全な転送が必須」を無効にします。
+values:
+  STORAGE_ACCOUNT: 'access denied by server while mounting *.'
 risk:
   en: >-
     Allowing a subnet lets every host in it mount the data without a key. Turning off secure

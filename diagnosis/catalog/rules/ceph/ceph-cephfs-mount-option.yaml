@@ -7,7 +7,11 @@ patterns:
   - ',discard,_netdev] stderr'
   - ',debug,_netdev] stderr'
   - 'bad option at ''mds_namespace'
+  - 'wrong fs type, bad option, bad superblock on *:/'
 context:
+  - ':6789:/'
+  - ':6790:/'
+  - ':3300:/'
   - '-t ceph'
   - 'cephfs'
   - 'ceph-mon'

@@ -39,6 +39,8 @@ then:
       In Rook, use a StorageClass whose clusterID is the CephCluster's namespace instead, and check
       that the CephCluster is Ready.
     ja: Rook では、代わりに clusterID が CephCluster の Namespace である StorageClass を使い、CephCluster が Ready であることを確認します。
+values:
+  CLUSTER_ID: 'configuration for cluster ID "*"'
 risk:
   en: Keep the existing csiConfig entries, because provisioned volumes refer to them.
   ja: 作成済みのボリュームが参照しているため、csiConfig の既存の項目は残してください。

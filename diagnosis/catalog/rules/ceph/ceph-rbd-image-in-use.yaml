@@ -24,23 +24,25 @@ explanation:
     seconds after the client disconnects.
   ja: 開かれているイメージは、別のノードでマップすることも削除することもできません。古い Pod がまだ動作しているか、そのノードがアンマップに失敗したか、Kubernetes とは切断されたまま Ceph には接続している可能性があります。Ceph がイメージを解放するのは、クライアントの切断から約 30 秒後です。
 confirm:
-  command: rbd status POOL/IMAGE
+  command: rbd status IMAGE_SPEC
   en: >-
     In the Rook toolbox or on a Ceph host, check which client has the image open. The watcher's
-    address identifies the node. Replace POOL and IMAGE with the PV's values.
-  ja: PV のプールとイメージを指定して、Rook の toolbox か Ceph のホストで実行します。watcher のアドレスからノードがわかります。
+    address identifies the node. Use the PV's pool and image (IMAGE_SPEC).
+  ja: PV のプールとイメージ(IMAGE_SPEC)を指定して、Rook の toolbox か Ceph のホストで実行します。watcher のアドレスからノードがわかります。
 fix:
   en: >-
     Stop the old pod, and wait a minute. If the image is still mapped on its node, unmount it there
     and unmap it.
   ja: 古い Pod を停止して 1 分ほど待ちます。そのノードにイメージがマップされたままなら、アンマウントしてからマップを解除します。
   by_hand: [stop-pods]
-  command: rbd unmap POOL/IMAGE
+  command: rbd unmap IMAGE_SPEC
 then:
   - en: >-
       If that node is unresponsive, power it off, and release its volumes as described in tsunagu
       explain node-dead. Keep the taint until it has restarted.
     ja: そのノードが応答しない場合は、電源を切ってから、tsunagu explain node-dead の手順でボリュームを解放します。ノードが再起動するまで taint は外さないでください。
+values:
+  IMAGE_SPEC: 'rbd image * is still being used'
 risk:
   en: >-
     Tainting a running node can corrupt the filesystem. If the PV is being deleted, back it up

@@ -23,8 +23,8 @@ explanation:
   ja: creating や detaching のボリュームは自然に available になります。reserved、attaching、error のままなら、Nova かストレージバックエンドの障害が考えられます。in-use なら、別のインスタンスがまだ保持しています。
 confirm:
   command: openstack volume show VOLUME_ID
-  en: Check the volume's status and attachments. Replace VOLUME_ID with the ID in the message.
-  ja: VOLUME_ID はメッセージにあります。status と attachments を確認します。
+  en: Check the volume's status and attachments. Use the ID in the message (VOLUME_ID).
+  ja: メッセージにある ID(VOLUME_ID)を指定します。status と attachments を確認します。
 fix:
   en: If the volume's status is in-use, stop the pod that uses it on the other instance.
   ja: ボリュームの状態が in-use の場合は、別のインスタンスでそれを使っている Pod を停止します。

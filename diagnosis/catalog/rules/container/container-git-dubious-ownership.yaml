@@ -31,15 +31,17 @@ explanation:
 confirm:
   command: ls -ldn DIRECTORY
   en: >-
-    In the container, compare the directory's owner with the output of id. Replace DIRECTORY with
-    the directory in the error.
+    In the container, compare the directory's owner with the output of id. Use the directory in the
+    error (DIRECTORY).
   ja: コンテナ内で、エラーのディレクトリを指定して実行します。所有者を id の出力と比べます。
 fix:
   en: >-
-    Mark the DIRECTORY in the error as safe, or use the same runAsUser in every container that uses
+    Mark the directory in the error as safe, or use the same runAsUser in every container that uses
     the repository.
-  ja: エラーにある DIRECTORY を安全なディレクトリとして登録します。または、リポジトリを使うすべてのコンテナで runAsUser をそろえます。
+  ja: エラーにあるディレクトリを安全なディレクトリとして登録します。または、リポジトリを使うすべてのコンテナで runAsUser をそろえます。
   command: git config --global --add safe.directory DIRECTORY
+values:
+  DIRECTORY: "dubious ownership in repository at '*'"
 risk:
   en: Anyone who can write to a safe directory can run code through its hooks.
   ja: 安全と登録したディレクトリに書き込める人は、フックを通じてコードを実行できます。

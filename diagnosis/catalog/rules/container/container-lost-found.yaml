@@ -41,7 +41,7 @@ confirm:
   command: ls -la DATA_DIRECTORY
   en: >-
     In a pod that mounts the volume, check what the data directory contains. Anything besides
-    lost+found may be a database. Replace DATA_DIRECTORY with the application's data directory.
+    lost+found may be a database. Use the application's data directory (DATA_DIRECTORY).
   ja: ボリュームをマウントした Pod で、アプリケーションのデータディレクトリを指定して実行します。lost+found 以外のものはデータベースかもしれません。
 fix:
   en: Set PGDATA to a subdirectory of the volume's mountPath.
@@ -55,6 +55,8 @@ fix:
           env:
             - name: PGDATA
               value: /var/lib/postgresql/data/pgdata
+values:
+  DATA_DIRECTORY: 'directory "*" exists but is not empty'
 risk:
   en: >-
     The new subdirectory starts empty. If the volume already holds data, back it up and move it

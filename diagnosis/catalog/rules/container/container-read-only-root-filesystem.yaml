@@ -67,9 +67,8 @@ confirm:
   ja: 失敗したコンテナの値が true なら、これが原因です。
 fix:
   en: >-
-    Mount an emptyDir at the DIRECTORY that the application writes to, such as /tmp or
-    /var/cache/nginx.
-  ja: /tmp や /var/cache/nginx など、アプリケーションが書き込む DIRECTORY に emptyDir をマウントします。
+    Mount an emptyDir at the directory that the application writes to (DIRECTORY).
+  ja: アプリケーションが書き込むディレクトリ(DIRECTORY)に emptyDir をマウントします。
   by_hand: [change-pod-template]
   yaml: |
     # Pod template

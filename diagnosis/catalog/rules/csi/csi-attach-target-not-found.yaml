@@ -172,8 +172,8 @@ causes:
     confirm:
       command: openstack volume show VOLUME_ID
       en: >-
-        Using the driver's credentials, check whether the volume exists. Replace VOLUME_ID with the
-        ID in the message. For an instance, run openstack server show instead.
+        Using the driver's credentials, check whether the volume exists. Use the ID in the message
+        (VOLUME_ID). For an instance, run openstack server show instead.
       ja: ドライバーの認証情報とメッセージの ID を使います。インスタンスの場合は openstack server show を使います。
     sources:
       - https://github.com/kubernetes/cloud-provider-openstack/blob/c453fb7c9/pkg/csi/cinder/controllerserver.go

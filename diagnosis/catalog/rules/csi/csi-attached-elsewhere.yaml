@@ -89,15 +89,15 @@ causes:
     confirm:
       command: aws ec2 describe-volumes --volume-ids VOLUME_ID
       en: >-
-        Check Attachments to see which instance the volume is attached to. Replace VOLUME_ID with
-        the volume ID in the message.
+        Check Attachments to see which instance the volume is attached to. Use the volume ID in the
+        message (VOLUME_ID).
       ja: メッセージの vol- で始まる ID を指定します。Attachments にアタッチ先のインスタンスが表示されます。
     fix:
       en: Stop any pod that uses the volume on the other node, and wait a few minutes.
       ja: 別のノードでボリュームを使っている Pod を停止し、数分待ちます。
     then:
-      - en: If it stays attached, take a snapshot. VOLUME_ID is in the message.
-        ja: アタッチが残る場合は、スナップショットを取ります。VOLUME_ID はメッセージにあります。
+      - en: If it stays attached, take a snapshot of the volume in the message (VOLUME_ID).
+        ja: アタッチが残る場合は、スナップショットを取ります。メッセージにある ID(VOLUME_ID)を指定します。
         command: aws ec2 create-snapshot --volume-id VOLUME_ID
       - en: >-
           Detach it from OTHER_INSTANCE_ID, the old instance that aws ec2 describe-volumes shows
@@ -142,9 +142,8 @@ causes:
     confirm:
       command: az disk show --ids DISK_ID --query managedBy
       en: >-
-        Check which VM the disk is attached to. Replace DISK_ID with the PV's volumeHandle or
-        diskURI.
-      ja: DISK_ID は PV の volumeHandle または diskURI です。出力されるのが、ディスクを保持している VM です。
+        Check which VM the disk is attached to. Use the PV's volumeHandle or diskURI (DISK_ID).
+      ja: PV の volumeHandle または diskURI(DISK_ID)を指定します。出力されるのが、ディスクを保持している VM です。
     fix:
       en: Stop any pod that uses the volume on the other node, and wait a few minutes.
       ja: 別のノードでボリュームを使っている Pod を停止し、数分待ちます。
@@ -154,6 +153,8 @@ causes:
           --instance-id for a scale set instance, or az vm disk detach for a VM.
         ja: アタッチが残る場合は、スナップショットを取ってからデタッチします。スケールセットのインスタンスでは --instance-id を付けた az vmss disk detach を、VM では az vm disk detach を使います。
         risky: true
+    values:
+      DISK_ID: 'disk(*) already attached to node'
     risk:
       en: >-
         Detaching a mounted volume can corrupt it. First make sure that the other machine has
@@ -191,9 +192,9 @@ causes:
     confirm:
       command: openstack volume show VOLUME_ID
       en: >-
-        Check the attachments field to see which server holds the volume. Replace VOLUME_ID with the
-        ID in the message.
-      ja: VOLUME_ID はメッセージにあります。attachments に、ボリュームを保持しているサーバーが表示されます。
+        Check the attachments field to see which server holds the volume. Use the ID in the message
+        (VOLUME_ID).
+      ja: メッセージにある ID(VOLUME_ID)を指定します。attachments に、ボリュームを保持しているサーバーが表示されます。
     fix:
       en: Stop any pod that uses the volume on the other node, and wait a few minutes.
       ja: 別のノードでボリュームを使っている Pod を停止し、数分待ちます。
@@ -202,6 +203,8 @@ causes:
         ja: アタッチが残る場合は、force オプションでスナップショットを取ってからデタッチします。
         risky: true
         command: openstack server remove volume OTHER_SERVER_ID VOLUME_ID
+    values:
+      OTHER_SERVER_ID: 'is attached to a different instance (*)'
     risk:
       en: >-
         Detaching a mounted volume can corrupt it. First make sure that the other machine has
@@ -235,9 +238,9 @@ causes:
     confirm:
       command: doctl compute droplet get DROPLET_ID
       en: >-
-        Check whether the other Droplet is running and is a node of this cluster. Replace DROPLET_ID
-        with the number in the message.
-      ja: DROPLET_ID はメッセージにある数字です。その Droplet が稼働中か、このクラスターのノードかを確認します。
+        Check whether the other Droplet is running and is a node of this cluster. Use the number in
+        the message (DROPLET_ID).
+      ja: メッセージにある数字(DROPLET_ID)を指定します。その Droplet が稼働中か、このクラスターのノードかを確認します。
     fix:
       en: Stop any pod that uses the volume on the other node, and wait a few minutes.
       ja: 別のノードでボリュームを使っている Pod を停止し、数分待ちます。
@@ -246,6 +249,9 @@ causes:
         ja: アタッチが残る場合は、スナップショットを取ってからデタッチします。どちらの ID もメッセージにあります。
         risky: true
         command: doctl compute volume-action detach VOLUME_ID DROPLET_ID
+    values:
+      DROPLET_ID: 'is attached to the wrong droplet (*)'
+      VOLUME_ID: 'desc = volume "*" is attached to the wrong droplet'
     risk:
       en: >-
         Detaching a mounted volume can corrupt it. First make sure that the other machine has
@@ -283,9 +289,9 @@ causes:
     confirm:
       command: kubectl get pods -A -o wide --field-selector spec.nodeName=OTHER_VM
       en: >-
-        Look for a pod on the other VM that uses the same disk. Replace OTHER_VM with the instance
-        name at the end of the message.
-      ja: OTHER_VM はメッセージの末尾にあるインスタンスです。同じディスクを使う Pod を探します。
+        Look for a pod on the other VM that uses the same disk. Use the instance name at the end of
+        the message (OTHER_VM).
+      ja: メッセージの末尾にあるインスタンス(OTHER_VM)を指定します。同じディスクを使う Pod を探します。
     fix:
       en: Stop any pod that uses the volume on the other node, and wait a few minutes.
       ja: 別のノードでボリュームを使っている Pod を停止し、数分待ちます。
@@ -296,6 +302,10 @@ causes:
         ja: アタッチが残る場合は、スナップショットを取ってからデタッチします。ディスク、VM、VM のゾーンはメッセージにあります。リージョンディスクでは --disk-scope regional を追加します。
         risky: true
         command: gcloud compute instances detach-disk OTHER_VM --disk DISK_NAME --zone VM_ZONE
+    values:
+      DISK_NAME: "/disks/*' is already being used by"
+      OTHER_VM: "/instances/*'"
+      VM_ZONE: '/zones/*/disks/'
     risk:
       en: >-
         Detaching a mounted volume can corrupt it. First make sure that the other machine has
@@ -385,6 +395,8 @@ causes:
         ja: アタッチが残る場合は、デタッチします。このプロバイダーにはボリュームのスナップショットがないため、相手のマシンが動いていれば先にデータをコピーします。このコマンドはアタッチ先を問わずデタッチするため、実行の直前にボリュームの一覧をもう一度確認します。
         risky: true
         command: linode-cli volumes detach VOLUME_ID
+    values:
+      VOLUME_ID: 'desc = volume * is already attached to linode'
     risk:
       en: >-
         Detaching a mounted volume can corrupt it. First make sure that the other machine has

@@ -377,14 +377,15 @@ causes:
       command: nc -vz PORTAL_IP 3260
       en: >-
         Test the connection from the pod's node. A refusal means that the target is not listening,
-        and a timeout suggests a network problem. Replace PORTAL_IP with the portal address in the
-        message.
+        and a timeout suggests a network problem. Use the portal address in the message (PORTAL_IP).
       ja: メッセージにあるポータルのアドレスを指定して、Pod のノードで実行します。拒否されればターゲットが待ち受けておらず、タイムアウトならネットワークが原因と考えられます。
     fix:
       en: >-
         Start the iSCSI service or the target pod, check the portal address, and allow TCP 3260 from
         every node. Also check that iscsiadm -m iface lists no interface bound to the wrong NIC.
       ja: iSCSI サービスかターゲットの Pod を起動し、ポータルのアドレスを確認して、すべてのノードからの TCP 3260 を許可します。誤った NIC に結び付いたインターフェースが iscsiadm -m iface にないことも確認します。
+    values:
+      PORTAL_IP: 'sendtargets to portal *:3260'
     sources:
       - https://github.com/open-iscsi/open-iscsi/blob/bc236140ff0f0b66c18c0064fdebe5916c32c5da/usr/iscsi_err.c
       - https://github.com/openebs/openebs/issues/2723
@@ -547,8 +548,7 @@ causes:
       command: nc -vz SMB_SERVER 445
       en: >-
         On the pod's node, check whether port 445 is reachable. A timeout or a refused connection
-        confirms the cause. Replace SMB_SERVER with the host name in the share's address
-        (//server/share).
+        confirms the cause. Use the host (SMB_SERVER) in the share's address, //server/share.
       ja: 共有のアドレス(//server/share)のホスト名を指定し、Pod のノードで実行します。タイムアウトするか拒否されれば、これが原因です。
     fix:
       en: >-

@@ -93,7 +93,7 @@ causes:
       command: aws ec2 describe-volumes --volume-ids VOLUME_ID
       en: >-
         Check that the volume is attached to this node's instance. If it is, check /dev/disk/by-id
-        on the node. Replace VOLUME_ID with the volume ID in the message.
+        on the node. Use the volume ID in the message (VOLUME_ID).
       ja: メッセージの vol- で始まる ID を指定し、このノードのインスタンスにアタッチされているか確認します。アタッチ済みなら、ノードの /dev/disk/by-id を確認します。
     sources:
       - https://github.com/kubernetes-sigs/aws-ebs-csi-driver/issues/2062

@@ -45,7 +45,7 @@ confirm:
   command: nslookup HOST_NAME
   en: >-
     Check whether the name resolves on the node of the driver's pod. If it does, check CoreDNS and
-    the pod's dnsPolicy. Replace HOST_NAME with the name in the error.
+    the pod's dnsPolicy. Use the name in the error (HOST_NAME).
   ja: エラーにある名前を指定して、ドライバーの Pod のノードで実行します。解決できる場合は、CoreDNS と Pod の dnsPolicy を確認します。
 fix:
   en: >-
@@ -54,6 +54,8 @@ fix:
     firewall rules for port 53.
   ja: >-
     名前に誤記がないか確認します。Service 名の場合は、その ClusterIP を使うか、ドライバーの Pod に dnsPolicy: ClusterFirstWithHostNet を設定します。名前解決がタイムアウトする場合は、CoreDNS とポート 53 のファイアウォールルールを確認します。
+values:
+  HOST_NAME: 'dial tcp: lookup *: no such host'
 risk:
   en: If the driver uses FUSE, restarting its node plugin breaks the existing mounts on that node.
   ja: FUSE を使うドライバーでは、ノードプラグインを再起動すると、そのノードの既存のマウントが切断されます。
@@ -98,8 +100,8 @@ causes:
     confirm:
       command: aws efs describe-mount-targets --file-system-id FILE_SYSTEM_ID
       en: >-
-        Look for an available mount target in the node's VPC and zone. Replace FILE_SYSTEM_ID with
-        the file system ID in the message.
+        Look for an available mount target in the node's VPC and zone. Use the file system ID in the
+        message (FILE_SYSTEM_ID).
       ja: メッセージの fs- で始まる ID を指定し、ノードの VPC とゾーンに available のマウントターゲットがあるか確認します。
     fix:
       en: >-
@@ -148,15 +150,17 @@ causes:
     confirm:
       command: az storage account show -n ACCOUNT_NAME
       en: >-
-        Check the account's kind, sku and primaryEndpoints.file. Replace ACCOUNT_NAME with the first
-        part of the hostname in the message.
-      ja: ACCOUNT_NAME はホスト名の先頭部分です。kind、sku、primaryEndpoints.file を確認します。
+        Check the account's kind, sku and primaryEndpoints.file. Use the first part of the hostname
+        in the message (ACCOUNT_NAME).
+      ja: ホスト名の先頭部分(ACCOUNT_NAME)を指定します。kind、sku、primaryEndpoints.file を確認します。
     fix:
       en: >-
         If the account has no file endpoint, use a StorageClass that specifies Standard_LRS or an
         existing FileStorage account, or upgrade to the CSI driver. If it has one, add the
         endpoint's record to the private DNS zone that the cluster's network uses.
       ja: アカウントにファイルエンドポイントがなければ、Standard_LRS か既存の FileStorage アカウントを指定した StorageClass を使うか、CSI ドライバーにアップグレードします。エンドポイントがある場合は、クラスターのネットワークが使うプライベート DNS ゾーンにそのレコードを追加します。
+    values:
+      ACCOUNT_NAME: 'dial tcp: lookup *.'
     risk:
       en: Recreate the PVC only while it is Pending. Deleting a Bound PVC can delete its data.
       ja: PVC を作り直すのは Pending の間だけにしてください。Bound の PVC を削除すると、データも削除されることがあります。
@@ -187,8 +191,8 @@ causes:
       command: getent hosts NFS_SERVER
       en: >-
         Check whether the pod's node resolves the name. No output means that it cannot. For
-        csi-driver-nfs, which uses cluster DNS by default, check from a pod. Replace NFS_SERVER with
-        the name in the error.
+        csi-driver-nfs, which uses cluster DNS by default, check from a pod. Use the name in the
+        error (NFS_SERVER).
       ja: Pod のノードで、エラーにある名前を指定して実行します。何も出力されなければ、ノードはその名前を解決できません。csi-driver-nfs は既定でクラスター DNS を使うため、その場合は Pod から確認します。
     fix:
       en: >-
@@ -202,7 +206,9 @@ causes:
         spec:
           nfs:
             server: SERVER_IP
-            path: /EXPORT_PATH
+            path: EXPORT_PATH
+    values:
+      NFS_SERVER: 'Failed to resolve server *: Name or service not known'
     risk:
       en: Before you replace the PV, set its reclaim policy to Retain, or its data can be deleted.
       ja: PV を置き換える前に、回収ポリシーを Retain にしてください。そうしないと、データが削除されることがあります。
@@ -240,7 +246,7 @@ causes:
       command: getent hosts SMB_SERVER
       en: >-
         On the pod's node, check whether the server's name resolves. No output means that it does
-        not. Replace SMB_SERVER with the name in the message.
+        not. Use the name in the message (SMB_SERVER).
       ja: メッセージの名前を指定し、Pod のノードで実行します。出力がなければ、ノードはその名前を解決できません。
     fix:
       en: >-
@@ -248,6 +254,8 @@ causes:
         Service name, the driver's pods need dnsPolicy: ClusterFirstWithHostNet.
       ja: >-
         DNS レコードを追加するか、source に完全修飾名または IP アドレスを指定します。Service 名を使う場合は、ドライバーの Pod に dnsPolicy: ClusterFirstWithHostNet が必要です。
+    values:
+      SMB_SERVER: 'could not resolve address for *: Unknown error'
     risk:
       en: Before you replace the PV, set its reclaim policy to Retain, or its data can be deleted.
       ja: PV を置き換える前に、回収ポリシーを Retain にしてください。そうしないと、データが削除されることがあります。

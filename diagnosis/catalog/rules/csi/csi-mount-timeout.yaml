@@ -84,8 +84,8 @@ causes:
     confirm:
       command: nc -vz -w 5 NFS_SERVER 2049
       en: >-
-        Check whether the NFS port is reachable from the pod's node. Replace NFS_SERVER with the
-        volume's server address.
+        Check whether the NFS port is reachable from the pod's node. Use the volume's server address
+        (NFS_SERVER).
       ja: Pod のノードで、ボリュームのサーバーアドレスを指定して実行します。失敗すれば、NFS のポートに到達できていません。
     fix:
       en: >-
@@ -313,7 +313,7 @@ causes:
       command: nc -vz SMB_SERVER 445
       en: >-
         On the pod's node, check whether port 445 is reachable. A timeout confirms the cause.
-        Replace SMB_SERVER with the server in the PV's source.
+        Use the server in the PV's source (SMB_SERVER).
       ja: PV の source のサーバーを指定し、Pod のノードで実行します。タイムアウトすれば、これが原因です。
     fix:
       en: >-

@@ -50,13 +50,15 @@ confirm:
   command: command -v PROGRAM
   en: >-
     On the pod's node, check whether the program is installed. For a kernel module, use lsmod.
-    Replace PROGRAM with the program in the error.
+    Use the program in the error (PROGRAM).
   ja: エラーにあるプログラムを指定して、Pod のノードで実行します。カーネルモジュールは lsmod で確認します。
 fix:
   en: >-
     Install the missing program on every node, or load the module with modprobe. If the program
     belongs in the driver's container, use a driver version that includes it.
   ja: 足りないプログラムをすべてのノードにインストールするか、modprobe でモジュールをロードします。ドライバーのコンテナにあるべきプログラムの場合は、それを含むバージョンのドライバーを使います。
+values:
+  PROGRAM: 'exec: "*": executable file not found'
 sources:
   - https://github.com/luxas/kubernetes-on-arm/issues/84
   - https://github.com/oomichi/try-kubernetes/issues/57

@@ -338,6 +338,8 @@ causes:
         policy must allow the role too.
       ja: s3-csi-driver-sa のロール(authenticationSource が pod の場合はワークロードのロール)に、バケットの読み取りを許可します。書き込むには、s3:PutObject と s3:AbortMultipartUpload を追加します。バケットポリシーや VPC エンドポイントポリシーがある場合は、そこでもロールを許可します。
       command: aws iam put-role-policy --role-name ROLE_NAME --policy-name mountpoint-BUCKET_NAME --policy-document '{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Action":["s3:ListBucket","s3:GetObject"],"Resource":["arn:aws:s3:::BUCKET_NAME","arn:aws:s3:::BUCKET_NAME/*"]}]}'
+    values:
+      BUCKET_NAME: 'failed for bucket * in region'
     risk:
       en: Every S3 volume that uses the driver's role gets this access.
       ja: ドライバーのロールを使うすべての S3 ボリュームが、この権限を得ます。
@@ -408,8 +410,8 @@ causes:
       command: az role assignment list --all --assignee OBJECT_ID -o table
       en: >-
         Check whether any of the identity's roles allows the action on the scope that the message
-        names. Replace OBJECT_ID with the object ID in the message.
-      ja: OBJECT_ID はメッセージにあります。示されたスコープでそのアクションを許可するロールがなければ、これが原因です。
+        names. Use the object ID in the message (OBJECT_ID).
+      ja: メッセージにあるオブジェクト ID(OBJECT_ID)を指定します。示されたスコープでそのアクションを許可するロールがなければ、これが原因です。
     fix:
       en: >-
         Assign a role to the object ID in the message, and wait a few minutes. For a disk, SCOPE is
@@ -417,6 +419,8 @@ causes:
         Contributor for a subnet, or Reader for a disk encryption set.
       ja: メッセージにあるオブジェクト ID にロールを割り当て、数分待ちます。ディスクの場合、SCOPE はそのリソースグループです。ストレージアカウントには Storage Account Contributor、サブネットには Network Contributor、ディスク暗号化セットには Reader を使います。
       command: az role assignment create --assignee OBJECT_ID --role Contributor --scope SCOPE
+    values:
+      OBJECT_ID: "with object id '*' does not have"
     risk:
       en: Contributor lets the cluster change or delete anything in the scope.
       ja: Contributor を割り当てると、クラスターがスコープ内のすべてを変更、削除できます。
@@ -544,13 +548,14 @@ causes:
       command: gcloud storage buckets get-iam-policy gs://BUCKET_NAME
       en: >-
         Check whether the bucket's IAM policy lists the pod's namespace and ServiceAccount, or the
-        Google service account that it impersonates. Replace BUCKET_NAME with the bucket in the
-        message.
+        Google service account that it impersonates. Use the bucket in the message (BUCKET_NAME).
       ja: メッセージにあるバケットを指定します。Pod の Namespace と ServiceAccount、またはその借用先の Google サービスアカウントを探します。
     fix:
       en: Let the pod's service account read the bucket. For writes, use roles/storage.objectUser.
       ja: Pod のサービスアカウントにバケットの読み取りを許可します。書き込むには roles/storage.objectUser を使います。
       command: gcloud storage buckets add-iam-policy-binding gs://BUCKET_NAME --role roles/storage.objectViewer --member principal://iam.googleapis.com/projects/PROJECT_NUMBER/locations/global/workloadIdentityPools/PROJECT_ID.svc.id.goog/subject/ns/NAMESPACE/sa/SERVICE_ACCOUNT
+    values:
+      BUCKET_NAME: 'failed to get GCS bucket "*"'
     risk:
       en: Every pod that uses the service account gets this access.
       ja: そのサービスアカウントを使うすべての Pod が、この権限を得ます。
@@ -655,8 +660,7 @@ causes:
       command: az keyvault show -n VAULT_NAME --query properties.enableRbacAuthorization
       en: >-
         Check whether the vault uses Azure RBAC. If the command prints true, the identity needs a
-        role; otherwise, it needs an access policy. Replace VAULT_NAME with the vault in the
-        message.
+        role; otherwise, it needs an access policy. Use the vault in the message (VAULT_NAME).
       ja: メッセージのキーコンテナーを指定します。true ならロールが、それ以外ならアクセスポリシーが必要です。
     fix:
       en: >-
@@ -669,6 +673,8 @@ causes:
           If the message says "does not have … get permission", the vault uses access policies. Add
           Get to the identity's policy instead.
         ja: メッセージに「does not have … get permission」とある場合、キーコンテナーはアクセスポリシーを使っています。代わりに、その ID のポリシーに Get を追加します。
+    values:
+      VAULT_NAME: "permission on key vault '*;location="
     risk:
       en: Every pod that uses the identity can then read all of the vault's secrets.
       ja: その ID を使うすべての Pod が、キーコンテナーのすべてのシークレットを読めるようになります。

@@ -247,13 +247,15 @@ causes:
       command: gcloud compute regions describe REGION
       en: >-
         Under quotas, check whether the usage of the metric in the message plus the requested size
-        exceeds the limit. Replace REGION with the region in the message.
+        exceeds the limit. Use the region in the message (REGION).
       ja: メッセージにあるリージョンを指定します。quotas で、該当する指標の使用量に要求サイズを足すと上限を超えることを確認します。
     fix:
       en: >-
         Request a higher quota in IAM & Admin > Quotas. For SSD_TOTAL_GB, new PVCs can use a
         pd-standard StorageClass instead.
       ja: 「IAM と管理」>「割り当て」で引き上げを申請します。SSD_TOTAL_GB の場合は、新しい PVC に pd-standard の StorageClass を使うこともできます。
+    values:
+      REGION: 'in region *.'
     sources:
       - https://github.com/googlecodelabs/feedback/issues/440
       - https://github.com/kubeflow/kubeflow/issues/2401

@@ -21,9 +21,9 @@ explanation:
 confirm:
   command: kubectl get secret -A --field-selector metadata.name=SECRET_NAME
   en: >-
-    Check whether the Secret is missing or is in another namespace. Replace SECRET_NAME with the
-    name in the error.
-  ja: SECRET_NAME をエラー中の名前に置き換えます。Secret がないか、別の Namespace にあることを確認します。
+    Check whether the Secret is missing or is in another namespace. Use the name in the error
+    (SECRET_NAME).
+  ja: エラー中の名前(SECRET_NAME)を指定します。Secret がないか、別の Namespace にあることを確認します。
 fix:
   en: >-
     Create the Secret with the name and namespace in the error. Repeat --from-file for each key that
@@ -31,7 +31,7 @@ fix:
   ja: エラーにある名前と名前空間で Secret を作成します。ドライバーのドキュメントにあるキーごとに --from-file を指定します。
   command: kubectl create secret generic SECRET_NAME -n SECRET_NAMESPACE --from-file=KEY=FILE
 values:
-  SECRET_NAME: 'error getting secret * in namespace'
+  SECRET_NAME: 'secrets "*" not found'
   SECRET_NAMESPACE: ' in namespace *: secret'
 lesson: volumes
 sources:

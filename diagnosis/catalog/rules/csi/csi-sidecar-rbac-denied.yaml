@@ -35,14 +35,16 @@ confirm:
   command: kubectl auth can-i --list --as=SERVICE_ACCOUNT_USER
   en: >-
     Check whether the verb and resource in the error are missing from the service account's
-    permissions. Replace SERVICE_ACCOUNT_USER with the user in the error.
-  ja: SERVICE_ACCOUNT_USER をエラー中のユーザーに置き換えます。エラーに示された操作とリソースが一覧にないことを確認します。
+    permissions. Use the user in the error (SERVICE_ACCOUNT_USER).
+  ja: エラー中のユーザー(SERVICE_ACCOUNT_USER)を指定します。エラーに示された操作とリソースが一覧にないことを確認します。
 fix:
   en: >-
     Apply the RBAC manifests for the installed version of the controller, or add the verb and
     resource from the error to its role. Make sure that the role binding names the correct service
     account and namespace.
   ja: インストール済みのバージョンの RBAC マニフェストを適用するか、エラーに示された操作とリソースをロールに追加します。バインディングのサービスアカウント名と Namespace も確認します。
+values:
+  SERVICE_ACCOUNT_USER: 'User "*" cannot'
 risk:
   en: >-
     Grant only what is missing. For example, permission to create PVs gives access to any node's

@@ -71,6 +71,8 @@ causes:
             - name: VOLUME_NAME
               emptyDir:
                 sizeLimit: SIZE
+    values:
+      VOLUME_NAME: 'Usage of EmptyDir volume "*" exceeds'
     examples:
       - >-
         Usage of EmptyDir volume "cache" exceeds the limit "500Mi".

@@ -18,12 +18,14 @@ confirm:
   command: findmnt -o TARGET,PROPAGATION -T HOST_PATH
   en: >-
     On the pod's node, check the mount's propagation. The value "private" confirms the cause.
-    Replace HOST_PATH with the path in the error.
+    Use the path in the error (HOST_PATH).
   ja: Pod のノードで、エラーにあるパスを指定して実行します。private であれば、これが原因です。
 fix:
   en: Run this on the node (for k3d, inside each node container), and repeat it at every boot.
   ja: ノード(k3d では各ノードコンテナの内部)で次のコマンドを実行します。起動のたびに実行が必要です。
   command: mount --make-rshared /
+values:
+  HOST_PATH: 'path "*" is mounted on'
 risk:
   en: >-
     Making the node's root mount shared lets mounts made by privileged containers propagate to the

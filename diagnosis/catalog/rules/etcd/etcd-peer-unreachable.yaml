@@ -19,8 +19,8 @@ confirm:
   command: nc -vz PEER_ADDRESS 2380
   en: >-
     Test the connection from the member's host. A refusal usually means that the peer's etcd is
-    stopped. A timeout suggests a network or host problem. Replace PEER_ADDRESS with the peer's IP
-    address or hostname.
+    stopped. A timeout suggests a network or host problem. Use the peer's IP address or hostname
+    (PEER_ADDRESS).
   ja: メンバーのホストで、メッセージのアドレスを指定して実行します。拒否されれば通常は相手の etcd が停止しており、タイムアウトならネットワークかホストの問題です。
 fix:
   en: >-
@@ -28,6 +28,8 @@ fix:
     members. If the peer's node is permanently lost and a majority is healthy, remove the peer with
     etcdctl member remove before you add a replacement.
   ja: ピアを起動するか、そのログで停止の理由を調べ、全メンバー間で TCP ポート 2380 を許可します。ノードが完全に失われていて過半数が正常なら、代わりを追加する前に etcdctl member remove で削除します。
+values:
+  PEER_ADDRESS: 'dial tcp *:2380:'
 risk:
   en: >-
     Restarting or removing a healthy member while a peer is unreachable can cost the cluster its

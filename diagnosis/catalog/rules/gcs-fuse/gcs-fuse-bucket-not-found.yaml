@@ -17,14 +17,16 @@ explanation:
 confirm:
   command: gcloud storage buckets describe gs://BUCKET_NAME
   en: >-
-    Check whether the bucket exists. A 404 error means that it does not. Replace BUCKET_NAME with
-    the name in the message.
+    Check whether the bucket exists. A 404 error means that it does not. Use the name in the message
+    (BUCKET_NAME).
   ja: メッセージにある名前を指定します。404 エラーならバケットは存在しません。
 fix:
   en: >-
     Create the bucket, or correct the name. volumeHandle is immutable, so a correction needs a new
     PV and PVC. To mount a folder, use the only-dir mount option.
   ja: バケットを作成するか、名前を修正します。volumeHandle は変更できないため、修正には新しい PV と PVC が必要です。フォルダーをマウントするには only-dir マウントオプションを使います。
+values:
+  BUCKET_NAME: 'failed to get GCS bucket "*"'
 risk:
   en: >-
     Before deleting a PV or its PVC, set the PV's reclaim policy to Retain. A newly created bucket

@@ -18,9 +18,8 @@ explanation:
 confirm:
   command: hcloud volume describe VOLUME_ID
   en: >-
-    Check that the volume is not attached to any server. Replace VOLUME_ID with the PV's
-    volumeHandle.
-  ja: VOLUME_ID は PV の volumeHandle です。サーバーにアタッチされていないことを確認します。
+    Check that the volume is not attached to any server. Use the PV's volumeHandle (VOLUME_ID).
+  ja: PV の volumeHandle(VOLUME_ID)を指定します。サーバーにアタッチされていないことを確認します。
 fix:
   en: >-
     If retries fail, drain the node, then shut down and start the server in the Hetzner Console; a

@@ -45,7 +45,7 @@ confirm:
   command: ls -ld DIRECTORY
   en: >-
     Check whether the directory exists on the pod's node (on minikube, use minikube ssh). If it
-    exists, the kubelet cannot see it. Replace DIRECTORY with the path in the error.
+    exists, the kubelet cannot see it. Use the path in the error (DIRECTORY).
   ja: Pod のノード(minikube ssh)で、エラーのパスを指定して実行します。存在する場合は、kubelet から見えていません。
 fix:
   en: >-
@@ -53,6 +53,8 @@ fix:
     mount the path into that container (extra_binds on RKE).
   ja: Pod のノードで、エラーにあるディレクトリを作成します。kubelet がコンテナ内で動いている場合は、そのコンテナにもパスをマウントします(RKE では extra_binds)。
   command: sudo mkdir -p DIRECTORY
+values:
+  DIRECTORY: 'stat *: no such file or directory'
 risk:
   en: >-
     Creating the directory gives the pod an empty volume. If you expect existing data, first look

@@ -21,13 +21,15 @@ confirm:
   command: findmnt -l | grep POD_UID
   en: >-
     On the node, check whether the pod still has mounts. Any output means that a volume is still
-    mounted. Replace POD_UID with the pod UID in the original log line.
-  ja: POD_UID を元のログの行にある Pod の UID に置き換えてノードで実行します。出力があれば、ボリュームがまだマウントされています。
+    mounted. Use the pod UID in the original log line (POD_UID).
+  ja: 元のログの行にある Pod の UID(POD_UID)を指定して、ノードで実行します。出力があれば、ボリュームがまだマウントされています。
 fix:
   en: >-
     Unmount anything that is still mounted under the pod's directory. Only then move leftover files
     out of the directory and restart the kubelet. Upgrade Kubernetes if the error recurs.
   ja: Pod のディレクトリ以下に残っているマウントをアンマウントします。その後で残ったファイルを別の場所に移動し、kubelet を再起動します。再発する場合は Kubernetes をアップグレードします。
+values:
+  POD_UID: '/pods/*/volumes/kubernetes.io~csi/'
 risk:
   en: >-
     Never delete the pod's directory recursively. If a volume is still mounted there, deleting the

@@ -20,14 +20,16 @@ explanation:
 confirm:
   command: findmnt -T DIRECTORY
   en: >-
-    On the node, check the filesystem type (FSTYPE) of containerd's directory. Replace DIRECTORY
-    with the directory in the error.
+    On the node, check the filesystem type (FSTYPE) of containerd's directory. Use the directory in
+    the error (DIRECTORY).
   ja: ノードで、エラーのディレクトリを指定して実行し、FSTYPE を確認します。
 fix:
   en: >-
     Put containerd's directory (/var/lib/rancher/k3s/agent/containerd on k3s) on ext4 or XFS.
     Alternatively, start k3s with --snapshotter=fuse-overlayfs or --snapshotter=native.
   ja: containerd のディレクトリ(k3s では /var/lib/rancher/k3s/agent/containerd)を ext4 か XFS に置きます。または、k3s を --snapshotter=fuse-overlayfs か --snapshotter=native で起動します。
+values:
+  DIRECTORY: 'snapshotter cannot be enabled for "*"'
 risk:
   en: >-
     Moving containerd's directory or changing the snapshotter restarts the node's pods, and their

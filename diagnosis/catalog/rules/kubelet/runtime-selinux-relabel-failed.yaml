@@ -22,7 +22,7 @@ confirm:
   command: findmnt -T VOLUME_PATH
   en: >-
     On the node, check the volume's filesystem type and whether it is mounted read-only (ro).
-    Replace VOLUME_PATH with the path in the error.
+    Use the path in the error (VOLUME_PATH).
   ja: エラーにあるパスを指定してノードで実行します。ファイルシステムの種類と、ro の有無を確認します。
 fix:
   en: >-
@@ -30,6 +30,8 @@ fix:
     If the mount is stale or became read-only, fix the storage and restart the pod.
   ja: PV の mountOptions に context オプションを追加し、固定の SELinux ラベルでボリュームをマウントします。マウントが無効になっているか読み取り専用に変わっている場合は、ストレージを復旧して Pod を再起動します。
   by_hand: [stop-pods]
+values:
+  VOLUME_PATH: 'SELinux relabeling of * is not allowed'
 risk:
   en: >-
     If you mount the volume with a fixed SELinux label that has no categories (such as c1,c2),

@@ -428,7 +428,7 @@ causes:
       en: Check whether the provisioner's pod exists and is Running.
       ja: プロビジョナーの Pod が存在し、Running になっているか確認します。
     fix:
-      en: If the provisioner has no pod, install it under the name in the event, PROVISIONER_NAME.
+      en: If the provisioner has no pod, install it under the name in the event (PROVISIONER_NAME).
       ja: プロビジョナーの Pod がなければ、イベントにある名前 (PROVISIONER_NAME) でインストールします。
       command: helm install nfs-provisioner nfs-subdir-external-provisioner --repo https://kubernetes-sigs.github.io/nfs-subdir-external-provisioner -n kube-system --set nfs.server=NFS_SERVER,nfs.path=EXPORT_PATH,storageClass.create=false,storageClass.provisionerName=PROVISIONER_NAME
     then:

@@ -40,6 +40,8 @@ fix:
           hostPath:
             path: /run/containerd/containerd.sock
             type: Socket
+values:
+  VOLUME_NAME: 'failed for volume "*"'
 risk:
   en: >-
     Giving a pod access to the runtime's socket is equivalent to giving it root access to the node.

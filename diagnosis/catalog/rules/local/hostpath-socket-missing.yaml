@@ -19,14 +19,16 @@ explanation:
 confirm:
   command: ls -ld HOST_PATH
   en: >-
-    On the pod's node, check whether the path exists. A socket's mode starts with s. Replace
-    HOST_PATH with the path in the error.
-  ja: Pod のノードで、HOST_PATH をエラーにあるパスに置き換えて実行します。ソケットであれば、モードが s で始まります。
+    On the pod's node, check whether the path exists. A socket's mode starts with s. Use the path in
+    the error (HOST_PATH).
+  ja: Pod のノードで、エラーにあるパス(HOST_PATH)を指定して実行します。ソケットであれば、モードが s で始まります。
 fix:
   en: >-
     Start the service that provides the socket on the node, or set hostPath.path to the socket's
     actual location. If only some nodes run the service, schedule the pod on one of them.
   ja: ソケットを提供するサービスをノードで起動するか、hostPath.path をソケットの実際の場所に設定します。一部のノードだけでサービスが動いている場合は、Pod をそのノードにスケジュールします。
+values:
+  HOST_PATH: 'type check failed: * is not a socket file'
 risk:
   en: >-
     If you give a pod access to a socket on the node, it can control the service behind that socket,

@@ -20,9 +20,9 @@ explanation:
 confirm:
   command: ls -ld HOST_PATH
   en: >-
-    On the pod's node, check whether the path exists. A socket's mode starts with s. Replace
-    HOST_PATH with the path in the error.
-  ja: Pod のノードで、HOST_PATH をエラーにあるパスに置き換えて実行します。ソケットであれば、モードが s で始まります。
+    On the pod's node, check whether the path exists. A socket's mode starts with s. Use the path in
+    the error (HOST_PATH).
+  ja: Pod のノードで、エラーにあるパス(HOST_PATH)を指定して実行します。ソケットであれば、モードが s で始まります。
 fix:
   en: Set the type to Socket. The volume name and the path are in the error.
   ja: type を Socket に設定します。ボリューム名とパスはエラーに示されています。

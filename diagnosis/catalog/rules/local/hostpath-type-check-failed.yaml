@@ -18,13 +18,13 @@ confirm:
   command: ls -ld HOST_PATH
   en: >-
     On the pod's node, check the path's existence and type. On minikube or kind, run the command
-    inside the node's VM or container. Replace HOST_PATH with the path in the error.
+    inside the node's VM or container. Use the path in the error (HOST_PATH).
   ja: Pod のノードで、エラーにあるパスを指定して実行します。minikube や kind では、ノードの VM またはコンテナの中で実行します。
 fix:
   en: >-
-    Create the directory on the pod's node (on minikube or kind, inside the node). HOST_PATH is the
-    path in the error. If another node has the data, schedule the pod there instead.
-  ja: Pod のノード(minikube や kind ではノードの内部)にディレクトリを作成します。HOST_PATH はエラー中のパスです。データが別のノードにある場合は、代わりに Pod をそのノードに配置します。
+    Create the directory in the error (HOST_PATH) on the pod's node. On minikube or kind, do so
+    inside the node. If another node has the data, schedule the pod there instead.
+  ja: Pod のノード(minikube や kind ではノードの内部)に、エラー中のディレクトリ(HOST_PATH)を作成します。データが別のノードにある場合は、代わりに Pod をそのノードに配置します。
   command: mkdir -p HOST_PATH
 values:
   HOST_PATH: 'type check failed: * is not a'

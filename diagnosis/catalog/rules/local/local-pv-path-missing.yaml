@@ -19,13 +19,13 @@ confirm:
   command: ls -ld HOST_PATH
   en: >-
     On the pod's node, check whether the path exists. On minikube or kind, run the command inside
-    the node's VM or container. Replace HOST_PATH with the path in the error.
+    the node's VM or container. Use the path in the error (HOST_PATH).
   ja: Pod のノードで、エラーにあるパスを指定して実行します。minikube や kind では、ノードの VM またはコンテナの中で実行します。
 fix:
   en: >-
-    On the node that the PV's nodeAffinity names, mount the disk or create the directory. HOST_PATH
-    is the path in the error.
-  ja: PV の nodeAffinity が示すノードで、ディスクをマウントするかディレクトリを作成します。HOST_PATH はエラー中のパスです。
+    On the node that the PV's nodeAffinity names, mount the disk or create the directory at the path
+    in the error (HOST_PATH).
+  ja: PV の nodeAffinity が示すノードで、ディスクをマウントするかディレクトリを作成します。エラー中のパス(HOST_PATH)を指定します。
   command: mkdir -p HOST_PATH
 then:
   - en: >-
@@ -33,6 +33,8 @@ then:
       (Talos). On Docker Desktop with WSL 2, C: is /run/desktop/mnt/host/c.
     ja: >-
       パスが存在する場合は、extra_binds(RKE)や machine.kubelet.extraMounts(Talos)で kubelet から見えるようにします。WSL 2 の Docker Desktop では、C: は /run/desktop/mnt/host/c です。
+values:
+  HOST_PATH: 'path "*" does not exist'
 risk:
   en: >-
     In a new directory, the application starts with no data. If the path held data, mount the

@@ -28,10 +28,10 @@ confirm:
   ja: NFS サーバーで実行するか、NAS の共有設定を開きます。パスが表示され、許可するクライアントにすべてのノードが含まれているか確認します。
 fix:
   en: >-
-    On the NFS server, export the path in the error to the nodes' subnet. On a NAS, add the subnet
-    in the share's settings.
-  ja: NFS サーバーで、エラーにあるパスをノードのサブネットにエクスポートします。NAS では、共有の設定にサブネットを追加します。
-  command: echo 'EXPORT_PATH NODE_SUBNET(rw,sync,no_subtree_check)' | sudo tee -a /etc/exports
+    On the NFS server, export the directory that the path in the error refers to, for the nodes'
+    subnet. On a NAS, add the subnet in the share's settings.
+  ja: NFS サーバーで、エラーにあるパスが指すディレクトリをノードのサブネットにエクスポートします。NAS では、共有の設定にサブネットを追加します。
+  command: echo 'EXPORTED_DIRECTORY NODE_SUBNET(rw,sync,no_subtree_check)' | sudo tee -a /etc/exports
 then:
   - en: Reload the exports.
     ja: エクスポートを再読み込みします。

@@ -22,7 +22,7 @@ confirm:
   command: nc -vz -w 5 NFS_SERVER 2049
   en: >-
     Check whether the NFS port is reachable from the pod's node, or from csi-nfs-controller's node
-    if provisioning fails. Replace NFS_SERVER with the volume's server address.
+    if provisioning fails. Use the volume's server address (NFS_SERVER).
   ja: Pod のノード(プロビジョニングの失敗では csi-nfs-controller のノード)で、ボリュームのサーバーアドレスを指定して実行します。失敗すれば、NFS のポートに到達できていません。
 fix:
   en: >-

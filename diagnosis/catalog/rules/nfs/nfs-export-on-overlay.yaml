@@ -20,11 +20,13 @@ confirm:
   command: df -T EXPORT_PATH
   en: >-
     In the NFS server's container, check the directory's filesystem type. The type overlay confirms
-    the cause. Replace EXPORT_PATH with the path in the error.
+    the cause. Use the path in the error (EXPORT_PATH).
   ja: NFS サーバーのコンテナで、エラーにあるパスを指定して実行します。タイプが overlay であれば、これが原因です。
 fix:
   en: Mount a PVC or a hostPath backed by ext4 or XFS at the exported directory.
   ja: ext4 または XFS 上の PVC か hostPath を、エクスポートするディレクトリにマウントします。
+values:
+  EXPORT_PATH: 'exportfs: * does not support NFS export'
 risk:
   en: >-
     Adding a volume replaces the NFS server pod, which deletes any files in the container's own

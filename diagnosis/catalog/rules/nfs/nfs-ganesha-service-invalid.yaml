@@ -17,14 +17,16 @@ explanation:
 confirm:
   command: kubectl describe service SERVICE_NAME -n DRIVER_NAMESPACE
   en: >-
-    Check that the Service has the ports in the message and only one endpoint. Replace SERVICE_NAME
-    with the name in the message and DRIVER_NAMESPACE with the provisioner's namespace.
+    Check that the Service has the ports in the message and only one endpoint. Use the name in the
+    message (SERVICE_NAME), and replace DRIVER_NAMESPACE with the provisioner's namespace.
   ja: メッセージにある Service 名とプロビジョナーの Namespace を指定し、ポートとエンドポイントを比べます。
 fix:
   en: >-
     Run one replica, and add the missing ports to the Service, or upgrade to the chart that matches
     the image.
   ja: レプリカを 1 つにし、不足しているポートを Service に追加するか、イメージに合うチャートにアップグレードします。
+values:
+  SERVICE_NAME: 'service SERVICE_NAME=* is not valid'
 risk:
   en: >-
     Edit the Service instead of recreating it, because existing PVs use its cluster IP. Upgrading

@@ -26,8 +26,8 @@ confirm:
   command: showmount -e NFS_SERVER
   en: >-
     From the pod's node, check the exported paths and allowed clients. If showmount is missing, the
-    node has no NFS client. NFSv4-only servers do not respond. Replace NFS_SERVER with the server's
-    address.
+    node has no NFS client. NFSv4-only servers do not respond. Use the server's address
+    (NFS_SERVER).
   ja: Pod のノードで、サーバーのアドレスを指定して実行します。コマンドがなければ NFS クライアントがありません。あれば、パスと許可されたクライアントを確認します。NFSv4 専用のサーバーは応答しません。
 fix:
   en: >-

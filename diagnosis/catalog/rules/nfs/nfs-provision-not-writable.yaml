@@ -38,7 +38,7 @@ fix:
     On the NFS server, give the exported directory to the anonymous user (65534, unless the export
     sets anonuid).
   ja: NFS サーバーで、エクスポートしたディレクトリの所有者を匿名ユーザー(anonuid の指定がなければ 65534)に変更します。
-  command: sudo chown 65534 EXPORT_PATH
+  command: sudo chown 65534 EXPORTED_DIRECTORY
 risk:
   en: Changing the owner can lock out other applications that share the directory.
   ja: 所有者を変更すると、ディレクトリを共有するほかのアプリケーションがアクセスできなくなることがあります。

@@ -18,8 +18,8 @@ explanation:
 confirm:
   command: nc -vz -w 5 NFS_SERVER 2049
   en: >-
-    Check whether the NFS port is reachable from the pod's node. Replace NFS_SERVER with the
-    volume's server address.
+    Check whether the NFS port is reachable from the pod's node. Use the volume's server address
+    (NFS_SERVER).
   ja: Pod のノードで、ボリュームのサーバーアドレスを指定して実行します。失敗すれば、NFS のポートに到達できていません。
 fix:
   en: >-
@@ -27,6 +27,8 @@ fix:
     the server is permanently gone, drain and reboot the node, and then uncordon it.
   ja: 同じアドレスでサーバーまたはネットワーク経路を復旧します。I/O は自動的に再開します。サーバーを復旧できない場合は、ノードをドレインして再起動し、その後 uncordon します。
   by_hand: [drain-node]
+values:
+  NFS_SERVER: 'nfs: server * not responding'
 risk:
   en: Rebooting the node interrupts all its pods and loses writes that have not reached the server.
   ja: ノードを再起動すると、サーバーに届いていない書き込みは失われ、ノード上のすべての Pod が中断します。

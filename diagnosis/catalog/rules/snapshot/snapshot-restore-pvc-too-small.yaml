@@ -30,6 +30,8 @@ fix:
       resources:
         requests:
           storage: SOURCE_SIZE
+values:
+  SOURCE_SIZE: 'is less than the size * for the source snapshot'
 risk:
   en: When you recreate the Pending PVC, do not delete the source snapshot or source PVC.
   ja: Pending の PVC を再作成するときに、ソースのスナップショットや PVC を削除しないでください。

@@ -21,7 +21,7 @@ confirm:
   command: aws ec2 describe-volumes --volume-ids VOLUME_ID
   en: >-
     Check whether the volume exists in the cluster's account and region. If it does, check the
-    VolumeSnapshotLocation. Replace VOLUME_ID with the vol- ID in the message.
+    VolumeSnapshotLocation. Use the vol- ID in the message (VOLUME_ID).
   ja: クラスターと同じアカウントとリージョンで、メッセージの vol- で始まる ID を指定します。ボリュームが存在すれば、VolumeSnapshotLocation を確認します。
 fix:
   en: >-

@@ -22,7 +22,7 @@ explanation:
 confirm:
   command: govc disk.ls -ds DATASTORE VOLUME_ID
   en: >-
-    Check which datastore has the disk. Replace VOLUME_ID with the disk ID in the message. For
+    Check which datastore has the disk. Use the disk ID in the message (VOLUME_ID). For
     DATASTORE, try the original datastore first, then each datastore that the node VMs were moved
     to.
   ja: メッセージのボリューム ID を指定します。元のデータストアと、ノードの VM の移動先のデータストアで試します。

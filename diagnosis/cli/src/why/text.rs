@@ -13,9 +13,6 @@ use tsunagu_why::{
     Diagnostics, LocalizedDiagnostic, LocalizedFix, LocalizedReason, Part, Resolution, Severity,
 };
 
-/// The number of characters of a known error's message that a short answer quotes.
-const MAX_QUOTE_CHARS: usize = 140;
-
 fn localize(lang: Lang, ja: &'static str, en: &'static str) -> &'static str {
     if lang == Lang::Ja { ja } else { en }
 }
@@ -158,10 +155,8 @@ fn render_diagnosis(
             Part::Evidence(reasons) => {
                 for (_, reason) in reasons {
                     // The headline already says what a known error means.
-                    let message = match diagnosis.rule {
-                        Some(_) if !verbose => shorten(&reason.message),
-                        _ => reason.message.clone(),
-                    };
+                    let brief = reason.brief.as_ref().filter(|_| !verbose);
+                    let message = brief.unwrap_or(&reason.message);
                     let _ = write!(text, "  - {message}");
                     if let Some(lines) = locations.and_then(|found| citation(reason, found, lang)) {
                         let _ = write!(text, " {DIM}({lines}){DIM:#}");
@@ -184,19 +179,6 @@ fn render_diagnosis(
         );
     }
     text.push('\n');
-}
-
-/// Cuts the middle out of a long message. Its start names the operation, and its end the cause.
-fn shorten(message: &str) -> String {
-    let chars: Vec<char> = message.chars().collect();
-    if chars.len() <= MAX_QUOTE_CHARS {
-        return message.into();
-    }
-    let start = String::from_iter(&chars[..MAX_QUOTE_CHARS / 2]);
-    let end = String::from_iter(&chars[chars.len() - MAX_QUOTE_CHARS / 2..]);
-    let start = start.rsplit_once(' ').map_or(&*start, |(words, _)| words);
-    let end = end.split_once(' ').map_or(&*end, |(_, words)| words);
-    format!("{start} … {end}")
 }
 
 fn render_verbatim(text: &mut String, indent: &str, block: &str) {

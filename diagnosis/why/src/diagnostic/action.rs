@@ -105,8 +105,11 @@ pub(crate) enum Action {
     /// Removes the UID from the `claimRef` of a Released PV, which returns the PV to the PVC that
     /// has the name of its former PVC.
     ReclaimVolume(VolumeRef),
-    /// Points the `claimRef` of a Released PV at a Pending PVC of another name.
-    AssignReleased(VolumeRef),
+    /// Points the `claimRef` of a Released or Available PV at a Pending PVC. If there are several,
+    /// the user chooses one, and the first is simulated.
+    AssignVolume(Vec<VolumeRef>),
+    /// Puts the name and UID of a Lost PVC into the `claimRef` of its PV.
+    RestoreClaimRef(VolumeRef),
     /// Creates the missing PVC of a retained PV, from the fields of that PV.
     RebindReleased(VolumeRef),
     SetDefaultClass(String),
@@ -202,9 +205,10 @@ impl Action {
         };
         let change = match self {
             Action::RetainVolume(pv) => Change::Retain(pv.clone()),
-            Action::ReserveVolume(pv) | Action::ReclaimVolume(pv) | Action::AssignReleased(pv) => {
+            Action::ReserveVolume(pv) | Action::ReclaimVolume(pv) | Action::RestoreClaimRef(pv) => {
                 Change::Reserve(pv.clone())
             }
+            Action::AssignVolume(pvs) => return pvs.iter().cloned().map(Change::Reserve).collect(),
             Action::RebindReleased(pv) => create(&pv.claim, true),
             Action::Create(Manifest::Pod(pod, _)) => Change::CreatePod(pod.clone()),
             Action::Create(Manifest::Claim(claim, ClaimEdit::Provision(class))) => {
@@ -386,9 +390,10 @@ impl Action {
             Action::RetainVolume(volume)
             | Action::ReserveVolume(volume)
             | Action::ReclaimVolume(volume)
-            | Action::AssignReleased(volume)
+            | Action::RestoreClaimRef(volume)
             | Action::RebindReleased(volume)
             | Action::CheckBound(volume) => Some(volume),
+            Action::AssignVolume(volumes) => volumes.first(),
             _ => None,
         }
     }

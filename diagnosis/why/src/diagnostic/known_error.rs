@@ -3,6 +3,7 @@
 use super::action::Action;
 use super::{Cause, Diagnostic, LocalizedConfirmation, ManualStep, Plan, Reason};
 use crate::evidence::{KnownError, workload_of};
+use crate::quote::brief_quote;
 use crate::text::localized;
 use tsunagu_catalog::{Confidence, Driver, Fault, Operation, Persistence, Rule, catalog, text};
 use tsunagu_convert::shell::{is_object_name, with_cluster_options};
@@ -121,7 +122,7 @@ impl Diagnostic {
             .volume
             .as_ref()
             .filter(|name| !quote.contains(&format!("\"{name}\"")));
-        let message = match (&error.logged_by, volume, node) {
+        let introduce = |quote: &str| match (&error.logged_by, volume, node) {
             (Some(pod), _, _) => {
                 localized!("Pod {pod} のログ: {quote}", "Log of Pod {pod}: {quote}")
             }
@@ -138,15 +139,15 @@ impl Diagnostic {
             (None, None, None) => localized!("メッセージ: {quote}", "Message: {quote}"),
         };
         self.reasons.push(Reason {
-            message,
+            message: introduce(quote),
+            brief: Some(introduce(&brief_quote(quote, error.found.pattern))),
             objects,
             lines: vec![error.lines],
         });
         if let Some(Fact { value, line }) = &error.clue {
             self.reasons.push(Reason {
-                message: localized!("手がかり: {value}", "Clue: {value}"),
-                objects: Vec::new(),
                 lines: vec![(*line, *line)],
+                ..Reason::new(localized!("手がかり: {value}", "Clue: {value}"))
             });
         }
         self.known_error = Some(error);
@@ -168,10 +169,11 @@ impl Diagnostic {
             None => Plan::manual(ManualStep::Other, Text::default()),
         };
         fix.rule = Some(rule);
-        // A fix that gives a PVC its own data back stays first.
+        // A fix that gives a PVC existing data stays first.
         let reclaims = |first: &Plan| {
             let mut actions = first.iter();
-            actions.any(|action| matches!(action, Action::ReclaimVolume(_)))
+            actions
+                .any(|action| matches!(action, Action::ReclaimVolume(_) | Action::AssignVolume(_)))
         };
         let position = usize::from(self.fixes.first().is_some_and(reclaims));
         self.fixes.insert(position, fix);
@@ -238,7 +240,7 @@ pub(crate) fn confirmation(
     lang: Lang,
 ) -> LocalizedConfirmation {
     let names = Placeholders::new(diagnostic, observed);
-    let instruction = rule.confirm.instruction(lang);
+    let instruction = names.fill_mentions(rule.confirm.instruction(lang));
     let command = names.fill(&rule.confirm.command);
     let unfilled = names.0.iter().map(|(placeholder, _)| *placeholder);
     let unfilled = Vec::from_iter(unfilled.filter(|placeholder| {
@@ -363,6 +365,18 @@ impl Placeholders {
         let pieces = pieces.flat_map(|piece| {
             let (word, rest) = piece.split_at(piece.trim_end_matches(|c| !is_word_char(c)).len());
             [self.get(word).unwrap_or(word), rest]
+        });
+        pieces.collect()
+    }
+
+    /// Replaces the known placeholders that a sentence has in parentheses.
+    pub(crate) fn fill_mentions(&self, sentence: &str) -> String {
+        let pieces = sentence.split_inclusive(['(', '(']).map(|piece| {
+            let mention = piece.split([')', ')']).next().unwrap_or_default();
+            match self.get(mention) {
+                Some(value) => piece.replacen(mention, value, 1),
+                None => piece.into(),
+            }
         });
         pieces.collect()
     }

@@ -1,5 +1,6 @@
 //! Matches the messages in the input against the catalog of known errors.
 
+use super::values::common_values;
 use super::{Evidence, Subject, failing_stage};
 use crate::quote::{is_hint, quote_match};
 use std::ops::Range;
@@ -40,7 +41,7 @@ pub(crate) struct KnownError {
     pub(crate) lines: Lines,
     /// The volume that the message refers to: a PV, or an inline volume of a pod.
     pub(crate) volume: Option<String>,
-    /// The placeholders of [`Rule::values`] whose values are in the message.
+    /// The placeholders whose values are in the message.
     pub(crate) values: Vec<(&'static str, String)>,
     /// The namespace of the pod or PVC that the message refers to.
     pub(crate) namespace: Option<String>,
@@ -80,7 +81,7 @@ impl KnownError {
                 Some((placeholder.as_str(), value.into()))
             });
         KnownError {
-            values: values.collect(),
+            values: values.chain(common_values(redacted)).collect(),
             quote: quote_match(redacted, found.pattern),
             found,
             lines,

@@ -4,10 +4,10 @@ use super::{Evidence, NodeHealth};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use tsunagu_parser::Lines;
-use tsunagu_parser::message::{FilterReason, Message, MessageKind, reasons};
+use tsunagu_parser::message::{Fault, FilterReason, Message, MessageKind, reasons};
 use tsunagu_parser::observed::{
-    Claim, Event, Fact, Kind, Node, Observation, ObservedState, Owner, Pod, PodStatus, non_empty,
-    text,
+    Claim, ClaimStatus, Event, Fact, Kind, Node, Observation, ObservedState, Owner, Pod, PodStatus,
+    non_empty, text,
 };
 
 /// The lifecycle state of a pod.
@@ -272,7 +272,14 @@ impl<'s> Evidence<'s> {
                     (attachment.is_attached() || is_only_attachment)
                         && attachment.meta.deletion_requested_at.is_none()
                 });
-            event.message.kind != MessageKind::Attached && !is_resolved
+            // The kubelet can get to a pod before it sees that its PVC is bound.
+            let claim = event
+                .message
+                .get("claim")
+                .filter(|_| event.message.fault == Fault::ClaimUnbound);
+            let claim = claim.and_then(|name| self.observed.claims.get(&pod.meta.namespace, name));
+            let is_bound = claim.is_some_and(|claim| claim.status.is(ClaimStatus::Bound));
+            event.message.kind != MessageKind::Attached && !is_resolved && !is_bound
         });
 
         let mut errors: Vec<&Event> = latest.into_values().collect();

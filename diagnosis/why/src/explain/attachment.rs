@@ -5,12 +5,12 @@ use crate::diagnostic::Cause;
 use crate::hypothesis::Question;
 use crate::simulation::{Objects, Resolution};
 use crate::text::localized;
-use tsunagu_convert::workload_key;
+use tsunagu_convert::{ObjectRef, workload_key};
 use tsunagu_i18n::Text;
 use tsunagu_model::cluster::{Blocker, Rule};
 use tsunagu_parser::Lines;
 use tsunagu_parser::message::MessageKind;
-use tsunagu_parser::observed::{Kind, Observation, PodStatus, lines, text};
+use tsunagu_parser::observed::{Kind, Observation, PodStatus, Volume, lines, text};
 use tsunagu_parser::unnamed::is_unnamed;
 
 impl DiagnosticBuilder<'_> {
@@ -100,9 +100,10 @@ impl DiagnosticBuilder<'_> {
     fn explain_held_by_pod(&mut self, objects: &Objects) {
         let subject = self.subject();
         let name = self.name;
-        let other = objects.pod.name();
+        let other = ObjectRef::new(Kind::Pod, &objects.pod.meta.namespace, objects.pod.name());
+        let other = other.name_from(self.namespace);
         let node = objects.node.meta.name.as_str();
-        let involved = [(Kind::Pod, other), (Kind::Node, node)];
+        let involved = [(Kind::Pod, objects.pod.name()), (Kind::Node, node)];
         let headline = if is_unnamed(node) {
             localized!(
                 "{name} は、{other} が使用中のボリュームを待っています。",
@@ -322,6 +323,25 @@ impl DiagnosticBuilder<'_> {
                 (Kind::Node, &attached_node),
             ])
             .citing(&source_lines);
+        self.add_alias_reason(&objects.volume);
+    }
+
+    /// Adds a reason if another PV that is in use refers to the disk of `volume`.
+    fn add_alias_reason(&mut self, volume: &Volume) {
+        let (index, name) = (&self.evidence.index, &volume.meta.name);
+        let is_in_use =
+            |it: &&Volume| it.is_bound() || !index.attachments(&it.meta.name).is_empty();
+        let Some(alias) = index.aliases(name).find(is_in_use) else {
+            return;
+        };
+        let other = &alias.meta.name;
+        let reason = localized!(
+            "PV {name} と PV {other} は、ドライバーと volumeHandle が同じなので、1 つのディスクです。",
+            "PV {name} and PV {other} have the same driver and volumeHandle, so they are one disk."
+        );
+        self.add_reason(reason)
+            .about(&[(Kind::Pv, name)])
+            .citing(&[lines(&volume.handle), lines(&alias.handle)]);
     }
 
     /// Returns whether a pod is only inferred to be on `node`, because no other node is NotReady.

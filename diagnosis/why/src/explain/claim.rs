@@ -2,11 +2,11 @@
 
 use super::{DiagnosticBuilder, field_as_text, is_in_input};
 use crate::diagnostic::Cause;
-use crate::fix::reclaim;
+use crate::fix::{equal_candidates, reclaim};
 use crate::hypothesis::Question;
 use crate::simulation::{Objects, Resolution};
 use crate::text::localized;
-use tsunagu_convert::text::{format_list, format_pods};
+use tsunagu_convert::text::{format_list, format_pods, list_names};
 use tsunagu_i18n::Text;
 use tsunagu_model::cluster::{Blocker, Rule};
 use tsunagu_parser::Lines;
@@ -239,7 +239,10 @@ impl DiagnosticBuilder<'_> {
             }
         }
 
-        let volume_of_other_class = observed.volumes.iter().find(|volume| {
+        let index = &self.evidence.index;
+        let near = (observed.claims.counterpart(claim)).map(|claim| index.near_matches(claim));
+        let mut volumes = near.into_iter().flatten().chain(observed.volumes.iter());
+        let volume_of_other_class = volumes.find(|volume| {
             volume.status.is(VolumeStatus::Available)
                 && non_empty(&volume.claim).is_none()
                 && text(&volume.class).is_some_and(|other| other != class)
@@ -320,13 +323,21 @@ impl DiagnosticBuilder<'_> {
         source_lines: &[Lines],
     ) {
         let name = claim.name();
-        let volume_name = volume.meta.name.as_str();
         let released = volume.status.is(VolumeStatus::Released);
+        let candidates = equal_candidates(&self.evidence.index, claim, volume);
+        let volume = candidates[0];
+        let volume_name = volume.meta.name.as_str();
+        let names = list_names(candidates.iter().map(|it| &*it.meta.name));
+        let (names_ja, names_en) = (names.ja, names.en);
         let Text { ja, en } = self.describe_mismatch(claim, volume, rule);
         let headline = match non_empty(&claim.volume) {
             Some(requested_name) => localized!(
                 "PVC {name} が volumeName で指定している PV {requested_name} は、{ja}。",
                 "PVC {name} requests PV {requested_name} in spec.volumeName, but that PV {en}."
+            ),
+            None if candidates.len() > 1 => localized!(
+                "PVC {name} に一致する PV がありません。PV {names_ja} は同じくらい条件に近いですが、Released です。",
+                "No available PV matches PVC {name}. PVs {names_en} come equally close, but are Released."
             ),
             None => localized!(
                 "PVC {name} に一致する PV がありません。最も条件に近い {volume_name} は、{ja}。",
@@ -348,7 +359,8 @@ impl DiagnosticBuilder<'_> {
         }
 
         let observed = self.observed.volumes.get("", volume_name);
-        let reason = if released && observed.is_none_or(|volume| volume.status.is_none()) {
+        let is_general = candidates.len() > 1 || observed.is_none_or(|it| it.status.is_none());
+        let reason = if released && is_general {
             localized!(
                 "Released の PV は、同じ名前で再作成した PVC にも、UID が異なるためバインドされません。",
                 "A Released PV cannot be bound again, even by a PVC recreated with the same name, because the UID differs."
@@ -422,6 +434,12 @@ impl DiagnosticBuilder<'_> {
                 "削除済みの PVC {owner} を claimRef で参照したままです",
                 "still has a claimRef to PVC {owner}, which was deleted"
             ),
+            Rule::VolumeAlreadyBound if refers_to_claim && claim.status.is(ClaimStatus::Lost) => {
+                localized!(
+                    "claimRef にこの PVC の UID がありません",
+                    "lacks the UID of the PVC in its claimRef"
+                )
+            }
             Rule::VolumeAlreadyBound if volume.status.is(VolumeStatus::Available) => {
                 localized!(
                     "claimRef で PVC {owner} 用に予約されています",
@@ -583,17 +601,30 @@ impl DiagnosticBuilder<'_> {
         }
     }
 
-    /// Explains a PVC whose PV no longer exists.
+    /// Explains a PVC whose PV no longer exists, or does not refer back to it.
     pub(super) fn explain_lost_claim(&mut self, claim: &Claim, event_lines: Lines) {
         let name = claim.name();
         let volume = text(&claim.volume).unwrap_or(Unnamed::Volume.name());
-        self.set_claim_cause(
-            Cause::ClaimLost,
-            localized!(
+        let existing = self.cluster.volumes.get("", volume);
+        let headline = match existing {
+            Some(existing) => {
+                let Text { ja, en } =
+                    self.describe_mismatch(claim, existing, Rule::VolumeAlreadyBound);
+                localized!(
+                    "PVC {name} の PV {volume} は存在しますが、{ja}。",
+                    "PVC {name} is Lost: its PV {volume} exists, but {en}."
+                )
+            }
+            None if self.observed.volumes.get("", volume).is_some() => localized!(
+                "PVC {name} は、PV {volume} とのバインドを失っています。",
+                "PVC {name} has lost its binding to PV {volume}."
+            ),
+            None => localized!(
                 "PVC {name} にバインドされていた {volume} が存在しません。",
                 "PVC {name} has lost its volume: PV {volume} no longer exists."
             ),
-        );
+        };
+        self.set_claim_cause(Cause::ClaimLost, headline);
         let reason = localized!(
             "PVC {name} は Lost です。実行中の Pod は動き続けることがありますが、新しい Pod は起動しません。",
             "PVC {name} is Lost. Running pods may keep working, but new pods will not start."
@@ -601,6 +632,7 @@ impl DiagnosticBuilder<'_> {
         self.add_reason(reason)
             .about(&[(Kind::Pvc, name), (Kind::Pv, volume)])
             .citing(&[event_lines, (claim.meta.line, claim.meta.line)]);
+        self.cite(existing.map(|it| lines(&it.claim)).as_slice());
     }
 
     /// Explains a Terminating PVC that pods still use.

@@ -11,7 +11,7 @@ use tsunagu_catalog::{self as catalog, Rule};
 use tsunagu_convert::shell::{is_object_name, save, with_cluster_options};
 use tsunagu_convert::{Index, ObjectRef, VolumeRef, workload_key};
 use tsunagu_effects::Change;
-use tsunagu_i18n::Lang;
+use tsunagu_i18n::{Lang, Text};
 use tsunagu_parser::observed::{Kind, ObservedState, Pod};
 use tsunagu_parser::unnamed::Unnamed;
 
@@ -152,7 +152,9 @@ impl<'s> Targets<'s> {
                 changes,
                 ..Advice::new(kind)
             };
-            PlannedStep::main(instruction(step), advice)
+            let Text { ja, en } = instruction(step);
+            let [ja, en] = [ja, en].map(|it| self.names.fill_mentions(&it));
+            PlannedStep::main(Text { ja, en }, advice)
         }));
         let risky = rule.steps().position(|step| step.risky).unwrap_or(0);
         let risk = rule.risk.clone().map(|it| RiskKind::SideEffect.risk(it));

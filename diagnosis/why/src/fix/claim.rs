@@ -2,15 +2,17 @@
 //! create an object, the simulation assumes that the object is configured correctly.
 
 use super::simulation::{matching_claim, satisfying_label, working_class};
-use super::{Context, Intent, Plan, reclaim};
+use super::volume::overwrite_warning;
+use super::{Context, Intent, Plan, assign_volume, equal_candidates, reclaim};
 use crate::diagnostic::RiskKind;
 use crate::diagnostic::action::{Action, ClaimEdit, Manifest};
 use crate::diagnostic::plan::PlannedStep;
 use crate::evidence::similar_claim;
+use crate::simulation::Resolution;
 use crate::text::localized;
 use std::fmt::Display;
 use tsunagu_convert::text::{format_list, format_object, format_pods};
-use tsunagu_convert::{ObjectRef, VolumeRef, name, name_ordinal};
+use tsunagu_convert::{ObjectRef, VolumeRef, mismatches, name, name_ordinal};
 use tsunagu_effects::rebind_instructions;
 use tsunagu_i18n::Text;
 use tsunagu_model::cluster::observed::{Node, Volume};
@@ -187,6 +189,13 @@ impl<'a> Context<'a> {
         })
     }
 
+    /// Returns the number of typos, if a PVC appears to misspell the name of this StorageClass.
+    fn typo_distance(&self, claim: &Claim, class: &StorageClass) -> Option<usize> {
+        let missing = non_empty(&claim.class).filter(|it| self.input.classes.get("", it).is_none());
+        let distance = strsim::osa_distance(missing?, &class.meta.name);
+        (distance <= MAX_TYPO_DISTANCE).then_some(distance)
+    }
+
     /// Returns the best StorageClass for a PVC, among those that can provision it and for which
     /// `is_allowed` returns `true`. A class whose name the PVC appears to misspell comes first,
     /// followed by the default class.
@@ -195,12 +204,7 @@ impl<'a> Context<'a> {
         claim: &Claim,
         is_allowed: impl Fn(&StorageClass) -> bool,
     ) -> Option<&'a str> {
-        let distance = |class: &StorageClass| {
-            let missing = non_empty(&claim.class)
-                .filter(|wanted| self.input.classes.get("", wanted).is_none());
-            let distance = missing.map(|wanted| strsim::osa_distance(wanted, &class.meta.name));
-            distance.filter(|distance| *distance <= MAX_TYPO_DISTANCE)
-        };
+        let distance = |class: &StorageClass| self.typo_distance(claim, class);
         let driver = |class: &StorageClass| self.input.drivers.get("", text(&class.provisioner)?);
         // Assume that a class provides file shares if it needs no attachment (which rules out block
         // storage) and binds immediately (which rules out node-local storage).
@@ -454,18 +458,27 @@ impl<'a> Context<'a> {
 
     /// Proposes to restore the PV of a Lost PVC, or to start over with an empty volume.
     fn propose_for_lost_claim(&self, claim: &'a Claim, spec: &ClaimSpec, plans: &mut Vec<Plan>) {
-        let Some(restore) = create_volume(spec) else {
-            return;
-        };
+        let volume = self.index.lasting_volume_of(claim);
         let description = localized!(
             "ストレージ側にボリュームが残っていれば、同じ名前で PV を再作成します。",
             "If the backing volume still exists, recreate its PV with the same name."
         );
-        plans.push(restore.reword(|_| description));
+        // A PV that is still Bound is about to be released, and then deleted.
+        let doomed = volume.filter(|it| {
+            it.is_bound() && it.refers_to(claim) && !it.reclaim.is(ReclaimPolicy::Retain)
+        });
+        let retain = doomed.map(|it| Action::RetainVolume(VolumeRef::from_volume(it)));
+        let restore = match volume {
+            Some(volume) => self.restore_claim_ref(claim, volume),
+            None => create_volume(spec).map(|plan| plan.reword(|_| description)),
+        };
+        if let Some(plan) = restore {
+            plans.push_mut(plan).prepend(retain.clone());
+        }
 
         let wanted = localized!(
-            "空の spec.volumeName",
-            "spec.volumeName removed, so that it can bind to a new volume"
+            "アノテーション pv.kubernetes.io/bind-completed を削除し、空の spec.volumeName",
+            "neither spec.volumeName nor the annotation pv.kubernetes.io/bind-completed, so that it can bind to a new volume"
         );
         let Some(mut plan) = self.reprovision(claim, None, wanted) else {
             return;
@@ -475,11 +488,20 @@ impl<'a> Context<'a> {
             .filter(|pod| pod.node_name().is_some());
         let holders = holders.map(ObjectRef::from_object);
         plan.prepend(holders.map(|pod| Action::DeletePod(pod).without_command()));
-        let risk = localized!(
-            "新しい PVC には空のボリュームが割り当てられます。データはバックアップから復元する必要があります。",
-            "The new PVC gets an empty volume. You have to restore the data from a backup."
-        );
-        plan.warn_about(RiskKind::DataLoss, [risk]);
+        plan.prepend(retain);
+        let risk = match volume.map(|it| &it.meta.name) {
+            Some(name) => localized!(
+                "新しい PVC には空のボリュームが割り当てられます。データは PV {name} に残ります。",
+                "The new PVC gets an empty volume. The data stays on PV {name}."
+            ),
+            None => localized!(
+                "新しい PVC には空のボリュームが割り当てられます。データはバックアップから復元する必要があります。",
+                "The new PVC gets an empty volume. You have to restore the data from a backup."
+            ),
+        };
+        // The safety check announces the loss of a PV that names the PVC.
+        let mut own = (self.index).unbound_volumes(&claim.meta.namespace, claim.name());
+        plan.warn_about(RiskKind::DataLoss, own.next().is_none().then_some(risk));
         let running = self.input.pods.iter().filter(|pod| {
             pod.status.is(PodStatus::Running)
                 && pod.meta.may_be_in(&claim.meta.namespace)
@@ -498,6 +520,28 @@ impl<'a> Context<'a> {
             intent: Intent::AbandonVolume,
             ..plan
         });
+    }
+
+    /// Returns the PV of a Lost PVC to it, unless another PVC has that PV or waits for it.
+    fn restore_claim_ref(&self, claim: &Claim, volume: &observed::Volume) -> Option<Plan> {
+        let (name, claim_name) = (&volume.meta.name, claim.name());
+        let is_own = volume.refers_to(claim);
+        if !is_own && (!volume.is_released() || self.index.has_other_owner(volume, claim)) {
+            return None;
+        }
+        let description = localized!(
+            "PV {name} の claimRef に PVC {claim_name} の UID を設定して、データを PVC に戻します。",
+            "Put the UID of PVC {claim_name} into the claimRef of PV {name}, which gives the PVC its data back."
+        );
+        let mut plan = Plan::new(
+            description,
+            [Action::RestoreClaimRef(VolumeRef::of(name, claim))],
+        );
+        plan.warn_about(
+            RiskKind::DataLoss,
+            (!is_own).then(|| overwrite_warning(&[volume])),
+        );
+        Some(plan)
     }
 
     /// Handles a Terminating PVC. A deletion cannot be canceled, so the plans complete it. The
@@ -759,6 +803,63 @@ impl<'a> Context<'a> {
         }
     }
 
+    /// Binds a Pending PVC to an Available PV that no provisioner created and that nearly matches.
+    pub(super) fn bind_near_match(&self, blocker: &Blocker) -> Option<Plan> {
+        let world = &self.outcome.world;
+        let id = self.claim_to_fix(blocker)?;
+        let spec = &world.claim(id).filter(|it| !it.bound)?.spec;
+        let is_stuck = self.outcome.resolution == Resolution::NeedsAction
+            && blocker.rule != Rule::WaitForFirstConsumer
+            && spec.volume_name.is_none();
+        let claim = self.claim(id).filter(|_| is_stuck)?;
+        let claim = self.input.claims.counterpart(claim)?;
+        // A PVC that misspells a StorageClass asks for a volume of that class.
+        let meant = Vec::from_iter(self.input.classes.iter().filter_map(|class| {
+            let (name, distance) = (&*class.meta.name, self.typo_distance(claim, class)?);
+            (distance * 3 <= name.len()).then_some(Some(name))
+        }));
+        let mut near = self.index.near_matches(claim);
+        near.retain(|volume| meant.is_empty() || meant.contains(&non_empty(&volume.class)));
+        near.retain(|volume| !self.index.is_meant_for_other(volume, claim));
+        let is_fitting =
+            |it: &&observed::Volume| mismatches(claim, it) == [Rule::StorageClassMismatch];
+        let fitting = Vec::from_iter(near.iter().copied().filter(is_fitting));
+        if !fitting.is_empty() {
+            let note = localized!(
+                "claimRef を設定すれば、StorageClass が違ってもバインドされます。",
+                "With a claimRef, the StorageClass may differ."
+            );
+            return Some(assign_volume(claim, &fitting).reword(|text| text.and(&note)));
+        }
+        let volume = near.first()?;
+        let simulated = world.volume(world.volume_named(&name(&volume.meta.name)?)?)?;
+        let description = self.describe_recreation(claim, volume, mismatches(claim, volume)[0]);
+        // `propose_for_volume_mismatch` has the same plan for the PV that the headline names.
+        (self.outcome.volume_mismatch(blocker).is_none())
+            .then(|| recreate_to_match(description, claim, spec, &simulated.spec))
+    }
+
+    /// Says how to recreate a PVC so that `rule` no longer keeps it from binding to `volume`.
+    fn describe_recreation(&self, claim: &Claim, volume: &observed::Volume, rule: Rule) -> Text {
+        let name = claim.name();
+        let Text { ja, en } = matching_setting(claim, volume, rule);
+        let description = localized!(
+            "{ja} を指定して PVC {name} を再作成します。",
+            "Recreate PVC {name} with {en}."
+        );
+        let near = self
+            .index
+            .near_matches(self.input.claims.counterpart(claim).unwrap_or(claim));
+        if near.len() < 2 || non_empty(&claim.volume).is_some() {
+            return description;
+        }
+        let names = Vec::from_iter(near.iter().map(|it| &*it.meta.name)).join(", ");
+        description.and(&localized!(
+            "PV {names} は同じくらい条件に近いため、必要なデータがあるものに合わせ、それを spec.volumeName に指定します。",
+            "PVs {names} come equally close, so match the one that has your data, and name it in spec.volumeName."
+        ))
+    }
+
     /// Handles a PV that nearly matches the PVC.
     fn propose_for_volume_mismatch(
         &self,
@@ -771,37 +872,26 @@ impl<'a> Context<'a> {
             return;
         };
         let name = &observed_volume.meta.name;
-        let claim_name = claim.name();
         let is_released = observed_volume.status.is(VolumeStatus::Released);
         if spec.volume_name.is_none() {
             plans.extend(create_volume(spec));
         }
-        if self.index.has_other_owner(observed_volume, claim) {
+        if self.index.has_other_owner(observed_volume, claim)
+            || (!is_released && self.index.is_meant_for_other(observed_volume, claim))
+        {
             return;
         }
         // `reclaim_own_volume` handles the PV of an earlier PVC with the same name, unless there
         // are several.
         if is_released && self.reclaim_own_volume().is_none() {
-            let description = localized!(
-                "PV {name} を、そのデータごと PVC {claim_name} に割り当てます。",
-                "Assign PV {name}, with its data, to PVC {claim_name}."
-            );
-            let assign = Action::AssignReleased(VolumeRef::of(name, claim));
-            let former = non_empty(&observed_volume.claim).unwrap_or(Unnamed::OtherClaim.name());
-            let former = former.trim_start_matches('/');
-            let risk = localized!(
-                "Pod は、PVC {former} のデータを読み書きできるようになります。それが正しいデータか確認してください。",
-                "The pod can then read and overwrite the data of PVC {former}. Make sure that it is the right data."
-            );
-            let plan = plans.push_mut(Plan::new(description, [assign]));
-            plan.warn_about(RiskKind::DataLoss, [risk]);
+            let candidates = equal_candidates(self.index, claim, observed_volume);
+            plans.push(assign_volume(claim, &candidates));
         }
         let claim_ref = volume.spec.claim_ref.as_ref();
         let is_reserved = volume.claim.is_none()
             && claim_ref
                 .is_some_and(|other| other.namespace == spec.namespace && other.name == spec.name);
         if volume.is_unclaimed() || is_reserved {
-            let matching = matching_claim(spec.clone(), &volume.spec);
             // For a Released PV, this plan follows the one above, which may be sufficient.
             let description = if is_released {
                 localized!(
@@ -809,19 +899,9 @@ impl<'a> Context<'a> {
                     "If the PVC stays Pending, recreate it with the same StorageClass, size, access modes and volume mode as the PV."
                 )
             } else {
-                let Text { ja, en } = matching_setting(claim, observed_volume, rule);
-                localized!(
-                    "{ja} を指定して PVC {claim_name} を再作成します。",
-                    "Recreate PVC {claim_name} with {en}."
-                )
+                self.describe_recreation(claim, observed_volume, rule)
             };
-            plans.push(Plan::new(
-                description,
-                [
-                    Action::DeleteClaim(ObjectRef::from_object(claim)).without_command(),
-                    Action::manual(Command::CreateClaim(matching)),
-                ],
-            ));
+            plans.push(recreate_to_match(description, claim, spec, &volume.spec));
         } else if spec.volume_name.is_some() {
             let cannot_provision = non_empty(&claim.class).is_none_or(|class| {
                 let class = self.input.classes.get("", class);
@@ -851,6 +931,22 @@ impl<'a> Context<'a> {
             }
         }
     }
+}
+
+/// Returns the manual steps that replace a PVC with one that matches a PV.
+fn recreate_to_match(
+    description: Text,
+    claim: &Claim,
+    spec: &ClaimSpec,
+    volume: &VolumeSpec,
+) -> Plan {
+    let delete = Action::DeleteClaim(ObjectRef::from_object(claim)).without_command();
+    let create = Command::CreateClaim(matching_claim(spec.clone(), volume));
+    let mut plan = Plan::new(description, [delete, Action::manual(create)]);
+    if spec.volume_name.is_none() && volume.claim_ref.is_none() {
+        plan.warn_about(RiskKind::DataLoss, [overwrite_warning(&[])]);
+    }
+    plan
 }
 
 fn has_delayed_binding(class: &StorageClass) -> bool {

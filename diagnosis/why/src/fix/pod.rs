@@ -23,7 +23,7 @@ use tsunagu_model::cluster::{
 use tsunagu_model::names::NodeId;
 use tsunagu_model::volume::AccessMode;
 use tsunagu_parser::message::{FilterReason, reasons};
-use tsunagu_parser::observed::{Kind, Pod};
+use tsunagu_parser::observed::{Kind, Pod, Volume};
 use tsunagu_parser::unnamed::{Unnamed, is_unnamed, observed_name};
 
 /// The maximum number of unavailable nodes for which a plan is proposed.
@@ -410,7 +410,13 @@ impl Context<'_> {
             && let Some(pod) = self.representative_pod(waiting)
             && let Some(holder) = self.representative_pod(id)
         {
-            if state.node_id().is_some() && !self.share_workload(pod, holder) {
+            // Pods that reach one disk through different PVs are not meant to share it.
+            let mut volumes = state.volumes.iter().flatten();
+            let has_alias = volumes.any(|id| {
+                let volume = self.cluster().volumes.at(id.index());
+                volume.is_some_and(|it| self.index.aliases(&it.meta.name).any(Volume::is_bound))
+            });
+            if state.node_id().is_some() && !self.share_workload(pod, holder) && !has_alias {
                 plans.extend(self.colocate(waiting, id));
             }
             plans.extend(self.release_held_volume(waiting, id));
@@ -462,7 +468,8 @@ impl Context<'_> {
             ),
             (_, Some(workload)) if is_same_workload => self.stop_sharing(workload, waiting, id)?,
             (_, Some(workload)) => {
-                let name = format_object(workload.object.kind, &workload.object.name);
+                let name = workload.object.name_from(&self.subject().namespace);
+                let name = format_object(workload.object.kind, &name);
                 let description = localized!(
                     "{name} を 0 にスケールして、ボリュームを解放します。",
                     "Scale {name} to zero so that it releases the volume."
@@ -803,15 +810,18 @@ impl Context<'_> {
     fn restore_node(&self, blocker: &Blocker, id: NodeId) -> Option<Plan> {
         let state = self.outcome.world.node(id)?;
         let node = self.outcome.node(id).meta.name;
+        let untaint = || remove_taint(&node, Taint::OUT_OF_SERVICE);
         if !state.is_ready() {
-            return Some(restart_node(&node));
+            // A taint that an earlier step of the plan has added stays.
+            let observed = self.input.nodes.get("", &node);
+            let taint = observed.and_then(|it| it.out_of_service_taint());
+            let restart = restart_node(&node);
+            return Some(taint.iter().fold(restart, |plan, _| plan.then(untaint())));
         }
         let pod = &self.outcome.world.pod(blocker.refs.pod?)?.spec;
         let taints = state.spec.taints.iter();
         let taints = taints.filter(|taint| !pod.scheduling.tolerates(taint));
-        let out_of_service = state
-            .out_of_service
-            .map(|_| remove_taint(&node, Taint::OUT_OF_SERVICE));
+        let out_of_service = state.out_of_service.map(|_| untaint());
         let uncordon = state.cordoned.then(|| {
             let description = localized!("{node} を uncordon します。", "Uncordon {node}.");
             Plan::new(description, [Action::Uncordon(node.clone())])

@@ -32,6 +32,7 @@ pub(crate) struct Fix {
     losses: Vec<Loss>,
     deletes: Vec<String>,
     strands: Vec<String>,
+    leaves_volume_unused: bool,
     interrupts_pods: bool,
 }
 
@@ -89,6 +90,8 @@ impl Fix {
             recovery_secs: simulated.and_then(|it| it.recovery_secs),
             deletes: effects.deletes(),
             strands: effects.strands(),
+            leaves_volume_unused: (effects.bindings.iter())
+                .any(|it| !it.unused_volumes.is_empty() || !it.predecessors.is_empty()),
             interrupts_pods: effects.stops.iter().any(|stop| stop.is_running),
             losses: effects.losses.clone(),
         }
@@ -121,6 +124,11 @@ impl Fix {
     /// Returns whether data other than that of ephemeral volumes is deleted or stranded.
     pub(super) fn loses_data(&self) -> bool {
         self.losses.iter().any(|loss| !loss.is_ephemeral)
+    }
+
+    /// Returns whether a PVC gets an empty volume although an unbound PV may have its data.
+    pub(super) fn leaves_volume_unused(&self) -> bool {
+        self.leaves_volume_unused
     }
 
     pub(super) fn interrupts_pods(&self) -> bool {

@@ -9,12 +9,12 @@ use crate::diagnostic::plan::{Instruction, PlannedStep};
 use crate::diagnostic::{ManualStep, Risk, RiskKind, Step};
 use crate::text::localized;
 use tsunagu_convert::shell::{RETAIN_PATCH, cluster_options, is_plain, patch, safe_name, save};
-use tsunagu_convert::text::{format_english_list, format_kind, format_list, format_object};
+use tsunagu_convert::text::{format_kind, format_object, list_names};
 use tsunagu_convert::{ObjectRef, VolumeRef};
 use tsunagu_effects::Unobserved;
 use tsunagu_i18n::Text;
 use tsunagu_model::cluster::{Command, HOSTNAME, Operation};
-use tsunagu_parser::observed::{Kind, OUT_OF_SERVICE, Observation, ObservedState};
+use tsunagu_parser::observed::{Kind, OUT_OF_SERVICE, Observation, ObservedState, VolumeStatus};
 use tsunagu_parser::unnamed::is_unnamed;
 
 /// The change to a Deployment's manifest, for a fix that is too uncertain to have a command.
@@ -27,9 +27,6 @@ const READY_TIMEOUT_SECS: u64 = 600;
 
 /// A patch that leaves only the namespace and name in the `claimRef` of a PV.
 const RESERVE_PATCH: &str = r#"{"claimRef":{"uid":null,"resourceVersion":null}}"#;
-
-/// An operation of a JSON patch that makes the patch fail unless the PV is still Released.
-const TEST_RELEASED: &str = r#"{"op":"test","path":"/status/phase","value":"Released"}"#;
 
 /// Writes the steps for the cluster that the input came from.
 pub(super) struct Script<'a> {
@@ -119,6 +116,9 @@ impl<'a> Script<'a> {
                     None if has_command && matches!(action, Action::ScaleBack(_)) => {
                         Some(ManualStep::ScaleBack)
                     }
+                    None if matches!(action, Action::AssignVolume(choices) if choices.len() > 1) => {
+                        Some(ManualStep::Other)
+                    }
                     None => (!has_command || action.is_review()).then(|| manual_step(action)),
                 },
                 yaml: match action.inner() {
@@ -169,24 +169,24 @@ impl<'a> Script<'a> {
                 "This fix needs an operation of {driver} that is failing for {object}. If that error can affect other volumes, fix it first."
             ),
             Action::FindUsers(_) => localized!(
-                "{ja} の Used By にほかの Pod があれば、それも削除する必要があります。",
-                "Any other pod under Used By of {en} has to be deleted too."
+                "{ja} の Used By にほかの Pod があれば、PVC が Lost のまま残らないよう、それも削除します。",
+                "Any other pod under Used By of {en} has to be deleted too, or the PVC stays Lost."
             ),
             Action::CheckPending(_) => localized!(
-                "{ja} が Pending のままであることを確認します。失敗したら中止します。",
-                "Check that nothing has been bound to {en}. Stop if this fails."
+                "データを削除してしまわないよう、{ja} が Pending のままであることを確認します。失敗したら中止します。",
+                "To avoid deleting data, check that nothing has been bound to {en}. Stop if this fails."
             ),
             Action::CheckBound(_) => localized!(
-                "{ja} の PV が変わっていないことを確認します。失敗したら中止します。",
-                "Check that {en} still has the same PV. Stop if this fails."
+                "別のデータを削除してしまわないよう、{ja} の PV が変わっていないことを確認します。失敗したら中止します。",
+                "To avoid deleting the wrong data, check that {en} still has the same PV. Stop if this fails."
             ),
             Action::Save(_) => localized!(
                 "{ja} のマニフェストを保存します。",
                 "Save the manifest of {en}."
             ),
             Action::Validate(_) => localized!(
-                "API サーバーがこのマニフェストを受け付けるか確認します。AlreadyExists とクォータ以外のエラーが出たら中止します。",
-                "Test the manifest. Stop if the error is not AlreadyExists or an exceeded quota."
+                "削除した後に再作成できるよう、API サーバーがこのマニフェストを受け付けるか確認します。AlreadyExists とクォータ以外のエラーが出たら中止します。",
+                "Test the manifest, so that the object can be recreated once it is deleted. Stop if the error is not AlreadyExists or an exceeded quota."
             ),
             Action::Create(Manifest::Pod(pod, _)) if !self.is_bare(pod) => localized!(
                 "コントローラーが再作成しない場合は、{ja} を再作成します。",
@@ -231,7 +231,7 @@ impl<'a> Script<'a> {
         let names: Vec<&str> = names.iter().map(String::as_str).collect();
         let kind = objects().next().map_or("", |first| format_kind(first.kind));
         let plural = if names.len() == 1 { "" } else { "s" };
-        let (ja, en) = (format_list(&names), format_english_list(&names));
+        let Text { ja, en } = list_names(names);
         localized!("{kind} {ja}", "{kind}{plural} {en}")
     }
 
@@ -260,16 +260,35 @@ impl<'a> Script<'a> {
                 patch(&format!("pv {}", volumes()?), RESERVE_PATCH)
             }
             Action::ReclaimVolume(_) => format!(
-                r#"patch pv {} --type=json -p '[{TEST_RELEASED},{{"op":"remove","path":"/spec/claimRef/uid"}}]'"#,
-                volumes()?
-            ),
-            // If the `claimRef` were only cleared, any other Pending PVC could take the PV.
-            Action::AssignReleased(VolumeRef { claim, .. }) => format!(
-                r#"patch pv {} --type=json -p '[{TEST_RELEASED},{{"op":"add","path":"/spec/claimRef","value":{{"namespace":"{}","name":"{}"}}}}]'"#,
+                r#"patch pv {} --type=json -p '[{},{{"op":"remove","path":"/spec/claimRef/uid"}}]'"#,
                 volumes()?,
-                safe_name(&claim.namespace)?,
-                safe_name(&claim.name)?
+                test_phase("Released")
             ),
+            Action::AssignVolume(choices) => match &choices[..] {
+                [volume] => self.set_claim_ref(&volumes()?, volume, "")?,
+                _ => self.set_claim_ref("PV_NAME", choices.first()?, "")?,
+            },
+            Action::RestoreClaimRef(volume) => {
+                let claim = volume.claim.find(&self.input.claims);
+                let uid = claim.and_then(|it| safe_name(it.uid.as_deref()?));
+                if uid.is_none() {
+                    before.push(self.look_up("PVC_UID", &objects()?, ".metadata.uid"));
+                }
+                let uid = uid.unwrap_or("PVC_UID");
+                let Text { ja, en } = self.list_targets(group);
+                let check = self.step(
+                    localized!(
+                        "UID が違うと PV が解放されるため、{ja} の UID を確認します。失敗したら中止します。",
+                        "Check the UID of {en}, because a wrong one releases the PV. Stop if this fails."
+                    ),
+                    &wait_for(&objects()?, ".metadata.uid", uid),
+                );
+                before.push(Step {
+                    is_precaution: true,
+                    ..check
+                });
+                self.set_claim_ref(&volumes()?, volume, &format!(r#","uid":"{uid}""#))?
+            }
             Action::RebindReleased(volume) => {
                 before.push(self.save_claim_of(volume)?);
                 create(&volume.claim)?
@@ -376,6 +395,23 @@ impl<'a> Script<'a> {
         Some((before, self.command(&arguments)))
     }
 
+    /// Returns the arguments that point the `claimRef` of the PV `name` at the PVC of `volume`, with
+    /// further JSON `members`. If it were only cleared, any other Pending PVC could take the PV.
+    fn set_claim_ref(&self, name: &str, volume: &VolumeRef, members: &str) -> Option<String> {
+        let observed = self.input.volumes.get("", &volume.name);
+        let phase = match observed.and_then(|it| it.status.value()) {
+            Some(VolumeStatus::Available) => "Available",
+            Some(VolumeStatus::Failed) => "Failed",
+            _ => "Released",
+        };
+        Some(format!(
+            r#"patch pv {name} --type=json -p '[{},{{"op":"add","path":"/spec/claimRef","value":{{"namespace":"{}","name":"{}"{members}}}}}]'"#,
+            test_phase(phase),
+            safe_name(&volume.claim.namespace)?,
+            safe_name(&volume.claim.name)?
+        ))
+    }
+
     fn command(&self, arguments: &str) -> String {
         format!("kubectl {arguments}{}", self.options)
     }
@@ -421,8 +457,8 @@ impl<'a> Script<'a> {
     /// not. Returns `None` if nothing is missing.
     fn review(&self, unobserved: &Unobserved) -> Option<(Text, Option<String>)> {
         let deletions = localized!(
-            "入力にない Terminating の PVC や PV がないか確認します。あれば、入力に加えて診断し直します。",
-            "Look for Terminating PVCs or PVs that your input lacks. If found, add them and rerun."
+            "この対処でデータが削除されないよう、入力にない Terminating の PVC や PV がないか確認します。あれば、入力に加えて診断し直します。",
+            "This fix could destroy Terminating PVCs or PVs. Add any that your input lacks, and rerun."
         );
         let released = unobserved.released.then(|| {
             localized!(
@@ -473,8 +509,8 @@ impl<'a> Script<'a> {
         let has = if group.len() == 1 { "has" } else { "have" };
         Some(self.step(
             localized!(
-                "{ja} がまだ再作成されていないことを確認します。失敗したら中止します。",
-                "Check that {en} {has} not been recreated yet. Stop if this fails."
+                "新しい PVC が Lost にならないよう、{ja} がまだ再作成されていないことを確認します。失敗したら中止します。",
+                "Check that {en} {has} not been recreated yet: a new PVC would become Lost in the next step. Stop if this fails."
             ),
             &format!("wait {objects} --for=jsonpath={condition} --timeout=10s"),
         ))
@@ -677,6 +713,11 @@ fn namespace_flag(namespace: &str) -> Option<String> {
 /// Returns the arguments of a command that fails unless a field has a value.
 fn wait_for(objects: &str, path: &str, value: &str) -> String {
     format!("wait {objects} --for=jsonpath='{{{path}}}'={value} --timeout=10s")
+}
+
+/// Returns an operation of a JSON patch that makes the patch fail unless a PV is still in `phase`.
+fn test_phase(phase: &str) -> String {
+    format!(r#"{{"op":"test","path":"/status/phase","value":"{phase}"}}"#)
 }
 
 /// Returns the arguments that create an object from its [`file`].

@@ -242,7 +242,13 @@ impl<'a> Simulation<'a> {
                 volume: volume(&pv.name)?,
                 uid_only: true,
             },
-            Action::AssignReleased(pv) => {
+            // The model binds a Lost PVC again once its PV has no `claimRef`.
+            Action::RestoreClaimRef(pv) => Command::ClearClaimRef {
+                volume: volume(&pv.name)?,
+                uid_only: false,
+            },
+            Action::AssignVolume(pvs) => {
+                let pv = pvs.iter().find(|pv| volume(&pv.name).is_some())?;
                 let (namespace, name) = pv.claim.model_name()?;
                 Command::SetClaimRef(volume(&pv.name)?, ClaimRef { namespace, name })
             }

@@ -1,4 +1,4 @@
-//! Plans for PVs that are Released or about to disappear. They are not simulated.
+//! Plans for PVs that are not bound, or that are about to disappear.
 
 use crate::diagnostic::action::{Action, Advice, ClaimEdit, Manifest};
 use crate::diagnostic::plan::PlannedStep;
@@ -6,11 +6,13 @@ use crate::diagnostic::{ManualStep, Plan, RiskKind};
 use crate::text::localized;
 use std::collections::BTreeMap;
 use tsunagu_convert::shell::{cluster_options, is_plain, safe_name};
-use tsunagu_convert::{Index, ObjectRef, VolumeRef, is_accessible};
+use tsunagu_convert::{Index, ObjectRef, VolumeRef, is_accessible, is_same_replica, mismatches};
 use tsunagu_effects::{Destination, Effects};
+use tsunagu_i18n::Text;
 use tsunagu_parser::observed::{
-    Claim, ClaimStatus, Kind, Observation, ObservedState, Volume, non_empty,
+    Claim, ClaimStatus, Kind, Observation, ObservedState, Volume, non_empty, text,
 };
+use tsunagu_parser::unnamed::Unnamed;
 
 /// Returns the only Released PV that an earlier PVC of this name had, if it can be bound again.
 fn earlier_volume(
@@ -36,6 +38,88 @@ pub(crate) fn reclaim(index: &Index<'_>, namespace: &str, claim: &str) -> Option
     let volume = earlier_volume(index, namespace, claim, requested)?;
     (status.is_none_or(|status| *status == ClaimStatus::Pending))
         .then_some(Action::ReclaimVolume(volume))
+}
+
+/// Returns the Released PVs that are as likely as `closest` to have the data of a PVC, including
+/// that one.
+pub(crate) fn equal_candidates<'a>(
+    index: &Index<'a>,
+    claim: &Claim,
+    closest: &'a Volume,
+) -> Vec<&'a Volume> {
+    let claim = index.observed.claims.counterpart(claim).unwrap_or(claim);
+    let rank = |volume: &Volume| {
+        let (_, name) = volume.claim_ref().unwrap_or_default();
+        let is_predecessor = name == claim.name() || is_same_replica(name, claim.name());
+        (
+            volume.refers_to(claim),
+            is_predecessor,
+            mismatches(claim, volume).is_empty(),
+        )
+    };
+    let Some(closest) = (index
+        .released()
+        .find(|it| it.meta.name == closest.meta.name))
+    .filter(|_| non_empty(&claim.volume).is_none()) else {
+        return vec![closest];
+    };
+    let mut others = Vec::from_iter(index.released().filter(|volume| {
+        text(&volume.class) == text(&closest.class) && !index.has_other_owner(volume, claim)
+    }));
+    let best = others
+        .iter()
+        .map(|it| rank(it))
+        .fold(rank(closest), Ord::max);
+    others.retain(|volume| rank(volume) == best);
+    others.sort_by_key(|volume| &volume.meta.name);
+    if others.is_empty() {
+        vec![closest]
+    } else {
+        others
+    }
+}
+
+/// Returns the plan that binds a Pending PVC to a Released or Available PV, or to the one of several
+/// that the user chooses.
+pub(crate) fn assign_volume(claim: &Claim, volumes: &[&Volume]) -> Plan {
+    let claim_name = claim.name();
+    let description = if let [volume] = volumes {
+        let name = &volume.meta.name;
+        localized!(
+            "PV {name} を、そのデータごと PVC {claim_name} に割り当てます。",
+            "Assign PV {name}, with its data, to PVC {claim_name}."
+        )
+    } else {
+        let names = Vec::from_iter(volumes.iter().map(|it| match non_empty(&it.claim) {
+            Some(former) => format!("{} ({})", it.meta.name, former.trim_start_matches('/')),
+            None => it.meta.name.clone(),
+        }));
+        let names = names.join(", ");
+        localized!(
+            "PV {names} のうち、PVC {claim_name} に必要なデータがあるものを選び、PV_NAME に指定して割り当てます。",
+            "Decide which PV has the data that PVC {claim_name} needs, and assign it as PV_NAME: {names}."
+        )
+    };
+    let choices = volumes.iter().map(|it| VolumeRef::of(&it.meta.name, claim));
+    let mut plan = Plan::new(description, [Action::AssignVolume(choices.collect())]);
+    plan.warn_about(RiskKind::DataLoss, [overwrite_warning(volumes)]);
+    plan
+}
+
+/// Returns the warning that a pod gets access to the data on one of these PVs.
+pub(super) fn overwrite_warning(volumes: &[&Volume]) -> Text {
+    let Text { ja, en } = match volumes {
+        [volume] if volume.is_released() || non_empty(&volume.claim).is_some() => {
+            let former = non_empty(&volume.claim).unwrap_or(Unnamed::OtherClaim.name());
+            let former = former.trim_start_matches('/');
+            localized!("PVC {former} ", "of PVC {former}")
+        }
+        _ => localized!("その PV ", "on that PV"),
+    };
+    localized!(
+        "Pod は、{ja}のデータを読み書きできるようになります。それが正しいデータか確認してください。",
+        "The pod can then read and overwrite the data {en}. Make sure that it is the right data."
+    )
 }
 
 /// Returns the plan that moves a bound PVC back to the Released PV of an earlier PVC of its name,

@@ -52,6 +52,9 @@ impl HypothesisBuilder<'_> {
         let own_node = pod.node_name().unwrap_or_default();
         let (claim, volume) = self.add_referenced_volume(id, volume);
         assume(&mut self.volume(volume).modes, AccessMode::ReadWriteOnce);
+        if self.add_alias_users(volume, own_node) {
+            return;
+        }
         let attached_node = evidence
             .attachment_to_other_node(&self.volume(volume).meta.name, own_node)
             .and_then(|attachment| non_empty(&attachment.node));
@@ -140,6 +143,31 @@ impl HypothesisBuilder<'_> {
             }
             _ => {}
         }
+    }
+
+    /// Adds the pods on other nodes that use the disk of `volume` through another PV. Returns
+    /// whether the input has any.
+    fn add_alias_users(&mut self, volume: VolumeId, own_node: &str) -> bool {
+        let (index, name) = (&self.evidence.index, self.volume(volume).meta.name.clone());
+        for alias in index.aliases(&name).filter(|alias| alias.is_bound()) {
+            let (namespace, claim) = alias.claim_ref().unwrap_or_default();
+            let Some(claim) = self.observed.claims.get(namespace, claim) else {
+                continue;
+            };
+            let users = index.consumers(namespace, claim.name());
+            for pod in users.filter(|pod| !pod.is_finished()).take(MAX_NEIGHBORS) {
+                let Some(node) = pod.node_name().filter(|node| *node != own_node) else {
+                    continue;
+                };
+                let id = self.add_volume(&alias.meta.name);
+                self.add_node(node);
+                if pod.phase_running && self.evidence.attachment(&name, node).is_none() {
+                    self.attach(id, node);
+                }
+                self.alias_users.push((pod, claim));
+            }
+        }
+        !self.alias_users.is_empty()
     }
 
     /// Returns the pod that last used the volume on the other node (the holder), and its state.

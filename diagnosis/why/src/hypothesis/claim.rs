@@ -7,7 +7,9 @@ use super::{HypothesisBuilder, SLOW_CALL_SECS, Symptom};
 use crate::evidence::{ClaimState, Expansion, PodLifecycle};
 use tsunagu_model::cluster::{ClaimId, Operation, ResizeCondition, VolumeId};
 use tsunagu_parser::message::{Fault, MessageKind};
-use tsunagu_parser::observed::{Claim, ClaimStatus, Fact, Kind, Pod, fact, non_empty};
+use tsunagu_parser::observed::{
+    Claim, ClaimStatus, Fact, Kind, Pod, VolumeStatus, fact, non_empty,
+};
 use tsunagu_parser::unnamed::{Unnamed, observed_name};
 
 impl HypothesisBuilder<'_> {
@@ -108,6 +110,15 @@ impl HypothesisBuilder<'_> {
         let claim = self.claim(id);
         if non_empty(&claim.volume).is_none() {
             claim.volume = assumed(volume.unwrap_or(Unnamed::Volume.name()).to_owned());
+        }
+        // The PV may exist, with a `claimRef` that names another PVC or an earlier UID.
+        let claim = claim.clone();
+        if let Some(volume) = self.evidence.index.lasting_volume_of(&claim) {
+            let id = self.add_volume(&volume.meta.name);
+            // The PV controller is about to notice that the UID is not that of this PVC.
+            if volume.is_bound() && volume.refers_to(&claim) {
+                self.volume(id).status = assumed(VolumeStatus::Released);
+            }
         }
         id
     }

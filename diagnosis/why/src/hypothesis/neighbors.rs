@@ -38,6 +38,10 @@ impl HypothesisBuilder<'_> {
             self.label_nodes(first);
         }
         self.hypothesis.cluster.drivers = self.observed.drivers.clone();
+        for &(pod, claim) in &self.alias_users {
+            self.hypothesis.cluster.pods.insert(pod.clone());
+            self.hypothesis.cluster.claims.insert(claim.clone());
+        }
         self.add_templates_and_policies();
         self.add_background_pods();
     }

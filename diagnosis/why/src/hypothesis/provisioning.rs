@@ -120,9 +120,10 @@ impl HypothesisBuilder<'_> {
             self.guess_static_class(id);
         }
 
-        // The data of an earlier PVC of this name matters, however the PVC is provisioned.
+        // A PV that may have its data matters, however the PVC is provisioned.
         let former = evidence.index.unbound_volumes(self.namespace, name);
-        for volume in former.take(MAX_NEIGHBORS) {
+        let near = evidence.index.near_matches(&claim).into_iter();
+        for volume in former.chain(near).take(MAX_NEIGHBORS) {
             self.add_matching_volume(id, &volume.meta.name);
         }
         let dynamic = self.class_of(id).is_some_and(|class| !class.is_static());

@@ -3,8 +3,6 @@
 use std::ops::Range;
 use tsunagu_catalog::Pattern;
 
-/// The length in bytes up to which a message is quoted whole.
-const MAX_LEN: usize = 440;
 /// The length in bytes above which a token in a long message is abbreviated.
 const MAX_TOKEN_LEN: usize = 100;
 /// About how many bytes are kept at each end of an abbreviated token.
@@ -14,24 +12,24 @@ const MIN_CLAUSE_WORDS: usize = 3;
 /// The maximum length in bytes of the words that are kept from a first clause that is too long.
 const MAX_LEAD_LEN: usize = 60;
 
-/// Shortens a message to about [`MAX_LEN`] bytes, and marks each omission with an ellipsis.
+/// Shortens a message to about `max_len` bytes, and marks each omission with an ellipsis.
 ///
-/// Keeps the clauses around the match of `pattern`, or the first clause if there is none. Also
-/// keeps the root cause at the end of a wrapped error, if it fits.
-pub(super) fn shorten(message: &str, pattern: Option<&Pattern>) -> String {
+/// Keeps every clause with a word that `pattern` matches, or the first clause if there is none. Then
+/// keeps the root cause at the end of a wrapped error and the clauses around the match, if they fit.
+pub(super) fn shorten(message: &str, pattern: Option<&Pattern>, max_len: usize) -> String {
     let mut text = shorten_diff(message)
-        .or_else(|| omit_mount_command(message, pattern))
+        .or_else(|| omit_mount_command(message, pattern, max_len))
         .unwrap_or_else(|| message.into());
-    if text.len() > MAX_LEN {
+    if text.len() > max_len {
         let tokens = text.split_inclusive([' ', '"', ',']);
         text = tokens.map(abbreviate).collect();
     }
-    if text.len() <= MAX_LEN {
+    if text.len() <= max_len {
         return text;
     }
-    let clauses = split(&text, Boundary::OuterClause);
-    let matched = pattern.and_then(|pattern| pattern.locate(&text));
-    let kept = select(&clauses, matched);
+    let clauses = split(&text, Boundary::OuterClause, max_len);
+    let literals = pattern.map_or(Vec::new(), |pattern| pattern.locate_literals(&text));
+    let kept = select(&clauses, &literals, max_len);
     let mut quote = String::new();
     for (index, clause) in clauses.iter().enumerate() {
         if kept[index] {
@@ -49,7 +47,8 @@ pub(super) fn shorten(message: &str, pattern: Option<&Pattern>) -> String {
     if has_unpaired_mark(&clauses[..first_kept].concat()) && has_unpaired_mark(&quote) {
         quote.insert(0, '"');
     }
-    remove_unopened_marks(quote.trim_end())
+    // An earlier shortening may have left an ellipsis next to a new one.
+    remove_unopened_marks(quote.replace("… …", "…").trim_end())
 }
 
 /// Removes the quotation marks that follow a closing one and have no opening mark. They end nested
@@ -84,7 +83,7 @@ fn shorten_diff(message: &str) -> Option<String> {
 
 /// Omits the command line between a mount error and the output of the command. Returns `None` if
 /// there is none, if the match ends in it, or if the message would still be too long.
-fn omit_mount_command(message: &str, pattern: Option<&Pattern>) -> Option<String> {
+fn omit_mount_command(message: &str, pattern: Option<&Pattern>, max_len: usize) -> Option<String> {
     let start = message.find(" Mounting command:")?;
     let end = start + message[start..].find(" Output:")?;
     let matched = pattern.and_then(|pattern| pattern.locate(message));
@@ -94,7 +93,7 @@ fn omit_mount_command(message: &str, pattern: Option<&Pattern>) -> Option<String
         " Output:" => message[..start].to_owned(),
         output => format!("{} …{output}", &message[..start]),
     };
-    (!is_relevant && text.len() <= MAX_LEN).then_some(text)
+    (!is_relevant && text.len() <= max_len).then_some(text)
 }
 
 /// Omits the middle of a very long token. A path keeps whole components at both ends.
@@ -128,7 +127,7 @@ enum Boundary {
 
 /// Splits a text at `boundary`, and each piece that is still too long at the next finer boundary.
 /// The pieces keep their trailing punctuation and space.
-fn split(text: &str, boundary: Boundary) -> Vec<&str> {
+fn split(text: &str, boundary: Boundary, max_len: usize) -> Vec<&str> {
     let finer = match boundary {
         Boundary::OuterClause => Boundary::Clause,
         Boundary::Clause => Boundary::Word,
@@ -146,7 +145,7 @@ fn split(text: &str, boundary: Boundary) -> Vec<&str> {
         let may_split = boundary == Boundary::Clause || (depth == 0 && !is_quoted);
         if end == text.len() || (may_split && ends_clause(word, words, &text[end..])) {
             match &text[start..end] {
-                piece if piece.len() > MAX_LEN => pieces.extend(split(piece, finer)),
+                piece if piece.len() > max_len => pieces.extend(split(piece, finer, max_len)),
                 piece => pieces.push(piece),
             }
             (start, words) = (end, 0);
@@ -180,8 +179,9 @@ fn leading_words(pieces: &[&str]) -> usize {
     count
 }
 
-/// Returns which of `clauses` to keep. `matched` is a byte range in their concatenation.
-fn select(clauses: &[&str], matched: Option<Range<usize>>) -> Vec<bool> {
+/// Returns which of `clauses` to keep. `literals` are the matched byte ranges in their
+/// concatenation.
+fn select(clauses: &[&str], literals: &[Range<usize>], max_len: usize) -> Vec<bool> {
     let last = clauses.len() - 1;
     let index_at = |offset: usize| {
         let ends = clauses.iter().scan(0, |end, clause| {
@@ -190,16 +190,20 @@ fn select(clauses: &[&str], matched: Option<Range<usize>>) -> Vec<bool> {
         });
         ends.take_while(|&end| end <= offset).count()
     };
-    let lead = if matched.is_none() {
+    let lead = if literals.is_empty() {
         leading_words(clauses)
     } else {
         0
     };
     // The quote grows outward from the end of the match, or else from the root cause.
-    let (first, center) = matched.map_or((0, last), |matched| {
-        (index_at(matched.start), index_at(matched.end - 1))
-    });
+    let first = literals.first().map_or(0, |range| index_at(range.start));
+    let center = literals
+        .last()
+        .map_or(last, |range| index_at(range.end - 1));
     let mut kept = vec![false; clauses.len()];
+    for range in literals {
+        kept[index_at(range.start)..=index_at(range.end - 1)].fill(true);
+    }
     (kept[first], kept[center]) = (true, true);
     kept[..lead].fill(true);
     let mut len: usize = (0..=last)
@@ -211,7 +215,7 @@ fn select(clauses: &[&str], matched: Option<Range<usize>>) -> Vec<bool> {
             if kept[index] {
                 continue;
             }
-            if len + clauses[index].len() > MAX_LEN {
+            if len + clauses[index].len() > max_len {
                 break;
             }
             len += clauses[index].len();

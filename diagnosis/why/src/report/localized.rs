@@ -113,6 +113,7 @@ impl CheckedDiagnostic {
         let CheckedDiagnostic { diagnostic, fixes } = self;
         let reasons = diagnostic.reasons.iter().map(|reason| LocalizedReason {
             message: reason.message.get(lang).into(),
+            brief: reason.brief.as_ref().map(|it| it.get(lang).into()),
             objects: reason.objects.clone(),
             lines: reason
                 .lines
@@ -125,6 +126,7 @@ impl CheckedDiagnostic {
         });
         let background = diagnostic.rule().map(|rule| LocalizedReason {
             message: rule.explanation.get(lang).into(),
+            brief: None,
             objects: Vec::new(),
             lines: Vec::new(),
             background: true,

@@ -139,6 +139,7 @@ fn cause(rule: CheckRule) -> Cause {
 fn reason(message: String, line: Option<u32>) -> LocalizedReason {
     LocalizedReason {
         message,
+        brief: None,
         objects: Vec::new(),
         lines: Vec::from_iter(line.map(|line| (line, line))),
         background: false,

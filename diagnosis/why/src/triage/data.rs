@@ -1,15 +1,15 @@
 //! Reports data that the input shows to be stranded or about to be deleted, whether or not anything
 //! is blocked.
 
-use crate::diagnostic::action::Advice;
+use crate::diagnostic::action::{Action, Advice};
 use crate::diagnostic::plan::PlannedStep;
 use crate::diagnostic::{Cause, Diagnostic, ManualStep, Plan};
 use crate::evidence::{Evidence, Subject};
 use crate::fix;
 use crate::simulation::Resolution;
 use crate::text::localized;
-use tsunagu_convert::text::{format_english_list, format_list};
-use tsunagu_convert::{Index, ObjectRef, VolumeRef};
+use tsunagu_convert::text::list_names;
+use tsunagu_convert::{Index, ObjectRef};
 use tsunagu_effects::{Change, Effects};
 use tsunagu_i18n::Text;
 use tsunagu_parser::observed::{Claim, ClaimStatus, Kind, Observation, Volume, lines, non_empty};
@@ -165,21 +165,9 @@ fn with_stranded_volume(
         }
     };
     if is_pending && volumes.len() > 1 && non_empty(&claim.volume).is_none() {
-        let names = Vec::from_iter(volumes.iter().map(|volume| &*volume.meta.name));
-        let (ja, en) = (format_list(&names), format_english_list(&names));
-        let choose = localized!(
-            "PV {ja} のうち、PVC {claim_name} に必要なデータがあるものを選び、その spec.claimRef.uid を削除します。",
-            "Decide which of the PVs {en} has the data that PVC {claim_name} needs, and remove spec.claimRef.uid from that one."
-        );
-        let advice = Advice {
-            changes: Vec::from_iter(
-                volumes
-                    .iter()
-                    .map(|it| Change::Reserve(VolumeRef::from_volume(it))),
-            ),
-            ..Advice::new(ManualStep::Other)
-        };
-        let plan = Plan::from_steps([PlannedStep::main(choose, advice)]);
+        let plan = fix::assign_volume(claim, &volumes);
+        let assigns = |action: &Action| matches!(action, Action::AssignVolume(_));
+        diagnostic.fixes.retain(|fix| !fix.iter().any(assigns));
         diagnostic.fixes.insert(0, plan);
     }
     Some(diagnostic)
@@ -312,7 +300,7 @@ fn with_terminating_namespace(
     }
     let volumes = || losses.iter().map(|loss| &loss.volume);
     let claims = Vec::from_iter(volumes().map(|volume| &*volume.claim.name));
-    let (ja, en) = (format_list(&claims), format_english_list(&claims));
+    let Text { ja, en } = list_names(claims.iter().copied());
     let reason = localized!(
         "Namespace を削除すると、その PVC ({ja}) と、Retain でない PV も削除されます。",
         "Deleting the namespace deletes its PVCs ({en}), and their PVs unless they are set to Retain."

@@ -3,6 +3,7 @@
 use super::has_no_cause;
 use crate::diagnostic::{Cause, Diagnostic, ManualStep, Step};
 use crate::evidence::{Evidence, Subject, newest};
+use crate::explain::SNAPSHOT_PREFIX;
 use crate::fix;
 use crate::simulation::Resolution;
 use crate::text::localized;
@@ -195,6 +196,8 @@ fn origin<'s>(
     }
     if (diagnostic.cause, diagnostic.resolution)
         == (Cause::NodeUnreachable, Resolution::NeedsAction)
+        // A group shows the reasons of one member only.
+        && !objects().any(|object| object.starts_with(SNAPSHOT_PREFIX))
         && let Some(node) = objects().rfind(|object| object.starts_with("node/"))
     {
         return Origin::Node(node.clone());

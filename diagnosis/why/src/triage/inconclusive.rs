@@ -13,8 +13,8 @@ use tsunagu_i18n::Text;
 use tsunagu_parser::Lines;
 use tsunagu_parser::message::MessageKind;
 use tsunagu_parser::observed::{
-    Attachment, Claim, Event, Kind, Meta, Object, Observation, Owner, Pod, PodStatus, Volume,
-    VolumeStatus, Workload, lines, text,
+    Attachment, Claim, ClaimStatus, Event, Kind, Meta, Object, Observation, Owner, Pod, PodStatus,
+    Volume, VolumeStatus, Workload, lines, non_empty, text,
 };
 
 /// Diagnoses the objects that are not blocked but show signs of a problem, except those that
@@ -272,7 +272,17 @@ pub(super) fn diagnose_volume(evidence: &Evidence<'_>, volume: &Volume) -> Optio
     let name = &volume.meta.name;
     match volume.status.value() {
         Some(VolumeStatus::Bound | VolumeStatus::Available) => None,
-        Some(VolumeStatus::Released) => Some(super::data::report_released(&evidence.index, volume)),
+        Some(VolumeStatus::Released) => {
+            let mut claims = evidence.observed.claims.iter();
+            let lost = claims.find(|claim| {
+                claim.status.is(ClaimStatus::Lost)
+                    && non_empty(&claim.volume) == Some(&volume.meta.name)
+            });
+            Some(match lost {
+                Some(claim) => crate::explain::diagnostic(evidence, Subject::Claim(claim)),
+                None => super::data::report_released(&evidence.index, volume),
+            })
+        }
         Some(status) => Some(inconclusive(
             Kind::Pv,
             &volume.meta,

@@ -12,7 +12,7 @@ use super::rejected::rejection_outlook;
 use crate::diagnostic::action::Action;
 use crate::diagnostic::known_error::uncertain_outlook;
 use crate::diagnostic::plan::PlannedStep;
-use crate::diagnostic::{Cause, Diagnostic};
+use crate::diagnostic::{Cause, Diagnostic, Reason};
 use crate::evidence::Evidence;
 use crate::simulation::Resolution;
 use finding::Finding;
@@ -123,7 +123,15 @@ fn cite(diagnostic: &mut Diagnostic, finding: &Finding<'_>) {
             (diagnostic.fixes).retain(|fix| !fix.steps.iter().all(only_creates));
             diagnostic.set_known_error(error, Vec::new());
         }
-        _ => diagnostic.cite_known_error(error, Vec::new()),
+        // The quote of the error replaces an earlier one of the same message.
+        _ => {
+            let quotes_error = |reason: &Reason| {
+                reason.lines == [error.lines]
+                    && error.found.pattern.locate(&reason.message.en).is_some()
+            };
+            diagnostic.reasons.retain(|reason| !quotes_error(reason));
+            diagnostic.cite_known_error(error, Vec::new());
+        }
     }
     diagnostic.add_known_fix();
 }

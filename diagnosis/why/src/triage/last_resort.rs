@@ -7,6 +7,7 @@ use crate::evidence::{Evidence, PodLifecycle, Subject};
 use crate::quote::quote;
 use crate::text::localized;
 use tsunagu_catalog::{Pattern, normalize};
+use tsunagu_i18n::Text;
 use tsunagu_parser::observed::{FreeText, ObservedState};
 use tsunagu_parser::redact;
 
@@ -16,6 +17,16 @@ const API_SERVER_ERRORS: [&str; 4] = [
     "unable to connect to the server: dial tcp",
     ":6443/api/v1/*dial tcp",
     ":6443/apis/*dial tcp",
+];
+/// How kubectl reports that the API server does not answer in time.
+const API_SERVER_TIMEOUTS: [&str; 7] = [
+    "error from server (timeout)",
+    "error: the server was unable to return a response in the time allotted",
+    "error from server (servertimeout)",
+    "unable to connect to the server: *timeout",
+    "unable to connect to the server: *deadline exceeded",
+    "couldn't get current server api group list: *timeout",
+    "couldn't get current server api group list: *deadline exceeded",
 ];
 /// The `object` of the diagnostic about an unreachable API server.
 pub(crate) const API_SERVER: &str = "apiserver";
@@ -57,24 +68,39 @@ pub(super) fn use_log(evidence: &Evidence<'_>, diagnostic: &mut Diagnostic) -> O
     Some(())
 }
 
-/// Returns the entry that reports an unreachable API server, unless the input shows that kubectl
-/// works.
-fn api_server_error(observed: &ObservedState) -> Option<&FreeText> {
-    if !observed.listed.is_empty() {
-        return None;
-    }
-    let patterns = API_SERVER_ERRORS.map(|text| Pattern::from(text.to_owned()));
-    observed.free_text.iter().rev().find(|entry| {
+/// Returns the last entry that matches one of `patterns`, unless kubectl has worked since.
+fn api_server_error<'s>(observed: &'s ObservedState, patterns: &[&str]) -> Option<&'s FreeText> {
+    let patterns = Vec::from_iter(patterns.iter().map(|it| Pattern::from((*it).to_owned())));
+    let objects = observed.objects().filter(|_| !observed.listed.is_empty());
+    let last_output = objects.map(|(_, meta)| meta.line).max();
+    let entries = observed.free_text.iter().rev();
+    let mut entries = entries.take_while(|entry| Some(entry.lines.0) > last_output);
+    entries.find(|entry| {
         let text = normalize(&entry.unredacted);
-        patterns
-            .iter()
-            .any(|pattern| pattern.locate(&text).is_some())
+        patterns.iter().any(|it| it.locate(&text).is_some())
     })
 }
 
-/// Reports that the API server is unreachable, with a next step that does not need it.
+/// Reports that kubectl timed out, whatever its earlier output shows.
+pub(super) fn diagnose_timeout(observed: &ObservedState) -> Option<Diagnostic> {
+    let headline = localized!(
+        "kubectl がタイムアウトしました。etcd か API サーバーの障害が疑われます。",
+        "kubectl timed out, so the suspect is etcd or the API server."
+    );
+    let outlook = localized!(
+        "etcd がクォーラムを失っている場合、対処しない限り復旧しません。API サーバーへのネットワークも確認してください。",
+        "If etcd has lost its quorum, this will not recover without action. Also check your network path to the API server."
+    );
+    // A DNS query that times out has not reached the cluster.
+    let entry = api_server_error(observed, &API_SERVER_TIMEOUTS)
+        .filter(|entry| !entry.unredacted.contains("dial tcp: lookup"))?;
+    Some(report_api_server(entry, headline, outlook))
+}
+
+/// Reports that the API server is unreachable.
 pub(super) fn diagnose_api_server(observed: &ObservedState) -> Option<Diagnostic> {
-    let entry = api_server_error(observed)?;
+    let entry =
+        api_server_error(observed, &API_SERVER_ERRORS).filter(|_| observed.listed.is_empty())?;
     let headline = localized!(
         "API サーバーに接続できません。",
         "The API server is unreachable."
@@ -83,6 +109,11 @@ pub(super) fn diagnose_api_server(observed: &ObservedState) -> Option<Diagnostic
         "原因が etcd やそのディスクかどうかは、入力からは分かりません。kubeconfig のアドレスが正しいことも確認してください。",
         "The input does not show whether etcd or its disk is the cause. Also check the address in your kubeconfig."
     );
+    Some(report_api_server(entry, headline, outlook))
+}
+
+/// Builds the diagnostic for an error in `entry`, with a next step that needs no API server.
+fn report_api_server(entry: &FreeText, headline: Text, outlook: Text) -> Diagnostic {
     let error = quote(&redact(&entry.unredacted));
     let mut diagnostic = Diagnostic::unknown(API_SERVER.into(), headline)
         .with_outlook(outlook)
@@ -96,5 +127,5 @@ pub(super) fn diagnose_api_server(observed: &ObservedState) -> Option<Diagnostic
         ),
         reads_logs: false,
     });
-    Some(diagnostic)
+    diagnostic
 }

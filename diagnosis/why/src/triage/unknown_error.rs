@@ -2,7 +2,7 @@
 //! with such an error is not reported as healthy.
 
 use crate::diagnostic::known_error::failure_sentence;
-use crate::diagnostic::{Cause, Diagnostic};
+use crate::diagnostic::{Cause, Diagnostic, Reason};
 use crate::evidence::{
     Evidence, MODIFY_FAILED, PodLifecycle, failing_stage, mentions_storage, stage_of_reason, words,
 };
@@ -13,7 +13,7 @@ use tsunagu_catalog::Operation;
 use tsunagu_i18n::Text;
 use tsunagu_parser::Lines;
 use tsunagu_parser::message::{Message, MessageKind};
-use tsunagu_parser::observed::{Event, Kind};
+use tsunagu_parser::observed::{Event, FreeText, Kind};
 use tsunagu_parser::parse::klog_severity;
 
 /// How many of the last log entries are searched.
@@ -84,18 +84,47 @@ pub(super) fn diagnose(evidence: &Evidence<'_>, existing: &[Diagnostic]) -> Opti
         })
     });
     in_event.or_else(|| {
-        let entries = observed.free_text.iter().rev().take(MAX_ENTRIES);
+        let entries = observed
+            .free_text
+            .iter()
+            .enumerate()
+            .rev()
+            .take(MAX_ENTRIES);
         entries
-            .filter(|entry| !entry.is_status || entry.name.is_empty())
-            .filter(|entry| !is_cited(entry.lines))
-            .find_map(|entry| {
+            .filter(|(_, entry)| !entry.is_status || entry.name.is_empty())
+            .filter(|(_, entry)| !is_cited(entry.lines))
+            .find_map(|(position, entry)| {
                 let text = &entry.unredacted;
                 let line = text.lines().find(|line| is_storage_error(line))?;
                 let message = Message::parse(text);
                 let error = separate_hints(quote_error(&message), text);
-                Some(report(evidence, &message, &error, line, entry.lines))
+                let mut diagnostic = report(evidence, &message, &error, line, entry.lines);
+                let first = start_of_output(&observed.free_text[..=position]);
+                diagnostic.reasons.splice(..0, first.map(quote_entry));
+                Some(diagnostic)
             })
     })
+}
+
+/// If the last of `entries` only gives the exit status of a command, returns the entry with the
+/// first line that the command printed. A driver may log each line as an entry, all at once.
+fn start_of_output(entries: &[FreeText]) -> Option<&FreeText> {
+    let (last, earlier) = entries.split_last()?;
+    let (_, status) = last.unredacted.trim_end().rsplit_once("exit status ")?;
+    status.parse::<u8>().ok()?;
+    // The timestamp ends with the seconds.
+    let stamp = &last.unredacted[..last.unredacted.match_indices(':').nth(1)?.0];
+    let stamp = last.unredacted.get(..stamp.len() + 3)?;
+    let is_simultaneous = |entry: &&FreeText| entry.unredacted.starts_with(stamp);
+    earlier.iter().rev().take_while(is_simultaneous).last()
+}
+
+fn quote_entry(entry: &FreeText) -> Reason {
+    let error = quote(&entry.unredacted);
+    Reason {
+        lines: vec![entry.lines],
+        ..Reason::new(localized!("メッセージ: {error}", "Message: {error}"))
+    }
 }
 
 /// Returns whether an event is recent and is about a pod whose lifecycle state is unknown.

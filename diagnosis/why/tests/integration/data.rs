@@ -1,8 +1,8 @@
 //! Tests that every PVC gets its own data back, and that data at risk is never reported as healthy.
 
 use crate::support::{
-    assert_commands, assert_contains, assert_starts_with, instructions, recorded_dump, report,
-    warnings,
+    assert_commands, assert_contains, assert_starts_with, diagnose, instructions, recorded_dump,
+    report, warnings,
 };
 use tsunagu_i18n::Lang;
 use tsunagu_parser::read;
@@ -276,7 +276,8 @@ fn the_user_chooses_between_released_volumes_of_one_name() {
     let dump = released_pair("Retain", [("a", "", ""), ("a", "", "")]);
     let fix = &only_answer(&dump, "pvc/a").fixes[0];
     assert!(
-        fix.description.contains("pv-1 and pv-2") && fix.commands.is_empty(),
+        fix.description.contains("pv-1 (shop/a), pv-2 (shop/a)")
+            && fix.commands[0].starts_with("kubectl patch pv PV_NAME "),
         "{fix:#?}"
     );
 }
@@ -613,4 +614,81 @@ data-db-1   Terminating   pv-1     1Gi        RWO            disk           9d
         matches!(reserved[..], [one] if one.contains("pv pv-1 ")),
         "{commands:#?}"
     );
+}
+
+#[test]
+fn a_static_pv_that_nearly_matches_comes_before_an_empty_volume() {
+    let diagnostic = diagnose(&recorded_dump("static-pv-of-another-class"));
+    let (first, others) = diagnostic.fixes.split_first().unwrap();
+    assert_commands(first, &["patch pv photos-archive"]);
+    assert!(!others.is_empty());
+    for fix in others {
+        assert_eq!(fix.strands, ["pv/photos-archive"]);
+        assert_contains(&warnings(fix).concat(), "a new, empty volume");
+    }
+}
+
+#[test]
+fn a_static_pv_is_not_assigned_if_it_is_meant_for_another_pvc() {
+    let other = "---\napiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: b, namespace: hr}\n\
+        spec: {volumeName: photos-archive}\nstatus: {phase: Pending}\n";
+    let dump = recorded_dump("static-pv-of-another-class") + other;
+    for fix in only_answer(&dump, "pvc/archive").fixes {
+        assert_eq!(fix.strands, ["pv/photos-archive"]);
+    }
+}
+
+#[test]
+fn a_lost_pvc_gets_its_existing_pv_back() {
+    let diagnostic = diagnose(&recorded_dump("lost-pvc-with-old-uid"));
+    assert_contains(&diagnostic.headline, "exists, but");
+    let uid = "ec2601fa-ac73-4370-88e1-d47a95753931";
+    assert_commands(&diagnostic.fixes[0], &[uid, &format!(r#""uid":"{uid}""#)]);
+    assert!(!format!("{diagnostic:?}").contains("backup"));
+
+    let of_volume = "pv/pvc-54620d25-9eaa-474e-98c4-ce7af26a02cd";
+    let of_volume = only_answer(&recorded_dump("lost-pvc-with-old-uid"), of_volume);
+    assert_eq!(of_volume.fixes[0].commands, diagnostic.fixes[0].commands);
+
+    // The PV controller has not released the PV yet.
+    let early = recorded_dump("lost-pvc-with-old-uid").replace("phase: Released", "phase: Bound");
+    assert_eq!(
+        diagnose(&early).fixes[0].commands,
+        diagnostic.fixes[0].commands
+    );
+}
+
+#[test]
+fn the_user_chooses_between_released_volumes_of_other_namespaces() {
+    let diagnostic = diagnose(&recorded_dump("two-released-candidates"));
+    assert_contains(
+        &diagnostic.fixes[0].description,
+        "ssd-a-1 (shop/data-pg-0), ssd-b-1 (shop-staging/data-pg-0)",
+    );
+    assert_commands(&diagnostic.fixes[0], &["patch pv PV_NAME"]);
+}
+
+#[test]
+fn a_bound_pv_of_a_lost_pvc_is_retained_before_it_is_released() {
+    let dump = recorded_dump("lost-pvc-with-old-uid")
+        .replace("phase: Released", "phase: Bound")
+        .replace("Policy: Retain", "Policy: Delete");
+    for fix in diagnose(&dump).fixes {
+        assert_contains(&fix.commands.concat(), RETAIN);
+    }
+}
+
+#[test]
+fn the_pod_of_a_reserved_pv_is_deleted_before_its_stateful_set_is_scaled_back() {
+    let diagnostic = only_answer(
+        &recorded_dump("scale-back-with-terminating-pvc"),
+        "pod/db-1",
+    );
+    let commands = &diagnostic.fixes[0].commands;
+    let [.., stop, delete, start] = &commands[..] else {
+        panic!("{commands:#?}")
+    };
+    assert_contains(stop, "--replicas=0");
+    assert_contains(delete, "delete pod db-0");
+    assert_contains(start, "--replicas=3");
 }

@@ -82,16 +82,17 @@ lastTimestamp: '2026-01-01T00:00:00Z'
 }
 
 #[test]
-fn a_pv_of_another_class_is_neither_the_cause_nor_the_fix() {
+fn a_misspelled_class_is_corrected_although_a_pv_of_another_class_fits() {
     let diagnostic = diagnose_one(include_str!("../fixtures/dumps/unrelated-volume.yaml"));
     assert_eq!(
         (diagnostic.resolution, diagnostic.cause),
         (Resolution::NeedsAction, Cause::StorageClassNotFound)
     );
-    assert!(
-        !format!("{} {:?}", diagnostic.headline, diagnostic.fixes).contains("other-team"),
-        "{diagnostic:#?}"
-    );
+    assert!(!diagnostic.headline.contains("other-team"));
+    for fix in &diagnostic.fixes {
+        assert_eq!(fix.strands, ["pv/other-team"], "{fix:#?}");
+        assert!(!fix.commands.concat().contains("other-team"), "{fix:#?}");
+    }
 }
 
 #[test]
@@ -352,4 +353,15 @@ fn incomplete_list_is_never_healthy() {
     assert_eq!(resolution(list), Resolution::Healthy);
     let (truncated, _) = list.split_once("  ],").expect("the end of the items");
     assert_eq!(resolution(truncated), Resolution::Unknown);
+}
+
+#[test]
+fn an_event_about_a_pvc_that_has_since_been_bound_hides_no_attach_error() {
+    let dump = include_str!("../fixtures/dumps/detach-fails-after-unbound-pvc-event.yaml");
+    let diagnostic = diagnose_one(dump);
+    assert_eq!(diagnostic.resolution, Resolution::NeedsAction);
+    assert!(
+        diagnostic.headline.contains("node-7383a"),
+        "{diagnostic:#?}"
+    );
 }

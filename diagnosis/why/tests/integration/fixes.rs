@@ -1177,7 +1177,7 @@ fn a_pv_at_risk_on_a_dead_node_appears_only_in_the_fixes_that_affect_it() {
 #[test]
 fn a_new_pv_needs_labels_only_if_the_pvc_has_a_selector() {
     let input = case("recorded/static-pv-too-small").text();
-    let fix = &diagnose(&input).fixes[0];
+    let fix = &diagnose(&input).fixes[1];
     assert_contains(&instructions(fix), "If the PVC has a selector");
 }
 

@@ -1,7 +1,8 @@
 //! Tests of how the catalog of known errors is applied to an input.
 
 use crate::support::{
-    all_cases, assert_contains, cases_in, diagnose_object, diagnose_one, report, warnings,
+    all_cases, assert_contains, case, cases_in, diagnose, diagnose_case, diagnose_object,
+    diagnose_one, first_diagnostic, report, warnings,
 };
 use tsunagu_catalog::catalog;
 use tsunagu_i18n::Lang;
@@ -827,4 +828,54 @@ fn the_logs_of_a_csi_driver_are_not_suggested_for_an_in_tree_plugin() {
         let text = format!("{:?}", report(&input));
         assert_eq!(text.contains("ebs-csi-controller"), expected, "{text}");
     }
+}
+
+#[test]
+fn a_brief_answer_keeps_the_matched_words_and_its_own_sentences() {
+    for (name, words) in [
+        ("Q08", "not scheduled"),
+        ("Q10", "wrong fs type, bad option"),
+        ("Q21", "volume node affinity conflict"),
+    ] {
+        let diagnostic = first_diagnostic(&format!("field/{name}"));
+        let briefs = Vec::from_iter(diagnostic.reasons.iter().flat_map(|it| &it.brief));
+        assert_eq!(briefs.len(), 1, "only the quote is shortened: {briefs:?}");
+        assert_contains(briefs[0], words);
+    }
+}
+
+#[test]
+fn an_unknown_error_is_quoted_from_the_first_line_of_its_command() {
+    let input = case("field/Q10")
+        .text()
+        .replace("wrong fs type, bad option", "gremlins");
+    assert_contains(&diagnose(&input).reasons[0].message, "gremlins");
+}
+
+#[test]
+fn a_kubectl_timeout_does_not_ask_for_more_kubectl_output() {
+    let diagnostics = diagnose_case("field/Q19");
+    assert_contains(&diagnostics.items[0].headline, "etcd or the API server");
+    diagnose_one(
+        &case("field/Q19")
+            .text()
+            .replace("get services", "get persistentvolumes"),
+    );
+    let commands = Vec::from_iter(diagnostics.next_steps.iter().map(|it| &it.command));
+    assert!(
+        matches!(commands[..], [only] if only.starts_with("crictl")),
+        "{commands:?}"
+    );
+}
+
+#[test]
+fn the_values_in_a_message_are_filled_in() {
+    let confirm = |message: &str| diagnose(message).confirm.unwrap();
+    let error = "AttachVolume.Attach failed for volume \"pv-1\" : rpc error: code = Internal desc = \
+        InvalidVolume.NotFound: The volume 'vol-0aa17c3' does not exist.";
+    let known = confirm(error);
+    assert_contains(&known.command, "--volume-ids vol-0aa17c3");
+    assert_contains(&known.instruction, "(vol-0aa17c3)");
+    let ambiguous = confirm(&format!("{error} Source: vol-0bb28d4"));
+    assert_contains(&ambiguous.command, "--volume-ids VOLUME_ID");
 }

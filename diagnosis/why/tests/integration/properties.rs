@@ -128,7 +128,7 @@ fn unrelated_objects_do_not_change_a_diagnosis() {
         ),
         (
             "pv zz",
-            "NAME  CAPACITY  ACCESS MODES  RECLAIM POLICY  STATUS  STORAGECLASS\nzz  1Ti  RWO  Retain  Available  zz",
+            "NAME  CAPACITY  ACCESS MODES  RECLAIM POLICY  STATUS  CLAIM  STORAGECLASS\nzz  1Ti  RWO  Retain  Available  zz/zz  zz",
         ),
         (
             "sc zz",

@@ -18,6 +18,11 @@ impl Check<'_, '_> {
         self.omit_commands_if_paused();
         self.omit_commands_if_operator_managed(effects);
         self.omit_commands_if_finalizer_blocks();
+        // A fix for a node involves every PV on it, but gives none of them a new user.
+        if !self.plan.iter().any(Action::affects_whole_node) {
+            let shared = effects.describe_shared_disks().into_iter();
+            (self.plan.risks).extend(shared.map(|it| RiskKind::DataLoss.risk(it)));
+        }
         // A plan without a main step only protects data, and leaves everything else as it is.
         if !self.plan.steps.iter().any(|it| it.instruction.is_main()) {
             return;
@@ -61,6 +66,7 @@ impl Check<'_, '_> {
         let namespace = &self.subject.namespace;
         let losses = effects.persistent_losses();
         let mut cautions = Vec::from_iter(losses.map(|loss| loss.description(namespace)));
+        cautions.extend(effects.describe_unused_volumes(namespace));
         cautions.extend(effects.describe_scratch_data(namespace));
         cautions.extend(effects.detached.iter().map(|it| detached_caution(it)));
         if !effects.unretained_sets.is_empty() {
@@ -110,7 +116,7 @@ impl Check<'_, '_> {
             _ => None,
         }));
         let mut cautions = Vec::from_iter(shutdowns.iter().map(|workload| {
-            let name = format_object(workload.kind, &workload.name);
+            let name = format_object(workload.kind, &workload.name_from(&self.subject.namespace));
             localized!(
                 "この対処により、再びスケールアップするまで {name} の Pod はすべて停止します。",
                 "This fix stops all pods of {name} until you scale it up again."

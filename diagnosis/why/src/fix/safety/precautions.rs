@@ -132,13 +132,14 @@ impl Check<'_, '_> {
         own.extend(Vec::from_iter(volumes.map(ObjectRef::from_object)));
         let own = Vec::from_iter(own.iter().map(|it| it.kind.format_object(&it.name)));
         let step = effects.failing_calls.iter().find_map(|gap| {
-            let Gap::DriverFailing {
-                driver,
-                object,
-                error,
-            } = gap.clone()
-            else {
-                return None;
+            let (driver, object, error) = match gap.clone() {
+                Gap::DriverFailing {
+                    driver,
+                    object,
+                    error,
+                } => (driver, object, error),
+                Gap::ControllerStopped { driver, object } => (driver, object, String::new()),
+                _ => return None,
             };
             let is_about_volume = VOLUME_ERRORS.iter().any(|code| error.contains(code));
             (!is_about_volume && !own.contains(&object))
@@ -321,20 +322,25 @@ impl Check<'_, '_> {
     }
 
     /// Deletes the pods that use reserved PVCs, unless a step is sure to stop them. A rollout is
-    /// not if the new template may equal theirs, or if the update strategy leaves them alone. A PVC
-    /// is Lost for as long as a pod keeps it after its PV is reserved.
+    /// not if the new template may equal theirs, or if the update strategy leaves them alone. Nor
+    /// is a StatefulSet that may be scaled back before it gets to them. A PVC is Lost for as long as
+    /// a pod keeps it after its PV is reserved.
     fn stop_users<'c>(
         &mut self,
         effects: &Effects<'_>,
         claims: impl Iterator<Item = &'c ObjectRef>,
     ) {
         let mut changes = Vec::from_iter(self.plan.iter().flat_map(Action::changes));
-        let restarted =
-            Vec::from_iter(changes.extract_if(.., |it| matches!(it, Change::Restart(_))));
+        let scales_back = changes.iter().any(|it| matches!(it, Change::ScaleBack(_)));
+        let restarted = Vec::from_iter(changes.extract_if(.., |change| match change {
+            Change::Scale(workload, _) => scales_back && workload.kind == Kind::StatefulSet,
+            change => matches!(change, Change::Restart(_)),
+        }));
         let is_rolled_out = |pod: &Pod| {
             let set = self.input.controller_of(pod);
             let mut workloads = restarted.iter().filter_map(Change::workload);
             pod.is_ready()
+                && !scales_back
                 && workloads.any(|it| {
                     Some(it.key()) == workload_key(pod)
                         && self
