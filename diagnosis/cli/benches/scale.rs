@@ -237,7 +237,7 @@ fn verify_why(cluster: &Cluster, answer: &Value) -> Result<()> {
 /// volume, that must be left open for the pods that have one.
 fn verify_drain(cluster: &Cluster, answer: &Value) -> Result<()> {
     let outcomes = outcomes(answer);
-    let mut verdict = "safe";
+    let mut verdict = "no-problem-found";
     for (pod, has_volume) in cluster.replicas_on(|node| node_name(node) == "node-0000") {
         let mut expected = "yes";
         if has_volume && cluster.has_attach_error() {
@@ -257,7 +257,11 @@ fn verify_drain(cluster: &Cluster, answer: &Value) -> Result<()> {
 
 /// Checks that every pod in the zone has an outcome, and that no pod with a volume would run again.
 fn verify_zone_loss(cluster: &Cluster, answer: &Value) -> Result<()> {
-    ensure!(answer["verdict"] == "unsafe", "{}", answer["sentence"]);
+    ensure!(
+        answer["verdict"] == "problem-found",
+        "{}",
+        answer["sentence"]
+    );
     let outcomes = outcomes(answer);
     for (pod, has_volume) in cluster.replicas_on(|node| zone_name(node) == "zone-1") {
         let runs = outcomes

@@ -54,12 +54,12 @@ pub(crate) enum Command {
     /// Exit codes: 0 success, 2 unknown rule or usage error.
     #[command(after_help = EXPLAIN_EXAMPLES)]
     Explain(Explain),
-    /// Predict whether a drain, deletion, scaling or node failure is safe
+    /// Predict the storage and scheduling problems of a drain, deletion, scaling or node failure
     ///
     /// The action is simulated; the cluster is never modified.
     ///
-    /// Exit codes: 0 safe, 1 unsafe (it fails, loses data or leaves a pod stuck), 2 usage or input
-    /// error, 3 inconclusive.
+    /// Exit codes: 0 no problem found, 1 problem found (it fails, loses data or leaves a pod stuck),
+    /// 2 usage or input error, 3 inconclusive.
     #[command(after_help = WHAT_IF_EXAMPLES)]
     WhatIf(WhatIf),
     /// Print a shell completion script

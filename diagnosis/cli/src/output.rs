@@ -21,13 +21,13 @@ pub(crate) struct Output {
     pub(crate) code: u8,
 }
 
-/// The exit code when `why` has nothing to diagnose, `check` has findings, or `what-if` finds the
-/// action unsafe.
+/// The exit code when `why` has nothing to diagnose, `check` has findings, or `what-if` finds a
+/// problem.
 pub(crate) const FAILED: u8 = 1;
 /// The exit code when the input cannot be read or the output cannot be written. clap uses the same
 /// code for usage errors.
 pub(crate) const INPUT_ERROR: u8 = 2;
-/// The exit code when `what-if` cannot tell whether an action is safe, or `check` can check nothing.
+/// The exit code when `what-if` is inconclusive, or `check` can check nothing.
 pub(crate) const INCONCLUSIVE: u8 = 3;
 
 /// Formats a value for `--json`.

@@ -68,8 +68,8 @@ pub(crate) fn what_if(args: &WhatIf) -> Result<Output, InputError> {
         wrap::for_stdout(&render(&prediction, args.from.is_some(), lang))
     };
     let code = match prediction.verdict {
-        Verdict::Safe => 0,
-        Verdict::Unsafe => FAILED,
+        Verdict::NoProblemFound => 0,
+        Verdict::ProblemFound => FAILED,
         Verdict::Unknown => INCONCLUSIVE,
     };
     Ok(Output {
@@ -206,21 +206,27 @@ fn parse_action(verb: &Verb, namespace: &str) -> Result<Action, InputError> {
 
 fn render(prediction: &tsunagu_what_if::WhatIf, from_file: bool, lang: Lang) -> String {
     let (mark, style) = match prediction.verdict {
-        Verdict::Safe => ('✓', GOOD),
-        Verdict::Unsafe => ('✗', BAD),
+        Verdict::NoProblemFound => ('✓', GOOD),
+        Verdict::ProblemFound => ('✗', BAD),
         Verdict::Unknown => ('?', BOLD),
     };
     let mut out = format!(
         "{style}{mark}{style:#} {BOLD}{}{BOLD:#}\n",
         prediction.headline
     );
+    if let Some(not_checked) = &prediction.not_checked {
+        let _ = writeln!(out, "  {not_checked}");
+    }
     for problem in prediction.data_loss.iter().chain(&prediction.blockers) {
         let _ = writeln!(out, "  {BAD}!{BAD:#} {problem}");
     }
     for caution in &prediction.cautions {
         let _ = writeln!(out, "  {BOLD}!{BOLD:#} {caution}");
     }
-    render_pods(&mut out, &prediction.pods, lang);
+    // The headline of a good result says everything about a single pod.
+    if prediction.verdict != Verdict::NoProblemFound || prediction.pods.len() > 1 {
+        render_pods(&mut out, &prediction.pods, lang);
+    }
     for binding in prediction.bindings.iter().take(MAX_LISTED_PODS) {
         let _ = writeln!(out, "  {binding}");
     }
@@ -234,7 +240,7 @@ fn render(prediction: &tsunagu_what_if::WhatIf, from_file: bool, lang: Lang) -> 
             .map(|hint| format!("{hint}\n")),
     );
     render_section(&mut out, Label::NotChecked.text(lang), &prediction.unknown);
-    if from_file && prediction.verdict == Verdict::Unknown {
+    if from_file && prediction.verdict == Verdict::Unknown && prediction.is_input_incomplete {
         let _ = writeln!(out, "{}", Label::CompleteDump.text(lang));
     }
     if !prediction.stranded.is_empty() {
@@ -278,7 +284,7 @@ fn render_pods(out: &mut String, pods: &[PodOutcome], lang: Lang) {
                 RunOutcome::Maybe | RunOutcome::Never => BAD,
             };
             let prefix = match (lang, pod.run_outcome, pod.within) {
-                (Lang::En, RunOutcome::Yes, Some(_)) => "would run ",
+                (Lang::En, RunOutcome::Yes, Some(_)) => "should run ",
                 _ => "",
             };
             let timing = pod.timing_label(lang);

@@ -69,8 +69,7 @@ async fn diagnose_cluster(
     let mut selection = Selection { namespace, targets };
     let mut result = diagnose(&reading.state, &selection, &place, lang);
 
-    // One namespace is not enough if a target is cluster-scoped or a fix affects a whole node. In
-    // that case, read all namespaces and diagnose again.
+    // If one namespace is not enough, read all of them and diagnose again.
     let widened = {
         let _stage = progress::stage(source::READING);
         let diagnoses = result.as_ref().ok();

@@ -10,7 +10,7 @@ use tsunagu_lab::Binaries;
 use tsunagu_lab::differential::{self, Finding, Options, Report};
 
 /// A PV is deleted while it is bound.
-const UNSAFE: u32 = 60138;
+const PROBLEM: u32 = 60138;
 /// A PVC has no StorageClass.
 const NO_CLASS: u32 = 60036;
 /// A Deployment is reinstalled over its Released PV.
@@ -20,10 +20,10 @@ const NODE_DOWN: u32 = 228;
 /// A mount fails with an error from the catalog.
 const KNOWN_ERROR: u32 = 60126;
 /// A Deployment is deleted.
-const SAFE: u32 = 42;
+const NO_PROBLEM: u32 = 42;
 
-/// A fake binary with fixed output. It exits with 0, which for `what-if` means that the action is
-/// safe. Its output is a `why` diagnosis in which the only fix deletes all data.
+/// A fake binary with fixed output. It exits with 0, which for `what-if` means that it found no
+/// problem. Its output is a `why` diagnosis in which the only fix deletes all data.
 const FAKE_BINARY: &str = r#"#!/bin/sh
 echo '{"diagnoses": [{"object": "deployment/queue", "resolution": "needs-action", "cause": "class-unknown",
   "fixes": [{"steps": [{"command": "kubectl delete deployments,pods,pvc --all -A --wait=false"}]}]}]}'
@@ -48,11 +48,22 @@ fn run(binary: PathBuf, name: &str, seeds: &[u32]) -> Report {
 #[test]
 #[ignore = "needs a control plane: cargo xtask test cluster"]
 fn the_control_plane_confirms_verdicts_and_fixes() {
-    let seeds = [UNSAFE, NO_CLASS, REINSTALL, NODE_DOWN, KNOWN_ERROR, SAFE];
+    let seeds = [
+        PROBLEM,
+        NO_CLASS,
+        REINSTALL,
+        NODE_DOWN,
+        KNOWN_ERROR,
+        NO_PROBLEM,
+    ];
     let report = run(env!("CARGO_BIN_EXE_tsunagu").into(), "differential", &seeds);
     assert!(report.passes(), "{report}");
-    assert_eq!(report.seeds(&[Finding::Safe]), [SAFE], "{report}");
-    assert_eq!(report.seeds(&[Finding::Unsafe]), [UNSAFE], "{report}");
+    assert_eq!(
+        report.seeds(&[Finding::NoProblem]),
+        [NO_PROBLEM],
+        "{report}"
+    );
+    assert_eq!(report.seeds(&[Finding::Problem]), [PROBLEM], "{report}");
     let fixed = report.seeds(&[Finding::FirstFixWorked, Finding::OtherFixWorked]);
     assert_eq!(
         fixed,
@@ -69,9 +80,13 @@ fn slow_wrong_predictions_are_caught() {
     fs::write(&binary, FAKE_BINARY).expect("the script should be written");
     fs::set_permissions(&binary, fs::Permissions::from_mode(0o755))
         .expect("the script should be made executable");
-    let report = run(binary, "differential-fake", &[UNSAFE, NO_CLASS]);
+    let report = run(binary, "differential-fake", &[PROBLEM, NO_CLASS]);
     assert!(!report.passes(), "{report}");
-    assert_eq!(report.seeds(&[Finding::FalseSafe]), [UNSAFE], "{report}");
+    assert_eq!(
+        report.seeds(&[Finding::MissedProblem]),
+        [PROBLEM],
+        "{report}"
+    );
     assert_eq!(
         report.seeds(&[Finding::FirstFixFailed]),
         [NO_CLASS],

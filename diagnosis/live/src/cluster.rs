@@ -289,7 +289,7 @@ pub(crate) async fn with_timeout<T>(
     timeout(limit, request)
         .await
         .ok()
-        .context("the request timed out")
+        .context("the request timed out; suspect the API server, etcd or the network")
 }
 
 /// Returns the parameters that select one object.

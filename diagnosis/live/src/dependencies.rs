@@ -377,8 +377,12 @@ fn is_uncontended(state: &ObservedState, pod: &Pod, claim_name: &str) -> bool {
     let owner = claim.owner.value();
     let has_other_owner = claim.is_owned_by_job()
         || owner.is_some_and(|owner| owner.kind == Kind::Pod && owner.name != pod.meta.name);
+    let is_same_disk = |name| {
+        let other = state.volumes.get("", name).and_then(Volume::disk);
+        name == volume.meta.name || (other.is_some() && other == volume.disk())
+    };
     let is_attached_elsewhere = state.attachments.iter().any(|attachment| {
-        text(&attachment.volume) == Some(&volume.meta.name)
+        text(&attachment.volume).is_some_and(is_same_disk)
             && text(&attachment.node) != pod.node_name()
     });
     claim.status.is(ClaimStatus::Bound)

@@ -17,11 +17,13 @@ pub enum WideningReason {
     ClusterScopedTarget,
     /// A fix can stop the pods of other namespaces.
     NodeWideFix,
+    /// Another namespace has a PV for the same disk.
+    SharedDisk,
 }
 
 impl Cluster {
-    /// Reads all namespaces if `state` covers only one, and a target is cluster-scoped or a fix
-    /// affects a whole node. `diagnoses` is `None` if a target was not found in `state`.
+    /// Reads all namespaces if `state` covers only one, and there is a [`WideningReason`].
+    /// `diagnoses` is `None` if a target was not found in `state`.
     ///
     /// Returns `None` if `state` is sufficient. Also returns `None` if the read fails, for example
     /// because the user has access to only one namespace.
@@ -45,6 +47,8 @@ impl Cluster {
             WideningReason::ClusterScopedTarget
         } else if fixes.any(|fix| fix.affects_whole_node()) {
             WideningReason::NodeWideFix
+        } else if state.shares_disk_outside_scope {
+            WideningReason::SharedDisk
         } else {
             return None;
         };

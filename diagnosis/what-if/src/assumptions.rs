@@ -13,7 +13,7 @@ use tsunagu_parser::observed::Kind;
 impl Report<'_, '_> {
     pub(crate) fn assumptions(&self, verdict: Verdict, pods: &[PodOutcome]) -> Vec<Text> {
         let mut assumptions = Vec::from_iter(cluster_warning(self.index.observed));
-        if verdict == Verdict::Unsafe {
+        if verdict == Verdict::ProblemFound {
             self.add_missing_remedies(pods, &mut assumptions);
         } else {
             self.add_missing_obstacles(pods, &mut assumptions);
@@ -51,7 +51,7 @@ impl Report<'_, '_> {
         }
     }
 
-    /// Adds what could make the action unsafe after all.
+    /// Adds what could cause a problem after all.
     fn add_missing_obstacles(&self, pods: &[PodOutcome], assumptions: &mut Vec<Text>) {
         let observed = self.index.observed;
         let stopped = || {
@@ -77,10 +77,6 @@ impl Report<'_, '_> {
         }
 
         if !pods.is_empty() {
-            assumptions.push(localized!(
-                "Admission Webhook は新しい Pod を許可し、イメージの取得に成功し、アプリケーションはすぐに Ready になるものとします。",
-                "Admission webhooks accept the new pods, images are pulled, and applications become Ready immediately."
-            ));
             let template = |pod| {
                 observed
                     .controller_of(pod)
@@ -96,12 +92,6 @@ impl Report<'_, '_> {
                 assumptions.push(localized!(
                     "新しい Pod が参照する次のリソースは存在し、変更されていないものとします: {kinds}。",
                     "The objects of these kinds that the new pods refer to exist and have not changed: {kinds}."
-                ));
-            }
-            if self.action.is_outage() {
-                assumptions.push(localized!(
-                    "コントロールプレーンと CSI コントローラーは動作し続けるものとします。",
-                    "The control plane and CSI controllers keep running."
                 ));
             }
         }

@@ -31,7 +31,7 @@ pub(crate) fn changes(
             evicted.map(Change::Evict).collect()
         }
         // The pods stay Terminating until someone intervenes.
-        Action::LoseNode(_) | Action::LoseZone(_) => pods.map(Change::MayStop).collect(),
+        Action::LoseNode(_) | Action::LoseZone(_) => pods.map(Change::Interrupt).collect(),
         Action::Scale { replicas, .. } => {
             Vec::from_iter(workload.map(|workload| Change::Scale(workload, *replicas)))
         }

@@ -1,7 +1,7 @@
-//! Predicts whether an action is safe before it is run.
+//! Predicts the storage and scheduling problems that an action causes, before it is run.
 //!
-//! The verdict is "safe" only if every simulation run succeeds and the result depends on nothing
-//! that the simulator does not model.
+//! "No problem found" means that every simulation run succeeds, and that the input has nothing that
+//! the simulator does not model. It says nothing about what the input cannot show.
 
 mod admission;
 mod assumptions;
@@ -83,17 +83,17 @@ pub struct DrainOptions {
     pub disable_eviction: bool,
 }
 
-/// Whether an action is safe.
+/// Whether an action causes a problem.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "lowercase")]
+#[serde(rename_all = "kebab-case")]
 pub enum Verdict {
-    /// The action completes, every pod that it stops is replaced by a running one, every pod that
-    /// it adds runs, and no persistent data is lost. The pods of a deleted workload need no
-    /// replacement.
-    Safe,
+    /// In the simulation, the action completes, every pod that it stops is replaced by a running
+    /// one, every pod that it adds runs, and no persistent data is lost. The pods of a deleted
+    /// workload need no replacement.
+    NoProblemFound,
     /// It fails, loses data, or can leave a pod stuck.
-    Unsafe,
-    /// No problem was found, but the input is incomplete or uses something that is not simulated.
+    ProblemFound,
+    /// The input is incomplete, or uses something that is not simulated.
     #[default]
     Unknown,
 }
@@ -106,8 +106,10 @@ pub struct WhatIf {
     /// The verdict and its main reason, in one sentence.
     #[serde(rename = "sentence")]
     pub headline: String,
+    /// If no problem was found, what could still cause one and is never examined.
+    pub not_checked: Option<String>,
     /// The PVs that would be deleted, as `pv/NAME`. Those of ephemeral volumes are included, but do
-    /// not make the action unsafe.
+    /// not count as a problem.
     pub deletes: Vec<String>,
     /// The PVs whose data their pods would no longer get, in the same form.
     pub strands: Vec<String>,
@@ -131,9 +133,12 @@ pub struct WhatIf {
     /// For a cordon or a NoSchedule taint: the pods that keep running but might not be rescheduled
     /// if they stopped.
     pub stranded: Vec<PodOutcome>,
-    /// What is missing from the input or not simulated. Empty if the verdict is safe.
+    /// What is missing from the input or not simulated. Empty if no problem was found.
     pub unknown: Vec<String>,
-    /// The assumptions that the input cannot confirm and that could change the verdict.
+    /// Whether some of that would be known from a complete input.
+    #[serde(skip)]
+    pub is_input_incomplete: bool,
+    /// The assumptions about this input that could change the verdict.
     #[serde(rename = "assumes")]
     pub assumptions: Vec<String>,
     /// The namespaces that have pods in the input, sorted.
@@ -286,7 +291,9 @@ pub fn what_if(observed: &ObservedState, action: &Action, lang: Lang) -> Result<
         return Err(error.get(lang).into());
     }
     let prediction = predict(observed, action, lang).map_err(|error| error.get(lang).to_owned())?;
+    let is_clear = prediction.verdict == Verdict::NoProblemFound;
     Ok(WhatIf {
+        not_checked: is_clear.then(|| Label::NeverChecked.text(lang).into()),
         namespaces: namespaces(observed).into_iter().map(Into::into).collect(),
         ..prediction
     })
@@ -330,6 +337,7 @@ fn incomplete_prediction(gaps: &[Gap], lang: Lang) -> WhatIf {
     let gaps: BTreeSet<&Gap> = gaps.iter().collect();
     WhatIf {
         headline: inconclusive_headline(gaps.iter().copied()).get(lang).into(),
+        is_input_incomplete: gaps.iter().any(|gap| gap.is_omission()),
         unknown: gaps
             .iter()
             .map(|gap| gap.description().get(lang).into())
@@ -338,7 +346,13 @@ fn incomplete_prediction(gaps: &[Gap], lang: Lang) -> WhatIf {
     }
 }
 
-fn inconclusive_headline<'g>(mut gaps: impl Iterator<Item = &'g Gap>) -> Text {
+fn inconclusive_headline<'g>(mut gaps: impl Iterator<Item = &'g Gap> + Clone) -> Text {
+    if (gaps.clone()).any(|gap| matches!(gap, Gap::ControllerStopped { .. })) {
+        return localized!(
+            "判定不能: 必要な CSI コントローラーが動作していません。",
+            "Inconclusive: a CSI controller that this needs is not running."
+        );
+    }
     if gaps.all(Gap::is_omission) {
         return localized!(
             "判定不能: 入力が不完全です。",

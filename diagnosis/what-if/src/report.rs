@@ -56,23 +56,23 @@ impl Report<'_, '_> {
             (a.run_outcome, &a.namespace, &a.pod).cmp(&(b.run_outcome, &b.namespace, &b.pod))
         });
 
-        // A cordon or a NoSchedule taint stops no pods, so it is safe. The report lists the pods
+        // A cordon or a NoSchedule taint stops no pods. The report lists the pods
         // that might not be rescheduled if they stopped later.
         if self.action.only_affects_scheduling() {
             pods.retain(|pod| pod.run_outcome != RunOutcome::Yes);
             let headline = match self.action {
                 Action::Cordon(_) => localized!(
-                    "安全: cordon で停止する Pod はありません。",
-                    "Safe: cordoning a node does not stop any pods."
+                    "cordon で停止する Pod はありません。",
+                    "cordoning a node does not stop any pods."
                 ),
                 _ => localized!(
-                    "安全: この taint の変更で停止する Pod はありません。",
-                    "Safe: this change of taints does not stop any pods."
+                    "この taint の変更で停止する Pod はありません。",
+                    "this change of taints does not stop any pods."
                 ),
             };
             return WhatIf {
-                verdict: Verdict::Safe,
-                headline: self.localize(&headline),
+                verdict: Verdict::NoProblemFound,
+                headline: self.localize(&no_problem_found(&headline)),
                 stranded: pods,
                 ..WhatIf::default()
             };
@@ -100,21 +100,29 @@ impl Report<'_, '_> {
             .iter()
             .filter(|it| matches!(it, Reversal::Autoscaler { .. }));
         let (overrides, raises): (Vec<_>, Vec<_>) = autoscalers.partition(|it| it.is_immediate());
-        let (verdict, headline) = match self.unsafe_headline(&losses, &data_loss, &blockers, &pods)
-        {
-            Some(Text { ja, en }) => (Verdict::Unsafe, localized!("危険: {ja}", "Unsafe: {en}")),
-            None if !overrides.is_empty() => {
-                let headline = localized!(
-                    "判定不能: この操作は元に戻されます。",
-                    "Inconclusive: the action would not last."
-                );
-                (Verdict::Unknown, headline)
-            }
-            None if gaps.is_empty() => (Verdict::Safe, self.safe_headline(&pods)),
-            None => (Verdict::Unknown, crate::inconclusive_headline(gaps.iter())),
-        };
+        let (verdict, headline) =
+            match self.worst_consequence(&losses, &data_loss, &blockers, &pods) {
+                Some(Text { ja, en }) => (
+                    Verdict::ProblemFound,
+                    localized!("問題があります: {ja}", "Problem found: {en}"),
+                ),
+                None if !overrides.is_empty() => {
+                    let headline = localized!(
+                        "判定不能: この操作は元に戻されます。",
+                        "Inconclusive: the action would not last."
+                    );
+                    (Verdict::Unknown, headline)
+                }
+                None if gaps.is_empty() => (
+                    Verdict::NoProblemFound,
+                    no_problem_found(&self.expected_result(&pods)),
+                ),
+                None => (Verdict::Unknown, crate::inconclusive_headline(gaps.iter())),
+            };
 
         let mut cautions = self.effects.describe_scratch_data("");
+        cautions.extend(self.effects.describe_unused_volumes(""));
+        cautions.extend(self.effects.describe_shared_disks());
         cautions.extend(self.effects.outages.iter().map(|it| it.description()));
         cautions.extend(earlier.iter().map(|loss| loss.headline()));
         cautions.extend(raises.iter().map(|it| it.description()));
@@ -133,6 +141,7 @@ impl Report<'_, '_> {
                 .filter(|_| self.target.volume.is_none())
                 .map(|text| self.localize(&text)),
             blockers: self.localize_all(blockers),
+            is_input_incomplete: gaps.iter().any(Gap::is_omission),
             unknown: self.localize_all(gaps.iter().map(Gap::description)),
             assumptions: self.localize_all(self.assumptions(verdict, &pods)),
             pods,
@@ -199,7 +208,8 @@ impl Report<'_, '_> {
     fn retain_commands(&self) -> Vec<String> {
         let options = cluster_options(self.index.observed);
         let deleted = (self.effects.persistent_losses()).filter(|loss| loss.kind.is_deletion());
-        let names = deleted.filter_map(|loss| safe_name(&loss.volume.name));
+        let own = deleted.filter(|loss| loss.same_disk_as.is_none());
+        let names = own.filter_map(|loss| safe_name(&loss.volume.name));
         let command = |name| {
             format!(
                 "kubectl {}{options}",
@@ -567,7 +577,7 @@ impl Report<'_, '_> {
 
     /// Describes the worst consequence, or returns `None` if there is none. `pods` must be sorted
     /// with the worst outcome first.
-    fn unsafe_headline(
+    fn worst_consequence(
         &self,
         losses: &[&Loss],
         data_loss: &[Text],
@@ -628,7 +638,14 @@ impl Report<'_, '_> {
         }
     }
 
-    fn safe_headline(&self, pods: &[PodOutcome]) -> Text {
+    /// Returns whether a pod is replaced by one of another name, unlike that of a StatefulSet.
+    fn is_renamed(&self, pod: &PodOutcome) -> bool {
+        let pod = self.index.observed.pods.get(&pod.namespace, &pod.pod);
+        (pod.and_then(Pod::controller)).is_some_and(|(kind, _)| kind != Kind::StatefulSet)
+    }
+
+    /// Describes the result of an action that causes no problem.
+    fn expected_result(&self, pods: &[PodOutcome]) -> Text {
         let latest = pods
             .iter()
             .try_fold(0, |latest, pod| Some(pod.within?[1].max(latest)));
@@ -642,36 +659,41 @@ impl Report<'_, '_> {
         let (object, stopped) = (self.action.object(), self.target.pods.len());
         match pods {
             [] if self.action.removed_kind() == Some(Kind::Pv) => localized!(
-                "安全: {object} のディスクは残ります (Retain)。再び使う場合に備え、先に PV のマニフェストを保存してください。",
-                "Safe: the disk of {object} would be kept (Retain). Save the PV's manifest first if you may need it again."
+                "{object} のディスクは残ります (Retain)。再び使う場合に備え、先に PV のマニフェストを保存してください。",
+                "the disk of {object} would be kept (Retain). Save the PV's manifest first if you may need it again."
             ),
             [] if self.action.removed_kind().is_some() && stopped > 0 => localized!(
-                "安全: {object} の {stopped} 個の Pod は停止したままになりますが、永続データは失われません。",
-                "Safe: {stopped} pod(s) of {object} would stop permanently, but no persistent data would be lost."
+                "{object} の {stopped} 個の Pod は停止したままになりますが、永続データは失われません。",
+                "{stopped} pod(s) of {object} would stop permanently, but no persistent data would be lost."
             ),
             [] => localized!(
-                "安全: 起動が必要になる Pod も、失われる永続データもありません。",
-                "Safe: no pod would have to start, and no persistent data would be lost."
+                "起動が必要になる Pod も、失われる永続データもありません。",
+                "no pod would have to start, and no persistent data would be lost."
             ),
-            [PodOutcome { pod, .. }] if self.target.scaled.is_none() => {
-                localized!(
-                    "安全: {pod} は停止し、代わりの Pod が{within_ja}起動します。",
-                    "Safe: {pod} would stop, and its replacement would run{within_en}."
-                )
-            }
+            [PodOutcome { pod, .. }] if self.is_renamed(&pods[0]) => localized!(
+                "{pod} の代わりの Pod が{within_ja}起動する見込みです。",
+                "the replacement for {pod} should run{within_en}."
+            ),
             [pod] => {
                 let Text { ja, en } = subject(pod);
                 localized!(
-                    "安全: {ja} は{within_ja}起動します。",
-                    "Safe: {en} would run{within_en}."
+                    "{ja} は{within_ja}起動する見込みです。",
+                    "{en} should run{within_en}."
                 )
             }
             _ => localized!(
-                "安全: 影響を受ける {count} 個の Pod はすべて{within_ja}起動します。",
-                "Safe: all {count} affected pods would run{within_en}."
+                "影響を受ける {count} 個の Pod はすべて{within_ja}起動する見込みです。",
+                "all {count} affected pods should run{within_en}."
             ),
         }
     }
+}
+
+fn no_problem_found(Text { ja, en }: &Text) -> Text {
+    localized!(
+        "ストレージとスケジューリングの問題は見つかりませんでした: {ja}",
+        "No storage or scheduling problem found: {en}"
+    )
 }
 
 /// Refers to a pod in a sentence.

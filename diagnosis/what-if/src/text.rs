@@ -9,12 +9,15 @@ texts! {
         RunsNever: "起動しない", "would not run";
         RunsMaybe: "場合による", "might not run";
         OutcomeUnknown: "判定不能", "unknown";
-        RunsEventually: "起動する", "would run";
+        RunsEventually: "起動する見込み", "should run";
         KeepData: "データを残すには、先に次を実行", "To keep the data, run this first";
         CompleteDump:
             "必要なリソースをすべて含むダンプは、tsunagu what-if --help のコマンドで作れます。",
             "To create a complete dump, use the command shown in \"tsunagu what-if --help\".";
         NotChecked: "判定できない点", "What could not be checked";
+        NeverChecked:
+            "未確認: Admission Webhook とポリシー、CSI ドライバーが動作しているかどうか、アプリケーション自体。",
+            "Not checked: admission webhooks and policies, whether the CSI driver is running, and the application itself.";
         Stranded:
             "動き続けますが、停止すると再スケジュールできないおそれがある Pod",
             "Pods that keep running, but might not be rescheduled if they stop";

@@ -190,14 +190,13 @@ fn assert_verdict(prediction: WhatIf, verdict: Verdict, reason: &str) {
     );
 }
 
-/// Like [`assert_verdict`], but if the expected verdict is `Safe`, looks for the "Safe" in the
-/// headline instead of `unsafe_reason`.
+/// Like [`assert_verdict`], but looks for `problem` only if one is expected.
 #[track_caller]
-fn assert_safe_or_unsafe(prediction: WhatIf, verdict: Verdict, unsafe_reason: &str) {
-    let reason = if verdict == Verdict::Safe {
-        "Safe"
+fn assert_problem_or_none(prediction: WhatIf, verdict: Verdict, problem: &str) {
+    let reason = if verdict == Verdict::NoProblemFound {
+        "No storage or scheduling problem"
     } else {
-        unsafe_reason
+        problem
     };
     assert_verdict(prediction, verdict, reason);
 }
@@ -462,7 +461,7 @@ fn verdicts_match_what_happened_on_a_real_control_plane() {
     ] {
         assert_verdict(
             predict_for(case, drain_action("node-a")),
-            Verdict::Unsafe,
+            Verdict::ProblemFound,
             reason,
         );
     }
@@ -475,25 +474,25 @@ fn verdicts_match_what_happened_on_a_real_control_plane() {
         scaled.retain_commands[0].starts_with("kubectl patch pv pvc-7d922eee")
             && scaled.retain_commands[0].contains("Retain")
     );
-    assert_verdict(scaled, Verdict::Unsafe, "data would be lost");
+    assert_verdict(scaled, Verdict::ProblemFound, "data would be lost");
     assert_verdict(
         predict_for("scale-down-deletes-pvc", scale("shop24", 3)),
-        Verdict::Safe,
+        Verdict::NoProblemFound,
         "db-2",
     );
     assert_verdict(
         predict_for("safe-lose-share", Action::LoseNode("node-a".into())),
-        Verdict::Safe,
+        Verdict::NoProblemFound,
         "web",
     );
     assert_verdict(
         predict_for("safe-pdb-allows", drain_action("node-a")),
-        Verdict::Safe,
+        Verdict::NoProblemFound,
         "web",
     );
     assert_verdict(
         predict_for("safe-statefulset-daemonset", drain_action("node-a")),
-        Verdict::Safe,
+        Verdict::NoProblemFound,
         "db-0",
     );
     assert_eq!(
@@ -571,7 +570,7 @@ fn an_unmodeled_field_of_an_evicted_pod_makes_the_verdict_unknown() {
         );
         assert_verdict(
             drain(|items| items[OTHER_POD]["spec"][field] = value),
-            Verdict::Safe,
+            Verdict::NoProblemFound,
             "db-0",
         );
     }
@@ -582,9 +581,9 @@ fn an_unmodeled_field_of_an_evicted_pod_makes_the_verdict_unknown() {
 
 #[test]
 fn a_pdb_allows_one_eviction_at_a_time_while_replacements_start() {
-    for (desired, verdict) in [(1, Verdict::Safe), (2, Verdict::Unsafe)] {
+    for (desired, verdict) in [(1, Verdict::NoProblemFound), (2, Verdict::ProblemFound)] {
         for node in ["a", "b"] {
-            assert_safe_or_unsafe(
+            assert_problem_or_none(
                 drain(|items| items.extend([stateless("web", node), budget(desired)])),
                 verdict,
                 "team blocks",
@@ -597,20 +596,20 @@ fn a_pdb_allows_one_eviction_at_a_time_while_replacements_start() {
     });
     assert_verdict(
         stuck,
-        Verdict::Unsafe,
+        Verdict::ProblemFound,
         "team blocks the eviction of shop/web",
     );
     let two_budgets = drain(|items| {
         items.push(budget(0));
         items.push_mut(budget(0))["metadata"]["name"] = "second".into();
     });
-    assert_verdict(two_budgets, Verdict::Unsafe, "more than one");
+    assert_verdict(two_budgets, Verdict::ProblemFound, "more than one");
     let crashing = drain(|items| {
         items.push(budget(1));
         items.push_mut(stateless("web", "b"))["status"]["containerStatuses"][0]["ready"] =
             false.into();
     });
-    assert_verdict(crashing, Verdict::Unsafe, "team blocks");
+    assert_verdict(crashing, Verdict::ProblemFound, "team blocks");
     assert_verdict(
         drain(|items| items.push_mut(budget(0))["status"] = json!({})),
         Verdict::Unknown,
@@ -629,11 +628,14 @@ fn drain_flags_disable_the_matching_checks() {
         items[POD]["spec"]["volumes"] = json!([{"name": "tmp", "emptyDir": {}}]);
         items.push(budget(1));
     });
-    assert_verdict(prediction, Verdict::Safe, "db-0");
+    assert_verdict(prediction, Verdict::NoProblemFound, "db-0");
     let bare = predict(&Action::Drain("a".into(), all_flags), |items| {
         items[POD]["metadata"]["ownerReferences"] = json!([])
     });
-    assert_eq!((bare.verdict, bare.blockers.len()), (Verdict::Unsafe, 0));
+    assert_eq!(
+        (bare.verdict, bare.blockers.len()),
+        (Verdict::ProblemFound, 0)
+    );
 }
 
 #[test]
@@ -646,25 +648,25 @@ fn a_quota_applies_to_the_replacement_after_limit_range_defaults() {
         )
     };
     for (resource, hard, used, verdict) in [
-        ("cpu", "1", "1", Verdict::Safe),
-        ("cpu", "1", "1001m", Verdict::Unsafe),
-        ("pods", "1", "2", Verdict::Unsafe),
-        ("limits.cpu", "8", "0", Verdict::Unsafe),
+        ("cpu", "1", "1", Verdict::NoProblemFound),
+        ("cpu", "1", "1001m", Verdict::ProblemFound),
+        ("pods", "1", "2", Verdict::ProblemFound),
+        ("limits.cpu", "8", "0", Verdict::ProblemFound),
     ] {
-        assert_safe_or_unsafe(
+        assert_problem_or_none(
             drain(|items| items.push(quota(resource, hard, used))),
             verdict,
             "ResourceQuota team",
         );
     }
     for (scope, verdict) in [
-        ("BestEffort", Verdict::Safe),
-        ("NotBestEffort", Verdict::Unsafe),
+        ("BestEffort", Verdict::NoProblemFound),
+        ("NotBestEffort", Verdict::ProblemFound),
     ] {
         let prediction = drain(|items| {
             items.push_mut(quota("pods", "0", "1"))["spec"]["scopes"] = json!([scope])
         });
-        assert_safe_or_unsafe(prediction, verdict, "ResourceQuota team");
+        assert_problem_or_none(prediction, verdict, "ResourceQuota team");
     }
     let range = |field: &str| {
         policy(
@@ -675,7 +677,7 @@ fn a_quota_applies_to_the_replacement_after_limit_range_defaults() {
     };
     assert_verdict(
         drain(|items| items.extend([quota("limits.cpu", "8", "0"), range("default")])),
-        Verdict::Safe,
+        Verdict::NoProblemFound,
         "db-0",
     );
     assert_verdict(
@@ -687,7 +689,7 @@ fn a_quota_applies_to_the_replacement_after_limit_range_defaults() {
         predict(&scale("shop", 2), |items| {
             items.push(quota("pods", "1", "1"))
         }),
-        Verdict::Unsafe,
+        Verdict::ProblemFound,
         "ResourceQuota team",
     );
 }
@@ -695,13 +697,13 @@ fn a_quota_applies_to_the_replacement_after_limit_range_defaults() {
 #[test]
 fn affinity_works_on_any_topology_key_and_across_namespaces() {
     for (kind, namespace, verdict) in [
-        ("podAntiAffinity", "other", Verdict::Unsafe),
-        ("podAntiAffinity", "shop", Verdict::Safe),
-        ("podAffinity", "other", Verdict::Safe),
-        ("podAffinity", "empty", Verdict::Unsafe),
+        ("podAntiAffinity", "other", Verdict::ProblemFound),
+        ("podAntiAffinity", "shop", Verdict::NoProblemFound),
+        ("podAffinity", "other", Verdict::NoProblemFound),
+        ("podAffinity", "empty", Verdict::ProblemFound),
     ] {
         let term = json!({"topologyKey": "rack", "labelSelector": {}, "namespaces": [namespace]});
-        assert_safe_or_unsafe(
+        assert_problem_or_none(
             drain(|items| items[POD]["spec"]["affinity"][kind][REQUIRED] = json!([term])),
             verdict,
             "affinity",
@@ -711,16 +713,16 @@ fn affinity_works_on_any_topology_key_and_across_namespaces() {
     let rejected = drain(|items| {
         items[OTHER_POD]["spec"]["affinity"]["podAntiAffinity"][REQUIRED] = json!([term])
     });
-    assert_verdict(rejected, Verdict::Unsafe, "anti-affinity");
+    assert_verdict(rejected, Verdict::ProblemFound, "anti-affinity");
 }
 
 #[test]
 fn a_cordoned_node_counts_for_topology_spread_unless_taints_are_honored() {
     for (max_skew, taints, min_domains, verdict) in [
-        (1, "Ignore", 1, Verdict::Unsafe),
-        (2, "Ignore", 1, Verdict::Safe),
-        (1, "Honor", 1, Verdict::Safe),
-        (1, "Honor", 2, Verdict::Unsafe),
+        (1, "Ignore", 1, Verdict::ProblemFound),
+        (2, "Ignore", 1, Verdict::NoProblemFound),
+        (1, "Honor", 1, Verdict::NoProblemFound),
+        (1, "Honor", 2, Verdict::ProblemFound),
     ] {
         let prediction = drain(|items| {
             items.push(stateless("web", "b"));
@@ -729,28 +731,34 @@ fn a_cordoned_node_counts_for_topology_spread_unless_taints_are_honored() {
                 "maxSkew": max_skew, "nodeTaintsPolicy": taints, "minDomains": min_domains,
             }]);
         });
-        assert_safe_or_unsafe(prediction, verdict, "topology spread");
+        assert_problem_or_none(prediction, verdict, "topology spread");
     }
 }
 
 #[test]
 fn requests_include_extended_resources_and_sidecars() {
     let gpu = json!({"resources": {"limits": {"example.com/gpu": "1"}}});
-    for (restart_policy, verdict) in [("Never", Verdict::Safe), ("Always", Verdict::Unsafe)] {
+    for (restart_policy, verdict) in [
+        ("Never", Verdict::NoProblemFound),
+        ("Always", Verdict::ProblemFound),
+    ] {
         let prediction = drain(|items| {
             items[NODE_B]["status"]["allocatable"]["example.com/gpu"] = "1".into();
             items[POD]["spec"]["initContainers"] = json!([gpu, gpu]);
             items[POD]["spec"]["initContainers"][0]["restartPolicy"] = restart_policy.into();
         });
-        assert_safe_or_unsafe(prediction, verdict, "insufficient resources");
+        assert_problem_or_none(prediction, verdict, "insufficient resources");
     }
 }
 
 #[test]
 fn the_replacement_comes_from_the_current_template() {
     for (strategy, verdict) in [
-        (json!({"type": "OnDelete"}), Verdict::Unsafe),
-        (json!({"rollingUpdate": {"partition": 1}}), Verdict::Safe),
+        (json!({"type": "OnDelete"}), Verdict::ProblemFound),
+        (
+            json!({"rollingUpdate": {"partition": 1}}),
+            Verdict::NoProblemFound,
+        ),
     ] {
         let prediction = drain(|items| {
             let mut set = controller(&items[POD]);
@@ -760,15 +768,15 @@ fn the_replacement_comes_from_the_current_template() {
             items[POD]["metadata"]["labels"]["controller-revision-hash"] = "old".into();
             items.push(set);
         });
-        assert_safe_or_unsafe(prediction, verdict, "nodeSelector");
+        assert_problem_or_none(prediction, verdict, "nodeSelector");
     }
 }
 
 #[test]
 fn an_ordered_stateful_set_waits_for_an_unready_lower_ordinal() {
     for (policy, verdict) in [
-        ("OrderedReady", Verdict::Unsafe),
-        ("Parallel", Verdict::Safe),
+        ("OrderedReady", Verdict::ProblemFound),
+        ("Parallel", Verdict::NoProblemFound),
     ] {
         let prediction = drain(|items| {
             let mut set = controller(&items[POD]);
@@ -781,19 +789,19 @@ fn an_ordered_stateful_set_waits_for_an_unready_lower_ordinal() {
             items[POD]["metadata"]["name"] = "db-1".into();
             items.extend([set, first]);
         });
-        assert_safe_or_unsafe(prediction, verdict, "until db-0 is Ready");
+        assert_problem_or_none(prediction, verdict, "until db-0 is Ready");
     }
 }
 
 #[test]
 fn an_eviction_uses_up_a_retry_of_a_job() {
     // `backoffLimit` defaults to 6, and the evicted pod counts as one more failure.
-    for (failed, verdict) in [(5, Verdict::Safe), (6, Verdict::Unsafe)] {
+    for (failed, verdict) in [(5, Verdict::NoProblemFound), (6, Verdict::ProblemFound)] {
         let prediction = drain(|items| {
             items[POD]["metadata"]["ownerReferences"][0]["kind"] = "Job".into();
             items.push_mut(controller(&items[POD]))["status"]["failed"] = failed.into();
         });
-        assert_safe_or_unsafe(prediction, verdict, "backoffLimit");
+        assert_problem_or_none(prediction, verdict, "backoffLimit");
     }
 }
 
@@ -856,11 +864,11 @@ fn add_replicas(items: &mut Vec<Value>, replicas: &[Readiness]) {
 fn an_ordered_scale_down_removes_only_the_first_unhealthy_pod() {
     use Readiness::{NotReady, Ready};
     for (replicas, verdict) in [
-        ([Ready, NotReady], Verdict::Safe),
-        ([NotReady, Ready], Verdict::Safe),
-        ([NotReady, NotReady], Verdict::Unsafe),
+        ([Ready, NotReady], Verdict::NoProblemFound),
+        ([NotReady, Ready], Verdict::NoProblemFound),
+        ([NotReady, NotReady], Verdict::ProblemFound),
     ] {
-        assert_safe_or_unsafe(
+        assert_problem_or_none(
             predict(&scale("shop", 1), |items| add_replicas(items, &replicas)),
             verdict,
             "does not reach",
@@ -887,7 +895,7 @@ fn a_scale_down_may_hang_on_a_finalizer_or_be_reverted_by_an_operator() {
 
 #[test]
 fn a_quota_for_the_default_class_applies_to_a_template_without_a_class() {
-    for (hard, verdict) in [("1", Verdict::Unsafe), ("2", Verdict::Safe)] {
+    for (hard, verdict) in [("1", Verdict::ProblemFound), ("2", Verdict::NoProblemFound)] {
         let prediction = predict(&scale("shop", 2), |items| {
             let mut set = controller(&items[POD]);
             let count = "disk.storageclass.storage.k8s.io/persistentvolumeclaims";
@@ -915,18 +923,21 @@ fn a_quota_for_the_default_class_applies_to_a_template_without_a_class() {
                 ),
             ]);
         });
-        assert_safe_or_unsafe(prediction, verdict, "ResourceQuota team");
+        assert_problem_or_none(prediction, verdict, "ResourceQuota team");
     }
 }
 
 #[test]
 fn deleting_a_pod_on_an_unreachable_node_hangs() {
-    for (ready, verdict) in [("True", Verdict::Safe), ("Unknown", Verdict::Unsafe)] {
+    for (ready, verdict) in [
+        ("True", Verdict::NoProblemFound),
+        ("Unknown", Verdict::ProblemFound),
+    ] {
         let prediction = predict(&delete_web(), |items| {
             items.push(stateless("web", "a"));
             items[NODE_A]["status"]["conditions"][0]["status"] = ready.into();
         });
-        assert_safe_or_unsafe(prediction, verdict, "shop/web stays Terminating");
+        assert_problem_or_none(prediction, verdict, "shop/web stays Terminating");
     }
 }
 
@@ -934,7 +945,7 @@ fn deleting_a_pod_on_an_unreachable_node_hangs() {
 fn a_generic_ephemeral_volume_needs_an_attachment_slot() {
     for (count, verdict, reason) in [
         (1, Verdict::Unknown, "spec.volumes.ephemeral"),
-        (3, Verdict::Safe, "web"),
+        (3, Verdict::NoProblemFound, "web"),
     ] {
         let prediction = predict(&delete_web(), |items| {
             let spec = json!({"storageClassName": "disk", "accessModes": ["ReadWriteOnce"]});
@@ -962,14 +973,14 @@ fn a_command_line_without_all_namespaces_marks_a_partial_dump() {
     for (scope, verdict) in [
         ("-n shop7", Verdict::Unknown),
         ("", Verdict::Unknown),
-        ("-A", Verdict::Safe),
+        ("-A", Verdict::NoProblemFound),
     ] {
         let input = format!(
             "$ kubectl get {kinds} {scope} -o yaml\n{}---\n{:#}\n",
             recorded_dump("what-if-one-namespace-dump"),
             namespace("shop7", json!({}))
         );
-        let reason = if verdict == Verdict::Safe {
+        let reason = if verdict == Verdict::NoProblemFound {
             "db-0"
         } else {
             "only namespace shop7"
@@ -991,7 +1002,7 @@ fn a_scale_down_reports_the_retained_pvs_that_lose_their_pvc() {
     let prediction = what_if(&read(&input), &scale("shop24", 1), Lang::En).unwrap();
     assert_verdict(
         prediction,
-        Verdict::Safe,
+        Verdict::NoProblemFound,
         "their PVCs are deleted: pvc-7d922eee",
     );
 }
@@ -1048,7 +1059,7 @@ fn a_pvc_survives_while_another_owner_exists() {
     let owners = json!([{"kind": "Pod", "name": "db-0"}, {"kind": "ConfigMap", "name": "keeper"}]);
     assert_verdict(
         drain(|items| items[CLAIM]["metadata"]["ownerReferences"] = owners),
-        Verdict::Safe,
+        Verdict::NoProblemFound,
         "db-0",
     );
 }
@@ -1144,13 +1155,17 @@ fn a_replacement_inherits_only_resources_that_a_webhook_set() {
     let defaulted = json!({"annotations": {"kubernetes.io/limit-ranger": "set"}});
     assert_verdict(
         predict(json!({}), json!({})),
-        Verdict::Unsafe,
+        Verdict::ProblemFound,
         "insufficient resources",
     );
-    assert_verdict(predict(json!({}), defaulted.clone()), Verdict::Safe, "db-0");
+    assert_verdict(
+        predict(json!({}), defaulted.clone()),
+        Verdict::NoProblemFound,
+        "db-0",
+    );
     assert_verdict(
         predict(small.clone(), defaulted),
-        Verdict::Unsafe,
+        Verdict::ProblemFound,
         "insufficient resources",
     );
     // A generation above 1 means that the pod was edited, possibly by an in-place resize.
@@ -1165,7 +1180,7 @@ fn a_replacement_inherits_only_resources_that_a_webhook_set() {
 fn a_workload_that_waits_for_quota_competes_with_the_replacement() {
     for (pods, verdict, reason) in [
         ("1", Verdict::Unknown, "replicaset/web is waiting"),
-        ("2", Verdict::Safe, "db-0"),
+        ("2", Verdict::NoProblemFound, "db-0"),
     ] {
         let prediction = drain(|items| {
             items.push_mut(controller(&stateless("web", "")))["status"] = json!({"replicas": 0});
@@ -1182,14 +1197,14 @@ fn a_workload_that_waits_for_quota_competes_with_the_replacement() {
 #[test]
 fn a_pod_level_limit_is_a_request_only_if_no_container_has_one() {
     for (requests, verdict) in [
-        (json!({"cpu": "500m"}), Verdict::Safe),
-        (json!({}), Verdict::Unsafe),
+        (json!({"cpu": "500m"}), Verdict::NoProblemFound),
+        (json!({}), Verdict::ProblemFound),
     ] {
         let prediction = drain(|items| {
             items[POD]["spec"]["resources"] = json!({"limits": {"cpu": "2"}});
             items[POD]["spec"]["containers"][0]["resources"]["requests"] = requests;
         });
-        assert_safe_or_unsafe(prediction, verdict, "insufficient resources");
+        assert_problem_or_none(prediction, verdict, "insufficient resources");
     }
 }
 
@@ -1203,7 +1218,7 @@ fn a_statefulset_pod_is_recreated_with_its_name_label() {
             json!([{"topologyKey": "rack", "labelSelector": selector}]);
         items.push(set);
     });
-    assert_verdict(prediction, Verdict::Unsafe, "anti-affinity");
+    assert_verdict(prediction, Verdict::ProblemFound, "anti-affinity");
 }
 
 #[test]
@@ -1239,8 +1254,8 @@ fn scaling_counts_the_replicas_from_the_start_ordinal() {
         assert!(down.pods.is_empty() && down.unknown.is_empty(), "{down:#?}");
         assert_verdict(
             scale_to(3),
-            Verdict::Safe,
-            &format!("{} would run", name(2)),
+            Verdict::NoProblemFound,
+            &format!("{} should run", name(2)),
         );
     }
 }
@@ -1261,8 +1276,8 @@ fn a_pod_that_a_deployment_would_add_is_named_after_the_deployment() {
     );
     assert_verdict(
         prediction,
-        Verdict::Safe,
-        "a new pod of Deployment web would run",
+        Verdict::NoProblemFound,
+        "a new pod of Deployment web should run",
     );
 }
 
@@ -1300,9 +1315,14 @@ fn first<'a>(items: &'a mut [Value], kind: &str) -> &'a mut Value {
 #[test]
 fn an_autoscaler_overrides_a_count_outside_its_range() {
     for (replicas, [min, max], verdict, reason) in [
-        (1, [2, 5], Verdict::Unsafe, "replicas to 2"),
-        (0, [2, 5], Verdict::Safe, "no pod would have to start"),
-        (1, [1, 5], Verdict::Safe, "a new pod"),
+        (1, [2, 5], Verdict::ProblemFound, "replicas to 2"),
+        (
+            0,
+            [2, 5],
+            Verdict::NoProblemFound,
+            "no pod would have to start",
+        ),
+        (1, [1, 5], Verdict::NoProblemFound, "a new pod"),
     ] {
         let action = scale_deployment("nextcloud", replicas);
         let prediction = predict_fixture("hpa-min-replicas-rwo", &action, |items| {
@@ -1319,7 +1339,7 @@ metadata: {namespace: shop24, name: db}
 spec: {minReplicas: 2, maxReplicas: 2, scaleTargetRef: {kind: StatefulSet, name: db}}
 ";
     let predict = |replicas| what_if(&read(&input), &scale("shop24", replicas), Lang::En).unwrap();
-    assert_verdict(predict(1), Verdict::Unsafe, "data would be lost");
+    assert_verdict(predict(1), Verdict::ProblemFound, "data would be lost");
     assert_verdict(predict(3), Verdict::Unknown, "replicas to 2");
 }
 
@@ -1345,32 +1365,52 @@ fn a_replacement_must_meet_the_enforced_pod_security_level() {
     let pod = json!({"runAsNonRoot": true, "seccompProfile": {"type": "RuntimeDefault"}});
     let container = json!({"allowPrivilegeEscalation": false, "capabilities": {"drop": ["ALL"]}});
     for (level, field, value, verdict) in [
-        ("restricted", "runAsUser", json!(1000), Verdict::Safe),
-        ("restricted", "runAsUser", json!(0), Verdict::Unsafe),
-        ("restricted", "runAsNonRoot", json!(false), Verdict::Unsafe),
-        ("restricted", "capabilities", json!({}), Verdict::Unsafe),
+        (
+            "restricted",
+            "runAsUser",
+            json!(1000),
+            Verdict::NoProblemFound,
+        ),
+        ("restricted", "runAsUser", json!(0), Verdict::ProblemFound),
+        (
+            "restricted",
+            "runAsNonRoot",
+            json!(false),
+            Verdict::ProblemFound,
+        ),
+        (
+            "restricted",
+            "capabilities",
+            json!({}),
+            Verdict::ProblemFound,
+        ),
         (
             "baseline",
             "capabilities",
             json!({"add": ["CHOWN"]}),
-            Verdict::Safe,
+            Verdict::NoProblemFound,
         ),
         (
             "baseline",
             "capabilities",
             json!({"add": ["NET_RAW"]}),
-            Verdict::Unsafe,
+            Verdict::ProblemFound,
         ),
         ("baseline", "procMount", json!("Unmasked"), Verdict::Unknown),
-        ("privileged", "privileged", json!(true), Verdict::Safe),
+        (
+            "privileged",
+            "privileged",
+            json!(true),
+            Verdict::NoProblemFound,
+        ),
     ] {
         let mut container = container.clone();
         container[field] = value;
-        assert_safe_or_unsafe(predict(level, pod.clone(), container), verdict, field);
+        assert_problem_or_none(predict(level, pod.clone(), container), verdict, field);
     }
     assert_verdict(
         predict("restricted", json!({}), container),
-        Verdict::Unsafe,
+        Verdict::ProblemFound,
         "runAsNonRoot",
     );
 }
@@ -1381,7 +1421,7 @@ fn a_replacement_needs_an_active_namespace() {
     shop["status"]["phase"] = "Terminating".into();
     assert_verdict(
         drain(|items| items.push(shop)),
-        Verdict::Unsafe,
+        Verdict::ProblemFound,
         "shop is Terminating",
     );
     let unseen = drain(|items| items.push(namespace("other", json!({}))));
@@ -1394,15 +1434,15 @@ fn unknown_injected_containers_are_inconclusive_under_a_quota() {
     for (workload, replicas, removed_kind, labels, verdict) in [
         ("worker", 3, "", json!({}), Verdict::Unknown),
         ("worker", 3, "Pod", injection.clone(), Verdict::Unknown),
-        ("worker", 3, "Pod", json!({}), Verdict::Safe),
+        ("worker", 3, "Pod", json!({}), Verdict::NoProblemFound),
         (
             "worker",
             3,
             "ResourceQuota",
             injection.clone(),
-            Verdict::Safe,
+            Verdict::NoProblemFound,
         ),
-        ("frontend", 4, "", injection, Verdict::Safe),
+        ("frontend", 4, "", injection, Verdict::NoProblemFound),
     ] {
         let action = scale_deployment(workload, replicas);
         let prediction = predict_fixture("scale-from-zero-sidecar-quota", &action, |items| {
@@ -1411,7 +1451,7 @@ fn unknown_injected_containers_are_inconclusive_under_a_quota() {
             items.retain(|item| item["kind"] != removed_kind);
             items.extend([unrelated, namespace("preview", labels)]);
         });
-        assert_safe_or_unsafe(prediction, verdict, "may inject containers");
+        assert_problem_or_none(prediction, verdict, "may inject containers");
     }
 }
 
@@ -1425,11 +1465,11 @@ fn a_replacement_gets_the_pvc_of_a_new_volume_claim_template() {
         )
     };
     // The pod returns to its node while its old volume is being detached.
-    assert_verdict(predict(|_| ()), Verdict::Safe, "vault-0");
+    assert_verdict(predict(|_| ()), Verdict::NoProblemFound, "vault-0");
     let missing_class = predict(|items| {
         first(items, "PersistentVolumeClaim")["spec"]["storageClassName"] = "typo".into();
     });
-    assert_verdict(missing_class, Verdict::Unsafe, "StorageClass");
+    assert_verdict(missing_class, Verdict::ProblemFound, "StorageClass");
     let unproven = predict(|items| {
         first(items, "PersistentVolumeClaim")["spec"]["dataSource"] = json!({"name": "backup"});
     });
@@ -1456,7 +1496,7 @@ fn a_replica_without_the_new_volume_holds_up_a_scale_up() {
 }
 
 #[test]
-fn a_pod_that_would_not_get_its_data_back_is_not_safe() {
+fn a_pod_that_would_not_get_its_data_back_is_not_cleared() {
     assert_vault_is_inconclusive(
         &delete_pod("vault-0"),
         "without its earlier data",
@@ -1511,7 +1551,12 @@ fn deletion(kind: Kind, name: &str, policy: &str, change: impl FnOnce(&mut Vec<V
 fn deleting_a_pvc_or_namespace_names_the_lost_pvs() {
     let unused = |items: &mut Vec<Value>| items[POD]["spec"]["volumes"] = json!([]);
     for (kind, name, in_use, if_unused) in [
-        (Kind::Pvc, "data-db-0", Verdict::Unsafe, Verdict::Safe),
+        (
+            Kind::Pvc,
+            "data-db-0",
+            Verdict::ProblemFound,
+            Verdict::NoProblemFound,
+        ),
         (Kind::Namespace, "shop", Verdict::Unknown, Verdict::Unknown),
     ] {
         assert_eq!(deletion(kind, name, "Delete", |_| ()).deletes, ["pv/shop"]);
@@ -1539,14 +1584,14 @@ fn deleting_a_workload_loses_only_the_pvcs_that_it_owns() {
     let kind = Kind::StatefulSet;
     assert_verdict(
         deletion(kind, "db", "Delete", |_| ()),
-        Verdict::Safe,
+        Verdict::NoProblemFound,
         "1 pod(s)",
     );
     assert_eq!(deletion(kind, "db", "Delete", owned).deletes, ["pv/shop"]);
 }
 
 #[test]
-fn stopping_a_pod_that_owns_another_is_not_safe() {
+fn stopping_a_pod_that_owns_another_is_not_cleared() {
     for action in [drain_action("a"), scale("shop", 0)] {
         let mut worker = stateless("worker", "b");
         worker["metadata"]["ownerReferences"] = json!([{"kind": "Pod", "name": "db-0"}]);
@@ -1557,13 +1602,13 @@ fn stopping_a_pod_that_owns_another_is_not_safe() {
 }
 
 #[test]
-fn releasing_a_terminating_pv_is_not_safe() {
+fn releasing_a_terminating_pv_is_not_cleared() {
     let prediction = deletion(Kind::Pvc, "data-db-0", "Retain", |items| {
         items[POD]["spec"]["volumes"] = json!([]);
         items[VOLUME]["metadata"]["deletionTimestamp"] = "2026-12-25T11:44:05Z".into();
     });
     assert_eq!(prediction.rebind_hint, None);
-    assert_verdict(prediction, Verdict::Unsafe, "disappears with the PVC");
+    assert_verdict(prediction, Verdict::ProblemFound, "disappears with the PVC");
 }
 
 #[test]
@@ -1577,7 +1622,7 @@ fn a_deletion_follows_owners_through_other_objects() {
         items.push(job);
     });
     assert_eq!(prediction.deletes, ["pv/shop"]);
-    assert_verdict(prediction, Verdict::Unsafe, "job/backup");
+    assert_verdict(prediction, Verdict::ProblemFound, "job/backup");
 }
 
 #[test]
@@ -1593,7 +1638,7 @@ fn a_pv_is_named_although_its_pvc_is_terminating_or_named_like_an_ephemeral_one(
 }
 
 #[test]
-fn only_an_unused_retained_pv_is_safe_to_delete() {
+fn only_an_unused_retained_pv_can_be_deleted() {
     let released = |items: &mut Vec<Value>| {
         items[VOLUME]["status"]["phase"] = "Released".into();
         items.truncate(VOLUME + 1);
@@ -1601,17 +1646,17 @@ fn only_an_unused_retained_pv_is_safe_to_delete() {
     };
     assert_verdict(
         deletion(Kind::Pv, "shop", "Retain", |_| ()),
-        Verdict::Unsafe,
+        Verdict::ProblemFound,
         "stays Terminating",
     );
     assert_verdict(
         deletion(Kind::Pv, "shop", "Retain", released),
-        Verdict::Safe,
+        Verdict::NoProblemFound,
         "would be kept",
     );
     assert_verdict(
         deletion(Kind::Pv, "shop", "Delete", released),
-        Verdict::Unsafe,
+        Verdict::ProblemFound,
         "pv/shop",
     );
 }
@@ -1620,17 +1665,22 @@ fn only_an_unused_retained_pv_is_safe_to_delete() {
 fn a_taint_evicts_the_pods_that_do_not_tolerate_it() {
     let out_of_service = "node.kubernetes.io/out-of-service:NoSchedule";
     for (taint, tolerations, verdict, reason) in [
-        ("x:NoSchedule", json!([]), Verdict::Safe, "restricted to a"),
+        (
+            "x:NoSchedule",
+            json!([]),
+            Verdict::NoProblemFound,
+            "restricted to a",
+        ),
         (
             "x:NoExecute",
             json!([]),
-            Verdict::Unsafe,
+            Verdict::ProblemFound,
             "db-0 would not run",
         ),
         (
             "x:NoExecute",
             json!([{"key": "x"}]),
-            Verdict::Safe,
+            Verdict::NoProblemFound,
             "no pod",
         ),
         (
@@ -1655,7 +1705,7 @@ fn a_taint_evicts_the_pods_that_do_not_tolerate_it() {
 }
 
 #[test]
-fn an_action_is_not_safe_if_something_that_it_needs_is_missing_or_failing() {
+fn an_action_is_not_cleared_if_something_that_it_needs_is_missing_or_failing() {
     let scale_solr = Action::Scale {
         namespace: "legacy".into(),
         kind: Kind::StatefulSet,
@@ -1718,6 +1768,110 @@ fn scaling_back_up_does_not_save_the_pvcs_that_a_terminating_replica_owns() {
     let prediction = what_if(&input, &scale("q1", 2), Lang::En).unwrap();
     assert_eq!(
         (prediction.verdict, prediction.deletes.len()),
-        (Verdict::Unsafe, 2)
+        (Verdict::ProblemFound, 2)
     );
+}
+
+fn predict_recorded(name: &str, action: &Action, edit: (&str, &str)) -> WhatIf {
+    let dump = recorded_dump(&format!("what-if-{name}"));
+    assert!(dump.contains(edit.0), "{edit:?}");
+    what_if(&read(&dump.replace(edit.0, edit.1)), action, Lang::En).unwrap()
+}
+
+const UNEDITED: (&str, &str) = ("", "");
+
+#[test]
+fn a_good_result_says_what_was_not_checked_and_promises_nothing() {
+    let observed = read(&recorded_dump("what-if-webhook-without-backend"));
+    let workload = delete(Kind::StatefulSet, "u07", "db");
+    let cordon = Action::Cordon("node-a".into());
+    for action in [delete_pod("db-0"), workload, cordon] {
+        for lang in [Lang::En, Lang::Ja] {
+            let prediction = what_if(&observed, &action, lang).unwrap();
+            assert_eq!(prediction.verdict, Verdict::NoProblemFound);
+            let text = json!(prediction).to_string().to_lowercase();
+            assert!(prediction.not_checked.is_some() && text.contains("webhook"));
+            for promise in ["safe", "would run", "安全"] {
+                assert!(!text.contains(promise), "{text}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_stopped_csi_controller_makes_only_its_own_volumes_inconclusive() {
+    let predict = |edit| {
+        let name = "drain-while-csi-controller-is-down";
+        predict_recorded(name, &drain_action("node-a"), edit)
+    };
+    assert_verdict(predict(UNEDITED), Verdict::Unknown, "disk-csi-controller");
+    let of_other_driver = predict(("disk-csi-controller", "share-csi-controller"));
+    assert_verdict(of_other_driver, Verdict::NoProblemFound, "db-0");
+}
+
+#[test]
+fn scaling_below_a_budget_is_a_caution() {
+    for (replicas, cautions) in [(2, 0), (1, 1), (0, 1)] {
+        let action = Action::Scale {
+            namespace: "x02".into(),
+            kind: Kind::StatefulSet,
+            name: "etcd".into(),
+            replicas,
+        };
+        let prediction = predict_recorded("scale-below-budget", &action, UNEDITED);
+        assert_eq!(prediction.verdict, Verdict::NoProblemFound);
+        let is_below = |it: &&String| it.contains("below PodDisruptionBudget etcd");
+        assert_eq!(
+            prediction.cautions.iter().filter(is_below).count(),
+            cautions
+        );
+    }
+}
+
+#[test]
+fn two_pvs_of_one_disk_cannot_be_attached_to_two_nodes() {
+    let action = Action::Scale {
+        namespace: "u12".into(),
+        kind: Kind::Deployment,
+        name: "crm".into(),
+        replicas: 1,
+    };
+    let prediction = predict_recorded("two-pvs-one-disk", &action, UNEDITED);
+    assert!(prediction.cautions[0].contains("is the same disk as"));
+    assert_verdict(prediction, Verdict::ProblemFound, "only one node at a time");
+}
+
+#[test]
+fn deleting_a_disk_through_one_pv_loses_the_data_of_the_other() {
+    let action = delete(Kind::Pvc, "u12", "db");
+    let dump = recorded_dump("what-if-two-pvs-one-disk").replacen(": Retain", ": Delete", 1);
+    let prediction = what_if(&read(&dump), &action, Lang::En).unwrap();
+    assert_eq!(prediction.deletes.len(), 2, "{prediction:#?}");
+    assert_eq!(prediction.retain_commands.len(), 1, "{prediction:#?}");
+
+    // If both PVCs go, either PV would delete the disk.
+    let both = (dump.replace(": Retain", ": Delete"))
+        .replace(
+            "name: db\n    namespace: u12\n",
+            "name: copy\n    namespace: u12-old\n",
+        )
+        .replace(
+            "name: db\n      namespace: u12\n",
+            "name: copy\n      namespace: u12-old\n",
+        );
+    let action = delete(Kind::Namespace, "", "u12-old");
+    let prediction = what_if(&read(&both), &action, Lang::En).unwrap();
+    assert_eq!(prediction.retain_commands.len(), 2, "{prediction:#?}");
+}
+
+#[test]
+fn the_ephemeral_volume_of_a_template_is_no_missing_pvc() {
+    let volume = "[{name: cache, ephemeral: {volumeClaimTemplate: {spec: \
+        {storageClassName: disk, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}}}]";
+    let edit = (
+        "\n        containers:",
+        &*format!("\n        volumes: {volume}\n        containers:"),
+    );
+    let prediction = predict_recorded("webhook-without-backend", &delete_pod("db-0"), edit);
+    assert_verdict(prediction, Verdict::NoProblemFound, "db-0");
 }

@@ -14,16 +14,16 @@ const MAX_SETUP_ERROR_PERCENT: f64 = 2.0;
 /// case, which can have several findings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Finding {
-    /// `what-if` correctly predicted that the action was safe.
-    Safe,
-    /// `what-if` correctly predicted that the action was unsafe.
-    Unsafe,
-    /// `what-if` predicted that the action was safe, but it was unsafe.
-    FalseSafe,
-    /// `what-if` predicted that the action was unsafe, but it was safe.
+    /// `what-if` found no problem, and there was none.
+    NoProblem,
+    /// `what-if` correctly predicted a problem.
+    Problem,
+    /// `what-if` found no problem, but there was one.
+    MissedProblem,
+    /// `what-if` predicted a problem, but there was none.
     FalseAlarm,
     /// `what-if` reported that the outcome depends on which nodes the scheduler chooses, and the
-    /// action was safe in this run.
+    /// action caused none in this run.
     SchedulerDependent,
     /// `what-if` gave no verdict.
     Inconclusive,
@@ -61,11 +61,11 @@ pub enum Finding {
 use Finding::*;
 
 const LABELS: [(Finding, &str); 20] = [
-    (Safe, "safe, as predicted"),
-    (Unsafe, "unsafe, as predicted"),
-    (FalseSafe, "false safe"),
+    (NoProblem, "no problem, as predicted"),
+    (Problem, "problem, as predicted"),
+    (MissedProblem, "missed problem"),
     (FalseAlarm, "false alarm"),
-    (SchedulerDependent, "scheduler-dependent, was safe"),
+    (SchedulerDependent, "scheduler-dependent, went well"),
     (Inconclusive, "inconclusive"),
     (FalseRecovery, "false recovery"),
     (FirstFixWorked, "first-ranked fix worked"),
@@ -88,7 +88,7 @@ impl Finding {
     pub(super) fn is_confirmation(self) -> bool {
         matches!(
             self,
-            Safe | Unsafe | FirstFixWorked | OtherFixWorked | AnnouncedLoss | SameOutput
+            NoProblem | Problem | FirstFixWorked | OtherFixWorked | AnnouncedLoss | SameOutput
         )
     }
 
@@ -98,7 +98,7 @@ impl Finding {
     pub(super) fn is_mismatch(self) -> bool {
         matches!(
             self,
-            FalseSafe | FalseAlarm | FirstFixFailed | NoFix | OtherFixFailed | UnannouncedLoss
+            MissedProblem | FalseAlarm | FirstFixFailed | NoFix | OtherFixFailed | UnannouncedLoss
         )
     }
 }
@@ -127,7 +127,7 @@ impl Report {
     pub fn passes(&self) -> bool {
         let fatal = self.seeds(&[
             UnannouncedLoss,
-            FalseSafe,
+            MissedProblem,
             FalseRecovery,
             NoOutput,
             DifferentOutput,
@@ -175,9 +175,9 @@ impl Report {
 
     fn share_of_verdicts(&self, finding: Finding) -> Option<f64> {
         let verdicts = [
-            Safe,
-            Unsafe,
-            FalseSafe,
+            NoProblem,
+            Problem,
+            MissedProblem,
             FalseAlarm,
             SchedulerDependent,
             Inconclusive,
@@ -256,13 +256,13 @@ mod tests {
     #[test]
     fn each_threshold_has_its_own_denominator() {
         assert!(passes(&[
-            (Safe, 9),
+            (NoProblem, 9),
             (Inconclusive, 1),
             (FirstFixWorked, 19),
             (FirstFixFailed, 1)
         ]));
         assert!(!passes(&[
-            (Safe, 8),
+            (NoProblem, 8),
             (Inconclusive, 1),
             (FirstFixWorked, 100)
         ]));
@@ -271,12 +271,12 @@ mod tests {
             (NoFix, 1),
             (OtherFixWorked, 100)
         ]));
-        assert!(!passes(&[(Safe, 10), (SetupError, 1)]));
+        assert!(!passes(&[(NoProblem, 10), (SetupError, 1)]));
         assert!(!passes(&[]));
-        assert!(!passes(&[(Unsafe, 9), (FalseAlarm, 1)]));
+        assert!(!passes(&[(Problem, 9), (FalseAlarm, 1)]));
         assert!(!passes(&[(FirstFixWorked, 8), (FirstFixManual, 2)]));
-        for fatal in [FalseSafe, FalseRecovery, UnannouncedLoss, NoOutput] {
-            assert!(!passes(&[(Safe, 1000), (fatal, 1)]), "{fatal:?}");
+        for fatal in [MissedProblem, FalseRecovery, UnannouncedLoss, NoOutput] {
+            assert!(!passes(&[(NoProblem, 1000), (fatal, 1)]), "{fatal:?}");
         }
     }
 

@@ -12,8 +12,8 @@ use serde_json::Value;
 use tsunagu_model::cluster::ZONE;
 
 // Exit codes of `what-if`.
-const SAFE: i32 = 0;
-const UNSAFE: i32 = 1;
+const NO_PROBLEM: i32 = 0;
+const PROBLEM: i32 = 1;
 const INCONCLUSIVE: i32 = 3;
 
 struct Action {
@@ -117,16 +117,16 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
         &format!("{query} --from {DUMP}"),
         &dump::read(&trial.cluster)?,
     )?;
-    let Some((verdict @ (SAFE | UNSAFE | INCONCLUSIVE), prediction)) = prediction else {
+    let Some((verdict @ (NO_PROBLEM | PROBLEM | INCONCLUSIVE), prediction)) = prediction else {
         return Ok(Some(Outcome::new(Finding::NoOutput, query)));
     };
     if !trial.cluster.state().is_same_as(before) {
         return Ok(None);
     }
 
-    // If the action was predicted to be safe, a command that hangs is a mismatch, so wait longer
+    // If no problem was predicted, a command that hangs is a mismatch, so wait longer
     // before giving up on it.
-    let idle_timeout = if verdict == SAFE {
+    let idle_timeout = if verdict == NO_PROBLEM {
         QUIET_EXTENDED
     } else {
         QUIET_COMMAND
@@ -173,7 +173,7 @@ fn lost_volumes(before: &State, after: &State) -> Vec<String> {
     deleted
 }
 
-/// Returns the first reason why the action was unsafe, or `None` if it was safe.
+/// Returns the first problem that the action caused, if any.
 fn find_harm(before: &State, after: &State, removes_all: bool) -> Option<String> {
     let deleted = lost_volumes(before, after)
         .into_iter()
@@ -213,11 +213,13 @@ fn classify(verdict: i32, prediction: &Value, harmed: bool) -> Finding {
     // the scheduler chooses.
     let predicts = |runs: &str| prediction["pods"].items().any(|pod| pod["runs"] == runs);
     match (verdict, harmed) {
-        (SAFE, false) => Finding::Safe,
-        (SAFE, true) => Finding::FalseSafe,
-        (UNSAFE, true) => Finding::Unsafe,
-        (UNSAFE, false) if predicts("perhaps") && !predicts("never") => Finding::SchedulerDependent,
-        (UNSAFE, false) => Finding::FalseAlarm,
+        (NO_PROBLEM, false) => Finding::NoProblem,
+        (NO_PROBLEM, true) => Finding::MissedProblem,
+        (PROBLEM, true) => Finding::Problem,
+        (PROBLEM, false) if predicts("perhaps") && !predicts("never") => {
+            Finding::SchedulerDependent
+        }
+        (PROBLEM, false) => Finding::FalseAlarm,
         _ => Finding::Inconclusive,
     }
 }

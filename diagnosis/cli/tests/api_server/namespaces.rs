@@ -2,7 +2,7 @@
 
 use crate::server::{Fault, Server};
 use crate::support::{code, err, out};
-use crate::{application, node, object, pod};
+use crate::{application, container, node, object, pod};
 use serde_json::{Value, json};
 use tsunagu_live::Cluster;
 use tsunagu_parser::ObservedState;
@@ -53,6 +53,26 @@ fn a_fix_for_a_failed_node_protects_the_data_of_other_namespaces() {
     let server = server_with_failed_node();
     for args in [&["why", "-n", "shop"][..], &["why", "pod/web"]] {
         assert_retains_before_taint(out(&server.cli(args).output().unwrap()));
+    }
+}
+
+#[test]
+fn a_disk_that_another_namespace_uses_through_its_own_pv_is_found() {
+    let [mut pod, claim, mut volume, _] = application("web");
+    let db = application_elsewhere("db");
+    volume["spec"]["csi"] = db[2]["spec"]["csi"].clone();
+    pod["spec"]["nodeName"] = "node-b".into();
+    let waiting = container("app", json!({"waiting": {"reason": "ContainerCreating"}}));
+    pod["status"] = json!({"phase": "Pending", "containerStatuses": [waiting]});
+    let others = [pod, claim, volume, node("node-a"), node("node-b")];
+    let server = Server::start([&db[..], &others].concat());
+    for args in [&["why", "-n", "shop"][..], &["why", "pod/web"]] {
+        let output = server.cli(args).output().unwrap();
+        let text = out(&output);
+        assert!(
+            text.contains("other/db") && text.contains("one disk"),
+            "{text}"
+        );
     }
 }
 

@@ -25,7 +25,10 @@ fn assert_answer(server: &Server, command: &str, expected_code: i32, reason: &st
 fn pod_security_is_checked_or_reported_as_unchecked() {
     const DELETE: &str = "what-if delete pod/mariadb-0 -n legacy";
     let server = server("pod-security-enforced-later");
-    for (level, code, reason) in [("baseline", 0, "Safe"), ("restricted", 1, "restricted")] {
+    for (level, code, reason) in [
+        ("baseline", 0, "No storage"),
+        ("restricted", 1, "restricted"),
+    ] {
         let labels = json!({"pod-security.kubernetes.io/enforce": level});
         let fields = json!({"metadata": {"labels": labels}, "status": {"phase": "Active"}});
         server.create(crate::object("Namespace", "legacy", fields));

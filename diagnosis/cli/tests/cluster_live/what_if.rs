@@ -11,13 +11,13 @@ use std::sync::LazyLock;
 use std::time::{Duration, Instant};
 use tsunagu_lab::{Binaries, Lab, Power};
 
-/// A cluster of their own, because no action is safe while other tests make its driver fail.
+/// A cluster of their own, because every verdict is inconclusive while other tests make its driver fail.
 static LAB: LazyLock<Lab> = LazyLock::new(|| Lab::start(&Binaries::find().unwrap()).unwrap());
 
 /// How long a pod that is predicted never to run is observed after everything else has settled.
 const OBSERVATION_PERIOD: Duration = Duration::from_secs(25);
 
-/// The exit code of `what-if` when it cannot tell whether an action is safe.
+/// The exit code of `what-if` when it is inconclusive.
 const INCONCLUSIVE: i32 = 3;
 
 /// Returns the workload name that a pod name starts with: `web` for both `web-0` and
