@@ -203,7 +203,7 @@ fn invalid_snapshot_is_rejected_with_the_reason() {
         problem,
     };
     type Mutation = fn(&mut ClusterSnapshot);
-    let cases: [(Mutation, InvalidSnapshot); 8] = [
+    let cases: [(Mutation, InvalidSnapshot); 9] = [
         (
             |snapshot| snapshot.nodes.push(snapshot.nodes[0].clone()),
             invalid("node", "node-a", SnapshotProblem::Duplicate),
@@ -231,6 +231,17 @@ fn invalid_snapshot_is_rejected_with_the_reason() {
         (
             |snapshot| {
                 snapshot.nodes.remove(0);
+            },
+            invalid(
+                "volumeattachment",
+                "pv",
+                SnapshotProblem::MissingReference("node", name("node-a")),
+            ),
+        ),
+        (
+            |snapshot| {
+                snapshot.nodes.remove(0);
+                snapshot.attachments.clear();
             },
             invalid(
                 "pod",

@@ -244,7 +244,8 @@ fn scope_selector(kind: &ApiKind, namespace: Option<&str>) -> Option<String> {
 async fn server_time(client: &Client) -> Result<Option<SystemTime>> {
     let request = http::Request::get("/version").body(Vec::new().into())?;
     let response = with_timeout(CONNECT_TIMEOUT, client.send(request))
-        .await?
+        .await
+        .context("suspect the API server, etcd or the network")?
         .map_err(root_cause)?;
     let date = response.headers().get(http::header::DATE);
     Ok(date.and_then(|date| httpdate::parse_http_date(date.to_str().ok()?).ok()))
@@ -289,7 +290,7 @@ pub(crate) async fn with_timeout<T>(
     timeout(limit, request)
         .await
         .ok()
-        .context("the request timed out; suspect the API server, etcd or the network")
+        .context("the request timed out")
 }
 
 /// Returns the parameters that select one object.

@@ -194,7 +194,7 @@ fn a_server_that_never_responds_is_reported() {
     server.inject(|_| Some(Fault::Hang));
     let output = server.cli(&["why", "-A"]).output().unwrap();
     assert_eq!(code(&output), 2);
-    for expected in ["cannot connect to http://127.0.0.1", "timed out"] {
+    for expected in ["cannot connect to http://127.0.0.1", "etcd", "timed out"] {
         assert!(err(&output).contains(expected), "{}", err(&output));
     }
 }
