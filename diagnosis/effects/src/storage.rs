@@ -330,6 +330,15 @@ impl<'s> Analysis<'_, 's> {
                 let volume = VolumeRef::new(name, &claim.namespace, &claim.name);
                 self.record_shared_disk(&volume, self.index.volumes_sharing_disk(name));
             }
+            // The PV of a Lost PVC is about to be released if it is still Bound to its name.
+            if let Some(lost) = state.observed.filter(|it| it.status.is(ClaimStatus::Lost))
+                && let Some(volume) = self.index.lasting_volume_of(lost)
+                && volume.is_bound()
+                && volume.refers_to(lost)
+            {
+                let volume = VolumeRef::from_volume(volume);
+                self.record_deletion(&volume, LossKind::Deleted, LossCause::Released);
+            }
             let earlier = Vec::from_iter(self.index.unbound_volumes(&claim.namespace, &claim.name));
             let gets_other =
                 state.volume.is_none() && after.is_some_and(|it| *it != Destination::Missing);

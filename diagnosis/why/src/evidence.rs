@@ -309,8 +309,8 @@ impl<'s> Evidence<'s> {
             .find(|attachment| text(&attachment.node) == Some(node))
     }
 
-    /// Returns a VolumeAttachment of a PV's disk to a node other than `node`, preferring one with a detach
-    /// error. Ignores those whose `status.attached` is false.
+    /// Returns a VolumeAttachment of a PV's disk to a node other than `node`, preferring one with a
+    /// detach error. Ignores those whose `status.attached` is false.
     pub(crate) fn attachment_to_other_node(
         &self,
         volume: &str,

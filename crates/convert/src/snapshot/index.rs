@@ -239,7 +239,7 @@ impl<'s> Index<'s> {
             return false;
         };
         let mut sets = self.observed.stateful_sets.in_namespace(namespace);
-        let is_own = name == claim.name() && claim.meta.may_be_in(namespace);
+        let is_own = volume.refers_to(claim);
         let is_other_replica = [name, claim.name()]
             .map(name_ordinal)
             .iter()

@@ -73,9 +73,10 @@ impl<'s> Index<'s> {
         let has_class = |volume: &Volume| text(&claim.class) == text(&volume.class);
         let mut volumes = self.static_matches(claim, 1);
         let is_class_met = volumes.iter().any(|volume| has_class(volume));
+        let may_provision = self.may_provision(claim);
         volumes.retain(|volume| {
             compare_sizes(claim, volume) == Some(Ordering::Equal)
-                || (!self.may_provision(claim) && (has_class(volume) || !is_class_met))
+                || (!may_provision && (has_class(volume) || !is_class_met))
         });
         volumes
     }
@@ -89,11 +90,14 @@ impl<'s> Index<'s> {
                 || claims.any(|other| text(&other.volume) == Some(name)))
     }
 
-    /// Returns those whose data a PVC may be meant to get: the exact matches, or else the near
+    /// Returns the static PVs whose data a PVC may be meant to get: the exact matches, or else the near
     /// ones, or else all of them if nothing can provision the PVC. Those that are reserved for a
     /// missing PVC of its name follow.
     pub fn closest_matches(&self, claim: &Claim) -> Vec<&'s Volume> {
-        let mut volumes = [self.exact_matches(claim), self.near_matches(claim)].concat();
+        let mut volumes = self.exact_matches(claim);
+        if volumes.is_empty() {
+            volumes = self.near_matches(claim);
+        }
         if volumes.is_empty() && !self.may_provision(claim) {
             volumes.clone_from(&self.static_volumes);
         }

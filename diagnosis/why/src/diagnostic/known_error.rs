@@ -371,8 +371,8 @@ impl Placeholders {
 
     /// Replaces the known placeholders that a sentence has in parentheses.
     pub(crate) fn fill_mentions(&self, sentence: &str) -> String {
-        let pieces = sentence.split_inclusive(['(', '(']).map(|piece| {
-            let mention = piece.split([')', ')']).next().unwrap_or_default();
+        let pieces = sentence.split_inclusive('(').map(|piece| {
+            let mention = piece.split(')').next().unwrap_or_default();
             match self.get(mention) {
                 Some(value) => piece.replacen(mention, value, 1),
                 None => piece.into(),

@@ -48,16 +48,15 @@ pub(super) fn explain_outage(
             diagnostic.cause,
             Cause::NodeUnreachable | Cause::ZoneConflict
         );
-    let claims = evidence
-        .claims_of(pod)
-        .into_iter()
-        .filter(|_| is_blocked_by_node);
-    let outages = Vec::from_iter(claims.filter_map(|claim| Outage::find(evidence, claim)));
+    if !is_blocked_by_node {
+        return diagnostic;
+    }
+    let claims = evidence.claims_of(pod);
+    let outages = Vec::from_iter(claims.iter().filter_map(|it| Outage::find(evidence, it)));
     let Some(Outage { zone, nodes, .. }) = outages.first() else {
         return diagnostic;
     };
     // If another PV keeps the pod out of the zone, its recovery would not help.
-    let claims = evidence.claims_of(pod);
     let volumes = || claims.iter().filter_map(|it| evidence.index.volume_of(it));
     if !(nodes.iter()).any(|node| volumes().all(|volume| is_accessible(volume, node))) {
         return diagnostic;

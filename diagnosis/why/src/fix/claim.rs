@@ -463,18 +463,10 @@ impl<'a> Context<'a> {
             "ストレージ側にボリュームが残っていれば、同じ名前で PV を再作成します。",
             "If the backing volume still exists, recreate its PV with the same name."
         );
-        // A PV that is still Bound is about to be released, and then deleted.
-        let doomed = volume.filter(|it| {
-            it.is_bound() && it.refers_to(claim) && !it.reclaim.is(ReclaimPolicy::Retain)
-        });
-        let retain = doomed.map(|it| Action::RetainVolume(VolumeRef::from_volume(it)));
-        let restore = match volume {
+        plans.extend(match volume {
             Some(volume) => self.restore_claim_ref(claim, volume),
             None => create_volume(spec).map(|plan| plan.reword(|_| description)),
-        };
-        if let Some(plan) = restore {
-            plans.push_mut(plan).prepend(retain.clone());
-        }
+        });
 
         let wanted = localized!(
             "アノテーション pv.kubernetes.io/bind-completed を削除し、空の spec.volumeName",
@@ -488,7 +480,6 @@ impl<'a> Context<'a> {
             .filter(|pod| pod.node_name().is_some());
         let holders = holders.map(ObjectRef::from_object);
         plan.prepend(holders.map(|pod| Action::DeletePod(pod).without_command()));
-        plan.prepend(retain);
         let risk = match volume.map(|it| &it.meta.name) {
             Some(name) => localized!(
                 "新しい PVC には空のボリュームが割り当てられます。データは PV {name} に残ります。",
@@ -803,7 +794,7 @@ impl<'a> Context<'a> {
         }
     }
 
-    /// Binds a Pending PVC to an Available PV that no provisioner created and that nearly matches.
+    /// Binds a Pending PVC to a static PV that nearly matches.
     pub(super) fn bind_near_match(&self, blocker: &Blocker) -> Option<Plan> {
         let world = &self.outcome.world;
         let id = self.claim_to_fix(blocker)?;
