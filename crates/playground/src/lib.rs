@@ -37,6 +37,7 @@ pub use placement::{Machine, Placement};
 pub use runtime::{FailureDomains, Supply};
 pub use scenario::Scenario;
 pub use session::{Entry, Input, Session};
+pub use store::schema;
 pub use terminal::{Output, Status, Terminal};
 pub use tsunagu_shell::Inode;
 pub use why::{Block, Question, Step};

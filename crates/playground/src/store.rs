@@ -5,6 +5,7 @@
 mod garbage;
 mod kind;
 pub(crate) mod patch;
+pub mod schema;
 #[cfg(test)]
 mod tests;
 pub(crate) mod validate;

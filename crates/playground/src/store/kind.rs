@@ -1,5 +1,6 @@
 //! The kinds of objects, which `kinds.yaml` describes.
 
+use super::schema::Type;
 use crate::error::{Error, Result};
 use crate::yaml::built_in;
 use serde::Deserialize;
@@ -127,6 +128,10 @@ impl Kind {
 
     pub(crate) fn info(self) -> &'static KindInfo {
         &KINDS[self.0]
+    }
+
+    pub(crate) fn schema(self) -> Type {
+        Type(self.0)
     }
 
     fn group(self) -> &'static str {
