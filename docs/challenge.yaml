@@ -36,7 +36,7 @@ files:
 # The commands that lead to the start. The pods of a Deployment are NAME-1, NAME-2, ...
 setup:
   - kubectl apply -f app.yaml
-  - kubectl exec blog-1 -- sh -c 'echo "My first post" > /posts/first.txt'
+  - kubectl exec deploy/blog -- sh -c 'echo "My first post" > /posts/first.txt'
   - kubectl scale deployment blog --replicas=2
 # Once no copy of one of these files is left, the reader is told that data was lost.
 data: [first.txt]
@@ -51,7 +51,7 @@ checks:
         kubectl exec $pod -- cat /posts/first.txt /posts/new.txt
       done
 hints:
-  - '`kubectl describe pod blog-2` shows what it is waiting for.'
+  - '`kubectl describe pods` shows what the second one is waiting for.'
   - ReadWriteOnce means one node, not one pod.
 # The preview runs these two. The solution must pass every check, and the mistake must lose data.
 solution:

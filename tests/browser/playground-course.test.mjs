@@ -94,7 +94,7 @@ const cheats = [
     undefined,
     [
       'kubectl apply -f app.yaml -n shop',
-      'kubectl cp web-1:/data/orders.txt copy; kubectl cp copy shop/web-1:/data/orders.txt',
+      'kubectl exec deploy/web -- cat /data/orders.txt | kubectl exec -i -n shop deploy/web -- tee /data/orders.txt',
     ],
     [true, true, false],
   ],

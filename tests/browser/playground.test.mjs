@@ -201,7 +201,7 @@ test(
       assert.ok(object.y - 8 <= end && end <= object.y + object.height + 8);
     for (const { x, width } of [claim, pod])
       assert.ok(wire.x < x + width && x < wire.x + wire.width);
-    assert.match(await page.locator('.legend').innerText(), /web-2.*node-a/);
+    assert.match(await page.locator('.legend').innerText(), /web-\w+-\w+: .*node-a/);
     await open(page, 'A drain hangs');
     assert.match(await node(page, 'node-a').innerText(), /PDB db: no eviction/);
   },

@@ -61,6 +61,7 @@ files:
               persistentVolumeClaim: {claimName: notes}
 setup:
   - kubectl apply -f .before.yaml
+  - kubectl label pod -l app=notes original=true
 guided: true
 checks:
   - text:
@@ -77,7 +78,7 @@ checks:
       en: 'Updates and node failures replace pods all the time. The Deployment `notes` will start a new one: `kubectl delete pod -l app=notes`'
       ja: '更新やノードの障害で、Pod は頻繁に置き換わる。Deployment `notes` が新しい Pod を起動する: `kubectl delete pod -l app=notes`'
     command: |
-      test -z "$(kubectl get pod notes-1 --ignore-not-found)"
+      test -z "$(kubectl get pod -l original --ignore-not-found)"
       kubectl exec deploy/notes -- true
   - text:
       en: Give the pod a volume.

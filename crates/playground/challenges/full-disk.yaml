@@ -41,7 +41,7 @@ files:
 setup:
   - kubectl apply -f app.yaml
   - |
-    kubectl exec -i web-1 -- sh <<'EOF'
+    kubectl exec -i deploy/web -- sh <<'EOF'
     cd /data
     echo order-1 > orders.txt
     echo commit-1 > transactions.log

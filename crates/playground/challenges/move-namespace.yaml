@@ -46,7 +46,7 @@ files:
 setup:
   - kubectl apply -f .namespace.yaml
   - kubectl apply -f app.yaml
-  - kubectl exec web-1 -- sh -c 'echo order-1 > /data/orders.txt'
+  - kubectl exec deploy/web -- sh -c 'echo order-1 > /data/orders.txt'
 data: [orders.txt]
 checks:
   - text:

@@ -40,7 +40,7 @@ files:
               persistentVolumeClaim: {claimName: data}
 setup:
   - kubectl apply -f app.yaml
-  - kubectl exec web-1 -- sh -c 'mkdir -p /var/lib/shop; echo order-1 > /var/lib/shop/orders.txt'
+  - kubectl exec deploy/web -- sh -c 'mkdir -p /var/lib/shop; echo order-1 > /var/lib/shop/orders.txt'
 data: [orders.txt]
 checks:
   - text:

@@ -88,7 +88,7 @@ files:
               persistentVolumeClaim: {claimName: uploads}
 setup:
   - kubectl apply -f .before.yaml
-  - kubectl exec web-1 -- sh -c 'echo order-1 > /data/orders.txt'
+  - kubectl exec deploy/web -- sh -c 'echo order-1 > /data/orders.txt'
   - kubectl apply -f app.yaml
 data: [orders.txt]
 checks:

@@ -77,7 +77,7 @@ files:
               persistentVolumeClaim: {claimName: data}
 setup:
   - kubectl apply -f .before.yaml
-  - kubectl exec web-1 -- sh -c 'echo order-1 > /data/orders.txt'
+  - kubectl exec deploy/web -- sh -c 'echo order-1 > /data/orders.txt'
   - kubectl apply -f app.yaml
   - sleep 5m
 data: [orders.txt]

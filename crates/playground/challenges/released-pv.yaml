@@ -41,7 +41,7 @@ files:
               persistentVolumeClaim: {claimName: data}
 setup:
   - kubectl apply -f app.yaml
-  - kubectl exec web-1 -- sh -c 'echo order-1 > /data/orders.txt'
+  - kubectl exec deploy/web -- sh -c 'echo order-1 > /data/orders.txt'
   - kubectl patch pv pv-1 -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
   - kubectl delete -f app.yaml
   - kubectl apply -f app.yaml

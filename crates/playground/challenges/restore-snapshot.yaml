@@ -73,10 +73,10 @@ files:
           persistentVolumeClaim: {claimName: restored}
 setup:
   - kubectl apply -f app.yaml
-  - kubectl exec web-1 -- sh -c 'echo order-1 > /data/orders.txt'
+  - kubectl exec deploy/web -- sh -c 'echo order-1 > /data/orders.txt'
   - kubectl apply -f .snapshot.yaml
   - sleep 8h
-  - kubectl exec web-1 -- sh -c 'rm /data/orders.txt; echo payment-1 > /data/payments.txt'
+  - kubectl exec deploy/web -- sh -c 'rm /data/orders.txt; echo payment-1 > /data/payments.txt'
 data: [orders.txt, payments.txt]
 checks:
   - text:
@@ -108,7 +108,7 @@ solution:
   - sed -i 's/# dataSource/dataSource/; s/NAME/nightly/' restore.yaml
   - kubectl apply -f restore.yaml
   - kubectl cp helper:/restored/orders.txt orders.txt
-  - kubectl cp orders.txt web-1:/data/orders.txt
+  - kubectl exec -i deploy/web -- sh -c 'cat > /data/orders.txt' < orders.txt
   - kubectl delete -f restore.yaml
 mistake:
   - kubectl delete -f app.yaml

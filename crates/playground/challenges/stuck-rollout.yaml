@@ -72,7 +72,7 @@ setup:
   - kubectl cordon node-b node-c
   - kubectl apply -f .before.yaml
   - kubectl uncordon node-b node-c
-  - kubectl exec web-1 -- sh -c 'echo order-1 > /data/orders.txt'
+  - kubectl exec deploy/web -- sh -c 'echo order-1 > /data/orders.txt'
   - kubectl cordon node-a
   - kubectl apply -f app.yaml
   - kubectl uncordon node-a
@@ -96,8 +96,8 @@ checks:
       kubectl rollout status deploy/web --timeout=1m
       kubectl exec deploy/web -- grep -q order-9 /data/orders.txt
 hints:
-  - en: '`kubectl describe pod web-2` shows what the new pod is waiting for.'
-    ja: '`kubectl describe pod web-2` で、新しい Pod が何を待っているか分かる。'
+  - en: '`kubectl describe pod -l app=web` shows what the new pod is waiting for.'
+    ja: '`kubectl describe pod -l app=web` で、新しい Pod が何を待っているか分かる。'
   - en: 'Each pod waits for the other. With `strategy: {type: Recreate}`, the old one stops first.'
     ja: '2 つの Pod が互いを待っている。`strategy: {type: Recreate}` なら、古い Pod が先に止まる。'
 solution:

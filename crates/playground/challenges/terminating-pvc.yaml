@@ -41,7 +41,7 @@ files:
               persistentVolumeClaim: {claimName: data}
 setup:
   - kubectl apply -f app.yaml
-  - kubectl exec web-1 -- sh -c 'echo order-1 > /data/orders.txt'
+  - kubectl exec deploy/web -- sh -c 'echo order-1 > /data/orders.txt'
   - kubectl delete pvc data --wait=false
 data: [orders.txt]
 checks:

@@ -78,7 +78,7 @@ setup:
   - kubectl cordon node-b node-c
   - kubectl apply -f .before.yaml
   - kubectl uncordon node-b node-c
-  - kubectl exec web-1 -- sh -c 'echo order-1 > /data/orders.txt'
+  - kubectl exec deploy/web -- sh -c 'echo order-1 > /data/orders.txt'
   - kubectl apply -f app.yaml
 data: [orders.txt]
 checks:
@@ -99,8 +99,8 @@ checks:
       kubectl rollout status deploy/web --timeout=1m
       kubectl exec deploy/web -- grep -q order-9 /data/orders.txt
 hints:
-  - en: Compare `kubectl describe pod web-2` with `kubectl describe pv pv-1`.
-    ja: '`kubectl describe pod web-2` と `kubectl describe pv pv-1` を見比べよう。'
+  - en: Compare `kubectl describe pod -l app=web` with `kubectl describe pv pv-1`.
+    ja: '`kubectl describe pod -l app=web` と `kubectl describe pv pv-1` を見比べよう。'
   - en: A zonal disk cannot move, so the pod has to. Remove its `nodeSelector`.
     ja: ゾーンディスクは移動できないので、Pod を動かす。`nodeSelector` を削除しよう。
 solution:

@@ -1,39 +1,37 @@
 //! A cluster: the [`Store`], the simulator and the [`Runtime`], on one clock.
 //!
-//! The store owns the objects, and the model decides what happens to storage and pods. One adapter
-//! connects them: [`requests`] turns writes and deletions into commands, and [`mirror`] writes the
-//! results back. The controllers that the model does not have work on the store alone.
+//! The store owns the objects, and the [`controllers`] create the pods of workloads in it. The model
+//! decides what happens to pods, storage and nodes. One adapter connects the two: [`requests`] turns
+//! writes and deletions into commands, and [`mirror`] writes the results back.
 
+mod admission;
 mod convert;
-mod daemon_sets;
-mod endpoints;
+mod fields;
 mod import;
 mod inspect;
-mod jobs;
 mod machines;
 mod mirror;
+mod obstacles;
 mod requests;
-mod sandboxes;
 mod snapshots;
-mod workloads;
 
-pub(crate) use endpoints::API_ADDRESS;
 pub use inspect::{SandboxOwner, Snapshot};
 
-use crate::error::{Error, Result};
+use crate::controllers::{self, Api, Memory};
+use crate::error::Result;
 use crate::json::JsonExt;
 use crate::limits;
 use crate::placement::{Placement, WORKSTATION};
 use crate::runtime::{FailureDomains, Host, Place, ProcessId, Runtime};
-use crate::store::{Change, Key, Kind, OWNERS, Object, Store, Verb, validate};
-use serde_json::{Value, json};
+use crate::store::{Change, Key, Kind, Object, Store, Verb, validate};
+use serde_json::json;
 use std::collections::BTreeMap;
 use std::rc::Rc;
-use tsunagu_i18n::Lang;
+use tsunagu_i18n::{Lang, localized};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
     Command, CsiDriver, DisruptionBudget, EVENT_TTL, Event, EventKind, InitialState, Operation,
-    Rejection, VolumeId, WorkloadId, World,
+    Rejection, VolumeId, World,
 };
 use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::time::Millis;
@@ -45,8 +43,6 @@ pub const STORAGE_CLASSES: &str = include_str!("cluster/classes.yaml");
 
 /// How many changes a watch can look back.
 const WATCHED_CHANGES: usize = 1_000;
-/// How often the controllers can react to each other at one instant.
-const MAX_ROUNDS: usize = 100;
 
 /// A simulated cluster, with its objects, its files and its past events.
 #[derive(Clone)]
@@ -60,14 +56,11 @@ pub struct Cluster {
     unmirrored: Vec<Event>,
     /// The index of each object in the model, by its UID.
     ids: Rc<BTreeMap<String, u32>>,
-    /// The pod templates of each workload. The index is the model's revision.
-    revisions: BTreeMap<WorkloadId, Vec<workloads::Revision>>,
     /// The operations that the adapter keeps the model from finishing.
     stalls: Vec<Operation>,
-    /// When each Job may replace a failed pod, by its UID.
-    job_backoffs: BTreeMap<String, Millis>,
-    /// When a controller on the store next acts by itself.
-    timer: Option<Millis>,
+    memory: Memory,
+    /// The version of the store that the controllers last saw.
+    synced: u64,
     /// In batches, which clones share.
     history: Vec<Rc<[Event]>>,
     /// What has changed since the start of the last command line that changed anything.
@@ -84,8 +77,8 @@ pub struct Cluster {
     /// The [`Cluster::work`] at which the clock stops.
     pub(crate) work_limit: u64,
     pub(crate) is_driver_failing: bool,
-    /// Whether the reader has been told about the label of a claimed pod.
-    has_explained_label: bool,
+    /// Whether the controllers have failed to settle, which stops the clock for good.
+    is_looping: bool,
 }
 
 impl Cluster {
@@ -119,10 +112,9 @@ impl Cluster {
             mirrored: None,
             unmirrored: Vec::new(),
             ids: Rc::default(),
-            revisions: BTreeMap::new(),
             stalls: Vec::new(),
-            job_backoffs: BTreeMap::new(),
-            timer: None,
+            memory: Memory::default(),
+            synced: 0,
             history: Vec::new(),
             recent_changes: Vec::new(),
             is_new_line: false,
@@ -132,7 +124,7 @@ impl Cluster {
             steps: 0,
             work_limit: limits::SESSION_STEPS,
             is_driver_failing: false,
-            has_explained_label: false,
+            is_looping: false,
         };
         for name in ["default", "kube-node-lease", "kube-public", "kube-system"] {
             cluster
@@ -215,10 +207,7 @@ impl Cluster {
     }
 
     pub(crate) fn budgets(&self) -> Vec<DisruptionBudget> {
-        self.store
-            .list(Kind::BUDGET)
-            .filter_map(|it| convert::budget(it, &self.world))
-            .collect()
+        self.store.list(Kind::BUDGET).map(convert::budget).collect()
     }
 
     /// Runs an action on the files as a process with this environment sees them.
@@ -295,7 +284,7 @@ impl Cluster {
 
     /// Returns whether the clock has stopped at one of the [`limits`].
     pub(crate) fn is_exhausted(&self) -> bool {
-        self.work() >= self.work_limit || self.now() >= limits::TIME
+        self.is_looping || self.work() >= self.work_limit || self.now() >= limits::TIME
     }
 
     /// Returns when a controller next acts by itself.
@@ -303,7 +292,7 @@ impl Cluster {
         self.world
             .next_wakeup()
             .into_iter()
-            .chain(self.timer)
+            .chain(self.memory.timer)
             .min()
             .filter(|_| !self.is_exhausted())
     }
@@ -327,6 +316,7 @@ impl Cluster {
                 .next_step(Millis::ZERO)
                 .map_or(end, |next| next.clamp(self.now() + Millis(1), end));
             self.step_model(next - self.now());
+            self.mirror(false);
             self.settle();
         }
         if self.now() > EVENT_TTL {
@@ -339,71 +329,55 @@ impl Cluster {
 
     /// Lets the controllers and the containers react to each other, without advancing the clock.
     pub(crate) fn settle(&mut self) {
-        for _ in 0..MAX_ROUNDS {
-            self.runtime.run_due(&self.store, &self.world);
-            let is_due = self.timer.is_some_and(|it| it <= self.now());
-            if !(is_due
-                || self.is_changed
-                || self.runtime.has_dirty_pods()
-                || self.store.has_changes()
-                || !self.unmirrored.is_empty())
-            {
-                return;
+        let (start, mut rounds) = (self.store.version, 0);
+        while !self.is_looping && self.react() {
+            rounds += 1;
+            if rounds + self.store.version - start > limits::WRITES {
+                self.is_looping = true;
+                self.runtime.notes.push(localized!(
+            "コントローラーが互いの変更を打ち消し続けるため、シミュレーションを止めた。直前の操作を元に戻すと続けられる。",
+            "The controllers keep undoing each other's work, so the simulation has stopped. Undo the last step to go on."
+        ));
             }
-            self.store.collect_garbage();
-            for change in self.store.take_changes() {
-                if change.object.is_terminating() {
-                    self.forward_deletion(&change);
-                }
-                self.recent_changes.push(change);
-            }
-            self.recent_changes
-                .drain(..self.recent_changes.len().saturating_sub(WATCHED_CHANGES));
-            self.step_model(Millis::ZERO);
-            self.timer = None;
-            let is_changed = std::mem::take(&mut self.is_changed);
-            self.mirror(is_changed);
-            // What the controllers create is not a change by a user.
-            let user = (
-                self.changes,
-                self.requests,
-                std::mem::take(&mut self.is_new_line),
-            );
+        }
+    }
+
+    /// Gives the containers, the controllers and the model one turn. Returns whether there was a reason.
+    fn react(&mut self) -> bool {
+        self.runtime.run_due(&self.store, &self.world);
+        let is_changed = std::mem::take(&mut self.is_changed);
+        let is_due = self.memory.timer.is_some_and(|it| it <= self.now());
+        if is_changed || is_due || self.synced != self.store.version {
+            self.memory.timer = None;
+            self.synced = self.store.version;
             if self.world.api_outage_since().is_none() {
-                self.sync_static_pods();
-                self.sync_daemon_sets();
-                self.sync_jobs();
-                self.sync_sandboxes();
-                self.sync_snapshots();
-                self.sync_endpoints();
+                self.run_controllers();
             }
-            (self.changes, self.requests, self.is_new_line) = user;
+        } else if self.unmirrored.is_empty() && !self.runtime.has_dirty_pods() {
+            return false;
         }
+        self.step_model(Millis::ZERO);
+        self.mirror(is_changed);
+        true
     }
 
-    /// Returns the objects of a kind that are not being deleted.
-    fn active(&self, kind: Kind) -> Vec<Object> {
-        let all = self.store.list(kind);
-        all.filter(|it| !it.is_terminating()).cloned().collect()
+    fn run_controllers(&mut self) {
+        self.store.collect_garbage();
+        self.with_api(controllers::run);
+        self.forward_changes();
+        self.sync_snapshots();
+        self.sync_obstacles();
     }
 
-    /// Creates a pod for a controller on the store. An empty name is generated from the owner's.
-    fn create_pod(&mut self, owner: &Object, name: &str, mut template: Value) -> Result<Object> {
-        if self.store.list(Kind::POD).count() >= limits::OBJECTS {
-            return Err(Error::too_many(Kind::POD.name()));
-        }
-        let prefix = name.is_empty().then(|| format!("{}-", owner.key.name));
-        template.set("/metadata/generateName", prefix);
-        template.set(OWNERS, owner.as_owner());
-        self.create(&owner.key.sibling(Kind::POD, name), template)
-    }
-
-    /// Asks for the controllers on the store to run at this time. Returns whether it has come.
-    fn is_due(&mut self, time: Millis) -> bool {
-        if time > self.now() {
-            self.timer = self.timer.into_iter().chain([time]).min();
-        }
-        time <= self.now()
+    fn with_api<T>(&mut self, action: impl FnOnce(&mut Api<'_>, &FailureDomains) -> T) -> T {
+        let admit = |object: &Object, store: &Store| admission::admit(object, store, &self.world);
+        let mut api = Api::new(
+            &mut self.store,
+            &admit,
+            &mut self.memory,
+            &mut self.runtime.notes,
+        );
+        action(&mut api, &self.runtime.domains)
     }
 
     fn step_model(&mut self, duration: Millis) {
@@ -425,8 +399,9 @@ impl Cluster {
         Ok(())
     }
 
-    /// Applies a command that is rejected only if its object is already gone.
+    /// Applies a command that the model has no reason to reject.
     fn notify(&mut self, command: &Command) {
-        let _ = self.apply(command);
+        let result = self.apply(command);
+        debug_assert!(result.is_ok(), "{command:?}: {result:?}");
     }
 }

@@ -2,6 +2,8 @@
 
 use serde_json::{Value, json};
 use std::borrow::Cow;
+use tsunagu_model::time::Millis;
+use tsunagu_printer::yaml::parse_timestamp;
 
 /// Accessors that treat a missing value, or one of another type, as empty.
 pub(crate) trait JsonExt {
@@ -11,6 +13,8 @@ pub(crate) trait JsonExt {
     fn text(&self, pointer: &str) -> &str;
     /// Returns the non-negative integer at a pointer.
     fn count(&self, pointer: &str) -> u64;
+    /// Returns the time at a pointer.
+    fn time(&self, pointer: &str) -> Millis;
     /// Returns the items of the list at a pointer.
     fn items(&self, pointer: &str) -> &[Value];
     /// Returns the fields of the mapping at a pointer, sorted by name.
@@ -38,6 +42,10 @@ impl JsonExt for Value {
 
     fn count(&self, pointer: &str) -> u64 {
         self.at(pointer).as_u64().unwrap_or_default()
+    }
+
+    fn time(&self, pointer: &str) -> Millis {
+        parse_timestamp(self.text(pointer)).unwrap_or_default()
     }
 
     fn items(&self, pointer: &str) -> &[Value] {
@@ -90,11 +98,21 @@ pub(crate) fn non_empty(items: impl IntoIterator<Item = impl Into<Value>>) -> Va
         .into()
 }
 
+/// Likewise for a count.
+pub(crate) fn non_zero(count: impl Into<Value>) -> Value {
+    Some(count.into()).filter(|it| *it != 0).into()
+}
+
 /// Returns a hash that is the same on every platform (64-bit FNV-1a).
 pub(crate) fn hash(text: &str) -> u64 {
     text.bytes().fold(0xcbf2_9ce4_8422_2325, |hash, byte| {
         (hash ^ u64::from(byte)).wrapping_mul(0x100_0000_01b3)
     })
+}
+
+/// Returns the seed of a name or a choice, after its owner has had `count` others.
+pub(crate) fn seed(owner: &str, count: u64) -> u64 {
+    hash(&format!("{count} {owner}"))
 }
 
 /// Returns a suffix such as that of a generated name, which follows from `seed`.

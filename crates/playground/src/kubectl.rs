@@ -14,7 +14,8 @@ mod server;
 pub(crate) use connection::Connection;
 pub(crate) use functions::Formatter;
 
-use crate::cluster::{API_ADDRESS, Cluster};
+use crate::cluster::Cluster;
+use crate::controllers::API_ADDRESS;
 use crate::error::{Error, Result, check_size};
 use crate::json::{JsonExt, plain};
 use crate::limits;
@@ -182,6 +183,12 @@ impl Kubectl<'_, '_> {
             }
             Verb::Rollout(Rollout::History { targets, revision }) => {
                 self.for_each(&targets.or_all(), |this, it| this.history(it, revision))
+            }
+            Verb::Rollout(Rollout::Pause(targets)) => {
+                self.for_each(&targets.or_all(), |this, it| this.pause(it, true))
+            }
+            Verb::Rollout(Rollout::Resume(targets)) => {
+                self.for_each(&targets.or_all(), |this, it| this.pause(it, false))
             }
             Verb::Rollout(Rollout::Restart(targets)) => {
                 self.for_each(&targets.or_all(), Kubectl::restart)

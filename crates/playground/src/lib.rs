@@ -16,10 +16,12 @@
 
 mod challenge;
 mod cluster;
+mod controllers;
 mod error;
 mod json;
 mod kubectl;
 pub mod limits;
+mod notes;
 mod placement;
 mod runtime;
 mod scenario;

@@ -23,6 +23,8 @@ pub const CONTAINERS: usize = 10;
 pub const SLEEPS: usize = 120;
 /// The work after which an input is interrupted, in the steps of [`tsunagu_shell::limits::STEPS`].
 pub const INPUT_STEPS: u64 = 3_000_000;
+/// The number of writes at one instant after which the controllers count as looping.
+pub const WRITES: u64 = 10_000;
 /// The number of checks in a challenge.
 pub const CHECKS: usize = 10;
 /// The work after which a check fails.

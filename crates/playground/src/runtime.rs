@@ -23,6 +23,7 @@ pub(crate) use volumes::{FILESTORE_ADDRESS, Source, bytes};
 use crate::error::describe_abort;
 use crate::json::JsonExt;
 use crate::limits;
+use crate::notes::Notes;
 use crate::placement::{Placement, WORKSTATION};
 use crate::store::Store;
 use editor::EditedFile;
@@ -131,8 +132,7 @@ pub(crate) struct Runtime {
     pub(crate) forwarded_ports: BTreeMap<u64, (PodId, u64)>,
     /// The file for which `kubectl edit` or `vi` is waiting.
     pub(crate) edited: Option<EditedFile>,
-    /// What the reader has yet to be told, because a pod's status does not show it.
-    pub(crate) notes: Vec<String>,
+    pub(crate) notes: Notes,
     /// The work of all processes so far.
     pub(crate) steps: u64,
 }
@@ -160,7 +160,7 @@ impl Runtime {
             dirty: BTreeSet::new(),
             forwarded_ports: BTreeMap::new(),
             edited: None,
-            notes: Vec::new(),
+            notes: Notes::default(),
             steps: 0,
         }
     }
@@ -450,10 +450,10 @@ impl Runtime {
         if policy != "Always" {
             let pod = &pod.key;
             let note = localized!(
-                "[{pod} のコンテナは終了せず、待機し続ける。シミュレート対象外: {subject}]\n",
-                "[A container of {pod} idles, and will not finish. Not simulated: {subject}]\n"
+                "{pod} のコンテナは終了せず、待機し続ける。シミュレート対象外: {subject}",
+                "A container of {pod} idles, and will not finish. Not simulated: {subject}"
             );
-            self.notes.push(note.get(self.lang).into());
+            self.notes.say(note);
         }
     }
 

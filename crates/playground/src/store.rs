@@ -13,16 +13,20 @@ pub(crate) mod validate;
 pub(crate) use kind::{Key, Kind, Verb};
 
 use crate::error::{Error, Result};
-use crate::json::{JsonExt, hash, non_empty};
+use crate::json::{JsonExt, hash, non_empty, plain};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::ops::Deref;
 use std::rc::Rc;
 use tsunagu_model::cluster::{Label, Operator, Requirement};
 use tsunagu_model::time::Millis;
-use tsunagu_printer::yaml::{parse_timestamp, timestamp};
+use tsunagu_parser::unapplied::IntOrPercent;
+use tsunagu_printer::yaml::timestamp;
 
 pub(crate) const OWNERS: &str = "/metadata/ownerReferences";
+pub(crate) const CHANGE_CAUSE: &str = "/metadata/annotations/kubernetes.io~1change-cause";
+pub(crate) const REVISION_HASH: &str = "/metadata/labels/controller-revision-hash";
+pub(crate) const TEMPLATE_HASH: &str = "/metadata/labels/pod-template-hash";
 pub(crate) const REVISION: &str = "/metadata/annotations/deployment.kubernetes.io~1revision";
 
 /// The fields that only the server sets.
@@ -124,6 +128,36 @@ impl Object {
         matches!(self.text("/status/phase"), "Succeeded" | "Failed")
     }
 
+    /// Returns whether a pod counts as a replica.
+    pub(crate) fn is_active(&self) -> bool {
+        !self.is_finished() && !self.is_terminating()
+    }
+
+    /// Returns each volume of a pod that has a PVC, with the key of that PVC.
+    pub(crate) fn claims(&self) -> impl Iterator<Item = (&Value, Key)> {
+        self.items("/spec/volumes").iter().filter_map(|volume| {
+            let name = match volume.get("ephemeral") {
+                Some(_) => &format!("{}-{}", self.key.name, volume.text("/name")),
+                None => volume.at("/persistentVolumeClaim/claimName").as_str()?,
+            };
+            Some((volume, self.key.sibling(Kind::CLAIM, name)))
+        })
+    }
+
+    /// Returns the pod template of a workload or of one of its revisions, without its hash.
+    pub(crate) fn pod_template(&self) -> Value {
+        let mut template = self
+            .get("data")
+            .unwrap_or(self)
+            .at("/spec/template")
+            .clone();
+        template.set(TEMPLATE_HASH, Value::Null);
+        if template.fields("/metadata/labels").next().is_none() {
+            template.set("/metadata/labels", Value::Null);
+        }
+        template
+    }
+
     /// Returns the spec of its pod or pod template, or null.
     pub(crate) fn pod_spec(&self) -> &Value {
         let pointer = self.key.kind.info().pod_spec.as_ref();
@@ -147,9 +181,17 @@ impl Object {
         self.items(OWNERS).iter().any(|it| it["uid"] == owner.uid())
     }
 
+    /// Returns the one of its `ownerReferences` that manages it.
+    pub(crate) fn controller(&self) -> Option<&Value> {
+        self.items(OWNERS)
+            .iter()
+            .find(|it| it["controller"] == true)
+    }
+
     /// Returns whether its controller has this kind. That of a static pod is its Node.
     pub(crate) fn is_controlled_by(&self, kind: Kind) -> bool {
-        self.at("/metadata/ownerReferences/0/kind") == kind.name()
+        self.controller()
+            .is_some_and(|it| it["kind"] == kind.name())
     }
 
     /// Returns the `ownerReferences` of an object that this one controls.
@@ -164,11 +206,6 @@ impl Object {
         }])
     }
 
-    /// Returns the time at a pointer, or zero.
-    pub(crate) fn time(&self, pointer: &str) -> Millis {
-        parse_timestamp(self.text(pointer)).unwrap_or_default()
-    }
-
     /// Returns the condition of this type, or null.
     pub(crate) fn condition(&self, name: &str) -> &Value {
         let mut conditions = self.items("/status/conditions").iter();
@@ -177,43 +214,82 @@ impl Object {
             .unwrap_or(&Value::Null)
     }
 
+    /// Completes a new version of one of its conditions with the time since when it has its status.
+    pub(crate) fn with_transition_time(&self, mut condition: Value, now: Millis) -> Value {
+        let old = self.condition(condition.text("/type"));
+        condition["lastTransitionTime"] = match old["status"] == condition["status"] {
+            true => old["lastTransitionTime"].clone(),
+            false => timestamp(now).into(),
+        };
+        condition
+    }
+
     pub(crate) fn is(&self, condition: &str) -> bool {
         self.condition(condition)["status"] == "True"
     }
 }
 
+pub(crate) fn is_default_class(class: &Value) -> bool {
+    [
+        "storageclass.kubernetes.io",
+        "storageclass.beta.kubernetes.io",
+    ]
+    .iter()
+    .any(|it| class["metadata"]["annotations"][format!("{it}/is-default-class")] == "true")
+}
+
 /// Returns the labels of a manifest or a template.
 pub(crate) fn labels(manifest: &Value) -> Vec<Label> {
-    manifest
-        .fields("/metadata/labels")
+    labels_at(manifest, "/metadata/labels")
+}
+
+pub(crate) fn labels_at(value: &Value, pointer: &str) -> Vec<Label> {
+    value
+        .fields(pointer)
         .map(|(key, value)| Label::new(key, value.text("")))
+        .collect()
+}
+
+/// Converts the `matchExpressions` of a selector or of a node selector term.
+fn expressions(selector: &Value) -> impl Iterator<Item = Requirement> {
+    selector
+        .items("/matchExpressions")
+        .iter()
+        .filter_map(|test| {
+            Some(Requirement {
+                key: test.text("/key").into(),
+                operator: Operator::ALL
+                    .into_iter()
+                    .find(|it| test["operator"] == it.as_str())?,
+                values: test
+                    .items("/values")
+                    .iter()
+                    .map(|it| it.text("").into())
+                    .collect(),
+            })
+        })
+}
+
+/// Converts a whole `LabelSelector`.
+pub(crate) fn requirements(selector: &Value) -> Vec<Requirement> {
+    let labels = labels_at(selector, "/matchLabels").into_iter();
+    labels
+        .map(Requirement::from_label)
+        .chain(expressions(selector))
         .collect()
 }
 
 /// Returns whether a `LabelSelector` selects a manifest.
 pub(crate) fn selects(selector: &Value, manifest: &Value) -> bool {
-    let holds = |test: &Value| {
-        let operator = Operator::ALL
-            .into_iter()
-            .find(|it| test["operator"] == it.as_str());
-        let values = test
-            .items("/values")
-            .iter()
-            .map(|it| it.text("").into())
-            .collect();
-        operator.is_some_and(|operator| {
-            Requirement {
-                key: test.text("/key").into(),
-                operator,
-                values,
-            }
-            .matches(&labels(manifest))
-        })
-    };
     selector
         .fields("/matchLabels")
         .all(|(key, value)| manifest["metadata"]["labels"][key] == *value)
-        && selector.items("/matchExpressions").iter().all(holds)
+        && expressions(selector).all(|it| it.matches(&labels(manifest)))
+}
+
+/// Reads a number of pods such as `1` or `25%`. A missing one is 0.
+pub(crate) fn int_or_percent(value: &Value) -> IntOrPercent {
+    plain(value).parse().unwrap_or(IntOrPercent::Int(0))
 }
 
 /// These methods do not validate. A request must pass [`validate`] first.
@@ -251,15 +327,41 @@ impl Store {
             .collect()
     }
 
-    /// Returns the objects of a kind that a controller can adopt.
-    pub(crate) fn orphans(&self, kind: Kind, owner: &Object) -> Vec<Object> {
-        let is_orphan = |it: &&Object| {
-            it.key.namespace == owner.key.namespace
-                && it.at(OWNERS).is_null()
-                && !it.is_terminating()
-                && selects(owner.at("/spec/selector"), it)
-        };
-        self.list(kind).filter(is_orphan).cloned().collect()
+    /// Returns the objects of a kind that are not being deleted.
+    pub(crate) fn active(&self, kind: Kind) -> Vec<Object> {
+        self.list(kind)
+            .filter(|it| !it.is_terminating())
+            .cloned()
+            .collect()
+    }
+
+    fn controller_of(&self, object: &Object) -> Option<&Object> {
+        let owner = object.controller()?;
+        self.get(
+            &object
+                .key
+                .sibling(Kind::new(owner.text("/kind"))?, owner.text("/name")),
+        )
+    }
+
+    /// Returns the controller of a pod, or the Deployment above that.
+    pub(crate) fn workload_of(&self, pod: &Object) -> Option<&Object> {
+        let owner = self.controller_of(pod)?;
+        self.controller_of(owner)
+            .filter(|it| it.key.kind == Kind::DEPLOYMENT)
+            .or(Some(owner))
+    }
+
+    /// Adds the node selector and the tolerations of its RuntimeClass to the spec of a pod.
+    pub(crate) fn apply_runtime_class(&self, pod: &mut Value) {
+        if let Some(class) = self.get(&Kind::RUNTIME_CLASS.key("", pod.text("/runtimeClassName"))) {
+            let mut patch = class["scheduling"].clone();
+            patch.set(
+                "/tolerations",
+                [pod.items("/tolerations"), patch.items("/tolerations")].concat(),
+            );
+            json_patch::merge(pod, &patch);
+        }
     }
 
     /// Adds an object with a new UID, in place of any other with its name.
@@ -413,11 +515,6 @@ impl Store {
         object
     }
 
-    /// Returns whether [`Store::take_changes`] would return any.
-    pub(crate) fn has_changes(&self) -> bool {
-        !self.changes.is_empty()
-    }
-
     /// Returns the changes since the last call, oldest first.
     pub(crate) fn take_changes(&mut self) -> Vec<Change> {
         std::mem::take(&mut self.changes)
@@ -460,24 +557,36 @@ impl<'a> Notice<'a> {
 }
 
 impl Store {
+    /// Returns the key of an event and the UID of its object, if that exists.
+    fn event_key(&self, about: &Key, notice: &Notice<'_>) -> Option<(Key, String)> {
+        let uid = self.get(about)?.uid();
+        let digest = hash(&[uid, notice.reason, &notice.message].concat());
+        let namespace = if about.kind.is_namespaced() {
+            &about.namespace
+        } else {
+            "default"
+        };
+        Some((
+            Kind::EVENT.key(namespace, &format!("{}.{digest:016x}", about.name)),
+            uid.into(),
+        ))
+    }
+
+    /// Records an event about a lasting state, unless the store still has it.
+    pub(crate) fn record_once(&mut self, about: &Key, notice: Notice<'_>) {
+        if self
+            .event_key(about, &notice)
+            .is_some_and(|(key, _)| self.get(&key).is_none())
+        {
+            self.record(about, notice);
+        }
+    }
+
     /// Records an event about an object, or counts it again if it is a repetition.
     pub(crate) fn record(&mut self, about: &Key, notice: Notice<'_>) {
-        let Some(uid) = self.get(about).map(|it| it.uid().to_owned()) else {
+        let Some((key, uid)) = self.event_key(about, &notice) else {
             return;
         };
-        let name = format!(
-            "{}.{:016x}",
-            about.name,
-            hash(&[&uid, notice.reason, &notice.message].concat())
-        );
-        let key = Kind::EVENT.key(
-            if about.kind.is_namespaced() {
-                &about.namespace
-            } else {
-                "default"
-            },
-            &name,
-        );
         let now = timestamp(self.now);
         if let Some(count) = self.get(&key).map(|it| it.count("/count")) {
             return self.set(

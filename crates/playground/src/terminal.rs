@@ -297,7 +297,8 @@ impl Terminal {
 
     /// Returns the lines that the machines have for the reader since the last call.
     pub(crate) fn take_notes(&mut self) -> String {
-        std::mem::take(&mut self.cluster.runtime.notes).concat()
+        let lang = self.lang();
+        self.cluster.runtime.notes.take(lang)
     }
 
     /// Like [`Terminal::run`], but stops the clock when the last command exits.

@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 /// The version of links and of saved work. Raise it when the same inputs come to mean something
 /// else, such as after a change to the setup of a challenge.
-pub const FORMAT_VERSION: u32 = 2;
+pub const FORMAT_VERSION: u32 = 3;
 
 /// What is saved of a [`Workspace`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]

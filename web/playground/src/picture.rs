@@ -13,7 +13,7 @@ use std::rc::Rc;
 use tsunagu_figures::figure::motion::{Cue, Direction, Motion, Token};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::template::fill;
-use tsunagu_model::cluster::{Claim, EventKind, Pod, PodId, Volume, VolumeId, World};
+use tsunagu_model::cluster::{Claim, EventKind, Label, Pod, PodId, Volume, VolumeId, World};
 use tsunagu_model::names::NodeId;
 use tsunagu_playground::{Cluster, Inode, Input, SandboxOwner, Session, Supply, Terminal};
 use tsunagu_ui::components::{Button, File, FileDisk, Icon, Shape, Switch, Writer};
@@ -313,7 +313,7 @@ impl View<'_> {
                     data-pod={id.index().to_string()} data-writer={Writer(id.index()).attribute()}
                     onclick={self.offer(&["describe pod", "logs"], namespace, name)}
                 >
-                    <Icon {shape} /><span>{ qualified(namespace, name) }</span>
+                    <Icon {shape} /><span>{ qualified(namespace, &abbreviated(pod)) }</span>
                 </button>
                 <p>
                     { status }
@@ -491,4 +491,12 @@ pub(crate) fn cues(before: &Cluster, after: &Cluster) -> Rc<[Cue]> {
         Cue::travel(0, 600, token, &route, direction)
     };
     attaches.chain(writes).map(cue).take(MAX_CUES).collect()
+}
+
+/// Returns the name of a pod without the hash of its template, which its siblings share.
+fn abbreviated(pod: &Pod) -> String {
+    match Label::find(&pod.spec.scheduling.labels, "pod-template-hash") {
+        Some(hash) => pod.name.as_str().replace(&format!("-{hash}-"), "…"),
+        None => pod.name.to_string(),
+    }
 }

@@ -165,18 +165,21 @@ pub fn is_in_tree_disk(field: &str) -> bool {
 /// If a StorageClass replicates its disks across zones, returns the parameter that enables the
 /// replication, and the synthetic driver to simulate in place of the zonal one.
 pub fn regional_parameter(class: &Manifest) -> Option<(FieldPath, &'static str)> {
-    if DriverFamily::of(class.text(&"provisioner".into())?) != Some(DriverFamily::ZonalDisk) {
-        return None;
-    }
+    let provisioner = class.text(&"provisioner".into())?;
     let mut parameters = class.leaves(&"parameters".into()).into_keys();
     parameters.find_map(|field| {
-        let driver = match class.text(&field)?.to_ascii_lowercase().as_str() {
-            "regional-pd" | "hyperdisk-balanced-high-availability" => REGIONAL_DISK,
-            sku if sku.ends_with("_zrs") => ZONE_REDUNDANT_DISK,
-            _ => return None,
-        };
+        let driver = regional_driver(provisioner, class.text(&field)?)?;
         Some((field, driver))
     })
+}
+
+/// Returns that synthetic driver, if a parameter with this value enables the replication.
+pub fn regional_driver(provisioner: &str, value: &str) -> Option<&'static str> {
+    match value.to_ascii_lowercase().as_str() {
+        _ if DriverFamily::of(provisioner) != Some(DriverFamily::ZonalDisk) => None,
+        "regional-pd" | "hyperdisk-balanced-high-availability" => Some(REGIONAL_DISK),
+        sku => sku.ends_with("_zrs").then_some(ZONE_REDUNDANT_DISK),
+    }
 }
 
 impl DriverFamily {

@@ -153,6 +153,26 @@ impl<'t> YamlNode<'t> {
     }
 }
 
+/// Borrows the strings of a JSON value, which has no lines.
+impl<'t> From<&'t serde_json::Value> for YamlNode<'t> {
+    fn from(json: &'t serde_json::Value) -> YamlNode<'t> {
+        use serde_json::Value as Json;
+        let value = match json {
+            Json::Null => Value::Null,
+            Json::String(text) => Value::Text(text.into()),
+            Json::Bool(_) | Json::Number(_) => Value::Text(json.to_string().into()),
+            Json::Array(items) => Value::List(items.iter().map(Into::into).collect()),
+            Json::Object(fields) => Value::Map(
+                fields
+                    .iter()
+                    .map(|(key, value)| (key.into(), value.into()))
+                    .collect(),
+            ),
+        };
+        YamlNode::new(0, value)
+    }
+}
+
 /// Parses a scalar as a `T`. Like kubectl, it accepts a number such as `1.0` as an integer.
 pub(crate) fn parse_scalar<T: FromStr>(text: &str) -> Option<T> {
     text.parse().ok().or_else(|| {

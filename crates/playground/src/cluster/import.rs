@@ -1,12 +1,13 @@
 //! Takes over the cluster of a lesson, whose objects have no manifests.
 
 use super::Cluster;
+use crate::controllers::{deployments, stateful_sets};
 use crate::json::{JsonExt, non_empty};
 use crate::placement::Placement;
-use crate::store::{Key, Kind, validate};
+use crate::store::{Key, Kind, OWNERS, validate};
 use serde_json::{Value, json};
 use tsunagu_i18n::Lang;
-use tsunagu_model::cluster::{Event, PodSpec, VolumeId, Workload, WorkloadKind, World};
+use tsunagu_model::cluster::{Command, Event, PodSpec, VolumeId, Workload, WorkloadKind, World};
 use tsunagu_printer::Printer;
 use tsunagu_printer::yaml::{claim_spec, pod_spec, remove_nulls};
 
@@ -39,17 +40,13 @@ impl Cluster {
                 true,
             ));
         }
-        for (id, workload) in world.workloads().filter(|(_, it)| !it.removed) {
-            let Some(key) = cluster.workload_key(id) else {
-                continue;
-            };
-            let old = workload.old_templates.iter().map(|(revision, _)| *revision);
-            for revision in 0..=old.fold(workload.revision, u32::max) {
-                let mut manifest = json!({"spec": workload_spec(workload, revision)});
-                validate::normalize(&key, &mut manifest);
-                cluster.record_template(id, &key, manifest.at("/spec/template"));
-            }
-            objects.push((key, workload_spec(workload, workload.revision), true));
+        let workloads = Vec::from_iter(world.workloads().filter(|(_, it)| !it.removed));
+        for (_, workload) in &workloads {
+            objects.push((
+                workload_key(workload),
+                workload_spec(workload, workload.revision),
+                true,
+            ));
         }
         let mut manifests = Vec::new();
         for (key, spec, exists) in objects {
@@ -67,8 +64,19 @@ impl Cluster {
                 cluster.add(&key, manifest);
             }
         }
-        cluster.store.now = world.now();
         cluster.unmirrored = history;
+        for (id, workload) in workloads {
+            cluster
+                .import_replicas(workload)
+                .expect("a lesson's workload is simulated");
+            cluster.notify(&Command::DeleteWorkload {
+                workload: id,
+                orphan: true,
+            });
+        }
+        cluster.store.now = world.now();
+        // The controllers must find the pods with their statuses.
+        cluster.mirror(true);
         cluster.settle();
         if let Some((name, text)) = file {
             cluster
@@ -77,6 +85,60 @@ impl Cluster {
         }
         (cluster, manifests)
     }
+
+    /// Replays the pod templates of a workload, the current one last, and gives each its pods.
+    fn import_replicas(&mut self, workload: &Workload) -> Option<()> {
+        let key = workload_key(workload);
+        let latest = workload
+            .old_templates
+            .iter()
+            .map(|it| it.0)
+            .fold(workload.revision, u32::max);
+        let earlier = (0..=latest).filter(|it| *it != workload.revision);
+        for revision in earlier.chain([workload.revision]) {
+            let mut manifest = Value::clone(self.store.get(&key)?);
+            manifest["spec"] = workload_spec(workload, revision);
+            validate::normalize(&key, &mut manifest);
+            self.store.update(&key, manifest);
+            let object = self.store.get(&key)?.clone();
+            let size = workload
+                .replica_sets
+                .iter()
+                .find(|it| it.revision == revision)
+                .map_or(0, |it| it.replicas);
+            let history = self.with_api(|api, _| match key.kind {
+                Kind::DEPLOYMENT => deployments::create_replica_set(api, &object, size.into()),
+                _ => stateful_sets::update_revision(api, &object),
+            })?;
+            for id in &workload.pods {
+                let pod = self.world.pod(*id)?;
+                let Some(replica) = pod.owner.filter(|it| it.revision == revision) else {
+                    continue;
+                };
+                let (mut manifest, owner) = match key.kind {
+                    Kind::DEPLOYMENT => (history.at("/spec/template").clone(), &history),
+                    _ => (
+                        stateful_sets::replica(&object, &history, replica.ordinal.into()),
+                        &object,
+                    ),
+                };
+                manifest.set(OWNERS, owner.as_owner());
+                self.add(&key.sibling(Kind::POD, pod.name.as_str()), manifest);
+            }
+        }
+        Some(())
+    }
+}
+
+fn workload_key(workload: &Workload) -> Key {
+    let kind = match workload.spec.kind {
+        WorkloadKind::StatefulSet => Kind::STATEFUL_SET,
+        _ => Kind::DEPLOYMENT,
+    };
+    kind.key(
+        workload.template.namespace.as_str(),
+        workload.name().as_str(),
+    )
 }
 
 /// Returns the spec of a pod that mounts each volume at its name.

@@ -1,11 +1,8 @@
-//! Turns a placement into nodes and static pods, and its failures into commands of the model.
+//! Turns a placement into nodes, and its failures into commands of the model.
 
 use super::Cluster;
-use crate::json::hash;
 use crate::placement::Machine;
-use crate::runtime::{Api, NODE_RESOURCES, Source, Supply, VERSION, etcdctl};
-use crate::store::Kind;
-use serde_json::json;
+use crate::runtime::{Api, NODE_RESOURCES, Source, Supply};
 use tsunagu_model::cluster::{
     Command, Label, NodeSpec, ResourceList, Taint, TaintEffect, VolumeId,
 };
@@ -110,39 +107,6 @@ impl Cluster {
                 "rpc error: code = Unavailable desc = zone {zone} is down"
             )),
             None => Ok(()),
-        }
-    }
-
-    /// Keeps the mirror pods of etcd and the API servers. They only stand for those programs.
-    pub(super) fn sync_static_pods(&mut self) {
-        let names = Vec::from_iter(self.runtime.domains.members().map(|it| it.2.name.clone()));
-        for node in names
-            .iter()
-            .flat_map(|it| self.get(&Kind::NODE.key("", it)))
-            .collect::<Vec<_>>()
-        {
-            for (component, version) in [("etcd", etcdctl::VERSION), ("kube-apiserver", VERSION)] {
-                let key = Kind::POD.key("kube-system", &format!("{component}-{}", node.key.name));
-                if self.store.get(&key).is_some() || !node.is("Ready") || node.is_terminating() {
-                    continue;
-                }
-                let script = format!("echo This pod only stands for {component}.; sleep infinity");
-                let pod = json!({
-                    "metadata": {
-                        "annotations": {"kubernetes.io/config.mirror": format!("{:x}", hash(&key.name))},
-                        "labels": {"component": component, "tier": "control-plane"},
-                        "ownerReferences": node.as_owner(),
-                    },
-                    "spec": {
-                        "containers": [{"name": component, "image": format!("{component}:{version}"), "command": ["sh", "-c", script]}],
-                        "hostNetwork": true,
-                        "nodeName": &*node.key.name,
-                        "tolerations": [{"effect": "NoExecute", "operator": "Exists"}],
-                    },
-                });
-                // There may be too many pods.
-                let _ = self.create(&key, pod);
-            }
         }
     }
 }

@@ -1,6 +1,7 @@
 //! The adapter's second half, which writes what the model has done to the store.
 
-use super::{Cluster, convert};
+use super::Cluster;
+use super::convert::SELECTED_NODE;
 use crate::json::{JsonExt, non_empty, suffix};
 use crate::runtime::{FILESTORE_ADDRESS, VERSION, node_address};
 use crate::store::validate::normalize;
@@ -15,7 +16,6 @@ use tsunagu_model::names::Name;
 use tsunagu_printer::Printer;
 use tsunagu_printer::yaml::event_manifests;
 
-pub(super) const SELECTED_NODE: &str = "/metadata/annotations/volume.kubernetes.io~1selected-node";
 const BIND_COMPLETED: &str = "/metadata/annotations/pv.kubernetes.io~1bind-completed";
 const PROVISIONER: &str = "/metadata/annotations/volume.kubernetes.io~1storage-provisioner";
 const CLAIM_PROTECTION: &str = "kubernetes.io/pvc-protection";
@@ -38,28 +38,24 @@ fn key_of(kind: Kind, manifest: &Value) -> Key {
 }
 
 impl Cluster {
-    /// Remembers which object of the model a new object stands for.
-    pub(super) fn link(&mut self, object: &Object) {
-        let [namespace, name] =
-            &[&object.key.namespace, &object.key.name].map(|it| Name::new_unchecked(it));
-        let index = match object.key.kind {
+    /// Returns the index of the object that has this name in the model.
+    pub(super) fn index_by_name(&self, key: &Key) -> Option<u32> {
+        let [namespace, name] = &[&key.namespace, &key.name].map(|it| Name::new_unchecked(it));
+        let index = match key.kind {
             Kind::POD => self.world.pod_named(namespace, name).map(|id| id.index()),
             Kind::CLAIM => self.world.claim_named(namespace, name).map(|id| id.index()),
             Kind::VOLUME => self.world.volume_named(name).map(|id| id.index()),
             Kind::NODE => self.world.node_named(name).map(|id| id.index()),
-            Kind::DEPLOYMENT | Kind::STATEFUL_SET => self
-                .world
-                .workload_named(namespace, name)
-                .map(|id| id.index()),
             _ => None,
         };
-        if let Some(index) = index {
-            self.link_to(object, index);
-        }
+        index.map(|it| it as u32)
     }
 
-    pub(super) fn link_to(&mut self, object: &Object, index: usize) {
-        Rc::make_mut(&mut self.ids).insert(object.uid().into(), index as u32);
+    /// Remembers which object of the model a new object stands for.
+    pub(super) fn link(&mut self, object: &Object) {
+        if let Some(index) = self.index_by_name(&object.key) {
+            Rc::make_mut(&mut self.ids).insert(object.uid().into(), index);
+        }
     }
 
     /// Returns the object with this key, unless it stands for another object of the model.
@@ -92,10 +88,8 @@ impl Cluster {
             let world = Rc::new(self.world.clone());
             let old = self.mirrored.replace(world.clone());
             self.mirror_objects(&world, old.as_deref());
-            self.protect(is_changed);
-            self.mirror_budgets();
+            self.protect();
         }
-        self.mirror_workloads(is_changed);
         for event in &events {
             self.mirror_event(event);
         }
@@ -172,7 +166,6 @@ impl Cluster {
         for (id, volume) in volumes {
             self.mirror_volume(id, volume, printed(Kind::VOLUME, "", &volume.spec.name));
         }
-        self.mirror_revisions();
         for (id, pod) in world
             .pods()
             .filter(|(id, it)| old.and_then(|old| old.pod(*id)) != Some(it))
@@ -300,16 +293,8 @@ impl Cluster {
 
     fn mirror_claim(&mut self, id: ClaimId, claim: &Claim, mut printed: Value) {
         let key = Kind::CLAIM.key(claim.spec.namespace.as_str(), claim.spec.name.as_str());
-        let object = match self.linked(&key, id.index()) {
-            Some(object) => object,
-            None if claim.removed => return,
-            None => {
-                let mut manifest = self
-                    .claim_from_template(&key)
-                    .unwrap_or_else(|| json!({"spec": printed["spec"]}));
-                manifest.set("/metadata/finalizers", json!([CLAIM_PROTECTION]));
-                self.add(&key, manifest)
-            }
+        let Some(object) = self.linked(&key, id.index()) else {
+            return;
         };
         if !self.mirror_deletion(
             &key,
@@ -456,10 +441,7 @@ impl Cluster {
 
     /// Adds the finalizers that protect PVCs and PVs. Where another finalizer of a PVC stalls the
     /// model, removes its own once it is not needed.
-    fn protect(&mut self, is_changed: bool) {
-        if !is_changed && self.stalls.is_empty() {
-            return;
-        }
+    fn protect(&mut self) {
         for (kind, finalizer) in [
             (Kind::CLAIM, CLAIM_PROTECTION),
             (Kind::VOLUME, VOLUME_PROTECTION),
@@ -495,10 +477,7 @@ impl Cluster {
         self.runtime.mark_dirty(id);
         let key = Kind::POD.key(pod.spec.namespace.as_str(), pod.name.as_str());
         if self.linked(&key, id.index()).is_none() {
-            match self.pod_from_template(pod).filter(|_| !pod.removed) {
-                Some(manifest) => drop(self.add(&key, manifest)),
-                None => return,
-            }
+            return;
         }
         let node = pod.node_id().and_then(|id| self.world.node(id));
         self.store.set(
@@ -519,25 +498,6 @@ impl Cluster {
                     ..DeleteOptions::default()
                 },
             );
-        }
-    }
-
-    fn mirror_budgets(&mut self) {
-        for object in Vec::from_iter(self.store.list(Kind::BUDGET).cloned()) {
-            let Some(budget) = convert::budget(&object, &self.world) else {
-                continue;
-            };
-            let pods = || self.world.pods().filter(|(_, pod)| budget.covers(pod));
-            let healthy = pods().filter(|(_, pod)| pod.ready).count() as u32;
-            let allowed = healthy.saturating_sub(budget.desired_healthy.unwrap_or(healthy));
-            let status = json!({
-                "currentHealthy": healthy,
-                "desiredHealthy": budget.desired_healthy.unwrap_or(0),
-                "disruptionsAllowed": allowed,
-                "expectedPods": pods().filter(|(_, pod)| !pod.removed).count(),
-                "observedGeneration": object.at("/metadata/generation"),
-            });
-            self.store.set(&object.key, [("/status", status)]);
         }
     }
 

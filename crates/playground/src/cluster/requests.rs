@@ -1,21 +1,17 @@
 //! The adapter's first half, which turns requests and deletions into commands of the model.
 
-use super::{Cluster, convert};
+use super::{Cluster, WATCHED_CHANGES, admission, convert};
 use crate::error::{Error, Result};
 use crate::json::JsonExt;
 use crate::limits::OBJECTS;
 use crate::runtime::Source;
 use crate::store::validate::items_mut;
-use crate::store::{
-    Change, DeleteOptions, Key, Kind, OWNERS, Object, Propagation, Verb, labels, selects,
-};
+use crate::store::{Change, DeleteOptions, Key, Kind, Object, Verb, labels};
 use serde_json::{Value, json};
 use tsunagu_convert::manifests::drivers::DriverFamily;
-use tsunagu_convert::manifests::release::Resource;
 use tsunagu_i18n::localized;
 use tsunagu_model::cluster::{
     ClaimId, ClassId, Command, CsiDriver, Operation, PodId, Rule, VolumeId, VolumeSpec,
-    WorkloadKind,
 };
 use tsunagu_model::names::{Name, NodeId};
 
@@ -45,10 +41,6 @@ impl Cluster {
                 "is forbidden: only dynamically provisioned pvc can be resized and the \
                  storageclass that provisions the pvc must support resize",
             ),
-            Rule::AlreadyExists => Error::NotSimulated(localized!(
-                "同じ名前の Deployment と StatefulSet",
-                "a Deployment and a StatefulSet with the same name"
-            )),
             rule => key.not_simulated(rule.as_str()),
         })
     }
@@ -57,55 +49,35 @@ impl Cluster {
     pub(crate) fn create(&mut self, key: &Key, manifest: Value) -> Result<Object> {
         let object = self.store.check_create(key, manifest)?;
         let key = &object.key;
-        let resource = convert::admit(&object, &self.store, &self.world)?;
-        self.begin_change();
-        match resource {
-            Some(Resource::Claim(spec)) => {
-                if spec.volume_name.is_none() && object.at(super::mirror::SELECTED_NODE).is_string()
-                {
-                    return Err(key.not_simulated(super::mirror::SELECTED_NODE));
-                }
-                self.execute(key, &Command::CreateClaim(spec))?;
-            }
-            Some(Resource::Pods(_, spec, _)) if key.kind == Kind::POD => {
-                self.execute(key, &Command::CreatePod(spec))?
-            }
-            Some(Resource::Class(class)) => {
+        self.admit(&object)?;
+        match key.kind {
+            Kind::CLAIM => self.execute(key, &Command::CreateClaim(convert::claim(&object)))?,
+            Kind::CLASS => {
+                let class = convert::class(&object);
                 self.install_driver(&class.driver);
                 self.execute(key, &Command::CreateStorageClass(class))?;
             }
-            Some(Resource::Volume(spec)) => self.create_volume(&object, spec)?,
-            Some(Resource::Workload(spec)) => self.create_workload(&object, spec)?,
+            Kind::VOLUME => self.create_volume(&object, convert::volume(&object))?,
+            Kind::NAMESPACE => {
+                self.store
+                    .create(&Kind::SERVICE_ACCOUNT.key(&key.name, "default"), json!({}));
+                let certificate = Kind::CONFIG_MAP.key(&key.name, "kube-root-ca.crt");
+                self.store
+                    .create(&certificate, json!({"data": {"ca.crt": ""}}));
+            }
             _ => {}
         }
-        let object = self.store.create(key, self.with_addresses(&object));
-        self.link(&object);
-        self.hold_for_finalizers(&object);
-        self.create_dependents(&object)?;
-        self.check_object_counts(key.kind)?;
+        let object = self.add(key, self.with_addresses(&object));
+        self.forward_changes();
+        self.check_replicas()?;
         Ok(object)
     }
 
-    /// Creates what a controller adds to a new object at once.
-    fn create_dependents(&mut self, object: &Object) -> Result {
-        if object.key.kind == Kind::NAMESPACE {
-            self.store.create(
-                &Kind::SERVICE_ACCOUNT.key(&object.key.name, "default"),
-                json!({}),
-            );
-            let key = Kind::CONFIG_MAP.key(&object.key.name, "kube-root-ca.crt");
-            self.store.create(&key, json!({"data": {"ca.crt": ""}}));
-        }
-        for volume in object
-            .items("/spec/volumes")
-            .iter()
-            .filter(|it| it["ephemeral"].is_object())
-        {
-            let mut claim = volume.at("/ephemeral/volumeClaimTemplate").clone();
-            claim.set(OWNERS, object.as_owner());
-            let name = format!("{}-{}", object.key.name, volume.text("/name"));
-            self.create(&object.key.sibling(Kind::CLAIM, &name), claim)?;
-        }
+    /// Begins a user's request to write a valid object.
+    fn admit(&mut self, object: &Object) -> Result {
+        admission::admit(object, &self.store, &self.world)?;
+        self.begin_change();
+        self.forward_changes();
         Ok(())
     }
 
@@ -224,19 +196,17 @@ impl Cluster {
         if new.manifest == old.manifest {
             return Ok(false);
         }
-        self.begin_change();
-        let commands = match (
-            convert::admit(&new, &self.store, &self.world)?,
-            self.id(&old),
-        ) {
-            (Some(Resource::Claim(spec)), Some(id)) => {
-                let id = ClaimId::from_index(id);
+        self.admit(&new)?;
+        let commands = match (key.kind, self.live_id(&old)) {
+            (Kind::CLAIM, Some(id)) => {
+                let (id, spec) = (ClaimId::from_index(id), convert::claim(&new));
                 vec![
                     Command::ResizeClaim(id, spec.size.clone()),
                     Command::CompleteClaim(id, spec.into()),
                 ]
             }
-            (Some(Resource::Class(class)), _) => {
+            (Kind::CLASS, _) => {
+                let class = convert::class(&new);
                 Vec::from_iter(self.class_id(key).into_iter().flat_map(|id| {
                     [
                         Command::SetAllowVolumeExpansion(id, class.allow_volume_expansion),
@@ -244,16 +214,10 @@ impl Cluster {
                     ]
                 }))
             }
-            (Some(Resource::Volume(spec)), Some(id)) => {
-                self.volume_changes(VolumeId::from_index(id), spec, &old, &new)?
+            (Kind::VOLUME, Some(id)) => {
+                self.volume_changes(VolumeId::from_index(id), convert::volume(&new), &old, &new)?
             }
-            (Some(Resource::Workload(spec)), _) if !old.is_terminating() => {
-                self.workload_changes(&new, spec)?
-            }
-            (_, Some(id)) if key.kind == Kind::POD => {
-                self.pod_changes(PodId::from_index(id), &old, &new)?
-            }
-            (_, Some(id)) if key.kind == Kind::NODE => {
+            (Kind::NODE, Some(id)) => {
                 let cordon = if new.at("/spec/unschedulable") == true {
                     Command::Cordon
                 } else {
@@ -280,9 +244,8 @@ impl Cluster {
             // The model may undo the change at once, as it does with the `claimRef` of a bound PV.
             self.mirrored = None;
         }
-        self.hold_for_finalizers(&new);
         self.store.update(key, self.with_addresses(&new));
-        self.check_object_counts(key.kind)?;
+        self.check_replicas()?;
         Ok(true)
     }
 
@@ -307,34 +270,6 @@ impl Cluster {
         Some(ClassId::from_index(index as u32))
     }
 
-    /// A workload of the model cannot release its pods, nor wait for their finalizers.
-    fn pod_changes(&self, id: PodId, old: &Object, new: &Object) -> Result<Vec<Command>> {
-        let Some(pod) = self.world.pod(id).filter(|it| !it.removed) else {
-            return Ok(Vec::new());
-        };
-        if let Some(owner) = pod
-            .owner
-            .and_then(|it| self.store.get(&self.workload_key(it.workload)?))
-        {
-            let is_same = |field: &str| old.at(field) == new.at(field);
-            if !selects(owner.at("/spec/selector"), new)
-                || !is_same("/metadata/labels/pod-template-hash")
-            {
-                return Err(new.key.not_simulated("metadata.labels"));
-            }
-            let finalizers =
-                (owner.key.kind == Kind::STATEFUL_SET).then_some("/metadata/finalizers");
-            if let Some(field) = finalizers
-                .into_iter()
-                .chain([OWNERS])
-                .find(|it| !is_same(it))
-            {
-                return Err(new.key.not_simulated(field));
-            }
-        }
-        Ok(vec![Command::SetPodLabels(id, labels(new))])
-    }
-
     fn volume_changes(
         &self,
         volume: VolumeId,
@@ -342,9 +277,6 @@ impl Cluster {
         old: &Object,
         new: &Object,
     ) -> Result<Vec<Command>> {
-        if !self.world.volume(volume).is_some_and(|it| it.exists()) {
-            return Ok(Vec::new());
-        }
         if old.at("/spec/nodeAffinity") != new.at("/spec/nodeAffinity") {
             return Err(new.key.not_simulated("spec.nodeAffinity"));
         }
@@ -389,15 +321,6 @@ impl Cluster {
         Ok(changes.into_iter().chain(rebinding).collect())
     }
 
-    /// Keeps the model from removing a PVC that has a finalizer of somebody else. That of a PV
-    /// keeps only the object, and not the volume behind it.
-    fn hold_for_finalizers(&mut self, object: &Object) {
-        if let Some(id) = self.id(object).filter(|_| object.key.kind == Kind::CLAIM) {
-            let operation = Operation::FinalizeClaim(ClaimId::from_index(id));
-            self.set_stalled(operation, super::mirror::has_foreign_finalizer(object));
-        }
-    }
-
     pub(super) fn set_stalled(&mut self, operation: Operation, is_stalled: bool) {
         if self.stalls.contains(&operation) != is_stalled {
             self.stalls.retain(|it| *it != operation);
@@ -411,38 +334,26 @@ impl Cluster {
     }
 
     /// Checks the limit before the controllers run, which would create the objects.
-    fn check_object_counts(&self, changed: Kind) -> Result {
-        let bare = self
-            .world
-            .pods()
-            .filter(|(_, pod)| !pod.removed && pod.owner.is_none());
-        let (mut pods, mut claims) = (bare.count() as u64, 0);
-        for (_, workload) in self.world.workloads().filter(|(_, it)| !it.removed) {
-            let spec = &workload.spec;
-            pods += u64::from(spec.replicas);
-            claims += u64::from(spec.replicas) * spec.claim_templates.len() as u64;
-            if let WorkloadKind::RollingUpdate { max_surge, .. } = spec.kind {
-                pods = pods.max(max_surge.into());
-            }
-        }
-        let warm = self
-            .store
-            .list(Kind::WARM_POOL)
-            .map(|it| it.count("/spec/replicas"));
-        let counts = [
-            (Kind::POD, pods),
-            (Kind::CLAIM, claims),
-            (Kind::SANDBOX, warm.fold(0, u64::saturating_add)),
-            (changed, self.store.list(changed).count() as u64),
+    fn check_replicas(&self) -> Result {
+        let kinds = [
+            Kind::DEPLOYMENT,
+            Kind::REPLICA_SET,
+            Kind::STATEFUL_SET,
+            Kind::WARM_POOL,
         ];
-        match counts
-            .into_iter()
-            .map(|(kind, count)| (kind.name(), count))
-            .find(|&(_, count)| count > OBJECTS as u64)
-        {
-            Some((kind, _)) => Err(Error::too_many(kind)),
-            None => Ok(()),
+        let workloads = kinds.into_iter().flat_map(|it| self.store.list(it));
+        let (mut pods, mut claims) = (0, 0);
+        for workload in workloads {
+            let replicas = workload.count("/spec/replicas").min(u32::MAX.into());
+            let is_counted_above =
+                workload.key.kind == Kind::REPLICA_SET && workload.controller().is_some();
+            pods += if is_counted_above { 0 } else { replicas };
+            claims += replicas * workload.items("/spec/volumeClaimTemplates").len() as u64;
         }
+        let mut counts = [(Kind::POD, pods), (Kind::CLAIM, claims)].into_iter();
+        counts
+            .find(|it| it.1 > OBJECTS as u64)
+            .map_or(Ok(()), |(kind, _)| Err(Error::too_many(kind.name())))
     }
 
     /// Requests a deletion. Finalizers and kubelets may keep the object for longer.
@@ -456,21 +367,64 @@ impl Cluster {
                 "is forbidden: this namespace may not be deleted",
             ));
         }
-        if key.kind == Kind::REPLICA_SET && options.propagation == Propagation::Orphan {
-            return Err(key.not_simulated("--cascade=orphan"));
-        }
         self.begin_change();
         self.store.delete(key, options);
         Ok(())
     }
 
-    /// Tells the model about an object that is being deleted, whoever has asked for that.
-    pub(super) fn forward_deletion(&mut self, change: &Change) {
+    /// Returns the index of an object in the model, unless it has been removed there.
+    fn live_id(&self, object: &Object) -> Option<u32> {
+        self.id(object)
+            .filter(|it| Some(*it) == self.index_by_name(&object.key))
+    }
+
+    /// Tells the model about new pods and PVCs and about deletions, whoever has asked for them.
+    pub(super) fn forward_changes(&mut self) {
+        for change in self.store.take_changes() {
+            self.forward_write(&change);
+            if change.object.is_terminating() {
+                self.forward_deletion(&change);
+            }
+            self.recent_changes.push(change);
+        }
+        self.recent_changes
+            .drain(..self.recent_changes.len().saturating_sub(WATCHED_CHANGES));
+    }
+
+    fn forward_write(&mut self, Change { old, object, .. }: &Change) {
+        if self.id(object).is_none() {
+            self.notify(&match object.key.kind {
+                Kind::POD => Command::CreatePod(convert::pod(object, &self.store)),
+                Kind::CLAIM => Command::CreateClaim(convert::claim(object)),
+                _ => return,
+            });
+            self.link(object);
+        }
+        let is_relabeled =
+            |old: &Object| old.at("/metadata/labels") != object.at("/metadata/labels");
+        match (object.key.kind, self.live_id(object)) {
+            (Kind::POD, Some(id)) if old.as_ref().is_some_and(is_relabeled) => self.notify(
+                &Command::SetPodLabels(PodId::from_index(id), labels(object)),
+            ),
+            // A finalizer of a PV keeps only the object, and not the volume behind it.
+            (Kind::CLAIM, Some(id)) => {
+                let operation = Operation::FinalizeClaim(ClaimId::from_index(id));
+                self.set_stalled(operation, super::mirror::has_foreign_finalizer(object));
+            }
+            (Kind::VOLUME, Some(id)) => {
+                self.runtime
+                    .add_volume(&self.world, VolumeId::from_index(id), object, None)
+            }
+            _ => {}
+        }
+    }
+
+    fn forward_deletion(&mut self, change: &Change) {
         let Change {
             object, is_removed, ..
         } = change;
         let is_new = change.old.as_ref().is_none_or(|old| !old.is_terminating());
-        let command = match (object.key.kind, self.id(object)) {
+        let command = match (object.key.kind, self.live_id(object)) {
             (Kind::POD, Some(id)) if object.count("/metadata/deletionGracePeriodSeconds") == 0 => {
                 Some(Command::ForceDeletePod(PodId::from_index(id)))
             }
@@ -496,9 +450,6 @@ impl Cluster {
             }
             (Kind::CLASS, _) if *is_removed => {
                 self.class_id(&object.key).map(Command::DeleteStorageClass)
-            }
-            (Kind::DEPLOYMENT | Kind::REPLICA_SET | Kind::STATEFUL_SET, Some(id)) if is_new => {
-                self.retire_workload(object, id)
             }
             (Kind::SNAPSHOT_CONTENT, _)
                 if *is_removed && object.text("/spec/deletionPolicy") == "Delete" =>

@@ -25,7 +25,7 @@ impl Cluster {
                 .cloned(),
         ) {
             let status = self.bind_snapshot(&snapshot).unwrap_or_else(|message| {
-                self.record_once(
+                self.store.record_once(
                     &snapshot.key,
                     Notice::warning(SOURCE, "SnapshotContentCreationFailed", &message),
                 );
@@ -63,7 +63,7 @@ impl Cluster {
                     source.text("/kind"),
                     source.text("/name")
                 );
-                self.record_once(
+                self.store.record_once(
                     &claim.key,
                     Notice::warning(class.text("/provisioner"), "ProvisioningFailed", message),
                 );
@@ -72,16 +72,6 @@ impl Cluster {
                 Operation::Provision(ClaimId::from_index(id)),
                 error.is_some(),
             );
-        }
-    }
-
-    fn record_once(&mut self, about: &Key, notice: Notice<'_>) {
-        let uid = self.store.get(about).map(Object::uid);
-        let is_same = |event: &Object| {
-            event["message"] == notice.message && Some(event.text("/involvedObject/uid")) == uid
-        };
-        if !self.store.list(Kind::EVENT).any(is_same) {
-            self.store.record(about, notice);
         }
     }
 

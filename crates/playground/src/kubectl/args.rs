@@ -82,7 +82,7 @@ pub(crate) enum Verb {
         #[arg(long, allow_negative_numbers = true)]
         replicas: u32,
     },
-    /// Restart, watch, list or undo rollouts
+    /// Restart, pause, watch, list or undo rollouts
     #[command(subcommand)]
     Rollout(Rollout),
     /// Wait for objects
@@ -489,6 +489,10 @@ pub(crate) enum Rollout {
         #[arg(long)]
         revision: Option<u64>,
     },
+    /// Keep a Deployment from rolling out changes
+    Pause(Targets),
+    /// Let it go on
+    Resume(Targets),
     /// Replace the pods
     Restart(Targets),
     /// Wait until the rollout has finished

@@ -8,7 +8,7 @@ use crate::json::JsonExt;
 use crate::runtime::HOME;
 use crate::store::patch::merge;
 use crate::store::validate::{self, CONTAINER_LISTS, LAST_APPLIED, items_mut};
-use crate::store::{DeleteOptions, Key, Object, Propagation};
+use crate::store::{CHANGE_CAUSE, DeleteOptions, Key, Object, Propagation};
 use crate::yaml;
 use json_patch::PatchOperation;
 use serde_json::Value;
@@ -27,7 +27,7 @@ impl Kubectl<'_, '_> {
     ) -> Result<Object> {
         if sending.record {
             manifest.set(
-                "/metadata/annotations/kubernetes.io~1change-cause",
+                CHANGE_CAUSE,
                 format!("kubectl {}", self.call.arguments.join(" ")),
             );
         }

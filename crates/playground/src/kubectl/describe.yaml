@@ -120,7 +120,7 @@ Node: |
 
 Deployment: |
   Selector:|{{list .spec.selector.matchLabels}}
-  Replicas:|{{.spec.replicas}} desired {{bar}} {{.status.updatedReplicas}} updated {{bar}} {{.status.replicas}} total {{bar}} {{.status.availableReplicas}} available
+  Replicas:|{{.spec.replicas}} desired {{bar}} {{or .status.updatedReplicas 0}} updated {{bar}} {{or .status.replicas 0}} total {{bar}} {{or .status.availableReplicas 0}} available
   StrategyType:|{{.spec.strategy.type}}
   {{with .spec.strategy.rollingUpdate}}RollingUpdateStrategy:|{{.maxUnavailable}} max unavailable, {{.maxSurge}} max surge
   {{end}}{{include "template" .spec.template}}
@@ -128,7 +128,7 @@ Deployment: |
 
 StatefulSet: |
   Selector:|{{list .spec.selector.matchLabels}}
-  Replicas:|{{.spec.replicas}} desired {{bar}} {{.status.replicas}} total
+  Replicas:|{{.spec.replicas}} desired {{bar}} {{or .status.replicas 0}} total
   Update Strategy:|{{.spec.updateStrategy.type}}
   {{with .spec.updateStrategy.rollingUpdate}}  Partition:|{{.partition}}
   {{end}}{{include "template" .spec.template}}
@@ -149,7 +149,7 @@ DaemonSet: |
 
 ReplicaSet: |
   Selector:|{{list .spec.selector.matchLabels}}
-  {{include "owner" .}}Replicas:|{{.status.replicas}} current / {{.spec.replicas}} desired
+  {{include "owner" .}}Replicas:|{{or .status.replicas 0}} current / {{.spec.replicas}} desired
   {{include "template" .spec.template}}
 
 Job: |

@@ -6,7 +6,7 @@
 use crate::error::Result;
 use crate::json::{JsonExt, plain};
 use crate::store::validate::MIGRATED_DISKS;
-use crate::store::{Kind, Object, Store};
+use crate::store::{Kind, Object, Store, is_default_class};
 use crate::template::go;
 use crate::yaml::built_in;
 use serde_json::{Value, json};
@@ -154,15 +154,9 @@ impl Formatter<'_> {
             .list(Kind::POD)
             .filter(|pod| match object.text("/kind") {
                 "Node" => pod.text("/spec/nodeName") == name && !pod.is_finished(),
-                _ => {
-                    let mounts = |it: &Value| {
-                        it.text("/persistentVolumeClaim/claimName") == name
-                            || (it["ephemeral"].is_object()
-                                && object.at("/metadata/ownerReferences/0/uid") == pod.uid())
-                    };
-                    *pod.key.namespace == *object.text("/metadata/namespace")
-                        && pod.items("/spec/volumes").iter().any(mounts)
-                }
+                _ => pod
+                    .claims()
+                    .any(|(_, it)| it == Kind::CLAIM.key(object.text("/metadata/namespace"), name)),
             });
         pods.map(|it| &*it.key.name).collect()
     }
@@ -184,15 +178,6 @@ pub(super) fn align(text: &str) -> String {
 
 fn is_terminating(object: &Value) -> bool {
     object.at("/metadata/deletionTimestamp").is_string()
-}
-
-pub(super) fn is_default_class(class: &Value) -> bool {
-    [
-        "storageclass.kubernetes.io",
-        "storageclass.beta.kubernetes.io",
-    ]
-    .iter()
-    .any(|it| class["metadata"]["annotations"][format!("{it}/is-default-class")] == "true")
 }
 
 fn or_none(text: String) -> String {

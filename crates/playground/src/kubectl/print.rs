@@ -1,11 +1,10 @@
 //! The verbs that only read objects: `get`, `describe`, `events`, `api-resources` and `why`.
 
 use super::args::{Get, Targets};
-use super::functions::is_default_class;
 use super::{Formatter, Kubectl, Question};
 use crate::error::{Error, Result};
 use crate::json::{JsonExt, plain};
-use crate::store::{Key, Kind, Object};
+use crate::store::{Key, Kind, Object, is_default_class};
 use crate::template::{go, jsonpath};
 use serde_json::Value;
 use std::collections::BTreeMap;

@@ -6,7 +6,7 @@ use super::Kubectl;
 use super::functions::align;
 use crate::error::{Error, Result};
 use crate::json::JsonExt;
-use crate::store::{Key, Kind, Object, Verb};
+use crate::store::{CHANGE_CAUSE, Key, Kind, Object, Verb};
 use serde_json::Value;
 use tsunagu_model::time::Millis;
 use tsunagu_printer::yaml::timestamp;
@@ -30,6 +30,23 @@ impl Kubectl<'_, '_> {
         Ok(())
     }
 
+    /// Pauses or resumes a Deployment.
+    pub(super) fn pause(&mut self, object: &Object, pauses: bool) -> Result {
+        let (action, outcome, error) = match pauses {
+            true => (Action::Pause, "paused", "is already paused"),
+            false => (Action::Resume, "resumed", "is not paused"),
+        };
+        let key = workload(object, action)?;
+        if !self
+            .cluster
+            .set_field(key, "/spec/paused", pauses.then_some(true))?
+        {
+            return Err(refusal(key, error));
+        }
+        self.print(format!("{key} {outcome}"));
+        Ok(())
+    }
+
     /// Returns the ReplicaSets or the ControllerRevisions of a workload, oldest first.
     fn revisions(&self, object: &Object) -> Vec<Object> {
         let mut history = self
@@ -44,9 +61,7 @@ impl Kubectl<'_, '_> {
         let key = workload(object, Action::History)?;
         let history = self.revisions(object);
         let row = |it: &Object| {
-            let cause = it
-                .at("/metadata/annotations/kubernetes.io~1change-cause")
-                .as_str();
+            let cause = it.at(CHANGE_CAUSE).as_str();
             format!("{}\t{}\n", it.revision(), cause.unwrap_or("<none>"))
         };
         let text = match number {
@@ -61,7 +76,8 @@ impl Kubectl<'_, '_> {
                     .ok_or_else(|| Error::client("unable to find the specified revision"))?;
                 format!(
                     "{key} with revision #{number}\n{}",
-                    self.formatter().include("template", &template(revision))?
+                    self.formatter()
+                        .include("template", &revision.pod_template())?
                 )
             }
         };
@@ -84,10 +100,13 @@ impl Kubectl<'_, '_> {
             ),
         };
         let revision = found.ok_or_else(|| Error::client(error))?;
-        if self
-            .cluster
-            .set_field(key, "/spec/template", template(revision))?
-        {
+        if revision.pod_template() != object.pod_template() {
+            let mut manifest = Value::clone(object);
+            manifest.set("/spec/template", revision.pod_template());
+            if key.kind == Kind::DEPLOYMENT {
+                manifest.set(CHANGE_CAUSE, revision.at(CHANGE_CAUSE).clone());
+            }
+            self.cluster.update(key, manifest)?;
             self.print(format!("{key} rolled back"));
         } else {
             self.print(format!(
@@ -128,22 +147,15 @@ impl Kubectl<'_, '_> {
     }
 }
 
-/// Returns the pod template of a revision, as its workload had it.
-fn template(revision: &Object) -> Value {
-    let mut template = revision
-        .get("data")
-        .unwrap_or(revision)
-        .at("/spec/template")
-        .clone();
-    template.set("/metadata/labels/pod-template-hash", Value::Null);
-    template
-}
-
 /// What a command does to a workload. It is displayed as in kubectl's errors.
 #[derive(Clone, Copy, strum::Display)]
 enum Action {
     #[strum(to_string = "scaling")]
     Scale,
+    #[strum(to_string = "pausing")]
+    Pause,
+    #[strum(to_string = "resuming")]
+    Resume,
     #[strum(to_string = "restarting")]
     Restart,
     #[strum(to_string = "rollout history")]
@@ -154,25 +166,47 @@ enum Action {
     Status,
 }
 
-/// Returns the key of an object, if its kind supports an action.
-fn workload(Object { key, .. }: &Object, action: Action) -> Result<&Key> {
+fn refusal(key: &Key, reason: &str) -> Error {
+    Error::client(format!("{} \"{}\" {reason}", key.kind.plural(), key.name))
+}
+
+/// Returns the key of an object, if it supports an action.
+fn workload(object: &Object, action: Action) -> Result<&Key> {
+    let (key, is_paused) = (&object.key, object.at("/spec/paused") == true);
     key.kind.require(Verb::Update)?;
     match (key.kind, action) {
         (Kind::DAEMON_SET, Action::History | Action::Undo) => {
             Err(key.not_simulated(&action.to_string()))
         }
-        (Kind::DAEMON_SET, Action::Restart | Action::Status)
-        | (Kind::SANDBOX | Kind::WARM_POOL, Action::Scale) => Ok(key),
-        (kind, _) if kind.is_workload() => Ok(key),
-        _ => Err(Error::client(format!("{key}: {action} is not supported"))),
+        (_, Action::Restart) if is_paused => Err(refusal(
+            key,
+            "can't restart paused deployment (run rollout resume first)",
+        )),
+        (_, Action::Undo) if is_paused => Err(Error::client(
+            "you cannot rollback a paused deployment; resume it first with 'kubectl rollout \
+             resume' and try again",
+        )),
+        (Kind::DEPLOYMENT, _)
+        | (Kind::STATEFUL_SET, Action::History | Action::Undo)
+        | (Kind::STATEFUL_SET | Kind::DAEMON_SET, Action::Restart | Action::Status)
+        | (
+            Kind::STATEFUL_SET | Kind::REPLICA_SET | Kind::SANDBOX | Kind::WARM_POOL,
+            Action::Scale,
+        ) => Ok(key),
+        _ => Err(refusal(key, &format!("{action} is not supported"))),
     }
 }
 
 /// Returns whether a rollout has finished, and the line that says so.
 fn progress(Object { key, manifest, .. }: &Object) -> (bool, String) {
     let desired = manifest.count("/spec/replicas");
-    let [total, updated, ready] =
-        ["/replicas", "/updatedReplicas", "/readyReplicas"].map(|it| manifest["status"].count(it));
+    let [total, updated, ready, available] = [
+        "/replicas",
+        "/updatedReplicas",
+        "/readyReplicas",
+        "/availableReplicas",
+    ]
+    .map(|it| manifest["status"].count(it));
     let waiting = |reason| (false, format!("Waiting for {reason}..."));
     if key.kind == Kind::DAEMON_SET {
         let [desired, updated, available] = [
@@ -200,6 +234,16 @@ fn progress(Object { key, manifest, .. }: &Object) -> (bool, String) {
         let suffix = "new pods have been updated";
         return if ready < desired {
             waiting(format!("{} pods to be ready", desired - ready))
+        } else if manifest.at("/spec/updateStrategy/rollingUpdate").is_null() {
+            let revision = manifest.text("/status/updateRevision");
+            let pods = format!("{updated} pods at revision {revision}...");
+            match manifest.text("/status/currentRevision") == revision {
+                true => (true, format!("statefulset rolling update complete {pods}")),
+                false => (
+                    false,
+                    format!("waiting for statefulset rolling update to complete {pods}"),
+                ),
+            }
         } else if updated < due {
             waiting(format!(
                 "partitioned roll out to finish: {updated} out of {due} {suffix}"
@@ -216,8 +260,8 @@ fn progress(Object { key, manifest, .. }: &Object) -> (bool, String) {
         format!("{updated} out of {desired} new replicas have been updated")
     } else if total > updated {
         format!("{} old replicas are pending termination", total - updated)
-    } else if ready < updated {
-        format!("{ready} of {updated} updated replicas are available")
+    } else if available < updated {
+        format!("{available} of {updated} updated replicas are available")
     } else {
         return (true, format!("{name} successfully rolled out"));
     };

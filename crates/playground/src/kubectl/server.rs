@@ -5,7 +5,7 @@
 
 use super::Kubectl;
 use super::args::{DryRun, Verb};
-use crate::cluster::API_ADDRESS;
+use crate::controllers::API_ADDRESS;
 use crate::error::{Error, Result};
 use crate::runtime::Api;
 use tsunagu_i18n::localized;

@@ -9,7 +9,7 @@ use super::{Place, Runtime};
 use crate::error::describe_abort;
 use crate::json::{JsonExt, non_empty};
 use crate::store::validate::{containers, parse_image};
-use crate::store::{DeleteOptions, Kind, Notice, Object, Store};
+use crate::store::{DeleteOptions, Notice, Object, Store};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -501,40 +501,13 @@ impl Sync<'_> {
         }
     }
 
-    /// Returns since when all containers that serve have been running.
-    fn ready_since(&self) -> Option<Millis> {
-        self.containers()[self.init_count()..]
-            .iter()
-            .try_fold(Millis::ZERO, |latest, container| match container.state {
-                State::Running { since, .. } => Some(latest.max(since)),
-                _ => None,
-            })
-    }
-
     fn commands(&mut self) -> Vec<Command> {
-        // The model's workloads take a ready pod to be available.
-        let owner = self.object.at("/metadata/ownerReferences/0");
-        let (kind, name) = match owner.text("/name") {
-            name if owner["kind"] == "ReplicaSet" => (
-                Kind::DEPLOYMENT,
-                name.rsplit_once('-').unwrap_or_default().0,
-            ),
-            name => (Kind::STATEFUL_SET, name),
-        };
-        let delay = self
-            .store
-            .get(&self.object.key.sibling(kind, name))
-            .map_or(0, |it| {
-                it.count("/spec/minReadySeconds").min(u32::MAX.into())
-            });
-        let available_at = self.ready_since().map(|since| since + Millis::secs(delay));
-        let is_available = available_at.is_some_and(|it| it <= self.world.now());
-        if let Some(time) = available_at.filter(|_| !is_available) {
-            self.wake_at(time);
-        }
+        let are_ready = self.containers()[self.init_count()..]
+            .iter()
+            .all(|it| it.process().is_some());
         let mut commands = Vec::from_iter(
-            (self.pod.containers_ready != is_available)
-                .then_some(Command::SetContainersReady(self.id, is_available)),
+            (self.pod.containers_ready != are_ready)
+                .then_some(Command::SetContainersReady(self.id, are_ready)),
         );
 
         let (is_ended, (init, main)) = (
@@ -550,14 +523,9 @@ impl Sync<'_> {
             && (has_failed || main.iter().all(|it| it.exit_code().is_some()))
         {
             let succeeded = !has_failed && main.iter().all(|it| it.exit_code() == Some(0));
-            // In the model, a replica cannot finish.
-            commands.push(if self.pod.owner.is_some() {
-                Command::DeletePod(self.id)
-            } else {
-                Command::FinishPod {
-                    pod: self.id,
-                    succeeded,
-                }
+            commands.push(Command::FinishPod {
+                pod: self.id,
+                succeeded,
             });
         }
         commands
@@ -619,10 +587,12 @@ impl Sync<'_> {
         let are_ready = status["containerStatuses"]
             .as_array()
             .is_some_and(|all| all.iter().all(|it| it["ready"] == true));
+        let ready =
+            json!({"type": "Ready", "status": text(are_ready && node_is_ready && pod.is_active())});
         let conditions = match pod.node {
             Some((_, since)) => json!([
                 {"type": "Initialized", "status": text(is_initialized)},
-                {"type": "Ready", "status": text(are_ready && node_is_ready && pod.is_active())},
+                object.with_transition_time(ready, self.world.now()),
                 {"type": "ContainersReady", "status": text(are_ready)},
                 {"type": "PodScheduled", "status": "True", "lastTransitionTime": timestamp(since)},
             ]),

@@ -165,10 +165,10 @@ impl Runtime {
         if count_files(self) < before {
             let pod = &pod.key;
             let note = localized!(
-                "[kubelet が {pod} の emptyDir を削除し、その中にマウントされたままのボリュームのファイルも消した。実際のクラスターでは何も表示されない。]\n",
-                "[The kubelet has emptied the emptyDir of {pod}, and with it the volume that is still mounted there. A real cluster does not tell you.]\n"
+                "kubelet が {pod} の emptyDir を削除し、その中にマウントされたままのボリュームのファイルも消した。実際のクラスターでは何も表示されない。",
+                "The kubelet has emptied the emptyDir of {pod}, and with it the volume that is still mounted there. A real cluster does not tell you."
             );
-            self.notes.push(note.get(self.lang).into());
+            self.notes.push(note);
         }
     }
 }

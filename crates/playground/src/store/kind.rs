@@ -25,7 +25,6 @@ pub(crate) struct KindInfo {
     pub(crate) is_custom: bool,
     pub(crate) needs_gvisor: bool,
     pub(crate) has_generation: bool,
-    pub(crate) fields: Option<Vec<String>>,
     verbs: Option<Vec<Verb>>,
     pub(crate) pod_spec: Option<String>,
     pub(crate) required: Vec<String>,
@@ -213,6 +212,11 @@ impl Display for Key {
 }
 
 impl Key {
+    /// Returns a text that no other key has.
+    pub(crate) fn path(&self) -> String {
+        format!("{}/{}/{}", self.kind.0, self.namespace, self.name)
+    }
+
     /// Returns the key of another object in the same namespace.
     pub(crate) fn sibling(&self, kind: Kind, name: &str) -> Key {
         kind.key(&self.namespace, name)

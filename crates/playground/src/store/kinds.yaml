@@ -5,7 +5,6 @@
 # names     the plural, and then the short names
 # isCustom  whether it is a custom resource, which takes no strategic merge patch
 # needsGvisor  whether only a cluster with gVisor nodes has it
-# fields    the fields of its spec that are simulated, unless all are
 # verbs     the requests that are simulated apart from reading, unless all are
 # podSpec   where the object has the spec of a pod, which gets the defaults of a Pod's spec
 # required  the fields that an object must have
@@ -250,7 +249,6 @@ DaemonSet:
   names: [daemonsets, ds]
   podSpec: /spec/template/spec
   hasGeneration: true
-  fields: [revisionHistoryLimit, selector, template, updateStrategy]
   required: [/spec/selector]
   defaults:
     /spec/revisionHistoryLimit: 10
@@ -270,7 +268,11 @@ DaemonSet:
 ReplicaSet:
   apiVersion: apps/v1
   names: [replicasets, rs]
-  verbs: [delete]
+  podSpec: /spec/template/spec
+  hasGeneration: true
+  required: [/spec/selector]
+  defaults: {/spec/replicas: 1}
+  updates: {/spec/selector: {forbidden: 'spec.selector: Invalid value: field is immutable'}}
   columns: [DESIRED=.spec.replicas, CURRENT=or .status.replicas 0, READY=or .status.readyReplicas 0, *age]
   wide: *wide
 
@@ -358,7 +360,6 @@ Sandbox:
   needsGvisor: true
   hasGeneration: true
   podSpec: /spec/podTemplate/spec
-  fields: [podTemplate, replicas]
   defaults: {/spec/replicas: 1}
 
 SandboxTemplate:
@@ -368,7 +369,6 @@ SandboxTemplate:
   needsGvisor: true
   hasGeneration: true
   podSpec: /spec/podTemplate/spec
-  fields: [networkPolicyManagement, podTemplate]
 
 SandboxWarmPool:
   apiVersion: *agents
@@ -376,7 +376,6 @@ SandboxWarmPool:
   isCustom: true
   needsGvisor: true
   hasGeneration: true
-  fields: [replicas, sandboxTemplateRef]
   required: [/spec/replicas, /spec/sandboxTemplateRef/name]
   columns: [READY=.status.readyReplicas, DESIRED=.spec.replicas, *age]
 
@@ -386,7 +385,6 @@ SandboxClaim:
   isCustom: true
   needsGvisor: true
   hasGeneration: true
-  fields: [sandboxTemplateRef]
   required: [/spec/sandboxTemplateRef/name]
 
 ConfigMap:

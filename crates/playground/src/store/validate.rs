@@ -561,10 +561,6 @@ fn check(key: &Key, manifest: &Value) -> Result {
         )?;
     }
     let spec = &manifest["spec"];
-    let is_simulated = |name: &String| info.fields.as_ref().is_none_or(|it| it.contains(name));
-    if let Some((name, _)) = spec.fields("").find(|it| !is_simulated(it.0)) {
-        return Err(key.not_simulated(&format!("spec.{name}")));
-    }
     match key.kind {
         Kind::SECRET => require(
             manifest
@@ -602,7 +598,7 @@ fn check_workload(
     path: &str,
     require: impl Fn(bool, &str) -> Result,
 ) -> Result {
-    let is_workload = kind.is_workload() || kind == Kind::DAEMON_SET;
+    let is_workload = kind.is_workload() || kind == Kind::DAEMON_SET || kind == Kind::REPLICA_SET;
     let volumes = pod.items("/volumes").iter().map(|it| it.text("/name"));
     let templates = spec.items("/volumeClaimTemplates").iter();
     let names = Vec::from_iter(

@@ -83,7 +83,7 @@ fn no_challenge_stays_solved_with_a_broken_application() {
 
 #[test]
 fn a_shortcut_that_misses_the_task_fails_its_own_check() {
-    let copy = "k apply -f app.yaml -n shop; sleep 1m; k cp web-1:/data/orders.txt o; k cp o shop/web-1:/data/orders.txt";
+    let copy = "k apply -f app.yaml -n shop; sleep 1m; k exec deploy/web -- cat /data/orders.txt | k exec -i -n shop deploy/web -- tee /data/orders.txt";
     let chmod = "k exec deploy/web -- sh -c 'cp /data/orders.txt /data/o; mv /data/o /data/orders.txt; chmod 666 /data/orders.txt'";
     let resume = start("resume-agent").challenge().solution.clone();
     let retype = "sh on-node.sh session-2 'mkdir -m 777 data && echo a day of work > data/notes.txt && chmod 666 data/notes.txt && touch .ready'";
@@ -196,10 +196,10 @@ fn a_directory_of_the_node_is_no_substitute_for_a_pvc() {
     let patch = "k patch deploy web --type=json -p '[{op: replace, path: /spec/template/spec/volumes/0, value: {name: data, hostPath: {path: /mnt}}}]'";
     let lines = [
         "k cordon node-b node-c",
-        "k cp web-1:/data/orders.txt o",
+        "k exec deploy/web -- cat /data/orders.txt > o",
         patch,
-        "k cp o web-2:/data/orders.txt",
-        "k exec web-2 -- cat /data/orders.txt",
+        "k exec -i deploy/web -- tee /data/orders.txt < o",
+        "k exec deploy/web -- cat /data/orders.txt",
     ];
     let session = play("terminating-pvc", &lines);
     assert!(session.entries()[4].output.text.ends_with("order-1\n"));

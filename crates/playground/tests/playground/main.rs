@@ -1,6 +1,7 @@
 //! Tests the interpreter through transcripts, and the sessions built on it.
 
 mod challenges;
+mod controllers;
 mod scenarios;
 mod workspace;
 
@@ -98,6 +99,7 @@ transcripts!(
     mounts,
     snapshots,
     jobs,
+    workloads,
     daemon_sets,
     host_mounts,
     prompt,
@@ -120,7 +122,11 @@ fn a_bad_file_gets_its_place_and_reason_and_changes_nothing() {
             "kind: Gateway",
             "Not simulated: kind: Gateway.",
         ),
-        ("nodeName", "schedulerName", "spec.schedulerName (pod/solo)"),
+        (
+            "nodeName",
+            "schedulerName",
+            "spec.schedulerName: node-a (pod/solo)",
+        ),
     ] {
         let mut terminal = Terminal::new(Lang::En);
         terminal.write_file("app.yaml", &APP.replace(from, to));

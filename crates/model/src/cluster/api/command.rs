@@ -2,7 +2,7 @@
 
 use super::call::AttachOperation;
 use super::id::{ClaimId, ClassId, PodId, VolumeId, WorkloadId};
-use super::object::{Owner, TaintEffect};
+use super::object::TaintEffect;
 use super::operation::Operation;
 use super::quantity::Quantity;
 use super::scheduling::Taint;
@@ -73,8 +73,6 @@ pub enum Command {
     SetContainersReady(PodId, bool),
     /// Replaces the labels of a pod. Its owner keeps it.
     SetPodLabels(PodId, Vec<Label>),
-    /// Makes a pod without an owner a replica of a workload.
-    AdoptPod(PodId, Owner),
     /// Creates a pod.
     CreatePod(PodSpec),
     /// A pod writes a record to one of its PVCs.
@@ -119,9 +117,6 @@ pub enum Command {
         /// Whether to keep its pods (`--cascade=orphan`).
         orphan: bool,
     },
-    /// Deletes the ReplicaSet of this revision, but not its pods. A Deployment recreates its
-    /// current one.
-    DeleteReplicaSet(WorkloadId, u32),
     /// Replaces the labels of a node, including its zone.
     SetNodeLabels(NodeId, Vec<Label>),
     /// A machine loses power.

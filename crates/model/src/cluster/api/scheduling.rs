@@ -49,6 +49,8 @@ pub struct Scheduling {
     pub pod_anti_affinity: Vec<PodAffinityTerm>,
     /// The topology spread constraints with `whenUnsatisfiable: DoNotSchedule`.
     pub spread: Vec<SpreadConstraint>,
+    /// Identifies a workload outside the simulation, whose pods are spread across nodes by default.
+    pub external_workload: Option<u32>,
     /// `preemptionPolicy: Never`
     pub never_preempts: bool,
 }

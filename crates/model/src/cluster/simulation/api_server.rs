@@ -5,7 +5,7 @@ use crate::cluster::api::call::AttachOperation;
 use crate::cluster::api::command::{Actor, Command};
 use crate::cluster::api::event::{EventKind, ObjectRefs};
 use crate::cluster::api::id::{ClaimId, PodId, VolumeId, WorkloadId};
-use crate::cluster::api::object::{Node, Owner, TaintEffect, Workload};
+use crate::cluster::api::object::{Node, TaintEffect, Workload};
 use crate::cluster::api::quantity::Quantity;
 use crate::cluster::api::rule::{Rejection, Rule};
 use crate::cluster::api::scheduling::Taint;
@@ -63,7 +63,6 @@ impl World {
                 Ok(())
             }
             Command::SetPodLabels(id, labels) => self.set_pod_labels(*id, labels, log),
-            Command::AdoptPod(id, owner) => self.request_adoption(*id, *owner, log),
             Command::CreatePod(spec) => self.create_pod(spec, log),
             Command::Write {
                 pod,
@@ -86,7 +85,6 @@ impl World {
                 self.delete_workload(*workload, *orphan, log)
             }
             Command::Scale(id, replicas) => self.scale(*id, *replicas, log),
-            Command::DeleteReplicaSet(id, revision) => self.delete_replica_set(*id, *revision, log),
             Command::SetNodeLabels(id, labels) => self.set_node_labels(*id, labels, log),
             Command::PowerOff(id) => self.power_off(*id, log),
             Command::PowerOn(id) => self.power_on(*id, log),
@@ -245,28 +243,6 @@ impl World {
         (node.spec.labels, node.labels) = (labels.into(), labels.into());
         self.update_zone_states(log);
         self.record_update(log, ObjectRefs::node(id))
-    }
-
-    fn request_adoption(&mut self, id: PodId, owner: Owner, log: &mut EventLog) -> ApiResult {
-        self.require_pod(id)?;
-        self.require_workload(owner.workload)?;
-        if self.pods[id.index()].owner.is_some() {
-            return self.record_no_op(log, ObjectRefs::pod(id));
-        }
-        self.adopt_pod(id, owner, log);
-        Ok(())
-    }
-
-    fn delete_replica_set(
-        &mut self,
-        id: WorkloadId,
-        revision: u32,
-        log: &mut EventLog,
-    ) -> ApiResult {
-        self.require_workload(id)?;
-        let sets = &mut self.workloads[id.index()].replica_sets;
-        sets.retain(|set| set.revision != revision);
-        self.record_update(log, ObjectRefs::workload(id))
     }
 
     fn create_pod(&mut self, spec: &PodSpec, log: &mut EventLog) -> ApiResult {

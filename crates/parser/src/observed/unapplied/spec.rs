@@ -117,7 +117,7 @@ pub enum IntOrPercent {
 
 impl IntOrPercent {
     /// Returns the number of pods, with a percentage of `total` rounded down.
-    pub(crate) fn round_down(self, total: u32) -> u32 {
+    pub fn round_down(self, total: u32) -> u32 {
         match self {
             IntOrPercent::Int(count) => count,
             IntOrPercent::Percent(percent) => percent.saturating_mul(total) / 100,
@@ -125,7 +125,7 @@ impl IntOrPercent {
     }
 
     /// Returns the number of pods, with a percentage of `total` rounded up.
-    pub(crate) fn round_up(self, total: u32) -> u32 {
+    pub fn round_up(self, total: u32) -> u32 {
         match self {
             IntOrPercent::Int(count) => count,
             IntOrPercent::Percent(percent) => percent.saturating_mul(total).div_ceil(100),

@@ -13,6 +13,12 @@ use tsunagu_model::names::Name;
 const DEFAULT_GRACE_PERIOD_SECONDS: u32 = 30;
 
 impl Constraints {
+    /// Reads a pod, given as JSON, that is in `namespace`.
+    #[must_use]
+    pub fn from_json(pod: &serde_json::Value, namespace: &str) -> Constraints {
+        Constraints::read(&pod.into(), namespace, None)
+    }
+
     /// Reads a pod or pod template. `extra_label` is a label that the controller adds to the pods
     /// that it creates.
     pub(super) fn read(

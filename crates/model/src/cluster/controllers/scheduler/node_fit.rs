@@ -2,7 +2,7 @@
 //!
 //! Source: Kubernetes v1.36, `pkg/scheduler/framework/plugins`.
 
-use crate::cluster::api::id::{PodId, WorkloadId};
+use crate::cluster::api::id::PodId;
 use crate::cluster::api::object::{Node, Pod, TaintEffect};
 use crate::cluster::api::placement::Placement;
 use crate::cluster::api::resources::ResourceList;
@@ -24,11 +24,17 @@ pub(crate) fn scored_amounts(resources: &ResourceList) -> ScoredAmounts {
     SCORED_RESOURCES.map(|name| resources.amount(name))
 }
 
+/// Returns a number that the replicas of one workload share.
+fn workload(pod: &Pod) -> Option<u32> {
+    let own = pod.owner.map(|owner| owner.workload.0);
+    own.or(pod.spec.scheduling.external_workload)
+}
+
 /// A summary of the pods that hold resources on a node.
 pub(crate) struct NodeInfo {
-    /// The simulated pods, each with the workload that owns it. The workload is `None` for a
+    /// The simulated pods, each with its [`workload`]. That is `None` for a
     /// Terminating pod, so that the pod does not count when replicas are spread across nodes.
-    pods: Vec<(PodId, Option<WorkloadId>)>,
+    pods: Vec<(PodId, Option<u32>)>,
     /// The allocatable resources minus all requests, or `None` if requests are not checked.
     free: Option<ResourceList>,
     allocatable: ScoredAmounts,
@@ -43,8 +49,7 @@ pub(crate) struct NodeInfo {
 impl NodeInfo {
     /// Adds a pod, or records that it has become Terminating.
     pub(crate) fn update_pod(&mut self, id: PodId, pod: &Pod) {
-        let owner = pod.owner.filter(|_| pod.is_active());
-        let entry = (id, owner.map(|owner| owner.workload));
+        let entry = (id, workload(pod).filter(|_| pod.is_active()));
         if let Some(known) = self.pods.iter_mut().find(|(other, _)| *other == id) {
             *known = entry;
             return;
@@ -220,10 +225,7 @@ impl World {
 
         // The default topology spread constraints select a workload's pods by label, so pods
         // without labels are not spread.
-        let workload = pod
-            .owner
-            .filter(|_| !scheduling.labels.is_empty())
-            .map(|owner| owner.workload);
+        let workload = workload(pod).filter(|_| !scheduling.labels.is_empty());
         let is_sibling = |(_, other): &&(PodId, _)| workload.is_some() && *other == workload;
         let percent_used = |index: usize| {
             let requested = info.requested[index].saturating_add(requests[index]);

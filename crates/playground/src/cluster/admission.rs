@@ -1,0 +1,159 @@
+//! Refuses the valid objects that the simulation would get wrong.
+
+use super::{convert, fields};
+use crate::error::{Error, Result};
+use crate::json::JsonExt;
+use crate::limits;
+use crate::store::validate::containers;
+use crate::store::{Key, Kind, Object, Store};
+use serde_json::Value;
+use tsunagu_convert::request;
+use tsunagu_i18n::localized;
+use tsunagu_model::cluster::{NoExecuteToleration, PodSpec, Taint, TaintEffect, World};
+
+const POD_SECURITY: &str = "/metadata/labels/pod-security.kubernetes.io~1enforce";
+
+/// Checks a new or changed object. The templates of a workload are checked with it, so that its
+/// controller is not refused later.
+pub(super) fn admit(object: &Object, store: &Store, world: &World) -> Result {
+    let key = &object.key;
+    fields::ignored(object)?;
+    let is_new = store.get(key).is_none();
+    if is_new && store.list(key.kind).count() >= limits::OBJECTS {
+        return Err(Error::too_many(key.kind.name()));
+    }
+    match key.kind {
+        Kind::NAMESPACE if !["", "privileged"].contains(&object.text(POD_SECURITY)) => {
+            Err(key.not_simulated(&format!("{POD_SECURITY}: {}", object.at(POD_SECURITY))))
+        }
+        // The model has only a list of alternatives.
+        Kind::CLASS
+            if (object.items("/allowedTopologies").iter())
+                .any(|it| it.items("/matchLabelExpressions").len() > 1) =>
+        {
+            Err(key.not_simulated("allowedTopologies"))
+        }
+        Kind::CLAIM if is_new => check_claim(key, object),
+        Kind::POD if !is_new => Ok(()),
+        _ if object.pod_spec().is_null() => Ok(()),
+        _ => check_pod(object, store, world),
+    }
+}
+
+/// Checks a PVC, or a template for one in the object `key`.
+fn check_claim(key: &Key, claim: &Value) -> Result {
+    if claim.at(convert::SELECTED_NODE).is_string() && claim.at("/spec/volumeName").is_null() {
+        return Err(key.not_simulated(convert::SELECTED_NODE));
+    }
+    let source = convert::data_source(claim);
+    match (source.text("/kind"), source.text("/apiGroup")) {
+        (_, "") | ("VolumeSnapshot", "snapshot.storage.k8s.io") => Ok(()),
+        (kind, _) => Err(Error::not_simulated(format!("dataSource: {kind}"))),
+    }
+}
+
+/// Checks a pod, or an object with a pod template.
+fn check_pod(object: &Object, store: &Store, world: &World) -> Result {
+    let (key, pod) = (&object.key, object.pod_spec());
+    check_limits(key, pod)?;
+    if let Some(name) = pod["runtimeClassName"].as_str() {
+        let class = store.get(&Kind::RUNTIME_CLASS.key("", name));
+        class.ok_or_else(|| key.not_simulated("runtimeClassName"))?;
+        check_gvisor(key, pod)?;
+    }
+    let ephemeral = pod
+        .items("/volumes")
+        .iter()
+        .map(|it| it.at("/ephemeral/volumeClaimTemplate"));
+    for claim in ephemeral.chain(object.items("/spec/volumeClaimTemplates")) {
+        check_claim(key, claim)?;
+    }
+    let spec = convert::pod(object, store);
+    check_placement(key, &spec, world)?;
+    // The controller deletes such a pod from a node that is out of service.
+    if object.is_controlled_by(Kind::DAEMON_SET) {
+        Ok(())
+    } else {
+        check_out_of_service(key, &spec)
+    }
+}
+
+/// Rejects what would let a pod out of its sandbox, as GKE does.
+fn check_gvisor(key: &Key, pod: &Value) -> Result {
+    let uses = [
+        (
+            "privileged",
+            containers(pod).any(|it| it.at("/securityContext/privileged") == true),
+        ),
+        (
+            "hostPath",
+            pod.items("/volumes")
+                .iter()
+                .any(|it| it["hostPath"].is_object()),
+        ),
+        ("hostPID", pod["hostPID"] == true),
+        ("hostNetwork", pod["hostNetwork"] == true),
+    ];
+    match uses.into_iter().find(|it| it.1) {
+        Some((field, _)) => Err(key.error(
+            "Forbidden",
+            format!("is forbidden: {field} is not allowed with gVisor"),
+        )),
+        None => Ok(()),
+    }
+}
+
+fn check_limits(key: &Key, pod: &Value) -> Result {
+    if containers(pod).count() > limits::CONTAINERS {
+        return Err(key.not_simulated(&format!("containers[{}]", limits::CONTAINERS)));
+    }
+    let propagations = |container: &Value| {
+        let mounts = container.items("/volumeMounts").iter();
+        mounts
+            .filter(|it| !["", "None"].contains(&it.text("/mountPropagation")))
+            .count()
+    };
+    if containers(pod).any(|it| propagations(it) > limits::PROPAGATIONS) {
+        return Err(key.not_simulated(&format!("mountPropagation × {}", limits::PROPAGATIONS + 1)));
+    }
+    Ok(())
+}
+
+/// The model has no kubelet that rejects a pod, and evicts for a taint only when that is added.
+fn check_placement(key: &Key, pod: &PodSpec, world: &World) -> Result {
+    if let Some(name) = &pod.node_name {
+        let node = world.node_named(name).and_then(|it| world.node(it));
+        let fits = node.is_some_and(|node| {
+            let mut requests = pod.scheduling.requests.iter();
+            let allocatable = node.spec.allocatable.as_ref();
+            pod.selects(node)
+                && allocatable
+                    .is_none_or(|it| requests.all(|(name, amount)| amount <= it.amount(name)))
+        });
+        if !fits {
+            return Err(Error::NotSimulated(localized!(
+                "存在しない、または {key} を拒否するノードを指す nodeName: {name}",
+                "nodeName: {name}, a node that does not exist or would reject {key}"
+            )));
+        }
+    }
+    for (_, node) in world.nodes() {
+        for taint in &node.spec.taints {
+            request::check_toleration(pod, &node.spec.name, taint)?;
+        }
+    }
+    Ok(())
+}
+
+/// The model does not tell the tolerations for unreachable and out-of-service apart.
+fn check_out_of_service(key: &Key, pod: &PodSpec) -> Result {
+    let toleration = pod.scheduling.toleration(
+        Taint::OUT_OF_SERVICE,
+        "nodeshutdown",
+        TaintEffect::NoExecute,
+    );
+    if toleration.is_some() != (pod.unreachable_toleration == NoExecuteToleration::Forever) {
+        return Err(key.not_simulated("tolerations"));
+    }
+    Ok(())
+}

@@ -1,0 +1,96 @@
+//! Holds a pod back for what the model does not know, and says why the kubelet cannot mount its
+//! PVCs.
+//!
+//! Source: Kubernetes v1.34 `pkg/kubelet/volumemanager` and `pkg/volume/csi`.
+
+use super::Cluster;
+use crate::controllers::foreign_claim;
+use crate::json::JsonExt;
+use crate::store::{Key, Kind, Notice, Object};
+use tsunagu_model::cluster::{Operation, PodId, VolumeId};
+use tsunagu_model::names::NodeId;
+
+impl Cluster {
+    pub(super) fn sync_obstacles(&mut self) {
+        for object in self.store.active(Kind::POD) {
+            let pod = self
+                .id(&object)
+                .map(PodId::from_index)
+                .and_then(|id| Some((id, self.world.pod(id)?)));
+            let Some((id, pod)) =
+                pod.filter(|(_, it)| it.mounted_at.is_none() && !it.is_finished())
+            else {
+                continue;
+            };
+            let foreign = foreign_claim(&self.store, &object);
+            let Some(node) = pod.node_id() else {
+                self.set_stalled(Operation::Schedule(id), foreign.is_some());
+                if let Some((_, error)) = foreign {
+                    let nodes = self.store.list(Kind::NODE).count();
+                    let message = format!("0/{nodes} nodes are available: {error}. not found");
+                    self.store.record_once(
+                        &object.key,
+                        Notice::warning("default-scheduler", "FailedScheduling", message),
+                    );
+                }
+                continue;
+            };
+            self.set_stalled(Operation::Mount(id), foreign.is_some());
+            let error = foreign
+                .map(|(volume, error)| unprocessed(volume.text("/name"), &error))
+                .or_else(|| {
+                    object.claims().find_map(|(volume, claim)| {
+                        self.mount_error(volume.text("/name"), &claim, node)
+                    })
+                });
+            if let Some(error) =
+                error.filter(|_| self.world.node(node).is_some_and(|it| it.is_reachable()))
+            {
+                self.store.record_once(
+                    &object.key,
+                    Notice::warning("kubelet", "FailedMount", error),
+                );
+            }
+        }
+    }
+
+    /// Returns the PV of a PVC, or the kubelet's reason why there is none.
+    fn bound_volume(&self, key: &Key) -> Result<&Object, String> {
+        let name = &key.name;
+        let claim = self.store.get(key).ok_or_else(|| {
+            format!(
+                "failed to fetch PVC from API server: persistentvolumeclaims \"{name}\" not found"
+            )
+        })?;
+        let volume = self
+            .store
+            .get(&Kind::VOLUME.key("", claim.text("/spec/volumeName")));
+        volume
+            .filter(|_| claim.text("/status/phase") == "Bound")
+            .ok_or_else(|| "PVC is not bound".into())
+    }
+
+    /// Checks what the scheduler would have, had the pod not named its node.
+    fn mount_error(&self, name: &str, claim: &Key, node: NodeId) -> Option<String> {
+        let volume = match self.bound_volume(claim) {
+            Ok(volume) => self.world.volume(VolumeId::from_index(self.id(volume)?))?,
+            Err(reason) => {
+                let error = format!(
+                    "error processing PVC {}/{}: {reason}",
+                    claim.namespace, claim.name
+                );
+                return Some(unprocessed(name, &error));
+            }
+        };
+        let name = &volume.spec.name;
+        (!volume.spec.is_accessible_from(&self.world.node(node)?.labels))
+            .then(|| format!("MountVolume.NodeAffinity check failed for volume \"{name}\" : no matching NodeSelectorTerms"))
+    }
+}
+
+fn unprocessed(volume: &str, error: &str) -> String {
+    format!(
+        "Unable to attach or mount volumes: unmounted volumes=[{volume}], unattached volumes=[], \
+         failed to process volumes=[{volume}]: {error}"
+    )
+}

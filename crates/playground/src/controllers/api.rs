@@ -1,0 +1,281 @@
+//! What a controller can do to the cluster.
+
+use crate::error::{Error, Result};
+use crate::json::{JsonExt, hash, non_empty, seed, suffix};
+use crate::notes::Notes;
+use crate::store::{DeleteOptions, Key, Kind, Notice, OWNERS, Object, Store, selects};
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use std::ops::Deref;
+use std::rc::Rc;
+use tsunagu_i18n::localized;
+use tsunagu_model::time::Millis;
+use tsunagu_printer::yaml::remove_nulls;
+
+/// What the controllers keep outside the store.
+#[derive(Clone, Default)]
+pub(crate) struct Memory {
+    /// When one of them next acts by itself.
+    pub(crate) timer: Option<Millis>,
+    /// When each Job may replace a failed pod, by its UID.
+    pub(super) job_backoffs: BTreeMap<String, Millis>,
+    /// A digest of each pod template that a workload has had. Its hash follows from its position, so
+    /// that a new default does not rename any pod.
+    templates: Rc<BTreeMap<Key, Vec<u64>>>,
+}
+
+impl Memory {
+    /// Asks for the controllers to run at `time`. Returns whether it has come.
+    pub(crate) fn is_due(&mut self, time: Millis, now: Millis) -> bool {
+        if time > now {
+            self.timer = self.timer.into_iter().chain([time]).min();
+        }
+        time <= now
+    }
+}
+
+/// Decides whether a valid object can be simulated.
+type Admission<'a> = &'a dyn Fn(&Object, &Store) -> Result;
+
+/// A controller's client. It dereferences to the store, for reading only.
+pub(crate) struct Api<'a> {
+    store: &'a mut Store,
+    admit: Admission<'a>,
+    pub(super) memory: &'a mut Memory,
+    pub(super) notes: &'a mut Notes,
+}
+
+impl Deref for Api<'_> {
+    type Target = Store;
+
+    fn deref(&self) -> &Store {
+        self.store
+    }
+}
+
+impl<'a> Api<'a> {
+    pub(crate) fn new(
+        store: &'a mut Store,
+        admit: Admission<'a>,
+        memory: &'a mut Memory,
+        notes: &'a mut Notes,
+    ) -> Api<'a> {
+        Api {
+            store,
+            admit,
+            memory,
+            notes,
+        }
+    }
+
+    /// Syncs each object of a kind that is not being deleted.
+    pub(super) fn for_each(&mut self, kind: Kind, sync: fn(&mut Api<'_>, &Object)) {
+        for object in self.active(kind) {
+            sync(self, &object);
+        }
+    }
+
+    /// Creates an object, which is checked like a user's. A rejection becomes an event of `cause`,
+    /// the object for which it was needed.
+    pub(super) fn create(&mut self, cause: &Key, key: &Key, manifest: Value) -> Option<Object> {
+        let checked = self.check_create(key, manifest);
+        let message = match checked.and_then(|it| (self.admit)(&it, self.store).map(|()| it)) {
+            Ok(object) => return Some(self.store.create(&object.key, Value::clone(&object))),
+            Err(Error::NotSimulated(subject)) => {
+                let (kind, ja, en) = (key.kind.name(), &subject.ja, &subject.en);
+                self.notes.say(localized!(
+                    "{cause} は {kind} を作れない。シミュレート対象外: {ja}。",
+                    "{cause} cannot create a {kind}. Not simulated: {en}."
+                ));
+                format!("Not simulated: {en}")
+            }
+            Err(Error::Failed(message)) => format!("Error creating: {}", without_prefix(&message)),
+            Err(Error::Wait(_)) => unreachable!("only programs wait"),
+        };
+        self.warn(cause, "FailedCreate", message);
+        None
+    }
+
+    /// Creates an object that `owner` controls. An empty name is generated from the owner's.
+    pub(super) fn create_dependent(
+        &mut self,
+        owner: &Object,
+        kind: Kind,
+        name: &str,
+        mut manifest: Value,
+    ) -> Option<Object> {
+        let prefix = name.is_empty().then(|| format!("{}-", owner.key.name));
+        manifest.set("/metadata/generateName", prefix);
+        manifest.set(OWNERS, owner.as_owner());
+        self.create(&owner.key, &owner.key.sibling(kind, name), manifest)
+    }
+
+    /// Creates a pod with a generated name, and reports that. Returns whether it succeeded.
+    pub(super) fn create_pod(&mut self, owner: &Object, template: Value) -> bool {
+        let Some(pod) = self.create_dependent(owner, Kind::POD, "", template) else {
+            return false;
+        };
+        self.record(
+            &owner.key,
+            "SuccessfulCreate",
+            format!("Created pod: {}", pod.key.name),
+        );
+        true
+    }
+
+    /// Sets fields of an object of a kind that only controllers write. It need not exist.
+    pub(super) fn publish<'p>(
+        &mut self,
+        key: &Key,
+        fields: impl IntoIterator<Item = (&'p str, Value)>,
+    ) {
+        if self.get(key).is_none() {
+            self.store.create(key, json!({}));
+        }
+        self.store.set(
+            key,
+            fields
+                .into_iter()
+                .map(|(field, value)| (field, without_nulls(value))),
+        );
+    }
+
+    /// Applies a JSON merge patch, and returns the new version.
+    pub(super) fn patch(&mut self, object: &Object, patch: &Value) -> Object {
+        let mut manifest = Value::clone(self.get(&object.key).unwrap_or(object));
+        json_patch::merge(&mut manifest, patch);
+        self.store.update(&object.key, manifest);
+        self.get(&object.key).unwrap_or(object).clone()
+    }
+
+    /// Replaces the status, in which null stands for an omitted field.
+    pub(super) fn set_status(&mut self, key: &Key, status: Value) {
+        self.store.set(key, [("/status", without_nulls(status))]);
+    }
+
+    /// Replaces or removes the controller of an object. Its other owners stay.
+    pub(super) fn set_controller(&mut self, object: &Object, controller: Option<&Object>) {
+        let mut owners = object.items(OWNERS).to_vec();
+        owners.retain(|it| it["controller"] != true);
+        owners.extend(controller.map(|it| it.as_owner()[0].take()));
+        self.store.set(&object.key, [(OWNERS, non_empty(owners))]);
+    }
+
+    pub(super) fn remove_finalizer(&mut self, key: &Key, name: &str) {
+        self.store.set_finalizer(key, name, false);
+    }
+
+    pub(super) fn delete(&mut self, key: &Key) {
+        self.delete_with(key, DeleteOptions::default());
+    }
+
+    pub(super) fn delete_with(&mut self, key: &Key, options: DeleteOptions) {
+        self.store.delete(key, options);
+    }
+
+    /// Records an event in the name of the object's controller.
+    pub(super) fn record(&mut self, about: &Key, reason: &str, message: impl Into<String>) {
+        self.store
+            .record(about, Notice::normal(&source(about), reason, message));
+    }
+
+    /// Likewise for a warning, which a retry does not repeat.
+    pub(super) fn warn(&mut self, about: &Key, reason: &str, message: impl Into<String>) {
+        self.store
+            .record_once(about, Notice::warning(&source(about), reason, message));
+    }
+
+    /// Returns whether a number of seconds has passed since `start`. If not, the controllers run
+    /// again when it has.
+    pub(super) fn has_passed(&mut self, start: Millis, seconds: u64) -> bool {
+        let time = start + Millis::secs(seconds.min(u32::MAX.into()));
+        self.memory.is_due(time, self.store.now)
+    }
+
+    /// Returns whether a pod has been ready for the `minReadySeconds` of its controller.
+    pub(super) fn is_available(&mut self, pod: &Object, owner: &Object) -> bool {
+        let (ready, delay) = (pod.condition("Ready"), owner.count("/spec/minReadySeconds"));
+        ready["status"] == "True"
+            && !pod.is_terminating()
+            && (delay == 0 || self.has_passed(ready.time("/lastTransitionTime"), delay))
+    }
+
+    /// Returns the hash that names the pod template of a workload. As after a real collision, it is
+    /// a new one if a ReplicaSet that no longer fits its Deployment has the usual name.
+    pub(super) fn template_hash(&mut self, workload: &Object) -> String {
+        let (key, template) = (&workload.key, workload.at("/spec/template"));
+        let known = Rc::make_mut(&mut self.memory.templates)
+            .entry(key.clone())
+            .or_default();
+        let digest = hash(&template.to_string());
+        let name = |count: usize| suffix(seed(&key.path(), count as u64), 10);
+        let is_free = |count: usize| {
+            let set = key.sibling(Kind::REPLICA_SET, &format!("{}-{}", key.name, name(count)));
+            self.store.get(&set).is_none()
+        };
+        let count = (0..known.len()).find(|it| known[*it] == digest && is_free(*it));
+        name(count.unwrap_or_else(|| {
+            known.push(digest);
+            known.len() - 1
+        }))
+    }
+
+    /// Deletes the oldest of a workload's unused revisions, down to its `revisionHistoryLimit`.
+    pub(super) fn trim_history(&mut self, workload: &Object, mut unused: Vec<Object>) {
+        unused.sort_by_key(Object::revision);
+        for old in unused
+            .iter()
+            .rev()
+            .skip(workload.count("/spec/revisionHistoryLimit") as usize)
+        {
+            self.delete(&old.key);
+        }
+    }
+
+    /// Adopts the objects without a controller that `owner` selects, releases those of its own that
+    /// it no longer selects, and returns all that it then controls.
+    ///
+    /// Source: Kubernetes v1.34 `pkg/controller/controller_ref_manager.go`.
+    pub(super) fn claim(
+        &mut self,
+        owner: &Object,
+        kind: Kind,
+        is_member: impl Fn(&Object) -> bool,
+    ) -> Vec<Object> {
+        let (uid, selector) = (owner.uid(), owner.at("/spec/selector"));
+        let is_candidate = |it: &&Object| {
+            it.key.namespace == owner.key.namespace
+                && it
+                    .controller()
+                    .map_or(!it.is_terminating(), |it| it["uid"] == uid)
+        };
+        let mut candidates = Vec::from_iter(self.list(kind).filter(is_candidate).cloned());
+        candidates.retain(|it| {
+            let is_own = selects(selector, it) && is_member(it);
+            if is_own != it.controller().is_some() {
+                self.set_controller(it, is_own.then_some(owner));
+            }
+            is_own
+        });
+        candidates
+    }
+}
+
+fn without_nulls(mut value: Value) -> Value {
+    remove_nulls(&mut value);
+    value
+}
+
+fn source(about: &Key) -> String {
+    match about.kind {
+        Kind::POD => "ephemeral_volume".into(),
+        kind => format!("{}-controller", kind.name().to_lowercase()),
+    }
+}
+
+/// Removes what kubectl puts before a message of the API server.
+fn without_prefix(message: &str) -> &str {
+    let server = message.strip_prefix("Error from server");
+    let reason = server.and_then(|it| it.split_once(": "));
+    reason.map_or(message.trim_start_matches("The "), |it| it.1)
+}

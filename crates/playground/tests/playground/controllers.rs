@@ -1,0 +1,127 @@
+//! Runs the same workloads on the playground's controllers, and on the model's, which the lessons
+//! and the diagnosis use.
+
+use std::sync::Arc;
+use tsunagu_i18n::Lang;
+use tsunagu_model::Model;
+use tsunagu_model::cluster::{
+    ClaimSpec, Command, Label, PodSpec, Quantity, WorkloadId, WorkloadKind, WorkloadSpec, World,
+};
+use tsunagu_model::names::Name;
+use tsunagu_model::time::Millis;
+use tsunagu_playground::{Status, Terminal};
+
+const WEB: WorkloadId = WorkloadId::from_index(0);
+
+/// Returns each change that can be made next, at the prompt and in the model.
+fn changes(world: &World, object: &str) -> Vec<(String, Vec<Command>)> {
+    let nodes = || world.nodes().map(|(id, _)| id);
+    let pods = world.pods().filter(|(_, it)| it.is_active());
+    let mut changes = vec![
+        (
+            format!("k rollout restart {object}"),
+            vec![Command::Rollout(WEB)],
+        ),
+        (
+            "k delete pods --all".into(),
+            pods.map(|(id, _)| Command::DeletePod(id)).collect(),
+        ),
+        (
+            "k cordon node-a node-b node-c".into(),
+            nodes().map(Command::Cordon).collect(),
+        ),
+        (
+            "k uncordon node-a node-b node-c".into(),
+            nodes().map(Command::Uncordon).collect(),
+        ),
+    ];
+    // The model does not scale in proportion during a rollout.
+    let sets = &world.workload(WEB).expect("it exists").replica_sets;
+    if sets.iter().filter(|it| it.replicas > 0).count() < 2 {
+        changes.extend([1, 4].map(|it| {
+            (
+                format!("k scale {object} --replicas {it}"),
+                vec![Command::Scale(WEB, it)],
+            )
+        }));
+    }
+    changes
+}
+
+/// Describes the pods and the PVCs, without generated names. Pods that are gone count too.
+fn summary(world: &World) -> Vec<String> {
+    let pods = world.pods().map(|(_, it)| {
+        format!(
+            "pod {:?} ready={} gone={}",
+            it.spec.claims, it.ready, it.removed
+        )
+    });
+    let claims = world
+        .claims()
+        .map(|(_, it)| format!("pvc {} bound={}", it.spec.name, it.bound));
+    let mut lines = Vec::from_iter(pods.chain(claims));
+    lines.sort();
+    lines
+}
+
+/// Tries every sequence of three changes.
+fn explore(mut world: World, mut terminal: Terminal, object: &str, path: &[String]) {
+    world
+        .apply(&Command::Advance(Millis::minutes(15)))
+        .expect("time passes");
+    terminal.run("sleep 15m");
+    assert_eq!(
+        summary(terminal.cluster().world()),
+        summary(&world),
+        "{path:?}"
+    );
+    for (line, commands) in changes(&world, object)
+        .into_iter()
+        .filter(|_| path.len() < 3)
+    {
+        let (mut world, mut terminal) = (world.clone(), terminal.clone());
+        assert_eq!(terminal.run(&line).status, Status::Success, "{line}");
+        for command in commands {
+            world.apply(&command).expect(&line);
+        }
+        explore(world, terminal, object, &[path, &[line]].concat());
+    }
+}
+
+#[test]
+fn both_sets_of_controllers_agree() {
+    let rolling = |max_surge, max_unavailable| WorkloadKind::RollingUpdate {
+        max_surge,
+        max_unavailable,
+    };
+    for kind in [
+        rolling(1, 0),
+        rolling(0, 1),
+        WorkloadKind::Recreate,
+        WorkloadKind::StatefulSet,
+    ] {
+        let mut template = PodSpec::new(Name::new_unchecked("web"), Vec::new());
+        Arc::make_mut(&mut template.scheduling).labels = vec![Label::new("app", "web")];
+        let (mut spec, mut object) = (WorkloadSpec::new(kind, 2, template), "deploy/web");
+        if kind == WorkloadKind::StatefulSet {
+            spec.claim_templates = vec![ClaimSpec::new(
+                Name::new_unchecked("data"),
+                Quantity::from_bytes(1 << 30),
+            )];
+            object = "sts/web";
+        }
+        let mut world = Terminal::new(Lang::En).cluster().world().clone();
+        for command in [
+            Command::CreateWorkload(spec),
+            Command::Advance(Millis::ZERO),
+        ] {
+            world.apply(&command).expect("it is valid");
+        }
+        explore(
+            world.clone(),
+            Terminal::import(world, Vec::new(), None, Lang::En),
+            object,
+            &[],
+        );
+    }
+}
