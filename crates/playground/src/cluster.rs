@@ -13,6 +13,7 @@ mod machines;
 mod mirror;
 mod obstacles;
 mod requests;
+mod services;
 mod snapshots;
 
 pub use inspect::{SandboxOwner, Snapshot};

@@ -102,24 +102,3 @@ pub(crate) fn non_empty(items: impl IntoIterator<Item = impl Into<Value>>) -> Va
 pub(crate) fn non_zero(count: impl Into<Value>) -> Value {
     Some(count.into()).filter(|it| *it != 0).into()
 }
-
-/// Returns a hash that is the same on every platform (64-bit FNV-1a).
-pub(crate) fn hash(text: &str) -> u64 {
-    text.bytes().fold(0xcbf2_9ce4_8422_2325, |hash, byte| {
-        (hash ^ u64::from(byte)).wrapping_mul(0x100_0000_01b3)
-    })
-}
-
-/// Returns the seed of a name or a choice, after its owner has had `count` others.
-pub(crate) fn seed(owner: &str, count: u64) -> u64 {
-    hash(&format!("{count} {owner}"))
-}
-
-/// Returns a suffix such as that of a generated name, which follows from `seed`.
-pub(crate) fn suffix(seed: u64, length: usize) -> String {
-    const ALPHABET: &[u8] = b"bcdfghjklmnpqrstvwxz2456789";
-    let mut generator = fastrand::Rng::with_seed(seed);
-    (0..length)
-        .map(|_| char::from(ALPHABET[usize::from(generator.u8(..ALPHABET.len() as u8))]))
-        .collect()
-}

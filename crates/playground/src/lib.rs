@@ -25,6 +25,7 @@ mod notes;
 mod placement;
 mod runtime;
 mod scenario;
+mod seeds;
 mod session;
 mod store;
 mod template;

@@ -25,6 +25,7 @@ use crate::json::JsonExt;
 use crate::limits;
 use crate::notes::Notes;
 use crate::placement::{Placement, WORKSTATION};
+use crate::seeds::Seeds;
 use crate::store::Store;
 use editor::EditedFile;
 use kubelet::Sandbox;
@@ -123,6 +124,7 @@ pub(crate) struct Runtime {
     sandboxes: BTreeMap<PodId, Rc<Sandbox>>,
     processes: BTreeMap<ProcessId, Rc<Process>>,
     last_process: u32,
+    seeds: Seeds,
     sources: Rc<BTreeMap<VolumeId, Source>>,
     /// What deleted volumes last contained.
     destroyed: BTreeMap<VolumeId, Option<Inode>>,
@@ -155,6 +157,7 @@ impl Runtime {
             sandboxes: BTreeMap::new(),
             processes: BTreeMap::new(),
             last_process: 0,
+            seeds: Seeds::default(),
             sources: Rc::default(),
             destroyed: BTreeMap::new(),
             dirty: BTreeSet::new(),
@@ -287,7 +290,12 @@ impl Runtime {
         now: Millis,
     ) -> ProcessId {
         self.last_process += 1;
-        group.seed(self.last_process.into());
+        let owner = match place {
+            Place::Container(pod, _) => self.sandboxes.get(&pod).map_or("", |it| it.pod.uid()),
+            Place::Node(node) => &self.domains.placement().nodes[node.index()].name,
+            Place::Workstation => WORKSTATION,
+        };
+        group.seed(self.seeds.take(owner));
         self.processes.insert(
             ProcessId(self.last_process),
             Rc::new(Process {

@@ -13,7 +13,8 @@ pub(crate) mod validate;
 pub(crate) use kind::{Key, Kind, Verb};
 
 use crate::error::{Error, Result};
-use crate::json::{JsonExt, hash, non_empty, plain};
+use crate::json::{JsonExt, non_empty, plain};
+use crate::seeds::{Seeds, hash, suffix};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::ops::Deref;
@@ -51,6 +52,7 @@ pub(crate) struct Store {
     /// What has changed since [`Store::take_changes`].
     changes: Vec<Change>,
     may_have_garbage: bool,
+    seeds: Seeds,
 }
 
 /// One version of an object. It dereferences to its manifest.
@@ -364,9 +366,29 @@ impl Store {
         }
     }
 
+    /// Returns the key that the next object with this `generateName` gets.
+    fn generate_name(&self, unnamed: &Key, prefix: &str) -> Key {
+        let named = |name: &str| unnamed.sibling(unnamed.kind, name);
+        let owner = named(prefix).path();
+        let mut keys = self
+            .seeds
+            .unused(&owner)
+            .map(|it| named(&format!("{prefix:.58}{}", suffix(it, 5))));
+        keys.find(|it| self.get(it).is_none())
+            .expect("the seeds never end")
+    }
+
     /// Adds an object with a new UID, in place of any other with its name.
     pub(crate) fn create(&mut self, key: &Key, mut manifest: Value) -> Object {
-        let bits = fastrand::Rng::with_seed(self.version).u128(..);
+        if let Some(prefix) = manifest.at("/metadata/generateName").as_str() {
+            self.seeds.take(&key.sibling(key.kind, prefix).path());
+        }
+        // Events are many, and nothing refers to them.
+        let seed = match key.kind {
+            Kind::EVENT => self.version,
+            _ => self.seeds.take(&key.path()),
+        };
+        let bits = fastrand::Rng::with_seed(seed).u128(..);
         let uid = format!("{bits:032x}");
         let uid = format!(
             "{}-{}-4{}-a{}-{}",

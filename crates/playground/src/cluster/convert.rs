@@ -1,6 +1,7 @@
 //! Converts valid objects, with their defaults, to the specs of the model.
 
-use crate::json::{JsonExt, hash, plain};
+use crate::json::{JsonExt, plain};
+use crate::seeds::hash;
 use crate::store::validate::csi_source;
 use crate::store::{Object, Store, is_default_class, labels, labels_at, requirements};
 use serde_json::{Value, json};

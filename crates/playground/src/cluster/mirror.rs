@@ -2,8 +2,9 @@
 
 use super::Cluster;
 use super::convert::SELECTED_NODE;
-use crate::json::{JsonExt, non_empty, suffix};
+use crate::json::{JsonExt, non_empty};
 use crate::runtime::{FILESTORE_ADDRESS, VERSION, node_address};
+use crate::seeds::{hash, suffix};
 use crate::store::validate::normalize;
 use crate::store::{DeleteOptions, Key, Kind, Notice, Object};
 use serde_json::{Value, json};
@@ -399,6 +400,8 @@ impl Cluster {
             "/metadata/name",
         ]
         .map(|it| manifest.text(it));
+        // A handle that a reader could guess might already be in a PV of theirs.
+        let handle = format!("vol-{}", suffix(hash(name), 8));
         let directory = if provisioner.ends_with("hostpath") {
             Some(format!("/tmp/hostpath-provisioner/{namespace}/{claim}"))
         } else if provisioner.ends_with("local-path") {
@@ -415,11 +418,7 @@ impl Cluster {
         let mut parameters = class.into_iter().flat_map(|it| it.fields("/parameters"));
         let format = parameters.find(|(name, _)| name.to_lowercase().ends_with("fstype"));
         manifest.set("/spec/csi/fsType", format.map(|it| it.1.clone()));
-        // A handle that a reader could guess might already be in a PV of theirs.
-        manifest.set(
-            "/spec/csi/volumeHandle",
-            format!("vol-{}", suffix(self.store.version, 8)),
-        );
+        manifest.set("/spec/csi/volumeHandle", handle);
         manifest["metadata"] = json!({
             "annotations": {"pv.kubernetes.io/provisioned-by": provisioner},
             "finalizers": [VOLUME_PROTECTION],

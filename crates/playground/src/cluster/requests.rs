@@ -1,11 +1,11 @@
 //! The adapter's first half, which turns requests and deletions into commands of the model.
 
+use super::services::with_addresses;
 use super::{Cluster, WATCHED_CHANGES, admission, convert};
 use crate::error::{Error, Result};
 use crate::json::JsonExt;
 use crate::limits::OBJECTS;
 use crate::runtime::Source;
-use crate::store::validate::items_mut;
 use crate::store::{Change, DeleteOptions, Key, Kind, Object, Verb, labels};
 use serde_json::{Value, json};
 use tsunagu_convert::manifests::drivers::DriverFamily;
@@ -67,7 +67,7 @@ impl Cluster {
             }
             _ => {}
         }
-        let object = self.add(key, self.with_addresses(&object));
+        let object = self.add(key, with_addresses(&self.store, &object)?);
         self.forward_changes();
         self.check_replicas()?;
         Ok(object)
@@ -165,35 +165,11 @@ impl Cluster {
             .find(|it| it.uid() == volume.text("/spec/claimRef/uid"))
     }
 
-    /// Gives a Service the addresses and the ports that it lacks.
-    fn with_addresses(&self, object: &Object) -> Value {
-        let (mut manifest, number) = (Value::clone(object), self.store.version);
-        if object.key.kind != Kind::SERVICE || object.text("/spec/type") == "ExternalName" {
-            return manifest;
-        }
-        manifest.set_default(
-            "/spec/clusterIP",
-            format!("10.96.{}.{}", 1 + number / 250 % 250, 1 + number % 250),
-        );
-        if object.text("/spec/type") != "ClusterIP" {
-            for (number, port) in (number..).zip(items_mut(&mut manifest, "/spec/ports")) {
-                port.set_default("/nodePort", 30_000 + number % 2_768);
-            }
-        }
-        if object.text("/spec/type") == "LoadBalancer" {
-            manifest.set_default(
-                "/status/loadBalancer/ingress",
-                json!([{"ip": format!("203.0.113.{}", 1 + number % 250)}]),
-            );
-        }
-        manifest
-    }
-
     /// Replaces an object, and returns whether that changed it.
     pub(crate) fn update(&mut self, key: &Key, manifest: Value) -> Result<bool> {
         let new = self.store.check_update(key, manifest)?;
-        let old = self.get(key)?;
-        if new.manifest == old.manifest {
+        let (old, manifest) = (self.get(key)?, with_addresses(&self.store, &new)?);
+        if manifest == *old {
             return Ok(false);
         }
         self.admit(&new)?;
@@ -244,7 +220,7 @@ impl Cluster {
             // The model may undo the change at once, as it does with the `claimRef` of a bound PV.
             self.mirrored = None;
         }
-        self.store.update(key, self.with_addresses(&new));
+        self.store.update(key, manifest);
         self.check_replicas()?;
         Ok(true)
     }

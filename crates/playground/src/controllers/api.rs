@@ -1,8 +1,9 @@
 //! What a controller can do to the cluster.
 
 use crate::error::{Error, Result};
-use crate::json::{JsonExt, hash, non_empty, seed, suffix};
+use crate::json::{JsonExt, non_empty};
 use crate::notes::Notes;
+use crate::seeds::{hash, seed, suffix};
 use crate::store::{DeleteOptions, Key, Kind, Notice, OWNERS, Object, Store, selects};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;

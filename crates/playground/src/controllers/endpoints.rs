@@ -5,8 +5,9 @@
 //! of the API server, which change here without waiting for a lease to expire.
 
 use super::api::Api;
-use crate::json::{JsonExt, hash, non_empty, suffix};
+use crate::json::{JsonExt, non_empty};
 use crate::runtime::{FailureDomains, node_address, selected_pods, target_port};
+use crate::seeds::{hash, suffix};
 use crate::store::{Kind, Object};
 use serde_json::{Value, json};
 

@@ -1,8 +1,8 @@
 //! Keeps the mirror pods of etcd and the API servers. They only stand for those programs.
 
 use super::api::Api;
-use crate::json::hash;
 use crate::runtime::{FailureDomains, VERSION, etcdctl};
+use crate::seeds::hash;
 use crate::store::Kind;
 use serde_json::json;
 

@@ -4,7 +4,8 @@
 //! and the version, the size of the database and the durations are fixed.
 
 use super::{FailureDomains, Host, Place, node_address};
-use crate::json::{JsonExt, hash};
+use crate::json::JsonExt;
+use crate::seeds::hash;
 use serde_json::json;
 use tsunagu_model::names::NodeId;
 use tsunagu_model::quorum::{MemberId, World};

@@ -8,6 +8,7 @@ use super::volumes::Location;
 use super::{Place, Runtime};
 use crate::error::describe_abort;
 use crate::json::{JsonExt, non_empty};
+use crate::seeds::{address, allocate};
 use crate::store::validate::{containers, parse_image};
 use crate::store::{DeleteOptions, Notice, Object, Store};
 use serde_json::{Value, json};
@@ -33,6 +34,8 @@ const TEARDOWN_RETRY: Millis = Millis::minutes(2);
 pub(super) struct Sandbox {
     /// The last version that it has seen. The pod can outlive its object.
     pub(super) pod: Object,
+    /// Its address on the network of the pods.
+    pub(super) address: String,
     pub(super) containers: Vec<Container>,
     /// The volumes by name, while they are mounted.
     pub(super) volumes: Option<BTreeMap<String, Location>>,
@@ -84,12 +87,18 @@ impl Runtime {
         ) else {
             return Vec::new();
         };
+        let is_taken = |ip: &String| self.sandboxes.values().any(|it| it.address == *ip);
+        let address = match self.sandboxes.contains_key(&id) {
+            true => None,
+            false => allocate(object.uid(), |it| address("10.244", it), is_taken),
+        };
         let sandbox = Rc::make_mut(self.sandboxes.entry(id).or_insert_with(|| {
             let containers = containers(&object["spec"])
                 .map(|_| Container::default())
                 .collect();
             Rc::new(Sandbox {
                 pod: object.clone(),
+                address: address.unwrap_or_default(),
                 containers,
                 volumes: None,
                 timer: None,
@@ -300,8 +309,7 @@ impl Sync<'_> {
         json_patch::merge(&mut pod, &json!({"status": self.addresses()}));
         let pod = Object::new(self.object.key.clone(), pod);
         let prepared = container::environment(self.store, &pod, spec).and_then(|environment| {
-            let mut disk =
-                container::image(&pod, spec, &pod_address(self.world, self.id, &pod), now);
+            let mut disk = container::image(&pod, spec, pod.text("/status/podIP"), now);
             if disk.get(&environment.directory).is_none() {
                 disk.install(
                     &environment.directory,
@@ -534,7 +542,7 @@ impl Sync<'_> {
     fn addresses(&self) -> Value {
         json!({
             "hostIP": self.pod.node_id().map(|it| node_address(it.index())),
-            "podIP": pod_address(self.world, self.id, &self.object),
+            "podIP": pod_address(self.world, self.id, &self.runtime.sandboxes[&self.id]),
         })
     }
 

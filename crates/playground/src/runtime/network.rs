@@ -1,6 +1,7 @@
 //! Addresses, the cluster's DNS, and nginx serving static files. There is no other networking.
 
 use super::container::{DOCUMENT_ROOT, NGINX_FILES, NGINX_LOGS};
+use super::kubelet::Sandbox;
 use super::{Host, Place};
 use crate::json::JsonExt;
 use crate::store::validate::containers;
@@ -16,10 +17,10 @@ pub(crate) fn node_address(index: usize) -> String {
     format!("192.0.2.{}", index + 11)
 }
 
-pub(super) fn pod_address(world: &World, id: PodId, pod: &Object) -> String {
+pub(super) fn pod_address(world: &World, id: PodId, sandbox: &Sandbox) -> String {
     match world.pod(id).and_then(|it| it.node_id()) {
-        Some(node) if pod.at("/spec/hostNetwork") == true => node_address(node.index()),
-        _ => format!("10.244.{}.{}", id.index() / 250, id.index() % 250 + 2),
+        Some(node) if sandbox.pod.at("/spec/hostNetwork") == true => node_address(node.index()),
+        _ => sandbox.address.clone(),
     }
 }
 
@@ -135,7 +136,7 @@ impl Host<'_> {
 
     /// Returns the pod and the port that a connection reaches. A Service picks an endpoint by the
     /// work done so far, which varies as a random choice would.
-    fn route(&self, address: &str, port: u64) -> Option<(PodId, u64)> {
+    fn route(&mut self, address: &str, port: u64) -> Option<(PodId, u64)> {
         let is_inside = self.place != Place::Workstation;
         let is_node = self.world.nodes().any(|(id, node)| {
             node_address(id.index()) == address || node.spec.name.as_str() == address
@@ -155,18 +156,18 @@ impl Host<'_> {
                     let entry = service.items("/spec/ports").iter().find(|it| {
                         (is_own && it["port"] == port) || (is_node && it["nodePort"] == port)
                     })?;
+                    let choice = self.runtime.seeds.take(service.uid());
                     let endpoints = Vec::from_iter(self.endpoints(service));
-                    let pod = endpoints.get(
-                        fastrand::Rng::with_seed(self.runtime.steps + self.requests)
-                            .u32(..endpoints.len().max(1) as u32) as usize,
-                    )?;
-                    Some((pod.text("/status/podIP"), target_port(entry, pod)))
+                    let pod = endpoints[choice.checked_rem(endpoints.len() as u64)? as usize];
+                    Some((
+                        pod.text("/status/podIP").to_owned(),
+                        target_port(entry, pod),
+                    ))
                 })
-                .or(is_inside.then_some((address, port)))?,
+                .or(is_inside.then(|| (address.into(), port)))?,
         };
         let mut sandboxes = self.runtime.sandboxes.iter();
-        let (pod, _) =
-            sandboxes.rfind(|(id, it)| pod_address(self.world, **id, &it.pod) == address)?;
+        let (pod, _) = sandboxes.rfind(|(id, it)| pod_address(self.world, **id, it) == address)?;
         let (from, to) = (
             self.place.node(self.world),
             self.world.pod(*pod)?.node_id()?,
@@ -185,7 +186,6 @@ impl Host<'_> {
         method: &str,
         path: &str,
     ) -> Result<Option<(&'static str, Data)>> {
-        self.requests += 1;
         let Some((pod, port)) = self.route(address, port) else {
             return Ok(None);
         };

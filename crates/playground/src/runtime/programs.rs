@@ -32,8 +32,6 @@ pub(crate) struct Host<'a> {
     mounts: Vec<Mount>,
     /// Those of its node, once a process has entered that.
     host_mounts: Option<Vec<Mount>>,
-    /// The HTTP requests so far.
-    pub(super) requests: u64,
 }
 
 impl System for Host<'_> {
@@ -101,7 +99,6 @@ impl<'a> Host<'a> {
             place,
             has_client: false,
             host_mounts: None,
-            requests: 0,
         }
     }
 

@@ -6,7 +6,7 @@
 use super::kind::{Update, dotted};
 use super::{Key, Kind, Object, SYSTEM_FIELDS, Store, Verb, selects};
 use crate::error::{Error, Result, check_size};
-use crate::json::{JsonExt, suffix};
+use crate::json::JsonExt;
 use crate::limits;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
@@ -263,9 +263,7 @@ impl Store {
     pub(crate) fn check_create(&self, key: &Key, mut manifest: Value) -> Result<Object> {
         let prefix = manifest.text("/metadata/generateName");
         let key = &match &*key.name {
-            "" if !prefix.is_empty() => {
-                key.sibling(key.kind, &format!("{prefix}{}", suffix(self.version, 5)))
-            }
+            "" if !prefix.is_empty() => self.generate_name(key, prefix),
             _ => key.clone(),
         };
         self.require(key.kind)?;

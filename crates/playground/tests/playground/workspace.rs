@@ -1,7 +1,9 @@
 //! What the reader has typed survives everything but an explicit overwrite.
 
 use super::start;
-use tsunagu_playground::{Input, Session, Work, Workspace, limits};
+use tsunagu_playground::{
+    Challenge, FORMAT_VERSION, Input, Session, Status, Work, Workspace, limits,
+};
 
 fn open(lines: &[&str]) -> Workspace {
     let mut workspace = Workspace::new(start("example"), Work::default());
@@ -243,4 +245,37 @@ fn undo_takes_back_a_read_after_a_rewind_and_nothing_else() {
     run(&mut workspace, "k get nodes");
     workspace.change_session(Session::undo);
     assert_eq!(workspace.session().entries().len(), 1);
+}
+
+/// The files in `tests/saved` are what the page stored after some work. Their commands name
+/// generated pods, addresses and UIDs, so each must keep succeeding. Do not regenerate them.
+#[test]
+fn saved_work_keeps_replaying() {
+    for (name, json) in [
+        ("example", include_str!("../saved/example.json")),
+        ("late-binding", include_str!("../saved/late-binding.json")),
+        ("stuck-rollout", include_str!("../saved/stuck-rollout.json")),
+    ] {
+        let work: Work = serde_json::from_str(json).expect(name);
+        assert_eq!(work.version, FORMAT_VERSION, "{name}");
+        // Other objects come and go first, as they would after a change to a controller.
+        let plain = start(name);
+        let challenge = Challenge::parse(Challenge::built_in(name).expect(name)).expect(name);
+        let mut busy = plain.terminal().clone();
+        busy.run("k run other --image nginx; k expose pod other --port 80; k delete pod,svc other");
+        for session in [Session::new(challenge, busy), plain] {
+            let session = session.replay(&work.steps, || false).expect(name);
+            assert_eq!(session.entries().len(), work.history.len(), "{name}");
+            for entry in session.entries() {
+                assert_eq!(
+                    entry.output.status,
+                    Status::Success,
+                    "{:?}: {}",
+                    entry.input,
+                    entry.output.text
+                );
+            }
+            assert_eq!(session.progress().is_solved(), name == "stuck-rollout");
+        }
+    }
 }

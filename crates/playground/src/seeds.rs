@@ -1,0 +1,62 @@
+//! The source of generated names, addresses and choices. Saved work replays commands that mention
+//! them, so each follows only from its owner and a count for that owner.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// How many seeds each owner has used.
+#[derive(Clone, Default)]
+pub(crate) struct Seeds(Rc<BTreeMap<String, u64>>);
+
+impl Seeds {
+    /// Returns the seeds that an owner has not used yet.
+    pub(crate) fn unused(&self, owner: &str) -> impl Iterator<Item = u64> {
+        let used = self.0.get(owner).copied().unwrap_or(0);
+        (used..).map(|count| seed(owner, count))
+    }
+
+    /// Uses the first of them.
+    pub(crate) fn take(&mut self, owner: &str) -> u64 {
+        let used = Rc::make_mut(&mut self.0).entry(owner.into()).or_default();
+        *used += 1;
+        seed(owner, *used - 1)
+    }
+}
+
+/// Returns the first of an owner's candidates for an address or a port that is not taken.
+pub(crate) fn allocate<T>(
+    owner: &str,
+    candidate: impl Fn(u64) -> T,
+    is_taken: impl Fn(&T) -> bool,
+) -> Option<T> {
+    const ATTEMPTS: u64 = 100;
+    (0..ATTEMPTS)
+        .map(|count| candidate(seed(owner, count)))
+        .find(|it| !is_taken(it))
+}
+
+/// Returns an IPv4 address that starts with the two numbers in `network`.
+pub(crate) fn address(network: &str, seed: u64) -> String {
+    format!("{network}.{}.{}", 1 + seed / 250 % 9, 2 + seed % 250)
+}
+
+/// Returns a hash that is the same on every platform (64-bit FNV-1a).
+pub(crate) fn hash(text: &str) -> u64 {
+    text.bytes().fold(0xcbf2_9ce4_8422_2325, |hash, byte| {
+        (hash ^ u64::from(byte)).wrapping_mul(0x100_0000_01b3)
+    })
+}
+
+/// Returns the seed of a name or a choice, after its owner has had `count` others.
+pub(crate) fn seed(owner: &str, count: u64) -> u64 {
+    fastrand::Rng::with_seed(hash(&format!("{count} {owner}"))).u64(..)
+}
+
+/// Returns a suffix such as that of a generated name, which follows from `seed`.
+pub(crate) fn suffix(seed: u64, length: usize) -> String {
+    const ALPHABET: &[u8] = b"bcdfghjklmnpqrstvwxz2456789";
+    let mut generator = fastrand::Rng::with_seed(seed);
+    (0..length)
+        .map(|_| char::from(ALPHABET[usize::from(generator.u8(..ALPHABET.len() as u8))]))
+        .collect()
+}
