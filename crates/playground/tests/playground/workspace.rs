@@ -262,7 +262,9 @@ fn saved_work_keeps_replaying() {
         let plain = start(name);
         let challenge = Challenge::parse(Challenge::built_in(name).expect(name)).expect(name);
         let mut busy = plain.terminal().clone();
-        busy.run("k run other --image nginx; k expose pod other --port 80; k delete pod,svc other");
+        busy.run(r#"k run other --image nginx --overrides '{"spec":{"nodeSelector":{"a":"b"}}}'"#);
+        let output = busy.run("k expose pod other --port 80; k delete pod,svc other");
+        assert_eq!(output.status, Status::Success);
         for session in [Session::new(challenge, busy), plain] {
             let session = session.replay(&work.steps, || false).expect(name);
             assert_eq!(session.entries().len(), work.history.len(), "{name}");
