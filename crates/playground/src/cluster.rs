@@ -5,6 +5,7 @@
 //! writes and deletions into commands, and [`mirror`] writes the results back.
 
 mod admission;
+mod assumptions;
 mod convert;
 mod fields;
 mod import;

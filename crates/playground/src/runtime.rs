@@ -13,7 +13,7 @@ mod network;
 mod programs;
 mod volumes;
 
-pub(crate) use container::{Container, KILLED};
+pub(crate) use container::{Container, KILLED, surely_exists};
 pub(crate) use domains::Api;
 pub use domains::{FailureDomains, Supply};
 pub(crate) use network::{node_address, selected_pods, target_port};
@@ -27,11 +27,12 @@ use crate::notes::Notes;
 use crate::placement::{Placement, WORKSTATION};
 use crate::seeds::Seeds;
 use crate::store::Store;
+use crate::store::validate::containers;
 use editor::EditedFile;
 use kubelet::Sandbox;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
-use tsunagu_i18n::{Lang, localized};
+use tsunagu_i18n::{Lang, Text, localized};
 use tsunagu_model::cluster::{PodId, VolumeId, World};
 use tsunagu_model::names::NodeId;
 use tsunagu_model::time::Millis;
@@ -430,7 +431,7 @@ impl Runtime {
                 container.log.push(&text);
             }
             if let Some(subject) = &abort {
-                self.note_if_awaited(process.place, subject.get(lang));
+                self.note_idling(process.place, subject);
             }
         }
         if let Place::Container(pod, _) = process.place
@@ -443,25 +444,18 @@ impl Runtime {
         self.processes.insert(id, shared);
     }
 
-    /// Says that a container idles, if it was meant to finish.
-    fn note_if_awaited(&mut self, place: Place, subject: &str) {
+    /// Says that a process of a container idles. Its replicas and restarts do not repeat that.
+    fn note_idling(&mut self, place: Place, Text { ja, en }: &Text) {
         let Place::Container(id, index) = place else {
             return;
         };
-        let Some(Sandbox { pod, .. }) = self.sandboxes.get(&id).map(|it| &**it) else {
-            return;
-        };
-        let policy = match pod.items("/spec/initContainers").get(index) {
-            Some(init) => init.text("/restartPolicy"),
-            None => pod.text("/spec/restartPolicy"),
-        };
-        if policy != "Always" {
-            let pod = &pod.key;
-            let note = localized!(
-                "{pod} のコンテナは終了せず、待機し続ける。シミュレート対象外: {subject}",
-                "A container of {pod} idles, and will not finish. Not simulated: {subject}"
-            );
-            self.notes.say(note);
+        let sandbox = self.sandboxes.get(&id);
+        if let Some(spec) = sandbox.and_then(|it| containers(&it.pod["spec"]).nth(index)) {
+            let name = spec.text("/name");
+            self.notes.say(localized!(
+"コンテナ {name} は待機するだけで、ファイルを書くことも、失敗や終了をすることもない。シミュレート対象外: {ja}。",
+"Container {name} only idles: it will not write files, fail or finish. Not simulated: {en}."
+));
         }
     }
 

@@ -68,6 +68,7 @@ impl Cluster {
             _ => {}
         }
         let object = self.add(key, with_addresses(&self.store, &object)?);
+        self.explain(&object, None);
         self.forward_changes();
         self.check_replicas()?;
         Ok(object)
@@ -221,6 +222,7 @@ impl Cluster {
             self.mirrored = None;
         }
         self.store.update(key, manifest);
+        self.explain(&new, Some(&old));
         self.check_replicas()?;
         Ok(true)
     }

@@ -2,7 +2,7 @@
 
 use super::args::{Exec, Logs, Targets};
 use super::{Connection, Kubectl};
-use crate::error::{Error, Result, describe_abort};
+use crate::error::{Error, Result};
 use crate::json::JsonExt;
 use crate::runtime::{Place, target_port, to_unix};
 use crate::store::validate::containers;
@@ -104,27 +104,16 @@ impl Kubectl<'_, '_> {
             )));
         }
         let (place, name) = self.find_container(&pod, name, is_quiet)?;
-        let runtime = &mut self.cluster.runtime;
+        let runtime = &self.cluster.runtime;
         let main = runtime
             .container(place)
             .and_then(|it| runtime.process(it.process()?));
-        let main = main.ok_or_else(|| {
+        main.ok_or_else(|| {
             Error::client(format!(
                 "Internal error occurred: unable to upgrade connection: container not found \
                  (\"{name}\")"
             ))
         })?;
-        if let Some(subject) = main.group.abort().map(describe_abort)
-            && runtime
-                .container_mut(place)
-                .is_some_and(|it| !std::mem::replace(&mut it.has_warned, true))
-        {
-            let subject = subject.get(runtime.lang);
-            self.note(&localized!(
-                "コンテナ {name} は待機しているだけで、自分ではファイルを書かない。シミュレート対象外: {subject}",
-                "Container {name} only idles, and writes no files of its own. Not simulated: {subject}"
-            ));
-        }
         self.cluster.touch();
         Ok(place)
     }

@@ -5,13 +5,11 @@ use super::{Connection, Kubectl};
 use crate::error::{Error, Result};
 use crate::json::{JsonExt, non_empty};
 use crate::runtime::Place;
-use crate::store::validate::{containers, parse_image, remove_unknown_fields};
+use crate::store::validate::{parse_image, remove_unknown_fields};
 use crate::store::{Key, Kind, Object};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Map, Value, json};
-use tsunagu_convert::manifests::drivers::is_well_known_class;
-use tsunagu_i18n::localized;
 use tsunagu_model::cluster::PodId;
 use tsunagu_model::time::Millis;
 
@@ -37,7 +35,6 @@ impl Container {
 }
 
 impl Kubectl<'_, '_> {
-    /// Creates an object, and says what about it will not work as in a real cluster.
     pub(super) fn send_new(
         &mut self,
         key: &Key,
@@ -45,56 +42,12 @@ impl Kubectl<'_, '_> {
         sending: &Sending,
         outcome: &str,
     ) -> Result<Object> {
-        let object = self.send(
+        self.send(
             (key, manifest),
             sending,
             [outcome; 2],
             |cluster, key, manifest| Ok((cluster.create(key, manifest)?, true)),
-        )?;
-        let provisioner = object.text("/provisioner");
-        if key.kind == Kind::CLASS && !self.cluster.has_driver(provisioner) {
-            self.note(&localized!(
-                "{provisioner} はこのクラスターにないため、PV は作られない。disk.csi.example は使える。",
-                "{provisioner} does not run in this cluster, so it creates no PVs. disk.csi.example does."
-            ));
-        }
-        let class = object.text("/spec/storageClassName");
-        let store = &self.cluster.store;
-        if key.kind == Kind::CLAIM
-            && is_well_known_class(class)
-            && store.get(&Kind::CLASS.key("", class)).is_none()
-            && store
-                .list(Kind::VOLUME)
-                .all(|it| it.text("/spec/storageClassName") != class)
-        {
-            self.note(&localized!(
-                "このクラスターに StorageClass {class} はない。一覧は kubectl get sc で確認できる。",
-                "This cluster has no StorageClass {class}. kubectl get sc lists those that it has."
-            ));
-        }
-        let mut options = object
-            .items("/mountOptions")
-            .iter()
-            .chain(object.items("/spec/mountOptions"));
-        if options.any(|it| {
-            ["id=", "_mode="]
-                .iter()
-                .any(|part| it.text("").contains(part))
-        }) {
-            self.note(&localized!(
-                "所有者やモードを決める mountOptions はシミュレートされない。",
-                "The mountOptions that set owners and modes are not simulated."
-            ));
-        }
-        if containers(object.pod_spec())
-            .any(|it| it.fields("").any(|(name, _)| name.ends_with("Probe")))
-        {
-            self.note(&localized!(
-                "プローブはシミュレートされず、常に成功する。",
-                "Probes are not simulated. They always pass."
-            ));
-        }
-        Ok(object)
+        )
     }
 
     /// Creates an object from flags.

@@ -74,8 +74,6 @@ pub(crate) struct Container {
     pub(super) environment: Environment,
     /// Whether nginx is listening.
     pub(super) is_serving: bool,
-    /// Whether the reader has been told that its command is not simulated.
-    pub(crate) has_warned: bool,
     pub(crate) log: Log,
     pub(super) previous_log: Option<Log>,
 }
@@ -207,6 +205,11 @@ impl Container {
             "state": state,
         })
     }
+}
+
+/// Returns whether an image is sure to exist. Any tag but the default may be a mistake.
+pub(crate) fn surely_exists(image: &str) -> bool {
+    ["alpine", "busybox", "debian", "nginx", "ubuntu"].contains(&image.trim_end_matches(":latest"))
 }
 
 fn is_nginx(spec: &Value) -> bool {

@@ -100,6 +100,7 @@ transcripts!(
     snapshots,
     jobs,
     workloads,
+    notes,
     daemon_sets,
     host_mounts,
     prompt,

@@ -1,0 +1,91 @@
+//! Says once what a request has introduced that the playground accepts, but does not act on.
+
+use super::{Cluster, fields};
+use crate::json::JsonExt;
+use crate::runtime::{Source, surely_exists};
+use crate::store::validate::containers;
+use crate::store::{Kind, Object};
+use tsunagu_convert::manifests::drivers::is_well_known_class;
+use tsunagu_i18n::{Text, localized};
+
+impl Cluster {
+    /// `old` is the version of the object before the request, if it had one.
+    pub(super) fn explain(&mut self, object: &Object, old: Option<&Object>) {
+        let ignored = |it| fields::ignored(it).unwrap_or_default();
+        let (mut names, before) = (ignored(object), old.map(ignored).unwrap_or_default());
+        names.retain(|it| !before.contains(it) && self.runtime.notes.is_news(it));
+        if !names.is_empty() {
+            let (key, names) = (&object.key, names.join(", "));
+            self.runtime.notes.push(localized!(
+                "{key} の次の設定は保存されるだけで、ここでは効果がない: {names}",
+                "Stored in {key}, but without effect here: {names}"
+            ));
+        }
+        let before = old.map(|it| self.assumptions(it)).unwrap_or_default();
+        for note in self.assumptions(object) {
+            if !before.contains(&note) {
+                self.runtime.notes.say(note);
+            }
+        }
+    }
+
+    /// Returns a note on each thing outside the API that an object relies on.
+    fn assumptions(&self, object: &Object) -> Vec<Text> {
+        let images = containers(object.pod_spec()).map(|it| it.text("/image"));
+        let mut notes = Vec::from_iter(images.filter(|it| !surely_exists(it)).map(|image| {
+            localized!(
+                "イメージ {image} は取得せず、存在するものとして扱う。",
+                "The image {image} is assumed to exist. Nothing is pulled."
+            )
+        }));
+        for volume in object
+            .pod_spec()
+            .items("/volumes")
+            .iter()
+            .chain([&object["spec"]])
+        {
+            notes.extend(match Source::of(volume) {
+                Source::Export(server, path) => Some(localized!(
+                    "エクスポート {server}{path} は、サーバー名を解決できれば、存在して誰でも書き込めるものとして扱う。",
+                    "If its server's name resolves, the export {server}{path} is assumed to exist, and to let everybody write."
+                )),
+                Source::Disk(disk) if !self.runtime.disks.contains_key(&disk) => {
+                    let (driver, handle) = disk.split_once('^').unwrap_or_default();
+                    self.has_driver(driver).then(|| localized!(
+                        "ボリューム {handle} は、存在して中身が空のものとして扱う。",
+                        "The volume {handle} is assumed to exist, and to be empty."
+                    ))
+                }
+                _ => None,
+            });
+        }
+        let driver = match object.key.kind {
+            Kind::CLASS => object.text("/provisioner"),
+            Kind::CSI_DRIVER => &object.key.name,
+            _ => object.text("/spec/csi/driver"),
+        };
+        if !driver.is_empty() && !self.has_driver(driver) {
+            notes.push(localized!(
+                "{driver} はこのクラスターで動いていないため、ボリュームの作成もマウントもできない。disk.csi.example は使える。",
+                "{driver} does not run in this cluster, so it creates and mounts no volumes. disk.csi.example does."
+            ));
+        }
+        let claims = object
+            .items("/spec/volumeClaimTemplates")
+            .iter()
+            .chain([&**object]);
+        for class in claims.map(|it| it.text("/spec/storageClassName")) {
+            let mut volumes = self.store.list(Kind::VOLUME);
+            if is_well_known_class(class)
+                && self.store.get(&Kind::CLASS.key("", class)).is_none()
+                && volumes.all(|it| it.text("/spec/storageClassName") != class)
+            {
+                notes.push(localized!(
+                    "このクラスターに StorageClass {class} はない。一覧は kubectl get sc で確認できる。",
+                    "This cluster has no StorageClass {class}. kubectl get sc lists those that it has."
+                ));
+            }
+        }
+        notes
+    }
+}
