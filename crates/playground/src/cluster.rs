@@ -7,6 +7,7 @@
 mod admission;
 mod assumptions;
 mod convert;
+mod drivers;
 mod fields;
 mod import;
 mod inspect;

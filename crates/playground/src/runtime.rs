@@ -60,6 +60,13 @@ pub(crate) fn from_unix(time: u64) -> Millis {
     Millis(time.saturating_sub(START_UNIX_SECS * 1000))
 }
 
+/// Returns whether a disk is attached to a node, and has been ever since it was mounted there.
+fn is_mount_alive(world: &World, volume: VolumeId, node: NodeId) -> bool {
+    let mut writes = world.volume(volume).into_iter().flat_map(|it| &it.writes);
+    world.is_disk_reachable(volume, node)
+        && !writes.any(|it| it.node == node && it.interrupted && it.end.is_none())
+}
+
 /// Where a process runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Place {
@@ -197,7 +204,7 @@ impl Runtime {
                 .sources
                 .iter()
                 .filter(|it| *it.1 == source)
-                .map(|(id, _)| node.is_some_and(|node| world.is_disk_reachable(*id, node)));
+                .map(|(id, _)| node.is_some_and(|node| is_mount_alive(world, *id, node)));
             if reachable.max() == Some(false) {
                 mount.disk = "".into();
             }

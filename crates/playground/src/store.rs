@@ -505,9 +505,10 @@ impl Store {
         }
     }
 
-    /// Drops objects without telling anybody, as etcd does when their time to live ends.
+    /// Drops objects without telling a watch, as etcd does when their time to live ends.
     pub(crate) fn expire(&mut self, kind: Kind, is_expired: impl Fn(&Object) -> bool) {
         if self.list(kind).any(&is_expired) {
+            self.version += 1;
             Rc::make_mut(self.objects.entry(kind).or_default()).retain(|_, it| !is_expired(it));
         }
     }

@@ -18,6 +18,7 @@ use tsunagu_printer::Printer;
 use tsunagu_printer::yaml::event_manifests;
 
 const BIND_COMPLETED: &str = "/metadata/annotations/pv.kubernetes.io~1bind-completed";
+const BOUND_BY_CONTROLLER: &str = "/metadata/annotations/pv.kubernetes.io~1bound-by-controller";
 const PROVISIONER: &str = "/metadata/annotations/volume.kubernetes.io~1storage-provisioner";
 const CLAIM_PROTECTION: &str = "kubernetes.io/pvc-protection";
 const VOLUME_PROTECTION: &str = "kubernetes.io/pv-protection";
@@ -248,7 +249,12 @@ impl Cluster {
                 ),
             );
         }
-        self.mirror_list(Kind::CSI_DRIVER, drivers);
+        for driver in drivers {
+            let key = key_of(Kind::CSI_DRIVER, &driver);
+            if self.store.get(&key).is_none() {
+                self.store.create(&key, json!({"spec": driver["spec"]}));
+            }
+        }
         self.mirror_list(Kind::CSI_NODE, nodes);
     }
 
@@ -315,7 +321,10 @@ impl Cluster {
             // That includes an exported PVC, which claims to have been bound.
             printed.set("/status/phase", "Lost");
         }
-        let kept = [BIND_COMPLETED, PROVISIONER]
+        let is_chosen =
+            object.at("/spec/volumeName").is_null() && printed.at("/spec/volumeName").is_string();
+        printed.set(BOUND_BY_CONTROLLER, is_chosen.then_some("yes"));
+        let kept = [BIND_COMPLETED, BOUND_BY_CONTROLLER]
             .into_iter()
             .filter(|it| !printed.at(it).is_null());
         let fields = kept.chain([
@@ -375,6 +384,9 @@ impl Cluster {
                     "uid": claim.uid(),
                 })
             });
+        if claim_ref.is_some() && object.at("/spec/claimRef").is_null() {
+            self.store.set(&key, [(BOUND_BY_CONTROLLER, "yes".into())]);
+        }
         let fields = ["/spec/capacity", "/status"].map(|it| (it, printed.at(it).clone()));
         self.store.set(
             &key,
@@ -518,12 +530,21 @@ impl Cluster {
                 source: manifest.text("/source/component"),
                 message: manifest.text("/message").into(),
             };
-            if let Some(kind) = Kind::new(about.text("/kind")) {
-                self.store.record(
-                    &kind.key(about.text("/namespace"), about.text("/name")),
-                    notice,
+            let Some(kind) = Kind::new(about.text("/kind")) else {
+                continue;
+            };
+            let key = kind.key(about.text("/namespace"), about.text("/name"));
+            if notice.reason == "ExternalProvisioning" {
+                let class = self.store.get(&key).and_then(|it| {
+                    self.store
+                        .get(&Kind::CLASS.key("", it.text("/spec/storageClassName")))
+                });
+                self.store.set(
+                    &key,
+                    class.map(|it| (PROVISIONER, it["provisioner"].clone())),
                 );
             }
+            self.store.record(&key, notice);
         }
     }
 }

@@ -7,8 +7,12 @@ use super::Cluster;
 use crate::controllers::foreign_claim;
 use crate::json::JsonExt;
 use crate::store::{Key, Kind, Notice, Object};
-use tsunagu_model::cluster::{Operation, PodId, VolumeId};
+use tsunagu_model::cluster::{Operation, PodId, VolumeId, VolumeSpec};
 use tsunagu_model::names::NodeId;
+use tsunagu_model::time::Millis;
+
+/// How long the attach/detach controller waits for an external-attacher.
+const ATTACH_TIMEOUT: Millis = Millis::minutes(2);
 
 impl Cluster {
     pub(super) fn sync_obstacles(&mut self) {
@@ -17,13 +21,12 @@ impl Cluster {
                 .id(&object)
                 .map(PodId::from_index)
                 .and_then(|id| Some((id, self.world.pod(id)?)));
-            let Some((id, pod)) =
-                pod.filter(|(_, it)| it.mounted_at.is_none() && !it.is_finished())
+            let Some((id, pod)) = pod.filter(|(_, it)| !it.process_running && !it.is_finished())
             else {
                 continue;
             };
             let foreign = foreign_claim(&self.store, &object);
-            let Some(node) = pod.node_id() else {
+            let Some((node, since)) = pod.node else {
                 self.set_stalled(Operation::Schedule(id), foreign.is_some());
                 if let Some((_, error)) = foreign {
                     let nodes = self.store.list(Kind::NODE).count();
@@ -35,7 +38,13 @@ impl Cluster {
                 }
                 continue;
             };
-            self.set_stalled(Operation::Mount(id), foreign.is_some());
+            let volumes = pod.volumes.clone().unwrap_or_default();
+            let mut is_held = foreign.is_some();
+            for volume in volumes {
+                is_held |= self.wait_for_driver(&object.key, volume, node, since);
+            }
+            // The model may have scheduled and mounted in one step, but starting takes time.
+            self.set_stalled(Operation::Start(id), is_held);
             let error = foreign
                 .map(|(volume, error)| unprocessed(volume.text("/name"), &error))
                 .or_else(|| {
@@ -52,6 +61,47 @@ impl Cluster {
                 );
             }
         }
+    }
+
+    /// Returns whether the driver of a volume does not run, and reports that to a pod that has been on
+    /// its node `since` some time.
+    fn wait_for_driver(&mut self, pod: &Key, id: VolumeId, node: NodeId, since: Millis) -> bool {
+        let driver = self
+            .world
+            .driver_of(id)
+            .filter(|it| !self.has_driver(it.name.as_str()));
+        let (Some(volume), Some(driver)) = (self.world.volume(id), driver) else {
+            return false;
+        };
+        let (
+            attaches,
+            VolumeSpec {
+                name,
+                driver,
+                handle,
+                ..
+            },
+        ) = (driver.attach_required, &volume.spec);
+        if !attaches {
+            let message = format!(
+                "MountVolume.MountDevice failed for volume \"{name}\" : kubernetes.io/csi: \
+                 attacher.MountDevice failed to create newCsiDriverClient: driver name {driver} \
+                 not found in the list of registered CSI drivers"
+            );
+            self.store
+                .record_once(pod, Notice::warning("kubelet", "FailedMount", message));
+        } else if self.memory.is_due(since + ATTACH_TIMEOUT, self.world.now()) {
+            let message = format!(
+                "AttachVolume.Attach failed for volume \"{name}\" : timed out waiting for \
+                 external-attacher of {driver} CSI driver to attach volume {handle}"
+            );
+            self.store.record_once(
+                pod,
+                Notice::warning("attachdetach-controller", "FailedAttachVolume", message),
+            );
+        }
+        self.set_stalled(Operation::Attach(id, node), attaches);
+        true
     }
 
     /// Returns the PV of a PVC, or the kubelet's reason why there is none.

@@ -8,7 +8,6 @@ use crate::limits::OBJECTS;
 use crate::runtime::Source;
 use crate::store::{Change, DeleteOptions, Key, Kind, Object, Verb, labels};
 use serde_json::{Value, json};
-use tsunagu_convert::manifests::drivers::DriverFamily;
 use tsunagu_i18n::localized;
 use tsunagu_model::cluster::{
     ClaimId, ClassId, Command, CsiDriver, Operation, PodId, Rule, VolumeId, VolumeSpec,
@@ -54,10 +53,11 @@ impl Cluster {
             Kind::CLAIM => self.execute(key, &Command::CreateClaim(convert::claim(&object)))?,
             Kind::CLASS => {
                 let class = convert::class(&object);
-                self.install_driver(&class.driver);
+                self.install_driver(class.driver.as_str());
                 self.execute(key, &Command::CreateStorageClass(class))?;
             }
             Kind::VOLUME => self.create_volume(&object, convert::volume(&object))?,
+            Kind::CSI_DRIVER => self.check_driver(key, Some(&object))?,
             Kind::NAMESPACE => {
                 self.store
                     .create(&Kind::SERVICE_ACCOUNT.key(&key.name, "default"), json!({}));
@@ -82,38 +82,15 @@ impl Cluster {
         Ok(())
     }
 
-    /// Returns whether a provisioner or CSI driver exists. The well-known ones all do.
-    pub(crate) fn has_driver(&self, name: &str) -> bool {
-        DriverFamily::of(name).is_some()
-            || self
-                .world
-                .drivers()
-                .iter()
-                .any(|it| it.name.as_str() == name && it.has_provisioner)
-    }
-
-    /// Installs a driver on first use. One that does not exist never provisions anything.
-    fn install_driver(&mut self, name: &Name) {
-        let family = DriverFamily::of(name.as_str()).unwrap_or(DriverFamily::Static);
-        self.world.install_driver(family.driver(name.clone()));
-    }
-
     fn create_volume(&mut self, object: &Object, mut spec: VolumeSpec) -> Result {
         let (key, source) = (&object.key, Source::of(&object["spec"]));
-        if object.at("/spec/csi").is_object() && !self.has_driver(spec.driver.as_str()) {
-            let driver = &spec.driver;
-            return Err(Error::NotSimulated(localized!(
-                "未知の CSI ドライバー {driver} (disk.csi.example は使える)",
-                "the unknown CSI driver {driver} (try disk.csi.example)"
-            )));
-        }
         // Kubernetes itself can delete a host path, but only this kind.
         if object.text("/spec/hostPath/path").starts_with("/tmp/") {
             spec.driver = Name::new_unchecked("kubernetes.io/host-path");
             self.world
                 .install_driver(CsiDriver::file(spec.driver.clone()));
         }
-        self.install_driver(&spec.driver);
+        self.install_driver(spec.driver.as_str());
         // The files are found by the handle alone, wherever the disk is.
         let is_same_disk =
             |id| matches!(source, Source::Disk(_)) && self.runtime.source(id) == Some(&source);
@@ -345,6 +322,16 @@ impl Cluster {
                 "is forbidden: this namespace may not be deleted",
             ));
         }
+        match self
+            .store
+            .get(key)
+            .filter(|it| !it.is_terminating())
+            .cloned()
+        {
+            Some(object) if key.kind == Kind::ATTACHMENT => self.detach(&object)?,
+            Some(_) if key.kind == Kind::CSI_DRIVER => self.check_driver(key, None)?,
+            _ => {}
+        }
         self.begin_change();
         self.store.delete(key, options);
         Ok(())
@@ -374,6 +361,7 @@ impl Cluster {
             self.notify(&match object.key.kind {
                 Kind::POD => Command::CreatePod(convert::pod(object, &self.store)),
                 Kind::CLAIM => Command::CreateClaim(convert::claim(object)),
+                Kind::CSI_DRIVER => return self.install_driver(&object.key.name),
                 _ => return,
             });
             self.link(object);

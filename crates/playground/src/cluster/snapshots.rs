@@ -16,6 +16,19 @@ use tsunagu_shell::Inode;
 const SOURCE: &str = "snapshot-controller";
 const CONTENT: &str = "/status/boundVolumeSnapshotContentName";
 
+/// Returns the reason of the event with which the controller reports a message.
+fn failure_reason(message: &str) -> &'static str {
+    const REASONS: [(&str, &str); 5] = [
+        ("Failed to set default", "SetDefaultSnapshotClassFailed"),
+        ("Failed to get snapshot class", "GetSnapshotClassFailed"),
+        ("Failed to check", "SnapshotContentCheckandUpdateFailed"),
+        ("VolumeSnapshotContent is missing", "SnapshotContentMissing"),
+        ("VolumeSnapshotContent [", "SnapshotContentMisbound"),
+    ];
+    let found = REASONS.iter().find(|it| message.starts_with(it.0));
+    found.map_or("SnapshotContentCreationFailed", |it| it.1)
+}
+
 impl Cluster {
     pub(super) fn sync_snapshots(&mut self) {
         for snapshot in Vec::from_iter(
@@ -27,7 +40,7 @@ impl Cluster {
             let status = self.bind_snapshot(&snapshot).unwrap_or_else(|message| {
                 self.store.record_once(
                     &snapshot.key,
-                    Notice::warning(SOURCE, "SnapshotContentCreationFailed", &message),
+                    Notice::warning(SOURCE, failure_reason(&message), &message),
                 );
                 json!({"readyToUse": false, "error": {"message": message}})
             });
@@ -187,6 +200,9 @@ impl Cluster {
                 "the driver {} of the snapshot class is not the volume's driver {driver}",
                 class["driver"]
             )));
+        }
+        if !self.has_driver(driver.text("")) {
+            return Err(failed(format!("the driver {driver} does not run")));
         }
         let handle = format!("snapshot-{}", snapshot.uid());
         if let Some(id) = self.id(&volume).map(VolumeId::from_index) {

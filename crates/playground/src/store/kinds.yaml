@@ -112,8 +112,17 @@ VolumeAttachment:
   apiVersion: storage.k8s.io/v1
   names: [volumeattachments]
   isClusterScoped: true
-  verbs: []
+  verbs: [delete]
   columns: [ATTACHER=.spec.attacher, PV=.spec.source.persistentVolumeName, NODE=.spec.nodeName, ATTACHED=.status.attached, *age]
+
+VolumeAttributesClass:
+  apiVersion: storage.k8s.io/v1
+  names: [volumeattributesclasses, vac]
+  isClusterScoped: true
+  updates:
+    /driverName: {forbidden: 'driverName: Forbidden: updates to driverName are forbidden.'}
+    /parameters: {forbidden: 'parameters: Forbidden: updates to parameters are forbidden.'}
+  columns: [DRIVERNAME=.driverName, *age]
 
 VolumeSnapshot:
   apiVersion: snapshot.storage.k8s.io/v1
@@ -182,7 +191,6 @@ CSIDriver:
   apiVersion: storage.k8s.io/v1
   names: [csidrivers]
   isClusterScoped: true
-  verbs: []
   defaults:
     /spec/fsGroupPolicy: ReadWriteOnceWithFSType
     /spec/podInfoOnMount: false

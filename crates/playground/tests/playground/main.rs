@@ -101,6 +101,7 @@ transcripts!(
     jobs,
     workloads,
     notes,
+    drivers,
     daemon_sets,
     host_mounts,
     prompt,

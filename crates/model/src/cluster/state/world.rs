@@ -142,11 +142,10 @@ impl World {
         self.placement = placement;
     }
 
-    /// Adds a CSI driver, unless one with its name exists.
+    /// Adds a CSI driver, or replaces the one with its name. That must not change `attach_required`
+/// while a pod uses one of its volumes.
     pub fn install_driver(&mut self, driver: CsiDriver) {
-        if self.driver_named(&driver.name).is_none() {
-            self.drivers.push(driver);
-        }
+        match self.drivers.iter_mut().find(|old| old.name == driver.name) { Some(old) => *old = driver, None => self.drivers.push(driver) }
     }
 
     /// Returns the attach/detach controller.
