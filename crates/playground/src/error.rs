@@ -3,7 +3,7 @@
 use crate::limits::OBJECTS;
 use std::fmt::Display;
 use tsunagu_convert::request;
-use tsunagu_i18n::{Text, localized};
+use tsunagu_i18n::{Lang, Text, localized};
 use tsunagu_shell::{Abort, Stop, Wait};
 
 /// The reason why a command stopped.
@@ -11,6 +11,8 @@ use tsunagu_shell::{Abort, Stop, Wait};
 pub(crate) enum Error {
     /// kubectl would fail with this message. What the command has changed so far stays changed.
     Failed(String),
+    /// Like [`Error::Failed`], with the name that was probably meant.
+    Typo(String, String),
     /// The simulator cannot tell what this flag, field or action would do. The command is undone.
     NotSimulated(Text),
     /// The command has to be called again.
@@ -20,7 +22,7 @@ pub(crate) enum Error {
 pub(crate) type Result<T = ()> = std::result::Result<T, Error>;
 
 /// What to do instead of a program, a verb of kubectl or a kind. The names are separated by spaces.
-const ALTERNATIVES: [(&str, &str, &str); 19] = [
+const ALTERNATIVES: &[(&str, &str, &str)] = &[
     (
         "vi vim nano emacs code",
         "端末で vi FILE を実行すると、64 kB までのテキストがエディターで開く",
@@ -82,11 +84,6 @@ const ALTERNATIVES: [(&str, &str, &str); 19] = [
         "use sim power-off and sim power-on",
     ),
     (
-        "Kubectl K",
-        "小文字で kubectl と入力する",
-        "type kubectl in lowercase",
-    ),
-    (
         "Sandbox SandboxClaim SandboxTemplate SandboxWarmPool runtimeClassName",
         "late-binding シナリオには gvisor と Agent Sandbox がある",
         "the late-binding scenario has gvisor and Agent Sandbox",
@@ -142,6 +139,28 @@ impl Error {
         Error::Failed(format!("Error from server ({reason}): {message}"))
     }
 
+    /// Adds the [`nearest`] name to a failure that is about an unknown `word`.
+    pub(crate) fn suggest<'c>(
+        self,
+        word: &str,
+        candidates: impl IntoIterator<Item = &'c str>,
+    ) -> Error {
+        match (self, nearest(word, candidates)) {
+            (Error::Failed(message), Some(name)) => Error::Typo(message, name.into()),
+            (error, _) => error,
+        }
+    }
+
+    /// Turns an [`Error::Typo`] into an [`Error::Failed`].
+    pub(crate) fn localize(self, lang: Lang) -> Error {
+        match self {
+            Error::Typo(message, name) => {
+                Error::Failed(format!("{message}\n{}", suggestion(&name, lang)))
+            }
+            error => error,
+        }
+    }
+
     /// Rejects an object beyond the [limit](OBJECTS) for its kind.
     pub(crate) fn too_many(kind: &str) -> Error {
         Error::NotSimulated(localized!(
@@ -161,6 +180,29 @@ impl Error {
         let name = format!("{field} ({object})");
         Error::NotSimulated(with_alternative(&name, Some(field)))
     }
+}
+
+/// Returns the candidate of which `word` is most likely a typo: one that is at most two edits away, or
+/// one edit if the word is short. Case is ignored, and the first of equals wins.
+pub(crate) fn nearest<'c>(
+    word: &str,
+    candidates: impl IntoIterator<Item = &'c str>,
+) -> Option<&'c str> {
+    let word = word.to_ascii_lowercase();
+    let limit = (word.trim_start_matches('-').len() / 3).min(2);
+    (candidates.into_iter())
+        .filter(|it| it.len().abs_diff(word.len()) <= limit)
+        .map(|it| (strsim::osa_distance(&word, &it.to_ascii_lowercase()), it))
+        .filter(|(distance, _)| *distance <= limit)
+        .min_by_key(|(distance, _)| *distance)
+        .map(|(_, it)| it)
+}
+
+/// Returns the note that follows the error about a typo.
+pub(crate) fn suggestion(name: &str, lang: Lang) -> String {
+    localized!("[もしかして: {name}]", "[Did you mean {name}?]")
+        .get(lang)
+        .into()
 }
 
 /// Adds the alternative for one word of a name, if there is one.

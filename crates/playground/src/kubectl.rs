@@ -22,6 +22,7 @@ use crate::limits;
 use crate::runtime::{Place, ProcessId, VERSION};
 use crate::store::{Key, Kind, Object, labels, validate};
 use crate::template::jsonpath;
+use crate::typos;
 use crate::why::Question;
 use args::{Changes, Config, Rollout, Set, Targets, Verb};
 use clap::Parser;
@@ -108,30 +109,37 @@ pub(crate) fn parse_arguments<T: Parser>(call: &mut Call<'_>) -> Result<Option<T
     let context = |kind| error.get(kind).map(ToString::to_string).unwrap_or_default();
     let argument = context(ContextKind::InvalidArg);
     let value = context(ContextKind::InvalidValue);
-    let (mut command, mut name) = (&T::command(), name.to_owned());
-    for word in &typed {
-        let Some(subcommand) = command.find_subcommand(word) else {
-            break;
-        };
-        (command, name) = (subcommand, format!("{name} {word}"));
-    }
-    // A word that is unknown here may exist in the real program.
-    Err(Error::not_simulated(format!(
-        "{name} {}",
-        match error.kind() {
-            ErrorKind::DisplayHelp | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => {
-                call.print(error.to_string().trim_end());
-                return Ok(None);
-            }
-            ErrorKind::InvalidSubcommand => context(ContextKind::InvalidSubcommand),
-            ErrorKind::UnknownArgument => argument,
-            ErrorKind::InvalidValue | ErrorKind::TooManyValues if !value.is_empty() => format!(
-                "{}={value}",
-                argument.split([' ', '=', '[']).next().unwrap_or_default()
-            ),
-            _ => return Err(Error::Failed(error.to_string().trim_end().into())),
+    let mut root = T::command();
+    root.build();
+    let (mut command, mut path) = (&root, name.to_owned());
+    let unknown = context(ContextKind::InvalidSubcommand) + &argument;
+    for word in typed.iter().take_while(|it| **it != unknown) {
+        if let Some(subcommand) = command.find_subcommand(word) {
+            (command, path) = (subcommand, format!("{path} {}", subcommand.get_name()));
         }
-    )))
+    }
+    Err(match error.kind() {
+        ErrorKind::DisplayHelp | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => {
+            call.print(error.to_string().trim_end());
+            return Ok(None);
+        }
+        // Cobra also takes the flags of a subcommand before its name.
+        ErrorKind::UnknownArgument
+            if typed.iter().any(|it| command.find_subcommand(it).is_some()) =>
+        {
+            Error::not_simulated(format!("{path} {unknown}"))
+        }
+        ErrorKind::InvalidSubcommand | ErrorKind::UnknownArgument => {
+            typos::unknown_argument(command, &path, &unknown)
+        }
+        ErrorKind::InvalidValue | ErrorKind::TooManyValues if !value.is_empty() => {
+            typos::unknown_value(
+                argument.split([' ', '=', '[']).next().unwrap_or_default(),
+                &value,
+            )
+        }
+        _ => Error::Failed(error.to_string().trim_end().into()),
+    })
 }
 
 impl Kubectl<'_, '_> {
@@ -281,7 +289,7 @@ impl Kubectl<'_, '_> {
 
     /// Reports a failure, so that the command can go on with the next object.
     pub(crate) fn tolerate<T>(&mut self, result: Result<T>) -> Result<Option<T>> {
-        match result {
+        match result.map_err(|it| it.localize(self.cluster.runtime.lang)) {
             Err(Error::Failed(message)) => {
                 self.warn(message);
                 self.call.status = 1;
@@ -643,7 +651,11 @@ impl Targets {
                     | ("Event", "involvedObject.kind" | "involvedObject.name")
                     | ("Event", "reason" | "type")
             );
-            if !is_supported {
+            if typos::real_names("fields").all(|it| it != name) {
+                let error =
+                    Error::server("BadRequest", format!("field label not supported: {name}"));
+                return Err(error.suggest(name, typos::real_names("fields")));
+            } else if !is_supported {
                 return Err(Error::not_simulated(format!("--field-selector {name}")));
             }
             let actual = manifest.text(&format!("/{}", name.replace('.', "/")));

@@ -30,6 +30,7 @@ mod session;
 mod store;
 mod template;
 mod terminal;
+mod typos;
 mod why;
 mod workspace;
 mod yaml;

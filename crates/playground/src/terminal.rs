@@ -222,7 +222,7 @@ impl Terminal {
     #[must_use]
     pub fn manifest_error(name: &str, text: &str) -> Option<String> {
         match validate::parse_manifests(name, text, None, "default") {
-            Err(Error::Failed(message)) => Some(message),
+            Err(Error::Failed(message) | Error::Typo(message, _)) => Some(message),
             _ => None,
         }
     }

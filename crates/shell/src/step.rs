@@ -728,7 +728,12 @@ impl<'a> Step<'a> {
         });
         self.process.environment = environment;
         if let Err(Stop::Abort(abort)) = result {
-            return Err(abort.into());
+            let is_unknown =
+                is_installed && !is_system && abort == Abort::UnknownProgram(path.clone());
+            return match self.system.correct(name).filter(|_| is_unknown) {
+                Some(advice) => self.report_typo(path, &advice),
+                None => Err(abort.into()),
+            };
         }
         // BusyBox reports the errors of its built-in commands under the name of the shell.
         let speaker = if utility.is_some() && !utilities::is_builtin(name) || is_system {
@@ -754,6 +759,21 @@ impl<'a> Step<'a> {
             Some(request) => self.serve(request, status)?,
             None => self.process.finish(status),
         }
+        Ok(())
+    }
+
+    fn report_typo(&mut self, path: &str, advice: &str) -> Result {
+        let environment = &self.process.environment;
+        let message = match environment.shell_name() {
+            // No shell is involved, so this is the error of the container runtime.
+            _ if self.process.pid == LEADER => {
+                format!("exec: \"{path}\": executable file not found in $PATH")
+            }
+            shell if environment.is_bash() => format!("{shell}: {path}: command not found"),
+            shell => format!("{shell}: {path}: not found"),
+        };
+        self.write(STDERR, &format!("{message}\n{advice}\n").into())?;
+        self.process.finish(127);
         Ok(())
     }
 

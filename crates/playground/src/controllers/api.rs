@@ -90,7 +90,9 @@ impl<'a> Api<'a> {
                 ));
                 format!("Not simulated: {en}")
             }
-            Err(Error::Failed(message)) => format!("Error creating: {}", without_prefix(&message)),
+            Err(Error::Failed(message) | Error::Typo(message, _)) => {
+                format!("Error creating: {}", without_prefix(&message))
+            }
             Err(Error::Wait(_)) => unreachable!("only programs wait"),
         };
         self.warn(cause, "FailedCreate", message);

@@ -9,6 +9,7 @@ use crate::runtime::HOME;
 use crate::store::patch::merge;
 use crate::store::validate::{self, CONTAINER_LISTS, LAST_APPLIED, items_mut};
 use crate::store::{CHANGE_CAUSE, DeleteOptions, Key, Object, Propagation};
+use crate::typos::check_format;
 use crate::yaml;
 use json_patch::PatchOperation;
 use serde_json::Value;
@@ -25,6 +26,7 @@ impl Kubectl<'_, '_> {
         outcomes: [&str; 2],
         request: fn(&mut Cluster, &Key, Value) -> Result<(Object, bool)>,
     ) -> Result<Object> {
+        check_format(sending.output.as_deref().unwrap_or_default(), false)?;
         if sending.record {
             manifest.set(
                 CHANGE_CAUSE,
@@ -251,6 +253,7 @@ impl Kubectl<'_, '_> {
         }
         let text = self.read_file(&path)?;
         let result = self.save_edit(&object, &name, &text, text == original);
+        let result = result.map_err(|it| it.localize(self.cluster.runtime.lang));
         match result {
             Err(Error::Failed(message)) => Err(Error::Failed(format!(
                 "{message}\nA copy of your changes has been stored to \"{path}\""

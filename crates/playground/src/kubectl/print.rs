@@ -6,6 +6,7 @@ use crate::error::{Error, Result};
 use crate::json::{JsonExt, plain};
 use crate::store::{Key, Kind, Object, is_default_class};
 use crate::template::{go, jsonpath};
+use crate::typos::check_format;
 use serde_json::Value;
 use std::collections::BTreeMap;
 use tsunagu_i18n::localized;
@@ -99,6 +100,7 @@ impl Kubectl<'_, '_> {
                     .unwrap_or("go-template")
             );
         }
+        check_format(&args.output, true)?;
         let targets = args.targets.or_all();
         let (keys, mut kinds) = self.scope(&targets)?;
         if (keys.iter().map(|it| &it.kind).chain(&kinds)).any(|it| *it == Kind::ENDPOINTS) {

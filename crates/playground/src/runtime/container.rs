@@ -212,6 +212,12 @@ pub(crate) fn surely_exists(image: &str) -> bool {
     ["alpine", "busybox", "debian", "nginx", "ubuntu"].contains(&image.trim_end_matches(":latest"))
 }
 
+/// Returns whether an image has only the programs of a distribution or of a well-known server.
+pub(super) fn is_known_image(image: &str) -> bool {
+    let mut known = BASE_IMAGES.split(' ').chain(DEBIAN_IMAGES);
+    known.any(|it| it == parse_image(image).0)
+}
+
 fn is_nginx(spec: &Value) -> bool {
     ["nginx", "nginx-slim"].contains(&parse_image(spec.text("/image")).0)
         && !spec.text("/image").contains("bitnami")

@@ -1,9 +1,10 @@
 //! The programs that a machine has in addition to the shell's utilities.
 
-use super::container::{NGINX_FILES, NGINX_LOGS};
+use super::container::{NGINX_FILES, NGINX_LOGS, is_known_image};
 use super::{Place, Runtime, to_unix};
 use crate::json::plain;
 use crate::store::Store;
+use crate::typos::correct_program;
 use serde_json::Value;
 use std::sync::LazyLock;
 use tsunagu_i18n::localized;
@@ -54,6 +55,15 @@ impl System for Host<'_> {
             Place::Node(_) if self.has_client => &NODE_PROGRAMS,
             _ => &PROGRAMS,
         }
+    }
+
+    fn correct(&self, name: &str) -> Option<String> {
+        // What an application's image runs by itself may be a program of its own.
+        let may_exist = self.runtime.container(self.place).is_some_and(|it| {
+            let is_mentioned = it.command.iter().any(|word| word.contains(name));
+            !is_known_image(&it.image) && (is_mentioned || !self.has_client)
+        });
+        correct_program(name, self.programs(), self.runtime.lang).filter(|_| !may_exist)
     }
 
     fn run(&mut self, call: &mut Call<'_>) -> Result {

@@ -2,6 +2,7 @@
 
 use super::schema::Type;
 use crate::error::{Error, Result};
+use crate::typos::real_names;
 use crate::yaml::built_in;
 use serde::Deserialize;
 use serde_json::Value;
@@ -115,10 +116,37 @@ impl Kind {
                     .group()
                     .starts_with(group.trim_start_matches("v1").trim_start_matches('.'))
         };
-        let known = ApiKind::from_name(name).map_or(text, |it| it.name);
-        Kind::all()
-            .find(is_match)
-            .ok_or_else(|| Error::not_simulated(format!("resource type {known}")))
+        Kind::all().find(is_match).ok_or_else(|| {
+            if real_names("types").any(|it| it.eq_ignore_ascii_case(name))
+                || group == "events.k8s.io"
+            {
+                let known = ApiKind::from_name(name).map_or(text, |it| it.name);
+                return Error::not_simulated(format!("resource type {known}"));
+            }
+            let names = Kind::all().flat_map(|it| &it.info().names).map(|it| &**it);
+            let names = names
+                .chain(Kind::all().map(Kind::name))
+                .chain(real_names("types"));
+            Error::client(format!(
+                "the server doesn't have a resource type \"{name}\""
+            ))
+            .suggest(name, names)
+        })
+    }
+
+    /// Rejects the `kind` of a manifest that [`Kind::new`] does not know. `error` adds the place. A
+    /// group that the cluster lacks can have any kind.
+    pub(crate) fn unknown(name: &str, version: &str, error: impl Fn(&str) -> Error) -> Error {
+        let real = real_names("types").filter(|it| it.starts_with(char::is_uppercase));
+        let is_served = Kind::all().any(|it| it.info().api_version == version);
+        if !is_served || name.ends_with("List") || real.clone().any(|it| it == name) {
+            return Error::not_simulated(format!("kind: {name}"));
+        }
+        let meant = Kind::parse(name).map_or(name, |it| it.0);
+        error(&format!(
+            "no matches for kind \"{name}\" in version \"{version}\""
+        ))
+        .suggest(meant, Kind::all().map(Kind::name).chain(real))
     }
 
     pub(crate) fn name(self) -> &'static str {

@@ -121,7 +121,8 @@ pub(crate) fn parse_manifests(
         if kind.is_empty() || version.is_empty() {
             return Err(error(&"kind".into(), "apiVersion and kind must be set"));
         }
-        let kind = Kind::new(kind).ok_or_else(|| Error::not_simulated(format!("kind: {kind}")))?;
+        let kind = Kind::new(kind)
+            .ok_or_else(|| Kind::unknown(kind, version, |it| error(&"kind".into(), it)))?;
         if version != kind.info().api_version {
             let reason = format!(
                 "no matches for kind \"{}\" in version \"{version}\"",

@@ -6,6 +6,7 @@ use crate::kubectl::{Client, Connection, Kubectl, parse_arguments};
 use crate::runtime::{
     NODE_PROGRAMS, Place, ProcessId, Supply, TERMINAL_PROGRAMS, node_address, to_unix,
 };
+use crate::typos::correct_program;
 use clap::{Args, Parser};
 use std::sync::LazyLock;
 use tsunagu_i18n::{Text, localized};
@@ -97,7 +98,7 @@ impl<'a> Workstation<'a> {
         let result = kubectl.tolerate(result);
         self.cluster.settle();
         result.map(drop).map_err(|error| match error {
-            Error::Failed(message) => Stop::Failed(message),
+            Error::Failed(message) | Error::Typo(message, _) => Stop::Failed(message),
             Error::Wait(wait) => Stop::Wait(wait),
             Error::NotSimulated(subject) => Stop::unsupported(&self.refusal.insert(subject).en),
         })
@@ -118,6 +119,10 @@ impl System for Workstation<'_> {
             Place::Workstation => &PROGRAMS,
             _ => &NODE_PROGRAMS,
         }
+    }
+
+    fn correct(&self, name: &str) -> Option<String> {
+        correct_program(name, self.programs(), self.cluster.runtime.lang)
     }
 
     fn run(&mut self, call: &mut Call<'_>) -> tsunagu_shell::Result {

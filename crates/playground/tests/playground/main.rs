@@ -105,6 +105,7 @@ transcripts!(
     daemon_sets,
     host_mounts,
     prompt,
+    typos,
     not_simulated
 );
 
@@ -121,8 +122,8 @@ fn a_bad_file_gets_its_place_and_reason_and_changes_nothing() {
         ("policy/v1", "policy/v2", "app.yaml:25: no matches for kind"),
         (
             "kind: Service",
-            "kind: Gateway",
-            "Not simulated: kind: Gateway.",
+            "kind: LimitRange",
+            "Not simulated: kind: LimitRange.",
         ),
         (
             "nodeName",

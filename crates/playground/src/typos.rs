@@ -1,0 +1,121 @@
+//! Tells a typo, which gets the real error, from a name that exists but is not simulated.
+
+use crate::error::{Error, suggestion};
+use crate::yaml::built_in;
+use clap::Command;
+use std::collections::BTreeMap;
+use std::str::SplitWhitespace;
+use std::sync::LazyLock;
+use tsunagu_i18n::Lang;
+
+/// Returns one of the lists in `typos.yaml`.
+pub(crate) fn real_names<'n>(list: &str) -> SplitWhitespace<'n> {
+    static LISTS: LazyLock<BTreeMap<String, String>> =
+        LazyLock::new(|| built_in(include_str!("typos.yaml")));
+    LISTS.get(list).map_or("", |it| it).split_whitespace()
+}
+
+/// Rejects a subcommand or a flag, in Cobra's words. `path` is the full name of the built `command`.
+pub(crate) fn unknown_argument(command: &Command, path: &str, word: &str) -> Error {
+    let options = real_names("options").filter(|_| path.starts_with("kubectl"));
+    let real = real_names(path).chain(options);
+    // clap splits `-i=true` and a negative number into letters.
+    let is_value = word
+        .strip_prefix('-')
+        .is_some_and(|it| it == "=" || it.parse::<u8>().is_ok());
+    if is_value || real.clone().any(|it| it == word) {
+        return Error::not_simulated(format!("{path} {word}"));
+    }
+    let usage = format!("See '{path} --help' for usage.");
+    let message = match word.strip_prefix('-') {
+        Some(name) if name.starts_with('-') => format!("unknown flag: {word}\n{usage}"),
+        Some(letter) => format!("unknown shorthand flag: '{letter}' in {word}\n{usage}"),
+        // The real command may take more operands.
+        None if command.get_positionals().next().is_some() => {
+            return Error::not_simulated(format!("{path} {word}"));
+        }
+        None if !path.contains(' ') => format!("unknown command \"{word}\" for \"{path}\""),
+        None if path.ends_with("create") || path.ends_with("apply") => {
+            format!("Unexpected args: [{word}]\nSee '{path} -h' for help and examples")
+        }
+        None => format!("unknown command \"{word}\"\nSee '{path} -h' for help and examples"),
+    };
+    let flags = command.get_arguments().filter_map(|it| it.get_long());
+    let flags = Vec::from_iter(flags.map(|it| format!("--{it}")));
+    let subcommands = command
+        .get_subcommands()
+        .flat_map(|it| it.get_all_aliases().chain([it.get_name()]));
+    Error::client(message).suggest(
+        word,
+        subcommands.chain(flags.iter().map(|it| &**it)).chain(real),
+    )
+}
+
+/// Rejects the value of a flag of kubectl that takes only a few.
+pub(crate) fn unknown_value(flag: &str, value: &str) -> Error {
+    let (real, message) = match flag {
+        "--cascade" => (
+            "background foreground orphan",
+            format!(
+                r#"invalid cascade value ({value}). Must be "background", "foreground", or "orphan""#
+            ),
+        ),
+        "--dry-run" => (
+            "client none server",
+            format!(r#"Invalid dry-run value ({value}). Must be "none", "server", or "client"."#),
+        ),
+        "--type" => (
+            "json merge strategic",
+            format!(r#"--type must be one of [json merge strategic], not "{value}""#),
+        ),
+        _ => (
+            "true false t f 1 0",
+            format!(
+                r#"invalid argument "{value}" for "{flag}" flag: strconv.ParseBool: parsing "{value}": invalid syntax"#
+            ),
+        ),
+    };
+    if real.split(' ').any(|it| it.eq_ignore_ascii_case(value)) {
+        return Error::not_simulated(format!("{flag}={value}"));
+    }
+    Error::client(message).suggest(value, real.split(' '))
+}
+
+/// Fails unless kubectl has this argument of `-o`. Only `get` has tables.
+pub(crate) fn check_format(output: &str, has_tables: bool) -> Result<(), Error> {
+    let is_table = |it: &str| it == "wide" || it.starts_with("custom");
+    let real = Vec::from_iter(real_names("formats").filter(|it| has_tables || !is_table(it)));
+    let name = output.split('=').next().unwrap_or_default();
+    if name.is_empty() || real.iter().any(|it| it.eq_ignore_ascii_case(name)) {
+        return Ok(());
+    }
+    let message = format!(
+        "unable to match a printer suitable for the output format \"{output}\", allowed formats are: {}",
+        real.join(",")
+    );
+    Err(Error::client(message).suggest(name, real))
+}
+
+/// Returns a suggestion if `name` is a typo of a utility or of one of the `programs`.
+pub(crate) fn correct_program(name: &str, programs: &[&'static str], lang: Lang) -> Option<String> {
+    if programs.contains(&"kubectl") && real_names("verbs").any(|it| it == name) {
+        return Some(suggestion(&format!("kubectl {name}"), lang));
+    }
+    let mut known = programs.iter().copied().chain(tsunagu_shell::utilities());
+    let meant = known.find(|it| is_slip(&name.to_ascii_lowercase(), it))?;
+    real_names("programs")
+        .all(|it| it != name)
+        .then(|| suggestion(meant, lang))
+}
+
+/// Nobody can list all programs, and many are one edit apart, such as `sed` and `seq`. So a short
+/// name counts only with letters that are swapped, doubled or left out.
+fn is_slip(typed: &str, meant: &str) -> bool {
+    if typed.len().abs_diff(meant.len()) > 1 || strsim::osa_distance(typed, meant) > 1 {
+        return false;
+    }
+    let has_same_letters =
+        typed.chars().all(|it| meant.contains(it)) && meant.chars().all(|it| typed.contains(it));
+    let is_shortened = typed.len() < meant.len() && typed.get(..1) == meant.get(..1);
+    has_same_letters || (is_shortened && meant.len() >= 4) || meant.len() >= 6
+}

@@ -1,0 +1,101 @@
+# The names that exist, but that the playground may lack. They are refused as not simulated, and never
+# called typos. A name that becomes simulated can stay here.
+# Source: `kubectl COMMAND --help`, `kubectl options` and `kubectl api-resources` of 1.34.
+
+# The subcommands and flags of each simulated command.
+kubectl: explain autoscale certificate top attach proxy auth debug diff kustomize completion api-versions
+  plugin alpha options
+kubectl create: clusterrole clusterrolebinding cronjob ingress poddisruptionbudget priorityclass quota role
+  rolebinding service token cj ing pdb pc resourcequota svc --edit --raw -l --selector --windows-line-endings
+kubectl create configmap: --append-hash
+kubectl create job: --from
+kubectl create poddisruptionbudget: --dry-run --max-unavailable --min-available -o --output --save-config
+  --selector
+kubectl create secret: docker-registry tls
+kubectl create secret generic: --append-hash --type
+kubectl expose: --cluster-ip --external-ip --labels --load-balancer-ip --override-type --overrides --protocol
+  --save-config --session-affinity
+kubectl run: --annotations --cascade --expose -f --filename --force --grace-period --leave-stdin-open
+  --override-type --pod-running-timeout --privileged -R --recursive --save-config --timeout --wait
+kubectl set: env resources selector serviceaccount subject
+kubectl set image: --local
+kubectl explain: --api-version -o --output --recursive
+kubectl get: --chunk-size --output-watch-events --raw --server-print --show-kind --subresource --watch-only
+kubectl edit: -o --output --output-patch --save-config --subresource --windows-line-endings
+kubectl delete: -i --interactive -o --output --raw
+kubectl rollout: pause resume
+kubectl rollout history: -o --output
+kubectl rollout pause: -f --filename -o --output -R --recursive -l --selector
+kubectl rollout restart: -o --output
+kubectl rollout resume: -f --filename -o --output -R --recursive -l --selector
+kubectl rollout status: --revision
+kubectl rollout undo: --dry-run -o --output
+kubectl scale: --current-replicas --dry-run -o --output --resource-version --timeout
+kubectl cluster-info: dump
+kubectl cordon: --dry-run
+kubectl uncordon: --dry-run
+kubectl drain: --chunk-size --dry-run --pod-selector --skip-wait-for-delete-timeout
+kubectl describe: --chunk-size --show-events
+kubectl logs: --all-pods --ignore-errors --insecure-skip-tls-verify-backend --limit-bytes --max-log-requests
+  --pod-running-timeout --prefix --since --since-time --timestamps
+kubectl exec: -f --filename --pod-running-timeout
+kubectl port-forward: --address --pod-running-timeout
+kubectl cp: --no-preserve --retries
+kubectl events: --chunk-size --no-headers -o --output -w --watch
+kubectl diff: --concurrency -f --filename --force-conflicts --prune --prune-allowlist -R --recursive -l
+  --selector --server-side
+kubectl apply: edit-last-applied set-last-applied view-last-applied --all --cascade --force --force-conflicts
+  --grace-period --openapi-patch --overwrite --prune --prune-allowlist -l --selector --server-side
+  --subresource --timeout --wait
+kubectl patch: --local --subresource
+kubectl replace: --cascade --grace-period --raw --subresource --timeout --wait
+kubectl wait: --local -o --output
+kubectl label: --list --local --resource-version
+kubectl annotate: --list --local --resource-version
+kubectl api-resources: --api-group --cached --categories --namespaced --no-headers -o --output --sort-by
+  --verbs
+kubectl config: delete-cluster delete-context delete-user get-clusters get-users rename-context set
+  set-cluster set-credentials unset view use
+kubectl config get-contexts: --no-headers -o --output
+kubectl config set-context: --cluster --user
+kubectl version: -o --output
+
+# The flags that all or most commands have.
+options: --as --as-group --as-uid --cache-dir --certificate-authority --client-certificate --client-key
+  --cluster --context --disable-compression --insecure-skip-tls-verify --kuberc --log-flush-frequency
+  --match-server-version --password --profile --profile-output --request-timeout -s --server --tls-server-name
+  --token --user --username -v --v --vmodule --warnings-as-errors --record --allow-missing-template-keys
+  --field-manager -k --kustomize --show-managed-fields --template --validate
+
+types: Binding bindings ComponentStatus componentstatuses cs LimitRange limitranges limits PodTemplate
+  podtemplates ReplicationController replicationcontrollers rc ResourceQuota resourcequotas quota
+  MutatingWebhookConfiguration mutatingwebhookconfigurations ValidatingAdmissionPolicy
+  validatingadmissionpolicies ValidatingAdmissionPolicyBinding validatingadmissionpolicybindings
+  ValidatingWebhookConfiguration validatingwebhookconfigurations APIService apiservices SelfSubjectReview
+  selfsubjectreviews TokenReview tokenreviews LocalSubjectAccessReview localsubjectaccessreviews
+  SelfSubjectAccessReview selfsubjectaccessreviews SelfSubjectRulesReview selfsubjectrulesreviews
+  SubjectAccessReview subjectaccessreviews HorizontalPodAutoscaler horizontalpodautoscalers hpa CronJob
+  cronjobs cj CertificateSigningRequest certificatesigningrequests csr FlowSchema flowschemas
+  PriorityLevelConfiguration prioritylevelconfigurations IngressClass ingressclasses IPAddress ipaddresses ip
+  NetworkPolicy networkpolicies netpol ServiceCIDR servicecidrs DeviceClass deviceclasses ResourceClaim
+  resourceclaims ResourceClaimTemplate resourceclaimtemplates ResourceSlice resourceslices PriorityClass
+  priorityclasses pc CSIStorageCapacity csistoragecapacities VolumeAttributesClass volumeattributesclasses vac
+  Eviction MutatingAdmissionPolicy mutatingadmissionpolicies VolumeGroupSnapshot volumegroupsnapshots vgs
+  api-extensions
+
+# The fields of `--field-selector`, for any kind.
+fields: involvedObject.apiVersion involvedObject.fieldPath involvedObject.kind involvedObject.name
+  involvedObject.namespace involvedObject.resourceVersion involvedObject.uid metadata.name metadata.namespace
+  reason reportingComponent source spec.clusterIP spec.host spec.hostNetwork spec.nodeName spec.restartPolicy
+  spec.schedulerName spec.serviceAccountName spec.type spec.unschedulable status.nominatedNodeName
+  status.phase status.podIP status.podIPs status.replicas status.successful type
+
+# Only those that look like a typo of a simulated one.
+programs: cdc cpp dc ddd etcdutl gbase64 gbasename gdirname gmd5sum gprintf greadlink grealpath gsha256sum
+  gtimeout gtruncate kubectx killall5 md2sum md4sum nl print red rt tset sls rmr tart
+
+# The verbs of kubectl that are not also programs.
+verbs: annotate apply cordon create delete describe drain explain expose get label logs rollout scale taint uncordon
+
+formats: custom-columns custom-columns-file go-template go-template-file json jsonpath jsonpath-as-json
+  jsonpath-file kyaml name template templatefile wide yaml
