@@ -194,6 +194,10 @@ impl Challenge {
                 return Err(format!("setup: {line}\n{}", output.text));
             }
         }
+        if terminal.is_at_prompt() && !terminal.is_remote() {
+            // The setup would give the answer away.
+            terminal.run("history -c");
+        }
         let is_missing = |name: &&String| data::originals(&terminal.cluster, name).is_empty();
         match self.data.iter().find(is_missing) {
             Some(name) => Err(format!(

@@ -146,7 +146,9 @@ impl Error {
         candidates: impl IntoIterator<Item = &'c str>,
     ) -> Error {
         match (self, nearest(word, candidates)) {
-            (Error::Failed(message), Some(name)) => Error::Typo(message, name.into()),
+            (Error::Failed(message), Some(name)) if name != word => {
+                Error::Typo(message, name.into())
+            }
             (error, _) => error,
         }
     }

@@ -1,15 +1,18 @@
 //! kubectl, as a program of the shell and a client of [`Cluster`].
 
+mod allocation;
 pub(crate) mod args;
 mod change;
 mod connection;
 mod containers;
 mod create;
+mod diff;
 mod functions;
 mod nodes;
 mod print;
 mod rollout;
 mod server;
+mod subresources;
 
 pub(crate) use connection::Connection;
 pub(crate) use functions::Formatter;
@@ -154,7 +157,13 @@ impl Kubectl<'_, '_> {
             return Ok(());
         };
         self.namespace = namespace;
-        self.reach_server(&verb)?;
+        self.reach_server(&verb).inspect_err(|_| {
+            self.call.status = if matches!(verb, Verb::Diff { .. }) {
+                diff::ERROR
+            } else {
+                1
+            };
+        })?;
         match verb {
             Verb::Get(args) => self.get(args),
             Verb::Describe(targets) => self.describe(&targets),
@@ -165,6 +174,10 @@ impl Kubectl<'_, '_> {
             } => self.events(object, &types, all_namespaces),
             Verb::Why(targets) => self.why(&targets),
             Verb::Apply(manifests) => self.apply(&manifests),
+            Verb::Diff {
+                filename,
+                recursive,
+            } => self.diff(&filename, recursive),
             Verb::Create {
                 manifests,
                 generator,
@@ -292,7 +305,7 @@ impl Kubectl<'_, '_> {
         match result.map_err(|it| it.localize(self.cluster.runtime.lang)) {
             Err(Error::Failed(message)) => {
                 self.warn(message);
-                self.call.status = 1;
+                self.call.status = self.call.status.max(1);
                 Ok(None)
             }
             result => result.map(Some),

@@ -1,6 +1,7 @@
 //! What a process passes on to its children.
 
 use crate::disk::{join, normalize};
+use crate::limits;
 use crate::mount::Mount;
 use crate::syntax::Command;
 use std::collections::BTreeMap;
@@ -59,8 +60,18 @@ pub(crate) struct ShellState {
     pub(crate) options: String,
     pub(crate) functions: BTreeMap<String, Command>,
     pub(crate) aliases: BTreeMap<String, String>,
+    /// The last commands that were typed, with their numbers.
+    pub(crate) history: Vec<(usize, Rc<str>)>,
     /// `$!`
     pub(crate) last_job: Option<u32>,
+}
+
+impl ShellState {
+    pub(crate) fn remember(&mut self, command: &str) {
+        let number = self.history.last().map_or(1, |it| it.0 + 1);
+        self.history.retain(|it| it.0 + limits::HISTORY > number);
+        self.history.push((number, command.trim_end().into()));
+    }
 }
 
 impl Default for Environment {

@@ -49,4 +49,4 @@ pub use group::ProcessGroup;
 pub use machine::Machine;
 pub use mount::Mount;
 pub use options::Options;
-pub use utilities::names as utilities;
+pub use utilities::{names as utilities, unified_diff};

@@ -14,6 +14,8 @@ pub const CONSTRUCTS: usize = 200;
 pub const INODES: u64 = 5_000;
 /// The number of components of a path.
 pub const PATH_DEPTH: usize = 32;
+/// The number of commands that `history` keeps.
+pub const HISTORY: usize = 100;
 /// The number of processes in a group.
 pub const PROCESSES: usize = 64;
 /// The number of unfinished commands of a process, which bounds recursion.

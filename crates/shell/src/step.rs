@@ -263,12 +263,19 @@ impl<'a> Step<'a> {
         self.group.steps = steps.get();
         match parsed? {
             Parsed::Complete(command) => {
+                let is_typed = self.process.is_interactive && script.source.is_none();
                 self.push([Frame::Script(Script {
                     source: script.source,
                     ..Script::default()
                 })]);
                 // A blank line leaves `$?` alone.
                 let is_blank = matches!(&*command, Node::List(commands) if commands.is_empty());
+                if is_typed && !is_blank {
+                    self.process
+                        .environment
+                        .shell_mut()
+                        .remember(&script.pending);
+                }
                 self.push((!is_blank).then_some(Frame::Run(command)));
             }
             Parsed::Incomplete(_) if is_last => {

@@ -5,6 +5,7 @@
 mod archives;
 mod awk;
 mod builtins;
+mod diff;
 mod files;
 mod filters;
 mod listing;
@@ -13,6 +14,7 @@ mod sed;
 mod system;
 mod test;
 
+pub use diff::unified_diff;
 pub(crate) use system::run_script;
 pub(crate) use test::{binary, unary};
 
@@ -40,6 +42,7 @@ const BUILTINS: Table = &[
     ("exit logout return", builtins::exit),
     ("export local", builtins::declare),
     ("false", builtins::fail),
+    ("history", builtins::history),
     ("kill wait", builtins::jobs),
     ("printf", printing::printf),
     ("pwd", builtins::pwd),
@@ -65,7 +68,7 @@ const PROGRAMS: Table = &[
     ("date", printing::date),
     ("dd", files::dd),
     ("df", listing::df),
-    ("diff cmp", filters::compare),
+    ("diff cmp", diff::compare),
     ("du", listing::du),
     ("env printenv", system::env),
     ("envsubst", system::envsubst),
@@ -74,6 +77,7 @@ const PROGRAMS: Table = &[
     ("find", listing::find),
     ("grep egrep", filters::grep),
     ("head", filters::head),
+    ("hexdump", filters::hexdump),
     ("hostname uname", system::hostname),
     ("id whoami", system::id),
     ("ln", files::ln),

@@ -3,7 +3,7 @@
 use super::Cluster;
 use super::convert::SELECTED_NODE;
 use crate::json::{JsonExt, non_empty};
-use crate::runtime::{FILESTORE_ADDRESS, VERSION, node_address};
+use crate::runtime::{FILESTORE_ADDRESS, NODE_RESOURCES, VERSION, format_resource, node_address};
 use crate::seeds::{hash, suffix};
 use crate::store::validate::normalize;
 use crate::store::{DeleteOptions, Key, Kind, Notice, Object};
@@ -265,6 +265,9 @@ impl Cluster {
             json!([{"type": "InternalIP", "address": node_address(index)}]),
         );
         printed.set("/status/nodeInfo/kubeletVersion", VERSION);
+        let capacity = NODE_RESOURCES.map(|(name, it)| (name, format_resource(it * 1000)));
+        printed.set("/status/allocatable", Value::from_iter(capacity.clone()));
+        printed.set("/status/capacity", Value::from_iter(capacity));
         let heartbeat = "/status/conditions/0/lastHeartbeatTime";
         let Some(old) = self.store.get(&key) else {
             return drop(self.add(&key, printed));

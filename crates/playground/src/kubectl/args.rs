@@ -41,6 +41,15 @@ pub(crate) enum Verb {
     Why(Targets),
     /// Create or update the objects in files
     Apply(Manifests),
+    /// Show what apply would change
+    Diff {
+        /// A file, a directory, or - for the standard input
+        #[arg(short, long, value_delimiter = ',')]
+        filename: Vec<String>,
+        /// Include subdirectories
+        #[arg(short = 'R', long)]
+        recursive: bool,
+    },
     /// Create the objects in files, or one from flags
     #[command(args_conflicts_with_subcommands = false)]
     Create {
@@ -223,6 +232,9 @@ pub(crate) struct Get {
     /// Add a column for each of these labels
     #[arg(short = 'L', long, value_delimiter = ',')]
     pub(crate) label_columns: Vec<String>,
+    /// status or scale
+    #[arg(long)]
+    pub(crate) subresource: Option<String>,
     /// Omit the first line
     #[arg(long)]
     pub(crate) no_headers: bool,
@@ -253,6 +265,9 @@ pub(crate) enum Generator {
         /// Its name
         name: String,
     },
+    /// Create a PodDisruptionBudget
+    #[command(alias = "pdb")]
+    Poddisruptionbudget(Budget),
     /// Create a Secret
     #[command(subcommand)]
     Secret(Secret),
@@ -268,6 +283,21 @@ pub(crate) enum Generator {
 pub(crate) enum Secret {
     /// From files and literals
     Generic(Entries),
+}
+
+#[derive(Args)]
+pub(crate) struct Budget {
+    /// Its name
+    pub(crate) name: String,
+    /// The labels of its pods
+    #[arg(long)]
+    pub(crate) selector: Option<LabelSelector>,
+    /// A number or a percentage
+    #[arg(long)]
+    pub(crate) min_available: Option<String>,
+    /// A number or a percentage
+    #[arg(long)]
+    pub(crate) max_unavailable: Option<String>,
 }
 
 #[derive(Args)]
@@ -420,6 +450,9 @@ pub(crate) struct Patch {
     /// A file with the patch
     #[arg(long)]
     pub(crate) patch_file: Option<String>,
+    /// status or scale
+    #[arg(long)]
+    pub(crate) subresource: Option<String>,
     /// The format of the patch
     #[arg(long = "type", default_value = "strategic")]
     pub(crate) format: PatchFormat,

@@ -146,7 +146,11 @@ impl Kubectl<'_, '_> {
             || self.read_file(args.patch_file.as_deref().unwrap_or_default()),
             Ok,
         )?;
+        let object = &self.subresource(object, args.subresource.as_deref())?;
         let mut manifest = patched(object, &text, args.format)?;
+        if let Some(name) = &args.subresource {
+            return self.patch_subresource(object, &manifest, name, &args.sending);
+        }
         for field in validate::remove_unknown_fields(&object.key, &mut manifest)? {
             self.warn(format!("Warning: unknown field \"{field}\""));
         }

@@ -1,6 +1,6 @@
 //! The verbs that create objects: `create`, `run` and `expose`.
 
-use super::args::{Container, Entries, Expose, Generator, Manifests, Run, Secret, Sending};
+use super::args::{Budget, Container, Entries, Expose, Generator, Manifests, Run, Secret, Sending};
 use super::{Connection, Kubectl};
 use crate::error::{Error, Result};
 use crate::json::{JsonExt, non_empty};
@@ -10,7 +10,7 @@ use crate::store::{Key, Kind, Object};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Map, Value, json};
-use tsunagu_model::cluster::PodId;
+use tsunagu_model::cluster::{Operator, PodId};
 use tsunagu_model::time::Millis;
 
 fn pair(text: &str) -> Result<(String, Value)> {
@@ -31,6 +31,32 @@ impl Container {
             "resources": {},
             words: non_empty(self.words.clone()),
         })
+    }
+}
+
+impl Budget {
+    fn to_json(&self) -> Result<Value> {
+        let selector = self.selector.as_ref();
+        let selector = selector.ok_or_else(|| Error::client("a selector must be specified"))?;
+        let (field, amount) = match (&self.min_available, &self.max_unavailable) {
+            (Some(amount), None) => Ok(("minAvailable", amount)),
+            (None, Some(amount)) => Ok(("maxUnavailable", amount)),
+            (None, None) => Err("one of min-available or max-unavailable must be specified"),
+            _ => Err("min-available and max-unavailable cannot be both specified"),
+        }
+        .map_err(Error::client)?;
+        let mut labels = Map::new();
+        for requirement in &selector.requirements {
+            let (Operator::In, [value]) = (requirement.operator, &requirement.values[..]) else {
+                return Err(Error::not_simulated(format!(
+                    "--selector {}",
+                    selector.text
+                )));
+            };
+            labels.insert(requirement.key.to_string(), json!(value));
+        }
+        let amount = amount.parse::<i32>().map_or(json!(amount), Value::from);
+        Ok(json!({"spec": {field: amount, "selector": {"matchLabels": labels}}}))
     }
 }
 
@@ -81,6 +107,9 @@ impl Kubectl<'_, '_> {
             }
             Some(Generator::Namespace { name }) => (Kind::NAMESPACE, name, json!({})),
             Some(Generator::Serviceaccount { name }) => (Kind::SERVICE_ACCOUNT, name, json!({})),
+            Some(Generator::Poddisruptionbudget(it)) => {
+                (Kind::BUDGET, it.name.clone(), it.to_json()?)
+            }
             Some(Generator::Configmap(entries)) => (
                 Kind::CONFIG_MAP,
                 entries.name.clone(),

@@ -19,13 +19,21 @@ containers: |-
   {{with .lastState}}  Last State:|{{include "state" .}}
   {{end}}  Ready:|{{title .ready}}
     Restart Count:|{{.restartCount}}
-  {{end}}{{end}}  Environment:{{range .env}}
+  {{end}}{{end}}{{with .resources.limits}}  Limits:
+  {{indent 4 (include "amounts" .)}}
+  {{end}}{{with .resources.requests}}  Requests:
+  {{indent 4 (include "amounts" .)}}
+  {{end}}  Environment:{{range .env}}
       {{.name}}:|{{if .valueFrom}}<set from {{range $source, $it := .valueFrom}}{{$source}}{{end}}>{{else}}{{.value}}{{end}}{{else}}|<none>{{end}}
     Mounts:{{range .volumeMounts}}
       {{.mountPath}} from {{.name}} ({{if .readOnly}}ro{{else}}rw{{end}}{{with .subPath}},path="{{.}}"{{end}}){{else}}|<none>{{end}}
   {{with .volumeDevices}}  Devices:{{range .}}
       {{.devicePath}} from {{.name}}{{end}}
   {{end}}{{end}}
+
+amounts: |-
+  {{range $name, $amount := .}}{{$name}}:|{{$amount}}
+  {{end}}
 
 state: |-
   {{range $state, $it := .}}{{title $state}}{{with .reason}}
@@ -116,7 +124,21 @@ Node: |
   Taints:{{range .spec.taints}}|{{.key}}{{with .value}}={{.}}{{end}}:{{.effect}}
   {{else}}|<none>
   {{end}}Unschedulable:|{{or .spec.unschedulable false}}
-  {{include "conditions" .}}Non-terminated Pods:|{{lines (pods .)}}
+  {{include "conditions" .}}Capacity:
+  {{indent 2 (include "amounts" .status.capacity)}}
+  Allocatable:
+  {{indent 2 (include "amounts" .status.allocatable)}}
+  {{with allocation .metadata.name}}Non-terminated Pods:|({{len .pods}} in total)
+    Namespace|Name|CPU Requests|CPU Limits|Memory Requests|Memory Limits|Age
+    ---------|----|------------|----------|---------------|-------------|---
+  {{range .pods}}  {{.metadata.namespace}}|{{.metadata.name}}|{{.requests.cpu}}|{{.limits.cpu}}|{{.requests.memory}}|{{.limits.memory}}|{{age .metadata.creationTimestamp}}
+  {{end}}Allocated resources:
+    (Total limits may be over 100 percent, i.e., overcommitted.)
+    Resource|Requests|Limits
+    --------|--------|------
+    cpu|{{.requests.cpu}}|{{.limits.cpu}}
+    memory|{{.requests.memory}}|{{.limits.memory}}
+    ephemeral-storage|{{index .requests "ephemeral-storage"}}|{{index .limits "ephemeral-storage"}}{{end}}
 
 Deployment: |
   Selector:|{{list .spec.selector.matchLabels}}

@@ -3,6 +3,7 @@
 //!
 //! Source: Kubernetes v1.34 `pkg/printers/internalversion`, and kubectl `pkg/describe`.
 
+use super::allocation::allocation;
 use crate::error::Result;
 use crate::json::{JsonExt, plain};
 use crate::store::validate::MIGRATED_DISKS;
@@ -91,6 +92,7 @@ impl Formatter<'_> {
                     .map(|start| age(end - start))
                     .unwrap_or_default()
             }
+            "allocation" => return Some(allocation(self.store, first.text(""))),
             "bar" => "|".into(),
             "containers" => self
                 .include(name, &json!({"containers": first, "statuses": second}))
@@ -146,18 +148,12 @@ impl Formatter<'_> {
         Some(text.into())
     }
 
-    /// Returns the names of the pods on a node, or of those that mount a PVC.
+    /// Returns the names of the pods that mount a PVC.
     fn pods_using(self, object: &Value) -> Value {
         let name = object.text("/metadata/name");
-        let pods = self
-            .store
-            .list(Kind::POD)
-            .filter(|pod| match object.text("/kind") {
-                "Node" => pod.text("/spec/nodeName") == name && !pod.is_finished(),
-                _ => pod
-                    .claims()
-                    .any(|(_, it)| it == Kind::CLAIM.key(object.text("/metadata/namespace"), name)),
-            });
+        let key = Kind::CLAIM.key(object.text("/metadata/namespace"), name);
+        let pods = self.store.list(Kind::POD);
+        let pods = pods.filter(|pod| pod.claims().any(|(_, it)| it == key));
         pods.map(|it| &*it.key.name).collect()
     }
 }

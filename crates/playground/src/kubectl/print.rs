@@ -15,6 +15,8 @@ use tsunagu_model::time::Millis;
 use tsunagu_printer::{age, table, yaml};
 use tsunagu_shell::{STDOUT, Wait};
 
+const AGE: &str = "AGE=age .metadata.creationTimestamp";
+
 /// An object, and the time at which it was seen.
 type Version = (Millis, Object);
 
@@ -58,19 +60,13 @@ fn columns<'a>(kind: Kind, args: &'a Get, kinds: &[Kind]) -> Result<Vec<(String,
     }
     let info = kind.info();
     let wide = info.wide.iter().filter(|_| args.output == "wide");
-    for (header, template) in info
-        .columns
-        .iter()
-        .chain(wide)
-        .filter_map(|it| it.split_once('='))
-    {
+    let templates = match args.subresource.as_deref() {
+        Some("scale") => vec!["DESIRED=.spec.replicas", "AVAILABLE=.status.replicas", AGE],
+        _ if info.columns.is_empty() => vec![AGE],
+        _ => info.columns.iter().chain(wide).map(|it| &**it).collect(),
+    };
+    for (header, template) in templates.iter().filter_map(|it| it.split_once('=')) {
         columns.push((header.into(), Cell::Template(template)));
-    }
-    if info.columns.is_empty() {
-        columns.push((
-            "AGE".into(),
-            Cell::Template("age .metadata.creationTimestamp"),
-        ));
     }
     for key in &args.label_columns {
         columns.push((
@@ -107,6 +103,14 @@ impl Kubectl<'_, '_> {
             self.warn("Warning: v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice");
         }
         let mut objects = self.select_in(&targets, &keys, &kinds)?;
+        if args.subresource.is_some() && !kinds.is_empty() {
+            return Err(Error::client(
+                "subresource cannot be used when bulk resources are specified",
+            ));
+        }
+        for object in &mut objects {
+            *object = self.subresource(object, args.subresource.as_deref())?;
+        }
         if self.has_failed()
             && keys
                 .iter()

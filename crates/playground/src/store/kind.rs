@@ -142,11 +142,11 @@ impl Kind {
         if !is_served || name.ends_with("List") || real.clone().any(|it| it == name) {
             return Error::not_simulated(format!("kind: {name}"));
         }
-        let meant = Kind::parse(name).map_or(name, |it| it.0);
+        let meant = Kind::parse(name).map_or(name, |it| it.0).to_lowercase();
         error(&format!(
             "no matches for kind \"{name}\" in version \"{version}\""
         ))
-        .suggest(meant, Kind::all().map(Kind::name).chain(real))
+        .suggest(&meant, Kind::all().map(Kind::name).chain(real))
     }
 
     pub(crate) fn name(self) -> &'static str {

@@ -105,9 +105,16 @@ transcripts!(
     daemon_sets,
     host_mounts,
     prompt,
+    admin,
     typos,
     not_simulated
 );
+
+#[test]
+fn the_history_omits_the_setup() {
+    let mut terminal = start_with("setup: [touch f]").unwrap();
+    assert_eq!(terminal.run("history").text, "    1  history\n");
+}
 
 #[test]
 fn a_bad_file_gets_its_place_and_reason_and_changes_nothing() {

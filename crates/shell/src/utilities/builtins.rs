@@ -340,3 +340,20 @@ pub(super) fn umask(call: &mut Call<'_>, _: &mut Files<'_>) -> Result {
     }
     Ok(())
 }
+
+/// Follows Bash.
+pub(super) fn history(call: &mut Call<'_>, _: &mut Files<'_>) -> Result {
+    let options = call.options("c")?;
+    if options.has('c') {
+        call.environment.shell_mut().history.clear();
+    }
+    let all = call.environment.shell.history.clone();
+    let count = options.operands.first().map_or(Ok(all.len()), |it| {
+        it.parse()
+            .map_err(|_| Stop::failed(format!("{it}: numeric argument required")))
+    })?;
+    for (number, command) in &all[all.len().saturating_sub(count)..] {
+        call.print(format!("{number:5}  {command}"));
+    }
+    Ok(())
+}

@@ -689,25 +689,32 @@ pub(super) fn checksum(call: &mut Call<'_>, files: &mut Files<'_>) -> Result {
     Ok(())
 }
 
-/// `diff` and `cmp`, which only tell whether two files differ.
-pub(super) fn compare(call: &mut Call<'_>, files: &mut Files<'_>) -> Result {
-    let options = call.options(if call.name == "cmp" { "s" } else { "qu" })?;
-    let [(first, a), (second, b)] =
-        &call.read_all(files, &options.operands, "can't stat '{}'")?[..]
-    else {
-        call.status = 2;
-        return Ok(());
-    };
-    if !a.is_same(b) {
-        call.status = 1;
-        if options.has('q') {
-            call.print(format!("Files {first} and {second} differ"));
-        } else if !options.has('s') {
-            return Err(Stop::unsupported(format!(
-                "{} of files that differ, except with -q or -s",
-                call.name
-            )));
-        }
+/// Has only the canonical format of `-C`.
+pub(super) fn hexdump(call: &mut Call<'_>, files: &mut Files<'_>) -> Result {
+    let options = call.options("Cv")?;
+    if !options.has('C') {
+        return Err(Stop::unsupported("hexdump without -C"));
+    }
+    let mut data = Data::default();
+    for (_, part) in call.read_all(files, &options.operands_or("-"), "{}")? {
+        data.append(&part);
+    }
+    let bytes = data.bytes()?;
+    files.spend(data.len() / 4).map_err(|_| Abort::TooLong)?;
+    let rows = Vec::from_iter(bytes.chunks(16).enumerate());
+    for run in rows.chunk_by(|a, b| a.1 == b.1 && !options.has('v')) {
+        let (index, row) = run[0];
+        let hex = String::from_iter(row.iter().map(|it| format!("{it:02x} ")));
+        let (left, right) = hex.split_at(hex.len().min(24));
+        let shown = |it: &u8| char::from(if (32..127).contains(it) { *it } else { b'.' });
+        let text = String::from_iter(row.iter().map(shown));
+        let repeats = if run.len() > 1 { "\n*" } else { "" };
+        call.print(format!(
+            "{index:07x}0  {left:25}{right:25}|{text}|{repeats}"
+        ));
+    }
+    if !bytes.is_empty() {
+        call.print(format!("{:08x}", bytes.len()));
     }
     Ok(())
 }

@@ -75,7 +75,7 @@ impl Requirements {
 
 impl PodResources {
     /// The effective requests and limits of the whole pod.
-    pub(crate) fn total(&self) -> Requirements {
+    pub fn total(&self) -> Requirements {
         Requirements {
             requests: self.requests(),
             limits: self.limits(),

@@ -1,0 +1,130 @@
+//! `--subresource`, for `get` and `patch`.
+
+use super::Kubectl;
+use super::args::Sending;
+use crate::error::{Error, Result, check_size};
+use crate::json::{JsonExt, non_empty};
+use crate::limits;
+use crate::store::{Kind, Object};
+use serde_json::{Value, json};
+use tsunagu_i18n::localized;
+
+impl Kubectl<'_, '_> {
+    /// Returns what the API server has at a subresource of an object, or else the object.
+    pub(super) fn subresource(&self, object: &Object, name: Option<&str>) -> Result<Object> {
+        match name {
+            None => return Ok(object.clone()),
+            Some("status") if object["spec"].is_object() || object["status"].is_object() => {
+                return Ok(object.clone());
+            }
+            Some("scale") if object.at("/spec/replicas").is_number() => {}
+            Some(name @ ("ephemeralcontainers" | "resize")) => {
+                return Err(Error::not_simulated(format!("--subresource {name}")));
+            }
+            Some(name) => {
+                let error = Error::server(
+                    "NotFound",
+                    "the server could not find the requested resource",
+                );
+                return Err(error.suggest(name, ["scale", "status"]));
+            }
+        }
+        let metadata = [
+            "creationTimestamp",
+            "name",
+            "namespace",
+            "resourceVersion",
+            "uid",
+        ];
+        let scale = json!({
+            "apiVersion": "autoscaling/v1",
+            "kind": "Scale",
+            "metadata": Value::from_iter(metadata.map(|it| (it, object["metadata"][it].clone()))),
+            "spec": {"replicas": object.at("/spec/replicas")},
+            "status": {
+                "replicas": object.count("/status/replicas"),
+                "selector": self.formatter().cell("list .spec.selector.matchLabels", object)?,
+            },
+        });
+        Ok(Object::new(object.key.clone(), scale))
+    }
+
+    /// Writes the patched form of a [`Kubectl::subresource`]. Its other fields are ignored.
+    pub(super) fn patch_subresource(
+        &mut self,
+        old: &Object,
+        new: &Value,
+        name: &str,
+        sending: &Sending,
+    ) -> Result {
+        if sending.dry_run.is_some() {
+            return Err(Error::not_simulated("--subresource --dry-run"));
+        }
+        let (subject, is_changed) = if name == "scale" {
+            let replicas = new["spec"].get("replicas").cloned().unwrap_or(0.into());
+            let is_changed = self
+                .cluster
+                .set_field(&old.key, "/spec/replicas", replicas)?;
+            (format!("scale.autoscaling/{}", old.key.name), is_changed)
+        } else {
+            (old.key.to_string(), self.set_status(old, &new["status"])?)
+        };
+        let result = self.subresource(&self.cluster.get(&old.key)?, Some(name))?;
+        match &sending.output {
+            Some(format) => self.print_as(format, &[result], true)?,
+            None if is_changed => self.print(format!("{subject} patched")),
+            None => self.print(format!("{subject} patched (no change)")),
+        }
+        Ok(())
+    }
+
+    /// Returns whether the status has changed. No simulated controller would notice that, so the
+    /// fields that real ones act on are refused.
+    fn set_status(&mut self, old: &Object, status: &Value) -> Result<bool> {
+        if *status == old["status"] {
+            return Ok(false);
+        }
+        if controlled(old.key.kind, status) != controlled(old.key.kind, &old["status"]) {
+            return Err(Error::NotSimulated(localized!(
+                "コントローラーが管理する status の書き換え",
+                "changing a status that a controller maintains"
+            )));
+        }
+        check_size(&old.key, status.to_string().len(), limits::OBJECT_BYTES)?;
+        self.cluster.begin_change();
+        self.cluster
+            .store
+            .set(&old.key, [("/status", status.clone())]);
+        self.note(&localized!(
+            "この変更は、コントローラーが次に status を書くと消える。",
+            "This lasts until a controller next writes the status."
+        ));
+        Ok(true)
+    }
+}
+
+/// Returns a status without the reason and the message of a PV, or the custom conditions of a PVC.
+fn controlled(kind: Kind, status: &Value) -> Value {
+    let mut rest = status.clone();
+    if kind == Kind::VOLUME {
+        rest.set("/message", Value::Null);
+        rest.set("/reason", Value::Null);
+    } else if kind == Kind::CLAIM {
+        let is_built_in = |it: &&Value| {
+            ["Resiz", "Modify"]
+                .iter()
+                .any(|part| it.text("/type").contains(part))
+        };
+        rest.set(
+            "/conditions",
+            non_empty(
+                status
+                    .items("/conditions")
+                    .iter()
+                    .filter(is_built_in)
+                    .cloned(),
+            ),
+        );
+    }
+    rest
+}
