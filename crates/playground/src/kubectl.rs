@@ -634,7 +634,7 @@ impl Targets {
             parsed.extend([Kind::DAEMON_SET, Kind::JOB].map(|it| (it, None)));
         }
         let mut seen = BTreeSet::new();
-        parsed.retain(|target| seen.insert(*target));
+        parsed.retain(|target| target.1.is_some() || seen.insert(*target));
         Ok(parsed)
     }
 

@@ -8,6 +8,7 @@ mod domains;
 pub(crate) mod editor;
 pub(crate) mod etcdctl;
 mod kubelet;
+mod mount_errors;
 mod mounts;
 mod network;
 mod programs;

@@ -99,3 +99,24 @@ verbs: annotate apply cordon create delete describe drain explain expose get lab
 
 formats: custom-columns custom-columns-file go-template go-template-file json jsonpath jsonpath-as-json
   jsonpath-file kyaml name template templatefile wide yaml
+
+# The mount options of every file system and of three, without a leading `no`. They are accepted.
+# Source: mount(8), nfs(5), ext4(5) and xfs(5).
+mount: _netdev acl async atime auto bind comment context defaults defcontext dev diratime dirsync exec fail
+  fscontext group iversion lazytime loud mand owner relatime ro rootcontext rw seclabel silent strictatime suid
+  symfollow sync user users
+mount.nfs: ac acdirmax acdirmin acregmax acregmin actimeo addr alignwrite bg bsize clientaddr cto fg fsc hard intr
+  local_lock lock lookupcache max_connect migration minorversion mountaddr mounthost mountport mountproto
+  mountvers namlen nconnect nfsvers port posix proto rdirplus rdma resvport retrans retry rsize sec sharecache
+  soft softerr softreval tcp timeo trunkdiscovery udp v3 v4 v4.0 v4.1 v4.2 vers write wsize xprtsec
+mount.ext4: auto_da_alloc barrier bh block_validity bsddf bsdgroups commit data data_err dax debug delalloc
+  dioread_lock dioread_nolock discard errors grpid grpjquota grpquota i_version init_itable inlinecrypt
+  inode_readahead_blks journal_async_commit journal_checksum journal_dev journal_ioprio journal_path jqfmt load
+  max_batch_time max_dir_size_kb mbcache min_batch_time minixdf prjquota quota recovery resgid resuid sb stripe
+  sysvgroups uid32 user_xattr usrjquota usrquota
+mount.xfs: align allocsize attr2 bsdgroups dax discard filestreams gqnoenforce gquota grpid grpquota ikeep inode32
+  inode64 largeio logbsize logbufs logdev pqnoenforce pquota prjquota qnoenforce quota recovery rtdev sunit
+  swalloc swidth sysvgroups uqnoenforce uquota usrquota uuid wsync
+
+# The other values of `fsType` that some driver takes.
+filesystems: btrfs ceph cifs f2fs gfs2 nfs nfs4 ntfs ocfs2 smb vfat zfs

@@ -6,7 +6,7 @@
 use crate::fields::{CLAIM_KIND, POD_KIND, VOLUME_KIND, name_or_empty};
 use std::collections::BTreeMap;
 use tsunagu_model::cluster::{
-    Actor, Claim, ClaimSpec, Event, EventKind, Pod, PodPhase, Rule, World,
+    Actor, Claim, ClaimSpec, Event, EventKind, Label, Node, Pod, PodPhase, Rule, World,
 };
 use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::time::Millis;
@@ -438,29 +438,59 @@ pub fn unschedulable_message(world: &World, pod: &Pod, reasons: &[(Rule, u32)]) 
         return format!("0/{total} nodes are available: {message}. not found");
     }
 
-    let mut counts: BTreeMap<&str, u32> = BTreeMap::new();
+    let mut counts: BTreeMap<String, u32> = BTreeMap::new();
     for &(rule, count) in reasons {
         let mut remaining = count;
-        if rule == Rule::NodeUnavailable {
-            let cordoned = nodes()
-                .filter(|(_, node)| node.is_ready() && node.cordoned)
-                .count() as u32;
-            remaining = count.saturating_sub(cordoned);
-            counts.insert("node(s) were unschedulable", cordoned);
+        let specific = nodes().map(|node| specific_messages(world, pod, node, rule));
+        for messages in specific.filter(|it| !it.is_empty()).take(count as usize) {
+            remaining -= 1;
+            for message in messages {
+                *counts.entry(message).or_default() += 1;
+            }
         }
-        *counts.entry(filter_message(rule)).or_default() += remaining;
+        *counts.entry(filter_message(rule).into()).or_default() += remaining;
     }
-    let parts: Vec<String> = counts
+    let mut parts: Vec<String> = counts
         .into_iter()
         .filter(|(_, count)| *count > 0)
         .map(|(text, count)| format!("{count} {text}"))
         .collect();
+    parts.sort();
     let summary = parts.join(", ");
     format!(
         "0/{total} nodes are available: {summary}. \
          preemption: 0/{total} nodes are available: \
          {total} Preemption is not helpful for scheduling."
     )
+}
+
+/// Returns the messages that replace the [`filter_message`] of a rule for one node, if any.
+fn specific_messages(
+    world: &World,
+    pod: &Pod,
+    (id, node): (NodeId, &Node),
+    rule: Rule,
+) -> Vec<String> {
+    let lacking = || world.lacking_resources(&pod.spec, id);
+    let mut keys = pod.spec.scheduling.spread.iter().map(|it| &it.topology_key);
+    match rule {
+        Rule::NodeUnavailable if node.is_ready() && node.cordoned => {
+            Vec::from(["node(s) were unschedulable".into()])
+        }
+        Rule::InsufficientResources => (lacking().into_iter().flatten())
+            .map(|name| match name {
+                "pods" => "Too many pods".into(),
+                _ => format!("Insufficient {name}"),
+            })
+            .collect(),
+        Rule::TopologySpread
+            if keys.any(|it| Label::find(&node.labels, it).is_none())
+                && lacking().is_some_and(|it| it.is_empty()) =>
+        {
+            Vec::from([format!("{} (missing required label)", filter_message(rule))])
+        }
+        _ => Vec::new(),
+    }
 }
 
 /// Returns the message for a reason that applies to all nodes, which is reported without a count.

@@ -96,7 +96,9 @@ impl Inode {
         Inode::file("", BLOCK_DEVICE | 0o660, modified)
     }
 
-    pub(crate) fn is_block_device(&self) -> bool {
+    /// Returns whether it is an [`Inode::block_device`].
+    #[must_use]
+    pub fn is_block_device(&self) -> bool {
         self.mode & BLOCK_DEVICE == BLOCK_DEVICE
     }
 

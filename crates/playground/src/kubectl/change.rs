@@ -368,6 +368,12 @@ impl Kubectl<'_, '_> {
         for Object { key, .. } in &objects {
             let result = if args.dry_run.is_some() {
                 Ok(())
+            } else if self.cluster.store.get(key).is_none() {
+                // It was named twice.
+                if args.targets.ignore_not_found {
+                    continue;
+                }
+                Err(key.not_found())
             } else {
                 self.cluster
                     .delete(key, DeleteOptions { propagation, grace })

@@ -37,7 +37,8 @@ amounts: |-
 
 state: |-
   {{range $state, $it := .}}{{title $state}}{{with .reason}}
-      Reason:|{{.}}{{end}}{{if eq $state "terminated"}}
+      Reason:|{{.}}{{end}}{{if eq $state "terminated"}}{{with .message}}
+      Message:|{{.}}{{end}}
       Exit Code:|{{.exitCode}}{{end}}{{end}}
 
 volumes: |-
@@ -209,7 +210,11 @@ ConfigMap: |
   ----
   {{$value}}
 
-  {{end}}
+  {{end}}{{with .binaryData}}
+  BinaryData
+  ====
+  {{range $key, $value := .}}{{$key}}: {{decodedSize $value}} bytes
+  {{end}}{{end}}
 
 Secret: |
 
@@ -217,7 +222,7 @@ Secret: |
 
   Data
   ====
-  {{range $key, $value := .data}}{{$key}}:|{{len (base64decode $value)}} bytes
+  {{range $key, $value := .data}}{{$key}}:|{{decodedSize $value}} bytes
   {{end}}
 
 events: |

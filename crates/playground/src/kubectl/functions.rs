@@ -97,8 +97,19 @@ impl Formatter<'_> {
             "containers" => self
                 .include(name, &json!({"containers": first, "statuses": second}))
                 .ok()?,
+            "count" => first
+                .fields("")
+                .chain(second.fields(""))
+                .count()
+                .to_string(),
+            // The number of bytes in Base64 text.
+            "decodedSize" => (first.text("").trim_end_matches('=').len() * 3 / 4).to_string(),
             "endpoints" => endpoints(first),
             "fields" => fields(first).join("\n"),
+            "firstLine" => match first.text("").split_once('\n') {
+                Some((line, _)) => format!("{line}..."),
+                None => first.text("").into(),
+            },
             "include" => self.include(first.text(""), second).ok()?,
             "indent" => {
                 let margin = " ".repeat(first.count("") as usize);

@@ -42,6 +42,8 @@ const DEBIAN_IMAGES: [&str; 6] = ["debian", "httpd", "nginx", "postgres", "redis
 pub(super) const NGINX_LOGS: [&str; 2] = ["/var/log/nginx/access.log", "/var/log/nginx/error.log"];
 /// The exit code after SIGKILL.
 pub(crate) const KILLED: u8 = 137;
+/// The exit code of a container that the runtime could not start.
+pub(super) const START_ERROR: u8 = 128;
 /// The configuration of nginx, which is there to be looked at or covered, and is never read.
 pub(super) const NGINX_FILES: [(&str, &str); 2] = [
     (
@@ -63,6 +65,10 @@ pub(crate) struct Container {
     pub(super) restarts: u32,
     /// The failures in a row, which set the delay of the next restart.
     pub(super) failures: u32,
+    /// What the `containerID` of its last start follows from.
+    pub(super) seed: u64,
+    /// Why the runtime could not start it the last time.
+    pub(super) start_error: Option<String>,
     /// The image with which it last started.
     pub(super) image: String,
     pub(super) command: Vec<String>,
@@ -131,8 +137,10 @@ impl Log {
 }
 
 impl Exit {
-    fn to_json(self) -> Value {
+    fn to_json(self, start_error: Option<&str>) -> Value {
+        let message = start_error.filter(|_| self.code == START_ERROR);
         let reason = match self.code {
+            _ if message.is_some() => "StartError",
             0 => "Completed",
             255 => "Unknown",
             _ => "Error",
@@ -140,6 +148,7 @@ impl Exit {
         json!({
             "terminated": {
                 "exitCode": self.code,
+                "message": message,
                 "reason": reason,
                 "startedAt": timestamp(self.started_at),
                 "finishedAt": timestamp(self.finished_at),
@@ -185,19 +194,23 @@ impl Container {
 
     /// Returns its `ContainerStatus`. `pending` is the reason why a new container waits.
     pub(super) fn status(&self, spec: &Value, is_init: bool, pending: &str) -> Value {
+        let terminated = |exit: Exit| exit.to_json(self.start_error.as_deref());
         let state = match &self.state {
             State::New => json!({"waiting": {"reason": pending}}),
             State::Waiting {
                 reason, message, ..
             } => json!({"waiting": {"reason": reason, "message": message}}),
             State::Running { since, .. } => json!({"running": {"startedAt": timestamp(*since)}}),
-            State::Terminated(exit) => exit.to_json(),
+            State::Terminated(exit) => terminated(*exit),
         };
         let is_running = self.process().is_some();
         let has_to_finish = is_init && spec["restartPolicy"] != "Always";
+        let mut generator = fastrand::Rng::with_seed(self.seed);
+        let id = String::from_iter((0..4).map(|_| format!("{:016x}", generator.u64(..))));
         json!({
+            "containerID": self.has_started().then(|| format!("containerd://{id}")),
             "image": spec["image"],
-            "lastState": self.last_exit.map_or(json!({}), Exit::to_json),
+            "lastState": self.last_exit.map_or(json!({}), terminated),
             "name": spec["name"],
             "ready": if has_to_finish { self.exit_code() == Some(0) } else { is_running },
             "restartCount": self.restarts,
@@ -216,6 +229,24 @@ pub(crate) fn surely_exists(image: &str) -> bool {
 pub(super) fn is_known_image(image: &str) -> bool {
     let mut known = BASE_IMAGES.split(' ').chain(DEBIAN_IMAGES);
     known.any(|it| it == parse_image(image).0)
+}
+
+/// Returns whether the name of an image parses. Source: `distribution/reference`, simplified.
+pub(super) fn is_valid_image(image: &str) -> bool {
+    let is_word = |text: &str| {
+        !text.is_empty()
+            && text
+                .chars()
+                .all(|it| it.is_ascii_alphanumeric() || "._-".contains(it))
+    };
+    let registry = image.split_once('/').filter(|it| !it.0.contains('_'));
+    let path = registry.map_or(image, |it| it.1);
+    let mut parts = path.split('@').next().unwrap_or_default().split(':');
+    image.split(['/', ':', '@']).all(is_word)
+        && parts
+            .next()
+            .is_some_and(|it| !it.contains(char::is_uppercase))
+        && parts.count() <= 1
 }
 
 fn is_nginx(spec: &Value) -> bool {
@@ -410,6 +441,51 @@ pub(super) fn resource(pod: &Object, default_container: &str, reference: &Value)
     amount_or_default.unwrap_or(0).div_ceil(divisor).to_string()
 }
 
+/// Exports the addresses of the API server and of the Services in a pod's namespace.
+///
+/// Source: Kubernetes v1.34 `pkg/kubelet/envvars`.
+fn export_services(store: &Store, pod: &Object, environment: &mut Environment) {
+    let api = store.get(&Kind::SERVICE.key("default", "kubernetes"));
+    let is_linked = |it: &&Object| {
+        it.key.namespace == pod.key.namespace && pod.at("/spec/enableServiceLinks") != false
+    };
+    let ports = (api
+        .into_iter()
+        .chain(store.list(Kind::SERVICE).filter(is_linked)))
+    .filter(|it| !["", "None"].contains(&it.text("/spec/clusterIP")))
+    .flat_map(|it| {
+        it.items("/spec/ports")
+            .iter()
+            .enumerate()
+            .map(move |port| (it, port))
+    });
+    for (service, (index, port)) in ports.take(limits::OBJECTS) {
+        let mut export = |suffix: &str, value: &str| {
+            let name = format!("{}_{suffix}", service.key.name).replace('-', "_");
+            environment.export(&name.to_ascii_uppercase(), value);
+        };
+        let (address, number) = (service.text("/spec/clusterIP"), plain(&port["port"]));
+        let protocol = port.text("/protocol").to_ascii_lowercase();
+        let url = format!("{protocol}://{address}:{number}");
+        if index == 0 {
+            export("SERVICE_HOST", address);
+            export("SERVICE_PORT", &number);
+            export("PORT", &url);
+        }
+        if let Some(name) = port["name"].as_str() {
+            export(&format!("SERVICE_PORT_{name}"), &number);
+        }
+        for (suffix, value) in [
+            ("", &*url),
+            ("_ADDR", address),
+            ("_PORT", &number),
+            ("_PROTO", &protocol),
+        ] {
+            export(&format!("PORT_{number}_{protocol}{suffix}"), value);
+        }
+    }
+}
+
 /// Returns the user, the directory and the variables of a container, or why it cannot start.
 pub(super) fn environment(
     store: &Store,
@@ -452,6 +528,7 @@ pub(super) fn environment(
         "HOSTNAME",
         pod.at("/spec/hostname").as_str().unwrap_or(&pod.key.name),
     );
+    export_services(store, pod, &mut environment);
     for source in spec.items("/envFrom") {
         let (kind, reference) = source
             .get("secretRef")

@@ -2,14 +2,14 @@
 //!
 //! Source: Kubernetes v1.34 `pkg/kubelet/kuberuntime` and `pkg/kubelet/status`. Probes are not run.
 
-use super::container::{self, Container, Exit, KILLED, State};
+use super::container::{self, Container, Exit, KILLED, START_ERROR, State};
 use super::network::{node_address, pod_address};
 use super::volumes::Location;
 use super::{Place, Runtime};
 use crate::error::describe_abort;
 use crate::json::{JsonExt, non_empty};
-use crate::seeds::{address, allocate};
-use crate::store::validate::{containers, parse_image};
+use crate::seeds::{address, allocate, hash};
+use crate::store::validate::containers;
 use crate::store::{DeleteOptions, Notice, Object, Store};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -328,17 +328,19 @@ impl Sync<'_> {
                 environment,
             ))
         });
-        let (image, _) = parse_image(spec.text("/image"));
-        let prepared = if image.contains(|it: char| it.is_uppercase() || "<>${} ".contains(it)) {
+        let prepared = if !container::is_valid_image(spec.text("/image")) {
             let image = &spec["image"];
             Err((
                 "InvalidImageName",
-                format!("couldn't parse image name {image}: invalid reference format"),
+                format!(
+                    "Failed to apply default image tag {image}: \
+                     couldn't parse image name {image}: invalid reference format"
+                ),
             ))
         } else {
             prepared.map_err(|message| ("CreateContainerConfigError", message))
         };
-        let ((mounts, bindings), environment) = match prepared {
+        let (table, environment) = match prepared {
             Ok(prepared) => prepared,
             Err((reason, message)) => {
                 let state = State::Waiting {
@@ -348,6 +350,11 @@ impl Sync<'_> {
                 };
                 let old = std::mem::replace(&mut self.sandbox().containers[index].state, state);
                 if !matches!(old, State::Waiting { message: old, .. } if old == message) {
+                    let mut message = &*message;
+                    if reason == "InvalidImageName" {
+                        self.record(Notice::warning(SOURCE, "InspectFailed", message));
+                        message = reason;
+                    }
                     self.record(Notice::warning(
                         SOURCE,
                         "Failed",
@@ -377,8 +384,9 @@ impl Sync<'_> {
         container.image = spec.text("/image").into();
         container.initial_disk = initial_disk;
         container.command = command;
-        container.mounts = mounts;
-        container.bindings = bindings;
+        container.seed = hash(&format!("{} {index} {}", pod.uid(), container.restarts));
+        container.start_error = table.as_ref().err().cloned();
+        (container.mounts, container.bindings) = table.unwrap_or_default();
         container.environment = environment;
         self.record(Notice::normal(
             SOURCE,
@@ -393,6 +401,11 @@ impl Sync<'_> {
             "Created",
             format!("Created container: {name}"),
         ));
+        if let Some(error) = &self.containers()[index].start_error {
+            self.record(Notice::warning(SOURCE, "Failed", format!("Error: {error}")));
+            self.end(index, START_ERROR);
+            return true;
+        }
         self.record(Notice::normal(
             SOURCE,
             "Started",

@@ -4,6 +4,7 @@
 
 use super::container::{TOKEN, entries, expand, field, resource};
 use super::kubelet::root_disk;
+use super::mount_errors::{check_disk, check_nfs, mount_failed, options, start_error};
 use super::mounts::{Binding, template};
 use super::{Place, Runtime, to_unix};
 use crate::json::JsonExt;
@@ -35,6 +36,9 @@ const DEVICES: &str = "/dev/nvme";
 const BLOCK_DEVICE: &str = "/device";
 /// The link through which the files of a ConfigMap or a Secret are reached.
 const DATA: &str = "..data";
+
+/// The mounts of a container, and those of its volumes to which mounts propagate.
+type MountTable = (Vec<Mount>, Vec<Binding>);
 
 /// Where the files of a volume are.
 #[derive(Clone, PartialEq)]
@@ -351,21 +355,21 @@ impl Runtime {
             let location = match sandbox.volumes.as_ref().and_then(|it| it.get(name)) {
                 _ if !uses("volumeMounts", name) && !uses("volumeDevices", name) => continue,
                 Some(location) if location.projection.is_none() => Ok(location.clone()),
-                old => Mounter {
-                    runtime: self,
-                    store,
-                    world,
-                    pod,
-                    node,
+                old => {
+                    let mut mounter = Mounter {
+                        runtime: self,
+                        store,
+                        world,
+                        pod,
+                        node,
+                        name: name.into(),
+                        step: Step::SetUp,
+                    };
+                    let result = mounter.mount(volume, old, uses("volumeDevices", name));
+                    result.map_err(|reason| mounter.event(&reason))
                 }
-                .mount(volume, old, uses("volumeDevices", name)),
             };
-            locations.insert(
-                name.to_owned(),
-                location.map_err(|reason| {
-                    format!("MountVolume.SetUp failed for volume \"{name}\" : {reason}")
-                })?,
-            );
+            locations.insert(name.to_owned(), location?);
         }
         drop(sandbox);
         if let Some(sandbox) = self.sandboxes.get_mut(&id) {
@@ -461,7 +465,8 @@ impl Runtime {
         })
     }
 
-    /// Returns the mount table of a container, and those of its volumes to which mounts propagate.
+    /// Mounts the volumes of a container. The outer error is the kubelet's, which then creates no
+    /// container, and the inner one the runtime's, which fails to start it.
     pub(super) fn container_mounts(
         &mut self,
         world: &World,
@@ -469,7 +474,7 @@ impl Runtime {
         spec: &Value,
         root: Mount,
         environment: &Environment,
-    ) -> Result<(Vec<Mount>, Vec<Binding>), String> {
+    ) -> Result<Result<MountTable, String>, String> {
         let sandbox = self.sandboxes.get(&id).cloned().ok_or("the pod is gone")?;
         let locations = sandbox.volumes.clone().unwrap_or_default();
         let node = world.pod(id).and_then(|it| self.nodes.get(&it.node_id()?));
@@ -493,28 +498,27 @@ impl Runtime {
             else {
                 continue;
             };
+            // A host path is read-only just for the container.
+            let is_locked = mount.is_read_only
+                && projection.is_none()
+                && on_node.iter().any(|it| it.target == *path);
             let mut mount = Mount {
                 target: target(request),
                 is_read_only: mount.is_read_only || request["readOnly"] == true,
                 ..mount.clone()
             };
-            let failed = |errno| {
+            let failed = || {
                 format!(
-                    "error mounting volume {} at {:?}: {errno}",
-                    request["name"],
-                    target(request)
+                    "failed to create subPath directory for volumeMount {} of container {}",
+                    request["name"], spec["name"]
                 )
             };
-            let sub_path = normalize(&format!(
-                "{}{}",
-                request.text("/subPath"),
-                expand(request.text("/subPathExpr"), environment)
-            ));
+            let sub_path = sub_path(request, environment)?;
             if sub_path != "/"
                 && let Some(disk) = self.disks.get(&mount.disk)
             {
                 let parent = disk.get(&mount.source).cloned();
-                let parent = parent.ok_or_else(|| failed(Errno::NotFound))?;
+                let parent = parent.ok_or_else(failed)?;
                 if projection.is_some() {
                     // The container keeps this version of the files.
                     mount.disk = format!("{} {}", mount.disk, root.disk).into();
@@ -532,7 +536,9 @@ impl Runtime {
                         gid: parent.gid,
                         ..Inode::directory(parent.mode, parent.modified)
                     };
-                    disk.install(&mount.source, empty).map_err(failed)?;
+                    if is_locked || disk.install(&mount.source, empty).is_err() {
+                        return Err(failed());
+                    }
                 }
             }
             let binding = Binding {
@@ -540,27 +546,117 @@ impl Runtime {
                 target: mount.target.clone(),
                 template: template(&sandbox.pod, request.text("/name"), request),
             };
-            mount.attach(&mut self.disks, &mut mounts).map_err(failed)?;
+            let checked = self.check_mount_point(&mount, &mounts[1..], &locations);
+            if let Err(errno) = checked.and_then(|()| mount.attach(&mut self.disks, &mut mounts)) {
+                return Ok(Err(start_error(&binding.source, &binding.target, errno)));
+            }
             if binding.template.propagation != MountPropagation::None {
                 bindings.push(binding);
             } else if mounts.len() < limits::MOUNTS {
                 mounts.extend(self.private_copies(&on_node, &binding));
             }
         }
-        Ok((mounts, bindings))
+        Ok(Ok((mounts, bindings)))
+    }
+
+    /// Fails if a mount needs a new mount point in one of the `earlier` ones that is read-only. In a
+    /// volume that comes from the API, the kubelet has created it, but always as a directory.
+    fn check_mount_point(
+        &self,
+        mount: &Mount,
+        earlier: &[Mount],
+        volumes: &BTreeMap<String, Location>,
+    ) -> Result<(), Errno> {
+        let inode =
+            |it: &Mount, rest: &str| self.disks.get(&it.disk)?.get(&[&it.source, rest].concat());
+        let parent = earlier
+            .iter()
+            .rev()
+            .find_map(|it| Some((it, strip_directory(&mount.target, &it.target)?)));
+        let Some((parent, rest)) = parent.filter(|it| it.0.is_read_only) else {
+            return Ok(());
+        };
+        if volumes
+            .values()
+            .any(|it| it.projection.is_some() && it.mount.disk == parent.disk)
+        {
+            let directory = inode(mount, "").filter(|it| it.is_directory());
+            return directory.map(drop).ok_or(Errno::NotADirectory);
+        }
+        inode(parent, rest).map(drop).ok_or(Errno::ReadOnly)
     }
 }
 
-/// Mounts the volumes of one pod.
+/// Returns the `subPath` or the expanded `subPathExpr` of a `volumeMount`, from the volume's root.
+fn sub_path(request: &Value, environment: &Environment) -> Result<String, String> {
+    let expression = request.text("/subPathExpr");
+    let mut names = expression
+        .split("$(")
+        .skip(1)
+        .filter_map(|it| Some(it.split_once(')')?.0));
+    if let Some(name) = names.find(|it| environment.exported(it).is_none_or(str::is_empty)) {
+        return Err(format!("missing value for {name}"));
+    }
+    match request.text("/subPath").to_owned() + &expand(expression, environment) {
+        path if path.starts_with('/') => Err(format!(
+            "error SubPath `{path}` must not be an absolute path"
+        )),
+        path if path.split('/').any(|it| it == "..") => Err(format!(
+            "unable to provision SubPath `{path}`: must not contain '..'"
+        )),
+        path => Ok(normalize(&path)),
+    }
+}
+
+/// Mounts one volume of a pod.
 struct Mounter<'a> {
     runtime: &'a mut Runtime,
     store: &'a Store,
     world: &'a World,
     pod: &'a Object,
     node: NodeId,
+    /// The name of the volume, and then that of its PV.
+    name: String,
+    step: Step,
+}
+
+/// What the kubelet is doing with a volume.
+enum Step {
+    ProcessClaim,
+    NewMounter,
+    CsiStage,
+    CsiPublish,
+    SetUp,
 }
 
 impl Mounter<'_> {
+    /// Returns the message of the `FailedMount` event, if the current step fails.
+    fn event(&self, reason: &str) -> String {
+        const RPC: &str = "rpc error: code = Internal desc = ";
+        let name = &self.name;
+        let (operation, prefix) = match self.step {
+            Step::ProcessClaim => {
+                return format!(
+                    "Unable to attach or mount volumes: unmounted volumes=[{name}], \
+                     unattached volumes=[], failed to process volumes=[{name}]: {reason}"
+                );
+            }
+            Step::NewMounter => ("NewMounter initialization", ""),
+            Step::CsiStage => ("MountDevice", RPC),
+            Step::CsiPublish => ("SetUp", RPC),
+            Step::SetUp => ("SetUp", ""),
+        };
+        format!("MountVolume.{operation} failed for volume \"{name}\" : {prefix}{reason}")
+    }
+
+    fn directory(&self, plugin: &str) -> String {
+        format!(
+            "{}/volumes/kubernetes.io~{plugin}/{}",
+            pod_directory(self.pod),
+            self.name
+        )
+    }
+
     fn now(&self) -> u64 {
         to_unix(self.world.now())
     }
@@ -579,11 +675,7 @@ impl Mounter<'_> {
             "emptyDir" => "empty-dir".into(),
             kind => kind.to_lowercase(),
         };
-        let mut directory = format!(
-            "{}/volumes/kubernetes.io~{plugin}/{}",
-            pod_directory(self.pod),
-            volume.text("/name")
-        );
+        let mut directory = self.directory(&plugin);
         let mut location = Location {
             mount: Mount::root(directory.as_str().into()),
             path: String::new(),
@@ -621,11 +713,8 @@ impl Mounter<'_> {
                     || format!("{}-{}", self.pod.key.name, volume.text("/name")),
                     Into::into,
                 );
-                let (name, mount, takes_group) = self.open_claim(&claim, is_device)?;
-                directory = format!(
-                    "{}/volumes/kubernetes.io~csi/{name}/mount",
-                    pod_directory(self.pod)
-                );
+                let (mount, takes_group) = self.open_claim(&claim, is_device)?;
+                directory = self.directory("csi") + "/mount";
                 location.mount = Mount {
                     is_read_only: mount.is_read_only || source["readOnly"] == true,
                     ..mount
@@ -674,8 +763,9 @@ impl Mounter<'_> {
         Ok(location)
     }
 
-    /// Returns the name of a PVC's PV, its mount, and whether `fsGroup` applies to it.
-    fn open_claim(&mut self, claim: &str, is_device: bool) -> Result<(Name, Mount, bool), String> {
+    /// Returns the mount of a PVC's PV, and whether `fsGroup` applies to it.
+    fn open_claim(&mut self, claim: &str, is_device: bool) -> Result<(Mount, bool), String> {
+        self.step = Step::ProcessClaim;
         let id = self.world.claim_named(
             &Name::new_unchecked(&self.pod.key.namespace),
             &Name::new_unchecked(claim),
@@ -696,53 +786,72 @@ impl Mounter<'_> {
                 ("Block", "volumeMounts")
             };
             return Err(format!(
-                "volume has volumeMode {mode}, but is specified in {list}"
+                "volume {} has volumeMode {mode}, but is specified in {list}",
+                self.name
             ));
         }
+        (self.name, self.step) = (object.key.name.to_string(), Step::SetUp);
         // The provisioners of host paths let everybody write.
         let is_provisioned = object
             .at("/metadata/annotations/pv.kubernetes.io~1provisioned-by")
             .is_string();
         let mut mount = self.open(&object["spec"], if is_provisioned { 0o777 } else { 0o755 })?;
-        let is_csi = csi_source(&object["spec"]).is_some();
-        let is_disk = is_csi
-            && self
-                .runtime
-                .disks
-                .get(&mount.disk)
-                .is_some_and(|it| it.format != "nfs4");
-        if is_device && is_csi {
+        let csi = csi_source(&object["spec"]);
+        let disk = csi.as_ref().zip(self.runtime.disks.get(&mount.disk));
+        let disk = disk.filter(|(_, it)| it.format != "nfs4");
+        // A driver may serve a disk that several nodes share through NFS.
+        let is_shared = object
+            .items("/spec/accessModes")
+            .contains(&"ReadWriteMany".into());
+        if is_device && csi.is_some() {
             mount.source = BLOCK_DEVICE.into();
+        } else if let Some((csi, disk)) = disk.filter(|_| !is_shared) {
+            self.step = Step::CsiStage;
+            let target = format!(
+                "/var/lib/kubelet/plugins/kubernetes.io/csi/pv/{}/globalmount",
+                self.name
+            );
+            check_disk(&object["spec"], csi.text("/fsType"), &disk.device, &target)?;
         }
         Ok((
-            volume.spec.name.clone(),
             mount,
-            is_disk || object.at("/spec/local").is_object(),
+            disk.is_some() || object.at("/spec/local").is_object(),
         ))
     }
 
     /// Opens the source in the spec of a PV or in a volume. A new host path gets `mode`.
     fn open(&mut self, spec: &Value, mode: u32) -> Result<Mount, String> {
-        let options = spec.items("/mountOptions").iter().map(|it| it.text(""));
-        let is_read_only = options.clone().any(|it| it == "ro")
+        let is_read_only = options(spec).any(|it| it == "ro")
             || spec.at("/nfs/readOnly") == true
             || csi_source(spec).is_some_and(|it| it["readOnly"] == true);
-        let options = Vec::from_iter(options.filter(|it| !["ro", "rw"].contains(it))).join(",");
+        let options =
+            Vec::from_iter(options(spec).filter(|it| !["ro", "rw"].contains(it))).join(",");
         let mut mount = match Source::of(spec) {
-            Source::Host(path) if spec["local"].is_object() => self
-                .host_path(&path, "Directory", mode)
-                .map_err(|_| format!("path \"{path}\" does not exist"))?,
+            Source::Host(path) if spec["local"].is_object() => {
+                self.step = Step::NewMounter;
+                self.host_path(&path, "Directory", mode)
+                    .map_err(|_| format!("path \"{path}\" does not exist"))?
+            }
             Source::Host(path) => self.host_path(&path, spec.text("/hostPath/type"), mode)?,
             Source::Disk(name) => Mount::root(name),
-            Source::Export(server, path) => {
-                self.runtime.export(&server, &path, self.world.now())?
-            }
+            Source::Export(server, path) => self.open_export(spec, &server, &path)?,
         };
         mount.is_read_only |= is_read_only;
         if !options.is_empty() {
             mount.options = options.into();
         }
         Ok(mount)
+    }
+
+    fn open_export(&mut self, spec: &Value, server: &str, path: &str) -> Result<Mount, String> {
+        let mut target = self.directory("nfs");
+        if spec["csi"].is_object() {
+            (self.step, target) = (Step::CsiPublish, self.directory("csi") + "/mount");
+        }
+        let operands = format!("{server}{path} {target}");
+        check_nfs(self.store, spec, server.trim_end_matches(':'))
+            .and_then(|()| self.runtime.export(server, path, self.world.now()))
+            .map_err(|reason| mount_failed(spec, "nfs", &operands, &format!("mount.nfs: {reason}")))
     }
 
     fn host_path(&mut self, path: &str, kind: &str, mode: u32) -> Result<Mount, String> {
@@ -769,11 +878,27 @@ impl Mounter<'_> {
             .disks
             .get_mut(&mount.disk)
             .ok_or("the node has no disk")?;
-        let wants_directory = kind.is_empty() || kind.starts_with("Directory");
-        match disk.get(on_disk).map(Inode::is_directory) {
-            Some(is_directory) if kind.is_empty() || is_directory == wants_directory => {}
+        let wanted = match kind {
+            "BlockDevice" => "block device",
+            "CharDevice" => "character device",
+            "File" | "FileOrCreate" => "file",
+            "Socket" => "socket file",
+            _ => "directory",
+        };
+        let found = disk.get(on_disk).map(|it| match it.content {
+            Content::Directory(_) => "directory",
+            Content::Device => "character device",
+            _ if it.is_block_device() => "block device",
+            _ => "file",
+        });
+        let (parent, _) = on_disk.rsplit_once('/').unwrap_or_default();
+        match found {
+            Some(found) if kind.is_empty() || found == wanted => {}
+            None if kind == "FileOrCreate" && disk.get(parent).is_none() => {
+                return Err(format!("open {path}: no such file or directory"));
+            }
             None if kind.is_empty() || kind.ends_with("OrCreate") => {
-                let inode = if wants_directory {
+                let inode = if wanted == "directory" {
                     Inode::directory(mode, now)
                 } else {
                     Inode::file("", 0o644, now)
@@ -783,8 +908,7 @@ impl Mounter<'_> {
             }
             _ => {
                 return Err(format!(
-                    "hostPath type check failed: {path} is not a {}",
-                    if wants_directory { "directory" } else { "file" }
+                    "hostPath type check failed: {path} is not a {wanted}"
                 ));
             }
         }
@@ -837,11 +961,11 @@ impl Mounter<'_> {
                         Some(bytes) => drop(add(item, bytes.clone())),
                         None if source["optional"] == true => {}
                         None => {
-                            return Err(format!(
-                                "references non-existent {} key: {}",
-                                if kind == "secret" { kind } else { "config" },
-                                item.text("/key")
-                            ));
+                            let reason = match kind {
+                                "secret" => "references non-existent secret key",
+                                _ => "configmap references non-existent config key",
+                            };
+                            return Err(format!("{reason}: {}", item.text("/key")));
                         }
                     }
                 }

@@ -398,7 +398,7 @@ SandboxClaim:
 ConfigMap:
   apiVersion: v1
   names: [configmaps, cm]
-  columns: [DATA=len .data, *age]
+  columns: [DATA=count .data .binaryData, *age]
 
 Secret:
   apiVersion: v1
@@ -416,7 +416,7 @@ Event:
     - TYPE=.type
     - REASON=.reason
     - 'OBJECT={{lower .involvedObject.kind}}/{{.involvedObject.name}}'
-    - MESSAGE=.message
+    - MESSAGE=firstLine .message
 
 CustomResourceDefinition:
   apiVersion: apiextensions.k8s.io/v1

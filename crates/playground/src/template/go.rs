@@ -60,9 +60,9 @@ fn parse<'t>(rest: &mut &'t str, depth: usize) -> Result<(Vec<Node<'t>>, &'t str
             .trim_start_matches("- ")
             .trim_end_matches(" -")
             .trim();
-        match action.split(' ').next() {
-            Some("end" | "else") => return Ok((nodes, action)),
-            Some("if" | "range" | "with") => nodes.push(block(action, rest, depth + 1)?),
+        match split_keyword(action).0 {
+            "end" | "else" => return Ok((nodes, action)),
+            "if" | "range" | "with" => nodes.push(block(action, rest, depth + 1)?),
             _ => nodes.push(Node::Action(action)),
         }
     }
@@ -70,10 +70,18 @@ fn parse<'t>(rest: &mut &'t str, depth: usize) -> Result<(Vec<Node<'t>>, &'t str
     Ok((nodes, ""))
 }
 
+/// Splits off the first word, which needs no space after it, as in `range.items`.
+fn split_keyword(action: &str) -> (&str, &str) {
+    action.split_at(
+        action
+            .find(|it: char| !it.is_alphanumeric())
+            .unwrap_or(action.len()),
+    )
+}
+
 fn block<'t>(action: &'t str, rest: &mut &'t str, depth: usize) -> Result<Node<'t>> {
-    let (keyword, pipeline) = action
-        .split_once(' ')
-        .filter(|_| depth <= MAX_DEPTH)
+    let (keyword, pipeline) = Some(split_keyword(action))
+        .filter(|it| !it.1.is_empty() && depth <= MAX_DEPTH)
         .ok_or_else(|| parse_error(&format!("unexpected {action}")))?;
     let (body, otherwise, end) = match parse(rest, depth)? {
         (body, "else") => parse(rest, depth).map(|(otherwise, end)| (body, otherwise, end))?,

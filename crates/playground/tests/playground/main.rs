@@ -97,6 +97,7 @@ transcripts!(
     volumes,
     disks,
     mounts,
+    mount_errors,
     snapshots,
     jobs,
     workloads,

@@ -47,6 +47,12 @@ pub(crate) struct NodeInfo {
 }
 
 impl NodeInfo {
+    /// Returns the resources of which a pod requests more than is free.
+    fn lacking<'p>(&self, pod: &'p PodSpec) -> impl Iterator<Item = &'p str> {
+        let requests = pod.scheduling.requests.iter();
+        requests.filter_map(|(name, amount)| (amount > self.free.as_ref()?.amount(name)).then_some(name))
+    }
+
     /// Adds a pod, or records that it has become Terminating.
     pub(crate) fn update_pod(&mut self, id: PodId, pod: &Pod) {
         let entry = (id, workload(pod).filter(|_| pod.is_active()));
@@ -184,14 +190,20 @@ impl World {
             return Err(Rule::HostPortConflict);
         }
 
-        let insufficient = info.free.as_ref().is_some_and(|free| {
-            let mut requests = scheduling.requests.iter();
-            requests.any(|(name, amount)| amount > free.amount(name))
-        });
+        let insufficient = info.lacking(pod).next().is_some();
         if insufficient || info.capacity_used + pod.capacity_request > node.spec.capacity {
             return Err(Rule::InsufficientResources);
         }
         Ok(())
+    }
+
+    /// Returns the resources of which a node has too little for a pod, or `None` if a filter that runs
+    /// before NodeResourcesFit rejects the node.
+    #[must_use]
+    pub fn lacking_resources<'p>(&self, pod: &'p PodSpec, id: NodeId) -> Option<Vec<&'p str>> {
+        let (node, info) = (self.node(id)?, self.node_info(id, &[]));
+        let result = self.filter_node_local(pod, node, &info, &[]);
+        matches!(result, Ok(()) | Err(Rule::InsufficientResources)).then(|| info.lacking(pod).collect())
     }
 
     /// Ranks a node for the pod `id`, whose CPU and memory requests are `requests`. This
