@@ -72,8 +72,8 @@ checks:
 hints:
   - en: A PVC cannot change its namespace, but a PV has none. Make sure that the PV outlives the PVC.
     ja: PVC の Namespace は変えられないが、PV には Namespace がない。PVC を消しても PV が残るようにしよう。
-  - en: Once the PV is Released, set the `namespace` in its `claimRef` and remove the `uid`. Then apply with `-n shop`.
-    ja: PV が Released になったら、`claimRef` の `namespace` を変えて `uid` を消し、`-n shop` を付けて適用しよう。
+  - en: Once the PV is Released, remove the `uid` from its `claimRef` and set the `namespace` there. Then apply with `-n shop`.
+    ja: PV が Released になったら、`claimRef` の `uid` を消し、`namespace` を書き換える。その後 `-n shop` を付けて適用しよう。
 solution:
   - kubectl patch pv pv-1 -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
   - kubectl delete -f app.yaml

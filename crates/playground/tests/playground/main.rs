@@ -2,6 +2,7 @@
 
 mod challenges;
 mod controllers;
+mod hints;
 mod scenarios;
 mod workspace;
 
