@@ -43,6 +43,7 @@ use tsunagu_shell::{Call, Errno, Files, STDERR, Wait};
 const MAX_WAIT: Millis = Millis::minutes(15);
 /// How long it waits for containers alone, while no object changes.
 const QUIET: Millis = Millis::minutes(2);
+const TIMED_OUT: &str = "timed out waiting for the condition";
 const CONTEXT: &str = "tsunagu";
 
 /// What kubectl and the terminal share from one call to the next.
@@ -552,7 +553,7 @@ impl Kubectl<'_, '_> {
                 }
                 None => {
                     self.cluster.advance_to(deadline);
-                    return Err(Error::client("timed out waiting for the condition"));
+                    return Err(Error::client(TIMED_OUT));
                 }
             }
         }
@@ -609,6 +610,13 @@ impl Kubectl<'_, '_> {
                 } else {
                     is_met(&this.cluster.get(&object.key)?)
                 }
+            })
+            .map_err(|error| match error {
+                Error::Failed(message) if message.ends_with(TIMED_OUT) => {
+                    let Key { kind, name, .. } = &object.key;
+                    Error::Failed(format!("{message} on {}/{name}", kind.info().names[0]))
+                }
+                error => error,
             })?;
             this.print(format!("{} condition met", object.key));
             Ok(())

@@ -133,7 +133,7 @@ impl Kubectl<'_, '_> {
             }
             if let Ok(old) = this.cluster.get(key) {
                 this.cluster.delete(key, DeleteOptions::default())?;
-                this.print(format!("{} \"{}\" deleted", key.kind.singular(), key.name));
+                this.print(deletion(key, "deleted"));
                 this.wait_until(None, |this| Ok(this.is_gone(&old)))?;
             }
             this.send_new(key, manifest, &args.sending, "replaced")
@@ -379,17 +379,17 @@ impl Kubectl<'_, '_> {
                     .delete(key, DeleteOptions { propagation, grace })
             };
             if self.tolerate(result)?.is_some() {
-                let force = if args.force { "force " } else { "" };
-                let suffix = if args.dry_run.is_some() {
-                    " (dry run)"
+                let outcome = if args.force {
+                    "force deleted"
                 } else {
-                    ""
+                    "deleted"
                 };
-                self.print(format!(
-                    "{} \"{}\" {force}deleted{suffix}",
-                    key.kind.singular(),
-                    key.name
-                ));
+                let suffix = match args.dry_run {
+                    None => "",
+                    Some(DryRun::Client) => " (dry run)",
+                    Some(DryRun::Server) => " (server dry run)",
+                };
+                self.print(deletion(key, outcome) + suffix);
             }
         }
         // kubectl does not wait after an error.
@@ -399,6 +399,15 @@ impl Kubectl<'_, '_> {
         self.wait_until(args.timeout, |this| {
             Ok(objects.iter().all(|it| this.is_gone(it)))
         })
+    }
+}
+
+/// Returns the line that reports a deleted object.
+pub(super) fn deletion(key: &Key, outcome: &str) -> String {
+    let line = format!("{} \"{}\" {outcome}", key.kind.singular(), key.name);
+    match &*key.namespace {
+        "" => line,
+        namespace => format!("{line} from {namespace} namespace"),
     }
 }
 

@@ -1,6 +1,7 @@
 //! The connection to a remote process, which `exec`, `run -i` and `ssh` share.
 
 use super::Kubectl;
+use super::change::deletion;
 use crate::error::{Error, Result};
 use crate::runtime::{KILLED, Place, ProcessId};
 use crate::store::{DeleteOptions, Key};
@@ -147,7 +148,7 @@ impl Kubectl<'_, '_> {
         }
         if let Some(key) = &connection.removes {
             self.cluster.delete(key, DeleteOptions::default())?;
-            self.print(format!("pod \"{}\" deleted", key.name));
+            self.print(deletion(key, "deleted"));
         }
         match (self.call.name, is_lost) {
             ("ssh", true) => self.warn("client_loop: send disconnect: Broken pipe"),

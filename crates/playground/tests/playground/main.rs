@@ -114,7 +114,7 @@ transcripts!(
 
 #[test]
 fn the_history_omits_the_setup() {
-    let mut terminal = start_with("setup: [touch f]").unwrap();
+    let mut terminal = start_with("setup: [touch f]").expect("valid");
     assert_eq!(terminal.run("history").text, "    1  history\n");
 }
 
