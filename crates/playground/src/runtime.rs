@@ -14,7 +14,7 @@ mod network;
 mod programs;
 mod volumes;
 
-pub(crate) use container::{Container, KILLED, surely_exists};
+pub(crate) use container::{Container, KILLED, is_valid_image, surely_exists};
 pub(crate) use domains::Api;
 pub use domains::{FailureDomains, Supply};
 pub(crate) use network::{node_address, selected_pods, target_port};

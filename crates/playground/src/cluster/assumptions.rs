@@ -2,7 +2,7 @@
 
 use super::{Cluster, fields};
 use crate::json::JsonExt;
-use crate::runtime::{Source, surely_exists};
+use crate::runtime::{Source, is_valid_image, surely_exists};
 use crate::store::validate::containers;
 use crate::store::{Kind, Object};
 use tsunagu_convert::manifests::drivers::is_well_known_class;
@@ -32,7 +32,8 @@ impl Cluster {
     /// Returns a note on each thing outside the API that an object relies on.
     fn assumptions(&self, object: &Object) -> Vec<Text> {
         let images = containers(object.pod_spec()).map(|it| it.text("/image"));
-        let mut notes = Vec::from_iter(images.filter(|it| !surely_exists(it)).map(|image| {
+        let assumed = images.filter(|it| is_valid_image(it) && !surely_exists(it));
+        let mut notes = Vec::from_iter(assumed.map(|image| {
             localized!(
                 "イメージ {image} は取得せず、存在するものとして扱う。",
                 "The image {image} is assumed to exist. Nothing is pulled."

@@ -232,7 +232,7 @@ pub(super) fn is_known_image(image: &str) -> bool {
 }
 
 /// Returns whether the name of an image parses. Source: `distribution/reference`, simplified.
-pub(super) fn is_valid_image(image: &str) -> bool {
+pub(crate) fn is_valid_image(image: &str) -> bool {
     let is_word = |text: &str| {
         !text.is_empty()
             && text
