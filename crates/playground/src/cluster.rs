@@ -19,6 +19,7 @@ mod services;
 mod snapshots;
 
 pub use inspect::{SandboxOwner, Snapshot};
+pub(crate) use mirror::is_custom_condition;
 
 use crate::controllers::{self, Api, Memory};
 use crate::error::Result;

@@ -32,6 +32,12 @@ pub(super) fn has_foreign_finalizer(object: &Value) -> bool {
         .any(|it| !known.contains(&it.text("")))
 }
 
+/// Returns whether a condition of a PVC is one that the controllers leave alone.
+pub(crate) fn is_custom_condition(condition: &Value) -> bool {
+    let name = condition.text("/type");
+    !name.contains("Resiz") && !name.contains("Modify")
+}
+
 fn key_of(kind: Kind, manifest: &Value) -> Key {
     kind.key(
         manifest.text("/metadata/namespace"),
@@ -314,6 +320,10 @@ impl Cluster {
         ) {
             return;
         }
+        let mut conditions = object.items("/status/conditions").to_vec();
+        conditions.retain(is_custom_condition);
+        conditions.extend_from_slice(printed.items("/status/conditions"));
+        printed.set("/status/conditions", non_empty(conditions));
         let volume = claim.volume.and_then(|id| self.world.volume(id));
         if let Some(volume) = volume.filter(|_| printed.text("/status/phase") == "Bound") {
             printed.set(
@@ -340,7 +350,7 @@ impl Cluster {
             .set(&key, fields.map(|it| (it, printed.at(it).clone())));
     }
 
-    fn mirror_volume(&mut self, id: VolumeId, volume: &Volume, printed: Value) {
+    fn mirror_volume(&mut self, id: VolumeId, volume: &Volume, mut printed: Value) {
         let key = Kind::VOLUME.key("", volume.spec.name.as_str());
         let claim = volume.claim.and_then(|id| {
             let spec = &self.world.claim(id)?.spec;
@@ -389,6 +399,11 @@ impl Cluster {
             });
         if claim_ref.is_some() && object.at("/spec/claimRef").is_null() {
             self.store.set(&key, [(BOUND_BY_CONTROLLER, "yes".into())]);
+        }
+        // The controller never writes the reason, and the message only with a new phase.
+        printed.set_default("/status/reason", object.at("/status/reason").clone());
+        if printed.at("/status/phase") == object.at("/status/phase") {
+            printed.set_default("/status/message", object.at("/status/message").clone());
         }
         let fields = ["/spec/capacity", "/status"].map(|it| (it, printed.at(it).clone()));
         self.store.set(

@@ -2,6 +2,7 @@
 
 use super::Kubectl;
 use super::args::Sending;
+use crate::cluster::is_custom_condition;
 use crate::error::{Error, Result, check_size};
 use crate::json::{JsonExt, non_empty};
 use crate::limits;
@@ -95,10 +96,6 @@ impl Kubectl<'_, '_> {
         self.cluster
             .store
             .set(&old.key, [("/status", status.clone())]);
-        self.note(&localized!(
-            "この変更は、コントローラーが次に status を書くと消える。",
-            "This lasts until a controller next writes the status."
-        ));
         Ok(true)
     }
 }
@@ -110,21 +107,9 @@ fn controlled(kind: Kind, status: &Value) -> Value {
         rest.set("/message", Value::Null);
         rest.set("/reason", Value::Null);
     } else if kind == Kind::CLAIM {
-        let is_built_in = |it: &&Value| {
-            ["Resiz", "Modify"]
-                .iter()
-                .any(|part| it.text("/type").contains(part))
-        };
-        rest.set(
-            "/conditions",
-            non_empty(
-                status
-                    .items("/conditions")
-                    .iter()
-                    .filter(is_built_in)
-                    .cloned(),
-            ),
-        );
+        let conditions = status.items("/conditions").iter();
+        let built_in = conditions.filter(|it| !is_custom_condition(it));
+        rest.set("/conditions", non_empty(built_in.cloned()));
     }
     rest
 }

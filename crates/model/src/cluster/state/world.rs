@@ -143,9 +143,12 @@ impl World {
     }
 
     /// Adds a CSI driver, or replaces the one with its name. That must not change `attach_required`
-/// while a pod uses one of its volumes.
+    /// while a pod uses one of its volumes.
     pub fn install_driver(&mut self, driver: CsiDriver) {
-        match self.drivers.iter_mut().find(|old| old.name == driver.name) { Some(old) => *old = driver, None => self.drivers.push(driver) }
+        match self.drivers.iter_mut().find(|old| old.name == driver.name) {
+            Some(old) => *old = driver,
+            None => self.drivers.push(driver),
+        }
     }
 
     /// Returns the attach/detach controller.

@@ -50,7 +50,9 @@ impl NodeInfo {
     /// Returns the resources of which a pod requests more than is free.
     fn lacking<'p>(&self, pod: &'p PodSpec) -> impl Iterator<Item = &'p str> {
         let requests = pod.scheduling.requests.iter();
-        requests.filter_map(|(name, amount)| (amount > self.free.as_ref()?.amount(name)).then_some(name))
+        requests.filter_map(|(name, amount)| {
+            (amount > self.free.as_ref()?.amount(name)).then_some(name)
+        })
     }
 
     /// Adds a pod, or records that it has become Terminating.
@@ -203,7 +205,8 @@ impl World {
     pub fn lacking_resources<'p>(&self, pod: &'p PodSpec, id: NodeId) -> Option<Vec<&'p str>> {
         let (node, info) = (self.node(id)?, self.node_info(id, &[]));
         let result = self.filter_node_local(pod, node, &info, &[]);
-        matches!(result, Ok(()) | Err(Rule::InsufficientResources)).then(|| info.lacking(pod).collect())
+        matches!(result, Ok(()) | Err(Rule::InsufficientResources))
+            .then(|| info.lacking(pod).collect())
     }
 
     /// Ranks a node for the pod `id`, whose CPU and memory requests are `requests`. This
