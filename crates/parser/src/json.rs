@@ -10,16 +10,16 @@
 
 use crate::observed::unapplied::FieldPath;
 use crate::syntax::tree::{Value, YamlNode};
-use crate::syntax::yaml::Loader;
+use crate::syntax::yaml::{Loader, SyntaxError};
 
 /// A document of a YAML stream.
-pub struct Document<'t> {
+pub struct Document {
     /// Its contents, which are null if it is empty.
     pub value: serde_json::Value,
-    root: YamlNode<'t>,
+    root: YamlNode<'static>,
 }
 
-impl Document<'_> {
+impl Document {
     /// Returns the 1-based line of a field or, if it is missing, of its closest ancestor.
     #[must_use]
     pub fn line_of(&self, path: &FieldPath) -> u32 {
@@ -31,18 +31,63 @@ impl Document<'_> {
 ///
 /// # Errors
 /// Returns `line N: REASON` for a syntax error or a duplicate key.
-pub fn parse(text: &str) -> Result<Vec<Document<'_>>, String> {
+pub fn parse(text: &str) -> Result<Vec<Document>, String> {
     let mut loader = Loader::verbatim();
-    let roots = loader.parse_stream(text, 1);
-    let roots = roots.map_err(|error| format!("line {}: {}", error.line, error.message))?;
-    if let Some((line, key)) = loader.duplicates.keys().min() {
-        return Err(format!("line {line}: duplicate key {key}"));
+    let documents = load(&mut loader, text).map_err(|it| describe(&it))?;
+    match loader.duplicates.keys().min() {
+        Some((line, key)) => Err(format!("line {line}: duplicate key {key}")),
+        None => Ok(documents),
     }
-    let document = |root| Document {
-        value: convert(&root),
-        root,
+}
+
+/// Like [`parse`], but the last of duplicate keys wins, and `\'` is an escape in double quotes.
+///
+/// # Errors
+/// Returns `line N: REASON` for a syntax error.
+pub fn parse_like_kubectl(text: &str) -> Result<Vec<Document>, String> {
+    /// The number of strings with `\'`, each of which costs one more pass.
+    const MAX_REPAIRS: usize = 20;
+    let (mut text, mut repairs) = (text.to_owned(), 0..MAX_REPAIRS);
+    loop {
+        let error = match load(&mut Loader::verbatim(), &text) {
+            Ok(documents) => return Ok(documents),
+            Err(error) => error,
+        };
+        let repaired = repairs
+            .next()
+            .and_then(|_| unescape_apostrophes(&text, &error));
+        text = repaired.ok_or_else(|| describe(&error))?;
+    }
+}
+
+/// Replaces `\'` in the double-quoted string at which an error is, if there is any.
+fn unescape_apostrophes(text: &str, error: &SyntaxError) -> Option<String> {
+    let lines = text.split_inclusive('\n').take(error.line as usize - 1);
+    let line = &text[lines.map(str::len).sum()..];
+    let mut rest = line.chars();
+    rest.nth(error.column? as usize - 1)
+        .filter(|it| *it == '"')?;
+    let mut repaired = text[..text.len() - rest.as_str().len()].to_owned();
+    while !rest.as_str().starts_with('"') {
+        match rest.next()? {
+            '\\' if rest.as_str().starts_with('\'') => {}
+            '\\' => repaired.extend(['\\', rest.next()?]),
+            other => repaired.push(other),
+        }
+    }
+    Some(repaired + rest.as_str()).filter(|it| it != text)
+}
+
+fn load(loader: &mut Loader, text: &str) -> Result<Vec<Document>, SyntaxError> {
+    let document = |root: &YamlNode<'_>| Document {
+        value: convert(root),
+        root: root.to_static(),
     };
-    Ok(roots.into_iter().map(document).collect())
+    Ok(loader.parse_stream(text, 1)?.iter().map(document).collect())
+}
+
+fn describe(error: &SyntaxError) -> String {
+    format!("line {}: {}", error.line, error.message)
 }
 
 fn convert(node: &YamlNode<'_>) -> serde_json::Value {
@@ -85,7 +130,8 @@ fn number(text: &str) -> Option<serde_json::Value> {
             .filter(|it| !it.starts_with(['+', '-']))?;
         i64::from_str_radix(rest, radix).ok()
     });
-    match integer {
+    // Go prints a whole number without a fraction.
+    match integer.or_else(|| digits.parse::<f64>().ok()?.to_string().parse().ok()) {
         Some(integer) => Some((integer * i64::from(sign)).into()),
         None => serde_json::Number::from_f64(digits.parse::<f64>().ok()? * f64::from(sign))
             .map(Into::into),
@@ -99,7 +145,7 @@ mod tests {
         for (yaml, json) in [
             (
                 "[0, -12, +7, 1_000, 0x1f, 0o17, 017, 0b11, 1.5, -.5, 1e3]",
-                "[0,-12,7,1000,31,15,15,3,1.5,-0.5,1000.0]",
+                "[0,-12,7,1000,31,15,15,3,1.5,-0.5,1000]",
             ),
             (
                 "[1Gi, 1.2.3, 0-1, ., inf, _1, 1e999, tRue]",
@@ -120,6 +166,13 @@ mod tests {
         ] {
             assert_eq!(super::parse(yaml).expect(yaml)[0].value.to_string(), json);
         }
+    }
+
+    #[test]
+    fn kubectl_reads_duplicate_keys_and_escaped_apostrophes() {
+        let yaml = concat!("a: 1\n", r#"a: [é, "\'x\' \"\\'", \', "\'"]"#);
+        let value = &super::parse_like_kubectl(yaml).expect(yaml)[0].value;
+        assert_eq!(value.to_string(), r#"{"a":["é","'x' \"\\'","\\'","'"]}"#);
     }
 
     #[test]
