@@ -77,7 +77,7 @@ for (const path of Object.keys(get('/openapi/v3').paths)) {
   }
 }
 const kinds = readFileSync(new URL('kinds.yaml', store), 'utf8').match(/^\w+(?=:)/gm);
-for (const kind of [...kinds, 'Scale', 'VolumeAttributesClass']) {
+for (const kind of [...kinds, 'Scale']) {
   const id = Object.keys(schemas).find(it => it.endsWith(`.v1.${kind}`));
   if (id) visit(id);
 }

@@ -127,7 +127,7 @@ test(
     await page.keyboard.type('apiVersion: v1\nkind: Namespace\nmetadata:\nname: shop\nlables: x');
     assert.match(await fileText(page), /metadata:\n  name: shop\n  lables: x$/);
     assert.equal(await page.locator('.error-line').innerText(), '  lables: x');
-    assert.match(await page.locator('.status').innerText(), /new-1.yaml:5: unknown field/);
+    assert.match(await page.locator('.status').innerText(), /new-1.yaml:5: .*unknown field/);
     await assertAccessible(page);
     await press(page, 'Shift+Home');
     await page.keyboard.type('# shop');

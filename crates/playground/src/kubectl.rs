@@ -7,6 +7,7 @@ mod connection;
 mod containers;
 mod create;
 mod diff;
+mod explain;
 mod functions;
 mod nodes;
 mod print;
@@ -243,6 +244,7 @@ impl Kubectl<'_, '_> {
             Verb::Uncordon(nodes) => self.cordon(&nodes, false).map(drop),
             Verb::Drain(args) => self.drain(&args),
             Verb::Config(config) => self.config(config),
+            Verb::Explain { field, recursive } => self.explain(&field, recursive),
             Verb::ApiResources => self.api_resources(),
             Verb::ClusterInfo => {
                 self.print(format!(

@@ -43,7 +43,7 @@ use tsunagu_shell::{Disk, Disks, Environment, Files, Inode, Mount, ProcessGroup}
 /// The home directory on the workstation and on the nodes.
 pub(crate) const HOME: &str = "/root";
 /// The version of Kubernetes.
-pub(crate) const VERSION: &str = "v1.36.0";
+pub(crate) const VERSION: &str = "v1.34.3";
 /// What each node can allocate.
 pub(crate) const NODE_RESOURCES: [(&str, u64); 4] = [
     ("cpu", 16),

@@ -400,15 +400,7 @@ impl Store {
         );
         validate::normalize(key, &mut manifest);
         if key.kind == Kind::JOB {
-            for labels in [
-                "/spec/selector/matchLabels",
-                "/spec/template/metadata/labels",
-            ] {
-                manifest.set(
-                    &format!("{labels}/batch.kubernetes.io~1controller-uid"),
-                    &*uid,
-                );
-            }
+            validate::generate_selector(&mut manifest, &key.name, &uid);
         }
         manifest.set("/metadata/uid", uid);
         manifest.set("/metadata/creationTimestamp", timestamp(self.now));

@@ -218,10 +218,10 @@ impl Terminal {
         output
     }
 
-    /// Returns the error that `kubectl apply` would report when it reads a file, if any.
+    /// Returns the error that `kubectl apply` would report for a file in any cluster, if any.
     #[must_use]
     pub fn manifest_error(name: &str, text: &str) -> Option<String> {
-        match validate::parse_manifests(name, text, None, "default") {
+        match validate::check_manifests(name, text) {
             Err(Error::Failed(message) | Error::Typo(message, _)) => Some(message),
             _ => None,
         }

@@ -3,7 +3,7 @@
 # Source: `kubectl COMMAND --help`, `kubectl options` and `kubectl api-resources` of 1.34.
 
 # The subcommands and flags of each simulated command.
-kubectl: explain autoscale certificate top attach proxy auth debug diff kustomize completion api-versions
+kubectl: autoscale certificate top attach proxy auth debug diff kustomize completion api-versions
   plugin alpha options
 kubectl create: clusterrole clusterrolebinding cronjob ingress poddisruptionbudget priorityclass quota role
   rolebinding service token cj ing pdb pc resourcequota svc --edit --raw -l --selector --windows-line-endings
@@ -19,7 +19,7 @@ kubectl run: --annotations --cascade --expose -f --filename --force --grace-peri
   --override-type --pod-running-timeout --privileged -R --recursive --save-config --timeout --wait
 kubectl set: env resources selector serviceaccount subject
 kubectl set image: --local
-kubectl explain: --api-version -o --output --recursive
+kubectl explain: --api-version -o --output
 kubectl get: --chunk-size --output-watch-events --raw --server-print --show-kind --subresource --watch-only
 kubectl edit: -o --output --output-patch --save-config --subresource --windows-line-endings
 kubectl delete: -i --interactive -o --output --raw

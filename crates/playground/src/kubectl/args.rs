@@ -138,6 +138,14 @@ pub(crate) enum Verb {
     /// Show the context, or change its namespace
     #[command(subcommand)]
     Config(Config),
+    /// List the fields of a kind, and their types
+    Explain {
+        /// A type or a field, such as pvc.spec.resources
+        field: String,
+        /// Include the fields of the fields
+        #[arg(long)]
+        recursive: bool,
+    },
     /// List the simulated kinds
     ApiResources,
     /// Print the address of the control plane

@@ -6,7 +6,7 @@ use crate::cluster::Cluster;
 use crate::error::{Error, Result};
 use crate::json::JsonExt;
 use crate::runtime::HOME;
-use crate::store::patch::merge;
+use crate::store::patch;
 use crate::store::validate::{self, CONTAINER_LISTS, LAST_APPLIED, items_mut};
 use crate::store::{CHANGE_CAUSE, DeleteOptions, Key, Object, Propagation};
 use crate::typos::check_format;
@@ -92,6 +92,10 @@ impl Kubectl<'_, '_> {
             if verb == "apply" || args.save_config || manifest.at(LAST_APPLIED).is_string() {
                 remember_configuration(&mut manifest);
             }
+            if verb != "apply" {
+                // Only for `apply` does a null in a map remove the entry.
+                validate::remove_unknown_fields(&key, &mut manifest)?;
+            }
             let result = action(self, &key, manifest);
             self.tolerate(result)?;
         }
@@ -111,13 +115,25 @@ impl Kubectl<'_, '_> {
                     key.name
                 ));
             }
-            let last_applied = serde_json::from_str(live.text(LAST_APPLIED)).unwrap_or_default();
-            this.update(
-                key,
-                merge(&live, &last_applied, &manifest),
-                &args.sending,
-                ["configured", "unchanged"],
-            )
+            if live.at(LAST_APPLIED).is_null() {
+                this.warn(format!(
+                    "Warning: resource {}/{} is missing the \
+                     kubectl.kubernetes.io/last-applied-configuration annotation which is required \
+                     by kubectl apply. kubectl apply should only be used on resources created \
+                     declaratively by either kubectl create --save-config or kubectl apply. The \
+                     missing annotation will be patched automatically.",
+                    key.kind.info().names[0],
+                    key.name
+                ));
+            }
+            // kubectl reports whether it sent a patch, even one that the defaults undo.
+            let merged = patch::apply(&live, &manifest)?;
+            let outcome = if merged == *live {
+                "unchanged"
+            } else {
+                "configured"
+            };
+            this.update(key, merged, &args.sending, [outcome; 2])
         })
     }
 
@@ -433,8 +449,7 @@ fn patched(object: &Object, text: &str, format: PatchFormat) -> Result<Value> {
             if let Some(step) = steps.iter().find(|it| is_unbounded(it)) {
                 return Err(Error::not_simulated(step));
             }
-            json_patch::patch(&mut manifest, &steps)
-                .map_err(|error| Error::Failed(format!("The request is invalid: {error}")))?;
+            patch::json(&mut manifest, steps)?;
         }
         _ if !patch.is_object() => return Err(malformed("expected an object".into())),
         PatchFormat::Merge => json_patch::merge(&mut manifest, &patch),
@@ -444,7 +459,7 @@ fn patched(object: &Object, text: &str, format: PatchFormat) -> Result<Value> {
                 object.key.kind.plural()
             )));
         }
-        PatchFormat::Strategic => manifest = merge(&manifest, &Value::Null, &patch),
+        PatchFormat::Strategic => manifest = patch::strategic(object, &patch)?,
     }
     Ok(manifest)
 }

@@ -4,7 +4,7 @@ use super::Kubectl;
 use super::print::to_yaml;
 use crate::error::{Error, Result};
 use crate::json::JsonExt;
-use crate::store::patch::merge;
+use crate::store::patch;
 use crate::store::validate::LAST_APPLIED;
 use crate::store::{Key, Kind};
 use serde_json::Value;
@@ -45,8 +45,7 @@ impl Kubectl<'_, '_> {
         let mut cluster = self.cluster.clone();
         let mut live = cluster.get(key).map_or(Value::Null, |it| Value::clone(&it));
         if let Ok(object) = cluster.get(key) {
-            let last_applied = serde_json::from_str(object.text(LAST_APPLIED)).unwrap_or_default();
-            manifest = merge(&object, &last_applied, &manifest);
+            manifest = patch::apply(&object, &manifest)?;
         }
         manifest.set(LAST_APPLIED, live.at(LAST_APPLIED).clone());
         remove_nulls(&mut manifest);

@@ -27,7 +27,11 @@ impl Kubectl<'_, '_> {
             || sending.is_some_and(|it| matches!(it.dry_run, Some(DryRun::Client)));
         let (seconds, message) = match (api, verb) {
             _ if is_local => return Ok(()),
-            (Api::Serving, _) | (Api::WithoutQuorum, Verb::ApiResources | Verb::Version { .. }) => {
+            (Api::Serving, _)
+            | (
+                Api::WithoutQuorum,
+                Verb::ApiResources | Verb::Explain { .. } | Verb::Version { .. },
+            ) => {
                 return Ok(());
             }
             (Api::Unreachable, _) => (

@@ -5,7 +5,6 @@ use crate::error::{Error, Result};
 use crate::typos::real_names;
 use crate::yaml::built_in;
 use serde::Deserialize;
-use serde_json::Value;
 use std::collections::BTreeMap;
 use std::fmt::{self, Display};
 use std::rc::Rc;
@@ -28,8 +27,6 @@ pub(crate) struct KindInfo {
     pub(crate) has_generation: bool,
     verbs: Option<Vec<Verb>>,
     pub(crate) pod_spec: Option<String>,
-    pub(crate) required: Vec<String>,
-    pub(crate) defaults: BTreeMap<String, Value>,
     pub(crate) updates: BTreeMap<String, Update>,
     pub(crate) columns: Vec<String>,
     pub(crate) wide: Vec<String>,
@@ -51,7 +48,8 @@ pub(crate) enum Verb {
 pub(crate) enum Update {
     Allowed,
     NotSimulated,
-    /// The API server rejects it with this message.
+    Immutable,
+    /// The API server rejects it with this message, in which `{}` is the new value.
     Forbidden(String),
     /// Likewise if the field is set.
     ForbiddenOnceSet(String),
@@ -186,10 +184,6 @@ impl Kind {
 
     pub(crate) fn is_namespaced(self) -> bool {
         !self.info().is_cluster_scoped
-    }
-
-    pub(crate) fn is_workload(self) -> bool {
-        matches!(self, Kind::DEPLOYMENT | Kind::STATEFUL_SET)
     }
 
     /// Returns the kind in which a Deployment or a StatefulSet keeps its pod templates.

@@ -1,14 +1,13 @@
-# The kinds that the playground has. A kind without a controller is only stored, so this file is
-# all that it needs. Fields are given as JSON pointers, in which `*` is any index.
+# The kinds that the playground has. A kind without a controller is only stored, so it needs only
+# an entry here, its schema, and its defaults and checks in validate/rules.txt.
+# Fields are given as JSON pointers, in which `*` is any index.
 # Source: the output of kubectl against Kubernetes 1.34.
 #
 # names     the plural, and then the short names
 # isCustom  whether it is a custom resource, which takes no strategic merge patch
 # needsGvisor  whether only a cluster with gVisor nodes has it
 # verbs     the requests that are simulated apart from reading, unless all are
-# podSpec   where the object has the spec of a pod, which gets the defaults of a Pod's spec
-# required  the fields that an object must have
-# defaults  the values of omitted fields
+# podSpec   where the object has the spec of a pod
 # updates   what a change at or below a field does. The longest match wins, and without one the
 #           change is allowed
 # columns   `HEADER=template`, where a template without braces is one action. The default is AGE
@@ -21,17 +20,12 @@ Pod:
   names: [pods, po]
   podSpec: /spec
   hasGeneration: true
-  defaults:
-    /spec/enableServiceLinks: true
-    /spec/preemptionPolicy: PreemptLowerPriority
-    /spec/priority: 0
-    /spec/serviceAccountName: default
-    /status/phase: Pending
   updates:
     /spec:
       forbidden: 'spec: Forbidden: pod updates may not change fields other than `spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,`spec.tolerations` (only additions to existing tolerations),`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)'
     /spec/containers/*/image: allowed
     /spec/initContainers/*/image: allowed
+    /spec/activeDeadlineSeconds: notSimulated
     /spec/tolerations: notSimulated
   columns: [READY=podReady ., STATUS=podStatus ., RESTARTS=podRestarts ., &age AGE=age .metadata.creationTimestamp]
   wide: [IP=list .status.podIP, NODE=list .spec.nodeName, 'NOMINATED NODE="<none>"', 'READINESS GATES="<none>"']
@@ -39,8 +33,6 @@ Pod:
 PersistentVolumeClaim:
   apiVersion: v1
   names: [persistentvolumeclaims, pvc]
-  required: [/spec/accessModes, /spec/resources/requests/storage]
-  defaults: {/spec/volumeMode: Filesystem, /status/phase: Pending}
   updates:
     /metadata/annotations/pv.kubernetes.io~1bind-completed: notSimulated
     /metadata/annotations/volume.kubernetes.io~1selected-node: notSimulated
@@ -63,11 +55,10 @@ PersistentVolume:
   apiVersion: v1
   names: [persistentvolumes, pv]
   isClusterScoped: true
-  required: [/spec/accessModes, /spec/capacity]
-  defaults: {/spec/persistentVolumeReclaimPolicy: Retain, /spec/volumeMode: Filesystem}
   updates:
     /spec/csi: &source
-      forbidden: 'spec.persistentvolumesource: Forbidden: spec.persistentvolumesource is immutable after creation'
+      forbidden: &fixed 'spec.persistentvolumesource: Forbidden: spec.persistentvolumesource is immutable after creation'
+    /spec/csi/controllerExpandSecretRef: {forbiddenOnceSet: *fixed}
     /spec/awsElasticBlockStore: *source
     /spec/azureDisk: *source
     /spec/cinder: *source
@@ -75,8 +66,8 @@ PersistentVolume:
     /spec/hostPath: *source
     /spec/local: *source
     /spec/nfs: *source
-    /spec/nodeAffinity: {forbiddenOnceSet: 'nodeAffinity: Invalid value: field is immutable'}
-    /spec/volumeMode: {forbidden: 'volumeMode: Invalid value: field is immutable'}
+    /spec/nodeAffinity: {forbiddenOnceSet: 'nodeAffinity: Invalid value: {}: field is immutable'}
+    /spec/volumeMode: {forbidden: 'volumeMode: Invalid value: {}: field is immutable'}
   columns:
     - CAPACITY=.spec.capacity.storage
     - ACCESS MODES=modes .spec.accessModes
@@ -93,14 +84,12 @@ StorageClass:
   apiVersion: storage.k8s.io/v1
   names: [storageclasses, sc]
   isClusterScoped: true
-  required: [/provisioner]
-  defaults: {/reclaimPolicy: Delete, /volumeBindingMode: Immediate}
   updates:
     /allowedTopologies: notSimulated
     /parameters: {forbidden: 'parameters: Forbidden: updates to parameters are forbidden.'}
     /provisioner: {forbidden: 'provisioner: Forbidden: updates to provisioner are forbidden.'}
     /reclaimPolicy: {forbidden: 'reclaimPolicy: Forbidden: updates to reclaimPolicy are forbidden.'}
-    /volumeBindingMode: {forbidden: 'volumeBindingMode: Invalid value: field is immutable'}
+    /volumeBindingMode: immutable
   columns:
     - PROVISIONER=.provisioner
     - RECLAIMPOLICY=.reclaimPolicy
@@ -129,8 +118,7 @@ VolumeSnapshot:
   names: [volumesnapshots, vs]
   isCustom: true
   hasGeneration: true
-  required: [/spec/source]
-  updates: {/spec/source: {forbidden: 'spec.source: Invalid value: field is immutable'}}
+  updates: {/spec/source: immutable}
   columns:
     - &usable READYTOUSE=.status.readyToUse
     - SOURCEPVC=.spec.source.persistentVolumeClaimName
@@ -146,7 +134,6 @@ VolumeSnapshotClass:
   names: [volumesnapshotclasses, vsclass, vsclasses]
   isClusterScoped: true
   isCustom: true
-  required: [/driver, /deletionPolicy]
   columns: [DRIVER=.driver, DELETIONPOLICY=.deletionPolicy, *age]
 
 VolumeSnapshotContent:
@@ -154,8 +141,7 @@ VolumeSnapshotContent:
   names: [volumesnapshotcontents, vsc, vscs]
   isClusterScoped: true
   isCustom: true
-  required: [/spec/deletionPolicy, /spec/driver, /spec/source, /spec/volumeSnapshotRef]
-  updates: {/spec/source: {forbidden: 'spec.source: Invalid value: field is immutable'}}
+  updates: {/spec/source: immutable}
   columns:
     - *usable
     - RESTORESIZE=.status.restoreSize
@@ -191,11 +177,9 @@ CSIDriver:
   apiVersion: storage.k8s.io/v1
   names: [csidrivers]
   isClusterScoped: true
-  defaults:
-    /spec/fsGroupPolicy: ReadWriteOnceWithFSType
-    /spec/podInfoOnMount: false
-    /spec/storageCapacity: false
-    /spec/volumeLifecycleModes: [Persistent]
+  updates:
+    /spec/attachRequired: {forbidden: 'spec.attachedRequired: Invalid value: {}: field is immutable'}
+    /spec/volumeLifecycleModes: immutable
   columns:
     - ATTACHREQUIRED=.spec.attachRequired
     - PODINFOONMOUNT=.spec.podInfoOnMount
@@ -208,13 +192,7 @@ Deployment:
   names: [deployments, deploy]
   podSpec: /spec/template/spec
   hasGeneration: true
-  required: [/spec/selector]
-  defaults:
-    /spec/progressDeadlineSeconds: 600
-    /spec/replicas: 1
-    /spec/revisionHistoryLimit: 10
-    /spec/strategy/type: RollingUpdate
-  updates: {/spec/selector: {forbidden: 'spec.selector: Invalid value: field is immutable'}}
+  updates: {/spec/selector: immutable}
   columns:
     - &ready 'READY={{or .status.readyReplicas 0}}/{{.spec.replicas}}'
     - UP-TO-DATE=or .status.updatedReplicas 0
@@ -230,19 +208,6 @@ StatefulSet:
   names: [statefulsets, sts]
   podSpec: /spec/template/spec
   hasGeneration: true
-  required: [/spec/selector]
-  defaults:
-    /spec/persistentVolumeClaimRetentionPolicy/whenDeleted: Retain
-    /spec/persistentVolumeClaimRetentionPolicy/whenScaled: Retain
-    /spec/podManagementPolicy: OrderedReady
-    /spec/replicas: 1
-    /spec/revisionHistoryLimit: 10
-    /spec/updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: 0}}
-    /spec/updateStrategy/type: RollingUpdate
-    /spec/volumeClaimTemplates/*/apiVersion: v1
-    /spec/volumeClaimTemplates/*/kind: PersistentVolumeClaim
-    /spec/volumeClaimTemplates/*/spec/volumeMode: Filesystem
-    /spec/volumeClaimTemplates/*/status/phase: Pending
   updates:
     /spec/podManagementPolicy: &set
       forbidden: "spec: Forbidden: updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', 'updateStrategy', 'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden"
@@ -257,12 +222,7 @@ DaemonSet:
   names: [daemonsets, ds]
   podSpec: /spec/template/spec
   hasGeneration: true
-  required: [/spec/selector]
-  defaults:
-    /spec/revisionHistoryLimit: 10
-    /spec/updateStrategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}
-    /spec/updateStrategy/type: RollingUpdate
-  updates: {/spec/selector: {forbidden: 'spec.selector: Invalid value: field is immutable'}}
+  updates: {/spec/selector: immutable}
   columns:
     - DESIRED=or .status.desiredNumberScheduled 0
     - CURRENT=or .status.currentNumberScheduled 0
@@ -278,9 +238,7 @@ ReplicaSet:
   names: [replicasets, rs]
   podSpec: /spec/template/spec
   hasGeneration: true
-  required: [/spec/selector]
-  defaults: {/spec/replicas: 1}
-  updates: {/spec/selector: {forbidden: 'spec.selector: Invalid value: field is immutable'}}
+  updates: {/spec/selector: immutable}
   columns: [DESIRED=.spec.replicas, CURRENT=or .status.replicas 0, READY=or .status.readyReplicas 0, *age]
   wide: *wide
 
@@ -298,11 +256,11 @@ Job:
   names: [jobs]
   podSpec: /spec/template/spec
   hasGeneration: true
-  defaults: {/spec/backoffLimit: 6, /spec/completionMode: NonIndexed, /spec/suspend: false}
   updates:
-    /spec/completions: {forbidden: 'spec.completions: Invalid value: field is immutable'}
-    /spec/selector: {forbidden: 'spec.selector: Invalid value: field is immutable'}
-    /spec/template: {forbidden: 'spec.template: Invalid value: field is immutable'}
+    /spec/completionMode: immutable
+    /spec/completions: immutable
+    /spec/selector: immutable
+    /spec/template: immutable
   columns:
     - STATUS=jobStatus .
     - 'COMPLETIONS={{or .status.succeeded 0}}/{{or .spec.completions 1}}{{if and (not .spec.completions) (ne .spec.parallelism 1)}} of {{.spec.parallelism}}{{end}}'
@@ -324,15 +282,12 @@ Namespace:
   apiVersion: v1
   names: [namespaces, ns]
   isClusterScoped: true
-  defaults: {/spec/finalizers: [kubernetes], /status/phase: Active}
   updates: {/spec: notSimulated}
   columns: [*phase, *age]
 
 Service:
   apiVersion: v1
   names: [services, svc]
-  defaults: {/spec/ports/*/protocol: TCP, /spec/sessionAffinity: None, /spec/type: ClusterIP}
-  updates: {/spec/clusterIP: {forbidden: 'spec.clusterIPs[0]: Invalid value: may not change once set'}}
   columns:
     - TYPE=.spec.type
     - CLUSTER-IP=list .spec.clusterIP
@@ -368,7 +323,6 @@ Sandbox:
   needsGvisor: true
   hasGeneration: true
   podSpec: /spec/podTemplate/spec
-  defaults: {/spec/replicas: 1}
 
 SandboxTemplate:
   apiVersion: &agents extensions.agents.x-k8s.io/v1alpha1
@@ -384,7 +338,6 @@ SandboxWarmPool:
   isCustom: true
   needsGvisor: true
   hasGeneration: true
-  required: [/spec/replicas, /spec/sandboxTemplateRef/name]
   columns: [READY=.status.readyReplicas, DESIRED=.spec.replicas, *age]
 
 SandboxClaim:
@@ -393,7 +346,6 @@ SandboxClaim:
   isCustom: true
   needsGvisor: true
   hasGeneration: true
-  required: [/spec/sandboxTemplateRef/name]
 
 ConfigMap:
   apiVersion: v1
@@ -403,8 +355,7 @@ ConfigMap:
 Secret:
   apiVersion: v1
   names: [secrets]
-  defaults: {/type: Opaque}
-  updates: {/type: {forbidden: 'type: Invalid value: field is immutable'}}
+  updates: {/type: immutable}
   columns: [TYPE=.type, DATA=len .data, *age]
 
 Event:
@@ -427,8 +378,8 @@ CustomResourceDefinition:
 
 ServiceAccount: {apiVersion: v1, names: [serviceaccounts, sa]}
 Role: {apiVersion: &rbac rbac.authorization.k8s.io/v1, names: [roles]}
-RoleBinding: {apiVersion: *rbac, names: [rolebindings]}
+RoleBinding: {apiVersion: *rbac, names: [rolebindings], updates: &binding {/roleRef: {forbidden: 'roleRef: Invalid value: {}: cannot change roleRef'}}}
 ClusterRole: {apiVersion: *rbac, names: [clusterroles], isClusterScoped: true}
-ClusterRoleBinding: {apiVersion: *rbac, names: [clusterrolebindings], isClusterScoped: true}
+ClusterRoleBinding: {apiVersion: *rbac, names: [clusterrolebindings], isClusterScoped: true, updates: *binding}
 Ingress: {apiVersion: networking.k8s.io/v1, names: [ingresses, ing]}
 Lease: {apiVersion: coordination.k8s.io/v1, names: [leases]}

@@ -42,7 +42,7 @@ pub struct Field {
     /// What is stored if it has no value, or null.
     pub(crate) default: Value,
     /// The field by which a patch merges the items of this list, which is empty for scalars.
-    pub(crate) merge_key: Option<&'static str>,
+    pub merge_key: Option<&'static str>,
     /// Whether `kubectl apply` clears the fields in it that the manifest does not have.
     pub(crate) retains_keys: bool,
     /// Whether a patch replaces this struct as a whole.
@@ -84,6 +84,12 @@ fn parse_field(text: &'static str) -> (&'static str, Field) {
 }
 
 impl Type {
+    /// Looks up a struct.
+    #[must_use]
+    pub fn named(name: &str) -> Option<Type> {
+        STRUCTS.get_key_value(name).map(|(name, _)| Type(name))
+    }
+
     /// Looks up what it consists of.
     #[must_use]
     pub fn shape(self) -> Shape {

@@ -1,4 +1,3 @@
-use super::patch::merge;
 use super::*;
 
 fn yaml(text: &str) -> Value {
@@ -91,7 +90,13 @@ fn an_update_from_an_old_version_conflicts() {
 
 #[test]
 fn lists_merge_by_their_keys() {
-    let live = yaml("{finalizers: [a], env: [{name: a, value: '1'}, {name: b}], args: [x]}");
+    // The fields are put in both the metadata and a container.
+    let pod = |text| {
+        let mut fields = yaml(text);
+        fields.set("/name", "a");
+        json!({"metadata": fields, "spec": {"containers": [fields]}})
+    };
+    let mut live = pod("{finalizers: [a], env: [{name: a, value: '1'}, {name: b}], args: [x]}");
     for (last_applied, patch, field, expected) in [
         ("null", "{args: [z]}", "args", "[z]"),
         ("null", "{finalizers: []}", "finalizers", "[a]"),
@@ -134,10 +139,22 @@ fn lists_merge_by_their_keys() {
         ),
         ("{args: [x]}", "{}", "args", "null"),
     ] {
-        assert_eq!(
-            merge(&live, &yaml(last_applied), &yaml(patch))[field],
-            yaml(expected),
-            "{patch}"
-        );
+        live.set(validate::LAST_APPLIED, pod(last_applied).to_string());
+        let merge = if last_applied == "null" {
+            patch::strategic
+        } else {
+            patch::apply
+        };
+        let merged = merge(
+            &Object::new(Kind::POD.key("shop", "a"), live.clone()),
+            &pod(patch),
+        )
+        .expect(patch);
+        let parent = if field == "finalizers" {
+            "/metadata"
+        } else {
+            "/spec/containers/0"
+        };
+        assert_eq!(merged.at(parent)[field], yaml(expected), "{patch}");
     }
 }

@@ -94,6 +94,7 @@ transcripts!(
     change,
     nodes,
     objects,
+    validation,
     containers,
     volumes,
     disks,
@@ -125,9 +126,13 @@ fn a_bad_file_gets_its_place_and_reason_and_changes_nothing() {
         (
             "nodeName",
             "node",
-            "app.yaml:38: unknown field \"spec.node\"",
+            "app.yaml:38: strict decoding error: unknown field \"spec.node\"",
         ),
-        ("storage: 1Gi", "storage: 1GB", "app.yaml:4: spec.resources"),
+        (
+            "storage: 1Gi",
+            "storage: 1GB",
+            "app.yaml:4: PersistentVolumeClaim in",
+        ),
         ("policy/v1", "policy/v2", "app.yaml:25: no matches for kind"),
         (
             "kind: Service",
@@ -146,6 +151,17 @@ fn a_bad_file_gets_its_place_and_reason_and_changes_nothing() {
         assert!(text.contains(expected), "{text}");
         assert_eq!(dump(&terminal), dump(&Terminal::new(Lang::En)));
     }
+}
+
+#[test]
+fn the_editor_gets_the_line_of_an_invalid_value() {
+    assert_eq!(Terminal::manifest_error("a", APP), None);
+    let error =
+        Terminal::manifest_error("a", &APP.replace("ReadWriteOnce", "RWO")).expect("an error");
+    assert!(
+        error.starts_with("error: a:4: spec.accessModes: Unsupported value"),
+        "{error}"
+    );
 }
 
 #[test]

@@ -1,0 +1,220 @@
+//! Gives a manifest the form in which it is stored. Most defaults are in `rules.txt`.
+
+use super::decode::{decode_base64, zero};
+use super::rules::{compare, set_defaults};
+use super::{CONTAINER_LISTS, containers, items_mut};
+use crate::json::{JsonExt, plain};
+use crate::store::schema::{Shape, Type};
+use crate::store::{Key, Kind, Store, is_default_class};
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use serde_json::{Value, json};
+use std::cmp::Ordering;
+use tsunagu_model::cluster::{Quantity, Taint};
+use tsunagu_printer::yaml::remove_nulls;
+
+/// Adds the name and the defaults of an object, and drops its empty fields.
+pub(crate) fn normalize(key: &Key, manifest: &mut Value) {
+    remove_nulls(manifest);
+    manifest.set("/apiVersion", key.kind.info().api_version.as_str());
+    manifest.set("/kind", key.kind.name());
+    manifest.set("/metadata/name", &*key.name);
+    manifest.set(
+        "/metadata/namespace",
+        key.kind.is_namespaced().then_some(&*key.namespace),
+    );
+    visit(key.kind.schema(), manifest);
+    match key.kind {
+        Kind::POD => set_pod_defaults(manifest),
+        Kind::CLAIM => set_defaults("claim", &mut manifest["spec"]),
+        Kind::NAMESPACE => {
+            manifest.set("/metadata/labels/kubernetes.io~1metadata.name", &*key.name)
+        }
+        Kind::SECRET if manifest["stringData"].is_object() => {
+            let encoded = manifest
+                .fields("/stringData")
+                .map(|(name, it)| (name.clone(), STANDARD.encode(it.text(""))));
+            let patch = json!({"data": Value::from_iter(encoded), "stringData": null});
+            json_patch::merge(manifest, &patch);
+        }
+        Kind::SERVICE => {
+            let address = manifest
+                .at("/spec/clusterIP")
+                .as_str()
+                .map(|it| json!([it]));
+            manifest.set_default("/spec/clusterIPs", address);
+        }
+        _ => {}
+    }
+}
+
+fn visit(ty: Type, value: &mut Value) {
+    match (ty.shape(), &mut *value) {
+        (_, Value::Null) => {
+            *value = zero(ty);
+            visit(ty, value);
+        }
+        (Shape::Struct(_), Value::Object(_)) => visit_struct(ty, value),
+        (Shape::List(ty), Value::Array(items)) => items.iter_mut().for_each(|it| visit(ty, it)),
+        (Shape::Map(ty), Value::Object(entries)) => {
+            entries.values_mut().for_each(|it| visit(ty, it))
+        }
+        _ if ty.0 == "Quantity" => {
+            if let Ok(quantity) = Quantity::parse(plain(value).trim()) {
+                *value = quantity.to_string().into();
+            }
+        }
+        (_, Value::String(text)) if ty.0 == "byte" => {
+            *text = STANDARD.encode(decode_base64(text).unwrap_or_default());
+        }
+        _ => {}
+    }
+}
+
+fn visit_struct(ty: Type, value: &mut Value) {
+    // A status stays as its controller wrote it.
+    let fields = || ty.fields().filter(|(name, _)| *name != "status");
+    for (name, field) in fields() {
+        let is_empty = match value.get(name) {
+            None => !field.default.is_null(),
+            Some(Value::Array(items)) => items.is_empty(),
+            Some(Value::Object(entries)) => entries.is_empty() && field.ty != field.ty.item(),
+            Some(it) => field.omits_zero && (it == "" || it == 0 || it == false),
+        };
+        if is_empty {
+            value.set(&format!("/{name}"), field.default.clone());
+        }
+    }
+    if ty.0 == "Volume" && value.fields("").count() == 1 {
+        value.set("/emptyDir", json!({}));
+    }
+    set_defaults(ty.0, value);
+    for (name, field) in fields() {
+        if let Some(child) = value.get_mut(name) {
+            visit(field.ty, child);
+        }
+    }
+}
+
+/// Adds what a pod gets, but a template does not.
+fn set_pod_defaults(pod: &mut Value) {
+    let uses_host_network = pod.at("/spec/hostNetwork") == true;
+    for list in CONTAINER_LISTS {
+        for container in items_mut(pod, &format!("/spec/{list}")) {
+            for (name, limit) in container.at("/resources").clone().fields("/limits") {
+                let request = format!("/resources/requests/{}", name.replace('/', "~1"));
+                container.set_default(&request, limit.clone());
+            }
+            for port in items_mut(container, "/ports").filter(|_| uses_host_network) {
+                port.set_default("/hostPort", port.at("/containerPort").clone());
+            }
+        }
+    }
+    add_default_tolerations(pod);
+    pod.set_default("/status/qosClass", qos_class(&pod["spec"]));
+}
+
+fn qos_class(pod: &Value) -> &'static str {
+    let amounts = containers(pod).flat_map(|it| {
+        ["cpu", "memory"]
+            .map(|name| ["requests", "limits"].map(|field| &it["resources"][field][name]))
+    });
+    let amounts = Vec::from_iter(amounts);
+    if amounts.iter().flatten().all(|it| it.is_null()) {
+        "BestEffort"
+    } else if amounts
+        .iter()
+        .all(|[request, limit]| compare(request, limit) == Some(Ordering::Equal))
+    {
+        "Guaranteed"
+    } else {
+        "Burstable"
+    }
+}
+
+fn add_default_tolerations(pod: &mut Value) {
+    let mut tolerations = pod.items("/spec/tolerations").to_vec();
+    for key in [Taint::NOT_READY, Taint::UNREACHABLE] {
+        if !tolerations.iter().any(|it| {
+            [key, ""].contains(&it.text("/key")) && ["NoExecute", ""].contains(&it.text("/effect"))
+        }) {
+            tolerations.push(json!({
+                "effect": "NoExecute",
+                "key": key,
+                "operator": "Exists",
+                "tolerationSeconds": 300,
+            }));
+        }
+    }
+    pod.set("/spec/tolerations", tolerations);
+}
+
+/// Gives a new PVC without a class the newest default, as the `DefaultStorageClass` plugin does.
+pub(super) fn set_default_class(store: &Store, claim: &mut Value) {
+    let classes = store.list(Kind::CLASS).filter(|it| is_default_class(it));
+    let newest = classes.max_by_key(|it| (it.time("/metadata/creationTimestamp"), it.version()));
+    if claim
+        .at("/metadata/annotations/volume.beta.kubernetes.io~1storage-class")
+        .is_null()
+    {
+        claim.set_default("/spec/storageClassName", newest.map(|it| &*it.key.name));
+    }
+}
+
+/// Labels the pods of a new Job with its name and its UID, and selects them.
+pub(crate) fn generate_selector(job: &mut Value, name: &str, uid: &str) {
+    const LABELS: &str = "/spec/template/metadata/labels";
+    let shares_labels = job.at("/metadata/labels") == job.at(LABELS);
+    for prefix in ["", "batch.kubernetes.io~1"] {
+        job.set(&format!("{LABELS}/{prefix}job-name"), name);
+        job.set(&format!("{LABELS}/{prefix}controller-uid"), uid);
+    }
+    job.set(
+        "/spec/selector/matchLabels/batch.kubernetes.io~1controller-uid",
+        uid,
+    );
+    if shares_labels {
+        job.set("/metadata/labels", job.at(LABELS).clone());
+    }
+}
+
+/// Keeps what was allocated to a Service, and drops what only its old type could have.
+///
+/// Source: `patchAllocatedValues` and `dropTypeDependentFields` in `pkg/registry/core/service`.
+pub(super) fn carry_over_service(old: &Value, new: &mut Value) {
+    let kind = new.text("/spec/type").to_owned();
+    let (has_address, has_node_ports) = (
+        kind != "ExternalName",
+        kind == "NodePort" || kind == "LoadBalancer",
+    );
+    let carry = |old: &Value, new: &mut Value, field, is_needed| {
+        if is_needed && [Value::Null, json!(""), json!(0), json!([])].contains(new.at(field)) {
+            new.set(field, old.at(field).clone());
+        } else if !is_needed && new.at(field) == old.at(field) {
+            new.set(field, Value::Null);
+        }
+    };
+    for field in [
+        "/spec/clusterIP",
+        "/spec/clusterIPs",
+        "/spec/ipFamilies",
+        "/spec/ipFamilyPolicy",
+    ] {
+        carry(old, new, field, has_address);
+    }
+    carry(
+        old,
+        new,
+        "/spec/allocateLoadBalancerNodePorts",
+        kind == "LoadBalancer",
+    );
+    if !has_node_ports && (!has_address || new.items("/spec/externalIPs").is_empty()) {
+        carry(old, new, "/spec/externalTrafficPolicy", false);
+    }
+    for port in items_mut(new, "/spec/ports") {
+        let is_same = |it: &&Value| it.text("/name") == port.text("/name");
+        if let Some(old) = old.items("/spec/ports").iter().find(is_same) {
+            carry(old, port, "/nodePort", has_node_ports);
+        }
+    }
+}

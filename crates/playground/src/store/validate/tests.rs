@@ -1,0 +1,133 @@
+//! A misspelled field reads as empty, so these tests look up every path in the schema.
+
+use super::rules::{Action, RULES};
+use crate::store::Kind;
+use crate::store::schema::{STRUCTS, Shape, Type};
+use regex_lite::Regex;
+use std::fs;
+use std::path::Path;
+
+/// Returns the types to which a path leads. `*` and `{placeholder}` stand for any step.
+fn resolve(root: Type, path: &str, separators: &str) -> Vec<Type> {
+    let steps = path
+        .split(|it| separators.contains(it))
+        .filter(|it| !it.is_empty());
+    steps.fold(vec![root], |types, step| {
+        let is_any = step.contains(['*', '{']);
+        let children = |ty: Type| match ty.shape() {
+            Shape::List(item) if is_any || step.parse::<u8>().is_ok() => vec![item],
+            Shape::Map(item) => vec![item],
+            _ if ty.0 == "Object" => vec![ty],
+            _ => ty
+                .fields()
+                .filter(|it| is_any || it.0 == step)
+                .map(|it| it.1.ty)
+                .collect(),
+        };
+        types.into_iter().flat_map(children).collect()
+    })
+}
+
+/// Returns the pointers in Rust code that no type has. A string is a pointer if it starts like one,
+/// or is given to an accessor.
+fn unknown_pointers(code: &str) -> Vec<String> {
+    let accessor = r"\.(?:at|count|fields|items|pointer|pointer_mut|set|set_default|text|time)\(|items_mut\([^,]*,";
+    let pattern = format!(
+        r#"(?:{accessor})\s*(?:&format!\()?"(/[^"]*)"|"(/(?:metadata|spec|status)\b[^"]*)""#
+    );
+    let pattern = Regex::new(&pattern).expect("it is valid");
+    let is_unknown = |pointer: &&str| {
+        STRUCTS
+            .keys()
+            .all(|it| resolve(Type(it), pointer.trim_start_matches("/0"), "/").is_empty())
+    };
+    let pointers = pattern.captures_iter(code).map(|it| it.extract::<1>().1[0]);
+    pointers.filter(is_unknown).map(Into::into).collect()
+}
+
+fn read_code(path: &Path) -> String {
+    match fs::read_dir(path) {
+        Ok(entries) => entries.flatten().map(|it| read_code(&it.path())).collect(),
+        _ if path.extension() != Some("rs".as_ref()) || path.ends_with("tests.rs") => String::new(),
+        _ => fs::read_to_string(path).expect("it is text"),
+    }
+}
+
+#[test]
+fn the_pointers_in_the_code_exist() {
+    let sample = r#"it.text("/nmae"); ["/spec/replicas", "/spec/replica", "/tmp"]"#;
+    assert_eq!(unknown_pointers(sample), ["/nmae", "/spec/replica"]);
+    let code = read_code(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"));
+    assert_eq!(unknown_pointers(&code), [""; 0]);
+}
+
+#[test]
+fn the_fields_in_kinds_yaml_exist() {
+    let field = Regex::new(r"\.(metadata|spec|status)[.\w]*").expect("it is valid");
+    for kind in Kind::all() {
+        let info = kind.info();
+        let pointers = info
+            .updates
+            .keys()
+            .chain(&info.pod_spec)
+            .map(|it| (&**it, "/"));
+        let columns = info
+            .columns
+            .iter()
+            .chain(&info.wide)
+            .flat_map(|it| field.find_iter(it));
+        let paths = pointers.chain(columns.map(|it| (it.as_str(), ".")));
+        for (path, separator) in paths.chain([("/metadata", "/")]) {
+            assert_ne!(
+                resolve(kind.schema(), path, separator),
+                [],
+                "{kind:?} {path}"
+            );
+        }
+    }
+}
+
+/// Checks a section of `rules.txt` for a value of this type, and adds it and its groups to `used`.
+fn check_section(section: &'static str, ty: Type, used: &mut Vec<&str>) {
+    used.push(section);
+    for rule in &RULES[section] {
+        let find = |path: &str| {
+            let types = resolve(
+                ty,
+                &path.replace("[key]", "[*]").replace("(key)", "[*]"),
+                ".?[]()",
+            );
+            *types
+                .first()
+                .unwrap_or_else(|| panic!("{section} has no {path}"))
+        };
+        for path in rule.conditions.iter().flat_map(|it| &it.fields) {
+            find(path);
+        }
+        for ty in rule.fields.iter().map(|it| find(it)) {
+            match rule.action {
+                Action::Use(group) => check_section(group, ty, used),
+                Action::Default(it) | Action::Set(it)
+                    if it.parse::<serde_json::Value>().is_err() =>
+                {
+                    _ = find(it)
+                }
+                Action::Report(it) => assert!(
+                    it.starts_with("invalid ") || it.starts_with(char::is_uppercase),
+                    "{it}"
+                ),
+                _ => {}
+            }
+        }
+    }
+}
+
+#[test]
+fn the_fields_in_the_rules_exist_and_every_group_is_used() {
+    let mut used = Vec::new();
+    let groups = [("object", "Pod"), ("claim", "PersistentVolumeClaimSpec")];
+    for (section, ty) in STRUCTS.keys().map(|it| (*it, *it)).chain(groups) {
+        check_section(section, Type(ty), &mut used);
+    }
+    assert_eq!(RULES.keys().find(|it| !used.contains(it)), None);
+}
