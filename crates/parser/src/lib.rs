@@ -19,7 +19,6 @@ pub mod observed;
 pub mod parse;
 mod phrases;
 mod redact;
-pub mod schema;
 pub mod selector;
 mod syntax;
 pub mod unapplied;

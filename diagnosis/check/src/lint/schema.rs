@@ -3,9 +3,27 @@
 use super::{Mistake, misspelling_of};
 use crate::explain::describe;
 use crate::report::{Certainty, CheckRule};
+use std::collections::{BTreeMap, HashMap};
+use std::sync::LazyLock;
 use tsunagu_i18n::{Text, localized};
-use tsunagu_parser::schema::{Fields, SCHEMA};
 use tsunagu_parser::unapplied::{FieldPath, Manifest, Shape, Spec};
+
+/// The type of each field of each type. A list is written as `[Type]`. The name is empty for a
+/// scalar, and for a mapping with arbitrary keys.
+static SCHEMA: LazyLock<HashMap<&str, Fields>> = LazyLock::new(|| {
+    let rows = include_str!("schema.txt").lines();
+    let types = rows.filter(|row| !row.starts_with('#')).filter_map(|row| {
+        let (name, fields) = row.split_once(": ")?;
+        let fields = fields
+            .split(' ')
+            .map(|field| field.split_once('=').unwrap_or((field, "")));
+        Some((name, fields.collect()))
+    });
+    types.collect()
+});
+
+/// The name of each field's type, by the name of the field.
+type Fields = BTreeMap<&'static str, &'static str>;
 
 /// The fields of a workload at and below which everything concerns storage.
 const STORAGE_FIELDS: [&str; 10] = [
