@@ -188,7 +188,7 @@ impl ControlPlane {
                 --token-auth-file=tokens.csv --authorization-mode=RBAC
                 --service-account-issuer=https://kubernetes.default.svc
                 --service-account-key-file=tls.crt --service-account-signing-key-file=tls.key
-                --disable-admission-plugins=ServiceAccount
+                --disable-admission-plugins=ServiceAccount --allow-privileged
                 --service-cluster-ip-range=10.96.0.0/16 --endpoint-reconciler-type=none",
                 self.port
             ),

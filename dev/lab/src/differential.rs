@@ -9,6 +9,7 @@ mod complication;
 mod dump;
 mod faults;
 mod generate;
+mod mutation;
 mod playground;
 mod report;
 mod state;
@@ -50,6 +51,9 @@ pub struct Options {
     /// Compare the playground with kubectl instead. Seeds 0..20 are its challenges
     #[arg(long)]
     pub playground: bool,
+    /// Run only the mutated manifests of --playground, which need one API server and no waiting
+    #[arg(long)]
+    pub mutations: bool,
 }
 
 fn parse_seeds(text: &str) -> Result<Range<u32>> {
@@ -66,14 +70,19 @@ fn parse_seeds(text: &str) -> Result<Range<u32>> {
 /// # Errors
 /// If the binary does not exist. An error within a seed is counted as [`Finding::SetupError`].
 pub fn run(binaries: &Binaries, options: &Options) -> Result<Report> {
+    let seeds: BTreeSet<u32> = options.seeds.iter().cloned().flatten().collect();
+    let report = match (options.mutations, options.playground) {
+        (true, _) => return mutation::run(binaries, options, &seeds),
+        (_, true) => mutation::run(binaries, options, &seeds)?,
+        _ => Report::default(),
+    };
     let binary = options
         .binary
         .clone()
         .unwrap_or(env::current_exe()?.with_file_name("tsunagu"));
     let binary = fs::canonicalize(&binary).with_context(|| binary.display().to_string())?;
-    let seeds: BTreeSet<u32> = options.seeds.iter().cloned().flatten().collect();
     let seeds = Mutex::new(seeds);
-    let report = Mutex::new(Report::default());
+    let report = Mutex::new(report);
 
     let next_seed = || lock(&seeds).pop_first();
     let work = || {

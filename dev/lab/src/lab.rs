@@ -57,8 +57,8 @@ impl Lab {
         Ok(lab)
     }
 
-    /// Starts the control plane, without nodes or CSI drivers.
-    pub(crate) fn empty(binaries: &Binaries, flags: Flags) -> Result<Lab> {
+    /// Starts only etcd and the API server.
+    pub(crate) fn without_controllers(binaries: &Binaries, flags: Flags) -> Result<Lab> {
         let mut control_plane = ControlPlane::new(binaries, flags)?;
         control_plane.start(ETCD)?;
         control_plane.start(API_SERVER)?;
@@ -81,6 +81,12 @@ impl Lab {
         let namespace = Kind::Namespace.named("default");
         lab.retry(|| Ok(lab.block_on(lab.fakes.api.patch(&namespace, json!({})))?))?;
         lab.wait_for("get --raw /readyz", "ok")?;
+        Ok(lab)
+    }
+
+    /// Starts the control plane, without nodes or CSI drivers.
+    pub(crate) fn empty(binaries: &Binaries, flags: Flags) -> Result<Lab> {
+        let lab = Lab::without_controllers(binaries, flags)?;
         lab.control_plane().start(CONTROLLER_MANAGER)?;
         lab.control_plane().start(SCHEDULER)?;
 
@@ -278,7 +284,7 @@ impl Lab {
         }
     }
 
-    fn command(&self, args: &str) -> Command {
+    pub(crate) fn command(&self, args: &str) -> Command {
         let mut kubectl = Command::new(&self.kubectl);
         kubectl
             .env("KUBECONFIG", &self.kubeconfig)

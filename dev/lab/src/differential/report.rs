@@ -51,6 +51,10 @@ pub enum Finding {
     SameOutput,
     /// The playground and kubectl had different exit codes or objects.
     DifferentOutput,
+    /// The playground accepted and stored the same mutated manifests as the API server.
+    SameObjects,
+    /// It did not.
+    DifferentObjects,
     /// A replaced pod kept the attachment of a Terminating PV only in the playground. Kubernetes
     /// can do either.
     Race,
@@ -60,7 +64,7 @@ pub enum Finding {
 
 use Finding::*;
 
-const LABELS: [(Finding, &str); 20] = [
+const LABELS: [(Finding, &str); 22] = [
     (NoProblem, "no problem, as predicted"),
     (Problem, "problem, as predicted"),
     (MissedProblem, "missed problem"),
@@ -79,6 +83,8 @@ const LABELS: [(Finding, &str); 20] = [
     (NoOutput, "crash or input error"),
     (SameOutput, "playground agrees"),
     (DifferentOutput, "playground differs"),
+    (SameObjects, "mutations agree"),
+    (DifferentObjects, "mutations differ"),
     (Race, "playground won a race"),
     (SetupError, "setup error"),
 ];
@@ -88,7 +94,13 @@ impl Finding {
     pub(super) fn is_confirmation(self) -> bool {
         matches!(
             self,
-            NoProblem | Problem | FirstFixWorked | OtherFixWorked | AnnouncedLoss | SameOutput
+            NoProblem
+                | Problem
+                | FirstFixWorked
+                | OtherFixWorked
+                | AnnouncedLoss
+                | SameOutput
+                | SameObjects
         )
     }
 
@@ -109,7 +121,7 @@ pub struct Report(BTreeMap<u32, Vec<Finding>>);
 
 impl Report {
     pub(super) fn add(&mut self, seed: u32, findings: &[Finding]) {
-        self.0.insert(seed, findings.to_vec());
+        self.0.entry(seed).or_default().extend(findings);
     }
 
     /// The seeds that have any of these findings, in ascending order.
@@ -131,6 +143,7 @@ impl Report {
             FalseRecovery,
             NoOutput,
             DifferentOutput,
+            DifferentObjects,
         ]);
         let within_limits = self
             .rates()
