@@ -429,6 +429,12 @@ pub(super) fn deletion(key: &Key, outcome: &str) -> String {
 
 /// Adds the annotation from which the next `kubectl apply` learns what was removed.
 fn remember_configuration(manifest: &mut Value) {
+    // kubectl reads the annotations as strings, so a null one becomes empty.
+    if let Some(Value::Object(annotations)) = manifest.pointer_mut("/metadata/annotations") {
+        annotations
+            .values_mut()
+            .for_each(|it| it.set_default("", ""));
+    }
     manifest.set(LAST_APPLIED, Value::Null);
     manifest.set(LAST_APPLIED, manifest.to_string());
 }

@@ -173,6 +173,7 @@ fn visit(
 ) -> std::result::Result<(), (String, String)> {
     match (ty.shape(), &mut *value) {
         (_, Value::Null) => *value = zero(ty),
+        (_, Value::Array(bytes)) if ty.0 == "byte" && bytes.is_empty() => *value = zero(ty),
         (Shape::Struct(known), Value::Object(fields)) => {
             for (name, value) in fields.iter_mut() {
                 let path = join(path, name);

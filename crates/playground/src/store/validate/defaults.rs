@@ -64,8 +64,9 @@ fn visit(ty: Type, value: &mut Value) {
                 *value = quantity.to_string().into();
             }
         }
-        (_, Value::String(text)) if ty.0 == "byte" => {
-            *text = STANDARD.encode(decode_base64(text).unwrap_or_default());
+        _ if ty.0 == "byte" => {
+            let bytes = decode_base64(value.text("")).unwrap_or_default();
+            *value = STANDARD.encode(bytes).into();
         }
         _ => {}
     }
