@@ -17,8 +17,8 @@ impl Cluster {
         if !names.is_empty() {
             let (key, names) = (&object.key, names.join(", "));
             self.runtime.notes.push(localized!(
-                "{key} の次の設定は保存されるだけで、ここでは効果がない: {names}",
-                "Stored in {key}, but without effect here: {names}"
+                "{key} の次の設定は保存されるが、その効果はシミュレートされない: {names}",
+                "These settings of {key} are stored, but their effect is not simulated: {names}"
             ));
         }
         let before = old.map(|it| self.assumptions(it)).unwrap_or_default();

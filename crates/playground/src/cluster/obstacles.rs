@@ -6,6 +6,7 @@
 use super::Cluster;
 use crate::controllers::foreign_claim;
 use crate::json::JsonExt;
+use crate::runtime::unprocessed;
 use crate::store::{Key, Kind, Notice, Object};
 use tsunagu_model::cluster::{Operation, PodId, VolumeId, VolumeSpec};
 use tsunagu_model::names::NodeId;
@@ -138,9 +139,3 @@ impl Cluster {
     }
 }
 
-fn unprocessed(volume: &str, error: &str) -> String {
-    format!(
-        "Unable to attach or mount volumes: unmounted volumes=[{volume}], unattached volumes=[], \
-         failed to process volumes=[{volume}]: {error}"
-    )
-}

@@ -226,6 +226,7 @@ pub(crate) fn surely_exists(image: &str) -> bool {
 }
 
 /// Returns whether an image has only the programs of a distribution or of a well-known server.
+/// Returns whether an image has only the usual programs of a distribution or a well-known server.
 pub(super) fn is_known_image(image: &str) -> bool {
     let mut known = BASE_IMAGES.split(' ').chain(DEBIAN_IMAGES);
     known.any(|it| it == parse_image(image).0)

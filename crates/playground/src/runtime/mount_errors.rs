@@ -115,3 +115,11 @@ pub(super) fn start_error(source: &str, target: &str, errno: Errno) -> String {
         errno.to_string().to_lowercase()
     )
 }
+
+/// Returns the kubelet's event about a volume whose PVC it cannot use.
+pub(crate) fn unprocessed(volume: &str, error: &str) -> String {
+    format!(
+        "Unable to attach or mount volumes: unmounted volumes=[{volume}], unattached volumes=[], \
+         failed to process volumes=[{volume}]: {error}"
+    )
+}

@@ -4,7 +4,7 @@
 
 use super::container::{TOKEN, entries, expand, field, resource};
 use super::kubelet::root_disk;
-use super::mount_errors::{check_disk, check_nfs, mount_failed, options, start_error};
+use super::mount_errors::{check_disk, check_nfs, mount_failed, options, start_error, unprocessed};
 use super::mounts::{Binding, template};
 use super::{Place, Runtime, to_unix};
 use crate::json::JsonExt;
@@ -635,13 +635,8 @@ impl Mounter<'_> {
         const RPC: &str = "rpc error: code = Internal desc = ";
         let name = &self.name;
         let (operation, prefix) = match self.step {
-            Step::ProcessClaim => {
-                return format!(
-                    "Unable to attach or mount volumes: unmounted volumes=[{name}], \
-                     unattached volumes=[], failed to process volumes=[{name}]: {reason}"
-                );
-            }
-            Step::NewMounter => ("NewMounter initialization", ""),
+            Step::ProcessClaim => return unprocessed(name, reason),
+Step::NewMounter => ("NewMounter initialization", ""),
             Step::CsiStage => ("MountDevice", RPC),
             Step::CsiPublish => ("SetUp", RPC),
             Step::SetUp => ("SetUp", ""),

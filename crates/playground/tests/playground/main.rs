@@ -1,5 +1,6 @@
 //! Tests the interpreter through transcripts, and the sessions built on it.
 
+mod cases;
 mod challenges;
 mod controllers;
 mod hints;

@@ -117,3 +117,9 @@ solution:
   - kubectl run probe --image=probe:1 --overrides='{"spec":{"nodeSelector":{"kubernetes.io/hostname":"node-<b|c>"}}}'
   - kubectl create <configmap settings --from-literal=a=1|secret generic login --from-literal=a=1|serviceaccount backup> --dry-run=<client|server>
   - kubectl rollout history <deploy/web|sts/db> <|--revision=2>
+  - kubectl rollout <pause|resume> deploy/web
+  - kubectl scale rs -l app=web --replicas=<0|2>
+  - kubectl delete rs -l app=web --cascade=orphan
+  - kubectl label pod <-l app=web|db-1> app=loose --overwrite
+  - kubectl patch sts db -p '{"spec":{<"ordinals":{"start":1}|"updateStrategy":{"type":"OnDelete","rollingUpdate":null}>}}'
+  - kubectl create pdb db --selector=app=db <--min-available=50%|--max-unavailable=1>
