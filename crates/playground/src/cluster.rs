@@ -369,6 +369,7 @@ impl Cluster {
         self.store.collect_garbage();
         self.with_api(controllers::run);
         self.forward_changes();
+        self.protect();
         self.sync_snapshots();
         self.sync_obstacles();
     }

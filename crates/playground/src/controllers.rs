@@ -8,6 +8,7 @@ mod disruption;
 mod endpoints;
 mod ephemeral;
 mod jobs;
+mod namespaces;
 mod replica_sets;
 mod sandboxes;
 pub(crate) mod stateful_sets;
@@ -22,6 +23,7 @@ use crate::store::Kind;
 
 /// Runs each controller once. They have settled when that changes nothing.
 pub(crate) fn run(api: &mut Api<'_>, domains: &FailureDomains) {
+    api.for_each(Kind::NAMESPACE, namespaces::sync);
     static_pods::sync(api, domains);
     api.for_each(Kind::DAEMON_SET, daemon_sets::sync);
     // A Deployment relies on the status of its ReplicaSets.

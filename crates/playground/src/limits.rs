@@ -24,7 +24,7 @@ pub const SLEEPS: usize = 120;
 /// The work after which an input is interrupted, in the steps of [`tsunagu_shell::limits::STEPS`].
 pub const INPUT_STEPS: u64 = 3_000_000;
 /// The number of writes at one instant after which the controllers count as looping.
-pub const WRITES: u64 = 10_000;
+pub const WRITES: u64 = 5_000;
 /// The number of checks in a challenge.
 pub const CHECKS: usize = 10;
 /// The work after which a check fails.

@@ -130,6 +130,11 @@ impl Object {
         matches!(self.text("/status/phase"), "Succeeded" | "Failed")
     }
 
+    /// Returns whether a pod or a node is Ready, and is not being deleted.
+    pub(crate) fn is_ready(&self) -> bool {
+        self.is("Ready") && !self.is_terminating()
+    }
+
     /// Returns whether a pod counts as a replica.
     pub(crate) fn is_active(&self) -> bool {
         !self.is_finished() && !self.is_terminating()
@@ -229,6 +234,14 @@ impl Object {
     pub(crate) fn is(&self, condition: &str) -> bool {
         self.condition(condition)["status"] == "True"
     }
+}
+
+/// Returns the StorageClass of a PVC or a PV. The deprecated annotation takes precedence.
+pub(crate) fn class_name(object: &Value) -> Option<&str> {
+    let annotation = object.at("/metadata/annotations/volume.beta.kubernetes.io~1storage-class");
+    annotation
+        .as_str()
+        .or(object.at("/spec/storageClassName").as_str())
 }
 
 pub(crate) fn is_default_class(class: &Value) -> bool {
@@ -337,13 +350,16 @@ impl Store {
             .collect()
     }
 
+    /// Resolves one of the `ownerReferences` of an object.
+    fn owner(&self, object: &Object, reference: &Value) -> Option<&Object> {
+        let key = object
+            .key
+            .sibling(Kind::new(reference.text("/kind"))?, reference.text("/name"));
+        self.get(&key).filter(|it| reference["uid"] == it.uid())
+    }
+
     fn controller_of(&self, object: &Object) -> Option<&Object> {
-        let owner = object.controller()?;
-        self.get(
-            &object
-                .key
-                .sibling(Kind::new(owner.text("/kind"))?, owner.text("/name")),
-        )
+        self.owner(object, object.controller()?)
     }
 
     /// Returns the controller of a pod, or the Deployment above that.

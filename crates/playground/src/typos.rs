@@ -101,6 +101,9 @@ pub(crate) fn correct_program(name: &str, programs: &[&'static str], lang: Lang)
     if programs.contains(&"kubectl") && real_names("verbs").any(|it| it == name) {
         return Some(suggestion(&format!("kubectl {name}"), lang));
     }
+    if name.trim().contains(' ') {
+        return Some(suggestion(&format!("sh -c '{name}'"), lang));
+    }
     let mut known = programs.iter().copied().chain(tsunagu_shell::utilities());
     let meant = known.find(|it| is_slip(&name.to_ascii_lowercase(), it))?;
     real_names("programs")

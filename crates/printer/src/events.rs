@@ -10,6 +10,7 @@ use tsunagu_model::cluster::{
 };
 use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::time::Millis;
+use tsunagu_model::volume::ReclaimPolicy;
 
 // The types of events.
 const NORMAL: &str = "Normal";
@@ -337,6 +338,8 @@ impl Source<'_> {
                 name,
             };
             let (from, message) = match rule {
+                // Only a finalizer delays such a PV, and no provisioner tries to delete its volume.
+                _ if volume.spec.reclaim_policy == ReclaimPolicy::Retain => return,
                 Rule::NoDeleter => (
                     BINDER,
                     format!(

@@ -289,6 +289,12 @@ impl ProcessGroup {
         let _ = handler.map(|handler| self.start(handler));
     }
 
+    /// Returns whether the handler that [`ProcessGroup::terminate`] started is still running.
+    #[must_use]
+    pub fn is_handling_signal(&self) -> bool {
+        self.all().any(|it| it.is_signal_handler)
+    }
+
     /// Ends all processes, and the program with this exit code.
     pub fn exit(&mut self, status: u8) {
         self.processes.clear();

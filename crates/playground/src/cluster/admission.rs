@@ -9,7 +9,9 @@ use crate::store::{Key, Kind, Object, Store};
 use serde_json::Value;
 use tsunagu_convert::request;
 use tsunagu_i18n::localized;
-use tsunagu_model::cluster::{NoExecuteToleration, PodSpec, Taint, TaintEffect, World};
+use tsunagu_model::cluster::{
+    NoExecuteToleration, Node, PodSpec, ResourceList, Taint, TaintEffect, World,
+};
 
 const POD_SECURITY: &str = "/metadata/labels/pod-security.kubernetes.io~1enforce";
 
@@ -17,9 +19,9 @@ const POD_SECURITY: &str = "/metadata/labels/pod-security.kubernetes.io~1enforce
 /// controller is not refused later.
 pub(super) fn admit(object: &Object, store: &Store, world: &World) -> Result {
     let key = &object.key;
-    fields::ignored(object)?;
-    let is_new = store.get(key).is_none();
-    if is_new && store.list(key.kind).count() >= limits::OBJECTS {
+    fields::check(object)?;
+    let old = store.get(key);
+    if old.is_none() && store.list(key.kind).count() >= limits::OBJECTS {
         return Err(Error::too_many(key.kind.name()));
     }
     match key.kind {
@@ -33,8 +35,10 @@ pub(super) fn admit(object: &Object, store: &Store, world: &World) -> Result {
         {
             Err(key.not_simulated("allowedTopologies"))
         }
-        Kind::CLAIM if is_new => check_claim(key, object),
-        Kind::POD if !is_new => Ok(()),
+        Kind::CLAIM if old.is_none() => check_claim(key, object),
+        _ if old.is_some_and(|it| key.kind == Kind::POD || it.pod_spec() == object.pod_spec()) => {
+            Ok(())
+        }
         _ if object.pod_spec().is_null() => Ok(()),
         _ => check_pod(object, store, world),
     }
@@ -69,7 +73,7 @@ fn check_pod(object: &Object, store: &Store, world: &World) -> Result {
         check_claim(key, claim)?;
     }
     let spec = convert::pod(object, store);
-    check_placement(key, &spec, world)?;
+    check_placement(key, &spec, store, world)?;
     // The controller deletes such a pod from a node that is out of service.
     if object.is_controlled_by(Kind::DAEMON_SET) {
         Ok(())
@@ -120,20 +124,16 @@ fn check_limits(key: &Key, pod: &Value) -> Result {
 }
 
 /// The model has no kubelet that rejects a pod, and evicts for a taint only when that is added.
-fn check_placement(key: &Key, pod: &PodSpec, world: &World) -> Result {
+fn check_placement(key: &Key, pod: &PodSpec, store: &Store, world: &World) -> Result {
     if let Some(name) = &pod.node_name {
         let node = world.node_named(name).and_then(|it| world.node(it));
-        let fits = node.is_some_and(|node| {
-            let mut requests = pod.scheduling.requests.iter();
-            let allocatable = node.spec.allocatable.as_ref();
-            pod.selects(node)
-                && allocatable
-                    .is_none_or(|it| requests.all(|(name, amount)| amount <= it.amount(name)))
+        let others = store.list(Kind::POD).filter(|it| {
+            key.kind == Kind::POD && !it.is_finished() && it.text("/spec/nodeName") == name.as_str()
         });
-        if !fits {
+        if !node.is_some_and(|it| would_keep(it, pod, others.map(|it| convert::pod(it, store)))) {
             return Err(Error::NotSimulated(localized!(
-                "存在しない、または {key} を拒否するノードを指す nodeName: {name}",
-                "nodeName: {name}, a node that does not exist or would reject {key}"
+                "存在しない、または Pod を拒否するノードを指す nodeName: {name}",
+                "nodeName: {name}, a node that does not exist or would reject the pod"
             )));
         }
     }
@@ -143,6 +143,26 @@ fn check_placement(key: &Key, pod: &PodSpec, world: &World) -> Result {
         }
     }
     Ok(())
+}
+
+/// Returns whether a pod that bypasses the scheduler could stay on a node, beside the `others`.
+fn would_keep(node: &Node, pod: &PodSpec, mut others: impl Iterator<Item = PodSpec>) -> bool {
+    let mut requests = pod.scheduling.requests.clone();
+    let has_ports = others.all(|it| {
+        requests.add(&it.scheduling.requests);
+        !pod.scheduling.has_port_conflict(&it.scheduling)
+    });
+    let has_room = |free: &ResourceList| {
+        requests
+            .iter()
+            .all(|(name, amount)| amount <= free.amount(name))
+    };
+    let is_evicted = matches!(node.out_of_service, Some((TaintEffect::NoExecute, _)))
+        && pod.unreachable_toleration != NoExecuteToleration::Forever;
+    pod.selects(node)
+        && has_ports
+        && node.spec.allocatable.as_ref().is_none_or(has_room)
+        && !is_evicted
 }
 
 /// The model does not tell the tolerations for unreachable and out-of-service apart.

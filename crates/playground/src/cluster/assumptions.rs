@@ -4,14 +4,14 @@ use super::{Cluster, fields};
 use crate::json::JsonExt;
 use crate::runtime::{Source, is_valid_image, surely_exists};
 use crate::store::validate::containers;
-use crate::store::{Kind, Object};
+use crate::store::{Kind, Object, class_name};
 use tsunagu_convert::manifests::drivers::is_well_known_class;
 use tsunagu_i18n::{Text, localized};
 
 impl Cluster {
     /// `old` is the version of the object before the request, if it had one.
-    pub(super) fn explain(&mut self, object: &Object, old: Option<&Object>) {
-        let ignored = |it| fields::ignored(it).unwrap_or_default();
+    pub(super) fn note_assumptions(&mut self, object: &Object, old: Option<&Object>) {
+        let ignored = |it| fields::check(it).unwrap_or_default();
         let (mut names, before) = (ignored(object), old.map(ignored).unwrap_or_default());
         names.retain(|it| !before.contains(it) && self.runtime.notes.is_news(it));
         if !names.is_empty() {
@@ -60,6 +60,19 @@ impl Cluster {
                 _ => None,
             });
         }
+        if let Some(name) = object.pod_spec()["serviceAccountName"]
+            .as_str()
+            .filter(|it| *it != "default")
+            && self
+                .store
+                .get(&object.key.sibling(Kind::SERVICE_ACCOUNT, name))
+                .is_none()
+        {
+            notes.push(localized!(
+                "ServiceAccount {name} がまだない。ここでは Pod が動くが、実際のクラスターはそれができるまで Pod を作らない。",
+                "There is no ServiceAccount {name} yet. Pods run here without it, but a real cluster refuses to create them."
+));
+        }
         let driver = match object.key.kind {
             Kind::CLASS => object.text("/provisioner"),
             Kind::CSI_DRIVER => &object.key.name,
@@ -68,18 +81,18 @@ impl Cluster {
         if !driver.is_empty() && !self.has_driver(driver) {
             notes.push(localized!(
                 "{driver} はこのクラスターで動いていないため、ボリュームの作成もマウントもできない。disk.csi.example は使える。",
-                "{driver} does not run in this cluster, so it creates and mounts no volumes. disk.csi.example does."
+                "{driver} does not run in this cluster, so it creates and mounts no volumes. You can use disk.csi.example."
             ));
         }
         let claims = object
             .items("/spec/volumeClaimTemplates")
             .iter()
             .chain([&**object]);
-        for class in claims.map(|it| it.text("/spec/storageClassName")) {
+        for class in claims.filter_map(class_name) {
             let mut volumes = self.store.list(Kind::VOLUME);
             if is_well_known_class(class)
                 && self.store.get(&Kind::CLASS.key("", class)).is_none()
-                && volumes.all(|it| it.text("/spec/storageClassName") != class)
+                && volumes.all(|it| class_name(it) != Some(class))
             {
                 notes.push(localized!(
                     "このクラスターに StorageClass {class} はない。一覧は kubectl get sc で確認できる。",

@@ -3,7 +3,7 @@
 use crate::json::{JsonExt, plain};
 use crate::seeds::hash;
 use crate::store::validate::csi_source;
-use crate::store::{Object, Store, is_default_class, labels, labels_at, requirements};
+use crate::store::{Object, Store, class_name, is_default_class, labels, labels_at, requirements};
 use serde_json::{Value, json};
 use std::sync::Arc;
 use tsunagu_convert::manifests::drivers::regional_driver;
@@ -43,14 +43,6 @@ fn reclaim_policy(text: &str) -> ReclaimPolicy {
     } else {
         ReclaimPolicy::Delete
     }
-}
-
-/// As in Kubernetes, the deprecated annotation of a PVC or a PV takes precedence.
-fn class_name(object: &Value) -> Option<&str> {
-    let annotation = object.at("/metadata/annotations/volume.beta.kubernetes.io~1storage-class");
-    annotation
-        .as_str()
-        .or(object.at("/spec/storageClassName").as_str())
 }
 
 /// Converts a pod, or the placement of a pod template.

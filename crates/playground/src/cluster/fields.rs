@@ -6,7 +6,7 @@ use crate::store::Object;
 use crate::store::schema::{Shape, Type};
 use crate::yaml::built_in;
 use serde::Deserialize;
-use serde_json::Value;
+use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 use tsunagu_convert::manifests::drivers::regional_driver;
@@ -22,7 +22,7 @@ struct Lists {
 
 static LISTS: LazyLock<Lists> = LazyLock::new(|| built_in(include_str!("fields.yaml")));
 
-/// The fields that every kind has, and that need no entry.
+/// The fields that need no entry, in any type.
 const COMMON: [&str; 4] = ["apiVersion", "kind", "metadata", "spec"];
 
 /// Returns the entries for a type, each as a field and its values, which are empty for any.
@@ -35,8 +35,8 @@ fn entries(
 }
 
 /// Returns the names of what an object has but the playground ignores, or refuses the object.
-pub(super) fn ignored(object: &Object) -> Result<Vec<String>> {
-    visit(object, object, Type(object.key.kind.name()), "")
+pub(super) fn check(object: &Object) -> Result<Vec<String>> {
+    visit(object, object, object.key.kind.schema(), "")
 }
 
 /// `parent` is the name of the field that has this value.
@@ -72,7 +72,7 @@ fn visit(object: &Object, value: &Value, ty: Type, parent: &str) -> Result<Vec<S
 fn unlisted(object: &Object, ty: Type, name: &str, value: &Value) -> Vec<String> {
     let allowed = match entries(&LISTS.acted_on, ty).find(|it| it.0 == name) {
         _ if COMMON.contains(&name)
-            || value.as_array().is_some_and(Vec::is_empty)
+            || value.as_object().is_some_and(Map::is_empty)
             || value == "" =>
         {
             return Vec::new();

@@ -1,5 +1,6 @@
 # What the playground does with each field, by its type in ../store/schema.txt. A field that is in
-# neither list is stored and ignored, and the reader is told so once.
+# neither list is stored and ignored, and the reader is told so once. Before that,
+# ../store/validate/rules.txt refuses the few fields that it cannot validate.
 
 # The allowlist. `field=a|b` covers only these values, items of a list, or keys of a map. It also has
 # the fields that a real cluster only stores, and the defaults that describe what happens here.
@@ -17,14 +18,15 @@ actedOn:
     activeDeadlineSeconds affinity automountServiceAccountToken containers dnsPolicy=ClusterFirst
     enableServiceLinks hostNetwork hostPID hostUsers=true hostname initContainers nodeName
     nodeSelector preemptionPolicy priority=0 restartPolicy runtimeClassName
-    schedulerName=default-scheduler securityContext serviceAccount serviceAccountName subdomain
-    terminationGracePeriodSeconds tolerations topologySpreadConstraints volumes
+    schedulerName=default-scheduler securityContext serviceAccount serviceAccountName
+    shareProcessNamespace=false subdomain terminationGracePeriodSeconds tolerations
+    topologySpreadConstraints volumes
   PodSecurityContext: fsGroup fsGroupChangePolicy runAsGroup runAsNonRoot runAsUser supplementalGroups
   Container: >-
     args command env envFrom image imagePullPolicy=Always|IfNotPresent lifecycle name ports resources
     restartPolicy securityContext stdin terminationMessagePath=/dev/termination-log
     terminationMessagePolicy=File tty volumeDevices volumeMounts workingDir
-  SecurityContext: privileged readOnlyRootFilesystem runAsGroup runAsNonRoot runAsUser
+  SecurityContext: privileged procMount=Default readOnlyRootFilesystem runAsGroup runAsNonRoot runAsUser
   ContainerPort: containerPort hostIP hostPort name protocol
   ResourceRequirements: limits requests
   Lifecycle: postStart preStop
@@ -119,7 +121,7 @@ actedOn:
   StatefulSetOrdinals: start
   StatefulSetPersistentVolumeClaimRetentionPolicy: whenDeleted whenScaled
   StatefulSetUpdateStrategy: rollingUpdate type
-  RollingUpdateStatefulSetStrategy: maxUnavailable=1 partition
+  RollingUpdateStatefulSetStrategy: partition
   DaemonSetSpec: revisionHistoryLimit=10 selector template updateStrategy
   DaemonSetUpdateStrategy: rollingUpdate type
   RollingUpdateDaemonSet: maxSurge=0 maxUnavailable=1
@@ -150,20 +152,15 @@ refused:
   PodSpec: >-
     ephemeralContainers overhead priority priorityClassName readinessGates resourceClaims resources
     schedulerName schedulingGates
-  Container: restartPolicyRules
   ResourceRequirements: claims
-  EnvVarSource: '*'
   PodAffinityTerm: namespaceSelector
   Volume: '*'
-  VolumeProjection: '*'
   EmptyDirVolumeSource: medium
   PersistentVolumeClaimSpec: '*'
-  TypedObjectReference: namespace
   PersistentVolumeSpec: >-
     azureFile cephfs fc flexVolume flocker glusterfs iscsi persistentVolumeReclaimPolicy
-    photonPersistentDisk portworxVolume quobyte rbd scaleIO storageos volumeAttributesClassName
+    photonPersistentDisk portworxVolume quobyte rbd storageos volumeAttributesClassName
     vsphereVolume
-  RollingUpdateStatefulSetStrategy: '*'
   DaemonSetSpec: minReadySeconds
   RollingUpdateDaemonSet: '*'
   JobSpec: '*'

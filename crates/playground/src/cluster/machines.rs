@@ -10,6 +10,8 @@ use tsunagu_model::names::{Name, Zone};
 
 pub(super) fn node_spec(machine: &Machine) -> NodeSpec {
     let platform = [
+        ("beta.kubernetes.io/arch", "amd64"),
+        ("beta.kubernetes.io/os", "linux"),
         ("kubernetes.io/arch", "amd64"),
         ("kubernetes.io/os", "linux"),
     ];

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use std::cell::LazyCell;
 use std::rc::Rc;
 use tsunagu_model::cluster::{
-    Claim, ClaimId, Event, EventKind, Pod, PodId, Volume, VolumeId, World,
+    Claim, ClaimId, Event, EventKind, Operation, Pod, PodId, Volume, VolumeId, World,
 };
 use tsunagu_model::names::Name;
 use tsunagu_printer::Printer;
@@ -23,8 +23,14 @@ const PROVISIONER: &str = "/metadata/annotations/volume.kubernetes.io~1storage-p
 const CLAIM_PROTECTION: &str = "kubernetes.io/pvc-protection";
 const VOLUME_PROTECTION: &str = "kubernetes.io/pv-protection";
 
-/// Returns whether a PVC has a finalizer that no controller here removes.
-pub(super) fn has_foreign_finalizer(object: &Value) -> bool {
+/// Returns whether a condition of a PVC is one that the controllers leave alone.
+pub(crate) fn is_custom_condition(condition: &Value) -> bool {
+    let name = condition.text("/type");
+    !name.contains("Resiz") && !name.contains("Modify")
+}
+
+/// Returns whether an object has a finalizer that the model and the garbage collector do not know.
+fn has_foreign_finalizer(object: &Object) -> bool {
     let known = [CLAIM_PROTECTION, "foregroundDeletion", "orphan"];
     object
         .items("/metadata/finalizers")
@@ -32,10 +38,13 @@ pub(super) fn has_foreign_finalizer(object: &Value) -> bool {
         .any(|it| !known.contains(&it.text("")))
 }
 
-/// Returns whether a condition of a PVC is one that the controllers leave alone.
-pub(crate) fn is_custom_condition(condition: &Value) -> bool {
-    let name = condition.text("/type");
-    !name.contains("Resiz") && !name.contains("Modify")
+/// Returns whether a pod keeps a PVC from being removed. Once shut down, it lets its own ones go.
+fn protects(pod: &Object, claim: &Key) -> bool {
+    let is_shut_down = pod.at("/metadata/deletionGracePeriodSeconds") == 0;
+    pod.at("/spec/nodeName").is_string()
+        && pod.claims().any(|(volume, key)| {
+            key == *claim && !(is_shut_down && volume["ephemeral"].is_object())
+        })
 }
 
 fn key_of(kind: Kind, manifest: &Value) -> Key {
@@ -96,7 +105,6 @@ impl Cluster {
             let world = Rc::new(self.world.clone());
             let old = self.mirrored.replace(world.clone());
             self.mirror_objects(&world, old.as_deref());
-            self.protect();
         }
         for event in &events {
             self.mirror_event(event);
@@ -200,7 +208,7 @@ impl Cluster {
         }
     }
 
-    /// Makes the objects of a read-only kind those of the model.
+    /// Makes the objects of a kind those of the model.
     fn mirror_list(&mut self, kind: Kind, manifests: Vec<Value>) {
         let names = Vec::from_iter(manifests.iter().map(|it| key_of(kind, it)));
         for gone in Vec::from_iter(
@@ -468,38 +476,41 @@ impl Cluster {
         manifest
     }
 
-    /// Adds the finalizers that protect PVCs and PVs. Where another finalizer of a PVC stalls the
-    /// model, removes its own once it is not needed.
-    fn protect(&mut self) {
+    /// Adds the finalizers that protect PVCs and PVs. Keeps the model from removing a PVC while another
+    /// finalizer holds it or one of its pods. That of a PV keeps only the object, and not its volume.
+    pub(super) fn protect(&mut self) {
         for (kind, finalizer) in [
             (Kind::CLAIM, CLAIM_PROTECTION),
             (Kind::VOLUME, VOLUME_PROTECTION),
         ] {
-            for object in Vec::from_iter(self.store.list(kind).cloned()) {
-                if !object.is_terminating() {
-                    self.store.set_finalizer(&object.key, finalizer, true);
-                } else if kind == Kind::CLAIM
-                    && has_foreign_finalizer(&object)
-                    && !self.is_in_use(&object)
-                {
-                    self.store.set_finalizer(&object.key, finalizer, false);
-                }
+            for object in self.store.active(kind) {
+                self.store.set_finalizer(&object.key, finalizer, true);
             }
         }
-    }
-
-    fn is_in_use(&self, object: &Object) -> bool {
-        let uses = |pod: &Pod| {
-            pod.spec.namespace.as_str() == &*object.key.namespace
-                && pod
-                    .spec
-                    .claims
-                    .iter()
-                    .any(|it| it.as_str() == &*object.key.name)
-        };
-        self.world
-            .pods()
-            .any(|(_, pod)| !pod.removed && pod.node.is_some() && uses(pod))
+        for claim in Vec::from_iter(
+            self.store
+                .list(Kind::CLAIM)
+                .filter(|it| it.is_terminating())
+                .cloned(),
+        ) {
+            let users = Vec::from_iter(
+                self.store
+                    .list(Kind::POD)
+                    .filter(|it| protects(it, &claim.key)),
+            );
+            let is_held = users
+                .iter()
+                .copied()
+                .chain([&claim])
+                .any(has_foreign_finalizer);
+            if is_held && users.is_empty() {
+                self.store
+                    .set_finalizer(&claim.key, CLAIM_PROTECTION, false);
+            }
+            if let Some(id) = self.id(&claim) {
+                self.set_stalled(Operation::FinalizeClaim(ClaimId::from_index(id)), is_held);
+            }
+        }
     }
 
     fn mirror_pod(&mut self, id: PodId, pod: &Pod) {

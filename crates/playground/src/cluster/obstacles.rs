@@ -138,4 +138,3 @@ impl Cluster {
             .then(|| format!("MountVolume.NodeAffinity check failed for volume \"{name}\" : no matching NodeSelectorTerms"))
     }
 }
-

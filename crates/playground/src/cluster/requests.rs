@@ -7,7 +7,7 @@ use crate::json::JsonExt;
 use crate::limits::OBJECTS;
 use crate::runtime::Source;
 use crate::store::{Change, DeleteOptions, Key, Kind, Object, Verb, labels};
-use serde_json::{Value, json};
+use serde_json::Value;
 use tsunagu_i18n::localized;
 use tsunagu_model::cluster::{
     ClaimId, ClassId, Command, CsiDriver, Operation, PodId, Rule, VolumeId, VolumeSpec,
@@ -22,11 +22,6 @@ impl Cluster {
             return Ok(());
         };
         Err(match rejection.rule {
-            Rule::InvalidAccessModes => key.invalid(
-                "spec.accessModes: Invalid value: needs at least 1 mode, and no other with \
-                 ReadWriteOncePod",
-            ),
-            Rule::InvalidSize => key.invalid("storage: Invalid value: must be greater than zero"),
             Rule::UnboundClaimImmutable => key.invalid(
                 "spec: Forbidden: spec is immutable after creation except resources.requests and \
                  volumeAttributesClassName for bound claims",
@@ -50,7 +45,6 @@ impl Cluster {
         let key = &object.key;
         self.admit(&object)?;
         match key.kind {
-            Kind::CLAIM => self.execute(key, &Command::CreateClaim(convert::claim(&object)))?,
             Kind::CLASS => {
                 let class = convert::class(&object);
                 self.install_driver(class.driver.as_str());
@@ -58,17 +52,10 @@ impl Cluster {
             }
             Kind::VOLUME => self.create_volume(&object, convert::volume(&object))?,
             Kind::CSI_DRIVER => self.check_driver(key, Some(&object))?,
-            Kind::NAMESPACE => {
-                self.store
-                    .create(&Kind::SERVICE_ACCOUNT.key(&key.name, "default"), json!({}));
-                let certificate = Kind::CONFIG_MAP.key(&key.name, "kube-root-ca.crt");
-                self.store
-                    .create(&certificate, json!({"data": {"ca.crt": ""}}));
-            }
             _ => {}
         }
         let object = self.add(key, with_addresses(&self.store, &object)?);
-        self.explain(&object, None);
+        self.note_assumptions(&object, None);
         self.forward_changes();
         self.check_replicas()?;
         Ok(object)
@@ -199,7 +186,7 @@ impl Cluster {
             self.mirrored = None;
         }
         self.store.update(key, manifest);
-        self.explain(&new, Some(&old));
+        self.note_assumptions(&new, Some(&old));
         self.check_replicas()?;
         Ok(true)
     }
@@ -343,7 +330,7 @@ impl Cluster {
             .filter(|it| Some(*it) == self.index_by_name(&object.key))
     }
 
-    /// Tells the model about new pods and PVCs and about deletions, whoever has asked for them.
+    /// Tells the model about the writes and deletions that it cannot reject, whoever has made them.
     pub(super) fn forward_changes(&mut self) {
         for change in self.store.take_changes() {
             self.forward_write(&change);
@@ -372,11 +359,6 @@ impl Cluster {
             (Kind::POD, Some(id)) if old.as_ref().is_some_and(is_relabeled) => self.notify(
                 &Command::SetPodLabels(PodId::from_index(id), labels(object)),
             ),
-            // A finalizer of a PV keeps only the object, and not the volume behind it.
-            (Kind::CLAIM, Some(id)) => {
-                let operation = Operation::FinalizeClaim(ClaimId::from_index(id));
-                self.set_stalled(operation, super::mirror::has_foreign_finalizer(object));
-            }
             (Kind::VOLUME, Some(id)) => {
                 self.runtime
                     .add_volume(&self.world, VolumeId::from_index(id), object, None)

@@ -44,10 +44,12 @@ pub(super) fn with_addresses(store: &Store, object: &Object) -> Result<Value> {
         |it| format!("203.0.113.{}", 1 + it % 250),
         |it| is_taken("/status/loadBalancer/ingress/0/ip", it),
     );
-    manifest.set(
-        "/status/loadBalancer/ingress",
-        (kind == "LoadBalancer").then(|| json!([{"ip": external}])),
-    );
+    match kind {
+        "LoadBalancer" => {
+            manifest.set_default("/status/loadBalancer/ingress", json!([{"ip": external}]))
+        }
+        _ => manifest.set("/status/loadBalancer/ingress", Value::Null),
+    }
     if kind == "ClusterIP" {
         return Ok(manifest);
     }

@@ -126,7 +126,7 @@ impl<'a> Api<'a> {
         true
     }
 
-    /// Sets fields of an object of a kind that only controllers write. It need not exist.
+    /// Sets fields of an object without any checks. It need not exist.
     pub(super) fn publish<'p>(
         &mut self,
         key: &Key,
@@ -141,6 +141,11 @@ impl<'a> Api<'a> {
                 .into_iter()
                 .map(|(field, value)| (field, without_nulls(value))),
         );
+    }
+
+    /// Replaces one field of the metadata.
+    pub(super) fn set(&mut self, key: &Key, field: &str, value: impl Into<Value>) {
+        self.store.set(key, [(field, value.into())]);
     }
 
     /// Applies a JSON merge patch, and returns the new version.
@@ -158,8 +163,21 @@ impl<'a> Api<'a> {
 
     /// Replaces or removes the controller of an object. Its other owners stay.
     pub(super) fn set_controller(&mut self, object: &Object, controller: Option<&Object>) {
+        let is_replaced = |it: &Value| {
+            it["controller"] == true || Some(it.text("/uid")) == controller.map(Object::uid)
+        };
+        self.replace_owners(object, is_replaced, controller);
+    }
+
+    /// Removes some of the `ownerReferences` of an object, and adds its new controller, if any.
+    pub(super) fn replace_owners(
+        &mut self,
+        object: &Object,
+        is_replaced: impl Fn(&Value) -> bool,
+        controller: Option<&Object>,
+    ) {
         let mut owners = object.items(OWNERS).to_vec();
-        owners.retain(|it| it["controller"] != true);
+        owners.retain(|it| !is_replaced(it));
         owners.extend(controller.map(|it| it.as_owner()[0].take()));
         self.store.set(&object.key, [(OWNERS, non_empty(owners))]);
     }
@@ -198,9 +216,7 @@ impl<'a> Api<'a> {
     /// Returns whether a pod has been ready for the `minReadySeconds` of its controller.
     pub(super) fn is_available(&mut self, pod: &Object, owner: &Object) -> bool {
         let (ready, delay) = (pod.condition("Ready"), owner.count("/spec/minReadySeconds"));
-        ready["status"] == "True"
-            && !pod.is_terminating()
-            && (delay == 0 || self.has_passed(ready.time("/lastTransitionTime"), delay))
+        pod.is_ready() && (delay == 0 || self.has_passed(ready.time("/lastTransitionTime"), delay))
     }
 
     /// Returns the hash that names the pod template of a workload. As after a real collision, it is
@@ -239,7 +255,7 @@ impl<'a> Api<'a> {
     /// it no longer selects, and returns all that it then controls.
     ///
     /// Source: Kubernetes v1.34 `pkg/controller/controller_ref_manager.go`.
-    pub(super) fn claim(
+    pub(super) fn adopt_and_release(
         &mut self,
         owner: &Object,
         kind: Kind,
@@ -271,6 +287,7 @@ fn without_nulls(mut value: Value) -> Value {
 
 fn source(about: &Key) -> String {
     match about.kind {
+        Kind::BUDGET => "controllermanager".into(),
         Kind::POD => "ephemeral_volume".into(),
         kind => format!("{}-controller", kind.name().to_lowercase()),
     }

@@ -59,9 +59,9 @@ fn daemon_template(api: &mut Api<'_>, set: &Object) -> Value {
 
 pub(super) fn sync(api: &mut Api<'_>, set: &Object) {
     let template = daemon_template(api, set);
-    let pods = api.claim(set, Kind::POD, |_| true);
+    let pods = api.adopt_and_release(set, Kind::POD, |_| true);
     let is_current = |pod: &&Object| pod.at(REVISION_HASH) == template.at(REVISION_HASH);
-    let is_available = |pod: &&Object| pod.is("Ready") && !pod.is_terminating();
+    let is_available = |pod: &&Object| pod.is_ready();
     let (mut desired, mut scheduled) = (0, Vec::new());
     let mut unwanted = Vec::from_iter(&pods);
     for node in api.active(Kind::NODE) {

@@ -63,7 +63,7 @@ pub(crate) fn create_replica_set(
 
 impl<'a, 'b> Rollout<'a, 'b> {
     fn new(api: &'a mut Api<'b>, deployment: &'a Object) -> Rollout<'a, 'b> {
-        let mut old = api.claim(deployment, Kind::REPLICA_SET, |_| true);
+        let mut old = api.adopt_and_release(deployment, Kind::REPLICA_SET, |_| true);
         old.sort_by_cached_key(|it| (it.time("/metadata/creationTimestamp"), it.revision()));
         let template = deployment.pod_template();
         let new = old.iter().rposition(|it| it.pod_template() == template);
@@ -134,11 +134,7 @@ impl<'a, 'b> Rollout<'a, 'b> {
         }
         patch.set(REVISION, &*revision);
         self.new = Some(self.api.patch(new, &patch));
-        if self.deployment.text(REVISION) != revision {
-            let mut patch = Value::Null;
-            patch.set(REVISION, revision);
-            self.api.patch(self.deployment, &patch);
-        }
+        self.api.set(&self.deployment.key, REVISION, revision);
     }
 
     /// Scales the new ReplicaSet, after creating it if need be.
@@ -275,7 +271,7 @@ impl<'a, 'b> Rollout<'a, 'b> {
         }
     }
 
-    /// Writes the status, and trims the history once the rollout is complete.
+    /// Writes the status, and trims the history once the rollout is complete or paused.
     fn report(&mut self) {
         let (deployment, available) = (self.deployment, self.total(AVAILABLE));
         let (replicas, updated) = (
@@ -307,7 +303,7 @@ impl<'a, 'b> Rollout<'a, 'b> {
             .last();
         status["conditions"] = conditions.iter().chain(failure).cloned().collect();
         self.api.set_status(&deployment.key, status);
-        if is_complete {
+        if is_complete || self.is_paused() {
             self.old.retain(|it| it.count(REPLICAS) == 0);
             self.api.trim_history(deployment, self.old.clone());
         }

@@ -26,14 +26,31 @@ pub(super) fn sync(api: &mut Api<'_>, budget: &Object) {
         true => u64::from(int_or_percent(min).round_up(expected as u32)),
         false => expected.saturating_sub(u64::from(int_or_percent(max).round_up(expected as u32))),
     };
-    let healthy = pods
-        .iter()
-        .filter(|it| it.is("Ready") && !it.is_terminating())
-        .count() as u64;
+    let healthy = pods.iter().filter(|it| it.is_ready()).count() as u64;
+    let allowed = if expected == 0 {
+        0
+    } else {
+        healthy.saturating_sub(desired)
+    };
+    let (holds, reason) = match allowed {
+        0 => ("False", "InsufficientPods"),
+        _ => ("True", "SufficientPods"),
+    };
+    let condition = json!({"type": "DisruptionAllowed", "status": holds, "reason": reason});
+    if !min.is_number() && pods.iter().any(|it| it.controller().is_none()) {
+        let message = "Pods selected by this PodDisruptionBudget were found to be unmanaged. As a \
+                       result, the status of the PDB cannot be calculated correctly";
+        api.warn(&budget.key, "UnmanagedPods", message);
+    } else if pods.is_empty()
+        && budget.at("/status/observedGeneration") != budget.at("/metadata/generation")
+    {
+        api.record(&budget.key, "NoPods", "No matching pods found");
+    }
     let status = json!({
+        "conditions": [budget.with_transition_time(condition, api.now)],
         "currentHealthy": healthy,
         "desiredHealthy": desired,
-        "disruptionsAllowed": if expected == 0 { 0 } else { healthy.saturating_sub(desired) },
+        "disruptionsAllowed": allowed,
         "expectedPods": expected,
         "observedGeneration": budget.at("/metadata/generation"),
     });

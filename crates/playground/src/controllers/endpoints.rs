@@ -82,9 +82,10 @@ fn api_servers(domains: &FailureDomains) -> Vec<(String, bool)> {
 
 /// Returns the address of each pod of a Service with whether it is ready, and their ports.
 fn backends(api: &Api<'_>, service: &Object) -> (Vec<(String, bool)>, Vec<Value>) {
-    let pods = Vec::from_iter(selected_pods(api, service).filter(|(pod, _)| {
-        pod.at("/status/podIP").is_string() && !pod.is_terminating() && !pod.is_finished()
-    }));
+    let pods = Vec::from_iter(
+        selected_pods(api, service)
+            .filter(|(pod, _)| pod.at("/status/podIP").is_string() && pod.is_active()),
+    );
     let ports = pods.first().into_iter().flat_map(|(pod, _)| {
         let port = |it: &Value| json!({"name": it["name"], "port": target_port(it, pod), "protocol": it["protocol"]});
         service.items("/spec/ports").iter().map(port)

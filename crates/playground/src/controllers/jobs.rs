@@ -47,7 +47,7 @@ pub(super) fn sync(api: &mut Api<'_>, job: &Object) {
     let (mut status, mut active) = (job["status"].clone(), Vec::new());
     status.set_default("/startTime", timestamp(api.now));
     for pod in api
-        .claim(job, Kind::POD, |_| true)
+        .adopt_and_release(job, Kind::POD, |_| true)
         .into_iter()
         .filter(|it| it.has_finalizer(TRACKING))
     {
@@ -95,6 +95,7 @@ pub(super) fn sync(api: &mut Api<'_>, job: &Object) {
         None
     };
     let wanted = if outcome.is_some() {
+        status.set("/failed", non_zero(failed + active.len() as u64));
         0
     } else {
         job.count("/spec/parallelism")

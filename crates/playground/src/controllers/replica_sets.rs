@@ -10,7 +10,7 @@ use std::cmp::Reverse;
 
 pub(super) fn sync(api: &mut Api<'_>, set: &Object) {
     let wanted = set.count("/spec/replicas") as usize;
-    let mut pods = api.claim(set, Kind::POD, |_| true);
+    let mut pods = api.adopt_and_release(set, Kind::POD, |_| true);
     pods.retain(Object::is_active);
     if pods.len() > wanted {
         sort_for_deletion(api, set, &mut pods);

@@ -9,6 +9,8 @@ use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+const POD_NAME: &str = "/metadata/labels/statefulset.kubernetes.io~1pod-name";
+
 /// One look at a StatefulSet.
 struct Sync<'a, 'b> {
     api: &'a mut Api<'b>,
@@ -31,7 +33,7 @@ pub(super) fn sync(api: &mut Api<'_>, set: &Object) {
         Kind::CONTROLLER_REVISION,
         set.text("/status/currentRevision"),
     );
-    let pods = api.claim(set, Kind::POD, |it| ordinal(set, it).is_some());
+    let pods = api.adopt_and_release(set, Kind::POD, |it| ordinal(set, it).is_some());
     let start = set.count("/spec/ordinals/start");
     let mut sync = Sync {
         set,
@@ -59,7 +61,7 @@ fn ordinal(set: &Object, pod: &Object) -> Option<u64> {
 /// Returns the ControllerRevision of the pod template, which it creates or renumbers as the latest.
 pub(crate) fn update_revision(api: &mut Api<'_>, set: &Object) -> Option<Object> {
     let (history, template) = (
-        api.claim(set, Kind::CONTROLLER_REVISION, |_| true),
+        api.adopt_and_release(set, Kind::CONTROLLER_REVISION, |_| true),
         set.at("/spec/template"),
     );
     let latest = history.iter().map(Object::revision).max().unwrap_or(0);
@@ -104,10 +106,7 @@ pub(crate) fn replica(set: &Object, revision: &Object, ordinal: u64) -> Value {
     let name = format!("{}-{ordinal}", set.key.name);
     let mut pod = revision.at("/data/spec/template").clone();
     pod.set(REVISION_HASH, &*revision.key.name);
-    pod.set(
-        "/metadata/labels/statefulset.kubernetes.io~1pod-name",
-        &*name,
-    );
+    pod.set(POD_NAME, &*name);
     pod.set(
         "/metadata/labels/apps.kubernetes.io~1pod-index",
         ordinal.to_string(),
@@ -155,6 +154,7 @@ impl Sync<'_, '_> {
                 }
                 Some(_) => {}
             }
+            self.restore_identity(ordinal);
             self.apply_retention_policy(ordinal);
             !self.is_ordered || self.is_available(ordinal)
         })
@@ -259,6 +259,16 @@ impl Sync<'_, '_> {
         }
     }
 
+    fn restore_identity(&mut self, ordinal: u64) {
+        if let Some(pod) = self
+            .pods
+            .get(&ordinal)
+            .filter(|it| *it.text(POD_NAME) != *it.key.name)
+        {
+            self.api.set(&pod.key, POD_NAME, &*pod.key.name);
+        }
+    }
+
     /// Makes the PVCs of an existing replica dependents of the object with which they are to be
     /// deleted, unless something else controls them.
     fn apply_retention_policy(&mut self, ordinal: u64) {
@@ -275,12 +285,9 @@ impl Sync<'_, '_> {
             let Some(claim) = self.api.get(&key).cloned() else {
                 continue;
             };
-            let uid = claim.controller().map(|it| it.text("/uid"));
-            if uid != owner.map(Object::uid)
-                && uid.is_none_or(|it| it == set.uid() || it == pod.uid())
-            {
-                self.api.set_controller(&claim, owner);
-            }
+            let is_own = |it: &Value| it["uid"] == set.uid() || it["uid"] == pod.uid();
+            let owner = owner.filter(|_| claim.controller().is_none_or(is_own));
+            self.api.replace_owners(&claim, is_own, owner);
         }
     }
 

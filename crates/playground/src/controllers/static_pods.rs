@@ -9,7 +9,7 @@ use serde_json::json;
 pub(super) fn sync(api: &mut Api<'_>, domains: &FailureDomains) {
     for (.., machine) in domains.members() {
         let node = api.get(&Kind::NODE.key("", &machine.name)).cloned();
-        let Some(node) = node.filter(|it| it.is("Ready") && !it.is_terminating()) else {
+        let Some(node) = node.filter(|it| it.is_ready()) else {
             continue;
         };
         for (component, version) in [("etcd", etcdctl::VERSION), ("kube-apiserver", VERSION)] {

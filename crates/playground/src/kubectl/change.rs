@@ -164,11 +164,15 @@ impl Kubectl<'_, '_> {
         )?;
         let object = &self.subresource(object, args.subresource.as_deref())?;
         let mut manifest = patched(object, &text, args.format)?;
-        if let Some(name) = &args.subresource {
-            return self.patch_subresource(object, &manifest, name, &args.sending);
+        if args.subresource.as_deref() == Some("scale") {
+            manifest.set("/status", Value::Null);
         }
+
         for field in validate::remove_unknown_fields(&object.key, &mut manifest)? {
             self.warn(format!("Warning: unknown field \"{field}\""));
+        }
+        if let Some(name) = &args.subresource {
+            return self.patch_subresource(object, &manifest, name, &args.sending);
         }
         self.update(
             &object.key,

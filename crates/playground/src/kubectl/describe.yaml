@@ -189,6 +189,7 @@ PodDisruptionBudget: |
       Allowed disruptions:|{{.status.disruptionsAllowed}}
       Current:|{{.status.currentHealthy}}
       Desired:|{{.status.desiredHealthy}}
+      Total:|{{.status.expectedPods}}
 
 Namespace: |
   Status:|{{phase .}}

@@ -42,7 +42,7 @@ impl Kubectl<'_, '_> {
             self.print("FIELDS:");
             self.print_fields(ty, "  ", is_recursive);
         }
-        self.note(&localized!(
+        self.cluster.runtime.notes.say(localized!(
             "各フィールドの説明は省略している。https://kubernetes.io/docs/reference/kubernetes-api/ を参照。",
             "The descriptions are left out. See https://kubernetes.io/docs/reference/kubernetes-api/."
         ));

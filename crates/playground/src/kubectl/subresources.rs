@@ -3,9 +3,8 @@
 use super::Kubectl;
 use super::args::Sending;
 use crate::cluster::is_custom_condition;
-use crate::error::{Error, Result, check_size};
+use crate::error::{Error, Result};
 use crate::json::{JsonExt, non_empty};
-use crate::limits;
 use crate::store::{Kind, Object};
 use serde_json::{Value, json};
 use tsunagu_i18n::localized;
@@ -17,6 +16,11 @@ impl Kubectl<'_, '_> {
             None => return Ok(object.clone()),
             Some("status") if object["spec"].is_object() || object["status"].is_object() => {
                 return Ok(object.clone());
+            }
+            Some("scale") if object.at("/spec/selector/matchExpressions").is_array() => {
+                return Err(object
+                    .key
+                    .not_simulated("--subresource scale, matchExpressions"));
             }
             Some("scale") if object.at("/spec/replicas").is_number() => {}
             Some(name @ ("ephemeralcontainers" | "resize")) => {
@@ -91,7 +95,6 @@ impl Kubectl<'_, '_> {
                 "changing a status that a controller maintains"
             )));
         }
-        check_size(&old.key, status.to_string().len(), limits::OBJECT_BYTES)?;
         self.cluster.begin_change();
         self.cluster
             .store

@@ -80,6 +80,8 @@ pub(crate) struct Container {
     pub(super) environment: Environment,
     /// Whether nginx is listening.
     pub(super) is_serving: bool,
+    /// The process of its `postStart` hook, and later of its `preStop` hook.
+    pub(super) hook: Option<ProcessId>,
     pub(crate) log: Log,
     pub(super) previous_log: Option<Log>,
 }
@@ -255,9 +257,18 @@ fn is_nginx(spec: &Value) -> bool {
         && !spec.text("/image").contains("bitnami")
 }
 
+fn hostname(pod: &Object) -> &str {
+    let field = if pod.at("/spec/hostNetwork") == true {
+        "/spec/nodeName"
+    } else {
+        "/spec/hostname"
+    };
+    pod.at(field).as_str().unwrap_or(&pod.key.name)
+}
+
 /// Returns the root file system of a container.
 pub(super) fn image(pod: &Object, spec: &Value, address: &str, now: Millis) -> Disk {
-    let name = pod.at("/spec/hostname").as_str().unwrap_or(&pod.key.name);
+    let name = hostname(pod);
     let now = to_unix(now);
     let mut disk = Disk::linux(name, now);
     (disk.device, disk.format) = ("overlay".into(), "overlay");
@@ -525,10 +536,7 @@ pub(super) fn environment(
             "/"
         },
     );
-    environment.export(
-        "HOSTNAME",
-        pod.at("/spec/hostname").as_str().unwrap_or(&pod.key.name),
-    );
+    environment.export("HOSTNAME", hostname(pod));
     export_services(store, pod, &mut environment);
     for source in spec.items("/envFrom") {
         let (kind, reference) = source

@@ -14,7 +14,7 @@ use crate::store::{DeleteOptions, Notice, Object, Store};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::rc::Rc;
-use tsunagu_i18n::Lang;
+use tsunagu_i18n::{Lang, localized};
 use tsunagu_model::cluster::{Command, Pod, PodId, PodPhase, World};
 use tsunagu_model::time::Millis;
 use tsunagu_printer::unschedulable_message;
@@ -239,6 +239,16 @@ impl Sync<'_> {
             container.failures,
             self.sandbox().is_stopping,
         ) {
+            (State::Running { .. }, _, false)
+                if self.hook(index).and_then(ProcessGroup::exit_code) > Some(0) =>
+            {
+                self.record(Notice::warning(
+                    SOURCE,
+                    "FailedPostStartHook",
+                    "PostStartHook failed",
+                ));
+                self.end(index, KILLED);
+            }
             (State::Running { process, .. }, ..) => {
                 let group = self.runtime.process(process).map(|it| &it.group);
                 match group
@@ -440,8 +450,13 @@ impl Sync<'_> {
                 false,
                 self.world.now(),
             );
+            self.sandbox().containers[index].hook = Some(process);
             self.runtime.run(self.store, self.world, process);
         }
+    }
+
+    fn hook(&self, index: usize) -> Option<&ProcessGroup> {
+        Some(&self.runtime.process(self.containers()[index].hook?)?.group)
     }
 
     /// Asks a container to stop.
@@ -486,6 +501,9 @@ impl Sync<'_> {
         let is_lost =
             self.pod.mounted_at.is_none() && self.pod.is_active() && !self.pod.is_finished();
         for index in 0..self.containers().len() {
+            if self.sandbox().is_stopping {
+                self.note_if_cut_short(index);
+            }
             let is_init = index < self.init_count();
             let is_serving = self.containers()[index].is_serving;
             self.end(
@@ -503,6 +521,21 @@ impl Sync<'_> {
             }
         }
         self.runtime.unmount_volumes(self.world, self.id);
+    }
+
+    /// The model stops a pod within seconds, whatever its containers are doing.
+    fn note_if_cut_short(&mut self, index: usize) {
+        let main = self.containers()[index]
+            .process()
+            .and_then(|it| self.runtime.process(it));
+        if main.is_some_and(|it| it.group.is_handling_signal())
+            || self.hook(index).is_some_and(|it| it.exit_code().is_none())
+        {
+            self.runtime.notes.say(localized!(
+                "ここでは Pod が数秒で止まるため、フックまたは TERM ハンドラーを途中で打ち切った。実際の kubelet は terminationGracePeriodSeconds まで待つ。",
+                "Pods stop within seconds here, which has cut a hook or a TERM handler short. A real kubelet waits up to terminationGracePeriodSeconds."
+));
+        }
     }
 
     /// Removes the directory of a pod that has ended. Finalizers do not delay this. The deletion of
@@ -585,11 +618,19 @@ impl Sync<'_> {
                     .map(|(it, spec)| it.status(spec, is_init, pending));
                 status.set(&format!("/{list}Statuses"), non_empty(statuses));
             }
+            // Only a finalizer keeps such a pod.
+            let is_shut_down =
+                object.at("/metadata/deletionGracePeriodSeconds") == 0 && !pod.process_running;
+            status.set("/startTime", pod.node.map(|(_, since)| timestamp(since)));
             status.set(
                 "/phase",
                 match pod.phase {
                     PodPhase::Succeeded => "Succeeded",
                     PodPhase::Failed => "Failed",
+                    _ if is_shut_down && main.iter().all(|it| it.exit_code() == Some(0)) => {
+                        "Succeeded"
+                    }
+                    _ if is_shut_down => "Failed",
                     _ if main.iter().all(Container::has_started) => "Running",
                     _ => "Pending",
                 },
@@ -612,6 +653,7 @@ impl Sync<'_> {
             json!({"type": "Ready", "status": text(are_ready && node_is_ready && pod.is_active())});
         let conditions = match pod.node {
             Some((_, since)) => json!([
+                {"type": "PodReadyToStartContainers", "status": text(is_up)},
                 {"type": "Initialized", "status": text(is_initialized)},
                 object.with_transition_time(ready, self.world.now()),
                 {"type": "ContainersReady", "status": text(are_ready)},

@@ -636,7 +636,7 @@ impl Mounter<'_> {
         let name = &self.name;
         let (operation, prefix) = match self.step {
             Step::ProcessClaim => return unprocessed(name, reason),
-Step::NewMounter => ("NewMounter initialization", ""),
+            Step::NewMounter => ("NewMounter initialization", ""),
             Step::CsiStage => ("MountDevice", RPC),
             Step::CsiPublish => ("SetUp", RPC),
             Step::SetUp => ("SetUp", ""),
@@ -704,10 +704,13 @@ Step::NewMounter => ("NewMounter initialization", ""),
                 false
             }
             "persistentVolumeClaim" | "ephemeral" => {
-                let claim = source["claimName"].as_str().map_or_else(
-                    || format!("{}-{}", self.pod.key.name, volume.text("/name")),
-                    Into::into,
-                );
+                let claim = self
+                    .pod
+                    .claims()
+                    .find(|it| it.0 == volume)
+                    .ok_or("no PVC")?
+                    .1
+                    .name;
                 let (mount, takes_group) = self.open_claim(&claim, is_device)?;
                 directory = self.directory("csi") + "/mount";
                 location.mount = Mount {

@@ -4,8 +4,8 @@
 
 use super::{DeleteOptions, Kind, OWNERS, Object, Propagation, Store};
 use crate::json::{JsonExt, non_empty};
+use crate::typos::real_names;
 use serde_json::Value;
-use std::collections::BTreeMap;
 
 pub(super) const FOREGROUND: &str = "foregroundDeletion";
 pub(super) const ORPHAN: &str = "orphan";
@@ -20,38 +20,57 @@ impl Store {
                 .iter()
                 .filter(|(kind, _)| **kind != Kind::EVENT);
             let objects = Vec::from_iter(kinds.flat_map(|(_, it)| it.values().cloned()));
-            let by_uid = BTreeMap::from_iter(objects.iter().map(|it| (it.uid(), it)));
             for object in &objects {
                 if object.is_terminating() {
                     self.finalize(object, &objects);
-                    continue;
-                }
-                let owners = Vec::from_iter(
-                    object
-                        .items(OWNERS)
-                        .iter()
-                        .map(|it| by_uid.get(it.text("/uid"))),
-                );
-                let is_waiting =
-                    |owner: &&&Object| owner.is_terminating() && owner.has_finalizer(FOREGROUND);
-                if !owners.is_empty() && owners.iter().flatten().all(is_waiting) {
-                    let is_awaited = owners.iter().any(Option::is_some)
-                        && objects.iter().any(|it| it.is_owned_by(object));
-                    let propagation = if is_awaited {
-                        Propagation::Foreground
-                    } else {
-                        Propagation::Background
-                    };
-                    self.delete(
-                        &object.key,
-                        DeleteOptions {
-                            propagation,
-                            grace: None,
-                        },
-                    );
+                } else {
+                    self.check_owners(object, &objects);
                 }
             }
         }
+    }
+
+    /// Drops the references to owners that are gone or wait for the object, and deletes it instead if
+    /// none would be left.
+    fn check_owners(&mut self, object: &Object, objects: &[Object]) {
+        // An owner may have orphaned it in this pass.
+        let Some(object) = self.get(&object.key).cloned() else {
+            return;
+        };
+        let references = object.items(OWNERS);
+        let is_resolvable = |it: &Value| match Kind::new(it.text("/kind")) {
+            Some(kind) => object.key.kind.is_namespaced() || !kind.is_namespaced(),
+            None => real_names("types").any(|kind| it["kind"] == kind),
+        };
+        if references.is_empty() || !references.iter().all(is_resolvable) {
+            return;
+        }
+        let is_solid = |it: &&Value| {
+            self.owner(&object, it)
+                .is_some_and(|it| !(it.is_terminating() && it.has_finalizer(FOREGROUND)))
+        };
+        let solid = Vec::from_iter(references.iter().filter(is_solid).cloned());
+        if !solid.is_empty() {
+            return self.set(&object.key, [(OWNERS, solid.into())]);
+        }
+        let is_awaited = references
+            .iter()
+            .any(|it| self.owner(&object, it).is_some())
+            && objects
+                .iter()
+                .any(|it| it.is_owned_by(&object) && !object.is_owned_by(it));
+        let propagation = if is_awaited {
+            Propagation::Foreground
+        } else {
+            Propagation::Background
+        };
+        self.delete(
+            &object.key,
+            DeleteOptions {
+                propagation,
+                grace: None,
+            },
+        );
     }
 
     fn finalize(&mut self, owner: &Object, objects: &[Object]) {
@@ -83,7 +102,12 @@ impl Store {
                     .iter()
                     .filter(|it| it.key.namespace == owner.key.name),
             );
-            for object in &contents {
+            // The pods go first.
+            let has_pods = contents.iter().any(|it| it.key.kind == Kind::POD);
+            for object in contents
+                .iter()
+                .filter(|it| !has_pods || it.key.kind == Kind::POD)
+            {
                 self.delete(&object.key, DeleteOptions::default());
             }
             if contents.is_empty() {

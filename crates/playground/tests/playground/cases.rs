@@ -30,31 +30,49 @@ fn first_difference(case: &Case) -> Option<String> {
     case.steps.iter().find_map(|Step { run, ok, pattern }| {
         let output = terminal.run(run);
         let is_watch = run.split(' ').any(|it| it == "-w" || it == "--watch");
-        let succeeded = output.status == Status::Success || (output.status == Status::Interrupted && is_watch);
+        let succeeded =
+            output.status == Status::Success || (output.status == Status::Interrupted && is_watch);
         // As in Python, for which they were written, `$` also matches before the last newline.
         let texts = [&output.text, output.text.trim_end_matches('\n')];
         let regex = Regex::new(pattern).expect(pattern);
         let is_match = texts.iter().any(|it| regex.is_match(*it).expect(pattern));
-        (output.status == Status::NotSimulated || succeeded != *ok || !is_match)
-            .then(|| format!("{run} [{}] should match {pattern}\n{}", output.status, output.text))
+        (output.status == Status::NotSimulated || succeeded != *ok || !is_match).then(|| {
+            format!(
+                "{run} [{}] should match {pattern}\n{}",
+                output.status, output.text
+            )
+        })
     })
 }
 
 fn check(folder: &str) {
-    let entries = fs::read_dir(format!("{}/tests/cases/{folder}", env!("CARGO_MANIFEST_DIR")));
+    let entries = fs::read_dir(format!(
+        "{}/tests/cases/{folder}",
+        env!("CARGO_MANIFEST_DIR")
+    ));
     let differences = String::from_iter(entries.expect(folder).filter_map(|entry| {
         let path = entry.expect(folder).path();
         let case = serde_json::from_slice(&fs::read(&path).expect(folder)).expect(folder);
-        Some(format!("{}: {}\n", path.display(), first_difference(&case)?))
+        Some(format!(
+            "{}: {}\n",
+            path.display(),
+            first_difference(&case)?
+        ))
     }));
     assert!(differences.is_empty(), "{differences}");
 }
 
 #[test]
-fn conformance() { check("conformance"); }
+fn conformance() {
+    check("conformance");
+}
 
 #[test]
-fn fidelity() { check("fidelity"); }
+fn fidelity() {
+    check("fidelity");
+}
 
 #[test]
-fn walkthroughs() { check("walkthroughs"); }
+fn walkthroughs() {
+    check("walkthroughs");
+}

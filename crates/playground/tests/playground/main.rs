@@ -105,6 +105,7 @@ transcripts!(
     jobs,
     workloads,
     notes,
+    owners,
     drivers,
     daemon_sets,
     host_mounts,

@@ -5,7 +5,7 @@ use super::rules::{compare, set_defaults};
 use super::{CONTAINER_LISTS, containers, items_mut};
 use crate::json::{JsonExt, plain};
 use crate::store::schema::{Shape, Type};
-use crate::store::{Key, Kind, Store, is_default_class};
+use crate::store::{Key, Kind, Store, class_name, is_default_class};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
@@ -154,10 +154,7 @@ fn add_default_tolerations(pod: &mut Value) {
 pub(super) fn set_default_class(store: &Store, claim: &mut Value) {
     let classes = store.list(Kind::CLASS).filter(|it| is_default_class(it));
     let newest = classes.max_by_key(|it| (it.time("/metadata/creationTimestamp"), it.version()));
-    if claim
-        .at("/metadata/annotations/volume.beta.kubernetes.io~1storage-class")
-        .is_null()
-    {
+    if class_name(claim).is_none() {
         claim.set_default("/spec/storageClassName", newest.map(|it| &*it.key.name));
     }
 }
