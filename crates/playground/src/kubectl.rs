@@ -368,6 +368,18 @@ impl Kubectl<'_, '_> {
         Some(entries.into_iter().map(|it| it.path).collect())
     }
 
+    /// Like [`Self::read_manifests`], for a command that has no other way to name objects.
+    fn read_required_manifests(
+        &mut self,
+        paths: &[String],
+        is_recursive: bool,
+    ) -> Result<Vec<(Key, Value)>> {
+        if paths.is_empty() {
+            return Err(Error::client("must specify one of -f and -k"));
+        }
+        self.read_manifests(paths, is_recursive)
+    }
+
     /// Returns the objects in the arguments of `-f`.
     fn read_manifests(
         &mut self,

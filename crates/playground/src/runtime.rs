@@ -450,7 +450,7 @@ impl Runtime {
                 container.log.push(&text);
             }
             if let Some(subject) = &abort {
-                self.note_idling(process.place, subject);
+                self.note_idling(id, process.place, subject);
             }
         }
         if let Place::Container(pod, _) = process.place
@@ -464,17 +464,21 @@ impl Runtime {
     }
 
     /// Says that a process of a container idles. Its replicas and restarts do not repeat that.
-    fn note_idling(&mut self, place: Place, Text { ja, en }: &Text) {
+    fn note_idling(&mut self, process: ProcessId, place: Place, Text { ja, en }: &Text) {
         let Place::Container(id, index) = place else {
             return;
         };
         let sandbox = self.sandboxes.get(&id);
         if let Some(spec) = sandbox.and_then(|it| containers(&it.pod["spec"]).nth(index)) {
             let name = spec.text("/name");
-            self.notes.say(localized!(
+            let is_main = self
+                .container(place)
+                .is_some_and(|it| it.process() == Some(process));
+            self.notes.say(if is_main { localized!(
 "コンテナ {name} は待機するだけで、ファイルを書くことも、失敗や終了をすることもない。シミュレート対象外: {ja}。",
-"Container {name} only idles: it will not write files, fail or finish. Not simulated: {en}."
-));
+"Container {name} only idles: it will not write files, fail or finish. Not simulated: {en}.") } else { localized!(
+"コンテナ {name} のフックまたはジョブは途中で止まる。シミュレート対象外: {ja}。",
+"A hook or a job in container {name} goes no further. Not simulated: {en}.") });
         }
     }
 

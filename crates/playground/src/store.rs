@@ -125,6 +125,11 @@ impl Object {
         !self.at("/metadata/deletionTimestamp").is_null()
     }
 
+    /// Returns whether it is being deleted, and only finalizers can still keep it.
+    pub(crate) fn is_past_grace(&self) -> bool {
+        self.at("/metadata/deletionGracePeriodSeconds") == 0
+    }
+
     /// Returns whether a pod has run to its end.
     pub(crate) fn is_finished(&self) -> bool {
         matches!(self.text("/status/phase"), "Succeeded" | "Failed")
@@ -525,8 +530,7 @@ impl Store {
         self.version += 1;
         manifest.set("/metadata/resourceVersion", self.version.to_string());
         let object = Object::new(key.clone(), manifest);
-        let is_removed = object.is_terminating()
-            && object.count("/metadata/deletionGracePeriodSeconds") == 0
+        let is_removed = object.is_past_grace()
             && object.items("/metadata/finalizers").is_empty()
             && object.items("/spec/finalizers").is_empty();
         let objects = Rc::make_mut(self.objects.entry(key.kind).or_default());

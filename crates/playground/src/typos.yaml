@@ -9,8 +9,6 @@ kubectl create: clusterrole clusterrolebinding cronjob ingress poddisruptionbudg
   rolebinding service token cj ing pdb pc resourcequota svc --edit --raw -l --selector --windows-line-endings
 kubectl create configmap: --append-hash
 kubectl create job: --from
-kubectl create poddisruptionbudget: --dry-run --max-unavailable --min-available -o --output --save-config
-  --selector
 kubectl create secret: docker-registry tls
 kubectl create secret generic: --append-hash --type
 kubectl expose: --cluster-ip --external-ip --labels --load-balancer-ip --override-type --overrides --protocol
@@ -23,7 +21,6 @@ kubectl explain: --api-version -o --output
 kubectl get: --chunk-size --output-watch-events --raw --server-print --show-kind --subresource --watch-only
 kubectl edit: -o --output --output-patch --save-config --subresource --windows-line-endings
 kubectl delete: -i --interactive -o --output --raw
-kubectl rollout: pause resume
 kubectl rollout history: -o --output
 kubectl rollout pause: -f --filename -o --output -R --recursive -l --selector
 kubectl rollout restart: -o --output

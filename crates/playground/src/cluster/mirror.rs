@@ -29,7 +29,7 @@ pub(crate) fn is_custom_condition(condition: &Value) -> bool {
     !name.contains("Resiz") && !name.contains("Modify")
 }
 
-/// Returns whether an object has a finalizer that the model and the garbage collector do not know.
+/// Returns whether a PVC has a finalizer that the model and the garbage collector do not know.
 fn has_foreign_finalizer(object: &Object) -> bool {
     let known = [CLAIM_PROTECTION, "foregroundDeletion", "orphan"];
     object
@@ -40,10 +40,9 @@ fn has_foreign_finalizer(object: &Object) -> bool {
 
 /// Returns whether a pod keeps a PVC from being removed. Once shut down, it lets its own ones go.
 fn protects(pod: &Object, claim: &Key) -> bool {
-    let is_shut_down = pod.at("/metadata/deletionGracePeriodSeconds") == 0;
     pod.at("/spec/nodeName").is_string()
         && pod.claims().any(|(volume, key)| {
-            key == *claim && !(is_shut_down && volume["ephemeral"].is_object())
+            key == *claim && !(pod.is_past_grace() && volume["ephemeral"].is_object())
         })
 }
 
@@ -498,11 +497,10 @@ impl Cluster {
                     .list(Kind::POD)
                     .filter(|it| protects(it, &claim.key)),
             );
-            let is_held = users
-                .iter()
-                .copied()
-                .chain([&claim])
-                .any(has_foreign_finalizer);
+            let is_held = has_foreign_finalizer(&claim)
+                || users
+                    .iter()
+                    .any(|it| it.at("/metadata/finalizers").is_array());
             if is_held && users.is_empty() {
                 self.store
                     .set_finalizer(&claim.key, CLAIM_PROTECTION, false);

@@ -373,7 +373,7 @@ impl Cluster {
         } = change;
         let is_new = change.old.as_ref().is_none_or(|old| !old.is_terminating());
         let command = match (object.key.kind, self.live_id(object)) {
-            (Kind::POD, Some(id)) if object.count("/metadata/deletionGracePeriodSeconds") == 0 => {
+            (Kind::POD, Some(id)) if object.is_past_grace() => {
                 Some(Command::ForceDeletePod(PodId::from_index(id)))
             }
             (Kind::POD, Some(id)) if is_new => Some(Command::DeletePod(PodId::from_index(id))),

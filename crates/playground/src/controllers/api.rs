@@ -79,6 +79,12 @@ impl<'a> Api<'a> {
     /// Creates an object, which is checked like a user's. A rejection becomes an event of `cause`,
     /// the object for which it was needed.
     pub(super) fn create(&mut self, cause: &Key, key: &Key, manifest: Value) -> Option<Object> {
+        if self
+            .get(&Kind::NAMESPACE.key("", &key.namespace))?
+            .is_terminating()
+        {
+            return None;
+        }
         let checked = self.check_create(key, manifest);
         let message = match checked.and_then(|it| (self.admit)(&it, self.store).map(|()| it)) {
             Ok(object) => return Some(self.store.create(&object.key, Value::clone(&object))),

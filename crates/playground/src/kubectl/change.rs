@@ -81,10 +81,7 @@ impl Kubectl<'_, '_> {
         verb: &str,
         action: impl Fn(&mut Self, &Key, Value) -> Result,
     ) -> Result {
-        if args.filename.is_empty() {
-            return Err(Error::client("must specify one of -f and -k"));
-        }
-        let objects = self.read_manifests(&args.filename, args.recursive)?;
+        let objects = self.read_required_manifests(&args.filename, args.recursive)?;
         if objects.is_empty() && verb != "replace" {
             return Err(Error::client(format!("no objects passed to {verb}")));
         }

@@ -2,7 +2,7 @@
 
 use super::Kubectl;
 use super::print::to_yaml;
-use crate::error::{Error, Result};
+use crate::error::Result;
 use crate::json::JsonExt;
 use crate::store::patch;
 use crate::store::validate::LAST_APPLIED;
@@ -17,11 +17,8 @@ pub(super) const ERROR: u8 = 2;
 impl Kubectl<'_, '_> {
     pub(super) fn diff(&mut self, paths: &[String], is_recursive: bool) -> Result {
         self.call.status = ERROR;
-        if paths.is_empty() {
-            return Err(Error::client("must specify one of -f and -k"));
-        }
         let mut sections = Vec::new();
-        for (key, manifest) in self.read_manifests(paths, is_recursive)? {
+        for (key, manifest) in self.read_required_manifests(paths, is_recursive)? {
             let [live, merged] = self.before_and_after(&key, manifest)?;
             let (hunks, steps) = unified_diff(&live, &merged)?;
             self.cluster.runtime.steps += steps;

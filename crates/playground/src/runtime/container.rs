@@ -82,6 +82,8 @@ pub(crate) struct Container {
     pub(super) is_serving: bool,
     /// The process of its `postStart` hook, and later of its `preStop` hook.
     pub(super) hook: Option<ProcessId>,
+    /// Whether its `postStart` hook has yet to finish.
+    pub(super) is_starting: bool,
     pub(crate) log: Log,
     pub(super) previous_log: Option<Log>,
 }
@@ -168,6 +170,10 @@ impl Container {
         }
     }
 
+    pub(super) fn is_running(&self) -> bool {
+        self.process().is_some() && !self.is_starting
+    }
+
     /// Returns its exit code, unless it is running or will run.
     pub(crate) fn exit_code(&self) -> Option<u8> {
         match self.state {
@@ -202,10 +208,11 @@ impl Container {
             State::Waiting {
                 reason, message, ..
             } => json!({"waiting": {"reason": reason, "message": message}}),
+            State::Running { .. } if self.is_starting => json!({"waiting": {"reason": pending}}),
             State::Running { since, .. } => json!({"running": {"startedAt": timestamp(*since)}}),
             State::Terminated(exit) => terminated(*exit),
         };
-        let is_running = self.process().is_some();
+        let is_running = self.is_running();
         let has_to_finish = is_init && spec["restartPolicy"] != "Always";
         let mut generator = fastrand::Rng::with_seed(self.seed);
         let id = String::from_iter((0..4).map(|_| format!("{:016x}", generator.u64(..))));

@@ -204,6 +204,8 @@ impl Sync<'_> {
         let mut may_start = true;
         for (index, spec) in containers(&object["spec"]).enumerate() {
             while self.step(index, spec, may_start) {}
+            let is_starting = self.is_in_hook(index) && !self.sandbox().is_stopping;
+            self.sandbox().containers[index].is_starting = is_starting;
             let container = &self.containers()[index];
             may_start &= index >= self.init_count()
                 || if spec["restartPolicy"] == "Always" {
@@ -459,6 +461,12 @@ impl Sync<'_> {
         Some(&self.runtime.process(self.containers()[index].hook?)?.group)
     }
 
+    /// A hook that is not simulated counts as finished.
+    fn is_in_hook(&self, index: usize) -> bool {
+        self.hook(index)
+            .is_some_and(|it| it.exit_code().is_none() && it.abort().is_none())
+    }
+
     /// Asks a container to stop.
     fn signal(&mut self, index: usize, spec: &Value) {
         if self.containers()[index].process().is_some() {
@@ -528,9 +536,7 @@ impl Sync<'_> {
         let main = self.containers()[index]
             .process()
             .and_then(|it| self.runtime.process(it));
-        if main.is_some_and(|it| it.group.is_handling_signal())
-            || self.hook(index).is_some_and(|it| it.exit_code().is_none())
-        {
+        if main.is_some_and(|it| it.group.is_handling_signal()) || self.is_in_hook(index) {
             self.runtime.notes.say(localized!(
                 "ここでは Pod が数秒で止まるため、フックまたは TERM ハンドラーを途中で打ち切った。実際の kubelet は terminationGracePeriodSeconds まで待つ。",
                 "Pods stop within seconds here, which has cut a hook or a TERM handler short. A real kubelet waits up to terminationGracePeriodSeconds."
@@ -558,7 +564,7 @@ impl Sync<'_> {
     fn commands(&mut self) -> Vec<Command> {
         let are_ready = self.containers()[self.init_count()..]
             .iter()
-            .all(|it| it.process().is_some());
+            .all(Container::is_running);
         let mut commands = Vec::from_iter(
             (self.pod.containers_ready != are_ready)
                 .then_some(Command::SetContainersReady(self.id, are_ready)),
@@ -619,8 +625,7 @@ impl Sync<'_> {
                 status.set(&format!("/{list}Statuses"), non_empty(statuses));
             }
             // Only a finalizer keeps such a pod.
-            let is_shut_down =
-                object.at("/metadata/deletionGracePeriodSeconds") == 0 && !pod.process_running;
+            let is_shut_down = object.is_past_grace() && !pod.process_running;
             status.set("/startTime", pod.node.map(|(_, since)| timestamp(since)));
             status.set(
                 "/phase",
@@ -640,6 +645,10 @@ impl Sync<'_> {
             }
             status.set("/reason", failure.as_ref().map(|it| it.0));
             status.set("/message", failure.map(|it| it.1));
+        }
+        // The pod garbage collector does this.
+        if pod.node.is_none() && object.is_terminating() {
+            status.set("/phase", "Failed");
         }
         let text = |holds: bool| if holds { "True" } else { "False" };
         let node_is_ready = pod

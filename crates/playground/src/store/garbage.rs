@@ -10,6 +10,11 @@ use serde_json::Value;
 pub(super) const FOREGROUND: &str = "foregroundDeletion";
 pub(super) const ORPHAN: &str = "orphan";
 
+/// Returns whether the deletion of an object waits for that of its dependents.
+fn is_waiting(object: &Object) -> bool {
+    object.is_terminating() && object.has_finalizer(FOREGROUND)
+}
+
 impl Store {
     /// Deletes the objects whose owners or namespaces are gone, and finishes the deletions that
     /// were waiting for that.
@@ -39,26 +44,28 @@ impl Store {
         };
         let references = object.items(OWNERS);
         let is_resolvable = |it: &Value| match Kind::new(it.text("/kind")) {
+            _ if Kind::all().all(|kind| it["apiVersion"] != kind.info().api_version) => false,
             Some(kind) => object.key.kind.is_namespaced() || !kind.is_namespaced(),
             None => real_names("types").any(|kind| it["kind"] == kind),
         };
         if references.is_empty() || !references.iter().all(is_resolvable) {
             return;
         }
-        let is_solid = |it: &&Value| {
-            self.owner(&object, it)
-                .is_some_and(|it| !(it.is_terminating() && it.has_finalizer(FOREGROUND)))
-        };
+        let is_solid = |it: &&Value| self.owner(&object, it).is_some_and(|it| !is_waiting(it));
         let solid = Vec::from_iter(references.iter().filter(is_solid).cloned());
         if !solid.is_empty() {
             return self.set(&object.key, [(OWNERS, solid.into())]);
         }
+        // A dependent that waits itself may be a part of a cycle.
+        let mut dependents = objects
+            .iter()
+            .filter(|it| it.is_owned_by(&object))
+            .peekable();
         let is_awaited = references
             .iter()
             .any(|it| self.owner(&object, it).is_some())
-            && objects
-                .iter()
-                .any(|it| it.is_owned_by(&object) && !object.is_owned_by(it));
+            && dependents.peek().is_some()
+            && !dependents.any(is_waiting);
         let propagation = if is_awaited {
             Propagation::Foreground
         } else {

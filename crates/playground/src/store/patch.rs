@@ -64,6 +64,9 @@ fn merge(
     last_applied: Option<&Value>,
     patch: &Value,
 ) -> Result<Value> {
+    if has_stray_directive(field, live, patch) {
+        return Err(Error::not_simulated(patch));
+    }
     match (patch, field.merge_key) {
         (Value::Array(_), Some(key)) if live.is_array() => {
             merge_list(field, key, live, last_applied, patch)
@@ -76,6 +79,8 @@ fn merge(
         (Value::Object(_), _) => match patch["$patch"].text("") {
             "delete" => Ok(live.as_object().map(|_| serde_json::Map::new()).into()),
             "" if !field.is_replaced => merge_map(field, live, last_applied, patch),
+            // Nothing is deleted from a replacement, so a null stands for an empty value.
+            "" if last_applied.is_none() && live.is_object() => Ok(patch.clone()),
             "" | "replace" => merge_map(field, &Value::Null, None, patch),
             other => Err(Error::Failed(format!(
                 "Error from server: unknown patch type: {other}"
@@ -83,6 +88,23 @@ fn merge(
         },
         _ => Ok(patch.clone()),
     }
+}
+
+/// Returns whether a directive is malformed, or is where Kubernetes treats it in ways of its own.
+fn has_stray_directive(field: &Field, live: &Value, patch: &Value) -> bool {
+    let is_dropped = |(name, value): (&String, &Value)| {
+        !name.starts_with('$')
+            && !value.is_null()
+            && patch["$retainKeys"].items("").iter().all(|it| it != name)
+    };
+    patch
+        .get("$patch")
+        .is_some_and(|it| !it.is_string() || (it == "replace" && live.is_null()))
+        || patch
+            .get("$retainKeys")
+            .is_some_and(|it| !it.is_array() || patch.fields("").any(is_dropped))
+        || (field.merge_key.is_none()
+            && patch.items("").iter().any(|it| it.get("$patch").is_some()))
 }
 
 fn merge_map(

@@ -90,11 +90,13 @@ fn an_update_from_an_old_version_conflicts() {
 
 #[test]
 fn lists_merge_by_their_keys() {
-    // The fields are put in both the metadata and a container.
+    // The list `env` is put in a container, and the other fields also in the metadata.
     let pod = |text| {
         let mut fields = yaml(text);
         fields.set("/name", "a");
-        json!({"metadata": fields, "spec": {"containers": [fields]}})
+        let mut pod = json!({"metadata": fields, "spec": {"containers": [fields]}});
+        pod["metadata"]["env"].take();
+        pod
     };
     let mut live = pod("{finalizers: [a], env: [{name: a, value: '1'}, {name: b}], args: [x]}");
     for (last_applied, patch, field, expected) in [

@@ -82,7 +82,7 @@ impl Store {
         {
             return Err(key.error(
                 "Forbidden",
-                "is forbidden: its namespace is being terminated",
+                format!("is forbidden: unable to create new content in namespace {} because it is being terminated", key.namespace),
             ));
         }
         for field in SYSTEM_FIELDS {

@@ -3,6 +3,7 @@ apiVersion: v1
 kind: Pod
 metadata: {labels: {app: web}}
 spec:
+  serviceAccountName: default # As the admission plugin, which the lab does not run, would set it.
   securityContext: {fsGroup: 2000, runAsUser: 1000, seccompProfile: {type: RuntimeDefault}}
   initContainers: [{name: init, image: busybox, command: [sh, -c, 'true']}]
   containers:
