@@ -1,8 +1,8 @@
 //! A cluster: the [`Store`], the simulator and the [`Runtime`], on one clock.
 //!
-//! The store owns the objects, and the [`controllers`] create the pods of workloads in it. The model
-//! decides what happens to pods, storage and nodes. One adapter connects the two: [`requests`] turns
-//! writes and deletions into commands, and [`mirror`] writes the results back.
+//! The store owns the objects, and the [`controllers`] create the pods of workloads in it. The
+//! model decides what happens to pods, storage and nodes. One adapter connects the two:
+//! [`requests`] turns writes and deletions into commands, and [`mirror`] writes the results back.
 
 mod admission;
 mod assumptions;
@@ -346,7 +346,8 @@ impl Cluster {
         }
     }
 
-    /// Gives the containers, the controllers and the model one turn. Returns whether there was a reason.
+    /// Gives the containers, the controllers and the model one turn. Returns whether there was a
+    /// reason.
     fn react(&mut self) -> bool {
         self.runtime.run_due(&self.store, &self.world);
         let is_changed = std::mem::take(&mut self.is_changed);

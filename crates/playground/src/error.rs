@@ -184,8 +184,8 @@ impl Error {
     }
 }
 
-/// Returns the candidate of which `word` is most likely a typo: one that is at most two edits away, or
-/// one edit if the word is short. Case is ignored, and the first of equals wins.
+/// Returns the candidate of which `word` is most likely a typo: one that is at most two edits away,
+/// or one edit if the word is short. Case is ignored, and the first of equals wins.
 pub(crate) fn nearest<'c>(
     word: &str,
     candidates: impl IntoIterator<Item = &'c str>,

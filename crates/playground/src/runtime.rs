@@ -53,7 +53,8 @@ pub(crate) const NODE_RESOURCES: [(&str, u64); 4] = [
     ("pods", 110),
 ];
 
-/// Formats thousandths of a resource's unit with a decimal or a binary suffix, whichever is shorter.
+/// Formats thousandths of a resource's unit with a decimal or a binary suffix, whichever is
+/// shorter.
 pub(crate) fn format_resource(amount: u64) -> String {
     let decimal = Quantity::parse(&format!("{amount}m")).ok();
     let binary = amount
@@ -474,11 +475,17 @@ impl Runtime {
             let is_main = self
                 .container(place)
                 .is_some_and(|it| it.process() == Some(process));
-            self.notes.say(if is_main { localized!(
-"コンテナ {name} は待機するだけで、ファイルを書くことも、失敗や終了をすることもない。シミュレート対象外: {ja}。",
-"Container {name} only idles: it will not write files, fail or finish. Not simulated: {en}.") } else { localized!(
-"コンテナ {name} のフックまたはジョブは途中で止まる。シミュレート対象外: {ja}。",
-"A hook or a job in container {name} goes no further. Not simulated: {en}.") });
+            self.notes.say(if is_main {
+                localized!(
+                    "コンテナ {name} は待機するだけで、ファイルを書くことも、失敗や終了をすることもない。シミュレート対象外: {ja}。",
+                    "Container {name} only idles: it will not write files, fail or finish. Not simulated: {en}."
+                )
+            } else {
+                localized!(
+                    "コンテナ {name} のフックまたはジョブは途中で止まる。シミュレート対象外: {ja}。",
+                    "A hook or a job in container {name} goes no further. Not simulated: {en}."
+                )
+            });
         }
     }
 

@@ -15,7 +15,8 @@ pub(crate) fn real_names<'n>(list: &str) -> SplitWhitespace<'n> {
     LISTS.get(list).map_or("", |it| it).split_whitespace()
 }
 
-/// Rejects a subcommand or a flag, in Cobra's words. `path` is the full name of the built `command`.
+/// Rejects a subcommand or a flag, in Cobra's words. `path` is the full name of the built
+/// `command`.
 pub(crate) fn unknown_argument(command: &Command, path: &str, word: &str) -> Error {
     let options = real_names("options").filter(|_| path.starts_with("kubectl"));
     let real = real_names(path).chain(options);

@@ -33,8 +33,8 @@ pub trait System {
         &[]
     }
 
-    /// Returns a line of advice if the name of an unknown program is a typo. The shell then reports it
-    /// as not found. Any other program may exist on a real machine, and aborts the group.
+    /// Returns a line of advice if the name of an unknown program is a typo. The shell then reports
+    /// it as not found. Any other program may exist on a real machine, and aborts the group.
     fn correct(&self, _name: &str) -> Option<String> {
         None
     }

@@ -37,6 +37,7 @@ fn run(binary: PathBuf, name: &str, seeds: &[u32]) -> Report {
         artifacts: Path::new(env!("CARGO_TARGET_TMPDIR")).join(name),
         keep: false,
         playground: name == "playground",
+        mutations: false,
     };
     differential::run(
         &Binaries::find().expect("the Kubernetes binaries should be installed"),
@@ -105,4 +106,5 @@ fn the_playground_agrees_with_kubectl() {
     let seeds = [14, 15, 20];
     let report = run(env!("CARGO_BIN_EXE_tsunagu").into(), "playground", &seeds);
     assert_eq!(report.seeds(&[Finding::SameOutput]), seeds, "{report}");
+    assert_eq!(report.seeds(&[Finding::SameObjects]), seeds, "{report}");
 }

@@ -475,8 +475,9 @@ impl Cluster {
         manifest
     }
 
-    /// Adds the finalizers that protect PVCs and PVs. Keeps the model from removing a PVC while another
-    /// finalizer holds it or one of its pods. That of a PV keeps only the object, and not its volume.
+    /// Adds the finalizers that protect PVCs and PVs. Keeps the model from removing a PVC while
+    /// another finalizer holds it or one of its pods. That of a PV keeps only the object, and not
+    /// its volume.
     pub(super) fn protect(&mut self) {
         for (kind, finalizer) in [
             (Kind::CLAIM, CLAIM_PROTECTION),

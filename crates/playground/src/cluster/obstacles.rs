@@ -64,8 +64,8 @@ impl Cluster {
         }
     }
 
-    /// Returns whether the driver of a volume does not run, and reports that to a pod that has been on
-    /// its node `since` some time.
+    /// Returns whether the driver of a volume does not run, and reports that to a pod that has been
+    /// on its node `since` some time.
     fn wait_for_driver(&mut self, pod: &Key, id: VolumeId, node: NodeId, since: Millis) -> bool {
         let driver = self
             .world

@@ -20,8 +20,8 @@ pub(crate) struct Memory {
     pub(crate) timer: Option<Millis>,
     /// When each Job may replace a failed pod, by its UID.
     pub(super) job_backoffs: BTreeMap<String, Millis>,
-    /// A digest of each pod template that a workload has had. Its hash follows from its position, so
-    /// that a new default does not rename any pod.
+    /// A digest of each pod template that a workload has had. Its hash follows from its position,
+    /// so that a new default does not rename any pod.
     templates: Rc<BTreeMap<Key, Vec<u64>>>,
 }
 

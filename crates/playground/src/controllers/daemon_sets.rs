@@ -11,7 +11,8 @@ use tsunagu_model::cluster::Taint;
 const TERMS: &str =
     "/spec/affinity/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution/nodeSelectorTerms";
 
-/// Returns whether a pod tolerates the taints of a node that have one of these effects, and selects it.
+/// Returns whether a pod tolerates the taints of a node that have one of these effects, and selects
+/// it.
 fn fits(pod: &Value, node: &Object, effects: &[&str]) -> bool {
     let is_tolerated = |taint: &Value| {
         pod.items("/spec/tolerations").iter().any(|it| {

@@ -85,9 +85,9 @@ fn adopt(api: &mut Api<'_>, claim: &Object) -> Option<Object> {
     let launch_type = if warm.is_some() { "warm" } else { "cold" };
     let sandbox = warm.or_else(|| create_sandbox(api, claim, &claim.key.name))?;
     api.notes.say(localized!(
-"GKE のガイドに合わせて、クレームされた Pod にラベル {CLAIMED_BY} を付けている。オープンソース版のコントローラーは付けないので、そちらではクレームの .status.sandbox.name を読む。",
-"As in GKE's guide, a claimed pod gets the label {CLAIMED_BY}. The open-source controller does not set it, so there you read the claim's .status.sandbox.name."
-));
+        "GKE のガイドに合わせて、クレームされた Pod にラベル {CLAIMED_BY} を付けている。オープンソース版のコントローラーは付けないので、そちらではクレームの .status.sandbox.name を読む。",
+        "As in GKE's guide, a claimed pod gets the label {CLAIMED_BY}. The open-source controller does not set it, so there you read the claim's .status.sandbox.name."
+    ));
     api.set_controller(&sandbox, Some(claim));
     let labels = json!({
         "metadata": {"labels": {"agents.x-k8s.io/launch-type": launch_type, CLAIM_UID: claim.uid()}},

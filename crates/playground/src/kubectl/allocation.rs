@@ -7,8 +7,8 @@ use serde_json::{Value, json};
 use tsunagu_model::cluster::ResourceList;
 use tsunagu_parser::observed::Constraints;
 
-/// Returns the `pods` on a node with their `metadata`, and the `requests` and `limits` of each and of
-/// all, in cells such as `500m (3%)`.
+/// Returns the `pods` on a node with their `metadata`, and the `requests` and `limits` of each and
+/// of all, in cells such as `500m (3%)`.
 pub(super) fn allocation(store: &Store, node: &str) -> Value {
     let (mut rows, mut requests, mut limits) =
         <(Vec<Value>, ResourceList, ResourceList)>::default();

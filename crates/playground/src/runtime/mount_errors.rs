@@ -1,4 +1,5 @@
-//! The mounts that could not work on a real node, with the messages of the programs that refuse them.
+//! The mounts that could not work on a real node, with the messages of the programs that refuse
+//! them.
 //!
 //! Source: `k8s.io/mount-utils`, `mount.nfs` and runc.
 

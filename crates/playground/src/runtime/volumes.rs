@@ -559,8 +559,8 @@ impl Runtime {
         Ok(Ok((mounts, bindings)))
     }
 
-    /// Fails if a mount needs a new mount point in one of the `earlier` ones that is read-only. In a
-    /// volume that comes from the API, the kubelet has created it, but always as a directory.
+    /// Fails if a mount needs a new mount point in one of the `earlier` ones that is read-only. In
+    /// a volume that comes from the API, the kubelet has created it, but always as a directory.
     fn check_mount_point(
         &self,
         mount: &Mount,

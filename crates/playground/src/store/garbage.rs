@@ -35,8 +35,8 @@ impl Store {
         }
     }
 
-    /// Drops the references to owners that are gone or wait for the object, and deletes it instead if
-    /// none would be left.
+    /// Drops the references to owners that are gone or wait for the object, and deletes it instead
+    /// if none would be left.
     fn check_owners(&mut self, object: &Object, objects: &[Object]) {
         // An owner may have orphaned it in this pass.
         let Some(object) = self.get(&object.key).cloned() else {

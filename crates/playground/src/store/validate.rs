@@ -1,6 +1,7 @@
 //! Decodes, defaults and validates manifests, by the schema and `validate/rules.txt`.
 //!
-//! Source: Kubernetes v1.34 `pkg/apis/*/validation`, `pkg/apis/*/v1/defaults.go` and `pkg/registry`.
+//! Source: Kubernetes v1.34 `pkg/apis/*/validation`, `pkg/apis/*/v1/defaults.go` and
+//! `pkg/registry`.
 
 mod decode;
 mod defaults;

@@ -1,7 +1,8 @@
 //! Sends mutated manifests to the playground and to a real API server, and compares whether they
 //! accept them and what they store.
 //!
-//! No controller runs in the lab, and the playground's nodes are cordoned, so nothing has to settle.
+//! No controller runs in the lab, and the playground's nodes are cordoned, so nothing has to
+//! settle.
 
 mod generate;
 

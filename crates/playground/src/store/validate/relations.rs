@@ -213,7 +213,12 @@ impl Errors {
                 let (name, path) = (&mount["name"], format!("{path}.{list}[{index}].name"));
                 match is_claim.get(name.text("")) {
                     None => self.add(&path, format!("Not found: {name}")),
-                    Some(false) if list == "volumeDevices" => self.invalid(&path, name, "can only use volume source type of PersistentVolumeClaim or Ephemeral for block mode"),
+                    Some(false) if list == "volumeDevices" => self.invalid(
+                        &path,
+                        name,
+                        "can only use volume source type of PersistentVolumeClaim or \
+                         Ephemeral for block mode",
+                    ),
                     _ => {}
                 }
                 if taken.contains(name.text("")) {

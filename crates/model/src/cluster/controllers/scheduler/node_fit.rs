@@ -199,8 +199,8 @@ impl World {
         Ok(())
     }
 
-    /// Returns the resources of which a node has too little for a pod, or `None` if a filter that runs
-    /// before NodeResourcesFit rejects the node.
+    /// Returns the resources of which a node has too little for a pod, or `None` if a filter that
+    /// runs before NodeResourcesFit rejects the node.
     #[must_use]
     pub fn lacking_resources<'p>(&self, pod: &'p PodSpec, id: NodeId) -> Option<Vec<&'p str>> {
         let (node, info) = (self.node(id)?, self.node_info(id, &[]));
