@@ -133,7 +133,7 @@ test(
     await click(page, 'copy-link');
     await page.getByText('The link is copied').waitFor();
     const address = await page.evaluate(() => navigator.clipboard.readText());
-    assert.match(address, /#v2\.playground\.example~/);
+    assert.match(address, /#v3\.playground\.example~/);
     await type(page, 'echo mine');
     await page.goto(address);
     await page.getByText('You have opened a link').waitFor();

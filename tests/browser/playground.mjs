@@ -12,7 +12,7 @@ export const outcome = page => page.locator('.playground').getAttribute('data-ou
 export const lastOutput = page => page.locator('.output [data-status] > pre').last().textContent();
 
 /** Returns a link to these commands in free play. */
-export const link = (lines, version = 2) => {
+export const link = (lines, version = 3) => {
   const json = JSON.stringify([lines.map(line => [0, { Run: line }]), 0, [lines.length, 1e9]]);
   return `${url}#v${version}.playground.example~${deflateSync(json).toString('base64url')}`;
 };
