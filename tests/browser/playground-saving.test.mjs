@@ -92,7 +92,8 @@ test(
     assert.ok((await fileText(page)).length > 70_000);
     await click(page, 'revert');
     await click(page, 'apply');
-    assert.match(await lastOutput(page), /unchanged/);
+    // kubectl sends a patch every time, because the volumeClaimTemplates omit their defaults.
+    assert.match(await lastOutput(page), /db configured/);
   },
 );
 
