@@ -183,11 +183,14 @@ for (const lesson of sample(['volumes', 'rollout', 'node-failure', 'pv-binding',
           .split('\n')
           .map(row => row.split(/ +/, 3).join());
       assert.deepEqual(firstCells(await type(page, command)), firstCells(table));
+      // `apply` also says "configured" for a patch that only removes defaults.
+      if (lesson !== 'reclaim')
+        assert.equal(await type(page, 'kubectl diff -f app.yaml; echo $?'), '0\n');
       assert.match(
         await type(page, 'kubectl apply -f app.yaml'),
         lesson === 'reclaim'
           ? /^persistentvolumeclaim\S+ created/
-          : /^(Warning.*\n)*(\S+ unchanged\n)+$/,
+          : /^(Warning.*\n)*(\S+ (unchanged|configured)\n)+$/,
       );
     },
   );
