@@ -78,8 +78,13 @@ for (const lang of ['ja', 'en']) {
         const figure = page.locator('[data-lesson="volumes"]');
         if (options.isMobile) await figure.evaluate(figure => figure.scrollIntoView());
         const { y: top } = await figure.boundingBox();
-        while (await figure.locator('.suggested').count()) {
-          await figure.locator('.suggested')[options.isMobile ? 'tap' : 'click']();
+        for (let step = 0; await figure.locator('.suggested').count(); step++) {
+          assert.ok(step < 40, 'the clicks do not reach the takeaway');
+          // A locator would scroll the page if it found the button still rising from the last press.
+          const box = await figure.locator('.suggested').boundingBox();
+          const center = [box.x + box.width / 2, box.y + box.height / 2];
+          await (options.isMobile ? page.touchscreen.tap(...center) : page.mouse.click(...center));
+          await page.evaluate(() => new Promise(requestAnimationFrame));
           const { y, height } = await figure.locator('.feedback').boundingBox();
           assert.ok(y + height <= options.viewport.height, `the hint ends at ${y + height} px`);
           assert.equal((await figure.boundingBox()).y, top);
