@@ -14,6 +14,7 @@ mod inspect;
 mod machines;
 mod mirror;
 mod obstacles;
+mod provisioner;
 mod requests;
 mod services;
 mod snapshots;
@@ -339,9 +340,9 @@ impl Cluster {
             if rounds + self.store.version - start > limits::WRITES {
                 self.is_looping = true;
                 self.runtime.notes.push(localized!(
-            "コントローラーが互いの変更を打ち消し続けるため、シミュレーションを止めた。直前の操作を元に戻すと続けられる。",
-            "The controllers keep undoing each other's work, so the simulation has stopped. Undo the last step to go on."
-        ));
+                    "コントローラーが互いの変更を打ち消し続けるため、シミュレーションを止めた。直前の操作を元に戻すと続けられる。",
+                    "The controllers keep undoing each other's work, so the simulation has stopped. Undo the last step to go on."
+                ));
             }
         }
     }
@@ -372,6 +373,7 @@ impl Cluster {
         self.forward_changes();
         self.protect();
         self.sync_snapshots();
+        self.sync_provisioning();
         self.sync_obstacles();
     }
 

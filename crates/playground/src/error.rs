@@ -74,7 +74,7 @@ const ALTERNATIVES: &[(&str, &str, &str)] = &[
         "use kubectl get -o yaml or -o jsonpath",
     ),
     (
-        "ReplicationController ReplicaSet",
+        "ReplicationController",
         "Deployment を使う",
         "use a Deployment",
     ),
@@ -122,6 +122,7 @@ impl From<Stop> for Error {
     fn from(stop: Stop) -> Error {
         match stop {
             Stop::Failed(message) => Error::client(message),
+            Stop::Typo(message, meant) => Error::Typo(message, meant),
             Stop::Wait(wait) => Error::Wait(wait),
             Stop::Abort(abort) => abort.into(),
         }
@@ -157,7 +158,7 @@ impl Error {
     pub(crate) fn localize(self, lang: Lang) -> Error {
         match self {
             Error::Typo(message, name) => {
-                Error::Failed(format!("{message}\n{}", suggestion(&name, lang)))
+                Error::Failed(format!("{message}\n{}", suggestion_line(&name, lang)))
             }
             error => error,
         }
@@ -200,11 +201,14 @@ pub(crate) fn nearest<'c>(
         .map(|(_, it)| it)
 }
 
-/// Returns the note that follows the error about a typo.
-pub(crate) fn suggestion(name: &str, lang: Lang) -> String {
-    localized!("[もしかして: {name}]", "[Did you mean {name}?]")
-        .get(lang)
-        .into()
+/// Returns the note about a typo of `name`.
+pub(crate) fn suggestion(name: &str) -> Text {
+    localized!("もしかして: {name}", "Did you mean {name}?")
+}
+
+/// Likewise, as the line that follows the error.
+pub(crate) fn suggestion_line(name: &str, lang: Lang) -> String {
+    format!("[{}]", suggestion(name).get(lang))
 }
 
 /// Adds the alternative for one word of a name, if there is one.

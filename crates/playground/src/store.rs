@@ -121,6 +121,14 @@ impl Object {
         self.text("/metadata/resourceVersion").parse().unwrap_or(0)
     }
 
+    /// Returns null if its kind has no generation.
+    fn next_generation(&self) -> Value {
+        self.at("/metadata/generation")
+            .as_u64()
+            .map(|it| it + 1)
+            .into()
+    }
+
     pub(crate) fn is_terminating(&self) -> bool {
         !self.at("/metadata/deletionTimestamp").is_null()
     }
@@ -437,11 +445,12 @@ impl Store {
         let Some(old) = self.get(key).filter(|old| ***old != manifest) else {
             return false;
         };
-        if key.kind.info().has_generation && old["spec"] != manifest["spec"] {
-            manifest.set(
-                "/metadata/generation",
-                old.count("/metadata/generation") + 1,
-            );
+        let is_changed = |field| old.at(field) != manifest.at(field);
+        // A Deployment passes its annotations on to its ReplicaSet.
+        if is_changed("/spec")
+            || (key.kind == Kind::DEPLOYMENT && is_changed("/metadata/annotations"))
+        {
+            manifest.set("/metadata/generation", old.next_generation());
         }
         self.commit(key, manifest);
         true
@@ -508,13 +517,13 @@ impl Store {
         if !object.is_terminating() || grace < object.count("/metadata/deletionGracePeriodSeconds")
         {
             let deadline = timestamp(self.now + Millis::secs(grace));
-            self.set(
-                key,
-                [
-                    ("/metadata/deletionGracePeriodSeconds", grace.into()),
-                    ("/metadata/deletionTimestamp", deadline.into()),
-                ],
-            );
+            let fields = [
+                ("/metadata/deletionGracePeriodSeconds", grace.into()),
+                ("/metadata/deletionTimestamp", deadline.into()),
+            ];
+            let generation = (!object.is_terminating())
+                .then(|| ("/metadata/generation", object.next_generation()));
+            self.set(key, fields.into_iter().chain(generation));
         }
     }
 

@@ -1,12 +1,12 @@
 //! Tells a typo, which gets the real error, from a name that exists but is not simulated.
 
-use crate::error::{Error, suggestion};
+use crate::error::Error;
 use crate::yaml::built_in;
 use clap::Command;
 use std::collections::BTreeMap;
 use std::str::SplitWhitespace;
 use std::sync::LazyLock;
-use tsunagu_i18n::Lang;
+use tsunagu_shell::is_slip;
 
 /// Returns one of the lists in `typos.yaml`.
 pub(crate) fn real_names<'n>(list: &str) -> SplitWhitespace<'n> {
@@ -97,29 +97,17 @@ pub(crate) fn check_format(output: &str, has_tables: bool) -> Result<(), Error> 
     Err(Error::client(message).suggest(name, real))
 }
 
-/// Returns a suggestion if `name` is a typo of a utility or of one of the `programs`.
-pub(crate) fn correct_program(name: &str, programs: &[&'static str], lang: Lang) -> Option<String> {
+/// Returns what was meant if `name` is a typo of a utility or of one of the `programs`.
+pub(crate) fn correct_program(name: &str, programs: &[&'static str]) -> Option<String> {
     if programs.contains(&"kubectl") && real_names("verbs").any(|it| it == name) {
-        return Some(suggestion(&format!("kubectl {name}"), lang));
+        return Some(format!("kubectl {name}"));
     }
     if name.trim().contains(' ') {
-        return Some(suggestion(&format!("sh -c '{name}'"), lang));
+        return Some(format!("sh -c '{name}'"));
     }
     let mut known = programs.iter().copied().chain(tsunagu_shell::utilities());
     let meant = known.find(|it| is_slip(&name.to_ascii_lowercase(), it))?;
     real_names("programs")
         .all(|it| it != name)
-        .then(|| suggestion(meant, lang))
-}
-
-/// Nobody can list all programs, and many are one edit apart, such as `sed` and `seq`. So a short
-/// name counts only with letters that are swapped, doubled or left out.
-fn is_slip(typed: &str, meant: &str) -> bool {
-    if typed.len().abs_diff(meant.len()) > 1 || strsim::osa_distance(typed, meant) > 1 {
-        return false;
-    }
-    let has_same_letters =
-        typed.chars().all(|it| meant.contains(it)) && meant.chars().all(|it| typed.contains(it));
-    let is_shortened = typed.len() < meant.len() && typed.get(..1) == meant.get(..1);
-    has_same_letters || (is_shortened && meant.len() >= 4) || meant.len() >= 6
+        .then(|| meant.into())
 }

@@ -117,3 +117,10 @@ mount.xfs: align allocsize attr2 bsdgroups dax discard filestreams gqnoenforce g
 
 # The other values of `fsType` that some driver takes.
 filesystems: btrfs ceph cifs f2fs gfs2 nfs nfs4 ntfs ocfs2 smb vfat zfs
+
+# The parameters of a StorageClass under csi.storage.k8s.io/. Source: the external-provisioner.
+parameters: fstype secret-name secret-namespace controller-expand-secret-name
+  controller-expand-secret-namespace controller-modify-secret-name controller-modify-secret-namespace
+  controller-publish-secret-name controller-publish-secret-namespace node-expand-secret-name
+  node-expand-secret-namespace node-publish-secret-name node-publish-secret-namespace node-stage-secret-name
+  node-stage-secret-namespace provisioner-secret-name provisioner-secret-namespace

@@ -33,11 +33,25 @@ pub trait System {
         &[]
     }
 
-    /// Returns a line of advice if the name of an unknown program is a typo. The shell then reports
+    /// Returns whether an unknown program may be the real machine's own, even if it looks like a typo
+    /// or a missing file.
+    fn may_have(&self, _name: &str) -> bool {
+        false
+    }
+
+    /// Returns what was meant if the name of an unknown program is a typo. The shell then reports
     /// it as not found. Any other program may exist on a real machine, and aborts the group.
     fn correct(&self, _name: &str) -> Option<String> {
         None
     }
+
+    /// Returns the line that follows the error about a typo of `name`.
+    fn suggest(&self, name: &str) -> String {
+        format!("[{name}?]")
+    }
+
+    /// Is called before each call of a utility or of one of [`System::programs`].
+    fn before_call(&mut self, _name: &str) {}
 
     /// Runs one of [`System::programs`].
     ///

@@ -10,6 +10,8 @@ pub type Result<T = ()> = std::result::Result<T, Stop>;
 pub enum Stop {
     /// It failed with this message, which the shell prints after the program's name.
     Failed(String),
+    /// Like [`Stop::Failed`], with the name that was probably meant.
+    Typo(String, String),
     /// It has to be called again.
     Wait(Wait),
     /// The simulation cannot go on.

@@ -33,6 +33,7 @@ pub struct ProcessGroup {
     /// The steps of the current run.
     pub(crate) steps: u64,
     pub(crate) abort: Option<Abort>,
+    pub(crate) exec_error: Option<String>,
     pub(crate) generator: fastrand::Rng,
 }
 
@@ -76,6 +77,7 @@ impl ProcessGroup {
             output_bytes: 0,
             steps: 0,
             abort: None,
+            exec_error: None,
             generator: fastrand::Rng::with_seed(0),
         }
     }
@@ -287,6 +289,13 @@ impl ProcessGroup {
         });
         // If there are too many processes, the signal is lost.
         let _ = handler.map(|handler| self.start(handler));
+    }
+
+    /// Returns why the program could not be started, in the words of a container runtime. This is
+    /// also the first line of the output.
+    #[must_use]
+    pub fn exec_error(&self) -> Option<&str> {
+        self.exec_error.as_deref()
     }
 
     /// Returns whether the handler that [`ProcessGroup::terminate`] started is still running.

@@ -48,5 +48,5 @@ pub use files::{Entry, Files, OpenFile};
 pub use group::ProcessGroup;
 pub use machine::Machine;
 pub use mount::Mount;
-pub use options::Options;
+pub use options::{Options, is_slip};
 pub use utilities::{names as utilities, unified_diff};

@@ -19,7 +19,7 @@ impl Call<'_> {
     /// means `-n 5`. Long options follow after spaces, as in `"fn: follow=f lines=n"`.
     ///
     /// # Errors
-    /// Any other option is unsupported, because the real program may have it.
+    /// Apart from a typo, any other option is unsupported, because the real program may have it.
     pub fn options(&self, spec: &str) -> Result<Options> {
         self.parse_options(self.arguments, spec)
     }
@@ -54,7 +54,9 @@ impl Call<'_> {
                 Arg::Long(name) => long
                     .split(' ')
                     .find_map(|entry| entry.strip_prefix(name)?.strip_prefix('=')?.chars().next())
-                    .ok_or_else(|| unsupported(format!("--{name}")))?,
+                    .ok_or_else(|| {
+                        typo(name, long).unwrap_or_else(|| unsupported(format!("--{name}")))
+                    })?,
             };
             let value = if letters.contains(&format!("{letter}:")) {
                 Some(parser.value().map_err(Stop::failed)?)
@@ -68,6 +70,16 @@ impl Call<'_> {
         }
         Ok(options)
     }
+}
+
+/// Returns the error about a typo of one of the `long` options. A real program takes a prefix.
+fn typo(name: &str, long: &str) -> Option<Stop> {
+    let mut known = long.split(' ').filter_map(|it| Some(it.split_once('=')?.0));
+    let meant = known.find(|it| is_slip(name, it) && !it.starts_with(name))?;
+    Some(Stop::Typo(
+        format!("unrecognized option '--{name}'"),
+        format!("--{meant}"),
+    ))
 }
 
 impl Options {
@@ -111,6 +123,21 @@ impl Options {
             .split_first()
             .ok_or_else(|| Stop::failed("missing operand"))
     }
+}
+
+/// Returns whether the name of a program or an option is a typo of another.
+///
+/// Nobody can list all names, and many are one edit apart, such as `sed` and `seq`. So a short name
+/// counts only with letters that are swapped, doubled or left out.
+#[must_use]
+pub fn is_slip(typed: &str, meant: &str) -> bool {
+    if typed.len().abs_diff(meant.len()) > 1 || strsim::osa_distance(typed, meant) > 1 {
+        return false;
+    }
+    let has_same_letters =
+        typed.chars().all(|it| meant.contains(it)) && meant.chars().all(|it| typed.contains(it));
+    let is_shortened = typed.len() < meant.len() && typed.get(..1) == meant.get(..1);
+    has_same_letters || (is_shortened && meant.len() >= 4) || meant.len() >= 6
 }
 
 /// Parses a number with an optional unit, such as `10M`, `1GiB` or `5kB`.

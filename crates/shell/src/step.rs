@@ -693,6 +693,10 @@ impl<'a> Step<'a> {
         let is_system = is_installed
             && self.system.programs().contains(&name)
             && (utility.is_none() || !rest.is_empty());
+        let is_known = is_system || utility.is_some();
+        if is_known {
+            self.system.before_call(name);
+        }
         self.group.effects += u64::from(is_system || !PURE_PROGRAMS.contains(&path.as_str()));
         let mut environment = self.process.environment.clone();
         let is_terminal = self.group.is_terminal(&self.process.stream(STDOUT));
@@ -702,11 +706,7 @@ impl<'a> Step<'a> {
         }
         let (result, mut status, output, request) = self.with_input(|step, input| {
             let mut call = Call {
-                name: if is_system || utility.is_some() {
-                    name
-                } else {
-                    path
-                },
+                name: if is_known { name } else { path },
                 arguments: rest,
                 environment: &mut environment,
                 input,
@@ -734,21 +734,38 @@ impl<'a> Step<'a> {
             (result, call.status, call.output, call.request)
         });
         self.process.environment = environment;
-        if let Err(Stop::Abort(abort)) = result {
-            let is_unknown =
-                is_installed && !is_system && abort == Abort::UnknownProgram(path.clone());
-            return match self.system.correct(name).filter(|_| is_unknown) {
-                Some(advice) => self.report_typo(path, &advice),
-                None => Err(abort.into()),
-            };
-        }
+        let mut result = match result {
+            Err(Stop::Abort(abort)) => {
+                let is_unknown =
+                    is_installed && !is_known && abort == Abort::UnknownProgram(path.clone());
+                let meant = self
+                    .system
+                    .correct(name)
+                    .filter(|_| is_unknown && !self.system.may_have(name));
+                return self.report_typo(path, &meant.ok_or(abort)?);
+            }
+            Err(Stop::Failed(_)) if !is_known && status == 127 && self.system.may_have(name) => {
+                return Err(Abort::UnknownProgram(path.clone()).into());
+            }
+            Err(Stop::Failed(_)) if !is_known && self.process.pid == LEADER && status >= 126 => {
+                let reason = match status {
+                    126 => "permission denied",
+                    _ => &format!("stat {path}: no such file or directory"),
+                };
+                return self.fail_exec(path, reason, status);
+            }
+            Err(Stop::Typo(message, meant)) => Err(Stop::Failed(format!(
+                "{message}\n{}",
+                self.system.suggest(&meant)
+            ))),
+            result => result,
+        };
         // BusyBox reports the errors of its built-in commands under the name of the shell.
         let speaker = if utility.is_some() && !utilities::is_builtin(name) || is_system {
             name.to_owned()
         } else {
             format!("{}: {path}", self.process.environment.shell_name())
         };
-        let mut result = result;
         for (descriptor, data) in output {
             if let Some(errno) = self.write(descriptor, &data)? {
                 result = Err(Stop::failed(format!("write error: {errno}")));
@@ -769,18 +786,32 @@ impl<'a> Step<'a> {
         Ok(())
     }
 
-    fn report_typo(&mut self, path: &str, advice: &str) -> Result {
-        let environment = &self.process.environment;
-        let message = match environment.shell_name() {
-            // No shell is involved, so this is the error of the container runtime.
-            _ if self.process.pid == LEADER => {
-                format!("exec: \"{path}\": executable file not found in $PATH")
-            }
-            shell if environment.is_bash() => format!("{shell}: {path}: command not found"),
-            shell => format!("{shell}: {path}: not found"),
-        };
-        self.write(STDERR, &format!("{message}\n{advice}\n").into())?;
-        self.process.finish(127);
+    fn report_typo(&mut self, path: &str, meant: &str) -> Result {
+        let mut text = self.system.suggest(meant) + "\n";
+        if self.process.pid == LEADER {
+            self.fail_exec(path, "executable file not found in $PATH", 127)?;
+        } else {
+            let environment = &self.process.environment;
+            let subject = if environment.is_bash() {
+                "command "
+            } else {
+                ""
+            };
+            text.insert_str(
+                0,
+                &format!("{}: {path}: {subject}not found\n", environment.shell_name()),
+            );
+            self.process.finish(127);
+        }
+        self.write(STDERR, &text.into()).map(drop)
+    }
+
+    /// Reports that the program of the group cannot start. No shell is involved in that.
+    fn fail_exec(&mut self, path: &str, reason: &str, status: u8) -> Result {
+        let error = format!("exec: {path:?}: {reason}");
+        self.write(STDERR, &format!("{error}\n").into())?;
+        self.group.exec_error = Some(error);
+        self.process.finish(status);
         Ok(())
     }
 

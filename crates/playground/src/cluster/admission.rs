@@ -4,8 +4,8 @@ use super::{convert, fields};
 use crate::error::{Error, Result};
 use crate::json::JsonExt;
 use crate::limits;
-use crate::store::validate::containers;
-use crate::store::{Key, Kind, Object, Store};
+use crate::store::validate::{HEALTH_PORT, containers};
+use crate::store::{Key, Kind, OWNERS, Object, Store};
 use serde_json::Value;
 use tsunagu_convert::request;
 use tsunagu_i18n::localized;
@@ -34,6 +34,14 @@ pub(super) fn admit(object: &Object, store: &Store, world: &World) -> Result {
                 .any(|it| it.items("/matchLabelExpressions").len() > 1) =>
         {
             Err(key.not_simulated("allowedTopologies"))
+        }
+        // Its deletion may have to be refused, which the garbage collector could not do.
+        Kind::CSI_DRIVER if object.at(OWNERS).is_array() => Err(key.not_simulated(OWNERS)),
+        Kind::SERVICE
+            if object.at(HEALTH_PORT).is_number()
+                && old.is_none_or(|it| it.at(HEALTH_PORT) != object.at(HEALTH_PORT)) =>
+        {
+            Err(key.not_simulated(HEALTH_PORT))
         }
         Kind::CLAIM if old.is_none() => check_claim(key, object),
         _ if old.is_some_and(|it| key.kind == Kind::POD || it.pod_spec() == object.pod_spec()) => {

@@ -71,7 +71,7 @@ impl Cluster {
             notes.push(localized!(
                 "ServiceAccount {name} がまだない。ここでは Pod が動くが、実際のクラスターはそれができるまで Pod を作らない。",
                 "There is no ServiceAccount {name} yet. Pods run here without it, but a real cluster refuses to create them."
-));
+            ));
         }
         let driver = match object.key.kind {
             Kind::CLASS => object.text("/provisioner"),

@@ -45,17 +45,22 @@ fn reclaim_policy(text: &str) -> ReclaimPolicy {
     }
 }
 
+/// Returns the number that a pod shares with those from which the scheduler spreads it.
+pub(super) fn workload(pod: &Object, store: &Store) -> Option<u32> {
+    let workload = store.workload_of(pod)?;
+    workload
+        .at("/spec/replicas")
+        .is_number()
+        .then(|| hash(workload.uid()) as u32)
+}
+
 /// Converts a pod, or the placement of a pod template.
 pub(super) fn pod(object: &Object, store: &Store) -> PodSpec {
     let mut pod =
         json!({"metadata": {"labels": object.at("/metadata/labels")}, "spec": object.pod_spec()});
     store.apply_runtime_class(&mut pod["spec"]);
     let mut constraints = Constraints::from_json(&pod, &object.key.namespace);
-    let workload = store
-        .workload_of(object)
-        .filter(|it| it.at("/spec/replicas").is_number());
-    Arc::make_mut(&mut constraints.scheduling).external_workload =
-        workload.map(|it| hash(it.uid()) as u32);
+    Arc::make_mut(&mut constraints.scheduling).external_workload = workload(object, store);
     let claims = object
         .claims()
         .map(|(_, key)| Name::new_unchecked(&key.name));

@@ -73,6 +73,7 @@ fn unlisted(object: &Object, ty: Type, name: &str, value: &Value) -> Vec<String>
     let allowed = match entries(&LISTS.acted_on, ty).find(|it| it.0 == name) {
         _ if COMMON.contains(&name)
             || value.as_object().is_some_and(Map::is_empty)
+            || value.is_null()
             || value == "" =>
         {
             return Vec::new();

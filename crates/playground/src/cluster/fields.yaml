@@ -142,7 +142,7 @@ actedOn:
   NamespaceSpec: finalizers
   ServiceSpec: >-
     allocateLoadBalancerNodePorts=true clusterIP clusterIPs externalTrafficPolicy=Cluster
-    internalTrafficPolicy=Cluster ipFamilies=IPv4 ipFamilyPolicy=SingleStack ports
+    healthCheckNodePort internalTrafficPolicy=Cluster ipFamilies=IPv4 ipFamilyPolicy=SingleStack ports
     publishNotReadyAddresses selector sessionAffinity=None type
   ServicePort: name nodePort port protocol=TCP targetPort
 

@@ -6,7 +6,7 @@ use crate::error::{Error, Result};
 use crate::json::JsonExt;
 use crate::limits::OBJECTS;
 use crate::runtime::Source;
-use crate::store::{Change, DeleteOptions, Key, Kind, Object, Verb, labels};
+use crate::store::{Change, DeleteOptions, Key, Kind, OWNERS, Object, Verb, labels};
 use serde_json::Value;
 use tsunagu_i18n::localized;
 use tsunagu_model::cluster::{
@@ -301,14 +301,7 @@ impl Cluster {
     /// Requests a deletion. Finalizers and kubelets may keep the object for longer.
     pub(crate) fn delete(&mut self, key: &Key, options: DeleteOptions) -> Result {
         key.kind.require(Verb::Delete)?;
-        if key.kind == Kind::NAMESPACE
-            && ["default", "kube-public", "kube-system"].contains(&&*key.name)
-        {
-            return Err(key.error(
-                "Forbidden",
-                "is forbidden: this namespace may not be deleted",
-            ));
-        }
+        key.check_delete()?;
         match self
             .store
             .get(key)
@@ -353,12 +346,18 @@ impl Cluster {
             });
             self.link(object);
         }
-        let is_relabeled =
-            |old: &Object| old.at("/metadata/labels") != object.at("/metadata/labels");
+        let is_changed = |field| old.as_ref().map(|it| it.at(field)) != Some(object.at(field));
         match (object.key.kind, self.live_id(object)) {
-            (Kind::POD, Some(id)) if old.as_ref().is_some_and(is_relabeled) => self.notify(
-                &Command::SetPodLabels(PodId::from_index(id), labels(object)),
-            ),
+            (Kind::POD, Some(id)) => {
+                let id = PodId::from_index(id);
+                if old.is_some() && is_changed("/metadata/labels") {
+                    self.notify(&Command::SetPodLabels(id, labels(object)));
+                }
+                if is_changed(OWNERS) {
+                    self.world
+                        .set_external_workload(id, convert::workload(object, &self.store));
+                }
+            }
             (Kind::VOLUME, Some(id)) => {
                 self.runtime
                     .add_volume(&self.world, VolumeId::from_index(id), object, None)

@@ -5,7 +5,7 @@
 use crate::error::{Error, Result};
 use crate::json::JsonExt;
 use crate::seeds::{address, allocate};
-use crate::store::validate::items_mut;
+use crate::store::validate::{HEALTH_PORT, items_mut, needs_health_port};
 use crate::store::{Kind, Object, Store};
 use serde_json::{Value, json};
 
@@ -63,11 +63,20 @@ pub(super) fn with_addresses(store: &Store, object: &Object) -> Result<Value> {
         )));
     }
     taken.extend(node_ports(object));
-    for port in items_mut(&mut manifest, "/spec/ports").filter(|it| it["nodePort"].is_null()) {
-        // The lowest ports are left for those who choose their own.
-        let number = allocate(&owner, |it| 30_086 + it % 2_682, |it| taken.contains(it));
-        taken.push(number.ok_or_else(|| Error::too_many("nodePort"))?);
-        port.set("/nodePort", number);
+    let mut fill = |parent: &mut Value, field| -> Result {
+        if parent.at(field).is_null() {
+            // The lowest ports are left for those who choose their own.
+            let number = allocate(&owner, |it| 30_086 + it % 2_682, |it| taken.contains(it));
+            taken.push(number.ok_or_else(|| Error::too_many("nodePort"))?);
+            parent.set(field, number);
+        }
+        Ok(())
+    };
+    for port in items_mut(&mut manifest, "/spec/ports") {
+        fill(port, "/nodePort")?;
+    }
+    if needs_health_port(object) {
+        fill(&mut manifest, HEALTH_PORT)?;
     }
     Ok(manifest)
 }
@@ -77,4 +86,5 @@ fn node_ports(service: &Object) -> impl Iterator<Item = u64> {
         .items("/spec/ports")
         .iter()
         .map(|it| it.count("/nodePort"))
+        .chain(service.at(HEALTH_PORT).as_u64())
 }

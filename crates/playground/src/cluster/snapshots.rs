@@ -9,7 +9,7 @@ use crate::json::JsonExt;
 use crate::runtime::bytes;
 use crate::store::{DeleteOptions, Key, Kind, Notice, Object};
 use serde_json::{Value, json};
-use tsunagu_model::cluster::{ClaimId, Operation, Quantity, VolumeId};
+use tsunagu_model::cluster::{ClaimId, Quantity, VolumeId};
 use tsunagu_printer::yaml::timestamp;
 use tsunagu_shell::Inode;
 
@@ -54,37 +54,6 @@ impl Cluster {
             {
                 self.store.delete(&content.key, DeleteOptions::default());
             }
-        }
-        let is_restoring = |claim: &&Object| {
-            !data_source(claim).is_null() && claim.at("/spec/volumeName").is_null()
-        };
-        for claim in Vec::from_iter(self.store.list(Kind::CLAIM).filter(is_restoring).cloned()) {
-            let class = self
-                .store
-                .get(&Kind::CLASS.key("", claim.text("/spec/storageClassName")))
-                .cloned();
-            let (Some(class), Some(id)) = (class, self.id(&claim)) else {
-                continue;
-            };
-            let error = self.check_restore(&claim, &class).err();
-            if let Some(error) = &error {
-                let source = data_source(&claim);
-                let message = format!(
-                    "failed to provision volume with StorageClass \"{}\": error getting handle \
-                     for DataSource Type {} by Name {}: {error}",
-                    class.key.name,
-                    source.text("/kind"),
-                    source.text("/name")
-                );
-                self.store.record_once(
-                    &claim.key,
-                    Notice::warning(class.text("/provisioner"), "ProvisioningFailed", message),
-                );
-            }
-            self.set_stalled(
-                Operation::Provision(ClaimId::from_index(id)),
-                error.is_some(),
-            );
         }
     }
 
@@ -245,7 +214,7 @@ impl Cluster {
             .ok_or(format!("snapshot {name} is not Ready"))
     }
 
-    fn check_restore(&self, claim: &Object, class: &Object) -> Result<(), String> {
+    pub(super) fn check_restore(&self, claim: &Object, class: &Object) -> Result<(), String> {
         // The model checks a clone otherwise.
         if data_source(claim)["kind"] != "VolumeSnapshot" {
             return self

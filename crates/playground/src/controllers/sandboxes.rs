@@ -4,7 +4,6 @@
 //! Source: kubernetes-sigs/agent-sandbox, `controllers` and `extensions/controllers`.
 
 use super::api::Api;
-
 use crate::json::JsonExt;
 use crate::limits;
 use crate::store::{Kind, Object, selects};

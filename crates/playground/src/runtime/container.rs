@@ -15,6 +15,8 @@ use tsunagu_model::time::Millis;
 use tsunagu_printer::yaml::timestamp;
 use tsunagu_shell::{Content, Data, Disk, Environment, Inode, Mount, User};
 
+/// The images whose existence and programs are known.
+const OFFICIAL_IMAGES: [&str; 5] = ["alpine", "busybox", "debian", "nginx", "ubuntu"];
 /// The images whose default command is a shell.
 const BASE_IMAGES: &str = "almalinux alpine amazonlinux bash busybox busyboxplus centos \
     debian fedora netshoot oraclelinux rockylinux ubi ubi-minimal ubuntu";
@@ -124,10 +126,13 @@ impl Log {
     pub(super) fn push(&mut self, text: &str) {
         self.data.push(text.as_bytes());
         if self.data.len() > 2 * limits::LOG_BYTES {
-            let count = self.data.len() - limits::LOG_BYTES;
-            self.data = self.data.slice(count, u64::MAX);
-            self.dropped += count;
+            self.drop_first(self.data.len() - limits::LOG_BYTES);
         }
+    }
+
+    pub(super) fn drop_first(&mut self, bytes: u64) {
+        self.data = self.data.slice(bytes, u64::MAX);
+        self.dropped += bytes;
     }
 
     /// Returns the text from a byte offset on, and the offset of its end.
@@ -231,10 +236,25 @@ impl Container {
 
 /// Returns whether an image is sure to exist. Any tag but the default may be a mistake.
 pub(crate) fn surely_exists(image: &str) -> bool {
-    ["alpine", "busybox", "debian", "nginx", "ubuntu"].contains(&image.trim_end_matches(":latest"))
+    OFFICIAL_IMAGES.contains(&image.trim_end_matches(":latest"))
 }
 
-/// Returns whether an image has only the programs of a distribution or of a well-known server.
+/// Returns whether a simulated program is missing from one of the [`OFFICIAL_IMAGES`].
+pub(super) fn lacks_program(image: &str, program: &str) -> bool {
+    let (name, tag) = image.split_once(':').unwrap_or((image, ""));
+    let is_alpine = || name == "alpine" || tag.contains("alpine");
+    let has_busybox = || name == "busybox" || is_alpine();
+    let is_missing = match program {
+        "apk" => !is_alpine(),
+        "apt" | "apt-get" | "bash" | "lsblk" => has_busybox(),
+        "curl" | "envsubst" => name != "nginx",
+        "killall" | "less" | "nslookup" | "vi" | "wget" => !has_busybox(),
+        "dnf" | "etcdctl" | "jq" | "nano" | "rsync" | "sudo" | "vim" | "yum" => true,
+        _ => false,
+    };
+    is_missing && OFFICIAL_IMAGES.contains(&name)
+}
+
 /// Returns whether an image has only the usual programs of a distribution or a well-known server.
 pub(super) fn is_known_image(image: &str) -> bool {
     let mut known = BASE_IMAGES.split(' ').chain(DEBIAN_IMAGES);

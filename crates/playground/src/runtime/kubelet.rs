@@ -5,7 +5,7 @@
 use super::container::{self, Container, Exit, KILLED, START_ERROR, State};
 use super::network::{node_address, pod_address};
 use super::volumes::Location;
-use super::{Place, Runtime};
+use super::{Place, ProcessId, Runtime};
 use crate::error::describe_abort;
 use crate::json::{JsonExt, non_empty};
 use crate::seeds::{address, allocate, hash};
@@ -22,6 +22,10 @@ use tsunagu_printer::yaml::{remove_nulls, timestamp};
 use tsunagu_shell::{Inode, Mount, ProcessGroup};
 
 const SOURCE: &str = "kubelet";
+/// What containerd puts before the reason why a container cannot start.
+const RUNC_FAILED: &str = "failed to create containerd task: failed to create shim task: \
+    OCI runtime create failed: runc create failed: unable to start container process: \
+    error during container init";
 /// The exit code of a container whose machine went down.
 const LOST: u8 = 255;
 /// A container that has run this long restarts without a delay.
@@ -397,7 +401,7 @@ impl Sync<'_> {
         container.initial_disk = initial_disk;
         container.command = command;
         container.seed = hash(&format!("{} {index} {}", pod.uid(), container.restarts));
-        container.start_error = table.as_ref().err().cloned();
+        let mount_error = table.as_ref().err().cloned();
         (container.mounts, container.bindings) = table.unwrap_or_default();
         container.environment = environment;
         self.record(Notice::normal(
@@ -413,6 +417,9 @@ impl Sync<'_> {
             "Created",
             format!("Created container: {name}"),
         ));
+        let reason = mount_error.or_else(|| self.execute(index, process));
+        self.sandbox().containers[index].start_error =
+            reason.map(|it| format!("{RUNC_FAILED}: {it}"));
         if let Some(error) = &self.containers()[index].start_error {
             self.record(Notice::warning(SOURCE, "Failed", format!("Error: {error}")));
             self.end(index, START_ERROR);
@@ -423,7 +430,6 @@ impl Sync<'_> {
             "Started",
             format!("Started container {name}"),
         ));
-        self.runtime.run(self.store, self.world, process);
         if let Some(abort) = self
             .runtime
             .process(process)
@@ -440,6 +446,21 @@ impl Sync<'_> {
         }
         self.run_hook(index, spec.at("/lifecycle/postStart"));
         true
+    }
+
+    /// Runs the command of a container, or returns why the runtime cannot. That is not logged.
+    fn execute(&mut self, index: usize, process: ProcessId) -> Option<String> {
+        self.runtime.run(self.store, self.world, process);
+        let error = self
+            .runtime
+            .process(process)?
+            .group
+            .exec_error()?
+            .to_owned();
+        self.sandbox().containers[index]
+            .log
+            .drop_first(error.len() as u64 + 1);
+        Some(error)
     }
 
     fn run_hook(&mut self, index: usize, hook: &Value) {
@@ -540,7 +561,7 @@ impl Sync<'_> {
             self.runtime.notes.say(localized!(
                 "ここでは Pod が数秒で止まるため、フックまたは TERM ハンドラーを途中で打ち切った。実際の kubelet は terminationGracePeriodSeconds まで待つ。",
                 "Pods stop within seconds here, which has cut a hook or a TERM handler short. A real kubelet waits up to terminationGracePeriodSeconds."
-));
+            ));
         }
     }
 

@@ -110,9 +110,7 @@ pub(super) fn check_disk(
 /// Returns the error of the container runtime about a mount point.
 pub(super) fn start_error(source: &str, target: &str, errno: Errno) -> String {
     format!(
-        "failed to create containerd task: failed to create shim task: OCI runtime create failed: \
-         runc create failed: unable to start container process: error during container init: \
-         error mounting {source:?} to rootfs at {target:?}: {}",
+        "error mounting {source:?} to rootfs at {target:?}: {}",
         errno.to_string().to_lowercase()
     )
 }

@@ -134,8 +134,7 @@ impl Host<'_> {
         Ok(())
     }
 
-    /// Returns the pod and the port that a connection reaches. A Service picks an endpoint by the
-    /// work done so far, which varies as a random choice would.
+    /// Returns the pod and the port that a connection reaches. A Service picks any endpoint.
     fn route(&mut self, address: &str, port: u64) -> Option<(PodId, u64)> {
         let is_inside = self.place != Place::Workstation;
         let is_node = self.world.nodes().any(|(id, node)| {

@@ -1,7 +1,8 @@
 //! The programs that a machine has in addition to the shell's utilities.
 
-use super::container::{NGINX_FILES, NGINX_LOGS, is_known_image};
+use super::container::{NGINX_FILES, NGINX_LOGS, is_known_image, lacks_program};
 use super::{Place, Runtime, to_unix};
+use crate::error::suggestion_line;
 use crate::json::plain;
 use crate::store::Store;
 use crate::typos::correct_program;
@@ -57,13 +58,31 @@ impl System for Host<'_> {
         }
     }
 
-    fn correct(&self, name: &str) -> Option<String> {
+    fn may_have(&self, name: &str) -> bool {
         // What an application's image runs by itself may be a program of its own.
-        let may_exist = self.runtime.container(self.place).is_some_and(|it| {
+        self.runtime.container(self.place).is_some_and(|it| {
             let is_mentioned = it.command.iter().any(|word| word.contains(name));
             !is_known_image(&it.image) && (is_mentioned || !self.has_client)
-        });
-        correct_program(name, self.programs(), self.runtime.lang).filter(|_| !may_exist)
+        })
+    }
+
+    fn correct(&self, name: &str) -> Option<String> {
+        correct_program(name, self.programs())
+    }
+
+    fn suggest(&self, name: &str) -> String {
+        suggestion_line(name, self.runtime.lang)
+    }
+
+    fn before_call(&mut self, name: &str) {
+        let image = self.runtime.container(self.place).map(|it| &it.image);
+        if let Some(image) = image.filter(|it| lacks_program(it, name)) {
+            let note = localized!(
+                "実際のイメージ {image} には {name} が入っていない。ここではどのイメージでも使える。",
+                "The real image {image} does not come with {name}. Here, every image has it."
+            );
+            self.runtime.notes.say(note);
+        }
     }
 
     fn run(&mut self, call: &mut Call<'_>) -> Result {

@@ -56,6 +56,9 @@ impl Store {
         if !solid.is_empty() {
             return self.set(&object.key, [(OWNERS, solid.into())]);
         }
+        if object.key.check_delete().is_err() {
+            return;
+        }
         // A dependent that waits itself may be a part of a cycle.
         let mut dependents = objects
             .iter()

@@ -134,10 +134,12 @@ fn merge_map(
         } else if name != "$patch" && name != "$retainKeys" {
             let child = field.ty.item().field(name).unwrap_or(&plain);
             let merged = merge(child, &live[name], last_applied.map(|it| &it[name]), change)?;
-            fields.insert(name.clone(), merged);
+            match merged {
+                Value::Null => fields.remove(name),
+                merged => fields.insert(name.clone(), merged),
+            };
         }
     }
-    fields.retain(|_, it| !it.is_null());
     Ok(fields.into())
 }
 

@@ -11,7 +11,7 @@ mod rules;
 mod tests;
 
 pub(crate) use decode::{check_manifests, parse_manifests, remove_unknown_fields};
-pub(crate) use defaults::{generate_selector, normalize};
+pub(crate) use defaults::{HEALTH_PORT, generate_selector, needs_health_port, normalize};
 
 use super::kind::{Update, dotted};
 use super::{Key, Kind, Object, SYSTEM_FIELDS, Store, Verb};
@@ -64,6 +64,21 @@ pub(crate) fn csi_source(spec: &Value) -> Option<Value> {
     )
 }
 
+impl Key {
+    /// Validates a request to delete an object, from a user or from the garbage collector.
+    pub(crate) fn check_delete(&self) -> Result {
+        if self.kind == Kind::NAMESPACE
+            && ["default", "kube-public", "kube-system"].contains(&&*self.name)
+        {
+            return Err(self.error(
+                "Forbidden",
+                "is forbidden: this namespace may not be deleted",
+            ));
+        }
+        Ok(())
+    }
+}
+
 impl Store {
     /// Validates a request to create an object, and returns the object without its UID.
     pub(crate) fn check_create(&self, key: &Key, mut manifest: Value) -> Result<Object> {
@@ -90,8 +105,10 @@ impl Store {
             manifest.set(field, Value::Null);
         }
         normalize(key, &mut manifest);
-        if key.kind == Kind::CLAIM {
-            defaults::set_default_class(self, &mut manifest);
+        match key.kind {
+            Kind::CLAIM => defaults::set_default_class(self, &mut manifest),
+            Kind::POD => defaults::merge_label_keys(&mut manifest),
+            _ => {}
         }
         report(key, find_errors(key.kind, &manifest))?;
         if self.get(key).is_some() {
@@ -137,6 +154,7 @@ impl Store {
             ));
         }
         remove_unknown_fields(key, &mut manifest)?;
+        report(key, find_deletion_errors(old, &manifest))?;
         for field in SYSTEM_FIELDS {
             manifest.set(field, old.at(field).clone());
         }
@@ -173,6 +191,21 @@ fn find_errors(kind: Kind, manifest: &Value) -> Errors {
             manifest.items("/spec/volumeClaimTemplates"),
             &dotted(pod),
         );
+    }
+    errors
+}
+
+/// Checks that an update neither starts a deletion nor changes its grace period.
+fn find_deletion_errors(old: &Object, new: &Value) -> Errors {
+    let mut errors = Errors::default();
+    let timestamp = (!old.is_terminating()).then_some("/metadata/deletionTimestamp");
+    for field in timestamp
+        .into_iter()
+        .chain(["/metadata/deletionGracePeriodSeconds"])
+    {
+        if ![&Value::Null, old.at(field)].contains(&new.at(field)) {
+            errors.invalid(&dotted(field), new.at(field), "field is immutable");
+        }
     }
     errors
 }

@@ -1,7 +1,7 @@
 //! The programs of the reader's own machine, which a node also has while the reader is logged in.
 
 use crate::cluster::Cluster;
-use crate::error::{Error, Result};
+use crate::error::{Error, Result, suggestion_line};
 use crate::kubectl::{Client, Connection, Kubectl, parse_arguments};
 use crate::runtime::{
     NODE_PROGRAMS, Place, ProcessId, Supply, TERMINAL_PROGRAMS, node_address, to_unix,
@@ -122,7 +122,11 @@ impl System for Workstation<'_> {
     }
 
     fn correct(&self, name: &str) -> Option<String> {
-        correct_program(name, self.programs(), self.cluster.runtime.lang)
+        correct_program(name, self.programs())
+    }
+
+    fn suggest(&self, name: &str) -> String {
+        suggestion_line(name, self.cluster.runtime.lang)
     }
 
     fn run(&mut self, call: &mut Call<'_>) -> tsunagu_shell::Result {

@@ -88,6 +88,27 @@ fn explore(mut world: World, mut terminal: Terminal, object: &str, path: &[Strin
     }
 }
 
+/// Returns the playground's first cluster, with a workload of the model that has two replicas.
+fn with_workload(kind: WorkloadKind) -> World {
+    let mut template = PodSpec::new(Name::new_unchecked("web"), Vec::new());
+    Arc::make_mut(&mut template.scheduling).labels = vec![Label::new("app", "web")];
+    let mut spec = WorkloadSpec::new(kind, 2, template);
+    if kind == WorkloadKind::StatefulSet {
+        spec.claim_templates = vec![ClaimSpec::new(
+            Name::new_unchecked("data"),
+            Quantity::from_bytes(1 << 30),
+        )];
+    }
+    let mut world = Terminal::new(Lang::En).cluster().world().clone();
+    for command in [
+        Command::CreateWorkload(spec),
+        Command::Advance(Millis::ZERO),
+    ] {
+        world.apply(&command).expect("it is valid");
+    }
+    world
+}
+
 #[test]
 fn both_sets_of_controllers_agree() {
     let rolling = |max_surge, max_unavailable| WorkloadKind::RollingUpdate {
@@ -100,28 +121,28 @@ fn both_sets_of_controllers_agree() {
         WorkloadKind::Recreate,
         WorkloadKind::StatefulSet,
     ] {
-        let mut template = PodSpec::new(Name::new_unchecked("web"), Vec::new());
-        Arc::make_mut(&mut template.scheduling).labels = vec![Label::new("app", "web")];
-        let (mut spec, mut object) = (WorkloadSpec::new(kind, 2, template), "deploy/web");
-        if kind == WorkloadKind::StatefulSet {
-            spec.claim_templates = vec![ClaimSpec::new(
-                Name::new_unchecked("data"),
-                Quantity::from_bytes(1 << 30),
-            )];
-            object = "sts/web";
-        }
-        let mut world = Terminal::new(Lang::En).cluster().world().clone();
-        for command in [
-            Command::CreateWorkload(spec),
-            Command::Advance(Millis::ZERO),
-        ] {
-            world.apply(&command).expect("it is valid");
-        }
-        explore(
-            world.clone(),
-            Terminal::import(world, Vec::new(), None, Lang::En),
-            object,
-            &[],
-        );
+        let world = with_workload(kind);
+        let terminal = Terminal::import(world.clone(), Vec::new(), None, Lang::En);
+        let object = if kind == WorkloadKind::StatefulSet {
+            "sts/web"
+        } else {
+            "deploy/web"
+        };
+        explore(world, terminal, object, &[]);
     }
+}
+
+#[test]
+fn a_new_replica_avoids_the_nodes_of_imported_ones() {
+    let world = with_workload(WorkloadKind::StatefulSet);
+    let mut terminal = Terminal::import(world, Vec::new(), None, Lang::En);
+    terminal.run("sleep 1m");
+    // These make node-c the busiest.
+    for name in ["a", "b"] {
+        let spec = r#"{"spec":{"nodeName":"node-c"}}"#;
+        terminal.run(&format!("k run {name} --image nginx --overrides '{spec}'"));
+    }
+    terminal.run("k scale sts/web --replicas 3");
+    let nodes = terminal.run("k get pods -l app=web -o jsonpath={..nodeName}");
+    assert_eq!(nodes.text.trim(), "node-a node-b node-c");
 }

@@ -223,11 +223,17 @@ impl Quantity {
     /// Returns the quantity rounded away from zero to whole bytes.
     #[must_use]
     pub fn round_to_bytes(&self) -> Quantity {
+        self.round_up(0)
+    }
+
+    /// Returns the quantity rounded away from zero to a multiple of 10^`scale`.
+    #[must_use]
+    pub fn round_up(&self, scale: i8) -> Quantity {
         Quantity::rounded(
             self.negative,
             self.digits.to_vec(),
             self.exponent,
-            0,
+            scale.into(),
             self.format,
         )
     }

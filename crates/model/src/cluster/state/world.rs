@@ -18,6 +18,7 @@ use crate::cluster::api::spec::{ClaimSpec, CsiDriver, StorageClass};
 use crate::cluster::api::timings::Timings;
 use crate::names::{Name, NodeId};
 use crate::time::{Millis, Timing, TimingCase};
+use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 /// The state of a simulated cluster at one instant.
@@ -140,6 +141,14 @@ impl World {
     /// Sets how nodes and zones are chosen from now on.
     pub fn set_placement(&mut self, placement: Placement) {
         self.placement = placement;
+    }
+
+    /// Changes the `external_workload` of a pod, if it exists.
+    pub fn set_external_workload(&mut self, id: PodId, workload: Option<u32>) {
+        if let Some(pod) = self.pods.get_mut(id.index()) {
+            let spec = Arc::make_mut(&mut pod.spec);
+            Arc::make_mut(&mut spec.scheduling).external_workload = workload;
+        }
     }
 
     /// Adds a CSI driver, or replaces the one with its name. That must not change `attach_required`

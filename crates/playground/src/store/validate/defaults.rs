@@ -3,7 +3,7 @@
 use super::decode::{decode_base64, zero};
 use super::rules::{compare, set_defaults};
 use super::{CONTAINER_LISTS, containers, items_mut};
-use crate::json::{JsonExt, plain};
+use crate::json::{JsonExt, non_empty, plain};
 use crate::store::schema::{Shape, Type};
 use crate::store::{Key, Kind, Store, class_name, is_default_class};
 use base64::Engine;
@@ -12,6 +12,12 @@ use serde_json::{Value, json};
 use std::cmp::Ordering;
 use tsunagu_model::cluster::{Quantity, Taint};
 use tsunagu_printer::yaml::remove_nulls;
+
+pub(crate) const HEALTH_PORT: &str = "/spec/healthCheckNodePort";
+
+/// The precisions of quantities, as powers of ten.
+const MILLI: i8 = -3;
+const NANO: i8 = -9;
 
 /// Adds the name and the defaults of an object, and drops its empty fields.
 pub(crate) fn normalize(key: &Key, manifest: &mut Value) {
@@ -44,6 +50,10 @@ pub(crate) fn normalize(key: &Key, manifest: &mut Value) {
                 .map(|it| json!([it]));
             manifest.set_default("/spec/clusterIPs", address);
         }
+        // The API server prints this field even if it is empty.
+        kind if kind.schema().field("rules").is_some() => {
+            manifest["rules"] = manifest["rules"].take()
+        }
         _ => {}
     }
 }
@@ -57,18 +67,27 @@ fn visit(ty: Type, value: &mut Value) {
         (Shape::Struct(_), Value::Object(_)) => visit_struct(ty, value),
         (Shape::List(ty), Value::Array(items)) => items.iter_mut().for_each(|it| visit(ty, it)),
         (Shape::Map(ty), Value::Object(entries)) => {
-            entries.values_mut().for_each(|it| visit(ty, it))
-        }
-        _ if ty.0 == "Quantity" => {
-            if let Ok(quantity) = Quantity::parse(plain(value).trim()) {
-                *value = quantity.to_string().into();
+            for entry in entries.values_mut() {
+                visit(ty, entry);
+                // Such a map is a `ResourceList`.
+                if ty.0 == "Quantity" {
+                    round_up(entry, MILLI);
+                }
             }
         }
+        _ if ty.0 == "Quantity" => round_up(value, NANO),
         _ if ty.0 == "byte" => {
             let bytes = decode_base64(value.text("")).unwrap_or_default();
             *value = STANDARD.encode(bytes).into();
         }
         _ => {}
+    }
+}
+
+/// Gives a quantity its canonical form.
+fn round_up(value: &mut Value, scale: i8) {
+    if let Ok(quantity) = Quantity::parse(plain(value).trim()) {
+        *value = quantity.round_up(scale).to_string().into();
     }
 }
 
@@ -113,6 +132,35 @@ fn set_pod_defaults(pod: &mut Value) {
     }
     add_default_tolerations(pod);
     pod.set_default("/status/qosClass", qos_class(&pod["spec"]));
+}
+
+/// Adds the labels of a new pod that `matchLabelKeys` and `mismatchLabelKeys` name to their selectors.
+///
+/// Source: `mutatePodAffinity` and `mutateTopologySpreadConstraints` in `pkg/registry/core/pod`.
+pub(super) fn merge_label_keys(pod: &mut Value) {
+    const EXPRESSIONS: &str = "/labelSelector/matchExpressions";
+    let labels = pod.at("/metadata/labels").clone();
+    let merge = |term: &mut Value| {
+        let mut expressions = term.items(EXPRESSIONS).to_vec();
+        for (list, operator) in [("/matchLabelKeys", "In"), ("/mismatchLabelKeys", "NotIn")] {
+            expressions.extend(term.items(list).iter().filter_map(|key| {
+                let value = labels.get(key.text(""))?;
+                Some(json!({"key": key, "operator": operator, "values": [value]}))
+            }));
+        }
+        if term.at("/labelSelector").is_object() {
+            term.set(EXPRESSIONS, non_empty(expressions));
+        }
+    };
+    items_mut(pod, "/spec/topologySpreadConstraints").for_each(merge);
+    for affinity in ["podAffinity", "podAntiAffinity"] {
+        let terms =
+            |it| format!("/spec/affinity/{affinity}/{it}DuringSchedulingIgnoredDuringExecution");
+        items_mut(pod, &terms("required")).for_each(merge);
+        items_mut(pod, &terms("preferred"))
+            .filter_map(|it| it.get_mut("podAffinityTerm"))
+            .for_each(merge);
+    }
 }
 
 fn qos_class(pod: &Value) -> &'static str {
@@ -176,6 +224,12 @@ pub(crate) fn generate_selector(job: &mut Value, name: &str, uid: &str) {
     }
 }
 
+/// Returns whether the load balancer of a Service has to ask each node if it has any of the pods.
+pub(crate) fn needs_health_port(service: &Value) -> bool {
+    service.at("/spec/type") == "LoadBalancer"
+        && service.at("/spec/externalTrafficPolicy") == "Local"
+}
+
 /// Keeps what was allocated to a Service, and drops what only its old type could have.
 ///
 /// Source: `patchAllocatedValues` and `dropTypeDependentFields` in `pkg/registry/core/service`.
@@ -206,6 +260,8 @@ pub(super) fn carry_over_service(old: &Value, new: &mut Value) {
         "/spec/allocateLoadBalancerNodePorts",
         kind == "LoadBalancer",
     );
+    let has_health_port = needs_health_port(new);
+    carry(old, new, HEALTH_PORT, has_health_port);
     if !has_node_ports && (!has_address || new.items("/spec/externalIPs").is_empty()) {
         carry(old, new, "/spec/externalTrafficPolicy", false);
     }

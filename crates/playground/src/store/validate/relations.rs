@@ -36,6 +36,7 @@ impl Errors {
             }
             "PersistentVolumeClaimSpec" => self.check_claim(value, path),
             "PersistentVolumeSpec" | "Volume" => self.check_source(ty, value, path),
+            "PodAffinityTerm" | "TopologySpreadConstraint" => self.check_label_keys(value, path),
             "PodSpec" => {
                 let ports = containers(value).flat_map(|it| it.items("/ports"));
                 let ports = ports.filter(|it| it["hostPort"].is_number());
@@ -74,6 +75,36 @@ impl Errors {
             );
             if let Some(key) = seen.replace(key.join("/")) {
                 self.add(path, format!("Duplicate value: {key:?}"));
+            }
+        }
+    }
+
+    /// The selector of a pod already has each of its `matchLabelKeys` once.
+    fn check_label_keys(&mut self, term: &Value, path: &str) {
+        let selector = &term["labelSelector"];
+        let mut seen = BTreeSet::from_iter(selector.fields("/matchLabels").map(|it| &**it.0));
+        let keys = selector
+            .items("/matchExpressions")
+            .iter()
+            .map(|it| it.text("/key"));
+        let repeated = BTreeSet::from_iter(keys.filter(|it| !seen.insert(it)));
+        let mismatched = term
+            .items("/mismatchLabelKeys")
+            .iter()
+            .map(|it| it.text(""))
+            .collect();
+        for (field, others) in [
+            ("labelSelector", repeated),
+            ("mismatchLabelKeys", mismatched),
+        ] {
+            for (index, key) in term.items("/matchLabelKeys").iter().enumerate() {
+                if others.contains(key.text("")) {
+                    self.invalid(
+                        &format!("{path}.matchLabelKeys[{index}]"),
+                        key,
+                        format!("exists in both matchLabelKeys and {field}"),
+                    );
+                }
             }
         }
     }
