@@ -363,6 +363,11 @@ impl Store {
             .collect()
     }
 
+    /// Returns the StorageClass of a PVC or a PV.
+    pub(crate) fn class_of(&self, object: &Value) -> Option<&Object> {
+        self.get(&Kind::CLASS.key("", class_name(object)?))
+    }
+
     /// Resolves one of the `ownerReferences` of an object.
     fn owner(&self, object: &Object, reference: &Value) -> Option<&Object> {
         let key = object

@@ -50,8 +50,8 @@ pub trait System {
         format!("[{name}?]")
     }
 
-    /// Is called before each call of a utility or of one of [`System::programs`].
-    fn before_call(&mut self, _name: &str) {}
+    /// Is told of each call of a utility or of one of [`System::programs`].
+    fn record_call(&mut self, _name: &str) {}
 
     /// Runs one of [`System::programs`].
     ///
@@ -137,6 +137,10 @@ pub struct Call<'a> {
     /// For a program of the system, the [`busy_mounts`](crate::ProcessGroup::busy_mounts) of its
     /// own group, which the system cannot look at while that runs.
     pub busy_mounts: Vec<u32>,
+    /// Whether a container runtime starts the program, without a shell.
+    pub(crate) is_direct: bool,
+    /// Whether it is unknown, but the system [may have](System::may_have) it.
+    pub(crate) may_exist: bool,
     /// `$?`
     pub(crate) last_status: u8,
     pub(crate) programs: &'static [&'static str],

@@ -19,6 +19,8 @@ pub struct ProcessGroup {
     /// Whether a loop that only looks at files and sleeps for up to a second is suspended. It then
     /// has no [`ProcessGroup::next_wakeup`], and goes on in the first run after a file has changed.
     pub suspends_polling: bool,
+    /// Whether a shell script starts the program, instead of a container runtime.
+    pub has_entry_point: bool,
     /// Counts what makes an iteration of a loop more than polling.
     pub(crate) effects: u64,
     /// While a process runs, its entry is `None`.
@@ -33,7 +35,7 @@ pub struct ProcessGroup {
     /// The steps of the current run.
     pub(crate) steps: u64,
     pub(crate) abort: Option<Abort>,
-    pub(crate) exec_error: Option<String>,
+    pub(crate) exec_error: Option<(String, Option<String>)>,
     pub(crate) generator: fastrand::Rng,
 }
 
@@ -57,6 +59,7 @@ impl ProcessGroup {
         };
         ProcessGroup {
             suspends_polling: false,
+            has_entry_point: false,
             effects: 0,
             processes: [(
                 LEADER,
@@ -291,11 +294,11 @@ impl ProcessGroup {
         let _ = handler.map(|handler| self.start(handler));
     }
 
-    /// Returns why the program could not be started, in the words of a container runtime. This is
-    /// also the first line of the output.
+    /// Returns why the program could not be started, in the words of a container runtime, and the
+    /// name that was probably meant.
     #[must_use]
-    pub fn exec_error(&self) -> Option<&str> {
-        self.exec_error.as_deref()
+    pub fn exec_error(&self) -> Option<&(String, Option<String>)> {
+        self.exec_error.as_ref()
     }
 
     /// Returns whether the handler that [`ProcessGroup::terminate`] started is still running.

@@ -694,9 +694,8 @@ impl<'a> Step<'a> {
             && self.system.programs().contains(&name)
             && (utility.is_none() || !rest.is_empty());
         let is_known = is_system || utility.is_some();
-        if is_known {
-            self.system.before_call(name);
-        }
+        let may_exist = !is_known && self.system.may_have(name);
+        let is_direct = self.process.pid == LEADER && !self.group.has_entry_point;
         self.group.effects += u64::from(is_system || !PURE_PROGRAMS.contains(&path.as_str()));
         let mut environment = self.process.environment.clone();
         let is_terminal = self.group.is_terminal(&self.process.stream(STDOUT));
@@ -714,6 +713,8 @@ impl<'a> Step<'a> {
                 now: step.system.now(),
                 is_terminal,
                 busy_mounts,
+                is_direct,
+                may_exist,
                 last_status: step.process.status,
                 programs: step.system.programs(),
                 memory: &mut memory,
@@ -734,25 +735,29 @@ impl<'a> Step<'a> {
             (result, call.status, call.output, call.request)
         });
         self.process.environment = environment;
+        match &request {
+            Some(Request::Spawn { environment, .. }) if environment.is_bash() => {
+                self.system.record_call("bash")
+            }
+            _ if is_known => self.system.record_call(name),
+            _ => {}
+        }
         let mut result = match result {
-            Err(Stop::Abort(abort)) => {
-                let is_unknown =
-                    is_installed && !is_known && abort == Abort::UnknownProgram(path.clone());
-                let meant = self
-                    .system
-                    .correct(name)
-                    .filter(|_| is_unknown && !self.system.may_have(name));
-                return self.report_typo(path, &meant.ok_or(abort)?);
+            Err(Stop::Abort(Abort::UnknownProgram(it)))
+                if it == *path && is_installed && !is_known && !may_exist =>
+            {
+                let meant = self.system.correct(name).ok_or(Abort::UnknownProgram(it))?;
+                return self.report_typo(path, meant, is_direct);
             }
-            Err(Stop::Failed(_)) if !is_known && status == 127 && self.system.may_have(name) => {
-                return Err(Abort::UnknownProgram(path.clone()).into());
-            }
-            Err(Stop::Failed(_)) if !is_known && self.process.pid == LEADER && status >= 126 => {
-                let reason = match status {
-                    126 => "permission denied",
-                    _ => &format!("stat {path}: no such file or directory"),
+            Err(Stop::Abort(abort)) => return Err(abort.into()),
+            Err(Stop::Failed(_)) if is_direct && !is_known && status >= 126 => {
+                let error = match status {
+                    126 => format!("exec: {path:?}: permission denied"),
+                    _ => format!("exec: {path:?}: stat {path}: no such file or directory"),
                 };
-                return self.fail_exec(path, reason, status);
+                self.write(STDERR, &format!("{error}\n").into())?;
+                self.group.exec_error = Some((error, None));
+                Ok(())
             }
             Err(Stop::Typo(message, meant)) => Err(Stop::Failed(format!(
                 "{message}\n{}",
@@ -786,32 +791,17 @@ impl<'a> Step<'a> {
         Ok(())
     }
 
-    fn report_typo(&mut self, path: &str, meant: &str) -> Result {
-        let mut text = self.system.suggest(meant) + "\n";
-        if self.process.pid == LEADER {
-            self.fail_exec(path, "executable file not found in $PATH", 127)?;
-        } else {
-            let environment = &self.process.environment;
-            let subject = if environment.is_bash() {
-                "command "
-            } else {
-                ""
-            };
-            text.insert_str(
-                0,
-                &format!("{}: {path}: {subject}not found\n", environment.shell_name()),
-            );
-            self.process.finish(127);
-        }
-        self.write(STDERR, &text.into()).map(drop)
-    }
-
-    /// Reports that the program of the group cannot start. No shell is involved in that.
-    fn fail_exec(&mut self, path: &str, reason: &str, status: u8) -> Result {
-        let error = format!("exec: {path:?}: {reason}");
-        self.write(STDERR, &format!("{error}\n").into())?;
-        self.group.exec_error = Some(error);
-        self.process.finish(status);
+    fn report_typo(&mut self, path: &str, meant: String, is_direct: bool) -> Result {
+        let environment = &self.process.environment;
+        let error = match environment.shell_name() {
+            _ if is_direct => format!("exec: {path:?}: executable file not found in $PATH"),
+            shell if environment.is_bash() => format!("{shell}: {path}: command not found"),
+            shell => format!("{shell}: {path}: not found"),
+        };
+        let advice = self.system.suggest(&meant);
+        self.write(STDERR, &format!("{error}\n{advice}\n").into())?;
+        self.group.exec_error = is_direct.then_some((error, Some(meant)));
+        self.process.finish(127);
         Ok(())
     }
 

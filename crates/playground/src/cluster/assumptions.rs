@@ -7,6 +7,9 @@ use crate::store::validate::containers;
 use crate::store::{Kind, Object, class_name};
 use tsunagu_convert::manifests::drivers::is_well_known_class;
 use tsunagu_i18n::{Text, localized};
+use tsunagu_shell::normalize;
+
+const PROGRAM_DIRECTORIES: [&str; 6] = ["/", "/bin", "/lib", "/usr", "/usr/bin", "/usr/lib"];
 
 impl Cluster {
     /// `old` is the version of the object before the request, if it had one.
@@ -71,6 +74,15 @@ impl Cluster {
             notes.push(localized!(
                 "ServiceAccount {name} がまだない。ここでは Pod が動くが、実際のクラスターはそれができるまで Pod を作らない。",
                 "There is no ServiceAccount {name} yet. Pods run here without it, but a real cluster refuses to create them."
+            ));
+        }
+        notes.extend(self.parameter_notes(object));
+        let mounts = containers(object.pod_spec()).flat_map(|it| it.items("/volumeMounts"));
+        let paths = mounts.map(|it| normalize(it.text("/mountPath")));
+        for path in paths.filter(|it| PROGRAM_DIRECTORIES.contains(&&**it)) {
+            notes.push(localized!(
+                "{path} にマウントしたボリュームはイメージのプログラムを隠すため、実際のコンテナは起動しないことが多い。ここでは動く。",
+                "A volume at {path} hides the image's programs, so a real container often fails to start. Here, it runs."
             ));
         }
         let driver = match object.key.kind {

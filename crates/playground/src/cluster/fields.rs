@@ -1,5 +1,6 @@
 //! Checks the fields of an object against `fields.yaml`.
 
+use super::provisioner::unknown_reserved_name;
 use crate::error::Result;
 use crate::json::{JsonExt, plain};
 use crate::store::Object;
@@ -90,6 +91,7 @@ fn unlisted(object: &Object, ty: Type, name: &str, value: &Value) -> Vec<String>
         }
         _ => {
             is_allowed(key)
+                || unknown_reserved_name(key).is_some()
                 || regional_driver(object.text("/provisioner"), value.text("")).is_some()
         }
     };

@@ -245,11 +245,10 @@ impl Cluster {
         }
     }
 
-    /// Lists only the drivers that are installed and use CSI, whose names have no slash.
+    /// Lists only the drivers that are installed and use CSI.
     fn mirror_drivers(&mut self, printer: &Printer) {
-        let is_csi = |name: &str| !name.contains('/') && self.has_driver(name);
         let mut drivers = printer.manifests(Kind::CSI_DRIVER.name(), |_| true);
-        drivers.retain(|it| is_csi(it.text("/metadata/name")));
+        drivers.retain(|it| self.has_csi_driver(it.text("/metadata/name")));
         let mut nodes = printer.manifests(Kind::CSI_NODE.name(), |_| true);
         for node in &mut nodes {
             node.set(
@@ -257,7 +256,7 @@ impl Cluster {
                 non_empty(
                     node.items("/spec/drivers")
                         .iter()
-                        .filter(|it| is_csi(it.text("/name")))
+                        .filter(|it| self.has_csi_driver(it.text("/name")))
                         .cloned(),
                 ),
             );
@@ -423,9 +422,7 @@ impl Cluster {
 
     /// Completes the manifest of a PV that a provisioner has created.
     fn provisioned_volume(&self, mut manifest: Value) -> Value {
-        let class = self
-            .store
-            .get(&Kind::CLASS.key("", manifest.text("/spec/storageClassName")));
+        let class = self.store.class_of(&manifest);
         let provisioner = class
             .map_or(manifest.text("/spec/csi/driver"), |it| {
                 it.text("/provisioner")
@@ -563,10 +560,7 @@ impl Cluster {
             };
             let key = kind.key(about.text("/namespace"), about.text("/name"));
             if notice.reason == "ExternalProvisioning" {
-                let class = self.store.get(&key).and_then(|it| {
-                    self.store
-                        .get(&Kind::CLASS.key("", it.text("/spec/storageClassName")))
-                });
+                let class = self.store.get(&key).and_then(|it| self.store.class_of(it));
                 self.store.set(
                     &key,
                     class.map(|it| (PROVISIONER, it["provisioner"].clone())),

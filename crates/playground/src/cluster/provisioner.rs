@@ -6,12 +6,19 @@ use super::Cluster;
 use super::convert::{SELECTED_NODE, data_source};
 use crate::error::{nearest, suggestion};
 use crate::json::JsonExt;
-use crate::store::{Kind, Notice, Object, class_name};
+use crate::store::{Kind, Notice, Object};
 use crate::typos::real_names;
-use tsunagu_model::cluster::{ClaimId, Operation};
+use tsunagu_i18n::{Text, localized};
+use tsunagu_model::cluster::{ClaimId, ControllerAction, Operation};
 
 /// The prefix of the parameters that are for the external-provisioner, and not for the driver.
 const RESERVED: &str = "csi.storage.k8s.io/";
+
+/// Returns the rest of a parameter's key, if it is [`RESERVED`] but has no meaning.
+pub(super) fn unknown_reserved_name(key: &str) -> Option<&str> {
+    key.strip_prefix(RESERVED)
+        .filter(|name| real_names("parameters").all(|it| it != *name))
+}
 
 impl Cluster {
     pub(super) fn sync_provisioning(&mut self) {
@@ -20,21 +27,18 @@ impl Cluster {
             .list(Kind::CLAIM)
             .filter(|it| it.at("/spec/volumeName").is_null());
         for claim in Vec::from_iter(unbound.cloned()) {
-            let class = class_name(&claim).and_then(|it| self.store.get(&Kind::CLASS.key("", it)));
+            let class = self.store.class_of(&claim);
             let class = class.filter(|it| self.has_driver(it.text("/provisioner")));
             let (Some(class), Some(id)) = (class.cloned(), self.id(&claim)) else {
                 continue;
             };
+            let id = ClaimId::from_index(id);
             let result = self
                 .check_source(&claim, &class)
                 .and_then(|()| self.check_parameters(&class));
-            self.set_stalled(
-                Operation::Provision(ClaimId::from_index(id)),
-                result.is_err(),
-            );
+            self.set_stalled(Operation::CreateVolume(id), result.is_err());
             if let Err(error) = result
-                && (class["volumeBindingMode"] == "Immediate"
-                    || claim.at(SELECTED_NODE).is_string())
+                && self.is_requested(id, &claim, &class)
             {
                 let name = &class.key.name;
                 let message =
@@ -45,6 +49,15 @@ impl Cluster {
                 );
             }
         }
+    }
+
+    /// Returns whether the PV controller has found no existing PV, and has asked for a new one.
+    fn is_requested(&self, id: ClaimId, claim: &Object, class: &Object) -> bool {
+        (class["volumeBindingMode"] == "Immediate" || claim.at(SELECTED_NODE).is_string())
+            && !self
+                .world
+                .due_actions()
+                .contains(&ControllerAction::SyncClaim(id))
     }
 
     fn check_source(&self, claim: &Object, class: &Object) -> Result<(), String> {
@@ -58,21 +71,30 @@ impl Cluster {
         })
     }
 
-    /// Other provisioners than CSI drivers reserve no parameters.
-    fn check_parameters(&mut self, class: &Object) -> Result<(), String> {
-        let known = real_names("parameters");
-        let mut names = class
+    /// Says that a StorageClass cannot provision anything.
+    pub(super) fn parameter_notes(&self, class: &Object) -> Vec<Text> {
+        let Some(name) = self.rejected_parameter(class) else {
+            return Vec::new();
+        };
+        let note = localized!(
+            "パラメーター {RESERVED}{name} は存在しないため、プロビジョニングは失敗する。",
+            "There is no parameter {RESERVED}{name}, so provisioning will fail."
+        );
+        let meant = nearest(name, real_names("parameters"));
+        [note].into_iter().chain(meant.map(suggestion)).collect()
+    }
+
+    fn rejected_parameter<'c>(&self, class: &'c Object) -> Option<&'c str> {
+        let unknown = class
             .fields("/parameters")
-            .filter_map(|it| it.0.strip_prefix(RESERVED));
-        let unknown = names.find(|name| known.clone().all(|it| it != *name));
-        let Some(name) = unknown.filter(|_| class.text("/provisioner").contains("csi")) else {
+            .find_map(|it| unknown_reserved_name(it.0));
+        unknown.filter(|_| self.has_csi_driver(class.text("/provisioner")))
+    }
+
+    fn check_parameters(&self, class: &Object) -> Result<(), String> {
+        let Some(name) = self.rejected_parameter(class) else {
             return Ok(());
         };
-        if let Some(meant) = nearest(name, known) {
-            self.runtime
-                .notes
-                .say(suggestion(&format!("{RESERVED}{meant}")));
-        }
         Err(format!(
             "failed to strip CSI Parameters of prefixed keys: found unknown parameter key \
              \"{RESERVED}{name}\" with reserved namespace {RESERVED}"

@@ -53,7 +53,8 @@ pub(super) fn with_addresses(store: &Store, object: &Object) -> Result<Value> {
     if kind == "ClusterIP" {
         return Ok(manifest);
     }
-    let mut taken = Vec::from_iter(others.flat_map(node_ports));
+    let mut taken = Vec::from_iter(others.clone().flat_map(node_ports));
+    taken.extend(others.chain([object]).map(|it| it.count(HEALTH_PORT)));
     if let Some((index, port)) = node_ports(object)
         .enumerate()
         .find(|(_, it)| *it > 0 && taken.contains(it))
@@ -86,5 +87,4 @@ fn node_ports(service: &Object) -> impl Iterator<Item = u64> {
         .items("/spec/ports")
         .iter()
         .map(|it| it.count("/nodePort"))
-        .chain(service.at(HEALTH_PORT).as_u64())
 }

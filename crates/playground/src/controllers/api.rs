@@ -132,6 +132,18 @@ impl<'a> Api<'a> {
         true
     }
 
+    /// Deletes a pod, and reports that, unless it is already being deleted.
+    pub(super) fn delete_pod(&mut self, owner: &Object, pod: &Object) {
+        if !pod.is_terminating() {
+            self.delete(&pod.key);
+            self.record(
+                &owner.key,
+                "SuccessfulDelete",
+                format!("Deleted pod: {}", pod.key.name),
+            );
+        }
+    }
+
     /// Sets fields of an object without any checks. It need not exist.
     pub(super) fn publish<'p>(
         &mut self,

@@ -92,7 +92,7 @@ pub(super) fn sync(api: &mut Api<'_>, set: &Object) {
         unwanted.extend(up.first().filter(|_| available == desired));
     }
     for pod in unwanted {
-        api.delete(&pod.key);
+        api.delete_pod(set, pod);
     }
     let status = json!({
         "currentNumberScheduled": scheduled.len(),

@@ -16,6 +16,8 @@ const AVAILABLE: &str = "/status/availableReplicas";
 const DESIRED: &str = "/metadata/annotations/deployment.kubernetes.io~1desired-replicas";
 /// The same plus `maxSurge`.
 const MAX: &str = "/metadata/annotations/deployment.kubernetes.io~1max-replicas";
+/// The annotations that are not copied between a Deployment and its ReplicaSets.
+pub(crate) const OWN_ANNOTATIONS: [&str; 4] = [LAST_APPLIED, REVISION, DESIRED, MAX];
 const COMPLETE: &str = "NewReplicaSetAvailable";
 const TIMED_OUT: &str = "ProgressDeadlineExceeded";
 const PAUSED: &str = "DeploymentPaused";
@@ -129,7 +131,7 @@ impl<'a, 'b> Rollout<'a, 'b> {
             "metadata": {"annotations": self.deployment.at("/metadata/annotations")},
             "spec": {"minReadySeconds": self.deployment.at("/spec/minReadySeconds")},
         });
-        for own in [LAST_APPLIED, DESIRED, MAX] {
+        for own in OWN_ANNOTATIONS {
             patch.set(own, Value::Null);
         }
         patch.set(REVISION, &*revision);

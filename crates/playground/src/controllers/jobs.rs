@@ -72,7 +72,11 @@ pub(super) fn sync(api: &mut Api<'_>, job: &Object) {
     let limit = job.count("/spec/backoffLimit");
     let restarts: u64 = active
         .iter()
-        .flat_map(|it| it.items("/status/containerStatuses"))
+        .filter(|it| it.at("/spec/restartPolicy") == "OnFailure")
+        .flat_map(|pod| {
+            ["/status/initContainerStatuses", "/status/containerStatuses"].map(|it| pod.items(it))
+        })
+        .flatten()
         .map(|it| it.count("/restartCount"))
         .sum();
     // Without `completions`, the first success ends the work.
@@ -87,7 +91,8 @@ pub(super) fn sync(api: &mut Api<'_>, job: &Object) {
         let message = "Job has reached the specified backoff limit";
         Some(("Failed", "BackoffLimitExceeded", message))
     } else if remaining == 0 && active.is_empty() {
-        Some(("Complete", "Completed", "Job completed"))
+        let message = "Reached expected number of succeeded pods";
+        Some(("Complete", "CompletionsReached", message))
     } else if has_passed(api, status.time("/startTime"), deadline) {
         let message = "Job was active longer than specified deadline";
         Some(("Failed", "DeadlineExceeded", message))
@@ -102,7 +107,7 @@ pub(super) fn sync(api: &mut Api<'_>, job: &Object) {
             .min(remaining.max(active.len() as u64))
     };
     for pod in active.drain((wanted.min(active.len() as u64) as usize)..) {
-        api.delete(&pod.key);
+        api.delete_pod(job, &pod);
         api.remove_finalizer(&pod.key, TRACKING);
     }
     let backoff = api
@@ -128,7 +133,7 @@ pub(super) fn sync(api: &mut Api<'_>, job: &Object) {
         status.set("/conditions", [condition]);
         if name == "Complete" {
             status.set("/completionTime", now);
-            api.record(&job.key, reason, message);
+            api.record(&job.key, "Completed", "Job completed");
         } else {
             api.warn(&job.key, reason, message);
         }

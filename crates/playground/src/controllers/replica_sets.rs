@@ -15,12 +15,7 @@ pub(super) fn sync(api: &mut Api<'_>, set: &Object) {
     if pods.len() > wanted {
         sort_for_deletion(api, set, &mut pods);
         for pod in pods.drain(..pods.len() - wanted) {
-            api.delete(&pod.key);
-            api.record(
-                &set.key,
-                "SuccessfulDelete",
-                format!("Deleted pod: {}", pod.key.name),
-            );
+            api.delete_pod(set, &pod);
         }
     }
     let mut count = pods.len();

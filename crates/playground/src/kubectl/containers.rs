@@ -327,6 +327,11 @@ impl Kubectl<'_, '_> {
                 .next()
                 .filter(|_| is_into)
                 .unwrap_or_default();
+            if is_upload && let Some((parent, _)) = target.trim_end_matches('/').rsplit_once('/') {
+                files
+                    .stat(&format!("{parent}/"))
+                    .map_err(|errno| copy_error(parent, errno))?;
+            }
             entries.iter().try_for_each(|(rest, inode)| {
                 let path = format!("{target}/{name}/{rest}")
                     .trim_end_matches('/')

@@ -4,6 +4,7 @@
 
 use super::Kubectl;
 use super::functions::align;
+use crate::controllers::deployments::OWN_ANNOTATIONS;
 use crate::error::{Error, Result};
 use crate::json::JsonExt;
 use crate::store::{CHANGE_CAUSE, Key, Kind, Object, Verb};
@@ -104,7 +105,10 @@ impl Kubectl<'_, '_> {
             let mut manifest = Value::clone(object);
             manifest.set("/spec/template", revision.pod_template());
             if key.kind == Kind::DEPLOYMENT {
-                manifest.set(CHANGE_CAUSE, revision.at(CHANGE_CAUSE).clone());
+                manifest["metadata"]["annotations"] = revision.at("/metadata/annotations").clone();
+                for own in OWN_ANNOTATIONS {
+                    manifest.set(own, object.at(own).clone());
+                }
             }
             self.cluster.update(key, manifest)?;
             self.print(format!("{key} rolled back"));

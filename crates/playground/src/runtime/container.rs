@@ -126,13 +126,10 @@ impl Log {
     pub(super) fn push(&mut self, text: &str) {
         self.data.push(text.as_bytes());
         if self.data.len() > 2 * limits::LOG_BYTES {
-            self.drop_first(self.data.len() - limits::LOG_BYTES);
+            let count = self.data.len() - limits::LOG_BYTES;
+            self.data = self.data.slice(count, u64::MAX);
+            self.dropped += count;
         }
-    }
-
-    pub(super) fn drop_first(&mut self, bytes: u64) {
-        self.data = self.data.slice(bytes, u64::MAX);
-        self.dropped += bytes;
     }
 
     /// Returns the text from a byte offset on, and the offset of its end.
@@ -241,7 +238,7 @@ pub(crate) fn surely_exists(image: &str) -> bool {
 
 /// Returns whether a simulated program is missing from one of the [`OFFICIAL_IMAGES`].
 pub(super) fn lacks_program(image: &str, program: &str) -> bool {
-    let (name, tag) = image.split_once(':').unwrap_or((image, ""));
+    let (name, tag) = parse_image(image);
     let is_alpine = || name == "alpine" || tag.contains("alpine");
     let has_busybox = || name == "busybox" || is_alpine();
     let is_missing = match program {
@@ -252,7 +249,9 @@ pub(super) fn lacks_program(image: &str, program: &str) -> bool {
         "dnf" | "etcdctl" | "jq" | "nano" | "rsync" | "sudo" | "vim" | "yum" => true,
         _ => false,
     };
-    is_missing && OFFICIAL_IMAGES.contains(&name)
+    is_missing
+        && OFFICIAL_IMAGES.contains(&name)
+        && matches!(image.rsplit('/').nth(1), None | Some("library"))
 }
 
 /// Returns whether an image has only the usual programs of a distribution or a well-known server.
@@ -277,6 +276,17 @@ pub(crate) fn is_valid_image(image: &str) -> bool {
             .next()
             .is_some_and(|it| !it.contains(char::is_uppercase))
         && parts.count() <= 1
+}
+
+fn is_base_image(spec: &Value) -> bool {
+    BASE_IMAGES
+        .split(' ')
+        .any(|it| it == parse_image(spec.text("/image")).0)
+}
+
+/// Returns whether a script of the image starts the program of a container.
+pub(super) fn has_entry_point(spec: &Value) -> bool {
+    spec["command"].is_null() && !is_base_image(spec)
 }
 
 fn is_nginx(spec: &Value) -> bool {
@@ -374,7 +384,7 @@ pub(super) fn command(spec: &Value, environment: &Environment) -> Vec<String> {
     let default: &[&str] = match parse_image(spec.text("/image")).0 {
         _ if is_nginx(spec) => &["nginx", "-g", "daemon off;"],
         "pause" => &["sleep", "infinity"],
-        name if BASE_IMAGES.split(' ').any(|it| it == name) => &["sh"],
+        _ if is_base_image(spec) => &["sh"],
         name => &[name],
     };
     // As usual for entry points, arguments that start with an option go to the default program.

@@ -2,11 +2,11 @@
 //!
 //! Source: Kubernetes v1.34 `pkg/kubelet/kuberuntime` and `pkg/kubelet/status`. Probes are not run.
 
-use super::container::{self, Container, Exit, KILLED, START_ERROR, State};
+use super::container::{self, Container, Exit, KILLED, Log, START_ERROR, State};
 use super::network::{node_address, pod_address};
 use super::volumes::Location;
 use super::{Place, ProcessId, Runtime};
-use crate::error::describe_abort;
+use crate::error::{describe_abort, suggestion};
 use crate::json::{JsonExt, non_empty};
 use crate::seeds::{address, allocate, hash};
 use crate::store::validate::containers;
@@ -382,6 +382,7 @@ impl Sync<'_> {
         };
         let command = container::command(spec, &environment);
         let mut group = ProcessGroup::new(&command, environment.clone());
+        group.has_entry_point = container::has_entry_point(spec);
         (group.input().is_closed, group.input().is_terminal) = (
             spec["stdin"] != true,
             spec["stdin"] == true && spec["tty"] == true,
@@ -451,15 +452,11 @@ impl Sync<'_> {
     /// Runs the command of a container, or returns why the runtime cannot. That is not logged.
     fn execute(&mut self, index: usize, process: ProcessId) -> Option<String> {
         self.runtime.run(self.store, self.world, process);
-        let error = self
-            .runtime
-            .process(process)?
-            .group
-            .exec_error()?
-            .to_owned();
-        self.sandbox().containers[index]
-            .log
-            .drop_first(error.len() as u64 + 1);
+        let (error, meant) = self.runtime.process(process)?.group.exec_error()?.clone();
+        self.sandbox().containers[index].log = Log::default();
+        if let Some(name) = meant {
+            self.runtime.notes.say(suggestion(&name));
+        }
         Some(error)
     }
 

@@ -12,6 +12,8 @@ use tsunagu_shell::{Abort, Call, Data, Environment, Errno, Files, Result, STDOUT
 
 /// The user of nginx's workers.
 const NGINX: u32 = 101;
+/// The status for a directory whose path lacks the last slash.
+const MOVED: &str = "301 Moved Permanently";
 
 pub(crate) fn node_address(index: usize) -> String {
     format!("192.0.2.{}", index + 11)
@@ -294,7 +296,11 @@ impl Host<'_> {
             .filter(|it| !it.is_empty())
             .unwrap_or("/");
         let method = if options.has('I') { "HEAD" } else { "GET" };
-        let Some((status, body)) = self.request(&address, port, method, path)? else {
+        let mut response = self.request(&address, port, method, path)?;
+        if matches!(response, Some((MOVED, _))) && (options.has('L') || !is_curl) {
+            response = self.request(&address, port, method, &format!("{path}/"))?;
+        }
+        let Some((status, body)) = response else {
             return fail(
                 7,
                 format!("Failed to connect to {host} port {port}: Connection refused"),
@@ -363,6 +369,7 @@ fn serve(files: &Files<'_>, path: &str) -> (&'static str, Data) {
         file
     }) {
         _ if path.contains("/..") => "400 Bad Request",
+        _ if is_directory && !path.ends_with('/') => MOVED,
         Ok(data) => return ("200 OK", data),
         Err(Errno::NotFound | Errno::NotADirectory) if !is_directory => "404 Not Found",
         Err(Errno::Io) => "500 Internal Server Error",

@@ -74,7 +74,7 @@ impl System for Host<'_> {
         suggestion_line(name, self.runtime.lang)
     }
 
-    fn before_call(&mut self, name: &str) {
+    fn record_call(&mut self, name: &str) {
         let image = self.runtime.container(self.place).map(|it| &it.image);
         if let Some(image) = image.filter(|it| lacks_program(it, name)) {
             let note = localized!(

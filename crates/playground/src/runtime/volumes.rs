@@ -15,6 +15,7 @@ use crate::store::{Kind, Object, Store};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::rc::Rc;
+use tsunagu_i18n::localized;
 use tsunagu_model::cluster::{PodId, Quantity, VolumeId, World};
 use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::sandbox::MountPropagation;
@@ -34,6 +35,7 @@ const MEMORY_BYTES: u64 = 16 << 30;
 const DEVICES: &str = "/dev/nvme";
 /// The file that stands for a volume with `volumeMode: Block`.
 const BLOCK_DEVICE: &str = "/device";
+const SHARED_MEMORY: &str = "/dev/shm";
 /// The link through which the files of a ConfigMap or a Secret are reached.
 const DATA: &str = "..data";
 
@@ -488,6 +490,9 @@ impl Runtime {
         );
         requests.sort_by_cached_key(|it| target(it));
         let (mut mounts, mut bindings) = (vec![root.clone()], Vec::new());
+        if requests.iter().all(|it| target(it) != SHARED_MEMORY) {
+            mounts.push(self.shared_memory(&sandbox.pod, world.now()));
+        }
         for request in requests {
             let Some(Location {
                 mount,
@@ -557,6 +562,19 @@ impl Runtime {
             }
         }
         Ok(Ok((mounts, bindings)))
+    }
+
+    /// Returns the mount of the 64 MiB that the containers of a pod share.
+    fn shared_memory(&mut self, pod: &Object, now: Millis) -> Mount {
+        let name: Rc<str> = format!("{}/shm", pod_directory(pod)).into();
+        let root = Inode::directory(0o1777, to_unix(now));
+        self.disks
+            .entry(name.clone())
+            .or_insert_with(|| Disk::new("shm", "tmpfs", 64 << 20, root));
+        Mount {
+            target: SHARED_MEMORY.into(),
+            ..Mount::root(name)
+        }
     }
 
     /// Fails if a mount needs a new mount point in one of the `earlier` ones that is read-only. In
@@ -724,6 +742,12 @@ impl Mounter<'_> {
                 let digest = hash(&format!("{files:?}"));
                 if let Some(old) = old.filter(|it| it.projection == Some(digest)) {
                     return Ok(old.clone());
+                }
+                if old.is_some() && kind != "downwardAPI" {
+                    self.runtime.notes.say(localized!(
+                        "マウントされたファイルは、ここではすぐに更新される。実際の kubelet では 1 分ほどかかる。",
+                        "Mounted files are updated at once here. A real kubelet takes about a minute."
+                    ));
                 }
                 let mut disk = projection(files, self.world.now())?;
                 if kind == "configMap" {

@@ -87,10 +87,9 @@ impl Store {
         let is_reference = |reference: &Value| reference["uid"] == owner.uid();
         if owner.has_finalizer(ORPHAN) {
             for dependent in objects.iter().filter(|it| it.is_owned_by(owner)) {
-                let others = dependent
-                    .items(OWNERS)
-                    .iter()
-                    .filter(|it| !is_reference(it));
+                // Another owner may have orphaned it in this pass.
+                let current = self.get(&dependent.key).unwrap_or(dependent).clone();
+                let others = current.items(OWNERS).iter().filter(|it| !is_reference(it));
                 self.set(&dependent.key, [(OWNERS, non_empty(others.cloned()))]);
             }
             self.set_finalizer(&owner.key, ORPHAN, false);

@@ -23,16 +23,23 @@ pub(crate) fn strategic(live: &Object, patch: &Value) -> Result<Value> {
     merge(&root(live), live, None, patch)
 }
 
-/// Applies a JSON patch. Unlike in RFC 6902, `replace` can add a field.
+/// Applies a JSON patch. Unlike in RFC 6902, `replace` can add a field, and a missing one is null.
 pub(crate) fn json(manifest: &mut Value, steps: Vec<PatchOperation>) -> Result {
     for step in steps {
+        let mut names = step.path().as_str().split('/');
+        if names.any(|it| it.parse::<i64>().is_ok_and(i64::is_negative)) {
+            return Err(Error::not_simulated(step));
+        }
+        let parent = step.path().parent();
+        let is_field = parent.is_some_and(|it| manifest.at(it.as_str()).is_object());
         let step = match step {
-            PatchOperation::Replace(ReplaceOperation { path, value })
-                if path
-                    .parent()
-                    .is_some_and(|it| manifest.at(it.as_str()).is_object()) =>
-            {
+            PatchOperation::Replace(ReplaceOperation { path, value }) if is_field => {
                 PatchOperation::Add(AddOperation { path, value })
+            }
+            PatchOperation::Test(test)
+                if is_field && *manifest.at(test.path.as_str()) == test.value =>
+            {
+                continue;
             }
             step => step,
         };

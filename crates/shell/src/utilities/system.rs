@@ -2,7 +2,7 @@
 
 use super::builtins::set_options;
 use super::quote_all;
-use crate::call::{Call, Request, STDOUT, Task};
+use crate::call::{Call, Request, STDERR, STDOUT, Task};
 use crate::disk::split;
 use crate::environment::{Environment, User};
 use crate::error::{Abort, Errno, Result, Stop, Wait};
@@ -75,20 +75,40 @@ pub(crate) fn run_script(call: &mut Call<'_>, files: &mut Files<'_>) -> Result {
         .stat(file)
         .and_then(|inode| files.require(inode, EXECUTE))
         .and_then(|()| files.read(file));
+    let resolved = files.resolve(file, true);
+    let is_on_volume = resolved
+        .and_then(|it| files.locate(&it))
+        .is_ok_and(|(mount, _)| mount.target != "/");
+    let is_surely_missing = path.is_empty()
+        || (path.contains('/') && is_on_volume)
+        || (path.starts_with("./") && !call.may_exist);
     let script = match script {
         Ok(script) => script.text()?,
-        Err(Errno::NotFound) if path.starts_with("./") || path.is_empty() => {
+        Err(Errno::NotFound) if is_surely_missing => {
             return Err(call.fail(127, "not found"));
         }
         Err(Errno::NotFound) => return Err(Abort::UnknownProgram(path.into()).into()),
         Err(_) => return Err(call.fail(126, Errno::PermissionDenied)),
     };
-    let mut interpreter = script
-        .lines()
-        .next()
-        .and_then(|it| it.strip_prefix("#!"))
-        .unwrap_or("sh")
-        .split_whitespace();
+    let shebang = script
+        .strip_prefix("#!")
+        .and_then(|it| it.split('\n').next());
+    // The kernel takes a carriage return for a part of the name. Only a shell needs no shebang.
+    let error = match shebang {
+        Some(line) if line.ends_with('\r') => Some("no such file or directory"),
+        None if call.is_direct => Some("exec format error"),
+        _ => None,
+    };
+    match error {
+        Some(reason) if call.is_direct => {
+            call.write(STDERR, format!("exec {path}: {reason}\n"));
+            call.status = 1;
+            return Ok(());
+        }
+        Some(_) => return Err(call.fail(127, "not found")),
+        None => {}
+    }
+    let mut interpreter = shebang.unwrap_or("sh").split_whitespace();
     let shell = interpreter
         .by_ref()
         .map(|it| split(it).1)

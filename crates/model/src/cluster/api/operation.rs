@@ -12,6 +12,8 @@ pub enum Operation {
     Schedule(PodId),
     /// Provisioning or binding a volume for a PVC.
     Provision(ClaimId),
+    /// Only provisioning, so the PVC can still bind to an existing PV.
+    CreateVolume(ClaimId),
     /// Expanding the backing volume or filesystem of a PVC.
     Expand(ClaimId),
     /// Attaching a volume to this node.
@@ -40,6 +42,8 @@ impl Operation {
         match self {
             // `podMaxBackoffSeconds` of the scheduler
             Operation::Schedule(_) => Timing::secs(0, 5, 10),
+            // `--retry-interval-start` of the external-provisioner
+            Operation::CreateVolume(_) => Timing::secs(0, 1, 1),
             // `--retry-interval-max` of the CSI sidecars, and the kubelet's maximum backoff for
             // images and containers
             Operation::Provision(_)
@@ -65,6 +69,7 @@ impl Operation {
             | Operation::Unmount(pod)
             | Operation::FinalizePod(pod) => ObjectRefs::pod(pod),
             Operation::Provision(claim)
+            | Operation::CreateVolume(claim)
             | Operation::Expand(claim)
             | Operation::FinalizeClaim(claim) => ObjectRefs::claim(claim),
             Operation::Attach(volume, node) => ObjectRefs::volume(volume).with_node(Some(node)),

@@ -105,7 +105,8 @@ impl World {
             (Operation::FinalizeClaim(stalled), ControllerAction::SyncClaim(target)) => {
                 stalled == target && is_terminating(stalled)
             }
-            (
+            (Operation::CreateVolume(stalled), ControllerAction::Provision(target))
+            | (
                 Operation::Expand(stalled),
                 ControllerAction::ControllerExpand(target) | ControllerAction::NodeExpand(target),
             ) => stalled == target,

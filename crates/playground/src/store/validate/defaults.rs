@@ -50,9 +50,9 @@ pub(crate) fn normalize(key: &Key, manifest: &mut Value) {
                 .map(|it| json!([it]));
             manifest.set_default("/spec/clusterIPs", address);
         }
-        // The API server prints this field even if it is empty.
+        // The API server prints this field as null if it is empty.
         kind if kind.schema().field("rules").is_some() => {
-            manifest["rules"] = manifest["rules"].take()
+            manifest["rules"] = non_empty(manifest.items("/rules").to_vec())
         }
         _ => {}
     }
@@ -66,14 +66,12 @@ fn visit(ty: Type, value: &mut Value) {
         }
         (Shape::Struct(_), Value::Object(_)) => visit_struct(ty, value),
         (Shape::List(ty), Value::Array(items)) => items.iter_mut().for_each(|it| visit(ty, it)),
+        // This is a `ResourceList`.
+        (Shape::Map(Type("Quantity")), Value::Object(entries)) => {
+            entries.values_mut().for_each(|it| round_up(it, MILLI))
+        }
         (Shape::Map(ty), Value::Object(entries)) => {
-            for entry in entries.values_mut() {
-                visit(ty, entry);
-                // Such a map is a `ResourceList`.
-                if ty.0 == "Quantity" {
-                    round_up(entry, MILLI);
-                }
-            }
+            entries.values_mut().for_each(|it| visit(ty, it))
         }
         _ if ty.0 == "Quantity" => round_up(value, NANO),
         _ if ty.0 == "byte" => {
