@@ -28,12 +28,18 @@ pub(crate) trait JsonExt {
 impl JsonExt for Value {
     fn at(&self, pointer: &str) -> &Value {
         debug_assert!(pointer.is_empty() || pointer.starts_with('/'), "{pointer}");
-        // `Value::pointer` allocates twice for every step.
-        let steps = pointer.split('/').skip(1);
-        steps.fold(self, |value, step| match value {
-            Value::Array(_) => step.parse().map_or(&Value::Null, |it: usize| &value[it]),
-            _ => &value[&*unescape(step)],
-        })
+        // `Value::pointer` allocates twice for every step, and `str::split` is slow on short text.
+        let (mut value, mut rest) = (self, pointer);
+        while let Some(steps) = rest.get(1..).filter(|_| !value.is_null()) {
+            let end = steps.bytes().position(|it| it == b'/');
+            let step;
+            (step, rest) = steps.split_at(end.unwrap_or(steps.len()));
+            value = match value {
+                Value::Array(_) => step.parse().map_or(&Value::Null, |it: usize| &value[it]),
+                _ => &value[&*unescape(step)],
+            };
+        }
+        value
     }
 
     fn text(&self, pointer: &str) -> &str {
@@ -79,7 +85,7 @@ impl JsonExt for Value {
 }
 
 fn unescape(step: &str) -> Cow<'_, str> {
-    if step.contains('~') {
+    if step.as_bytes().contains(&b'~') {
         step.replace("~1", "/").into()
     } else {
         step.into()

@@ -60,6 +60,10 @@ pub(crate) struct Store {
 pub(crate) struct Object {
     pub(crate) key: Key,
     pub(crate) manifest: Rc<Value>,
+    // Every round of the controllers asks every object for these.
+    uid: Rc<str>,
+    is_terminating: bool,
+    has_ready_condition: bool,
 }
 
 /// What a watch reports.
@@ -106,14 +110,19 @@ impl Deref for Object {
 
 impl Object {
     pub(crate) fn new(key: Key, manifest: Value) -> Object {
-        Object {
+        let mut object = Object {
             key,
+            uid: manifest.text("/metadata/uid").into(),
+            is_terminating: !manifest.at("/metadata/deletionTimestamp").is_null(),
+            has_ready_condition: false,
             manifest: Rc::new(manifest),
-        }
+        };
+        object.has_ready_condition = object.is("Ready");
+        object
     }
 
     pub(crate) fn uid(&self) -> &str {
-        self.text("/metadata/uid")
+        &self.uid
     }
 
     /// Returns the `resourceVersion`, which orders all changes.
@@ -130,7 +139,7 @@ impl Object {
     }
 
     pub(crate) fn is_terminating(&self) -> bool {
-        !self.at("/metadata/deletionTimestamp").is_null()
+        self.is_terminating
     }
 
     /// Returns whether it is being deleted, and only finalizers can still keep it.
@@ -145,7 +154,7 @@ impl Object {
 
     /// Returns whether a pod or a node is Ready, and is not being deleted.
     pub(crate) fn is_ready(&self) -> bool {
-        self.is("Ready") && !self.is_terminating()
+        self.has_ready_condition && !self.is_terminating
     }
 
     /// Returns whether a pod counts as a replica.
@@ -230,7 +239,11 @@ impl Object {
     pub(crate) fn condition(&self, name: &str) -> &Value {
         let mut conditions = self.items("/status/conditions").iter();
         conditions
-            .find(|it| it.text("/type").eq_ignore_ascii_case(name))
+            .find(|it| {
+                it["type"]
+                    .as_str()
+                    .is_some_and(|it| it.eq_ignore_ascii_case(name))
+            })
             .unwrap_or(&Value::Null)
     }
 

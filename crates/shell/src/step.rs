@@ -751,12 +751,12 @@ impl<'a> Step<'a> {
             }
             Err(Stop::Abort(abort)) => return Err(abort.into()),
             Err(Stop::Failed(_)) if is_direct && !is_known && status >= 126 => {
-                let error = match status {
-                    126 => format!("exec: {path:?}: permission denied"),
-                    _ => format!("exec: {path:?}: stat {path}: no such file or directory"),
+                let reason = match status {
+                    126 => "permission denied",
+                    _ => &format!("stat {path}: no such file or directory"),
                 };
+                let error = self.fail_exec(path, reason, None);
                 self.write(STDERR, &format!("{error}\n").into())?;
-                self.group.exec_error = Some((error, None));
                 Ok(())
             }
             Err(Stop::Typo(message, meant)) => Err(Stop::Failed(format!(
@@ -792,17 +792,24 @@ impl<'a> Step<'a> {
     }
 
     fn report_typo(&mut self, path: &str, meant: String, is_direct: bool) -> Result {
-        let environment = &self.process.environment;
+        let (advice, environment) = (self.system.suggest(&meant), &self.process.environment);
         let error = match environment.shell_name() {
-            _ if is_direct => format!("exec: {path:?}: executable file not found in $PATH"),
+            _ if is_direct => {
+                self.fail_exec(path, "executable file not found in $PATH", Some(meant))
+            }
             shell if environment.is_bash() => format!("{shell}: {path}: command not found"),
             shell => format!("{shell}: {path}: not found"),
         };
-        let advice = self.system.suggest(&meant);
         self.write(STDERR, &format!("{error}\n{advice}\n").into())?;
-        self.group.exec_error = is_direct.then_some((error, Some(meant)));
         self.process.finish(127);
         Ok(())
+    }
+
+    /// Records that the container runtime cannot start the program, and returns its message.
+    fn fail_exec(&mut self, path: &str, reason: &str, meant: Option<String>) -> String {
+        let error = format!("exec: {path:?}: {reason}");
+        self.group.exec_error = Some((error.clone(), meant));
+        error
     }
 
     fn serve(&mut self, request: Request, status: u8) -> Result {

@@ -480,7 +480,8 @@ impl Cluster {
             (Kind::CLAIM, CLAIM_PROTECTION),
             (Kind::VOLUME, VOLUME_PROTECTION),
         ] {
-            for object in self.store.active(kind) {
+            let objects = self.store.active(kind).into_iter();
+            for object in objects.filter(|it| !it.has_finalizer(finalizer)) {
                 self.store.set_finalizer(&object.key, finalizer, true);
             }
         }

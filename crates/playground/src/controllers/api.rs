@@ -233,8 +233,9 @@ impl<'a> Api<'a> {
 
     /// Returns whether a pod has been ready for the `minReadySeconds` of its controller.
     pub(super) fn is_available(&mut self, pod: &Object, owner: &Object) -> bool {
-        let (ready, delay) = (pod.condition("Ready"), owner.count("/spec/minReadySeconds"));
-        pod.is_ready() && (delay == 0 || self.has_passed(ready.time("/lastTransitionTime"), delay))
+        let delay = owner.count("/spec/minReadySeconds");
+        let since = || pod.condition("Ready").time("/lastTransitionTime");
+        pod.is_ready() && (delay == 0 || self.has_passed(since(), delay))
     }
 
     /// Returns the hash that names the pod template of a workload. As after a real collision, it is

@@ -440,7 +440,7 @@ impl Kubectl<'_, '_> {
         let held = others
             .flat_map(|it| self.cluster.store.list(it))
             .filter(|it| it.is_terminating());
-        for Object { key, manifest } in Vec::from_iter(held.cloned()) {
+        for Object { key, manifest, .. } in Vec::from_iter(held.cloned()) {
             let finalizers = manifest.at("/metadata/finalizers");
             self.note(&localized!(
                 "{key} は削除中で、ファイナライザー {finalizers} が外れるのを待っている。以下の診断はこの種類を対象にしない。",

@@ -245,9 +245,7 @@ impl Sync<'_> {
             container.failures,
             self.sandbox().is_stopping,
         ) {
-            (State::Running { .. }, _, false)
-                if self.hook(index).and_then(ProcessGroup::exit_code) > Some(0) =>
-            {
+            (State::Running { .. }, _, false) if self.has_hook_failed(index) => {
                 self.record(Notice::warning(
                     SOURCE,
                     "FailedPostStartHook",
@@ -479,6 +477,10 @@ impl Sync<'_> {
         Some(&self.runtime.process(self.containers()[index].hook?)?.group)
     }
 
+    fn has_hook_failed(&self, index: usize) -> bool {
+        self.hook(index).and_then(ProcessGroup::exit_code) > Some(0)
+    }
+
     /// A hook that is not simulated counts as finished.
     fn is_in_hook(&self, index: usize) -> bool {
         self.hook(index)
@@ -494,6 +496,13 @@ impl Sync<'_> {
                 format!("Stopping container {}", spec.text("/name")),
             ));
             self.run_hook(index, spec.at("/lifecycle/preStop"));
+            if self.has_hook_failed(index) {
+                self.record(Notice::warning(
+                    SOURCE,
+                    "FailedPreStopHook",
+                    "PreStopHook failed",
+                ));
+            }
             let main = self.containers()[index]
                 .process()
                 .and_then(|it| self.runtime.process_mut(it));

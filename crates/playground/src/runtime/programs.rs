@@ -62,7 +62,8 @@ impl System for Host<'_> {
         // What an application's image runs by itself may be a program of its own.
         self.runtime.container(self.place).is_some_and(|it| {
             let is_mentioned = it.command.iter().any(|word| word.contains(name));
-            !is_known_image(&it.image) && (is_mentioned || !self.has_client)
+            (!is_known_image(&it.image) || name == "docker-entrypoint.sh")
+                && (is_mentioned || !self.has_client)
         })
     }
 

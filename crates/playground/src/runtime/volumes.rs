@@ -745,8 +745,8 @@ impl Mounter<'_> {
                 }
                 if old.is_some() && kind != "downwardAPI" {
                     self.runtime.notes.say(localized!(
-                        "マウントされたファイルは、ここではすぐに更新される。実際の kubelet では 1 分ほどかかる。",
-                        "Mounted files are updated at once here. A real kubelet takes about a minute."
+                        "マウントされたファイルは、ここではすぐに更新される。実際の kubelet では 1 分ほどかかる。subPath のマウントは、どちらでも更新されない。",
+                        "Mounted files are updated at once here. A real kubelet takes about a minute. Neither updates a subPath mount."
                     ));
                 }
                 let mut disk = projection(files, self.world.now())?;

@@ -28,7 +28,7 @@ impl Store {
             for object in &objects {
                 if object.is_terminating() {
                     self.finalize(object, &objects);
-                } else {
+                } else if object.at(OWNERS).is_array() {
                     self.check_owners(object, &objects);
                 }
             }

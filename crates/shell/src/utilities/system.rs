@@ -79,8 +79,9 @@ pub(crate) fn run_script(call: &mut Call<'_>, files: &mut Files<'_>) -> Result {
     let is_on_volume = resolved
         .and_then(|it| files.locate(&it))
         .is_ok_and(|(mount, _)| mount.target != "/");
+    // A volume may be the root of a node, which has more programs than are simulated.
     let is_surely_missing = path.is_empty()
-        || (path.contains('/') && is_on_volume)
+        || (path.contains('/') && is_on_volume && !split(path).0.ends_with("bin"))
         || (path.starts_with("./") && !call.may_exist);
     let script = match script {
         Ok(script) => script.text()?,
@@ -96,6 +97,8 @@ pub(crate) fn run_script(call: &mut Call<'_>, files: &mut Files<'_>) -> Result {
     // The kernel takes a carriage return for a part of the name. Only a shell needs no shebang.
     let error = match shebang {
         Some(line) if line.ends_with('\r') => Some("no such file or directory"),
+        // The files in `/bin` are empty, and so are their copies.
+        None if call.is_direct && script.is_empty() => return Err(Stop::unsupported(path)),
         None if call.is_direct => Some("exec format error"),
         _ => None,
     };
