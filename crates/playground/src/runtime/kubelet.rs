@@ -14,7 +14,7 @@ use crate::store::{DeleteOptions, Notice, Object, Store};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::rc::Rc;
-use tsunagu_i18n::{Lang, localized};
+use tsunagu_i18n::{Lang, Text, localized};
 use tsunagu_model::cluster::{Command, Pod, PodId, PodPhase, World};
 use tsunagu_model::time::Millis;
 use tsunagu_printer::unschedulable_message;
@@ -453,7 +453,10 @@ impl Sync<'_> {
         let (error, meant) = self.runtime.process(process)?.group.exec_error()?.clone();
         self.sandbox().containers[index].log = Log::default();
         if let Some(name) = meant {
-            self.runtime.notes.say(suggestion(&name));
+            let Text { ja, en } = suggestion(&name);
+            self.runtime
+                .notes
+                .say(localized!("{error}。{ja}", "{error}. {en}"));
         }
         Some(error)
     }

@@ -5,7 +5,8 @@ use std::sync::Arc;
 use tsunagu_i18n::Lang;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
-    ClaimSpec, Command, Label, PodSpec, Quantity, WorkloadId, WorkloadKind, WorkloadSpec, World,
+    ClaimSpec, Command, Label, PodId, PodSpec, Quantity, Rule, WorkloadId, WorkloadKind,
+    WorkloadSpec, World,
 };
 use tsunagu_model::names::Name;
 use tsunagu_model::time::Millis;
@@ -145,4 +146,25 @@ fn a_new_replica_avoids_the_nodes_of_imported_ones() {
     terminal.run("k scale sts/web --replicas 3");
     let nodes = terminal.run("k get pods -l app=web -o jsonpath={..nodeName}");
     assert_eq!(nodes.text.trim(), "node-a node-b node-c");
+}
+
+#[test]
+fn a_crashing_pod_waits_for_an_eviction_only_on_a_failed_node() {
+    let mut terminal = Terminal::new(Lang::En);
+    let mut reasons_after = |line| {
+        terminal.run(line);
+        let blockers = terminal
+            .cluster()
+            .world()
+            .pod_blockers(PodId::from_index(0));
+        Vec::from_iter(blockers.iter().map(|it| it.rule))
+    };
+    assert_eq!(
+        reasons_after("k run a --image busybox -- false; sleep 1m"),
+        []
+    );
+    assert_eq!(
+        reasons_after("sim power-off node-a; sleep 2m"),
+        [Rule::TaintTolerated]
+    );
 }

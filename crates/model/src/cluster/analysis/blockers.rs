@@ -176,7 +176,10 @@ impl World {
             let resolution = Resolution::after(since, self.timings.node_unreachable);
             chain.push_with_resolution(Rule::NodeMonitorGracePeriod, refs, resolution);
         } else if pod.phase == PodPhase::Running && !pod.ready {
-            self.explain_eviction_delay(id, node_id, chain);
+            // The model does not know why a container fails on a healthy node.
+            if pod.containers_ready || !node.is_ready() || node.removed_at.is_some() {
+                self.explain_eviction_delay(id, node_id, chain);
+            }
         } else if !pod.process_running
             && node.is_reachable()
             && let Some(since) = pod.mounted_at
@@ -343,7 +346,8 @@ impl World {
             }
             Some(rule) => chain.push_permanent(rule, ObjectRefs::claim(id)),
             None => {
-                let is_stalled = self.explain_stall(Operation::Provision(id), None, chain);
+                let is_stalled = self.explain_stall(Operation::Provision(id), None, chain)
+                    || self.explain_stall(Operation::CreateVolume(id), None, chain);
                 if is_stalled {
                     return;
                 }
