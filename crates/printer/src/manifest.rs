@@ -113,7 +113,8 @@ pub fn node(node: &Node) -> String {
 }
 
 /// Returns a UID that differs visibly from that of any other PVC in the cluster.
-fn uid(id: ClaimId) -> String {
+#[must_use]
+pub fn uid(id: ClaimId) -> String {
     let bits = 0x5c90_41d8_b3c8_c945_u64.wrapping_mul(id.index() as u64 + 1);
     format!(
         "{:08x}-{:04x}-4c3e-a6f9-d307c05b{:04x}",

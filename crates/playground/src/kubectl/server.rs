@@ -10,6 +10,7 @@ use crate::error::{Error, Result};
 use crate::runtime::Api;
 use tsunagu_i18n::localized;
 use tsunagu_model::time::Millis;
+use tsunagu_printer::etcd::{WRITE_TIMEOUT, unreachable_api};
 
 impl Kubectl<'_, '_> {
     /// Fails after the real timeout, unless the verb gets what it needs from an API server.
@@ -34,17 +35,8 @@ impl Kubectl<'_, '_> {
             ) => {
                 return Ok(());
             }
-            (Api::Unreachable, _) => (
-                30,
-                format!(
-                    "Unable to connect to the server: dial tcp {API_ADDRESS}:6443: i/o timeout"
-                ),
-            ),
-            _ if sending.is_some() => (
-                7,
-                "Error from server: rpc error: code = Unknown desc = context deadline exceeded"
-                    .into(),
-            ),
+            (Api::Unreachable, _) => (30, unreachable_api(API_ADDRESS)),
+            _ if sending.is_some() => (7, WRITE_TIMEOUT.into()),
             _ => (
                 60,
                 format!(

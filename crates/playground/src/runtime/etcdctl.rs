@@ -10,6 +10,7 @@ use serde_json::json;
 use tsunagu_model::names::NodeId;
 use tsunagu_model::quorum::{MemberId, World};
 use tsunagu_parser::etcdctl::output::{MEMBER_COLUMNS, STATUS_COLUMNS};
+use tsunagu_printer::etcd::table;
 use tsunagu_printer::yaml::timestamp;
 use tsunagu_shell::{Abort, Call, Result, STDERR, STDOUT, Stop, Wait};
 
@@ -321,50 +322,4 @@ impl Client<'_> {
 
 fn cells<const N: usize>(row: [&str; N]) -> Vec<String> {
     row.map(Into::into).into()
-}
-
-/// Returns the lines of a table with borders, centered headers and cells aligned to the right.
-fn table(headers: &[&str], rows: &[Vec<String>]) -> Vec<String> {
-    let width = |(column, header): (usize, &&str)| {
-        let lengths = rows.iter().map(|row| row[column].len());
-        lengths.fold(header.len(), usize::max)
-    };
-    let widths = Vec::from_iter(headers.iter().enumerate().map(width));
-    let rule = String::from_iter(widths.iter().map(|it| format!("+{}", "-".repeat(it + 2)))) + "+";
-    let header = headers
-        .iter()
-        .zip(&widths)
-        .map(|(it, width)| format!("| {it:^width$} "));
-    let mut lines = vec![rule.clone(), String::from_iter(header) + "|", rule.clone()];
-    for row in rows {
-        let cells = row
-            .iter()
-            .zip(&widths)
-            .map(|(it, width)| format!("| {it:>width$} "));
-        lines.push(String::from_iter(cells) + "|");
-    }
-    lines.push(rule);
-    lines
-}
-
-#[cfg(test)]
-mod tests {
-    #[test]
-    fn a_table_is_laid_out_as_in_the_recordings() {
-        for name in ["learner-member-list", "no-leader-endpoint-status"] {
-            let root = env!("CARGO_MANIFEST_DIR");
-            let path = format!("{root}/../../tests/vectors/etcdctl/3.5.1/{name}-table.out");
-            let recorded = std::fs::read_to_string(path).expect(name);
-            let lines = recorded
-                .lines()
-                .filter_map(|it| it.strip_prefix('|')?.strip_suffix('|'));
-            let mut rows = lines.map(|it| it.split('|').map(str::trim));
-            let headers = Vec::from_iter(rows.next().expect("a header"));
-            let rows = Vec::from_iter(rows.map(|it| it.map(Into::into).collect()));
-            assert_eq!(
-                super::table(&headers, &rows),
-                Vec::from_iter(recorded.lines())
-            );
-        }
-    }
 }
