@@ -62,6 +62,7 @@ for (const [[lang, colorScheme], paths] of distribute(allPaths, [
           await ready(page);
           await figure.locator('.suggested').first().click();
         }
+        if (lessons[path.slice(0, -1)]) await page.locator('.terminal > summary').first().click();
         for (const appendix of await page.locator('.appendix > summary').all())
           await appendix.click();
         await assertAccessible(page, page.url());

@@ -10,7 +10,7 @@ export const maxHeights = {
   zones: { wide: 560, narrow: 720 },
   volumes: { wide: 600, narrow: 760 },
   rollout: { wide: 640, narrow: 840 },
-  unreachable: { wide: 560, narrow: 620 },
+  unreachable: { wide: 640, narrow: 760 },
   downtime: { wide: 520, narrow: 660 },
   failover: { wide: 560, narrow: 800 },
   'node-failure': { wide: 620, narrow: 920 },
@@ -28,6 +28,7 @@ export const maxHeights = {
   partition: { wide: 640, narrow: 610 },
   'slow-vpn': { wide: 440, narrow: 580 },
   placement: { wide: 640, narrow: 810 },
+  'two-clusters': { wide: 440, narrow: 580 },
   'request-path': { wide: 440, narrow: 580 },
   'shared-domains': { wide: 560, narrow: 840 },
   'third-site': { wide: 600, narrow: 920 },
@@ -45,8 +46,22 @@ export const lessons = {
   'pv-binding': ['pv-size', 'pv-class', 'pv-node', 'pv-binding'],
   reclaim: ['reclaim'],
   'late-binding': ['sandbox-claim', 'host-mount', 'warm-pool', 'cold-start', 'late-binding'],
-  quorum: ['quorum', 'partition', 'slow-vpn', 'placement'],
+  quorum: ['quorum', 'partition', 'slow-vpn', 'placement', 'two-clusters'],
   outage: ['request-path', 'shared-domains', 'third-site', 'outage'],
+};
+
+/** The figures with a clock, and the controls that start it. */
+export const clocks = {
+  rollout: ['[data-node="node-b"] button'],
+  downtime: ['[data-value="never"]'],
+  failover: ['[data-value="force delete"]'],
+  unreachable: ['[data-failure="network"] [data-action="force"]'],
+  'node-failure': ['[data-value="network"]', '[data-value="force delete"]'],
+  'cold-start': ['[data-action="start"]'],
+  partition: ['[data-member="m3"]', '[data-domain="vpn"]'],
+  'slow-vpn': ['[data-action="round-trip"]'],
+  'request-path': ['[data-part="storage"]'],
+  outage: ['[data-domain="node-a1"]'],
 };
 
 /** Returns the URL path of the lesson that has a figure. */
@@ -71,8 +86,7 @@ export async function press(control) {
 }
 
 /** The elements that a reader can click. Links, the clipboard and playback are tested elsewhere. */
-export const CONTROLS =
-  'button:not([data-action="copy-link"], [data-action="copy-command"], [data-action="play"]), input';
+export const CONTROLS = 'button:not([data-action="copy-link"], [data-action="play"]), input';
 
 /** Runs in the page. Returns the layout problems of a figure that is entirely in the viewport. */
 export const layoutProblems = root => {
@@ -106,7 +120,8 @@ export const layoutProblems = root => {
     let bounds = outer;
     // `clip-path: inset(50%)` hides text that is meant only for screen readers.
     if (!outer || style.clipPath === 'inset(50%)' || style.opacity === '0') bounds = null;
-    else if (style.visibility === 'hidden') bounds = null;
+    else if (style.visibility === 'hidden' || element.matches('details:not([open]) > p'))
+      bounds = null;
     else if (style.overflow !== 'visible' || element.matches('button, label'))
       bounds = [...outer, element.getBoundingClientRect()];
     cache.set(element, bounds);

@@ -35,7 +35,9 @@ const defineInspect = ({ slug, controls, maxHeight, seed }) => {
     if (moved) problems.push(`the click moved ${moved}`);
     if (height > maxHeight) problems.push(`${height} px high`);
     const { permalink } = root.querySelector('[data-permalink]').dataset;
-    window.states.set(permalink, [...(window.states.get(permalink) ?? []), root.cloneNode(true)]);
+    // The permalink of these figures is that of the result, wherever their clock stands.
+    if (!root.dataset.playback || !['unreachable', 'cold-start', 'slow-vpn'].includes(slug))
+      window.states.set(permalink, [...(window.states.get(permalink) ?? []), root.cloneNode(true)]);
 
     const candidates = root.querySelectorAll(mode === 'hint' ? '.suggested' : controls);
     const clicked = candidates[Math.floor(random() * candidates.length)];

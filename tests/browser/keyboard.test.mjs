@@ -56,7 +56,7 @@ test(
 
 test(
   'node-failure: the guess, the slider, a fix and a setting',
-  { url: '/page/en/node-failure/' },
+  { url: '/page/en/node-failure/', reducedMotion: 'reduce' },
   async ({ page }) => {
     const figure = figureNamed(page, 'node-failure');
     await page.locator('[data-action="guess"]').first().focus();
@@ -161,7 +161,7 @@ test(
 
 test(
   'outage: failing a site, changing the example, undo and reset',
-  { url: '/page/ja/outage/' },
+  { url: '/page/ja/outage/', reducedMotion: 'reduce' },
   async ({ page }) => {
     const figure = figureNamed(page, 'outage');
     const site = figure.locator('[data-domain="site-a"]');

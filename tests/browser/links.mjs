@@ -25,9 +25,10 @@ function linksOf(file, html) {
 function resolves({ origin, pathname, hash }) {
   const file = (origin + pathname).replace(/\/$/, '/index.html').replace(base, '');
   // A fragment is an ID, or a permalink of the form `<version>.<slug>.<body>`.
-  const [id, slug] = hash.slice(1).split('.');
+  const [id, slug, body] = hash.slice(1).split('.');
   if (!id || file === 'why.html') return files.has(file);
-  if (file.endsWith('/playground/index.html') && starts.includes(`${id}.yaml`))
+  const start = slug === 'playground' ? body.split('~')[0] : id;
+  if (file.endsWith('/playground/index.html') && starts.includes(`${start}.yaml`))
     return files.has(file);
   return pages.get(file)?.includes(` id="${slug ?? id}"`);
 }

@@ -1,6 +1,6 @@
-// The animations that show the cause of a change, and the scrubber of the figures with a clock.
+// The animations that show the cause of a change, and the playback of the figures with a clock.
 import assert from 'node:assert/strict';
-import { openFigure } from './figures.mjs';
+import { clocks, openFigure, press } from './figures.mjs';
 import { sample, test } from './harness.mjs';
 
 const site = { url: '/page/en/volumes/' };
@@ -97,7 +97,7 @@ test(
       writes.map(({ end }) => end),
       [damage.start, damage.start],
     );
-    assert.equal((await cues(figure, '.verdict'))[0].start, damage.start, 'and so do the words');
+    assert.deepEqual(await cues(figure, '.feedback *'), [], 'the words are never hidden');
   },
 );
 
@@ -112,11 +112,6 @@ test('a commit is slower across the VPN, and a cut link stops it', site, async f
   await click(figure, '[data-member="m3"]');
   const remote = await commitTime();
   assert.ok(remote > 2 * local);
-  assert.equal(
-    (await cues(figure, '.verdict'))[0].start,
-    remote,
-    'the verdict waits for the commit',
-  );
   await figure.getByRole('switch', { name: 'vpn' }).click();
   await write('site-b');
   assert.deepEqual(await cues(figure, '.reply'), []);
@@ -135,43 +130,78 @@ test(
   },
 );
 
-for (const slug of sample(['rollout', 'node-failure', 'partition', 'outage'], 4)) {
+/** Starts the clock of a figure. It barely moves, until `hurry` makes each frame count as 250 ms. */
+async function startClock(page, slug) {
+  const figure = await openFigure(page, slug);
+  await page.evaluate(() => {
+    const request = requestAnimationFrame;
+    let now = 0;
+    window.requestAnimationFrame = callback =>
+      request(() => callback((now += window.frameTime ?? 0)));
+  });
+  for (const control of clocks[slug]) await press(figure.locator(control));
+
+  const slider = figure.locator('[data-action="scrub"]');
+  return {
+    figure,
+    slider,
+    position: async () => Number(await slider.inputValue()),
+    playback: () => figure.getAttribute('data-playback'),
+  };
+}
+
+const hurry = page =>
+  page.evaluate(async () => {
+    window.frameTime = 250;
+    for (let frame = 0; frame < 5; frame++) await new Promise(requestAnimationFrame);
+  });
+
+for (const slug of sample(Object.keys(clocks), 3)) {
   test(
-    `${slug}: the scrubber can be dragged, played and used with keys`,
+    `${slug}: a click starts the clock, which takes no step and then rests`,
     site,
     async ({ page }) => {
-      await page.clock.install();
-      const figure = await openFigure(page, slug);
-      const slider = figure.locator('[data-action="scrub"]');
-      const position = async () => Number(await slider.inputValue());
-      const last = async () => Number(await slider.getAttribute('max'));
-      while (!(await slider.count()) || (await last()) < 2)
-        await figure.locator('.suggested').first().click();
-      const state = () => figure.locator('[data-permalink]').getAttribute('data-permalink');
-
-      await slider.press('Home');
-      const first = await state();
+      const { figure, slider, position, playback } = await startClock(page, slug);
+      const url = page.url();
+      assert.equal(await playback(), 'playing');
+      await figure.getByRole('button', { name: 'Pause' }).click();
+      const paused = await position();
+      await hurry(page);
       await slider.press('ArrowRight');
-      assert.equal(await position(), 1);
-      assert.notEqual(await state(), first);
-      const { x, y, width, height } = await slider.boundingBox();
-      await page.mouse.move(x + 4, y + height / 2);
-      await page.mouse.down();
-      await page.mouse.move(x + width, y + height / 2, { steps: 8 });
-      await page.mouse.up();
-      assert.equal(await position(), await last());
+      assert.equal(await position(), paused + 1);
 
-      // At the end, playback starts over. It pauses once the figure is off screen.
-      await page.clock.pauseAt(Date.now() + 3_600_000);
       await figure.getByRole('button', { name: 'Play' }).click();
-      assert.equal(await position(), 0);
-      while ((await position()) === 0) await page.clock.runFor(100);
-      assert.equal(await position(), 1);
-      await page.addStyleTag({ content: 'main { padding-bottom: 100vh }' });
-      await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
-      await figure.getByRole('button', { name: 'Play' }).waitFor();
-      await page.clock.runFor(10_000);
-      assert.equal(await position(), 1);
+      while (await playback()) {
+        for (const line of await figure.locator('.feedback > *').allInnerTexts())
+          assert.notEqual(line, '');
+      }
+      assert.equal(await position(), Number(await slider.getAttribute('max')));
+      assert.equal(page.url(), url);
+      assert.equal(await figure.locator('.motion i').count(), 0);
     },
   );
 }
+
+for (const [name, leave] of Object.entries({
+  'off screen': () => scrollTo(0, document.body.scrollHeight),
+  // A headless browser never hides a tab.
+  'in a hidden tab': () => document.dispatchEvent(new Event('visibilitychange')),
+}))
+  test(`the clock pauses ${name}`, site, async ({ page }) => {
+    const { figure, position } = await startClock(page, 'rollout');
+    await page.evaluate(leave);
+    await figure.getByRole('button', { name: 'Play' }).waitFor();
+    const paused = await position();
+    await hurry(page);
+    assert.equal(await position(), paused);
+  });
+
+test(
+  'with prefers-reduced-motion, the clock goes straight to its end',
+  { ...site, reducedMotion: 'reduce' },
+  async ({ page }) => {
+    const { figure, playback } = await startClock(page, 'rollout');
+    assert.equal(await playback(), null);
+    assert.match(await figure.innerText(), /ProgressDeadlineExceeded/);
+  },
+);

@@ -33,7 +33,7 @@ for (const [locale, query, lang] of [
     { locale, allowedErrors: /ERR_ABORTED/ },
     async ({ page }) => {
       await page.goto(`${site().url}/page/${query}`, { waitUntil: 'commit' });
-      await page.locator(`html[lang="${lang}"] [data-ready]`).waitFor();
+      await page.locator(`html[lang="${lang}"] #volumes[data-ready]`).waitFor();
       assert.equal(japanese.test(await lesson(page).verdict()), lang === 'ja');
     },
   );
@@ -58,7 +58,9 @@ for (const [[lang, width], paths] of distribute(pathsWithFigures, [
         );
         const [script, ...others] = requests.sort();
         assert.ok(script.startsWith(`${site().url}/page/site-`), script);
-        assert.deepEqual(others, [script.replace(/\.js$/, '_bg.wasm')]);
+        assert.equal(others[0], script.replace(/\.js$/, '_bg.wasm'));
+        // The front page has a second module, for the bet.
+        assert.equal(others.length, path ? 1 : 3);
       }
     },
   );
@@ -227,27 +229,32 @@ test(
 
 test('the panel highlights what a click changed', englishPage, async ({ page }) => {
   const panel = page.locator('#sharing [data-role="terminal"]');
-  assert.equal(await panel.locator('summary').first().innerText(), 'YAML and kubectl');
+  await panel.getByText('YAML and kubectl').click();
   assert.equal(await panel.locator('mark').count(), 0);
   await sharing(page).clickOnNode('node-b', 'start-pod');
   const changed = (await panel.locator('mark').allInnerTexts()).join('');
   assert.match(changed, /web-2 +0\/1 +ContainerCreating[^]*Multi-Attach error for volume "pv-1"/);
   assert.doesNotMatch(changed, /web-1 +1\/1/);
+  assert.deepEqual(await panel.locator('.documents [open] summary').allInnerTexts(), ['Pod web-2']);
 });
 
 test(
-  'on a wide screen, the panel is beside its figure, and only changed YAML is unfolded',
-  { ...englishPage, viewport: { width: 1366, height: 768 } },
+  'the article is centered, and its panels open on request and stay open',
+  { ...englishPage, viewport: { width: 1920, height: 1600 }, setup: recordLayoutShifts },
   async ({ page }) => {
-    const [figure, panel] = ['[data-lesson]', '[data-role="terminal"]'].map(part =>
-      page.locator(`#sharing ${part}`),
-    );
-    await sharing(page).clickOnNode('node-b', 'start-pod');
-    const [left, right] = [await figure.boundingBox(), await panel.boundingBox()];
-    assert.ok(right.y === left.y && right.x > left.x + left.width);
-    assert.deepEqual(await panel.locator('.documents [open] summary').allInnerTexts(), [
-      'Pod web-2',
-    ]);
+    const { x, width } = await page.locator('.article').boundingBox();
+    assert.equal(x + width / 2, 960);
+    const panels = () => attributes(page.locator('.terminal'), 'open');
+    assert.ok(!(await panels()).includes(true));
+    for (const [slug, isOpen] of [
+      ['reclaim', true],
+      ['rollout', false],
+    ]) {
+      await page.locator('.terminal > summary').first().click();
+      await page.goto(`${site().url}/page/en/${slug}/`);
+      await ready(page);
+      assert.deepEqual([await panels(), await takeLayoutShifts(page)], [[isOpen], []]);
+    }
   },
 );
 

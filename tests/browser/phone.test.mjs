@@ -6,10 +6,21 @@ import { distribute, sample, test } from './harness.mjs';
 const viewport = { width: 375, height: 667 };
 const phone = { viewport, hasTouch: true, isMobile: true, reducedMotion: 'reduce' };
 
-/** Runs in the page. Returns where a control is on the screen, and how far the page has scrolled. */
+/** Runs in the page. Returns where a control and its verdict are, and how far the page has scrolled. */
 const measure = control => {
   const { x, y, width, height } = control.getBoundingClientRect();
-  return { x, y, width, height, scrollY, exists: control.isConnected };
+  return {
+    x,
+    y,
+    width,
+    height,
+    scrollY,
+    exists: control.isConnected,
+    sentenceEnd: control
+      .closest('.lesson')
+      ?.querySelector('.verdict:last-of-type')
+      .getBoundingClientRect().bottom,
+  };
 };
 
 /** Touches a control in the middle of the screen. Returns a problem, if there is one. */
@@ -33,6 +44,8 @@ async function tap(page, locator) {
   const after = await control.evaluate(measure);
   // The answers of a quiz give way to the result, and a “+” to the member that it moves.
   if (!after.exists && !['guess', 'move'].includes(action)) return `${name} disappears`;
+  const span = after.sentenceEnd - after.y;
+  if (span > viewport.height) return `${name} and its verdict span ${Math.round(span)} px`;
   const moved = ['scrollY', ...(after.exists ? ['x', 'y'] : [])].find(
     key => Math.abs(after[key] - before[key]) > 1,
   );
@@ -42,7 +55,7 @@ async function tap(page, locator) {
 // The sample includes `volumes`.
 for (const [lang, slugs] of distribute(sample(selectedFigures, 5), ['en', 'ja']))
   test(
-    `no tap scrolls the page or moves its control, ${lang}`,
+    `no tap scrolls the page, moves its control or answers off its screen, ${lang}`,
     { ...phone, url: `/page/${lang}/volumes/` },
     async ({ page }) => {
       const problems = new Set();

@@ -1,8 +1,8 @@
-// Follows the clicks that docs/teaching.md and the articles describe, and checks what they promise.
+// Follows the clicks that docs/teaching.md describes, and checks what it promises.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { lessons, openFigure, press, selectedFigures } from './figures.mjs';
-import { distribute, repoPath, test } from './harness.mjs';
+import { openFigure, press, selectedFigures } from './figures.mjs';
+import { ready, repoPath, test } from './harness.mjs';
 
 const codeSpans = cell => [...cell.matchAll(/`([^`]+)`/g)].map(([, text]) => text);
 const rows = readFileSync(repoPath('docs/teaching.md'), 'utf8')
@@ -36,6 +36,8 @@ test(
         for (const { idea, clicks, texts } of ideas) {
           const figure = await openFigure(page, slug);
           for (const path of clicks) await press(control(figure, ...path.split(' > ').reverse()));
+          for (const details of await figure.locator('details:not([open]) > summary').all())
+            await details.click();
           const shown = (await figure.innerText()).replace(/\s+/g, ' ');
           assert.ok(texts.length > 0, `${idea}: the row has no result`);
           for (const text of texts)
@@ -46,36 +48,23 @@ test(
   },
 );
 
-/** Runs in the page. Returns each figure's ID, with the controls that the text before it names. */
-const instructions = () => {
-  const figures = [];
-  let clicks = [];
-  for (const element of document.querySelectorAll('.article kbd, .article .figure')) {
-    if (element.matches('kbd')) clicks.push([element.textContent, element.dataset.in]);
-    else figures.push([element.id, clicks.splice(0)]);
-  }
-  if (clicks.length) throw new Error(`no figure follows ${clicks}`);
-  return figures;
-};
-
-for (const [lang, slugs] of distribute(Object.keys(lessons), ['ja', 'en']))
-  for (const lesson of slugs)
-    test(
-      `${lesson}, ${lang}: doing what the article says earns every takeaway`,
-      { url: `/page/${lang}/${lesson}/`, reducedMotion: 'reduce' },
-      async ({ page }) => {
-        for (const [slug, clicks] of await page.evaluate(instructions)) {
-          const figure = page.locator(`[data-lesson="${slug}"]`);
-          const suggested = figure.locator('.suggested').first();
-          for (const [name, group] of clicks) {
-            if (group === '*')
-              for (let step = 0; step < 40 && (await suggested.count()); step++)
-                await press(suggested);
-            else await press(control(figure, name, group));
-          }
-          const feedback = await figure.locator('.feedback').innerText();
-          const takeaways = await figure.locator('[data-role="takeaway"]').count();
-          assert.equal(takeaways, 1, `${slug}: ${feedback}`);
-        }
-      },
-    );
+test(
+  'each step of the guide opens the playground where it has run',
+  { url: '/page/en/late-binding/' },
+  async ({ page }) => {
+    const links = await page
+      .locator('.prose a[href*="/playground/#"]')
+      .evaluateAll(links => links.map(link => link.href));
+    const results = [/session-1/, /working/, /mounter-/, /session-1 patched/];
+    assert.equal(links.length, results.length);
+    for (const [index, link] of links.entries()) {
+      await page.goto(link);
+      await ready(page);
+      await page.locator('.output > :last-child', { hasText: results[index] }).waitFor();
+      assert.equal(
+        await page.locator('.output > [data-status]:not([data-status="success"])').count(),
+        0,
+      );
+    }
+  },
+);

@@ -27,6 +27,7 @@ export type Lesson =
   | 'partition'
   | 'slow-vpn'
   | 'placement'
+  | 'two-clusters'
   | 'request-path'
   | 'shared-domains'
   | 'third-site'

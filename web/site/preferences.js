@@ -1,5 +1,6 @@
 // Runs before the first paint. Takes the language and theme from the URL (`?lang=en&theme=dark`),
-// then from the saved preference, then from the browser settings. Also saves the header's choices.
+// then from the saved preference, then from the browser settings. Also saves the header's choices,
+// and whether the reader wants to see kubectl and YAML.
 {
   const root = document.documentElement;
   const params = new URLSearchParams(location.search);
@@ -32,6 +33,14 @@
   const themes = ['auto', 'light', 'dark'];
   root.dataset.theme = themes.find(theme => theme === saved('theme')) ?? 'auto';
 
+  const panels = () => [...document.querySelectorAll('.figure .terminal')];
+  if (saved('terminal') === 'open') {
+    // Each panel opens as soon as it is parsed, so that nothing shifts.
+    const parser = new MutationObserver(() => panels().forEach(panel => (panel.open = true)));
+    parser.observe(root, { childList: true, subtree: true });
+    addEventListener('DOMContentLoaded', () => parser.disconnect());
+  }
+
   const onClick = event => {
     const { target } = event;
     // Following this link would replace the state in the fragment.
@@ -40,6 +49,13 @@
       const main = target.closest('.page').querySelector('main');
       main.tabIndex = -1;
       main.focus();
+    }
+    if (target.matches('.figure .terminal > summary')) {
+      const open = !target.parentElement.open;
+      save('terminal', open ? 'open' : 'closed');
+      // A change to the panels above would move this one.
+      for (const panel of panels().slice(panels().indexOf(target.parentElement) + 1))
+        panel.open = open;
     }
     const control = target.closest('.banner [data-control]');
     if (control?.dataset.control === 'theme') {

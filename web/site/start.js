@@ -17,6 +17,7 @@ function showLinkedFigure() {
 /** Records the input to a prerendered figure, and replaces it when its island has rendered. */
 function awaitIsland(figure) {
   const stopRecording = recordInput(figure);
+  const hadOpenPanel = figure.matches(':has(.terminal[open])');
   // The prerendered markup shows the opening state, so its input does not apply to another one.
   const discardIfLinked = () => {
     if (location.hash.includes(`.${figure.id}.`)) stopRecording().length = 0;
@@ -25,6 +26,7 @@ function awaitIsland(figure) {
   addEventListener('hashchange', discardIfLinked);
   figure.addEventListener('rendered', ({ detail: island }) => {
     whenReleased(figure, () => {
+      island.querySelector('.terminal')?.toggleAttribute('open', hadOpenPanel);
       replaceFigure(figure, island, stopRecording());
       figure.dataset.ready = '';
     });
@@ -56,4 +58,6 @@ async function start(script, wasm) {
   if (performance.getEntriesByType('navigation')[0]?.type === 'navigate') showLinkedFigure();
   addEventListener('hashchange', showLinkedFigure);
   await load(script, wasm);
+  for (const { dataset } of document.querySelectorAll('[data-module]'))
+    await load(...[script, wasm].map(url => url.replace(/site-[a-z-]+/, `site-${dataset.module}`)));
 }

@@ -76,25 +76,19 @@ impl Scene {
         let LessonState {
             outage,
             guess,
-            tick,
+            elapsed,
         } = state;
         let is_reachable = match (self, guess) {
             (Scene::Downtime, None) => state == LessonState::default(),
             (Scene::Downtime, Some(_)) => outage == QUIZ,
-            (Scene::Failover, None) => {
-                let with_fix = |&fix| LessonState {
-                    outage: Outage { fix, ..QUIZ },
-                    ..LessonState::default()
-                };
-                self.fixes()
-                    .iter()
-                    .map(with_fix)
-                    .any(|other| other == state)
-            }
+            (Scene::Failover, None) => self
+                .fixes()
+                .iter()
+                .any(|&fix| outage == Outage { fix, ..QUIZ }),
             (Scene::Full, None) => outages().contains(&outage),
             (_, Some(_)) => false,
         };
-        (is_reachable && tick <= LAST_TICK)
+        (is_reachable && elapsed <= END)
             .then_some(state)
             .ok_or(LinkError::InvalidState)
     }
@@ -110,11 +104,8 @@ pub const MAX_FIX_DELAY_MINUTES: u8 = 12;
 /// node could still observe the fix before the node fails.
 pub const MIN_FIX_DELAY: Millis = Millis::secs(5);
 
-/// The time between two positions of the scrubber.
-const TICK: Millis = Millis::secs(30);
-
-/// The last position of the scrubber, 22 minutes after the failure. Every outage has settled by then.
-pub const LAST_TICK: u8 = 44;
+/// The end of the timeline, counted from the failure. Every outage has settled by then.
+pub const END: Millis = Millis::minutes(22);
 
 /// Returns the delay for a position of the slider, which counts minutes.
 #[must_use]
@@ -195,8 +186,8 @@ pub struct LessonState {
     pub outage: Outage,
     /// The reader's guess, if there is one.
     pub guess: Option<Guess>,
-    /// The position of the scrubber, up to [`LAST_TICK`].
-    pub tick: u8,
+    /// The time since the failure that is shown, up to [`END`].
+    pub elapsed: Millis,
 }
 
 impl Default for LessonState {
@@ -204,16 +195,8 @@ impl Default for LessonState {
         LessonState {
             outage: QUIZ,
             guess: None,
-            tick: LAST_TICK,
+            elapsed: END,
         }
-    }
-}
-
-impl LessonState {
-    /// Returns the time from the failure to the position of the scrubber.
-    #[must_use]
-    pub const fn elapsed(&self) -> Millis {
-        Millis(TICK.0 * self.tick as u64)
     }
 }
 
@@ -221,11 +204,11 @@ impl LessonState {
 mod tests {
     use super::*;
 
-    fn round_trips(scene: Scene, outage: Outage, guess: Option<Guess>, tick: u8) -> bool {
+    fn round_trips(scene: Scene, outage: Outage, guess: Option<Guess>, elapsed: Millis) -> bool {
         let state = LessonState {
             outage,
             guess,
-            tick,
+            elapsed,
         };
         scene.parse_permalink(permalink::body(&scene.permalink(state))) == Ok(state)
     }
@@ -242,7 +225,7 @@ mod tests {
         let count = |scene, guess| {
             let outages = outages().into_iter();
             outages
-                .filter(|&it| round_trips(scene, it, guess, LAST_TICK))
+                .filter(|&it| round_trips(scene, it, guess, END))
                 .count()
         };
         assert_eq!(
@@ -253,7 +236,7 @@ mod tests {
             Scene::ALL.map(|scene| count(scene, Some(Guess::Never))),
             [1, 0, 0]
         );
-        assert!(!round_trips(Scene::Full, QUIZ, None, LAST_TICK + 1));
+        assert!(!round_trips(Scene::Full, QUIZ, None, END + Millis(1)));
         for fix_delay in [
             Millis::ZERO,
             Millis::minutes(13),
@@ -261,7 +244,7 @@ mod tests {
             Millis(u64::MAX),
         ] {
             assert!(
-                !round_trips(Scene::Full, Outage { fix_delay, ..QUIZ }, None, 0),
+                !round_trips(Scene::Full, Outage { fix_delay, ..QUIZ }, None, END),
                 "{fix_delay:?}"
             );
         }

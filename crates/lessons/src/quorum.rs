@@ -1,8 +1,7 @@
 //! The `quorum` lesson: which failures an etcd cluster survives, depending on where its members
 //! run.
 //!
-//! [`Plan`] is the scenario of the lesson's first figure. The [`partition`] and [`placement`]
-//! modules implement the other two figures.
+//! [`Plan`] is the scenario of the lesson's first figure. Each of the others has a module.
 
 mod examples;
 pub mod partition;
@@ -11,6 +10,7 @@ mod plan;
 pub mod slow_vpn;
 mod status;
 pub mod text;
+pub mod two_clusters;
 
 pub use examples::Preset;
 pub use plan::{Plan, SLUG};

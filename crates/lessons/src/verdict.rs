@@ -16,6 +16,16 @@ pub struct Verdict {
 }
 
 impl Verdict {
+    /// Returns a verdict whose sentence needs no reason.
+    #[must_use]
+    pub fn new(tone: Tone, summary: impl Into<String>) -> Verdict {
+        Verdict {
+            tone,
+            summary: summary.into(),
+            reason: String::new(),
+        }
+    }
+
     /// Returns the summary followed by its reason.
     #[must_use]
     pub fn full_text(&self, lang: Lang) -> String {

@@ -16,6 +16,7 @@ test(
   { url: '/page/en/volumes/', reducedMotion: 'reduce' },
   async ({ page }) => {
     await lesson(page, '', 'sharing').clickOnNode('node-b', 'start-pod');
+    await page.locator('#sharing [data-role="terminal"] > summary').click();
     await page.locator('#sharing [data-role="terminal"] [data-action="diagnose"]').click();
     assert.match(
       await page.locator('.why [data-role="verdict"]').innerText(),

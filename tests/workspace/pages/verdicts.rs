@@ -64,7 +64,14 @@ const CLAIMS: &[(&str, &[&str])] = &[
         &["0/1 Pending", "FailedScheduling", "! Multi-Attach"],
     ),
     // rollout
-    ("Deadlock", &["web-1 Running", "web-2 ContainerCreating"]),
+    (
+        "Deadlock",
+        &[
+            "web-1 Running",
+            "web-2 ContainerCreating",
+            "ProgressDeadlineExceeded",
+        ],
+    ),
     ("Updated", &["web-2 Running", "! web-1 node-a", "! Warning"]),
     (
         "both pods can write",
@@ -76,18 +83,18 @@ const CLAIMS: &[(&str, &[&str])] = &[
     ("runs on node-a", &["node-a Ready", "Running node-a"]),
     ("Two pods write", &["! node-a Ready", "Running node-b"]),
     ("silent, but still Ready", &["node-a Ready"]),
-    ("Eviction is ahead", &["node-a NotReady", "! Terminating"]),
-    ("is still Terminating", &["Terminating"]),
+    ("its pod tolerates", &["node-a NotReady", "! Terminating"]),
+    ("pod is Terminating", &["Terminating"]),
     (
         "waits to be detached",
         &["ContainerCreating node-b", "node-a true"],
     ),
-    ("a pod is running", &["1/1 Running"]),
+    ("A pod is running", &["1/1 Running"]),
     (
         "stopped responding 10",
         &["node-a NotReady", "web-0 Terminating"],
     ),
-    ("web-0 moved", &["web-0 Running node-b"]),
+    ("the file is intact", &["web-0 Running node-b"]),
     // pv-binding
     ("binds to pv-1", &["data Bound pv-1"]),
     ("binds to pv-3", &["data Bound pv-3 RWO,RWX"]),
@@ -128,12 +135,18 @@ const CLAIMS: &[(&str, &[&str])] = &[
     ("resumes with all files", &["! warm-1", "warm-2 Running"]),
     ("on data-1 were deleted", &["! warm-1 Running"]),
     // quorum and outage
-    ("Writes stop", &["no leader", "! true,"]),
-    ("Writes continue", &["true,"]),
-    ("point of failure", &["m1 Ready", "m3 Ready"]),
+    (
+        "Writes stop",
+        &["no leader", "! true", "Error from server:"],
+    ),
+    ("Writes continue", &["true"]),
+    ("stops writes", &["m1 Ready", "m3 Ready"]),
     ("Changes are blocked", &["no leader"]),
     ("etcd has quorum, but", &["! no leader", "1/1 Running"]),
-    ("Changes still work", &["! no leader", "Running"]),
+    (
+        "Changes still work",
+        &["! no leader", "Running", "Ready control-plane"],
+    ),
     ("node-a1 is unconfirmed", &["node-a1 NotReady"]),
     ("only on store-a", &["node-a1 NotReady"]),
 ];
@@ -159,8 +172,6 @@ impl Checker {
         let panel: String = manifests.into_iter().chain(outputs).collect();
         let html = figure_html("", code, Lang::En);
         let verdict = between(&html, "data-role=\"verdict\"", "</div>").concat();
-        // A prediction is not about this moment.
-        let verdict = verdict.split("Prediction").next().unwrap_or_default();
         let claims = CLAIMS.iter().filter(|(phrase, _)| verdict.contains(phrase));
         for (phrase, requirements) in claims.clone() {
             self.used.insert(phrase);
@@ -271,17 +282,18 @@ fn reclaim_states() -> impl Iterator<Item = String> {
 }
 
 /// Returns a link for each outage and fix in `node-failure`, with the default time of the fix, at
-/// every position of the scrubber.
+/// every event.
 fn node_failure_states() -> impl Iterator<Item = String> {
-    use node_failure::{LAST_TICK, LessonState, QUIZ, Scene};
+    use node_failure::{END, LessonState, QUIZ, Scene, simulation::Simulation};
     let outages = node_failure::outages().into_iter();
     let outages = outages.filter(|outage| outage.fix_delay == QUIZ.fix_delay);
     outages.flat_map(|outage| {
-        (0..=LAST_TICK).map(move |tick| {
+        let events = Simulation::new(outage).events().into_iter();
+        events.chain([END]).map(move |elapsed| {
             Scene::Full.permalink(LessonState {
                 outage,
                 guess: None,
-                tick,
+                elapsed,
             })
         })
     })

@@ -93,6 +93,7 @@ impl Mount {
             lang,
             full,
             on_event,
+            on_show: Callback::noop(),
         };
         self.app.update(RootProps {
             figure: Some(figure),

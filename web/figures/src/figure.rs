@@ -6,11 +6,13 @@
 //! A permalink *code* consists of the slug of a figure and a *body*, which encodes the state of
 //! that figure.
 
+pub(crate) mod clock;
 mod demo;
 mod drag;
 mod frame;
 mod hint;
 pub mod motion;
+mod player;
 mod progress;
 mod scrubber;
 mod settings;
@@ -18,16 +20,17 @@ mod state;
 #[cfg(test)]
 pub(crate) mod testing;
 
+pub(crate) use clock::Clock;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use demo::Demo;
 pub(crate) use drag::NewPod;
-pub(crate) use frame::{failure_view, frame, verdict_view};
+pub(crate) use frame::{failure_view, frame, transcript, verdict_view};
 pub(crate) use hint::{Hint, Instruction};
 pub use scrubber::{Scrubber, ScrubberProps};
 pub(crate) use settings::{SettingChoices, SettingOption};
-#[cfg(test)]
-pub(crate) use state::Tool;
 pub(crate) use state::{Action, Context, State, View};
+#[cfg(test)]
+pub(crate) use state::{Playback, Tool};
 
 use serde::Serialize;
 use tsunagu_i18n::Lang;
@@ -116,6 +119,9 @@ pub struct FigureProps {
     /// Called for each event.
     #[prop_or_default]
     pub on_event: Callback<FigureEvent>,
+    /// Called with the permalink code of what is drawn, which also changes with the clock.
+    #[prop_or_default]
+    pub on_show: Callback<AttrValue>,
 }
 
 /// An event that a figure reports to its host.
@@ -181,6 +187,9 @@ pub struct FigureViewProps {
     /// See [`FigureProps::on_event`].
     #[prop_or_default]
     pub on_event: Callback<FigureEvent>,
+    /// See [`FigureProps::on_show`].
+    #[prop_or_default]
+    pub on_show: Callback<AttrValue>,
 }
 
 /// Renders a figure by slug or from a permalink. If either is invalid, shows a notice and starts
@@ -194,6 +203,7 @@ pub fn FigureView(props: &FigureViewProps) -> Html {
         lang,
         full,
         on_event,
+        on_show,
     } = props.clone();
     let resolved = use_memo((figures, slug, state), |(figures, slug, state)| {
         ResolvedFigure::new(figures, slug, state)
@@ -215,6 +225,7 @@ pub fn FigureView(props: &FigureViewProps) -> Html {
         full,
         saves_progress: true,
         on_event,
+        on_show,
     });
     // A figure reads its state only when it is mounted, so the key must change with the state.
     let key = format!("{} {}", resolved.figure.slug, resolved.body);

@@ -98,6 +98,7 @@ pub const SANDBOX_QUORUM: Bundle = Bundle {
         quorum::partition::FIGURE,
         quorum::slow_vpn::FIGURE,
         quorum::placement::FIGURE,
+        quorum::two_clusters::FIGURE,
     ],
     style: concat!(
         include_str!("late_binding/late_binding.css"),

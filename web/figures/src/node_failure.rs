@@ -9,25 +9,24 @@ mod quiz;
 mod settings;
 pub mod unreachable;
 
-use crate::figure::{
-    Context, Figure, Hint, Instruction, Scrubber, State, View, figure, verdict_view,
-};
+use crate::figure::{Clock, Context, Figure, Hint, Instruction, State, View, figure, verdict_view};
 use fixes::Fixes;
 use picture::Picture;
 use quiz::Quiz;
 use settings::{DelaySlider, SettingsPanel};
 use std::cell::OnceCell;
 use std::rc::Rc;
-use tsunagu_cluster_text::format_duration;
+
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::node_failure::simulation::{FixResult, Risk, Simulation};
 use tsunagu_lessons::node_failure::text::{self as messages, Label, Question};
 use tsunagu_lessons::node_failure::trace::WaitReason;
-use tsunagu_lessons::node_failure::{Guess, LAST_TICK, LessonState, QUIZ, Scene};
+use tsunagu_lessons::node_failure::{END, Guess, LessonState, QUIZ, Scene};
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_model::cluster::Damage;
 use tsunagu_model::cluster::examples::{Failure, Fix, Outage, Workload};
-use tsunagu_ui::components::Command;
+use tsunagu_model::time::Millis;
+
 use yew::prelude::*;
 
 macro_rules! scene {
@@ -56,8 +55,6 @@ enum Click {
     Select(Outage),
     /// Selects the same outage with the fix at another time.
     Delay(Outage),
-    /// Moves the scrubber.
-    Seek(u8),
 }
 
 /// The reader's choices, and the simulation of the selected outage.
@@ -110,21 +107,51 @@ impl State for NodeFailure {
         match click {
             Click::Guess(guess) => self.choices.guess = Some(guess),
             Click::Select(outage) | Click::Delay(outage) => {
-                (self.choices.outage, self.choices.tick) = (outage, LAST_TICK);
+                (self.choices.outage, self.choices.elapsed) = (outage, END);
                 self.simulation = OnceCell::new();
                 self.tried.push(outage.fix);
             }
-            Click::Seek(tick) => self.choices.tick = tick,
         }
     }
 
     fn is_slide(click: &Click) -> bool {
-        matches!(click, Click::Seek(_) | Click::Delay(_))
+        matches!(click, Click::Delay(_))
+    }
+
+    fn clock(&self) -> Option<Clock> {
+        let events = self
+            .scene
+            .reveals(self.choices)
+            .then(|| self.simulation().events())?;
+        let event = events[1..].partition_point(|&time| time <= self.choices.elapsed);
+        Some(Clock::compressed(&events, Millis::ZERO).resting_on(event))
+    }
+
+    /// A fix plays from the moment at which it is applied.
+    fn plays_from(&self, click: &Click) -> Option<usize> {
+        match click {
+            Click::Delay(_) => None,
+            Click::Select(outage) if outage.fix != Fix::Wait => self
+                .simulation()
+                .events()
+                .binary_search(&outage.fix_delay)
+                .ok(),
+            _ => Some(0),
+        }
+    }
+
+    fn seek(&mut self, event: usize) {
+        let events = self.simulation().events();
+        self.choices.elapsed = if event + 1 < events.len() {
+            events[event]
+        } else {
+            END
+        };
     }
 
     /// Returns the outcome at the time on the scrubber, or `ok` while the quiz hides it.
     fn outcome(&self) -> &'static str {
-        match self.simulation().in_progress(self.choices.elapsed()) {
+        match self.simulation().in_progress(self.choices.elapsed) {
             _ if !self.scene.reveals(self.choices) => "ok",
             Some(WaitReason::Blocked(rule)) => rule.as_str(),
             Some(WaitReason::Unmanaged) => "unmanaged",
@@ -135,23 +162,19 @@ impl State for NodeFailure {
 
     fn discoveries(&self) -> Vec<Question> {
         match self.scene {
-            Scene::Downtime => vec![Question::Guess, Question::Earlier],
+            Scene::Downtime => vec![Question::Guess],
             Scene::Failover => vec![Question::ForceDelete, Question::Taint, Question::Repair],
             Scene::Full => vec![Question::TwoWriters, Question::Unaided],
         }
     }
 
     fn shows(&self, question: Question) -> bool {
-        let LessonState {
-            outage,
-            guess,
-            tick,
-        } = self.choices;
+        let LessonState { outage, guess, .. } = self.choices;
         // Each simulation is guarded by the settings that can lead to its result.
         let result = || FixResult::new(outage);
         match question {
             Question::Guess => guess.is_some(),
-            Question::Earlier => tick < LAST_TICK,
+
             Question::ForceDelete => outage.fix == Fix::ForceDelete,
             Question::Taint => outage.fix == Fix::Taint,
             Question::Repair => outage.fix == Fix::Repair,
@@ -178,11 +201,8 @@ impl State for NodeFailure {
             shared,
             ..
         } = match question {
-            Question::Earlier if self.choices.guess.is_some() => {
-                return Hint::next_moment(Click::Seek(0), lang);
-            }
             // The quiz highlights all of its answers, so as not to reveal the right one.
-            Question::Guess | Question::Earlier => {
+            Question::Guess => {
                 return Instruction::Guess.hint(Click::Guess(Guess::Never), "");
             }
             Question::ForceDelete => with_fix(Fix::ForceDelete),
@@ -227,7 +247,7 @@ impl State for NodeFailure {
         let LessonState {
             outage,
             guess,
-            tick,
+            elapsed,
         } = self.choices;
         let (lang, scene, simulation) = (context.lang, self.scene, self.simulation());
         let onselect = context.on_click.reform(Click::Select);
@@ -235,12 +255,14 @@ impl State for NodeFailure {
             Some(Click::Select(outage)) => Some(outage),
             _ => None,
         };
-        let now = Some(self.choices.elapsed()).filter(|_| scene.reveals(self.choices));
+        let is_over = context.clock.as_ref().is_some_and(Clock::is_settled);
+        let now = context.clock.as_ref().map(Clock::now);
         let verdict = match now {
-            Some(now) => messages::verdict(simulation, guess, now, lang),
+            Some(_) => messages::verdict(simulation, guess, elapsed, lang),
             None => messages::quiz_verdict(lang),
         };
-        let is_over = now.is_some_and(|now| simulation.in_progress(now).is_none());
+        let mut tried = self.tried.clone();
+        tried.retain(|&fix| is_over || fix != outage.fix);
         let takeaway = match scene {
             Scene::Downtime => Label::DowntimeTakeaway,
             Scene::Failover => Label::FailoverTakeaway,
@@ -254,37 +276,22 @@ impl State for NodeFailure {
                         <SettingsPanel {lang} {outage} {next} onselect={&onselect} />
                     }
                     if scene != Scene::Downtime {
-                        <Fixes {lang} {scene} tried={self.tried.clone()} simulation={simulation.clone()} {next} {onselect} />
+                        <Fixes {lang} {scene} {tried} simulation={simulation.clone()} {next} {onselect} />
                     }
                     <div class="time">
                         if scene == Scene::Downtime {
-                            <Quiz {lang} {guess} onguess={context.on_click.reform(Click::Guess)} />
+                            <Quiz {lang} {guess} {is_over} onguess={context.on_click.reform(Click::Guess)} />
                         }
-                        <Picture {lang} simulation={simulation.clone()} {now} has_marker={scene == Scene::Full} />
+                        <Picture {lang} simulation={simulation.clone()} {now} {is_over} has_marker={scene == Scene::Full} />
                         if scene == Scene::Full {
                             <DelaySlider {lang} {outage} onselect={context.on_click.reform(Click::Delay)} />
-                        }
-                        if let Some(now) = now.filter(|_| scene != Scene::Failover) {
-                            <Scrubber
-                                {lang}
-                                position={usize::from(tick)}
-                                last={usize::from(LAST_TICK)}
-                                time={format_duration(now, lang)}
-                                interval=180
-                                suggested={matches!(context.next, Some(Click::Seek(_)))}
-                                onseek={context.on_click.reform(|tick| Click::Seek(tick as u8))}
-                            />
                         }
                     </div>
                 </>
             },
-            verdict: verdict_view(verdict, is_over && self.outcome() != "ok"),
+            verdict: verdict_view(verdict, is_over && self.outcome() != "ok", lang),
             takeaway: takeaway.text(lang),
-            footer: html! {
-                if scene != Scene::Downtime {
-                    <Command {lang} line={messages::command(outage.fix, &simulation.old_pod)} />
-                }
-            },
+            evidence: messages::command(outage.fix, &simulation.old_pod, lang),
             ..View::default()
         }
     }
@@ -296,7 +303,6 @@ mod tests {
     use crate::figure::testing::explore;
     use crate::figure::{Action, Demo, Tool};
     use tsunagu_lessons::node_failure::{MAX_FIX_DELAY_MINUTES, fix_delay, outages};
-    use tsunagu_model::time::Millis;
     use yew::Reducible;
 
     fn opening(scene: Scene) -> NodeFailure {
@@ -340,15 +346,11 @@ mod tests {
             ..QUIZ
         };
         let drag = [9, 8, 2].map(fix_at).map(Click::Delay);
-        let clicks = [
-            &[Click::Select(fix_at(10))],
-            &drag[..],
-            &[3, 4].map(Click::Seek),
-        ];
+        let clicks = [&[Click::Select(fix_at(10))], &drag[..]];
         let demo = Demo::after(opening(Scene::Full), clicks.concat());
-        assert_eq!((demo.steps(), demo.state.choices.tick), (3, 4));
+        assert_eq!(demo.steps(), 2);
         let undo = Action::Tool(Tool::Undo);
-        let demo = demo.reduce(undo).reduce(undo);
+        let demo = demo.reduce(undo);
         assert_eq!(demo.state.choices.outage, fix_at(10));
         let demo = demo.reduce(Action::Tool(Tool::Redo));
         assert_eq!(demo.state.choices.outage, fix_at(2));

@@ -6,18 +6,18 @@ mod impact;
 pub mod request_path;
 pub mod runbook;
 
-use crate::figure::{
-    Context, Figure, Hint, Instruction, Scrubber, State, View, failure_view, figure,
-};
+use crate::figure::{Clock, Context, Figure, Hint, Instruction, State, View, failure_view, figure};
+use crate::quorum::failed_write;
+use crate::terminal::prompted;
 use diagram::Diagram;
 use std::cell::OnceCell;
 use std::rc::Rc;
-use tsunagu_cluster_text::format_duration;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::outage::state::{OutageDuration, Scenario, Scene, UserAction};
 use tsunagu_lessons::outage::text::{self as messages, Label, Question};
 use tsunagu_lessons::outage::{Checkpoint, Example, Layout, OutageReport, Outcome, World};
 use tsunagu_lessons::permalink::LinkError;
+use tsunagu_model::time::Millis;
 use tsunagu_ui::components::{Choice, ChoiceOption};
 use yew::prelude::*;
 
@@ -104,38 +104,15 @@ impl Outage {
             .map_or(self.before(), |report| &report.during_outage)
     }
 
-    fn scrubber(&self, context: &Context<UserAction>) -> Html {
-        let Scenario {
-            duration, moment, ..
-        } = self.scenario();
-        let moments = duration.moments();
-        let time = match moment.or(duration.to_millis()) {
-            Some(time) => format_duration(time, context.lang),
-            None => Label::Permanent.text(context.lang).to_owned(),
-        };
-        html! {
-            <Scrubber
-                lang={context.lang}
-                position={moments.iter().take_while(|&&time| Some(time) != moment).count()}
-                last={self.report().map_or(0, |_| moments.len())}
-                {time}
-                interval=700
-                suggested={matches!(context.next, Some(UserAction::Seek(_)))}
-                onseek={context.on_click.reform(UserAction::Seek)}
-            />
-        }
-    }
-
-    fn verdict(&self, lang: Lang) -> Html {
-        let Some(report) = self.report() else {
-            return failure_view(messages::initial_verdict(lang));
-        };
-        let mut verdict = messages::verdict(self.layout(), report, lang);
-        if let Some(UserAction::SelectExample(_) | UserAction::SetDuration(_)) = self.actions.last()
-        {
-            verdict.reason.insert_str(0, Label::Replayed.text(lang));
-        }
-        failure_view(verdict)
+    /// Returns the times at which something changes, and the end of the outage.
+    fn events(&self) -> Vec<Millis> {
+        let end = self.scenario().duration.end();
+        let changes = self
+            .whole()
+            .report()
+            .into_iter()
+            .flat_map(OutageReport::changes);
+        changes.filter(|&time| time < end).chain([end]).collect()
     }
 }
 
@@ -166,8 +143,21 @@ impl State for Outage {
         }
     }
 
-    fn is_slide(click: &UserAction) -> bool {
-        matches!(click, UserAction::Seek(_))
+    fn clock(&self) -> Option<Clock> {
+        let Scenario {
+            failed_domain,
+            moment,
+            ..
+        } = self.scenario();
+        let events = failed_domain
+            .filter(|_| !self.is_small())
+            .map(|_| self.events())?;
+        let event = events[1..].partition_point(|&time| moment.is_none_or(|now| time <= now));
+        Some(Clock::compressed(&events, Millis::ZERO).resting_on(event))
+    }
+
+    fn seek(&mut self, event: usize) {
+        self.apply(UserAction::Seek(self.events()[event]));
     }
 
     fn outcome(&self) -> &'static str {
@@ -179,7 +169,7 @@ impl State for Outage {
         match self.scene {
             Scene::SharedDomains => vec![Question::OnlyQuorum, Question::Everything],
             Scene::ThirdSite => vec![Question::Node, Question::ThreeSites],
-            Scene::Full => vec![Question::NoService, Question::Earlier],
+            Scene::Full => vec![Question::NoService, Question::Recovery],
         }
     }
 
@@ -187,7 +177,6 @@ impl State for Outage {
         let Scenario {
             example,
             failed_domain,
-            moment,
             ..
         } = self.scenario();
         let has_outcome = |outcome| self.report().is_some_and(|it| it.outcome() == outcome);
@@ -197,9 +186,8 @@ impl State for Outage {
             Question::ThreeSites => {
                 (example, failed_domain) == (Example::ThreeSites, Some("site-a"))
             }
-            Question::Node => failed_domain == Some("node-a1"),
+            Question::Node | Question::Recovery => failed_domain == Some("node-a1"),
             Question::NoService => has_outcome(Outcome::QuorumOnly),
-            Question::Earlier => failed_domain == Some("node-a1") && moment.is_some(),
         }
     }
 
@@ -210,12 +198,9 @@ impl State for Outage {
     fn hint(&self, question: Question, lang: Lang) -> Hint<UserAction> {
         let scenario = self.scenario();
         let (example, domain) = match question {
-            Question::Earlier if scenario.failed_domain == Some("node-a1") => {
-                return Hint::next_moment(UserAction::Seek(0), lang);
-            }
             Question::OnlyQuorum => (Example::TwoSites, "hv-a"),
             Question::Everything => (Example::TwoSites, "site-a"),
-            Question::Node | Question::Earlier => (scenario.example, "node-a1"),
+            Question::Node | Question::Recovery => (scenario.example, "node-a1"),
             Question::ThreeSites => (Example::ThreeSites, "site-a"),
             Question::NoService => (Example::TwoSites, "lb-a"),
         };
@@ -241,6 +226,11 @@ impl State for Outage {
             Scene::ThirdSite => Label::ThirdSiteTakeaway,
             Scene::Full => Label::Takeaway,
         };
+        let verdict = match self.report() {
+            Some(report) => messages::verdict(self.layout(), report, lang),
+            None => messages::initial_verdict(lang),
+        };
+        let has_route = self.report().is_none_or(OutageReport::has_load_balancer);
         View {
             class: classes!("outage", self.is_small().then_some("small")),
             body: html! {
@@ -249,13 +239,13 @@ impl State for Outage {
                         { settings(self, next, on_click, lang) }
                     }
                     { Diagram { state: self, context }.render() }
-                    if self.scene == Scene::Full {
-                        { self.scrubber(context) }
-                    }
-                    { impact::view(self, lang) }
                 </>
             },
-            verdict: self.verdict(lang),
+            verdict: failure_view(verdict, lang),
+            evidence: failed_write(&self.checkpoint().quorum, has_route)
+                .as_ref()
+                .map(prompted),
+            footer: impact::view(self, lang),
             takeaway: takeaway.text(lang),
             ..View::default()
         }
@@ -353,6 +343,9 @@ mod tests {
             );
             state.report().expect("a node has failed").working_pods(0)
         };
-        assert_eq!((running(&[UserAction::Seek(0)]), running(&[])), (2, 3));
+        assert_eq!(
+            (running(&[UserAction::Seek(Millis(1))]), running(&[])),
+            (2, 3)
+        );
     }
 }

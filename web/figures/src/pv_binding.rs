@@ -222,7 +222,11 @@ impl State for PvBinding {
                     />
                 </div>
             },
-            verdict: verdict_view(verdict, self.outcome() != "ok"),
+            verdict: verdict_view(verdict, self.outcome() != "ok", lang),
+            evidence: (self.request.scene == Scene::Class && result.is_some()).then(|| {
+                let class = self.request.storage_class().unwrap_or("\"\"");
+                format!("$ kubectl get pvc data -o yaml\n  storageClassName: {class}")
+            }),
             takeaway: takeaway.text(lang),
             ..View::default()
         }

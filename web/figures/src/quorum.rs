@@ -9,12 +9,14 @@ mod picture;
 pub mod placement;
 pub mod slow_vpn;
 pub mod tables;
+pub mod two_clusters;
 mod votes;
 
 pub use diagram::ClickTarget;
 pub use failures::FailurePicture;
 
 use crate::figure::{Context, Figure, Hint, Instruction, State, View, figure, verdict_view};
+use crate::terminal::prompted;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
@@ -24,6 +26,7 @@ use tsunagu_lessons::quorum::text::{self as messages, Label, Question};
 use tsunagu_lessons::quorum::{Plan, Preset, SLUG, WriteAvailability};
 use tsunagu_model::quorum::{Command, DomainKind, Domains, World};
 use tsunagu_model::{Step, Timeline};
+use tsunagu_printer::etcd::{WRITE_TIMEOUT, unreachable_api};
 use tsunagu_ui::components::{Choice, ChoiceOption};
 use yew::prelude::*;
 
@@ -37,6 +40,17 @@ const PLACEMENTS: [Preset; 4] = [
     Preset::ThreeSites,
     Preset::SharedIsp,
 ];
+
+/// Returns a command that changes the cluster and its error, if it fails. `has_route` is whether
+/// `kubectl` can reach the API servers that are up, which run next to the members.
+pub(crate) fn failed_write(world: &World, has_route: bool) -> Option<(String, String)> {
+    let error = match world.leader() {
+        _ if !has_route || world.voters_up().is_empty() => unreachable_api("10.0.0.10"),
+        None => WRITE_TIMEOUT.into(),
+        Some(_) => return None,
+    };
+    Some(("kubectl apply -f app.yaml".into(), error + "\n"))
+}
 
 /// A click on one of the figure's controls.
 #[derive(Clone, Debug, PartialEq)]
@@ -261,7 +275,8 @@ impl State for Quorum {
                     />
                 </>
             },
-            verdict: verdict_view(self.verdict(lang), is_failure),
+            verdict: verdict_view(self.verdict(lang), is_failure, lang),
+            evidence: failed_write(world, true).as_ref().map(prompted),
             takeaway: Label::Takeaway.text(lang),
             ..View::default()
         }

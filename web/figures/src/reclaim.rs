@@ -12,6 +12,7 @@ use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::reclaim::text::{self as messages, Label, Question};
 use tsunagu_lessons::reclaim::{self, DataLocation, UserAction};
 use tsunagu_model::cluster::World;
+use tsunagu_printer::manifest::uid;
 
 /// The interactive figure.
 pub const FIGURE: Figure = figure!(reclaim::SLUG, Label::Title, Reclaim::new(Vec::new()));
@@ -27,6 +28,14 @@ impl Reclaim {
     fn new(clicks: Vec<UserAction>) -> Reclaim {
         let world = reclaim::replay(&clicks);
         Reclaim { clicks, world }
+    }
+
+    /// Returns the UIDs that keep a recreated PVC from the Released PV.
+    fn evidence(&self) -> Option<String> {
+        let old = self.world.volume(reclaim::ORIGINAL_VOLUME)?.claim?;
+        let [old, new] = [old, reclaim::current_claim(&self.world)?].map(uid);
+        self.shows(Question::NotRebound)
+            .then(|| format!("pv/pv-1      claimRef.uid: {old}\npvc/uploads  metadata.uid: {new}"))
     }
 }
 
@@ -106,7 +115,11 @@ impl State for Reclaim {
         View {
             class: "reclaim".into(),
             body: Picture { world, context }.render(),
-            verdict: failure_view(messages::verdict(world, self.clicks.last().copied(), lang)),
+            verdict: failure_view(
+                messages::verdict(world, self.clicks.last().copied(), lang),
+                lang,
+            ),
+            evidence: self.evidence(),
             takeaway: Label::Takeaway.text(lang),
             ..View::default()
         }

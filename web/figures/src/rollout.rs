@@ -6,10 +6,12 @@ mod timeline;
 
 pub(crate) use picture::orders;
 
+use crate::figure::motion::Cue;
 use crate::figure::{
-    Context, Figure, FigureProps, Hint, Instruction, Scrubber, State, View, figure, frame,
+    Clock, Context, Figure, FigureProps, Hint, Instruction, State, View, figure, frame,
     verdict_view,
 };
+use crate::terminal::prompted;
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
@@ -58,8 +60,6 @@ enum Click {
     Schedule(Target),
     /// Changes the setup, and replays the update if there was one.
     Choose(Setup),
-    /// Shows the frame with this index.
-    Seek(usize),
 }
 
 /// The reader's choices, and the simulated update that they lead to.
@@ -69,8 +69,6 @@ struct Rollout {
     names: Option<ObjectNames>,
     choices: LessonState,
     run: Rc<Run>,
-    /// Whether the last click replayed the update under another setup.
-    was_replayed: bool,
 }
 
 impl Rollout {
@@ -83,7 +81,6 @@ impl Rollout {
             names,
             choices: LessonState { scenario, frame },
             run: Rc::new(run),
-            was_replayed: false,
         }
     }
 
@@ -107,23 +104,31 @@ impl Rollout {
         }
     }
 
-    fn verdict(&self, lang: Lang) -> Html {
-        let (scenario, frame) = (self.choices.scenario, self.frame());
-        let mut verdict = messages::verdict(scenario, &self.run, frame, lang);
-        if self.was_replayed {
-            verdict.summary = messages::replayed(scenario.setup, &verdict.summary, lang);
-        }
-        // The event is printed as by `kubectl describe pod`.
-        let event = frame.multi_attach.as_ref();
-        html! {
-            <div class="status">
-                { verdict_view(verdict, frame.is_deadlocked) }
-                if let Some(message) = event.map(|event| multi_attach_message(&frame.world, event)) {
-                    <p class="event" data-role="event" lang="en">{ message }</p>
-                }
-            </div>
-        }
+    /// Returns the new pod's Multi-Attach event, and what the Deployment reports in the end.
+    fn evidence(&self) -> Option<String> {
+        let frame = self.frame();
+        let event = multi_attach_message(&frame.world, frame.multi_attach.as_ref()?);
+        let report = deadline_report(frame).as_ref().map(prompted);
+        Some(format!("{event}\n{}", report.unwrap_or_default()))
     }
+}
+
+/// Returns the clock of a run, at rest on a frame. A new pod gets a moment to write.
+pub(crate) fn clock(run: &Run, frame: usize) -> Clock {
+    let events = Vec::from_iter(run.frames().iter().map(|it| it.elapsed.unwrap_or_default()));
+    let tail = Millis::secs(if run.last().is_deadlocked { 0 } else { 3 });
+    Clock::compressed(&events, tail).resting_on(frame)
+}
+
+/// Returns the command that shows a missed progress deadline and its output, once that has passed.
+pub(crate) fn deadline_report(frame: &Frame) -> Option<(String, String)> {
+    let (_, deployment) = frame.world.workloads().next()?;
+    (frame.elapsed? >= rollout::DEADLOCK_WAIT).then(|| {
+        (
+            format!("kubectl describe deploy {}", deployment.name()),
+            "Progressing  False  ProgressDeadlineExceeded\n".into(),
+        )
+    })
 }
 
 impl State for Rollout {
@@ -147,13 +152,27 @@ impl State for Rollout {
                 *self = Rollout::new(names, Scenario::new(scenario.setup, target))
             }
             Click::Choose(setup) => *self = Rollout::new(names, Scenario { setup, ..scenario }),
-            Click::Seek(frame) => self.choices.frame = frame.min(self.run.frames().len() - 1),
         }
-        self.was_replayed = matches!(click, Click::Choose(_)) && scenario.target.is_some();
     }
 
-    fn is_slide(click: &Click) -> bool {
-        matches!(click, Click::Seek(_))
+    fn clock(&self) -> Option<Clock> {
+        let LessonState { scenario, frame } = self.choices;
+        scenario.target.map(|_| clock(&self.run, frame))
+    }
+
+    /// The first frame is the one before the update.
+    fn plays_from(&self, _: &Click) -> Option<usize> {
+        Some(1)
+    }
+
+    fn seek(&mut self, event: usize) {
+        self.choices.frame = event;
+    }
+
+    fn motion(&self, playback: Option<&Clock>) -> Vec<Cue> {
+        playback
+            .map(|clock| picture::cues(self, clock))
+            .unwrap_or_default()
     }
 
     fn outcome(&self) -> &'static str {
@@ -207,27 +226,21 @@ impl State for Rollout {
     }
 
     fn view(&self, context: &Context<Click>) -> View {
-        let lang = context.lang;
+        let (frame, lang) = (self.frame(), context.lang);
+        let verdict = messages::verdict(self.choices.scenario, &self.run, frame, lang);
         View {
             class: "rollout".into(),
             body: html! {
                 <>
                     { setup_choice(self.choices.scenario.setup, context) }
                     { picture::view(self, context) }
-                    <Scrubber
-                        {lang}
-                        position={self.choices.frame}
-                        last={self.run.frames().len() - 1}
-                        time={timeline::time(self.frame(), lang)}
-                        interval=1800
-                        onseek={context.on_click.reform(Click::Seek)}
-                    />
-                    { timeline::view(self, context) }
+                    { timeline::view(self, lang) }
                 </>
             },
-            verdict: self.verdict(lang),
+            verdict: verdict_view(verdict, frame.is_deadlocked, lang),
+            evidence: self.evidence(),
             takeaway: Label::Takeaway.text(lang),
-            motion: picture::cues(self),
+
             ..View::default()
         }
     }
@@ -257,7 +270,7 @@ fn setup_choice(current: Setup, context: &Context<Click>) -> Html {
 mod tests {
     use super::*;
     use crate::figure::testing::explore;
-    use crate::figure::{Action, Demo, Tool};
+    use crate::figure::{Action, Demo, Playback, Tool};
     use yew::Reducible;
 
     #[test]
@@ -266,7 +279,7 @@ mod tests {
             Setup::ALL.map(Click::Choose),
             Target::ALL.map(Click::Schedule),
         );
-        let clicks = [&setups[..], &targets, &[Click::Seek(1)]].concat();
+        let clicks = [&setups[..], &targets].concat();
         explore(
             Rollout::new(None, Scenario::default()),
             &clicks,
@@ -284,14 +297,18 @@ mod tests {
     }
 
     #[test]
-    fn a_drag_is_one_undo_step_even_if_it_starts_in_place() {
-        let steps = |frames: &[usize]| {
-            let start = Rollout::deadlocked(ObjectNames::default());
-            Demo::after(start, frames.iter().copied().map(Click::Seek)).steps()
-        };
-        // A seek beyond the last frame stays at the last frame, where the figure opens.
-        let in_place = usize::MAX;
-        assert_eq!(steps(&[in_place]), 0);
-        assert_eq!((steps(&[1, 0]), steps(&[in_place, 1, 0])), (1, 1));
+    fn playback_asks_before_it_answers_and_takes_no_step() {
+        let opening = Rollout::new(None, Scenario::default());
+        let result = Demo::after(opening, [Click::Schedule(Target::SameNode)]);
+        let hint = |demo: &Demo<Rollout>| demo.hint(Lang::En).expect("a hint").1;
+        let playing = result.clone().reduce(Action::Playback(Playback::Start));
+        assert_eq!(playing.state.choices.frame, 1);
+        assert_eq!(hint(&playing), Question::SameNode.text(Lang::En));
+        assert_eq!((&playing.code, playing.steps()), (&result.code, 1));
+        let over = playing.reduce(Action::Playback(Playback::Advance(60_000)));
+        assert_eq!(
+            (over.state.choices, hint(&over)),
+            (result.state.choices, hint(&result))
+        );
     }
 }

@@ -1,6 +1,7 @@
 //! What the figures with a volume and its nodes share: the file on the volume, the line to a node,
 //! and the motion along it.
 
+use crate::figure::clock::{BEAT, Clock};
 use crate::figure::motion::{Cue, Direction, Token};
 use tsunagu_i18n::{Lang, texts};
 use tsunagu_ui::components::{File, Icon, Shape, Writer};
@@ -145,6 +146,31 @@ impl Script {
         }
     }
 
+    /// Starts with the current event of a clock, in a diagram with two nodes. `attached`
+    /// says which of them had the volume before it, and which have it now. Until the next event, the
+    /// data of each writer reaches the disk at the end of every beat.
+    pub(crate) fn playback(
+        scope: String,
+        clock: &Clock,
+        attached: [[bool; 2]; 2],
+        writers: &[(Column, &str)],
+    ) -> Script {
+        let mut script = Script::new(scope);
+        for beat in clock.beats() {
+            script.now = beat + BEAT - Script::TRIP;
+            script.write(writers, 0);
+        }
+        script.now = clock.span(clock.event()).start;
+        for (index, node) in [Column::Left, Column::Right].into_iter().enumerate() {
+            match attached.map(|nodes| nodes[index]) {
+                [false, true] => script.attach(node),
+                [true, false] => script.detach(node),
+                _ => {}
+            }
+        }
+        script
+    }
+
     /// The PVC's request travels to the place of the volume, which then appears.
     pub(crate) fn provision(&mut self) {
         let route = [self.select(".claim b"), self.select(".file-disk")];
@@ -204,7 +230,7 @@ impl Script {
     }
 
     /// Makes the matching elements appear now.
-    pub(crate) fn appear(&mut self, selector: &str) {
+    fn appear(&mut self, selector: &str) {
         self.cues.push(Cue::appear(self.now, self.select(selector)));
     }
 

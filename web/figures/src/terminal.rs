@@ -13,7 +13,7 @@ use crate::storage::Orders;
 use tsunagu_i18n::{Lang, texts};
 use tsunagu_lessons::permalink::{self, LinkError};
 use tsunagu_model::cluster::{Event, World};
-use tsunagu_printer::Printer;
+use tsunagu_printer::{Printer, table};
 use tsunagu_ui::components::File;
 
 /// The manifests and commands for one state of a figure.
@@ -52,6 +52,9 @@ texts! {
         LoadBalancerDown:
             "ロードバランサーが停止しているので、kubectl は API サーバーに直接接続する必要がある。",
             "The load balancer is down, so kubectl must connect to an API server directly.";
+        CutOff:
+            "kubectl が示すのはコントロールプレーンの認識だ。通信が切れただけのノードでは、Terminating の Pod も動き続けている。",
+            "kubectl shows what the control plane believes. On a node that is only cut off, even a Terminating pod still runs.";
         WaitingPod:
             "実際のクラスターでは、この操作は Pod が始める。ここでは Pod「example」がクリックの代わりをする。",
             "In a real cluster, a pod triggers this step. The pod example stands in for your click.";
@@ -64,9 +67,7 @@ texts! {
 impl Terminal {
     /// Returns a terminal whose commands are also the input for the diagnosis.
     fn from_commands(commands: Vec<(String, String)>) -> Terminal {
-        let lines = commands
-            .iter()
-            .map(|(command, output)| format!("$ {command}\n{output}\n"));
+        let lines = commands.iter().map(|it| prompted(it) + "\n");
         Terminal {
             dump: Some(Dump::Transcript(lines.collect())),
             commands,
@@ -90,6 +91,19 @@ impl Terminal {
         // The trailing prompt shows that the output is not truncated.
         Some(transcript + "$ ")
     }
+}
+
+/// Returns `kubectl get nodes` with the name, the status and the roles of each node.
+fn get_nodes(rows: Vec<[String; 3]>) -> (String, String) {
+    (
+        "kubectl get nodes".into(),
+        table(&["NAME", "STATUS", "ROLES"], rows, "   "),
+    )
+}
+
+/// Returns a command line after a prompt, followed by its output.
+pub(crate) fn prompted((command, output): &(String, String)) -> String {
+    format!("$ {command}\n{output}")
 }
 
 /// Returns the terminal for the slug of a figure and a permalink body, or `None` if the function

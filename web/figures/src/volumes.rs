@@ -13,7 +13,8 @@ mod verdict;
 
 pub(crate) use picture::orders;
 
-use crate::figure::{Context, Figure, Hint, State, View, figure};
+use crate::figure::motion::Cue;
+use crate::figure::{Clock, Context, Figure, Hint, State, View, figure};
 use log::EventLog;
 use picture::Picture;
 use settings::SettingsPanel;
@@ -134,12 +135,20 @@ impl State for Volumes {
         Some(Click::Do(UserAction::StartPod(node)))
     }
 
+    fn motion(&self, _: Option<&Clock>) -> Vec<Cue> {
+        self.session
+            .clusters()
+            .iter()
+            .flat_map(motion::cues)
+            .collect()
+    }
+
     fn view(&self, context: &Context<Click>) -> View {
         let (session, lang) = (&self.session, context.lang);
         let scene = session.scene();
         let volume = session.cluster().volume();
         let zone = volume.and_then(|volume| volume.zone.as_ref());
-        let clusters = session.clusters().iter();
+
         View {
             class: classes!("volumes", (scene != Scene::Full).then_some("small")),
             data: vec![
@@ -169,7 +178,7 @@ impl State for Volumes {
                     <EventLog {lang} session={session.clone()} />
                 }
             },
-            motion: clusters.flat_map(motion::cues).collect(),
+            evidence: None,
         }
     }
 }

@@ -22,11 +22,12 @@ const PACKAGES: &[&str] = &[
 
 #[cfg(feature = "playground")]
 const PLAYGROUND: Option<App> = {
-    use tsunagu_playground_page::{Playground, START_SCRIPT, STYLE, course, showcase};
+    use tsunagu_playground_page::{Playground, START_SCRIPT, STYLE, course, permalink, showcase};
     Some(App {
         view: |lang| yew::html! { <Playground {lang} is_page=true /> },
         showcase,
         challenges: course,
+        permalink,
         style: STYLE,
         start_script: START_SCRIPT,
     })

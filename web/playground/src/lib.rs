@@ -12,6 +12,7 @@ mod terminal;
 #[cfg(all(test, target_arch = "wasm32"))]
 mod tests;
 mod text;
+mod timeline;
 
 pub use task::course;
 
@@ -27,9 +28,9 @@ use std::rc::Rc;
 use task::Task;
 use terminal::{Terminal, Transcript};
 use text::Text;
-use tsunagu_figures::figure::Scrubber;
+use timeline::Timeline;
 use tsunagu_i18n::Lang;
-use tsunagu_playground::{FREE_PLAY, Input, Session};
+use tsunagu_playground::{Challenge, FREE_PLAY, Input, Session};
 use tsunagu_ui::components::{Button, Toolbar};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
@@ -179,14 +180,13 @@ pub fn Playground(props: &PlaygroundProps) -> Html {
         (Pane::Terminal, Text::Terminal),
     ];
     html! {
-        <div class="lesson-container workbench" lang={lang.tag()} popover={is_expanded.then_some("manual")} ref={root}>
+        <div class="lesson-container workbench" lang={lang.tag()} popover={is_expanded.then_some("manual")} ref={&root}>
             <div class="lesson playground" data-lesson="playground" data-outcome={outcome} data-pane={<&str>::from(state.pane)}>
                 <div class="lesson-header">
                     <h2>{ session.challenge().title.get(lang) }</h2>
-                    <Scrubber
-                        {lang} {position} {last} interval=500 stops_at_end=true
+                    <Timeline
+                        {lang} {position} {last} root={&root}
                         time={tsunagu_cluster_text::format_duration(session.elapsed(), lang)}
-                        suggested={position + 1 == last}
                         onseek={dispatch.reform(Action::Seek)}
                     />
                     <Toolbar
@@ -248,14 +248,15 @@ fn notices(state: &State) -> Html {
 /// # Panics
 /// If the built-in example does not start, which a test rules out.
 pub fn showcase(lang: Lang) -> Html {
-    let mut session = Session::start(FREE_PLAY[0].1, lang).expect("the example starts");
-    for line in [
-        "kubectl exec db-0 -- sh -c 'echo order-2 >> /data/orders.txt'",
-        "kubectl drain node-a",
-        "kubectl exec db-0 -- cat /data/orders.txt",
-    ] {
-        session.push(Input::Run(line.into()));
-    }
+    let session = session_after(
+        FREE_PLAY[0].0,
+        &[
+            "kubectl exec db-0 -- sh -c 'echo order-2 >> /data/orders.txt'",
+            "kubectl drain node-a",
+            "kubectl exec db-0 -- cat /data/orders.txt",
+        ],
+        lang,
+    );
     let (session, dispatch) = (Rc::new(session), Callback::noop());
     html! {
         <div class="lesson-container">
@@ -267,6 +268,24 @@ pub fn showcase(lang: Lang) -> Html {
             </div>
         </div>
     }
+}
+
+/// Returns the permalink code of a built-in challenge after these command lines.
+///
+/// # Panics
+/// If there is no challenge with this name.
+#[must_use]
+pub fn permalink(name: &str, lines: &[&str]) -> String {
+    state::permalink(name, &session_after(name, lines, Lang::En).encode())
+}
+
+fn session_after(name: &str, lines: &[&str], lang: Lang) -> Session {
+    let source = Challenge::built_in(name).expect("a built-in challenge");
+    let mut session = Session::start(source, lang).expect("it starts");
+    for &line in lines {
+        session.push(Input::Run(line.into()));
+    }
+    session
 }
 
 /// A property that is compared by its address.

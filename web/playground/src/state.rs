@@ -103,6 +103,10 @@ pub(crate) enum Action {
     Share(bool),
 }
 
+pub(crate) fn permalink(start: &str, steps: &str) -> String {
+    format!("v{FORMAT_VERSION}.playground.{start}~{steps}")
+}
+
 impl State {
     /// Opens the challenge and the link. If that fails, shows the error over what can be opened.
     pub(crate) fn open(props: &PlaygroundProps) -> State {
@@ -195,7 +199,7 @@ impl State {
 
     /// Returns the permalink code for these steps from this start.
     pub(crate) fn permalink(&self, steps: &str) -> String {
-        format!("v{FORMAT_VERSION}.playground.{}~{steps}", self.name)
+        permalink(&self.name, steps)
     }
 
     fn reopen(&mut self, props: &PlaygroundProps, is_chosen: bool) {

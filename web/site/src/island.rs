@@ -16,7 +16,8 @@ use web_sys::{CustomEvent, CustomEventInit, Element};
 use yew::Renderer;
 use yew::prelude::*;
 
-/// Starts each of these figures that the page has an element for. `observe` supplies their panels.
+/// Starts each of these figures that the page has an element for. `observe` supplies the panels of
+/// those that were prerendered with one.
 pub fn start(figures: &'static [Figure], observe: Option<Observe>) {
     let lang = Lang::from_tag(&document_element().get_attribute("lang").unwrap_or_default());
     for figure in figures {
@@ -28,6 +29,8 @@ pub fn start(figures: &'static [Figure], observe: Option<Observe>) {
         let Ok(root) = document().create_element("div") else {
             continue;
         };
+        let observe =
+            observe.filter(|_| matches!(container.query_selector(".terminal"), Ok(Some(_))));
         let on_ready = Callback::from({
             let root = root.clone();
             move |()| reveal(&container, &root)
@@ -107,17 +110,17 @@ pub fn Island(props: &IslandProps) -> Html {
             move || drop(listener)
         }
     });
-    let on_event = use_callback(code.setter(), move |event, code| {
+    let on_event = use_callback((), move |event, ()| {
         if let FigureEvent::Step { state, .. } = event {
             store(figure, &state);
-            code.set(state.into());
         }
     });
 
+    let on_show = use_callback(code.setter(), |shown, code| code.set(shown));
     let (state, key) = (*followed).clone();
     html! {
         <>
-            <FigureView {key} figures={slice::from_ref(figure)} slug={figure.slug} {state} {lang} {on_event} />
+            <FigureView {key} figures={slice::from_ref(figure)} slug={figure.slug} {state} {lang} {on_event} {on_show} />
             <div key="panel" class="panel">
                 if let Some(observe) = observe {
                     <Panel {observe} code={(*code).clone()} {lang} />

@@ -3,9 +3,7 @@
 //! The text is Markdown in `web/site/articles/`. A link such as `[pods](term:pod)` marks a term,
 //! which gets the color of the elements with `data-term="pod"` in the figures.
 //!
-//! A link such as `[Attach](click:)` names a control of the next figure, and `click:node-b` one
-//! inside that group. `[hints](click:*)` stands for following the hints to their end. A browser
-//! test makes these clicks in order, and expects the takeaway.
+//! A link such as `[Run it](playground:2)` opens the playground after that many [`Lesson::steps`].
 //!
 //! A comment on a line of its own inserts generated content:
 //!
@@ -17,6 +15,8 @@
 
 use crate::SiteText;
 use crate::island::Island;
+use crate::page::App;
+use crate::paths::{self, TO_ROOT};
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 use tsunagu_figures::figure::Figure;
 use tsunagu_figures::terminal::{self, Observe};
@@ -41,6 +41,8 @@ pub struct Lesson {
     pub rules: fn(Lang) -> Vec<RuleRow>,
     /// The reference tables that are computed from a simulator.
     pub tables: &'static [Table],
+    /// The commands of each step, in the playground's scenario that is named after the lesson.
+    pub steps: &'static [&'static [&'static str]],
 }
 
 /// A table that an article can insert by name.
@@ -76,8 +78,17 @@ impl Lesson {
     }
 
     /// Renders the article without its title, as the parts before and after `<!-- next -->`.
-    pub(crate) fn view(&self, lang: Lang) -> [Html; 2] {
-        let html = to_html(self.split(lang).1, lang);
+    pub(crate) fn view(&self, playground: Option<App>, lang: Lang) -> [Html; 2] {
+        let link = |steps: usize| {
+            let code =
+                playground.map(|app| (app.permalink)(self.slug, &self.steps[..steps].concat()));
+            format!(
+                "{TO_ROOT}{}#{}",
+                paths::playground(lang),
+                code.unwrap_or_default()
+            )
+        };
+        let html = to_html(self.split(lang).1, link, lang);
         let (body, reference) = html.split_once("<!-- next -->").unwrap_or((&html, ""));
         let appendix = |section: &str| {
             let (title, content) = section.split_once("</h2>")?;
@@ -130,7 +141,7 @@ pub(crate) fn island(figure: &'static Figure, observe: Option<Observe>, lang: La
     }
 }
 
-fn to_html(markdown: &str, lang: Lang) -> String {
+fn to_html(markdown: &str, playground: impl Fn(usize) -> String, lang: Lang) -> String {
     let (mut end_tag, mut ends_clause) = (None, false);
     let events = Parser::new_ext(markdown, Options::ENABLE_TABLES).filter_map(|event| {
         match &event {
@@ -141,7 +152,10 @@ fn to_html(markdown: &str, lang: Lang) -> String {
                         format!(r#"<span data-term="{term}" tabindex="-1">"#),
                         "</span>",
                     ),
-                    Some(("click", group)) => (format!(r#"<kbd data-in="{group}">"#), "</kbd>"),
+                    Some(("playground", steps)) => {
+                        let url = playground(steps.parse().expect("a number of steps"));
+                        (format!(r#"<a href="{url}">"#), "</a>")
+                    }
                     _ => return Some(event),
                 };
                 end_tag = Some(end);

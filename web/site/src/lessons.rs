@@ -54,6 +54,7 @@ pub const LESSONS: &[Lesson] = &[
         ],
         thumbnail: include_str!("../thumbnails/volumes.svg"),
         question: SiteText::VolumesQuestion,
+        steps: &[],
         rules: rules!(
             tsunagu_model::volume::Rule::ALL,
             tsunagu_lessons::volumes::text::rule
@@ -66,6 +67,7 @@ pub const LESSONS: &[Lesson] = &[
         figures: &[rollout::FIGURE],
         thumbnail: include_str!("../thumbnails/rollout.svg"),
         question: SiteText::RolloutQuestion,
+        steps: &[],
         rules: rules!(
             &[
                 Rule::AttachedElsewhere,
@@ -90,6 +92,7 @@ pub const LESSONS: &[Lesson] = &[
         ],
         thumbnail: include_str!("../thumbnails/node-failure.svg"),
         question: SiteText::NodeFailureQuestion,
+        steps: &[],
         rules: rules!(&WAIT_RULES, tsunagu_cluster_text::rule),
         tables: &[Table {
             name: "combinations",
@@ -107,6 +110,7 @@ pub const LESSONS: &[Lesson] = &[
         ],
         thumbnail: include_str!("../thumbnails/pv-binding.svg"),
         question: SiteText::PvBindingQuestion,
+        steps: &[],
         rules: pv_binding_rules,
         tables: &[],
     },
@@ -116,6 +120,7 @@ pub const LESSONS: &[Lesson] = &[
         figures: &[reclaim::FIGURE],
         thumbnail: include_str!("../thumbnails/reclaim.svg"),
         question: SiteText::ReclaimQuestion,
+        steps: &[],
         rules: rules!(
             &[
                 Rule::ClaimInUse,
@@ -138,6 +143,22 @@ pub const LESSONS: &[Lesson] = &[
         ],
         thumbnail: include_str!("../thumbnails/late-binding.svg"),
         question: SiteText::LateBindingQuestion,
+        steps: &[
+            &["kubectl apply -f app.yaml", "kubectl get pods"],
+            &[
+                "kubectl apply -f claim.yaml",
+                "kubectl get sandboxclaims,pods",
+            ],
+            &[
+                "sh bind.sh session-1",
+                "kubectl logs $(kubectl get sandboxclaim session-1 -o jsonpath='{.status.sandbox.name}')",
+            ],
+            &[
+                "kubectl delete sandboxclaim session-1 --wait=false",
+                "sh on-node.sh session-1 'rm .ready && sleep 1 && umount data'",
+                r#"kubectl patch sandboxclaim session-1 --type=merge -p '{"metadata":{"finalizers":null}}'"#,
+            ],
+        ],
         rules: rules!(
             tsunagu_model::sandbox::Rule::ALL,
             tsunagu_lessons::late_binding::text::sandbox::rule
@@ -165,9 +186,11 @@ pub const LESSONS: &[Lesson] = &[
             quorum::partition::FIGURE,
             quorum::slow_vpn::FIGURE,
             quorum::placement::FIGURE,
+            quorum::two_clusters::FIGURE,
         ],
         thumbnail: include_str!("../thumbnails/quorum.svg"),
         question: SiteText::QuorumQuestion,
+        steps: &[],
         rules: rules!(
             tsunagu_model::quorum::Rule::ALL,
             tsunagu_lessons::quorum::text::rule
@@ -198,6 +221,7 @@ pub const LESSONS: &[Lesson] = &[
         ],
         thumbnail: include_str!("../thumbnails/outage.svg"),
         question: SiteText::OutageQuestion,
+        steps: &[],
         rules: rules!(
             tsunagu_lessons::outage::Rule::ALL,
             tsunagu_lessons::outage::text::rule

@@ -8,7 +8,7 @@ use crate::{SiteText, paths};
 use std::slice;
 use tsunagu_figures::prerender::render;
 use tsunagu_figures::style::{minify, stylesheet};
-use tsunagu_figures::{BUNDLES, Bundle, CHAPTER};
+use tsunagu_figures::{BUNDLES, Bundle, CHAPTER, CLUSTER};
 use tsunagu_i18n::Lang;
 use tsunagu_ui::ChallengeSummary;
 use tsunagu_ui::style::PAGE_STYLE;
@@ -55,6 +55,8 @@ pub struct App {
     pub showcase: fn(Lang) -> Html,
     /// Returns its challenges, easiest first.
     pub challenges: fn(Lang) -> Vec<ChallengeSummary>,
+    /// Returns the URL fragment that opens the scenario with this name, after these commands.
+    pub permalink: fn(&str, &[&str]) -> String,
     /// Its CSS.
     pub style: &'static str,
     /// The JavaScript that starts it, as for [`Site::script`].
@@ -114,16 +116,16 @@ impl Page {
         }
     }
 
-    /// Returns the bundle of the page's figures, and the name of their WebAssembly module.
-    fn figures(self) -> Option<(&'static Bundle, &'static str)> {
+    /// Returns the bundles of the page's figures, and the name of the first WebAssembly module.
+    fn figures(self) -> Option<(&'static [Bundle], &'static str)> {
         match self {
-            Page::Front => Some((&CHAPTER, "front")),
+            Page::Front => Some((&[CHAPTER, CLUSTER], "front")),
             Page::Lesson(index) => {
                 let figure = &LESSONS[index].figures[0];
                 let bundle = BUNDLES
                     .iter()
                     .find(|bundle| bundle.figures.contains(figure))?;
-                Some((bundle, bundle.name))
+                Some((slice::from_ref(bundle), bundle.name))
             }
             Page::Rules | Page::Playground => None,
         }
@@ -184,9 +186,9 @@ impl Site<'_> {
 
     /// Returns the head and the body of a page.
     fn parts(self, page: Page, root: &str, lang: Lang) -> (String, Html) {
-        let (bundle, module) = page.figures().unzip();
+        let (bundles, module) = page.figures().unzip();
         let app = self.playground.filter(|_| page == Page::Playground);
-        let style = stylesheet(bundle.map_or(&[], slice::from_ref))
+        let style = stylesheet(bundles.unwrap_or_default())
             + PAGE_STYLE
             + include_str!("../lesson.css")
             + self
@@ -215,15 +217,14 @@ impl Site<'_> {
                 &challenges,
                 lang,
             ),
-            Page::Lesson(index) => content::lesson(index, &challenges, lang),
+            Page::Lesson(index) => content::lesson(index, self.playground, &challenges, lang),
             Page::Rules => content::rules(lang),
             Page::Playground => content::playground(app.map(|app| (app.view)(lang)), lang),
         };
         let width = match page {
             Page::Front => Some("wide"),
             Page::Playground => Some("full"),
-            Page::Lesson(_) => Some("with-panels"),
-            Page::Rules => None,
+            Page::Lesson(_) | Page::Rules => None,
         };
         let body = html! {
             <div class={classes!("page", width)}>

@@ -84,7 +84,7 @@ pub(crate) fn Panel(props: &PanelProps) -> Html {
         props.code
     );
     html! {
-        <details class="terminal" data-role="terminal" open=true>
+        <details class="terminal" data-role="terminal">
             <summary>{ title }</summary>
             if let Some(caveat) = terminal.caveat {
                 <p data-role="caveat">{ caveat.text(lang) }</p>

@@ -12,6 +12,10 @@ texts! {
             "Kubernetes のボリュームの仕組みと壊れ方を、シミュレーターで動かして学ぶ。",
             "A short course on how Kubernetes volumes work and fail, with a simulator in every lesson.";
         Start: "最初のレッスンから始める", "Start with lesson 1";
+        BetLead:
+            "午前 3 時、2 つのクラスターで Pod が止まった。コマンド 1 つで別のノードへ移せる。",
+            "It is 3 a.m., and a pod is stuck in two clusters. One command would move it to another node.";
+        BetLesson: "レッスン 3 で理由を確かめる", "Find out why in lesson 3";
         Chapter: "『sharin』の章「CSI とボリューム」のデモ", "From the chapter “CSI とボリューム” of the book sharin";
         Embedding: "本に埋め込む", "Embed it in your book";
         EmbeddingSteps:
@@ -66,8 +70,8 @@ texts! {
             "These are the rules behind each lesson. They are checked from top to bottom, and the first match applies.";
         NextLesson: "次のレッスン", "Next lesson";
         VolumesQuestion:
-            "同じノードの Pod はボリュームを共有できる。別のノードが拒否されるのはなぜか。",
-            "Pods on one node can share a volume. Why is a second node rejected?";
+            "1 つのボリュームを、2 つの Pod で使えるか。2 台のノードではどうか。",
+            "Can two pods use one volume? Can two nodes?";
         RolloutQuestion:
             "イメージのタグを変えただけなのに、ローリングアップデートが終わらないのはなぜか。",
             "You only changed the image tag. Why does the rolling update never finish?";
@@ -75,11 +79,11 @@ texts! {
             "起動済みの Pod に後からマウントすれば速い。どんなリスクがあるのか。",
             "Mounting a volume in a pod that is already running is fast. What are the risks?";
         QuorumQuestion:
-            "etcd メンバーは 3 台。それでも書き込みを止める単一障害点はどこか。",
-            "etcd has three members. Which single failure still stops all writes?";
+            "etcd メンバーは 3 台、建物は 2 つ。どれを失っても書き込めるか。",
+            "etcd has three members in two buildings. Can you lose either?";
         NodeFailureQuestion:
-            "ノードの電源が落ちた。その Pod は何分後に復旧するか。",
-            "A node lost power. How long until its pod runs again?";
+            "同じ表示のターミナルが 2 つ。強制してもデータが壊れないのはどちらか。",
+            "Two terminals show the same stuck pod. Which one can you force without losing data?";
         OutageQuestion:
             "ノード、ラック、または拠点が停止した。API に書き込めるか。アプリは使えるか。",
             "A node, a rack or a site fails. Does the API accept writes, and do your apps stay up?";

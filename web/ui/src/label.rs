@@ -16,10 +16,10 @@ texts! {
         Time: "時刻", "Time";
         Play: "再生", "Play";
         Pause: "一時停止", "Pause";
-        NextMoment: "次の時点へ", "Next moment";
+        Next: "次へ", "Next";
         Log: "ログ", "Log";
-        Try: "試す", "Try";
-        Takeaway: "まとめ", "Takeaway";
+        Details: "詳しく", "Details";
+        Takeaway: "まとめ：", "Takeaway: ";
         Pods: "使用中の Pod", "Pods using it";
         Unconfirmed: "未確認", "unconfirmed";
         Waits: "待機中", "waiting";

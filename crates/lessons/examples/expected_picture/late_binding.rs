@@ -5,7 +5,7 @@ use crate::Expected;
 use tsunagu_lessons::late_binding::Scenario;
 use tsunagu_lessons::late_binding::cold_start::Race;
 use tsunagu_lessons::late_binding::latency::Basis;
-use tsunagu_lessons::late_binding::steps::GuideRun;
+use tsunagu_lessons::late_binding::steps::{GuideRun, Stage};
 use tsunagu_lessons::late_binding::warm_pool::{Setting, WarmPool};
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_model::sandbox::MountView;
@@ -101,7 +101,10 @@ pub(crate) fn steps(body: &str) -> Result<Expected, LinkError> {
         let row = format!("[data-stage={}]", frame.stage.as_str());
         let world = &frame.world;
         expected.count(
-            format!("{row} [aria-checked={}]", run.performs(frame.stage)),
+            format!(
+                "{row} [aria-checked={}]",
+                run.performs(frame.stage) != (frame.stage == Stage::Drain)
+            ),
             frame.stage.deviation().is_some(),
         );
         let files = world.volume(VOLUME).files();

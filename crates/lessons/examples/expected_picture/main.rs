@@ -72,6 +72,7 @@ fn expected_picture(link: &str) -> Result<Expected, LinkError> {
         "quorum" => quorum::quorum(body),
         "partition" => quorum::partition(body),
         "slow-vpn" => quorum::slow_vpn(body),
+        "two-clusters" => quorum::two_clusters(body),
         "placement" => quorum::placement(body),
         "cold-start" => late_binding::cold_start(body),
         "sandbox-claim" | "host-mount" | "warm-pool" => late_binding::warm_pool(figure, body),

@@ -6,12 +6,16 @@ use tsunagu_lessons::node_failure::simulation::Simulation;
 use tsunagu_lessons::node_failure::trace::{WaitReason, spans, state_at};
 use tsunagu_lessons::node_failure::{LessonState, Scene, unreachable};
 use tsunagu_lessons::permalink::LinkError;
-use tsunagu_model::cluster::Damage;
+
 use tsunagu_model::cluster::examples::Failure;
 
 pub(crate) fn unreachable(body: &str) -> Result<Expected, LinkError> {
     let clicks = unreachable::parse_permalink(body)?;
     let mut expected = Expected::default();
+    if clicks.is_empty() {
+        expected.none("[data-node], .file");
+        return Ok(expected);
+    }
     for failure in Failure::ALL {
         let cluster = unreachable::Cluster::after(failure, &clicks);
         let scope = format!("[data-failure={}]", failure.as_str());
@@ -40,10 +44,16 @@ pub(crate) fn expected(scene: Scene, body: &str) -> Result<Expected, LinkError> 
     }
 
     let simulation = Simulation::new(outage);
-    if simulation.in_progress(state.elapsed()).is_none() {
-        let slug = simulation.outcome_slug();
-        expected.one(format!("[data-lesson][data-outcome={slug}]"));
+    if let Some(wait) = simulation.in_progress(state.elapsed) {
+        // The bars grow between two events, so the permalink does not determine them.
+        if let WaitReason::Blocked(rule) = wait {
+            expected.one(format!("[data-lesson][data-outcome={}]", rule.as_str()));
+        }
+        expected.none(".endless, [data-correct]");
+        return Ok(expected);
     }
+    let slug = simulation.outcome_slug();
+    expected.one(format!("[data-lesson][data-outcome={slug}]"));
     if let Some(guess) = guess {
         expected.one(format!("[data-correct={}]", guess.is_correct()));
     }
@@ -64,17 +74,14 @@ pub(crate) fn expected(scene: Scene, body: &str) -> Result<Expected, LinkError> 
         let periods = spans(running).filter(|span| span.state).count() + usize::from(lane == 0);
         expected.count(format!(".bar.running[data-lane='{lane}']"), periods);
     }
-    match state_at(&trace.attached_to, state.elapsed()).flatten() {
+    match state_at(&trace.attached_to, state.elapsed).flatten() {
         Some(node) => expected.one(format!(".playhead [data-lane='{}']", node.index())),
         None => expected.none(".playhead [data-lane]"),
     }
     let waits = || spans(&trace.wait_reasons).filter(|span| span.state != WaitReason::Ready);
     let endless = waits().filter(|span| span.to.is_none()).count();
-    expected.count(".bar.endless:has(.key)", endless);
+    expected.count(".bar.endless", endless);
     expected.count(".bar.waiting", waits().count() - endless);
-    expected.count(
-        ".two-writers",
-        simulation.selected().outcome.damage == Some(Damage::ConcurrentWriters),
-    );
+    expected.count(".two-writers", simulation.selected().outcome.writers > 1);
     Ok(expected)
 }

@@ -8,6 +8,7 @@ use tsunagu_lessons::quorum::Plan;
 use tsunagu_lessons::quorum::partition::{self, Outcome, Partition, Stage};
 use tsunagu_lessons::quorum::placement::Layout;
 use tsunagu_lessons::quorum::slow_vpn::SlowVpn;
+use tsunagu_lessons::quorum::two_clusters::{Site, TwoClusters};
 use tsunagu_model::quorum::{DomainKind, Domains, LinkMargin, VoteCount, World};
 
 pub(crate) fn quorum(body: &str) -> Result<Expected, LinkError> {
@@ -44,6 +45,23 @@ pub(crate) fn slow_vpn(body: &str) -> Result<Expected, LinkError> {
     Ok(expected)
 }
 
+pub(crate) fn two_clusters(body: &str) -> Result<Expected, LinkError> {
+    let clusters = TwoClusters::parse_permalink(body)?;
+    let mut expected = Expected::default();
+    for site in Site::ALL {
+        let scope = format!("[aria-label={}]", site.name());
+        expected.count(
+            format!("{scope} [data-state=writes]"),
+            clusters.world(site).voters_up().len(),
+        );
+        expected.one(format!(
+            "{scope} [data-version='{}']",
+            clusters.version(site)
+        ));
+    }
+    Ok(expected)
+}
+
 pub(crate) fn partition(body: &str) -> Result<Expected, LinkError> {
     let state = Partition::replay(&partition::parse_permalink(body)?);
     let stage = state.failover.map(|failover| failover.stage);
@@ -70,7 +88,7 @@ pub(crate) fn partition(body: &str) -> Result<Expected, LinkError> {
         Outcome::Committed(_) => 3,
         _ => stage.map_or(0, |stage| stage as usize + 1),
     };
-    expected.count("[data-step=done]", steps_done);
+    expected.count(".steps li", steps_done);
     Ok(expected)
 }
 

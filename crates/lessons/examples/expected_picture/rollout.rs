@@ -20,15 +20,11 @@ pub(crate) fn expected(body: &str) -> Result<Expected, LinkError> {
 
     let mut expected = Expected::default();
     expected.one(format!("[data-lesson][data-outcome={}]", frame.outcome()));
-    expected.count("[data-frame]", run.frames().len());
-    expected.one(format!(
-        "[data-frame='{}'] [aria-pressed=true]",
-        state.frame
-    ));
+    expected.count("[scope=col]", state.frame + 1);
     // In a deadlock, each of the two pods has an arrow to the other.
     expected.count(".wait", 2 * usize::from(is_deadlocked));
     expected.count(".attachment.blocked", frame.multi_attach.is_some());
-    expected.count("[data-role=event]", frame.multi_attach.is_some());
+    expected.count(".evidence", frame.multi_attach.is_some());
     expected.count("[data-pod]", pods().count());
     for (id, node) in world.nodes() {
         let card = format!("[data-node={}]", node.spec.name);

@@ -2,8 +2,10 @@
 //!
 //! In every outage, the node that fails is node-a, and the *old pod* is the pod that ran on it.
 
+use super::END;
 use super::trace::{OutageTrace, WaitReason, state_at, trace_outage};
 use alloc::string::{String, ToString};
+use alloc::vec::Vec;
 use tsunagu_model::cluster::Damage;
 use tsunagu_model::cluster::examples::{Failure, Fix, Outage, Outcome, Workload};
 use tsunagu_model::time::{Millis, TimingCase};
@@ -141,12 +143,25 @@ impl Simulation {
         &self.fixes[self.outage.fix as usize]
     }
 
-    /// Returns what the pod waits for at a time after the failure, or `None` once the fix has been
-    /// applied and nothing changes any more.
+    /// Returns the times worth seeing, counted from the failure: the fix, and whenever the pod starts
+    /// to wait for something else. The waits of a normal start count as one. If the last wait never
+    /// ends, the last time is [`END`].
+    #[must_use]
+    pub fn events(&self) -> Vec<Millis> {
+        let mut waits = self.trace.wait_reasons.clone();
+        waits.dedup_by_key(|(_, wait)| (!wait.is_part_of_start()).then_some(*wait));
+        let mut events = Vec::from_iter(waits.iter().map(|&(time, _)| time));
+        events.extend((self.outage.fix != Fix::Wait).then_some(self.outage.fix_delay));
+        events.extend((state_at(&waits, END) != Some(WaitReason::Ready)).then_some(END));
+        events.sort_unstable();
+        events.dedup();
+        events
+    }
+
+    /// Returns what the pod waits for at a time after the failure, or `None` at the [`END`].
     #[must_use]
     pub fn in_progress(&self, now: Millis) -> Option<WaitReason> {
-        let is_fix_ahead = self.outage.fix != Fix::Wait && now < self.outage.fix_delay;
-        state_at(&self.trace.wait_reasons, now).filter(|_| is_fix_ahead || now < self.trace.end())
+        state_at(&self.trace.wait_reasons, now).filter(|_| now < END)
     }
 
     /// Returns the slug of the outcome: the kind of damage if there is any, otherwise `ok` if the

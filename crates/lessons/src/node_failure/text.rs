@@ -6,7 +6,7 @@ use crate::node_failure::trace::WaitReason;
 use crate::node_failure::{Guess, MIN_FIX_DELAY};
 use alloc::format;
 use alloc::string::{String, ToString};
-use tsunagu_cluster_text::format_duration;
+
 use tsunagu_i18n::template::fill;
 use tsunagu_i18n::{Lang, Tone, texts};
 use tsunagu_model::cluster::examples::{Failure, Fix, Workload};
@@ -73,6 +73,9 @@ texts! {
         NotNeeded: "不要", "not needed";
         OneWriter: "二重書き込みなし", "no second writer";
         SafeOnlyIfOff: "本当に停止中なら安全", "safe only if it is off";
+        OnlyIfOff:
+            "node-a の電源が切れているときだけ実行する",
+            "Only if node-a is powered off:";
         AssumesOff: "停止したと見なされる", "assumes that it is off";
         SameAsWaiting: "待つ場合と同じ", "same as waiting";
         Unsafe: "危険: 停止は未確認", "unsafe: it is not off";
@@ -89,7 +92,6 @@ texts! {
         Guess:
             "何もしなければ、web-0 はいつ復旧する？",
             "If you do nothing, when does the pod run again?";
-        Earlier: "障害の直後、Kubernetes からはどう見えていた？", "What did Kubernetes see right after the failure?";
         ForceDelete:
             "Pod を強制削除しても、何を待つことになる？",
             "If you force delete the pod, what is left to wait for?";
@@ -107,13 +109,23 @@ texts! {
 texts! {
     /// The verdict on a moment before the outage has run its course.
     enum Moment {
-        Silent: "{time}後: node-a は応答しないが、まだ Ready。", "At {time}, node-a is silent, but still Ready.";
-        Tolerated: "{time}後: NotReady だが、まだ退避されない。", "At {time}, node-a is NotReady. Eviction is ahead.";
-        Unconfirmed: "{time}後: Terminating のまま確認を待つ。", "At {time}, the old pod is still Terminating.";
-        Detaching: "{time}後: 新しい Pod はデタッチを待つ。", "At {time}, the volume waits to be detached.";
-        NotReady: "{time}後: 使える Pod はまだない。", "At {time}, no pod is usable yet.";
-        Ready: "{time}後: Pod は動いている。", "At {time}, a pod is running.";
-        Prediction: "この先の予測: {outcome}", "Prediction for later: {outcome}";
+        Silent:
+            "node-a は応答しないが、まだ Ready のままだ。",
+            "node-a is silent, but still Ready.";
+        Tolerated:
+            "node-a は NotReady だが、Pod の退避には猶予がある。",
+            "node-a is NotReady, which its pod tolerates for a while.";
+        Unconfirmed:
+            "古い Pod は Terminating のまま、node-a の確認を待つ。",
+            "The old pod is Terminating, and waits for node-a to confirm.";
+        Detaching:
+            "古い Pod は消えたが、ボリュームはデタッチを待つ。",
+            "The old pod is gone, but the volume waits to be detached.";
+        NotReady: "使える Pod はまだない。", "No pod is usable yet.";
+        Starting:
+            "Pod がボリュームを受け取り、起動していく。",
+            "The pod gets its volume, and is starting.";
+        Ready: "Pod は動いている。", "A pod is running.";
     }
 }
 
@@ -135,7 +147,9 @@ texts! {
 texts! {
     /// The first sentence of a verdict.
     enum Summary {
-        Quiz: "node-a の電源が落ちた。", "node-a has lost power.";
+        Quiz:
+            "web-0 が動いていた node-a の電源が落ちた。",
+            "node-a, which was running web-0, has lost power.";
         NeverRecovers: "{pod} は、待っていても復旧しない。", "{pod} never recovers on its own.";
         NeverMoves:
             "{pod} は、待っていても node-b に移らない。",
@@ -151,6 +165,9 @@ texts! {
         ConcurrentWriters:
             "2 つの Pod が同じボリュームに書き込む。",
             "Two pods write to the same volume.";
+        SharedWriters:
+            "代わりの Pod は起動するが、古い Pod も同時に書き込む。",
+            "A new pod starts while the old one is still writing.";
         DetachedWhileRunning:
             "実行中の Pod からデタッチされる。",
             "A running pod loses its volume.";
@@ -160,9 +177,6 @@ texts! {
 texts! {
     /// The reason for a verdict.
     enum Reason {
-        Quiz:
-            "そこでは StatefulSet の Pod web-0 が、ReadWriteOnce のボリュームを使っていた。",
-            "It was running web-0, a StatefulSet pod with a ReadWriteOnce volume.";
         UniqueIdentity:
             "{pod} は同時に 1 つだけ。古い Pod の停止を確認できるのは node-a だけだが、応答がない。",
             "Only one {pod} may exist, and only node-a can confirm that the old one stopped.";
@@ -185,8 +199,8 @@ texts! {
             "node-a の古い Pod も止まっていない。共有ボリュームは同時書き込みを防がない。",
             "The old pod has not stopped on node-a, and a shared volume lets both write.";
         ForceDeleted:
-            "新しい Pod はすぐ作成される。だが node-a からのデタッチは {detach}後。",
-            "The new pod is created at once, but the detach from node-a waits {detach}.";
+            "古い Pod はすぐ消える。だが node-a からのデタッチは {detach}後。",
+            "The old pod is removed at once, but the detach from node-a waits {detach}.";
         ForceDeletedShared:
             "新しい Pod がすぐ作成され、共有ボリュームは待たずに使える。",
             "The new pod is created at once, and a shared volume needs no detach.";
@@ -322,20 +336,19 @@ pub fn risk_label(result: &FixResult) -> Label {
     }
 }
 
-/// Returns the command that applies a fix or, if the fix is not a command, one that shows whether
-/// it worked.
+/// Returns the command that forces a fix, after a prompt and with the condition for running it.
 #[must_use]
-pub fn command(fix: Fix, pod: &str) -> String {
-    match fix {
-        Fix::Wait => format!("kubectl get pod {pod} --watch"),
-        Fix::ForceDelete => format!("kubectl delete pod {pod} --force --grace-period=0"),
-        Fix::Taint => {
-            "kubectl taint node node-a node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
-                .into()
-        }
-        Fix::DeleteNode => "kubectl delete node node-a".into(),
-        Fix::Repair => "kubectl get node node-a --watch".into(),
-    }
+pub fn command(fix: Fix, pod: &str, lang: Lang) -> Option<String> {
+    let arguments = match fix {
+        Fix::Wait | Fix::Repair => return None,
+        Fix::ForceDelete => &format!("delete pod {pod} --force --grace-period=0"),
+        Fix::Taint => "taint node node-a node.kubernetes.io/out-of-service=nodeshutdown:NoExecute",
+        Fix::DeleteNode => "delete node node-a",
+    };
+    Some(format!(
+        "$ # {}\n$ kubectl {arguments}",
+        Label::OnlyIfOff.text(lang)
+    ))
 }
 
 /// Returns the label for a wait of the given duration, where `None` means forever. Reasons that
@@ -371,36 +384,24 @@ pub fn action_time(delay: Millis, lang: Lang) -> String {
 /// Returns the description of the outage that is shown until the reader answers the quiz.
 #[must_use]
 pub fn quiz_verdict(lang: Lang) -> Verdict {
-    Verdict {
-        tone: Tone::Plain,
-        summary: Summary::Quiz.text(lang).into(),
-        reason: Reason::Quiz.text(lang).into(),
-    }
+    Verdict::new(Tone::Plain, Summary::Quiz.text(lang))
 }
 
 /// Returns the verdict at a time after the failure. Until the outage has run its course, it
-/// describes that moment, and gives the outcome as a prediction.
+/// describes only that moment.
 #[must_use]
 pub fn verdict(simulation: &Simulation, guess: Option<Guess>, now: Millis, lang: Lang) -> Verdict {
-    let outcome = final_verdict(simulation, guess, lang);
     let moment = match simulation.in_progress(now) {
-        None => return outcome,
+        None => return final_verdict(simulation, guess, lang),
         Some(WaitReason::Blocked(Rule::NodeMonitorGracePeriod)) => Moment::Silent,
         Some(WaitReason::Blocked(Rule::TaintTolerated)) => Moment::Tolerated,
         Some(WaitReason::Blocked(Rule::TerminationUnconfirmed)) => Moment::Unconfirmed,
         Some(WaitReason::Blocked(Rule::StillInUse)) => Moment::Detaching,
         Some(WaitReason::Ready) => Moment::Ready,
+        Some(wait) if wait.is_part_of_start() => Moment::Starting,
         Some(_) => Moment::NotReady,
     };
-    let prediction = match simulation.selected().risk {
-        Risk::SharedWriters => Summary::ConcurrentWriters.text(lang),
-        _ => &outcome.summary,
-    };
-    Verdict {
-        tone: Tone::Plain,
-        summary: fill(moment.text(lang), &[("time", &format_duration(now, lang))]),
-        reason: fill(Moment::Prediction.text(lang), &[("outcome", prediction)]),
-    }
+    Verdict::new(Tone::Plain, moment.text(lang))
 }
 
 /// Returns the outcome of the selected fix and its reason.
@@ -443,6 +444,7 @@ fn summary(result: &FixResult) -> Summary {
     } = result;
     match (outcome.damage, outcome.recovery) {
         (Some(Damage::ConcurrentWriters), _) => Summary::ConcurrentWriters,
+        (None, _) if result.risk == Risk::SharedWriters => Summary::SharedWriters,
         (Some(Damage::DetachedWhileMounted), _) => Summary::DetachedWhileRunning,
         (None, None) => match (outage.fix, outage.failure) {
             (Fix::Wait, Failure::Power) => Summary::NeverRecovers,

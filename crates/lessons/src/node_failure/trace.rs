@@ -31,23 +31,6 @@ pub struct OutageTrace {
 }
 
 impl OutageTrace {
-    /// Returns the time of the last change.
-    #[must_use]
-    pub fn end(&self) -> Millis {
-        let running = self
-            .running
-            .iter()
-            .filter_map(|series| Some(series.last()?.0));
-        let others = [
-            self.attached_to.last().map(|it| it.0),
-            self.wait_reasons.last().map(|it| it.0),
-        ];
-        running
-            .chain(others.into_iter().flatten())
-            .max()
-            .unwrap_or_default()
-    }
-
     /// Returns whether this rule is the root cause at any time.
     #[must_use]
     pub fn waits_for(&self, rule: Rule) -> bool {
@@ -108,6 +91,26 @@ pub enum WaitReason {
     Blocked(Rule),
     /// The pod is gone, and no controller replaces it.
     Unmanaged,
+}
+
+impl WaitReason {
+    /// Returns whether any pod waits for this while it starts, for a few seconds.
+    #[must_use]
+    pub const fn is_part_of_start(self) -> bool {
+        use Rule::{
+            AttachedElsewhere, ContainerCreating, NotAttached, NotReportedInUse, OperationPending,
+        };
+        matches!(
+            self,
+            WaitReason::Blocked(
+                AttachedElsewhere
+                    | ContainerCreating
+                    | NotAttached
+                    | NotReportedInUse
+                    | OperationPending
+            )
+        )
+    }
 }
 
 /// The rules that the lesson page lists as reasons for the pod to wait.

@@ -1,13 +1,13 @@
 //! The `unreachable` figure: two clusters that kubectl cannot tell apart. In one, node-a is off. In
 //! the other, it is only cut off from the control plane.
 
-use super::text::failure_label;
 use crate::Verdict;
 use crate::permalink::{self, LinkError};
-use alloc::format;
+
 use alloc::string::String;
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
+use tsunagu_i18n::template::fill;
 use tsunagu_i18n::{Lang, Tone, texts};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::examples::{Failure, Fix, Outage, Workload};
@@ -33,6 +33,41 @@ pub enum UserAction {
 /// A step, and the failure of the cluster that it is taken in.
 pub type Click = (Failure, UserAction);
 
+/// What there is to see in a cluster at one time. The arrays are for node-a and node-b.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Frame {
+    /// Whether the volume is attached.
+    pub attached: [bool; 2],
+    /// Whether a pod really runs.
+    pub running: [bool; 2],
+    /// The status of the pod in kubectl.
+    pub status: &'static str,
+}
+
+impl Frame {
+    /// Returns what there is to see in `world`.
+    #[must_use]
+    pub fn new(world: &World) -> Frame {
+        let nodes = [0, 1].map(NodeId::from_index);
+        let pods = || world.pods().map(|(_, pod)| pod);
+        Frame {
+            attached: nodes.map(|node| {
+                world
+                    .attachments()
+                    .iter()
+                    .any(|it| it.node == node && it.attached)
+            }),
+            running: nodes
+                .map(|node| pods().any(|pod| pod.process_running && pod.node_id() == Some(node))),
+            status: match pods().find(|pod| !pod.removed) {
+                Some(pod) if pod.deletion_requested_at.is_some() => "Terminating",
+                Some(pod) if pod.ready => "Running",
+                _ => "ContainerCreating",
+            },
+        }
+    }
+}
+
 /// One of the two clusters.
 #[derive(Clone, Debug)]
 pub struct Cluster {
@@ -42,8 +77,9 @@ pub struct Cluster {
     pub world: World,
     /// Everything that has happened since the failure.
     pub events: Vec<Event>,
-    /// Whether the reader has forced the move.
-    pub is_forced: bool,
+    /// The stages of the forced move with their times since the failure, starting just before it.
+    /// It is empty until the reader forces one.
+    pub frames: Vec<(Millis, Frame)>,
 }
 
 impl Cluster {
@@ -51,30 +87,53 @@ impl Cluster {
     #[must_use]
     pub fn after(failure: Failure, clicks: &[Click]) -> Cluster {
         let outage = Outage::new(Workload::StatefulSet, failure, Fix::Wait);
-        let mut world = outage.world(TimingCase::Typical);
-        let mut commands = outage.commands(&world);
-        let mut is_forced = false;
+        let world = outage.world(TimingCase::Typical);
+        let commands = outage.commands(&world);
+        let mut cluster = Cluster {
+            failure,
+            world,
+            events: Vec::new(),
+            frames: Vec::new(),
+        };
+        for command in &commands {
+            cluster.apply(command);
+        }
         for &(_, step) in clicks.iter().filter(|click| click.0 == failure) {
             match step {
-                UserAction::PowerOff => commands.push(Command::PowerOff(FAILED_NODE)),
-                UserAction::Force if is_forced => {}
-                UserAction::Force => commands.extend([
-                    Command::TaintOutOfService(FAILED_NODE, TaintEffect::NoExecute),
-                    Command::Advance(Millis::minutes(1)),
-                ]),
+                UserAction::PowerOff => cluster.apply(&Command::PowerOff(FAILED_NODE)),
+                UserAction::Force if cluster.is_forced() => {}
+                UserAction::Force => cluster.force(outage.fix_delay),
             }
-            is_forced |= step == UserAction::Force;
         }
+        cluster
+    }
+
+    fn apply(&mut self, command: &Command) {
         // Switching off a node that is off has no effect, whether or not it is rejected.
-        let events = commands
-            .iter()
-            .flat_map(|it| world.apply(it).unwrap_or_default());
-        Cluster {
-            failure,
-            events: events.collect(),
-            world,
-            is_forced,
+        self.events
+            .extend(self.world.apply(command).unwrap_or_default());
+    }
+
+    /// Taints node-a, and records the next minute.
+    fn force(&mut self, now: Millis) {
+        self.frames.push((now, Frame::new(&self.world)));
+        self.apply(&Command::TaintOutOfService(
+            FAILED_NODE,
+            TaintEffect::NoExecute,
+        ));
+        for second in 1..=60 {
+            self.apply(&Command::Advance(Millis::secs(1)));
+            self.frames
+                .push((now + Millis::secs(second), Frame::new(&self.world)));
         }
+        self.frames
+            .dedup_by_key(|(_, frame)| (frame.attached, frame.running));
+    }
+
+    /// Returns whether the reader has forced the move.
+    #[must_use]
+    pub fn is_forced(&self) -> bool {
+        !self.frames.is_empty()
     }
 
     /// Returns whether node-a has power, and so still runs the old pod.
@@ -121,24 +180,30 @@ texts! {
         PowerOff: "電源を切る", "Power off";
         Force: "強制的に移す", "Force the move";
 
-        Opening: "どちらの node-a も、10 分前から応答しない。", "Both nodes stopped responding 10 minutes ago.";
-        OpeningReason:
-            "kubectl の表示は同じ。どちらの web-0 も、node-b に移れずにいる。",
-            "kubectl shows the same for both. Neither web-0 has moved to node-b.";
-        Fenced: "node-a は確かに止まっている。", "node-a is off for certain.";
-        FencedReason:
-            "kubectl の表示は変わらないが、もう書き込むことはない。",
-            "kubectl shows no change, but that node can no longer write.";
-        Intact: "web-0 は node-b に移り、ファイルは無事。", "web-0 moved, and the file is intact.";
-        IntactReason:
-            "node-a は止まっていたので、書き込むのは新しい Pod だけ。",
-            "node-a was off, so only the new pod writes.";
-        Corrupted: "2 つの Pod が書き込み、ファイルが壊れた。", "two pods write, and the file is corrupted.";
-        CorruptedReason:
-            "古い Pod は動いたままで、ディスクにも届く。kubectl には新しい Pod しか見えない。",
-            "The old pod still runs and reaches the disk. kubectl shows only the new one.";
-        TooLate: "手遅れ。ファイルは壊れたまま。", "too late. The file stays corrupted.";
-        TooLateReason: "電源は、強制する前に切る。", "The power must be off before you force the move.";
+        ClusterA: "クラスター A", "Cluster A";
+        ClusterB: "クラスター B", "Cluster B";
+        Covered: "ここからマシンは見えない", "You cannot see the machines from here";
+        Opening:
+            "どちらも node-a が 10 分前から応答せず、web-0 は移らない。",
+            "In both, node-a stopped responding 10 minutes ago, and web-0 is stuck.";
+        WasOff:
+            "{cluster} の node-a は止まっていて、何も書き込まない。",
+            "In {cluster}, node-a is off, and writes nothing.";
+        WasRunning:
+            "{cluster} の node-a は生きていて、まだ書き込んでいる。",
+            "In {cluster}, node-a is alive, and still writing.";
+        Moving:
+            "Kubernetes は node-a に確かめずに、ボリュームを移す。",
+            "Kubernetes moves the volume without asking node-a.";
+        Intact:
+            "{cluster} は node-a が止まっていたので、ファイルは無事。",
+            "In {cluster}, node-a was off, so the file is intact.";
+        Corrupted:
+            "{cluster} は node-a も書き続け、ファイルが壊れた。",
+            "In {cluster}, node-a kept writing, so the file is corrupted.";
+        TooLate:
+            "今から電源を切っても、ファイルは壊れたまま。",
+            "Powering off now is too late: the file stays corrupted.";
     }
 }
 
@@ -146,35 +211,41 @@ texts! {
     /// Something to discover, as the question that it answers.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Question {
-        Off: "止まっているノードから、強制的に移すと？", "What if you force the pod off a node that is off?";
-        CutOff: "通信が切れただけのノードから移すと？", "What if the node is only cut off?";
+        First:
+            "片方は安全で、もう片方はデータを失う。",
+            "One is safe, and the other loses its data.";
+        Other: "もう片方を選んでいたら？", "What if you had picked the other?";
     }
 }
 
-/// Returns the verdict on the cluster that the reader acted on last, if any.
+/// Returns the name of the cluster with this failure, which does not give the failure away.
 #[must_use]
-pub fn verdict(cluster: Option<&Cluster>, lang: Lang) -> Verdict {
-    let (tone, summary, reason) = match cluster {
-        None => (Tone::Plain, Text::Opening, Text::OpeningReason),
-        Some(it) if it.is_damaged() && it.is_powered() => {
-            (Tone::Danger, Text::Corrupted, Text::CorruptedReason)
-        }
-        Some(it) if it.is_damaged() => (Tone::Danger, Text::TooLate, Text::TooLateReason),
-        Some(it) if it.is_forced => (Tone::Success, Text::Intact, Text::IntactReason),
-        Some(_) => (Tone::Plain, Text::Fenced, Text::FencedReason),
-    };
-    Verdict {
-        tone,
-        summary: match cluster {
-            Some(it) => format!(
-                "{}: {}",
-                failure_label(it.failure).text(lang),
-                summary.text(lang)
-            ),
-            None => summary.text(lang).into(),
-        },
-        reason: reason.text(lang).into(),
+pub fn name(failure: Failure, lang: Lang) -> &'static str {
+    match failure {
+        Failure::Network => Text::ClusterA.text(lang),
+        Failure::Power => Text::ClusterB.text(lang),
     }
+}
+
+/// Returns the verdict on the cluster that the reader acted on last, if any. While its move is in
+/// progress, `frame` is an index into [`Cluster::frames`].
+#[must_use]
+pub fn verdict(cluster: Option<&Cluster>, frame: Option<usize>, lang: Lang) -> Verdict {
+    let Some(cluster) = cluster else {
+        return Verdict::new(Tone::Plain, Text::Opening.text(lang));
+    };
+    let (tone, text) = match (frame, cluster.is_damaged()) {
+        (Some(0), true) => (Tone::Plain, Text::WasRunning),
+        (Some(1..), _) => (Tone::Plain, Text::Moving),
+        (None, true) if cluster.is_powered() => (Tone::Danger, Text::Corrupted),
+        (None, true) => (Tone::Danger, Text::TooLate),
+        (None, false) if cluster.is_forced() => (Tone::Success, Text::Intact),
+        (_, false) => (Tone::Plain, Text::WasOff),
+    };
+    Verdict::new(
+        tone,
+        fill(text.text(lang), &[("cluster", name(cluster.failure, lang))]),
+    )
 }
 
 #[cfg(test)]

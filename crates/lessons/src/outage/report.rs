@@ -73,6 +73,36 @@ impl OutageReport {
             .unwrap_or_default()
     }
 
+    /// Returns the first whole second after each change to the pods or the availability of an app,
+    /// in order. The first change is the failure itself.
+    #[must_use]
+    pub fn changes(&self) -> Vec<Millis> {
+        let pods = self
+            .workloads
+            .iter()
+            .flat_map(|it| &it.working)
+            .map(|it| it.0);
+        let served = self
+            .balancers
+            .iter()
+            .flat_map(|it| &it.served)
+            .flatten()
+            .map(|it| it.0);
+        let mut times = Vec::from_iter(
+            pods.chain(served)
+                .map(|time| Millis((time.0 / 1000 + 1) * 1000)),
+        );
+        times.sort_unstable();
+        times.dedup();
+        times
+    }
+
+    /// Returns whether a load balancer is up at the end of the outage. `kubectl` needs one.
+    #[must_use]
+    pub fn has_load_balancer(&self) -> bool {
+        self.availability(0).rule() != Some(Rule::LoadBalancerDown)
+    }
+
     /// Returns the last instant at which the failed domains are still down.
     fn just_before_recovery(&self) -> Millis {
         Millis(self.during_outage.at.0.saturating_sub(1))

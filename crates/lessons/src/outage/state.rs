@@ -125,14 +125,10 @@ impl OutageDuration {
         }
     }
 
-    /// Returns the times after the failure that the figure can show, before the end of the outage.
-    /// The index after the last one stands for that end.
+    /// Returns the last time that the figure's clock shows. A permanent outage has settled by then.
     #[must_use]
-    pub fn moments(self) -> Vec<Millis> {
-        let seconds = [1, 15, 30, 45].map(Millis::secs).into_iter();
-        let times = seconds.chain((1..=15).map(Millis::minutes));
-        let is_during = |time: &Millis| self.to_millis().is_none_or(|end| *time < end);
-        times.filter(is_during).collect()
+    pub fn end(self) -> Millis {
+        self.to_millis().unwrap_or(Millis::minutes(30))
     }
 }
 
@@ -158,8 +154,8 @@ pub enum UserAction {
     ToggleFailure(#[serde(deserialize_with = "known_domain")] DomainName),
     /// Sets the duration of the outage.
     SetDuration(OutageDuration),
-    /// Shows the moment with this index in [`OutageDuration::moments`].
-    Seek(usize),
+    /// Shows this time after the failure, if it is during the outage.
+    Seek(Millis),
 }
 
 /// The outage that the reader has selected.
@@ -187,7 +183,9 @@ impl Scenario {
         for action in actions {
             moment = None;
             match *action {
-                UserAction::Seek(index) => moment = duration.moments().get(index).copied(),
+                UserAction::Seek(time) => {
+                    moment = (Millis::ZERO < time && time < duration.end()).then_some(time)
+                }
                 UserAction::SelectExample(selected) => example = selected,
                 UserAction::ToggleFailure(name) if failed == Some(name) => failed = None,
                 UserAction::ToggleFailure(name) => failed = Some(name),
@@ -240,7 +238,7 @@ mod tests {
         let actions = toggles
             .chain(Example::ALL.map(UserAction::SelectExample))
             .chain(OutageDuration::ALL.map(UserAction::SetDuration))
-            .chain([UserAction::Seek(3)]);
+            .chain([UserAction::Seek(Millis(3))]);
         let actions = Vec::from_iter(actions);
         assert_eq!(
             round_trip(Scene::ThirdSite, &actions),

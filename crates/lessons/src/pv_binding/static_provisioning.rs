@@ -447,7 +447,6 @@ impl Request {
     pub fn cluster(&self) -> World {
         let class = |name, driver| StorageClass {
             binding_mode: self.binding_mode(),
-            reclaim_policy: ReclaimPolicy::Retain,
             is_default: name == "standard",
             ..StorageClass::new(Name::new_unchecked(name), Name::new_unchecked(driver))
         };

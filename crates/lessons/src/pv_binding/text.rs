@@ -129,8 +129,6 @@ texts! {
 texts! {
     /// The reason for each outcome.
     enum Reason {
-        Instructions: "PV を押すと、この PVC に合うかどうかがわかる。", "Click a PV to check it against the PVC.";
-        Choose: "値を選ぶと、PVC が作られる。", "Choose a value to create the PVC.";
         BoundWhole:
             "バインドは 1 対 1。余った容量もほかの PVC は使えない。",
             "Binding is one-to-one: the PVC gets the entire PV.";
@@ -241,21 +239,9 @@ pub fn verdict(
         tone,
         summary,
         explanation,
-    } = if actions.is_empty() {
-        let (summary, reason) = match request.scene {
-            Scene::Full => (Summary::Initial, Reason::Instructions),
-            _ => (Summary::NoClaim, Reason::Choose),
-        };
-        VerdictTexts {
-            tone: Tone::Plain,
-            summary,
-            explanation: Explanation::Text(reason),
-        }
-    } else {
-        inspected
-            .and_then(|index| volume_verdict(request, result.matches[index]))
-            .unwrap_or_else(|| claim_verdict(request, result))
-    };
+    } = inspected
+        .and_then(|index| volume_verdict(request, result.matches[index]))
+        .unwrap_or_else(|| claim_verdict(request, result));
 
     let volume = &VOLUMES[inspected.or(chosen).unwrap_or_default()];
     let format_bytes = |size: Option<i64>| size.map(group_digits).unwrap_or_default();
@@ -274,6 +260,13 @@ pub fn verdict(
             &format_bytes(request.quantity().ok().and_then(|size| size.value())),
         ),
     ];
+    if actions.is_empty() {
+        let summary = match request.scene {
+            Scene::Full => Summary::Initial,
+            _ => Summary::NoClaim,
+        };
+        return Verdict::new(Tone::Plain, fill(summary.text(lang), &values));
+    }
     let reason = match explanation {
         Explanation::Text(reason) => fill(reason.text(lang), &values),
         Explanation::Rule(rule) => tsunagu_cluster_text::rule(rule, lang).to_owned(),

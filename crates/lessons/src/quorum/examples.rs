@@ -11,8 +11,8 @@
 //! let placement = Preset::TwoSites.placement();
 //! let domain = |name| Domains::singleton(placement.domain_named(name).expect("a known domain"));
 //!
-//! // Site A is a single point of failure, and so are the switch and UPS that its members share.
-//! let single_points = ["site-a", "switch-a", "ups-a"].map(domain);
+//! // Site A is a single point of failure, and so is the equipment that its members share.
+//! let single_points = ["site-a", "switch-a", "ups-a", "array-a"].map(domain);
 //! assert_eq!(placement.minimal_cuts(Domains::EMPTY, 1), single_points);
 //!
 //! // The two members in site A keep quorum without site B or the VPN.
@@ -37,7 +37,8 @@ use tsunagu_model::variants;
 )]
 #[strum(serialize_all = "kebab-case")]
 pub enum Preset {
-    /// Two members in site A behind one switch and one UPS, and one in site B, connected by a VPN.
+    /// Two members in site A with one switch, one UPS and one storage array, and one in site B,
+    /// connected by a VPN.
     TwoSites,
     /// Two sites, with both members of site A on one hypervisor.
     SharedHypervisor,
@@ -49,7 +50,8 @@ pub enum Preset {
     HubAndSpoke,
     /// Three sites, with a fourth member in site A.
     FourVoters,
-    /// One member in each of three sites, all of which are connected by the same ISP.
+    /// One member in each of three sites, all of which are connected through the same ISP, NAT
+    /// device and VPN concentrator.
     SharedIsp,
 }
 
@@ -111,10 +113,11 @@ const TWO_SITES: PlacementSpec = PlacementSpec {
         ("host-3", DomainKind::Host),
         ("switch-a", DomainKind::Switch),
         ("ups-a", DomainKind::Power),
+        ("array-a", DomainKind::Storage),
     ],
     voters: &[
-        &["host-1", "site-a", "switch-a", "ups-a"],
-        &["host-2", "site-a", "switch-a", "ups-a"],
+        &["host-1", "site-a", "switch-a", "ups-a", "array-a"],
+        &["host-2", "site-a", "switch-a", "ups-a", "array-a"],
         &["host-3", "site-b"],
     ],
     links: &[("site-a", "site-b", &["vpn"])],
@@ -223,12 +226,14 @@ const SHARED_ISP: PlacementSpec = PlacementSpec {
         ("host-1", DomainKind::Host),
         ("host-2", DomainKind::Host),
         ("host-3", DomainKind::Host),
+        ("nat", DomainKind::Link),
+        ("vpn-hub", DomainKind::Link),
     ],
     voters: THREE_SITES.voters,
     links: &[
-        ("site-a", "site-b", &["isp"]),
-        ("site-a", "site-c", &["isp"]),
-        ("site-b", "site-c", &["isp"]),
+        ("site-a", "site-b", &["isp", "nat", "vpn-hub"]),
+        ("site-a", "site-c", &["isp", "nat", "vpn-hub"]),
+        ("site-b", "site-c", &["isp", "nat", "vpn-hub"]),
     ],
 };
 

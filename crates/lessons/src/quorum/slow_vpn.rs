@@ -5,6 +5,8 @@ use super::examples::PlacementSpec;
 use crate::Verdict;
 use crate::permalink::{self, LinkError};
 use alloc::string::{String, ToString};
+use alloc::vec;
+use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 use tsunagu_i18n::template::fill;
 use tsunagu_i18n::{Lang, Tone, texts};
@@ -36,6 +38,32 @@ const PLACEMENT: PlacementSpec = PlacementSpec {
     voters: &[&["site-a"], &["site-a", "host-2"], &["site-b"]],
     links: &[("site-a", "site-b", &["vpn"])],
 };
+
+/// A stage on the way to the result.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Stage {
+    /// The leader has stopped, and no follower has timed out yet.
+    Silence,
+    /// m1 asks for a vote.
+    Election,
+    /// m1 has timed out again before the answer came.
+    Retry,
+    /// It goes on like this.
+    Result,
+}
+
+/// A message between two members, which is answered at once.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Message {
+    /// When it is sent, on the clock of [`SlowVpn::stages`].
+    pub at: Millis,
+    /// The sender.
+    pub from: MemberId,
+    /// The receiver.
+    pub to: MemberId,
+    /// Whether it is a heartbeat. Otherwise, it asks for a vote.
+    pub is_heartbeat: bool,
+}
 
 /// The reader's choices.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -83,13 +111,59 @@ impl SlowVpn {
         Settings::default().timers.margin(self.latency())
     }
 
+    /// Returns each stage with its time. A real member picks a random timeout of up to twice the
+    /// one used here. An election takes two round trips: the pre-vote and the vote.
+    #[must_use]
+    pub fn stages(self) -> Vec<(Millis, Stage)> {
+        if !self.is_leader_down {
+            return vec![(Millis::ZERO, Stage::Result)];
+        }
+        let timeout = Settings::default().timers.election;
+        let mut stages = vec![(Millis::ZERO, Stage::Silence), (timeout, Stage::Election)];
+        if self.margin() == LinkMargin::Exceeded {
+            stages.extend([
+                (Millis(2 * timeout.0), Stage::Retry),
+                (Millis(3 * timeout.0), Stage::Result),
+            ]);
+        } else {
+            stages.push((timeout + Millis(2 * self.latency().0), Stage::Result));
+        }
+        stages
+    }
+
+    /// Returns the messages that are sent before `end`.
+    #[must_use]
+    pub fn messages(self, end: Millis) -> Vec<Message> {
+        let (world, timers, stages) = (self.world(), Settings::default().timers, self.stages());
+        let mut messages = Vec::new();
+        let mut repeat = |start: Millis, until: Millis, interval: Millis, is_heartbeat| {
+            let from = world.leader().expect("two members are up");
+            for at in (start.0..until.0).step_by(interval.0 as usize).map(Millis) {
+                let receivers = world.voters_up().iter().filter(|&to| to != from);
+                messages.extend(receivers.map(|to| Message {
+                    at,
+                    from,
+                    to,
+                    is_heartbeat,
+                }));
+            }
+        };
+        if self.margin() == LinkMargin::Exceeded {
+            repeat(timers.election, end, timers.election, false);
+        } else {
+            let (elected, _) = stages[stages.len() - 1];
+            repeat(timers.election, elected, self.round_trip(), false);
+            repeat(elected, end, timers.heartbeat, true);
+        }
+        messages
+    }
+
     /// Returns the status of a member.
     #[must_use]
-    pub fn status(self, id: MemberId) -> MemberStatus {
+    pub fn status(self, id: MemberId, stage: Stage) -> MemberStatus {
+        let has_leader = stage == Stage::Result && self.margin() != LinkMargin::Exceeded;
         match MemberStatus::of(&self.world(), id) {
-            status if status == MemberStatus::Down || self.margin() != LinkMargin::Exceeded => {
-                status
-            }
+            status if has_leader || status == MemberStatus::Down => status,
             _ => MemberStatus::Leaderless,
         }
     }
@@ -111,11 +185,21 @@ impl SlowVpn {
             .ok_or(LinkError::InvalidState)
     }
 
-    /// Returns whether writes commit, and why.
+    /// Returns what happens in a stage.
     #[must_use]
-    pub fn verdict(self, lang: Lang) -> Verdict {
+    pub fn verdict(self, stage: Stage, lang: Lang) -> Verdict {
+        let text = match stage {
+            Stage::Silence => Text::Silence,
+            Stage::Election => Text::Election,
+            Stage::Retry => Text::Retry,
+            Stage::Result if self == SlowVpn::default() => Text::Opening,
+            Stage::Result => return self.result(lang),
+        };
+        Verdict::new(Tone::Plain, text.text(lang))
+    }
+
+    fn result(self, lang: Lang) -> Verdict {
         let (tone, summary, reason) = match self.margin() {
-            _ if self == SlowVpn::default() => (Tone::Plain, Text::Opening, Text::OpeningReason),
             _ if !self.is_leader_down => (Tone::Success, Text::Local, Text::LocalReason),
             LinkMargin::Ample => (Tone::Success, Text::Elected, Text::AmpleReason),
             LinkMargin::Thin => (Tone::Danger, Text::Elected, Text::ThinReason),
@@ -144,22 +228,29 @@ texts! {
             "遅い回線は、その向こうの票が必要になったときに初めて問題になる。",
             "A slow link goes unnoticed until its vote is needed.";
         RoundTrip: "VPN の往復時間", "Round trip of the VPN";
-        FailLeader: "m2 を止める", "Stop m2";
 
         Opening: "m2 がリーダーで、書き込める。", "m2 is the leader, and writes commit.";
-        OpeningReason: "m3 は VPN の向こうにいる。", "m3 is on the other side of the VPN.";
-        Local: "コミットは VPN を待たない。", "Commits do not wait for the VPN.";
-        LocalReason:
-            "m1 と m2 で過半数になる。{time} ミリ秒遅れる m3 の応答は要らない。",
-            "m1 and m2 are a majority. They do not need m3, which takes {time} ms to answer.";
+        Silence: "m2 が止まり、ハートビートが途絶える。", "m2 is down, and its heartbeats stop.";
+        Election:
+            "ハートビートが 1 秒来ないので、m1 が m3 に票を求める。",
+            "After 1 s without a heartbeat, m1 asks m3 for its vote.";
+        Retry:
+            "票が戻る前に時間切れになり、m1 は選挙をやり直す。",
+            "Time runs out before the vote returns, so m1 starts over.";
+        Local:
+            "m3 の応答は {time} ミリ秒遅れるが、コミットはそれを待たない。",
+            "m3 answers each heartbeat {time} ms later, but no commit waits for it.";
+        LocalReason: "m1 と m2 で過半数になる。", "m1 and m2 are a majority.";
         Elected:
-            "m1 が選ばれた。コミットのたびに {time} ミリ秒かかる。",
-            "m1 is elected. Every commit takes {time} ms.";
+            "m1 が選ばれ、コミットのたびに {time} ミリ秒かかる。",
+            "m1 is elected, and every commit takes {time} ms.";
         AmpleReason: "2 票目は VPN の向こうにしかない。", "The only second vote is across the VPN.";
         ThinReason:
             "etcd の推奨は選挙タイムアウト（1 秒）の 1/10 以内。揺らぐと再選挙になる。",
             "etcd advises at most a tenth of the 1 s election timeout. Jitter can now force an election.";
-        NoLeader: "選挙が成立せず、何もコミットされない。", "Elections fail, and nothing commits.";
+        NoLeader:
+            "票はいつも間に合わず、何もコミットされない。",
+            "Every vote comes too late, so nothing commits.";
         NoLeaderReason:
             "票が戻る前に選挙タイムアウト（1 秒）が過ぎ、次の選挙が始まる。",
             "The 1 s election timeout passes before the vote returns, so the election starts over.";

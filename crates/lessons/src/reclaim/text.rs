@@ -40,15 +40,16 @@ texts! {
     /// Messages that describe where the data is.
     enum Summary {
         Used: "web のデータは pv-1 にある。", "web keeps its data on pv-1.";
+        Retained:
+            "Retain なら、PVC を削除しても pv-1 は残る。",
+            "With Retain, pv-1 stays even if the PVC is deleted.";
         Unused:
             "Pod を削除しても、データは pv-1 にある。",
             "The pod is gone, and the data is still on pv-1.";
         Terminating:
-            "PVC はまだ削除されない。web が使用中。",
+            "web が使用中なので、PVC はまだ削除されない。",
             "The PVC is not deleted yet: web uses it.";
-        Deleted:
-            "データは消えた。pv-1 ごと削除された。",
-            "The data is gone: pv-1 was deleted too.";
+        Deleted: "データは pv-1 ごと消えた。", "The data is gone: pv-1 was deleted too.";
         Recreated:
             "PVC は戻ったが、ボリュームは空。",
             "The PVC is back, but its volume is empty.";
@@ -58,7 +59,9 @@ texts! {
         Available:
             "pv-1 は、データを残したまま Available になった。",
             "pv-1 is Available and keeps the data.";
-        Rescued: "間に合った。PVC が消えても pv-1 は残る。", "In time: pv-1 will outlive the PVC.";
+        Rescued:
+            "間に合ったので、PVC が消えても pv-1 は残る。",
+            "In time: pv-1 will outlive the PVC.";
         TooLate: "pv-1 はもうなく、データは戻らない。", "pv-1 is gone, and its data cannot come back.";
         Recovered: "新しい PVC で、元のデータを使える。", "The new PVC has the original data.";
     }
@@ -104,9 +107,6 @@ texts! {
         TooLate:
             "PVC のない PV は、ポリシーが Delete ならすぐ削除される。後から Retain にしても遅い。",
             "A PV with Delete and no PVC is deleted at once. After that, it is too late for Retain.";
-        Retained:
-            "ポリシーが Retain なので、PVC を削除しても pv-1 は残る。",
-            "With Retain, pv-1 stays even if the PVC is deleted.";
     }
 }
 
@@ -170,7 +170,7 @@ fn verdict_texts(world: &World, last: Option<UserAction>) -> VerdictTexts {
             return VerdictTexts::success(Summary::Rescued, Reason::Rescued);
         }
         (DataLocation::Claimed, true, Some(UserAction::TogglePolicy)) if has_pod => {
-            return VerdictTexts::success(Summary::Used, Reason::Retained);
+            return VerdictTexts::success(Summary::Retained, Reason::Used);
         }
         (DataLocation::Deleted, _, Some(UserAction::TogglePolicy)) => {
             return VerdictTexts::danger(Summary::TooLate, Reason::TooLate);

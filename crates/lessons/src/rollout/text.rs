@@ -1,7 +1,7 @@
 //! Messages for the `rollout` lesson.
 
 use crate::Verdict;
-use crate::rollout::{Frame, Health, Run, Scenario, Setup, Target};
+use crate::rollout::{DEADLOCK_WAIT, Frame, Health, PodStatus, Run, Scenario, Setup, Target};
 use alloc::borrow::ToOwned;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -30,7 +30,6 @@ texts! {
         OldPod: "旧 Pod", "Old pod";
         NewPod: "新 Pod", "New pod";
         App: "アプリ", "App";
-        Starting: "起動待ち", "Waiting";
         BothNodes: "両方", "both";
         Serving: "稼働", "Up";
         Down: "停止", "Down";
@@ -65,38 +64,50 @@ texts! {
     /// The first line of a verdict.
     enum Summary {
         Before: "古い Pod が node-a で動いている。", "The old pod is running on node-a.";
-        Deadlock: "デッドロック。更新は終わらない。", "Deadlock: the update never finishes.";
-        NoDowntime: "停止せずに更新できた。", "Updated with no downtime.";
+        Deadlock:
+            "デッドロック：{time}たっても、更新は終わらない。",
+            "Deadlock: after {time}, nothing has moved.";
+        NoDowntime:
+            "停止せずに更新できたが、{time}間は両方の Pod が書き込んだ。",
+            "Updated with no downtime, but both pods wrote for {time}.";
         Downtime: "{time}の停止で更新できた。", "Updated after {time} of downtime.";
-        Serving: "{time}後: アプリは動いている。", "At {time}, the app is up.";
-        Down: "{time}後: アプリは止まっている。", "At {time}, the app is down.";
-        TwoWriters: "{time}後: 両方の Pod が書き込める。", "At {time}, both pods can write.";
-        Waiting: "{time}後: 2 つの Pod が互いを待つ。", "At {time}, the pods wait for each other.";
+        Serving:
+            "新しい Pod が起動する間も、古い Pod は書き込む。",
+            "The old pod keeps writing while the new one starts.";
+        HandedOver: "新しい Pod が引き継いだ。", "The new pod has taken over.";
+        Down:
+            "古い Pod が先に止まり、書き込みが途絶える。",
+            "The old pod stops first, and so do the writes.";
+        Moving:
+            "ボリュームがデタッチされ、新しい Pod のもとへ向かう。",
+            "The volume is detached, and on its way to the new pod.";
+        Starting:
+            "新しい Pod の準備ができるまで、誰も書き込まない。",
+            "Nothing is written until the new pod is ready.";
+        TwoWriters:
+            "古い Pod が終了するまで、両方の Pod が書き込む。",
+            "Until the old pod exits, both pods can write.";
+        Waiting:
+            "古い Pod は書き続け、新しい Pod は待たされる。",
+            "The old pod keeps writing, and the new one waits.";
         Transient:
-            "{time}後: エラーだが、ボリュームが移れば進む。",
-            "At {time}, the new pod is blocked until the volume moves.";
-        Replayed: "{setup} で再実行: {summary}", "Replayed with {setup}. {summary}";
+            "ボリュームが空くまで、新しい Pod は起動できない。",
+            "The new pod is blocked until the volume is free.";
     }
 }
 
 texts! {
     /// The explanation below the first line.
     enum Reason {
-        Before:
-            "新しいバージョンに更新する。スケジューラーの代わりに、ノードを選ぼう。",
-            "A new version is about to roll out. You are the scheduler: pick a node.";
-        Rewound:
-            "更新が始まる直前の状態。",
-            "This is the moment before the update starts.";
         Deadlock:
             "新しい Pod が Ready になるまで、古い Pod は動き続け、ボリュームも使う。",
             "The old pod keeps serving, and holds the volume, until the new pod is Ready.";
         SameNode:
-            "同じノードならボリュームを共有でき、{time}間、両方の Pod が書き込めた。",
-            "Pods on one node share the volume. For {time}, both could write to it.";
+            "同じノードの Pod は、ボリュームを共有できる。",
+            "Pods on one node share the volume.";
         Shared:
-            "{time}間、両方の Pod が書き込めた。それに耐えるアプリと共有ストレージが要る。",
-            "Both pods could write for {time}. The app must tolerate that, and the storage must be shared.";
+            "同時書き込みに耐えるアプリと、共有ストレージが要る。",
+            "The app must tolerate that, and the storage must be shared.";
         Recreate:
             "古い Pod が消えてから新しい Pod を作るので、2 つは重ならない。",
             "The new pod is created only after the old one is gone, so they never overlap.";
@@ -141,38 +152,27 @@ pub fn duration_range(typical: Millis, min: Millis, max: Millis, lang: Lang) -> 
 /// Returns the verdict on a frame of a run. For the final frame, it sums up the whole run.
 #[must_use]
 pub fn verdict(scenario: Scenario, run: &Run, frame: &Frame, lang: Lang) -> Verdict {
-    let (tone, summary, reason) = match (frame.elapsed, scenario.target) {
-        // The reader has not picked a node yet.
-        (_, None) => (Tone::Plain, Summary::Before, Reason::Before),
-        // The reader has moved the timeline back to before the update.
-        (None, _) => (Tone::Plain, Summary::Before, Reason::Rewound),
-        (Some(_), Some(target)) if frame.elapsed == run.last().elapsed => {
-            return final_verdict(scenario.setup, target, run, lang);
+    match (frame.elapsed, scenario.target) {
+        (None, _) | (_, None) => Verdict::new(Tone::Plain, Summary::Before.text(lang)),
+        (elapsed, Some(target)) if elapsed == run.last().elapsed => {
+            final_verdict(scenario.setup, target, run, lang)
         }
-        (Some(elapsed), _) => return progress_verdict(frame, elapsed, lang),
-    };
-    Verdict {
-        tone,
-        summary: summary.text(lang).to_owned(),
-        reason: reason.text(lang).to_owned(),
+        _ => progress_verdict(frame, lang),
     }
-}
-
-/// Prefixes `summary` with a note that the update was replayed with `new_setup`.
-#[must_use]
-pub fn replayed(new_setup: Setup, summary: &str, lang: Lang) -> String {
-    let values = [("setup", setup(new_setup, lang)), ("summary", summary)];
-    fill(Summary::Replayed.text(lang), &values)
 }
 
 /// Describes the result of an update, including any downtime or concurrent writes.
 fn final_verdict(setup: Setup, target: Target, run: &Run, lang: Lang) -> Verdict {
     let downtime = run.time_in(Health::Down);
     let is_deadlocked = run.last().is_deadlocked;
-    let (tone, summary) = match downtime {
-        _ if is_deadlocked => (Tone::Danger, Summary::Deadlock),
-        Millis::ZERO => (Tone::Success, Summary::NoDowntime),
-        _ => (Tone::Success, Summary::Downtime),
+    let (tone, summary, time) = match downtime {
+        _ if is_deadlocked => (Tone::Danger, Summary::Deadlock, DEADLOCK_WAIT),
+        Millis::ZERO => (
+            Tone::Success,
+            Summary::NoDowntime,
+            run.time_in(Health::TwoWriters),
+        ),
+        _ => (Tone::Success, Summary::Downtime, downtime),
     };
     let reason = match (setup, target) {
         _ if is_deadlocked => Reason::Deadlock,
@@ -184,18 +184,25 @@ fn final_verdict(setup: Setup, target: Target, run: &Run, lang: Lang) -> Verdict
     };
     Verdict {
         tone,
-        summary: with_time(summary.text(lang), downtime, lang),
-        reason: with_time(reason.text(lang), run.time_in(Health::TwoWriters), lang),
+        summary: fill(
+            summary.text(lang),
+            &[("time", &format_duration(time, lang))],
+        ),
+        reason: reason.text(lang).into(),
     }
 }
 
 /// Describes an intermediate frame of an update, and the events that led to it.
-fn progress_verdict(frame: &Frame, elapsed: Millis, lang: Lang) -> Verdict {
+fn progress_verdict(frame: &Frame, lang: Lang) -> Verdict {
+    let old_pod = frame.old_pod.as_ref().map(|pod| pod.status);
     let (tone, summary) = match frame.health {
         _ if frame.is_deadlocked => (Tone::Danger, Summary::Waiting),
         _ if frame.multi_attach.is_some() => (Tone::Plain, Summary::Transient),
-        Health::Serving => (Tone::Plain, Summary::Serving),
-        Health::Down => (Tone::Plain, Summary::Down),
+        Health::Serving if old_pod == Some(PodStatus::Running) => (Tone::Plain, Summary::Serving),
+        Health::Serving => (Tone::Plain, Summary::HandedOver),
+        Health::Down if old_pod.is_some() => (Tone::Plain, Summary::Down),
+        Health::Down if frame.volume_nodes.is_empty() => (Tone::Plain, Summary::Moving),
+        Health::Down => (Tone::Plain, Summary::Starting),
         Health::TwoWriters => (Tone::Danger, Summary::TwoWriters),
     };
     let sentences: Vec<String> = frame
@@ -204,11 +211,7 @@ fn progress_verdict(frame: &Frame, elapsed: Millis, lang: Lang) -> Verdict {
         .collect();
     Verdict {
         tone,
-        summary: with_time(summary.text(lang), elapsed, lang),
+        summary: summary.text(lang).into(),
         reason: sentences.join(Punctuation::Space.text(lang)),
     }
-}
-
-fn with_time(template: &str, time: Millis, lang: Lang) -> String {
-    fill(template, &[("time", &format_duration(time, lang))])
 }

@@ -219,7 +219,7 @@ fn lesson_encodings_are_stable() {
     ];
     let expected = [
         "v1.volumes.AAAAAAIAAAEA.c1d34d",
-        "v1.node-failure.AQAAAMDPJAAs.657754",
+        "v1.node-failure.AQAAAMDPJADAyFA.d2feba",
         "v1.pv-binding.AgEDMjBHAgI.8827a7",
         "v1.reclaim.AgAB.8b1e62",
         "v1.late-binding.AQAF.b6a2ee",

@@ -87,7 +87,7 @@ fn presets_have_the_expected_single_points_of_failure() {
     };
     assert_eq!(
         single_points(Preset::TwoSites),
-        ["site-a", "switch-a", "ups-a"]
+        ["site-a", "switch-a", "ups-a", "array-a"]
     );
     assert_eq!(
         single_points(Preset::SharedHypervisor),

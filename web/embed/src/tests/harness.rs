@@ -8,6 +8,8 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Element, Event, HtmlElement, HtmlInputElement};
 
+const SCRUBBER: &str = "[data-action=scrub]";
+
 /// A figure in English. It is removed from the document when dropped.
 pub(super) struct MountedFigure {
     pub(super) mount: Mount,
@@ -38,10 +40,32 @@ impl MountedFigure {
         figure
     }
 
-    /// Clicks the only element that matches a CSS selector.
+    /// Clicks the only element that matches a CSS selector, and skips to the result.
     pub(super) async fn click(&self, selector: &str) {
+        self.play(selector).await;
+        self.skip().await;
+    }
+
+    /// Clicks the only element that matches a CSS selector, and leaves the clock running.
+    pub(super) async fn play(&self, selector: &str) {
         self.find(selector).unchecked_into::<HtmlElement>().click();
         wait_for_render().await;
+    }
+
+    /// Pauses the clock on the event with this index.
+    pub(super) async fn show_event(&self, event: usize) {
+        self.set_slider(SCRUBBER, "0").await;
+        for _ in 0..event {
+            self.play("[data-action=step]").await;
+        }
+    }
+
+    /// Moves a running clock to its end.
+    async fn skip(&self) {
+        if self.count("[data-playback=playing]") == 1 {
+            self.set_slider(SCRUBBER, &self.attribute(SCRUBBER, "max"))
+                .await;
+        }
     }
 
     /// Clicks the button with this `data-action`.
@@ -58,10 +82,16 @@ impl MountedFigure {
             None => control.unchecked_ref::<HtmlElement>().click(),
         }
         wait_for_render().await;
+        self.skip().await;
     }
 
-    /// Moves the only slider that matches a CSS selector.
+    /// Moves the only slider that matches a CSS selector, and skips to the result.
     pub(super) async fn slide(&self, selector: &str, value: &str) {
+        self.set_slider(selector, value).await;
+        self.skip().await;
+    }
+
+    async fn set_slider(&self, selector: &str, value: &str) {
         let slider: HtmlInputElement = self.find(selector).unchecked_into();
         slider.set_value(value);
         let event = Event::new("input").expect("a valid event type");

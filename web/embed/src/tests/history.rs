@@ -15,13 +15,8 @@ async fn reset_returns_to_the_opening_state_and_can_be_undone() {
             )
         };
         let mut states = vec![snapshot()];
-        for _ in 0..2 {
-            // One click is enough to earn the takeaway of `zones`.
-            if figure.has_takeaway() {
-                figure.click_action("create-claim").await;
-            } else {
-                figure.click_suggestion().await;
-            }
+        while states.len() < 3 && !figure.has_takeaway() {
+            figure.click_suggestion().await;
             assert_ne!(states.last(), Some(&snapshot()), "{slug}");
             states.push(snapshot());
         }
@@ -31,8 +26,9 @@ async fn reset_returns_to_the_opening_state_and_can_be_undone() {
                 ["reset"],
                 "{slug}"
             );
-            let linked = MountedFigure::with_state(slug, &states[2].0).await;
-            assert_eq!(linked.outcome(), states[2].1, "{slug}");
+            let (code, outcome) = snapshot();
+            let linked = MountedFigure::with_state(slug, &code).await;
+            assert_eq!(linked.outcome(), outcome, "{slug}");
             figure.click_action("reset").await;
             assert_eq!(snapshot(), states[0], "{slug}");
             continue;

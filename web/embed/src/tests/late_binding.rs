@@ -21,6 +21,8 @@ async fn warm_start_is_faster_unless_the_pool_is_empty() {
     figure.choose("conditions", "empty-pool").await;
     assert_eq!(figure.outcome(), "cold-start");
     figure.assert_verdict_contains("15.9 s with the pool");
+    figure.show_event(0).await;
+    assert_eq!(figure.count("rect"), 0);
 }
 
 #[wasm_bindgen_test]
@@ -52,6 +54,8 @@ async fn a_used_pod_does_not_return_to_the_pool() {
 async fn a_mount_on_the_node_appears_in_the_pod() {
     let figure = figure_after("host-mount", &["signal"]).await;
     assert_eq!(figure.outcome(), "signal-before-mount");
+    figure.assert_verdict_contains("Refused");
+    assert!(figure.text(".evidence").ends_with("late-bind signal..."));
     assert_eq!(figure.count(".entry.present, .pool, .template"), 0);
     figure.click_action("mount").await;
     assert_eq!(
@@ -60,6 +64,7 @@ async fn a_mount_on_the_node_appears_in_the_pod() {
     );
     figure.click_action("signal").await;
     figure.assert_verdict_contains("warm-1 wrote a file to data-1");
+    assert!(figure.text(".evidence").ends_with("mounted successfully!"));
 }
 
 #[wasm_bindgen_test]
@@ -135,10 +140,10 @@ async fn each_switch_sets_the_expected_outcome_and_a_second_click_reverts_it() {
 #[wasm_bindgen_test]
 async fn several_steps_can_be_skipped_at_once() {
     let figure = figure_after("late-binding", &["unmount", "pod-finalizer"]).await;
-    // The `drain` switch is off by default.
+
     assert_eq!(
         figure.attributes("[aria-checked=false]", "data-action"),
-        ["pod-finalizer", "drain", "unmount"]
+        ["pod-finalizer", "unmount"]
     );
     assert_eq!(figure.outcome(), "files-wiped");
 }

@@ -16,6 +16,16 @@ async fn only_the_node_that_still_runs_corrupts_the_file() {
     let kubectl = |failure| figure.text(&format!("[data-failure={failure}] pre"));
     assert_eq!(kubectl("power"), kubectl("network"));
     assert!(kubectl("power").ends_with("Terminating"));
+    assert_eq!(
+        figure
+            .text("[data-failure=power]")
+            .replace("Cluster B", "Cluster A"),
+        figure.text("[data-failure=network]")
+    );
+    assert_eq!(
+        (figure.count(".suggested"), figure.count("[data-node]")),
+        (2, 0)
+    );
     for failure in ["power", "network"] {
         figure
             .click(&format!("[data-failure={failure}] [data-action=force]"))
@@ -28,7 +38,14 @@ async fn only_the_node_that_still_runs_corrupts_the_file() {
     );
     assert!(figure.has_takeaway());
 
+    figure.show_event(0).await;
+    figure.assert_verdict_contains("alive, and still writing");
+    assert_eq!(figure.count(".garbled"), 0);
+
     figure.click_action("reset").await;
+    figure
+        .click("[data-failure=power] [data-action=force]")
+        .await;
     for action in ["power-off", "force"] {
         figure
             .click(&format!("[data-failure=network] [data-action={action}]"))
@@ -77,10 +94,10 @@ async fn the_verdict_follows_the_scrubber() {
     let figure = MountedFigure::new("node-failure").await;
     figure.choose("failure", "network").await;
     figure.click(&card("out-of-service")).await;
-    figure.slide("[data-action=scrub]", "4").await;
+    figure.show_event(1).await;
     assert_eq!(figure.outcome(), "taint-tolerated");
-    figure.assert_verdict_contains("At 2 min, node-a is NotReady");
-    figure.assert_verdict_contains("Prediction for later: Two pods write");
+    figure.assert_verdict_contains("node-a is NotReady");
+    assert_eq!(figure.count(".two-writers"), 0);
 }
 
 #[wasm_bindgen_test]
@@ -121,6 +138,8 @@ async fn a_deployment_with_shared_storage_recovers_unaided() {
     figure.choose("workload", "Deployment").await;
     figure.choose("volume", "ReadWriteMany").await;
     figure.assert_verdict_contains("recovers on its own in about 6 min");
+    figure.choose("failure", "network").await;
+    assert_eq!(figure.count(".two-writers"), 1);
 }
 
 #[wasm_bindgen_test]
@@ -132,20 +151,13 @@ async fn powering_the_node_on_does_not_risk_a_second_writer() {
 }
 
 #[wasm_bindgen_test]
-async fn waits_that_are_too_short_for_a_label_are_in_the_legend() {
-    let figure = MountedFigure::new("node-failure").await;
-    figure.click(&card("force delete")).await;
-    let legend = figure.text(".legend");
-    // The text of an entry is its number, directly followed by its label.
-    for entry in [
-        "1until NotReady",
-        "2toleration",
-        "3unconfirmed",
-        "4detach timer",
-    ] {
-        assert!(legend.contains(entry), "{entry:?} in {legend:?}");
+async fn next_goes_from_event_to_event() {
+    let figure = MountedFigure::new("downtime").await;
+    figure.click("[data-value='6']").await;
+    for verdict in ["still Ready", "NotReady", "Terminating", "never recovers"] {
+        figure.click_action("step").await;
+        figure.assert_verdict_contains(verdict);
     }
-    assert_eq!(figure.count(".bar.waiting .key"), 4);
 }
 
 #[wasm_bindgen_test]

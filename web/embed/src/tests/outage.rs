@@ -28,6 +28,10 @@ async fn requests_depend_on_every_component_except_etcd() {
         figure.click(&format!("[data-part={part}]")).await;
         assert_eq!(figure.outcome(), outcome);
         assert_eq!(
+            figure.count(&format!("li:has([data-part={part}]) .queue i")),
+            8
+        );
+        assert_eq!(
             figure.attributes("[data-succeeds=false]", "data-path"),
             [failed_path]
         );
@@ -64,10 +68,12 @@ async fn quorum_and_service_fail_independently() {
     assert_eq!(figure.outcome(), "no-quorum");
     assert_eq!(failed_domains(&figure), ["hv-a", "cp-1", "cp-2"]);
     assert_eq!(unavailable_services(&figure), ["etcd"]);
+    assert!(figure.text(".evidence").contains("Error from server"));
 
     toggle(&figure, "lb-a").await;
     assert_eq!(figure.outcome(), "no-service");
     assert_eq!(failed_domains(&figure), ["lb-a"]);
+    assert!(figure.text(".evidence").contains("Unable to connect"));
     assert_eq!(unavailable_services(&figure), ["web", "db", "shop", "wiki"]);
 }
 
@@ -78,7 +84,6 @@ async fn changing_the_cluster_replays_the_outage() {
     figure.choose("example", "three-sites").await;
     assert_eq!(figure.outcome(), "ok", "another load balancer is available");
     assert!(unavailable_services(&figure).is_empty());
-    figure.assert_verdict_contains("Same outage, replayed");
 
     toggle(&figure, "lb-a").await;
     assert!(

@@ -94,3 +94,14 @@ async fn a_pv_of_10g_is_too_small_for_10gi() {
     }
     assert!(figure.has_takeaway());
 }
+
+#[wasm_bindgen_test]
+async fn an_omitted_class_is_shown_filled_in() {
+    let figure = MountedFigure::new("pv-class").await;
+    figure.choose("class", "absent").await;
+    assert!(
+        figure
+            .text(".evidence")
+            .ends_with("storageClassName: standard")
+    );
+}

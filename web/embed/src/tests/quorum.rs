@@ -48,6 +48,7 @@ async fn three_sites_survive_a_site_failure_but_two_sites_or_one_isp_may_not() {
     toggle(&figure, "site-b").await;
     toggle(&figure, "site-a").await;
     assert_eq!(writes(&figure), "none");
+    assert!(figure.text(".evidence").contains("Error from server"));
     assert_eq!(member_states(&figure), "down down stale");
 
     figure.choose("placement", "three-sites").await;
@@ -69,6 +70,7 @@ async fn a_host_a_power_supply_and_a_link_each_fail_and_recover() {
     for (domain, states, availability) in [
         ("host-1", "down writes writes", "all"),
         ("ups-a", "down down stale", "none"),
+        ("array-a", "down down stale", "none"),
         ("vpn", "writes writes stale", "some"),
     ] {
         toggle(&figure, domain).await;
@@ -119,7 +121,7 @@ async fn the_vpn_delays_a_write_only_if_the_leader_or_the_client_is_behind_it() 
     ] {
         figure.click(&format!("[data-member={leader}]")).await;
         write_in(&figure, site).await;
-        figure.assert_verdict_contains(&format!("The VPN added {latency} ms"));
+        figure.assert_verdict_contains(&format!("the VPN added {latency} ms"));
     }
 }
 
@@ -128,6 +130,7 @@ async fn an_isolated_leader_is_replaced_and_causes_no_split_brain() {
     let figure = MountedFigure::new("partition").await;
     figure.click("[data-member=m3]").await;
     toggle(&figure, "vpn").await;
+    figure.show_event(0).await;
     assert_eq!(member_states(&figure), "stale stale stale");
     assert_eq!(marked_leaders(&figure), ["m3"]);
     write_in(&figure, "site-a").await;
@@ -139,7 +142,7 @@ async fn an_isolated_leader_is_replaced_and_causes_no_split_brain() {
 
     figure.click_action("step").await;
     assert_eq!(marked_leaders(&figure), ["m1"]);
-    assert_eq!(figure.count("[data-step=done]"), 3);
+    assert_eq!(figure.count(".steps li"), 3);
 
     write_in(&figure, "site-b").await;
     assert_eq!(figure.outcome(), "leader-unreachable");
@@ -155,10 +158,13 @@ async fn a_slow_vpn_stops_writes_only_once_its_vote_is_needed() {
     let figure = MountedFigure::new("slow-vpn").await;
     figure.slide("[data-action=round-trip]", "5").await;
     assert_eq!(marked_leaders(&figure), ["m2"]);
-    figure.click_action("stop-leader").await;
+    figure.click_action("toggle-leader").await;
     assert_eq!(member_states(&figure), "stale down stale");
+    assert_eq!(figure.attribute("[role=switch]", "aria-checked"), "false");
+    figure.show_event(2).await;
+    figure.assert_verdict_contains("m1 starts over");
     figure.slide("[data-action=round-trip]", "4").await;
-    figure.assert_verdict_contains("Every commit takes 800 ms");
+    figure.assert_verdict_contains("every commit takes 800 ms");
 }
 
 #[wasm_bindgen_test]
@@ -171,7 +177,7 @@ async fn only_a_third_site_removes_every_single_point_of_failure() {
     assert_eq!(single_points(&figure), ["site-b"]);
     figure.click("[data-member=m3]").await;
     move_to(&figure, "host-5").await;
-    assert!(single_points(&figure).is_empty());
+    assert!(single_points(&figure).is_empty() && figure.has_takeaway());
     figure.click_action("undo").await;
     assert_eq!(single_points(&figure), ["site-b"]);
 }
@@ -187,4 +193,18 @@ async fn a_learner_adds_no_vote_but_a_voting_member_does() {
     figure.choose("fourth", "voter").await;
     assert_eq!(figure.count(".votes li"), 4);
     figure.assert_verdict_contains("leaves 2 of 4 votes, and 3 are needed");
+}
+
+#[wasm_bindgen_test]
+async fn two_clusters_fail_separately_and_drift_apart() {
+    let figure = MountedFigure::new("two-clusters").await;
+    toggle(&figure, "site-a").await;
+    for site in ["site-a", "site-b"] {
+        figure
+            .click(&format!("[aria-label={site}] [data-action=deploy]"))
+            .await;
+    }
+    toggle(&figure, "site-a").await;
+    assert_eq!(figure.attributes("b", "data-version"), ["1", "2"]);
+    assert!(figure.has_takeaway());
 }

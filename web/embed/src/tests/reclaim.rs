@@ -71,3 +71,14 @@ async fn recreated_pvc_is_also_protected_while_in_use() {
     }
     figure.assert_verdict_contains("not deleted yet");
 }
+
+#[wasm_bindgen_test]
+async fn a_recreated_pvc_is_shown_with_another_uid() {
+    let figure = MountedFigure::new("reclaim").await;
+    for action in ["policy", "pod", "claim", "claim"] {
+        figure.click_action(action).await;
+    }
+    let evidence = figure.text(".evidence");
+    let uids = Vec::from_iter(evidence.lines().filter_map(|it| it.split("uid: ").nth(1)));
+    assert!(matches!(uids[..], [old, new] if old != new), "{evidence}");
+}

@@ -26,7 +26,7 @@ async fn update_on_the_same_node_briefly_has_two_writers() {
     assert_eq!(figure.attributes("[data-pod]", "data-pod"), ["web-2"]);
     assert_eq!(lane(&figure, "app"), ["serving", "two-writers", "serving"]);
 
-    figure.click("[data-frame='2'] button").await;
+    figure.show_event(2).await;
     figure.assert_verdict_contains("both pods can write");
     assert_eq!(
         figure.attributes("[data-node=node-a] [data-pod]", "data-status"),
@@ -40,10 +40,14 @@ async fn update_on_the_other_node_deadlocks() {
     assert_eq!(figure.outcome(), "rollout-waiting");
     assert_eq!(figure.count(".wait"), 2);
     assert_eq!(
-        figure.text("[data-role=event]"),
+        figure.text(".evidence :first-child").trim(),
         r#"Multi-Attach error for volume "pv-1" Volume is already used by pod(s) web-1"#
     );
-    assert_eq!(lane(&figure, "new-pod"), ["ContainerCreating"]);
+    assert!(
+        figure
+            .text(".evidence")
+            .contains("ProgressDeadlineExceeded")
+    );
     assert_eq!(lane(&figure, "app"), ["serving"]);
 }
 
@@ -51,7 +55,7 @@ async fn update_on_the_other_node_deadlocks() {
 async fn recreate_replays_the_update_with_downtime_and_can_be_undone() {
     let figure = update("default", "node-b").await;
     figure.choose("setup", "recreate").await;
-    figure.assert_verdict_contains("Replayed with Recreate");
+    figure.assert_verdict_contains("17 s of downtime");
     assert_eq!(figure.outcome(), "ok");
     assert_eq!(lane(&figure, "app"), ["serving", "down", "serving"]);
 
@@ -65,7 +69,7 @@ async fn no_surge_has_a_multi_attach_error_but_no_deadlock() {
     assert_eq!(figure.outcome(), "ok");
     assert_eq!(lane(&figure, "app"), ["serving", "down", "serving"]);
 
-    figure.click("[data-frame='1'] button").await;
+    figure.show_event(1).await;
     assert_eq!(figure.outcome(), "attached-elsewhere");
     assert_eq!(figure.count(".wait"), 0);
 }
@@ -75,6 +79,22 @@ async fn read_write_many_has_two_writers_on_two_nodes() {
     let figure = update("read-write-many", "node-b").await;
     assert_eq!(lane(&figure, "app"), ["serving", "two-writers", "serving"]);
 
-    figure.click("[data-frame='2'] button").await;
+    figure.show_event(2).await;
     assert_eq!(figure.count("[data-attached=true]"), 2);
+}
+
+#[wasm_bindgen_test]
+async fn the_file_shows_the_stall_and_the_handover() {
+    let figure = update("recreate", "node-b").await;
+    assert_eq!(
+        figure.attributes(".file span", "data-writer").concat(),
+        "00111"
+    );
+    assert!(
+        figure
+            .text(".file li:nth-child(3)")
+            .starts_with("0:17 web-2")
+    );
+    figure.show_event(4).await;
+    assert!(figure.text(".file li:last-child").starts_with("0:00 web-1"));
 }

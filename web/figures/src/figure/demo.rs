@@ -1,6 +1,8 @@
-//! The behavior that all figures share: undo, redo, reset and the record of discoveries.
+//! The behavior that all figures share: undo, redo, reset, playback and the record of discoveries.
 
-use super::state::{Action, State, Tool};
+use super::clock::Clock;
+use super::motion::Cue;
+use super::state::{Action, Playback, State, Tool};
 use std::mem::discriminant;
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
@@ -8,13 +10,24 @@ use tsunagu_i18n::template::Punctuation;
 use yew::prelude::*;
 
 /// The state of a figure, its history as permalink codes, and what the reader has discovered.
+#[derive(Clone)]
 pub(crate) struct Demo<S: State> {
+    /// What is drawn. Playback takes it back in time.
     pub(crate) state: S,
-    /// The permalink code of `state`.
+    /// The permalink code of the result of the last step, whatever the clock shows.
     pub(crate) code: AttrValue,
-    /// The last action, if it was a click.
-    pub(crate) last_click: Option<S::Click>,
-    pub(crate) action_count: usize,
+    /// The outcome of that step.
+    pub(super) outcome: &'static str,
+    pub(super) clock: Option<Clock>,
+    pub(super) is_playing: bool,
+    /// Whether the clock has moved since the last step.
+    has_played: bool,
+    /// The discovery that the last step has made, until playback has shown it.
+    answered: Option<S::Discovery>,
+    /// Changes whenever the motion must start again.
+    pub(super) run: usize,
+    /// The last step, if it was a click.
+    last_click: Option<S::Click>,
     /// Whether `last_click` is part of the last undo step, so that the next click may continue it.
     is_step_open: bool,
     opening: Rc<S>,
@@ -35,11 +48,16 @@ impl<S: State> Demo<S> {
         let code = AttrValue::from(state.permalink());
         let mut demo = Demo {
             past: Vec::from_iter((code != opening_code).then_some(opening_code)),
+            outcome: state.outcome(),
+            clock: state.clock(),
             state,
             code,
+            is_playing: false,
+            has_played: false,
+            answered: None,
+            run: 0,
             last_click: None,
             is_step_open: false,
-            action_count: 0,
             opening: Rc::new(opening),
             future: Vec::new(),
             found,
@@ -60,8 +78,12 @@ impl<S: State> Demo<S> {
     }
 
     /// Returns the next action toward that discovery and the text of its hint, or `None` once the
-    /// reader has made them all.
+    /// reader has made them all. While the answer to a question is playing, the hint is that question.
     pub(crate) fn hint(&self, lang: Lang) -> Option<(Action<S::Click>, String)> {
+        if let Some(goal) = self.answered.filter(|_| self.has_played) {
+            let question = self.state.question(goal, lang);
+            return Some((Action::Playback(Playback::Next), question.into()));
+        }
         let goal = self.goal()?;
         let hint = self.state.hint(goal, lang);
         let text =
@@ -69,13 +91,62 @@ impl<S: State> Demo<S> {
         Some((hint.action, text))
     }
 
-    /// Records the discoveries that the state shows.
-    fn observe(&mut self) {
+    /// Returns the cues to play, and how many milliseconds of them have passed.
+    pub(super) fn motion(&self) -> (Vec<Cue>, u32) {
+        match self.clock.as_ref().filter(|_| self.has_played) {
+            Some(clock) if !clock.is_over() => (self.state.motion(Some(clock)), clock.position()),
+            None if self.last_click.is_some() => (self.state.motion(None), 0),
+            _ => (Vec::new(), 0),
+        }
+    }
+
+    pub(super) fn is_paused(&self) -> bool {
+        self.has_played && !self.is_playing && self.clock.as_ref().is_some_and(|it| !it.is_over())
+    }
+
+    /// Records the discoveries that the state shows, and returns the first new one.
+    fn observe(&mut self) -> Option<S::Discovery> {
+        let mut first = None;
         for (bit, discovery) in self.state.discoveries().into_iter().enumerate() {
             if self.found >> bit & 1 == 0 && self.state.shows(discovery) {
                 self.found |= 1 << bit;
+                first = first.or(Some(discovery));
             }
         }
+        first
+    }
+
+    /// Moves the clock. Returns `None` if there is nothing to play.
+    fn play(&mut self, playback: Playback) -> Option<()> {
+        let clock = self.clock.as_mut()?;
+        let (now, event) = (clock.position(), clock.event());
+        let (position, is_playing) = match playback {
+            Playback::Start => {
+                let first = self.state.plays_from(self.last_click.as_ref()?)?;
+                (clock.span(first).start, true)
+            }
+            Playback::Play if clock.is_over() => (0, true),
+            Playback::Play => (now, true),
+            Playback::Pause => (now, false),
+            Playback::Advance(elapsed) => (now + elapsed, self.is_playing),
+            Playback::Next if clock.is_over() => (0, false),
+            Playback::Next => (clock.span(event).end, self.is_playing),
+            Playback::Seek(position) => (position, false),
+        };
+        clock.seek(position);
+        let has_seen_result = playback != Playback::Start && !self.has_played;
+        if has_seen_result || clock.is_settled() {
+            self.answered = None;
+        }
+        (self.is_playing, self.has_played) = (is_playing && !clock.is_over(), true);
+        if !matches!(playback, Playback::Advance(_)) || clock.event() != event || clock.is_over() {
+            self.run += 1;
+        }
+        if clock.event() != event {
+            self.state.seek(clock.event());
+            self.observe();
+        }
+        Some(())
     }
 
     fn restore(&mut self, code: &str) {
@@ -91,37 +162,32 @@ impl<S: State> Reducible for Demo<S> {
     type Action = Action<S::Click>;
 
     fn reduce(self: Rc<Self>, action: Self::Action) -> Rc<Self> {
-        let mut demo = Demo {
-            state: self.state.clone(),
-            code: self.code.clone(),
-            last_click: None,
-            is_step_open: false,
-            action_count: self.action_count + 1,
-            opening: self.opening.clone(),
-            past: self.past.clone(),
-            future: self.future.clone(),
-            found: self.found,
-        };
-        let mut is_new_step = false;
+        let mut demo = Demo::clone(&self);
+        let (mut is_new_step, mut last_click) = (false, None);
         match action {
+            Action::Playback(playback) => {
+                return demo.play(playback).map_or(self, |()| Rc::new(demo));
+            }
             Action::Click(click) => {
                 let previous = self.last_click.as_ref().filter(|_| self.is_step_open);
                 is_new_step = !S::is_slide(&click)
                     || previous.map(discriminant) != Some(discriminant(&click));
                 demo.state.apply(click.clone());
-                demo.last_click = Some(click);
+                last_click = Some(click);
             }
             Action::Tool(Tool::Undo) => {
-                if let Some(code) = demo.past.pop() {
-                    demo.future.push(self.code.clone());
-                    demo.restore(&code);
-                }
+                let Some(code) = demo.past.pop() else {
+                    return self;
+                };
+                demo.future.push(self.code.clone());
+                demo.restore(&code);
             }
             Action::Tool(Tool::Redo) => {
-                if let Some(code) = demo.future.pop() {
-                    demo.past.push(self.code.clone());
-                    demo.restore(&code);
-                }
+                let Some(code) = demo.future.pop() else {
+                    return self;
+                };
+                demo.past.push(self.code.clone());
+                demo.restore(&code);
             }
             Action::Tool(Tool::Reset) => {
                 is_new_step = true;
@@ -138,8 +204,16 @@ impl<S: State> Reducible for Demo<S> {
             demo.past.push(self.code.clone());
             demo.future.clear();
         }
-        demo.observe();
-        Rc::new(demo)
+        Rc::new(Demo {
+            answered: demo.observe(),
+            outcome: demo.state.outcome(),
+            clock: demo.state.clock(),
+            is_playing: false,
+            has_played: false,
+            run: demo.run + 1,
+            last_click,
+            ..demo
+        })
     }
 }
 

@@ -2,11 +2,13 @@
 
 use super::demo::Demo;
 use super::drag::use_drag;
-use super::motion::{Cue, Motion};
-use super::state::{Action, Context, State, Tool};
+use super::motion::{Cue, Motion, is_reduced};
+use super::player::Player;
+use super::state::{Action, Context, Playback, State, Tool};
 use super::{FigureEvent, FigureProps, progress, use_change};
 use std::rc::Rc;
-use tsunagu_i18n::Tone;
+use tsunagu_i18n::{Lang, Tone};
+use tsunagu_ui::Label;
 use tsunagu_ui::components::{Guide, Toolbar, Verdict};
 use yew::prelude::*;
 
@@ -63,34 +65,52 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
         let demo = demo.clone();
         let dispatch = Callback::from(move |action| demo.dispatch(action));
         let tools = [Tool::Undo, Tool::Redo, Tool::Reset];
-        (
+        let (click, on_playback) = (
             dispatch.reform(Action::Click),
+            dispatch.reform(Action::Playback),
+        );
+        (
+            on_playback.clone(),
+            Callback::from(move |it| {
+                click.emit(it);
+                if !is_reduced() {
+                    on_playback.emit(Playback::Start);
+                }
+            }),
             tools.map(|tool| dispatch.reform(move |()| Action::Tool(tool))),
         )
     });
-    let (on_click, [onundo, onredo, onreset]) = (*callbacks).clone();
+    let (on_playback, on_click, [onundo, onredo, onreset]) = (*callbacks).clone();
 
-    let outcome = demo.state.outcome();
     let event = FigureEvent::Step {
         lesson: slug,
         step: demo.steps(),
-        outcome,
+        outcome: demo.outcome,
         state: demo.code.to_string(),
     };
     let on_event = props.host.on_event.clone();
     use_change(event, move |event| on_event.emit(event.clone()));
 
+    let code = match demo.clock {
+        Some(_) => demo.state.permalink().into(),
+        None => demo.code.clone(),
+    };
+    let on_show = props.host.on_show.clone();
+    use_change(code.clone(), move |code| on_show.emit(code.clone()));
+
     let onpointerdown = use_drag({
-        let demo = demo.clone();
+        let (demo, on_click) = (demo.clone(), on_click.clone());
         Callback::from(move |(item, target): (String, String)| {
             if let Some(click) = demo.state.dropped(&item, &target) {
-                demo.dispatch(Action::Click(click));
+                on_click.emit(click);
             }
         })
     });
 
     let (next, hint) = demo.hint(lang).unzip();
     let suggest_reset = next == Some(Action::Tool(Tool::Reset));
+    let (is_playing, is_paused) = (demo.is_playing, demo.is_paused());
+    let suggested = is_paused && next == Some(Action::Playback(Playback::Next));
     let view = demo.state.view(&Context {
         lang,
         next: match next {
@@ -98,38 +118,39 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
             _ => None,
         },
         on_click,
-        action_count: demo.action_count,
+        clock: demo.clock.clone(),
     });
-    let mut cues = match demo.last_click {
-        Some(_) => view.motion,
-        None => Vec::new(),
-    };
-    // The words arrive with the last change in the picture. `.terminal` is the site's panel.
-    if let Some(time) = cues.iter().filter_map(Cue::change).max() {
-        cues.push(Cue::appear(
-            time,
-            ".feedback > *, .log li:first-child, .terminal mark",
-        ));
-    }
+    let motion = use_memo(demo.run, |_| {
+        let (cues, elapsed) = demo.motion();
+        (Rc::<[Cue]>::from(cues), elapsed)
+    });
+    let (cues, elapsed) = (*motion).clone();
+    let figure = use_node_ref();
     let mut root = html! {
         <section
             class={classes!("lesson", view.class)}
             aria-label={title}
             data-lesson={slug}
-            data-outcome={outcome}
+            data-outcome={demo.state.outcome()}
+            data-playback={is_playing.then_some("playing").or(is_paused.then_some("paused"))}
+            ref={&figure}
             {onpointerdown}
         >
             <header class="lesson-header">
                 <h2>{ title }</h2>
-                <Toolbar {lang} {full} code={&demo.code} {suggest_reset} {onundo} {onredo} {onreset} />
+                <Toolbar {lang} {full} {code} {suggest_reset} {onundo} {onredo} {onreset} />
             </header>
             { view.body }
+            if let Some(clock) = demo.clock.clone() {
+                <Player {lang} {clock} {is_playing} {suggested} figure={&figure} dispatch={on_playback} />
+            }
             <div class="feedback">
                 { view.verdict }
+                { view.evidence.as_deref().map(transcript) }
                 <Guide {lang} {hint} takeaway={view.takeaway} />
             </div>
             { view.footer }
-            <Motion run={demo.action_count} cues={Rc::<[Cue]>::from(cues)} />
+            <Motion run={demo.run} {cues} {elapsed} {is_paused} />
         </section>
     };
     if let Html::VTag(tag) = &mut root {
@@ -142,18 +163,29 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
     root
 }
 
+/// Renders lines of a terminal. Commands, which start with `$`, are quieter than their output.
+pub(crate) fn transcript(text: &str) -> Html {
+    html! {
+        <pre class="evidence" lang="en">
+            for line in text.split_inclusive('\n') {
+                <span class={classes!(line.starts_with('$').then_some("input"))}>{ line }</span>
+            }
+        </pre>
+    }
+}
+
 /// Renders a verdict. If `rejected` is true, it is styled as a failure regardless of its tone.
-pub(crate) fn verdict_view(verdict: tsunagu_lessons::Verdict, rejected: bool) -> Html {
+pub(crate) fn verdict_view(verdict: tsunagu_lessons::Verdict, rejected: bool, lang: Lang) -> Html {
     let tsunagu_lessons::Verdict {
         tone,
         summary,
         reason,
     } = verdict;
-    html! { <Verdict {rejected} {tone} {summary} {reason} /> }
+    html! { <Verdict {rejected} {tone} {summary} {reason} fold={Label::Details.text(lang)} /> }
 }
 
 /// Renders a verdict, as a failure if its tone is [`Tone::Danger`].
-pub(crate) fn failure_view(verdict: tsunagu_lessons::Verdict) -> Html {
+pub(crate) fn failure_view(verdict: tsunagu_lessons::Verdict, lang: Lang) -> Html {
     let is_failure = verdict.tone == Tone::Danger;
-    verdict_view(verdict, is_failure)
+    verdict_view(verdict, is_failure, lang)
 }

@@ -10,15 +10,14 @@ texts! {
     pub(crate) enum Instruction {
         Click: "「{control}」を押そう。", "Click “{control}”.";
         ClickOn: "{object} の「{control}」を押そう。", "Click “{control}” on {object}.";
-        ClickUnder: "{object}のほうの「{control}」を押そう。", "Under {object}, click “{control}”.";
         Choose: "「{control}」を選ぼう。", "Choose “{control}”.";
         ChooseEmpty: "空文字列の {control} を選ぼう。", "Choose the empty string, {control}.";
         Guess: "時間を選ぼう。", "Pick a time.";
+        Bet: "どちらかを強制しよう。", "Force one to find out.";
         Slide: "「{control}」を右端まで動かそう。", "Drag “{control}” to the end.";
         SwitchOn: "「{control}」をオンにしよう。", "Switch “{control}” on.";
         SwitchOff: "「{control}」をオフにしよう。", "Switch “{control}” off.";
         BackOn: "まず「{control}」をオンに戻そう。", "First switch “{control}” back on.";
-        BackOff: "まず「{control}」をオフに戻そう。", "First switch “{control}” back off.";
         BackTo: "まず「{control}」に戻そう。", "First go back to “{control}”.";
         Reset: "まず右上の「{control}」を押そう。", "First click “{control}” at the top.";
     }
@@ -46,19 +45,12 @@ pub(crate) struct Hint<C> {
 }
 
 impl<C> Hint<C> {
-    /// Names the object whose control is meant, such as a node.
-    pub(crate) fn of(self, object: &'static str) -> Hint<C> {
-        Hint { object, ..self }
-    }
-
     /// Returns the hint for a button that several objects have.
     pub(crate) fn on(object: &'static str, click: C, control: &str) -> Hint<C> {
-        Instruction::ClickOn.hint(click, control).of(object)
-    }
-
-    /// Returns the hint for the step button of a [`Scrubber`](super::Scrubber).
-    pub(crate) fn next_moment(click: C, lang: Lang) -> Hint<C> {
-        Instruction::Click.hint(click, Label::NextMoment.text(lang))
+        Hint {
+            object,
+            ..Instruction::ClickOn.hint(click, control)
+        }
     }
 
     /// Returns the hint to start over.

@@ -13,7 +13,7 @@ use wasm_bindgen::prelude::*;
 use web_sys::{Element, IntersectionObserver, IntersectionObserverEntry};
 use yew::prelude::*;
 
-/// One animation. Times are in milliseconds since the click.
+/// One animation. Times are in milliseconds since the click, or positions of the clock.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cue {
     pub(crate) start: u32,
@@ -138,6 +138,12 @@ pub struct MotionProps {
     pub run: usize,
     /// The animations.
     pub cues: Rc<[Cue]>,
+    /// How many milliseconds of them to skip.
+    #[prop_or_default]
+    pub elapsed: u32,
+    /// Whether the tokens stand still where they are by then.
+    #[prop_or_default]
+    pub is_paused: bool,
 }
 
 /// The layer that covers a figure and holds its tokens. It must be a child of the figure's root.
@@ -145,11 +151,11 @@ pub struct MotionProps {
 pub fn Motion(props: &MotionProps) -> Html {
     let layer = use_node_ref();
     use_effect_with(props.run, {
-        let (layer, cues) = (layer.clone(), props.cues.clone());
+        let (layer, props) = (layer.clone(), props.clone());
         move |_| {
-            let layer = layer.cast::<Element>().filter(|_| !cues.is_empty());
-            let playback = layer.and_then(|layer| Playback::start(layer, cues));
-            move || drop(playback)
+            let layer = layer.cast::<Element>().filter(|_| !props.cues.is_empty());
+            let run = layer.and_then(|layer| Run::start(layer, props));
+            move || drop(run)
         }
     });
     html! { <div class="motion" aria-hidden="true" ref={layer} /> }
@@ -166,6 +172,8 @@ extern "C" {
 
     #[wasm_bindgen(method)]
     fn cancel(this: &Animation);
+    #[wasm_bindgen(method)]
+    fn pause(this: &Animation);
 }
 
 /// Returns whether the browser matches a CSS media query.
@@ -174,52 +182,70 @@ pub fn matches_media(query: &str) -> bool {
     matches!(window().match_media(query), Ok(Some(list)) if list.matches())
 }
 
+/// Returns whether the reader has asked for less motion.
+pub(super) fn is_reduced() -> bool {
+    matches_media("(prefers-reduced-motion: reduce)")
+}
+
 /// Cues that are about to play, or playing. Dropping this stops them.
-struct Playback {
-    player: Rc<Player>,
+struct Run {
+    animator: Rc<Animator>,
     frame: i32,
     _on_frame: Closure<dyn FnMut()>,
 }
 
-impl Playback {
-    fn start(layer: Element, cues: Rc<[Cue]>) -> Option<Playback> {
-        if matches_media("(prefers-reduced-motion: reduce)") {
+impl Run {
+    fn start(layer: Element, props: MotionProps) -> Option<Run> {
+        if is_reduced() {
             return None;
         }
-        let player = Rc::new(Player {
+        let animator = Rc::new(Animator {
             layer,
+            props,
             animations: RefCell::default(),
             off_screen: RefCell::default(),
         });
         // Measuring the elements needs a layout, so it waits for the frame that needs one anyway.
         let on_frame = Closure::once({
-            let player = player.clone();
-            move || player.play(&cues)
+            let animator = animator.clone();
+            move || animator.play()
         });
         let frame = window().request_animation_frame(on_frame.as_ref().unchecked_ref());
-        Some(Playback {
-            player,
+        Some(Run {
+            animator,
             frame: frame.ok()?,
             _on_frame: on_frame,
         })
     }
 }
 
-impl Drop for Playback {
+impl Drop for Run {
     fn drop(&mut self) {
         let _ = window().cancel_animation_frame(self.frame);
-        self.player.stop();
+        self.animator.stop();
     }
 }
 
-struct Player {
+struct Animator {
     layer: Element,
+    props: MotionProps,
     animations: RefCell<Vec<Animation>>,
     off_screen: RefCell<Option<ViewportObserver>>,
 }
 
-impl Player {
-    fn play(self: Rc<Player>, cues: &[Cue]) {
+impl Animator {
+    fn play(self: Rc<Animator>) {
+        let MotionProps {
+            ref cues,
+            elapsed,
+            is_paused,
+            ..
+        } = self.props;
+        // A paused picture has its own look, and only the tokens that are on their way.
+        let cues = Vec::from_iter(cues.iter().filter(|cue| {
+            cue.start + cue.duration > elapsed
+                && (!is_paused || (cue.change().is_none() && cue.start < elapsed))
+        }));
         // Measure everything before the first token changes the DOM.
         let routes: Vec<_> = cues.iter().map(|cue| self.measure(cue)).collect();
         for (cue, points) in cues.iter().zip(routes) {
@@ -249,8 +275,13 @@ impl Player {
                 Effect::Travel { .. } => {}
             }
         }
-        let player = Rc::downgrade(&self);
-        let stop = move || player.upgrade().iter().for_each(|player| player.stop());
+        let animator = Rc::downgrade(&self);
+        let stop = move || {
+            animator
+                .upgrade()
+                .iter()
+                .for_each(|animator| animator.stop())
+        };
         self.off_screen
             .replace(ViewportObserver::on_leave(&self.layer, stop));
     }
@@ -261,9 +292,7 @@ impl Player {
     }
 
     fn find(&self, selector: &str) -> Vec<Element> {
-        // On the site, `.figure` also contains the panel.
-        let figure = self.layer.closest(".figure").ok().flatten();
-        let figure = figure.or_else(|| self.layer.parent_element());
+        let figure = self.layer.parent_element();
         let nodes = figure.and_then(|figure| figure.query_selector_all(selector).ok());
         let nodes = nodes.map(|nodes| Array::from(&nodes)).unwrap_or_default();
         nodes.iter().map(JsCast::unchecked_into).collect()
@@ -286,13 +315,14 @@ impl Player {
     }
 
     fn animate(&self, element: &Element, keyframes: &str, cue: &Cue, fill: &str) {
-        let Cue {
-            start, duration, ..
-        } = cue;
+        let (start, duration) = (cue.start as i32 - self.props.elapsed as i32, cue.duration);
         let options = format!(r#"{{"delay":{start},"duration":{duration},"fill":"{fill}"}}"#);
         if let (Ok(keyframes), Ok(options)) = (JSON::parse(keyframes), JSON::parse(&options)) {
             let element: &Animatable = element.unchecked_ref();
             let animation = element.animate(&keyframes, &options);
+            if self.props.is_paused {
+                animation.pause();
+            }
             self.animations.borrow_mut().push(animation);
         }
     }
@@ -342,7 +372,7 @@ impl ViewportObserver {
     }
 
     /// Calls `action` if the element is outside the viewport, and whenever it leaves it.
-    pub(super) fn on_leave(element: &Element, action: impl Fn() + 'static) -> Option<Self> {
+    pub fn on_leave(element: &Element, action: impl Fn() + 'static) -> Option<Self> {
         Self::new(element, false, action)
     }
 

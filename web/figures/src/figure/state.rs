@@ -1,5 +1,6 @@
 //! What each figure implements, and the actions that the reader takes on it.
 
+use super::clock::Clock;
 use super::hint::Hint;
 use super::motion::Cue;
 use tsunagu_i18n::Lang;
@@ -15,11 +16,28 @@ pub(crate) enum Tool {
     Reset,
 }
 
+/// A movement of the clock. It is not a step: it cannot be undone, and the host is not told.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Playback {
+    /// Plays how the last click has led to its result.
+    Start,
+    /// Plays on or, at the end, from the beginning.
+    Play,
+    Pause,
+    /// Plays for this many milliseconds.
+    Advance(u32),
+    /// Jumps to the next event or, at the end, to the first.
+    Next,
+    /// Pauses at this position.
+    Seek(u32),
+}
+
 /// Something that the reader does in a figure whose controls send clicks of type `C`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Action<C> {
     Click(C),
     Tool(Tool),
+    Playback(Playback),
 }
 
 /// The state of a figure. Its permalink must determine everything but notes on earlier clicks.
@@ -40,7 +58,7 @@ pub(crate) trait State: Clone + 'static {
     /// Returns the same figure in the state of a permalink body.
     fn restore(&self, body: &str) -> Result<Self, LinkError>;
 
-    /// Applies a click.
+    /// Applies a click, including everything that follows from it in time.
     fn apply(&mut self, click: Self::Click);
 
     /// Returns whether a click moves a slider. Consecutive moves of one slider are one undo step.
@@ -71,6 +89,26 @@ pub(crate) trait State: Clone + 'static {
         None
     }
 
+    /// Returns the events that can be played, with the clock at rest on the one that is shown.
+    fn clock(&self) -> Option<Clock> {
+        None
+    }
+
+    /// Returns the event from which to play after this click, or `None` to show its result at once.
+    fn plays_from(&self, _click: &Self::Click) -> Option<usize> {
+        Some(0)
+    }
+
+    /// Goes to an event of the clock. Only a figure whose permalink holds the time needs this; the
+    /// others draw from [`Context::clock`].
+    fn seek(&mut self, _event: usize) {}
+
+    /// Returns the animation of the last click or, during playback, of the clock's current event.
+    /// In that case, the times of the cues are positions of the clock.
+    fn motion(&self, _playback: Option<&Clock>) -> Vec<Cue> {
+        Vec::new()
+    }
+
     /// Renders the state.
     fn view(&self, context: &Context<Self::Click>) -> View;
 }
@@ -82,8 +120,8 @@ pub(crate) struct Context<C> {
     pub(crate) next: Option<C>,
     /// The same callback in every render.
     pub(crate) on_click: Callback<C>,
-    /// The number of actions since the figure was mounted.
-    pub(crate) action_count: usize,
+    /// How far the playback of [`State::clock`] has come.
+    pub(crate) clock: Option<Clock>,
 }
 
 /// The parts that a figure renders for its state, from top to bottom.
@@ -97,10 +135,10 @@ pub(crate) struct View {
     pub(crate) body: Html,
     /// The result of the last click.
     pub(crate) verdict: Html,
+    /// The few lines of a terminal that prove it, if any. A command starts with `$`.
+    pub(crate) evidence: Option<String>,
     /// The sentence that replaces the hints once everything has been discovered.
     pub(crate) takeaway: &'static str,
     /// Further output. It moves with the length of the verdict, so nothing in it changes the state.
     pub(crate) footer: Html,
-    /// The animation that shows how a click led to this state.
-    pub(crate) motion: Vec<Cue>,
 }

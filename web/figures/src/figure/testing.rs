@@ -46,7 +46,7 @@ pub(crate) fn hinted_from<S: State>(opening: &S, start: &S) -> Vec<S> {
         while !state.shows(goal) {
             match state.hint(goal, Lang::En).action {
                 Action::Click(click) => state.apply(click),
-                Action::Tool(_) => state = opening.clone(),
+                _ => state = opening.clone(),
             }
             states.push(state.clone());
             let question = state.question(goal, Lang::En);
@@ -90,11 +90,12 @@ pub(crate) fn view<S: State>(state: &S, next: Option<S::Click>, lang: Lang) -> V
         lang,
         next,
         on_click: Callback::noop(),
-        action_count: 0,
+        clock: state.clock(),
     })
 }
 
-/// Returns a verdict as lines: the tone of its icon in brackets with its headline, and its detail.
+/// Returns a verdict as lines: the tone of its icon in brackets with its sentence, and the folded
+/// details in parentheses.
 pub(crate) fn verdict_text(verdict: Html) -> String {
     let mut text = String::new();
     for (tag, content) in render(verdict)
@@ -103,10 +104,16 @@ pub(crate) fn verdict_text(verdict: Html) -> String {
     {
         if let Some((_, tone)) = tag.split_once("data-tone=\"") {
             text += &format!("[{}] ", tone.split('"').next().unwrap_or_default());
-        } else if matches!(tag, "/strong" | "/p") {
+        } else if tag == "/strong" {
             text.push('\n');
+        } else if tag == "/p" {
+            text += ")\n";
         }
-        text += content;
+        match tag {
+            "small" => {}
+            "p" => text += &format!("  ({content}"),
+            _ => text += content,
+        }
     }
     text
 }
@@ -122,7 +129,7 @@ pub(crate) fn script<S: State>(opening: S, lang: Lang) -> String {
         .zip(1..)
     {
         let view = view(&demo.state, None, lang);
-        for line in verdict_text(view.verdict)
+        for line in (verdict_text(view.verdict) + &view.evidence.unwrap_or_default())
             .lines()
             .filter(|it| !it.is_empty())
         {

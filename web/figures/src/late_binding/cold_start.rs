@@ -1,7 +1,7 @@
 //! The `cold-start` figure: waterfall charts of a cold and a warm start, on one time axis.
 
 use super::session::{Drawn, Scene};
-use crate::figure::{Context, Figure, Hint, Instruction, figure};
+use crate::figure::{Clock, Context, Figure, Hint, Instruction, figure};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::late_binding::Scenario;
 use tsunagu_lessons::late_binding::cold_start::{Conditions, Race};
@@ -18,10 +18,20 @@ pub const FIGURE: Figure = figure!(Race::SLUG, Label::Title, Scene::<Race>::WHOL
 
 /// The length of the time axis. It is fixed, so that different conditions can be compared.
 const AXIS: Millis = Millis(18_000);
+/// How many times faster than real time the race plays.
+const SPEED: u32 = 4;
 
 impl Drawn for Race {
-    fn captions(&self, lang: Lang) -> Captions {
-        messages::captions(self, lang)
+    fn captions(&self, context: &Context<Conditions>) -> Captions {
+        let is_over = context.clock.as_ref().is_some_and(Clock::is_settled);
+        messages::captions(self, is_over, context.lang)
+    }
+
+    fn clock(&self) -> Option<Clock> {
+        let [cold, warm] = [&self.cold, &self.warm].map(|it| latency::total(it).typical);
+        let events = [Millis::ZERO, cold.max(warm)];
+        self.is_started
+            .then(|| Clock::new(&events, Millis::ZERO, |time| time.0 as u32 / SPEED))
     }
 
     fn question(discovery: Conditions, lang: Lang) -> &'static str {
@@ -43,7 +53,7 @@ impl Drawn for Race {
 
 fn picture(race: &Race, context: &Context<Conditions>) -> Html {
     let (lang, next, start) = (context.lang, context.next, &context.on_click);
-    let conditions = race.conditions;
+    let (conditions, now) = (race.conditions, context.clock.as_ref().map(Clock::now));
     let options = Conditions::ALL.map(|conditions| ChoiceOption {
         value: conditions.as_str().into(),
         label: messages::conditions(conditions, lang).into(),
@@ -68,46 +78,36 @@ fn picture(race: &Race, context: &Context<Conditions>) -> Html {
                     onchoose={start.reform(|index: usize| Conditions::ALL[index])}
                 />
             </div>
-            <div>
-                // A new key restarts the animation.
-                <div
-                    key={context.action_count}
-                    class={classes!("race", (context.action_count > 0).then_some("animated"))}
-                >
-                    { side("cold", Label::Cold, &race.cold, race.is_started, lang) }
-                    { side("warm", Label::Warm, &race.warm, race.is_started, lang) }
-                </div>
+            <div class="race">
+                { side("cold", Label::Cold, &race.cold, now, lang) }
+                { side("warm", Label::Warm, &race.warm, now, lang) }
             </div>
         </>
     }
 }
 
-/// Renders the chart of the cold or the warm start, with a row for each phase. Durations are hidden
-/// until the reader clicks the start button.
+/// Renders the chart of the cold or the warm start, with a row for each phase. The bars grow until
+/// `now`, which is `None` before the start.
 fn side(
     name: &'static str,
     heading: Label,
     phases: &[PhaseLatency],
-    is_started: bool,
+    now: Option<Millis>,
     lang: Lang,
 ) -> Html {
-    let time = |millis| {
-        if is_started {
-            messages::duration(millis)
-        } else {
-            "?".to_owned()
-        }
-    };
+    let time = |time: Option<Millis>| time.map_or("?".to_owned(), messages::duration);
     let row = |(index, phase): (usize, &PhaseLatency)| {
-        let Millis(start) = latency::total(&phases[..index]).typical;
-        let duration = phase.duration.typical;
+        let start = latency::total(&phases[..index]).typical;
+        let duration = now
+            .filter(|&now| now > start)
+            .map(|now| phase.duration.typical.min(now - start));
         html! {
             <li class={classes!((phase.basis == Basis::Estimate).then_some("estimate"))}>
                 <span>{ sandbox::phase_name(phase.phase, lang) }</span>
                 <span class="track">
                     <svg viewBox={format!("0 0 {} 1", AXIS.0)} preserveAspectRatio="none" aria-hidden="true">
-                        if is_started {
-                            <rect x={start.to_string()} width={duration.0.to_string()} height="1" />
+                        if let Some(duration) = duration {
+                            <rect x={start.0.to_string()} width={duration.0.to_string()} height="1" />
                         }
                     </svg>
                 </span>
@@ -120,7 +120,7 @@ fn side(
         <div class="side" data-side={name}>
             <p>
                 <strong>{ heading.text(lang) }</strong>
-                <strong class="time">{ time(latency::total(phases).typical) }</strong>
+                <strong class="time">{ time(now.min(Some(latency::total(phases).typical))) }</strong>
             </p>
             <ol>{ for phases.iter().enumerate().map(row) }</ol>
         </div>

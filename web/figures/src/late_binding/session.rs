@@ -1,7 +1,7 @@
 //! The state that the figures of the `late-binding` lesson share: a list of actions, and the
 //! [`Scenario`] that results from it.
 
-use crate::figure::{Action, Context, Hint, State, View, failure_view};
+use crate::figure::{Action, Clock, Context, Hint, State, View, failure_view};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::late_binding::Scenario;
 use tsunagu_lessons::late_binding::text::Captions;
@@ -11,13 +11,23 @@ use yew::prelude::*;
 /// A scenario that can be drawn.
 pub(super) trait Drawn: Scenario + Clone + 'static {
     /// Returns the sentences for this state.
-    fn captions(&self, lang: Lang) -> Captions;
+    fn captions(&self, context: &Context<Self::Action>) -> Captions;
 
     /// Returns the question that a discovery answers.
     fn question(discovery: Self::Discovery, lang: Lang) -> &'static str;
 
     /// See [`State::hint`].
     fn hint(&self, discovery: Self::Discovery, lang: Lang) -> Hint<Self::Action>;
+
+    /// See [`State::clock`].
+    fn clock(&self) -> Option<Clock> {
+        None
+    }
+
+    /// See [`View::evidence`].
+    fn evidence(&self, _scene: &Scene<Self>) -> Option<String> {
+        None
+    }
 
     /// Renders the picture and its controls.
     fn picture(&self, scene: &Scene<Self>, context: &Context<Self::Action>) -> Html;
@@ -124,12 +134,17 @@ impl<S: Drawn> State for Session<S> {
         }
     }
 
+    fn clock(&self) -> Option<Clock> {
+        self.scenario.clock()
+    }
+
     fn view(&self, context: &Context<S::Action>) -> View {
-        let Captions { verdict, takeaway } = self.scenario.captions(context.lang);
+        let Captions { verdict, takeaway } = self.scenario.captions(context);
         View {
             class: classes!("sandbox-figure", S::SLUG),
             body: self.scenario.picture(&self.scene, context),
-            verdict: failure_view(verdict),
+            verdict: failure_view(verdict, context.lang),
+            evidence: self.scenario.evidence(&self.scene),
             takeaway: self
                 .scene
                 .takeaway

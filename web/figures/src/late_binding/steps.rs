@@ -21,8 +21,8 @@ pub const FIGURE: Figure = figure!(
 );
 
 impl Drawn for GuideRun {
-    fn captions(&self, lang: Lang) -> Captions {
-        messages::captions(self, lang)
+    fn captions(&self, context: &Context<Deviation>) -> Captions {
+        messages::captions(self, context.lang)
     }
 
     fn question(discovery: Deviation, lang: Lang) -> &'static str {
@@ -32,11 +32,10 @@ impl Drawn for GuideRun {
     fn hint(&self, goal: Deviation, lang: Lang) -> Hint<Deviation> {
         let other = self.deviations.iter().copied().find(|&it| it != goal);
         let click = other.unwrap_or(goal);
-        let (instruction, stage) = match (click, other) {
-            (Deviation::Skip(step), Some(_)) => (Instruction::BackOn, Stage::Step(step)),
-            (Deviation::Skip(step), None) => (Instruction::SwitchOff, Stage::Step(step)),
-            (Deviation::Drain, Some(_)) => (Instruction::BackOff, Stage::Drain),
-            (Deviation::Drain, None) => (Instruction::SwitchOn, Stage::Drain),
+        let instruction = other.map_or(Instruction::SwitchOff, |_| Instruction::BackOn);
+        let stage = match click {
+            Deviation::Skip(step) => Stage::Step(step),
+            Deviation::Drain => Stage::Drain,
         };
         instruction.hint(click, messages::stage(stage, lang))
     }
@@ -70,7 +69,7 @@ fn picture(run: &GuideRun, context: &Context<Deviation>) -> Html {
                 if let Some(deviation) = stage.deviation() {
                     <Switch
                         action={stage.as_str()}
-                        on={run.performs(stage)}
+                        on={!is_deviation}
                         suggested={next == Some(deviation)}
                         ontoggle={toggle.reform(move |()| deviation)}
                     >

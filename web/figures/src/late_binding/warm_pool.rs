@@ -44,8 +44,8 @@ const MOUNT_SCENE: Scene<WarmPool> = Scene {
 };
 
 impl Drawn for WarmPool {
-    fn captions(&self, lang: Lang) -> Captions {
-        messages::captions(self, lang)
+    fn captions(&self, context: &Context<Action>) -> Captions {
+        messages::captions(self, context.lang)
     }
 
     fn question(discovery: Status, lang: Lang) -> &'static str {
@@ -73,6 +73,21 @@ impl Drawn for WarmPool {
             _ => Step::Pause,
         };
         Instruction::Click.hint(Action::Perform(step), messages::step(self, step, lang))
+    }
+
+    /// Returns the log of the guide's agent, which trusts `.ready` without looking for the volume.
+    fn evidence(&self, scene: &Scene<WarmPool>) -> Option<String> {
+        let pod = self
+            .pod()
+            .filter(|_| scene.has_control(Action::Perform(Step::Signal)))?;
+        let mut log = format!(
+            "$ kubectl logs {}\nWaiting for late-bind signal...",
+            self.world.pod_name(pod)
+        );
+        if matches!(self.world.pod(pod).agent, Agent::Working(_)) {
+            log += "\nFilestore volume mounted successfully!";
+        }
+        Some(log)
     }
 
     fn picture(&self, scene: &Scene<WarmPool>, context: &Context<Action>) -> Html {

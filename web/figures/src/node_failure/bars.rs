@@ -1,6 +1,7 @@
 //! The bars of the timeline, derived from the trace of an outage.
 
 use tsunagu_i18n::Lang;
+use tsunagu_lessons::node_failure::END;
 use tsunagu_lessons::node_failure::simulation::Simulation;
 use tsunagu_lessons::node_failure::text::{self as messages, Label};
 use tsunagu_lessons::node_failure::trace::{OutageTrace, TimeSeries, WaitReason, spans, state_at};
@@ -10,9 +11,6 @@ use tsunagu_model::time::Millis;
 
 /// The length of the timeline before the failure, in minutes.
 pub(super) const MINUTES_BEFORE: f64 = 3.0;
-
-/// The shortest bar that gets a label. On a phone, a shorter bar is narrower than one character.
-const MIN_LABELED_DURATION: Millis = Millis::secs(40);
 
 /// The lane of the node that fails.
 const NODE_A: usize = 0;
@@ -57,48 +55,43 @@ pub(super) struct Bar {
     pub(super) from: f64,
     /// The end, or `None` if the period never ends.
     pub(super) to: Option<f64>,
-    /// The label, unless the period lasts only seconds.
-    pub(super) caption: Option<Caption>,
-}
-
-/// The label of a bar.
-#[derive(Clone, PartialEq)]
-pub(super) struct Caption {
-    /// The character that is shown in the bar if `text` does not fit. The legend explains it.
-    pub(super) key: char,
-    /// The text.
-    pub(super) text: String,
-}
-
-impl Caption {
-    fn new(key: char, text: &str) -> Caption {
-        let text = text.to_owned();
-        Caption { key, text }
-    }
+    /// The label, unless this is one of the waits of a normal start.
+    pub(super) caption: Option<String>,
 }
 
 /// Returns the bars that are shown until the reader answers the quiz. They omit the outcome.
 pub(super) fn quiz_bars(simulation: &Simulation, lang: Lang) -> Vec<Bar> {
-    let empty = |lane, key, label: Label| Bar {
+    let empty = |lane, label: Label| Bar {
         kind: BarKind::Empty,
         lane,
         from: 0.0,
         to: None,
-        caption: Some(Caption::new(key, label.text(lang))),
+        caption: Some(label.text(lang).to_owned()),
     };
     vec![
         bar_before_failure(simulation),
-        empty(NODE_A, '✕', Label::Off),
-        empty(NODE_B, '?', Label::Free),
+        empty(NODE_A, Label::Off),
+        empty(NODE_B, Label::Free),
     ]
 }
 
-/// Returns the bars for the whole outage.
-pub(super) fn outage_bars(simulation: &Simulation, lang: Lang) -> Vec<Bar> {
+/// Returns the bars of the outage until `now`.
+pub(super) fn outage_bars(simulation: &Simulation, now: Millis, lang: Lang) -> Vec<Bar> {
     let mut bars = vec![bar_before_failure(simulation)];
     bars.extend(node_bars(simulation, NODE_A, lang));
     bars.extend(wait_bars(&simulation.trace, lang));
     bars.extend(node_bars(simulation, NODE_B, lang));
+    if now < END {
+        let now = minutes(now);
+        bars.retain(|bar| bar.from <= now);
+        for bar in &mut bars {
+            bar.to = Some(bar.to.unwrap_or(now).min(now));
+            // Nobody knows yet that a wait will never end.
+            if bar.kind == BarKind::Endless {
+                bar.kind = BarKind::Waiting;
+            }
+        }
+    }
     bars
 }
 
@@ -108,7 +101,7 @@ fn bar_before_failure(simulation: &Simulation) -> Bar {
         lane: NODE_A,
         from: -MINUTES_BEFORE,
         to: Some(0.0),
-        caption: Some(Caption::new('✓', &simulation.display_name)),
+        caption: Some(simulation.display_name.clone()),
     }
 }
 
@@ -120,24 +113,24 @@ fn node_bars(simulation: &Simulation, lane: usize, lang: Lang) -> Vec<Bar> {
         let starts_with_failure = lane == NODE_A && span.from == Millis::ZERO;
         let caption = match (span.state, outage.failure) {
             (BarKind::Running, Failure::Network) if starts_with_failure => {
-                Caption::new('!', Label::StillRunning.text(lang))
+                Label::StillRunning.text(lang).to_owned()
             }
             (BarKind::Running, _) if lane == NODE_B => {
-                Caption::new('✓', &messages::new_pod(&simulation.display_name, lang))
+                messages::new_pod(&simulation.display_name, lang)
             }
-            (BarKind::Running, _) => Caption::new('✓', &simulation.display_name),
+            (BarKind::Running, _) => simulation.display_name.clone(),
             (BarKind::Attached, Failure::Power) if lane == NODE_A => {
-                Caption::new('✕', Label::OffAttached.text(lang))
+                Label::OffAttached.text(lang).to_owned()
             }
             (BarKind::Attached, Failure::Network) if lane == NODE_A => {
-                Caption::new('✕', Label::Unreachable.text(lang))
+                Label::Unreachable.text(lang).to_owned()
             }
             (BarKind::Empty, Failure::Power) if starts_with_failure => {
                 // The node stays empty after it is powered on again, so end the "off" bar there.
                 if outage.fix == Fix::Repair {
                     span.to = Some(outage.fix_delay);
                 }
-                Caption::new('✕', Label::Off.text(lang))
+                Label::Off.text(lang).to_owned()
             }
             _ => continue,
         };
@@ -146,7 +139,7 @@ fn node_bars(simulation: &Simulation, lane: usize, lang: Lang) -> Vec<Bar> {
             lane,
             from: minutes(span.from),
             to: span.to.map(minutes),
-            caption: has_room_for_key(span.duration()).then_some(caption),
+            caption: Some(caption),
         });
     }
     bars
@@ -177,9 +170,8 @@ fn node_contents(trace: &OutageTrace, lane: usize) -> TimeSeries<BarKind> {
     contents
 }
 
-/// Returns the numbered bars for the periods in which no pod is Ready.
+/// Returns the bars for the periods in which no pod is Ready.
 fn wait_bars(trace: &OutageTrace, lang: Lang) -> impl Iterator<Item = Bar> {
-    let mut numbers = '1'..='9';
     spans(&trace.wait_reasons)
         .filter(|span| span.state != WaitReason::Ready)
         .map(move |span| Bar {
@@ -188,13 +180,8 @@ fn wait_bars(trace: &OutageTrace, lang: Lang) -> impl Iterator<Item = Bar> {
             from: minutes(span.from),
             to: span.to.map(minutes),
             caption: messages::wait_label(span.state, span.duration())
-                .filter(|_| has_room_for_key(span.duration()))
-                .and_then(|label| Some(Caption::new(numbers.next()?, label.text(lang)))),
+                .map(|label| label.text(lang).into()),
         })
-}
-
-fn has_room_for_key(duration: Option<Millis>) -> bool {
-    duration.is_none_or(|duration| duration >= MIN_LABELED_DURATION)
 }
 
 /// Converts a time to minutes.

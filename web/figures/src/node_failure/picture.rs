@@ -1,8 +1,9 @@
-//! The timeline of the two nodes, and its legend.
+//! The timeline of the two nodes.
 
-use super::bars::{self, Bar, BarKind, Caption, MINUTES_BEFORE, minutes};
+use super::bars::{self, Bar, BarKind, MINUTES_BEFORE, minutes};
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
+use tsunagu_lessons::node_failure::END;
 use tsunagu_lessons::node_failure::simulation::Simulation;
 use tsunagu_lessons::node_failure::text::{self as messages, Label};
 use tsunagu_lessons::node_failure::trace::{OutageTrace, spans, state_at};
@@ -18,9 +19,8 @@ const MINUTES_AFTER: f64 = 22.0;
 const BAR_TOPS: [f64; 2] = [38.0, 90.0];
 const BAR_HEIGHT: f64 = 28.0;
 
-/// The smallest width of the timeline in the wide and in the narrow layout, in pixels.
-const WIDE_WIDTH: f64 = 560.0;
-const NARROW_WIDTH: f64 = 272.0;
+/// The class of the labels in each layout, and its smallest width of the timeline, in em.
+const LAYOUTS: [(&str, f64); 2] = [("wide", 47.0), ("narrow", 31.5)];
 
 /// Properties for [`Picture`].
 #[derive(Clone, PartialEq, Properties)]
@@ -31,6 +31,8 @@ pub(super) struct PictureProps {
     pub(super) simulation: Rc<Simulation>,
     /// The time on the scrubber, or `None` to hide what happens after the failure.
     pub(super) now: Option<Millis>,
+    /// Whether nothing changes after that time, so that the bars go on to the end.
+    pub(super) is_over: bool,
     /// Whether to draw the handle that moves the time of the fix.
     pub(super) has_marker: bool,
 }
@@ -43,40 +45,39 @@ pub(super) fn Picture(props: &PictureProps) -> Html {
         lang,
         ref simulation,
         now,
+        is_over,
         has_marker,
     } = *props;
     let is_revealed = now.is_some();
+    let until = now.filter(|_| !is_over).unwrap_or(END);
     let bars = if is_revealed {
-        bars::outage_bars(simulation, lang)
+        bars::outage_bars(simulation, until, lang)
     } else {
         bars::quiz_bars(simulation, lang)
     };
     html! {
-        <>
-            <svg class="lanes" role="img" aria-label={alt_text(&bars, lang)}>
-                { lane("node-a", BAR_TOPS[0]) }
-                { lane("node-b", BAR_TOPS[1]) }
-                if is_revealed {
-                    { axis(lang) }
-                }
-                if has_marker {
-                    { fix_marker(simulation.outage, lang) }
-                }
-                { for bars.iter().map(bar) }
-                if is_revealed && !simulation.outage.shared {
-                    { two_writers(&simulation.trace, lang) }
-                }
-                { now.map(|now| playhead(&simulation.trace, now)) }
-            </svg>
-            { legend(&bars) }
-        </>
+        <svg class="lanes" role="img" aria-label={alt_text(&bars, lang)}>
+            if is_revealed {
+                { axis(lang) }
+            }
+            { lane("node-a", BAR_TOPS[0]) }
+            { lane("node-b", BAR_TOPS[1]) }
+            if has_marker {
+                { fix_marker(simulation.outage, lang) }
+            }
+            <g>{ for bars.iter().map(|it| bar(it, lang)) }</g>
+            if let Some(now) = now {
+                { two_writers(&simulation.trace, until, lang) }
+                { playhead(&simulation.trace, now) }
+            }
+        </svg>
     }
 }
 
 /// Returns the text alternative of the timeline: the labels of the bars, in order.
 fn alt_text(bars: &[Bar], lang: Lang) -> String {
     let captions = bars.iter().filter_map(|bar| bar.caption.as_ref());
-    let texts: Vec<_> = captions.map(|caption| caption.text.as_str()).collect();
+    let texts: Vec<_> = captions.map(String::as_str).collect();
     format!("{}: {}", Label::Picture.text(lang), texts.join(" → "))
 }
 
@@ -103,9 +104,8 @@ fn axis(lang: Lang) -> Html {
     html! { <g class="axis">{ for [0, 5, 10, 15, 20].map(tick) }</g> }
 }
 
-/// Renders a bar with two alternative labels. The style sheet shows the full caption if it fits in
-/// the bar, and otherwise only the short key that refers to the legend.
-fn bar(bar: &Bar) -> Html {
+/// Renders a bar with a label for each layout, of which the style sheet shows one.
+fn bar(bar: &Bar, lang: Lang) -> Html {
     let x = x_position(bar.from);
     let top = BAR_TOPS[bar.lane];
     let baseline = (top + 18.5).to_string();
@@ -115,7 +115,6 @@ fn bar(bar: &Bar) -> Html {
             class={classes!("bar", bar.kind.class())}
             data-lane={bar.lane.to_string()}
             data-term={(bar.kind == BarKind::Running).then_some("pod")}
-            data-fits={label_fit(bar)}
         >
             <rect
                 x={x.clone()}
@@ -127,57 +126,25 @@ fn bar(bar: &Bar) -> Html {
             if bar.kind == BarKind::Endless {
                 <line x1={x.clone()} x2="100%" y1={middle.clone()} y2={middle} />
             }
-            if let Some(Caption { key, text }) = &bar.caption {
-                <text class="label" {x} dx="6" y={baseline.clone()}>
-                    <tspan>{ key }</tspan>{ " " }{ text }
-                </text>
-                <text class="key" x={x_position(bar.from + length(bar) / 2.0)} y={baseline}>
-                    { key }
-                </text>
+            for (class, width) in LAYOUTS {
+                <text {class} x={x.clone()} dx="0.3em" y={baseline.clone()}>{ label(bar, width, lang) }</text>
             }
         </g>
     }
 }
 
-/// Renders each distinct label. The style sheet hides those that fit in their bars.
-fn legend(bars: &[Bar]) -> Html {
-    let entry = |(index, bar): (usize, &Bar)| {
-        let Caption { key, text } = bar.caption.as_ref()?;
-        let fit = label_fit(bar);
-        let is_same_entry = |other: &Bar| other.caption == bar.caption && label_fit(other) == fit;
-        if bars[..index].iter().any(is_same_entry) {
-            return None;
-        }
-        Some(html! { <li class={bar.kind.class()} data-fits={fit}><b>{ key }</b>{ text }</li> })
+/// Returns what fits in a bar on a timeline of `width` em: its caption, or else the length of a wait.
+fn label(bar: &Bar, width: f64, lang: Lang) -> Option<String> {
+    let room = width * length(bar) / (MINUTES_BEFORE + MINUTES_AFTER) - 0.3;
+    let fits = |text: &String| {
+        let ems = text
+            .chars()
+            .map(|ch| if ch.is_ascii() { 0.55 } else { 1.0 });
+        ems.sum::<f64>() <= room
     };
-    html! {
-        <ul class="legend" aria-hidden="true">{ for bars.iter().enumerate().filter_map(entry) }</ul>
-    }
-}
-
-/// Estimates the layouts in which a bar has room for its label: `always`, `wide` or `never`.
-fn label_fit(bar: &Bar) -> &'static str {
-    // Approximate widths, in pixels.
-    const KEY_AND_PADDING: f64 = 24.0;
-    const ASCII_CHAR: f64 = 6.6;
-    const FULL_WIDTH_CHAR: f64 = 12.0;
-    let chars = bar.caption.iter().flat_map(|caption| caption.text.chars());
-    let text_width: f64 = chars
-        .map(|ch| {
-            if ch.is_ascii() {
-                ASCII_CHAR
-            } else {
-                FULL_WIDTH_CHAR
-            }
-        })
-        .sum();
-    let share = length(bar) / (MINUTES_BEFORE + MINUTES_AFTER);
-    let min_timeline_width = (KEY_AND_PADDING + text_width) / share;
-    match min_timeline_width {
-        ..=NARROW_WIDTH => "always",
-        ..=WIDE_WIDTH => "wide",
-        _ => "never",
-    }
+    let duration = (bar.kind == BarKind::Waiting)
+        .then(|| messages::format_minutes(Millis((length(bar) * 60_000.0) as u64), lang));
+    bar.caption.clone().into_iter().chain(duration).find(fits)
 }
 
 /// Returns the drawn length of a bar, in minutes.
@@ -186,21 +153,21 @@ fn length(bar: &Bar) -> f64 {
 }
 
 /// Highlights the period in which a pod runs on both nodes.
-fn two_writers(trace: &OutageTrace, lang: Lang) -> Option<Html> {
+fn two_writers(trace: &OutageTrace, now: Millis, lang: Lang) -> Option<Html> {
     let [node_a, node_b] = &trace.running;
-    let overlap =
-        spans(node_b).find(|span| span.state && state_at(node_a, span.from) == Some(true))?;
-    let from = minutes(overlap.from);
+    let old = spans(node_a).next().filter(|span| span.state)?;
+    let from = minutes(spans(node_b).find(|span| span.state)?.from);
+    let to = Some(minutes(old.to.unwrap_or(now).min(now))).filter(|&to| to > from)?;
     Some(html! {
         <g class="two-writers">
             <rect
                 x={x_position(from)}
-                width={percent(MINUTES_AFTER - from)}
+                width={percent(to - from)}
                 y={(BAR_TOPS[0] - 4.0).to_string()}
                 height={(BAR_TOPS[1] - BAR_TOPS[0] + BAR_HEIGHT + 8.0).to_string()}
                 rx="6"
             />
-            <text x="100%" dx="-8" y={(BAR_TOPS[1] - 8.0).to_string()}>
+            <text x={x_position(to)} dx="-8" y={(BAR_TOPS[1] - 8.0).to_string()}>
                 { Label::BothRunning.text(lang) }
             </text>
         </g>
@@ -235,14 +202,12 @@ fn fix_marker(outage: Outage, lang: Lang) -> Html {
 }
 
 /// Renders the time on the scrubber, with the disk in the lane of the node that it is attached to.
-/// The bars after that time are dimmed.
 fn playhead(trace: &OutageTrace, now: Millis) -> Html {
     let (minute, x) = (minutes(now), x_position(minutes(now)));
     let node = state_at(&trace.attached_to, now).flatten();
     html! {
         <g class="playhead">
             if minute < MINUTES_AFTER {
-                <rect x={x.clone()} width={percent(MINUTES_AFTER - minute)} y="33" height="90" />
                 <line x1={x.clone()} x2={x.clone()} y1="22" y2="123" />
             }
             if let Some(node) = node {

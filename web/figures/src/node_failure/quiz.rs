@@ -14,6 +14,8 @@ pub(super) struct QuizProps {
     pub(super) lang: Lang,
     /// The reader's guess, if there is one.
     pub(super) guess: Option<Guess>,
+    /// Whether the outage has been played, so that the guess can be graded.
+    pub(super) is_over: bool,
     /// Called when the reader guesses.
     pub(super) onguess: Callback<Guess>,
 }
@@ -24,7 +26,12 @@ pub(super) struct QuizProps {
 /// the highlight does not reveal the answer.
 #[component]
 pub(super) fn Quiz(props: &QuizProps) -> Html {
-    let QuizProps { lang, guess, .. } = *props;
+    let QuizProps {
+        lang,
+        guess,
+        is_over,
+        ..
+    } = *props;
     let is_correct = *use_memo(guess, |guess| guess.is_some_and(Guess::is_correct));
     let (shape, grade) = if is_correct {
         (Shape::Check, Label::Correct)
@@ -68,10 +75,12 @@ pub(super) fn Quiz(props: &QuizProps) -> Html {
             tabindex="-1"
         >
             if let Some(guess) = guess {
-                <p data-role="guess" data-correct={is_correct.to_string()}>
-                    <Icon {shape} />
+                <p data-role="guess" data-correct={is_over.then(|| is_correct.to_string())}>
                     { messages::guessed(guess, lang) }
-                    <span class="visually-hidden">{ grade.text(lang) }</span>
+                    if is_over {
+                        <Icon {shape} />
+                        <span class="visually-hidden">{ grade.text(lang) }</span>
+                    }
                 </p>
             } else {
                 { for Guess::ALL.map(button) }

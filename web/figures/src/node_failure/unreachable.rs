@@ -1,16 +1,22 @@
 //! The `unreachable` figure: a node that is off and one that is cut off look the same in kubectl.
+//! The reader bets on one before the machines are uncovered.
 
+use crate::figure::clock::{Clock, timestamp};
 use crate::figure::motion::Cue;
-use crate::figure::{Context, Figure, Hint, Instruction, State, View, failure_view, figure};
+use crate::figure::{
+    Context, Figure, Hint, Instruction, State, View, failure_view, figure, transcript,
+};
 use crate::storage::{Column, Line, Orders, Script};
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
-use tsunagu_lessons::node_failure::text::failure_label;
+use tsunagu_lessons::node_failure::QUIZ;
+use tsunagu_lessons::node_failure::text::command;
 use tsunagu_lessons::node_failure::unreachable::{
-    self, Click, Cluster, FAILED_NODE, Question, Text, UserAction,
+    self, Click, Cluster, FAILED_NODE, Frame, Question, Text, UserAction,
 };
 use tsunagu_lessons::permalink::LinkError;
-use tsunagu_model::cluster::examples::Failure;
+use tsunagu_model::cluster::examples::{Failure, Fix};
+use tsunagu_model::time::Millis;
 use tsunagu_ui::components::{Button, FileDisk, PodPicture, PodState, Pods, Writer};
 use yew::prelude::*;
 
@@ -18,6 +24,7 @@ use yew::prelude::*;
 pub const FIGURE: Figure = figure!(unreachable::SLUG, Text::Title, Unreachable::new(Vec::new()));
 
 const POD: &str = "web-0";
+const NODES: [(&str, Column); 2] = [("node-a", Column::Left), ("node-b", Column::Right)];
 
 /// The reader's clicks, and the two clusters in the order of [`Failure::ALL`].
 #[derive(Clone)]
@@ -35,23 +42,6 @@ impl Unreachable {
     /// Returns the cluster that the reader acted on last.
     fn last(&self) -> Option<&Cluster> {
         Some(&self.clusters[self.clicks.last()?.0 as usize])
-    }
-
-    /// Returns the cues for the first click on Force in a cluster.
-    fn cues(&self) -> Option<Vec<Cue>> {
-        let (click, earlier) = self.clicks.split_last()?;
-        let cluster = self
-            .last()
-            .filter(|_| click.1 == UserAction::Force && !earlier.contains(click))?;
-        let mut script = Script::new(format!("[data-failure={}]", cluster.failure.as_str()));
-        script.detach(Column::Left);
-        script.attach(Column::Right);
-        script.appear(".right .pods");
-        let writers = [(Column::Right, POD), (Column::Left, POD)];
-        let count = 1 + usize::from(cluster.is_damaged());
-        script.write(&writers[..count], count);
-        script.appear("pre span");
-        Some(script.finish())
     }
 }
 
@@ -88,133 +78,195 @@ impl State for Unreachable {
     }
 
     fn shows(&self, question: Question) -> bool {
-        let mut forced = self.clusters.iter().filter(|cluster| cluster.is_forced);
-        forced.any(|cluster| cluster.is_damaged() == (question == Question::CutOff))
+        self.clusters.iter().filter(|it| it.is_forced()).count() > question as usize
     }
 
     fn question(&self, question: Question, lang: Lang) -> &'static str {
         question.text(lang)
     }
 
-    fn hint(&self, question: Question, lang: Lang) -> Hint<Click> {
-        let failure = match question {
-            Question::Off => Failure::Power,
-            Question::CutOff if self.clusters[Failure::Network as usize].is_powered() => {
-                Failure::Network
-            }
-            Question::CutOff => return Hint::reset(lang),
+    fn hint(&self, _: Question, lang: Lang) -> Hint<Click> {
+        let left = self.clusters.iter().find(|it| !it.is_forced());
+        let failure = left.map_or(Failure::Power, |it| it.failure);
+        let click = (failure, UserAction::Force);
+        if self.clicks.is_empty() {
+            Instruction::Bet.hint(click, "")
+        } else {
+            Hint::on(
+                unreachable::name(failure, lang),
+                click,
+                Text::Force.text(lang),
+            )
+        }
+    }
+
+    fn clock(&self) -> Option<Clock> {
+        clock(self.last()?)
+    }
+
+    fn plays_from(&self, click: &Click) -> Option<usize> {
+        (click.1 == UserAction::Force).then_some(0)
+    }
+
+    fn motion(&self, playback: Option<&Clock>) -> Vec<Cue> {
+        let Some((cluster, clock)) = self.last().zip(playback) else {
+            return Vec::new();
         };
-        let hint =
-            Instruction::ClickUnder.hint((failure, UserAction::Force), Text::Force.text(lang));
-        hint.of(failure_label(failure).text(lang))
+        let now = frame(cluster, playback);
+        let (_, before) = cluster.frames[clock.event().saturating_sub(1)];
+        let writers = Vec::from_iter(
+            (0..2)
+                .filter(|&node| now.running[node])
+                .map(|node| (NODES[node].1, POD)),
+        );
+        let scope = format!("[data-failure={}]", cluster.failure.as_str());
+        Script::playback(scope, clock, [before.attached, now.attached], &writers).finish()
     }
 
     fn view(&self, context: &Context<Click>) -> View {
-        let clusters = self.clusters.iter().map(|it| cluster(it, context));
+        let (clock, lang) = (context.clock.as_ref(), context.lang);
+        let clusters = self.clusters.iter().rev().map(|cluster| {
+            let is_last = self.last().is_some_and(|it| it.failure == cluster.failure);
+            Picture {
+                cluster,
+                playback: clock.filter(|_| is_last),
+                is_covered: self.clicks.is_empty(),
+                context,
+            }
+            .render()
+        });
+        let in_progress = clock.filter(|it| !it.is_settled()).map(Clock::event);
         View {
             class: "unreachable".into(),
             body: html! { <div class="clusters">{ for clusters }</div> },
-            verdict: failure_view(unreachable::verdict(self.last(), context.lang)),
-            takeaway: Text::Takeaway.text(context.lang),
-            motion: self.cues().unwrap_or_default(),
+            verdict: failure_view(unreachable::verdict(self.last(), in_progress, lang), lang),
+            evidence: clock.and(command(Fix::Taint, POD, lang)),
+            takeaway: Text::Takeaway.text(lang),
             ..View::default()
         }
     }
 }
 
-fn cluster(cluster: &Cluster, context: &Context<Click>) -> Html {
-    let (lang, failure) = (context.lang, cluster.failure);
-    let line = |to, state| {
-        Line {
-            from: Column::Center,
-            to,
-            state,
-            refusal: None,
-        }
-        .render()
-    };
-    let (old_line, new_line) = match (cluster.is_forced, cluster.is_powered()) {
-        (false, _) => (Some("attached"), None),
-        (true, is_powered) => (is_powered.then_some("stale"), Some("attached")),
-    };
-    let node = |name: &'static str, column: Column, problem: Option<Text>, runs_pod: bool| {
-        let pod = PodPicture {
-            name: POD.into(),
-            state: PodState::Using,
-            writer: Some(writer(column)),
-        };
-        let attached = cluster.is_forced == (column == Column::Right);
-        html! {
-            <div class={classes!("node", column.class())} data-term="node" data-node={name} data-attached={attached.to_string()}>
-                <b>{ name }</b>
-                <em>{ problem.map(|text| text.text(lang)) }</em>
-                <Pods {lang} pods={Vec::from_iter(runs_pod.then_some(pod))} {attached} />
-            </div>
-        }
-    };
-    let button = |action: &'static str, step, label: Text| {
-        let onclick = context.on_click.reform(move |()| (failure, step));
-        let suggested = context.next == Some((failure, step));
-        html! { <Button {action} {suggested} {onclick}>{ label.text(lang) }</Button> }
-    };
-    let problem = if cluster.is_powered() {
-        Text::CutOff
-    } else {
-        Text::Off
-    };
-    let name = failure_label(failure).text(lang);
-    html! {
-        <div class="stages" role="group" aria-label={name} data-failure={failure.as_str()}>
-            <strong>{ name }</strong>
-            <div class="volume"><FileDisk {lang} volume="pv-1" file={orders(cluster).file(lang)} /></div>
-            { line(Column::Left, old_line) }
-            { line(Column::Right, new_line) }
-            { node("node-a", Column::Left, Some(problem), cluster.is_powered()) }
-            { node("node-b", Column::Right, None, cluster.is_forced) }
-            { kubectl(cluster) }
-            <div class="actions">
-                { button("power-off", UserAction::PowerOff, Text::PowerOff) }
-                { button("force", UserAction::Force, Text::Force) }
-            </div>
-        </div>
+/// Returns the clock of a cluster's forced move.
+fn clock(cluster: &Cluster) -> Option<Clock> {
+    let events = Vec::from_iter(cluster.frames.iter().map(|&(time, _)| time));
+    cluster
+        .is_forced()
+        .then(|| Clock::compressed(&events, Millis::secs(3)))
+}
+
+fn frame(cluster: &Cluster, playback: Option<&Clock>) -> Frame {
+    match playback.filter(|clock| !clock.is_settled()) {
+        Some(clock) => cluster.frames[clock.event()].1,
+        None => Frame::new(&cluster.world),
     }
 }
 
-/// Both pods have the same name, so their node gives them their color.
-fn writer(node: Column) -> Writer {
-    Writer(usize::from(node == Column::Right))
-}
-
-pub(crate) fn orders(cluster: &Cluster) -> Orders {
-    let [old, new] = [
-        (writer(Column::Left), "node-a"),
-        (writer(Column::Right), "node-b"),
-    ];
+/// Returns the file of a cluster during `playback`, or in the end. Both pods have the same name, so
+/// they sign with that of their node.
+pub(crate) fn orders(cluster: &Cluster, playback: Option<&Clock>) -> Orders {
+    let signature = |node: usize, time| format!("{} {}", timestamp(time), NODES[node].0);
+    let last_write = match cluster.failure {
+        Failure::Power => Millis::ZERO,
+        Failure::Network => QUIZ.fix_delay,
+    };
     let mut orders = Orders::default();
-    orders.write(old.0, old.1);
-    if cluster.is_damaged() {
-        orders.collide([old, new]);
-    } else if cluster.is_forced {
-        orders.write(new.0, new.1);
+    (0..2).for_each(|_| orders.write(Writer(0), &signature(0, last_write)));
+    let clock = playback.cloned().or_else(|| clock(cluster));
+    for (event, time) in clock.iter().flat_map(Clock::past_beats) {
+        let [old, new] = [0, 1].map(|node| signature(node, time));
+        match cluster.frames[event].1.running {
+            [true, true] => orders.collide([(Writer(0), &old), (Writer(1), &new)]),
+            [true, false] => orders.write(Writer(0), &old),
+            [false, true] => orders.write(Writer(1), &new),
+            [false, false] => {}
+        }
     }
     orders
 }
 
-/// Renders the name and the status of node-a and of the pod, as the API server has them.
-fn kubectl(cluster: &Cluster) -> Html {
-    let world = &cluster.world;
-    let is_ready = world.node(FAILED_NODE).is_some_and(|node| node.is_ready());
-    let pod = match world.pods().find(|(_, pod)| !pod.removed) {
-        Some((_, pod)) if pod.deletion_requested_at.is_some() => "Terminating",
-        Some((_, pod)) if pod.ready => "Running",
-        _ => "Pending",
-    };
-    let node = if is_ready { "Ready" } else { "NotReady" };
-    html! {
-        <pre lang="en">
-            <small>{ "$ kubectl get nodes\n" }</small>{ "node-a  " }{ node }
-            <small>{ "\n$ kubectl get pods\n" }</small>{ POD }{ "   " }<span>{ pod }</span>
-        </pre>
+/// One cluster: its terminal, its button and its machines.
+struct Picture<'a> {
+    cluster: &'a Cluster,
+    playback: Option<&'a Clock>,
+    is_covered: bool,
+    context: &'a Context<Click>,
+}
+
+impl Picture<'_> {
+    fn render(&self) -> Html {
+        let (cluster, lang) = (self.cluster, self.context.lang);
+        let (name, frame) = (
+            unreachable::name(cluster.failure, lang),
+            frame(cluster, self.playback),
+        );
+        let is_ready = cluster
+            .world
+            .node(FAILED_NODE)
+            .is_some_and(|node| node.is_ready());
+        let node = if is_ready { "Ready" } else { "NotReady" };
+        let kubectl = format!(
+            "$ kubectl get nodes\nnode-a {node}\n$ kubectl get pods\n{POD} {}",
+            frame.status
+        );
+        html! {
+            <div class="cluster" role="group" aria-label={name} data-failure={cluster.failure.as_str()}>
+                <strong>{ name }</strong>
+                { transcript(&kubectl) }
+                { self.button("force", UserAction::Force, Text::Force) }
+                <div class="stages">
+                    if !self.is_covered {
+                        <div class="volume">
+                            <FileDisk {lang} volume="pv-1" file={orders(cluster, self.playback).file(lang)} large=true />
+                        </div>
+                        { for (0..2).map(|node| self.node(node, frame)) }
+                    }
+                    <p class={classes!("cover", (!self.is_covered).then_some("lifted"))}>
+                        { Text::Covered.text(lang) }
+                    </p>
+                </div>
+            </div>
+        }
+    }
+
+    /// Renders a node, and its line to the volume.
+    fn node(&self, index: usize, frame: Frame) -> Html {
+        let ((name, to), lang) = (NODES[index], self.context.lang);
+        let (attached, is_running) = (frame.attached[index], frame.running[index]);
+        let state = attached
+            .then_some("attached")
+            .or(is_running.then_some("stale"));
+        let pod = PodPicture {
+            name: POD.into(),
+            state: PodState::Using,
+            writer: Some(Writer(index)),
+        };
+        let has_failed = index == FAILED_NODE.index();
+        let problem = if is_running { Text::CutOff } else { Text::Off };
+        html! {
+            <>
+                { Line { from: Column::Center, to, state, refusal: None }.render() }
+                <div class={classes!("node", to.class())} data-term="node" data-node={name} data-attached={attached.to_string()}>
+                    <b>{ name }</b>
+                    <em>{ has_failed.then(|| problem.text(lang)) }</em>
+                    <Pods {lang} pods={Vec::from_iter(is_running.then_some(pod))} {attached} />
+                    if has_failed && self.cluster.failure == Failure::Network {
+                        { self.button("power-off", UserAction::PowerOff, Text::PowerOff) }
+                    }
+                </div>
+            </>
+        }
+    }
+
+    fn button(&self, action: &'static str, step: UserAction, label: Text) -> Html {
+        let click = (self.cluster.failure, step);
+        // Both sides of the bet are highlighted, so as not to favor one.
+        let suggested = self
+            .context
+            .next
+            .is_some_and(|next| self.is_covered || next == click);
+        let onclick = self.context.on_click.reform(move |()| click);
+        html! { <Button {action} {suggested} {onclick}>{ label.text(self.context.lang) }</Button> }
     }
 }
 
@@ -232,7 +284,7 @@ mod tests {
             clicks.as_flattened(),
             |state| {
                 (state.clusters.each_ref())
-                    .map(|it| (it.is_forced, it.is_powered(), it.is_damaged()))
+                    .map(|it| (it.is_forced(), it.is_powered(), it.is_damaged()))
             },
         );
     }

@@ -3,7 +3,7 @@
 use super::Outage;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::outage::text::{self as messages, Label};
-use tsunagu_lessons::outage::{Availability, Health, ServiceStatus};
+use tsunagu_lessons::outage::{Availability, Health, OutageReport, ServiceStatus};
 use tsunagu_ui::components::{Icon, Shape};
 use yew::prelude::*;
 
@@ -67,6 +67,11 @@ impl Row<'_> {
     }
 }
 
+/// Returns the report of the whole outage, once the clock has reached its end.
+fn outcome(state: &Outage) -> Option<&OutageReport> {
+    state.report().filter(|_| state.scenario().moment.is_none())
+}
+
 fn etcd_row(state: &Outage, lang: Lang) -> Row<'static> {
     let service = ServiceStatus::of_etcd(&state.checkpoint().quorum);
     let is_writable = service.health == Health::Healthy;
@@ -80,7 +85,7 @@ fn etcd_row(state: &Outage, lang: Lang) -> Row<'static> {
         service,
         status: status.text(lang).into(),
         cause: cause.map(|cause| cause.text(lang)),
-        recovery: state.whole().report().map(|whole| {
+        recovery: outcome(state).map(|whole| {
             let has_ended = whole.during_outage.quorum.leader().is_some();
             messages::recovery_label(whole.write_recovery, has_ended, lang)
         }),
@@ -97,7 +102,7 @@ fn app_row(state: &Outage, index: usize, lang: Lang) -> Row<'_> {
         service,
         status: messages::availability_label(availability, service.total - service.running, lang),
         cause: messages::cause_label(availability, lang),
-        recovery: state.whole().report().map(|whole| {
+        recovery: outcome(state).map(|whole| {
             let at_end = ServiceStatus::of_workload(state.layout(), Some(whole), index);
             let has_ended = at_end.health == Health::Healthy;
             messages::recovery_label(whole.workloads[index].service_recovery, has_ended, lang)

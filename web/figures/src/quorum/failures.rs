@@ -43,13 +43,13 @@ pub fn FailurePicture(props: &FailurePictureProps) -> Html {
 impl FailurePictureProps {
     fn site(&self, group: &Group) -> Html {
         // Shared equipment gets a row of its own, which spans all members that use it.
-        let shared = group.shared.iter().map(|target| self.switch_row([target]));
+        let shared = self.switch_row(&group.shared);
         let Some(site) = &group.site else {
             let members = group.slots.iter().map(|slot| self.member_switch(slot));
             return html! {
                 <>
                     <div class="site unnamed"><div class="voters">{ for members }</div></div>
-                    { for shared }
+                    { shared }
                 </>
             };
         };
@@ -62,19 +62,14 @@ impl FailurePictureProps {
                     <div class="voters">{ for members }</div>
                 </div>
                 { self.switch_row(hosts) }
-                { for shared }
+                { shared }
             </>
         }
     }
 
     fn member(&self, slot: &MemberSlot) -> Html {
-        let name = member_name(&self.world, slot.member);
-        let badge = self.badge(slot);
-        html! {
-            <div class="voter" data-term="member" data-member={&name} data-state={badge.state}>
-                { badge.labeled(&name, self.lang) }
-            </div>
-        }
+        self.badge(slot)
+            .voter(&member_name(&self.world, slot.member), self.lang)
     }
 
     fn member_switch(&self, slot: &MemberSlot) -> Html {

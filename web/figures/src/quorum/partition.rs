@@ -4,14 +4,14 @@ mod motion;
 
 use super::diagram::{ClickTarget, Group, MemberSlot};
 use super::picture::{Badge, DomainSwitch, Picture, domain_name, member_name};
-use crate::figure::{
-    Context, Figure, Hint, Instruction, Scrubber, State, View, figure, verdict_view,
-};
+use crate::figure::motion::Cue;
+use crate::figure::{Clock, Context, Figure, Hint, Instruction, State, View, figure, verdict_view};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::quorum::MemberStatus;
-use tsunagu_lessons::quorum::partition::{self, Click, Failover, Outcome, Partition, Side, Stage};
+use tsunagu_lessons::quorum::partition::{self, Click, Outcome, Partition, Side, Stage};
 use tsunagu_lessons::quorum::text::partition::{self as messages, Label, Question, Step};
+use tsunagu_model::time::Millis;
 use tsunagu_ui::components::Button;
 use yew::prelude::*;
 
@@ -40,7 +40,8 @@ impl Vpn {
             }
             Outcome::Committed(commit) if commit.via == leader => Some(Question::LocalCommit),
             Outcome::Failover(Stage::SteppedDown) => Some(Question::Failover),
-            Outcome::Rejected(Click::Write(_), _) => Some(Question::MinorityWrite),
+            Outcome::Rejected(Click::Write(_), _)
+            | Outcome::Stalled(Click::Write(Side::Minority)) => Some(Question::MinorityWrite),
             _ => None,
         }
     }
@@ -65,10 +66,31 @@ impl State for Vpn {
         );
         self.clicks.push(click);
         self.state = Partition::replay(&self.clicks);
+        if click == Click::ToggleVpn && self.state.failover.is_some() {
+            self.apply(Click::Seek(Stage::SteppedDown));
+        }
     }
 
-    fn is_slide(click: &Click) -> bool {
-        matches!(click, Click::Seek(_))
+    fn clock(&self) -> Option<Clock> {
+        let failover = self.state.failover?;
+        let events = Stage::ALL.map(|stage| {
+            failover
+                .time_of(stage)
+                .map_or(Millis::ZERO, |it| it.typical)
+        });
+        Some(Clock::compressed(&events, Millis::ZERO).resting_on(failover.stage as usize))
+    }
+
+    fn plays_from(&self, click: &Click) -> Option<usize> {
+        (*click == Click::ToggleVpn).then_some(0)
+    }
+
+    fn seek(&mut self, event: usize) {
+        self.apply(Click::Seek(Stage::ALL[event]));
+    }
+
+    fn motion(&self, playback: Option<&Clock>) -> Vec<Cue> {
+        motion::cues(&self.state, playback)
     }
 
     fn outcome(&self) -> &'static str {
@@ -94,11 +116,8 @@ impl State for Vpn {
             Question::LocalCommit => Side::Majority,
             _ => Side::Minority,
         };
-        match (question, state.next_stage()) {
-            (Question::Failover | Question::MinorityWrite, Some(stage)) => {
-                Hint::next_moment(Click::Seek(stage), lang)
-            }
-            (Question::MinorityWrite, _) if state.is_cut() => write("site-b", Side::Minority),
+        match question {
+            Question::MinorityWrite if state.is_cut() => write("site-b", Side::Minority),
             _ if state.is_cut() => Instruction::BackOn.hint(Click::ToggleVpn, "vpn"),
             _ if question != Question::MinorityWrite
                 && Side::of(state.leader()) != leading_side =>
@@ -109,7 +128,7 @@ impl State for Vpn {
                     &member_name(&state.world, member),
                 )
             }
-            (Question::LocalCommit | Question::RemoteCommit, _) => write("site-a", Side::Majority),
+            Question::LocalCommit | Question::RemoteCommit => write("site-a", Side::Majority),
             _ => Instruction::SwitchOff.hint(Click::ToggleVpn, "vpn"),
         }
     }
@@ -132,13 +151,12 @@ impl State for Vpn {
             body: html! {
                 <>
                     { picture.render() }
-                    <div class="progress">{ parts.steps() }</div>
-                    { parts.scrubber() }
+                    { parts.steps() }
                 </>
             },
-            verdict: verdict_view(messages::verdict(state, lang), self.outcome() != "ok"),
+            verdict: verdict_view(messages::verdict(state, lang), self.outcome() != "ok", lang),
             takeaway: Label::Takeaway.text(lang),
-            motion: motion::cues(state),
+
             ..View::default()
         }
     }
@@ -210,52 +228,29 @@ impl Parts<'_> {
         }
     }
 
-    /// Renders the scrubber through the stages of the failover, if there is one.
-    fn scrubber(&self) -> Html {
-        let (state, lang) = (self.state, self.context.lang);
-        let time = |failover: Failover| {
-            messages::failover_step(state, failover, failover.stage, lang).time
-        };
-        html! {
-            <Scrubber
-                {lang}
-                position={state.failover.map_or(0, |failover| failover.stage as usize)}
-                last={state.failover.map_or(0, |_| Stage::ALL.len() - 1)}
-                time={state.failover.map(time).unwrap_or_default()}
-                interval=1800
-                suggested={matches!(self.context.next, Some(Click::Seek(_)))}
-                onseek={self.context.on_click.reform(|index: usize| Click::Seek(Stage::ALL[index]))}
-            />
-        }
-    }
-
-    /// Renders the steps of the last write or of the failover, or else the instructions.
+    /// Renders the steps of the last write or of the failover.
     fn steps(&self) -> Html {
         let (state, lang) = (self.state, self.context.lang);
-        let items = if let Outcome::Committed(commit) = state.outcome {
-            messages::commit_steps(state, commit, lang).map(|step| step_item(step, "done"))
-        } else if let Some(failover) = state.failover {
-            Stage::ALL.map(|stage| {
-                let progress = if stage <= failover.stage {
-                    "done"
-                } else {
-                    "pending"
-                };
-                step_item(
-                    messages::failover_step(state, failover, stage, lang),
-                    progress,
+        let steps = match (&state.outcome, state.failover) {
+            (&Outcome::Committed(commit), _) => messages::commit_steps(state, commit, lang).into(),
+            (_, Some(failover)) => {
+                let stages = Stage::ALL
+                    .into_iter()
+                    .filter(|&stage| stage <= failover.stage);
+                Vec::from_iter(
+                    stages.map(|stage| messages::failover_step(state, failover, stage, lang)),
                 )
-            })
-        } else {
-            return html! { <p class="instructions">{ Label::Instructions.text(lang) }</p> };
+            }
+            _ => return Html::default(),
         };
+        let items = steps.into_iter().map(step_item);
         html! { <ol class="steps" aria-label={Label::Steps.text(lang)}>{ for items }</ol> }
     }
 }
 
-fn step_item(step: Step, progress: &'static str) -> Html {
+fn step_item(step: Step) -> Html {
     html! {
-        <li data-step={progress}>
+        <li>
             <strong>{ step.time }</strong>
             if let Some(range) = step.range { <small>{ range }</small> }
             <span>{ step.description }</span>

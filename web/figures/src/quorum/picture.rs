@@ -63,6 +63,13 @@ pub(super) struct Badge {
 }
 
 impl Badge {
+    /// A member that asks for votes.
+    pub(super) const CANDIDATE: Badge = Badge {
+        state: "stale",
+        shape: Shape::Clock,
+        label: Label::Candidate,
+    };
+
     /// Returns the badge for a status.
     pub(super) fn new(status: MemberStatus) -> Badge {
         let (state, shape, label) = match status {
@@ -89,6 +96,15 @@ impl Badge {
                 ..Badge::new(MemberStatus::Follower)
             },
             _ => Badge::new(status),
+        }
+    }
+
+    /// Renders a member that is not a control.
+    pub(super) fn voter(self, name: &AttrValue, lang: Lang) -> Html {
+        html! {
+            <div class="voter" data-term="member" data-member={name} data-state={self.state}>
+                { self.labeled(name, lang) }
+            </div>
         }
     }
 
@@ -154,4 +170,9 @@ pub(super) fn domain_name(world: &World, id: DomainId) -> AttrValue {
 pub(super) fn member_name(world: &World, id: MemberId) -> AttrValue {
     let member = world.placement().member(id);
     member.map_or_else(AttrValue::default, |member| member.name.to_string().into())
+}
+
+/// Returns the selector of the place where a member sends and receives its messages.
+pub(super) fn member_selector(world: &World, id: MemberId) -> String {
+    format!("[data-member={}] .vote", member_name(world, id))
 }

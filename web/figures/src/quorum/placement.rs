@@ -76,13 +76,14 @@ impl State for Placement {
         Question::ALL.to_vec()
     }
 
+    /// The other questions only lead up to the puzzle, so solving it answers them too.
     fn shows(&self, question: Question) -> bool {
         matches!(
             (question, self.layout.finding()),
             (Question::SeparateHosts, Finding::MajoritySite(_))
                 | (Question::Learner, Finding::Learner)
                 | (Question::Voter, Finding::FourVoters)
-                | (Question::ThreeSites, Finding::NoSinglePoint)
+                | (_, Finding::NoSinglePoint)
         )
     }
 
@@ -156,10 +157,7 @@ impl State for Placement {
                     <VoteBar {lang} {votes} label={Some(votes_label)} />
                 </>
             },
-            verdict: verdict_view(
-                messages::verdict(layout, lang),
-                !parts.single_points.is_empty(),
-            ),
+            verdict: verdict_view(messages::verdict(layout, lang), false, lang),
             takeaway: Label::Takeaway.text(lang),
             ..View::default()
         }

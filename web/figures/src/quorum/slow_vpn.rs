@@ -1,19 +1,34 @@
 //! The `slow-vpn` figure: a slider for the VPN's round-trip time.
 
 use super::diagram::{ClickTarget, Group, MemberSlot};
-use super::picture::{Badge, Picture, domain_name, member_name};
-use crate::figure::{Context, Figure, Hint, Instruction, State, View, figure, verdict_view};
+use super::picture::{Badge, Picture, domain_name, member_name, member_selector};
+use crate::figure::motion::{Cue, Direction, Token};
+use crate::figure::{Clock, Context, Figure, Hint, Instruction, State, View, figure, verdict_view};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
-use tsunagu_lessons::quorum::slow_vpn::{Question, ROUND_TRIPS, SLUG, SlowVpn, Text};
+use tsunagu_lessons::quorum::MemberStatus;
+use tsunagu_lessons::quorum::slow_vpn::{Question, ROUND_TRIPS, SLUG, SlowVpn, Stage, Text};
 use tsunagu_lessons::quorum::text::partition::round_trip;
 use tsunagu_model::quorum::LinkMargin;
+use tsunagu_model::time::Millis;
 use tsunagu_ui::components::Switch;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The interactive figure.
 pub const FIGURE: Figure = figure!(SLUG, Text::Title, SlowVpn::default());
+
+/// The member that leads at first.
+const LEADER: &str = "m2";
+/// How long messages go on being shown after the last stage.
+const TAIL: Millis = Millis(2500);
+/// The shortest playback time in which a message can be seen to travel, in milliseconds.
+const MIN_HOP: u32 = 140;
+
+/// Returns the playback time of a duration, which is at half speed.
+fn played(time: Millis) -> u32 {
+    2 * time.0 as u32
+}
 
 /// The use of a control.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -76,10 +91,9 @@ impl State for SlowVpn {
     }
 
     fn hint(&self, question: Question, lang: Lang) -> Hint<Click> {
-        let stop = Text::FailLeader.text(lang);
         match (question, self.is_leader_down) {
-            (Question::Local, true) => Instruction::BackOff.hint(Click::ToggleLeader, stop),
-            (Question::Election, false) => Instruction::SwitchOn.hint(Click::ToggleLeader, stop),
+            (Question::Local, true) => Instruction::BackOn.hint(Click::ToggleLeader, LEADER),
+            (Question::Election, false) => Instruction::SwitchOff.hint(Click::ToggleLeader, LEADER),
             _ => Instruction::Slide.hint(
                 Click::Slide(ROUND_TRIPS.len() - 1),
                 Text::RoundTrip.text(lang),
@@ -87,19 +101,46 @@ impl State for SlowVpn {
         }
     }
 
+    fn clock(&self) -> Option<Clock> {
+        let events = Vec::from_iter(self.stages().into_iter().map(|(time, _)| time));
+        (*self != SlowVpn::default()).then(|| Clock::new(&events, TAIL, played))
+    }
+
+    fn motion(&self, playback: Option<&Clock>) -> Vec<Cue> {
+        let (world, mut cues) = (self.world(), Vec::new());
+        for message in playback.iter().flat_map(|clock| self.messages(clock.end())) {
+            let route = [message.from, message.to].map(|id| member_selector(&world, id));
+            let hop =
+                MIN_HOP.max(played(world.placement().round_trip(message.from, message.to)) / 2);
+            let token = if message.is_heartbeat {
+                Token::Data
+            } else {
+                Token::Request
+            };
+            let sent = Cue::travel(played(message.at), hop, token, &route, Direction::Forward);
+            cues.push(Cue::travel(
+                sent.arrival(),
+                hop,
+                Token::Reply,
+                &route,
+                Direction::Backward,
+            ));
+            cues.push(sent);
+        }
+        cues
+    }
+
     fn view(&self, context: &Context<Click>) -> View {
         let (lang, world) = (context.lang, &self.world());
         let time = round_trip(self.round_trip(), lang);
+        let (_, stage) = self.stages()[context.clock.as_ref().map_or(0, Clock::event)];
+        let candidate = world.leader().filter(|_| stage != Stage::Silence);
         let member = |slot: &MemberSlot| {
-            let (name, badge) = (
-                member_name(world, slot.member),
-                Badge::new(self.status(slot.member)),
-            );
-            html! {
-                <div class="voter" data-term="member" data-member={&name} data-state={badge.state}>
-                    { badge.labeled(&name, lang) }
-                </div>
-            }
+            let badge = match self.status(slot.member, stage) {
+                MemberStatus::Leaderless if Some(slot.member) == candidate => Badge::CANDIDATE,
+                status => Badge::new(status),
+            };
+            badge.voter(&member_name(world, slot.member), lang)
         };
         let site = |group: &Group| {
             html! {
@@ -134,17 +175,21 @@ impl State for SlowVpn {
                             {oninput}
                         />
                         <Switch
-                            action="stop-leader"
-                            on={self.is_leader_down}
+                            action="toggle-leader"
+                            on={!self.is_leader_down}
                             suggested={context.next == Some(Click::ToggleLeader)}
                             ontoggle={context.on_click.reform(|()| Click::ToggleLeader)}
                         >
-                            { Text::FailLeader.text(lang) }
+                            <b>{ LEADER }</b>
                         </Switch>
                     </div>
                 </>
             },
-            verdict: verdict_view(self.verdict(lang), self.outcome() != "ok"),
+            verdict: verdict_view(
+                self.verdict(stage, lang),
+                stage == Stage::Result && self.outcome() != "ok",
+                lang,
+            ),
             takeaway: Text::Takeaway.text(lang),
             ..View::default()
         }

@@ -1,12 +1,13 @@
 //! The diagram of one frame: the volume, the two nodes, their pods, and what the pods wait for.
 
 use super::{Click, Rollout};
+use crate::figure::clock::{Clock, timestamp};
 use crate::figure::motion::Cue;
 use crate::figure::{Context, NewPod};
 use crate::storage::{Column, Line, Orders, Script, writer_of};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::rollout::text::Label;
-use tsunagu_lessons::rollout::{Frame, Health, PodStatus, PodView, Setup, Target};
+use tsunagu_lessons::rollout::{Frame, Health, PodStatus, PodView, Run, Setup, Target};
 use tsunagu_model::cluster::WorkloadKind;
 use tsunagu_model::volume::AccessMode;
 use tsunagu_ui::components::{Button, FileDisk, Icon, Shape};
@@ -15,13 +16,16 @@ use yew::prelude::*;
 /// Renders the current frame.
 pub(super) fn view(state: &Rollout, context: &Context<Click>) -> Html {
     let (frame, lang) = (state.frame(), context.lang);
-    let frames = &state.run.frames()[..=state.choices.frame];
-    let file = orders(frames, state.names.is_some()).file(lang);
+    let clock = context
+        .clock
+        .clone()
+        .unwrap_or_else(|| super::clock(&state.run, 0));
+    let file = orders(&state.run, &clock, state.names.is_some()).file(lang);
     html! {
         <div class="stages">
             { labels(state.choices.scenario.setup, lang) }
             <div class="volume">
-                <FileDisk {lang} volume={state.volume_label().to_owned()} {file} />
+                <FileDisk {lang} volume={state.volume_label().to_owned()} {file} large=true />
             </div>
             <NewPod {lang} />
             <>{ for Target::ALL.map(|target| attachment(frame, target)) }</>
@@ -85,23 +89,18 @@ fn attachment(frame: &Frame, target: Target) -> Html {
     line.render()
 }
 
-/// Returns the cues for what has happened since the previous frame, followed by the pods' writes.
-pub(super) fn cues(state: &Rollout) -> Vec<Cue> {
+/// Returns the cues for what has happened since the previous frame, and for the pods' writes.
+pub(super) fn cues(state: &Rollout, clock: &Clock) -> Vec<Cue> {
     let frame = state.frame();
     let previous = &state.run.frames()[state.choices.frame.saturating_sub(1)];
-    let mut script = Script::new(".stages".to_owned());
-    for node in Target::ALL {
-        match [previous, frame].map(|frame| frame.volume_nodes.contains(&node)) {
-            [false, true] => script.attach(column(node)),
-            [true, false] => script.detach(column(node)),
-            _ => {}
-        }
-    }
+    let attached =
+        [previous, frame].map(|it| Target::ALL.map(|node| it.volume_nodes.contains(&node)));
+    let writers = Vec::from_iter(writers(frame).map(|pod| (column(pod.node), pod.name.as_str())));
+    let mut script = Script::playback(".stages".to_owned(), clock, attached, &writers);
     if let (Some(pod), Some(_)) = (&frame.new_pod, &frame.multi_attach) {
         script.reject(column(pod.node));
     }
-    let writers = Vec::from_iter(writers(frame).map(|pod| (column(pod.node), pod.name.as_str())));
-    script.write(&writers, writers.len());
+
     script.finish()
 }
 
@@ -112,17 +111,23 @@ fn writers(frame: &Frame) -> impl Iterator<Item = &PodView> {
     pods.filter(|pod| pod.status == PodStatus::Running || frame.health == Health::TwoWriters)
 }
 
-/// Returns the file, to which each pod adds a line in every frame in which it can write. Two pods
+/// Returns the file, to which each pod adds a line in every beat in which it can write. Two pods
 /// share one filesystem here, so their lines alternate, but stay intact.
-pub(crate) fn orders(frames: &[Frame], has_own_names: bool) -> Orders {
+pub(crate) fn orders(run: &Run, clock: &Clock, has_own_names: bool) -> Orders {
     let mut orders = Orders::default();
-    for frame in frames {
+    for (event, time) in clock.past_beats() {
+        let frame = &run.frames()[event];
+        let time = timestamp(frame.elapsed.map(|_| time).unwrap_or_default());
         for pod in writers(frame) {
             // The reader's own names can be too long for the disk.
             let writer = writer_of(pod.name.as_str());
             let short = ["old", "new"][writer.0.min(1)];
-            let name = pod.name.as_str();
-            orders.write(writer, if has_own_names { short } else { name });
+            let name = if has_own_names {
+                short
+            } else {
+                pod.name.as_str()
+            };
+            orders.write(writer, &format!("{time} {name}"));
         }
     }
     orders
@@ -175,7 +180,7 @@ fn pod(pod: &PodView, version: &'static str) -> Html {
 }
 
 /// Returns the icon for a pod's status.
-pub(super) fn status_shape(status: PodStatus) -> Shape {
+fn status_shape(status: PodStatus) -> Shape {
     match status {
         PodStatus::ContainerCreating => Shape::Clock,
         PodStatus::Running => Shape::Check,

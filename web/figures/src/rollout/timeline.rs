@@ -1,14 +1,13 @@
 //! The timeline of a rollout, as a table with one column for each point in time (a [`Frame`]) and
-//! one row (a lane) for each object.
+//! a row (a lane) each for the volume and the app.
 
-use super::picture::status_shape;
-use super::{Click, Rollout};
-use crate::figure::Context;
+use super::Rollout;
+
 use tsunagu_cluster_text::format_duration;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::rollout::text::Label;
-use tsunagu_lessons::rollout::{Frame, Health, PodStatus, PodView};
-use tsunagu_ui::components::{Button, Icon, Shape};
+use tsunagu_lessons::rollout::{Frame, Health};
+use tsunagu_ui::components::{Icon, Shape};
 use yew::prelude::*;
 
 /// The state of an object in one frame. Equal neighbors are drawn as a single bar.
@@ -21,31 +20,10 @@ struct Bar {
     label: &'static str,
 }
 
-/// Renders the timeline. The heading of each column is a button that shows its frame.
-pub(super) fn view(state: &Rollout, context: &Context<Click>) -> Html {
-    let (frames, lang) = (state.run.frames(), context.lang);
-    let current = state.choices.frame;
-    let heading = |(index, frame): (usize, &Frame)| {
-        let action = Click::Seek(index);
-        html! {
-            <th scope="col" data-frame={index.to_string()}>
-                <Button
-                    action="seek"
-                    pressed={index == current}
-                    onclick={context.on_click.reform(move |()| action)}
-                >
-                    { time(frame, lang) }
-                </Button>
-            </th>
-        }
-    };
+/// Renders the timeline, whose columns fill in as the clock reaches them.
+pub(super) fn view(state: &Rollout, lang: Lang) -> Html {
+    let (frames, future) = state.run.frames().split_at(state.choices.frame + 1);
     let lanes = [
-        lane("old-pod", Label::OldPod.text(lang), frames, |frame| {
-            pod_bar(frame.old_pod.as_ref(), lang)
-        }),
-        lane("new-pod", Label::NewPod.text(lang), frames, |frame| {
-            pod_bar(frame.new_pod.as_ref(), lang)
-        }),
         lane("volume", state.volume_label(), frames, |frame| {
             volume_bar(frame, lang)
         }),
@@ -58,7 +36,10 @@ pub(super) fn view(state: &Rollout, context: &Context<Click>) -> Html {
             <thead>
                 <tr>
                     <th scope="row">{ Label::Time.text(lang) }</th>
-                    { for frames.iter().enumerate().map(heading) }
+                    for frame in frames {
+                        <th scope="col">{ time(frame, lang) }</th>
+                    }
+                    { for future.iter().map(|_| html! { <td /> }) }
                 </tr>
             </thead>
             <tbody>{ for lanes }</tbody>
@@ -67,7 +48,7 @@ pub(super) fn view(state: &Rollout, context: &Context<Click>) -> Html {
 }
 
 /// Formats the time of a frame.
-pub(super) fn time(frame: &Frame, lang: Lang) -> String {
+fn time(frame: &Frame, lang: Lang) -> String {
     match frame.elapsed {
         Some(elapsed) => format_duration(elapsed, lang),
         None => Label::Before.text(lang).to_owned(),
@@ -101,19 +82,6 @@ fn lane(
             { for bars.chunk_by(PartialEq::eq).map(cell) }
         </tr>
     }
-}
-
-fn pod_bar(pod: Option<&PodView>, lang: Lang) -> Option<Bar> {
-    let status = pod?.status;
-    let label = match status {
-        PodStatus::ContainerCreating => Label::Starting.text(lang),
-        PodStatus::Running | PodStatus::Terminating => status.as_str(),
-    };
-    Some(Bar {
-        kind: status.as_str(),
-        shape: Some(status_shape(status)),
-        label,
-    })
 }
 
 fn volume_bar(frame: &Frame, lang: Lang) -> Option<Bar> {

@@ -1,7 +1,7 @@
 //! The terminals of the figures that can be shown as a simulated cluster.
 
 use super::sandbox_quorum::etcd;
-use super::{Caveat, Dump, Terminal};
+use super::{Caveat, Dump, Terminal, get_nodes};
 use std::fmt::Write;
 use tsunagu_lessons::node_failure::unreachable;
 use tsunagu_lessons::outage::state::Scenario;
@@ -10,7 +10,7 @@ use tsunagu_lessons::volumes::{self, Scene, Session, to_cluster};
 use tsunagu_lessons::{node_failure, outage, pv_binding, reclaim, rollout};
 use tsunagu_model::cluster::examples::Failure;
 use tsunagu_model::cluster::observed::{ClaimPhase, ClusterSnapshot, Volume};
-use tsunagu_model::cluster::{Command, Event, World};
+use tsunagu_model::cluster::{Command, Event, Timings, World};
 use tsunagu_model::names::Name;
 use tsunagu_model::time::{Millis, TimingCase};
 use tsunagu_model::{Model, Step};
@@ -135,10 +135,14 @@ pub fn cluster(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
             let state = rollout::LessonState::parse_permalink(body)?;
             let run = state.scenario.simulate(TimingCase::Typical);
             let frame = &run.frames()[state.frame];
-            Terminal {
-                orders: crate::rollout::orders(&run.frames()[..=state.frame], false),
-                ..terminal(&frame.world, &frame.history, &[deployment, claim], &[Pods])
-            }
+            let mut terminal =
+                terminal(&frame.world, &frame.history, &[deployment, claim], &[Pods]);
+            terminal.orders =
+                crate::rollout::orders(&run, &crate::rollout::clock(&run, state.frame), false);
+            terminal
+                .commands
+                .extend(crate::rollout::deadline_report(frame));
+            terminal
         }
         // The cluster that the reader acted on last. Until then, both look the same.
         unreachable::SLUG => {
@@ -146,7 +150,7 @@ pub fn cluster(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
             let failure = clicks.last().map_or(Failure::Power, |click| click.0);
             let cluster = unreachable::Cluster::after(failure, &clicks);
             Terminal {
-                orders: crate::node_failure::unreachable::orders(&cluster),
+                orders: crate::node_failure::unreachable::orders(&cluster, None),
                 ..failed_node(&cluster.world, &cluster.events)
             }
         }
@@ -182,7 +186,7 @@ pub fn cluster(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
 /// Shows the time on the scrubber. Until the reader has guessed, that is the moment of the failure,
 /// because anything later would reveal the answer.
 fn node_failure(scene: node_failure::Scene, state: node_failure::LessonState) -> Terminal {
-    let elapsed = Some(state.elapsed()).filter(|_| scene.reveals(state));
+    let elapsed = Some(state.elapsed).filter(|_| scene.reveals(state));
     let (world, history) =
         node_failure::trace::cluster_at(&state.outage, elapsed.unwrap_or_default());
     let terminal = failed_node(&world, &history);
@@ -228,26 +232,50 @@ fn pv_binding(scene: pv_binding::Scene, clicks: &[pv_binding::UserAction]) -> Te
 fn during_outage(scenario: Scenario) -> Terminal {
     let world = scenario.simulate();
     let Some(report) = world.report() else {
-        return terminal(
-            &world.healthy_checkpoint().cluster,
-            &[],
-            &[],
-            &[Nodes, Pods],
-        );
+        return whole_cluster(&world.healthy_checkpoint(), &[]);
     };
     let now = &report.during_outage;
     if now.quorum.leader().is_none() {
-        return etcd(&now.quorum);
+        return etcd(&now.quorum, report.has_load_balancer());
     }
     let history = report.events.iter().filter_map(|timed| match &timed.event {
         outage::ModelEvent::Cluster(event) if timed.at < now.at => Some(event.clone()),
         _ => None,
     });
-    let is_bypassed = report.availability(0).rule() == Some(outage::Rule::LoadBalancerDown);
+    let is_cut_off = now
+        .cluster
+        .nodes()
+        .any(|(_, node)| node.powered && !node.connected);
+    let bypass = (!report.has_load_balancer()).then_some(Caveat::LoadBalancerDown);
     Terminal {
-        caveat: is_bypassed.then_some(Caveat::LoadBalancerDown),
-        ..terminal(&now.cluster, &Vec::from_iter(history), &[], &[Nodes, Pods])
+        caveat: bypass.or(is_cut_off.then_some(Caveat::CutOff)),
+        ..whole_cluster(now, &Vec::from_iter(history))
     }
+}
+
+/// Returns the nodes and the pods. Only the `quorum` simulator has the control plane nodes.
+fn whole_cluster(now: &outage::Checkpoint, history: &[Event]) -> Terminal {
+    let row = |name: &str, is_ready, role| {
+        [name, if is_ready { "Ready" } else { "NotReady" }, role].map(String::from)
+    };
+    let is_unnoticed = now.at <= Timings::default().node_unreachable.typical;
+    let members = now.quorum.placement().members().iter().enumerate();
+    let control_plane = members.map(|(index, member)| {
+        row(
+            &member.name,
+            is_unnoticed || now.quorum.api_server_status(index).serving,
+            "control-plane",
+        )
+    });
+    let workers = now
+        .cluster
+        .nodes()
+        .map(|(_, node)| row(node.spec.name.as_str(), node.is_ready(), "<none>"));
+    let mut terminal = terminal(&now.cluster, history, &[], &[Pods]);
+    terminal
+        .commands
+        .insert(0, get_nodes(control_plane.chain(workers).collect()));
+    terminal
 }
 
 /// Returns these manifests of a cluster, the tables of these resources, and any warnings.

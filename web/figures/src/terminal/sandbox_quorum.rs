@@ -1,7 +1,8 @@
 //! The terminals of the figures that run the `sandbox` or the `quorum` simulator.
 
-use super::{Caveat, Terminal};
+use super::{Caveat, Terminal, get_nodes};
 use crate::late_binding::warm_pool::{CLAIM, HOST_MOUNT};
+use crate::quorum::failed_write;
 use std::fmt::Write;
 use tsunagu_lessons::late_binding::steps::GuideRun;
 use tsunagu_lessons::late_binding::warm_pool::{Action, Setting, WarmPool};
@@ -10,7 +11,7 @@ use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::quorum;
 use tsunagu_model::quorum::DomainKind;
 use tsunagu_model::sandbox::{ContainerState, World};
-use tsunagu_printer::table;
+use tsunagu_printer::{etcd as etcdctl, table};
 
 const API_VERSION: &str = "extensions.agents.x-k8s.io/v1alpha1";
 
@@ -114,8 +115,7 @@ fn sandbox(
             };
             [node.name.as_str(), status, "<none>"].map(String::from)
         });
-        let nodes = table(&["NAME", "STATUS", "ROLES"], nodes.collect(), "   ");
-        commands.push(("kubectl get nodes".to_owned(), nodes));
+        commands.push(get_nodes(nodes.collect()));
     }
     Terminal {
         manifests: manifests
@@ -199,38 +199,35 @@ fn template(world: &World) -> Option<String> {
     ))
 }
 
-/// Renders the nodes, which say nothing about failure domains, next to the members, whose addresses
-/// do: `10.SITE.HOST.N`. Without a leader, neither list can be read.
+/// Renders the etcd pods, which say nothing about failure domains, and the members, whose addresses
+/// do: `10.SITE.0.N`. Without a leader, neither list can be read.
 fn control_plane(world: &tsunagu_model::quorum::World) -> Terminal {
-    let mut terminal = etcd(world);
+    let mut terminal = etcd(world, true);
     let (placement, Some(leader)) = (world.placement(), world.leader()) else {
         return terminal;
     };
     let connected = world.reachability().reachable_from(leader);
-    let (mut nodes, mut members) = (Vec::new(), String::new());
+    let (mut nodes, mut pods, mut members) = (Vec::new(), Vec::new(), Vec::new());
     for (id, member) in placement
         .current_members()
         .iter()
         .filter_map(|id| Some((id, placement.member(id)?)))
     {
-        let number = |kind| {
-            let mut domains = placement.domains_of_kind(kind).iter();
-            domains
-                .position(|it| member.dependencies.requires(it))
-                .map_or(1, |index| index + 1)
-        };
+        let mut sites = placement.domains_of_kind(DomainKind::Site).iter();
+        let site = sites
+            .position(|it| member.dependencies.requires(it))
+            .unwrap_or(0);
         let (name, index) = (&member.name, id.index() + 1);
-        let url = format!(
-            "https://10.{}.{}.{}",
-            number(DomainKind::Site),
-            number(DomainKind::Host),
-            10 + index
-        );
-        let is_learner = placement.learners().contains(id);
-        let _ = writeln!(
-            members,
-            "{index:x}, started, {name}, {url}:2380, {url}:2379, {is_learner}"
-        );
+        let address = format!("10.{}.0.{}", site + 1, 10 + index);
+        members.push(vec![
+            format!("{index:x}"),
+            "started".into(),
+            name.to_string(),
+            format!("https://{address}:2380"),
+            placement.learners().contains(id).to_string(),
+        ]);
+        // A node that is down cannot report that its static pod has stopped.
+        pods.push([&format!("etcd-{name}"), "Running", &address, name].map(String::from));
         let status = if id == leader || connected.contains(id) {
             "Ready"
         } else {
@@ -238,20 +235,31 @@ fn control_plane(world: &tsunagu_model::quorum::World) -> Terminal {
         };
         nodes.push([name, status, "control-plane"].map(String::from));
     }
-    let nodes = table(&["NAME", "STATUS", "ROLES"], nodes, "   ");
+    let pods = table(&["NAME", "STATUS", "IP", "NODE"], pods, "   ");
+    let members = etcdctl::table(
+        &["ID", "STATUS", "NAME", "PEER ADDRS", "IS LEARNER"],
+        &members,
+    );
     terminal.commands.splice(
         ..0,
         [
-            ("kubectl get nodes".to_owned(), nodes),
-            ("etcdctl member list".to_owned(), members),
+            get_nodes(nodes),
+            (
+                "kubectl get pods -n kube-system -l component=etcd -o wide".to_owned(),
+                pods,
+            ),
+            (
+                "etcdctl member list -w table".to_owned(),
+                members.join("\n") + "\n",
+            ),
         ],
     );
     terminal
 }
 
 /// Renders `etcdctl endpoint status`. The command lists each member's address instead of using
-/// `--cluster`, because listing the members requires quorum.
-pub(super) fn etcd(world: &tsunagu_model::quorum::World) -> Terminal {
+/// `--cluster`, because listing the members requires quorum. See [`failed_write`] for `has_route`.
+pub(super) fn etcd(world: &tsunagu_model::quorum::World, has_route: bool) -> Terminal {
     let placement = world.placement();
     let reachability = world.reachability();
     let up = placement.up(world.failed());
@@ -259,7 +267,7 @@ pub(super) fn etcd(world: &tsunagu_model::quorum::World) -> Terminal {
 
     let mut addresses = Vec::new();
     let mut unreachable = String::new();
-    let mut rows = String::new();
+    let (mut rows, mut abridged) = (String::new(), Vec::new());
     for id in placement.current_members().iter() {
         let Some(member) = placement.member(id) else {
             continue;
@@ -284,6 +292,7 @@ pub(super) fn etcd(world: &tsunagu_model::quorum::World) -> Terminal {
             let is_learner = learners.contains(id);
             let member_id = id.index() + 1;
             let index = world.committed_writes_on(id);
+            abridged.push(vec![address.clone(), is_leader.to_string(), error.into()]);
             // ENDPOINT, ID, VERSION, DB SIZE, IS LEADER, IS LEARNER, RAFT TERM, RAFT INDEX,
             // RAFT APPLIED INDEX, ERRORS. The version, size and term are fixed placeholders.
             let _ = writeln!(
@@ -302,5 +311,17 @@ pub(super) fn etcd(world: &tsunagu_model::quorum::World) -> Terminal {
         "etcdctl endpoint status --endpoints={}",
         addresses.join(",")
     );
-    Terminal::from_commands(vec![(command, unreachable + &rows)])
+    let abridged = etcdctl::table(&["ENDPOINT", "IS LEADER", "ERRORS"], &abridged).join("\n");
+    let status = (
+        format!("{command} -w table"),
+        format!("{unreachable}{abridged}\n"),
+    );
+    Terminal {
+        commands: failed_write(world, has_route)
+            .into_iter()
+            .chain([status])
+            .collect(),
+        // The diagnosis needs every column.
+        ..Terminal::from_commands(vec![(command, unreachable + &rows)])
+    }
 }

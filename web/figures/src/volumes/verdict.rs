@@ -16,21 +16,22 @@ pub(super) fn view(session: &Session, before_change: Option<&Session>, lang: Lan
         ([cluster], Some(before)) if last.is_some() => {
             let setting = changed_label(before.cluster().settings, cluster.settings, lang);
             let verdict = replay_verdict(before.cluster(), cluster, setting, lang);
-            verdict_view(verdict, cluster.rejection().is_some())
+            verdict_view(verdict, cluster.rejection().is_some(), lang)
         }
         ([cluster], _) => verdict_view(
             cluster_verdict(cluster, last, lang),
             cluster.rejection().is_some(),
+            lang,
         ),
         (clusters, _) => {
             let verdicts = clusters.iter().map(|cluster| {
                 let Verdict { tone, summary, .. } = cluster_verdict(cluster, last, lang);
                 let verdict = Verdict {
                     tone,
-                    summary: cluster.settings.binding.as_str().into(),
-                    reason: summary,
+                    summary: format!("{}: {summary}", cluster.settings.binding.as_str()),
+                    reason: String::new(),
                 };
-                verdict_view(verdict, cluster.rejection().is_some())
+                verdict_view(verdict, cluster.rejection().is_some(), lang)
             });
             html! { <div class="side-by-side">{ for verdicts }</div> }
         }

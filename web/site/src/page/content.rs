@@ -1,10 +1,11 @@
 //! The main content of each page.
 
+use super::App;
 use crate::lesson::{Lesson, RuleRow, island};
 use crate::lessons::LESSONS;
 use crate::paths::TO_ROOT;
 use crate::{SiteText, paths};
-use tsunagu_figures::{node_failure, pv_binding, reclaim, rollout, volumes};
+use tsunagu_figures::{CLUSTER, node_failure, pv_binding, reclaim, rollout, volumes};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::template::fill;
 use tsunagu_ui::{ARROW, ChallengeSummary, inline_code, unbroken};
@@ -13,8 +14,8 @@ use yew::prelude::*;
 /// The chapter that the demo is from.
 const CHAPTER_URL: &str = "https://sharin-2a1.pages.dev/parts/csi";
 
-/// Renders the front page: the chapter's demo, the lessons, the playground, how to embed a figure,
-/// and the diagnosis.
+/// Renders the front page: the chapter's demo, the bet of lesson 3, the lessons, the playground, how
+/// to embed a figure, and the diagnosis.
 pub(super) fn front(
     root: &str,
     showcase: Option<Html>,
@@ -22,6 +23,7 @@ pub(super) fn front(
     lang: Lang,
 ) -> Html {
     let first = format!("{root}{}", paths::lesson(LESSONS[0].slug, lang));
+    let bet = format!("{root}{}", paths::lesson(node_failure::FIGURE.slug, lang));
     html! {
         <>
             <div class="hero">
@@ -35,6 +37,12 @@ pub(super) fn front(
                 <p>{ SiteText::Lead.text(lang) }</p>
                 <p class="start"><a href={first}>{ SiteText::Start.text(lang) }{ ARROW }</a></p>
             </div>
+            // `start.js` loads this module second, so that it does not delay the chapter's demo.
+            <section class="bet" data-module={CLUSTER.name}>
+                <p>{ SiteText::BetLead.text(lang) }</p>
+                { island(&node_failure::unreachable::FIGURE, None, lang) }
+                <p class="start"><a href={bet}>{ SiteText::BetLesson.text(lang) }{ ARROW }</a></p>
+            </section>
             { lesson_list(root, challenges, lang) }
             { playground_section(root, showcase, challenges, lang) }
             { embedding_section(lang) }
@@ -47,7 +55,12 @@ pub(super) fn front(
 }
 
 /// Renders the lesson with this index.
-pub(super) fn lesson(index: usize, challenges: &[ChallengeSummary], lang: Lang) -> Html {
+pub(super) fn lesson(
+    index: usize,
+    app: Option<App>,
+    challenges: &[ChallengeSummary],
+    lang: Lang,
+) -> Html {
     let lesson = &LESSONS[index];
     let storage = [
         volumes::FIGURE,
@@ -62,7 +75,7 @@ pub(super) fn lesson(index: usize, challenges: &[ChallengeSummary], lang: Lang) 
         slug => slug,
     };
     let playground = format!("{TO_ROOT}{}", paths::playground(lang));
-    let [body, reference] = lesson.view(lang);
+    let [body, reference] = lesson.view(app, lang);
     let (number, count) = ((index + 1).to_string(), LESSONS.len().to_string());
     let position = fill(
         SiteText::Position.text(lang),

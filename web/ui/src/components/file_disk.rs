@@ -5,7 +5,7 @@ use tsunagu_i18n::Lang;
 use yew::prelude::*;
 
 /// The number of colors that the style sheet has for writers.
-const COLORS: usize = 3;
+const COLORS: usize = 5;
 
 /// Who wrote a piece of a file. The number, from 0, selects a color.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,7 +59,10 @@ impl File {
         for (first, starts) in [(0, [0, 7, 4, 9]), (1, [2, 8, 10, 1])] {
             let piece = |(index, start): (usize, usize)| {
                 let (writer, text) = &lines[(first + index) % 2];
-                let piece = text.chars().skip(start).take(3 - index % 2);
+                let piece = text
+                    .chars()
+                    .skip(start)
+                    .take(text.chars().count().max(12) / 4 - index % 2);
                 (
                     *writer,
                     piece.chain((index % 2 == 1).then_some('▒')).collect(),
@@ -83,6 +86,9 @@ pub struct FileDiskProps {
     pub absent: AttrValue,
     /// The file. Only its last lines are shown, but damage never scrolls out of view.
     pub file: File,
+    /// Whether the disk has room for two more lines, and for a time on each.
+    #[prop_or_default]
+    pub large: bool,
 }
 
 /// A disk that shows the end of a file, with each line in the color of its writer. Use
@@ -94,6 +100,7 @@ pub fn FileDisk(props: &FileDiskProps) -> Html {
         volume,
         absent,
         file,
+        large,
     } = props;
     let line = |pieces: &Vec<(Writer, String)>| {
         let is_garbled = pieces.len() > 1;
@@ -110,7 +117,10 @@ pub fn FileDisk(props: &FileDiskProps) -> Html {
             </li>
         }
     };
-    let hidden = file.lines.len().saturating_sub(File::VISIBLE_LINES);
+    let hidden = file
+        .lines
+        .len()
+        .saturating_sub(File::VISIBLE_LINES + 2 * usize::from(*large));
     let mut shown = Vec::from_iter(&file.lines[hidden..]);
     let garbled = file.lines.iter().rposition(|pieces| pieces.len() > 1);
     if let Some(index) = garbled.filter(|&index| index < hidden) {
@@ -119,7 +129,7 @@ pub fn FileDisk(props: &FileDiskProps) -> Html {
     let label = volume.as_ref().unwrap_or(absent);
     html! {
         <div
-            class={classes!("file-disk", volume.is_some().then_some("present"))}
+            class={classes!("file-disk", large.then_some("large"), volume.is_some().then_some("present"))}
             data-term="pv"
             role="group"
             aria-label={label}

@@ -16,18 +16,16 @@ pub struct GuideProps {
     pub takeaway: AttrValue,
 }
 
-/// Shows the current hint, or the takeaway if no hint is left. A hint has the same dashed outline
-/// as the `.suggested` control that it refers to.
+/// Shows the current hint, or the takeaway if no hint is left.
 #[component]
 pub fn Guide(props: &GuideProps) -> Html {
-    let (role, label, text) = match &props.hint {
-        Some(hint) => ("hint", Label::Try, hint),
-        None => ("takeaway", Label::Takeaway, &props.takeaway),
-    };
     html! {
-        <p class="guide" data-role={role}>
-            <span class="tag">{ label.text(props.lang) }</span>
-            { unbroken(text) }
-        </p>
+        if let Some(hint) = &props.hint {
+            <p class="guide" data-role="hint">{ unbroken(hint) }</p>
+        } else {
+            <p class="guide" data-role="takeaway">
+                <strong>{ Label::Takeaway.text(props.lang) }</strong>{ unbroken(&props.takeaway) }
+            </p>
+        }
     }
 }

@@ -35,8 +35,6 @@ pub enum Shape {
     Copy,
     /// Pauses an animation.
     Pause,
-    /// Goes to the next moment.
-    Step,
 }
 
 /// Properties for [`Icon`].
@@ -65,7 +63,6 @@ pub fn Icon(props: &IconProps) -> Html {
         Shape::Reset => "M3.2 8a4.8 4.8 0 1 0 1.6-3.6M4.8 1.8v2.8h2.8",
         Shape::Copy => "M6 6h7.5v7.5H6zM10 6V2.5H2.5V10H6",
         Shape::Pause => "M5.5 3.5v9M10.5 3.5v9",
-        Shape::Step => "M4.5 3.5L9 8l-4.5 4.5M12 3.5v9",
         Shape::Link => {
             "M6.7 9.3a2.6 2.6 0 0 0 3.7 0l2.2-2.2a2.6 2.6 0 0 0-3.7-3.7l-.8.8M9.3 6.7a2.6 2.6 0 0 0-3.7 0L3.4 8.9a2.6 2.6 0 0 0 3.7 3.7l.8-.8"
         }

@@ -94,6 +94,9 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
                 onclick={callback.reform(|_: MouseEvent| ())}
             >
                 <Icon {shape} />
+                if action == "reset" {
+                    <span>{ label }</span>
+                }
             </button>
         }
     };

@@ -126,18 +126,18 @@ fn duration_with_units(Millis(millis): Millis, milliseconds: &str, seconds: &str
     format!("{}.{} {seconds}", tenths / 10, tenths % 10)
 }
 
-/// Returns the captions that compare a cold and a warm start. `next` is the option that the hint
-/// suggests selecting.
+/// Returns the captions that compare a cold and a warm start. They give the result only once the
+/// race `is_over`.
 #[must_use]
-pub fn captions(race: &Race, lang: Lang) -> Captions {
+pub fn captions(race: &Race, is_over: bool, lang: Lang) -> Captions {
     let reason = match race.conditions {
-        _ if !race.is_started => Text::Legend,
+        _ if !is_over => Text::Legend,
         Conditions::ExistingVolume => Text::ExistingVolume,
         Conditions::NewVolume => Text::NewVolume,
         Conditions::CachedImage => Text::CachedImage,
         Conditions::EmptyPool => Text::EmptyPool,
     };
-    let (tone, summary) = if !race.is_started {
+    let (tone, summary) = if !is_over {
         (Tone::Plain, Text::NotStarted)
     } else if race.is_adopted {
         (Tone::Success, Text::Totals)

@@ -25,7 +25,7 @@ texts! {
         PodFinalizer: "Pod finalizer", "Pod finalizer";
         Mount: "マウント", "Mount";
         Ready: ".ready を書く", "Write .ready";
-        Drain: "割り込み：drain", "Disruption: node drain";
+        Drain: "ノードは稼働中", "Node in service";
         Pause: "一時停止", "Pause";
         StopAgent: "エージェントを停止", "Stop the agent";
         Unmount: "アンマウント", "Unmount";
@@ -38,14 +38,16 @@ texts! {
     /// What happened in a stage.
     enum Narration {
         Skipped: "省略した。", "Skipped.";
-        NotDrained: "オンにするとノードを drain する。", "Switch this on to drain the node.";
+        NotDrained:
+            "オフにするとノードを drain する。",
+            "Switch this off to drain the node.";
         NoEffect: "もう何も変わらない。", "This no longer changes anything.";
         Claimed: "{pod} を確保し、ファイナライザーで保持する。", "The SandboxClaim adopts {pod}.";
         PodProtected: "Pod オブジェクトの削除を待たせる。", "The finalizer delays deletion of the Pod.";
         Mounted: "デーモンが {volume} をマウントする。", "The daemon mounts {volume} in {pod}.";
         Wrote: "エージェントがファイルを 1 つ書く。", "The agent starts and writes a file.";
         WroteLocally: "エージェントは emptyDir に書く。", "The agent writes to the emptyDir instead.";
-        Evicted: "{pod} が退避される。", "{pod} is evicted.";
+        Evicted: "drain で {pod} が退避される。", "The drain evicts {pod}.";
         ClaimHeld: "SandboxClaim が削除待ちになる。", "The SandboxClaim is marked for deletion.";
         ClaimDeleted: "SandboxClaim が消え、Pod も終了へ。", "The SandboxClaim and its pod are deleted.";
         AgentExited: "ファイルを閉じて終了する。", "It closes its files and exits.";
@@ -63,7 +65,9 @@ texts! {
     /// The outcome of a run.
     enum Summary {
         Kept: "{volume} のファイルは、{next} に引き継がれた。", "{next} resumes with all files on {volume}.";
-        Wiped: "{volume} のファイルは、すべて削除された。", "All files on {volume} were deleted.";
+        Wiped:
+            "kubelet が emptyDir ごと、{volume} のファイルをすべて削除した。",
+            "All files on {volume} were deleted, along with the emptyDir.";
         TwoWriters: "{pod} と {next} が、同時に書き込む。", "{pod} and {next} write at the same time.";
         TwoMounts: "両方の Pod がマウント中で、書き込める。", "Both pods mount {volume} and can write.";
         WorkLost: "{pod} の作業は、{volume} に残らない。", "{pod} never wrote its files to {volume}.";
@@ -175,7 +179,7 @@ pub fn narration(run: &GuideRun, frame: &Frame, lang: Lang) -> String {
     render(narration.text(lang), run)
 }
 
-/// Returns the captions of a run. `next` is the deviation that the hint suggests toggling.
+/// Returns the captions of a run.
 #[must_use]
 pub fn captions(run: &GuideRun, lang: Lang) -> Captions {
     Captions {

@@ -16,12 +16,12 @@ texts! {
     /// Headings and short labels.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
-        Title: "実行中の Pod にマウントする", "Mounting into a running pod";
-        ClaimTitle: "起動済みの Pod を受け取る", "Taking a pod from the pool";
+        Title: "設定が欠けたら？", "What if a setting is missing?";
+        ClaimTitle: "セッションを始める", "Starting a session";
         ClaimTakeaway:
             "セッションは起動済みの Pod を受け取る。使い終わった Pod は再利用しない。",
             "A session gets a pod that is already running. A used pod is never handed out again.";
-        MountTitle: "ボリュームを後から足す", "Adding the volume afterward";
+        MountTitle: "後からボリュームを足せる？", "Can the volume come later?";
         MountTakeaway:
             "Pod の spec は変わらない。マウントはノード側で行われる。",
             "The pod's spec never changes. The mount happens on the node.";
@@ -75,17 +75,19 @@ texts! {
         NotShared:
             "force-shared がないと、gVisor はノードの emptyDir ではなく内部の tmpfs を使う。",
             "Without force-shared, gVisor uses its own tmpfs instead of the node's emptyDir.";
-        Working: "{pod} が {volume} にファイルを書いた。", "{pod} wrote a file to {volume}.";
+        Working:
+            ".ready を見つけて、{pod} が {volume} にファイルを書いた。",
+            "On seeing .ready, {pod} wrote a file to {volume}.";
         WorkingReason:
-            "エージェントは .ready を見つけて、作業を始めた。",
-            "The agent found .ready and started working.";
+            "エージェントは、このファイルの有無を 50 ミリ秒ごとに調べている。",
+            "The agent looks for that file every 50 ms.";
         Resumed: "{pod} が、前の Pod のファイルで再開した。", "{pod} resumed with the earlier pod's files.";
         ResumedReason:
             "Pod は別だが、ボリュームは同じ。メモリの内容は引き継がれない。",
             "It is a new pod with the same volume. Only files carry over, not memory.";
         WorkingOutsideVolume:
-            "エージェントは、{volume} なしで動き出した。",
-            "The agent started without {volume}.";
+            "エージェントは {volume} なしで動き出し、ログには成功と出る。",
+            "The agent started without {volume}, whatever its log says.";
         ReadyNotVisible: "エージェントは .ready を待ち続ける。", "The agent waits for .ready forever.";
         Paused: "Pod は消え、{volume} のファイルは残った。", "The pod is gone, and {volume} keeps its files.";
         PausedReason:
@@ -99,6 +101,10 @@ texts! {
         HasPod: "このセッションには、もう Pod がある。", "This session already has a pod.";
         ClaimFirst: "先に SandboxClaim で Pod を確保する。", "Create a SandboxClaim first, to get a pod.";
         MountOnce: "マウントは、1 つの Pod に 1 回だけ。", "Each pod gets only one mount.";
+        MountFirst:
+            "いま .ready を書くと、エージェントはボリュームなしで動き出してしまう。",
+            "With .ready now, the agent would start without its volume.";
+        Refused: "拒否：{reason}", "Refused: {reason}";
         Takeaway:
             "ノードでのマウントが実行中の Pod に伝播するから、どの Pod でもセッションを再開できる。",
             "A mount on the node propagates into a running pod, so any warm pod can resume a session.";
@@ -109,8 +115,10 @@ texts! {
     /// The question that each discovery answers.
     enum Question {
         Claim: "セッションは、どの Pod を受け取る？", "Which pod does a session get?";
-        Mount: "実行中の Pod に、ボリュームを足せる？", "Can a running pod get a volume?";
-        Signal: "エージェントは、いつ作業を始める？", "What makes the agent start?";
+        Mount:
+            "ノード側でマウントすると、Pod には何が見える？",
+            "What does the pod see of a mount on its node?";
+        Signal: "エージェントは、ボリュームに書き込める？", "Can the agent write to the volume?";
         Pause: "一時停止すると、何が残る？", "What is left after a pause?";
         NoPropagation: "HostToContainer を外すと、エージェントには何が見える？", "What does the agent get without HostToContainer?";
         NotShared: "force-shared を外すと、エージェントには何が見える？", "What does the agent get without force-shared?";
@@ -165,12 +173,16 @@ fn verdict(state: &WarmPool, lang: Lang) -> Verdict {
         let reason = match rejection.rule {
             _ if state.claim().is_none() => Text::ClaimFirst.text(lang),
             Rule::ClaimExists => Text::HasPod.text(lang),
+            Rule::SignalBeforeMount => Text::MountFirst.text(lang),
             Rule::AlreadyMounted => Text::MountOnce.text(lang),
             rule => sandbox::rule(rule, lang),
         };
         return Verdict {
             tone: Tone::Danger,
-            summary: sandbox::rejection(world, rejection, lang),
+            summary: fill(
+                Text::Refused.text(lang),
+                &[("reason", &sandbox::rejection(world, rejection, lang))],
+            ),
             reason: reason.to_owned(),
         };
     }

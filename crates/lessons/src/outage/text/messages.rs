@@ -43,8 +43,8 @@ texts! {
             "1 つの故障は、その枠の中をすべて止める。",
             "One fault stops everything inside its box.";
         ThirdSiteTakeaway:
-            "etcd を分散しても、通信とデータは守れない。",
-            "Spreading etcd protects etcd, not your traffic or your data.";
+            "助かるのは、ほかの拠点にもあるものだけ。ボリュームは複製されない。",
+            "Only what another site also has survives, and volumes are not copied.";
         Examples: "クラスター", "Cluster";
         TwoSites: "2 拠点", "2 sites";
         ThreeSites: "3 拠点", "3 sites";
@@ -78,7 +78,6 @@ texts! {
         NoSteps:
             "止まった箇所を復旧する。Kubernetes 側の操作は不要。",
             "Restore the failed part. No Kubernetes action is needed.";
-        Replayed: "同じ障害でやり直した。", "Same outage, replayed. ";
     }
 }
 
@@ -91,7 +90,9 @@ texts! {
         ThreeSites: "3 拠点なら、site-a を失ってもアプリは助かる？", "With three sites, do the apps survive losing site-a?";
         Node: "ノード 1 台の障害でも、アプリは止まる？", "Can losing just one node stop an app?";
         NoService: "クォーラムを保ったまま、全アプリが止まる？", "Can every app be down while etcd has quorum?";
-        Earlier: "ノード障害の直後、アプリは応答する？", "Do the apps respond right after a node fails?";
+        Recovery:
+            "ノードが止まったあと、自力で戻るアプリは？",
+            "After a node fails, which apps recover by themselves?";
     }
 }
 
@@ -169,9 +170,6 @@ texts! {
 texts! {
     /// The one-sentence cause of the outcome.
     pub(super) enum Cause {
-        Instructions:
-            "名前を押すと、その枠の中身ごと停止する。",
-            "Click a button to take it down, along with everything inside its box.";
         QuorumLost:
             "etcd は {voters} 台中 {up} 台では書き込めないが、実行中の Pod は動き続ける。",
             "With {up} of {voters} etcd members up, writes fail, but existing pods keep running.";
@@ -187,7 +185,9 @@ texts! {
         NoLoadBalancer:
             "ロードバランサー {names} が停止し、動いている Pod にもリクエストが届かない。",
             "No load balancer is left ({names}), so not even the running pods get requests.";
-        NoRoute: "Pod は動いているが、到達できない。", "The pods are running but unreachable.";
+        NoRoute:
+            "Pod のプロセスは動いているが、ロードバランサーから届かない。",
+            "The pods' processes still run, but the load balancer cannot reach them.";
         OnlyCopyOfData:
             "データは {names} にしかない。etcd はボリュームを複製しない。",
             "The data is only on {names}: etcd does not replicate volumes.";

@@ -52,19 +52,9 @@ texts! {
     /// The one-sentence outcome.
     enum Summary {
         Healthy: "クォーラムがあり、shop も使える。", "etcd has quorum, and shop works.";
-        NoQuorum: "クォーラムはないが、shop は使える。", "etcd has no quorum, but shop works.";
-        NoService: "クォーラムはあるが、shop は使えない。", "etcd has quorum, but shop is down.";
-        Neither: "クォーラムがなく、shop も使えない。", "etcd has no quorum, and shop is down.";
-    }
-}
-
-texts! {
-    /// The reason for the outcome.
-    enum Reason {
-        Instructions: "部品を押すと、それだけが停止する。", "Click a part to take it down, one at a time.";
         NoQuorum:
-            "実行中の Pod は動き続ける。ただし、デプロイも Pod の再作成もできない。",
-            "Running pods keep serving, but nothing can be deployed or replaced.";
+            "クォーラムがなく変更はできないが、shop は応答を続ける。",
+            "Without quorum nothing can be changed, but shop keeps answering.";
         LoadBalancerDown:
             "Pod は動いているが、ユーザーも kubectl も接続先がない。",
             "The pod is running, but users and kubectl have nothing to connect to.";
@@ -72,11 +62,11 @@ texts! {
             "Pod は拠点 B で動いているが、拠点 A からは届かない。",
             "The pod is running in site B, which the load balancer cannot reach.";
         NoPod:
-            "ボリュームは拠点 B でしか使えず、そこにほかのノードがない。",
-            "Its volume is usable only in site B, which has no other node.";
+            "ボリュームのある拠点 B にほかのノードがなく、Pod は移れない。",
+            "The pod cannot move: its volume is in site B, which has no other node.";
         StorageDown:
-            "Pod は I/O 待ちでハングする。etcd はボリュームを複製しない。",
-            "The pod hangs on I/O. etcd does not replicate volumes.";
+            "etcd はボリュームを複製しないので、Pod は I/O を待ち続ける。",
+            "The pod hangs on I/O, because etcd does not replicate volumes.";
     }
 }
 
@@ -108,28 +98,19 @@ pub fn part(part: Part, lang: Lang) -> PartText {
     }
 }
 
-/// Returns whether etcd has quorum and the app is usable, and why.
+/// Returns what stops working, and why.
 #[must_use]
 pub fn verdict(status: Status, lang: Lang) -> Verdict {
-    let failure_reason = status.availability.rule();
-    let (tone, summary) = match failure_reason {
-        None if status.has_quorum => (Tone::Success, Summary::Healthy),
-        None => (Tone::Danger, Summary::NoQuorum),
-        Some(_) if status.has_quorum => (Tone::Danger, Summary::NoService),
-        Some(_) => (Tone::Danger, Summary::Neither),
-    };
-    let reason = match failure_reason {
-        None if status.has_quorum => Reason::Instructions.text(lang),
-        None => Reason::NoQuorum.text(lang),
-        Some(Rule::LoadBalancerDown) => Reason::LoadBalancerDown.text(lang),
-        Some(Rule::NoRoute) => Reason::NoRoute.text(lang),
-        Some(Rule::NoWorkingEndpoints) => Reason::NoPod.text(lang),
-        Some(Rule::StorageDown) => Reason::StorageDown.text(lang),
+    let summary = match status.availability.rule() {
+        None if status.has_quorum => {
+            return Verdict::new(Tone::Success, Summary::Healthy.text(lang));
+        }
+        None => Summary::NoQuorum.text(lang),
+        Some(Rule::LoadBalancerDown) => Summary::LoadBalancerDown.text(lang),
+        Some(Rule::NoRoute) => Summary::NoRoute.text(lang),
+        Some(Rule::NoWorkingEndpoints) => Summary::NoPod.text(lang),
+        Some(Rule::StorageDown) => Summary::StorageDown.text(lang),
         Some(other) => super::rule(other, lang),
     };
-    Verdict {
-        tone,
-        summary: summary.text(lang).into(),
-        reason: reason.into(),
-    }
+    Verdict::new(Tone::Danger, summary)
 }

@@ -95,11 +95,7 @@ fn format_range(from: Millis, to: Millis, lang: Lang) -> String {
 /// Returns the verdict shown before any outage.
 #[must_use]
 pub fn initial_verdict(lang: Lang) -> Verdict {
-    Verdict {
-        tone: Tone::Success,
-        summary: Summary::Healthy.text(lang).into(),
-        reason: Cause::Instructions.text(lang).into(),
-    }
+    Verdict::new(Tone::Success, Summary::Healthy.text(lang))
 }
 
 /// Returns the outcome of an outage and its cause.

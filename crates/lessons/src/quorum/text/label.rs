@@ -15,6 +15,7 @@ texts! {
         Leader: "リーダー", "leader";
         IsolatedLeader: "旧リーダー", "old leader";
         Follower: "フォロワー", "follower";
+        Candidate: "候補者", "candidate";
         Writable: "書込可", "writable";
         Leaderless: "書込不可", "no writes";
         Down: "停止", "down";

@@ -21,9 +21,6 @@ texts! {
         Write: "書き込む", "Write here";
         MakeLeader: "リーダーにする", "Make it the leader";
         Steps: "経過", "Steps";
-        Instructions:
-            "メンバーを押すとリーダーが移り、VPN を押すと回線が切れる。",
-            "Click a member to make it the leader, or the VPN to cut it.";
     }
 }
 
@@ -57,8 +54,8 @@ texts! {
             "コミットには {total} 票中 {needed} 票が要る。2 票目は VPN の向こうにしかない。",
             "A commit needs {needed} of {total} votes, and the second must come over the VPN.";
         Committed:
-            "コミット完了。VPN の遅延は {count} ミリ秒。",
-            "Committed. The VPN added {count} ms.";
+            "コミットできた（VPN の遅延は {count} ミリ秒）。",
+            "The write commits, and the VPN added {count} ms.";
         NoCrossing:
             "site-a だけで過半数がそろうので、m3 の応答は待たない。",
             "The two members in site-a are a majority, so nothing waits for m3.";
@@ -71,7 +68,9 @@ texts! {
         BothCross:
             "リーダーに届けるのに 1 往復、2 票目を得るのにもう 1 往復かかる。",
             "It takes one round trip to reach the leader, and another to get a second vote.";
-        WriteFails: "{member} からは書き込めない。", "The write through {member} fails.";
+        WriteFails:
+            "1 票ではリーダーを選べず、{member} からは書き込めない。",
+            "The write through {member} fails: one vote cannot elect a leader.";
         CannotLead: "{member} はリーダーになれない。", "{member} cannot become the leader.";
         NoSecondCluster:
             "site-b の票は {total} 票中 1 票。リーダーを選べないので、第 2 のクラスターにはならない。",
@@ -79,8 +78,8 @@ texts! {
         WriteHangs: "書き込みは終わらない。", "The write hangs.";
         NoTransfer: "いまはリーダーを移せない。", "Leadership cannot be transferred now.";
         NoCommitYet:
-            "{member} には 2 票目が届かず、site-a はまだ後任を選んでいない。時間を進めよう。",
-            "{member} gets no second vote, and site-a has not elected a leader yet. Move the clock on.";
+            "{member} には 2 票目が届かず、site-a はまだ後任を選んでいない。",
+            "{member} gets no second vote, and site-a has not elected a leader yet.";
         NoSecondVote:
             "{member} はまだリーダーのつもりで受け付けるが、2 票目が届かない。",
             "{member} still acts as the leader and accepts it, but gets no second vote.";
@@ -89,7 +88,7 @@ texts! {
             "選挙タイムアウトの前に VPN が戻った。",
             "The VPN came back within the election timeout.";
         LeaderKept:
-            "リーダーは {leader} のまま。site-a の書き込みは止まらない。",
+            "リーダーは {leader} のままで、site-a の書き込みは止まらない。",
             "{leader} stays the leader, and site-a keeps writing.";
         NobodyCommits: "どちらの拠点もコミットできない。", "Neither site can commit.";
         NobodyNoticed:
@@ -101,7 +100,9 @@ texts! {
         TwoLeaders:
             "リーダーを名乗るメンバーは 2 台になるが、コミットできるのは {leader} だけ。",
             "Two members now claim to be the leader, but only {leader} can commit.";
-        SteppedDown: "{member} がリーダーを降りた。", "{member} steps down.";
+        SteppedDown:
+            "{member} が降格し、リーダーは {leader} だけになった。",
+            "{member} steps down, which leaves {leader} as the only leader.";
         NoMajorityHeard:
             "選挙タイムアウトの間、過半数からの応答がなかったため。",
             "It has not heard from a majority for a whole election timeout.";

@@ -3,10 +3,10 @@
 use super::TemplateArgs;
 use crate::Verdict;
 use crate::quorum::placement::{Finding, FourthMember, Layout};
-use alloc::borrow::ToOwned;
+
 use alloc::string::String;
-use alloc::vec;
-use tsunagu_i18n::template::{Punctuation, fill};
+
+use tsunagu_i18n::template::fill;
 use tsunagu_i18n::{Lang, Tone, texts};
 use tsunagu_model::quorum::Domains;
 
@@ -48,8 +48,6 @@ texts! {
 texts! {
     /// The sentences of the verdict, and the labels with placeholders.
     enum Message {
-        OneSinglePoint: "単一障害点は {domains}。", "Single point of failure: {domains}.";
-        SinglePoints: "単一障害点は {domains}。", "Single points of failure: {domains}.";
         NoSinglePoint: "どれか 1 つを失っても書き込める。", "No single failure stops writes.";
         VotesLeft:
             "{domain} を失うと残りは {total} 票中 {count} 票で、{needed} 票に届かない。",
@@ -58,12 +56,14 @@ texts! {
             "どの拠点を失っても、{total} 票中 {count} 票が残る。",
             "Losing any site leaves {count} of {total} votes.";
         SharedHost:
-            "同じホストの VM は、一緒に止まる。",
-            "VMs on one hypervisor fail together.";
+            "{domain} の 1 台のホストが止まるだけで、書き込みが止まる。",
+            "One host in {domain} holds enough votes to stop writes.";
         MajoritySite:
             "2 拠点では、どう分けても片方に半数以上が集まる。",
             "With two sites, one always has at least half the votes.";
-        Learner: "ラーナーの m4 に票はない。", "The learner, m4, has no vote.";
+        Learner:
+            "ラーナーの m4 に票はなく、{domain} は単一障害点のまま。",
+            "The learner, m4, has no vote, so losing {domain} still stops writes.";
         FourVoters:
             "m4 で 1 票増えたが、必要な票も増えた。",
             "m4 adds a vote, but it also raises the quorum.";
@@ -72,16 +72,16 @@ texts! {
     }
 }
 
-/// Returns a verdict that lists the single points of failure, and the votes that remain after the
+/// Returns why there is a single point of failure, if any, and the votes that remain after the
 /// worst site failure.
 #[must_use]
 pub fn verdict(layout: Layout, lang: Lang) -> Verdict {
     let world = layout.world();
-    let points = layout.single_points();
+
     let (site, votes) = layout.worst_site_failure();
-    let render = |message: Message, domains| {
+    let render = |message: Message| {
         let args = TemplateArgs {
-            domains,
+            domains: Domains::singleton(site),
             count: votes.connected.len() as u32,
             total: votes.total,
             needed: votes.needed,
@@ -90,28 +90,21 @@ pub fn verdict(layout: Layout, lang: Lang) -> Verdict {
         args.fill(message.text(lang), &world, lang)
     };
 
-    let (tone, summary, votes_left) = match points.len() {
-        0 => (
+    let (tone, summary, votes_left) = match layout.finding() {
+        Finding::SharedHost(_) => (Tone::Danger, Message::SharedHost, Message::VotesLeft),
+        Finding::MajoritySite(_) => (Tone::Danger, Message::MajoritySite, Message::VotesLeft),
+        Finding::Learner => (Tone::Danger, Message::Learner, Message::VotesLeft),
+        Finding::FourVoters => (Tone::Danger, Message::FourVoters, Message::VotesLeft),
+        Finding::NoSinglePoint => (
             Tone::Success,
             Message::NoSinglePoint,
             Message::EnoughVotesLeft,
         ),
-        1 => (Tone::Danger, Message::OneSinglePoint, Message::VotesLeft),
-        _ => (Tone::Danger, Message::SinglePoints, Message::VotesLeft),
     };
-    let explanation = match layout.finding() {
-        Finding::SharedHost(_) => Some(Message::SharedHost),
-        Finding::MajoritySite(_) => Some(Message::MajoritySite),
-        Finding::Learner => Some(Message::Learner),
-        Finding::FourVoters => Some(Message::FourVoters),
-        Finding::NoSinglePoint => None,
-    };
-    let mut reason = vec![render(votes_left, Domains::singleton(site))];
-    reason.extend(explanation.map(|message| message.text(lang).to_owned()));
     Verdict {
         tone,
-        summary: render(summary, points),
-        reason: reason.join(Punctuation::Space.text(lang)),
+        summary: render(summary),
+        reason: render(votes_left),
     }
 }
 

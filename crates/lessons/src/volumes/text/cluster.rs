@@ -37,9 +37,15 @@ texts! {
         ReadOnly:
             "何台からでも読めるが、書けない。中身はバックアップから用意した。",
             "Many nodes can read, but none can write. The file comes from a backup.";
+        NowReadOnly:
+            "ReadOnlyMany は何台でも読めるが書けないので、中身はバックアップから用意した。",
+            "ReadOnlyMany lets many nodes read and none write, so the file is from a backup.";
         FileShare:
             "複数のノードで書くには NFS などのファイルストレージが要る。実物はふつう、繋ぐ段を省く。",
             "Writing from many nodes needs file storage such as NFS. Real NFS usually skips the attach.";
+        NowShared:
+            "ReadWriteMany なら何台でも書けるが、NFS などのファイルストレージが要る。",
+            "ReadWriteMany lets many nodes write, but needs file storage such as NFS.";
         ZonalShare:
             "区画への固定はデモの簡略化。実際の NFS はふつう区画をまたげる。",
             "This demo ties every volume to a zone. Real NFS usually spans zones.";
@@ -77,12 +83,19 @@ pub fn replay_verdict(before: &Cluster, cluster: &Cluster, setting: &str, lang: 
         Some([Event::NothingAttached { .. }])
     );
     let now_succeeds = before.rejection().is_some() && !had_no_volume;
+    // These modes replace the storage under the reader's eyes, which is then the news.
+    let new_mode = Some(cluster.settings.mode)
+        .filter(|&mode| mode != before.settings.mode && verdict.tone != Tone::Danger);
     let (headline, reason) = match rejected {
         // The detail is about the simplification, so the cause stays in the headline.
         Some(_) if cluster.settings.mode == AccessMode::ReadWriteMany => {
             (Text::Replayed, verdict.reason)
         }
         Some(_) => (Text::Rejected, verdict.summary.clone()),
+        None if new_mode == Some(AccessMode::ReadOnlyMany) => {
+            (Text::NowReadOnly, verdict.summary.clone())
+        }
+        None if new_mode == Some(AccessMode::ReadWriteMany) => (Text::NowShared, verdict.reason),
         None if now_succeeds && verdict.tone != Tone::Danger => (Text::NowAccepted, verdict.reason),
         None => (Text::Replayed, verdict.reason),
     };

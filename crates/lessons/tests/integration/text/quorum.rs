@@ -124,7 +124,7 @@ fn two_site_verdicts_render_as_expected() {
     );
     assert_eq!(
         messages::single_points_of_failure(&world, Lang::Ja).unwrap(),
-        "単一障害点：site-a、switch-a、ups-a。"
+        "単一障害点：site-a、switch-a、ups-a、array-a。"
     );
     let vpn = Domains::singleton(world.domain_named("vpn").unwrap());
     world.apply(&Command::Fail(vpn)).unwrap();

@@ -1,7 +1,8 @@
 //! The path of a write through the members, slowed down so that the VPN's latency can be seen.
 
-use super::member_name;
+use crate::figure::Clock;
 use crate::figure::motion::{Cue, Direction, Token};
+use crate::quorum::picture::member_selector;
 use tsunagu_lessons::quorum::partition::{Click, Outcome, Partition, Side, Stage};
 use tsunagu_model::quorum::MemberId;
 
@@ -10,12 +11,22 @@ const LOCAL_HOP: u32 = 240;
 /// How much slower than in the simulator a message crosses the VPN.
 const SLOWDOWN: u32 = 30;
 
-/// Returns the cues for the last click.
-pub(super) fn cues(state: &Partition) -> Vec<Cue> {
+/// Returns the cues for the last click, or for the playback of a failover.
+pub(super) fn cues(state: &Partition, playback: Option<&Clock>) -> Vec<Cue> {
     let mut script = Script {
         state,
         cues: Vec::new(),
     };
+    if let (Some(clock), Some(failover)) = (playback, state.failover) {
+        for beat in clock.beats() {
+            // The isolated leader keeps trying to reach its followers until it steps down.
+            script.replicate(beat, failover.old_leader);
+            if failover.stage == Stage::Elected {
+                script.replicate(beat, state.leader());
+            }
+        }
+        return script.cues;
+    }
     match state.outcome {
         Outcome::Committed(commit) => {
             let leader = state.leader();
@@ -23,9 +34,11 @@ pub(super) fn cues(state: &Partition) -> Vec<Cue> {
             let committed = script.replicate(received, leader).unwrap_or(received);
             let answered = script.send(committed, leader, commit.via, Token::Reply);
             for (step, time) in (1..).zip([received, committed, answered.unwrap_or(committed)]) {
-                script
-                    .cues
-                    .push(Cue::appear(time, format!(".steps li:nth-child({step})")));
+                script.cues.push(Cue::change_from(
+                    time,
+                    format!(".steps li:nth-child({step})"),
+                    r#""opacity":0.4"#,
+                ));
             }
         }
         Outcome::Rejected(Click::Write(side), _) => {
@@ -37,13 +50,6 @@ pub(super) fn cues(state: &Partition) -> Vec<Cue> {
         }
         Outcome::Stalled(Click::Write(Side::Minority)) => {
             script.replicate(0, Side::Minority.first_member());
-        }
-        // The isolated leader keeps trying to reach its followers until it steps down.
-        Outcome::Failover(stage) if stage < Stage::SteppedDown => {
-            script.replicate(0, Side::Minority.first_member());
-            if stage == Stage::Elected {
-                script.replicate(0, state.leader());
-            }
         }
         _ => {}
     }
@@ -74,7 +80,7 @@ impl Script<'_> {
             return Some(start);
         }
         let world = &self.state.world;
-        let member = |id| format!("[data-member={}] .vote", member_name(world, id));
+        let member = |id| member_selector(world, id);
         let crosses_vpn = Side::of(from) != Side::of(to);
         let mut route = vec![member(from)];
         route.extend(crosses_vpn.then(|| "[data-domain=vpn]".to_owned()));
@@ -108,7 +114,7 @@ mod tests {
 
     /// Returns the time at which a write is shown as committed, and the number of bounces.
     fn play(clicks: &[Click]) -> (Option<u32>, usize) {
-        let cues = cues(&Partition::replay(clicks));
+        let cues = cues(&Partition::replay(clicks), None);
         let commit = cues.iter().filter_map(Cue::change).max();
         let is_bounce = |cue: &&Cue| {
             matches!(

@@ -1,0 +1,172 @@
+//! The relation between a figure's simulated time and the time that the reader spends watching it.
+
+use std::ops::Range;
+use tsunagu_model::time::Millis;
+
+/// The playback time from one line that a pod writes to its next, in milliseconds.
+pub(crate) const BEAT: u32 = 600;
+
+/// The events of a simulation, and how far their playback has come. A *position* is in milliseconds
+/// of playback, and a *time* is simulated.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Clock {
+    /// The time and the position of each event, and then of the end.
+    marks: Vec<(Millis, u32)>,
+    position: u32,
+}
+
+impl Clock {
+    /// Returns a clock that shows each event for long enough to read its sentence, and any wait for
+    /// a few seconds at most. See [`Clock::new`].
+    pub(crate) fn compressed(events: &[Millis], tail: Millis) -> Clock {
+        Clock::new(events, tail, |wait| {
+            BEAT * (3 + (wait.0 / Millis::minutes(2).0).min(5) as u32)
+        })
+    }
+
+    /// Returns a clock that stands at its end, `tail` after the last event. There must be at least
+    /// one event, in order of time. `length` gives the playback time of a simulated duration.
+    pub(crate) fn new(events: &[Millis], tail: Millis, length: fn(Millis) -> u32) -> Clock {
+        let (mut marks, mut position) = (vec![(events[0], 0)], 0);
+        for pair in events.windows(2) {
+            position += length(pair[1] - pair[0]);
+            marks.push((pair[1], position));
+        }
+        if tail > Millis::ZERO {
+            position += length(tail);
+        }
+        marks.push((events[events.len() - 1] + tail, position));
+        Clock { marks, position }
+    }
+
+    /// Returns the clock at rest on an event. On the last one, it stands at its end.
+    pub(crate) fn resting_on(mut self, event: usize) -> Clock {
+        if event < self.last_event() {
+            self.position = self.span(event).start;
+        }
+        self
+    }
+
+    /// Moves to a position, but not beyond the end.
+    pub(super) fn seek(&mut self, position: u32) {
+        self.position = position.min(self.length());
+    }
+
+    pub(super) const fn position(&self) -> u32 {
+        self.position
+    }
+
+    pub(super) fn length(&self) -> u32 {
+        self.span(self.last_event()).end
+    }
+
+    /// Returns the positions from an event until the next one, or until the end.
+    pub(crate) fn span(&self, event: usize) -> Range<u32> {
+        self.marks[event].1..self.marks[event + 1].1
+    }
+
+    /// Returns the index of the latest event that has happened.
+    pub(crate) fn event(&self) -> usize {
+        self.event_at(self.position)
+    }
+
+    /// Returns whether the last event has happened.
+    pub(crate) fn is_settled(&self) -> bool {
+        self.event() == self.last_event()
+    }
+
+    pub(super) fn is_over(&self) -> bool {
+        self.position == self.length()
+    }
+
+    pub(crate) fn now(&self) -> Millis {
+        self.time_at(self.position)
+    }
+
+    pub(crate) fn end(&self) -> Millis {
+        self.time_at(self.length())
+    }
+
+    /// Returns the event and the time at the start of each [`BEAT`] that has passed.
+    pub(crate) fn past_beats(&self) -> impl Iterator<Item = (usize, Millis)> {
+        (0..self.position / BEAT)
+            .map(|beat| (self.event_at(beat * BEAT), self.time_at(beat * BEAT)))
+    }
+
+    /// Returns the position of each [`BEAT`] from the current event until the next.
+    pub(crate) fn beats(&self) -> impl Iterator<Item = u32> {
+        self.span(self.event()).step_by(BEAT as usize)
+    }
+
+    /// Returns how many times faster than real time the clock runs now, rounded down.
+    pub(super) fn speed(&self) -> u64 {
+        let (wait, length) = self.interval(self.event());
+        wait / length
+    }
+
+    /// Formats the current time, with tenths of a second if everything takes only a few seconds.
+    pub(super) fn label(&self) -> String {
+        let Millis(now) = self.now();
+        if self.end() < Millis::secs(6) {
+            format!("{}.{} s", now / 1000, now / 100 % 10)
+        } else {
+            timestamp(Millis(now))
+        }
+    }
+
+    fn last_event(&self) -> usize {
+        self.marks.len() - 2
+    }
+
+    fn event_at(&self, position: u32) -> usize {
+        self.marks[1..=self.last_event()].partition_point(|mark| mark.1 <= position)
+    }
+
+    fn time_at(&self, position: u32) -> Millis {
+        let event = self.event_at(position);
+        let ((time, start), (wait, length)) = (self.marks[event], self.interval(event));
+        time + Millis(wait * u64::from(position - start) / length)
+    }
+
+    /// Returns the simulated and the played milliseconds after an event. The latter is never 0.
+    fn interval(&self, event: usize) -> (u64, u64) {
+        let wait = self.marks[event + 1].0 - self.marks[event].0;
+        (wait.0, self.span(event).len().max(1) as u64)
+    }
+}
+
+/// Formats a time as `m:ss`. It rounds up, as the sentences do.
+pub(crate) fn timestamp(time: Millis) -> String {
+    let seconds = time.0.div_ceil(1000);
+    format!("{}:{:02}", seconds / 60, seconds % 60)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_long_wait_is_compressed_and_simultaneous_events_are_shown_in_turn() {
+        let mut clock = Clock::compressed(&[0, 0, 600].map(Millis::secs), Millis::ZERO);
+        let seen = [0, 3 * BEAT, 7 * BEAT, u32::MAX].map(|position| {
+            clock.seek(position);
+            format!("{} {} ×{}", clock.event(), clock.label(), clock.speed())
+        });
+        assert_eq!(
+            seen,
+            ["0 0:00 ×0", "1 0:00 ×125", "1 5:00 ×125", "2 10:00 ×0"]
+        );
+    }
+
+    #[test]
+    fn pods_go_on_writing_after_the_last_event() {
+        let clock = Clock::compressed(&[0, 6].map(Millis::secs), Millis::secs(3));
+        let beats = clock
+            .past_beats()
+            .map(|(event, time)| (event, time.0 / 1000));
+        assert_eq!(
+            Vec::from_iter(beats),
+            [(0, 0), (0, 2), (0, 4), (1, 6), (1, 7), (1, 8)]
+        );
+    }
+}
