@@ -12,7 +12,7 @@ struct Benchmark {
 }
 
 /// All benchmarks. Those that need no browser come first.
-const BENCHMARKS: [Benchmark; 10] = [
+const BENCHMARKS: [Benchmark; 11] = [
     Benchmark {
         name: "cluster",
         description: "One simulated day of a cluster with 1,000 pods",
@@ -59,22 +59,19 @@ const BENCHMARKS: [Benchmark; 10] = [
         },
     },
     Benchmark {
+        name: "playback",
+        description: "The frame rate of the figures with a clock in Chrome",
+        run: || site_bench("tests/bench-playback.mjs"),
+    },
+    Benchmark {
         name: "paste",
         description: "The diagnosis page in Chrome",
-        run: || {
-            Requirement::install_all(PLAYWRIGHT)?;
-            build_site(Profile::Web)?;
-            run("node diagnosis/tests/bench.mjs")
-        },
+        run: || site_bench("diagnosis/tests/bench.mjs"),
     },
     Benchmark {
         name: "playground",
         description: "Commands on 50 pods in Chrome",
-        run: || {
-            Requirement::install_all(PLAYWRIGHT)?;
-            build_site(Profile::Web)?;
-            run("node tests/bench-playground.mjs")
-        },
+        run: || site_bench("tests/bench-playground.mjs"),
     },
 ];
 
@@ -133,4 +130,11 @@ fn help() -> String {
         help += &format!("\n  {name:12}{description}");
     }
     help
+}
+
+/// Runs a script against the optimized site.
+fn site_bench(script: &str) -> Result<()> {
+    Requirement::install_all(PLAYWRIGHT)?;
+    build_site(Profile::Web)?;
+    run(&format!("node {script}"))
 }
