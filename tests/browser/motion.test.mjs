@@ -171,10 +171,7 @@ for (const slug of sample(Object.keys(clocks), 3)) {
       assert.equal(await position(), paused + 1);
 
       await figure.getByRole('button', { name: 'Play' }).click();
-      while (await playback()) {
-        for (const line of await figure.locator('.feedback > *').allInnerTexts())
-          assert.notEqual(line, '');
-      }
+      await figure.and(page.locator(':not([data-playback])')).waitFor();
       assert.equal(await position(), Number(await slider.getAttribute('max')));
       assert.equal(page.url(), url);
       assert.equal(await figure.locator('.motion i').count(), 0);

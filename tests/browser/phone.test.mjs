@@ -6,7 +6,7 @@ import { distribute, sample, test } from './harness.mjs';
 const viewport = { width: 375, height: 667 };
 const phone = { viewport, hasTouch: true, isMobile: true, reducedMotion: 'reduce' };
 
-/** Runs in the page. Returns where a control and its verdict are, and how far the page has scrolled. */
+/** Runs in the page. Returns where a control is on the screen, and how far the page has scrolled. */
 const measure = control => {
   const { x, y, width, height } = control.getBoundingClientRect();
   return {
@@ -16,15 +16,11 @@ const measure = control => {
     height,
     scrollY,
     exists: control.isConnected,
-    sentenceEnd: control
-      .closest('.lesson')
-      ?.querySelector('.verdict:last-of-type')
-      .getBoundingClientRect().bottom,
   };
 };
 
 /** Touches a control in the middle of the screen. Returns a problem, if there is one. */
-async function tap(page, locator) {
+async function tap(page, figure, locator) {
   const control = await locator.elementHandle();
   const { name, action, isSlider, isCovered } = await control.evaluate(control => {
     control.scrollIntoView({ block: 'center' });
@@ -44,7 +40,8 @@ async function tap(page, locator) {
   const after = await control.evaluate(measure);
   // The answers of a quiz give way to the result, and a “+” to the member that it moves.
   if (!after.exists && !['guess', 'move'].includes(action)) return `${name} disappears`;
-  const span = after.sentenceEnd - after.y;
+  const verdict = await figure.locator('.verdict').last().boundingBox();
+  const span = verdict.y + verdict.height - before.y;
   if (span > viewport.height) return `${name} and its verdict span ${Math.round(span)} px`;
   const moved = ['scrollY', ...(after.exists ? ['x', 'y'] : [])].find(
     key => Math.abs(after[key] - before[key]) > 1,
@@ -62,7 +59,7 @@ for (const [lang, slugs] of distribute(sample(selectedFigures, 5), ['en', 'ja'])
       for (const slug of slugs) {
         const figure = await openFigure(page, slug, lang);
         const check = async control => {
-          const problem = await tap(page, control);
+          const problem = await tap(page, figure, control);
           if (problem) problems.add(`${slug}: ${problem}`);
         };
         const suggested = figure.locator('.suggested').first();

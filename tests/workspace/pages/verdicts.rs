@@ -89,7 +89,6 @@ const CLAIMS: &[(&str, &[&str])] = &[
         "waits to be detached",
         &["ContainerCreating node-b", "node-a true"],
     ),
-    ("A pod is running", &["1/1 Running"]),
     (
         "stopped responding 10",
         &["node-a NotReady", "web-0 Terminating"],

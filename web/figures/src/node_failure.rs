@@ -16,7 +16,6 @@ use quiz::Quiz;
 use settings::{DelaySlider, SettingsPanel};
 use std::cell::OnceCell;
 use std::rc::Rc;
-
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::node_failure::simulation::{FixResult, Risk, Simulation};
 use tsunagu_lessons::node_failure::text::{self as messages, Label, Question};
@@ -26,7 +25,6 @@ use tsunagu_lessons::permalink::LinkError;
 use tsunagu_model::cluster::Damage;
 use tsunagu_model::cluster::examples::{Failure, Fix, Outage, Workload};
 use tsunagu_model::time::Millis;
-
 use yew::prelude::*;
 
 macro_rules! scene {
@@ -174,7 +172,6 @@ impl State for NodeFailure {
         let result = || FixResult::new(outage);
         match question {
             Question::Guess => guess.is_some(),
-
             Question::ForceDelete => outage.fix == Fix::ForceDelete,
             Question::Taint => outage.fix == Fix::Taint,
             Question::Repair => outage.fix == Fix::Repair,
@@ -291,7 +288,8 @@ impl State for NodeFailure {
             },
             verdict: verdict_view(verdict, is_over && self.outcome() != "ok", lang),
             takeaway: takeaway.text(lang),
-            evidence: messages::command(outage.fix, &simulation.old_pod, lang),
+            evidence: messages::command(outage.fix, &simulation.old_pod, lang)
+                .filter(|_| elapsed >= outage.fix_delay),
             ..View::default()
         }
     }
@@ -345,7 +343,8 @@ mod tests {
             fix_delay: Millis::minutes(minute),
             ..QUIZ
         };
-        let drag = [9, 8, 2].map(fix_at).map(Click::Delay);
+        // It starts in place, which is not a step.
+        let drag = [10, 9, 8, 2].map(fix_at).map(Click::Delay);
         let clicks = [&[Click::Select(fix_at(10))], &drag[..]];
         let demo = Demo::after(opening(Scene::Full), clicks.concat());
         assert_eq!(demo.steps(), 2);

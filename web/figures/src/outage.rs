@@ -133,10 +133,12 @@ impl State for Outage {
     }
 
     fn apply(&mut self, click: UserAction) {
-        // Any click replaces the position of the scrubber.
+        // Any click replaces the position of the scrubber, which is at the end by default.
         self.actions
             .pop_if(|last| matches!(last, UserAction::Seek(_)));
-        self.actions.push(click);
+        if click != UserAction::Seek(self.scenario().duration.end()) {
+            self.actions.push(click);
+        }
         match click {
             UserAction::Seek(_) => self.moment = OnceCell::new(),
             _ => *self = Outage::new(self.scene, std::mem::take(&mut self.actions)),

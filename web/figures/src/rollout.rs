@@ -240,7 +240,6 @@ impl State for Rollout {
             verdict: verdict_view(verdict, frame.is_deadlocked, lang),
             evidence: self.evidence(),
             takeaway: Label::Takeaway.text(lang),
-
             ..View::default()
         }
     }

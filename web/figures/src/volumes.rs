@@ -148,7 +148,6 @@ impl State for Volumes {
         let scene = session.scene();
         let volume = session.cluster().volume();
         let zone = volume.and_then(|volume| volume.zone.as_ref());
-
         View {
             class: classes!("volumes", (scene != Scene::Full).then_some("small")),
             data: vec![

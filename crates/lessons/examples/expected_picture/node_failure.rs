@@ -6,7 +6,6 @@ use tsunagu_lessons::node_failure::simulation::Simulation;
 use tsunagu_lessons::node_failure::trace::{WaitReason, spans, state_at};
 use tsunagu_lessons::node_failure::{LessonState, Scene, unreachable};
 use tsunagu_lessons::permalink::LinkError;
-
 use tsunagu_model::cluster::examples::Failure;
 
 pub(crate) fn unreachable(body: &str) -> Result<Expected, LinkError> {

@@ -3,7 +3,7 @@
 //! In every outage, the node that fails is node-a, and the *old pod* is the pod that ran on it.
 
 use super::END;
-use super::trace::{OutageTrace, WaitReason, state_at, trace_outage};
+use super::trace::{OutageTrace, TimeSeries, WaitReason, state_at, trace_outage};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use tsunagu_model::cluster::Damage;
@@ -143,13 +143,26 @@ impl Simulation {
         &self.fixes[self.outage.fix as usize]
     }
 
+    /// Returns what the pod waits for. The brief waits of a start count as one or, if that start
+    /// gets stuck, as the wait that follows them.
+    fn waits(&self) -> TimeSeries<WaitReason> {
+        let mut waits = self.trace.wait_reasons.clone();
+        let mut next = WaitReason::Ready;
+        for (_, wait) in waits.iter_mut().rev() {
+            if wait.is_part_of_start() && next != WaitReason::Ready {
+                *wait = next;
+            }
+            next = *wait;
+        }
+        waits.dedup_by_key(|(_, wait)| *wait);
+        waits
+    }
+
     /// Returns the times worth seeing, counted from the failure: the fix, and whenever the pod starts
-    /// to wait for something else. The waits of a normal start count as one. If the last wait never
-    /// ends, the last time is [`END`].
+    /// to wait for something else. If the last wait never ends, the last time is [`END`].
     #[must_use]
     pub fn events(&self) -> Vec<Millis> {
-        let mut waits = self.trace.wait_reasons.clone();
-        waits.dedup_by_key(|(_, wait)| (!wait.is_part_of_start()).then_some(*wait));
+        let waits = self.waits();
         let mut events = Vec::from_iter(waits.iter().map(|&(time, _)| time));
         events.extend((self.outage.fix != Fix::Wait).then_some(self.outage.fix_delay));
         events.extend((state_at(&waits, END) != Some(WaitReason::Ready)).then_some(END));
@@ -161,7 +174,7 @@ impl Simulation {
     /// Returns what the pod waits for at a time after the failure, or `None` at the [`END`].
     #[must_use]
     pub fn in_progress(&self, now: Millis) -> Option<WaitReason> {
-        state_at(&self.trace.wait_reasons, now).filter(|_| now < END)
+        state_at(&self.waits(), now).filter(|_| now < END)
     }
 
     /// Returns the slug of the outcome: the kind of damage if there is any, otherwise `ok` if the
@@ -182,6 +195,7 @@ impl Simulation {
 mod tests {
     use super::*;
     use crate::node_failure::{MIN_FIX_DELAY, outages};
+    use tsunagu_model::cluster::Rule;
 
     #[test]
     fn forced_fixes_are_safe_only_if_the_node_is_off() {
@@ -203,6 +217,13 @@ mod tests {
                 _ => assert_eq!(outage.failure, Failure::Network, "{outage:?}"),
             }
         }
+    }
+
+    #[test]
+    fn a_pod_that_waits_for_the_detach_is_not_starting() {
+        let outage = Outage::new(Workload::StatefulSet, Failure::Power, Fix::ForceDelete);
+        let wait = Simulation::new(outage).in_progress(outage.fix_delay);
+        assert_eq!(wait, Some(WaitReason::Blocked(Rule::StillInUse)));
     }
 
     #[test]

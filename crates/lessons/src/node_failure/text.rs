@@ -6,7 +6,6 @@ use crate::node_failure::trace::WaitReason;
 use crate::node_failure::{Guess, MIN_FIX_DELAY};
 use alloc::format;
 use alloc::string::{String, ToString};
-
 use tsunagu_i18n::template::fill;
 use tsunagu_i18n::{Lang, Tone, texts};
 use tsunagu_model::cluster::examples::{Failure, Fix, Workload};
@@ -93,11 +92,9 @@ texts! {
             "何もしなければ、web-0 はいつ復旧する？",
             "If you do nothing, when does the pod run again?";
         ForceDelete:
-            "Pod を強制削除しても、何を待つことになる？",
-            "If you force delete the pod, what is left to wait for?";
-        Taint:
-            "out-of-service のテイントは、どの待ち時間をなくす？",
-            "Which wait does the out-of-service taint remove?";
+            "強制削除すれば、すぐに復旧する？",
+            "Does a force delete bring the pod back at once?";
+        Taint: "テイントなら、もっと速い？", "Is the taint any faster?";
         Repair: "node-a を復帰させると、何が変わる？", "What changes if you bring node-a back instead?";
         TwoWriters:
             "通信が切れただけのノードから、強制的に移すと？",
@@ -121,11 +118,10 @@ texts! {
         Detaching:
             "古い Pod は消えたが、ボリュームはデタッチを待つ。",
             "The old pod is gone, but the volume waits to be detached.";
-        NotReady: "使える Pod はまだない。", "No pod is usable yet.";
+        NotReady: "使える Pod がない。", "No pod is usable.";
         Starting:
             "Pod がボリュームを受け取り、起動していく。",
             "The pod gets its volume, and is starting.";
-        Ready: "Pod は動いている。", "A pod is running.";
     }
 }
 
@@ -166,8 +162,8 @@ texts! {
             "2 つの Pod が同じボリュームに書き込む。",
             "Two pods write to the same volume.";
         SharedWriters:
-            "代わりの Pod は起動するが、古い Pod も同時に書き込む。",
-            "A new pod starts while the old one is still writing.";
+            "古い Pod が書き込んでいる間に、代わりの Pod が起動した。",
+            "A new pod started while the old one was still writing.";
         DetachedWhileRunning:
             "実行中の Pod からデタッチされる。",
             "A running pod loses its volume.";
@@ -392,12 +388,11 @@ pub fn quiz_verdict(lang: Lang) -> Verdict {
 #[must_use]
 pub fn verdict(simulation: &Simulation, guess: Option<Guess>, now: Millis, lang: Lang) -> Verdict {
     let moment = match simulation.in_progress(now) {
-        None => return final_verdict(simulation, guess, lang),
+        None | Some(WaitReason::Ready) => return final_verdict(simulation, guess, lang),
         Some(WaitReason::Blocked(Rule::NodeMonitorGracePeriod)) => Moment::Silent,
         Some(WaitReason::Blocked(Rule::TaintTolerated)) => Moment::Tolerated,
         Some(WaitReason::Blocked(Rule::TerminationUnconfirmed)) => Moment::Unconfirmed,
         Some(WaitReason::Blocked(Rule::StillInUse)) => Moment::Detaching,
-        Some(WaitReason::Ready) => Moment::Ready,
         Some(wait) if wait.is_part_of_start() => Moment::Starting,
         Some(_) => Moment::NotReady,
     };

@@ -3,7 +3,6 @@
 
 use crate::Verdict;
 use crate::permalink::{self, LinkError};
-
 use alloc::string::String;
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
@@ -24,7 +23,7 @@ pub const FAILED_NODE: NodeId = NodeId::from_index(0);
 /// Something that the reader does to one of the clusters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum UserAction {
-    /// Switches node-a off from outside Kubernetes.
+    /// Switches node-a off from outside Kubernetes, unless the move has been forced.
     PowerOff,
     /// Adds the `out-of-service` taint to node-a, and waits for the pod to move.
     Force,
@@ -100,8 +99,8 @@ impl Cluster {
         }
         for &(_, step) in clicks.iter().filter(|click| click.0 == failure) {
             match step {
+                _ if cluster.is_forced() => {}
                 UserAction::PowerOff => cluster.apply(&Command::PowerOff(FAILED_NODE)),
-                UserAction::Force if cluster.is_forced() => {}
                 UserAction::Force => cluster.force(outage.fix_delay),
             }
         }
@@ -201,9 +200,6 @@ texts! {
         Corrupted:
             "{cluster} は node-a も書き続け、ファイルが壊れた。",
             "In {cluster}, node-a kept writing, so the file is corrupted.";
-        TooLate:
-            "今から電源を切っても、ファイルは壊れたまま。",
-            "Powering off now is too late: the file stays corrupted.";
     }
 }
 
@@ -237,8 +233,7 @@ pub fn verdict(cluster: Option<&Cluster>, frame: Option<usize>, lang: Lang) -> V
     let (tone, text) = match (frame, cluster.is_damaged()) {
         (Some(0), true) => (Tone::Plain, Text::WasRunning),
         (Some(1..), _) => (Tone::Plain, Text::Moving),
-        (None, true) if cluster.is_powered() => (Tone::Danger, Text::Corrupted),
-        (None, true) => (Tone::Danger, Text::TooLate),
+        (None, true) => (Tone::Danger, Text::Corrupted),
         (None, false) if cluster.is_forced() => (Tone::Success, Text::Intact),
         (_, false) => (Tone::Plain, Text::WasOff),
     };

@@ -249,7 +249,7 @@ texts! {
             "etcd の推奨は選挙タイムアウト（1 秒）の 1/10 以内。揺らぐと再選挙になる。",
             "etcd advises at most a tenth of the 1 s election timeout. Jitter can now force an election.";
         NoLeader:
-            "票はいつも間に合わず、何もコミットされない。",
+            "票が毎回間に合わず、何もコミットされない。",
             "Every vote comes too late, so nothing commits.";
         NoLeaderReason:
             "票が戻る前に選挙タイムアウト（1 秒）が過ぎ、次の選挙が始まる。",

@@ -180,7 +180,7 @@ texts! {
             "{site} は止まっているので、デプロイできない。",
             "Nothing can be deployed to {site} while it is down.";
         Independent:
-            "{site} には自分のクォーラムがあるので、デプロイできた。",
+            "{site} は単独でクォーラムを満たすので、デプロイできた。",
             "{site} accepts the change, because it has a quorum of its own.";
         Behind:
             "クラスター間では何も複製されず、{site} は v1 のまま。",
@@ -195,6 +195,6 @@ texts! {
         Independent:
             "site-a を失っても、site-b は変更できる？",
             "Can you change site-b after losing site-a?";
-        Behind: "戻ってきた拠点は、追いつく？", "Does a site catch up when it returns?";
+        Behind: "その変更は、もう一方にも届く？", "Does the change reach the other cluster?";
     }
 }

@@ -51,8 +51,8 @@ texts! {
             "The PVC is not deleted yet: web uses it.";
         Deleted: "データは pv-1 ごと消えた。", "The data is gone: pv-1 was deleted too.";
         Recreated:
-            "PVC は戻ったが、ボリュームは空。",
-            "The PVC is back, but its volume is empty.";
+            "PVC は戻ったが、割り当てられたのは新しい空のボリュームだ。",
+            "The PVC is back with a new PV, so its volume is empty.";
         Released:
             "データは Released の pv-1 に残っている。",
             "pv-1 is Released and keeps the data.";

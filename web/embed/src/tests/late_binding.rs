@@ -140,7 +140,6 @@ async fn each_switch_sets_the_expected_outcome_and_a_second_click_reverts_it() {
 #[wasm_bindgen_test]
 async fn several_steps_can_be_skipped_at_once() {
     let figure = figure_after("late-binding", &["unmount", "pod-finalizer"]).await;
-
     assert_eq!(
         figure.attributes("[aria-checked=false]", "data-action"),
         ["pod-finalizer", "unmount"]

@@ -111,6 +111,8 @@ impl<S: State> Demo<S> {
             if self.found >> bit & 1 == 0 && self.state.shows(discovery) {
                 self.found |= 1 << bit;
                 first = first.or(Some(discovery));
+            } else if !S::KEEPS_DISCOVERIES && !self.state.shows(discovery) {
+                self.found &= !(1 << bit);
             }
         }
         first

@@ -47,6 +47,9 @@ pub(crate) trait State: Clone + 'static {
     /// Something to find out in the figure. The reader can do so in any order.
     type Discovery: Copy + PartialEq;
 
+    /// Whether a discovery lasts after the state has stopped showing it, as after a reset.
+    const KEEPS_DISCOVERIES: bool = true;
+
     /// Returns whether this is a figure about one idea, whose toolbar has only Reset.
     fn is_small(&self) -> bool {
         false

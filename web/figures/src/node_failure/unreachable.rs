@@ -49,6 +49,8 @@ impl State for Unreachable {
     type Click = Click;
     type Discovery = Question;
 
+    const KEEPS_DISCOVERIES: bool = false;
+
     fn is_small(&self) -> bool {
         true
     }
@@ -104,10 +106,6 @@ impl State for Unreachable {
         clock(self.last()?)
     }
 
-    fn plays_from(&self, click: &Click) -> Option<usize> {
-        (click.1 == UserAction::Force).then_some(0)
-    }
-
     fn motion(&self, playback: Option<&Clock>) -> Vec<Cue> {
         let Some((cluster, clock)) = self.last().zip(playback) else {
             return Vec::new();
@@ -156,7 +154,7 @@ fn clock(cluster: &Cluster) -> Option<Clock> {
 }
 
 fn frame(cluster: &Cluster, playback: Option<&Clock>) -> Frame {
-    match playback.filter(|clock| !clock.is_settled()) {
+    match playback {
         Some(clock) => cluster.frames[clock.event()].1,
         None => Frame::new(&cluster.world),
     }
@@ -250,7 +248,7 @@ impl Picture<'_> {
                     <b>{ name }</b>
                     <em>{ has_failed.then(|| problem.text(lang)) }</em>
                     <Pods {lang} pods={Vec::from_iter(is_running.then_some(pod))} {attached} />
-                    if has_failed && self.cluster.failure == Failure::Network {
+                    if has_failed && self.cluster.failure == Failure::Network && !self.cluster.is_forced() {
                         { self.button("power-off", UserAction::PowerOff, Text::PowerOff) }
                     }
                 </div>

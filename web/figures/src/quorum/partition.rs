@@ -60,10 +60,9 @@ impl State for Vpn {
     }
 
     fn apply(&mut self, click: Click) {
-        // Going back has an effect of its own, so only a seek that goes no further replaces one.
-        self.clicks.pop_if(
-            |last| matches!((*last, click), (Click::Seek(from), Click::Seek(to)) if to <= from),
-        );
+        // Going back undoes the clicks since the cut. If there were none, any seek replaces the last.
+        let is_untouched = matches!(self.clicks[..], [.., Click::ToggleVpn, _]);
+        self.clicks.pop_if(|last| matches!((*last, click), (Click::Seek(from), Click::Seek(to)) if is_untouched || to <= from));
         self.clicks.push(click);
         self.state = Partition::replay(&self.clicks);
         if click == Click::ToggleVpn && self.state.failover.is_some() {
@@ -156,7 +155,6 @@ impl State for Vpn {
             },
             verdict: verdict_view(messages::verdict(state, lang), self.outcome() != "ok", lang),
             takeaway: Label::Takeaway.text(lang),
-
             ..View::default()
         }
     }

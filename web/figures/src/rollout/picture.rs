@@ -9,6 +9,7 @@ use tsunagu_i18n::Lang;
 use tsunagu_lessons::rollout::text::Label;
 use tsunagu_lessons::rollout::{Frame, Health, PodStatus, PodView, Run, Setup, Target};
 use tsunagu_model::cluster::WorkloadKind;
+use tsunagu_model::time::Millis;
 use tsunagu_model::volume::AccessMode;
 use tsunagu_ui::components::{Button, FileDisk, Icon, Shape};
 use yew::prelude::*;
@@ -100,7 +101,6 @@ pub(super) fn cues(state: &Rollout, clock: &Clock) -> Vec<Cue> {
     if let (Some(pod), Some(_)) = (&frame.new_pod, &frame.multi_attach) {
         script.reject(column(pod.node));
     }
-
     script.finish()
 }
 
@@ -115,9 +115,10 @@ fn writers(frame: &Frame) -> impl Iterator<Item = &PodView> {
 /// share one filesystem here, so their lines alternate, but stay intact.
 pub(crate) fn orders(run: &Run, clock: &Clock, has_own_names: bool) -> Orders {
     let mut orders = Orders::default();
-    for (event, time) in clock.past_beats() {
-        let frame = &run.frames()[event];
-        let time = timestamp(frame.elapsed.map(|_| time).unwrap_or_default());
+    // The file has three lines from before the update, wherever the clock stands.
+    let update = clock.past_beats().filter(|&(event, _)| event > 0);
+    for (event, time) in [(0, Millis::ZERO); 3].into_iter().chain(update) {
+        let (frame, time) = (&run.frames()[event], timestamp(time));
         for pod in writers(frame) {
             // The reader's own names can be too long for the disk.
             let writer = writer_of(pod.name.as_str());

@@ -2,7 +2,6 @@
 //! a row (a lane) each for the volume and the app.
 
 use super::Rollout;
-
 use tsunagu_cluster_text::format_duration;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::rollout::text::Label;

@@ -26,11 +26,8 @@ pub(super) fn view(session: &Session, before_change: Option<&Session>, lang: Lan
         (clusters, _) => {
             let verdicts = clusters.iter().map(|cluster| {
                 let Verdict { tone, summary, .. } = cluster_verdict(cluster, last, lang);
-                let verdict = Verdict {
-                    tone,
-                    summary: format!("{}: {summary}", cluster.settings.binding.as_str()),
-                    reason: String::new(),
-                };
+                let binding = cluster.settings.binding.as_str();
+                let verdict = Verdict::new(tone, format!("{binding}: {summary}"));
                 verdict_view(verdict, cluster.rejection().is_some(), lang)
             });
             html! { <div class="side-by-side">{ for verdicts }</div> }

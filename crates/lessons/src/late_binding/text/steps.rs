@@ -117,7 +117,7 @@ texts! {
         Unmount: "アンマウントを省いても、ファイルは残る？", "Would the files survive without the unmount?";
         StopAgent: "エージェントを止めずにアンマウントしたら？", "Can you unmount without stopping the agent?";
         PodFinalizer: "Pod のファイナライザーは、ファイルを守っている？", "Does the pod finalizer protect the files?";
-        Drain: "手順をすべて守れば、drain されても安全？", "With no step skipped, is a drain safe?";
+        Drain: "セッションの途中で drain されても安全？", "Is a drain in mid-session safe?";
     }
 }
 

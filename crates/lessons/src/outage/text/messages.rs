@@ -43,8 +43,8 @@ texts! {
             "1 つの故障は、その枠の中をすべて止める。",
             "One fault stops everything inside its box.";
         ThirdSiteTakeaway:
-            "助かるのは、ほかの拠点にもあるものだけ。ボリュームは複製されない。",
-            "Only what another site also has survives, and volumes are not copied.";
+            "3 拠点ならクォーラムは残るが、ボリュームは複製されない。",
+            "A third site keeps the quorum, but it does not copy your volumes.";
         Examples: "クラスター", "Cluster";
         TwoSites: "2 拠点", "2 sites";
         ThreeSites: "3 拠点", "3 sites";
@@ -91,8 +91,8 @@ texts! {
         Node: "ノード 1 台の障害でも、アプリは止まる？", "Can losing just one node stop an app?";
         NoService: "クォーラムを保ったまま、全アプリが止まる？", "Can every app be down while etcd has quorum?";
         Recovery:
-            "ノードが止まったあと、自力で戻るアプリは？",
-            "After a node fails, which apps recover by themselves?";
+            "ノードが止まったあと、自力で戻れないアプリは？",
+            "After a node fails, which app stays down?";
     }
 }
 

@@ -65,8 +65,8 @@ texts! {
             "ボリュームのある拠点 B にほかのノードがなく、Pod は移れない。",
             "The pod cannot move: its volume is in site B, which has no other node.";
         StorageDown:
-            "etcd はボリュームを複製しないので、Pod は I/O を待ち続ける。",
-            "The pod hangs on I/O, because etcd does not replicate volumes.";
+            "Pod は I/O を待ち続け、etcd にもボリュームの複製はない。",
+            "The pod hangs on its disk, and etcd does not replicate volumes.";
     }
 }
 

@@ -54,7 +54,7 @@ texts! {
             "コミットには {total} 票中 {needed} 票が要る。2 票目は VPN の向こうにしかない。",
             "A commit needs {needed} of {total} votes, and the second must come over the VPN.";
         Committed:
-            "コミットできた（VPN の遅延は {count} ミリ秒）。",
+            "コミットできた（VPN を待った時間は {count} ミリ秒）。",
             "The write commits, and the VPN added {count} ms.";
         NoCrossing:
             "site-a だけで過半数がそろうので、m3 の応答は待たない。",

@@ -3,9 +3,7 @@
 use super::TemplateArgs;
 use crate::Verdict;
 use crate::quorum::placement::{Finding, FourthMember, Layout};
-
 use alloc::string::String;
-
 use tsunagu_i18n::template::fill;
 use tsunagu_i18n::{Lang, Tone, texts};
 use tsunagu_model::quorum::Domains;
@@ -77,7 +75,6 @@ texts! {
 #[must_use]
 pub fn verdict(layout: Layout, lang: Lang) -> Verdict {
     let world = layout.world();
-
     let (site, votes) = layout.worst_site_failure();
     let render = |message: Message| {
         let args = TemplateArgs {
