@@ -10,7 +10,7 @@ use tsunagu_lessons::rollout::{LessonState, Scenario, Setup, Target};
 use tsunagu_lessons::volumes::{NODE_A, NODE_B, Scene, Session, Settings, UserAction};
 use tsunagu_lessons::{node_failure, outage, permalink, pv_binding, reclaim};
 use tsunagu_model::quorum::Command;
-use tsunagu_model::time::TimingCase;
+use tsunagu_model::time::{Millis, TimingCase};
 use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
 use tsunagu_why::Cause;
 
@@ -208,8 +208,10 @@ fn node_failure_is_diagnosed_as_an_unreachable_node() {
         let state = node_failure::Scene::Failover
             .parse_permalink(body(&code))
             .unwrap();
-        let code =
-            node_failure::Scene::Full.permalink(node_failure::LessonState { tick: 18, ..state });
+        let code = node_failure::Scene::Full.permalink(node_failure::LessonState {
+            elapsed: Millis::minutes(9),
+            ..state
+        });
         assert_eq!(cause(&code), Some(Cause::NodeUnreachable), "{code}");
     }
 }

@@ -25,6 +25,9 @@ impl MountedFigure {
     pub(super) async fn with_state(slug: &str, state: &str) -> MountedFigure {
         SessionStorage::clear();
         let node = document().create_element("div").expect("a valid tag");
+        // A clock pauses off screen, where the output of the test runner could push the figure.
+        node.set_attribute("style", "position: fixed; inset: 0")
+            .expect("a valid name");
         body().append_child(&node).expect("a valid child");
         let attributes =
             format!(r#"{{"lesson":"{slug}","lang":"en","state":"{state}","full":true}}"#);

@@ -98,6 +98,7 @@ async fn the_hints_teach_the_chapter_in_its_order() {
     for line in english.lines() {
         let (margin, text) = line.split_at(4);
         if margin.trim().is_empty() {
+            let text = text.trim_matches([' ', '(', ')']);
             figure.assert_verdict_contains(text.rsplit("] ").next().unwrap_or(text));
             continue;
         }

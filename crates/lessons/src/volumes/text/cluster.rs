@@ -95,8 +95,10 @@ pub fn replay_verdict(before: &Cluster, cluster: &Cluster, setting: &str, lang: 
         None if new_mode == Some(AccessMode::ReadOnlyMany) => {
             (Text::NowReadOnly, verdict.summary.clone())
         }
-        None if new_mode == Some(AccessMode::ReadWriteMany) => (Text::NowShared, verdict.reason),
         None if now_succeeds && verdict.tone != Tone::Danger => (Text::NowAccepted, verdict.reason),
+        None if new_mode == Some(AccessMode::ReadWriteMany) => {
+            (Text::NowShared, verdict.full_text(lang))
+        }
         None => (Text::Replayed, verdict.reason),
     };
     let command = step
