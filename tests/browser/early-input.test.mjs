@@ -190,6 +190,7 @@ test('the focus stays in the figure that was used last', {}, async ({ page }) =>
   const release = await openSlowly(page, volumes.site, WASM);
   for (const action of ['attach', 'mount', 'mount'])
     await lesson(page).clickOnNode('node-b', action);
+  await page.locator('#sharing .terminal > summary').click();
   await page.locator('#sharing .transcript').click();
   release();
   await page.locator('#volumes[data-ready] [data-pod="web-2"]').waitFor();

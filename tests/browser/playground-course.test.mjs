@@ -204,10 +204,10 @@ for (const [slug, clicks, pod, directory] of [
 ]) {
   test(
     `the playground has the file that ${slug} drew`,
-    { url: pathOf(slug, 'ja') },
+    { url: pathOf(slug, 'ja'), reducedMotion: 'reduce' },
     async ({ page }) => {
       const figure = page.locator(`#${slug}`);
-      for (let step = 0; step < clicks; step++) await figure.locator('.suggested').click();
+      for (let step = 0; step < clicks; step++) await figure.locator('.suggested').first().click();
       const drawn = await figure
         .locator('.file')
         .first()

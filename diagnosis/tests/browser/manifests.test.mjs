@@ -75,6 +75,7 @@ test('the figure shows the deadlock with the pasted names', why, async ({ page }
     assert.deepEqual(await figure(page).locator('[data-pod] b').allInnerTexts(), pods);
     assert.equal(await figure(page).locator('.file-disk').getAttribute('aria-label'), 'uploads');
   };
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   await expectState('rollout-waiting', ['shop-1', 'shop-2']);
   await choose(figure(page), 'setup', 'recreate');
   await expectState('ok', ['shop-2']);
