@@ -233,6 +233,7 @@ test(
     assert.equal(await page.locator('.members .crown').count(), 0, 'the list reports no leader');
     const tab = await openTab(page.locator('.members [data-member="cp-1"]'));
     await tab.locator('[data-lesson="quorum"][data-writes="all"] [data-member="cp-2"]').click();
+    await tab.locator('#quorum .terminal > summary').click();
     await action(tab.locator('#quorum'), 'diagnose').click();
     await field(tab).waitFor();
     assert.equal((await tab.evaluate(readDiagnosis)).cause, 'quorum-lost');
@@ -266,6 +267,7 @@ test(
   { ...why, url: '/page/en/outage/' },
   async ({ page }) => {
     await page.locator('#outage [data-domain="hv-a"]').click();
+    await page.locator('#outage .terminal > summary').click();
     await action(page.locator('#outage'), 'diagnose').click();
     await page.locator('[data-cause="quorum-lost"]').waitFor();
   },
