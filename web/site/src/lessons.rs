@@ -155,8 +155,11 @@ pub const LESSONS: &[Lesson] = &[
             ],
             &[
                 "kubectl delete sandboxclaim session-1 --wait=false",
-                "sh on-node.sh session-1 'rm .ready && sleep 1 && umount data'",
-                r#"kubectl patch sandboxclaim session-1 --type=merge -p '{"metadata":{"finalizers":null}}'"#,
+                // Without the unmount, removing the finalizer would delete the files.
+                concat!(
+                    "sh on-node.sh session-1 'rm .ready && sleep 1 && umount data' && ",
+                    r#"kubectl patch sandboxclaim session-1 --type=merge -p '{"metadata":{"finalizers":null}}'"#
+                ),
             ],
         ],
         rules: rules!(
