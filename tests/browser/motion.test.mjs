@@ -169,6 +169,7 @@ for (const slug of sample(Object.keys(clocks), 3)) {
       await hurry(page);
       await slider.press('ArrowRight');
       assert.equal(await position(), paused + 1);
+      assert.equal(page.url(), url);
 
       await figure.getByRole('button', { name: 'Play' }).click();
       await figure.and(page.locator(':not([data-playback])')).waitFor();
@@ -200,5 +201,22 @@ test(
     const { figure, playback } = await startClock(page, 'rollout');
     assert.equal(await playback(), null);
     assert.match(await figure.innerText(), /ProgressDeadlineExceeded/);
+  },
+);
+
+test(
+  'the mouse drags the clock back from its end',
+  { ...site, reducedMotion: 'reduce' },
+  async ({ page }) => {
+    const { figure, slider, position, playback } = await startClock(page, 'slow-vpn');
+    await figure.getByRole('switch').click();
+    assert.equal(await position(), Number(await slider.getAttribute('max')));
+    const { width } = await slider.boundingBox();
+    await slider.dragTo(slider, {
+      sourcePosition: { x: width - 8, y: 14 },
+      targetPosition: { x: 2, y: 14 },
+    });
+    assert.deepEqual([await position(), await playback()], [0, 'paused']);
+    assert.match(await figure.innerText(), /its heartbeats stop/);
   },
 );

@@ -9,14 +9,7 @@ const phone = { viewport, hasTouch: true, isMobile: true, reducedMotion: 'reduce
 /** Runs in the page. Returns where a control is on the screen, and how far the page has scrolled. */
 const measure = control => {
   const { x, y, width, height } = control.getBoundingClientRect();
-  return {
-    x,
-    y,
-    width,
-    height,
-    scrollY,
-    exists: control.isConnected,
-  };
+  return { x, y, width, height, scrollY, exists: control.isConnected };
 };
 
 /** Touches a control in the middle of the screen. Returns a problem, if there is one. */

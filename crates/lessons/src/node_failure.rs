@@ -138,12 +138,12 @@ pub fn outages() -> Vec<Outage> {
 /// A guess for the downtime of [`QUIZ`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Guess {
-    /// About as long as the node takes to become NotReady.
-    OneMinute,
-    /// The time to become NotReady, plus the default toleration.
-    SixMinutes,
     /// The default toleration (5 minutes), plus the force detach timeout (6 minutes).
     ElevenMinutes,
+    /// A quarter of an hour.
+    FifteenMinutes,
+    /// Shortly before the [`END`] of the timeline.
+    TwentyMinutes,
     /// The pod does not recover.
     Never,
 }
@@ -151,9 +151,9 @@ pub enum Guess {
 impl Guess {
     /// All guesses, from the shortest to the longest.
     pub const ALL: [Guess; 4] = [
-        Guess::OneMinute,
-        Guess::SixMinutes,
         Guess::ElevenMinutes,
+        Guess::FifteenMinutes,
+        Guess::TwentyMinutes,
         Guess::Never,
     ];
 
@@ -161,9 +161,9 @@ impl Guess {
     #[must_use]
     pub const fn minutes(self) -> Option<u64> {
         match self {
-            Guess::OneMinute => Some(1),
-            Guess::SixMinutes => Some(6),
             Guess::ElevenMinutes => Some(11),
+            Guess::FifteenMinutes => Some(15),
+            Guess::TwentyMinutes => Some(20),
             Guess::Never => None,
         }
     }

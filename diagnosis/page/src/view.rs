@@ -1,14 +1,16 @@
 //! Renders the parts of a diagnosis.
 
+mod command;
 mod playback;
 
+pub(crate) use command::Command;
 pub(crate) use playback::TimelineView;
 
 use tsunagu_catalog::text as reference;
 use tsunagu_check::Finding;
 use tsunagu_convert::text::within;
 use tsunagu_i18n::Lang;
-use tsunagu_ui::components::{Command, Icon, Shape};
+use tsunagu_ui::components::{Icon, Shape};
 use tsunagu_why::text::Label;
 use tsunagu_why::{LocalizedDiagnostic, LocalizedFix, Resolution, Severity, Step};
 use yew::prelude::*;

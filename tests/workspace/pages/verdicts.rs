@@ -39,6 +39,7 @@ const CLAIMS: &[(&str, &[&str])] = &[
         &["data Pending", "volumeBindingMode: WaitForFirstConsumer"],
     ),
     ("pv-1 is not attached", &["! pv-1 true", "! Running"]),
+    ("No pod uses pv-1", &["! Running", "! Terminating"]),
     ("No pod mounts it", &["pv-1 true", "! Running"]),
     (
         "on node-a uses pv-1",
@@ -84,6 +85,8 @@ const CLAIMS: &[(&str, &[&str])] = &[
     ("Two pods write", &["! node-a Ready", "Running node-b"]),
     ("silent, but still Ready", &["node-a Ready"]),
     ("its pod tolerates", &["node-a NotReady", "! Terminating"]),
+    ("bring node-a back", &["! Running node-b"]),
+    ("The Node is gone", &["! node-a NotReady"]),
     ("pod is Terminating", &["Terminating"]),
     (
         "waits to be detached",
@@ -104,6 +107,7 @@ const CLAIMS: &[(&str, &[&str])] = &[
     ("PV is provisioned.", &["data Bound standard"]),
     ("stays Pending", &["Pending"]),
     // reclaim
+    ("web stays Pending", &["web Pending"]),
     ("not deleted yet", &["uploads Terminating", "web Running"]),
     (
         "will outlive the PVC",

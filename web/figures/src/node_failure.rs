@@ -24,7 +24,6 @@ use tsunagu_lessons::node_failure::{END, Guess, LessonState, QUIZ, Scene};
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_model::cluster::Damage;
 use tsunagu_model::cluster::examples::{Failure, Fix, Outage, Workload};
-use tsunagu_model::time::Millis;
 use yew::prelude::*;
 
 macro_rules! scene {
@@ -121,8 +120,7 @@ impl State for NodeFailure {
             .scene
             .reveals(self.choices)
             .then(|| self.simulation().events())?;
-        let event = events[1..].partition_point(|&time| time <= self.choices.elapsed);
-        Some(Clock::compressed(&events, Millis::ZERO).resting_on(event))
+        Some(Clock::compressed(&events).resting_at(self.choices.elapsed))
     }
 
     /// A fix plays from the moment at which it is applied.
@@ -301,6 +299,7 @@ mod tests {
     use crate::figure::testing::explore;
     use crate::figure::{Action, Demo, Tool};
     use tsunagu_lessons::node_failure::{MAX_FIX_DELAY_MINUTES, fix_delay, outages};
+    use tsunagu_model::time::Millis;
     use yew::Reducible;
 
     fn opening(scene: Scene) -> NodeFailure {

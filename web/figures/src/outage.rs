@@ -149,13 +149,13 @@ impl State for Outage {
         let Scenario {
             failed_domain,
             moment,
+            duration,
             ..
         } = self.scenario();
         let events = failed_domain
             .filter(|_| !self.is_small())
             .map(|_| self.events())?;
-        let event = events[1..].partition_point(|&time| moment.is_none_or(|now| time <= now));
-        Some(Clock::compressed(&events, Millis::ZERO).resting_on(event))
+        Some(Clock::compressed(&events).resting_at(moment.unwrap_or(duration.end())))
     }
 
     fn seek(&mut self, event: usize) {
@@ -229,7 +229,9 @@ impl State for Outage {
             Scene::Full => Label::Takeaway,
         };
         let verdict = match self.report() {
-            Some(report) => messages::verdict(self.layout(), report, lang),
+            Some(report) => (self.scenario().moment)
+                .and_then(|_| messages::progress(report, lang))
+                .unwrap_or_else(|| messages::verdict(self.layout(), report, lang)),
             None => messages::initial_verdict(lang),
         };
         let has_route = self.report().is_none_or(OutageReport::has_load_balancer);

@@ -116,8 +116,11 @@ impl Rollout {
 /// Returns the clock of a run, at rest on a frame. A new pod gets a moment to write.
 pub(crate) fn clock(run: &Run, frame: usize) -> Clock {
     let events = Vec::from_iter(run.frames().iter().map(|it| it.elapsed.unwrap_or_default()));
-    let tail = Millis::secs(if run.last().is_deadlocked { 0 } else { 3 });
-    Clock::compressed(&events, tail).resting_on(frame)
+    let mut clock = Clock::compressed(&events);
+    if !run.last().is_deadlocked {
+        clock = clock.with_last_writes();
+    }
+    clock.resting_on(frame)
 }
 
 /// Returns the command that shows a missed progress deadline and its output, once that has passed.

@@ -27,6 +27,8 @@ pub struct Terminal {
     pub commands: Vec<(String, String)>,
     /// How the commands differ from the figure.
     pub caveat: Option<Caveat>,
+    /// Whether the figure draws this terminal itself, and so needs no panel.
+    pub is_in_figure: bool,
     /// `None` if there is nothing to diagnose, or if that would give away the answer to a quiz.
     dump: Option<Dump>,
     /// The cluster and its history, if the figure has one.

@@ -16,8 +16,7 @@ use web_sys::{CustomEvent, CustomEventInit, Element};
 use yew::Renderer;
 use yew::prelude::*;
 
-/// Starts each of these figures that the page has an element for. `observe` supplies the panels of
-/// those that were prerendered with one.
+/// Starts each of these figures that the page has an element for. `observe` supplies their panels.
 pub fn start(figures: &'static [Figure], observe: Option<Observe>) {
     let lang = Lang::from_tag(&document_element().get_attribute("lang").unwrap_or_default());
     for figure in figures {
@@ -29,8 +28,6 @@ pub fn start(figures: &'static [Figure], observe: Option<Observe>) {
         let Ok(root) = document().create_element("div") else {
             continue;
         };
-        let observe =
-            observe.filter(|_| matches!(container.query_selector(".terminal"), Ok(Some(_))));
         let on_ready = Callback::from({
             let root = root.clone();
             move |()| reveal(&container, &root)

@@ -19,7 +19,6 @@ use crate::page::App;
 use crate::paths::{self, TO_ROOT};
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 use tsunagu_figures::figure::Figure;
-use tsunagu_figures::node_failure::unreachable;
 use tsunagu_figures::terminal::{self, Observe};
 use tsunagu_i18n::Lang;
 use tsunagu_model::Source;
@@ -113,10 +112,7 @@ impl Lesson {
             let content = match comment.split_once(' ') {
                 Some(("figure", slug)) => {
                     let figure = self.figures.iter().find(|figure| figure.slug == slug);
-                    // The bet has terminals of its own, and a panel would run ahead of them.
-                    let observe =
-                        (slug != unreachable::FIGURE.slug).then_some(terminal::any as Observe);
-                    figure.map(|figure| island(figure, observe, lang))
+                    figure.map(|figure| island(figure, Some(terminal::any), lang))
                 }
                 Some(("table", name)) => {
                     let table = self.tables.iter().find(|table| table.name == name);

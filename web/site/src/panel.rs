@@ -23,14 +23,14 @@ impl PartialEq for PanelProps {
 }
 
 /// The manifests and command output for a state, with the lines that the last click changed
-/// highlighted. It is empty for a figure without a terminal.
+/// highlighted. It is empty for a figure that has no terminal, or draws its own.
 #[component]
 pub(crate) fn Panel(props: &PanelProps) -> Html {
     let PanelProps { observe, lang, .. } = *props;
     let last = use_mut_ref(|| None::<Rc<Terminal>>);
     let terminals = use_memo(props.code.clone(), |code| {
         let (slug, body) = permalink::decode(code).ok()?;
-        let terminal = Rc::new(observe(slug, body).ok()??);
+        let terminal = Rc::new(observe(slug, body).ok()?.filter(|it| !it.is_in_figure)?);
         let previous = last.replace(Some(terminal.clone()));
         Some((previous.unwrap_or_else(|| terminal.clone()), terminal))
     });

@@ -3,7 +3,6 @@
 mod brand;
 mod button;
 mod choice;
-mod command;
 mod disk;
 mod file_disk;
 mod guide;
@@ -19,7 +18,6 @@ mod wire;
 pub use brand::Brand;
 pub use button::Button;
 pub use choice::{Choice, ChoiceOption};
-pub use command::Command;
 pub use disk::Disk;
 pub use file_disk::{File, FileDisk, Writer};
 pub use guide::Guide;

@@ -17,6 +17,7 @@ texts! {
         Play: "再生", "Play";
         Pause: "一時停止", "Pause";
         Next: "次へ", "Next";
+        Rewind: "最初へ", "Rewind";
         Log: "ログ", "Log";
         Details: "詳しく", "Details";
         Takeaway: "まとめ：", "Takeaway: ";

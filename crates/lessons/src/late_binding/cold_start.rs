@@ -7,6 +7,7 @@ use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 use strum::{IntoStaticStr, VariantArray};
 use tsunagu_model::sandbox::{World, presets};
+use tsunagu_model::time::Millis;
 use tsunagu_model::{Model, variants};
 
 /// The conditions under which the cold start and the warm start are compared.
@@ -79,6 +80,14 @@ pub struct Race {
     pub warm: Vec<PhaseLatency>,
 }
 
+impl Race {
+    /// Returns the typical duration of the cold start and of the warm one.
+    #[must_use]
+    pub fn totals(&self) -> [Millis; 2] {
+        [&self.cold, &self.warm].map(|phases| latency::total(phases).typical)
+    }
+}
+
 impl Scenario for Race {
     /// Starts a race under these conditions.
     type Action = Conditions;
@@ -133,10 +142,8 @@ mod tests {
 
     #[test]
     fn warm_sandbox_wins_unless_the_pool_is_empty() {
-        let cold_and_warm_millis = Conditions::ALL.map(|conditions| {
-            let Race { cold, warm, .. } = Race::replay(&[conditions]);
-            [cold, warm].map(|phases| latency::total(&phases).typical.0)
-        });
+        let cold_and_warm_millis =
+            Conditions::ALL.map(|conditions| Race::replay(&[conditions]).totals().map(|it| it.0));
         assert_eq!(
             cold_and_warm_millis,
             [

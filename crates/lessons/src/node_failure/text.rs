@@ -73,8 +73,8 @@ texts! {
         OneWriter: "二重書き込みなし", "no second writer";
         SafeOnlyIfOff: "本当に停止中なら安全", "safe only if it is off";
         OnlyIfOff:
-            "node-a の電源が切れているときだけ実行する",
-            "Only if node-a is powered off:";
+            "node-a の電源が切れていないと、データが壊れうる",
+            "Can corrupt data unless node-a is powered off:";
         AssumesOff: "停止したと見なされる", "assumes that it is off";
         SameAsWaiting: "待つ場合と同じ", "same as waiting";
         Unsafe: "危険: 停止は未確認", "unsafe: it is not off";
@@ -113,11 +113,23 @@ texts! {
             "node-a は NotReady だが、Pod の退避には猶予がある。",
             "node-a is NotReady, which its pod tolerates for a while.";
         Unconfirmed:
-            "古い Pod は Terminating のまま、node-a の確認を待つ。",
-            "The old pod is Terminating, and waits for node-a to confirm.";
+            "Pod は Terminating のまま、node-a の確認を待つ。",
+            "The pod is Terminating, and waits for node-a to confirm.";
         Detaching:
-            "古い Pod は消えたが、ボリュームはデタッチを待つ。",
-            "The old pod is gone, but the volume waits to be detached.";
+            "Pod オブジェクトは消えたが、ボリュームはデタッチを待つ。",
+            "The Pod object is deleted, but the volume waits to be detached.";
+        TooEarly:
+            "node-a がまだ Ready なので、新しい Pod もそこに配置された。",
+            "node-a is still Ready, so the new pod is scheduled there too.";
+        Tainted:
+            "テイントで、node-a は停止したと宣言する。",
+            "The taint declares that node-a is off.";
+        NodeDeleted:
+            "Node は消え、その Pod は GC を待つ。",
+            "The Node is gone, and its pod waits for garbage collection.";
+        Returning:
+            "node-a を復帰させ、Pod の状態を報告させる。",
+            "You bring node-a back, so that it can report on its pod.";
         NotReady: "使える Pod がない。", "No pod is usable.";
         Starting:
             "Pod がボリュームを受け取り、起動していく。",
@@ -151,6 +163,9 @@ texts! {
             "{pod} は、待っていても node-b に移らない。",
             "{pod} will not move to node-b on its own.";
         FixFails: "それでも {pod} は復旧しない。", "{pod} still does not recover.";
+        Unmanaged:
+            "{pod} には所有者がなく、誰も作り直さない。",
+            "{pod} has no owner, so nothing recreates it.";
         RecoversUnaided:
             "{pod} は{span}で自動的に復旧する。",
             "{pod} recovers on its own in {span}.";
@@ -342,7 +357,7 @@ pub fn command(fix: Fix, pod: &str, lang: Lang) -> Option<String> {
         Fix::DeleteNode => "delete node node-a",
     };
     Some(format!(
-        "$ # {}\n$ kubectl {arguments}",
+        "# {}\n$ kubectl {arguments}",
         Label::OnlyIfOff.text(lang)
     ))
 }
@@ -387,12 +402,17 @@ pub fn quiz_verdict(lang: Lang) -> Verdict {
 /// describes only that moment.
 #[must_use]
 pub fn verdict(simulation: &Simulation, guess: Option<Guess>, now: Millis, lang: Lang) -> Verdict {
+    let fix = Some(simulation.outage.fix).filter(|_| now == simulation.outage.fix_delay);
     let moment = match simulation.in_progress(now) {
         None | Some(WaitReason::Ready) => return final_verdict(simulation, guess, lang),
+        _ if fix == Some(Fix::Taint) => Moment::Tainted,
+        _ if fix == Some(Fix::Repair) => Moment::Returning,
+        _ if fix == Some(Fix::DeleteNode) => Moment::NodeDeleted,
         Some(WaitReason::Blocked(Rule::NodeMonitorGracePeriod)) => Moment::Silent,
         Some(WaitReason::Blocked(Rule::TaintTolerated)) => Moment::Tolerated,
         Some(WaitReason::Blocked(Rule::TerminationUnconfirmed)) => Moment::Unconfirmed,
         Some(WaitReason::Blocked(Rule::StillInUse)) => Moment::Detaching,
+        Some(WaitReason::Blocked(Rule::NodeUnreachable)) => Moment::TooEarly,
         Some(wait) if wait.is_part_of_start() => Moment::Starting,
         Some(_) => Moment::NotReady,
     };
@@ -444,6 +464,7 @@ fn summary(result: &FixResult) -> Summary {
         (None, None) => match (outage.fix, outage.failure) {
             (Fix::Wait, Failure::Power) => Summary::NeverRecovers,
             (Fix::Wait, Failure::Network) => Summary::NeverMoves,
+            _ if outage.workload == Workload::Pod => Summary::Unmanaged,
             _ => Summary::FixFails,
         },
         (None, Some(_)) if !outcome.certain => Summary::MayRecover,

@@ -135,14 +135,6 @@ impl Cluster {
         !self.frames.is_empty()
     }
 
-    /// Returns whether node-a has power, and so still runs the old pod.
-    #[must_use]
-    pub fn is_powered(&self) -> bool {
-        self.world
-            .node(FAILED_NODE)
-            .is_some_and(|node| node.powered)
-    }
-
     /// Returns whether the volume has been damaged.
     #[must_use]
     pub fn is_damaged(&self) -> bool {
@@ -175,7 +167,7 @@ texts! {
             "kubectl では見分けられない。強制する前に、ノードの電源を切る。",
             "kubectl cannot tell the two apart. Power the node off before you force.";
         Off: "電源オフ", "off";
-        CutOff: "通信断", "cut off";
+        CutOff: "通信断", "still on";
         PowerOff: "電源を切る", "Power off";
         Force: "強制的に移す", "Force the move";
 

@@ -4,6 +4,7 @@ use super::layout::{AppSpec, Layout, MachineRole};
 use super::rule::Rule;
 use super::service::{Availability, Outcome};
 use super::simulation::{Checkpoint, Outage, SimulationResult, TimeSeries, TimedEvent, simulate};
+use crate::node_failure::trace::state_at;
 use alloc::vec::Vec;
 use tsunagu_model::cluster::{self, Blocker, VolumeId, WorkloadId};
 use tsunagu_model::names::NodeId;
@@ -44,7 +45,7 @@ impl OutageReport {
     ) -> Availability {
         let series = balancer.served.get(workload);
         series
-            .and_then(|series| value_at(series, self.just_before_recovery()))
+            .and_then(|series| state_at(series, self.just_before_recovery()))
             .unwrap_or(Availability::All)
     }
 
@@ -69,7 +70,7 @@ impl OutageReport {
     pub fn working_pods(&self, workload: usize) -> u32 {
         self.workloads
             .get(workload)
-            .and_then(|report| value_at(&report.working, self.just_before_recovery()))
+            .and_then(|report| state_at(&report.working, self.just_before_recovery()))
             .unwrap_or_default()
     }
 
@@ -95,6 +96,24 @@ impl OutageReport {
         times.sort_unstable();
         times.dedup();
         times
+    }
+
+    /// Returns whether a workload gained a working pod in the last second of the outage.
+    pub(crate) fn has_just_gained_pods(&self, workload: usize) -> bool {
+        let [before, after] = self.last_second(&self.workloads[workload].working);
+        before < after
+    }
+
+    /// Returns whether requests to a workload stopped failing at its stale endpoints in that second.
+    pub(crate) fn has_just_pruned_endpoints(&self, workload: usize) -> bool {
+        let change = [Availability::Some(Rule::StaleEndpoints), Availability::All].map(Some);
+        (self.balancers.iter()).any(|it| self.last_second(&it.served[workload]) == change)
+    }
+
+    /// Returns the values of a series at both ends of the last second of the outage.
+    fn last_second<T: Copy>(&self, series: &TimeSeries<T>) -> [Option<T>; 2] {
+        let Millis(end) = self.just_before_recovery();
+        [end.saturating_sub(1000), end].map(|time| state_at(series, Millis(time)))
     }
 
     /// Returns whether a load balancer is up at the end of the outage. `kubectl` needs one.
@@ -212,7 +231,7 @@ fn all_served_since(run: &SimulationResult, index: usize) -> Option<Millis> {
     // `Availability` is ordered from best to worst.
     let best_at = |from: Millis| {
         all_series()
-            .filter_map(|series| value_at(series, from))
+            .filter_map(|series| state_at(series, from))
             .min()
     };
     let best: TimeSeries<Availability> = times
@@ -220,14 +239,6 @@ fn all_served_since(run: &SimulationResult, index: usize) -> Option<Millis> {
         .filter_map(|from| Some((from, best_at(from)?)))
         .collect();
     holds_since(&best, |&availability| availability == Availability::All)
-}
-
-/// Returns the value of a time series at the given time.
-fn value_at<T: Copy>(series: &TimeSeries<T>, time: Millis) -> Option<T> {
-    series
-        .iter()
-        .rfind(|(from, _)| *from <= time)
-        .map(|(_, value)| *value)
 }
 
 /// Combines the recovery times of the runs with different timings.

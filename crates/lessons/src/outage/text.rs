@@ -7,7 +7,9 @@ mod verdict;
 
 pub use messages::{Label, Question};
 pub use runbook::runbook;
-pub use verdict::{availability_label, cause_label, initial_verdict, recovery_label, verdict};
+pub use verdict::{
+    availability_label, cause_label, initial_verdict, progress, recovery_label, verdict,
+};
 
 use crate::outage::{Layout, OutageReport, Rule, WorkloadReport};
 use alloc::format;

@@ -20,8 +20,8 @@ texts! {
         ClassTitle: "クラスを書かないと？", "What if you name no class?";
         NodeTitle: "Pod はその PV を使える？", "Can the pod reach its PV?";
         Takeaway:
-            "合う PV が複数あるときの順位は、誰がバインドするかで変わる。",
-            "If several PVs match, the binding mode decides how they are ranked.";
+            "合う PV の順位はバインドのモードで、作れる PV はクラスで決まる。",
+            "The binding mode ranks the PVs that match. The class limits what can be provisioned.";
         SizeTakeaway:
             "PVC は、要求以上の大きさの PV を丸ごと使う。G と Gi は違う。",
             "A PVC gets one whole PV that is large enough. G is not Gi.";
@@ -50,7 +50,9 @@ texts! {
         NoClass: "pv-2 を使うには、何と書く？", "What must you write to get pv-2?";
         WrongNode: "すぐにバインドした後、Pod が node-b を求めたら？", "What if binding comes first, and the pod needs node-b?";
         RightNode: "Pod が node-b に決まるまでバインドを待ったら？", "What if binding waits until the pod is on node-b?";
-        Outranked: "pv-3 は pv-4 より要求に近い。選ばれる？", "pv-3 is a closer fit than pv-4. Is it chosen?";
+        Outranked:
+            "pv-3 は pv-4 より要求に近い。Immediate で選ばれる？",
+            "pv-3 is a closer fit than pv-4. Does Immediate choose it?";
         SizeOnly: "スケジューラーが選んでも、同じ PV になる？", "Does the scheduler choose the same PV?";
         Unsupported: "ReadWriteMany の PV も作ってもらえる？", "Can a ReadWriteMany PV be provisioned too?";
     }
@@ -77,9 +79,9 @@ texts! {
 texts! {
     /// The outcome for the PVC, or for the PV that the reader clicked.
     enum Summary {
-        Initial: "PVC {claim} は {requested} を要求している。", "PVC {claim} requests {requested}.";
+        Initial: "PVC は {requested} を要求している。", "The PVC requests {requested}.";
         NoClaim: "PVC はまだない。", "There is no PVC yet.";
-        Chosen: "{claim} は {volume} にバインドされる。", "Yes, {claim} binds to {volume}.";
+        Chosen: "PVC は {volume} にバインドされる。", "Yes, the PVC binds to {volume}.";
         TooSmall:
             "バインド不可。{size} は {requested} より小さい。",
             "No: {size} is less than {requested}.";
@@ -104,21 +106,33 @@ texts! {
         Outranked:
             "{volume} も条件に合うが、{chosen} が優先される。",
             "{volume} also matches, but {chosen} is preferred.";
+        MoreModes:
+            "{volume} も条件に合うが、アクセスモードの少ない {chosen} が優先される。",
+            "{volume} also matches, but {chosen} wins by having fewer access modes.";
         Bound:
             "{requested} の要求に、{size} の {volume} がバインドされる。",
-            "{claim} requests {requested} and binds to {volume} ({size}).";
+            "The PVC requests {requested} and binds to {volume} ({size}).";
+        Units:
+            "10Gi は 10G より約 7% 大きいので、{volume} にバインドされる。",
+            "10Gi is about 7% more than 10G, so the PVC binds to {volume}.";
         BoundExactly:
-            "{claim} はちょうど {size} の {volume} にバインドされる。",
-            "{claim} binds to {volume}, which has exactly {size}.";
+            "PVC はちょうど {size} の {volume} にバインドされる。",
+            "The PVC binds to {volume}, which has exactly {size}.";
+        PodStarts:
+            "{node} から使える {volume} にバインドされ、web は起動する。",
+            "The PVC binds to {volume}, which {node} can use, so web starts.";
         PodUnschedulable:
             "バインドはされたが、web は {node} で起動できない。",
-            "{claim} is bound, but web cannot start on {node}.";
+            "The PVC is bound, but web cannot start on {node}.";
         Provisioned:
             "{requested} の PV が新たにプロビジョニングされる。",
             "A new {requested} PV is provisioned.";
         Pending:
-            "合う PV がなく、{claim} は Pending のまま。",
-            "No PV matches, so {claim} stays Pending.";
+            "合う PV がなく、PVC は Pending のまま。",
+            "No PV matches, so the PVC stays Pending.";
+        Unsupported:
+            "このクラスは ReadWriteMany の PV を作れず、PVC は Pending のまま。",
+            "This class cannot provision ReadWriteMany, so the PVC stays Pending.";
         Invalid: "PVC 自体が拒否される。", "The PVC itself is rejected.";
         InvalidQuantity:
             "「{requested}」はサイズとして無効で、PVC は拒否される。",
@@ -138,9 +152,6 @@ texts! {
         TooSmall:
             "{size} は {size_bytes} バイト、{requested} は {requested_bytes} バイト。",
             "{size} is {size_bytes} bytes, {requested} is {requested_bytes}.";
-        Units:
-            "pv-1 では足りない。10Gi は 10G より約 7% 大きい。",
-            "pv-1 is too small: 10Gi is about 7% more than 10G.";
         NoClass: "空のクラス名は、クラスなしの PV だけに一致する。", "An empty class name matches only PVs without a class.";
         WrongClass:
             "サイズが合っても、StorageClass の一致が必要。",
@@ -240,13 +251,14 @@ pub fn verdict(
         summary,
         explanation,
     } = inspected
+        // If the chosen PV blocks the pod, that matters more than that it was chosen.
+        .filter(|_| inspected != chosen || result.pod.is_ok())
         .and_then(|index| volume_verdict(request, result.matches[index]))
         .unwrap_or_else(|| claim_verdict(request, result));
 
     let volume = &VOLUMES[inspected.or(chosen).unwrap_or_default()];
     let format_bytes = |size: Option<i64>| size.map(group_digits).unwrap_or_default();
     let values = [
-        ("claim", request.value_of(Field::Name)),
         ("requested", request.size.trim()),
         ("volume", volume.name),
         ("size", volume.size),
@@ -293,7 +305,10 @@ fn volume_verdict(request: &Request, volume_match: VolumeMatch) -> Option<Verdic
             (Summary::Outranked, Explanation::Text(Reason::SizeOnly))
         }
         VolumeMatch::Outranked(preference) => (
-            Summary::Outranked,
+            match preference {
+                Preference::FewerModes => Summary::MoreModes,
+                _ => Summary::Outranked,
+            },
             Explanation::Text(preference_reason(preference)),
         ),
         VolumeMatch::Mismatch(rule) => match rule {
@@ -334,8 +349,6 @@ fn claim_verdict(request: &Request, result: &MatchResult) -> VerdictTexts {
                 Reason::ReservedForClaim
             } else if request.waits_for_consumer() {
                 Reason::DelayedBinding
-            } else if request.scene == Scene::Size && !is_exact {
-                Reason::Units
             } else if request.storage_class().is_none() {
                 Reason::NoClass
             } else if is_exact {
@@ -343,10 +356,11 @@ fn claim_verdict(request: &Request, result: &MatchResult) -> VerdictTexts {
             } else {
                 Reason::BoundWhole
             };
-            let summary = if is_exact {
-                Summary::BoundExactly
-            } else {
-                Summary::Bound
+            let summary = match request.scene {
+                Scene::Node if request.waits_for_consumer() => Summary::PodStarts,
+                _ if is_exact => Summary::BoundExactly,
+                Scene::Size => Summary::Units,
+                _ => Summary::Bound,
             };
             return VerdictTexts {
                 tone: Tone::Success,
@@ -365,6 +379,9 @@ fn claim_verdict(request: &Request, result: &MatchResult) -> VerdictTexts {
                 summary: Summary::Provisioned,
                 explanation: Explanation::Text(reason),
             };
+        }
+        Outcome::Pending(rule @ Rule::MultiNodeUnsupported) => {
+            (Summary::Unsupported, Explanation::Rule(rule))
         }
         Outcome::Pending(rule) => (Summary::Pending, Explanation::Rule(rule)),
         Outcome::Invalid(rule) => (Summary::Invalid, Explanation::Rule(rule)),

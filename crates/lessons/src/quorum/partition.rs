@@ -140,6 +140,8 @@ impl Stage {
 pub struct Failover {
     /// The leader before the cut.
     pub old_leader: MemberId,
+    /// The member that wins the election.
+    pub successor: MemberId,
     /// The latest stage that has been reached.
     pub stage: Stage,
     election: Timing,
@@ -300,6 +302,7 @@ impl Partition {
         let timers = self.world.settings().timers;
         self.failover = Some(Failover {
             old_leader,
+            successor: self.leader(),
             stage: Stage::Cut,
             election: self.world.write_pause().duration(timers),
             step_down: timers.step_down(),

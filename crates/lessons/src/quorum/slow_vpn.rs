@@ -202,7 +202,7 @@ impl SlowVpn {
         let (tone, summary, reason) = match self.margin() {
             _ if !self.is_leader_down => (Tone::Success, Text::Local, Text::LocalReason),
             LinkMargin::Ample => (Tone::Success, Text::Elected, Text::AmpleReason),
-            LinkMargin::Thin => (Tone::Danger, Text::Elected, Text::ThinReason),
+            LinkMargin::Thin => (Tone::Danger, Text::Thin, Text::ThinReason),
             LinkMargin::Exceeded => (Tone::Danger, Text::NoLeader, Text::NoLeaderReason),
         };
         let render = |text: Text| {
@@ -245,9 +245,12 @@ texts! {
             "m1 が選ばれ、コミットのたびに {time} ミリ秒かかる。",
             "m1 is elected, and every commit takes {time} ms.";
         AmpleReason: "2 票目は VPN の向こうにしかない。", "The only second vote is across the VPN.";
+        Thin:
+            "m1 は選ばれたが、往復 {time} ミリ秒では、遅延の揺らぎで再選挙になりうる。",
+            "m1 is elected, but at {time} ms per commit, jitter can force a new election.";
         ThinReason:
-            "etcd の推奨は選挙タイムアウト（1 秒）の 1/10 以内。揺らぐと再選挙になる。",
-            "etcd advises at most a tenth of the 1 s election timeout. Jitter can now force an election.";
+            "etcd の推奨は、選挙タイムアウト（1 秒）の 1/10 以内。",
+            "etcd advises at most a tenth of the 1 s election timeout.";
         NoLeader:
             "票が毎回間に合わず、何もコミットされない。",
             "Every vote comes too late, so nothing commits.";

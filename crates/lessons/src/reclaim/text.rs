@@ -19,7 +19,7 @@ texts! {
         Reserve: "PVC 用に予約", "Reserve it";
         Deleted: "削除済み", "deleted";
         Takeaway:
-            "Delete は PVC と一緒にデータを消す。Retain は残すが、バインドし直すのは手作業だ。",
+            "Delete は PVC と一緒にデータを消す。Retain ならデータは残るが、バインドし直すのは手作業だ。",
             "Delete removes the data with the PVC; Retain keeps it for you to rebind.";
     }
 }
@@ -63,6 +63,9 @@ texts! {
             "間に合ったので、PVC が消えても pv-1 は残る。",
             "In time: pv-1 will outlive the PVC.";
         TooLate: "pv-1 はもうなく、データは戻らない。", "pv-1 is gone, and its data cannot come back.";
+        PodPending:
+            "PVC がないので、web は Pending のまま。",
+            "web stays Pending, because its PVC does not exist.";
         Recovered: "新しい PVC で、元のデータを使える。", "The new PVC has the original data.";
     }
 }
@@ -83,6 +86,9 @@ texts! {
         Lost:
             "同名で再作成しても、データは戻らない。",
             "Reusing the name does not restore deleted data.";
+        PodPending:
+            "Pod を作っても、その PVC は作られない。",
+            "Creating a pod does not create its PVC.";
         Released:
             "Retain では、PVC がなくなっても PV は削除されない。",
             "With Retain, a PV outlives its PVC.";
@@ -98,9 +104,6 @@ texts! {
         Recovered:
             "pv-1 は、この名前の PVC のために予約されていた。",
             "pv-1 was reserved for a PVC with this name.";
-        PodPending:
-            "PVC がないので、web は Pending のまま。",
-            "web stays Pending, because its PVC does not exist.";
         Rescued:
             "PVC の削除は取り消せないが、PV のポリシーは PVC が消えるまで変更できる。",
             "The PVC's deletion cannot be canceled, but the PV's policy can change until the PVC is gone.";
@@ -183,7 +186,10 @@ fn verdict_texts(world: &World, last: Option<UserAction>) -> VerdictTexts {
         return terminating;
     }
 
-    let mut texts = match location {
+    match location {
+        _ if has_pod && !has_claim && last == Some(UserAction::TogglePod) => {
+            VerdictTexts::plain(Summary::PodPending, Reason::PodPending)
+        }
         // Deleted PVCs stay in the world, so a second one means that the PVC was recreated.
         DataLocation::Claimed if world.claims().count() > 1 => {
             VerdictTexts::success(Summary::Recovered, Reason::Recovered)
@@ -203,9 +209,5 @@ fn verdict_texts(world: &World, last: Option<UserAction>) -> VerdictTexts {
             VerdictTexts::plain(Summary::Available, Reason::BoundElsewhere)
         }
         DataLocation::Available => VerdictTexts::plain(Summary::Available, Reason::Available),
-    };
-    if has_pod && !has_claim {
-        texts.reason = Reason::PodPending;
     }
-    texts
 }

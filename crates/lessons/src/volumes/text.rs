@@ -343,10 +343,15 @@ pub fn step_verdict(
     lang: Lang,
 ) -> Verdict {
     let mut state = State::new(world, claim);
-    let is_creation = step.is_some_and(|step| matches!(step.command, Command::CreateClaim(_)));
-    if is_creation && state.status == StatusText::Unattached {
-        state.status = StatusText::Provisioned;
-    }
+    state.status = match (state.status, step.and_then(|it| it.events().first())) {
+        (StatusText::Unattached, Some(Event::ClaimCreated { .. })) => StatusText::Provisioned,
+        (StatusText::Attached | StatusText::AttachedInZone, Some(Event::Unmounted { .. }))
+            if !state.has_unconfirmed_pods() =>
+        {
+            StatusText::StillAttached
+        }
+        (status, _) => status,
+    };
     let status = state.verdict(lang);
     match step.map(|step| &step.outcome) {
         Some(Err(error)) => Verdict {

@@ -2,11 +2,12 @@
 
 use super::{deadlock, markdown};
 use crate::text::PageText;
+use crate::view::Command;
 use crate::view::{TimelineView, assumptions, finding_rule, headline, rule_id, slug, steps};
 use tsunagu_i18n::Lang;
 use tsunagu_site::paths;
 use tsunagu_ui::clipboard;
-use tsunagu_ui::components::{Command, Icon, Shape};
+use tsunagu_ui::components::{Icon, Shape};
 use tsunagu_why::text::Label;
 use tsunagu_why::{
     Layout, LocalizedDiagnostic, LocalizedNextStep, LocalizedReason, Part, Pictures, Resolution,

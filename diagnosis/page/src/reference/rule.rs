@@ -1,6 +1,7 @@
 //! The reference page for one rule in the catalog of known errors.
 
 use super::{diagnosis_link, site_url};
+use crate::view::Command;
 use crate::view::steps;
 use tsunagu_catalog::text::{Label, operation, persistence};
 use tsunagu_catalog::{Rule, catalog};
@@ -9,7 +10,6 @@ use tsunagu_site::lesson::Lesson;
 use tsunagu_site::lessons::LESSONS;
 use tsunagu_site::paths;
 use tsunagu_ui::ARROW;
-use tsunagu_ui::components::Command;
 use tsunagu_why::{LocalizedFix, text as why};
 use yew::prelude::*;
 

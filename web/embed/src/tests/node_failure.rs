@@ -38,9 +38,24 @@ async fn only_the_node_that_still_runs_corrupts_the_file() {
     );
     assert!(figure.has_takeaway());
 
-    figure.show_event(0).await;
-    figure.assert_verdict_contains("alive, and still writing");
-    assert_eq!(figure.count(".garbled"), 0);
+    // The old pod runs throughout, and nothing is damaged until the new one writes too.
+    for (event, attached, verdict) in [
+        (0, &["node-a"][..], "alive, and still writing"),
+        (1, &[], "without asking node-a"),
+        (2, &["node-b"], "without asking node-a"),
+    ] {
+        figure.show_event(event).await;
+        figure.assert_verdict_contains(verdict);
+        let nodes = |filter| {
+            figure.attributes(
+                &format!("[data-failure=network] .node{filter}"),
+                "data-node",
+            )
+        };
+        assert_eq!(nodes("[data-attached=true]"), attached);
+        assert_eq!(nodes(":has([data-pod])"), ["node-a"]);
+        assert_eq!(figure.count(".garbled"), 0);
+    }
 
     figure.click_action("reset").await;
     figure
@@ -60,7 +75,7 @@ async fn answer_is_hidden_until_the_reader_has_guessed() {
     assert!(!figure.text("[data-lesson]").contains("waits for node-a"));
     assert_eq!(
         figure.attributes(".suggested", "data-value"),
-        ["1", "6", "11", "never"]
+        ["11", "15", "20", "never"]
     );
 
     figure.click("[data-value='11']").await;
@@ -97,7 +112,9 @@ async fn the_verdict_follows_the_scrubber() {
     figure.show_event(1).await;
     assert_eq!(figure.outcome(), "taint-tolerated");
     figure.assert_verdict_contains("node-a is NotReady");
-    assert_eq!(figure.count(".two-writers"), 0);
+    figure.show_event(3).await;
+    figure.assert_verdict_contains("The taint declares");
+    assert_eq!(figure.count(".two-writers, .bar.running[data-lane='1']"), 0);
 }
 
 #[wasm_bindgen_test]
@@ -153,7 +170,8 @@ async fn powering_the_node_on_does_not_risk_a_second_writer() {
 #[wasm_bindgen_test]
 async fn next_goes_from_event_to_event() {
     let figure = MountedFigure::new("downtime").await;
-    figure.click("[data-value='6']").await;
+    figure.click("[data-value='20']").await;
+    assert_eq!(figure.text("[data-action=step]"), "Rewind");
     for verdict in ["still Ready", "NotReady", "Terminating", "never recovers"] {
         figure.click_action("step").await;
         figure.assert_verdict_contains(verdict);

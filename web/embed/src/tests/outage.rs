@@ -114,3 +114,16 @@ async fn machines_are_nested_in_their_failure_domains() {
         "[data-enclosure=site-a] [data-enclosure=rack-a1] [data-enclosure=hv-a] .machine";
     assert_eq!(figure.attributes(selector, "data-domain"), ["cp-1", "cp-2"]);
 }
+
+#[wasm_bindgen_test]
+async fn the_verdict_tells_each_step_of_the_recovery() {
+    let figure = MountedFigure::new("outage").await;
+    toggle(&figure, "node-a1").await;
+    for (event, verdict) in ["cannot use wiki", "avoid unreachable", "replacement pod"]
+        .into_iter()
+        .enumerate()
+    {
+        figure.show_event(event).await;
+        figure.assert_verdict_contains(verdict);
+    }
+}

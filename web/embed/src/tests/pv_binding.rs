@@ -31,7 +31,7 @@ async fn after_the_first_click_every_pv_shows_whether_it_matches() {
     );
 
     figure.choose("size", "10G").await;
-    figure.assert_verdict_contains("data binds to pv-1");
+    figure.assert_verdict_contains("PVC binds to pv-1");
 }
 
 #[wasm_bindgen_test]

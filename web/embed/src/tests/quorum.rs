@@ -135,6 +135,7 @@ async fn an_isolated_leader_is_replaced_and_causes_no_split_brain() {
     assert_eq!(marked_leaders(&figure), ["m3"]);
     write_in(&figure, "site-a").await;
     figure.assert_verdict_contains("The write hangs");
+    assert_eq!(figure.attributes(".suggested", "data-action"), ["step"]);
 
     figure.click_action("step").await;
     assert_eq!(member_states(&figure), "writes writes stale");
@@ -161,10 +162,16 @@ async fn a_slow_vpn_stops_writes_only_once_its_vote_is_needed() {
     figure.click_action("toggle-leader").await;
     assert_eq!(member_states(&figure), "stale down stale");
     assert_eq!(figure.attribute("[role=switch]", "aria-checked"), "false");
-    figure.show_event(2).await;
-    figure.assert_verdict_contains("m1 starts over");
+    for (event, verdict) in ["heartbeats stop", "m1 asks m3", "m1 starts over"]
+        .into_iter()
+        .enumerate()
+    {
+        figure.show_event(event).await;
+        figure.assert_verdict_contains(verdict);
+        assert_eq!(figure.count("[data-state=writes], .crown"), 0);
+    }
     figure.slide("[data-action=round-trip]", "4").await;
-    figure.assert_verdict_contains("every commit takes 800 ms");
+    figure.assert_verdict_contains("800 ms per commit, jitter");
 }
 
 #[wasm_bindgen_test]

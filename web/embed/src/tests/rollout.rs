@@ -40,7 +40,7 @@ async fn update_on_the_other_node_deadlocks() {
     assert_eq!(figure.outcome(), "rollout-waiting");
     assert_eq!(figure.count(".wait"), 2);
     assert_eq!(
-        figure.text(".evidence :first-child").trim(),
+        figure.text(".evidence > :first-child").trim(),
         r#"Multi-Attach error for volume "pv-1" Volume is already used by pod(s) web-1"#
     );
     assert!(

@@ -18,9 +18,9 @@ pub(crate) struct Clock {
 impl Clock {
     /// Returns a clock that shows each event for long enough to read its sentence, and any wait for
     /// a few seconds at most. See [`Clock::new`].
-    pub(crate) fn compressed(events: &[Millis], tail: Millis) -> Clock {
-        Clock::new(events, tail, |wait| {
-            BEAT * (3 + (wait.0 / Millis::minutes(2).0).min(5) as u32)
+    pub(crate) fn compressed(events: &[Millis]) -> Clock {
+        Clock::new(events, Millis::ZERO, |wait| {
+            BEAT * (4 + (wait.0 / Millis::minutes(2).0).min(4) as u32)
         })
     }
 
@@ -39,12 +39,27 @@ impl Clock {
         Clock { marks, position }
     }
 
+    /// Extends a clock that stands at its end by three beats of one second each. Pods then write so
+    /// few lines that the earlier ones are still on the disk.
+    pub(crate) fn with_last_writes(mut self) -> Clock {
+        let end = self.marks.len() - 1;
+        self.position += 3 * BEAT;
+        self.marks[end] = (self.marks[end].0 + Millis::secs(3), self.position);
+        self
+    }
+
     /// Returns the clock at rest on an event. On the last one, it stands at its end.
     pub(crate) fn resting_on(mut self, event: usize) -> Clock {
         if event < self.last_event() {
             self.position = self.span(event).start;
         }
         self
+    }
+
+    /// Returns the clock at rest on the latest event that has happened by `time`.
+    pub(crate) fn resting_at(self, time: Millis) -> Clock {
+        let event = self.marks[1..].partition_point(|mark| mark.0 <= time);
+        self.resting_on(event)
     }
 
     /// Moves to a position, but not beyond the end.
@@ -147,8 +162,8 @@ mod tests {
 
     #[test]
     fn a_long_wait_is_compressed_and_simultaneous_events_are_shown_in_turn() {
-        let mut clock = Clock::compressed(&[0, 0, 600].map(Millis::secs), Millis::ZERO);
-        let seen = [0, 3 * BEAT, 7 * BEAT, u32::MAX].map(|position| {
+        let mut clock = Clock::compressed(&[0, 0, 600].map(Millis::secs));
+        let seen = [0, 4 * BEAT, 8 * BEAT, u32::MAX].map(|position| {
             clock.seek(position);
             format!("{} {} ×{}", clock.event(), clock.label(), clock.speed())
         });
@@ -160,13 +175,13 @@ mod tests {
 
     #[test]
     fn pods_go_on_writing_after_the_last_event() {
-        let clock = Clock::compressed(&[0, 6].map(Millis::secs), Millis::secs(3));
+        let clock = Clock::compressed(&[0, 8].map(Millis::secs)).with_last_writes();
         let beats = clock
             .past_beats()
             .map(|(event, time)| (event, time.0 / 1000));
         assert_eq!(
             Vec::from_iter(beats),
-            [(0, 0), (0, 2), (0, 4), (1, 6), (1, 7), (1, 8)]
+            [(0, 0), (0, 2), (0, 4), (0, 6), (1, 8), (1, 9), (1, 10)]
         );
     }
 }

@@ -21,7 +21,7 @@ pub(crate) struct Demo<S: State> {
     pub(super) clock: Option<Clock>,
     pub(super) is_playing: bool,
     /// Whether the clock has moved since the last step.
-    has_played: bool,
+    pub(super) has_played: bool,
     /// The discovery that the last step has made, until playback has shown it.
     answered: Option<S::Discovery>,
     /// Changes whenever the motion must start again.
@@ -78,9 +78,12 @@ impl<S: State> Demo<S> {
     }
 
     /// Returns the next action toward that discovery and the text of its hint, or `None` once the
-    /// reader has made them all. While the answer to a question is playing, the hint is that question.
+    /// reader has made them all. While the clock plays toward a result, the hint is only a question.
     pub(crate) fn hint(&self, lang: Lang) -> Option<(Action<S::Click>, String)> {
-        if let Some(goal) = self.answered.filter(|_| self.has_played) {
+        let is_under_way =
+            self.is_playing && self.clock.as_ref().is_some_and(|it| !it.is_settled());
+        let answered = self.answered.filter(|_| self.has_played);
+        if let Some(goal) = answered.or(self.goal().filter(|_| is_under_way)) {
             let question = self.state.question(goal, lang);
             return Some((Action::Playback(Playback::Next), question.into()));
         }
@@ -101,7 +104,7 @@ impl<S: State> Demo<S> {
     }
 
     pub(super) fn is_paused(&self) -> bool {
-        self.has_played && !self.is_playing && self.clock.as_ref().is_some_and(|it| !it.is_over())
+        !self.is_playing && self.clock.as_ref().is_some_and(|it| !it.is_over())
     }
 
     /// Records the discoveries that the state shows, and returns the first new one.
@@ -164,6 +167,9 @@ impl<S: State> Reducible for Demo<S> {
     type Action = Action<S::Click>;
 
     fn reduce(self: Rc<Self>, action: Self::Action) -> Rc<Self> {
+        if matches!(action, Action::Playback(_)) && self.clock.is_none() {
+            return self;
+        }
         let mut demo = Demo::clone(&self);
         let (mut is_new_step, mut last_click) = (false, None);
         match action {

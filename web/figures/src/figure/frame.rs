@@ -8,8 +8,8 @@ use super::state::{Action, Context, Playback, State, Tool};
 use super::{FigureEvent, FigureProps, progress, use_change};
 use std::rc::Rc;
 use tsunagu_i18n::{Lang, Tone};
-use tsunagu_ui::Label;
 use tsunagu_ui::components::{Guide, Toolbar, Verdict};
+use tsunagu_ui::{Label, unbroken};
 use yew::prelude::*;
 
 /// Renders an interactive figure. `opening` is called once, for the state before the first click.
@@ -91,10 +91,16 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
     let on_event = props.host.on_event.clone();
     use_change(event, move |event| on_event.emit(event.clone()));
 
-    let code = match demo.clock {
-        Some(_) => demo.state.permalink().into(),
-        None => demo.code.clone(),
-    };
+    // These stay the same between two events of the clock, while each frame is rendered.
+    let derived = use_memo((demo.run, lang), |_| {
+        let code = match demo.clock {
+            Some(_) => demo.state.permalink().into(),
+            None => demo.code.clone(),
+        };
+        let (cues, elapsed) = demo.motion();
+        (code, demo.hint(lang), Rc::<[Cue]>::from(cues), elapsed)
+    });
+    let (code, hint, cues, elapsed) = (*derived).clone();
     let on_show = props.host.on_show.clone();
     use_change(code.clone(), move |code| on_show.emit(code.clone()));
 
@@ -107,7 +113,7 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
         })
     });
 
-    let (next, hint) = demo.hint(lang).unzip();
+    let (next, hint) = hint.unzip();
     let suggest_reset = next == Some(Action::Tool(Tool::Reset));
     let (is_playing, is_paused) = (demo.is_playing, demo.is_paused());
     let suggested = is_paused && next == Some(Action::Playback(Playback::Next));
@@ -120,11 +126,6 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
         on_click,
         clock: demo.clock.clone(),
     });
-    let motion = use_memo(demo.run, |_| {
-        let (cues, elapsed) = demo.motion();
-        (Rc::<[Cue]>::from(cues), elapsed)
-    });
-    let (cues, elapsed) = (*motion).clone();
     let figure = use_node_ref();
     let mut root = html! {
         <section
@@ -150,7 +151,7 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
                 <Guide {lang} {hint} takeaway={view.takeaway} />
             </div>
             { view.footer }
-            <Motion run={demo.run} {cues} {elapsed} {is_paused} />
+            <Motion run={demo.run} {cues} {elapsed} is_paused={is_paused && demo.has_played} />
         </section>
     };
     if let Html::VTag(tag) = &mut root {
@@ -168,7 +169,7 @@ pub(crate) fn transcript(text: &str) -> Html {
     html! {
         <pre class="evidence" lang="en">
             for line in text.split_inclusive('\n') {
-                <span class={classes!(line.starts_with('$').then_some("input"))}>{ line }</span>
+                <span class={classes!(line.starts_with('$').then_some("input"))}>{ unbroken(line) }</span>
             }
         </pre>
     }

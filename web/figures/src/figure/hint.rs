@@ -1,6 +1,6 @@
 //! The control that a figure outlines, and the words that name it.
 
-use super::state::{Action, Tool};
+use super::state::{Action, Playback, Tool};
 use tsunagu_i18n::template::fill;
 use tsunagu_i18n::{Lang, texts};
 use tsunagu_ui::Label;
@@ -59,6 +59,16 @@ impl<C> Hint<C> {
             action: Action::Tool(Tool::Reset),
             instruction: Instruction::Reset,
             control: Label::Reset.text(lang).into(),
+            object: "",
+        }
+    }
+
+    /// Returns the hint to go on to the clock's next event.
+    pub(crate) fn next(lang: Lang) -> Hint<C> {
+        Hint {
+            action: Action::Playback(Playback::Next),
+            instruction: Instruction::Click,
+            control: Label::Next.text(lang).into(),
             object: "",
         }
     }

@@ -83,6 +83,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
             {lang} {is_playing} {suggested}
             position={clock.position().div_ceil(SLIDER_STEP) as usize}
             last={clock.length().div_ceil(SLIDER_STEP) as usize}
+            rewinds={clock.is_over()}
             time={clock.label()}
             speed={Some(clock.speed()).filter(|&speed| is_playing && speed > 1)}
             onplay={dispatch.reform(move |()| toggle)}

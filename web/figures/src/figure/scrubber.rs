@@ -24,12 +24,15 @@ pub struct ScrubberProps {
     pub is_playing: bool,
     /// Whether to highlight the button for the next event as the suggested click.
     pub suggested: bool,
+    /// Whether that button goes back to the first event instead.
+    #[prop_or_default]
+    pub rewinds: bool,
     /// Whether the buttons are shown as having nothing to do.
     #[prop_or_default]
     pub is_disabled: bool,
     /// Called to play or to pause.
     pub onplay: Callback<()>,
-    /// Called to jump to the next event.
+    /// Called to jump to the next event, or to rewind.
     pub onnext: Callback<()>,
     /// Called with the new position of the slider.
     pub onseek: Callback<usize>,
@@ -55,6 +58,18 @@ pub fn Scrubber(props: &ScrubberProps) -> Html {
     } else {
         (Label::Play.text(lang), Shape::Play)
     };
+    let next = if props.rewinds {
+        Label::Rewind
+    } else {
+        Label::Next
+    };
+    // Yew sets `value` before `max`, so the browser clamps it to the old maximum.
+    let slider = use_node_ref();
+    use_effect_with((slider.clone(), last), move |(slider, _)| {
+        if let Some(slider) = slider.cast::<HtmlInputElement>() {
+            slider.set_value(&position.to_string());
+        }
+    });
     html! {
         <div class="scrubber">
             if last > 0 {
@@ -70,6 +85,7 @@ pub fn Scrubber(props: &ScrubberProps) -> Html {
                     <Icon {shape} />
                 </button>
                 <input
+                    ref={slider}
                     type="range"
                     data-action="scrub"
                     max={last.to_string()}
@@ -91,7 +107,7 @@ pub fn Scrubber(props: &ScrubberProps) -> Html {
                     aria-disabled={disabled}
                     onclick={props.onnext.reform(drop)}
                 >
-                    { Label::Next.text(lang) }
+                    { next.text(lang) }
                 </button>
             }
         </div>

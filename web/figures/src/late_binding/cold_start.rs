@@ -23,12 +23,11 @@ const SPEED: u32 = 4;
 
 impl Drawn for Race {
     fn captions(&self, context: &Context<Conditions>) -> Captions {
-        let is_over = context.clock.as_ref().is_some_and(Clock::is_settled);
-        messages::captions(self, is_over, context.lang)
+        messages::captions(self, context.clock.as_ref().map(Clock::now), context.lang)
     }
 
     fn clock(&self) -> Option<Clock> {
-        let [cold, warm] = [&self.cold, &self.warm].map(|it| latency::total(it).typical);
+        let [cold, warm] = self.totals();
         let events = [Millis::ZERO, cold.max(warm)];
         self.is_started
             .then(|| Clock::new(&events, Millis::ZERO, |time| time.0 as u32 / SPEED))

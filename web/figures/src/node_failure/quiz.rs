@@ -1,4 +1,4 @@
-//! The quiz that opens the lesson: how long after its node fails does a pod run again?
+//! The quiz of `downtime`: how long after its node fails does a pod run again?
 
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::node_failure::Guess;

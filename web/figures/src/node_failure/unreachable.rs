@@ -150,7 +150,7 @@ fn clock(cluster: &Cluster) -> Option<Clock> {
     let events = Vec::from_iter(cluster.frames.iter().map(|&(time, _)| time));
     cluster
         .is_forced()
-        .then(|| Clock::compressed(&events, Millis::secs(3)))
+        .then(|| Clock::compressed(&events).with_last_writes())
 }
 
 fn frame(cluster: &Cluster, playback: Option<&Clock>) -> Frame {
@@ -281,8 +281,13 @@ mod tests {
             Unreachable::new(Vec::new()),
             clicks.as_flattened(),
             |state| {
-                (state.clusters.each_ref())
-                    .map(|it| (it.is_forced(), it.is_powered(), it.is_damaged()))
+                (state.clusters.each_ref()).map(|it| {
+                    (
+                        it.is_forced(),
+                        Frame::new(&it.world).running,
+                        it.is_damaged(),
+                    )
+                })
             },
         );
     }

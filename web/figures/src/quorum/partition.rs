@@ -40,8 +40,7 @@ impl Vpn {
             }
             Outcome::Committed(commit) if commit.via == leader => Some(Question::LocalCommit),
             Outcome::Failover(Stage::SteppedDown) => Some(Question::Failover),
-            Outcome::Rejected(Click::Write(_), _)
-            | Outcome::Stalled(Click::Write(Side::Minority)) => Some(Question::MinorityWrite),
+            Outcome::Rejected(Click::Write(_), _) => Some(Question::MinorityWrite),
             _ => None,
         }
     }
@@ -62,7 +61,10 @@ impl State for Vpn {
     fn apply(&mut self, click: Click) {
         // Going back undoes the clicks since the cut. If there were none, any seek replaces the last.
         let is_untouched = matches!(self.clicks[..], [.., Click::ToggleVpn, _]);
-        self.clicks.pop_if(|last| matches!((*last, click), (Click::Seek(from), Click::Seek(to)) if is_untouched || to <= from));
+        self.clicks.pop_if(|last| match (*last, click) {
+            (Click::Seek(from), Click::Seek(to)) => is_untouched || to <= from,
+            _ => false,
+        });
         self.clicks.push(click);
         self.state = Partition::replay(&self.clicks);
         if click == Click::ToggleVpn && self.state.failover.is_some() {
@@ -77,7 +79,7 @@ impl State for Vpn {
                 .time_of(stage)
                 .map_or(Millis::ZERO, |it| it.typical)
         });
-        Some(Clock::compressed(&events, Millis::ZERO).resting_on(failover.stage as usize))
+        Some(Clock::compressed(&events).resting_on(failover.stage as usize))
     }
 
     fn plays_from(&self, click: &Click) -> Option<usize> {
@@ -116,6 +118,12 @@ impl State for Vpn {
             _ => Side::Minority,
         };
         match question {
+            _ if state
+                .failover
+                .is_some_and(|it| it.stage < Stage::SteppedDown) =>
+            {
+                Hint::next(lang)
+            }
             Question::MinorityWrite if state.is_cut() => write("site-b", Side::Minority),
             _ if state.is_cut() => Instruction::BackOn.hint(Click::ToggleVpn, "vpn"),
             _ if question != Question::MinorityWrite

@@ -150,6 +150,7 @@ pub fn cluster(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
             let failure = clicks.last().map_or(Failure::Power, |click| click.0);
             let cluster = unreachable::Cluster::after(failure, &clicks);
             Terminal {
+                is_in_figure: true,
                 orders: crate::node_failure::unreachable::orders(&cluster, None),
                 ..failed_node(&cluster.world, &cluster.events)
             }

@@ -3,7 +3,6 @@
 use super::Captions;
 use crate::Verdict;
 use crate::late_binding::cold_start::{Conditions, Race};
-use crate::late_binding::latency;
 use alloc::borrow::ToOwned;
 use alloc::format;
 use alloc::string::String;
@@ -37,6 +36,9 @@ texts! {
     /// The verdicts and the takeaway.
     enum Text {
         NotStarted: "2 つのセッションを同時に始める。", "Two sessions start at the same moment.";
+        WarmFirst:
+            "プールのエージェントは作業を始めたが、新しい Pod はまだ起動中。",
+            "The pool's agent is at work, while the new pod is still starting.";
         Legend:
             "塗りつぶした棒は公表値、白抜きの棒は私たちの推定。どれも GKE での実測ではない。",
             "Solid bars are published times, and hollow bars are our estimates. We did not measure GKE.";
@@ -126,10 +128,12 @@ fn duration_with_units(Millis(millis): Millis, milliseconds: &str, seconds: &str
     format!("{}.{} {seconds}", tenths / 10, tenths % 10)
 }
 
-/// Returns the captions that compare a cold and a warm start. They give the result only once the
-/// race `is_over`.
+/// Returns the captions that compare a cold and a warm start. `now` is the time since both began,
+/// if they have.
 #[must_use]
-pub fn captions(race: &Race, is_over: bool, lang: Lang) -> Captions {
+pub fn captions(race: &Race, now: Option<Millis>, lang: Lang) -> Captions {
+    let [cold, warm] = race.totals();
+    let is_over = now >= Some(cold.max(warm));
     let reason = match race.conditions {
         _ if !is_over => Text::Legend,
         Conditions::ExistingVolume => Text::ExistingVolume,
@@ -137,15 +141,16 @@ pub fn captions(race: &Race, is_over: bool, lang: Lang) -> Captions {
         Conditions::CachedImage => Text::CachedImage,
         Conditions::EmptyPool => Text::EmptyPool,
     };
-    let (tone, summary) = if !is_over {
+    let (tone, summary) = if now < Some(warm) {
         (Tone::Plain, Text::NotStarted)
+    } else if !is_over {
+        (Tone::Plain, Text::WarmFirst)
     } else if race.is_adopted {
         (Tone::Success, Text::Totals)
     } else {
         (Tone::Plain, Text::Totals)
     };
-    let [cold, warm] = [&race.cold, &race.warm]
-        .map(|phases| duration_in_sentence(latency::total(phases).typical, lang));
+    let [cold, warm] = [cold, warm].map(|time| duration_in_sentence(time, lang));
     Captions {
         verdict: Verdict {
             tone,

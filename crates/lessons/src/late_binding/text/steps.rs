@@ -42,7 +42,7 @@ texts! {
             "オフにするとノードを drain する。",
             "Switch this off to drain the node.";
         NoEffect: "もう何も変わらない。", "This no longer changes anything.";
-        Claimed: "{pod} を確保し、ファイナライザーで保持する。", "The SandboxClaim adopts {pod}.";
+        Claimed: "{pod} を確保し、ファイナライザーで保持する。", "It holds the claim on {pod}.";
         PodProtected: "Pod オブジェクトの削除を待たせる。", "The finalizer delays deletion of the Pod.";
         Mounted: "デーモンが {volume} をマウントする。", "The daemon mounts {volume} in {pod}.";
         Wrote: "エージェントがファイルを 1 つ書く。", "The agent starts and writes a file.";
@@ -65,6 +65,9 @@ texts! {
     /// The outcome of a run.
     enum Summary {
         Kept: "{volume} のファイルは、{next} に引き継がれた。", "{next} resumes with all files on {volume}.";
+        KeptAnyway:
+            "Pod のファイナライザーがなくても、ファイルは {next} に引き継がれた。",
+            "Even without the pod finalizer, {next} resumes with all files.";
         Wiped:
             "kubelet が emptyDir ごと、{volume} のファイルをすべて削除した。",
             "All files on {volume} were deleted, along with the emptyDir.";
@@ -192,6 +195,9 @@ fn verdict(run: &GuideRun, lang: Lang) -> Verdict {
     let outcome = run.outcome();
     let is_working = |pod| matches!(run.final_state().pod(pod).agent, Agent::Working(_));
     let summary = match outcome {
+        Outcome::FilesKept if run.cause() == Some(Deviation::Skip(GuideStep::PodFinalizer)) => {
+            Summary::KeptAnyway
+        }
         Outcome::FilesKept => Summary::Kept,
         Outcome::FilesWiped => Summary::Wiped,
         Outcome::ConcurrentWriters if is_working(POD) && is_working(run.next_pod()) => {

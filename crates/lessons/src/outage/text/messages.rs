@@ -137,6 +137,12 @@ texts! {
     pub(super) enum Summary {
         Healthy: "現在はすべて正常。", "Everything is up.";
         Unnoticed: "ユーザーへの影響はない。", "Users are not affected.";
+        Rerouted:
+            "障害が検知され、{apps} へのリクエストは応答する Pod だけに届く。",
+            "The failure is noticed, so requests to {apps} now avoid unreachable pods.";
+        Replaced:
+            "{apps} の代わりの Pod が、ほかのノードで起動する。",
+            "A replacement pod for {apps} starts on another node.";
         Available:
             "サービスも変更操作も、すべて使える。",
             "Apps are usable, and changes still work.";

@@ -119,6 +119,20 @@ pub fn verdict(layout: &Layout, report: &OutageReport, lang: Lang) -> Verdict {
     }
 }
 
+/// Returns what Kubernetes has repaired in the last second of an outage, if anything.
+#[must_use]
+pub fn progress(report: &OutageReport, lang: Lang) -> Option<Verdict> {
+    let describe = |summary: Summary, applies: fn(&OutageReport, usize) -> bool| {
+        let apps = (0..report.workloads.len()).filter(|&index| applies(report, index));
+        let names =
+            Vec::from_iter(apps.map(|index| workload_name(report, &report.workloads[index])));
+        let text = fill(summary.text(lang), &[("apps", &join_names(&names, lang))]);
+        (!names.is_empty()).then(|| Verdict::new(Tone::Plain, text))
+    };
+    describe(Summary::Replaced, OutageReport::has_just_gained_pods)
+        .or_else(|| describe(Summary::Rerouted, OutageReport::has_just_pruned_endpoints))
+}
+
 fn is_down(availability: Availability) -> bool {
     matches!(availability, Availability::None(_))
 }

@@ -6,7 +6,7 @@ texts! {
     /// A label that does not refer to any simulated object.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
-        Title: "落ちても耐えられる拠点は？", "Which site can you lose?";
+        Title: "どの拠点なら落ちてもよい？", "Which site can you lose?";
         Takeaway:
             "書き込みには、互いに通信できる過半数が要る。台数を増やすより、同時に止まらない場所に置く。",
             "Writes need a connected majority. Separating the members helps more than adding members.";
@@ -34,13 +34,13 @@ texts! {
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Question {
         TwoSites:
-            "2 拠点のうち site-a が停電したら、書き込みは続くだろうか？",
+            "2 拠点のうち site-a が停電したら、書き込みは続く？",
             "With two sites, do writes continue if site-a loses power?";
         ThreeSites:
-            "3 拠点に 1 台ずつなら、拠点を 1 つ失っても耐えられるだろうか？",
+            "3 拠点に 1 台ずつなら、拠点を 1 つ失っても耐えられる？",
             "Does one member in each of three sites survive losing a site?";
         Disconnected:
-            "3 台とも動いているのに、書き込みが止まることはあるだろうか？",
+            "3 台とも動いているのに、書き込みが止まることはある？",
             "Can writes stop while all three members are running?";
     }
 }

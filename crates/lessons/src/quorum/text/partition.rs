@@ -16,7 +16,7 @@ texts! {
     pub enum Label {
         Title: "VPN が切れたら？", "What if the VPN goes down?";
         Takeaway:
-            "VPN が足すのは遅延で、票ではない。切れたときに書き込めるのは、過半数のいる側だけ。",
+            "VPN でつないでも、票は増えず遅延が増える。切れたときに書き込めるのは、過半数のいる側だけ。",
             "A VPN adds latency, not votes. When it fails, only the side with the majority can write.";
         Write: "書き込む", "Write here";
         MakeLeader: "リーダーにする", "Make it the leader";
@@ -29,16 +29,16 @@ texts! {
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Question {
         LocalCommit:
-            "リーダーのいる site-a での書き込みは、VPN を待つだろうか？",
+            "リーダーのいる site-a での書き込みは、VPN を待つ？",
             "With the leader in site-a, does a write there wait for the VPN?";
         RemoteCommit:
-            "リーダーが site-b にいると、書き込みにどれだけかかるだろうか？",
+            "リーダーが site-b にいると、書き込みにどれだけかかる？",
             "How long does a write take with the leader in site-b?";
         Failover:
-            "リーダーが VPN の向こうに取り残されると、どうなるだろうか？",
+            "リーダーが VPN の向こうに取り残されると、どうなる？",
             "What happens to a leader that the VPN cuts off?";
         MinorityWrite:
-            "site-b は、独立したクラスターとして書き込めるだろうか？",
+            "site-b は、独立したクラスターとして書き込める？",
             "Can site-b continue as a separate cluster?";
     }
 }
@@ -219,6 +219,7 @@ pub fn failover_step(partition: &Partition, failover: Failover, stage: Stage, la
     let timing = failover.time_of(stage);
     let args = TemplateArgs {
         timing,
+        leader: Some(failover.successor),
         ..template_args(partition)
     };
     let render = |text: StepText| args.fill(text.text(lang), &partition.world, lang);

@@ -33,20 +33,20 @@ texts! {
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Question {
         SeparateHosts:
-            "2 拠点のまま、ホストを分ければ十分だろうか？",
+            "2 拠点のまま、ホストを分ければ十分？",
             "In two sites, is it enough to give each member its own host?";
         Learner:
-            "ラーナーを witness として足せば、1 票になるだろうか？",
+            "ラーナーを witness として足せば、1 票になる？",
             "Does a learner, added as a “witness”, provide a vote?";
-        Voter: "4 台目が投票メンバーなら、どうだろうか？", "Does a fourth voting member help?";
-        ThreeSites: "3 台だけで、単一障害点をなくせるだろうか？", "Can three members have no single point of failure?";
+        Voter: "4 台目が投票メンバーなら、どうなる？", "Does a fourth voting member help?";
+        ThreeSites: "3 台だけで、単一障害点をなくせる？", "Can three members have no single point of failure?";
     }
 }
 
 texts! {
     /// The sentences of the verdict, and the labels with placeholders.
     enum Message {
-        NoSinglePoint: "どれか 1 つを失っても書き込める。", "No single failure stops writes.";
+        NoSinglePoint: "どの 1 か所が止まっても書き込める。", "No single failure stops writes.";
         VotesLeft:
             "{domain} を失うと残りは {total} 票中 {count} 票で、{needed} 票に届かない。",
             "Losing {domain} leaves {count} of {total} votes, and {needed} are needed.";
@@ -87,16 +87,16 @@ pub fn verdict(layout: Layout, lang: Lang) -> Verdict {
         args.fill(message.text(lang), &world, lang)
     };
 
-    let (tone, summary, votes_left) = match layout.finding() {
-        Finding::SharedHost(_) => (Tone::Danger, Message::SharedHost, Message::VotesLeft),
-        Finding::MajoritySite(_) => (Tone::Danger, Message::MajoritySite, Message::VotesLeft),
-        Finding::Learner => (Tone::Danger, Message::Learner, Message::VotesLeft),
-        Finding::FourVoters => (Tone::Danger, Message::FourVoters, Message::VotesLeft),
-        Finding::NoSinglePoint => (
-            Tone::Success,
-            Message::NoSinglePoint,
-            Message::EnoughVotesLeft,
-        ),
+    let summary = match layout.finding() {
+        Finding::SharedHost(_) => Message::SharedHost,
+        Finding::MajoritySite(_) => Message::MajoritySite,
+        Finding::Learner => Message::Learner,
+        Finding::FourVoters => Message::FourVoters,
+        Finding::NoSinglePoint => Message::NoSinglePoint,
+    };
+    let (tone, votes_left) = match summary {
+        Message::NoSinglePoint => (Tone::Success, Message::EnoughVotesLeft),
+        _ => (Tone::Danger, Message::VotesLeft),
     };
     Verdict {
         tone,

@@ -4,7 +4,7 @@ use super::messages::StatusText;
 use super::state::State;
 use super::{command, in_words_of, step_verdict};
 use crate::Verdict;
-use crate::volumes::{Cluster, Scene, Settings, UserAction, latest_claim};
+use crate::volumes::{Cluster, NODE_B, Scene, Settings, UserAction, latest_claim};
 use tsunagu_i18n::template::{Punctuation, fill};
 use tsunagu_i18n::{Lang, Tone, texts};
 use tsunagu_model::Step;
@@ -21,6 +21,9 @@ texts! {
             "ボリュームが使えるようになったので、待っていた Pod が自動で起動した。",
             "The waiting pod started by itself as soon as the volume was free.";
         HasWritten: "Pod はファイルに 1 行書いた。", "The pod has written a line to the file.";
+        Moved:
+            "ファイルは壊れずに node-b へ移った。",
+            "The file has reached node-b intact.";
         StaysCorrupted: "壊れたファイルは元に戻らない。", "The file stays corrupted.";
         NoClaim: "PVC がないので、{pod} はスケジュールされない。", "{pod} is not scheduled: its PVC does not exist.";
         ZoneFull:
@@ -38,8 +41,8 @@ texts! {
             "何台からでも読めるが、書けない。中身はバックアップから用意した。",
             "Many nodes can read, but none can write. The file comes from a backup.";
         NowReadOnly:
-            "ReadOnlyMany は何台でも読めるが書けないので、中身はバックアップから用意した。",
-            "ReadOnlyMany lets many nodes read and none write, so the file is from a backup.";
+            "ReadOnlyMany なら何台でも読めるが、どの Pod も書けない。",
+            "ReadOnlyMany lets many nodes read, and no pod write.";
         FileShare:
             "複数のノードで書くには NFS などのファイルストレージが要る。実物はふつう、繋ぐ段を省く。",
             "Writing from many nodes needs file storage such as NFS. Real NFS usually skips the attach.";
@@ -93,7 +96,7 @@ pub fn replay_verdict(before: &Cluster, cluster: &Cluster, setting: &str, lang: 
         }
         Some(_) => (Text::Rejected, verdict.summary.clone()),
         None if new_mode == Some(AccessMode::ReadOnlyMany) => {
-            (Text::NowReadOnly, verdict.summary.clone())
+            (Text::NowReadOnly, verdict.full_text(lang))
         }
         None if now_succeeds && verdict.tone != Tone::Danger => (Text::NowAccepted, verdict.reason),
         None if new_mode == Some(AccessMode::ReadWriteMany) => {
@@ -157,11 +160,11 @@ fn describe(
             binding,
             ..
         } = cluster.settings;
-        let has_mounted = cluster
-            .last_steps()
-            .iter()
-            .flat_map(Step::events)
-            .any(|it| matches!(it, Event::Mounted { .. }));
+        let mut events = cluster.last_steps().iter().flat_map(Step::events);
+        let mounted_on = events.find_map(|event| match *event {
+            Event::Mounted { node, .. } => Some(node),
+            _ => None,
+        });
         let is_by_hand = matches!(
             last,
             None | Some(UserAction::StartPod(_) | UserAction::Mount(_))
@@ -181,7 +184,7 @@ fn describe(
                 VolumeBindingMode::Immediate => Text::Immediate,
                 VolumeBindingMode::WaitForFirstConsumer => Text::Waited,
             }),
-            _ if has_mounted && !is_by_hand => Some(Text::Started),
+            _ if mounted_on.is_some() && !is_by_hand => Some(Text::Started),
             // What the access mode allows is for the reader to find out. A replay, which has no
             // `step`, states it, because it may be why a pod is gone.
             (AccessMode::ReadWriteOnce, StatusText::Used) if is_by_hand && step.is_some() => {
@@ -191,6 +194,12 @@ fn describe(
         };
         if let Some(reason) = reason {
             verdict.reason = reason.text(lang).into();
+        }
+        let has_moved =
+            (cluster.scene, status, mounted_on) == (Scene::Moving, StatusText::Used, Some(NODE_B));
+        if has_moved && is_routine && !cluster.is_damaged() {
+            verdict.reason = verdict.full_text(lang);
+            verdict.summary = Text::Moved.text(lang).into();
         }
     }
     if is_accepted && status != StatusText::ConcurrentWriters && cluster.is_damaged() {

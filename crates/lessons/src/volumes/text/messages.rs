@@ -195,6 +195,12 @@ texts! {
         Attached:
             "{volume} は {nodes} にアタッチされている。",
             "{volume} is attached to {nodes}.";
+        StillAttached:
+            "使う Pod はなくなったが、{volume} は {nodes} にアタッチされたままだ。",
+            "No pod uses {volume} now, but it is still attached to {nodes}.";
+        AttachedUnconfirmed:
+            "{volume} は {nodes} にアタッチされたが、古い Pod もまだ書いているかもしれない。",
+            "{volume} is attached to {nodes}, but an old pod may still be writing.";
         AttachedInZone:
             "{volume} は {zone} に作られ、{nodes} にアタッチされている。",
             "{volume} was provisioned in {zone} and is attached to {nodes}.";

@@ -85,6 +85,13 @@ impl<'w> State<'w> {
         }
     }
 
+    /// Returns whether a pod may still be running after a force detach.
+    pub(super) fn has_unconfirmed_pods(&self) -> bool {
+        self.usage
+            .as_ref()
+            .is_some_and(|it| !it.unconfirmed.is_empty())
+    }
+
     pub(super) fn verdict(&self, lang: Lang) -> Verdict {
         Verdict {
             tone: self.tone,
@@ -211,6 +218,7 @@ impl<'w> VolumeUsage<'w> {
             },
             (0, _) if self.volume.zone.is_some() => StatusText::Zoned,
             (0, _) => StatusText::Unattached,
+            (_, 0) if self.may_have_hidden_writer() => StatusText::AttachedUnconfirmed,
             (_, 0) if self.volume.zone.is_some() => StatusText::AttachedInZone,
             (_, 0) => StatusText::Attached,
             (1, 1) if !self.volume.mode.is_multi_attach_allowed() => StatusText::Used,
@@ -231,10 +239,15 @@ impl<'w> VolumeUsage<'w> {
         }
     }
 
+    /// Returns whether a pod may still write to block storage that was force detached from its node.
+    fn may_have_hidden_writer(&self) -> bool {
+        !self.unconfirmed.is_empty() && !self.volume.mode.is_multi_attach_allowed()
+    }
+
     fn tone(&self, claim_phase: ClaimPhase) -> Tone {
         if self.volume.phase == VolumePhase::Deleted {
             Tone::Plain
-        } else if !self.unconfirmed.is_empty() && !self.volume.mode.is_multi_attach_allowed() {
+        } else if self.may_have_hidden_writer() {
             Tone::Danger
         } else if claim_phase.exists() && !self.pods.is_empty() {
             Tone::Success

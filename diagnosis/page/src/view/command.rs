@@ -1,28 +1,27 @@
 //! A shell command or YAML fragment that can be copied.
 
-use super::icon::{Icon, Shape};
-use crate::Label;
-use crate::clipboard;
 use tsunagu_i18n::Lang;
+use tsunagu_ui::components::{Icon, Shape};
+use tsunagu_ui::{Label, clipboard};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
 /// Properties for [`Command`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct CommandProps {
+pub(crate) struct CommandProps {
     /// The display language.
-    pub lang: Lang,
+    pub(crate) lang: Lang,
     /// The text to show and copy.
-    pub line: AttrValue,
+    pub(crate) line: AttrValue,
     /// Whether long lines scroll instead of wrapping, which would hide the indentation of YAML.
     #[prop_or_default]
-    pub scroll: bool,
+    pub(crate) scroll: bool,
 }
 
 /// A shell command with a copy button. If the clipboard is unavailable, the text can still be
 /// selected.
 #[component]
-pub fn Command(CommandProps { lang, line, scroll }: &CommandProps) -> Html {
+pub(crate) fn Command(CommandProps { lang, line, scroll }: &CommandProps) -> Html {
     let copied = use_state(AttrValue::default);
     let is_copied = *copied == *line;
     let onclick = {
