@@ -2,8 +2,9 @@
 
 use super::{deadlock, markdown};
 use crate::text::PageText;
-use crate::view::Command;
-use crate::view::{TimelineView, assumptions, finding_rule, headline, rule_id, slug, steps};
+use crate::view::{
+    Command, TimelineView, assumptions, finding_rule, headline, rule_id, slug, steps,
+};
 use tsunagu_i18n::Lang;
 use tsunagu_site::paths;
 use tsunagu_ui::clipboard;

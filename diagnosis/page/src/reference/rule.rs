@@ -1,8 +1,7 @@
 //! The reference page for one rule in the catalog of known errors.
 
 use super::{diagnosis_link, site_url};
-use crate::view::Command;
-use crate::view::steps;
+use crate::view::{Command, steps};
 use tsunagu_catalog::text::{Label, operation, persistence};
 use tsunagu_catalog::{Rule, catalog};
 use tsunagu_i18n::Lang;

@@ -167,9 +167,6 @@ impl<S: State> Reducible for Demo<S> {
     type Action = Action<S::Click>;
 
     fn reduce(self: Rc<Self>, action: Self::Action) -> Rc<Self> {
-        if matches!(action, Action::Playback(_)) && self.clock.is_none() {
-            return self;
-        }
         let mut demo = Demo::clone(&self);
         let (mut is_new_step, mut last_click) = (false, None);
         match action {
