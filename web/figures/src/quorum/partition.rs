@@ -279,6 +279,9 @@ mod tests {
             Click::Seek(Stage::Elected),
             Click::MoveLeader(m2),
         ]);
+        let failover = vpn.state.failover.expect("m3 was cut off");
+        let step = messages::failover_step(&vpn.state, failover, Stage::Elected, Lang::En);
+        assert_eq!(step.description, "m1 is elected");
         vpn.apply(Click::Seek(Stage::Cut));
         vpn.apply(Click::Seek(Stage::Elected));
         assert_ne!(vpn.state.leader(), m2);

@@ -216,3 +216,35 @@ fn in_scene(scene: Scene, verdict: Verdict, lang: Lang) -> Verdict {
         ..verdict
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::volumes::{NODE_A, Session};
+    use UserAction::{Attach, ForceDetach, Mount, UnmountAll};
+
+    #[test]
+    fn a_volume_is_not_called_unused_while_a_force_detached_pod_may_run() {
+        let actions = [
+            Attach(NODE_A),
+            Mount(NODE_A),
+            ForceDetach,
+            Attach(NODE_B),
+            Mount(NODE_B),
+            UnmountAll,
+        ];
+        for mode in AccessMode::ALL {
+            let is_called_unused = |actions: &[UserAction]| {
+                let settings = Settings {
+                    mode,
+                    ..Settings::default()
+                };
+                let session = Session::replay(Scene::Full, settings, actions.iter().copied());
+                let verdict = cluster_verdict(session.cluster(), Some(UnmountAll), Lang::En);
+                verdict.summary.starts_with("No pod uses")
+            };
+            assert!(is_called_unused(&actions[3..]), "{mode:?}");
+            assert!(!is_called_unused(&actions), "{mode:?}");
+        }
+    }
+}
