@@ -5,6 +5,8 @@ import { site, test } from './firefox.mjs';
 import { host } from './setup.mjs';
 
 test('every figure responds to a click and fits on one screen', '/page/en/', async page => {
+  // Firefox reports an error if the page is left while its second module is loading.
+  await page.waitForSelector('#unreachable[data-ready]');
   for (const [slug, { wide }] of Object.entries(maxHeights)) {
     await page.goto(site.url + pathOf(slug, 'en'));
     const figure = await page.waitForSelector(`[data-ready] [data-lesson="${slug}"]`);
