@@ -19,33 +19,34 @@ impl Clock {
     /// Returns a clock that shows each event for long enough to read its sentence, and any wait for
     /// a few seconds at most. See [`Clock::new`].
     pub(crate) fn compressed(events: &[Millis]) -> Clock {
-        Clock::new(events, Millis::ZERO, |wait| {
+        Clock::new(events, |wait| {
             BEAT * (4 + (wait.0 / Millis::minutes(2).0).min(4) as u32)
         })
     }
 
-    /// Returns a clock that stands at its end, `tail` after the last event. There must be at least
+    /// Returns a clock that stands at its end, which is the last event. There must be at least
     /// one event, in order of time. `length` gives the playback time of a simulated duration.
-    pub(crate) fn new(events: &[Millis], tail: Millis, length: fn(Millis) -> u32) -> Clock {
+    pub(crate) fn new(events: &[Millis], length: fn(Millis) -> u32) -> Clock {
         let (mut marks, mut position) = (vec![(events[0], 0)], 0);
         for pair in events.windows(2) {
             position += length(pair[1] - pair[0]);
             marks.push((pair[1], position));
         }
-        if tail > Millis::ZERO {
-            position += length(tail);
-        }
-        marks.push((events[events.len() - 1] + tail, position));
+        marks.push((events[events.len() - 1], position));
         Clock { marks, position }
     }
 
-    /// Extends a clock that stands at its end by three beats of one second each. Pods then write so
-    /// few lines that the earlier ones are still on the disk.
-    pub(crate) fn with_last_writes(mut self) -> Clock {
+    /// Extends a clock that stands at its end by `tail`, which plays for `length` milliseconds.
+    pub(crate) fn with_tail(mut self, tail: Millis, length: u32) -> Clock {
         let end = self.marks.len() - 1;
-        self.position += 3 * BEAT;
-        self.marks[end] = (self.marks[end].0 + Millis::secs(3), self.position);
+        self.position += length;
+        self.marks[end] = (self.marks[end].0 + tail, self.position);
         self
+    }
+
+    /// Adds a tail in which pods write so few lines that the earlier ones are still on the disk.
+    pub(crate) fn with_last_writes(self) -> Clock {
+        self.with_tail(Millis::secs(3), 3 * BEAT)
     }
 
     /// Returns the clock at rest on an event. On the last one, it stands at its end.

@@ -83,14 +83,13 @@ impl<S: State> Demo<S> {
         let is_under_way =
             self.is_playing && self.clock.as_ref().is_some_and(|it| !it.is_settled());
         let answered = self.answered.filter(|_| self.has_played);
-        if let Some(goal) = answered.or(self.goal().filter(|_| is_under_way)) {
-            let question = self.state.question(goal, lang);
+        let goal = answered.or_else(|| self.goal())?;
+        let question = self.state.question(goal, lang);
+        if answered.is_some() || is_under_way {
             return Some((Action::Playback(Playback::Next), question.into()));
         }
-        let goal = self.goal()?;
         let hint = self.state.hint(goal, lang);
-        let text =
-            [self.state.question(goal, lang), &hint.text(lang)].join(Punctuation::Space.text(lang));
+        let text = [question, &hint.text(lang)].join(Punctuation::Space.text(lang));
         Some((hint.action, text))
     }
 

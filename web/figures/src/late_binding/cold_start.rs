@@ -30,7 +30,7 @@ impl Drawn for Race {
         let [cold, warm] = self.totals();
         let events = [Millis::ZERO, cold.max(warm)];
         self.is_started
-            .then(|| Clock::new(&events, Millis::ZERO, |time| time.0 as u32 / SPEED))
+            .then(|| Clock::new(&events, |time| time.0 as u32 / SPEED))
     }
 
     fn question(discovery: Conditions, lang: Lang) -> &'static str {

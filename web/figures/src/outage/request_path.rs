@@ -82,8 +82,9 @@ impl State for RequestPath {
     }
 
     fn clock(&self) -> Option<Clock> {
-        let length = Millis((REQUESTS * BEAT).into());
-        (!self.clicks.is_empty()).then(|| Clock::new(&[Millis::ZERO], length, |time| time.0 as u32))
+        let length = REQUESTS * BEAT;
+        (!self.clicks.is_empty())
+            .then(|| Clock::compressed(&[Millis::ZERO]).with_tail(Millis(length.into()), length))
     }
 
     fn motion(&self, playback: Option<&Clock>) -> Vec<Cue> {

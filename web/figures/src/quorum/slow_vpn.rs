@@ -103,7 +103,8 @@ impl State for SlowVpn {
 
     fn clock(&self) -> Option<Clock> {
         let events = Vec::from_iter(self.stages().into_iter().map(|(time, _)| time));
-        (*self != SlowVpn::default()).then(|| Clock::new(&events, TAIL, played))
+        (*self != SlowVpn::default())
+            .then(|| Clock::new(&events, played).with_tail(TAIL, played(TAIL)))
     }
 
     fn motion(&self, playback: Option<&Clock>) -> Vec<Cue> {
