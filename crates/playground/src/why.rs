@@ -11,6 +11,10 @@ pub struct Question {
     pub namespace: Option<String>,
     /// The type and name of each selected object. Without any, everything is diagnosed.
     pub objects: Vec<(String, String)>,
+    /// Whether `sim fail-driver` is in effect.
+    pub is_driver_failing: bool,
+    /// The commands that repair the failed zones, links and other domains that nodes share.
+    pub repairs: Vec<String>,
 }
 
 /// A part of the answer to a [`Question`].
@@ -20,10 +24,12 @@ pub enum Block {
     Text(String),
     /// Steps that are safe only in this order.
     Steps(Vec<Step>),
+    /// Commands that only read, to choose from.
+    Commands(Vec<String>),
 }
 
 /// A step of a fix.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Step {
     /// The instruction and its cautions, in reading order.
     pub text: String,
@@ -31,4 +37,6 @@ pub struct Step {
     pub command: Option<String>,
     /// Lines for a manifest.
     pub yaml: Option<String>,
+    /// How many of the next steps are the alternative to this one.
+    pub skips: usize,
 }

@@ -1,11 +1,28 @@
 //! Answers `kubectl why` in the playground.
 
+use std::collections::BTreeSet;
 use tsunagu_i18n::Lang;
+use tsunagu_parser::observed::{Observation, ObservedState, Pod};
 use tsunagu_playground::{Block, Question, Step};
 use tsunagu_why::text::{Label, recovery};
 use tsunagu_why::{
     LocalizedDiagnostic, LocalizedFix, ManualStep, Part, ResourceType, Selection, Target,
 };
+
+tsunagu_i18n::texts! {
+    enum Text {
+        Unseen:
+            "why が読むのは API のオブジェクトだけです。ファイル、空き容量、ログ、マシンの電源は見えません。",
+            "why reads only the objects of the API. It cannot see files, free space, logs, or whether a machine is on.";
+        RepairDriver: "CSI ドライバーを修復します。", "Repair the CSI driver.";
+        SaveBudgets: "現在のバジェットを保存します。", "Save the budgets as they are.";
+        Drain: "もう一度 drain します。", "Drain the node again.";
+        RestoreBudgets: "バジェットを元に戻します。", "Restore the budgets.";
+        CheckAffinity:
+            "Pod の PV をほかのノードでも使えることを、Node Affinity で確認します。使えない場合は中止します。",
+            "Check in its Node Affinity that another node can use the pod's PV. Stop if none can.";
+    }
+}
 
 /// Answers the JSON of a [`Question`] with the JSON of its [`Block`]s.
 #[must_use]
@@ -16,7 +33,7 @@ pub fn answer(question: &str, lang: Lang) -> Option<String> {
 
 fn diagnose(question: Question, lang: Lang) -> Result<Vec<Block>, String> {
     let mut targets = Vec::new();
-    for (kind, name) in question.objects {
+    for (kind, name) in question.objects.clone() {
         let resource = ResourceType::from_name(&kind)
             .ok_or_else(|| format!("error: why does not support the type {kind}"))?;
         targets.push(Target::Object(resource, name));
@@ -24,20 +41,89 @@ fn diagnose(question: Question, lang: Lang) -> Result<Vec<Block>, String> {
     if targets.is_empty() {
         targets.push(Target::All);
     }
-    let (mut state, namespace) = (tsunagu_parser::read(&question.dump), question.namespace);
+    let (mut state, namespace) = (
+        tsunagu_parser::read(&question.dump),
+        question.namespace.clone(),
+    );
     // Unlike a paste, the dump has every object.
     state.is_from_api = true;
-    let diagnostics =
-        tsunagu_why::diagnose_selection(&state, &Selection { namespace, targets }, lang)
-            .map_err(|_| "No resources found")?;
-    Ok(diagnostics
-        .items
-        .iter()
-        .flat_map(|it| blocks(it, lang))
+    let selection = Selection { namespace, targets };
+    let diagnostics = tsunagu_why::diagnose_selection(&state, &selection, lang)
+        .map_err(|_| "No resources found")?
+        .items;
+    let answers = diagnostics.iter().flat_map(|it| {
+        let node = pod_of(&state, it)
+            .and_then(|it| it.node.value())
+            .map(String::as_str);
+        blocks(it, node, &question, lang)
+    });
+    let commands = inspections(&state, &selection, &diagnostics);
+    Ok(answers
+        .chain([
+            Block::Text(Text::Unseen.text(lang).into()),
+            Block::Commands(commands),
+        ])
         .collect())
 }
 
-fn blocks(diagnostic: &LocalizedDiagnostic, lang: Lang) -> Vec<Block> {
+fn pod_of<'a>(state: &'a ObservedState, diagnostic: &LocalizedDiagnostic) -> Option<&'a Pod> {
+    state.pods.get(
+        &diagnostic.namespace,
+        diagnostic.object.strip_prefix("pod/")?,
+    )
+}
+
+/// Returns a command as it runs at the prompt. One without kubectl is meant for the pod's node.
+fn at_prompt(command: &str, node: Option<&str>) -> Option<String> {
+    match command.contains("kubectl ") {
+        true => Some(command.into()),
+        false => shlex::try_join(["ssh", node?, command]).ok(),
+    }
+}
+
+/// Returns commands that show what the diagnosis cannot see, for a pod that it names or else for
+/// the first one.
+fn inspections(
+    state: &ObservedState,
+    selection: &Selection,
+    diagnostics: &[LocalizedDiagnostic],
+) -> Vec<String> {
+    let is_selected = |pod: &&Pod| {
+        selection
+            .namespace
+            .iter()
+            .all(|it| *it == pod.meta.namespace)
+    };
+    let name = |pod: &Pod| format!("{} -n {}", pod.meta.name, pod.meta.namespace);
+    let mut commands = match diagnostics
+        .iter()
+        .find_map(|it| pod_of(state, it))
+        .map(name)
+    {
+        Some(pod) => vec![
+            format!("kubectl describe pod {pod}"),
+            format!("kubectl logs {pod}"),
+        ],
+        None => Vec::from_iter(
+            state
+                .pods
+                .iter()
+                .find(is_selected)
+                .map(|it| format!("kubectl exec {} -- df -h", name(it))),
+        ),
+    };
+    if !state.snapshots.is_empty() {
+        commands.push("kubectl get volumesnapshots -A".into());
+    }
+    commands
+}
+
+fn blocks(
+    diagnostic: &LocalizedDiagnostic,
+    node: Option<&str>,
+    question: &Question,
+    lang: Lang,
+) -> Vec<Block> {
     let mut blocks = vec![Block::Text(format!(
         "{} {}",
         diagnostic.headline, diagnostic.outlook
@@ -53,11 +139,11 @@ fn blocks(diagnostic: &LocalizedDiagnostic, lang: Lang) -> Vec<Block> {
             ),
             Part::Confirmation(confirm) => blocks.push(Block::Steps(vec![Step {
                 text: confirm.instruction.clone(),
-                command: Some(confirm.command.clone()),
-                yaml: None,
+                command: at_prompt(&confirm.command, node),
+                ..Step::default()
             }])),
             Part::Fix(_, fix) => {
-                blocks.push(Block::Steps(steps(fix, lang)));
+                blocks.push(Block::Steps(steps(fix, node, question, lang)));
                 blocks.extend(
                     fix.recovery_secs
                         .map(|[_, latest]| Block::Text(recovery(latest, lang))),
@@ -68,25 +154,86 @@ fn blocks(diagnostic: &LocalizedDiagnostic, lang: Lang) -> Vec<Block> {
     blocks
 }
 
-/// Powering off a machine is manual work on a real cluster, but a command in the playground.
-fn steps(fix: &LocalizedFix, lang: Lang) -> Vec<Step> {
-    let power_off = Vec::from_iter(
-        fix.fenced_nodes()
-            .iter()
-            .map(|it| format!("sim power-off {it}")),
+/// A real drain goes on by itself once its budget is relaxed, but here it has been interrupted.
+fn finish_drain(steps: &mut Vec<Step>, node: &str, lang: Lang) {
+    let step = |text: Text, command: &str| Step {
+        text: text.text(lang).into(),
+        command: Some(command.into()),
+        ..Step::default()
+    };
+    steps.insert(
+        0,
+        step(
+            Text::SaveBudgets,
+            "kubectl get pdb -A -o yaml > budgets.yaml",
+        ),
     );
+    steps.push(step(
+        Text::Drain,
+        &format!("kubectl drain {node} --ignore-daemonsets"),
+    ));
+    steps.push(step(
+        Text::RestoreBudgets,
+        "kubectl replace --force -f budgets.yaml",
+    ));
+}
+
+/// Work on a machine or a driver is manual on a real cluster, but a command in the playground. The
+/// playground lacks `tsunagu what-if`, on the other hand.
+fn steps(fix: &LocalizedFix, node: Option<&str>, question: &Question, lang: Lang) -> Vec<Step> {
+    let sim = |verbs: &[&str], nodes: BTreeSet<&str>| {
+        let nodes = Vec::from_iter(nodes).join(" ");
+        let commands = Vec::from_iter(verbs.iter().map(|verb| format!("sim {verb} {nodes}")));
+        (!nodes.is_empty()).then(|| commands.join(" && "))
+    };
+    let mut drained = None;
     let steps = fix.steps.iter().map(|step| {
+        let mut instruction = fix.instruction(step);
+        let is_about_driver = step.manual == Some(ManualStep::RepairDriver)
+            || step
+                .command
+                .iter()
+                .any(|it| it.contains("DRIVER_NAMESPACE"));
+        let command = match step.manual {
+            // The driver has no pods here, whose logs could be read.
+            _ if question.is_driver_failing && is_about_driver => {
+                instruction = Text::RepairDriver.text(lang);
+                Some("sim repair-driver".into())
+            }
+            _ if let Some(command) = &step.command => at_prompt(command, node),
+            _ if let Some((_, operands)) = instruction.split_once("tsunagu what-if drain ") => {
+                drained = operands.split(' ').next();
+                instruction = Text::CheckAffinity.text(lang);
+                Some("kubectl describe pv".into())
+            }
+            Some(ManualStep::PowerOff) => sim(&["power-off"], fix.fenced_nodes()),
+            Some(ManualStep::TryRestart | ManualStep::StartNode) => {
+                sim(&["power-off", "connect", "power-on"], fix.restarted_nodes())
+                    .map(|restart| [&question.repairs[..], &[restart]].concat().join(" && "))
+            }
+            Some(ManualStep::DiagnoseAgain) => Some("kubectl why".into()),
+            _ => None,
+        };
         let caution = Label::Caution.text(lang);
-        let lines = fix.paragraphs(step, str::to_owned, |risk| format!("{caution}: {risk}"));
-        let is_power_off = step.manual == Some(ManualStep::PowerOff) && !power_off.is_empty();
+        let lines = fix.paragraphs(
+            step,
+            |_| instruction.to_owned(),
+            |risk| format!("{caution}: {risk}"),
+        );
         Step {
             text: lines.join("\n"),
-            command: step
-                .command
-                .clone()
-                .or(is_power_off.then(|| power_off.join(" && "))),
+            command,
             yaml: step.yaml.clone(),
+            skips: if step.manual == Some(ManualStep::TryRestart) {
+                2
+            } else {
+                0
+            },
         }
     });
-    steps.collect()
+    let mut steps = Vec::from_iter(steps);
+    if let Some(node) = drained {
+        finish_drain(&mut steps, node, lang);
+    }
+    steps
 }

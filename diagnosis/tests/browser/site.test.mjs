@@ -37,7 +37,7 @@ test(
     await ready(page);
     assert.doesNotMatch(requests.join(), /why-worker/);
     await type(page, 'kubectl why');
-    const [buttons, commands] = [page.locator('.answer button'), []];
+    const [buttons, commands] = [page.locator('.answer li button'), []];
     await buttons.first().waitFor();
     await assertAccessible(page);
     // A hasty reader takes the last button, and a click alone does not count as running it.
@@ -51,6 +51,18 @@ test(
     }
     assert.equal(await outcome(page), 'solved');
     assert.match(commands.join('\n'), /sim power-off node-a\nkubectl taint/);
+  },
+);
+
+test(
+  'a restart skips the steps of why that it replaces',
+  { ...laptop, url: `${url}#partitioned-node` },
+  async ({ page }) => {
+    await type(page, 'kubectl why');
+    await page.locator('.answer li button', { hasText: 'power-on' }).click();
+    await page.keyboard.press('Enter');
+    assert.equal(await page.locator('.answer li button').count(), 0);
+    assert.match(await type(page, 'sleep 2m; kubectl get node node-a'), / Ready/);
   },
 );
 

@@ -1,7 +1,7 @@
 //! Runs the commands that `kubectl why` prints in the playground.
 
 use tsunagu_i18n::Lang;
-use tsunagu_playground::{Block, Challenge, Input, Output, Question, Session, Status};
+use tsunagu_playground::{Block, CHALLENGES, Challenge, Input, Output, Question, Session, Status};
 use tsunagu_why::{ManualStep, Selection, Target};
 
 fn run(session: &mut Session, line: &str) -> Output {
@@ -38,7 +38,11 @@ fn the_buttons_of_why_solve_each_incident() {
             tsunagu_why_page::answer(&serde_json::json!(question).to_string(), Lang::En).unwrap();
         for block in serde_json::from_str::<Vec<Block>>(&answer).unwrap() {
             let Block::Steps(steps) = block else { continue };
-            for command in steps.iter().flat_map(|it| &it.command) {
+            for command in steps
+                .iter()
+                .filter(|it| it.skips == 0)
+                .flat_map(|it| &it.command)
+            {
                 assert_eq!(
                     run(&mut session, command).status,
                     Status::Success,
@@ -46,18 +50,80 @@ fn the_buttons_of_why_solve_each_incident() {
                 );
             }
         }
-        // The answer only unblocks the drain. The reader repeats it, and restores the budget.
-        if name == "blocked-drain" {
-            run(
-                &mut session,
-                "kubectl drain node-a && kubectl delete pdb db && kubectl apply -f app.yaml",
-            );
-        }
         assert!(
             session.progress().is_solved(),
             "{name}: {:?}\n{answer}",
             session.progress()
         );
+    }
+}
+
+#[test]
+fn why_names_only_commands_that_the_playground_has() {
+    let pod = |volume| {
+        format!(
+            "echo '{{apiVersion: v1, kind: Pod, metadata: {{name: a}}, spec: {{containers: [{{name: a, image: nginx, volumeMounts: [{{name: v, mountPath: /v}}]}}], volumes: [{{name: v, {volume}}}]}}}}' | k apply -f - && sleep 5m"
+        )
+    };
+    let faults: [(&str, &str); 12] = [
+        ("blocked-drain", "k drain node-a"),
+        ("dead-node", "k delete pod db-0 --force"),
+        ("quorum", "sim disconnect vpn; sleep 10m"),
+        ("example", "sim power-off zone-1; sleep 10m"),
+        ("example", "sim fail-driver; k drain node-a; sleep 10m"),
+        (
+            "example",
+            "sim fail-driver; k scale sts db --replicas 2; sleep 5m",
+        ),
+        ("example", "k cordon node-a node-b; k delete pod db-0"),
+        ("example", "k delete pv pv-1 --wait=false"),
+        ("example", &pod("nfs: {server: NFS_SERVER, path: /}")),
+        ("example", &pod("hostPath: {path: /none, type: Directory}")),
+        ("example", &pod("configMap: {name: none}")),
+        ("example", &pod("persistentVolumeClaim: {claimName: none}")),
+    ];
+    for (name, fault) in CHALLENGES
+        .map(|it| (it.0, "true"))
+        .into_iter()
+        .chain(faults)
+    {
+        let mut session = Session::start(Challenge::built_in(name).unwrap(), Lang::En).unwrap();
+        assert_ne!(run(&mut session, fault).status, Status::Failure, "{fault}");
+        let question = run(&mut session, "kubectl why").question;
+        let answer =
+            tsunagu_why_page::answer(&serde_json::json!(question).to_string(), Lang::En).unwrap();
+        assert!(answer.contains("cannot see files"), "{answer}");
+        for missing in ["tsunagu ", "_NAME"] {
+            assert!(!answer.contains(missing), "{answer}");
+        }
+        let commands = serde_json::from_str::<Vec<Block>>(&answer)
+            .unwrap()
+            .into_iter()
+            // The commands that only read are last, but are about the state before the fix.
+            .rev()
+            .flat_map(|block| match block {
+                Block::Text(_) => Vec::new(),
+                Block::Steps(steps) => steps.into_iter().flat_map(|it| it.command).collect(),
+                Block::Commands(commands) => commands,
+            });
+        for command in commands {
+            let output = run(&mut session, &command);
+            // A pod may have no log yet, and a broken machine does not boot.
+            let may_fail =
+                command.contains("kubectl logs") || output.text.contains("does not boot");
+            assert!(
+                output.status == Status::Success || may_fail && output.status == Status::Failure,
+                "{fault}: {command}: {}",
+                output.text
+            );
+        }
+        if fault.starts_with("sim") {
+            let pods = run(
+                &mut session,
+                "sleep 10m; k wait pods --all --for condition=Ready",
+            );
+            assert_eq!(pods.status, Status::Success, "{fault}: {}", pods.text);
+        }
     }
 }
 

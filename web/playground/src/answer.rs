@@ -5,6 +5,7 @@ use crate::text::Text;
 use crate::{ByAddress, task};
 use js_sys::{Function, Promise};
 use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
 use tsunagu_i18n::Lang;
 use tsunagu_playground::{Block, Entry, Question, Step};
 use tsunagu_ui::components::Button;
@@ -26,8 +27,8 @@ pub(crate) struct AnswerProps {
     pub(crate) dispatch: Callback<Action>,
 }
 
-/// Only the first open step of a fix can be clicked. A step is open until its command has
-/// succeeded or, if it has none, until the reader has confirmed it.
+/// Only the first open step of a fix, and its alternative, can be clicked. A step is open until it has
+/// succeeded or, if it has no command, until the reader has confirmed it.
 #[component]
 pub(crate) fn Answer(props: &AnswerProps) -> Html {
     let lang = props.lang;
@@ -55,18 +56,16 @@ pub(crate) fn Answer(props: &AnswerProps) -> Html {
 
     let confirmed = use_state(BTreeSet::new);
     let steps = |block: usize, steps: &[Step]| {
-        let mut later = props.later.iter();
-        let is_done = |(index, step): &(usize, &Step)| match &step.command {
-            Some(command) => later.any(|it| it == command.trim()),
-            None => confirmed.contains(&(block, *index)),
-        };
-        let done = steps.iter().enumerate().take_while(is_done).count();
+        let (done, open) = position(steps, &props.later, |index| {
+            confirmed.contains(&(block, index))
+        });
         let view = |(
             index,
             Step {
                 text,
                 command,
                 yaml,
+                ..
             },
         ): (usize, &Step)| {
             let (confirmed, dispatch) = (confirmed.clone(), props.dispatch.clone());
@@ -75,13 +74,13 @@ pub(crate) fn Answer(props: &AnswerProps) -> Html {
                 dispatch.emit(Action::FocusPrompt);
             };
             html! {
-                <li data-done={(index < done).to_string()}>
+                <li data-done={done.contains(&index).to_string()}>
                     <p>{ inline_code(text) }</p>
                     if let Some(yaml) = yaml { <pre>{ yaml }</pre> }
                     { match command {
-                        Some(line) if index == done => task::command(line, &props.dispatch),
+                        Some(line) if open.contains(&index) => task::command(line, &props.dispatch),
                         Some(line) => html! { <code>{ line }</code> },
-                        None if index == done && index + 1 < steps.len() => html! {
+                        None if open.contains(&index) && index + 1 < steps.len() => html! {
                             <Button action="confirm" {onclick}>{ Text::Continue.text(lang) }</Button>
                         },
                         None => Html::default(),
@@ -94,6 +93,9 @@ pub(crate) fn Answer(props: &AnswerProps) -> Html {
     let block = |(index, block): (usize, &Block)| match block {
         Block::Text(text) => html! { <p>{ inline_code(text) }</p> },
         Block::Steps(list) => steps(index, list),
+        Block::Commands(lines) => {
+            html! { for line in lines { <p>{ task::command(line, &props.dispatch) }</p> } }
+        }
     };
     html! {
         <div class="answer" ref={root}>
@@ -102,6 +104,31 @@ pub(crate) fn Answer(props: &AnswerProps) -> Html {
                 Err(text) => html! { <p>{ text.text(lang) }</p> },
             } }
         </div>
+    }
+}
+
+/// Returns the steps that are done after the `later` commands, and those that can be taken next.
+fn position(
+    steps: &[Step],
+    mut later: &[String],
+    is_confirmed: impl Fn(usize) -> bool,
+) -> (Vec<usize>, RangeInclusive<usize>) {
+    let (mut done, mut next) = (Vec::new(), 0);
+    loop {
+        let open = next..=next + usize::from(steps.get(next).is_some_and(|it| it.skips > 0));
+        let taken = open
+            .clone()
+            .filter_map(|index| match &steps.get(index)?.command {
+                Some(command) => {
+                    Some((later.iter().position(|it| it == command.trim())? + 1, index))
+                }
+                None => is_confirmed(index).then_some((0, index)),
+            });
+        let Some((used, index)) = taken.max() else {
+            return (done, open);
+        };
+        done.push(index);
+        (later, next) = (&later[used..], index + 1 + steps[index].skips);
     }
 }
 

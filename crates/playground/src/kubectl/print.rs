@@ -471,6 +471,8 @@ impl Kubectl<'_, '_> {
                 "$ kubectl get {types} -A -o json\n{:#}\n$ ",
                 yaml::list(items)
             ),
+            repairs: self.cluster.domains().repairs(),
+            is_driver_failing: self.cluster.is_driver_failing(),
             namespace: (!targets.all_namespaces).then(|| self.namespace().into()),
             objects: objects
                 .into_iter()

@@ -123,6 +123,44 @@ impl FailureDomains {
                 .is_none_or(|it| !self.failed.contains(it))
     }
 
+    /// Returns why a domain lacks a supply: its own name, or that of a domain around it.
+    #[must_use]
+    pub fn failure(&self, name: &str, supply: Supply) -> Option<&str> {
+        let inside = Vec::from_iter(
+            self.placement
+                .nodes
+                .iter()
+                .filter(|it| it.dependencies().contains(&name)),
+        );
+        let is_around = |other: &str| {
+            !inside.is_empty()
+                && inside.iter().all(|it| {
+                    it.name != other && it.zone != name && it.dependencies().contains(&other)
+                })
+        };
+        self.failures(supply)
+            .find(|it| *it == name || is_around(it))
+    }
+
+    fn failures(&self, supply: Supply) -> impl Iterator<Item = &str> {
+        self.names
+            .iter()
+            .map(String::as_str)
+            .filter(move |it| !self.has(it, supply))
+    }
+
+    /// Returns the commands that repair the failed domains other than nodes.
+    pub(crate) fn repairs(&self) -> Vec<String> {
+        let off = self
+            .failures(Supply::Power)
+            .filter(|it| !self.placement.links.contains_key(*it));
+        off.map(|it| ("power-on", it))
+            .chain(self.failures(Supply::Network).map(|it| ("connect", it)))
+            .filter(|(_, name)| self.placement.nodes.iter().all(|it| it.name != *name))
+            .map(|(verb, name)| format!("sim {verb} {name}"))
+            .collect()
+    }
+
     /// Fails or repairs a domain, at the time at which the store has this revision.
     pub(crate) fn set(&mut self, name: &str, supply: Supply, is_up: bool, revision: u64) {
         let Some(domain) = self.id(name, supply).map(Domains::singleton) else {

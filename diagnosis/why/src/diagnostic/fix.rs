@@ -142,6 +142,17 @@ impl LocalizedFix {
             .collect()
     }
 
+    /// Returns the nodes that a [`ManualStep::StartNode`] or a [`ManualStep::TryRestart`] refers to.
+    /// Always empty for a deserialized fix.
+    #[must_use]
+    pub fn restarted_nodes(&self) -> BTreeSet<&str> {
+        let nodes = self.actions.iter().filter_map(|it| match it.inner() {
+            Action::RestartNode(node) | Action::TryRestart(node) => Some(&**node),
+            _ => None,
+        });
+        nodes.collect()
+    }
+
     /// Returns whether the fix can stop the pods of every namespace on a node. The risk of data
     /// loss is assessed only for the pods in the input, so such a fix is unsafe to suggest if the
     /// input is limited to some namespaces. Always `false` for a deserialized fix.
