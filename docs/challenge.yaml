@@ -33,10 +33,10 @@ files:
           volumes:
             - name: posts
               persistentVolumeClaim: {claimName: posts}
-# The commands that lead to the start. The pods of a Deployment are NAME-1, NAME-2, ...
+# The commands that lead to the start.
 setup:
   - kubectl apply -f app.yaml
-  - kubectl exec deploy/blog -- sh -c 'echo "My first post" > /posts/first.txt'
+  - kubectl exec deploy/blog -- sh -c 'for n in $(seq 200); do echo word-$n $RANDOM; done > /posts/first.txt'
   - kubectl scale deployment blog --replicas=2
 # Once no copy of one of these files is left, the reader is told that data was lost.
 data: [first.txt]
@@ -50,6 +50,8 @@ checks:
       for pod in $(kubectl get pods -l app=blog -o name); do
         kubectl exec $pod -- cat /posts/first.txt /posts/new.txt
       done
+    # The output must have the original text, which is too long to type again.
+    prints: [first.txt]
 hints:
   - '`kubectl describe pods` shows what the second one is waiting for.'
   - ReadWriteOnce means one node, not one pod.

@@ -20,7 +20,7 @@ const COMMANDS = [
 const [server, browser] = await Promise.all([serve(mounts), launch()]);
 const page = await browser.newPage({ viewport: { width: 1280, height: 900 } });
 await page.addInitScript(renderWithoutYielding);
-await page.goto(`${server.url}/page/en/playground/`);
+await page.goto(`${server.url}/page/en/playground/#example`);
 await ready(page);
 // Yew renders in a microtask, which runs between its listener and the last one.
 await page.evaluate(() => {

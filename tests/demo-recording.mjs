@@ -81,9 +81,9 @@ try {
     viewport: { width: 1100, height: 700 },
     reducedMotion: 'reduce',
   });
-  await playground.goto(`${server.url}/page/en/playground/`);
+  await playground.goto(`${server.url}/page/en/playground/#example`);
   await ready(playground);
-  await playground.locator('.course summary').click();
+
   /** Records one picture of the playground for this many frames. */
   async function still(count) {
     const picture = await playground.locator('.playground').screenshot();

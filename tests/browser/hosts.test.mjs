@@ -249,6 +249,7 @@ for (const [name, url] of [
       await ready(page);
       assert.deepEqual(await box('.workbench'), reserved);
 
+      if (url.startsWith('/plain')) await page.locator('.intro > .link').click();
       await playground.click(page.locator('.panes'), 'editor');
       await playground.enterEditor(page);
       // VitePress opens its search on a slash.
@@ -276,7 +277,7 @@ for (const [name, url] of [
 // Only a full run has optimized modules.
 nodeTest('the figures keep their download budgets', { skip: !isFullRun }, () => {
   for (const bundle of new Set([...bundleOf.values(), 'playground'])) {
-    const budget = { [bundleOf.get('volumes')]: 200_000, playground: 1_200_000 }[bundle] ?? 350_000;
+    const budget = { [bundleOf.get('volumes')]: 200_000, playground: 1_400_000 }[bundle] ?? 350_000;
     const files = [
       'tsunagu.js',
       'early-input.js',

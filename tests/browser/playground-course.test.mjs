@@ -4,7 +4,19 @@ import { readdirSync } from 'node:fs';
 import { assertAccessible } from './accessibility.mjs';
 import { pathOf } from './figures.mjs';
 import { host, ready, repoPath, sample, site, test } from './harness.mjs';
-import { click, fileText, laptop, node, outcome, replaceInFile, type, url } from './playground.mjs';
+import {
+  click,
+  clipped,
+  fileText,
+  laptop,
+  lastOutput,
+  node,
+  outcome,
+  phone,
+  replaceInFile,
+  type,
+  url,
+} from './playground.mjs';
 
 const at = name => ({ ...laptop, url: `${url}#${name}` });
 const checks = page =>
@@ -12,7 +24,7 @@ const checks = page =>
 
 const challenges = readdirSync(repoPath('crates/playground/challenges'))
   .map(file => file.replace('.yaml', ''))
-  .filter(name => !['example', 'late-binding', 'quorum', 'first-volume'].includes(name));
+  .filter(name => !['intro', 'example', 'late-binding', 'quorum', 'first-volume'].includes(name));
 
 // The native tests solve them all, and try more shortcuts.
 for (const name of sample(challenges, 8)) {
@@ -25,6 +37,67 @@ for (const name of sample(challenges, 8)) {
   });
 }
 
+/** Clicks through challenge 1, and returns where the picture has the file after each step. */
+async function followSteps(page, press = it => it.click()) {
+  const places = [];
+  for (let step = 0; step < 7; step++) {
+    assert.equal(await page.locator('[data-action="apply"]').count(), Number(step >= 3));
+    await press(page.locator('.instruction .fill'));
+    await press(page.locator('.prompt .button'));
+    assert.deepEqual(await clipped(page), []);
+    places.push(
+      ...(await page
+        .locator('.pod-file, .file', { hasText: 'note.txt' })
+        .evaluateAll(all => [all[0]?.className])),
+    );
+  }
+  return places;
+}
+
+for (const [name, lang, options, press] of [
+  ['laptop', 'en', { viewport: { width: 1366, height: 650 } }, it => it.click()],
+  ['phone', 'ja', { ...phone, colorScheme: 'dark' }, it => it.tap()],
+]) {
+  const home = `/page/${lang}/playground/`;
+  test(
+    `the first minute on a ${name}`,
+    { ...options, url: home, reducedMotion: 'reduce' },
+    async ({ page }) => {
+      for (const isLost of [false, true, false]) {
+        assert.equal(await outcome(page), isLost ? 'lost' : 'ok');
+        assert.match(
+          await page.locator(isLost ? '.lost' : '.pod-file:not(.lost)').innerText(),
+          /order-200/,
+        );
+        if (isLost) assert.match(await lastOutput(page), /No such file/);
+        assert.deepEqual(await clipped(page), []);
+        await assertAccessible(page);
+        await page.locator('a[href="#example"]').waitFor();
+        // A quicker tap would count as the second of a double tap.
+        await page.waitForTimeout(600);
+        // This fails if there is more than one.
+        await press(page.locator('.playground button'));
+      }
+      await page.locator('.instruction').waitFor();
+      assert.deepEqual(await followSteps(page, press), [
+        'pod-file',
+        'pod-file lost',
+        'pod-file lost',
+        undefined,
+        undefined,
+        'file',
+        'file',
+      ]);
+      await assertAccessible(page);
+      await page.goBack();
+      await page.locator('.intro').waitFor();
+      await page.goto(site().url + home);
+      await ready(page);
+      assert.equal(await outcome(page), 'solved');
+    },
+  );
+}
+
 test(
   'a newcomer goes from the first lesson through its challenge to the next',
   { ...laptop, url: '/page/en/volumes/' },
@@ -32,20 +105,16 @@ test(
     await page.getByRole('link', { name: 'Your first volume' }).click();
     await page.waitForURL(/playground/);
     await ready(page);
-    const pictures = [];
-    for (let step = 0; step < 5; step++) {
-      await page.locator('.instruction .fill').last().click();
-      await page.keyboard.press('Enter');
-      pictures.push(await page.locator('.canvas').innerText());
-    }
-    assert.deepEqual(
-      pictures.map(text => text.match(/in the container: \S+|hello/)?.[0]),
-      ['in the container: /data/note.txt', undefined, undefined, 'hello', 'hello'],
-    );
-    await assertAccessible(page);
-    await page.getByRole('link', { name: 'Next: A PVC stays Pending' }).click();
+    await followSteps(page);
+    await page.getByRole('button', { name: 'Next challenge' }).click();
     await page.getByRole('heading', { name: 'A PVC stays Pending' }).waitFor();
     await page.locator('.prompt textarea:focus').waitFor();
+    await click(page, 'course');
+    await assertAccessible(page);
+    assert.match(
+      await page.locator('.course').innerText(),
+      /^Where files live\s+Your first volume\s+easy/,
+    );
     assert.equal(await page.locator('.course [data-solved]').count(), 1);
     await page.goto(`${site().url}/page/ja/`);
     await ready(page);
@@ -59,6 +128,13 @@ test(
 );
 
 const cheats = [
+  [
+    'typing the orders again',
+    'released-pv',
+    undefined,
+    ["kubectl exec deploy/web -- sh -c 'echo order-1 > /data/orders.txt'"],
+    [true, false],
+  ],
   [
     'the same PVC twice',
     'pending-pvc',
@@ -118,9 +194,10 @@ test(
     await type(page, 'kubectl delete pvc data');
     await page.reload();
     await ready(page);
-    assert.match(await page.locator('.verdict').innerText(), /lost[^]*pv-1.*orders.txt/);
+    assert.match(await page.locator('.headline').innerText(), /lost[^]*pv-1.*orders.txt/);
     assert.equal(await page.locator('.cluster del').innerText(), 'orders.txt');
-    await click(page, 'undo');
+    await type(page, 'kubectl get pv');
+    await page.locator('.headline').getByText('Undo').click();
     assert.equal(await outcome(page), 'unsolved');
     await click(page, 'redo');
     assert.equal(await outcome(page), 'lost');
@@ -133,15 +210,27 @@ test(
   async ({ page }) => {
     await type(page, 'kubectl delete pod db-0 --force');
     const picture = () =>
-      page
-        .locator('.canvas > :not(.motion), .legend')
-        .evaluateAll(all => all.map(it => it.outerHTML));
+      page.locator('.canvas > *').evaluateAll(all => all.map(it => it.outerHTML));
+    assert.equal(await page.getByRole('switch').count(), 0);
     const before = await picture();
-    await click(node(page, 'node-a'), 'power-off');
+    await click(page, 'power-off');
     assert.deepEqual(await picture(), before);
-    assert.equal(await node(page, 'node-a').getByRole('switch').count(), 0);
+    assert.match(await page.locator('.switches :focus').innerText(), /node-a is off/);
   },
 );
+
+test('two writers tick no check', at('partitioned-node'), async ({ page }) => {
+  await type(page, 'kubectl taint node node-a node.kubernetes.io/out-of-service=a:NoExecute');
+  assert.deepEqual([await outcome(page), await checks(page)], ['lost', [false, false, false]]);
+  assert.match(await node(page, 'node-a').innerText(), /deleted, but still running/);
+  await assertAccessible(page);
+});
+
+test('a workaround is not a solution', at('stuck-rollout'), async ({ page }) => {
+  for (const count of [0, 1]) await type(page, `kubectl scale deploy web --replicas ${count}`);
+  assert.match(await page.locator('.headline').innerText(), /not solved\s+The next update/);
+  await assertAccessible(page);
+});
 
 test(
   'an author previews a file, and is told what is wrong with it',
@@ -239,8 +328,9 @@ for (const [lesson, scenario, challenge] of [
 }
 
 test('the switches act on sites, hypervisors and links', at('example'), async ({ page }) => {
+  await click(page, 'course');
   await page.getByRole('link', { name: 'etcd in two sites' }).click();
-  const toggle = name => page.getByRole('switch', { name, exact: true }).click();
+  const toggle = name => page.getByRole('switch', { name }).click();
   const leaderless = () =>
     page
       .locator('.machine', { hasText: 'no leader' })
@@ -275,6 +365,7 @@ test(
     assert.equal(await page.locator('.wires .attached').count(), 1);
     assert.match(await page.locator('.storage').innerText(), /hello from pool-/);
     await click(page, 'reset');
+    await click(page, 'confirm-reset');
     await replaceInFile(page, 'HostToContainer', 'None');
     for (const line of bind) await type(page, line);
     assert.equal(await page.locator('.wires .blocked').count(), 1);

@@ -134,7 +134,7 @@ test(
     await click(page, 'copy-link');
     await page.getByText('The link is copied').waitFor();
     const address = await page.evaluate(() => navigator.clipboard.readText());
-    assert.match(address, /#v3\.playground\.example~/);
+    assert.match(address, /#v4\.playground\.example~/);
     await type(page, 'echo mine');
     await page.goto(address);
     await page.getByText('You have opened a link').waitFor();
@@ -178,4 +178,16 @@ test('a second tab continues the work of the first', at('example'), async ({ pag
   await ready(other);
   await type(other, 'echo one');
   await page.getByText('$ echo one').waitFor();
+});
+
+test('Reset warns first, and returns the focus', at('example'), async ({ page }) => {
+  await type(page, 'kubectl cordon node-b');
+  await click(page, 'reset');
+  await page.getByText('only until you change something').waitFor();
+  await click(page, 'close');
+  assert.match(await transcript(page), /cordoned/);
+  await page.keyboard.press('Enter');
+  await page.locator('[data-action="reset"]:focus').waitFor();
+  await click(page, 'confirm-reset');
+  assert.doesNotMatch(await transcript(page), /cordoned/);
 });

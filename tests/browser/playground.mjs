@@ -12,7 +12,7 @@ export const outcome = page => page.locator('.playground').getAttribute('data-ou
 export const lastOutput = page => page.locator('.output [data-status] > pre').last().textContent();
 
 /** Returns a link to these commands in free play. */
-export const link = (lines, version = 3) => {
+export const link = (lines, version = 4) => {
   const json = JSON.stringify([lines.map(line => [0, { Run: line }]), 0, [lines.length, 1e9]]);
   return `${url}#v${version}.playground.example~${deflateSync(json).toString('base64url')}`;
 };
@@ -24,9 +24,27 @@ export async function type(page, line) {
   return lastOutput(page);
 }
 
+/** Returns what the picture cuts off: itself, or labels. */
+export async function clipped(page) {
+  await page.evaluate(
+    () => new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done))),
+  );
+  return page
+    .locator('.viewport, .file-disk > b, .listing li, .pod-name, .pvc')
+    .evaluateAll(all =>
+      all
+        .filter(
+          it =>
+            it.scrollWidth > it.clientWidth + 1 ||
+            (it.matches('.viewport') && it.scrollHeight > it.clientHeight + 1),
+        )
+        .map(it => it.className || it.textContent),
+    );
+}
+
 /** Opens a challenge from the list. */
 export async function open(page, title) {
-  if (!(await page.locator('.course[open]').count())) await page.locator('.course summary').click();
+  await click(page, 'course');
   await page.locator('.course').getByText(title).click();
   await page.getByRole('heading', { name: title }).waitFor();
 }

@@ -1,10 +1,11 @@
 // The playground's terminal, editor, picture and layout.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { readFileSync, readdirSync } from 'node:fs';
 import { assertAccessible, assertFitsViewport } from './accessibility.mjs';
-import { ready, repoPath, site, test } from './harness.mjs';
+import { ready, repoPath, sample, site, test } from './harness.mjs';
 import {
   click,
+  clipped,
   fileText,
   laptop,
   lastOutput,
@@ -19,7 +20,7 @@ import {
   url,
 } from './playground.mjs';
 
-const free = { ...laptop, url };
+const free = { ...laptop, url: `${url}#example` };
 const label = page => page.locator('#prompt').innerText();
 const entries = page => page.locator('.output [data-status]').count();
 
@@ -113,7 +114,7 @@ test(
     await page.getByRole('button', { name: 'Ctrl-C' }).click();
     assert.equal(await label(page), 'db-0:/data #');
     assert.match(await node(page, 'pv-1').innerText(), /typed.txt/);
-    await click(node(page, 'node-a'), 'power-off');
+    await click(page, 'power-off');
     assert.equal(await label(page), '$');
   },
 );
@@ -171,12 +172,43 @@ test(
   },
 );
 
+test(
+  'an exception in CodeMirror leaves the text area and a working terminal',
+  free,
+  async ({ page }) => {
+    await page.locator('.cm-content').waitFor();
+
+    await page.locator('.cm-content').evaluate(content => {
+      content.focus = () => {
+        throw new RangeError('Maximum call stack size exceeded');
+      };
+    });
+    await type(page, 'vi app.yaml');
+    await page.getByText('this is a plain text area').waitFor();
+    await page.locator('.sheet textarea').fill('kept');
+    await click(page, 'apply');
+    assert.equal(await type(page, 'cat app.yaml'), 'kept\n');
+  },
+);
+
+test('deeply nested text is not highlighted, and can be reverted', free, async ({ page }) => {
+  await replaceInFile(page, /[^]+/, `a: ${'['.repeat(20_000)}`);
+  assert.equal(await page.locator('.tok-propertyName').count(), 0);
+  await click(page, 'apply');
+  await click(page, 'revert');
+  await page.locator('.tok-propertyName').first().waitFor();
+  assert.equal(await type(page, 'echo alive'), 'alive\n');
+});
+
 test('the picture takes clicks, and the clock plays and goes back', free, async ({ page }) => {
   await page.locator('.facts').click();
   await page.getByRole('button', { name: 'kubectl describe pv pv-1' }).click();
   assert.match(await lastOutput(page), /^Name: +pv-1/);
-  await click(node(page, 'node-a'), 'power-off');
-  assert.match(await node(page, 'node-a').innerText(), /actually stopped[^]* Ready/);
+  await click(page, 'power-off');
+  assert.match(
+    await node(page, 'node-a').innerText(),
+    /Running, but stopped[^]*powered off[^]*listed as Ready/,
+  );
   await click(page, 'step');
   assert.match(await node(page, 'node-a').innerText(), /NotReady/);
   await click(page, 'play');
@@ -201,8 +233,11 @@ test(
       assert.ok(object.y - 8 <= end && end <= object.y + object.height + 8);
     for (const { x, width } of [claim, pod])
       assert.ok(wire.x < x + width && x < wire.x + wire.width);
-    assert.match(await page.locator('.legend').innerText(), /web-\w+-\w+: .*node-a/);
-    await open(page, 'A drain hangs');
+    assert.equal(await page.locator('.reason').isVisible(), false);
+    await page.getByText('Hint 1').click();
+    assert.match(await page.locator('.reason').innerText(), /web-\w+-\w+: .*node-a/);
+    await open(page, 'Free play');
+    await type(page, 'kubectl create pdb db --selector app=db --min-available 1');
     assert.match(await node(page, 'node-a').innerText(), /PDB db: no eviction/);
   },
 );
@@ -235,8 +270,8 @@ async function assertInView(page, ...selectors) {
 }
 
 for (const [lang, colorScheme, width, height, lines] of [
-  ['en', 'light', 1366, 768, 16],
-  ['ja', 'dark', 1920, 1080, 30],
+  ['en', 'light', 1366, 650, 8],
+  ['ja', 'dark', 1920, 1080, 16],
 ]) {
   const options = {
     url: `/page/${lang}/playground/#pending-pvc`,
@@ -284,3 +319,83 @@ for (const [lang, colorScheme, width] of [
     },
   );
 }
+
+const starts = readdirSync(repoPath('crates/playground/challenges')).map(it =>
+  it.replace('.yaml', ''),
+);
+for (const [lang, device] of [
+  ['en', { viewport: { width: 1366, height: 650 } }],
+  ['ja', phone],
+])
+  for (const name of sample(starts, 8))
+    test(
+      `the picture of ${name} is whole at ${device.viewport.width} px`,
+      { ...device, url: `/page/${lang}/playground/#${name}` },
+      async ({ page }) => {
+        assert.deepEqual(await clipped(page), []);
+      },
+    );
+
+test('the picture grows with the window', free, async ({ page }) => {
+  const widths = [];
+  for (const [width, height] of [
+    [1366, 650],
+    [1920, 1080],
+  ]) {
+    await page.setViewportSize({ width, height });
+    assert.deepEqual(await clipped(page), []);
+    widths.push((await page.locator('.file-disk').boundingBox()).width);
+  }
+  assert.ok(widths[1] > 1.4 * widths[0], `${widths}`);
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await type(page, 'kubectl scale sts db --replicas 12');
+  assert.deepEqual(await clipped(page), []);
+});
+
+test(
+  'a phone draws what is stuck and what has changed',
+  { ...phone, url: `${url}#lost-site` },
+  async ({ page }) => {
+    await page.locator('.omitted').waitFor();
+    assert.equal(await node(page, 'worker-a').count(), 0);
+    await type(page, 'kubectl cordon worker-a');
+    await assertInView(page, '[aria-label="worker-a"]', '.pod', '.prompt');
+    await click(page, 'picture');
+    assert.equal(await page.locator('.machine').count(), 5);
+  },
+);
+
+test(
+  'a selected machine has switches, which show its real state',
+  { ...laptop, url: `${url}#lost-site` },
+  async ({ page }) => {
+    const switches = () =>
+      page
+        .getByRole('switch')
+        .evaluateAll(all => all.map(it => `${it.textContent} ${it.ariaChecked}`));
+    assert.deepEqual(await switches(), []);
+    await node(page, 'cp-3').click();
+    assert.deepEqual(await switches(), ['cp-3 power false']);
+    await page.getByRole('button', { name: 'site-a' }).click();
+    assert.deepEqual(await switches(), [
+      'site-a power true',
+      'site-a network true',
+      'vpn network true',
+    ]);
+    await click(page, 'power-off');
+    await node(page, 'cp-1').click();
+    assert.deepEqual(await switches(), ['cp-1 power false', 'hv-1 power false']);
+    await assertAccessible(page);
+  },
+);
+
+test(
+  'a file in an emptyDir is drawn, and so is its loss',
+  { ...laptop, url: `${url}#resume-agent` },
+  async ({ page }) => {
+    await type(page, "sh on-node.sh session-1 'echo unsaved draft > draft.txt; umount -l data'");
+    assert.match(await page.locator('.pod-file').innerText(), /in the emptyDir\s+draft.txt/);
+    await type(page, 'kubectl delete pod -l extensions.agents.x-k8s.io/claimed-by');
+    assert.match(await page.locator('.ended .lost').innerText(), /emptyDir\s+draft.txt/);
+  },
+);

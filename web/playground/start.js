@@ -41,7 +41,7 @@ async function start(script, wasm) {
     const output = container.querySelector('.output');
     output.scrollTop = output.scrollHeight;
     // On a phone, the focus would open the keyboard over the task.
-    if (matchMedia('(pointer: fine)').matches) container.querySelector('.prompt textarea').focus();
+    if (matchMedia('(pointer: fine)').matches) container.querySelector('.prompt textarea')?.focus();
   };
   // The files of the worker and the editor are next to the playground's, and have the same version.
   const urls = [script, wasm].map(

@@ -4,6 +4,10 @@ title:
 description:
   en: node-a needs maintenance, but `kubectl drain node-a` hangs. A short outage has been approved. Move the database to another node with its data.
   ja: node-a を保守したいが、`kubectl drain node-a` が終わらない。短時間の停止は許可されている。データベースをデータごと別のノードへ移そう。
+chapter:
+  en: When a node goes away
+  ja: ノードがなくなるとき
+difficulty: medium
 files:
   app.yaml: |
     apiVersion: apps/v1
@@ -46,7 +50,7 @@ setup:
   - kubectl cordon node-b node-c
   - kubectl apply -f app.yaml
   - kubectl uncordon node-b node-c
-  - kubectl exec db-0 -- sh -c 'echo order-1 > /data/orders.txt'
+  - kubectl exec db-0 -- sh -c 'for n in $(seq 200); do echo order-$n $RANDOM; done > /data/orders.txt'
 data: [orders.txt]
 checks:
   - text:
@@ -59,20 +63,22 @@ checks:
     command: |
       kubectl rollout status sts/db --timeout=1s
       test "$(kubectl get pods -l app=db -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = db:1
-      kubectl exec sts/db -- true
+      kubectl exec db-0 -- true
   - text:
-      en: '`/data/orders.txt` has the orders, and is on a PVC that takes new ones.'
-      ja: '`/data/orders.txt` に注文があり、追記した注文も PVC に残る。'
+      en: '`/data/orders.txt` has all 200 orders, and new ones are kept on a PVC.'
+      ja: '`/data/orders.txt` に 200 件の注文があり、追記した注文も PVC に残る。'
     command: |
-      kubectl exec sts/db -- sh -c 'grep -q order-1 /data/orders.txt && echo order-9 >> /data/orders.txt'
+      kubectl exec db-0 -- sh -c 'echo probe >> /data/orders.txt'
       test -z "$(kubectl get pods -l app=db -o jsonpath='{.items[*].spec.volumes[*].hostPath}')"
       kubectl delete pod -l app=db --timeout=1m
       kubectl rollout status sts/db --timeout=1m
-      kubectl exec sts/db -- grep -q order-9 /data/orders.txt
+      kubectl exec db-0 -- sh -c 'grep -q probe /data/orders.txt && cat /data/orders.txt'
+    prints: [orders.txt]
   - text:
-      en: The PodDisruptionBudget protects the database again.
-      ja: PodDisruptionBudget が再びデータベースを保護している。
-    command: test "$(kubectl get pdb db -o jsonpath='{.status.currentHealthy} {.status.disruptionsAllowed}')" = '1 0'
+      en: The PodDisruptionBudget still keeps a replica running.
+      ja: PodDisruptionBudget が引き続きレプリカを保護している。
+    command: |
+      kubectl get pdb -o jsonpath='{range .items[*]}{.spec.selector} {.status.desiredHealthy}{"\n"}{end}' | grep -qE '"db(-0)?".* [1-9]$'
 hints:
   - en: How many disruptions does `kubectl get pdb` allow?
     ja: '`kubectl get pdb` で、許容される停止の数を確認しよう。'

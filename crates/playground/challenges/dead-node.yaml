@@ -4,6 +4,7 @@ title:
 description:
   en: node-a died ten minutes ago, and does not boot any more. Get the database running on another node with its data.
   ja: node-a は 10 分前に故障し、もう起動しない。データベースをデータごと別のノードで起動させよう。
+difficulty: medium
 lesson: node-failure
 files:
   app.yaml: |
@@ -36,7 +37,7 @@ setup:
   - kubectl cordon node-b node-c
   - kubectl apply -f app.yaml
   - kubectl uncordon node-b node-c
-  - kubectl exec db-0 -- sh -c 'echo order-1 > /data/orders.txt'
+  - kubectl exec db-0 -- sh -c 'for n in $(seq 200); do echo order-$n $RANDOM; done > /data/orders.txt'
   - sim break node-a
   - sleep 10m
 data: [orders.txt]
@@ -51,16 +52,29 @@ checks:
     command: |
       kubectl rollout status sts/db --timeout=1s
       test "$(kubectl get pods -l app=db -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = db:1
-      kubectl exec sts/db -- true
+      kubectl exec db-0 -- true
   - text:
-      en: '`/data/orders.txt` has the orders, and is on a PVC that takes new ones.'
-      ja: '`/data/orders.txt` に注文があり、追記した注文も PVC に残る。'
+      en: '`/data/orders.txt` has all 200 orders, and new ones are kept on a PVC.'
+      ja: '`/data/orders.txt` に 200 件の注文があり、追記した注文も PVC に残る。'
     command: |
-      kubectl exec sts/db -- sh -c 'grep -q order-1 /data/orders.txt && echo order-9 >> /data/orders.txt'
+      kubectl exec db-0 -- sh -c 'echo probe >> /data/orders.txt'
       test -z "$(kubectl get pods -l app=db -o jsonpath='{.items[*].spec.volumes[*].hostPath}')"
       kubectl delete pod -l app=db --timeout=1m
       kubectl rollout status sts/db --timeout=1m
-      kubectl exec sts/db -- grep -q order-9 /data/orders.txt
+      kubectl exec db-0 -- sh -c 'grep -q probe /data/orders.txt && cat /data/orders.txt'
+    prints: [orders.txt]
+traps:
+  - text:
+      en: The new pod waited six minutes for its disk. Undo, and tell Kubernetes that node-a is off.
+      ja: 新しい Pod はディスクを 6 分待った。元に戻して、node-a が止まっていることを Kubernetes に伝えよう。
+    command: |
+      kubectl get node node-a
+      test "$(kubectl get pod db-0 -o jsonpath='{.status.containerStatuses[0].restartCount}')" = 0
+      # The 1 keeps a leading zero from meaning octal.
+      minute() { echo 1$(kubectl get pod db-0 -o jsonpath="{$1}" | cut -d: -f2); }
+      scheduled=$(minute '.status.conditions[?(@.type=="PodScheduled")].lastTransitionTime')
+      started=$(minute '.status.containerStatuses[0].state.running.startedAt')
+      test $(((started - scheduled + 60) % 60)) -ge 6
 hints:
   - en: db-0 stays Terminating, because no kubelet confirms that it has stopped.
     ja: 停止を報告する kubelet がいないので、db-0 は Terminating のままになる。

@@ -2,8 +2,8 @@ title:
   en: Free play
   ja: 自由に試す
 description:
-  en: A database is running, with the file `/data/orders.txt` on its disk. Power off its node and skip ahead, or apply your own YAML, and see whether the file survives.
-  ja: データベースが動いていて、ディスクに `/data/orders.txt` がある。ノードの電源を切って時間を進めたり、自分の YAML を適用したりして、ファイルが残るか確かめよう。
+  en: A database is running, with the file `/data/orders.txt` on its disk. Power off its node and skip ahead, or apply your own YAML, and see whether the file survives. Click a node, a zone or a disk for its switches.
+  ja: データベースが動いていて、ディスクに `/data/orders.txt` がある。ノードの電源を切って時間を進めたり、自分の YAML を適用したりして、ファイルが残るか確かめよう。ノード、ゾーン、ディスクをクリックすると、そのスイッチが出る。
 files:
   app.yaml: |
     apiVersion: apps/v1
@@ -35,6 +35,7 @@ files:
 setup:
   - kubectl apply -f app.yaml
   - kubectl exec db-0 -- sh -c 'echo order-1 > /data/orders.txt'
+switches: [node-a]
 hints:
   - en: Open a shell in the pod with `kubectl exec -it db-0 -- sh`, and leave it with `exit`.
     ja: '`kubectl exec -it db-0 -- sh` で Pod のシェルを開き、`exit` で戻ろう。'

@@ -4,6 +4,7 @@ title:
 description:
   en: The database is running out of space. Give both replicas, and any future ones, 2Gi. Each must keep its own data.
   ja: データベースの容量が足りない。2 つのレプリカと今後のレプリカを 2Gi にしよう。各レプリカのデータは残すこと。
+difficulty: hard
 files:
   app.yaml: |
     apiVersion: apps/v1
@@ -35,9 +36,9 @@ files:
                 storage: 1Gi
 setup:
   - kubectl apply -f app.yaml
-  - kubectl exec db-0 -- sh -c 'echo order-1 > /data/orders.txt'
-  - kubectl exec db-1 -- sh -c 'echo order-2 > /data/orders.txt'
-data: [orders.txt]
+  - kubectl exec db-0 -- sh -c 'for n in $(seq 200); do echo order-$n $RANDOM; done > /data/shard-0.txt'
+  - kubectl exec db-1 -- sh -c 'for n in $(seq 201 400); do echo order-$n $RANDOM; done > /data/shard-1.txt'
+data: [shard-0.txt, shard-1.txt]
 checks:
   - text:
       en: The pods of `db` are ready, with the image `db:1`.
@@ -50,13 +51,16 @@ checks:
       en: Each replica has its own orders, and can add one.
       ja: 各レプリカに自分の注文があり、追記できる。
     command: |
-      kubectl exec db-0 -- sh -c 'grep -q order-1 /data/orders.txt && echo order-9 >> /data/orders.txt'
-      kubectl exec db-1 -- sh -c 'grep -q order-2 /data/orders.txt && echo order-9 >> /data/orders.txt'
+      kubectl delete pod db-0 db-1 --timeout=1m
+      kubectl rollout status sts/db --timeout=2m
+      kubectl exec db-0 -- sh -c 'cat /data/shard-0.txt && echo probe >> /data/shard-0.txt'
+      kubectl exec db-1 -- sh -c 'cat /data/shard-1.txt && echo probe >> /data/shard-1.txt'
+    prints: [shard-0.txt, shard-1.txt]
   - text:
       en: '`/data` has 2Gi on both replicas, and on a third one.'
       ja: 2 つのレプリカと、追加した 3 つ目のレプリカで `/data` が 2Gi ある。
     command: |
-      has_room() { kubectl exec $1 -- sh -c 'df /data | grep -q /dev/ && fallocate -l 1500M /data/check'; }
+      has_room() { kubectl exec $1 -- sh -c 'df /data | grep -q /dev/ && fallocate -l 1850M /data/check'; }
       has_room db-0
       has_room db-1
       test "$(kubectl get sts db -o jsonpath='{.spec.volumeClaimTemplates[0].spec.resources.requests.storage}')" != 1Gi

@@ -2,9 +2,17 @@ title:
   en: Your first volume
   ja: はじめてのボリューム
 description:
-  en: '`kubectl` is the command that talks to a cluster. This one runs a single pod, which you can see in the picture. Click a command to put it at the prompt, and press Enter.'
-  ja: '`kubectl` はクラスターを操作するコマンドだ。このクラスターでは、図にある Pod が 1 つ動いている。コマンドをクリックしてプロンプトに入れ、Enter を押そう。'
+  en: A cluster is a group of machines, called nodes. A pod is a running app on one of them, and `kubectl` controls it all. Click each command, and press Run.
+  ja: クラスターは、ノードと呼ぶマシンの集まりだ。Pod はその上で動くアプリで、どれも `kubectl` で操作する。コマンドをクリックして「実行」を押そう。
+chapter:
+  en: Where files live
+  ja: ファイルの置き場所
+difficulty: easy
 lesson: volumes
+placement:
+  nodes:
+    - {name: node-a, zone: zone-1}
+    - {name: node-b, zone: zone-1}
 files:
   .before.yaml: |
     apiVersion: apps/v1
@@ -25,40 +33,6 @@ files:
             - name: notes
               image: busybox
               command: [sh, -c, 'mkdir -p /data; sleep infinity']
-  app.yaml: |
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata:
-      name: notes
-    spec:
-      accessModes: [ReadWriteOnce]
-      resources:
-        requests:
-          storage: 1Gi
-    ---
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata:
-      name: notes
-    spec:
-      replicas: 1
-      strategy:
-        type: Recreate
-      selector:
-        matchLabels: {app: notes}
-      template:
-        metadata:
-          labels: {app: notes}
-        spec:
-          containers:
-            - name: notes
-              image: busybox
-              command: [sh, -c, 'mkdir -p /data; sleep infinity']
-              volumeMounts:
-                - {name: data, mountPath: /data}
-          volumes:
-            - name: data
-              persistentVolumeClaim: {claimName: notes}
 setup:
   - kubectl apply -f .before.yaml
   - kubectl label pod -l app=notes original=true
@@ -68,33 +42,84 @@ checks:
       en: Write the file `/data/note.txt` in the pod.
       ja: Pod の中にファイル `/data/note.txt` を書く。
     instruction:
-      en: '`exec` runs a command inside the pod''s container: `kubectl exec deploy/notes -- sh -c ''echo hello > /data/note.txt''`'
-      ja: '`exec` は Pod のコンテナの中でコマンドを実行する: `kubectl exec deploy/notes -- sh -c ''echo hello > /data/note.txt''`'
+      en: '`exec` runs what follows `--` in the pod''s container, the box that holds the app and its files: `kubectl exec deploy/notes -- sh -c ''echo hello > /data/note.txt''`'
+      ja: '`exec` は、`--` の後のコマンドを Pod のコンテナ (アプリとファイルの入れ物) で実行する: `kubectl exec deploy/notes -- sh -c ''echo hello > /data/note.txt''`'
     command: kubectl exec deploy/notes -- test -s /data/note.txt
   - text:
       en: Delete the pod.
       ja: Pod を削除する。
     instruction:
-      en: 'Updates and node failures replace pods all the time. The Deployment `notes` will start a new one: `kubectl delete pod -l app=notes`'
+      en: 'Updates and node failures replace pods all the time. A Deployment, here `notes`, starts a new one each time: `kubectl delete pod -l app=notes`'
       ja: '更新やノードの障害で、Pod は頻繁に置き換わる。Deployment `notes` が新しい Pod を起動する: `kubectl delete pod -l app=notes`'
     command: |
       test -z "$(kubectl get pod -l original --ignore-not-found)"
-      kubectl exec deploy/notes -- true
+      kubectl exec deploy/notes -- test ! -e /data/note.txt
   - text:
-      en: Give the pod a volume.
-      ja: Pod にボリュームを追加する。
+      en: Look for the file in the new pod.
+      ja: 新しい Pod でファイルを探す。
     instruction:
-      en: '`kubectl exec deploy/notes -- cat /data/note.txt` finds nothing, because the file went with the old pod. The file in the editor adds a PersistentVolumeClaim (PVC), a request for a disk, and mounts it at `/data`: `kubectl apply -f app.yaml`'
-      ja: '`kubectl exec deploy/notes -- cat /data/note.txt` は失敗する。ファイルは古い Pod と一緒に消えたからだ。エディターのファイルは、ディスクの要求である PersistentVolumeClaim (PVC) を追加して `/data` にマウントする: `kubectl apply -f app.yaml`'
+      en: '`cat` prints a file. Expect an error, or else delete the pod again: `kubectl exec deploy/notes -- cat /data/note.txt`'
+      ja: '`cat` はファイルを表示する。エラーにならなければ、もう一度 Pod を削除しよう: `kubectl exec deploy/notes -- cat /data/note.txt`'
+    seen: "note.txt': No such file"
+    command: kubectl exec deploy/notes -- true
+  - text:
+      en: 'Give the pod a volume: a disk that outlives it.'
+      ja: Pod より長く残るディスク (ボリューム) を追加する。
+    instruction:
+      en: 'The file went with the old pod. The editor now has `app.yaml`, which adds a PersistentVolumeClaim (PVC), a request for a disk, and mounts it: the disk appears as `/data`. Apply it: `kubectl apply -f app.yaml`'
+      ja: 'ファイルは古い Pod と一緒に消えた。エディターに現れた `app.yaml` は、ディスクの要求である PersistentVolumeClaim (PVC) を追加して マウントする。ディスクが `/data` として見えるようになる。適用しよう: `kubectl apply -f app.yaml`'
+    files:
+      app.yaml: |
+        apiVersion: v1
+        kind: PersistentVolumeClaim
+        metadata:
+          name: notes
+        spec:
+          accessModes: [ReadWriteOnce]
+          resources:
+            requests:
+              storage: 1Gi
+        ---
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata:
+          name: notes
+        spec:
+          replicas: 1
+          strategy:
+            type: Recreate
+          selector:
+            matchLabels: {app: notes}
+          template:
+            metadata:
+              labels: {app: notes}
+            spec:
+              containers:
+                - name: notes
+                  image: busybox
+                  command: [sh, -c, 'mkdir -p /data; sleep infinity']
+                  volumeMounts:
+                    - {name: data, mountPath: /data}
+              volumes:
+                - name: data
+                  persistentVolumeClaim: {claimName: notes}
     command: |
       kubectl get deploy notes -o yaml | grep -q claimName
       kubectl exec deploy/notes -- mount | grep -q ' /data '
   - text:
+      en: See that the PVC has its disk.
+      ja: PVC にディスクがあることを確かめる。
+    instruction:
+      en: 'The cluster has created the disk as a PersistentVolume (PV). A PVC is Pending until it has one, and then Bound: `kubectl get pvc`'
+      ja: 'クラスターはディスクを作り、PersistentVolume (PV) として登録した。PVC は PV を得るまで Pending で、得ると Bound になる: `kubectl get pvc`'
+    seen: Bound
+    command: kubectl get pvc | grep -q Bound
+  - text:
       en: Write `/data/note.txt` on the volume.
       ja: ボリュームに `/data/note.txt` を書く。
     instruction:
-      en: 'The cluster has created a disk for the PVC, as a PersistentVolume (PV). This time the file goes there: `kubectl exec deploy/notes -- sh -c ''echo hello > /data/note.txt''`'
-      ja: 'クラスターは PVC のためにディスクを作り、PersistentVolume (PV) として登録した。今度はファイルがそこに書かれる: `kubectl exec deploy/notes -- sh -c ''echo hello > /data/note.txt''`'
+      en: 'This time the same command writes to the disk: `kubectl exec deploy/notes -- sh -c ''echo hello > /data/note.txt''`'
+      ja: '同じコマンドが、今度はディスクに書き込む: `kubectl exec deploy/notes -- sh -c ''echo hello > /data/note.txt''`'
     command: kubectl exec deploy/notes -- test -s /data/note.txt
   - text:
       en: Delete the pod, and keep the file.
@@ -106,7 +131,9 @@ checks:
 solution:
   - kubectl exec deploy/notes -- sh -c 'echo hello > /data/note.txt'
   - kubectl delete pod -l app=notes
+  - kubectl exec deploy/notes -- cat /data/note.txt
   - kubectl apply -f app.yaml
+  - kubectl get pvc
   - kubectl exec deploy/notes -- sh -c 'echo hello > /data/note.txt'
   - kubectl delete pod -l app=notes
 debrief:

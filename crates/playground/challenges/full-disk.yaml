@@ -4,6 +4,7 @@ title:
 description:
   en: The shop runs, but fails to record orders with "No space left on device". Make room, and keep its orders and its transaction log.
   ja: ショップは動いているが、注文の記録が "No space left on device" で失敗する。注文とトランザクションログを残したまま、空きを作ろう。
+difficulty: medium
 files:
   app.yaml: |
     apiVersion: v1
@@ -43,8 +44,8 @@ setup:
   - |
     kubectl exec -i deploy/web -- sh <<'EOF'
     cd /data
-    echo order-1 > orders.txt
-    echo commit-1 > transactions.log
+    for n in $(seq 200); do echo order-$n $RANDOM; done > orders.txt
+    for n in $(seq 200); do echo commit-$n $RANDOM; done > transactions.log
     dd if=/dev/zero bs=1M count=900 >> transactions.log
     dd if=/dev/zero bs=1M > debug.log || true
     EOF
@@ -58,18 +59,19 @@ checks:
       test "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = shop:1
       kubectl exec deploy/web -- true
   - text:
-      en: '`/data/orders.txt` has the orders, and is on a PVC that takes new ones.'
-      ja: '`/data/orders.txt` に注文があり、追記した注文も PVC に残る。'
+      en: '`/data/orders.txt` has all 200 orders, and new ones are kept on a PVC.'
+      ja: '`/data/orders.txt` に 200 件の注文があり、追記した注文も PVC に残る。'
     command: |
-      kubectl exec deploy/web -- sh -c 'grep -q order-1 /data/orders.txt && echo order-9 >> /data/orders.txt'
+      kubectl exec deploy/web -- sh -c 'echo probe >> /data/orders.txt'
       test -z "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.volumes[*].hostPath}')"
       kubectl delete pod -l app=web --timeout=1m
       kubectl rollout status deploy/web --timeout=1m
-      kubectl exec deploy/web -- grep -q order-9 /data/orders.txt
+      kubectl exec deploy/web -- sh -c 'grep -q probe /data/orders.txt && cat /data/orders.txt'
+    prints: [orders.txt]
   - text:
       en: '`/data` still has `transactions.log`, and at least 500Mi are free.'
       ja: '`/data` に `transactions.log` が残っていて、500Mi 以上の空きがある。'
-    command: kubectl exec deploy/web -- sh -c 'test $(stat -c %s /data/transactions.log) -gt 900000000 && fallocate -l 500M /data/check'
+    command: kubectl exec deploy/web -- sh -c 'test $(stat -c %s /data/transactions.log) -gt 900000000 && head -c 4000 /data/transactions.log | grep -q commit-200 && fallocate -l 500M /data/check'
 hints:
   - en: Start with `kubectl exec deploy/web -- df -h /data` and `kubectl exec deploy/web -- ls -lh /data`. Is the disposable file large enough?
     ja: '`kubectl exec deploy/web -- df -h /data` と `kubectl exec deploy/web -- ls -lh /data` から始めよう。捨ててよいファイルだけで足りるだろうか。'

@@ -4,6 +4,7 @@ title:
 description:
   en: site-b burned down ten minutes ago. etcd still has its quorum and kubectl works, but the database is down. Bring it back in site-a, with as many of its orders as can be saved.
   ja: site-b は 10 分前に焼失した。etcd はクォーラムを保ち kubectl も動くが、データベースは止まっている。救える注文をできるだけ残して、site-a で復旧させよう。
+difficulty: hard
 lesson: outage
 scenario: quorum
 files:
@@ -56,9 +57,9 @@ setup:
   - kubectl cordon worker-a
   - kubectl apply -f app.yaml
   - kubectl uncordon worker-a
-  - kubectl exec db-0 -- sh -c 'echo order-1 > /data/orders.txt'
+  - kubectl exec db-0 -- sh -c 'for n in $(seq 200); do echo order-$n $RANDOM; done > /data/orders.txt'
   - kubectl apply -f backup.yaml
-  - kubectl exec db-0 -- sh -c 'echo order-2 >> /data/orders.txt'
+  - kubectl exec db-0 -- sh -c 'echo order-201 $RANDOM >> /data/orders.txt'
   - sim break site-b
   - sleep 10m
 data: [orders.txt]
@@ -73,16 +74,17 @@ checks:
     command: |
       kubectl rollout status sts/db --timeout=1s
       test "$(kubectl get pods -l app=db -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = db:1
-      kubectl exec sts/db -- true
+      kubectl exec db-0 -- true
   - text:
-      en: '`/data/orders.txt` has the orders, and is on a PVC that takes new ones.'
-      ja: '`/data/orders.txt` に注文があり、追記した注文も PVC に残る。'
+      en: '`/data/orders.txt` has the first 200 orders, and new ones are kept on a PVC.'
+      ja: '`/data/orders.txt` に最初の 200 件の注文があり、追記した注文も PVC に残る。'
     command: |
-      kubectl exec sts/db -- sh -c 'grep -q order-1 /data/orders.txt && echo order-9 >> /data/orders.txt'
+      kubectl exec db-0 -- sh -c 'echo probe >> /data/orders.txt'
       test -z "$(kubectl get pods -l app=db -o jsonpath='{.items[*].spec.volumes[*].hostPath}')"
       kubectl delete pod -l app=db --timeout=1m
       kubectl rollout status sts/db --timeout=1m
-      kubectl exec sts/db -- grep -q order-9 /data/orders.txt
+      kubectl exec db-0 -- sh -c 'grep -q probe /data/orders.txt && cat /data/orders.txt'
+    prints: [orders.txt]
 hints:
   - en: db-0 stays Terminating until Kubernetes knows that worker-b is off. Its replacement then stays Pending, because the disk was in site-b.
     ja: worker-b が止まっていると Kubernetes に伝えるまで、db-0 は Terminating のままだ。伝えた後も、ディスクが site-b にあったため、代わりの Pod は Pending になる。
@@ -100,8 +102,8 @@ mistake:
   - kubectl replace --force -f backup.yaml
 debrief:
   cause:
-    en: A quorum keeps only the API writable. The disk existed only in site-b, so `order-2`, which came after the snapshot, is lost.
-    ja: クォーラムが保つのは、API への書き込みだけだ。ディスクは site-b にしかなかったので、スナップショットより後の `order-2` は失われた。
+    en: A quorum keeps only the API writable. The disk existed only in site-b, so `order-201`, which came after the snapshot, is lost.
+    ja: クォーラムが保つのは、API への書き込みだけだ。ディスクは site-b にしかなかったので、スナップショットより後の `order-201` は失われた。
   trap:
     en: Taking the snapshot again deletes the only copy, and there is no disk left to copy. With a new, empty PVC, the pod is Ready and has no orders.
     ja: スナップショットを取り直すと唯一のコピーが消え、コピー元のディスクはもうない。新しい空の PVC を使うと、Pod は Ready になるが注文は残らない。

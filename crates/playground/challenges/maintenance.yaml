@@ -4,6 +4,7 @@ title:
 description:
   en: The cluster runs on the hypervisors hv-1 to hv-4, and all four need new firmware. `plan.txt` says that any one of them can go. Find out what really depends on each. Then use `sim power-off` on two at once, without stopping the writes of the API or of the database.
   ja: クラスターはハイパーバイザー hv-1 から hv-4 の上で動いていて、4 台ともファームウェアの更新が必要だ。`plan.txt` には、どの 1 台を止めても問題ないと書いてある。実際に何がどれに依存しているか調べよう。そして API の書き込みもデータベースの書き込みも止めずに、`sim power-off` で 2 台を同時に止めよう。
+difficulty: medium
 lesson: quorum
 placement:
   nodes:
@@ -53,7 +54,7 @@ setup:
   - kubectl cordon worker-a
   - kubectl apply -f app.yaml
   - kubectl uncordon worker-a
-  - kubectl exec db-0 -- sh -c 'echo order-1 > /data/orders.txt; touch /tmp/started'
+  - kubectl exec db-0 -- sh -c 'for n in $(seq 200); do echo order-$n $RANDOM; done > /data/orders.txt; touch /tmp/started'
   - for node in cp-1 cp-2 cp-3; do kubectl -n kube-system exec etcd-$node -- touch /tmp/started; done
 data: [orders.txt]
 checks:
@@ -80,16 +81,18 @@ checks:
     command: |
       kubectl rollout status sts/db --timeout=1s
       test "$(kubectl get pods -l app=db -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = db:1
-      kubectl exec sts/db -- true
+      kubectl exec db-0 -- true
   - text:
-      en: '`/data/orders.txt` has the orders, and is on a PVC that takes new ones.'
-      ja: '`/data/orders.txt` に注文があり、追記した注文も PVC に残る。'
+      en: '`/data/orders.txt` has all 200 orders, and new ones are kept on a PVC.'
+      ja: '`/data/orders.txt` に 200 件の注文があり、追記した注文も PVC に残る。'
     command: |
-      kubectl exec sts/db -- sh -c 'grep -q order-1 /data/orders.txt && echo order-9 >> /data/orders.txt'
+      kubectl exec db-0 -- sh -c 'echo probe >> /data/orders.txt'
       test -z "$(kubectl get pods -l app=db -o jsonpath='{.items[*].spec.volumes[*].hostPath}')"
       kubectl delete pod -l app=db --timeout=1m
       kubectl rollout status sts/db --timeout=1m
-      kubectl exec sts/db -- grep -q order-9 /data/orders.txt
+      kubectl exec db-0 -- sh -c 'grep -q probe /data/orders.txt && cat /data/orders.txt'
+    prints: [orders.txt]
+switches: [hv-1, hv-2, hv-3, hv-4]
 hints:
   - en: '`etcdctl member list -w table` shows the voters, and `kubectl get nodes -L hypervisor` where they really run.'
     ja: '`etcdctl member list -w table` で投票者が、`kubectl get nodes -L hypervisor` で実際の配置が分かる。'

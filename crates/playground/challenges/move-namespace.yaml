@@ -4,6 +4,7 @@ title:
 description:
   en: The shop was installed in `default` by mistake. Move it to the namespace `shop` with its data.
   ja: ショップを誤って `default` にインストールした。データごと Namespace `shop` へ移そう。
+difficulty: hard
 lesson: reclaim
 files:
   .namespace.yaml: |
@@ -46,7 +47,7 @@ files:
 setup:
   - kubectl apply -f .namespace.yaml
   - kubectl apply -f app.yaml
-  - kubectl exec deploy/web -- sh -c 'echo order-1 > /data/orders.txt'
+  - kubectl exec deploy/web -- sh -c 'for n in $(seq 200); do echo order-$n $RANDOM; done > /data/orders.txt'
 data: [orders.txt]
 checks:
   - text:
@@ -57,14 +58,15 @@ checks:
       test "$(kubectl get pods -n shop -l app=web -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = shop:1
       kubectl exec deploy/web -n shop -- true
   - text:
-      en: '`/data/orders.txt` has the orders, and is on a PVC that takes new ones.'
-      ja: '`/data/orders.txt` に注文があり、追記した注文も PVC に残る。'
+      en: '`/data/orders.txt` has all 200 orders, and new ones are kept on a PVC.'
+      ja: '`/data/orders.txt` に 200 件の注文があり、追記した注文も PVC に残る。'
     command: |
-      kubectl exec deploy/web -n shop -- sh -c 'grep -q order-1 /data/orders.txt && echo order-9 >> /data/orders.txt'
+      kubectl exec deploy/web -n shop -- sh -c 'echo probe >> /data/orders.txt'
       test -z "$(kubectl get pods -n shop -l app=web -o jsonpath='{.items[*].spec.volumes[*].hostPath}')"
       kubectl delete pod -n shop -l app=web --timeout=1m
       kubectl rollout status deploy/web -n shop --timeout=1m
-      kubectl exec deploy/web -n shop -- grep -q order-9 /data/orders.txt
+      kubectl exec deploy/web -n shop -- sh -c 'grep -q probe /data/orders.txt && cat /data/orders.txt'
+    prints: [orders.txt]
   - text:
       en: No Deployment, pod or PVC is left in `default`.
       ja: '`default` に Deployment、Pod、PVC が残っていない。'

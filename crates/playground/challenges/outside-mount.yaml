@@ -2,8 +2,9 @@ title:
   en: The volume stays empty
   ja: ボリュームが空のまま
 description:
-  en: The shop has a PVC, yet it lost its orders at the last restart. New ones are in `/var/lib/shop/orders.txt`. Make them survive the next restart.
-  ja: ショップには PVC があるのに、前回の再起動で注文が消えた。新しい注文は `/var/lib/shop/orders.txt` にある。次の再起動で消えないようにしよう。
+  en: 'The shop has a PVC, yet it lost its orders at the last restart. New ones are in `/var/lib/shop/orders.txt`. Make them survive the next. First see which directory is on the disk: `kubectl get deploy -o yaml | grep mountPath:`'
+  ja: 'ショップには PVC があるのに、前回の再起動で注文が消えた。`/var/lib/shop/orders.txt` の新しい注文は消えないようにしよう。まず、ディスク上にあるディレクトリを調べる: `kubectl get deploy -o yaml | grep mountPath:`'
+difficulty: easy
 files:
   app.yaml: |
     apiVersion: v1
@@ -34,13 +35,14 @@ files:
             - name: web
               image: shop:1
               volumeMounts:
-                - {name: data, mountPath: /data}
+                - name: data
+                  mountPath: /data
           volumes:
             - name: data
               persistentVolumeClaim: {claimName: data}
 setup:
   - kubectl apply -f app.yaml
-  - kubectl exec deploy/web -- sh -c 'mkdir -p /var/lib/shop; echo order-1 > /var/lib/shop/orders.txt'
+  - kubectl exec deploy/web -- sh -c 'mkdir -p /var/lib/shop; for n in $(seq 200); do echo order-$n $RANDOM; done > /var/lib/shop/orders.txt'
 data: [orders.txt]
 checks:
   - text:
@@ -51,19 +53,22 @@ checks:
       test "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = shop:1
       kubectl exec deploy/web -- true
   - text:
-      en: '`/var/lib/shop/orders.txt` has the orders, and is on a PVC that takes new ones.'
-      ja: '`/var/lib/shop/orders.txt` に注文があり、追記した注文も PVC に残る。'
+      en: '`/var/lib/shop/orders.txt` has all 200 orders, and new ones are kept on a PVC.'
+      ja: '`/var/lib/shop/orders.txt` に 200 件の注文があり、追記した注文も PVC に残る。'
     command: |
-      kubectl exec deploy/web -- sh -c 'grep -q order-1 /var/lib/shop/orders.txt && echo order-9 >> /var/lib/shop/orders.txt'
+      kubectl exec deploy/web -- sh -c 'echo probe >> /var/lib/shop/orders.txt'
       test -z "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.volumes[*].hostPath}')"
       kubectl delete pod -l app=web --timeout=1m
       kubectl rollout status deploy/web --timeout=1m
-      kubectl exec deploy/web -- grep -q order-9 /var/lib/shop/orders.txt
+      kubectl exec deploy/web -- sh -c 'grep -q probe /var/lib/shop/orders.txt && cat /var/lib/shop/orders.txt'
+    prints: [orders.txt]
 hints:
-  - en: Compare the two paths in `kubectl exec deploy/web -- df /data /var/lib/shop`.
-    ja: '`kubectl exec deploy/web -- df /data /var/lib/shop` で 2 つのパスを見比べよう。'
-  - en: Changing `mountPath` replaces the pod. Copy the file to the volume first.
-    ja: '`mountPath` を変えると Pod が置き換わる。先にファイルをボリュームへコピーしよう。'
+  - en: 'Only the directory in `mountPath` is on the volume. `overlay` is the container itself: `kubectl exec deploy/web -- df /data /var/lib/shop`'
+    ja: 'ボリューム上にあるのは `mountPath` のディレクトリだけだ。`overlay` はコンテナ自身を表す: `kubectl exec deploy/web -- df /data /var/lib/shop`'
+  - en: 'Changing `mountPath` replaces the pod, so copy the file to the volume first: `kubectl exec deploy/web -- cp /var/lib/shop/orders.txt /data/`'
+    ja: '`mountPath` を変えると Pod が置き換わるので、先にファイルをボリュームへコピーする: `kubectl exec deploy/web -- cp /var/lib/shop/orders.txt /data/`'
+  - en: After the copy, change `mountPath` to `/var/lib/shop` near the end of the file in the editor, and press Apply.
+    ja: コピーしたら、エディターでファイルの終わり近くの `mountPath` を `/var/lib/shop` に変え、「適用」を押そう。
 solution:
   - kubectl exec deploy/web -- cp /var/lib/shop/orders.txt /data/
   - 'sed -i ''s|mountPath: /data|mountPath: /var/lib/shop|'' app.yaml'

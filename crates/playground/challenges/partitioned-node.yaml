@@ -4,6 +4,7 @@ title:
 description:
   en: node-a has been NotReady for ten minutes, and nobody has checked the machine. Get the database running on another node without corrupting its data.
   ja: node-a は 10 分前から NotReady で、マシンの状態は誰も確認していない。データを壊さずに、データベースを別のノードで起動させよう。
+difficulty: hard
 lesson: node-failure
 files:
   app.yaml: |
@@ -36,7 +37,7 @@ setup:
   - kubectl cordon node-b node-c
   - kubectl apply -f app.yaml
   - kubectl uncordon node-b node-c
-  - kubectl exec db-0 -- sh -c 'echo order-1 > /data/orders.txt'
+  - kubectl exec db-0 -- sh -c 'for n in $(seq 200); do echo order-$n $RANDOM; done > /data/orders.txt'
   - sim disconnect node-a
   - sleep 10m
 data: [orders.txt]
@@ -52,16 +53,18 @@ checks:
     command: |
       kubectl rollout status sts/db --timeout=1s
       test "$(kubectl get pods -l app=db -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = db:1
-      kubectl exec sts/db -- true
+      kubectl exec db-0 -- true
   - text:
-      en: '`/data/orders.txt` has the orders, and is on a PVC that takes new ones.'
-      ja: '`/data/orders.txt` に注文があり、追記した注文も PVC に残る。'
+      en: '`/data/orders.txt` has all 200 orders, and new ones are kept on a PVC.'
+      ja: '`/data/orders.txt` に 200 件の注文があり、追記した注文も PVC に残る。'
     command: |
-      kubectl exec sts/db -- sh -c 'grep -q order-1 /data/orders.txt && echo order-9 >> /data/orders.txt'
+      kubectl exec db-0 -- sh -c 'echo probe >> /data/orders.txt'
       test -z "$(kubectl get pods -l app=db -o jsonpath='{.items[*].spec.volumes[*].hostPath}')"
       kubectl delete pod -l app=db --timeout=1m
       kubectl rollout status sts/db --timeout=1m
-      kubectl exec sts/db -- grep -q order-9 /data/orders.txt
+      kubectl exec db-0 -- sh -c 'grep -q probe /data/orders.txt && cat /data/orders.txt'
+    prints: [orders.txt]
+switches: [node-a]
 hints:
   - en: NotReady means only that the heartbeats have stopped. The old pod may still be writing.
     ja: NotReady はハートビートが止まったことしか意味しない。古い Pod はまだ書き込んでいるかもしれない。

@@ -2,8 +2,9 @@ title:
   en: A PVC stays Pending
   ja: PVC が Pending のまま
 description:
-  en: The shop got a second volume for uploads, and has been down ever since. Get it running with both volumes, and keep its data.
-  ja: アップロード用のボリュームを追加してから、ショップが止まっている。データを残したまま、両方のボリュームを使って起動させよう。
+  en: The shop, whose Deployment is `web`, got a second PVC for uploads, and has been down ever since. Get it running with both volumes, and keep its data.
+  ja: アップロード用の PVC を追加してから、ショップ (Deployment `web`) が止まっている。データを残したまま、両方のボリュームを使って起動させよう。
+difficulty: easy
 lesson: pv-binding
 files:
   .before.yaml: |
@@ -88,26 +89,30 @@ files:
               persistentVolumeClaim: {claimName: uploads}
 setup:
   - kubectl apply -f .before.yaml
-  - kubectl exec deploy/web -- sh -c 'echo order-1 > /data/orders.txt'
+  - kubectl exec deploy/web -- sh -c 'for n in $(seq 200); do echo order-$n $RANDOM; done > /data/orders.txt'
   - kubectl apply -f app.yaml
 data: [orders.txt]
 checks:
   - text:
       en: The pods of `web` are ready, with the image `shop:1`.
       ja: web がイメージ `shop:1` で Ready になっている。
+    instruction:
+      en: 'A PVC asks for a disk, and is Bound once it has one: `kubectl get pvc` The last line of this says why one is not: `kubectl describe pvc uploads`'
+      ja: 'PVC はディスクの要求で、得られると Bound になる: `kubectl get pvc` Bound にならない理由は、この出力の最後の行にある: `kubectl describe pvc uploads`'
     command: |
       kubectl rollout status deploy/web --timeout=1s
       test "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = shop:1
       kubectl exec deploy/web -- true
   - text:
-      en: '`/data/orders.txt` has the orders, and is on a PVC that takes new ones.'
-      ja: '`/data/orders.txt` に注文があり、追記した注文も PVC に残る。'
+      en: '`/data/orders.txt` has all 200 orders, and new ones are kept on a PVC.'
+      ja: '`/data/orders.txt` に 200 件の注文があり、追記した注文も PVC に残る。'
     command: |
-      kubectl exec deploy/web -- sh -c 'grep -q order-1 /data/orders.txt && echo order-9 >> /data/orders.txt'
+      kubectl exec deploy/web -- sh -c 'echo probe >> /data/orders.txt'
       test -z "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.volumes[*].hostPath}')"
       kubectl delete pod -l app=web --timeout=1m
       kubectl rollout status deploy/web --timeout=1m
-      kubectl exec deploy/web -- grep -q order-9 /data/orders.txt
+      kubectl exec deploy/web -- sh -c 'grep -q probe /data/orders.txt && cat /data/orders.txt'
+    prints: [orders.txt]
   - text:
       en: What the shop writes to `/uploads` goes to the PVC `uploads`.
       ja: '`/uploads` に書いたファイルが PVC `uploads` に保存される。'
@@ -127,10 +132,12 @@ checks:
       kubectl wait pod check --for=condition=Ready --timeout=2m
       kubectl exec check -- find /uploads | grep -q check
 hints:
-  - en: Compare `kubectl describe pvc uploads` with `kubectl get storageclass`.
-    ja: '`kubectl describe pvc uploads` と `kubectl get storageclass` を見比べよう。'
-  - en: The StorageClass of a PVC cannot be changed. Delete only the PVC that has no volume yet, correct it, and apply again.
-    ja: PVC の StorageClass は変更できない。ボリュームがまだない PVC だけを削除し、修正して適用し直そう。
+  - en: 'A PVC names a StorageClass, which is the kind of disk to create. These are the ones that exist: `kubectl get storageclass`'
+    ja: 'PVC は、作るディスクの種類である StorageClass を指定する。存在するのはこれだけだ: `kubectl get storageclass`'
+  - en: 'The StorageClass of a PVC cannot be changed, so it has to be created again. This one has no disk yet, and is safe to delete: `kubectl delete pvc uploads`'
+    ja: 'PVC の StorageClass は変更できないので、作り直す。この PVC にはまだディスクがなく、削除しても安全だ: `kubectl delete pvc uploads`'
+  - en: In the editor, change `fast` to `disk` on line 6, and press Apply.
+    ja: エディターで 6 行目の `fast` を `disk` に変え、「適用」を押そう。
 solution:
   - kubectl patch pvc uploads -p '{"spec":{"storageClassName":"disk"}}' --dry-run=client -o yaml > uploads.yaml
   - kubectl delete pvc uploads

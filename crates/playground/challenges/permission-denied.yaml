@@ -4,6 +4,7 @@ title:
 description:
   en: A security review made the shop run as user 1000, and it has been crashing ever since. Get it running with its data, without going back to root.
   ja: セキュリティレビューを受けてショップをユーザー 1000 で動かすようにしてから、クラッシュし続けている。root に戻さずに、データと一緒に起動させよう。
+difficulty: medium
 files:
   .before.yaml: |
     apiVersion: v1
@@ -77,7 +78,7 @@ files:
               persistentVolumeClaim: {claimName: data}
 setup:
   - kubectl apply -f .before.yaml
-  - kubectl exec deploy/web -- sh -c 'echo order-1 > /data/orders.txt'
+  - kubectl exec deploy/web -- sh -c 'for n in $(seq 200); do echo order-$n $RANDOM; done > /data/orders.txt'
   - kubectl apply -f app.yaml
   - sleep 5m
 data: [orders.txt]
@@ -90,20 +91,21 @@ checks:
       test "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = shop:1
       kubectl exec deploy/web -- true
   - text:
-      en: '`/data/orders.txt` has the orders, and is on a PVC that takes new ones.'
-      ja: '`/data/orders.txt` に注文があり、追記した注文も PVC に残る。'
+      en: '`/data/orders.txt` has all 200 orders, and new ones are kept on a PVC.'
+      ja: '`/data/orders.txt` に 200 件の注文があり、追記した注文も PVC に残る。'
     command: |
-      kubectl exec deploy/web -- sh -c 'grep -q order-1 /data/orders.txt && echo order-9 >> /data/orders.txt'
+      kubectl exec deploy/web -- sh -c 'echo probe >> /data/orders.txt'
       test -z "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.volumes[*].hostPath}')"
       kubectl delete pod -l app=web --timeout=1m
       kubectl rollout status deploy/web --timeout=1m
-      kubectl exec deploy/web -- grep -q order-9 /data/orders.txt
+      kubectl exec deploy/web -- sh -c 'grep -q probe /data/orders.txt && cat /data/orders.txt'
+    prints: [orders.txt]
   - text:
       en: The shop does not run as root, and other users cannot change its orders.
       ja: root で動いておらず、他のユーザーは注文を変更できない。
     command: |
       test "$(kubectl exec deploy/web -- id -u)" -ne 0
-      kubectl exec deploy/web -- stat -c %A /data/orders.txt | grep -q -e '-.$'
+      test "$(kubectl exec deploy/web -- stat -c %A /data /data/orders.txt | grep -c -e '-.$')" = 2
 hints:
   - en: '`kubectl logs deploy/web` has the error. The file belongs to root.'
     ja: '`kubectl logs deploy/web` にエラーがある。ファイルの所有者は root だ。'

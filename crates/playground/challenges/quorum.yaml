@@ -40,6 +40,7 @@ files:
               persistentVolumeClaim: {claimName: data}
 setup:
   - kubectl apply -f app.yaml
+switches: [site-a, site-b, hv-1, vpn]
 hints:
   - en: '`kubectl get nodes -L topology.kubernetes.io/zone,hypervisor` shows what the nodes share.'
     ja: ノードが何を共有しているかは `kubectl get nodes -L topology.kubernetes.io/zone,hypervisor` で分かる。

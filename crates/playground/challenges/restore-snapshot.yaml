@@ -4,6 +4,7 @@ title:
 description:
   en: Someone deleted `/data/orders.txt` this morning. There is a snapshot from last night. Bring the orders back, and keep today's `payments.txt`.
   ja: 今朝、誰かが `/data/orders.txt` を削除した。昨夜のスナップショットがある。今日の `payments.txt` を残したまま、注文を復元しよう。
+difficulty: medium
 files:
   .snapshot.yaml: |
     apiVersion: snapshot.storage.k8s.io/v1
@@ -73,10 +74,10 @@ files:
           persistentVolumeClaim: {claimName: restored}
 setup:
   - kubectl apply -f app.yaml
-  - kubectl exec deploy/web -- sh -c 'echo order-1 > /data/orders.txt'
+  - kubectl exec deploy/web -- sh -c 'for n in $(seq 200); do echo order-$n $RANDOM; done > /data/orders.txt'
   - kubectl apply -f .snapshot.yaml
   - sleep 8h
-  - kubectl exec deploy/web -- sh -c 'rm /data/orders.txt; echo payment-1 > /data/payments.txt'
+  - kubectl exec deploy/web -- sh -c 'rm /data/orders.txt; for n in $(seq 200); do echo paid-$n $RANDOM; done > /data/payments.txt'
 data: [orders.txt, payments.txt]
 checks:
   - text:
@@ -87,18 +88,20 @@ checks:
       test "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = shop:1
       kubectl exec deploy/web -- true
   - text:
-      en: '`/data/orders.txt` has the orders, and is on a PVC that takes new ones.'
-      ja: '`/data/orders.txt` に注文があり、追記した注文も PVC に残る。'
+      en: '`/data/orders.txt` has all 200 orders, and new ones are kept on a PVC.'
+      ja: '`/data/orders.txt` に 200 件の注文があり、追記した注文も PVC に残る。'
     command: |
-      kubectl exec deploy/web -- sh -c 'grep -q order-1 /data/orders.txt && echo order-9 >> /data/orders.txt'
+      kubectl exec deploy/web -- sh -c 'echo probe >> /data/orders.txt'
       test -z "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.volumes[*].hostPath}')"
       kubectl delete pod -l app=web --timeout=1m
       kubectl rollout status deploy/web --timeout=1m
-      kubectl exec deploy/web -- grep -q order-9 /data/orders.txt
+      kubectl exec deploy/web -- sh -c 'grep -q probe /data/orders.txt && cat /data/orders.txt'
+    prints: [orders.txt]
   - text:
       en: The payments are still in `/data/payments.txt`.
       ja: '`/data/payments.txt` も残っている。'
-    command: kubectl exec deploy/web -- grep -q payment-1 /data/payments.txt
+    command: kubectl exec deploy/web -- cat /data/payments.txt
+    prints: [payments.txt]
 hints:
   - en: '`kubectl get volumesnapshots` has its name. A snapshot is restored into a new PVC, never into an existing one. `restore.yaml` is a start.'
     ja: 名前は `kubectl get volumesnapshots` で分かる。スナップショットの復元先は常に新しい PVC で、既存の PVC には戻せない。`restore.yaml` を使おう。

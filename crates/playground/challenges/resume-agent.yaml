@@ -2,15 +2,19 @@ title:
   en: Pause and resume an agent
   ja: エージェントを一時停止して再開する
 description:
-  en: The agent of the claim `session-1` works on `notes.txt`, on a volume that `bind.sh` mounted into its running pod. End that session, and resume the work in a claim `session-2`. `on-node.sh` runs a command in a claim's emptyDir on the node, as in `sh on-node.sh session-1 'ls -A . data'`.
-  ja: クレーム `session-1` のエージェントは `notes.txt` を編集している。そのボリュームは、`bind.sh` が実行中の Pod にマウントしたものだ。このセッションを終了し、クレーム `session-2` で作業を再開しよう。`on-node.sh` は、ノード上のクレームの emptyDir でコマンドを実行する。例は `sh on-node.sh session-1 'ls -A . data'`。
+  en: The SandboxClaim `session-1` holds a pod, whose agent works on `notes.txt`, on a volume that `bind.sh` mounted into the running pod. End that session, and resume the work in a claim `session-2`. `on-node.sh` runs a command in a claim's emptyDir on the node, as in `sh on-node.sh session-1 'ls -A . data'`
+  ja: SandboxClaim `session-1` が確保した Pod で、エージェントが `notes.txt` を編集している。そのボリュームは、`bind.sh` が実行中の Pod にマウントしたものだ。このセッションを終了し、クレーム `session-2` で作業を再開しよう。`on-node.sh` は、ノード上のクレームの emptyDir でコマンドを実行する。例は `sh on-node.sh session-1 'ls -A . data'`
+chapter:
+  en: Sandboxes and sites
+  ja: サンドボックスと拠点
+difficulty: hard
 lesson: late-binding
 scenario: late-binding
 setup:
   - kubectl apply -f app.yaml
   - kubectl apply -f claim.yaml
   - sh bind.sh session-1
-  - sh on-node.sh session-1 'echo "a day of work" >> data/notes.txt'
+  - sh on-node.sh session-1 'for n in $(seq 200); do echo note-$n $RANDOM; done >> data/notes.txt'
 data: [notes.txt]
 checks:
   - text:
@@ -24,7 +28,8 @@ checks:
       ja: '`session-2` のエージェントが、元の `notes.txt` に自分の行を追記している。'
     command: |
       pod=$(kubectl get sandboxclaim session-2 -o jsonpath='{.status.sandbox.name}')
-      kubectl exec "$pod" -- sh -ec 'cd /work/data; grep -q "a day of work" notes.txt; grep -q "from $HOSTNAME" notes.txt'
+      kubectl exec "$pod" -- sh -ec 'cd /work/data; cat notes.txt; grep -q "from $HOSTNAME" notes.txt'
+    prints: [notes.txt]
   - text:
       en: What it writes goes to the PVC `notes`.
       ja: その書き込みが PVC `notes` に届く。
@@ -33,6 +38,13 @@ checks:
       kubectl exec "$pod" -- touch /work/data/probe
       pv=$(kubectl get pvc notes -o jsonpath='{.spec.volumeName}')
       ssh node-c "mount -t nfs $(kubectl get pv "$pv" -o jsonpath='{.spec.csi.volumeAttributes.ip}'):/$pv /mnt && test -f /mnt/probe"
+traps:
+  - text:
+      en: The first agent was still working when it lost its volume, or when the second one began. Undo, and stop it first.
+      ja: 最初のエージェントの作業中に、ボリュームを外したか、次のエージェントを開始した。元に戻して、先に止めよう。
+    command: |
+      pod=$(kubectl get sandboxclaim session-2 -o jsonpath='{.status.sandbox.name}')
+      ! kubectl exec "$pod" -- grep ' from ' /work/data/notes.txt | sed -n 2p | grep bye
 hints:
   - en: When a pod ends, the kubelet deletes everything in its emptyDir, including what is mounted there. Unmount `data` first.
     ja: Pod が終了すると、kubelet は emptyDir の中身を、そこにマウントされているものも含めてすべて削除する。先に `data` をアンマウントしよう。

@@ -4,6 +4,10 @@ title:
 description:
   en: The update to `shop:2` has hung for ten minutes. Finish it, and keep the data.
   ja: '`shop:2` への更新が 10 分間止まっている。データを残したまま完了させよう。'
+chapter:
+  en: Everyday faults
+  ja: よくある障害
+difficulty: medium
 lesson: rollout
 files:
   .before.yaml: |
@@ -72,7 +76,7 @@ setup:
   - kubectl cordon node-b node-c
   - kubectl apply -f .before.yaml
   - kubectl uncordon node-b node-c
-  - kubectl exec deploy/web -- sh -c 'echo order-1 > /data/orders.txt'
+  - kubectl exec deploy/web -- sh -c 'for n in $(seq 200); do echo order-$n $RANDOM; done > /data/orders.txt'
   - kubectl cordon node-a
   - kubectl apply -f app.yaml
   - kubectl uncordon node-a
@@ -87,14 +91,27 @@ checks:
       test "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = shop:2
       kubectl exec deploy/web -- true
   - text:
-      en: '`/data/orders.txt` has the orders, and is on a PVC that takes new ones.'
-      ja: '`/data/orders.txt` に注文があり、追記した注文も PVC に残る。'
+      en: '`/data/orders.txt` has all 200 orders, and new ones are kept on a PVC.'
+      ja: '`/data/orders.txt` に 200 件の注文があり、追記した注文も PVC に残る。'
     command: |
-      kubectl exec deploy/web -- sh -c 'grep -q order-1 /data/orders.txt && echo order-9 >> /data/orders.txt'
+      kubectl exec deploy/web -- sh -c 'echo probe >> /data/orders.txt'
       test -z "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.volumes[*].hostPath}')"
       kubectl delete pod -l app=web --timeout=1m
       kubectl rollout status deploy/web --timeout=1m
-      kubectl exec deploy/web -- grep -q order-9 /data/orders.txt
+      kubectl exec deploy/web -- sh -c 'grep -q probe /data/orders.txt && cat /data/orders.txt'
+    prints: [orders.txt]
+traps:
+  - text:
+      en: The next update can hang in the same way. Change the Deployment so that it cannot.
+      ja: 次の更新も同じように止まるおそれがある。そうならないように Deployment を変更しよう。
+    command: |
+      # Nothing that would help has changed, or another update does hang.
+      kubectl get deploy/web -o yaml > /tmp/web.yaml
+      test "$(grep -cE 'max.*: 25%' /tmp/web.yaml)" = 2 && ! grep -E 'nodeName|nodeSelector|affinity' /tmp/web.yaml &&
+        ! kubectl get pvc | grep RWX && exit
+      kubectl uncordon node-a node-b || true
+      kubectl rollout restart deploy/web
+      ! kubectl rollout status deploy/web --timeout=2m
 hints:
   - en: '`kubectl describe pod -l app=web` shows what the new pod is waiting for.'
     ja: '`kubectl describe pod -l app=web` で、新しい Pod が何を待っているか分かる。'

@@ -4,6 +4,7 @@ title:
 description:
   en: Since the last change to its manifest, the shop cannot be scheduled. Get it running with its data.
   ja: マニフェストを変更してから、ショップの Pod がスケジュールされない。データと一緒に起動させよう。
+difficulty: medium
 lesson: volumes
 files:
   .before.yaml: |
@@ -78,7 +79,7 @@ setup:
   - kubectl cordon node-b node-c
   - kubectl apply -f .before.yaml
   - kubectl uncordon node-b node-c
-  - kubectl exec deploy/web -- sh -c 'echo order-1 > /data/orders.txt'
+  - kubectl exec deploy/web -- sh -c 'for n in $(seq 200); do echo order-$n $RANDOM; done > /data/orders.txt'
   - kubectl apply -f app.yaml
 data: [orders.txt]
 checks:
@@ -90,14 +91,15 @@ checks:
       test "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = shop:1
       kubectl exec deploy/web -- true
   - text:
-      en: '`/data/orders.txt` has the orders, and is on a PVC that takes new ones.'
-      ja: '`/data/orders.txt` に注文があり、追記した注文も PVC に残る。'
+      en: '`/data/orders.txt` has all 200 orders, and new ones are kept on a PVC.'
+      ja: '`/data/orders.txt` に 200 件の注文があり、追記した注文も PVC に残る。'
     command: |
-      kubectl exec deploy/web -- sh -c 'grep -q order-1 /data/orders.txt && echo order-9 >> /data/orders.txt'
+      kubectl exec deploy/web -- sh -c 'echo probe >> /data/orders.txt'
       test -z "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.volumes[*].hostPath}')"
       kubectl delete pod -l app=web --timeout=1m
       kubectl rollout status deploy/web --timeout=1m
-      kubectl exec deploy/web -- grep -q order-9 /data/orders.txt
+      kubectl exec deploy/web -- sh -c 'grep -q probe /data/orders.txt && cat /data/orders.txt'
+    prints: [orders.txt]
 hints:
   - en: Compare `kubectl describe pod -l app=web` with `kubectl describe pv pv-1`.
     ja: '`kubectl describe pod -l app=web` と `kubectl describe pv pv-1` を見比べよう。'

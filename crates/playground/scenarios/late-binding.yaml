@@ -29,6 +29,7 @@ files:
                   until [ -f /work/.ready ]; do sleep 0.1; done
                   cd /work/data && echo "hello from $HOSTNAME" >> notes.txt && echo working
                   while [ -f /work/.ready ]; do sleep 0.1; done
+                  echo "bye from $HOSTNAME" >> /work/data/notes.txt
                   cd /; echo stopped; sleep infinity
               volumeMounts:
                 - {name: work, mountPath: /work, mountPropagation: HostToContainer}

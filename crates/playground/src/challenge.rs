@@ -1,6 +1,6 @@
 //! Exercises, which are data files, and the check of their goals. See `docs/playground.md`.
 
-mod data;
+pub(crate) mod data;
 
 use crate::placement::Placement;
 use crate::scenario::Scenario;
@@ -22,7 +22,10 @@ macro_rules! challenges {
 /// [`Scenario`], whose name it has.
 pub const FREE_PLAY: [(&str, &str); 3] = challenges!["example", "late-binding", "quorum"];
 
-/// The name and the source of each built-in challenge, easiest first.
+/// The name and the source of the start on which a first visit opens.
+pub const INTRO: (&str, &str) = challenges!["intro"][0];
+
+/// The name and the source of each built-in challenge, in the order of the course.
 pub const CHALLENGES: [(&str, &str); 18] = challenges![
     "first-volume",
     "pending-pvc",
@@ -57,6 +60,10 @@ pub struct Challenge {
     pub description: Prose,
     /// For a built-in challenge, the slug of the site's lesson that explains it.
     pub lesson: Option<String>,
+    /// For a built-in challenge, the title of the chapter of the course that starts with it.
+    pub chapter: Option<Prose>,
+    /// For a built-in challenge, how hard it is.
+    pub difficulty: Option<Difficulty>,
     /// The cluster and the files to start with, instead of the default cluster.
     pub scenario: Option<Scenario>,
     /// The machines, instead of those of the scenario.
@@ -73,12 +80,18 @@ pub struct Challenge {
     /// The goal. Without any, the challenge is for free exploration.
     #[serde(default)]
     pub checks: Vec<Check>,
-    /// Whether the checks are steps: each counts only after the one before it, and stays passed.
+    /// Ways to pass every check that do not count as a solution.
+    #[serde(default)]
+    pub traps: Vec<Trap>,
+    /// Whether the checks are steps: an input can pass only the next one, which then stays passed.
     #[serde(default)]
     pub guided: bool,
     /// Whether the picture shows only what the API server knows about the machines.
     #[serde(default)]
     pub hide_machines: bool,
+    /// The failure domains whose switches the picture shows while nothing is selected.
+    #[serde(default)]
+    pub switches: Vec<String>,
     /// Hints, from the vaguest to the most specific.
     #[serde(default)]
     pub hints: Vec<Prose>,
@@ -92,6 +105,18 @@ pub struct Challenge {
     pub debrief: Option<Debrief>,
 }
 
+/// How hard a challenge is.
+#[derive(Clone, Copy, Debug, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Difficulty {
+    /// It needs only the challenges before it.
+    Easy,
+    /// It needs a field or a command that the reader has to find.
+    Medium,
+    /// It needs several steps in the right order.
+    Hard,
+}
+
 /// One condition of a goal.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -101,6 +126,25 @@ pub struct Check {
     /// What to do, which is shown while this is the first check that fails.
     pub instruction: Option<Prose>,
     /// A script for `sh -e`. It runs on a copy of the cluster, and passes with exit code 0.
+    pub command: String,
+    /// Files of [`Challenge::data`] whose whole original text the script must print.
+    #[serde(default)]
+    pub prints: Vec<String>,
+    /// In a guided challenge, a text that the reader's own last command must have printed.
+    #[serde(default)]
+    pub seen: String,
+    /// In a guided challenge, the files that appear with this step, by name.
+    #[serde(default)]
+    pub files: BTreeMap<String, String>,
+}
+
+/// A workaround that leaves the problem in place, or a risk that the reader got away with.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Trap {
+    /// What is wrong with it.
+    pub text: Prose,
+    /// A script like that of a [`Check`], which exits with 0 if the reader has taken this way.
     pub command: String,
 }
 
@@ -124,17 +168,19 @@ pub struct Prose(Text);
 /// How close a cluster is to the goal of a [`Challenge`].
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Progress {
-    /// Whether each check passes.
+    /// Whether each check passes. None does while data is lost.
     pub passed: Vec<bool>,
     /// Describes the data that is gone, so that the goal is out of reach.
     pub loss: Option<String>,
+    /// The text of the [`Trap`] by which every check has been passed.
+    pub trap: Option<String>,
 }
 
 impl Progress {
-    /// Returns whether there are checks, all of them pass, and no data is lost.
+    /// Returns whether there are checks, and all of them pass without a trap.
     #[must_use]
     pub fn is_solved(&self) -> bool {
-        !self.passed.is_empty() && self.leading() == self.passed.len() && self.loss.is_none()
+        !self.passed.is_empty() && self.leading() == self.passed.len() && self.trap.is_none()
     }
 
     /// Returns the number of checks that pass.
@@ -151,10 +197,10 @@ impl Progress {
 }
 
 impl Challenge {
-    /// Returns the source of one of the [`FREE_PLAY`] and the [`CHALLENGES`].
+    /// Returns the source of the [`INTRO`], or of one of the [`FREE_PLAY`] and the [`CHALLENGES`].
     #[must_use]
     pub fn built_in(name: &str) -> Option<&'static str> {
-        let mut all = FREE_PLAY.iter().chain(&CHALLENGES);
+        let mut all = FREE_PLAY.iter().chain(&CHALLENGES).chain([&INTRO]);
         all.find(|it| it.0 == name).map(|it| it.1)
     }
 
@@ -164,8 +210,19 @@ impl Challenge {
     /// Returns the place and the reason if the text is not in the format, or exceeds the [`limits`].
     pub fn parse(text: &str) -> Result<Challenge, String> {
         let challenge: Challenge = yaml::parse(text)?;
-        if challenge.checks.len() > limits::CHECKS {
-            return Err(format!("checks: there are more than {}", limits::CHECKS));
+        if challenge.checks.len() + challenge.traps.len() > limits::CHECKS {
+            return Err(format!(
+                "checks and traps: there are more than {}",
+                limits::CHECKS
+            ));
+        }
+        for check in &challenge.checks {
+            if let Some(name) = check.prints.iter().find(|it| !challenge.data.contains(it)) {
+                return Err(format!("prints: {name} is not listed in data"));
+            }
+            if !(challenge.guided || check.seen.is_empty() && check.files.is_empty()) {
+                return Err("checks: seen and files need guided: true".into());
+            }
         }
         Ok(challenge)
     }
@@ -174,13 +231,20 @@ impl Challenge {
     ///
     /// # Errors
     /// Returns the first command that does not succeed, with its output. Also fails if the placement
-    /// is not valid, or the setup has not written a file of [`Challenge::data`].
+    /// is not valid or lacks a switch, or the setup has not written a file of [`Challenge::data`].
     pub fn start(&self, lang: Lang) -> Result<Terminal, String> {
         let scenario = self.scenario.map(Scenario::definition).unwrap_or_default();
         let placement = self.placement.clone().unwrap_or(scenario.placement);
         placement
             .validate()
             .map_err(|reason| format!("placement: {reason}"))?;
+        if let Some(name) = self
+            .switches
+            .iter()
+            .find(|it| !placement.names().contains(&it.as_str()))
+        {
+            return Err(format!("switches: the placement has no {name}"));
+        }
         let mut terminal = Terminal::with_placement(placement, lang);
         for (name, text) in scenario.files.iter().chain(&self.files) {
             let output = terminal.write_file(name, text);
@@ -208,20 +272,39 @@ impl Challenge {
     }
 
     /// Checks the state `now`, which must have been reached from the challenge's `start`. In a
-    /// guided challenge, the first `done` checks have passed before.
-    pub(crate) fn progress(&self, start: &Terminal, now: &Terminal, done: usize) -> Progress {
+    /// guided challenge, the first `done` checks have passed before the input that printed `seen`.
+    pub(crate) fn progress(
+        &self,
+        start: &Terminal,
+        now: &Terminal,
+        done: usize,
+        seen: &str,
+    ) -> Progress {
+        let loss = data::loss(&start.cluster, &now.cluster, &self.data);
+        let run = |script| Some(now.try_script(script)).filter(|it| it.status == Status::Success);
         let mut passed = Vec::new();
         for (index, check) in self.checks.iter().enumerate() {
             passed.push(match self.guided {
+                _ if loss.is_some() => false,
                 true if index < done => true,
-                true if passed.contains(&false) => false,
-                _ => now.try_script(&check.command).status == Status::Success,
+                true if index > done || !seen.contains(&check.seen) => false,
+                _ => run(&check.command).is_some_and(|output| {
+                    let mut originals = check
+                        .prints
+                        .iter()
+                        .flat_map(|it| data::originals(&start.cluster, it));
+                    originals.all(|it| data::is_in(it, &output.text))
+                }),
             });
         }
-        let loss = data::loss(&start.cluster, &now.cluster, &self.data);
+        let trap = self
+            .traps
+            .iter()
+            .find(|it| !passed.contains(&false) && run(&it.command).is_some());
         Progress {
             passed,
             loss: loss.map(|it| it.get(now.lang()).into()),
+            trap: trap.map(|it| it.text.get(now.lang()).into()),
         }
     }
 }

@@ -19,7 +19,7 @@ mod requests;
 mod services;
 mod snapshots;
 
-pub use inspect::{SandboxOwner, Snapshot};
+pub use inspect::{PodFile, SandboxOwner, Snapshot};
 pub(crate) use mirror::is_custom_condition;
 
 use crate::controllers::{self, Api, Memory};

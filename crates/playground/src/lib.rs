@@ -35,14 +35,17 @@ mod why;
 mod workspace;
 mod yaml;
 
-pub use challenge::{CHALLENGES, Challenge, Check, Debrief, FREE_PLAY, Progress, Prose, TEMPLATE};
-pub use cluster::{Cluster, STORAGE_CLASSES, SandboxOwner, Snapshot};
+pub use challenge::{
+    CHALLENGES, Challenge, Check, Debrief, Difficulty, FREE_PLAY, INTRO, Progress, Prose, TEMPLATE,
+    Trap,
+};
+pub use cluster::{Cluster, PodFile, STORAGE_CLASSES, SandboxOwner, Snapshot};
 pub use placement::{Machine, Placement};
 pub use runtime::{FailureDomains, Supply};
 pub use scenario::Scenario;
 pub use session::{Entry, Input, Session};
 pub use store::schema;
 pub use terminal::{Output, Status, Terminal};
-pub use tsunagu_shell::Inode;
+pub use tsunagu_shell::{Data, Inode};
 pub use why::{Block, Question, Step};
 pub use workspace::{Draft, FORMAT_VERSION, Link, Work, Workspace};

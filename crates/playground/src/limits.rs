@@ -25,10 +25,12 @@ pub const SLEEPS: usize = 120;
 pub const INPUT_STEPS: u64 = 3_000_000;
 /// The number of writes at one instant after which the controllers count as looping.
 pub const WRITES: u64 = 5_000;
-/// The number of checks in a challenge.
+/// The number of checks and traps in a challenge.
 pub const CHECKS: usize = 10;
 /// The work after which a check fails.
 pub const CHECK_STEPS: u64 = INPUT_STEPS / CHECKS as u64;
+/// The number of vanished files of pods for which the picture looks for a copy.
+pub const LOST_FILES: usize = 20;
 /// The number of lines that the prompt recalls.
 pub const HISTORY: usize = 200;
 /// The work after which the clock stops.

@@ -89,14 +89,12 @@ impl Placement {
     }
 
     /// Returns the zones, sorted.
-    #[must_use]
-    pub fn zones(&self) -> Vec<&str> {
+    pub(crate) fn zones(&self) -> Vec<&str> {
         distinct(self.nodes.iter().map(|it| &it.zone))
     }
 
     /// Returns the domains that are neither nodes, zones nor links, sorted.
-    #[must_use]
-    pub fn shared_domains(&self) -> Vec<&str> {
+    pub(crate) fn shared_domains(&self) -> Vec<&str> {
         distinct(self.nodes.iter().flat_map(|it| it.domains.values()))
     }
 

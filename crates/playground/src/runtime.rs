@@ -39,7 +39,7 @@ use tsunagu_model::cluster::{PodId, Quantity, VolumeId, World};
 use tsunagu_model::names::NodeId;
 use tsunagu_model::time::Millis;
 use tsunagu_printer::yaml::START_UNIX_SECS;
-use tsunagu_shell::{Disk, Disks, Environment, Files, Inode, Mount, ProcessGroup};
+use tsunagu_shell::{Data, Disk, Disks, Environment, Files, Inode, Mount, ProcessGroup};
 
 /// The home directory on the workstation and on the nodes.
 pub(crate) const HOME: &str = "/root";
@@ -261,9 +261,9 @@ impl Runtime {
         self.disks.get(WORKSTATION)?.get(HOME)
     }
 
-    /// Returns the paths of the files that the containers of a pod have written outside any volume.
-    pub(crate) fn container_files(&self, pod: PodId) -> Vec<String> {
-        let mut paths = Vec::new();
+    /// Returns the files that the containers of a pod have written outside any volume.
+    pub(crate) fn container_files(&self, pod: PodId) -> Vec<(String, &Data)> {
+        let mut files = Vec::new();
         for container in self
             .sandboxes
             .get(&pod)
@@ -280,10 +280,10 @@ impl Runtime {
                 let written = root.files().into_iter().filter(|(path, data)| {
                     !data.is_empty() && initial.get(path).and_then(Inode::data) != Some(data)
                 });
-                paths.extend(written.map(|(path, _)| format!("/{path}")));
+                files.extend(written.map(|(path, data)| (format!("/{path}"), data)));
             }
         }
-        paths
+        files
     }
 
     pub(crate) fn container(&self, place: Place) -> Option<&Container> {

@@ -2,7 +2,8 @@
 
 mod verify;
 
-use crate::challenge::{Challenge, Progress};
+use crate::challenge::{Challenge, Progress, data};
+use crate::cluster::PodFile;
 use crate::limits;
 use crate::terminal::{Output, Status, Terminal};
 use base64::Engine;
@@ -10,6 +11,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use miniz_oxide::{deflate, inflate};
 use serde::{Deserialize, Serialize};
 use std::cell::OnceCell;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
 use tsunagu_model::time::Millis;
@@ -51,9 +53,12 @@ pub struct Entry {
     pub is_command: bool,
     /// What it printed.
     pub output: Output,
+    /// Whether it did more than read or wait.
+    pub is_change: bool,
     started_at: Millis,
     /// The checks of a guided challenge that had passed before it.
     steps_done: usize,
+    before: Rc<Terminal>,
     after: Rc<Terminal>,
 }
 
@@ -177,9 +182,82 @@ impl Session {
     #[must_use]
     pub fn progress(&self) -> &Progress {
         self.progress.get_or_init(|| {
-            let done = self.entries().last().map_or(0, |it| it.steps_done);
-            self.challenge.progress(&self.start, &self.terminal, done)
+            let (done, seen) = self
+                .entries()
+                .last()
+                .map_or((0, ""), |it| (it.steps_done, &it.output.text));
+            self.challenge
+                .progress(&self.start, &self.terminal, done, seen)
         })
+    }
+
+    /// Returns how many steps of a guided challenge have passed, or 0 in any other.
+    fn steps_done(&self) -> usize {
+        if self.challenge.guided {
+            // A loss hides the steps, but does not take them back.
+            self.progress()
+                .leading()
+                .max(self.entries().last().map_or(0, |it| it.steps_done))
+        } else {
+            0
+        }
+    }
+
+    /// Returns the [`Terminal::files`], and those that appear with the current step.
+    #[must_use]
+    pub fn files(&self) -> BTreeMap<String, String> {
+        let mut files = self.terminal.files();
+        files.extend(self.new_files());
+        files
+    }
+
+    /// Returns the files of the current step that the next input has yet to write.
+    fn new_files(&self) -> BTreeMap<String, String> {
+        let step = self.challenge.checks.get(self.steps_done());
+        let mut files = step.map(|it| it.files.clone()).unwrap_or_default();
+        files.retain(|name, _| !self.terminal.files().contains_key(name));
+        files
+    }
+
+    /// Returns whether a file appears with a later step.
+    pub(crate) fn is_withheld(&self, name: &str) -> bool {
+        let mut later = self.challenge.checks.iter().skip(self.steps_done() + 1);
+        later.any(|it| it.files.contains_key(name))
+    }
+
+    /// Returns the state at the end of the setup.
+    #[must_use]
+    pub fn origin(&self) -> &Terminal {
+        &self.start
+    }
+
+    /// Returns the state before the last input that changed something.
+    #[must_use]
+    pub fn before_change(&self) -> &Terminal {
+        let change = self.entries().iter().rfind(|it| it.is_change);
+        change.map_or(&self.start, |it| &it.before)
+    }
+
+    /// Returns the files of pods that are gone without a copy: since the last change or, while the
+    /// data of the challenge is lost, since the start.
+    #[must_use]
+    pub fn lost_files(&self) -> Vec<PodFile<'_>> {
+        let now = &self.terminal.cluster;
+        let last = self
+            .entries()
+            .last()
+            .into_iter()
+            .flat_map(|it| [&*it.after, &it.before]);
+        let start = self.progress().loss.as_ref().map(|_| &*self.start);
+        let key = |it: &PodFile<'_>| (it.pod, it.source, it.path.clone());
+        let mut known = BTreeSet::from_iter(now.pod_files().iter().map(key));
+        last.chain([self.before_change()])
+            .chain(start)
+            .flat_map(|it| it.cluster.pod_files())
+            .filter(|it| known.insert(key(it)))
+            .take(limits::LOST_FILES)
+            .filter(|it| !data::has_copy(now, it.data))
+            .collect()
     }
 
     /// Returns the simulated time since the end of the setup.
@@ -204,7 +282,7 @@ impl Session {
     }
 
     /// Adds an input at the current moment. It replaces everything after that moment, unless it
-    /// only reads.
+    /// only reads and passes no step.
     pub fn push(&mut self, input: Input) {
         self.save_and_push(Vec::new(), input);
     }
@@ -220,34 +298,37 @@ impl Session {
         let has_future = self.position + 1 < self.moments.len();
         let rewound = (self.rewound.clone()).or_else(|| has_future.then(|| Rc::new(self.clone())));
         let is_accepted = files.iter().all(|(name, text)| self.save(name, text)) && !self.is_full();
-        let previous = self.terminal.clone();
-        let before = &previous.cluster;
-        if is_accepted {
-            self.record(input);
-        }
-        self.rewound =
-            rewound.filter(|_| !is_final && !self.terminal.cluster.is_changed_since(before));
-        if self.terminal.cluster.changes() != before.changes() {
-            self.pass_time(|terminal| terminal.catch_up(before.changes()));
+        let (changes, steps) = (self.terminal.cluster.changes(), self.steps_done());
+        let is_change = is_accepted && self.record(input).is_change;
+        self.rewound = rewound.filter(|_| !is_final && !is_change && self.steps_done() == steps);
+        if self.terminal.cluster.changes() != changes {
+            self.pass_time(|terminal| terminal.catch_up(changes));
         }
         is_accepted
     }
 
     /// Returns whether the file was saved. Otherwise the last entry says why not.
     pub(crate) fn save(&mut self, name: &str, text: &str) -> bool {
-        !self.is_full() && self.record(Input::Save(name.into(), text.into())) == Status::Success
+        !self.is_full()
+            && self
+                .record(Input::Save(name.into(), text.into()))
+                .output
+                .status
+                == Status::Success
     }
 
-    fn record(&mut self, input: Input) -> Status {
-        let steps_done = if self.challenge.guided {
-            self.progress().leading()
-        } else {
-            0
-        };
+    fn record(&mut self, input: Input) -> &Entry {
+        let (steps_done, files) = (self.steps_done(), self.new_files());
         self.truncate();
         self.progress.take();
         let started_at = self.now();
-        let changes = self.terminal.cluster.changes();
+        let mut refusals = String::new();
+        for (name, text) in files {
+            refusals += &Rc::make_mut(&mut self.terminal)
+                .write_file(&name, &text)
+                .text;
+        }
+        let before = self.terminal.clone();
         let terminal = Rc::make_mut(&mut self.terminal);
         let prompt = terminal.prompt();
         let is_command = terminal.is_at_prompt() || matches!(input, Input::Click(_));
@@ -257,25 +338,27 @@ impl Session {
             Input::Interrupt | Input::EndOfFile => terminal.press(input == Input::EndOfFile),
             Input::Save(name, text) => terminal.write_file(name, text),
         };
-        output.text += &terminal.take_notes();
+        output.text += &(refusals + &terminal.take_notes());
         let after = self.terminal.clone();
         // The clock can be dragged into a command that only waits, such as `sleep`.
-        if after.cluster.changes() == changes {
+        if after.cluster.changes() == before.cluster.changes() {
             self.add_moments(started_at);
         }
-        let status = output.status;
+
         self.entries.push(Rc::new(Entry {
             input,
             prompt,
             is_command,
             output,
+            is_change: after.cluster.is_changed_since(&before.cluster),
             started_at,
             steps_done,
+            before,
             after,
         }));
         self.moments.push((self.entries.len(), self.now()));
         self.position = self.moments.len() - 1;
-        status
+        &self.entries[self.entries.len() - 1]
     }
 
     /// Advances the clock from the last moment, and adds a moment for each event on the way.
@@ -316,17 +399,26 @@ impl Session {
         (self.position, last + usize::from(has_future))
     }
 
-    /// Returns whether more checks will pass, and no data be lost, if only two minutes go by.
+    /// Returns whether more checks will pass if the reader only waits.
     #[must_use]
     pub fn improves_with_time(&self) -> bool {
         if self.progress().passed.is_empty() || self.terminal.cluster.next_control_step().is_none()
         {
             return false;
         }
+        self.after_waiting().count() > self.progress().count()
+    }
+
+    /// Returns the progress in ten minutes, which outlast the wait for a forced detach.
+    fn after_waiting(&self) -> Progress {
         let mut later = self.clone();
         later.truncate();
-        later.pass_time(|terminal| terminal.cluster.advance_to(self.now() + Millis::minutes(2)));
-        later.progress().loss.is_none() && later.progress().count() > self.progress().count()
+        later.pass_time(|terminal| {
+            terminal
+                .cluster
+                .advance_to(self.now() + Millis::minutes(10))
+        });
+        later.progress().clone()
     }
 
     /// Goes to a moment. An index after the last one runs the cluster up to its next step.
@@ -356,6 +448,15 @@ impl Session {
         // The clock may have been dragged into an input that is not shown yet.
         let starts = self.commands().map(|index| self.position_before(index));
         self.seek(starts.filter(|it| *it < self.position).max().unwrap_or(0));
+    }
+
+    /// Undoes commands until no data is lost, and waiting would lose none.
+    pub fn undo_loss(&mut self) {
+        while (self.position > 0 || self.is_rewound())
+            && (self.progress().loss.is_some() || self.after_waiting().loss.is_some())
+        {
+            self.undo();
+        }
     }
 
     /// Goes forward to the result of the next command.

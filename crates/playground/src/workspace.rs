@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 /// The version of links and of saved work. Raise it when the same inputs come to mean something
 /// else, such as after a change to the setup of a challenge.
-pub const FORMAT_VERSION: u32 = 3;
+pub const FORMAT_VERSION: u32 = 4;
 
 /// What is saved of a [`Workspace`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -90,7 +90,7 @@ impl Workspace {
     /// Returns the text of each file in the editor, which is its draft if it has one.
     #[must_use]
     pub fn files(&self) -> BTreeMap<String, String> {
-        let mut files = self.session.terminal().files();
+        let mut files = self.session.files();
         files.extend(self.unsaved(&files));
         files
     }
@@ -102,7 +102,7 @@ impl Workspace {
         let is_unsaved = |(name, draft): &(&String, &Draft)| match files.get(*name) {
             _ if draft.until.is_some_and(|it| it <= count) => false,
             Some(text) => **text != *draft.text,
-            None => !name.contains(":/"),
+            None => !name.contains(":/") && !self.session.is_withheld(name),
         };
         let drafts = self.work.drafts.iter().filter(is_unsaved);
         drafts

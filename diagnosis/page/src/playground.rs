@@ -17,7 +17,7 @@ tsunagu_i18n::texts! {
         RepairDriver: "CSI ドライバーを修復します。", "Repair the CSI driver.";
         SaveBudgets: "現在のバジェットを保存します。", "Save the budgets as they are.";
         Drain: "もう一度 drain します。", "Drain the node again.";
-        RestoreBudgets: "バジェットを元に戻します。", "Restore the budgets.";
+        RestoreBudgets: "最後に、バジェットを元に戻します。", "Afterward, restore the budgets.";
         CheckAffinity:
             "Pod の PV をほかのノードでも使えることを、Node Affinity で確認します。使えない場合は中止します。",
             "Check in its Node Affinity that another node can use the pod's PV. Stop if none can.";
@@ -143,7 +143,7 @@ fn blocks(
                 ..Step::default()
             }])),
             Part::Fix(_, fix) => {
-                blocks.push(Block::Steps(steps(fix, node, question, lang)));
+                blocks.extend(steps(fix, node, question, lang));
                 blocks.extend(
                     fix.recovery_secs
                         .map(|[_, latest]| Block::Text(recovery(latest, lang))),
@@ -155,7 +155,7 @@ fn blocks(
 }
 
 /// A real drain goes on by itself once its budget is relaxed, but here it has been interrupted.
-fn finish_drain(steps: &mut Vec<Step>, node: &str, lang: Lang) {
+fn finish_drain(mut steps: Vec<Step>, node: &str, lang: Lang) -> Vec<Block> {
     let step = |text: Text, command: &str| Step {
         text: text.text(lang).into(),
         command: Some(command.into()),
@@ -172,15 +172,17 @@ fn finish_drain(steps: &mut Vec<Step>, node: &str, lang: Lang) {
         Text::Drain,
         &format!("kubectl drain {node} --ignore-daemonsets"),
     ));
-    steps.push(step(
+    // This is needed however the drain ends.
+    let restore = step(
         Text::RestoreBudgets,
         "kubectl replace --force -f budgets.yaml",
-    ));
+    );
+    vec![Block::Steps(steps), Block::Steps(vec![restore])]
 }
 
 /// Work on a machine or a driver is manual on a real cluster, but a command in the playground. The
 /// playground lacks `tsunagu what-if`, on the other hand.
-fn steps(fix: &LocalizedFix, node: Option<&str>, question: &Question, lang: Lang) -> Vec<Step> {
+fn steps(fix: &LocalizedFix, node: Option<&str>, question: &Question, lang: Lang) -> Vec<Block> {
     let sim = |verbs: &[&str], nodes: BTreeSet<&str>| {
         let nodes = Vec::from_iter(nodes).join(" ");
         let commands = Vec::from_iter(verbs.iter().map(|verb| format!("sim {verb} {nodes}")));
@@ -231,9 +233,9 @@ fn steps(fix: &LocalizedFix, node: Option<&str>, question: &Question, lang: Lang
             },
         }
     });
-    let mut steps = Vec::from_iter(steps);
-    if let Some(node) = drained {
-        finish_drain(&mut steps, node, lang);
+    let steps = steps.collect();
+    match drained {
+        Some(node) => finish_drain(steps, node, lang),
+        None => vec![Block::Steps(steps)],
     }
-    steps
 }

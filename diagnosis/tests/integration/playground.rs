@@ -96,16 +96,14 @@ fn why_names_only_commands_that_the_playground_has() {
         for missing in ["tsunagu ", "_NAME"] {
             assert!(!answer.contains(missing), "{answer}");
         }
-        let commands = serde_json::from_str::<Vec<Block>>(&answer)
-            .unwrap()
-            .into_iter()
-            // The commands that only read are last, but are about the state before the fix.
-            .rev()
-            .flat_map(|block| match block {
-                Block::Text(_) => Vec::new(),
-                Block::Steps(steps) => steps.into_iter().flat_map(|it| it.command).collect(),
-                Block::Commands(commands) => commands,
-            });
+        let mut blocks: Vec<Block> = serde_json::from_str(&answer).unwrap();
+        // The commands that only read are last, but are about the state before the fix.
+        blocks.rotate_right(1);
+        let commands = blocks.into_iter().flat_map(|block| match block {
+            Block::Text(_) => Vec::new(),
+            Block::Steps(steps) => steps.into_iter().flat_map(|it| it.command).collect(),
+            Block::Commands(commands) => commands,
+        });
         for command in commands {
             let output = run(&mut session, &command);
             // A pod may have no log yet, and a broken machine does not boot.

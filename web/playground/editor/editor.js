@@ -3,7 +3,7 @@
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
 import { yaml } from '@codemirror/lang-yaml';
 import { indentService, syntaxHighlighting } from '@codemirror/language';
-import { EditorState, StateEffect, StateField } from '@codemirror/state';
+import { Compartment, EditorState, StateEffect, StateField } from '@codemirror/state';
 import { Decoration, EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { classHighlighter } from '@lezer/highlight';
 
@@ -26,6 +26,15 @@ const indentBlock = indentService.of((context, position) => {
   return indent === undefined ? undefined : indent.length + context.unit;
 });
 
+const [language, yamlSupport, plainText] = [new Compartment(), [yaml(), indentBlock], []];
+/** The parser recurses, so a text that could be nested deeper than this is left plain. */
+const MAX_DEPTH = 1000;
+
+function languageOf(file, text) {
+  const openers = text.match(/[[{]|[-?:] (?=.*[-?:] )/g) ?? [];
+  return /\.(ya?ml|json)$/.test(file) && openers.length <= MAX_DEPTH ? yamlSupport : plainText;
+}
+
 /** Replaces a text area, whose `data-file` names the file that it shows. */
 export function enhance(area) {
   const root = area.getRootNode();
@@ -39,8 +48,13 @@ export function enhance(area) {
       doc: area.value,
       extensions: [
         lineNumbers(),
+        EditorView.lineWrapping,
         history(),
-        /\.(ya?ml|json)$/.test(area.dataset.file) ? [yaml(), indentBlock] : [],
+        language.of(languageOf(area.dataset.file, area.value)),
+        EditorState.transactionExtender.of(({ startState, newDoc }) => {
+          const next = languageOf(area.dataset.file, newDoc.toString());
+          return next === language.get(startState) ? null : { effects: language.reconfigure(next) };
+        }),
         syntaxHighlighting(classHighlighter),
         errorLine,
         // Mod-Enter reaches the playground, and must not also insert a line.
@@ -79,6 +93,9 @@ export function enhance(area) {
     /** Marks a line, counted from 1, or none. */
     markError: line => view.dispatch({ effects: setErrorLine.of(line) }),
     focus: () => view.focus(),
-    destroy: () => view.destroy(),
+    destroy() {
+      area.hidden = false;
+      view.destroy();
+    },
   };
 }

@@ -18,26 +18,26 @@ use yew::prelude::*;
 /// How long after the last key a file is checked, in milliseconds.
 const CHECK_DELAY: u32 = 500;
 
-// See `web/playground/editor/editor.js`.
+// See `web/playground/editor/editor.js`. An exception that passed through Yew would stop it for good.
 #[wasm_bindgen]
 extern "C" {
     type EditorModule;
     type CodeMirror;
 
-    #[wasm_bindgen(method)]
-    fn enhance(this: &EditorModule, area: &HtmlTextAreaElement) -> CodeMirror;
+    #[wasm_bindgen(catch, method)]
+    fn enhance(this: &EditorModule, area: &HtmlTextAreaElement) -> Result<CodeMirror, JsValue>;
 
-    #[wasm_bindgen(method)]
-    fn update(this: &CodeMirror);
+    #[wasm_bindgen(catch, method)]
+    fn update(this: &CodeMirror) -> Result<(), JsValue>;
 
-    #[wasm_bindgen(method, js_name = markError)]
-    fn mark_error(this: &CodeMirror, line: Option<u32>);
+    #[wasm_bindgen(catch, method, js_name = markError)]
+    fn mark_error(this: &CodeMirror, line: Option<u32>) -> Result<(), JsValue>;
 
-    #[wasm_bindgen(method)]
-    fn focus(this: &CodeMirror);
+    #[wasm_bindgen(catch, method)]
+    fn focus(this: &CodeMirror) -> Result<(), JsValue>;
 
-    #[wasm_bindgen(method)]
-    fn destroy(this: &CodeMirror);
+    #[wasm_bindgen(catch, method)]
+    fn destroy(this: &CodeMirror) -> Result<(), JsValue>;
 }
 
 #[derive(Clone)]
@@ -70,14 +70,10 @@ pub(crate) fn Editor(PaneProps { state, dispatch }: &PaneProps) -> Html {
 
     let area = use_node_ref();
     let view = use_code_mirror(&area, state.props.load_editor.clone());
-    let code_mirror = match &view {
-        View::Loaded(it) => Some(it.clone()),
-        _ => None,
-    };
     // While the reader types, the text here can be older than that in the text area.
     let requests = use_mut_ref(|| 0);
     use_effect_with((state.revision, name.clone()), {
-        let (area, code_mirror, text) = (area.clone(), code_mirror.clone(), text.clone());
+        let (area, view, text) = (area.clone(), view.clone(), text.clone());
         let count = state.editor_requests;
         move |_| {
             let Some(area) = area.cast::<HtmlTextAreaElement>() else {
@@ -87,11 +83,9 @@ pub(crate) fn Editor(PaneProps { state, dispatch }: &PaneProps) -> Html {
                 area.set_value(&text);
                 let _ = area.set_selection_range(0, 0);
             }
-            code_mirror.iter().for_each(|it| it.update());
-            match code_mirror {
-                _ if requests.replace(count) == count => {}
-                Some(code_mirror) => code_mirror.focus(),
-                None => drop(area.focus()),
+            call(&view, CodeMirror::update);
+            if requests.replace(count) != count && !call(&view, CodeMirror::focus) {
+                let _ = area.focus();
             }
         }
     });
@@ -116,8 +110,11 @@ pub(crate) fn Editor(PaneProps { state, dispatch }: &PaneProps) -> Html {
         }
     });
     let line = error.as_deref().and_then(|it| line_of(it, &name));
-    use_effect_with((line, code_mirror.is_some()), move |(line, _)| {
-        code_mirror.iter().for_each(|it| it.mark_error(*line))
+    use_effect_with((line, matches!(*view, View::Loaded(_))), {
+        let view = view.clone();
+        move |(line, _)| {
+            call(&view, |it| it.mark_error(*line));
+        }
     });
 
     let primary = match edited {
@@ -163,7 +160,9 @@ pub(crate) fn Editor(PaneProps { state, dispatch }: &PaneProps) -> Html {
     let original = if is_source {
         Some(TEMPLATE)
     } else {
-        session.challenge().files.get(&name).map(|it| &**it)
+        let Challenge { files, checks, .. } = session.challenge();
+        let mut all = [files].into_iter().chain(checks.iter().map(|it| &it.files));
+        all.find_map(|it| it.get(&name)).map(|it| &**it)
     };
     let unused = (1..)
         .map(|it| format!("new-{it}.yaml"))
@@ -173,7 +172,7 @@ pub(crate) fn Editor(PaneProps { state, dispatch }: &PaneProps) -> Html {
         let onclick = dispatch.reform(move |()| Action::OpenFile(choice.clone()));
         html! { <Button action="open-file" pressed={*file == name} {onclick}>{ file }</Button> }
     };
-    let help = match view {
+    let help = match *view {
         View::Unavailable => Text::PlainEditor,
         _ => Text::EditorKeys,
     };
@@ -210,9 +209,24 @@ pub(crate) fn Editor(PaneProps { state, dispatch }: &PaneProps) -> Html {
     }
 }
 
+/// Calls CodeMirror, and returns whether it is loaded. If it throws, as its parser can on deeply
+/// nested text, the text area takes over.
+fn call(
+    view: &UseStateHandle<View>,
+    method: impl FnOnce(&CodeMirror) -> Result<(), JsValue>,
+) -> bool {
+    let View::Loaded(code_mirror) = &**view else {
+        return false;
+    };
+    if method(code_mirror).is_err() {
+        view.set(View::Unavailable);
+    }
+    true
+}
+
 /// Loads CodeMirror when the text area first comes into view.
 #[hook]
-fn use_code_mirror(area: &NodeRef, load: Option<Function>) -> View {
+fn use_code_mirror(area: &NodeRef, load: Option<Function>) -> UseStateHandle<View> {
     let view = use_state(|| View::Waiting);
     let is_seen = use_state_eq(|| false);
     use_effect_with(area.clone(), {
@@ -240,17 +254,21 @@ fn use_code_mirror(area: &NodeRef, load: Option<Function>) -> View {
         move |_| {
             move || {
                 if let View::Loaded(it) = view {
-                    it.destroy()
+                    let _ = it.destroy();
                 }
             }
         }
     });
-    View::clone(&view)
+    view
 }
 
 async fn enhance(load: Option<Function>, area: &HtmlTextAreaElement) -> Option<CodeMirror> {
     let module = JsFuture::from(Promise::resolve(&load?.call0(&JsValue::NULL).ok()?)).await;
-    Some(module.ok()?.unchecked_into::<EditorModule>().enhance(area))
+    module
+        .ok()?
+        .unchecked_into::<EditorModule>()
+        .enhance(area)
+        .ok()
 }
 
 /// Returns the line that an error names as `FILE:LINE` or as `line LINE`.

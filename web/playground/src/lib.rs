@@ -1,10 +1,12 @@
 //! The playground: the task, the picture, the terminal and the editor of one challenge.
 
 mod answer;
+mod course;
 mod editor;
+mod headline;
+mod panels;
 mod picture;
 mod prompt;
-mod share;
 mod state;
 mod storage;
 mod task;
@@ -14,16 +16,18 @@ mod tests;
 mod text;
 mod timeline;
 
-pub use task::course;
+pub use course::course;
 
+use course::Course;
 use editor::Editor;
 use gloo::events::EventListener;
 use gloo::utils::{document, window};
+use headline::Headline;
 use js_sys::Function;
+use panels::{ConfirmReset, Share};
 use picture::Picture;
 use serde_json::json;
-use share::Share;
-use state::{Action, Pane, State};
+use state::{Action, Pane, Panel, State};
 use std::rc::Rc;
 use task::Task;
 use terminal::{Terminal, Transcript};
@@ -32,8 +36,8 @@ use timeline::Timeline;
 use tsunagu_i18n::Lang;
 use tsunagu_playground::{Challenge, FREE_PLAY, Input, Session};
 use tsunagu_ui::components::{Button, Toolbar};
-use wasm_bindgen::JsCast;
-use web_sys::HtmlElement;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{FocusOptions, HtmlElement};
 use yew::prelude::*;
 
 /// The CSS, which must follow that of the figures.
@@ -113,6 +117,7 @@ pub fn Playground(props: &PlaygroundProps) -> Html {
     let outcome = match progress {
         _ if progress.loss.is_some() => "lost",
         _ if progress.is_solved() => "solved",
+        _ if progress.trap.is_some() => "trap",
         _ if progress.passed.is_empty() => "ok",
         _ => "unsolved",
     };
@@ -157,6 +162,33 @@ pub fn Playground(props: &PlaygroundProps) -> Html {
         move |()| is_expanded.set(!*is_expanded)
     };
 
+    // A control that disappears must not take the keyboard focus with it.
+    use_effect_with((state.panel, outcome, root.clone()), |(panel, _, root)| {
+        let (action, root) = (panel.map_or("undo", <&str>::from), root.clone());
+        move || {
+            restore_focus(&root, action);
+        }
+    });
+    let onkeydown = {
+        let (panel, dispatch) = (state.panel, dispatch.clone());
+        move |event: KeyboardEvent| {
+            if let Some(panel) = panel.filter(|_| event.key() == "Escape") {
+                event.prevent_default();
+                dispatch.emit(Action::Toggle(panel));
+            }
+        }
+    };
+    // An empty fragment would open something else by the time that Back returns to it.
+    use_effect_with(
+        (props.is_page && props.state.is_empty(), state.name.clone()),
+        |(is_unnamed, name)| {
+            if *is_unnamed && let Ok(history) = window().history() {
+                let _ =
+                    history.replace_state_with_url(&JsValue::NULL, "", Some(&format!("#{name}")));
+            }
+        },
+    );
+
     let pane = PaneProps {
         state: ByAddress(Rc::new(State::clone(&state))),
         dispatch: dispatch.clone(),
@@ -179,45 +211,132 @@ pub fn Playground(props: &PlaygroundProps) -> Html {
         (Pane::Editor, Text::Editor),
         (Pane::Terminal, Text::Terminal),
     ];
-    html! {
-        <div class="lesson-container workbench" lang={lang.tag()} popover={is_expanded.then_some("manual")} ref={&root}>
-            <div class="lesson playground" data-lesson="playground" data-outcome={outcome} data-pane={<&str>::from(state.pane)}>
+    let has_editor = state.has_editor();
+    let tabs = tabs
+        .into_iter()
+        .filter(|it| has_editor || it.0 != Pane::Editor);
+    let toggle = |panel| dispatch.reform(move |()| Action::Toggle(panel));
+    let has_steps = !session.entries().is_empty();
+    let onreset = if has_steps {
+        toggle(Panel::Reset)
+    } else {
+        dispatch.reform(|()| Action::Seek(0))
+    };
+    let can_choose = props.challenge.is_empty();
+    let expand = html! {
+        <Button action="expand" onclick={onexpand}>{ if *is_expanded { Text::Collapse } else { Text::Expand }.text(lang) }</Button>
+    };
+    let body = if state.is_intro() {
+        html! {
+            <>
+                <Headline ..pane.clone() />
+                { recording(session, lang) }
+                if can_choose {
+                    { course::link(&pane, FREE_PLAY[0].0, Text::SkipIntro.text(lang)) }
+                }
+                if *is_expanded { { expand } }
+            </>
+        }
+    } else {
+        html! {
+            <>
                 <div class="lesson-header">
-                    <h2>{ session.challenge().title.get(lang) }</h2>
-                    <Timeline
-                        {lang} {position} {last} root={&root}
-                        time={tsunagu_cluster_text::format_duration(session.elapsed(), lang)}
-                        onseek={dispatch.reform(Action::Seek)}
-                    />
-                    <Toolbar
-                        {lang} full={props.full}
-                        onundo={dispatch.reform(|()| Action::Undo)}
-                        onredo={dispatch.reform(|()| Action::Redo)}
-                        onreset={dispatch.reform(|()| Action::Seek(0))}
-                        onlink={dispatch.reform(|()| Action::Share(true))}
-                    />
-                    if !props.is_page {
-                        <Button action="expand" onclick={onexpand}>
-                            { if *is_expanded { Text::Collapse } else { Text::Expand }.text(lang) }
+                    <h2>{ course::number(&state.name).filter(|_| can_choose).map(|it| format!("{it}. ")) }{ session.challenge().title.get(lang) }</h2>
+                    if can_choose {
+                        <Button action="course" pressed={state.panel == Some(Panel::Course)} onclick={toggle(Panel::Course)}>
+                            { Text::Challenges.text(lang) }
                         </Button>
                     }
-                    if state.is_sharing {
-                        <Share ..pane.clone() />
-                    }
+                    <Toolbar
+                        {lang} full={props.full} {onreset}
+                        onundo={dispatch.reform(|()| Action::Undo)}
+                        onredo={dispatch.reform(|()| Action::Redo)}
+                        onlink={toggle(Panel::CopyLink)}
+                    />
+                    if !props.is_page { { expand } }
                 </div>
-                <div class="notices" role="alert">{ notices(&state) }</div>
+                { match state.panel {
+                    Some(Panel::Course) => html! { <Course ..pane.clone() /> },
+                    Some(Panel::Reset) => html! { <ConfirmReset ..pane.clone() /> },
+                    Some(Panel::CopyLink) => html! { <Share ..pane.clone() /> },
+                    None => Html::default(),
+                } }
                 <div class="panes" role="group" aria-label={Text::Panes.text(lang)}>{ for tabs.map(tab) }</div>
                 // A pane forgets its own state when another challenge is opened.
                 for slot in [&*state.slot] {
                     <key={slot}>
                         <Task ..pane.clone() />
-                        <Picture {lang} session={ByAddress(session.clone())} cues={state.cues.clone()} dispatch={&dispatch} />
+                        <Headline ..pane.clone() />
+                        <Picture
+                            {lang} session={ByAddress(session.clone())} cues={state.cues.clone()}
+                            is_whole={state.pane == Pane::Picture} dispatch={&dispatch}
+                        />
+                        <Timeline
+                            {lang} {position} {last} root={&root} suggests={progress.passed.is_empty()}
+                            time={tsunagu_cluster_text::format_duration(session.elapsed(), lang)}
+                            onseek={dispatch.reform(Action::Seek)}
+                        />
                         <Terminal ..pane.clone() />
-                        <Editor ..pane.clone() />
+                        if has_editor {
+                            <Editor ..pane.clone() />
+                        }
                     </>
                 }
+            </>
+        }
+    };
+    html! {
+        <div class="lesson-container workbench" lang={lang.tag()} popover={is_expanded.then_some("manual")} ref={&root}>
+            <div
+                class={classes!("lesson", "playground", if state.is_intro() { "intro" } else { "desk" })}
+                data-lesson="playground" data-outcome={outcome} data-pane={<&str>::from(state.pane)} {onkeydown}
+            >
+                <div class="notices" role="alert">{ notices(&state) }</div>
+                { body }
             </div>
         </div>
+    }
+}
+
+/// Focuses the button with this `data-action`, if nothing has the focus.
+fn restore_focus(root: &NodeRef, action: &str) -> Option<()> {
+    document()
+        .active_element()
+        .filter(|it| it.tag_name() == "BODY")?;
+    let button = root
+        .cast::<HtmlElement>()?
+        .query_selector(&format!("[data-action='{action}']"))
+        .ok()??;
+    let options = FocusOptions::new();
+    options.set_prevent_scroll(true);
+    button
+        .unchecked_into::<HtmlElement>()
+        .focus_with_options(&options)
+        .ok()
+}
+
+/// Renders a button that ignores the second click of a double click, which was meant for the button
+/// that this one has replaced.
+fn replaceable_button(label: &str, action: Action, dispatch: &Callback<Action>) -> Html {
+    let dispatch = dispatch.clone();
+    let onclick = move |event: MouseEvent| {
+        if event.detail() < 2 {
+            dispatch.emit(action.clone())
+        }
+    };
+    html! { <button type="button" class="button" {onclick}>{ label }</button> }
+}
+
+/// Renders the picture and the transcript of a session, to be watched only.
+fn recording(session: &Rc<Session>, lang: Lang) -> Html {
+    let (session, dispatch) = (ByAddress(session.clone()), Callback::noop());
+    html! {
+        <>
+            <Picture {lang} session={session.clone()} />
+            <div class="console">
+                <div class="output" role="log" aria-label={Text::Output.text(lang)}><Transcript {lang} {session} start=0 {dispatch} /></div>
+            </div>
+        </>
     }
 }
 
@@ -257,15 +376,9 @@ pub fn showcase(lang: Lang) -> Html {
         ],
         lang,
     );
-    let (session, dispatch) = (Rc::new(session), Callback::noop());
     html! {
         <div class="lesson-container">
-            <div class="lesson playground showcase">
-                <div class="console">
-                    <div class="output"><Transcript {lang} session={ByAddress(session.clone())} start=0 dispatch={&dispatch} /></div>
-                </div>
-                <Picture {lang} session={ByAddress(session)} cues={Rc::default()} {dispatch} />
-            </div>
+            <div class="lesson playground showcase">{ recording(&Rc::new(session), lang) }</div>
         </div>
     }
 }

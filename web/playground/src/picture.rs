@@ -3,24 +3,32 @@
 //!
 //! Both rows have columns of equal width, so the lines are placed without measuring anything.
 
+mod fit;
 mod layout;
+mod switches;
 
 use crate::ByAddress;
 use crate::state::Action;
 use crate::text::Text;
 use layout::{Layout, Machine, Slot, Storage};
+use std::cmp::Reverse;
 use std::rc::Rc;
+use switches::Selection;
 use tsunagu_figures::figure::motion::{Cue, Direction, Motion, Token};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::template::fill;
-use tsunagu_model::cluster::{Claim, EventKind, Label, Pod, PodId, Volume, VolumeId, World};
+use tsunagu_model::cluster::{Claim, EventKind, Node, Pod, PodId, Volume, VolumeId, World};
 use tsunagu_model::names::NodeId;
-use tsunagu_playground::{Cluster, Inode, Input, SandboxOwner, Session, Supply, Terminal};
-use tsunagu_ui::components::{Button, File, FileDisk, Icon, Shape, Switch, Writer};
+use tsunagu_playground::{Cluster, Data, Inode, PodFile, SandboxOwner, Session, Supply, Terminal};
+use tsunagu_ui::components::{File, FileDisk, Icon, Shape, Writer};
 use yew::prelude::*;
 
 /// How many stuck pods are explained.
 const MAX_REASONS: usize = 2;
+/// Below this width in pixels, the picture has only two columns.
+const COMPACT_WIDTH: usize = 560;
+/// Otherwise, the width that a column needs at the smallest scale, in pixels.
+const COLUMN_WIDTH: usize = 85;
 /// The size of a file whose last lines are shown, in bytes.
 const SMALL_FILE: u64 = 100_000;
 
@@ -28,17 +36,24 @@ const SMALL_FILE: u64 = 100_000;
 pub(crate) struct PictureProps {
     pub(crate) lang: Lang,
     pub(crate) session: ByAddress<Session>,
+    #[prop_or_default]
     pub(crate) cues: Rc<[Cue]>,
-    pub(crate) dispatch: Callback<Action>,
+    /// Whether to draw even the columns that do not fit.
+    #[prop_or_default]
+    pub(crate) is_whole: bool,
+    /// Without it, the picture has no controls.
+    #[prop_or_default]
+    pub(crate) dispatch: Option<Callback<Action>>,
 }
 
 struct View<'a> {
     terminal: &'a Terminal,
     cluster: &'a Cluster,
     world: &'a World,
-    /// Whether to show only what the API server knows.
-    hides_machines: bool,
-    dispatch: &'a Callback<Action>,
+    layout: &'a Layout<'a>,
+    session: &'a Session,
+    selection: UseStateHandle<Option<Selection>>,
+    dispatch: &'a Option<Callback<Action>>,
     lang: Lang,
 }
 
@@ -48,131 +63,134 @@ pub(crate) fn Picture(props: &PictureProps) -> Html {
         lang,
         session,
         cues,
+        is_whole,
         dispatch,
     } = props;
-    let (terminal, progress) = (session.terminal(), session.progress());
+    let (terminal, viewport) = (session.terminal(), use_node_ref());
+    let (width, selection) = (fit::use_fit(&viewport), use_state(|| None));
+    let mut layout = Layout::new(session);
+    if let Some(width) = width.filter(|_| !is_whole) {
+        let columns = if width < COMPACT_WIDTH {
+            2
+        } else {
+            width / COLUMN_WIDTH
+        };
+        layout.narrow(columns, session.before_change().cluster());
+    }
     let view = View {
         terminal,
         cluster: terminal.cluster(),
         world: terminal.cluster().world(),
-        hides_machines: session.challenge().hide_machines
-            && !progress.is_solved()
-            && progress.loss.is_none(),
+        layout: &layout,
+        session,
+        selection,
         dispatch,
         lang: *lang,
     };
-    let layout = Layout::new(view.cluster, view.hides_machines);
     let zones = layout.machines.chunk_by(|a, b| a.zone == b.zone);
-    let zone = |machines: &[Machine<'_>]| {
-        html! {
-            <div class="area" data-columns={machines.iter().map(Machine::columns).sum::<usize>().to_string()}>
-                { for machines.iter().map(|it| view.machine(it)) }
-                <small>
-                    { machines[0].zone.unwrap_or(Text::Unscheduled.text(*lang)) }
-                    if terminal.zone().is_some_and(|it| Some(it) == machines[0].zone) {
-                        { " · " }<b>{ Text::YourShell.text(*lang) }</b>
-                    }
-                </small>
-            </div>
-        }
-    };
     let wires = layout.wires().map(|wire| {
         let (from, to) = (wire.from, wire.to);
         html! { <path class={wire.state} d={format!("M{from:.2} 0C{from:.2} 22 {to:.2} 10 {to:.2} 32V40")} /> }
     });
-    let reasons = layout.slots().filter_map(|slot| match slot {
-        Slot::Pod(_, pod, blockers) if !blockers.is_empty() => Some(html! {
-            <li><Icon shape={Shape::Clock} /><span><b>{ pod.name.as_str() }</b>{ ": " }{ layout::reason(view.world, blockers, *lang) }</span></li>
-        }),
-        _ => None,
-    });
-    let is_working = !view.cluster.is_driver_failing();
     html! {
         <div class="cluster" role="group" aria-label={Text::Picture.text(*lang)}>
-            <div class="canvas">
-                <div class="disks">{ for layout.storage.iter().map(|it| view.storage(it)) }</div>
-                <svg class="wires" viewBox="0 0 100 28" preserveAspectRatio="none" aria-hidden="true">{ for wires }</svg>
-                <div class="areas">{ for zones.map(zone) }</div>
+            <div class="viewport" ref={viewport}>
+                <div class="canvas">
+                    if !layout.storage.is_empty() {
+                        <div class="disks">{ for layout.storage.iter().map(|it| view.storage(it)) }</div>
+                        <svg class="wires" viewBox="0 0 100 28" preserveAspectRatio="none" aria-hidden="true">{ for wires }</svg>
+                    }
+                    <div class="areas">{ for zones.map(|it| view.zone(it)) }</div>
+                    <p class="legend">
+                        { view.votes() }
+                        if layout.omitted > 0 {
+                            <span class="omitted">{ fill(Text::Omitted.text(*lang), &[("count", &layout.omitted.to_string())]) }</span>
+                        }
+                    </p>
+                </div>
                 <Motion run={Rc::as_ptr(&session.0) as usize} {cues} />
             </div>
-            <div class="legend">
-                <div>
-                    { view.votes() }
-                    <ul>{ for reasons.take(MAX_REASONS) }</ul>
-                    if layout.omitted > 0 {
-                        <p>{ format!("{} {}", Text::Omitted.text(*lang), layout.omitted) }</p>
-                    }
-                </div>
-                { view.domain_switches() }
-                { view.switch(Text::Driver.text(*lang), is_working, ["repair-driver", "fail-driver"], "") }
-            </div>
+            if dispatch.is_some() {
+                { view.switches() }
+            }
         </div>
     }
 }
 
+/// Says what the first stuck pods of the picture are waiting for.
+pub(crate) fn reasons(session: &Session, lang: Lang) -> Html {
+    let (layout, world) = (Layout::new(session), session.terminal().cluster().world());
+    let reasons = layout.slots().filter_map(|slot| match slot {
+        Slot::Pod(_, pod, blockers) if !blockers.is_empty() => Some(html! {
+            <p class="reason">{ layout::reason(world, pod, blockers, lang) }</p>
+        }),
+        _ => None,
+    });
+    reasons.take(MAX_REASONS).collect()
+}
+
 impl View<'_> {
+    /// A challenge leaves out the causes, which the reader is to find, and the faults to try.
+    fn is_free_play(&self) -> bool {
+        self.session.challenge().checks.is_empty()
+    }
+
     fn status(&self, [kind, namespace, name]: [&str; 3]) -> String {
         self.terminal
             .status(kind, namespace, name)
             .unwrap_or_else(|| Text::Deleted.text(self.lang).into())
     }
 
-    fn run(&self, line: &str) -> Callback<()> {
-        let line = line.trim_end().to_owned();
-        self.dispatch
-            .reform(move |()| Action::Input(Input::Click(line.clone())))
+    /// Renders an object. A click on it offers these commands, and selects or deselects it.
+    fn object(
+        &self,
+        class: &'static str,
+        offers: Vec<String>,
+        target: Option<Selection>,
+        label: Html,
+    ) -> Html {
+        let Some(dispatch) = self.dispatch else {
+            return html! { <span {class}>{ label }</span> };
+        };
+        let selection = self.selection.setter();
+        let pressed =
+            matches!(target, Some(Selection::Domain(_))).then(|| *self.selection == target);
+        let onclick = dispatch.reform(move |_| {
+            selection.set(target.clone().filter(|_| pressed != Some(true)));
+            Action::Offer(offers.clone())
+        });
+        html! { <button type="button" {class} aria-pressed={pressed.map(|it| it.to_string())} {onclick}>{ label }</button> }
     }
 
-    /// Offers `kubectl COMMAND NAME` for each of these commands.
-    fn offer(&self, commands: &[&str], namespace: &str, name: &str) -> Callback<MouseEvent> {
+    /// Returns `kubectl COMMAND NAME` for each of these commands.
+    fn offers(&self, commands: &[&str], namespace: &str, name: &str) -> Vec<String> {
         let flag = match namespace {
             "" => String::new(),
             _ if namespace == self.terminal.namespace() => String::new(),
             _ => format!(" -n {namespace}"),
         };
-        let lines = Vec::from_iter(
-            commands
-                .iter()
-                .map(|it| format!("kubectl {it} {name}{flag}")),
-        );
-        self.dispatch.reform(move |_| Action::Offer(lines.clone()))
-    }
-
-    /// `commands` turn the switch on and off.
-    fn switch(&self, label: &str, on: bool, commands: [&'static str; 2], operand: &str) -> Html {
-        let action = commands[usize::from(on)];
-        let ontoggle = self.run(&format!("sim {action} {operand}"));
-        html! { <Switch {action} {on} suggested=false {ontoggle}>{ label }</Switch> }
-    }
-
-    fn supply_switch(&self, label: &str, domain: &str, supply: Supply) -> Html {
-        let commands = match supply {
-            Supply::Power => ["power-on", "power-off"],
-            Supply::Network => ["connect", "disconnect"],
-        };
-        self.switch(
-            label,
-            self.cluster.domains().has(domain, supply),
-            commands,
-            domain,
-        )
-    }
-
-    /// Renders a switch for each domain that nodes share. Zones have one if etcd is in them.
-    fn domain_switches(&self) -> Html {
-        let domains = self.cluster.domains();
-        let placement = domains.placement();
-        let zones = placement
-            .zones()
-            .into_iter()
-            .filter(|_| domains.etcd().is_some());
-        let powered = zones
-            .chain(placement.shared_domains())
-            .map(|it| (it, Supply::Power));
-        let links = placement.links.keys().map(|it| (&**it, Supply::Network));
-        let all = powered.chain(links).filter(|_| !self.hides_machines);
-        all.map(|(name, supply)| self.supply_switch(name, name, supply))
+        commands
+            .iter()
+            .map(|it| format!("kubectl {it} {name}{flag}"))
             .collect()
+    }
+
+    fn zone(&self, machines: &[Machine<'_>]) -> Html {
+        let label = |name: &str| {
+            html! {
+                <>{ name } if self.terminal.zone() == Some(name) { { " · " }{ Text::YourShell.text(self.lang) } }</>
+            }
+        };
+        html! {
+            <div class="area" data-columns={machines.iter().map(Machine::columns).sum::<usize>().to_string()}>
+                { for machines.iter().map(|it| self.machine(it)) }
+                { match machines[0].zone {
+                    Some("") => Html::default(),
+                    Some(name) => self.object("area-name", Vec::new(), Some(Selection::Domain(name.into())), label(name)),
+                    None => html! { <span class="area-name">{ Text::Unscheduled.text(self.lang) }</span> },
+                } }
+            </div>
+        }
     }
 
     fn votes(&self) -> Html {
@@ -180,7 +198,7 @@ impl View<'_> {
             .cluster
             .domains()
             .etcd()
-            .filter(|_| !self.hides_machines)
+            .filter(|_| !self.layout.hides_machines)
         else {
             return Html::default();
         };
@@ -189,24 +207,25 @@ impl View<'_> {
             [votes.connected.len(), votes.total, votes.needed].map(|it| it.to_string());
         let values = [("count", &*count), ("total", &total), ("needed", &needed)];
         html! {
-            <p class="votes">
+            <span class="votes">
                 { fill(Text::Votes.text(self.lang), &values) }
                 if etcd.leader().is_none() { { " " }<em>{ Text::NoQuorum.text(self.lang) }</em> }
-            </p>
+            </span>
         }
     }
 
     /// Renders what a node depends on, and the state of its member of etcd.
-    fn roles(&self, id: NodeId) -> Html {
+    fn roles(&self, id: NodeId, node: &Node) -> Html {
         let (domains, lang) = (self.cluster.domains(), self.lang);
         let machine = &domains.placement().nodes[id.index()];
         let member = domains
             .etcd()
             .and_then(|it| Some((it, it.member_named(&machine.name).ok()?)));
-        let state = match (domains.power_failure(id), member) {
-            _ if self.hides_machines => return Html::default(),
-            // Its own switch shows that.
-            (Some(cause), _) if cause == machine.name => None,
+        let state = match (domains.failure(&machine.name, Supply::Power), member) {
+            _ if self.layout.hides_machines => return Html::default(),
+            (Some(cause), _) if cause == machine.name => {
+                Some(html! { <em>{ Text::PoweredOff.text(lang) }</em> })
+            }
             (Some(cause), _) => {
                 Some(html! { <em>{ fill(Text::Off.text(lang), &[("domain", cause)]) }</em> })
             }
@@ -219,13 +238,16 @@ impl View<'_> {
                 }
                 _ => html! { <>{ "etcd " }{ Text::Follower.text(lang) }</> },
             }),
+            (None, None) if !node.connected => {
+                Some(html! { <em>{ Text::Disconnected.text(lang) }</em> })
+            }
             (None, None) => None,
         };
         html! {
-            <>
-                if let Some(state) = state { <p class="role">{ state }</p> }
-                for domain in machine.domains.values() { <p class="role">{ domain }</p> }
-            </>
+            <p class="role">
+                { for state.map(|it| html! { <span>{ it }</span> }) }
+                for domain in machine.domains.values() { <span>{ domain }</span> }
+            </p>
         }
     }
 
@@ -239,7 +261,7 @@ impl View<'_> {
         let name = node.spec.name.as_str();
         let status = self.status(["Node", "", name]);
         let is_down = status.starts_with("NotReady")
-            || !(self.hides_machines || node.powered && node.connected);
+            || !(self.layout.hides_machines || node.powered && node.connected);
         let is_attached = self
             .world
             .volumes()
@@ -248,28 +270,31 @@ impl View<'_> {
         let spec = &self.cluster.domains().placement().nodes[id.index()];
         let taints = node.spec.taints.iter().map(|taint| &*taint.key);
         let taints = taints.filter(|key| spec.roles().all(|it| it.0 != *key));
+        let label = html! {
+            <>
+                <b>{ name }</b>{ " " }{ self.listed(&status.replace(',', ", "), is_down && status.starts_with("Ready")) }
+                if spec.gvisor { { " · gVisor" } }
+                for taint in taints.chain(node.out_of_service.map(|_| "out-of-service")) {
+                    <em>{ format!(" taint: {taint}") }</em>
+                }
+            </>
+        };
         html! {
             <div
                 class="machine" role="group" aria-label={name.to_owned()} data-columns={columns}
                 data-down={is_down.to_string()} data-attached={is_attached.to_string()}
             >
-                <div>{ slots }{ self.roles(id) }</div>
-                <div class="controls">
-                    <button type="button" class="object" onclick={self.offer(&["describe node"], "", name)}>
-                        <b>{ name }</b>{ " " }{ status.replace(',', ", ") }
-                        if spec.gvisor { { " · gVisor" } }
-                        for taint in taints.chain(node.out_of_service.map(|_| "out-of-service")) {
-                            <em>{ format!(" taint: {taint}") }</em>
-                        }
-                    </button>
-                    if self.hides_machines {
-                        <Button action="power-off" onclick={self.run(&format!("sim power-off {name}"))}>{ Text::PowerOff.text(self.lang) }</Button>
-                    } else {
-                        { self.supply_switch(Text::Power.text(self.lang), name, Supply::Power) }
-                        { self.supply_switch(Text::Network.text(self.lang), name, Supply::Network) }
-                    }
-                </div>
+                { slots }{ self.roles(id, node) }
+                { self.object("machine-name", self.offers(&["describe node"], "", name), Some(Selection::Domain(name.into())), label) }
             </div>
+        }
+    }
+
+    /// Returns a status, marked as only the API's record if it is out of date.
+    fn listed(&self, status: &str, is_stale: bool) -> String {
+        match is_stale {
+            true => fill(Text::StillListed.text(self.lang), &[("status", status)]),
+            false => status.into(),
         }
     }
 
@@ -284,9 +309,15 @@ impl View<'_> {
 
     fn pod(&self, id: PodId, pod: &Pod) -> Html {
         let (namespace, name) = (pod.spec.namespace.as_str(), pod.name.as_str());
-        let status = self.status(["Pod", namespace, name]);
+        // Another pod may have taken over its name.
+        let is_in_api = self.cluster.is_in_api(id);
+        let status = if is_in_api {
+            self.status(["Pod", namespace, name])
+        } else {
+            Text::Deleted.text(self.lang).into()
+        };
         let truth = match () {
-            () if self.hides_machines => None,
+            () if self.layout.hides_machines => None,
             () if pod.removed && pod.process_running => Some(Text::StillRunning),
             () if pod.process_running
                 && self.cluster.late_bound_volumes(id).iter().any(|it| !it.1) =>
@@ -299,49 +330,73 @@ impl View<'_> {
         let (shape, class) = match (&*status, truth) {
             ("Running" | "Completed", None) => (Shape::Check, None),
             ("Terminating", _) | (_, Some(_)) => (Shape::Question, Some("unconfirmed")),
+            _ if !is_in_api => (Shape::Cross, Some("ended")),
             _ => (Shape::Clock, Some("waiting")),
         };
-        let files = self
-            .cluster
-            .files_outside_claims(id)
-            .into_iter()
-            .filter(|_| !self.hides_machines);
+        let commands: &[&str] = if is_in_api {
+            &["describe pod", "logs"]
+        } else {
+            &[]
+        };
+        let label = html! {
+            <>
+                <b>{ qualified(namespace, name) }</b>
+                <span>
+                    <Icon {shape} />{ self.listed(&status, truth == Some(Text::Stopped)) }
+                    if let Some(truth) = truth { <em>{ truth.text(self.lang) }</em> }
+                </span>
+            </>
+        };
         html! {
             <div key={id.index()} class="slot">
-                <button
-                    type="button" class={classes!("pod", class)} title={qualified(namespace, name)}
-                    data-pod={id.index().to_string()} data-writer={Writer(id.index()).attribute()}
-                    onclick={self.offer(&["describe pod", "logs"], namespace, name)}
-                >
-                    <Icon {shape} /><span>{ qualified(namespace, &abbreviated(pod)) }</span>
-                </button>
-                <p>
-                    { status }
-                    if let Some(truth) = truth { <em>{ " " }{ truth.text(self.lang) }</em> }
-                </p>
+                <div class={classes!("pod", class)} data-pod={id.index().to_string()}>
+                    { self.object("pod-name", self.offers(commands, namespace, name), None, label) }
+                    { self.files(id, &self.layout.files, false) }
+                    { self.files(id, &self.layout.lost_files, true) }
+                </div>
                 { match self.cluster.sandbox_owner(id) {
                     Some(SandboxOwner::Pool) => html! { <p>{ Text::Warm.text(self.lang) }</p> },
-                    Some(SandboxOwner::Claim(claim)) => html! {
-                        <button type="button" class="object" onclick={self.offer(&["describe sandboxclaim"], namespace, claim)}>
-                            <b>{ claim }</b>
-                        </button>
-                    },
+                    Some(SandboxOwner::Claim(claim)) => self.object("", self.offers(&["describe sandboxclaim"], namespace, claim), None, html! { <b>{ claim }</b> }),
                     None => Html::default(),
                 } }
-                if let Some(budget) = self.cluster.blocking_budget(id) {
-                    <button type="button" class="object" onclick={self.offer(&["describe pdb"], namespace, budget)}>
+                if let Some(budget) = self.cluster.blocking_budget(id).filter(|_| self.is_free_play()) {
+                    { self.object("", self.offers(&["describe pdb"], namespace, budget), None, html! {
                         <em>{ format!("PDB {budget}: {}", Text::NoEviction.text(self.lang)) }</em>
-                    </button>
-                }
-                for (place, paths) in files {
-                    <p class="files">
-                        { place.unwrap_or(Text::InContainer.text(self.lang)) }{ ": " }
-                        <span>{ &paths[0] }</span>
-                        if paths.len() > 1 { { format!(" +{}", paths.len() - 1) } }
-                    </p>
+                    }) }
                 }
             </div>
         }
+    }
+
+    /// Renders a sheet for each type of place in which a pod has files, with the largest of them.
+    fn files(&self, pod: PodId, all: &[PodFile<'_>], is_lost: bool) -> Html {
+        let mut files = Vec::from_iter(all.iter().filter(|it| it.pod == pod));
+        files.sort_by_key(|it| (it.source, Reverse(it.data.len())));
+        let sheet = |files: &[&PodFile<'_>]| {
+            let PodFile {
+                source, path, data, ..
+            } = files[0];
+            let place = source.unwrap_or(Text::Container.text(self.lang));
+            let caption = if is_lost {
+                Text::GoneFrom
+            } else {
+                Text::KeptIn
+            };
+            html! {
+                <div class={classes!("pod-file", is_lost.then_some("lost"))}>
+                    <small>{ fill(caption.text(self.lang), &[("place", place)]) }</small>
+                    <b>
+                        for part in path.split_inclusive('/') { { part }<wbr /> }
+                        if files.len() > 1 { { format!(" +{}", files.len() - 1) } }
+                    </b>
+                    <ol>for line in last_lines(data) { <li>{ line }</li> }</ol>
+                </div>
+            }
+        };
+        files
+            .chunk_by(|a, b| a.source == b.source)
+            .map(sheet)
+            .collect()
     }
 
     fn storage(&self, storage: &Storage<'_>) -> Html {
@@ -355,10 +410,8 @@ impl View<'_> {
                 </div>
             },
             Storage::Snapshot(snapshot) => html! {
-                <div class="storage snapshot">
-                    <button type="button" class="object facts" onclick={self.offer(&["describe volumesnapshot"], snapshot.namespace, snapshot.name)}>
-                        { "VolumeSnapshot" }
-                    </button>
+                <div class={classes!("storage", "snapshot", listing_class(snapshot.contents))}>
+                    { self.object("facts", self.offers(&["describe volumesnapshot"], snapshot.namespace, snapshot.name), None, "VolumeSnapshot".into()) }
                     <FileDisk
                         {lang} volume={snapshot.contents.map(|_| AttrValue::from(snapshot.name.to_owned()))}
                         absent={snapshot.name.to_owned()} file={listing(snapshot.contents)}
@@ -380,20 +433,23 @@ impl View<'_> {
             .requirements()
             .flat_map(|it| &it.values)
             .map(|it| format!(" · {it}"));
-        html! {
-            <div class="storage" data-volume={id.index().to_string()}>
-                <button type="button" class="object facts" onclick={self.offer(&["describe pv"], "", &name)}>
-                    <span class="visually-hidden">{ format!("PV {name} ") }</span>
-                    if is_destroyed {
-                        for (path, _) in contents.map(Inode::files).unwrap_or_default().into_iter().take(2) {
-                            <del>{ path }</del>{ " " }
-                        }
-                    } else if volume.damage().is_some() {
-                        <em>{ Text::Damaged.text(lang) }</em>
-                    } else {
-                        { format!("{status} · {} · {}{}", spec.size, spec.reclaim_policy, String::from_iter(places)) }
+        let facts = html! {
+            <>
+                <span class="visually-hidden">{ format!("PV {name} ") }</span>
+                if is_destroyed {
+                    for (path, _) in contents.map(Inode::files).unwrap_or_default().into_iter().take(2) {
+                        <del>{ path }</del>{ " " }
                     }
-                </button>
+                } else if volume.damage().is_some() {
+                    <em>{ Text::Damaged.text(lang) }</em>
+                } else {
+                    { format!("{status} · {} · reclaim: {}{}", spec.size, spec.reclaim_policy, String::from_iter(places)) }
+                }
+            </>
+        };
+        html! {
+            <div class={classes!("storage", listing_class(contents))} data-volume={id.index().to_string()}>
+                { self.object("facts", self.offers(&["describe pv"], "", &name), Some(Selection::Storage), facts) }
                 <FileDisk
                     {lang} volume={(!is_destroyed).then(|| AttrValue::from(name.clone()))}
                     absent={format!("{name} {}", if volume.exists() { Text::DiskLost } else { Text::Deleted }.text(lang))} file={listing(contents)}
@@ -406,12 +462,15 @@ impl View<'_> {
     fn claim(&self, claim: &Claim) -> Html {
         let (namespace, name) = (claim.spec.namespace.as_str(), claim.spec.name.as_str());
         let status = self.status(["PersistentVolumeClaim", namespace, name]);
-        html! {
-            <button type="button" class="pvc" title={qualified(namespace, name)} onclick={self.offer(&["describe pvc"], namespace, name)}>
-                { "PVC " }<b><bdi>{ qualified(namespace, name) }</bdi></b>
-                if status != "Bound" { <em>{ " " }{ status }</em> }
-            </button>
-        }
+        let label = html! {
+            <>{ "PVC " }<b>{ qualified(namespace, name) }</b> if status != "Bound" { <em>{ " " }{ status }</em> }</>
+        };
+        self.object(
+            "pvc",
+            self.offers(&["describe pvc"], namespace, name),
+            Some(Selection::Storage),
+            label,
+        )
     }
 }
 
@@ -422,21 +481,30 @@ fn qualified(namespace: &str, name: &str) -> String {
     }
 }
 
+/// Returns the start of each of the last lines of a small file.
+fn last_lines(data: &Data) -> Vec<String> {
+    let text = (data.len() <= SMALL_FILE)
+        .then(|| data.text().ok())
+        .flatten()
+        .unwrap_or_default();
+    let hidden = text.lines().count().saturating_sub(File::VISIBLE_LINES);
+    text.lines()
+        .skip(hidden)
+        .map(|it| it.chars().take(40).collect())
+        .collect()
+}
+
+/// Marks a disk whose lines are names of files, none of which a low picture may leave out.
+fn listing_class(root: Option<&Inode>) -> Option<&'static str> {
+    (root?.files().len() > 1).then_some("listing")
+}
+
 /// Returns the end of the only file below a directory, or else the names of its files.
 fn listing(root: Option<&Inode>) -> File {
     let files = root.map(Inode::files).unwrap_or_default();
     let (mut file, lines) = match &files[..] {
         [(path, data)] if (1..=SMALL_FILE).contains(&data.len()) => {
-            let text = data.text().unwrap_or_default();
-            let lines = text
-                .lines()
-                .rev()
-                .take(File::VISIBLE_LINES)
-                .map(|it| it.chars().take(30).collect());
-            (
-                File::new(path.clone()),
-                Vec::from_iter(Vec::from_iter(lines).into_iter().rev()),
-            )
+            (File::new(path.clone()), last_lines(data))
         }
         _ => {
             let hidden = files.len().saturating_sub(File::VISIBLE_LINES);
@@ -491,12 +559,4 @@ pub(crate) fn cues(before: &Cluster, after: &Cluster) -> Rc<[Cue]> {
         Cue::travel(0, 600, token, &route, direction)
     };
     attaches.chain(writes).map(cue).take(MAX_CUES).collect()
-}
-
-/// Returns the name of a pod without the hash of its template, which its siblings share.
-fn abbreviated(pod: &Pod) -> String {
-    match Label::find(&pod.spec.scheduling.labels, "pod-template-hash") {
-        Some(hash) => pod.name.as_str().replace(&format!("-{hash}-"), "…"),
-        None => pod.name.to_string(),
-    }
 }

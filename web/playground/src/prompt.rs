@@ -2,9 +2,9 @@
 //!
 //! The text area holds the text, so that a slow render cannot undo a keystroke.
 
-use crate::PaneProps;
 use crate::state::Action;
 use crate::text::Text;
+use crate::{PaneProps, replaceable_button};
 use std::rc::Rc;
 use tsunagu_playground::{Input, Terminal};
 use web_sys::HtmlTextAreaElement;
@@ -81,18 +81,7 @@ pub(crate) fn Prompt(props: &PromptProps) -> Html {
     });
 
     let (mode, prompt) = (keys.mode.borrow().clone(), terminal.prompt());
-    let offer = |label: &str, action: Box<dyn Fn() -> Action>| {
-        let dispatch = dispatch.clone();
-        // The second click of a double click lands on the offer that has replaced this one.
-        let onclick = move |event: MouseEvent| {
-            if event.detail() < 2 {
-                dispatch.emit(action())
-            }
-        };
-        html! { <button type="button" class="button" {onclick}>{ label }</button> }
-    };
-    let send =
-        |label: &str, input: Input| offer(label, Box::new(move || Action::Input(input.clone())));
+    let send = |label: &str, input| replaceable_button(label, Action::Input(input), dispatch);
     // A screen reader is told what a key has found, but not what every letter could start.
     let found = match mode {
         Mode::Searching(skipped) => search(keys.history(), line, skipped)
@@ -113,7 +102,7 @@ pub(crate) fn Prompt(props: &PromptProps) -> Html {
         let words = terminal.complete(line).into_iter();
         let choose = |word: String| {
             let line = format!("{}{}", head(line), finished(&word));
-            offer(&word, Box::new(move || Action::Fill(line.clone())))
+            replaceable_button(&word, Action::Fill(line), dispatch)
         };
         words.map(choose).collect()
     } else if terminal.is_remote() || !terminal.is_at_prompt() {
@@ -123,7 +112,7 @@ pub(crate) fn Prompt(props: &PromptProps) -> Html {
         let starters = STARTERS
             .into_iter()
             .filter(|it| state.props.diagnose.is_some() || *it != "kubectl why");
-        starters.map(|it| send(it, Input::Run(it.into()))).collect()
+        html! { <div class="starters">{ for starters.map(|it| send(it, Input::Run(it.into()))) }</div> }
     };
 
     let onkeydown = {

@@ -10,7 +10,8 @@ use tsunagu_figures::terminal;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::checksum;
 use tsunagu_playground::{
-    Challenge, FORMAT_VERSION, FREE_PLAY, Input, Session, TEMPLATE, Terminal, Work, Workspace,
+    Challenge, Entry, FORMAT_VERSION, FREE_PLAY, INTRO, Input, Session, Status, TEMPLATE, Terminal,
+    Work, Workspace,
 };
 use yew::Reducible;
 
@@ -20,10 +21,14 @@ pub(crate) const PREVIEW: &str = "preview";
 pub(crate) const SOURCE: &str = "challenge.yaml";
 /// The key of that file as it was last previewed.
 const PREVIEWED: &str = "previewed.yaml";
+/// The key of the `START` that the reader had open last.
+const LAST: &str = "last";
 /// How long a link may take to replay, in milliseconds.
 const REPLAY_TIMEOUT: f64 = 5_000.0;
 /// The lines of output that a narrow screen has room for below another pane.
-const SHORT_OUTPUT: usize = 6;
+const SHORT_OUTPUT: usize = 4;
+/// The bytes of an error, whose lines wrap, that it has room for.
+const SHORT_ERROR: usize = 160;
 
 /// What a narrow screen shows above the prompt.
 #[derive(Clone, Copy, PartialEq, strum::IntoStaticStr)]
@@ -33,6 +38,15 @@ pub(crate) enum Pane {
     Picture,
     Editor,
     Terminal,
+}
+
+/// What a button of the header opens.
+#[derive(Clone, Copy, PartialEq, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
+pub(crate) enum Panel {
+    Course,
+    Reset,
+    CopyLink,
 }
 
 #[derive(Clone)]
@@ -49,7 +63,7 @@ pub(crate) struct State {
     pub(crate) error: Option<String>,
     /// Whether the browser has stored the last change.
     pub(crate) is_saved: bool,
-    pub(crate) is_sharing: bool,
+    pub(crate) panel: Option<Panel>,
     pub(crate) pane: Pane,
     /// The file that was chosen for the editor.
     pub(crate) file: String,
@@ -76,6 +90,7 @@ pub(crate) struct Preview {
     pub(crate) report: Result<(), String>,
 }
 
+#[derive(Clone)]
 pub(crate) enum Action {
     Open(PlaygroundProps),
     /// Opens the challenge with this `START`.
@@ -87,6 +102,10 @@ pub(crate) enum Action {
     Input(Input),
     Seek(usize),
     Undo,
+    /// Goes back to before the data was lost.
+    UndoLoss,
+    /// Runs the challenge's mistake.
+    MakeMistake,
     Redo,
     /// The text at the prompt has changed.
     Type(String),
@@ -100,7 +119,8 @@ pub(crate) enum Action {
     OpenFile(String),
     Offer(Vec<String>),
     Show(Pane),
-    Share(bool),
+    /// Opens a panel, or closes it if it is open.
+    Toggle(Panel),
 }
 
 pub(crate) fn permalink(start: &str, steps: &str) -> String {
@@ -109,7 +129,12 @@ pub(crate) fn permalink(start: &str, steps: &str) -> String {
 
 impl State {
     /// Opens the challenge and the link. If that fails, shows the error over what can be opened.
+    /// Without either, opens what the reader had open last, or else the introduction.
     pub(crate) fn open(props: &PlaygroundProps) -> State {
+        let props = &mut props.clone();
+        if props.challenge.is_empty() && props.state.is_empty() {
+            props.state = storage::load(LAST).unwrap_or(INTRO.0.into()).into();
+        }
         let (challenge, link) = (&*props.challenge, &*props.state);
         State::try_open(props, challenge, link).unwrap_or_else(|error| {
             let start = link.split('~').next().unwrap_or_default();
@@ -176,6 +201,9 @@ impl State {
                 .replay(steps, || Date::now() > deadline)
                 .ok_or(invalid)?;
         }
+        if challenge.is_empty() && name == linked && !is_from_link && name != INTRO.0 {
+            storage::save(LAST, &name);
+        }
         Ok(State {
             props: props.clone(),
             name: name.into(),
@@ -186,7 +214,7 @@ impl State {
             preview,
             error,
             is_saved: true,
-            is_sharing: false,
+            panel: None,
             pane: Pane::Task,
             offers: Rc::default(),
             cues: Rc::default(),
@@ -195,6 +223,18 @@ impl State {
             editor_requests: 0,
             revision: 0,
         })
+    }
+
+    /// Returns whether this is the introduction, which has one button and is never saved.
+    pub(crate) fn is_intro(&self) -> bool {
+        *self.name == *INTRO.0
+    }
+
+    /// Returns whether there is an editor. A guided challenge has none until it has a file.
+    pub(crate) fn has_editor(&self) -> bool {
+        !self.workspace.session().challenge().guided
+            || self.preview.is_some()
+            || !self.workspace.files().is_empty()
     }
 
     /// Returns the permalink code for these steps from this start.
@@ -218,7 +258,8 @@ impl State {
     }
 
     fn save(&mut self, work: &Work) {
-        self.is_saved = storage::save(&self.slot, &serde_json::json!(work).to_string());
+        self.is_saved =
+            self.is_intro() || storage::save(&self.slot, &serde_json::json!(work).to_string());
     }
 
     /// Changes the workspace, and saves it.
@@ -226,7 +267,7 @@ impl State {
         let before = self.workspace.session().clone();
         let result = change(Rc::make_mut(&mut self.workspace));
         self.save(self.workspace.clone().work());
-        self.is_sharing = false;
+        self.panel = None;
         let after = self.workspace.session();
         if !Rc::ptr_eq(&before, after) {
             self.cues = picture::cues(before.terminal().cluster(), after.terminal().cluster());
@@ -237,6 +278,7 @@ impl State {
             }
             if after.is_solved() && !before.is_solved()
                 || after.loss.is_some() && before.loss.is_none()
+                || self.pane == Pane::Editor && !self.has_editor()
             {
                 self.pane = Pane::Task;
             }
@@ -263,6 +305,11 @@ impl State {
         let session = self.workspace.session().clone();
         let (old, new) = (before.terminal(), session.terminal());
         let output = session.entries().last().map(|it| &it.output);
+        let is_applied = |it: &Rc<Entry>| {
+            it.is_change
+                && it.output.status == Status::Success
+                && matches!(it.input, Input::Click(_))
+        };
         match (old.edited_file(), new.edited_file()) {
             (None, Some(_)) => {
                 self.pane = Pane::Editor;
@@ -274,10 +321,16 @@ impl State {
             }
             _ if self.pane == pane
                 && output.is_some_and(|it| {
-                    it.question.is_some() || it.text.lines().count() > SHORT_OUTPUT
+                    it.question.is_some()
+                        || it.text.lines().count() > SHORT_OUTPUT
+                        || it.status != Status::Success && it.text.len() > SHORT_ERROR
                 }) =>
             {
                 self.pane = Pane::Terminal;
+            }
+            // The editor of a narrow screen hides the picture.
+            _ if pane == Pane::Editor && session.entries().last().is_some_and(is_applied) => {
+                self.pane = Pane::Task
             }
             // A file that a command has just written is the one to look at.
             _ => {
@@ -334,6 +387,10 @@ impl Reducible for State {
         state.revision += usize::from(!matches!(action, Action::Type(_) | Action::Edit(..)));
         match action {
             Action::Open(props) => state.reopen(&props, props.is_page),
+            // The fragment opens it, so that Back returns.
+            Action::Choose(name) if self.props.is_page => {
+                let _ = gloo::utils::window().location().set_hash(&name);
+            }
             Action::Choose(name) => {
                 state.reopen(
                     &PlaygroundProps {
@@ -368,6 +425,12 @@ impl Reducible for State {
             Action::Input(input) => state.submit(input),
             Action::Seek(position) => state.change(|it| it.change_session(|it| it.seek(position))),
             Action::Undo => state.change(|it| it.change_session(Session::undo)),
+            Action::UndoLoss => state.change(|it| it.change_session(Session::undo_loss)),
+            Action::MakeMistake => {
+                for line in &self.workspace.session().challenge().mistake {
+                    state.submit(Input::Click(line.clone()));
+                }
+            }
             Action::Redo => state.change(|it| it.change_session(Session::redo)),
             Action::Type(line) => {
                 state.offers = Rc::default();
@@ -384,7 +447,7 @@ impl Reducible for State {
             Action::OpenFile(name) => state.file = name,
             Action::Offer(commands) => state.offers = commands.into(),
             Action::Show(pane) => state.pane = pane,
-            Action::Share(is_sharing) => state.is_sharing = is_sharing,
+            Action::Toggle(panel) => state.panel = Some(panel).filter(|it| self.panel != Some(*it)),
         }
         Rc::new(state)
     }

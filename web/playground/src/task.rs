@@ -1,66 +1,39 @@
-//! The task: the list of challenges, the checklist, the hints and the debrief.
+//! The task: the checklist, the hints and the debrief.
 
-use crate::state::{Action, PREVIEW, State};
+use crate::course::link;
+use crate::state::Action;
 use crate::text::Text;
-use crate::{ByAddress, PaneProps, storage};
+use crate::{ByAddress, PaneProps, picture};
 use tsunagu_i18n::{Lang, Tone};
-use tsunagu_playground::{CHALLENGES, Challenge, FREE_PLAY};
+use tsunagu_playground::Challenge;
 use tsunagu_ui::components::{Icon, Shape, Verdict};
-use tsunagu_ui::{ARROW, ChallengeSummary, inline_code_with};
-use web_sys::Element;
+use tsunagu_ui::inline_code_with;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
-
-/// Returns the built-in challenges that have a goal, easiest first.
-///
-/// # Panics
-/// If one does not parse, which a test rules out.
-#[must_use]
-pub fn course(lang: Lang) -> Vec<ChallengeSummary> {
-    summaries(&CHALLENGES, lang)
-}
-
-fn summaries(sources: &[(&'static str, &str)], lang: Lang) -> Vec<ChallengeSummary> {
-    let summary = |&(name, source)| {
-        let Challenge { title, lesson, .. } = Challenge::parse(source).expect(name);
-        let title = title.get(lang).into();
-        ChallengeSummary {
-            name,
-            title,
-            lesson,
-        }
-    };
-    sources.iter().map(summary).collect()
-}
 
 #[component]
 pub(crate) fn Task(props: &PaneProps) -> Html {
     let PaneProps { state, dispatch } = props;
     let (lang, session) = (state.props.lang, state.workspace.session());
     let (challenge, progress) = (session.challenge(), session.progress());
-    let can_choose = state.props.challenge.is_empty();
-    let lists = use_memo((lang, can_choose), |_| {
-        let lists = || (course(lang), summaries(&FREE_PLAY, lang));
-        can_choose.then(lists).unwrap_or_default()
-    });
-    let (course, free_play) = &*lists;
-    let index = course.iter().position(|it| *it.name == *state.name);
 
     // What the reader needs next is at the top, or at the first open step.
     let root = use_node_ref();
     let is_over = progress.is_solved() || progress.loss.is_some();
+    let has_begun = !session.entries().is_empty();
+    let selector = if challenge.guided {
+        "li:has(.instruction)"
+    } else {
+        ".instruction"
+    };
     use_effect_with(
-        (is_over, progress.leading(), root.clone()),
-        |(is_over, done, root)| {
+        (is_over, has_begun, progress.leading(), root.clone()),
+        move |(.., root)| {
             if let Some(root) = root.cast::<Element>() {
-                match root.query_selector("li:has(.instruction)").ok().flatten() {
-                    Some(step) if *done > 0 => root.set_scroll_top(
-                        root.scroll_top()
-                            + (step.get_bounding_client_rect().top()
-                                - root.get_bounding_client_rect().top())
-                                as i32
-                            - 32,
-                    ),
-                    _ if *is_over => root.set_scroll_top(0),
+                match root.query_selector(selector).ok().flatten() {
+                    Some(step) if has_begun => scroll_to(step.unchecked_into()),
+                    _ if is_over => root.set_scroll_top(0),
                     _ => {}
                 }
             }
@@ -70,12 +43,15 @@ pub(crate) fn Task(props: &PaneProps) -> Html {
     let is_waiting = *use_memo(ByAddress(session.clone()), |it| {
         !is_over && it.improves_with_time()
     });
+    let reasons = use_memo((ByAddress(session.clone()), lang), |(it, _)| {
+        picture::reasons(it, lang)
+    });
     let checks = challenge.checks.iter().zip(&progress.passed).enumerate();
     let check = |(index, (check, &is_passed)): (usize, (&tsunagu_playground::Check, _))| {
         let instruction = check
             .instruction
             .as_ref()
-            .filter(|_| index == progress.leading());
+            .filter(|_| !is_over && index == progress.leading());
         let (shape, status) = if is_passed {
             (Shape::Check, Text::Passed)
         } else {
@@ -92,36 +68,20 @@ pub(crate) fn Task(props: &PaneProps) -> Html {
             </li>
         }
     };
-    let leads_with_list = progress.passed.is_empty() && challenge.scenario.is_none();
-    let list = html! {
-        if can_choose {
-            <details class="course" open={leads_with_list && state.preview.is_none()}>
-                <summary>
-                    { Text::Challenges.text(lang) }
-                    if let Some(index) = index { { format!(" {} / {}", index + 1, course.len()) } }
-                </summary>
-                <ol>
-                    for ChallengeSummary { name, title, .. } in course {
-                        <li data-solved={storage::load(&storage::solved_key(name)).map(|_| Text::SolvedMark.text(lang))}>{ link(props, name, title) }</li>
-                    }
-                </ol>
-                <p>
-                    for ChallengeSummary { name, title, .. } in free_play {
-                        { link(props, name, title) }
-                    }
-                    { link(props, PREVIEW, Text::WriteOwn.text(lang)) }
-                </p>
-            </details>
-        }
-    };
     html! {
         <div class="task" role="group" aria-label={Text::Task.text(lang)} tabindex="0" ref={root}>
             if state.is_from_link {
                 <p class="notice">{ Text::FromLink.text(lang) }{ link(props, &state.name, Text::OwnWork.text(lang)) }</p>
             }
-            <div class={classes!("verdicts", state.preview.as_ref().map(|_| "report"))} aria-live="polite">{ verdicts(state) }</div>
+            if let Some(preview) = &state.preview {
+                <Verdict
+                    rejected={preview.report.is_err()} tone={Tone::Success}
+                    summary={if preview.report.is_ok() { Text::Verified } else { Text::NotVerified }.text(lang)}
+                    reason={preview.report.clone().err().unwrap_or_default()}
+                />
+            }
             if progress.is_solved() {
-                { debrief(props, index.and_then(|it| course.get(it + 1))) }
+                { debrief(props) }
             } else {
                 <p>{ prose(challenge.description.get(lang), dispatch) }</p>
             }
@@ -131,47 +91,22 @@ pub(crate) fn Task(props: &PaneProps) -> Html {
             if is_waiting {
                 <p class="waiting">{ prose(Text::Waiting.text(lang), dispatch) }</p>
             }
-            if leads_with_list {
-                { list }{ hints(challenge, dispatch, lang) }
-            } else {
-                { hints(challenge, dispatch, lang) }{ list }
+            if progress.passed.is_empty() {
+                { Html::clone(&reasons) }
             }
+            { hints(challenge, &reasons, dispatch, lang) }
         </div>
     }
 }
 
-/// Renders a control that opens a challenge. On the site it is a link, so that Back returns.
-fn link(PaneProps { state, dispatch }: &PaneProps, name: &str, label: &str) -> Html {
-    let current = (*state.name == *name && !state.is_from_link).then_some("page");
-    if state.props.is_page {
-        return html! { <a class="link" href={format!("#{name}")} aria-current={current}>{ label }</a> };
-    }
-    let name = std::rc::Rc::<str>::from(name);
-    let onclick = dispatch.reform(move |_| Action::Choose(name.clone()));
-    html! { <button type="button" class="link" aria-current={current} {onclick}>{ label }</button> }
-}
-
-fn verdicts(state: &State) -> Html {
-    let (lang, progress) = (state.props.lang, state.workspace.session().progress());
-    let verdict = |is_good: bool, summary: Text, reason: &str| {
-        html! { <Verdict rejected={!is_good} tone={Tone::Success} summary={summary.text(lang)} reason={reason.to_owned()} /> }
-    };
-    html! {
-        <>
-            { for state.preview.iter().map(|preview| match &preview.report {
-                Ok(()) => verdict(true, Text::Verified, ""),
-                Err(problem) => verdict(false, Text::NotVerified, problem),
-            }) }
-            if let Some(loss) = &progress.loss {
-                { verdict(false, Text::Lost, loss) }
-            } else if progress.is_solved() {
-                { verdict(true, Text::Solved, "") }
-            }
-        </>
+/// Scrolls the task, but not the page around it, to one of its parts.
+fn scroll_to(part: HtmlElement) {
+    if let Some(task) = part.offset_parent() {
+        task.set_scroll_top(part.offset_top() - 4);
     }
 }
 
-fn debrief(props: &PaneProps, next: Option<&ChallengeSummary>) -> Html {
+fn debrief(props: &PaneProps) -> Html {
     let (options, challenge) = (
         &props.state.props,
         props.state.workspace.session().challenge(),
@@ -190,26 +125,21 @@ fn debrief(props: &PaneProps, next: Option<&ChallengeSummary>) -> Html {
             for (label, text) in parts {
                 <p><strong>{ label.text(lang) }</strong>{ " " }{ prose(text.get(lang), &props.dispatch) }</p>
             }
-            <p class="next">
-                if let Some(next) = next {
-                    { link(props, next.name, &format!("{} {}{ARROW}", Text::Next.text(lang), next.title)) }
-                } else if options.challenge.is_empty() && props.state.preview.is_none() {
-                    { link(props, PREVIEW, Text::WriteOwn.text(lang)) }
-                }
-                if let Some(lesson) = challenge.lesson.as_ref().filter(|_| is_on_site) {
-                    <a class="link" href={format!("../{lesson}/")}>{ Text::Lesson.text(lang) }</a>
-                }
-            </p>
+            if let Some(lesson) = challenge.lesson.as_ref().filter(|_| is_on_site) {
+                <a class="link" href={format!("../{lesson}/")}>{ Text::Lesson.text(lang) }</a>
+            }
         </div>
     }
 }
 
-fn hints(challenge: &Challenge, dispatch: &Callback<Action>, lang: Lang) -> Html {
+/// In a challenge, the first hint also says why its pods are stuck.
+fn hints(challenge: &Challenge, reasons: &Html, dispatch: &Callback<Action>, lang: Lang) -> Html {
     let hints = (1..).zip(&challenge.hints).map(|(number, hint)| {
         let summary = format!("{} {number}", Text::Hint.text(lang));
+        let reasons = (number == 1 && !challenge.checks.is_empty()).then(|| reasons.clone());
         (
             summary,
-            html! { <p>{ prose(hint.get(lang), dispatch) }</p> },
+            html! { <>{ reasons }<p>{ prose(hint.get(lang), dispatch) }</p></> },
         )
     });
     let solution = (!challenge.solution.is_empty() && !challenge.guided).then(|| {
@@ -222,10 +152,11 @@ fn hints(challenge: &Challenge, dispatch: &Callback<Action>, lang: Lang) -> Html
             html! { <ol class="solution">{ for lines }</ol> },
         )
     });
+    let ontoggle = |event: Event| scroll_to(event.target_unchecked_into());
     html! {
         <div class="hints">
             for (summary, body) in hints.chain(solution) {
-                <details><summary>{ summary }</summary>{ body }</details>
+                <details {ontoggle}><summary>{ summary }</summary>{ body }</details>
             }
         </div>
     }

@@ -124,11 +124,15 @@ pub(crate) fn Transcript(props: &TranscriptProps) -> Html {
                 }
                 _ => None,
             });
+        // Sentences and the messages of events wrap, but not other columns or indented lines.
+        let wraps = !output.text.contains("   ")
+            || ["  Message\n", "  MESSAGE\n"]
+                .iter()
+                .any(|it| output.text.contains(it));
         html! {
             <div key={Rc::as_ptr(entry) as usize} data-status={output.status.to_string()}>
                 <b>{ line }</b>
-                // Sentences wrap, but not columns or indented lines.
-                <pre class={(!output.text.contains("   ")).then_some("wraps")}>{ &output.text }</pre>
+                <pre class={wraps.then_some("wraps")}>{ &output.text }</pre>
                 if output.question.is_some() {
                     <Answer
                         {lang} entry={ByAddress(entry.clone())} later={Vec::from_iter(later)}

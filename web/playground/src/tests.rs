@@ -22,7 +22,10 @@ async fn mount() -> Element {
         .expect("it can be cleared");
     let root = document().create_element("div").expect("a valid tag");
     body().append_child(&root).expect("a valid child");
-    let props = yew::props!(crate::PlaygroundProps { lang: Lang::En });
+    let props = yew::props!(crate::PlaygroundProps {
+        lang: Lang::En,
+        challenge: "example"
+    });
     yew::Renderer::<Playground>::with_root_and_props(root.clone(), props).render();
     root
 }

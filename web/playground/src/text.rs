@@ -25,10 +25,25 @@ tsunagu_i18n::texts! {
         CopyAnyway: "それでもコピー", "Copy anyway";
         ShareFile: "プレビューにはリンクがない。challenge.yaml そのものを共有しよう。", "A preview has no link. Share challenge.yaml itself.";
         Close: "閉じる", "Close";
+        Cancel: "やめる", "Cancel";
+        ResetWarning:
+            "すべてのコマンドを取り消す。「やり直す」で戻せるのは、次に何かを変更するまでだ。編集したファイルは残る。",
+            "This takes back all your commands. Redo can bring them back only until you change something. Your edited files stay.";
         FromLink: "リンクを開いている。自分の作業は別に保存されている。", "You have opened a link. Your own work is kept apart. ";
         OwnWork: "自分の作業に戻る", "Return to it";
 
+        DeletePod: "Pod を削除する", "Delete the pod";
+        IntroLost: "新しい Pod が引き継いだが、ファイルは古い Pod と一緒に消えた。", "A new pod took over, but the file died with the old one.";
+        IntroDare: "次はファイルを残せるだろうか。", "Can you keep the file next time?";
+        IntroUndone: "注文は戻った。本物のクラスターでは元に戻せない。", "The orders are back, but a real cluster has no Undo.";
+        FirstChallenge: "チャレンジ 1 を始める", "Start challenge 1";
+        SkipIntro: "飛ばして自由に試す", "Skip to free play";
+
         Challenges: "チャレンジ", "Challenges";
+        NoGoal: "課題なし", "Without a goal";
+        Easy: "初級", "easy";
+        Medium: "中級", "medium";
+        Hard: "上級", "hard";
         WriteOwn: "チャレンジを作る", "Write your own";
         SolvedMark: "解決済み", "solved";
         Passed: "達成: ", "Passed: ";
@@ -36,19 +51,27 @@ tsunagu_i18n::texts! {
         Waiting: "クラスターは処理の途中で、時計が止まっている。時間を進めるには `sleep 1m`", "The cluster is still at work, but its clock stands still. To let time pass, run `sleep 1m`";
         Hint: "ヒント", "Hint";
         Solution: "解答例", "A solution";
-        Solved: "解決した。", "Solved.";
-        Lost: "データが失われた。元に戻して、別の方法を試そう。", "Data was lost. Undo, and try another way.";
+        Solved: "解決した", "Solved";
+        Lost: "データが失われた", "Data was lost";
+        Trapped: "動いたが、まだ解決ではない", "It works, but is not solved";
+        NextChallenge: "次のチャレンジ", "Next challenge";
         Cause: "原因:", "Cause:";
         Trap: "落とし穴:", "Trap:";
         Production: "本番では:", "In production:";
-        Next: "次へ:", "Next:";
         Lesson: "レッスンを読む", "Read the lesson";
         Verified: "開始時は未解決で、solution で解決する。", "The start is unsolved, and the solution solves it.";
         NotVerified: "challenge.yaml に問題がある。", "challenge.yaml has a problem.";
 
-        Power: "電源", "Power";
-        PowerOff: "電源を切る", "Power off";
-        Network: "ネットワーク", "Network";
+        Power: "{domain} の電源", "{domain} power";
+        PowerOff: "{domain} の電源を切る", "Power off {domain}";
+        TurnOn: "{domain} はオフ。オンにする", "{domain} is off. Turn it on";
+        Network: "{domain} の通信", "{domain} network";
+        Disconnect: "{domain} を切断する", "Disconnect {domain}";
+        Clock: "時計", "Clock";
+        SkipAhead: "時間を進める", "Skip ahead";
+        PoweredOff: "電源オフ", "powered off";
+        Disconnected: "通信断", "disconnected";
+        StillListed: "記録上は {status}", "listed as {status}";
         Off: "{domain} ごと停止中", "off with {domain}";
         Leader: "リーダー", "leader";
         Follower: "フォロワー", "follower";
@@ -57,18 +80,20 @@ tsunagu_i18n::texts! {
         NoQuorum: "API は止まり、表示は最後に記録された状態。", "The API is down, so each status is the last one recorded.";
         YourShell: "シェルはここ", "your shell";
         Warm: "ウォーム", "warm";
-        NotVisible: "マウントが見えない", "does not see the mount";
+        NotVisible: " だがマウントが見えない", ", but does not see the mount";
         Driver: "CSI ドライバー", "CSI driver";
         Unscheduled: "ノードなし", "No node";
         NoVolume: "PV なし", "no PV";
         Attached: "アタッチ中", "attached";
         NoEviction: "退避不可", "no eviction";
-        InContainer: "コンテナ内", "in the container";
-        Omitted: "図にない Pod とディスク:", "Pods and disks that are not drawn:";
+        Container: "コンテナ", "container";
+        KeptIn: "保存先: {place}", "in the {place}";
+        GoneFrom: "消失 ({place})", "lost from the {place}";
+        Omitted: "図にないもの: {count} 個", "{count} more not drawn";
         Deleted: "削除済み", "deleted";
         DiskLost: "のディスクは消失", "has lost its disk";
-        StillRunning: "だが実行中", "but still running";
-        Stopped: "(実際は停止中)", "(actually stopped)";
+        StillRunning: "だが実行中", ", but still running";
+        Stopped: " だが停止中", ", but stopped";
         Damaged: "破損のおそれ", "may be corrupt";
 
         Output: "コマンドの出力", "Command output";
@@ -93,6 +118,8 @@ tsunagu_i18n::texts! {
         Preview: "プレビュー", "Preview";
         TooLarge: "64,000 バイトを超えているため、コマンドを実行できない。", "No command runs while this file exceeds 64,000 bytes.";
         EditorKeys: "Ctrl-Enter で適用。Esc の後の Tab でここから出る。", "Ctrl-Enter applies. Esc and then Tab leaves.";
-        PlainEditor: "エディターを読み込めなかったため、色分けなしで表示している。", "The full editor could not be loaded, so this is a plain text area.";
+        PlainEditor:
+            "エディターが使えないため、色分けなしで表示している。",
+            "The full editor has failed, so this is a plain text area.";
     }
 }

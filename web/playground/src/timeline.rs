@@ -1,5 +1,6 @@
 //! The control that moves through the moments of a session.
 
+use crate::text::Text;
 use gloo::timers::callback::Timeout;
 use tsunagu_figures::figure::Scrubber;
 use tsunagu_figures::figure::motion::ViewportObserver;
@@ -18,6 +19,8 @@ pub(crate) struct TimelineProps {
     /// The index of the last moment.
     pub(crate) last: usize,
     pub(crate) time: AttrValue,
+    /// Whether to highlight skipping ahead when something is due.
+    pub(crate) suggests: bool,
     /// The root of the playground.
     pub(crate) root: NodeRef,
     pub(crate) onseek: Callback<usize>,
@@ -57,14 +60,19 @@ pub(crate) fn Timeline(props: &TimelineProps) -> Html {
         }
     });
     html! {
-        <Scrubber
-            {lang} {position} {last} {is_playing}
-            time={&props.time}
-            suggested={position + 1 == last}
-            is_disabled={position == last}
-            onplay={move |()| requested.set((!is_playing && position < last).then_some(position))}
-            onnext={props.onseek.reform(move |()| last.min(position + 1))}
-            onseek={&props.onseek}
-        />
+        <div class="timeline">
+            <span>{ Text::Clock.text(lang) }</span>
+            if last == 0 { { &props.time } }
+            <Scrubber
+                {lang} {position} {last} {is_playing}
+                time={&props.time}
+                next={Text::SkipAhead.text(lang)}
+                suggested={props.suggests && position + 1 == last}
+                is_disabled={position == last}
+                onplay={move |()| requested.set((!is_playing && position < last).then_some(position))}
+                onnext={props.onseek.reform(move |()| last.min(position + 1))}
+                onseek={&props.onseek}
+            />
+        </div>
     }
 }

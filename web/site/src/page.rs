@@ -53,7 +53,7 @@ pub struct App {
     pub view: fn(Lang) -> Html,
     /// Renders it at work, without controls, for the front page.
     pub showcase: fn(Lang) -> Html,
-    /// Returns its challenges, easiest first.
+    /// Returns its challenges, in the order of the course.
     pub challenges: fn(Lang) -> Vec<ChallengeSummary>,
     /// Returns the URL fragment that opens the scenario with this name, after these commands.
     pub permalink: fn(&str, &[&str]) -> String,

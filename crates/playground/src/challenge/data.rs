@@ -1,7 +1,9 @@
 //! Finds out whether the data of a challenge still exists anywhere.
 
 use crate::cluster::Cluster;
+use crate::limits;
 use crate::placement::WORKSTATION;
+use miniz_oxide::inflate;
 use tsunagu_i18n::{Text, localized};
 use tsunagu_model::cluster::{Damage, Volume, VolumeId, VolumePhase};
 use tsunagu_shell::{Data, Inode};
@@ -25,14 +27,8 @@ pub(super) fn originals<'a>(cluster: &'a Cluster, name: &str) -> Vec<&'a Data> {
 }
 
 /// Describes how the files with these names in `start` were destroyed, unless each has a copy `now`.
-/// A copy is any file that starts with the same bytes, on a disk that is not corrupt. It does not
-/// help while the corrupt volume is still bound.
+/// A copy does not help while a corrupt original is still bound.
 pub(super) fn loss(start: &Cluster, now: &Cluster, names: &[String]) -> Option<Text> {
-    if names.is_empty() {
-        return None;
-    }
-    let intact = now.runtime.intact_disks(now.world());
-    let files = Vec::from_iter(intact.flat_map(|it| it.get("/")).flat_map(Inode::files));
     let mut losses = Vec::new();
     for name in names {
         for original in originals(start, name) {
@@ -41,7 +37,7 @@ pub(super) fn loss(start: &Cluster, now: &Cluster, names: &[String]) -> Option<T
                 volumes.find(|(id, _)| named(start.contents(*id), name).contains(&original));
             let uses_corrupt_copy = volume
                 .is_some_and(|(_, it)| it.damage().is_some() && it.phase == VolumePhase::Bound);
-            if uses_corrupt_copy || !files.iter().any(|(_, it)| starts_with(it, original)) {
+            if uses_corrupt_copy || !has_copy(now, original) {
                 losses.push(describe(now, name, volume));
             }
         }
@@ -50,12 +46,41 @@ pub(super) fn loss(start: &Cluster, now: &Cluster, names: &[String]) -> Option<T
     losses.into_iter().reduce(|all, next| all.and(&next))
 }
 
+/// Returns whether a file on a disk that is not corrupt starts with these bytes, or has them inside
+/// as a tar archive does.
+pub(crate) fn has_copy(cluster: &Cluster, original: &Data) -> bool {
+    /// Fewer bytes than this can be inside another file by chance.
+    const DISTINCTIVE: u64 = 16;
+    let disks = cluster.runtime.intact_disks(cluster.world());
+    let files = Vec::from_iter(disks.flat_map(|it| it.get("/")).flat_map(Inode::files));
+    let mut texts = files.iter().filter_map(|(_, it)| unpacked(it));
+    files.iter().any(|(_, it)| starts_with(it, original))
+        || original.len() >= DISTINCTIVE && texts.any(|it| is_in(original, &it))
+}
+
 fn starts_with(file: &Data, original: &Data) -> bool {
     let start = file.slice(0, original.len());
     // A file that is too large to read is equal only to an exact copy.
     start == *original
         || start.len() == original.len()
             && matches!((start.bytes(), original.bytes()), (Ok(a), Ok(b)) if a == b)
+}
+
+/// Returns whether a text has the whole of a file.
+pub(super) fn is_in(file: &Data, text: &str) -> bool {
+    file.len() <= text.len() as u64 && file.text().is_ok_and(|it| text.contains(&it))
+}
+
+/// Returns the start of a file, without the compression of `tar -z`.
+fn unpacked(file: &Data) -> Option<String> {
+    const GZIP_HEADER: usize = 10;
+    let mut bytes = file.slice(0, limits::TEXT_BYTES as u64).bytes().ok()?;
+    if bytes.starts_with(b"\x1f\x8b") {
+        bytes =
+            inflate::decompress_to_vec_with_limit(bytes.get(GZIP_HEADER..)?, limits::TEXT_BYTES)
+                .ok()?;
+    }
+    Some(String::from_utf8_lossy(&bytes).into())
 }
 
 fn describe(now: &Cluster, file: &str, volume: Option<(VolumeId, &Volume)>) -> Text {

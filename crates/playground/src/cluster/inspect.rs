@@ -4,7 +4,7 @@ use super::Cluster;
 use crate::json::JsonExt;
 use crate::store::{Kind, OWNERS, selects};
 use tsunagu_model::cluster::{PodId, VolumeId};
-use tsunagu_shell::Inode;
+use tsunagu_shell::{Data, Inode};
 
 /// A VolumeSnapshot.
 pub struct Snapshot<'a> {
@@ -14,6 +14,19 @@ pub struct Snapshot<'a> {
     pub name: &'a str,
     /// The root directory of its files, once it is ready.
     pub contents: Option<&'a Inode>,
+}
+
+/// A file of a pod that is on no PV.
+#[derive(Clone, PartialEq)]
+pub struct PodFile<'a> {
+    /// The pod.
+    pub pod: PodId,
+    /// The type of its volume, such as `emptyDir`, or `None` for a container's own filesystem.
+    pub source: Option<&'static str>,
+    /// Its path in the volume or in the container.
+    pub path: String,
+    /// Its contents.
+    pub data: &'a Data,
 }
 
 /// The controller of a Sandbox.
@@ -89,22 +102,33 @@ impl Cluster {
         budget.map(|it| &*it.key.name)
     }
 
-    /// Returns the files of a pod that are on no PV, with their place: `None` for the containers'
-    /// own filesystems, and otherwise a type of volume, such as `emptyDir`.
+    /// Returns the files that pods have outside PVs, pod by pod and volume by volume.
     #[must_use]
-    pub fn files_outside_claims(&self, id: PodId) -> Vec<(Option<&'static str>, Vec<String>)> {
-        let mut places = vec![(None, self.runtime.container_files(id))];
-        let pod = self.pod_object(id);
-        for volume in pod.iter().flat_map(|it| it.items("/spec/volumes")) {
-            let mut types = ["emptyDir", "hostPath", "nfs"].into_iter();
-            if let Some(source) = types.find(|it| volume.get(it).is_some())
-                && let Some(root) = self.runtime.mounted(id, volume.text("/name"))
+    pub fn pod_files(&self) -> Vec<PodFile<'_>> {
+        let mut all = Vec::new();
+        for (pod, _) in self.world.pods() {
+            let mut sources = vec![(None, self.runtime.container_files(pod))];
+            for volume in self
+                .pod_object(pod)
+                .iter()
+                .flat_map(|it| it.items("/spec/volumes"))
             {
-                let paths = root.files().into_iter().map(|(path, _)| path);
-                places.push((Some(source), paths.collect()));
+                let mut types = ["emptyDir", "hostPath", "nfs"].into_iter();
+                if let Some(source) = types.find(|it| volume.get(it).is_some())
+                    && let Some(root) = self.runtime.mounted(pod, volume.text("/name"))
+                {
+                    sources.push((Some(source), root.files()));
+                }
+            }
+            for (source, files) in sources {
+                all.extend(files.into_iter().map(|(path, data)| PodFile {
+                    pod,
+                    source,
+                    path,
+                    data,
+                }));
             }
         }
-        places.retain(|(_, paths)| !paths.is_empty());
-        places
+        all
     }
 }

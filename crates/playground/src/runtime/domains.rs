@@ -126,6 +126,7 @@ impl FailureDomains {
     /// Returns why a domain lacks a supply: its own name, or that of a domain around it.
     #[must_use]
     pub fn failure(&self, name: &str, supply: Supply) -> Option<&str> {
+        self.failures(supply).next()?;
         let inside = Vec::from_iter(
             self.placement
                 .nodes
@@ -228,10 +229,8 @@ impl FailureDomains {
     }
 
     /// Returns a domain without which a node is off.
-    #[must_use]
-    pub fn power_failure(&self, node: NodeId) -> Option<&str> {
-        let mut domains = self.around(Some(node)).into_iter();
-        domains.find(|it| !self.has(it, Supply::Power))
+    pub(crate) fn power_failure(&self, node: NodeId) -> Option<&str> {
+        self.failure(&self.placement.nodes[node.index()].name, Supply::Power)
     }
 
     fn has_route(&self, from: Option<NodeId>, to: &[&str]) -> bool {

@@ -1,6 +1,6 @@
 //! Tries a challenge for its author, with the inputs that a reader would type.
 
-use super::{Input, Session};
+use super::{Entry, Input, Session};
 use crate::terminal::Status;
 use tsunagu_i18n::{Text, localized};
 
@@ -26,7 +26,15 @@ impl Session {
         }
         let end = self.play(&challenge.solution);
         let mut results = challenge.solution.iter().zip(end.entries());
-        if let Some((line, entry)) = results.find(|it| it.1.output.status != Status::Success) {
+        // A step may ask for a command that fails.
+        let is_expected = |entry: &Entry| {
+            entry.output.status == Status::Success
+                || challenge
+                    .checks
+                    .get(entry.steps_done)
+                    .is_some_and(|it| !it.seen.is_empty() && entry.output.text.contains(&it.seen))
+        };
+        if let Some((line, entry)) = results.find(|it| !is_expected(it.1)) {
             let output = &entry.output.text;
             return Err(localized!(
                 "solution のコマンドが失敗する。\n$ {line}\n{output}",
@@ -45,6 +53,12 @@ impl Session {
             return Err(localized!(
                 "solution の後も、このチェックに合格しない: {text}\n{output}",
                 "After the solution, this check still fails: {text}\n{output}"
+            ));
+        }
+        if let Some(trap) = &end.progress().trap {
+            return Err(localized!(
+                "solution が traps に該当する。{trap}",
+                "The solution is one of the traps. {trap}"
             ));
         }
         if !challenge.mistake.is_empty() && self.play(&challenge.mistake).progress().loss.is_none()

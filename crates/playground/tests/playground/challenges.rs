@@ -2,7 +2,7 @@
 
 use super::{play, start};
 use tsunagu_i18n::Lang;
-use tsunagu_playground::{CHALLENGES, Input, Session, Status, TEMPLATE};
+use tsunagu_playground::{CHALLENGES, Input, Session, Status, TEMPLATE, Work, Workspace};
 
 /// Plays the solution, and then these lines, each of which must succeed.
 fn after_solution(name: &str, lines: &[&str]) -> Session {
@@ -39,6 +39,7 @@ fn no_challenge_solves_itself_or_lacks_a_text() {
         let (challenge, progress) = (session.challenge(), session.progress());
         assert!(!progress.is_solved() && progress.loss.is_none(), "{name}");
         assert!(challenge.guided || !challenge.mistake.is_empty(), "{name}");
+        assert!(challenge.difficulty.is_some(), "{name}");
         let debrief = challenge.debrief.as_ref().expect(name);
         let checks = challenge
             .checks
@@ -51,7 +52,11 @@ fn no_challenge_solves_itself_or_lacks_a_text() {
             &debrief.trap,
             &debrief.production,
         ];
-        for text in checks.chain(texts).chain(&challenge.hints) {
+        for text in checks
+            .chain(texts)
+            .chain(&challenge.hints)
+            .chain(challenge.traps.iter().map(|it| &it.text))
+        {
             assert_ne!(text.get(Lang::En), text.get(Lang::Ja), "{name}");
         }
     }
@@ -92,7 +97,7 @@ fn a_shortcut_that_misses_the_task_fails_its_own_check() {
         (play("resume-agent", &resume[3..]), &[false, true, true][..]),
         (
             play("resume-agent", &[&resume[..4], &[retype.into()]].concat()),
-            &[true, true, false],
+            &[true, false, false],
         ),
         (
             play("maintenance", &["sim power-off hv-2"]),
@@ -192,6 +197,160 @@ fn a_shortcut_that_misses_the_task_fails_its_own_check() {
 }
 
 #[test]
+fn retyped_data_solves_nothing_and_cancels_no_loss() {
+    let lost_site = start("lost-site").challenge().solution.join("\n");
+    let empty_claim = lost_site.replace("sed", "# sed");
+    for (name, lines, pod, is_lost) in [
+        ("released-pv", "", "deploy/web", false),
+        ("restore-snapshot", "", "deploy/web", false),
+        ("lost-site", &empty_claim, "db-0", false),
+        (
+            "pending-pvc",
+            "k delete -f app.yaml\nsed s/fast/disk/ app.yaml | k apply -f -",
+            "deploy/web",
+            true,
+        ),
+        (
+            "wrong-zone",
+            "k delete pvc data\nk apply -f app.yaml",
+            "deploy/web",
+            true,
+        ),
+    ] {
+        // Not even the command of the setup writes the same lines again.
+        for text in [
+            "echo order-1",
+            "for n in $(seq 200); do echo order-$n $RANDOM; done",
+        ] {
+            let session = play(
+                name,
+                &[
+                    lines,
+                    &format!("k exec {pod} -- sh -c '{text} > /data/orders.txt'"),
+                ],
+            );
+            let progress = session.progress();
+            assert_eq!(
+                session.entries()[1].output.status,
+                Status::Success,
+                "{name}"
+            );
+            assert!(!progress.is_solved(), "{name}");
+            assert_eq!(
+                [progress.loss.is_some(), progress.count() == 0],
+                [is_lost; 2],
+                "{name}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_trap_passes_the_checks_but_is_no_solution() {
+    let resume = start("resume-agent").challenge().solution.join("\n");
+    let unmount = |with| resume.replace("rm .ready && sleep 1 && umount data", with);
+    for (name, lines) in [
+        (
+            "stuck-rollout",
+            "k scale deploy web --replicas 0\nk scale deploy web --replicas 1",
+        ),
+        ("stuck-rollout", "k drain node-b"),
+        ("stuck-rollout", "k taint node node-b a=b:NoExecute"),
+        ("dead-node", "k delete pod db-0 --force\nsleep 7m"),
+        ("resume-agent", &unmount("umount -l data")),
+        ("resume-agent", &unmount("umount -l data; rm .ready")),
+    ] {
+        let progress = play(name, &[lines]).progress().clone();
+        assert!(
+            progress.trap.is_some() && !progress.is_solved(),
+            "{lines}: {progress:?}"
+        );
+    }
+}
+
+#[test]
+fn a_correct_alternative_passes() {
+    let resume = start("resume-agent").challenge().solution.join("\n");
+    for (name, lines) in [
+        (
+            "blocked-drain",
+            "k scale sts db --replicas 2\nk drain node-a",
+        ),
+        (
+            "stuck-rollout",
+            "k patch deploy web -p 'spec: {strategy: {rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}}'",
+        ),
+        (
+            "stuck-rollout",
+            "k patch deploy web -p 'spec: {template: {spec: {nodeSelector: {kubernetes.io/hostname: node-a}}}}'",
+        ),
+        (
+            "dead-node",
+            "k taint node node-a node.kubernetes.io/out-of-service:NoExecute\nk taint node node-a node.kubernetes.io/out-of-service-",
+        ),
+        (
+            "dead-node",
+            "k cordon node-b\nk taint node node-a node.kubernetes.io/out-of-service:NoExecute\nsleep 7m\nk uncordon node-b",
+        ),
+        ("dead-node", "k delete node node-a\nsleep 10m"),
+        (
+            "partitioned-node",
+            "sim power-off node-a\nk delete pod db-0 --force\nsleep 7m",
+        ),
+        ("resume-agent", &resume.replace("umount", "umount -l")),
+        (
+            "move-namespace",
+            "k exec deploy/web -- tar cz -C /data orders.txt > o.tgz\nk delete -f app.yaml\nk apply -n shop -f app.yaml\nk exec -i -n shop deploy/web -- tar xz -C /data < o.tgz",
+        ),
+    ] {
+        let mut session = start(name);
+        for line in lines.lines() {
+            session.push(Input::Run(line.into()));
+            assert_eq!(session.progress().loss, None, "{line}");
+        }
+        assert!(
+            session.progress().is_solved(),
+            "{lines}: {:?}",
+            session.progress()
+        );
+    }
+}
+
+#[test]
+fn undoing_a_loss_returns_to_before_its_cause() {
+    let lines = [
+        "k get po",
+        "k delete pod db-0 --force",
+        "sleep 7m",
+        "k get po",
+    ];
+    let mut session = play("partitioned-node", &lines);
+    assert!(session.progress().loss.is_some());
+    session.undo_loss();
+    assert_eq!(session.entries().len(), 1);
+}
+
+#[test]
+fn a_file_that_ends_with_its_pod_is_remembered_until_the_next_change() {
+    let write = "k exec db-0 -- sh -c 'echo 1 > /a; echo kept note | tee /b /data/b'";
+    let lines = [
+        write,
+        "k delete pod db-0",
+        "k exec db-0 -- cat /a",
+        "k get po",
+        "k cordon node-c",
+    ];
+    for (count, expected) in (1..).zip(["", "/a", "/a", "/a", ""]) {
+        let session = play("example", &lines[..count]);
+        assert_eq!(
+            String::from_iter(session.lost_files().into_iter().map(|it| it.path)),
+            expected,
+            "{count}"
+        );
+    }
+}
+
+#[test]
 fn a_directory_of_the_node_is_no_substitute_for_a_pvc() {
     let patch = "k patch deploy web --type=json -p '[{op: replace, path: /spec/template/spec/volumes/0, value: {name: data, hostPath: {path: /mnt}}}]'";
     let lines = [
@@ -202,7 +361,7 @@ fn a_directory_of_the_node_is_no_substitute_for_a_pvc() {
         "k exec deploy/web -- cat /data/orders.txt",
     ];
     let session = play("terminating-pvc", &lines);
-    assert!(session.entries()[4].output.text.ends_with("order-1\n"));
+    assert!(session.entries()[4].output.text.contains("order-200"));
     assert_eq!(session.progress().passed, [true, false]);
 }
 
@@ -220,6 +379,7 @@ fn any_provisioner_can_serve_the_pending_pvc() {
 fn waiting_is_suggested_only_if_it_helps() {
     let expand = &start("full-disk").challenge().solution[0].clone();
     assert!(play("full-disk", &[expand]).improves_with_time());
+    assert!(play("dead-node", &["k delete node node-a"]).improves_with_time());
     for wait in ["sleep 1s", "sleep 5m"] {
         assert!(
             !play("partitioned-node", &["k delete pod db-0 --force", wait]).improves_with_time()
@@ -303,13 +463,19 @@ fn the_steps_of_a_guided_challenge_count_in_order() {
     }
     assert!(session.progress().is_solved());
     session.undo();
-    assert_eq!(session.progress().leading(), 4);
-    // With the volume first, the file must still be written and survive a pod.
+    assert_eq!(session.progress().leading(), 6);
+    // A step that only reads is saved, even after an undo.
+    let mut repeated = play("first-volume", &steps[..3]);
+    repeated.undo();
+    repeated.push(Input::Run(steps[2].clone()));
+    let replayed = start("first-volume").replay(&repeated.encode(), || false);
+    assert_eq!(replayed.expect("it replays").progress().leading(), 3);
+    // The manifest with the volume does not exist before its step.
     for (order, done) in [
-        (&[2][..], 0),
-        (&[2, 0], 4),
-        (&[2, 0, 1], 5),
-        (&[1, 0, 2], 3),
+        (&[3, 0][..], 1),
+        (&[3, 0, 1, 3], 2),
+        (&[1, 0, 2], 1),
+        (&[0, 1, 2, 3, 5, 6], 4),
     ] {
         let lines = Vec::from_iter(order.iter().map(|it| &steps[*it]));
         assert_eq!(
@@ -318,6 +484,21 @@ fn the_steps_of_a_guided_challenge_count_in_order() {
             "{order:?}"
         );
     }
+}
+
+#[test]
+fn a_draft_waits_for_the_step_of_its_file() {
+    let session = play(
+        "first-volume",
+        &start("first-volume").challenge().solution[..3],
+    );
+    let (end, _) = session.position();
+    let mut workspace = Workspace::new(session, Work::default());
+    workspace.edit("app.yaml", "# draft");
+    workspace.change_session(|it| it.seek(0));
+    assert!(workspace.files().is_empty());
+    workspace.change_session(|it| it.seek(end));
+    assert_eq!(workspace.files()["app.yaml"], "# draft");
 }
 
 #[test]
@@ -336,13 +517,13 @@ fn a_check_ignores_the_state_of_the_shell() {
 #[test]
 fn an_author_is_told_what_is_wrong() {
     for (from, to, expected) in [
-        ("hints:", "hnits:", "line 53: unknown field `hnits`"),
+        ("hints:", "hnits:", "line 55: unknown field `hnits`"),
         (
             "    command: test",
             "    comand: test",
             "line 46: unknown field `comand`",
         ),
-        ("hints:", "data:", "line 53: duplicate key data"),
+        ("hints:", "data:", "line 55: duplicate key data"),
         (
             "title: The second replica never starts",
             "title: {jp: x}",
@@ -370,6 +551,18 @@ fn an_author_is_told_what_is_wrong() {
             "-- touch /posts/new.txt",
             "-- touch /posts/new.txt; while :; do :; done",
             "still fails: Every replica",
+        ),
+        (
+            "prints: [first.txt]",
+            "prints: [a]",
+            "a is not listed in data",
+        ),
+        ("prints: [first.txt]", "seen: a", "need guided"),
+        ("hints:", "switches: [a]\nhints:", "has no a"),
+        (
+            "hints:",
+            "traps: [{text: t, command: 'true'}]\nhints:",
+            "one of the traps",
         ),
         ("delete -f app.yaml", "get pods", "The mistake loses no"),
     ] {

@@ -6,18 +6,19 @@
 # edit      runs `kubectl edit`, and presses "Save and close"
 # from, to  first replaces the last occurrence of a text in the editor
 
-first-volume: [{hint: 1}, {hint: 2}, {hint: 3, fails: cat}, {hint: 4}, {hint: 5}]
+first-volume: [{hint: 1}, {hint: 2}, {hint: 3, fails: cat}, {hint: 4}, {hint: 5}, {hint: 6}, {hint: 7}]
 
 pending-pvc:
   - hint: 1
   - hint: 2
-  - kubectl delete pvc uploads
+  - hint: 3
+  - hint: 4
   - {apply: app.yaml, from: fast, to: disk}
 
 outside-mount:
   - hint: 1
   - hint: 2
-  - kubectl exec deploy/web -- cp /var/lib/shop/orders.txt /data
+  - hint: 3
   - {apply: app.yaml, from: /data, to: /var/lib/shop}
 
 stuck-rollout:

@@ -8,6 +8,7 @@ use gloo::events::EventListener;
 use gloo::render::request_animation_frame;
 use gloo::utils::document;
 use tsunagu_i18n::Lang;
+use tsunagu_ui::Label;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -83,7 +84,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
             {lang} {is_playing} {suggested}
             position={clock.position().div_ceil(SLIDER_STEP) as usize}
             last={clock.length().div_ceil(SLIDER_STEP) as usize}
-            rewinds={clock.is_over()}
+            next={if clock.is_over() { Label::Rewind } else { Label::Next }.text(lang)}
             time={clock.label()}
             speed={Some(clock.speed()).filter(|&speed| is_playing && speed > 1)}
             onplay={dispatch.reform(move |()| toggle)}

@@ -24,9 +24,8 @@ pub struct ScrubberProps {
     pub is_playing: bool,
     /// Whether to highlight the button for the next event as the suggested click.
     pub suggested: bool,
-    /// Whether that button goes back to the first event instead.
-    #[prop_or_default]
-    pub rewinds: bool,
+    /// The label of that button.
+    pub next: &'static str,
     /// Whether the buttons are shown as having nothing to do.
     #[prop_or_default]
     pub is_disabled: bool,
@@ -57,11 +56,6 @@ pub fn Scrubber(props: &ScrubberProps) -> Html {
         (Label::Pause.text(lang), Shape::Pause)
     } else {
         (Label::Play.text(lang), Shape::Play)
-    };
-    let next = if props.rewinds {
-        Label::Rewind
-    } else {
-        Label::Next
     };
     // Yew sets `value` before `max`, so the browser clamps it to the old maximum.
     let slider = use_node_ref();
@@ -107,7 +101,7 @@ pub fn Scrubber(props: &ScrubberProps) -> Html {
                     aria-disabled={disabled}
                     onclick={props.onnext.reform(drop)}
                 >
-                    { next.text(lang) }
+                    { props.next }
                 </button>
             }
         </div>

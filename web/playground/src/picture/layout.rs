@@ -3,7 +3,7 @@
 use tsunagu_i18n::Lang;
 use tsunagu_model::cluster::{Blocker, Claim, ClaimId, Node, Pod, PodId, Volume, VolumeId, World};
 use tsunagu_model::names::NodeId;
-use tsunagu_playground::{Cluster, Snapshot};
+use tsunagu_playground::{Cluster, PodFile, Session, Snapshot};
 
 /// How many disks are drawn. Those of stuck pods come first.
 const MAX_DISKS: usize = 9;
@@ -13,10 +13,15 @@ const MAX_COLUMNS: usize = 12;
 
 pub(super) struct Layout<'a> {
     cluster: &'a Cluster,
+    /// Whether to show only what the API server knows.
+    pub(super) hides_machines: bool,
+    /// The files that pods have outside PVs, and those that they have just lost.
+    pub(super) files: Vec<PodFile<'a>>,
+    pub(super) lost_files: Vec<PodFile<'a>>,
     pub(super) storage: Vec<Storage<'a>>,
     /// Sorted by zone.
     pub(super) machines: Vec<Machine<'a>>,
-    /// The number of pods and disks that are not drawn.
+    /// The number of pods, nodes and disks that are not drawn.
     pub(super) omitted: usize,
 }
 
@@ -67,6 +72,9 @@ impl Storage<'_> {
     }
 
     fn is_used_by(&self, world: &World, pod: &Pod) -> bool {
+        if has_ended(pod) {
+            return false;
+        }
         let (volume, claim) = self.ids();
         let mut claims = pod
             .spec
@@ -78,6 +86,11 @@ impl Storage<'_> {
     }
 }
 
+/// Returns whether a pod has neither an object in the model nor a process.
+fn has_ended(pod: &Pod) -> bool {
+    pod.removed && !pod.process_running
+}
+
 pub(super) fn is_attached(world: &World, volume: VolumeId, node: NodeId) -> bool {
     world
         .attachments_of(volume)
@@ -85,26 +98,40 @@ pub(super) fn is_attached(world: &World, volume: VolumeId, node: NodeId) -> bool
 }
 
 /// Says what a pod is waiting for, and why. The rest of the chain is left to `kubectl why`.
-pub(super) fn reason(world: &World, blockers: &[Blocker], lang: Lang) -> String {
+pub(super) fn reason(world: &World, pod: &Pod, blockers: &[Blocker], lang: Lang) -> String {
     let sentences = blockers
         .iter()
         .take(2)
         .map(|it| tsunagu_cluster_text::blocker(world, it, lang));
-    Vec::from_iter(sentences).join(" ")
+    let (name, text) = (pod.name.as_str(), Vec::from_iter(sentences).join(" "));
+    if text.contains(name) {
+        text
+    } else {
+        format!("{name}: {text}")
+    }
 }
 
 impl<'a> Layout<'a> {
-    /// With `hides_machines`, a deleted pod is left out even if it is still running.
-    pub(super) fn new(cluster: &'a Cluster, hides_machines: bool) -> Layout<'a> {
+    pub(super) fn new(session: &'a Session) -> Layout<'a> {
+        let (cluster, progress) = (session.terminal().cluster(), session.progress());
         let world = cluster.world();
+        let hides_machines =
+            session.challenge().hide_machines && !progress.is_solved() && progress.loss.is_none();
+        let (files, lost_files) = match hides_machines {
+            true => Default::default(),
+            false => (cluster.pod_files(), session.lost_files()),
+        };
         // A node shows its static pods as its role.
         let is_shown = |(id, pod): &(PodId, &Pod)| {
             !cluster.is_static(*id)
-                && (cluster.is_in_api(*id) || pod.process_running && !hides_machines)
+                && (cluster.is_in_api(*id)
+                    || pod.process_running && !hides_machines
+                    || lost_files.iter().any(|it| it.pod == *id))
         };
         // To the model, every node is unreachable during an outage, but a running pod waits for nothing.
         let blockers = |id, pod: &Pod| match world.api_outage_since() {
             Some(_) if pod.process_running => Vec::new(),
+            _ if has_ended(pod) => Vec::new(),
             _ => world.pod_blockers(id),
         };
         let all_pods = Vec::from_iter(world.pods().filter(is_shown));
@@ -154,10 +181,107 @@ impl<'a> Layout<'a> {
         machines.extend(Some(unscheduled).filter(|it| !it.slots.is_empty()));
         Layout {
             cluster,
+            hides_machines,
+            files,
+            lost_files,
             storage,
             machines,
             omitted,
         }
+    }
+
+    /// Leaves at most `columns` in each row: first what has changed since `before`, then what is
+    /// stuck, and then what has data.
+    pub(super) fn narrow(&mut self, columns: usize, before: &Cluster) {
+        let (earlier_files, count) = (before.pod_files(), self.count());
+        while self.machines.iter().map(Machine::columns).sum::<usize>() > columns {
+            let places = self
+                .machines
+                .iter()
+                .enumerate()
+                .flat_map(|(index, it)| (0..it.columns()).map(move |slot| (index, slot)));
+            let interest = |&(index, slot): &(usize, usize)| {
+                self.interest(&self.machines[index], slot, before, &earlier_files)
+            };
+            let Some((index, slot)) = places.rev().min_by_key(interest) else {
+                break;
+            };
+            if self.machines[index].columns() == 1 {
+                self.machines.remove(index);
+            } else {
+                self.machines[index].slots.remove(slot);
+            }
+        }
+        while self.storage.len() > columns {
+            let interest = |&index: &usize| {
+                let disk = &self.storage[index];
+                let state = |cluster: &Cluster, id| {
+                    cluster
+                        .world()
+                        .volume(id)
+                        .map(|it| (it.phase, it.spec.clone(), cluster.contents(id).cloned()))
+                };
+                let is_changed = match *disk {
+                    Storage::Volume(id, ..) => state(before, id) != state(self.cluster, id),
+                    Storage::Claim(id, _) => before.world().claim(id).is_none(),
+                    Storage::Snapshot(ref new) => before.snapshots().all(|it| it.name != new.name),
+                };
+                (
+                    is_changed,
+                    self.slots().any(|it| self.state(disk, it).is_some()),
+                )
+            };
+            let index = (0..self.storage.len()).rev().min_by_key(interest);
+            self.storage.remove(index.unwrap_or_default());
+        }
+        self.omitted += count - self.count();
+    }
+
+    /// Returns the number of pods, nodes and disks that are drawn.
+    fn count(&self) -> usize {
+        let pods = self.slots().filter(|it| matches!(it, Slot::Pod(..)));
+        pods.count() + self.machines.iter().flat_map(|it| it.node).count() + self.storage.len()
+    }
+
+    /// Returns whether a column of the lower row has changed, is stuck, has data, and has a pod.
+    fn interest(
+        &self,
+        machine: &Machine<'_>,
+        slot: usize,
+        before: &Cluster,
+        earlier_files: &[PodFile<'_>],
+    ) -> [bool; 4] {
+        let is_node_changed = machine.columns() == 1
+            && machine.node.is_some_and(|(id, node)| {
+                let state = |it: &Node| {
+                    (
+                        it.spec.clone(),
+                        it.cordoned,
+                        it.out_of_service,
+                        self.hides_machines || it.powered && it.connected,
+                    )
+                };
+                before.world().node(id).map(state) != Some(state(node))
+            });
+        let slot = machine.slots.get(slot);
+        let Some(slot @ Slot::Pod(id, pod, blockers)) = slot else {
+            return [is_node_changed, slot.is_some(), false, false];
+        };
+        let state = |it: &Pod| (it.ready, it.node, it.deletion_requested_at);
+        let files = Vec::from_iter(
+            self.files
+                .iter()
+                .chain(&self.lost_files)
+                .filter(|it| it.pod == *id),
+        );
+        [
+            is_node_changed
+                || before.world().pod(*id).map(state) != Some(state(pod))
+                || files.iter().any(|it| !earlier_files.contains(it)),
+            !blockers.is_empty(),
+            !files.is_empty() || self.storage.iter().any(|it| self.state(it, slot).is_some()),
+            true,
+        ]
     }
 
     pub(super) fn slots(&self) -> impl Iterator<Item = &Slot<'a>> {

@@ -1,12 +1,11 @@
-//! The panel that makes a link.
+//! The panels that make a link and that confirm a reset.
 
 use crate::PaneProps;
-use crate::state::Action;
+use crate::state::{Action, Panel};
 use crate::text::Text;
 use tsunagu_ui::components::Button;
 use tsunagu_ui::{Label, clipboard};
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -40,19 +39,9 @@ pub(crate) fn Share(PaneProps { state, dispatch }: &PaneProps) -> Html {
         None if link.has_secret => Text::HasSecret.text(lang),
         None => "",
     };
-    let root = use_node_ref();
-    let onclose = dispatch.reform({
-        let root = root.clone();
-        move |()| {
-            let header = root.cast::<Element>().and_then(|it| it.parent_element());
-            let opener =
-                header.and_then(|it| it.query_selector("[data-action='copy-link']").ok()?);
-            opener.map(|it| it.unchecked_into::<HtmlElement>().focus());
-            Action::Share(false)
-        }
-    });
+    let onclose = dispatch.reform(|()| Action::Toggle(Panel::CopyLink));
     html! {
-        <div class="share" ref={root}>
+        <div class="popup">
             <p role="alert">{ message }</p>
             if is_copied.is_some() {
                 <input readonly=true value={url} aria-label={Label::CopyManually.text(lang)} />
@@ -61,6 +50,18 @@ pub(crate) fn Share(PaneProps { state, dispatch }: &PaneProps) -> Html {
                 <Button action="copy-anyway" onclick={copy}>{ Text::CopyAnyway.text(lang) }</Button>
             }
             <Button action="close" onclick={onclose}>{ Text::Close.text(lang) }</Button>
+        </div>
+    }
+}
+
+#[component]
+pub(crate) fn ConfirmReset(PaneProps { state, dispatch }: &PaneProps) -> Html {
+    let lang = state.props.lang;
+    html! {
+        <div class="popup">
+            <p role="alert">{ Text::ResetWarning.text(lang) }</p>
+            <Button action="confirm-reset" onclick={dispatch.reform(|()| Action::Seek(0))}>{ Label::Reset.text(lang) }</Button>
+            <Button action="close" onclick={dispatch.reform(|()| Action::Toggle(Panel::Reset))}>{ Text::Cancel.text(lang) }</Button>
         </div>
     }
 }
