@@ -60,6 +60,7 @@ for (const command of COMMANDS) await measure(command, FRAME_MS);
 console.log(`Medians of ${RUNS} runs. The budget is one frame, ${FRAME_MS.toFixed(1)} ms.`);
 
 await page.locator('[data-action="reset"]').click();
+await page.locator('[data-action="confirm-reset"]').click();
 const command = ['sh', '-c', 'while true; do echo $(date -u) >> /data/out.txt; sleep 5; done'];
 const spec = { replicas: 10, template: { spec: { containers: [{ name: 'db', command }] } } };
 await run(`kubectl patch statefulset db -p '${JSON.stringify({ spec })}'`);

@@ -261,6 +261,13 @@ impl Runtime {
         self.disks.get(WORKSTATION)?.get(HOME)
     }
 
+    /// Returns the pods that have a sandbox, each with its `spec.volumes`.
+    pub(crate) fn pod_volumes(&self) -> impl Iterator<Item = (PodId, &[serde_json::Value])> {
+        self.sandboxes
+            .iter()
+            .map(|(id, it)| (*id, it.pod.items("/spec/volumes")))
+    }
+
     /// Returns the files that the containers of a pod have written outside any volume.
     pub(crate) fn container_files(&self, pod: PodId) -> Vec<(String, &Data)> {
         let mut files = Vec::new();

@@ -106,13 +106,9 @@ impl Cluster {
     #[must_use]
     pub fn pod_files(&self) -> Vec<PodFile<'_>> {
         let mut all = Vec::new();
-        for (pod, _) in self.world.pods() {
+        for (pod, volumes) in self.runtime.pod_volumes() {
             let mut sources = vec![(None, self.runtime.container_files(pod))];
-            for volume in self
-                .pod_object(pod)
-                .iter()
-                .flat_map(|it| it.items("/spec/volumes"))
-            {
+            for volume in volumes {
                 let mut types = ["emptyDir", "hostPath", "nfs"].into_iter();
                 if let Some(source) = types.find(|it| volume.get(it).is_some())
                     && let Some(root) = self.runtime.mounted(pod, volume.text("/name"))

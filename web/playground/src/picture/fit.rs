@@ -1,7 +1,8 @@
 //! Scales the drawing to the room that it has.
 
+use std::iter::successors;
 use wasm_bindgen::prelude::*;
-use web_sys::{HtmlElement, ResizeObserver};
+use web_sys::{Element, HtmlElement, ResizeObserver};
 use yew::prelude::*;
 
 /// The sizes to choose from. They are few, so that a small change does not move everything. Below
@@ -17,12 +18,17 @@ pub(super) fn use_fit(viewport: &NodeRef) -> Option<usize> {
     let width = use_state_eq(|| None);
     let (viewport, setter) = (viewport.clone(), width.setter());
     let observed = viewport.clone();
+    // Fitting takes several layouts, which most commands do not need.
+    let fitted = use_mut_ref(|| None);
     let update = move || {
         if let Some(viewport) = viewport
             .cast::<HtmlElement>()
             .filter(|it| it.offset_width() > 0)
         {
-            fit(&viewport);
+            if *fitted.borrow() != sizes(&viewport) {
+                fit(&viewport);
+                fitted.replace(sizes(&viewport));
+            }
             setter.set(Some(viewport.offset_width() as usize));
         }
     };
@@ -42,6 +48,26 @@ pub(super) fn use_fit(viewport: &NodeRef) -> Option<usize> {
         }
     });
     *width
+}
+
+/// Returns the width, the height and the number of pods and disks of the viewport and of each row.
+fn sizes(viewport: &HtmlElement) -> Option<Vec<(i32, i32, u32)>> {
+    let rows = successors(
+        viewport.first_element_child()?.first_element_child(),
+        Element::next_element_sibling,
+    );
+    let all = rows.chain([viewport.clone().into()]);
+    Some(
+        all.map(|it| {
+            (
+                it.client_width(),
+                it.client_height(),
+                it.query_selector_all(".slot, .storage")
+                    .map_or(0, |it| it.length()),
+            )
+        })
+        .collect(),
+    )
 }
 
 fn fit(viewport: &HtmlElement) -> Option<()> {
