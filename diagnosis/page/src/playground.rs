@@ -15,9 +15,11 @@ tsunagu_i18n::texts! {
             "why が読むのは API のオブジェクトだけです。ファイル、空き容量、ログ、マシンの電源は見えません。",
             "why reads only the objects of the API. It cannot see files, free space, logs, or whether a machine is on.";
         RepairDriver: "CSI ドライバーを修復します。", "Repair the CSI driver.";
-        SaveBudgets: "現在のバジェットを保存します。", "Save the budgets as they are.";
+        SaveBudget: "現在のバジェットを保存します。", "Save the budget as it is.";
         Drain: "もう一度 drain します。", "Drain the node again.";
-        RestoreBudgets: "最後に、バジェットを元に戻します。", "Afterward, restore the budgets.";
+        RestoreBudget:
+            "最後に、バジェットを元に戻します。このコマンドは、削除してから作り直します。",
+            "Afterward, restore the budget. This deletes it and creates it again.";
         CheckAffinity:
             "Pod の PV をほかのノードでも使えることを、Node Affinity で確認します。使えない場合は中止します。",
             "Check in its Node Affinity that another node can use the pod's PV. Stop if none can.";
@@ -143,7 +145,7 @@ fn blocks(
                 ..Step::default()
             }])),
             Part::Fix(_, fix) => {
-                blocks.extend(steps(fix, node, question, lang));
+                blocks.extend(steps(diagnostic, fix, node, question, lang));
                 blocks.extend(
                     fix.recovery_secs
                         .map(|[_, latest]| Block::Text(recovery(latest, lang))),
@@ -155,7 +157,14 @@ fn blocks(
 }
 
 /// A real drain goes on by itself once its budget is relaxed, but here it has been interrupted.
-fn finish_drain(mut steps: Vec<Step>, node: &str, lang: Lang) -> Vec<Block> {
+fn finish_drain(
+    mut steps: Vec<Step>,
+    budget: &LocalizedDiagnostic,
+    node: &str,
+    lang: Lang,
+) -> Vec<Block> {
+    let (object, namespace) = (&budget.object, &budget.namespace);
+    let file = format!("tsunagu.{namespace}.{}.yaml", object.replace('/', "."));
     let step = |text: Text, command: &str| Step {
         text: text.text(lang).into(),
         command: Some(command.into()),
@@ -164,8 +173,8 @@ fn finish_drain(mut steps: Vec<Step>, node: &str, lang: Lang) -> Vec<Block> {
     steps.insert(
         0,
         step(
-            Text::SaveBudgets,
-            "kubectl get pdb -A -o yaml > budgets.yaml",
+            Text::SaveBudget,
+            &format!("(set -C; kubectl get {object} -n {namespace} -o yaml > {file})"),
         ),
     );
     steps.push(step(
@@ -174,15 +183,21 @@ fn finish_drain(mut steps: Vec<Step>, node: &str, lang: Lang) -> Vec<Block> {
     ));
     // This is needed however the drain ends.
     let restore = step(
-        Text::RestoreBudgets,
-        "kubectl replace --force -f budgets.yaml",
+        Text::RestoreBudget,
+        &format!("kubectl replace --force -f {file} -n {namespace}"),
     );
     vec![Block::Steps(steps), Block::Steps(vec![restore])]
 }
 
 /// Work on a machine or a driver is manual on a real cluster, but a command in the playground. The
 /// playground lacks `tsunagu what-if`, on the other hand.
-fn steps(fix: &LocalizedFix, node: Option<&str>, question: &Question, lang: Lang) -> Vec<Block> {
+fn steps(
+    diagnostic: &LocalizedDiagnostic,
+    fix: &LocalizedFix,
+    node: Option<&str>,
+    question: &Question,
+    lang: Lang,
+) -> Vec<Block> {
     let sim = |verbs: &[&str], nodes: BTreeSet<&str>| {
         let nodes = Vec::from_iter(nodes).join(" ");
         let commands = Vec::from_iter(verbs.iter().map(|verb| format!("sim {verb} {nodes}")));
@@ -235,7 +250,7 @@ fn steps(fix: &LocalizedFix, node: Option<&str>, question: &Question, lang: Lang
     });
     let steps = steps.collect();
     match drained {
-        Some(node) => finish_drain(steps, node, lang),
+        Some(node) => finish_drain(steps, diagnostic, node, lang),
         None => vec![Block::Steps(steps)],
     }
 }

@@ -106,6 +106,14 @@ fn why_names_only_commands_that_the_playground_has() {
         });
         for command in commands {
             let output = run(&mut session, &command);
+            if command.contains(" > ") {
+                assert!(!command.contains(" -A"), "{command}");
+                assert_eq!(
+                    run(&mut session, &command).status,
+                    Status::Failure,
+                    "it overwrites its copy: {command}"
+                );
+            }
             // A pod may have no log yet, and a broken machine does not boot.
             let may_fail =
                 command.contains("kubectl logs") || output.text.contains("does not boot");
