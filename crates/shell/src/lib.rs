@@ -49,4 +49,4 @@ pub use group::ProcessGroup;
 pub use machine::Machine;
 pub use mount::Mount;
 pub use options::{Options, is_slip};
-pub use utilities::{names as utilities, unified_diff};
+pub use utilities::{decompressed, names as utilities, unified_diff};

@@ -14,6 +14,7 @@ mod sed;
 mod system;
 mod test;
 
+pub use archives::decompressed;
 pub use diff::unified_diff;
 pub(crate) use system::run_script;
 pub(crate) use test::{binary, unary};

@@ -51,7 +51,8 @@ export function enhance(area) {
         EditorView.lineWrapping,
         history(),
         language.of(languageOf(area.dataset.file, area.value)),
-        EditorState.transactionExtender.of(({ startState, newDoc }) => {
+        EditorState.transactionExtender.of(({ docChanged, startState, newDoc }) => {
+          if (!docChanged) return null;
           const next = languageOf(area.dataset.file, newDoc.toString());
           return next === language.get(startState) ? null : { effects: language.reconfigure(next) };
         }),

@@ -3,10 +3,9 @@
 use crate::cluster::Cluster;
 use crate::limits;
 use crate::placement::WORKSTATION;
-use miniz_oxide::inflate;
 use tsunagu_i18n::{Text, localized};
 use tsunagu_model::cluster::{Damage, Volume, VolumeId, VolumePhase};
-use tsunagu_shell::{Data, Inode};
+use tsunagu_shell::{Data, Inode, decompressed};
 
 /// Returns the contents of the files with this name below a directory, unless they are empty.
 fn named<'a>(root: Option<&'a Inode>, name: &str) -> Vec<&'a Data> {
@@ -73,14 +72,8 @@ pub(super) fn is_in(file: &Data, text: &str) -> bool {
 
 /// Returns the start of a file, without the compression of `tar -z`.
 fn unpacked(file: &Data) -> Option<String> {
-    const GZIP_HEADER: usize = 10;
-    let mut bytes = file.slice(0, limits::TEXT_BYTES as u64).bytes().ok()?;
-    if bytes.starts_with(b"\x1f\x8b") {
-        bytes =
-            inflate::decompress_to_vec_with_limit(bytes.get(GZIP_HEADER..)?, limits::TEXT_BYTES)
-                .ok()?;
-    }
-    Some(String::from_utf8_lossy(&bytes).into())
+    let start = file.slice(0, limits::TEXT_BYTES as u64);
+    decompressed(start).ok()?.text().ok()
 }
 
 fn describe(now: &Cluster, file: &str, volume: Option<(VolumeId, &Volume)>) -> Text {

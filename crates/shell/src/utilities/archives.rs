@@ -153,16 +153,20 @@ fn member(header: &Header, archive: &Data, offset: u64) -> std::io::Result<(Stri
     Ok((String::from_utf8_lossy(&header.path_bytes()).into(), inode))
 }
 
-/// Lists or extracts the members.
-fn extract(
-    call: &mut Call<'_>,
-    files: &mut Files<'_>,
-    options: &Options,
-    mut archive: Data,
-) -> Result {
-    if archive.slice(0, 2).bytes()? == GZIP_MAGIC {
-        archive = read_limited(GzDecoder::new(&archive.bytes()?[..]))?;
+/// Returns a file without its gzip compression, if it has any.
+///
+/// # Errors
+/// Fails if the compressed file is damaged, or exceeds [`limits::TEXT_BYTES`].
+pub fn decompressed(file: Data) -> Result<Data> {
+    if file.slice(0, 2).bytes()? == GZIP_MAGIC {
+        return read_limited(GzDecoder::new(&file.bytes()?[..]));
     }
+    Ok(file)
+}
+
+/// Lists or extracts the members.
+fn extract(call: &mut Call<'_>, files: &mut Files<'_>, options: &Options, archive: Data) -> Result {
+    let archive = decompressed(archive)?;
     let directory = options.value('C').unwrap_or(".");
     files.list(directory).map_err(|errno| {
         Stop::failed(format!("can't change directory to '{directory}': {errno}"))
