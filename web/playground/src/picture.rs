@@ -117,16 +117,16 @@ pub(crate) fn Picture(props: &PictureProps) -> Html {
     }
 }
 
-/// Says what the first stuck pods of the picture are waiting for.
-pub(crate) fn reasons(session: &Session, lang: Lang) -> Html {
-    let (layout, world) = (Layout::new(session), session.terminal().cluster().world());
-    let reasons = layout.slots().filter_map(|slot| match slot {
-        Slot::Pod(_, pod, blockers) if !blockers.is_empty() => Some(html! {
-            <p class="reason">{ layout::reason(world, pod, blockers, lang) }</p>
-        }),
-        _ => None,
-    });
-    reasons.take(MAX_REASONS).collect()
+/// Says what the first stuck pods are waiting for.
+pub(crate) fn reasons(cluster: &Cluster, lang: Lang) -> Html {
+    let world = cluster.world();
+    world
+        .pods()
+        .filter(|(id, _)| cluster.is_in_api(*id) && !cluster.is_static(*id))
+        .filter_map(|(id, pod)| layout::reason(world, id, pod, lang))
+        .take(MAX_REASONS)
+        .map(|reason| html! { <p class="reason">{ reason }</p> })
+        .collect()
 }
 
 impl View<'_> {

@@ -44,7 +44,7 @@ pub(crate) fn Task(props: &PaneProps) -> Html {
         !is_over && it.improves_with_time()
     });
     let reasons = use_memo((ByAddress(session.clone()), lang), |(it, _)| {
-        picture::reasons(it, lang)
+        picture::reasons(it.terminal().cluster(), lang)
     });
     let checks = challenge.checks.iter().zip(&progress.passed).enumerate();
     let check = |(index, (check, &is_passed)): (usize, (&tsunagu_playground::Check, _))| {

@@ -1,5 +1,6 @@
 //! Decides which objects the picture shows, in which columns, and the lines between them.
 
+use std::cell::LazyCell;
 use tsunagu_i18n::Lang;
 use tsunagu_model::cluster::{Blocker, Claim, ClaimId, Node, Pod, PodId, Volume, VolumeId, World};
 use tsunagu_model::names::NodeId;
@@ -97,18 +98,28 @@ pub(super) fn is_attached(world: &World, volume: VolumeId, node: NodeId) -> bool
         .any(|it| it.attached_in_backend && it.node == node)
 }
 
-/// Says what a pod is waiting for, and why. The rest of the chain is left to `kubectl why`.
-pub(super) fn reason(world: &World, pod: &Pod, blockers: &[Blocker], lang: Lang) -> String {
+fn blockers(world: &World, id: PodId, pod: &Pod) -> Vec<Blocker> {
+    match world.api_outage_since() {
+        // To the model, every node is unreachable during an outage, but a running pod waits for nothing.
+        Some(_) if pod.process_running => Vec::new(),
+        _ if has_ended(pod) => Vec::new(),
+        _ => world.pod_blockers(id),
+    }
+}
+
+/// Says what a pod is waiting for, if anything, and why. The rest of the chain is left to `kubectl why`.
+pub(super) fn reason(world: &World, id: PodId, pod: &Pod, lang: Lang) -> Option<String> {
+    let blockers = Some(blockers(world, id, pod)).filter(|it| !it.is_empty())?;
     let sentences = blockers
         .iter()
         .take(2)
         .map(|it| tsunagu_cluster_text::blocker(world, it, lang));
     let (name, text) = (pod.name.as_str(), Vec::from_iter(sentences).join(" "));
-    if text.contains(name) {
+    Some(if text.contains(name) {
         text
     } else {
         format!("{name}: {text}")
-    }
+    })
 }
 
 impl<'a> Layout<'a> {
@@ -127,12 +138,6 @@ impl<'a> Layout<'a> {
                 && (cluster.is_in_api(*id)
                     || pod.process_running && !hides_machines
                     || lost_files.iter().any(|it| it.pod == *id))
-        };
-        // To the model, every node is unreachable during an outage, but a running pod waits for nothing.
-        let blockers = |id, pod: &Pod| match world.api_outage_since() {
-            Some(_) if pod.process_running => Vec::new(),
-            _ if has_ended(pod) => Vec::new(),
-            _ => world.pod_blockers(id),
         };
         let all_pods = Vec::from_iter(world.pods().filter(is_shown));
         let mut pods = all_pods.clone();
@@ -163,7 +168,7 @@ impl<'a> Layout<'a> {
                 .filter(|it| !it.is_empty())
                 .map(Slot::Attachments);
             Vec::from_iter(
-                own.map(|&(id, pod)| Slot::Pod(id, pod, blockers(id, pod)))
+                own.map(|&(id, pod)| Slot::Pod(id, pod, blockers(world, id, pod)))
                     .chain(unused),
             )
         };
@@ -193,7 +198,7 @@ impl<'a> Layout<'a> {
     /// Leaves at most `columns` in each row: first what has changed since `before`, then what is
     /// stuck, and then what has data.
     pub(super) fn narrow(&mut self, columns: usize, before: &Cluster) {
-        let (earlier_files, count) = (before.pod_files(), self.count());
+        let (earlier_files, count) = (LazyCell::new(|| before.pod_files()), self.count());
         while self.machines.iter().map(Machine::columns).sum::<usize>() > columns {
             let places = self
                 .machines
@@ -284,7 +289,7 @@ impl<'a> Layout<'a> {
         ]
     }
 
-    pub(super) fn slots(&self) -> impl Iterator<Item = &Slot<'a>> {
+    fn slots(&self) -> impl Iterator<Item = &Slot<'a>> {
         self.machines.iter().flat_map(|it| &it.slots)
     }
 
