@@ -134,8 +134,8 @@ checks:
 hints:
   - en: 'A PVC names a StorageClass, which is the kind of disk to create. These are the ones that exist: `kubectl get storageclass`'
     ja: 'PVC は、作るディスクの種類である StorageClass を指定する。存在するのはこれだけだ: `kubectl get storageclass`'
-  - en: 'The StorageClass of a PVC cannot be changed, so it has to be created again. This one has no disk yet, and is safe to delete: `kubectl delete pvc uploads`'
-    ja: 'PVC の StorageClass は変更できないので、作り直す。この PVC にはまだディスクがなく、削除しても安全だ: `kubectl delete pvc uploads`'
+  - en: 'The StorageClass of a PVC cannot be changed, so it has to be created again. Delete it only while it is Pending, and so has no disk: `kubectl delete pvc uploads`'
+    ja: 'PVC の StorageClass は変更できないので、作り直す。削除してよいのは、ディスクのない Pending の間だけだ: `kubectl delete pvc uploads`'
   - en: In the editor, change `fast` to `disk` on line 6, and press Apply.
     ja: エディターで 6 行目の `fast` を `disk` に変え、「適用」を押そう。
 solution:

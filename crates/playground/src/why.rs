@@ -15,6 +15,8 @@ pub struct Question {
     pub is_driver_failing: bool,
     /// The commands that repair the failed zones, links and other domains that nodes share.
     pub repairs: Vec<String>,
+    /// The pods that have files in a container or an emptyDir, as `namespace/name`.
+    pub pods_with_ephemeral_files: Vec<String>,
 }
 
 /// A part of the answer to a [`Question`].

@@ -2,11 +2,12 @@
 
 use std::collections::BTreeSet;
 use tsunagu_i18n::Lang;
+use tsunagu_i18n::template::fill;
 use tsunagu_parser::observed::{Observation, ObservedState, Pod};
 use tsunagu_playground::{Block, Question, Step};
 use tsunagu_why::text::{Label, recovery};
 use tsunagu_why::{
-    LocalizedDiagnostic, LocalizedFix, ManualStep, Part, ResourceType, Selection, Target,
+    Cause, LocalizedDiagnostic, LocalizedFix, ManualStep, Part, ResourceType, Selection, Target,
 };
 
 tsunagu_i18n::texts! {
@@ -14,6 +15,9 @@ tsunagu_i18n::texts! {
         Unseen:
             "why が読むのは API のオブジェクトだけです。ファイル、空き容量、ログ、マシンの電源は見えません。",
             "why reads only the objects of the API. It cannot see files, free space, logs, or whether a machine is on.";
+        EphemeralFiles:
+            "プレイグラウンドからの注意: コンテナや emptyDir のファイルは、Pod やノードを止めると失われることがあります。該当する Pod: {pods}",
+            "Caution from the playground: Files in a container or an emptyDir can be lost when the pod or its node stops. Pods with such files: {pods}";
         RepairDriver: "CSI ドライバーを修復します。", "Repair the CSI driver.";
         SaveBudget: "現在のバジェットを保存します。", "Save the budget as it is.";
         Drain: "もう一度 drain します。", "Drain the node again.";
@@ -145,6 +149,7 @@ fn blocks(
                 ..Step::default()
             }])),
             Part::Fix(_, fix) => {
+                blocks.extend(file_caution(question, lang));
                 blocks.extend(steps(diagnostic, fix, node, question, lang));
                 blocks.extend(
                     fix.recovery_secs
@@ -154,6 +159,13 @@ fn blocks(
         }
     }
     blocks
+}
+
+/// The cautions of a fix cannot cover files, which the diagnosis does not see.
+fn file_caution(question: &Question, lang: Lang) -> Option<Block> {
+    let pods = question.pods_with_ephemeral_files.join(", ");
+    (!pods.is_empty())
+        .then(|| Block::Text(fill(Text::EphemeralFiles.text(lang), &[("pods", &pods)])))
 }
 
 /// A real drain goes on by itself once its budget is relaxed, but here it has been interrupted.
@@ -203,14 +215,12 @@ fn steps(
         let commands = Vec::from_iter(verbs.iter().map(|verb| format!("sim {verb} {nodes}")));
         (!nodes.is_empty()).then(|| commands.join(" && "))
     };
-    let mut drained = None;
+    let has_failed_call = matches!(diagnostic.cause, Cause::AttachFailed | Cause::DetachFailed);
     let steps = fix.steps.iter().map(|step| {
         let mut instruction = fix.instruction(step);
+        let is_main = step.instruction.is_none();
         let is_about_driver = step.manual == Some(ManualStep::RepairDriver)
-            || step
-                .command
-                .iter()
-                .any(|it| it.contains("DRIVER_NAMESPACE"));
+            || has_failed_call && is_main && step.manual == Some(ManualStep::Other);
         let command = match step.manual {
             // The driver has no pods here, whose logs could be read.
             _ if question.is_driver_failing && is_about_driver => {
@@ -218,8 +228,7 @@ fn steps(
                 Some("sim repair-driver".into())
             }
             _ if let Some(command) = &step.command => at_prompt(command, node),
-            _ if let Some((_, operands)) = instruction.split_once("tsunagu what-if drain ") => {
-                drained = operands.split(' ').next();
+            Some(ManualStep::CheckDrain) => {
                 instruction = Text::CheckAffinity.text(lang);
                 Some("kubectl describe pv".into())
             }
@@ -241,15 +250,14 @@ fn steps(
             text: lines.join("\n"),
             command,
             yaml: step.yaml.clone(),
-            skips: if step.manual == Some(ManualStep::TryRestart) {
-                2
-            } else {
-                0
-            },
+            skips: step.manual.map_or(0, ManualStep::skips),
         }
     });
     let steps = steps.collect();
-    match drained {
+    match fix
+        .drained_node()
+        .filter(|_| diagnostic.cause == Cause::DrainBlocked)
+    {
         Some(node) => finish_drain(steps, diagnostic, node, lang),
         None => vec![Block::Steps(steps)],
     }

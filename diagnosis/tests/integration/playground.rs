@@ -9,6 +9,10 @@ fn run(session: &mut Session, line: &str) -> Output {
     session.entries().last().unwrap().output.clone()
 }
 
+fn answer(question: &Question) -> String {
+    tsunagu_why_page::answer(&serde_json::json!(question).to_string(), Lang::En).unwrap()
+}
+
 /// Returns each challenge in which something is stuck, with its question.
 fn incidents() -> impl Iterator<Item = (&'static str, Session, Question)> {
     let names = [
@@ -34,8 +38,8 @@ fn incidents() -> impl Iterator<Item = (&'static str, Session, Question)> {
 #[test]
 fn the_buttons_of_why_solve_each_incident() {
     for (name, mut session, question) in incidents() {
-        let answer =
-            tsunagu_why_page::answer(&serde_json::json!(question).to_string(), Lang::En).unwrap();
+        let answer = answer(&question);
+        assert!(!answer.contains("such files"), "{answer}");
         for block in serde_json::from_str::<Vec<Block>>(&answer).unwrap() {
             let Block::Steps(steps) = block else { continue };
             for command in steps
@@ -89,9 +93,8 @@ fn why_names_only_commands_that_the_playground_has() {
     {
         let mut session = Session::start(Challenge::built_in(name).unwrap(), Lang::En).unwrap();
         assert_ne!(run(&mut session, fault).status, Status::Failure, "{fault}");
-        let question = run(&mut session, "kubectl why").question;
-        let answer =
-            tsunagu_why_page::answer(&serde_json::json!(question).to_string(), Lang::En).unwrap();
+        let question = run(&mut session, "kubectl why").question.unwrap();
+        let answer = answer(&question);
         assert!(answer.contains("cannot see files"), "{answer}");
         for missing in ["tsunagu ", "_NAME"] {
             assert!(!answer.contains(missing), "{answer}");
@@ -130,6 +133,23 @@ fn why_names_only_commands_that_the_playground_has() {
             );
             assert_eq!(pods.status, Status::Success, "{fault}: {}", pods.text);
         }
+    }
+}
+
+#[test]
+fn a_fix_is_preceded_by_the_pods_whose_files_are_on_no_volume() {
+    for (name, pod, fault) in [
+        ("example", "db-0", "sim disconnect node-a; sleep 10m"),
+        ("blocked-drain", "db-0", "k drain node-a"),
+        ("stuck-rollout", "deploy/web", "true"),
+    ] {
+        let mut session = Session::start(Challenge::built_in(name).unwrap(), Lang::En).unwrap();
+        let write = format!("k exec {pod} -- sh -c 'date > /tmp/a; date > /tmp/b; hostname'");
+        let pod = run(&mut session, &write).text;
+        run(&mut session, fault);
+        let answer = answer(&run(&mut session, "kubectl why").question.unwrap());
+        let expected = format!(r#"such files: default/{}"}},{{"Steps""#, pod.trim());
+        assert!(answer.contains(&expected), "{answer}");
     }
 }
 

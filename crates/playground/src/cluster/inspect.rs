@@ -127,4 +127,14 @@ impl Cluster {
         }
         all
     }
+
+    /// Returns the pods that have files in a container or an emptyDir, as `namespace/name`.
+    pub(crate) fn pods_with_ephemeral_files(&self) -> Vec<String> {
+        let mut files = self.pod_files();
+        files.retain(|it| matches!(it.source, None | Some("emptyDir")));
+        files.dedup_by_key(|it| it.pod);
+        let pods = files.iter().filter_map(|it| self.world.pod(it.pod));
+        pods.map(|it| format!("{}/{}", it.spec.namespace, it.name))
+            .collect()
+    }
 }

@@ -502,6 +502,8 @@ pub enum ManualStep {
     Review,
     /// Run a read-only command, whose output replaces the uppercase word in the next command.
     LookUp,
+    /// Check with `tsunagu what-if drain` that the pods of a node can run elsewhere.
+    CheckDrain,
     /// Restart a node if that is possible, and then skip the next two steps.
     TryRestart,
     /// Power off a node.
@@ -525,9 +527,21 @@ pub enum ManualStep {
 }
 
 impl ManualStep {
+    /// Returns how many of the next steps are the alternative to this one.
+    #[must_use]
+    pub fn skips(self) -> usize {
+        match self {
+            ManualStep::TryRestart => 2,
+            _ => 0,
+        }
+    }
+
     /// Returns whether the step is work whose duration is unknown, as opposed to a check.
     pub(super) fn is_work(self) -> bool {
-        use ManualStep::{LookUp, PowerOff, Review, ScaleBack, TryRestart};
-        !matches!(self, ScaleBack | Review | LookUp | TryRestart | PowerOff)
+        use ManualStep::{CheckDrain, LookUp, PowerOff, Review, ScaleBack, TryRestart};
+        !matches!(
+            self,
+            ScaleBack | Review | LookUp | CheckDrain | TryRestart | PowerOff
+        )
     }
 }

@@ -3,6 +3,7 @@
 use super::action::{Action, ManualStep};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
+use tsunagu_effects::Change;
 
 /// A fix in one language.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -29,6 +30,8 @@ pub struct LocalizedFix {
     pub strands: Vec<String>,
     #[serde(skip)]
     pub(crate) actions: Vec<Action>,
+    #[serde(skip)]
+    pub(crate) is_simulated: bool,
 }
 
 /// One step of a fix. `I` is the type of its instruction, and `T` that of its other texts.
@@ -151,6 +154,19 @@ impl LocalizedFix {
             _ => None,
         });
         nodes.collect()
+    }
+
+    /// Returns the node that a [`ManualStep::CheckDrain`] refers to, if the input names it. Always
+    /// `None` for a deserialized fix.
+    #[must_use]
+    pub fn drained_node(&self) -> Option<&str> {
+        let advice = self.actions.iter().filter_map(Action::advice);
+        advice
+            .flat_map(|it| &it.possible_changes)
+            .find_map(|it| match it {
+                Change::Evict(node) => Some(&*node.name),
+                _ => None,
+            })
     }
 
     /// Returns whether the fix can stop the pods of every namespace on a node. The risk of data

@@ -151,11 +151,8 @@ impl Fix {
             notes: Vec::from_iter(self.notes.iter().map(|note| note.get(lang).into())),
             deletes: self.deletes,
             strands: self.strands,
-            actions: if self.is_simulated {
-                self.actions
-            } else {
-                Vec::new()
-            },
+            actions: self.actions,
+            is_simulated: self.is_simulated,
             ..LocalizedFix::default()
         };
         for (index, mut step) in self.steps.into_iter().enumerate() {

@@ -140,7 +140,7 @@ fn simulated_pictures(
         });
     }
     let frames = |fix: &LocalizedFix| {
-        let actions = Some(&fix.actions).filter(|actions| !actions.is_empty())?;
+        let actions = Some(&fix.actions).filter(|it| fix.is_simulated && !it.is_empty())?;
         scene.frames(&fix::Simulation::run(world, actions)?.commands)
     };
     let fixes = diagnostic

@@ -275,7 +275,7 @@ fn relax(
         ..Advice::new(ManualStep::Other)
     };
     let mut plan = Plan::from_steps([
-        PlannedStep::supporting(check, Advice::new(ManualStep::Other)),
+        PlannedStep::supporting(check, Advice::new(ManualStep::CheckDrain)),
         PlannedStep::main(instruction, relax),
     ]);
     plan.warn_about(RiskKind::Downtime, [downtime]);
