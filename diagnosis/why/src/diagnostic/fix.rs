@@ -3,6 +3,7 @@
 use super::action::{Action, ManualStep};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
+use tsunagu_convert::shell::safe_name;
 use tsunagu_effects::Change;
 
 /// A fix in one language.
@@ -160,11 +161,18 @@ impl LocalizedFix {
     /// `None` for a deserialized fix.
     #[must_use]
     pub fn drained_node(&self) -> Option<&str> {
+        if self
+            .steps
+            .iter()
+            .all(|it| it.manual != Some(ManualStep::CheckDrain))
+        {
+            return None;
+        }
         let advice = self.actions.iter().filter_map(Action::advice);
         advice
             .flat_map(|it| &it.possible_changes)
             .find_map(|it| match it {
-                Change::Evict(node) => Some(&*node.name),
+                Change::Evict(node) => safe_name(&node.name),
                 _ => None,
             })
     }

@@ -29,21 +29,28 @@ pub(super) fn diagnose<'s>(
     pods: impl Iterator<Item = &'s Pod>,
 ) -> Vec<Diagnostic> {
     let observed = evidence.observed;
-    let mut blocked = BTreeMap::new();
+    let (mut blocked, mut overlaps) = (BTreeMap::new(), BTreeMap::new());
     for pod in pods {
         let node = pod
             .node_name()
             .and_then(|name| observed.nodes.get("", name));
         if let Some(node) = node.filter(|node| node.is_cordoned() && node.is_ready())
-            && matches!(
-                evidence.lifecycle(pod),
-                PodLifecycle::Running | PodLifecycle::Failing
-            )
+            && is_subject_to_budgets(evidence, pod)
             && !matches!(pod.controller(), Some((Kind::DaemonSet | Kind::Node, _)))
         {
             let budgets = observed.budgets.in_namespace(&pod.meta.namespace);
-            for budget in budgets.filter(|budget| budget.covers(pod) && refuses(budget, pod)) {
-                let key = (&budget.meta.namespace, &budget.meta.name);
+            let is_applied =
+                |it: &&DisruptionBudget| it.meta.has_manifest || !it.is_status_outdated;
+            let mut budgets = budgets.filter(is_applied).filter(|it| it.covers(pod));
+            let Some(budget) = budgets.next() else {
+                continue;
+            };
+            let key = (&budget.meta.namespace, &budget.meta.name);
+            if let Some(other) = budgets.next() {
+                overlaps
+                    .entry(key)
+                    .or_insert_with(|| report_overlap([budget, other], pod, node));
+            } else if refuses(budget, pod) {
                 blocked
                     .entry(key)
                     .or_insert((budget, Vec::new()))
@@ -52,10 +59,51 @@ pub(super) fn diagnose<'s>(
             }
         }
     }
-    let blocked = blocked.into_values().take(MAX_DIAGNOSTICS);
-    blocked
-        .map(|(budget, pods)| report(evidence, budget, &pods))
+    let blocked = blocked
+        .into_values()
+        .map(|(budget, pods)| report(evidence, budget, &pods));
+    overlaps
+        .into_values()
+        .chain(blocked)
+        .take(MAX_DIAGNOSTICS)
         .collect()
+}
+
+fn is_subject_to_budgets(evidence: &Evidence<'_>, pod: &Pod) -> bool {
+    match evidence.lifecycle(pod) {
+        PodLifecycle::Running => true,
+        // A pod whose image is missing is still Pending, and can always be evicted.
+        PodLifecycle::Failing => pod.phase_running || !pod.meta.has_manifest,
+        _ => false,
+    }
+}
+
+/// The Eviction API rejects a pod with several budgets, whatever they allow.
+fn report_overlap(budgets: [&DisruptionBudget; 2], pod: &Pod, node: &Node) -> Diagnostic {
+    let [first, second] = budgets.map(|it| &it.meta.name);
+    let (namespace, pod, node) = (&pod.meta.namespace, pod.name(), &node.meta.name);
+    let summary = localized!(
+        "{node} は cordon されていますが、{pod} に複数の PodDisruptionBudget があるため、ドレインできません。",
+        "{node} is cordoned, but cannot be drained: Pod {pod} has more than one PodDisruptionBudget."
+    );
+    let reason = localized!(
+        "{first} と {second} の両方がこの Pod を選択しているため、中断の許可数にかかわらず退避は拒否されます。",
+        "Both {first} and {second} select the pod, so its eviction is refused whatever they allow."
+    );
+    let advice = storage_advice(namespace, pod).unwrap_or_else(|| {
+        localized!(
+            "バジェットの所有者と相談し、最も厳しいものだけがこの Pod を選択するようにします。",
+            "Agree with the owners of the budgets that only the strictest one selects the pod."
+        )
+    });
+    Diagnostic {
+        resolution: Resolution::NeedsAction,
+        ..drain_blocked(first, namespace, summary)
+    }
+    .with_reason(reason)
+    .about(&[Kind::Pod.format_object(pod), Kind::Node.format_object(node)])
+    .citing(&budgets.map(|it| (it.meta.line, it.meta.line)))
+    .with_manual_fix(advice, None, None)
 }
 
 /// Returns whether the status of a budget shows that a running pod cannot be evicted.

@@ -75,6 +75,34 @@ fn an_eviction_that_is_allowed_or_has_finished_is_not_reported() {
 }
 
 #[test]
+fn two_budgets_block_a_drain_whatever_they_allow() {
+    let dump = recorded_dump("drain-blocked");
+    let budget =
+        &dump[dump.find("- apiVersion: policy/v1").unwrap()..dump.rfind("kind: List").unwrap()];
+    let both = dump.replace(
+        budget,
+        &(budget.replace("name: keycloak", "name: other") + budget),
+    );
+    for input in [
+        both.replace("desiredHealthy: 1", "desiredHealthy: 0"),
+        both.replace(
+            " generation: 1\n    name: other",
+            " generation: 2\n    name: other",
+        ),
+        both,
+    ] {
+        let diagnosis = diagnose_one(&input);
+        assert_contains(&diagnosis.headline, "more than one PodDisruptionBudget");
+        assert_eq!(diagnosis.resolution, Resolution::NeedsAction);
+        assert!(diagnosis.fixes[0].commands.is_empty());
+        let pending = input
+            .replace("phase: Running", "phase: Pending")
+            .replace("running:", "waiting:\n          reason: ImagePullBackOff");
+        assert!(!is_blocked(&pending));
+    }
+}
+
+#[test]
 fn the_budget_of_a_storage_system_is_never_relaxed() {
     for input in [
         recorded_dump("drain-blocked").replace("idp", "longhorn-system"),

@@ -42,6 +42,7 @@ impl JobPolicy {
 
 impl DisruptionBudget {
     pub(super) fn read(&mut self, manifest: &YamlNode<'_>) {
+        read_meta(manifest, &mut self.meta);
         let mut conditions = manifest.list_at(&["status", "conditions"]).iter();
         let sync_failed = conditions.any(|item| item.text_at(&["reason"]) == Some("SyncFailed"));
         let desired = manifest.parsed_at(&["status", "desiredHealthy"]);
