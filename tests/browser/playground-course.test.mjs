@@ -42,7 +42,16 @@ async function followSteps(page, press = it => it.click()) {
   const places = [];
   for (let step = 0; step < 7; step++) {
     assert.equal(await page.locator('[data-action="apply"]').count(), Number(step >= 3));
-    await press(page.locator('.instruction .fill'));
+    const command = page.locator('.instruction .fill');
+    // A click would scroll a covered command into view.
+    await page.waitForFunction(
+      it => {
+        const { x, y, width, height } = it.getBoundingClientRect();
+        return it.getRootNode().elementFromPoint(x + width / 2, y + height / 2) === it;
+      },
+      await command.elementHandle(),
+    );
+    await press(command);
     await press(page.locator('.prompt .button'));
     assert.deepEqual(await clipped(page), []);
     places.push(

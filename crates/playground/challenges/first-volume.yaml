@@ -55,19 +55,19 @@ checks:
       test -z "$(kubectl get pod -l original --ignore-not-found)"
       kubectl exec deploy/notes -- test ! -e /data/note.txt
   - text:
-      en: Look for the file in the new pod.
-      ja: 新しい Pod でファイルを探す。
+      en: Try to read the file in the new pod.
+      ja: 新しい Pod でファイルを読んでみる。
     instruction:
       en: '`cat` prints a file. Expect an error, or else delete the pod again: `kubectl exec deploy/notes -- cat /data/note.txt`'
       ja: '`cat` はファイルを表示する。エラーにならなければ、もう一度 Pod を削除しよう: `kubectl exec deploy/notes -- cat /data/note.txt`'
-    seen: "note.txt': No such file"
+    seen: [notes, note.txt, No such file]
     command: kubectl exec deploy/notes -- true
   - text:
-      en: 'Give the pod a volume: a disk that outlives it.'
-      ja: Pod より長く残るディスク (ボリューム) を追加する。
+      en: 'Give the pod a volume at `/data`: a disk that outlives it.'
+      ja: Pod より長く残るディスク (ボリューム) を `/data` に追加する。
     instruction:
       en: 'The file went with the old pod. The editor now has `app.yaml`, which adds a PersistentVolumeClaim (PVC), a request for a disk, and mounts it: the disk appears as `/data`. Apply it: `kubectl apply -f app.yaml`'
-      ja: 'ファイルは古い Pod と一緒に消えた。エディターに現れた `app.yaml` は、ディスクの要求である PersistentVolumeClaim (PVC) を追加して マウントする。ディスクが `/data` として見えるようになる。適用しよう: `kubectl apply -f app.yaml`'
+      ja: 'ファイルは古い Pod と一緒に消えた。エディターに現れた `app.yaml` は、ディスクの要求である PersistentVolumeClaim (PVC) を追加してマウントする。ディスクが `/data` として見えるようになる。適用しよう: `kubectl apply -f app.yaml`'
     files:
       app.yaml: |
         apiVersion: v1
@@ -112,7 +112,7 @@ checks:
     instruction:
       en: 'The cluster has created the disk as a PersistentVolume (PV). A PVC is Pending until it has one, and then Bound: `kubectl get pvc`'
       ja: 'クラスターはディスクを作り、PersistentVolume (PV) として登録した。PVC は PV を得るまで Pending で、得ると Bound になる: `kubectl get pvc`'
-    seen: Bound
+    seen: [Bound]
     command: kubectl get pvc | grep -q Bound
   - text:
       en: Write `/data/note.txt` on the volume.
@@ -128,6 +128,9 @@ checks:
       en: 'Watch the disk in the picture: `kubectl delete pod -l app=notes`'
       ja: '図のディスクに注目しよう: `kubectl delete pod -l app=notes`'
     command: kubectl exec deploy/notes -- sh -c 'test $(stat -c %Y /data/note.txt) -lt $(stat -c %Y /etc/hostname)'
+hints:
+  - en: If the suggested command no longer works, press Undo until it does. In the editor, Revert takes back your changes to the file.
+    ja: 提示されたコマンドで進めなくなったら、進めるところまで「元に戻す」を押そう。ファイルの変更は、エディターの「最初の内容に戻す」で取り消せる。
 solution:
   - kubectl exec deploy/notes -- sh -c 'echo hello > /data/note.txt'
   - kubectl delete pod -l app=notes

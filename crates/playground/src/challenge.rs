@@ -130,12 +130,19 @@ pub struct Check {
     /// Files of [`Challenge::data`] whose whole original text the script must print.
     #[serde(default)]
     pub prints: Vec<String>,
-    /// In a guided challenge, a text that the reader's own last command must have printed.
+    /// In a guided challenge, texts that must each be in the reader's last command, its prompt or
+    /// its output.
     #[serde(default)]
-    pub seen: String,
+    pub seen: Vec<String>,
     /// In a guided challenge, the files that appear with this step, by name.
     #[serde(default)]
     pub files: BTreeMap<String, String>,
+}
+
+impl Check {
+    pub(crate) fn is_seen_in(&self, transcript: &str) -> bool {
+        self.seen.iter().all(|it| transcript.contains(it))
+    }
 }
 
 /// A workaround that leaves the problem in place, or a risk that the reader got away with.
@@ -272,7 +279,7 @@ impl Challenge {
     }
 
     /// Checks the state `now`, which must have been reached from the challenge's `start`. In a
-    /// guided challenge, the first `done` checks have passed before the input that printed `seen`.
+    /// guided challenge, the first `done` checks have passed before the input whose transcript is `seen`.
     pub(crate) fn progress(
         &self,
         start: &Terminal,
@@ -287,7 +294,7 @@ impl Challenge {
             passed.push(match self.guided {
                 _ if loss.is_some() => false,
                 true if index < done => true,
-                true if index > done || !seen.contains(&check.seen) => false,
+                true if index > done || !check.is_seen_in(seen) => false,
                 _ => run(&check.command).is_some_and(|output| {
                     let mut originals = check
                         .prints

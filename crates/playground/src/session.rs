@@ -62,6 +62,16 @@ pub struct Entry {
     after: Rc<Terminal>,
 }
 
+impl Entry {
+    fn transcript(&self) -> String {
+        let line = match &self.input {
+            Input::Run(line) | Input::Click(line) => line.as_str(),
+            _ => "",
+        };
+        format!("{} {line}\n{}", self.prompt, self.output.text)
+    }
+}
+
 /// A point to which the clock can be dragged: a number of entries, and a time after the last.
 type Moment = (usize, Millis);
 
@@ -185,9 +195,10 @@ impl Session {
             let (done, seen) = self
                 .entries()
                 .last()
-                .map_or((0, ""), |it| (it.steps_done, &it.output.text));
+                .map(|it| (it.steps_done, it.transcript()))
+                .unwrap_or_default();
             self.challenge
-                .progress(&self.start, &self.terminal, done, seen)
+                .progress(&self.start, &self.terminal, done, &seen)
         })
     }
 

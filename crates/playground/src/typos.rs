@@ -102,6 +102,10 @@ pub(crate) fn correct_program(name: &str, programs: &[&'static str]) -> Option<S
     if programs.contains(&"kubectl") && real_names("verbs").any(|it| it == name) {
         return Some(format!("kubectl {name}"));
     }
+    // A Japanese input method types this space.
+    if name.contains('\u{3000}') {
+        return Some(name.replace('\u{3000}', " "));
+    }
     if name.trim().contains(' ') {
         return Some(format!("sh -c '{name}'"));
     }

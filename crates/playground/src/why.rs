@@ -1,6 +1,7 @@
 //! The request and the result of `kubectl why`. The diagnosis itself is not in this crate.
 
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
 
 /// A request to diagnose the cluster.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -13,8 +14,10 @@ pub struct Question {
     pub objects: Vec<(String, String)>,
     /// Whether `sim fail-driver` is in effect.
     pub is_driver_failing: bool,
-    /// The commands that repair the failed zones, links and other domains that nodes share.
-    pub repairs: Vec<String>,
+    /// For each node, the commands that repair the failed links and the failed domains around it.
+    pub repairs: BTreeMap<String, Vec<String>>,
+    /// The `minAvailable` and `maxUnavailable` of each `NAMESPACE/pdb/NAME`, as a JSON object.
+    pub budgets: BTreeMap<String, String>,
     /// The pods that have files in a container or an emptyDir, as `namespace/name`.
     pub pods_with_ephemeral_files: Vec<String>,
 }
@@ -26,7 +29,7 @@ pub enum Block {
     Text(String),
     /// Steps that are safe only in this order.
     Steps(Vec<Step>),
-    /// Commands that only read, to choose from.
+    /// Commands that can be run at any time, and repeated.
     Commands(Vec<String>),
 }
 

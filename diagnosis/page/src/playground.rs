@@ -1,6 +1,7 @@
 //! Answers `kubectl why` in the playground.
 
 use std::collections::BTreeSet;
+use tsunagu_convert::shell::patch;
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::template::fill;
 use tsunagu_parser::observed::{Observation, ObservedState, Pod};
@@ -18,12 +19,13 @@ tsunagu_i18n::texts! {
         EphemeralFiles:
             "プレイグラウンドからの注意: コンテナや emptyDir のファイルは、Pod やノードを止めると失われることがあります。該当する Pod: {pods}",
             "Caution from the playground: Files in a container or an emptyDir can be lost when the pod or its node stops. Pods with such files: {pods}";
-        RepairDriver: "CSI ドライバーを修復します。", "Repair the CSI driver.";
-        SaveBudget: "現在のバジェットを保存します。", "Save the budget as it is.";
-        Drain: "もう一度 drain します。", "Drain the node again.";
-        RestoreBudget:
-            "最後に、バジェットを元に戻します。このコマンドは、削除してから作り直します。",
-            "Afterward, restore the budget. This deletes it and creates it again.";
+        RepairDriver:
+            "CSI ドライバーを修復し、次の再試行を待ちます。",
+            "Repair the CSI driver, and wait for the next retry.";
+        Drain:
+            "もう一度 drain します。前回付けたフラグがあれば追加します。",
+            "Drain the node again. Add any flags that you used before.";
+        RestoreBudget: "最後に、バジェットを元に戻します。", "Afterward, restore the budget.";
         CheckAffinity:
             "Pod の PV をほかのノードでも使えることを、Node Affinity で確認します。使えない場合は中止します。",
             "Check in its Node Affinity that another node can use the pod's PV. Stop if none can.";
@@ -63,13 +65,22 @@ fn diagnose(question: Question, lang: Lang) -> Result<Vec<Block>, String> {
             .map(String::as_str);
         blocks(it, node, &question, lang)
     });
-    let commands = inspections(&state, &selection, &diagnostics);
-    Ok(answers
-        .chain([
-            Block::Text(Text::Unseen.text(lang).into()),
-            Block::Commands(commands),
-        ])
-        .collect())
+    let mut blocks = Vec::from_iter(answers);
+    // The cautions of a fix cannot cover files, which the diagnosis does not see.
+    let pods = question.pods_with_ephemeral_files.join(", ");
+    if !pods.is_empty()
+        && let Some(index) = blocks.iter().position(|it| matches!(it, Block::Steps(_)))
+    {
+        let caution = fill(Text::EphemeralFiles.text(lang), &[("pods", &pods)]);
+        blocks.insert(index, Block::Text(caution));
+    }
+    blocks.push(Block::Text(Text::Unseen.text(lang).into()));
+    blocks.push(Block::Commands(inspections(
+        &state,
+        &selection,
+        &diagnostics,
+    )));
+    Ok(blocks)
 }
 
 fn pod_of<'a>(state: &'a ObservedState, diagnostic: &LocalizedDiagnostic) -> Option<&'a Pod> {
@@ -149,7 +160,6 @@ fn blocks(
                 ..Step::default()
             }])),
             Part::Fix(_, fix) => {
-                blocks.extend(file_caution(question, lang));
                 blocks.extend(steps(diagnostic, fix, node, question, lang));
                 blocks.extend(
                     fix.recovery_secs
@@ -161,44 +171,29 @@ fn blocks(
     blocks
 }
 
-/// The cautions of a fix cannot cover files, which the diagnosis does not see.
-fn file_caution(question: &Question, lang: Lang) -> Option<Block> {
-    let pods = question.pods_with_ephemeral_files.join(", ");
-    (!pods.is_empty())
-        .then(|| Block::Text(fill(Text::EphemeralFiles.text(lang), &[("pods", &pods)])))
-}
-
 /// A real drain goes on by itself once its budget is relaxed, but here it has been interrupted.
 fn finish_drain(
     mut steps: Vec<Step>,
     budget: &LocalizedDiagnostic,
     node: &str,
+    question: &Question,
     lang: Lang,
 ) -> Vec<Block> {
     let (object, namespace) = (&budget.object, &budget.namespace);
-    let file = format!("tsunagu.{namespace}.{}.yaml", object.replace('/', "."));
-    let step = |text: Text, command: &str| Step {
-        text: text.text(lang).into(),
-        command: Some(command.into()),
+    steps.push(Step {
+        text: Text::Drain.text(lang).into(),
+        command: Some(format!("kubectl drain {node} --ignore-daemonsets")),
         ..Step::default()
-    };
-    steps.insert(
-        0,
-        step(
-            Text::SaveBudget,
-            &format!("(set -C; kubectl get {object} -n {namespace} -o yaml > {file})"),
-        ),
-    );
-    steps.push(step(
-        Text::Drain,
-        &format!("kubectl drain {node} --ignore-daemonsets"),
-    ));
-    // This is needed however the drain ends.
-    let restore = step(
-        Text::RestoreBudget,
-        &format!("kubectl replace --force -f {file} -n {namespace}"),
-    );
-    vec![Block::Steps(steps), Block::Steps(vec![restore])]
+    });
+    let limits = question.budgets.get(&format!("{namespace}/{object}"));
+    let restore =
+        limits.map(|it| format!("kubectl {}", patch(&format!("{object} -n {namespace}"), it)));
+    // The budget has to be restored however the drain ends, so that is not a step.
+    vec![
+        Block::Steps(steps),
+        Block::Text(Text::RestoreBudget.text(lang).into()),
+        Block::Commands(Vec::from_iter(restore)),
+    ]
 }
 
 /// Work on a machine or a driver is manual on a real cluster, but a command in the playground. The
@@ -225,7 +220,7 @@ fn steps(
             // The driver has no pods here, whose logs could be read.
             _ if question.is_driver_failing && is_about_driver => {
                 instruction = Text::RepairDriver.text(lang);
-                Some("sim repair-driver".into())
+                Some("sim repair-driver && sleep 3m".into())
             }
             _ if let Some(command) = &step.command => at_prompt(command, node),
             Some(ManualStep::CheckDrain) => {
@@ -234,8 +229,15 @@ fn steps(
             }
             Some(ManualStep::PowerOff) => sim(&["power-off"], fix.fenced_nodes()),
             Some(ManualStep::TryRestart | ManualStep::StartNode) => {
-                sim(&["power-off", "connect", "power-on"], fix.restarted_nodes())
-                    .map(|restart| [&question.repairs[..], &[restart]].concat().join(" && "))
+                let nodes = fix.restarted_nodes();
+                let repairs = BTreeSet::from_iter(
+                    nodes
+                        .iter()
+                        .filter_map(|it| question.repairs.get(*it))
+                        .flatten(),
+                );
+                let repairs = String::from_iter(repairs.iter().map(|it| format!("{it} && ")));
+                sim(&["power-off", "connect", "power-on"], nodes).map(|restart| repairs + &restart)
             }
             Some(ManualStep::DiagnoseAgain) => Some("kubectl why".into()),
             _ => None,
@@ -254,11 +256,8 @@ fn steps(
         }
     });
     let steps = steps.collect();
-    match fix
-        .drained_node()
-        .filter(|_| diagnostic.cause == Cause::DrainBlocked)
-    {
-        Some(node) => finish_drain(steps, diagnostic, node, lang),
+    match fix.drained_node() {
+        Some(node) => finish_drain(steps, diagnostic, node, question, lang),
         None => vec![Block::Steps(steps)],
     }
 }

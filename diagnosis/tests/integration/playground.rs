@@ -1,8 +1,14 @@
 //! Runs the commands that `kubectl why` prints in the playground.
 
 use tsunagu_i18n::Lang;
-use tsunagu_playground::{Block, CHALLENGES, Challenge, Input, Output, Question, Session, Status};
+use tsunagu_playground::{
+    Block, CHALLENGES, Challenge, Input, Output, Question, Session, Status, Step,
+};
 use tsunagu_why::{ManualStep, Selection, Target};
+
+fn start(name: &str) -> Session {
+    Session::start(Challenge::built_in(name).unwrap(), Lang::En).unwrap()
+}
 
 fn run(session: &mut Session, line: &str) -> Output {
     session.push(Input::Run(line.into()));
@@ -11,6 +17,28 @@ fn run(session: &mut Session, line: &str) -> Output {
 
 fn answer(question: &Question) -> String {
     tsunagu_why_page::answer(&serde_json::json!(question).to_string(), Lang::En).unwrap()
+}
+
+/// Asks why, and returns the commands of its fixes. Of two alternatives, it takes the second.
+fn buttons(session: &mut Session) -> Vec<String> {
+    let answer = answer(&run(session, "kubectl why").question.unwrap());
+    let mut blocks: Vec<Block> = serde_json::from_str(&answer).unwrap();
+    // The last commands only read.
+    blocks.pop();
+    commands(blocks, |it| it.skips == 0)
+}
+
+fn commands(blocks: Vec<Block>, is_taken: fn(&Step) -> bool) -> Vec<String> {
+    let commands = blocks.into_iter().flat_map(|block| match block {
+        Block::Text(_) => Vec::new(),
+        Block::Steps(steps) => steps
+            .into_iter()
+            .filter(is_taken)
+            .flat_map(|it| it.command)
+            .collect(),
+        Block::Commands(commands) => commands,
+    });
+    commands.collect()
 }
 
 /// Returns each challenge in which something is stuck, with its question.
@@ -25,8 +53,7 @@ fn incidents() -> impl Iterator<Item = (&'static str, Session, Question)> {
         "terminating-pvc",
     ];
     names.into_iter().map(|name| {
-        let source = Challenge::built_in(name).unwrap();
-        let mut session = Session::start(source, Lang::En).unwrap();
+        let mut session = start(name);
         if name == "blocked-drain" {
             run(&mut session, "kubectl drain node-a");
         }
@@ -40,19 +67,12 @@ fn the_buttons_of_why_solve_each_incident() {
     for (name, mut session, question) in incidents() {
         let answer = answer(&question);
         assert!(!answer.contains("such files"), "{answer}");
-        for block in serde_json::from_str::<Vec<Block>>(&answer).unwrap() {
-            let Block::Steps(steps) = block else { continue };
-            for command in steps
-                .iter()
-                .filter(|it| it.skips == 0)
-                .flat_map(|it| &it.command)
-            {
-                assert_eq!(
-                    run(&mut session, command).status,
-                    Status::Success,
-                    "{command}"
-                );
-            }
+        for command in buttons(&mut session) {
+            assert_eq!(
+                run(&mut session, &command).status,
+                Status::Success,
+                "{command}"
+            );
         }
         assert!(
             session.progress().is_solved(),
@@ -91,7 +111,7 @@ fn why_names_only_commands_that_the_playground_has() {
         .into_iter()
         .chain(faults)
     {
-        let mut session = Session::start(Challenge::built_in(name).unwrap(), Lang::En).unwrap();
+        let mut session = start(name);
         assert_ne!(run(&mut session, fault).status, Status::Failure, "{fault}");
         let question = run(&mut session, "kubectl why").question.unwrap();
         let answer = answer(&question);
@@ -102,12 +122,7 @@ fn why_names_only_commands_that_the_playground_has() {
         let mut blocks: Vec<Block> = serde_json::from_str(&answer).unwrap();
         // The commands that only read are last, but are about the state before the fix.
         blocks.rotate_right(1);
-        let commands = blocks.into_iter().flat_map(|block| match block {
-            Block::Text(_) => Vec::new(),
-            Block::Steps(steps) => steps.into_iter().flat_map(|it| it.command).collect(),
-            Block::Commands(commands) => commands,
-        });
-        for command in commands {
+        for command in commands(blocks, |_| true) {
             let output = run(&mut session, &command);
             if command.contains(" > ") {
                 assert!(!command.contains(" -A"), "{command}");
@@ -143,13 +158,62 @@ fn a_fix_is_preceded_by_the_pods_whose_files_are_on_no_volume() {
         ("blocked-drain", "db-0", "k drain node-a"),
         ("stuck-rollout", "deploy/web", "true"),
     ] {
-        let mut session = Session::start(Challenge::built_in(name).unwrap(), Lang::En).unwrap();
+        let mut session = start(name);
         let write = format!("k exec {pod} -- sh -c 'date > /tmp/a; date > /tmp/b; hostname'");
         let pod = run(&mut session, &write).text;
         run(&mut session, fault);
         let answer = answer(&run(&mut session, "kubectl why").question.unwrap());
         let expected = format!(r#"such files: default/{}"}},{{"Steps""#, pod.trim());
         assert!(answer.contains(&expected), "{answer}");
+    }
+}
+
+#[test]
+fn each_drain_leaves_its_budget_as_it_was() {
+    let mut session = start("blocked-drain");
+    let read = "k get pdb db -o jsonpath={.spec}";
+    for (node, limits) in [
+        ("node-a", "minAvailable: 100%"),
+        ("node-b", "minAvailable: null, maxUnavailable: 0"),
+    ] {
+        run(
+            &mut session,
+            &format!("k patch pdb db -p 'spec: {{{limits}}}'; k uncordon node-a; k drain {node}"),
+        );
+        let (before, commands) = (run(&mut session, read).text, buttons(&mut session));
+        assert_eq!(commands.len(), 4, "{commands:?}");
+        for command in commands {
+            assert_eq!(
+                run(&mut session, &command).status,
+                Status::Success,
+                "{command}"
+            );
+        }
+        assert_eq!(run(&mut session, read).text, before);
+    }
+}
+
+#[test]
+fn a_restart_does_not_wait_for_broken_hardware_elsewhere() {
+    for (name, fault, start_of_command) in [
+        (
+            "example",
+            "sim break zone-2; sim power-off zone-1",
+            "sim power-on zone-1 && sim power-off node-a",
+        ),
+        (
+            "quorum",
+            "k delete -f app.yaml; sed s/site-b/site-a/ app.yaml | k apply -f -; sleep 1m; sim break vpn; sim power-off worker-a",
+            "sim power-off worker-a && ",
+        ),
+    ] {
+        let mut session = start(name);
+        let output = run(&mut session, &format!("{fault}; sleep 10m; k why"));
+        let answer = answer(&output.question.unwrap());
+        assert!(
+            answer.contains(&format!("\"{start_of_command}")),
+            "{answer}"
+        );
     }
 }
 
@@ -188,8 +252,7 @@ fn every_other_fix_runs_too() {
 
 #[test]
 fn why_names_the_lost_zone_and_its_snapshot() {
-    let source = Challenge::built_in("lost-site").unwrap();
-    let mut session = Session::start(source, Lang::En).unwrap();
+    let mut session = start("lost-site");
     let taint =
         "kubectl taint node worker-b node.kubernetes.io/out-of-service=nodeshutdown:NoExecute";
     for line in ["true", taint] {

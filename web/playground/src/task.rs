@@ -154,7 +154,7 @@ fn hints(challenge: &Challenge, reasons: &Html, dispatch: &Callback<Action>, lan
     });
     let ontoggle = |event: Event| scroll_to(event.target_unchecked_into());
     html! {
-        <div class="hints">
+        <div class={classes!("hints", challenge.guided.then_some("guided"))}>
             for (summary, body) in hints.chain(solution) {
                 <details {ontoggle}><summary>{ summary }</summary>{ body }</details>
             }

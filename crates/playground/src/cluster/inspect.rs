@@ -3,6 +3,8 @@
 use super::Cluster;
 use crate::json::JsonExt;
 use crate::store::{Kind, OWNERS, selects};
+use serde_json::json;
+use std::collections::BTreeMap;
 use tsunagu_model::cluster::{PodId, VolumeId};
 use tsunagu_shell::{Data, Inode};
 
@@ -102,6 +104,19 @@ impl Cluster {
         budget.map(|it| &*it.key.name)
     }
 
+    /// Returns the value of [`crate::Question::budgets`].
+    pub(crate) fn budget_limits(&self) -> BTreeMap<String, String> {
+        let budgets = self.store.list(Kind::BUDGET).map(|it| {
+            let (min, max) = (it.at("/spec/minAvailable"), it.at("/spec/maxUnavailable"));
+            let limits = json!({"minAvailable": min, "maxUnavailable": max});
+            (
+                format!("{}/pdb/{}", it.key.namespace, it.key.name),
+                limits.to_string(),
+            )
+        });
+        budgets.collect()
+    }
+
     /// Returns the files that pods have outside PVs, pod by pod and volume by volume.
     #[must_use]
     pub fn pod_files(&self) -> Vec<PodFile<'_>> {
@@ -111,7 +126,9 @@ impl Cluster {
             for volume in volumes {
                 let mut types = ["emptyDir", "hostPath", "nfs"].into_iter();
                 if let Some(source) = types.find(|it| volume.get(it).is_some())
-                    && let Some(root) = self.runtime.mounted(pod, volume.text("/name"))
+                    && let Some(root) =
+                        self.runtime
+                            .volume_root(&self.world, pod, volume.text("/name"))
                 {
                     sources.push((Some(source), root.files()));
                 }

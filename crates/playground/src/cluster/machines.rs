@@ -81,6 +81,10 @@ impl Cluster {
         for id in Vec::from_iter(volumes.filter(|it| self.zone_of(*it) == Some(domain))) {
             self.runtime.destroy(&self.world, id);
         }
+        let nodes = &self.runtime.domains.placement().nodes;
+        for node in nodes.iter().filter(|it| it.zone == domain) {
+            self.runtime.disks.remove(&*node.name);
+        }
     }
 
     /// Returns the zone of a disk, if only nodes of that zone can use it.

@@ -472,6 +472,7 @@ impl Kubectl<'_, '_> {
                 yaml::list(items)
             ),
             repairs: self.cluster.domains().repairs(),
+            budgets: self.cluster.budget_limits(),
             pods_with_ephemeral_files: self.cluster.pods_with_ephemeral_files(),
             is_driver_failing: self.cluster.is_driver_failing(),
             namespace: (!targets.all_namespaces).then(|| self.namespace().into()),

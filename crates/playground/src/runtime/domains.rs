@@ -2,7 +2,7 @@
 //! `quorum` simulator decides who leads, and which members serve requests.
 
 use crate::placement::{Machine, Placement};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::World;
@@ -150,13 +150,23 @@ impl FailureDomains {
             .filter(move |it| !self.has(it, supply))
     }
 
-    /// Returns the commands that repair the failed domains other than nodes.
-    pub(crate) fn repairs(&self) -> Vec<String> {
+    /// Returns the value of [`crate::Question::repairs`].
+    pub(crate) fn repairs(&self) -> BTreeMap<String, Vec<String>> {
+        let nodes = self.placement.nodes.iter();
+        nodes
+            .map(|it| (it.name.clone(), self.repairs_of(&it.dependencies())))
+            .collect()
+    }
+
+    fn repairs_of(&self, domains: &[&str]) -> Vec<String> {
+        let is_repairable_link =
+            |name: &str| self.placement.links.contains_key(name) && !self.broken.contains(name);
         let off = self
             .failures(Supply::Power)
             .filter(|it| !self.placement.links.contains_key(*it));
         off.map(|it| ("power-on", it))
             .chain(self.failures(Supply::Network).map(|it| ("connect", it)))
+            .filter(|(_, name)| domains.contains(name) || is_repairable_link(name))
             .filter(|(_, name)| self.placement.nodes.iter().all(|it| it.name != *name))
             .map(|(verb, name)| format!("sim {verb} {name}"))
             .collect()

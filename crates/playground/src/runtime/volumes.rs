@@ -114,6 +114,13 @@ pub(super) fn pod_directory(pod: &Object) -> String {
     format!("/var/lib/kubelet/pods/{}", pod.uid())
 }
 
+fn volume_directory(pod: &Object, plugin: &str, name: &str) -> String {
+    format!(
+        "{}/volumes/kubernetes.io~{plugin}/{name}",
+        pod_directory(pod)
+    )
+}
+
 impl Runtime {
     pub(crate) fn source(&self, volume: VolumeId) -> Option<&Source> {
         self.sources.get(&volume)
@@ -281,9 +288,17 @@ impl Runtime {
             .map(|(_, disk)| disk)
     }
 
-    /// Returns the root directory of a volume of a pod, while it is mounted.
-    pub(crate) fn mounted(&self, pod: PodId, volume: &str) -> Option<&Inode> {
-        let Location { mount, .. } = self.sandboxes.get(&pod)?.volumes.as_ref()?.get(volume)?;
+    /// Returns the root directory of a volume of a pod, while it is mounted. An emptyDir also stays
+    /// on the disk of a node that is off.
+    pub(crate) fn volume_root(&self, world: &World, pod: PodId, volume: &str) -> Option<&Inode> {
+        let sandbox = self.sandboxes.get(&pod)?;
+        let Some(mounted) = &sandbox.volumes else {
+            let disk = self
+                .disks
+                .get(&node_disk(world, world.pod(pod)?.node_id()?))?;
+            return disk.get(&volume_directory(&sandbox.pod, "empty-dir", volume));
+        };
+        let Location { mount, .. } = mounted.get(volume)?;
         self.disks.get(&mount.disk)?.get(&mount.source)
     }
 
@@ -663,11 +678,7 @@ impl Mounter<'_> {
     }
 
     fn directory(&self, plugin: &str) -> String {
-        format!(
-            "{}/volumes/kubernetes.io~{plugin}/{}",
-            pod_directory(self.pod),
-            self.name
-        )
+        volume_directory(self.pod, plugin, &self.name)
     }
 
     fn now(&self) -> u64 {

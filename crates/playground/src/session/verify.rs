@@ -32,7 +32,7 @@ impl Session {
                 || challenge
                     .checks
                     .get(entry.steps_done)
-                    .is_some_and(|it| !it.seen.is_empty() && entry.output.text.contains(&it.seen))
+                    .is_some_and(|it| !it.seen.is_empty() && it.is_seen_in(&entry.transcript()))
         };
         if let Some((line, entry)) = results.find(|it| !is_expected(it.1)) {
             let output = &entry.output.text;

@@ -351,6 +351,26 @@ fn a_file_that_ends_with_its_pod_is_remembered_until_the_next_change() {
 }
 
 #[test]
+fn an_empty_dir_outlasts_a_power_cut_but_not_its_pod_or_zone() {
+    let lines = [
+        "k patch sts db -p 'spec: {template: {spec: {volumes: [{name: t, emptyDir: {}}], containers: [{name: db, volumeMounts: [{name: t, mountPath: /v}]}]}}}'",
+        "k exec db-0 -- mv /data/orders.txt /v",
+        "sim power-off node-a; sleep 10m",
+    ];
+    let mut session = play("blocked-drain", &lines);
+    assert_eq!(session.terminal().cluster().pod_files().len(), 1);
+    for end in [
+        "sim power-on node-a; sleep 3m",
+        "sim break zone-1; sleep 10m",
+    ] {
+        session.push(Input::Run(end.into()));
+        assert_eq!(session.lost_files().len(), 1, "{end}");
+        assert!(session.progress().loss.is_some(), "{end}");
+        session.undo();
+    }
+}
+
+#[test]
 fn a_directory_of_the_node_is_no_substitute_for_a_pvc() {
     let patch = "k patch deploy web --type=json -p '[{op: replace, path: /spec/template/spec/volumes/0, value: {name: data, hostPath: {path: /mnt}}}]'";
     let lines = [
@@ -487,6 +507,19 @@ fn the_steps_of_a_guided_challenge_count_in_order() {
 }
 
 #[test]
+fn the_lost_file_has_to_be_read_in_the_pod() {
+    let steps = start("first-volume").challenge().solution.clone();
+    for (first, second, done) in [
+        ("true", "cat /data/note.txt", 2),
+        ("true", "k exec deploy/notes -- ls /data/note.txt", 3),
+        ("k exec -it deploy/notes -- sh", "cat /data/note.txt", 3),
+    ] {
+        let session = play("first-volume", &[&steps[0], &steps[1], first, second]);
+        assert_eq!(session.progress().leading(), done, "{first}; {second}");
+    }
+}
+
+#[test]
 fn a_draft_waits_for_the_step_of_its_file() {
     let session = play(
         "first-volume",
@@ -557,7 +590,7 @@ fn an_author_is_told_what_is_wrong() {
             "prints: [a]",
             "a is not listed in data",
         ),
-        ("prints: [first.txt]", "seen: a", "need guided"),
+        ("prints: [first.txt]", "seen: [a]", "need guided"),
         ("hints:", "switches: [a]\nhints:", "has no a"),
         (
             "hints:",

@@ -6,7 +6,7 @@
 # edit      runs `kubectl edit`, and presses "Save and close"
 # from, to  first replaces the last occurrence of a text in the editor
 
-first-volume: [{hint: 1}, {hint: 2}, {hint: 3, fails: cat}, {hint: 4}, {hint: 5}, {hint: 6}, {hint: 7}]
+first-volume: [{hint: 1}, {hint: 2}, {hint: 3, fails: cat}, {hint: 4}, {hint: 5}, {hint: 6}, {hint: 7}, {hint: 8}]
 
 pending-pvc:
   - hint: 1

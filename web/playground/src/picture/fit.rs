@@ -11,8 +11,8 @@ const SCALES: [f64; 12] = [
     3.2, 2.6, 2.1, 1.75, 1.5, 1.3, 1.15, 1.0, 0.92, 0.85, 0.78, 0.7,
 ];
 
-/// Sets `--scale` on the child of `viewport` after each render and resize, to the largest at which it
-/// fits. Returns the width of the viewport in pixels, once it has been shown.
+/// Sets `--scale` on the child of `viewport` whenever its contents or its size change, to the largest
+/// at which it fits. Returns the width of the viewport in pixels, once it has been shown.
 #[hook]
 pub(super) fn use_fit(viewport: &NodeRef) -> Option<usize> {
     let width = use_state_eq(|| None);
@@ -50,7 +50,7 @@ pub(super) fn use_fit(viewport: &NodeRef) -> Option<usize> {
     *width
 }
 
-/// Returns the width, the height and the number of pods and disks of the viewport and of each row.
+/// Returns the width, the height and the number of objects of the viewport and of each row.
 fn sizes(viewport: &HtmlElement) -> Option<Vec<(i32, i32, u32)>> {
     let rows = successors(
         viewport.first_element_child()?.first_element_child(),
@@ -62,7 +62,7 @@ fn sizes(viewport: &HtmlElement) -> Option<Vec<(i32, i32, u32)>> {
             (
                 it.client_width(),
                 it.client_height(),
-                it.query_selector_all(".slot, .storage")
+                it.query_selector_all(".machine, .slot, .storage")
                     .map_or(0, |it| it.length()),
             )
         })
