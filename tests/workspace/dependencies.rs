@@ -25,6 +25,7 @@ const INPUT: &[&str] = &[
     "crates/parser",
     "crates/convert",
     "crates/shell",
+    "crates/protocol",
     "crates/playground",
 ];
 const CLI: &[&str] = &[

@@ -4,10 +4,10 @@ pub(crate) mod data;
 
 use crate::placement::Placement;
 use crate::scenario::Scenario;
-use crate::terminal::{Status, Terminal};
-use crate::{limits, yaml};
-use serde::Deserialize;
+use crate::terminal::Terminal;
+use crate::{Difficulty, Input, Progress, Status, limits, yaml};
 use serde::de::{self, MapAccess, Visitor, value::MapAccessDeserializer};
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::fmt;
 use tsunagu_i18n::{Lang, Text, localized};
@@ -73,7 +73,7 @@ pub struct Challenge {
     pub files: BTreeMap<String, String>,
     /// The commands that lead to the starting state.
     #[serde(default)]
-    pub setup: Vec<String>,
+    pub setup: Vec<ScriptStep>,
     /// The names of the files that the setup has written in the cluster, and that must not be lost.
     #[serde(default)]
     pub data: Vec<String>,
@@ -97,24 +97,78 @@ pub struct Challenge {
     pub hints: Vec<Prose>,
     /// Commands that reach the goal.
     #[serde(default)]
-    pub solution: Vec<String>,
+    pub solution: Vec<ScriptStep>,
     /// Plausible commands that lose data.
     #[serde(default)]
-    pub mistake: Vec<String>,
+    pub mistake: Vec<ScriptStep>,
     /// What the reader is told at the end.
     pub debrief: Option<Debrief>,
 }
 
-/// How hard a challenge is.
-#[derive(Clone, Copy, Debug, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub enum Difficulty {
-    /// It needs only the challenges before it.
-    Easy,
-    /// It needs a field or a command that the reader has to find.
-    Medium,
-    /// It needs several steps in the right order.
-    Hard,
+/// An item of a setup, a solution or a mistake.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(
+    untagged,
+    deny_unknown_fields,
+    expecting = "expected a command, or one of {try: …}, {aside: …}, {file: …, text: …} and {press: ctrl-c or ctrl-d}"
+)]
+pub enum ScriptStep {
+    /// Types lines that must succeed.
+    Run(String),
+    /// Types lines that may fail.
+    Try {
+        /// The lines.
+        r#try: String,
+    },
+    /// Runs a command that may fail in a second shell, whatever the terminal is doing.
+    Aside {
+        /// The command.
+        aside: String,
+    },
+    /// Saves a file in the editor.
+    Save {
+        /// Its name.
+        file: String,
+        /// Its contents.
+        text: String,
+    },
+    /// Presses a key.
+    Press {
+        /// The key.
+        press: ControlKey,
+    },
+}
+
+/// A key that a [`ScriptStep`] can press.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum ControlKey {
+    /// Interrupts.
+    CtrlC,
+    /// Ends the input.
+    CtrlD,
+}
+
+impl ScriptStep {
+    /// Returns what a reader would do.
+    #[must_use]
+    pub fn input(&self) -> Input {
+        match self.clone() {
+            ScriptStep::Run(line) | ScriptStep::Try { r#try: line } => Input::Run(line),
+            ScriptStep::Aside { aside } => Input::Click(aside),
+            ScriptStep::Save { file, text } => Input::Save(file, text),
+            ScriptStep::Press {
+                press: ControlKey::CtrlC,
+            } => Input::Interrupt,
+            ScriptStep::Press {
+                press: ControlKey::CtrlD,
+            } => Input::EndOfFile,
+        }
+    }
+
+    pub(crate) fn allows(&self, status: Status) -> bool {
+        status == Status::Success || !matches!(self, ScriptStep::Run(_) | ScriptStep::Save { .. })
+    }
 }
 
 /// One condition of a goal.
@@ -172,37 +226,6 @@ pub struct Debrief {
 #[derive(Debug)]
 pub struct Prose(Text);
 
-/// How close a cluster is to the goal of a [`Challenge`].
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Progress {
-    /// Whether each check passes. None does while data is lost.
-    pub passed: Vec<bool>,
-    /// Describes the data that is gone, so that the goal is out of reach.
-    pub loss: Option<String>,
-    /// The text of the [`Trap`] by which every check has been passed.
-    pub trap: Option<String>,
-}
-
-impl Progress {
-    /// Returns whether there are checks, and all of them pass without a trap.
-    #[must_use]
-    pub fn is_solved(&self) -> bool {
-        !self.passed.is_empty() && self.leading() == self.passed.len() && self.trap.is_none()
-    }
-
-    /// Returns the number of checks that pass.
-    #[must_use]
-    pub fn count(&self) -> usize {
-        self.passed.iter().filter(|it| **it).count()
-    }
-
-    /// Returns the number of checks before the first one that fails.
-    #[must_use]
-    pub fn leading(&self) -> usize {
-        self.passed.iter().take_while(|it| **it).count()
-    }
-}
-
 impl Challenge {
     /// Returns the source of the [`INTRO`], or of one of the [`FREE_PLAY`] and the [`CHALLENGES`].
     #[must_use]
@@ -216,12 +239,26 @@ impl Challenge {
     /// # Errors
     /// Returns the place and the reason if the text is not in the format, or exceeds the [`limits`].
     pub fn parse(text: &str) -> Result<Challenge, String> {
-        let challenge: Challenge = yaml::parse(text)?;
-        if challenge.checks.len() + challenge.traps.len() > limits::CHECKS {
+        if text.len() > limits::CHALLENGE_BYTES {
             return Err(format!(
-                "checks and traps: there are more than {}",
-                limits::CHECKS
+                "the file has more than {} bytes",
+                limits::CHALLENGE_BYTES
             ));
+        }
+        let challenge: Challenge = yaml::parse(text)?;
+        for (key, count, limit) in [
+            (
+                "checks and traps",
+                challenge.checks.len() + challenge.traps.len(),
+                limits::CHECKS,
+            ),
+            ("hints", challenge.hints.len(), limits::HINTS),
+            ("switches", challenge.switches.len(), limits::DOMAINS),
+            ("solution", challenge.solution.len(), limits::SOLUTION_STEPS),
+        ] {
+            if count > limit {
+                return Err(format!("{key}: there are more than {limit}"));
+            }
         }
         for check in &challenge.checks {
             if let Some(name) = check.prints.iter().find(|it| !challenge.data.contains(it)) {
@@ -259,13 +296,13 @@ impl Challenge {
                 return Err(format!("files: {}", output.text));
             }
         }
-        for line in &self.setup {
-            let output = terminal.run(line);
-            if output.status != Status::Success {
-                return Err(format!("setup: {line}\n{}", output.text));
+        for step in &self.setup {
+            let output = terminal.perform(&step.input());
+            if !step.allows(output.status) {
+                return Err(format!("setup: {}\n{}", step.input().line(), output.text));
             }
         }
-        if terminal.is_at_prompt() && !terminal.is_remote() {
+        if terminal.is_idle() {
             // The setup would give the answer away.
             terminal.run("history -c");
         }
@@ -329,7 +366,16 @@ impl Prose {
 // `#[serde(untagged)]` would report a misspelled key without its name or its line.
 impl<'de> Deserialize<'de> for Prose {
     fn deserialize<D: de::Deserializer<'de>>(deserializer: D) -> Result<Prose, D::Error> {
-        deserializer.deserialize_any(ProseVisitor)
+        let prose = deserializer.deserialize_any(ProseVisitor)?;
+        let (characters, spans) = (limits::PROSE_CHARACTERS, limits::CODE_SPANS);
+        let fits =
+            |it: &str| it.chars().count() <= characters && it.matches('`').count() <= 2 * spans;
+        if fits(&prose.0.en) && fits(&prose.0.ja) {
+            return Ok(prose);
+        }
+        Err(de::Error::custom(format!(
+            "a text can have at most {characters} characters and {spans} spans of code"
+        )))
     }
 }
 

@@ -22,6 +22,7 @@ mod json;
 mod kubectl;
 pub mod limits;
 mod notes;
+pub mod packing;
 mod placement;
 mod runtime;
 mod scenario;
@@ -36,16 +37,19 @@ mod workspace;
 mod yaml;
 
 pub use challenge::{
-    CHALLENGES, Challenge, Check, Debrief, Difficulty, FREE_PLAY, INTRO, Progress, Prose, TEMPLATE,
-    Trap,
+    CHALLENGES, Challenge, Check, ControlKey, Debrief, FREE_PLAY, INTRO, Prose, ScriptStep,
+    TEMPLATE, Trap,
 };
 pub use cluster::{Cluster, PodFile, STORAGE_CLASSES, SandboxOwner, Snapshot};
 pub use placement::{Machine, Placement};
 pub use runtime::{FailureDomains, Supply};
 pub use scenario::Scenario;
-pub use session::{Entry, Input, Session};
+pub use session::{Entry, Session};
 pub use store::schema;
-pub use terminal::{Output, Status, Terminal};
+pub use terminal::{Output, Terminal};
+pub use tsunagu_protocol::{
+    Block, Difficulty, Draft, FORMAT_VERSION, Input, Progress, Status, Step,
+};
 pub use tsunagu_shell::{Data, Inode};
-pub use why::{Block, Question, Step};
-pub use workspace::{Draft, FORMAT_VERSION, Link, Work, Workspace};
+pub use why::Question;
+pub use workspace::{Link, Work, Workspace, mentions_secret};

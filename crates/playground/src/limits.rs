@@ -2,11 +2,10 @@
 //! [`tsunagu_shell::limits`].
 
 use tsunagu_model::time::Millis;
+pub use tsunagu_protocol::FILE_BYTES;
 
 /// The size of one object as JSON, in bytes.
 pub const OBJECT_BYTES: usize = 32_000;
-/// The size of a paste, of a file in the editor, and of the manifests of one command, in bytes.
-pub const FILE_BYTES: usize = 64_000;
 /// The size of a command's output, and of all inputs and outputs of a session, in bytes.
 pub const TEXT_BYTES: usize = 1_000_000;
 /// How much of a container's log is kept at least, in bytes.
@@ -27,6 +26,16 @@ pub const INPUT_STEPS: u64 = 3_000_000;
 pub const WRITES: u64 = 5_000;
 /// The number of checks and traps in a challenge.
 pub const CHECKS: usize = 10;
+/// The size of a challenge file, in bytes.
+pub const CHALLENGE_BYTES: usize = 256_000;
+/// The number of its hints.
+pub const HINTS: usize = 10;
+/// The number of steps in its solution.
+pub const SOLUTION_STEPS: usize = 100;
+/// The length of each of its texts.
+pub const PROSE_CHARACTERS: usize = 2_000;
+/// The number of spans of code in each of them.
+pub const CODE_SPANS: usize = 20;
 /// The work after which a check fails.
 pub const CHECK_STEPS: u64 = INPUT_STEPS / CHECKS as u64;
 /// The number of vanished files of pods for which the picture looks for a copy.

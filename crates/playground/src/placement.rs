@@ -1,7 +1,7 @@
 //! The machines of a cluster, and the failure domains that they share.
 
 use crate::limits;
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use tsunagu_model::cluster::World;
 use tsunagu_model::names::Name;
@@ -10,7 +10,7 @@ use tsunagu_model::names::Name;
 pub(crate) const WORKSTATION: &str = "workstation";
 
 /// The nodes of a cluster, and the links between its zones. Each name is a failure domain.
-#[derive(Clone, Debug, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Placement {
     /// The index of a node is its ID in the model. The reader's shell is in the zone of the first.
@@ -21,7 +21,7 @@ pub struct Placement {
 }
 
 /// A node of a [`Placement`].
-#[derive(Clone, Debug, Default, Deserialize)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub struct Machine {
     /// The name of the Node.

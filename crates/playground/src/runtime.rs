@@ -261,11 +261,9 @@ impl Runtime {
         self.disks.get(WORKSTATION)?.get(HOME)
     }
 
-    /// Returns the pods that have a sandbox, each with its `spec.volumes`.
-    pub(crate) fn pod_volumes(&self) -> impl Iterator<Item = (PodId, &[serde_json::Value])> {
-        self.sandboxes
-            .iter()
-            .map(|(id, it)| (*id, it.pod.items("/spec/volumes")))
+    /// Returns the pods that are on a node, as its kubelet knows them.
+    pub(crate) fn pods(&self) -> impl Iterator<Item = (PodId, &crate::store::Object)> {
+        self.sandboxes.iter().map(|(id, it)| (*id, &it.pod))
     }
 
     /// Returns the files that the containers of a pod have written outside any volume.

@@ -2,11 +2,11 @@
 
 use crate::placement::Placement;
 use crate::yaml::built_in;
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// A built-in cluster other than the default one.
-#[derive(Clone, Copy, Debug, Deserialize)]
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Scenario {
     /// gVisor nodes with Agent Sandbox, as in the guide to late binding.

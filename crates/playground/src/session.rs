@@ -1,46 +1,18 @@
 //! The inputs of a reader and their results. Undo, the clock and links all replay them.
 
+mod draft;
+mod proposal;
 mod verify;
 
-use crate::challenge::{Challenge, Progress, data};
+use crate::challenge::{Challenge, ScriptStep, data};
 use crate::cluster::PodFile;
-use crate::limits;
-use crate::terminal::{Output, Status, Terminal};
-use base64::Engine;
-use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use miniz_oxide::{deflate, inflate};
-use serde::{Deserialize, Serialize};
+use crate::terminal::{Output, Terminal};
+use crate::{Input, Progress, Status, limits, packing};
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
 use tsunagu_model::time::Millis;
-
-/// Something that the reader did.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub enum Input {
-    /// Typed or pasted this text, and pressed Enter.
-    Run(String),
-    /// Pressed a button for this command, which does not go through the terminal's shell.
-    Click(String),
-    /// Pressed Ctrl-C.
-    Interrupt,
-    /// Pressed Ctrl-D.
-    EndOfFile,
-    /// Saved the file with this name and these contents.
-    Save(String, String),
-}
-
-impl Input {
-    /// Returns its size in bytes.
-    fn size(&self) -> usize {
-        match self {
-            Input::Run(text) | Input::Click(text) => text.len(),
-            Input::Save(name, text) => name.len() + text.len(),
-            Input::Interrupt | Input::EndOfFile => 0,
-        }
-    }
-}
 
 /// An input and its result.
 #[derive(Clone)]
@@ -64,10 +36,7 @@ pub struct Entry {
 
 impl Entry {
     fn transcript(&self) -> String {
-        let line = match &self.input {
-            Input::Run(line) | Input::Click(line) => line.as_str(),
-            _ => "",
-        };
+        let line = self.input.line();
         format!("{} {line}\n{}", self.prompt, self.output.text)
     }
 }
@@ -119,16 +88,17 @@ impl Session {
         }
     }
 
-    /// Replays the result of [`Session::encode`] on a new session. Returns `None` if it is damaged,
-    /// if it exceeds the [`limits`], or once `is_overdue`, which is called before each input.
-    pub fn replay(mut self, code: &str, is_overdue: impl Fn() -> bool) -> Option<Session> {
-        let compressed = URL_SAFE_NO_PAD.decode(code).ok()?;
-        let json = inflate::decompress_to_vec_zlib_with_limit(&compressed, 2 * limits::TEXT_BYTES);
+    /// Replays the result of [`Session::encode`] on a new session, for as long as `proceeds`, which
+    /// gets the number of each input, from 1. Returns `None` if it is damaged or exceeds the [`limits`].
+    pub fn replay(mut self, code: &str, proceeds: impl Fn(usize) -> bool) -> Option<Session> {
         let (inputs, end, moment): (Vec<(Millis, Input)>, Millis, Moment) =
-            serde_json::from_slice(&json.ok()?).ok()?;
-        for (time, input) in inputs {
+            serde_json::from_str(&packing::unpack(code)?).ok()?;
+        for (number, (time, input)) in (1..).zip(inputs) {
             self.pass_time(|terminal| terminal.cluster.advance_to(time));
-            if self.is_full() || is_overdue() {
+            if !proceeds(number) {
+                return Some(self);
+            }
+            if self.is_full() {
                 return None;
             }
             self.record(input);
@@ -149,8 +119,7 @@ impl Session {
         let inputs = Vec::from_iter(session.entries.iter().map(|it| (it.started_at, &it.input)));
         let end = session.moments[session.moments.len() - 1].1;
         let json = serde_json::json!([inputs, end, session.moments[session.position]]).to_string();
-        let compressed = deflate::compress_to_vec_zlib(json.as_bytes(), 6);
-        URL_SAFE_NO_PAD.encode(compressed)
+        packing::pack(&json)
     }
 
     /// Forgets everything after the current moment.
@@ -271,6 +240,30 @@ impl Session {
             .collect()
     }
 
+    /// Returns the number of commands that have changed something. Edits of files do not count.
+    #[must_use]
+    pub fn changing_commands(&self) -> usize {
+        let is_change = |it: &Rc<Entry>| it.is_change && !matches!(it.input, Input::Save(..));
+        let commands = self.entries().chunk_by(|_, next| !next.is_command);
+        commands.filter(|it| it.iter().any(is_change)).count()
+    }
+
+    /// Returns the [`Session::changing_commands`] of the challenge's solution, if that solves it.
+    #[must_use]
+    pub fn par(&self) -> Option<usize> {
+        let end = self.play(&self.challenge.solution);
+        end.progress().is_solved().then(|| end.changing_commands())
+    }
+
+    /// Returns a session with only these steps.
+    fn play(&self, steps: &[ScriptStep]) -> Session {
+        let mut session = self.clone();
+        session.seek(0);
+        session.truncate();
+        steps.iter().for_each(|it| session.push(it.input()));
+        session
+    }
+
     /// Returns the simulated time since the end of the setup.
     #[must_use]
     pub fn elapsed(&self) -> Millis {
@@ -343,12 +336,7 @@ impl Session {
         let terminal = Rc::make_mut(&mut self.terminal);
         let prompt = terminal.prompt();
         let is_command = terminal.is_at_prompt() || matches!(input, Input::Click(_));
-        let mut output = match &input {
-            Input::Run(text) => terminal.execute(text),
-            Input::Click(command) => terminal.execute_aside(command),
-            Input::Interrupt | Input::EndOfFile => terminal.press(input == Input::EndOfFile),
-            Input::Save(name, text) => terminal.write_file(name, text),
-        };
+        let mut output = terminal.receive(&input);
         output.text += &(refusals + &terminal.take_notes());
         let after = self.terminal.clone();
         // The clock can be dragged into a command that only waits, such as `sleep`.

@@ -6,11 +6,11 @@ mod workstation;
 use crate::cluster::Cluster;
 use crate::error::{Error, Result, check_size, describe_abort};
 use crate::kubectl::{Client, Formatter};
-use crate::limits;
 use crate::placement::Placement;
 use crate::runtime::{HOME, Place, Process, from_unix};
 use crate::store::{Kind, validate};
 use crate::why::Question;
+use crate::{Input, Status, limits};
 use std::collections::BTreeMap;
 use tsunagu_i18n::{Lang, Text, localized};
 use tsunagu_model::cluster::{Event, World};
@@ -45,21 +45,6 @@ pub struct Output {
     pub status: Status,
     /// For `kubectl why`, the input for the diagnosis, which this crate does not include.
     pub question: Option<Question>,
-}
-
-/// How a command ended.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, strum::Display)]
-#[strum(serialize_all = "kebab-case")]
-pub enum Status {
-    /// With exit code 0, or it is waiting for more input.
-    #[default]
-    Success,
-    /// With another exit code. It may have changed something.
-    Failure,
-    /// It was still waiting, and was stopped as if by Ctrl-C.
-    Interrupted,
-    /// It needs something that is not simulated, and has changed nothing.
-    NotSimulated,
 }
 
 impl Output {
@@ -153,7 +138,9 @@ impl Terminal {
         self.client.namespace.as_deref().unwrap_or("default")
     }
 
-    pub(crate) fn lang(&self) -> Lang {
+    /// Returns the language of the messages that the real programs do not have.
+    #[must_use]
+    pub fn lang(&self) -> Lang {
         self.cluster.runtime.lang
     }
 
@@ -262,6 +249,12 @@ impl Terminal {
         self.foreground().1 != Place::Workstation
     }
 
+    /// Returns whether the workstation's own shell is waiting for a new command.
+    #[must_use]
+    pub fn is_idle(&self) -> bool {
+        self.is_at_prompt() && !self.is_remote()
+    }
+
     /// Returns the prompt: `$` on the workstation, one such as `db-0:/data #` elsewhere, and `>`
     /// if a command or a program is waiting for more lines.
     #[must_use]
@@ -288,9 +281,16 @@ impl Terminal {
     /// Types one or more lines, up to the first that is not simulated. After each command that
     /// changes the cluster, the clock runs up to the next long wait.
     pub fn run(&mut self, text: &str) -> Output {
+        self.perform(&Input::Run(text.into()))
+    }
+
+    /// Like [`Terminal::run`], for any input.
+    pub(crate) fn perform(&mut self, input: &Input) -> Output {
         let changes = self.cluster.changes();
-        let mut output = self.execute(text);
-        self.catch_up(changes);
+        let mut output = self.receive(input);
+        if !matches!(input, Input::Save(..)) {
+            self.catch_up(changes);
+        }
         output.text += &self.take_notes();
         output
     }
@@ -301,8 +301,17 @@ impl Terminal {
         self.cluster.runtime.notes.take(lang)
     }
 
-    /// Like [`Terminal::run`], but stops the clock when the last command exits.
-    pub(crate) fn execute(&mut self, text: &str) -> Output {
+    /// Like [`Terminal::perform`], but stops the clock when the last command exits.
+    pub(crate) fn receive(&mut self, input: &Input) -> Output {
+        match input {
+            Input::Run(text) => self.execute(text),
+            Input::Click(command) => self.execute_aside(command),
+            Input::Interrupt | Input::EndOfFile => self.press(*input == Input::EndOfFile),
+            Input::Save(name, text) => self.write_file(name, text),
+        }
+    }
+
+    fn execute(&mut self, text: &str) -> Output {
         let mut output = Output::default();
         let mut changes = self.cluster.changes();
         self.limited(|terminal| {
@@ -337,7 +346,7 @@ impl Terminal {
     }
 
     /// Runs a command in a shell of its own on the workstation, whatever the terminal is doing.
-    pub(crate) fn execute_aside(&mut self, command: &str) -> Output {
+    fn execute_aside(&mut self, command: &str) -> Output {
         let mut output = Output::default();
         self.limited(|terminal| {
             terminal.transact(&mut output, |terminal, output| {
@@ -374,7 +383,7 @@ impl Terminal {
     }
 
     /// Presses Ctrl-C, or Ctrl-D if `is_end_of_file`.
-    pub(crate) fn press(&mut self, is_end_of_file: bool) -> Output {
+    fn press(&mut self, is_end_of_file: bool) -> Output {
         let mut output = Output::default();
         self.limited(|terminal| {
             terminal.transact(&mut output, |terminal, output| {

@@ -1,4 +1,4 @@
-//! The request and the result of `kubectl why`. The diagnosis itself is not in this crate.
+//! The request of `kubectl why`. The diagnosis itself is not in this crate.
 
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -20,28 +20,4 @@ pub struct Question {
     pub budgets: BTreeMap<String, String>,
     /// The pods that have files in a container or an emptyDir, as `namespace/name`.
     pub pods_with_ephemeral_files: Vec<String>,
-}
-
-/// A part of the answer to a [`Question`].
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub enum Block {
-    /// A paragraph, in which backticks mark code.
-    Text(String),
-    /// Steps that are safe only in this order.
-    Steps(Vec<Step>),
-    /// Commands that can be run at any time, and repeated.
-    Commands(Vec<String>),
-}
-
-/// A step of a fix.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Step {
-    /// The instruction and its cautions, in reading order.
-    pub text: String,
-    /// The command that carries it out. Without one, the reader has to do it by hand.
-    pub command: Option<String>,
-    /// Lines for a manifest.
-    pub yaml: Option<String>,
-    /// How many of the next steps are the alternative to this one.
-    pub skips: usize,
 }

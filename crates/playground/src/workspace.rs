@@ -1,15 +1,11 @@
 //! A session together with what the reader has typed, which no rewind takes back.
 
-use crate::limits;
 use crate::runtime::editor;
-use crate::session::{Input, Session};
+use crate::session::Session;
+use crate::{Draft, FORMAT_VERSION, Input, limits};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::rc::Rc;
-
-/// The version of links and of saved work. Raise it when the same inputs come to mean something
-/// else, such as after a change to the setup of a challenge.
-pub const FORMAT_VERSION: u32 = 4;
 
 /// What is saved of a [`Workspace`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -25,15 +21,6 @@ pub struct Work {
     pub history: Vec<Rc<str>>,
     /// The text at the prompt.
     pub line: String,
-}
-
-/// What was last typed in a file.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Draft {
-    text: Rc<str>,
-    /// The number of entries after which a command had changed the file. The draft applies only
-    /// before that.
-    until: Option<usize>,
 }
 
 /// Everything that the reader has done in one challenge.
@@ -195,9 +182,9 @@ impl Workspace {
         true
     }
 
-    /// Makes a link.
+    /// Returns the session up to the current moment with the drafts saved, and whether it has them all.
     #[must_use]
-    pub fn link(&self) -> Link {
+    pub fn with_drafts(&self) -> (Session, bool) {
         let mut session = Session::clone(&self.session);
         let drafts = self.unsaved(&session.terminal().files()).into_iter();
         let is_complete = drafts
@@ -205,6 +192,13 @@ impl Workspace {
             .count()
             == 0;
         session.truncate();
+        (session, is_complete)
+    }
+
+    /// Makes a link.
+    #[must_use]
+    pub fn link(&self) -> Link {
+        let (session, is_complete) = self.with_drafts();
         let mut texts = String::new();
         for entry in session.entries() {
             if let Input::Run(text) | Input::Click(text) | Input::Save(_, text) = &entry.input {
@@ -213,15 +207,22 @@ impl Workspace {
         }
         Link {
             steps: session.encode(),
-            has_secret: texts.replace("\\\n", "").lines().any(mentions_secret),
+            has_secret: mentions_secret(&texts),
             is_complete,
         }
     }
 }
 
-/// Returns whether a line is from the manifest of a Secret, or has a command that can write one.
-fn mentions_secret(line: &str) -> bool {
-    let words = Vec::from_iter(line.split(|it: char| !it.is_ascii_alphanumeric()));
-    let has = |any: &[&str]| words.iter().any(|it| any.contains(it));
-    has(&["Secret"]) || has(&["secret", "secrets"]) && has(&["create", "patch", "edit"])
+/// Returns whether a text has the manifest of a Secret, or a command that can write one.
+#[must_use]
+pub fn mentions_secret(text: &str) -> bool {
+    // In a challenge file, a quoted command can have its line breaks escaped.
+    text.replace("\\n", " ")
+        .replace("\\\n", "")
+        .lines()
+        .any(|line| {
+            let words = Vec::from_iter(line.split(|it: char| !it.is_ascii_alphanumeric()));
+            let has = |any: &[&str]| words.iter().any(|it| any.contains(it));
+            has(&["Secret"]) || has(&["secret", "secrets"]) && has(&["create", "patch", "edit"])
+        })
 }

@@ -1,4 +1,4 @@
-//! Reads files with one YAML document.
+//! Reads and writes files with one YAML document.
 
 use serde::de::DeserializeOwned;
 use serde_path_to_error::Segment;
@@ -26,4 +26,10 @@ pub(crate) fn parse<T: DeserializeOwned>(text: &str) -> Result<T, String> {
 /// Parses one of this crate's own files.
 pub(crate) fn built_in<T: DeserializeOwned>(text: &str) -> T {
     parse(text).expect("the file is valid")
+}
+
+/// Writes a document, without folding long lines.
+pub(crate) fn print(value: &impl serde::Serialize) -> Result<String, String> {
+    let options = serde_saphyr::ser_options! { folded_wrap_chars: usize::MAX };
+    serde_saphyr::to_string_with_options(value, options).map_err(|it| it.to_string())
 }

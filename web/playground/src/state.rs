@@ -190,7 +190,7 @@ impl State {
         let (work, mut error) = (load(&slot), None);
         if let Some(work) = work.as_ref().filter(|it| !it.steps.is_empty()) {
             let replayed = (work.version == FORMAT_VERSION)
-                .then(|| session.clone().replay(&work.steps, || false));
+                .then(|| session.clone().replay(&work.steps, |_| true));
             match replayed.flatten() {
                 Some(replayed) => session = replayed,
                 None => error = Some(Text::NotRestored.text(lang).into()),
@@ -198,7 +198,8 @@ impl State {
         } else if is_from_link {
             let deadline = Date::now() + REPLAY_TIMEOUT;
             session = session
-                .replay(steps, || Date::now() > deadline)
+                .replay(steps, |_| Date::now() < deadline)
+                .filter(|_| Date::now() < deadline)
                 .ok_or(invalid)?;
         }
         if challenge.is_empty() && name == linked && !is_from_link && name != INTRO.0 {
@@ -428,7 +429,7 @@ impl Reducible for State {
             Action::UndoLoss => state.change(|it| it.change_session(Session::undo_loss)),
             Action::MakeMistake => {
                 for line in &self.workspace.session().challenge().mistake {
-                    state.submit(Input::Click(line.clone()));
+                    state.submit(line.input());
                 }
             }
             Action::Redo => state.change(|it| it.change_session(Session::redo)),

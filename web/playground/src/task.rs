@@ -146,7 +146,7 @@ fn hints(challenge: &Challenge, reasons: &Html, dispatch: &Callback<Action>, lan
         let lines = challenge
             .solution
             .iter()
-            .map(|it| html! { <li>{ command(it.trim_end(), dispatch) }</li> });
+            .map(|it| html! { <li>{ command(it.input().line().trim_end(), dispatch) }</li> });
         (
             Text::Solution.text(lang).to_owned(),
             html! { <ol class="solution">{ for lines }</ol> },

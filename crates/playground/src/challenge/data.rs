@@ -17,7 +17,7 @@ fn named<'a>(root: Option<&'a Inode>, name: &str) -> Vec<&'a Data> {
 }
 
 /// Returns the contents of the files with this name on all volumes, snapshots, nodes and containers.
-pub(super) fn originals<'a>(cluster: &'a Cluster, name: &str) -> Vec<&'a Data> {
+pub(crate) fn originals<'a>(cluster: &'a Cluster, name: &str) -> Vec<&'a Data> {
     let disks = cluster.runtime.disks.iter();
     disks
         .filter(|(disk, _)| ***disk != *WORKSTATION)

@@ -121,9 +121,9 @@ impl Cluster {
     #[must_use]
     pub fn pod_files(&self) -> Vec<PodFile<'_>> {
         let mut all = Vec::new();
-        for (pod, volumes) in self.runtime.pod_volumes() {
+        for (pod, object) in self.runtime.pods() {
             let mut sources = vec![(None, self.runtime.container_files(pod))];
-            for volume in volumes {
+            for volume in object.items("/spec/volumes") {
                 let mut types = ["emptyDir", "hostPath", "nfs"].into_iter();
                 if let Some(source) = types.find(|it| volume.get(it).is_some())
                     && let Some(root) =

@@ -82,8 +82,7 @@ fn columns<'a>(kind: Kind, args: &'a Get, kinds: &[Kind]) -> Result<Vec<(String,
 
 pub(super) fn to_yaml(value: &Value) -> Result<String> {
     // kubectl folds no strings.
-    let options = serde_saphyr::ser_options! { folded_wrap_chars: usize::MAX };
-    serde_saphyr::to_string_with_options(value, options).map_err(Error::client)
+    crate::yaml::print(value).map_err(Error::client)
 }
 
 impl Kubectl<'_, '_> {

@@ -1,7 +1,7 @@
 //! Tries a challenge for its author, with the inputs that a reader would type.
 
-use super::{Entry, Input, Session};
-use crate::terminal::Status;
+use super::{Entry, Session};
+use crate::ScriptStep;
 use tsunagu_i18n::{Text, localized};
 
 impl Session {
@@ -27,15 +27,15 @@ impl Session {
         let end = self.play(&challenge.solution);
         let mut results = challenge.solution.iter().zip(end.entries());
         // A step may ask for a command that fails.
-        let is_expected = |entry: &Entry| {
-            entry.output.status == Status::Success
+        let is_expected = |step: &ScriptStep, entry: &Entry| {
+            step.allows(entry.output.status)
                 || challenge
                     .checks
                     .get(entry.steps_done)
                     .is_some_and(|it| !it.seen.is_empty() && it.is_seen_in(&entry.transcript()))
         };
-        if let Some((line, entry)) = results.find(|it| !is_expected(it.1)) {
-            let output = &entry.output.text;
+        if let Some((_, entry)) = results.find(|it| !is_expected(it.0, it.1)) {
+            let (line, output) = (entry.input.line(), &entry.output.text);
             return Err(localized!(
                 "solution のコマンドが失敗する。\n$ {line}\n{output}",
                 "A command of the solution fails.\n$ {line}\n{output}"
@@ -69,13 +69,5 @@ impl Session {
             ));
         }
         Ok(())
-    }
-
-    fn play(&self, lines: &[String]) -> Session {
-        let mut session = self.clone();
-        for line in lines {
-            session.push(Input::Run(line.clone()));
-        }
-        session
     }
 }

@@ -6,7 +6,7 @@ use tsunagu_playground::{CHALLENGES, Input, Session, Status, TEMPLATE, Work, Wor
 
 /// Plays the solution, and then these lines, each of which must succeed.
 fn after_solution(name: &str, lines: &[&str]) -> Session {
-    let mut session = play(name, &start(name).challenge().solution);
+    let mut session = play(name, &solution(name));
     for line in lines {
         session.push(Input::Run((*line).into()));
         let output = &session.entries().last().expect("an entry").output;
@@ -90,9 +90,9 @@ fn no_challenge_stays_solved_with_a_broken_application() {
 fn a_shortcut_that_misses_the_task_fails_its_own_check() {
     let copy = "k apply -f app.yaml -n shop; sleep 1m; k exec deploy/web -- cat /data/orders.txt | k exec -i -n shop deploy/web -- tee /data/orders.txt";
     let chmod = "k exec deploy/web -- sh -c 'cp /data/orders.txt /data/o; mv /data/o /data/orders.txt; chmod 666 /data/orders.txt'";
-    let resume = start("resume-agent").challenge().solution.clone();
+    let resume = solution("resume-agent");
     let retype = "sh on-node.sh session-2 'mkdir -m 777 data && echo a day of work > data/notes.txt && chmod 666 data/notes.txt && touch .ready'";
-    let empty_claim = &start("lost-site").challenge().solution.clone();
+    let empty_claim = &solution("lost-site");
     for (session, passed) in [
         (play("resume-agent", &resume[3..]), &[false, true, true][..]),
         (
@@ -177,10 +177,7 @@ fn a_shortcut_that_misses_the_task_fails_its_own_check() {
         (
             play(
                 "expand-statefulset",
-                &[
-                    &start("expand-statefulset").challenge().solution[0],
-                    "sleep 2m",
-                ],
+                &[&solution("expand-statefulset")[0], "sleep 2m"],
             ),
             &[true, true, false],
         ),
@@ -198,7 +195,7 @@ fn a_shortcut_that_misses_the_task_fails_its_own_check() {
 
 #[test]
 fn retyped_data_solves_nothing_and_cancels_no_loss() {
-    let lost_site = start("lost-site").challenge().solution.join("\n");
+    let lost_site = solution("lost-site").join("\n");
     let empty_claim = lost_site.replace("sed", "# sed");
     for (name, lines, pod, is_lost) in [
         ("released-pv", "", "deploy/web", false),
@@ -247,7 +244,7 @@ fn retyped_data_solves_nothing_and_cancels_no_loss() {
 
 #[test]
 fn a_trap_passes_the_checks_but_is_no_solution() {
-    let resume = start("resume-agent").challenge().solution.join("\n");
+    let resume = solution("resume-agent").join("\n");
     let unmount = |with| resume.replace("rm .ready && sleep 1 && umount data", with);
     for (name, lines) in [
         (
@@ -270,7 +267,7 @@ fn a_trap_passes_the_checks_but_is_no_solution() {
 
 #[test]
 fn a_correct_alternative_passes() {
-    let resume = start("resume-agent").challenge().solution.join("\n");
+    let resume = solution("resume-agent").join("\n");
     for (name, lines) in [
         (
             "blocked-drain",
@@ -397,7 +394,7 @@ fn any_provisioner_can_serve_the_pending_pvc() {
 
 #[test]
 fn waiting_is_suggested_only_if_it_helps() {
-    let expand = &start("full-disk").challenge().solution[0].clone();
+    let expand = &solution("full-disk")[0].clone();
     assert!(play("full-disk", &[expand]).improves_with_time());
     assert!(play("dead-node", &["k delete node node-a"]).improves_with_time());
     for wait in ["sleep 1s", "sleep 5m"] {
@@ -467,7 +464,12 @@ fn a_backup_does_not_excuse_running_on_a_corrupt_volume() {
     let backup = "ssh node-a 'cat $(find /var/lib/kubelet -name orders.txt)' > backup";
     let session = play(
         "partitioned-node",
-        &[backup, &start("partitioned-node").challenge().mistake[0]],
+        &[
+            backup,
+            start("partitioned-node").challenge().mistake[0]
+                .input()
+                .line(),
+        ],
     );
     assert!(session.terminal().files()["backup"].starts_with("order-1"));
     assert!(session.progress().loss.is_some());
@@ -475,7 +477,7 @@ fn a_backup_does_not_excuse_running_on_a_corrupt_volume() {
 
 #[test]
 fn the_steps_of_a_guided_challenge_count_in_order() {
-    let steps = start("first-volume").challenge().solution.clone();
+    let steps = solution("first-volume");
     let mut session = start("first-volume");
     for (done, line) in steps.iter().enumerate() {
         assert_eq!(session.progress().leading(), done);
@@ -488,7 +490,7 @@ fn the_steps_of_a_guided_challenge_count_in_order() {
     let mut repeated = play("first-volume", &steps[..3]);
     repeated.undo();
     repeated.push(Input::Run(steps[2].clone()));
-    let replayed = start("first-volume").replay(&repeated.encode(), || false);
+    let replayed = start("first-volume").replay(&repeated.encode(), |_| true);
     assert_eq!(replayed.expect("it replays").progress().leading(), 3);
     // The manifest with the volume does not exist before its step.
     for (order, done) in [
@@ -508,7 +510,7 @@ fn the_steps_of_a_guided_challenge_count_in_order() {
 
 #[test]
 fn the_lost_file_has_to_be_read_in_the_pod() {
-    let steps = start("first-volume").challenge().solution.clone();
+    let steps = solution("first-volume");
     for (first, second, done) in [
         ("true", "cat /data/note.txt", 2),
         ("true", "k exec deploy/notes -- ls /data/note.txt", 3),
@@ -521,10 +523,7 @@ fn the_lost_file_has_to_be_read_in_the_pod() {
 
 #[test]
 fn a_draft_waits_for_the_step_of_its_file() {
-    let session = play(
-        "first-volume",
-        &start("first-volume").challenge().solution[..3],
-    );
+    let session = play("first-volume", &solution("first-volume")[..3]);
     let (end, _) = session.position();
     let mut workspace = Workspace::new(session, Work::default());
     workspace.edit("app.yaml", "# draft");
@@ -609,4 +608,13 @@ fn an_author_is_told_what_is_wrong() {
     );
     let session = Session::start(solved, Lang::En).expect("it starts");
     assert_eq!(session.challenge().title.get(Lang::En), "題");
+}
+
+fn solution(name: &str) -> Vec<String> {
+    start(name)
+        .challenge()
+        .solution
+        .iter()
+        .map(|it| it.input().line().into())
+        .collect()
 }

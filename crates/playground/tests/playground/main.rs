@@ -3,6 +3,7 @@
 mod cases;
 mod challenges;
 mod controllers;
+mod drafts;
 mod hints;
 mod scenarios;
 mod workspace;
@@ -183,7 +184,7 @@ fn a_link_restores_every_moment() {
     for position in 0..session.position().1 + 5 {
         session.seek(position);
         let replay = start("example")
-            .replay(&session.encode(), || false)
+            .replay(&session.encode(), |_| true)
             .expect("a valid link");
         assert_eq!(
             dump(replay.terminal()),
@@ -194,10 +195,11 @@ fn a_link_restores_every_moment() {
     let link = session.encode();
     assert!(
         start("example")
-            .replay(&link[..link.len() - 4], || false)
+            .replay(&link[..link.len() - 4], |_| true)
             .is_none()
     );
-    assert!(start("example").replay(&link, || true).is_none());
+    let first = start("example").replay(&link, |number| number < 2);
+    assert_eq!(first.expect("a valid link").entries().len(), 1);
 }
 
 #[test]

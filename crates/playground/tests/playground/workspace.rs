@@ -21,7 +21,7 @@ fn run(workspace: &mut Workspace, line: &str) -> String {
 
 fn replay(steps: &str) -> Session {
     start("example")
-        .replay(steps, || false)
+        .replay(steps, |_| true)
         .expect("valid steps")
 }
 
@@ -266,7 +266,7 @@ fn saved_work_keeps_replaying() {
         let output = busy.run("k expose pod other --port 80; k delete pod,svc other");
         assert_eq!(output.status, Status::Success);
         for session in [Session::new(challenge, busy), plain] {
-            let session = session.replay(&work.steps, || false).expect(name);
+            let session = session.replay(&work.steps, |_| true).expect(name);
             assert_eq!(session.entries().len(), work.history.len(), "{name}");
             for entry in session.entries() {
                 assert_eq!(

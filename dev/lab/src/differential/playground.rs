@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 use tsunagu_i18n::Lang;
-use tsunagu_playground::{Challenge, Placement, STORAGE_CLASSES, Status, Terminal};
+use tsunagu_playground::{Challenge, Placement, STORAGE_CLASSES, ScriptStep, Status, Terminal};
 
 /// The challenges that do not depend on files or containers, which the lab does not have.
 const COMPARED: [&str; 10] = [
@@ -57,9 +57,9 @@ pub(super) fn run(
     let challenge = Challenge::parse(source.unwrap_or(include_str!("playground/random.yaml")))
         .map_err(Error::msg)?;
     let commands = match (source, seed % 2) {
-        (Some(_), 0) => challenge.solution,
-        (Some(_), _) => challenge.mistake,
-        (None, _) => random_commands(&challenge.solution, seed),
+        (Some(_), 0) => lines(&challenge.solution),
+        (Some(_), _) => lines(&challenge.mistake),
+        (None, _) => random_commands(&lines(&challenge.solution), seed),
     };
     // Controllers remember the nodes of earlier seeds.
     let real_name = |name| format!("{name}{seed}");
@@ -83,7 +83,7 @@ pub(super) fn run(
         comparison.terminal.write_file(name, text);
         fs::write(directory.join(name), comparison.with_real_names(text))?;
     }
-    for line in challenge.setup.iter().chain(&commands) {
+    for line in lines(&challenge.setup).iter().chain(&commands) {
         if let Some(difference) = comparison.step(line)? {
             let state = comparison.cluster.state();
             let mut errors = state
@@ -232,4 +232,9 @@ impl Comparison<'_, '_> {
         rows.sort();
         rows
     }
+}
+
+/// The built-in challenges have no steps but commands.
+fn lines(steps: &[ScriptStep]) -> Vec<String> {
+    steps.iter().map(|it| it.input().line().into()).collect()
 }

@@ -1,0 +1,20 @@
+//! Compresses text for the fragment of a URL, with zlib and Base64.
+
+use crate::limits;
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use miniz_oxide::{deflate, inflate};
+
+/// Encodes a text in letters, digits, `-` and `_`.
+#[must_use]
+pub fn pack(text: &str) -> String {
+    URL_SAFE_NO_PAD.encode(deflate::compress_to_vec_zlib(text.as_bytes(), 6))
+}
+
+/// Decodes the result of [`pack`]. Returns `None` if it is damaged, or larger than any session.
+#[must_use]
+pub fn unpack(code: &str) -> Option<String> {
+    let compressed = URL_SAFE_NO_PAD.decode(code).ok()?;
+    let bytes = inflate::decompress_to_vec_zlib_with_limit(&compressed, 2 * limits::TEXT_BYTES);
+    String::from_utf8(bytes.ok()?).ok()
+}

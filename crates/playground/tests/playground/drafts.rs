@@ -1,0 +1,132 @@
+//! A session becomes a challenge, and another one its solution.
+
+use super::start;
+use tsunagu_i18n::Lang;
+use tsunagu_playground::{CHALLENGES, Input, Session, TEMPLATE};
+
+fn run(session: &mut Session, lines: &[&str]) {
+    lines
+        .iter()
+        .for_each(|&it| session.push(Input::Run(it.into())));
+}
+
+/// Returns the challenge, which must start with the same objects as the session has.
+fn draft(session: &Session) -> (String, Session) {
+    let source = session.draft_challenge().expect("a draft");
+    let made = Session::start(&source, Lang::En).expect(&source);
+    let objects = |mut session: Session| {
+        session.push(Input::Click(
+            "kubectl get all,pvc,pv,nodes,cm -A -o yaml".into(),
+        ));
+        session.entries().last().map(|it| it.output.text.clone())
+    };
+    assert!(
+        source.starts_with("title:") && made.terminal().is_idle(),
+        "{source}"
+    );
+    assert!(
+        objects(made.clone()) == objects(session.clone()),
+        "{source}"
+    );
+    (source, made)
+}
+
+fn record(session: &Session, source: &str) -> (String, Session) {
+    let source = session.record_solution(source).expect("a solution");
+    let recorded = Session::start(&source, Lang::En).expect(&source);
+    recorded.verify().expect(&source);
+    (source, recorded)
+}
+
+#[test]
+fn an_outage_becomes_a_challenge_that_protects_its_file() {
+    let mut session = start("example");
+    session.push(Input::Save("notes.txt".into(), "paged at 3\n".into()));
+    run(
+        &mut session,
+        &[
+            "k get po",
+            "kubctl",
+            "k cordon node-c; false",
+            "k exec -it db-0 -- sh",
+            "cd /data",
+            "cat >> orders.txt",
+            "order-2",
+        ],
+    );
+    session.push(Input::EndOfFile);
+    session.push(Input::Click("sim break node-a".into()));
+    session.seek(usize::MAX);
+    run(&mut session, &["ssh node-b", "cat"]);
+    let (source, mut made) = draft(&session);
+    expect_test::expect_file!["../saved/draft.yaml"].assert_eq(&source);
+    assert_eq!(made.progress().passed, [false, false]);
+
+    run(
+        &mut made,
+        &[
+            "k get po",
+            "k taint node node-a node.kubernetes.io/out-of-service=a:NoExecute",
+        ],
+    );
+    let (_, recorded) = record(&made, &source);
+    assert_eq!((made.changing_commands(), recorded.par()), (1, Some(1)));
+    run(&mut made, &["k exec db-0 -- rm /data/orders.txt"]);
+    assert!(made.progress().loss.is_some());
+}
+
+#[test]
+fn a_command_that_seems_only_to_read_stays_if_the_cluster_needs_it() {
+    let mut session = start("example");
+    run(
+        &mut session,
+        &["count=2; echo set", "k scale sts db --replicas ${count:-3}"],
+    );
+    draft(&session);
+}
+
+#[test]
+fn a_moment_that_no_setup_reaches_is_reported() {
+    let mut session = start("example");
+    run(&mut session, &["k scale sts db --replicas 3"]);
+    session.seek(2);
+    assert!(
+        session
+            .draft_challenge()
+            .expect("a draft")
+            .starts_with("# This setup does not")
+    );
+}
+
+#[test]
+fn every_built_in_solution_can_be_recorded_and_continued() {
+    for (name, source) in CHALLENGES {
+        let mut session = start(name);
+        for step in session.challenge().solution.clone() {
+            session.push(step.input());
+        }
+        assert_eq!(
+            record(&session, source).1.par(),
+            Some(session.changing_commands()),
+            "{name}"
+        );
+        let (source, made) = draft(&session);
+        assert!(!made.progress().passed.contains(&false), "{name}: {source}");
+    }
+}
+
+#[test]
+fn an_edit_is_one_command_and_the_comments_stay() {
+    let mut session = Session::start(TEMPLATE, Lang::En).expect("it starts");
+    run(&mut session, &["k edit deploy blog"]);
+    let name = "kubectl-edit-blog.yaml";
+    let text = session.files()[name].replace(
+        "      containers:",
+        "      nodeName: node-a\n      containers:",
+    );
+    session.push(Input::Save(name.into(), text));
+    run(&mut session, &[""]);
+    let (source, recorded) = record(&session, TEMPLATE);
+    assert_eq!(recorded.par(), Some(1));
+    assert!(source.contains("# The preview runs") && !source.contains("kubectl patch"));
+}

@@ -1,0 +1,193 @@
+//! The messages between the playground's page and its engine, which runs in a web worker.
+//!
+//! The page sends one [`Request`] at a time, and the engine answers each with one [`Reply`]. The page
+//! keeps everything that a new engine needs to continue, so it can terminate one at any time.
+
+mod permalink;
+pub mod picture;
+mod view;
+
+pub use permalink::{FORMAT_VERSION, Permalink, Score};
+pub use view::{Block, Difficulty, Entry, Listing, Progress, Status, Step, Task, View};
+
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// The size of a paste, of a file in the editor, and of the manifests of one command, in bytes.
+pub const FILE_BYTES: usize = 64_000;
+
+/// Something that the reader did.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub enum Input {
+    /// Typed or pasted this text, and pressed Enter.
+    Run(String),
+    /// Pressed a button for this command, which does not go through the terminal's shell.
+    Click(String),
+    /// Pressed Ctrl-C.
+    Interrupt,
+    /// Pressed Ctrl-D.
+    EndOfFile,
+    /// Saved the file with this name and these contents.
+    Save(String, String),
+}
+
+impl Input {
+    /// Returns its command, which is empty for a key or a file.
+    #[must_use]
+    pub fn line(&self) -> &str {
+        match self {
+            Input::Run(line) | Input::Click(line) => line,
+            _ => "",
+        }
+    }
+
+    /// Returns its size in bytes.
+    #[must_use]
+    pub fn size(&self) -> usize {
+        match self {
+            Input::Run(text) | Input::Click(text) => text.len(),
+            Input::Save(name, text) => name.len() + text.len(),
+            Input::Interrupt | Input::EndOfFile => 0,
+        }
+    }
+}
+
+/// What was last typed in a file.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Draft {
+    /// The whole text.
+    pub text: Rc<str>,
+    /// The number of entries after which a command had changed the file. The draft applies only
+    /// before that.
+    pub until: Option<usize>,
+}
+
+/// The drafts of a session, by the name of the file.
+pub type Drafts = BTreeMap<String, Draft>;
+
+/// Where a challenge comes from.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub enum Start {
+    /// A [`Permalink::start`].
+    Named(Rc<str>),
+    /// The text of a challenge file that the host page has.
+    Embedded(Rc<str>),
+    /// The text of a challenge file to verify for its author, or `None` for the guide's example.
+    Preview(Option<Rc<str>>),
+}
+
+/// Everything that an engine needs to continue a session.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Opening {
+    /// The tag of the reader's language.
+    pub lang: String,
+    /// The challenge.
+    pub start: Start,
+    /// The [`Update::steps`] to replay, or nothing.
+    pub steps: Rc<str>,
+    /// The reader's drafts.
+    pub drafts: Drafts,
+    /// The first [`Reply::Stage`] to leave out.
+    pub stop_at: Option<usize>,
+}
+
+/// A change of the session.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub enum Change {
+    /// Saves the drafts, and adds an input.
+    Input(Input),
+    /// Goes to the moment with this index.
+    Seek(usize),
+    /// Goes back by one command.
+    Undo,
+    /// Goes back to before the data was lost.
+    UndoLoss,
+    /// Goes forward by one command.
+    Redo,
+    /// Runs the challenge's mistake.
+    MakeMistake,
+}
+
+/// What the page asks for.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub enum Request {
+    /// Replaces the session.
+    Open(Opening),
+    /// Changes it.
+    Change(Change),
+    /// Replaces the draft of the file with this name by this text.
+    Edit(String, String),
+    /// The words that can replace the last word of this line.
+    Complete(String),
+    /// The problem of the manifest with this name and this text.
+    CheckManifest(String, String),
+    /// The problem of this challenge file.
+    CheckChallenge(String),
+    /// A link to the session at the current moment.
+    ShareSteps,
+    /// A link to the unsolved challenge.
+    ShareChallenge,
+    /// A challenge file that starts where the session is.
+    MakeChallenge,
+    /// This challenge file, with the session as its solution.
+    RecordSolution(Rc<str>),
+    /// The [`Permalink::start`] for this challenge file.
+    Pack(String),
+}
+
+/// What the engine sends.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub enum Reply {
+    /// Not yet the reply: [`Request::Open`] has reached the input with this number, from 1. Stage 0
+    /// is the challenge's setup.
+    Stage(usize),
+    /// For [`Request::Open`].
+    Opened(Rc<Task>, Update),
+    /// For [`Request::Change`].
+    Changed(Update),
+    /// For [`Request::Edit`].
+    Edited,
+    /// The line, and its sorted completions.
+    Completed(String, Rc<[String]>),
+    /// The first line of a file's error, if it has one.
+    Checked(Option<String>),
+    /// For either request to share.
+    Shared(Rc<Shared>),
+    /// For [`Request::MakeChallenge`].
+    Made(Rc<str>),
+    /// For [`Request::RecordSolution`].
+    Recorded(Rc<str>),
+    /// For [`Request::Pack`].
+    Packed(Rc<str>),
+    /// Why the request was not carried out.
+    Refused(String),
+}
+
+/// The state after a request.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Update {
+    /// What to show.
+    pub view: Rc<View>,
+    /// The text of each file in the editor.
+    pub files: BTreeMap<String, Rc<str>>,
+    /// The drafts to save.
+    pub drafts: Drafts,
+    /// The encoded inputs to save.
+    pub steps: Rc<str>,
+    /// Whether an input was left out, or the steps to replay were not valid.
+    pub is_rejected: bool,
+}
+
+/// The parts of a link for somebody else.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Shared {
+    /// The [`Permalink::start`] and the text of a challenge that the receiver does not have.
+    pub challenge: Option<(String, Rc<str>)>,
+    /// The [`Permalink::steps`].
+    pub steps: String,
+    /// Whether the challenge or one of the inputs writes a Secret.
+    pub has_secret: bool,
+    /// Whether it has every draft. One can be too large, or the session full.
+    pub is_complete: bool,
+}

@@ -1,0 +1,80 @@
+//! The fragment of a link to the playground.
+
+use std::fmt;
+
+/// The version of links and of saved work. Raise it when the same inputs come to mean something
+/// else, such as after a change to the setup of a challenge.
+pub const FORMAT_VERSION: u32 = 4;
+
+/// `vVERSION.playground.START~STEPS~SCORE`, or only `START`.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Permalink<'a> {
+    /// The name of a built-in challenge, the permalink of a lesson, the hash of an embedded
+    /// challenge, or [`Permalink::PACKED`] and a compressed challenge file.
+    pub start: &'a str,
+    /// The encoded inputs, or nothing.
+    pub steps: &'a str,
+    /// What the sender says that they have achieved.
+    pub score: Option<Score>,
+}
+
+/// How a challenge was solved. In a link it is the number, and then `h` for hints.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Score {
+    /// The number of commands that changed something.
+    pub commands: usize,
+    /// Whether a hint or the solution was opened.
+    pub used_hints: bool,
+}
+
+impl<'a> Permalink<'a> {
+    /// The prefix of a start that holds its challenge.
+    pub const PACKED: &'static str = "shared-";
+
+    /// Splits a fragment. Returns `None` if it has another [`FORMAT_VERSION`].
+    #[must_use]
+    pub fn parse(code: &'a str) -> Option<Permalink<'a>> {
+        let Some((version, body)) = code.split_once(".playground.") else {
+            return Some(Permalink {
+                start: code,
+                ..Permalink::default()
+            });
+        };
+        let mut parts = body.splitn(3, '~');
+        let [start, steps, score] = std::array::from_fn(|_| parts.next().unwrap_or_default());
+        let score = score
+            .trim_end_matches('h')
+            .parse()
+            .ok()
+            .map(|commands| Score {
+                commands,
+                used_hints: score.ends_with('h'),
+            });
+        (version == format!("v{FORMAT_VERSION}")).then_some(Permalink {
+            start,
+            steps,
+            score,
+        })
+    }
+}
+
+impl fmt::Display for Permalink<'_> {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Permalink {
+            start,
+            steps,
+            score,
+        } = self;
+        write!(formatter, "v{FORMAT_VERSION}.playground.{start}")?;
+        match score {
+            Some(it) => write!(
+                formatter,
+                "~{steps}~{}{}",
+                it.commands,
+                if it.used_hints { "h" } else { "" }
+            ),
+            None if steps.is_empty() => Ok(()),
+            None => write!(formatter, "~{steps}"),
+        }
+    }
+}

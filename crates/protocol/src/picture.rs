@@ -1,0 +1,201 @@
+//! The picture of a cluster: a row of disks above a row of machines with their pods.
+
+use serde::{Deserialize, Serialize};
+
+/// The objects to draw.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Picture {
+    /// The upper row.
+    pub disks: Vec<Disk>,
+    /// The lower row, sorted by zone.
+    pub machines: Vec<Machine>,
+    /// The state of etcd's quorum, or nothing.
+    pub votes: Vec<Span>,
+    /// The number of pods, nodes and disks that are left out.
+    pub omitted: usize,
+    /// The switches for each selection.
+    pub switches: Vec<(Option<Selection>, Vec<Switch>)>,
+    /// What the last request has moved between a [`Disk::volume`] and a [`Pod::id`].
+    pub transfers: Vec<(usize, usize, Transfer)>,
+}
+
+/// A part of a label.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub enum Span {
+    /// Ordinary text.
+    Plain(String),
+    /// The name of an object.
+    Name(String),
+    /// Something that is wrong.
+    Warning(String),
+    /// A file that is gone.
+    Deleted(String),
+    /// Text for a screen reader only.
+    Hidden(String),
+}
+
+/// A label that can be clicked.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Object {
+    /// Its text.
+    pub label: Vec<Span>,
+    /// The commands that a click offers.
+    pub offers: Vec<String>,
+    /// What a click selects.
+    pub selects: Option<Selection>,
+}
+
+/// What the reader has clicked last.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub enum Selection {
+    /// The node or the zone with this name.
+    Domain(String),
+    /// A PV or a PVC, which depend on the driver.
+    Storage,
+}
+
+/// A PV, a PVC without one, or a snapshot.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Disk {
+    /// The ID of the PV.
+    pub volume: Option<usize>,
+    /// Its label.
+    pub name: String,
+    /// Whether there is storage behind it.
+    pub exists: bool,
+    /// Whether it is a snapshot.
+    pub is_snapshot: bool,
+    /// The name of its only file, or else of its directory.
+    pub title: String,
+    /// The end of that file, or the names of its first files.
+    pub lines: Vec<String>,
+    /// Whether it has several files.
+    pub is_listing: bool,
+    /// The label above it.
+    pub facts: Option<Object>,
+    /// The PVC below it.
+    pub claim: Option<Object>,
+    /// Whether the reader's last change has affected it.
+    pub is_changed: bool,
+}
+
+/// A node, or the place of the pods that have none.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Machine {
+    /// Its zone, whose label can be empty.
+    pub zone: Object,
+    /// The node.
+    pub node: Option<Node>,
+    /// Its columns.
+    pub slots: Vec<Slot>,
+}
+
+/// The state of a node.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Node {
+    /// Its name.
+    pub name: String,
+    /// Its name, status and taints.
+    pub object: Object,
+    /// Its state as a machine and as a member of etcd, and what it depends on.
+    pub roles: Vec<Vec<Span>>,
+    /// Whether it is off, cut off or NotReady.
+    pub is_down: bool,
+    /// Whether a volume is attached to it.
+    pub is_attached: bool,
+    /// Whether the reader's last change has affected it.
+    pub is_changed: bool,
+}
+
+/// A column of the lower row.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Slot {
+    /// The pod, or `None` for the attached volumes that no pod uses.
+    pub pod: Option<Pod>,
+    /// Its line to each of [`Picture::disks`].
+    pub wires: Vec<Option<Wire>>,
+}
+
+/// The state of a line between a disk and a slot.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize, strum::IntoStaticStr)]
+#[strum(serialize_all = "lowercase")]
+pub enum Wire {
+    /// In use.
+    Attached,
+    /// On its way.
+    Waiting,
+    /// Stuck until somebody acts.
+    Blocked,
+}
+
+/// The state of a pod.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Pod {
+    /// Unique within a session.
+    pub id: usize,
+    /// Its name.
+    pub object: Object,
+    /// How it is drawn.
+    pub look: Look,
+    /// Its status, and how the truth differs.
+    pub status: Vec<Span>,
+    /// Its files outside PVs.
+    pub files: Vec<PodFile>,
+    /// Its sandbox's owner, and the budget that blocks its eviction.
+    pub notes: Vec<Object>,
+    /// Whether it is waiting for something.
+    pub is_stuck: bool,
+    /// Whether the reader's last change has affected it.
+    pub is_changed: bool,
+}
+
+/// How a pod is drawn.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize, strum::IntoStaticStr)]
+#[strum(serialize_all = "lowercase")]
+pub enum Look {
+    /// Running or completed.
+    Healthy,
+    /// Terminating, or not as the API server lists it.
+    Unconfirmed,
+    /// Deleted.
+    Ended,
+    /// Anything else.
+    Waiting,
+}
+
+/// The largest file that a pod has in one type of place.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct PodFile {
+    /// The place.
+    pub caption: String,
+    /// Its path, and the number of other files.
+    pub title: String,
+    /// Its last lines.
+    pub lines: Vec<String>,
+    /// Whether it has just been lost.
+    pub is_lost: bool,
+}
+
+/// A control that runs `sim ACTION OPERAND`.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Switch {
+    /// Its label.
+    pub label: String,
+    /// Its state, or `None` for a button that does not give the state away.
+    pub is_on: Option<bool>,
+    /// The subcommand.
+    pub action: String,
+    /// The failure domain, or nothing.
+    pub operand: String,
+}
+
+/// What has passed between a volume and a pod.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub enum Transfer {
+    /// The volume was mounted.
+    Mount,
+    /// It was refused.
+    Refusal,
+    /// The pod has written to it.
+    Write,
+}

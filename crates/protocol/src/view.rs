@@ -1,0 +1,185 @@
+//! What the page shows. Every text is in the reader's language, and none is HTML.
+
+use crate::Input;
+use crate::picture::Picture;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// What stays the same during a session. In its prose, backticks mark code.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct Task {
+    /// The title of the challenge.
+    pub title: String,
+    /// The situation and the task.
+    pub description: String,
+    /// The sentence and the instruction of each check.
+    pub checks: Vec<(String, Option<String>)>,
+    /// Whether the checks are steps.
+    pub is_guided: bool,
+    /// The hints.
+    pub hints: Vec<String>,
+    /// The inputs of the solution.
+    pub solution: Vec<Input>,
+    /// The cause, the trap, and the advice for production.
+    pub debrief: Option<[String; 3]>,
+    /// The original text of each file.
+    pub files: BTreeMap<String, String>,
+    /// In a preview, the challenge file.
+    pub source: Option<Rc<str>>,
+    /// Why the challenge did not start or, in a preview, why it is not verified.
+    pub error: Option<String>,
+    /// The built-in starts: the challenges in the order of the course, and then those without a goal.
+    pub course: Rc<[Listing]>,
+}
+
+/// A built-in start.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct Listing {
+    /// Its name in a link.
+    pub name: String,
+    /// Its title.
+    pub title: String,
+    /// Its number in the course, from 1, if it has a goal.
+    pub number: Option<usize>,
+    /// The title of the chapter that starts with it.
+    pub chapter: Option<String>,
+    /// How hard it is.
+    pub difficulty: Option<Difficulty>,
+    /// The slug of the lesson that explains it.
+    pub lesson: Option<String>,
+}
+
+/// How hard a challenge is.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Difficulty {
+    /// It needs only the challenges before it.
+    Easy,
+    /// It needs a field or a command that the reader has to find.
+    Medium,
+    /// It needs several steps in the right order.
+    Hard,
+}
+
+/// A session at one moment. Its size is bounded, whatever the session has done.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct View {
+    /// The cluster.
+    pub picture: Picture,
+    /// What the first stuck pods are waiting for.
+    pub reasons: Vec<String>,
+    /// The results of the checks.
+    pub progress: Progress,
+    /// Whether more checks will pass if the reader only waits.
+    pub improves_with_time: bool,
+    /// The number of commands that have changed something.
+    pub commands: usize,
+    /// Once the challenge is solved, that number for its own solution.
+    pub par: Option<usize>,
+    /// The index of this moment.
+    pub position: usize,
+    /// The highest index to seek.
+    pub last: usize,
+    /// The simulated time since the end of the setup.
+    pub elapsed: String,
+    /// The number of inputs up to this moment.
+    pub input_count: usize,
+    /// The last of them.
+    pub entries: Vec<Entry>,
+    /// The prompt.
+    pub prompt: String,
+    /// Whether the terminal is logged in somewhere, or a program is reading it.
+    pub is_occupied: bool,
+    /// The file for which `kubectl edit` or `vi` is waiting.
+    pub edited_file: Option<String>,
+    /// Whether further inputs are ignored.
+    pub is_full: bool,
+}
+
+/// An input and its result, in the transcript.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct Entry {
+    /// The number of inputs before it.
+    pub index: usize,
+    /// The input after its prompt.
+    pub echo: String,
+    /// The input, if a shell has run it as a command with success.
+    pub command: Option<String>,
+    /// What it printed.
+    pub output: Rc<str>,
+    /// How it ended.
+    pub status: Status,
+    /// For `kubectl why`, the JSON to pass to the diagnosis.
+    pub question: Option<Rc<str>>,
+}
+
+/// How a command ended.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, strum::Display)]
+#[strum(serialize_all = "kebab-case")]
+pub enum Status {
+    /// With exit code 0, or it is waiting for more input.
+    #[default]
+    Success,
+    /// With another exit code. It may have changed something.
+    Failure,
+    /// It was still waiting, and was stopped as if by Ctrl-C.
+    Interrupted,
+    /// It needs something that is not simulated, and has changed nothing.
+    NotSimulated,
+}
+
+/// How close a cluster is to the goal of a challenge.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Progress {
+    /// Whether each check passes. None does while data is lost.
+    pub passed: Vec<bool>,
+    /// Describes the data that is gone, so that the goal is out of reach.
+    pub loss: Option<String>,
+    /// The text of the trap by which every check has been passed.
+    pub trap: Option<String>,
+}
+
+impl Progress {
+    /// Returns whether there are checks, and all of them pass without a trap.
+    #[must_use]
+    pub fn is_solved(&self) -> bool {
+        !self.passed.is_empty() && self.leading() == self.passed.len() && self.trap.is_none()
+    }
+
+    /// Returns the number of checks that pass.
+    #[must_use]
+    pub fn count(&self) -> usize {
+        self.passed.iter().filter(|it| **it).count()
+    }
+
+    /// Returns the number of checks before the first one that fails.
+    #[must_use]
+    pub fn leading(&self) -> usize {
+        self.passed.iter().take_while(|it| **it).count()
+    }
+}
+
+/// A part of the answer to `kubectl why`.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub enum Block {
+    /// A paragraph, in which backticks mark code.
+    Text(String),
+    /// Steps that are safe only in this order.
+    Steps(Vec<Step>),
+    /// Commands that can be run at any time, and repeated.
+    Commands(Vec<String>),
+}
+
+/// A step of a fix.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Step {
+    /// The instruction and its cautions, in reading order.
+    pub text: String,
+    /// The command that carries it out. Without one, the reader has to do it by hand.
+    pub command: Option<String>,
+    /// Lines for a manifest.
+    pub yaml: Option<String>,
+    /// How many of the next steps are the alternative to this one.
+    pub skips: usize,
+}
