@@ -121,7 +121,7 @@ fn only_why_needs_the_catalog_to_simulate_input() {
 fn each_page_uses_only_its_crates_and_each_member_has_a_place() {
     let page = ["diagnosis/page"];
     assert_only_compiles(&page, false, &[MODEL, LESSONS, INPUT, CLI]);
-    let playground = ["web/playground"];
+    let playground = ["web/engine", "web/playground"];
     assert_only_compiles(&playground, true, &[MODEL, LESSONS, INPUT]);
     let products = [
         MODEL,

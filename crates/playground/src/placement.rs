@@ -125,7 +125,13 @@ impl Placement {
     /// Returns the reason why a cluster cannot have this placement.
     pub(crate) fn validate(&self) -> Result<(), String> {
         let names = self.names();
-        if !(1..=limits::NODES).contains(&self.nodes.len()) || names.len() > limits::DOMAINS {
+        if !(1..=limits::NODES).contains(&self.nodes.len())
+            || names.len() > limits::DOMAINS
+            || self
+                .nodes
+                .iter()
+                .any(|it| it.domains.len() > limits::DOMAINS)
+        {
             return Err(format!(
                 "there must be 1 to {} nodes, and at most {} names",
                 limits::NODES,

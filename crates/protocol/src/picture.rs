@@ -177,16 +177,29 @@ pub struct PodFile {
 }
 
 /// A control that runs `sim ACTION OPERAND`.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Switch {
     /// Its label.
     pub label: String,
     /// Its state, or `None` for a button that does not give the state away.
     pub is_on: Option<bool>,
     /// The subcommand.
-    pub action: String,
+    pub action: SimCommand,
     /// The failure domain, or nothing.
     pub operand: String,
+}
+
+/// A subcommand of `sim`.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
+#[expect(missing_docs, reason = "`sim --help` describes them")]
+pub enum SimCommand {
+    PowerOn,
+    PowerOff,
+    Connect,
+    Disconnect,
+    RepairDriver,
+    FailDriver,
 }
 
 /// What has passed between a volume and a pod.

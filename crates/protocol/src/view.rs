@@ -40,6 +40,8 @@ pub struct Listing {
     pub name: String,
     /// Its title.
     pub title: String,
+    /// Its description, as plain text.
+    pub description: String,
     /// Its number in the course, from 1, if it has a goal.
     pub number: Option<usize>,
     /// The title of the chapter that starts with it.
@@ -145,6 +147,12 @@ impl Progress {
     #[must_use]
     pub fn is_solved(&self) -> bool {
         !self.passed.is_empty() && self.leading() == self.passed.len() && self.trap.is_none()
+    }
+
+    /// Returns whether it is solved, or data is lost.
+    #[must_use]
+    pub fn is_over(&self) -> bool {
+        self.is_solved() || self.loss.is_some()
     }
 
     /// Returns the number of checks that pass.

@@ -1,0 +1,243 @@
+//! Decides which objects the picture shows, in which columns, and the lines between them.
+
+use tsunagu_i18n::Lang;
+use tsunagu_model::cluster::{Blocker, Claim, ClaimId, Node, Pod, PodId, Volume, VolumeId, World};
+use tsunagu_model::names::NodeId;
+use tsunagu_playground::{Cluster, PodFile, Session, Snapshot};
+use tsunagu_protocol::picture::Wire;
+
+/// How many disks are drawn. Those of stuck pods come first.
+const MAX_DISKS: usize = 9;
+/// How many pods and nodes are drawn together, stuck pods first. `picture.css` has a rule for each
+/// width of a zone up to this.
+const MAX_COLUMNS: usize = 12;
+
+pub(super) struct Layout<'a> {
+    cluster: &'a Cluster,
+    /// Whether to show only what the API server knows.
+    pub(super) hides_machines: bool,
+    /// The files that pods have outside PVs, and those that they have just lost.
+    pub(super) files: Vec<PodFile<'a>>,
+    pub(super) lost_files: Vec<PodFile<'a>>,
+    pub(super) storage: Vec<Storage<'a>>,
+    /// Sorted by zone.
+    pub(super) machines: Vec<Machine<'a>>,
+    /// The number of pods, nodes and disks that are not drawn.
+    pub(super) omitted: usize,
+}
+
+/// A column of the upper row.
+pub(super) enum Storage<'a> {
+    Volume(VolumeId, &'a Volume, Option<(ClaimId, &'a Claim)>),
+    /// A PVC without a PV.
+    Claim(ClaimId, &'a Claim),
+    Snapshot(Snapshot<'a>),
+}
+
+/// A node, or the place of the pods that have none.
+pub(super) struct Machine<'a> {
+    pub(super) node: Option<(NodeId, &'a Node)>,
+    pub(super) zone: Option<&'a str>,
+    pub(super) slots: Vec<Slot<'a>>,
+}
+
+/// A column of the lower row.
+pub(super) enum Slot<'a> {
+    /// A pod, and what it is waiting for.
+    Pod(PodId, &'a Pod, Vec<Blocker>),
+    /// The volumes that are attached to the node, although none of its pods uses them.
+    Attachments(Vec<VolumeId>),
+}
+
+impl Storage<'_> {
+    fn ids(&self) -> (Option<VolumeId>, Option<ClaimId>) {
+        match *self {
+            Storage::Volume(id, _, claim) => (Some(id), claim.map(|it| it.0)),
+            Storage::Claim(id, _) => (None, Some(id)),
+            Storage::Snapshot(_) => (None, None),
+        }
+    }
+
+    fn is_used_by(&self, world: &World, pod: &Pod) -> bool {
+        if has_ended(pod) {
+            return false;
+        }
+        let (volume, claim) = self.ids();
+        let mut claims = pod
+            .spec
+            .claims
+            .iter()
+            .map(|it| world.claim_named(&pod.spec.namespace, it));
+        pod.volumes.iter().flatten().any(|it| Some(*it) == volume)
+            || claim.is_some() && claims.any(|it| it == claim)
+    }
+}
+
+/// Returns whether a pod has neither an object in the model nor a process.
+fn has_ended(pod: &Pod) -> bool {
+    pod.removed && !pod.process_running
+}
+
+pub(super) fn is_attached(world: &World, volume: VolumeId, node: NodeId) -> bool {
+    world
+        .attachments_of(volume)
+        .any(|it| it.attached_in_backend && it.node == node)
+}
+
+fn blockers(world: &World, id: PodId, pod: &Pod) -> Vec<Blocker> {
+    match world.api_outage_since() {
+        // To the model, every node is unreachable during an outage, but a running pod waits for nothing.
+        Some(_) if pod.process_running => Vec::new(),
+        _ if has_ended(pod) => Vec::new(),
+        _ => world.pod_blockers(id),
+    }
+}
+
+/// Says what a pod is waiting for, if anything, and why. The rest of the chain is left to `kubectl why`.
+pub(super) fn reason(world: &World, id: PodId, pod: &Pod, lang: Lang) -> Option<String> {
+    let blockers = Some(blockers(world, id, pod)).filter(|it| !it.is_empty())?;
+    let sentences = blockers
+        .iter()
+        .take(2)
+        .map(|it| tsunagu_cluster_text::blocker(world, it, lang));
+    let (name, text) = (pod.name.as_str(), Vec::from_iter(sentences).join(" "));
+    Some(if text.contains(name) {
+        text
+    } else {
+        format!("{name}: {text}")
+    })
+}
+
+impl<'a> Layout<'a> {
+    pub(super) fn new(session: &'a Session) -> Layout<'a> {
+        let (cluster, progress) = (session.terminal().cluster(), session.progress());
+        let world = cluster.world();
+        let hides_machines =
+            session.challenge().hide_machines && !progress.is_solved() && progress.loss.is_none();
+        let (files, lost_files) = match hides_machines {
+            true => Default::default(),
+            false => (cluster.pod_files(), session.lost_files()),
+        };
+        // A node shows its static pods as its role.
+        let is_shown = |(id, pod): &(PodId, &Pod)| {
+            !cluster.is_static(*id)
+                && (cluster.is_in_api(*id)
+                    || pod.process_running && !hides_machines
+                    || lost_files.iter().any(|it| it.pod == *id))
+        };
+        let all_pods = Vec::from_iter(world.pods().filter(is_shown));
+        let mut pods = all_pods.clone();
+        pods.sort_by_key(|(_, pod)| pod.ready && pod.deletion_requested_at.is_none());
+        pods.truncate(MAX_COLUMNS.saturating_sub(world.nodes().count()));
+        pods.sort_by_key(|(id, _)| *id);
+
+        let mut storage = all_storage(cluster);
+        let omitted = all_pods.len() - pods.len() + storage.len().saturating_sub(MAX_DISKS);
+        if storage.len() > MAX_DISKS {
+            storage.sort_by_cached_key(|it| !pods.iter().any(|(_, pod)| it.is_used_by(world, pod)));
+            storage.truncate(MAX_DISKS);
+        }
+
+        let slots = |node: Option<NodeId>| {
+            let own = pods.iter().filter(|(_, pod)| pod.node_id() == node);
+            let unused = storage.iter().filter_map(|disk| {
+                let volume = disk
+                    .ids()
+                    .0
+                    .filter(|it| node.is_some_and(|node| is_attached(world, *it, node)))?;
+                let is_used = all_pods
+                    .iter()
+                    .any(|(_, pod)| pod.node_id() == node && disk.is_used_by(world, pod));
+                (!is_used).then_some(volume)
+            });
+            let unused = Some(Vec::from_iter(unused))
+                .filter(|it| !it.is_empty())
+                .map(Slot::Attachments);
+            Vec::from_iter(
+                own.map(|&(id, pod)| Slot::Pod(id, pod, blockers(world, id, pod)))
+                    .chain(unused),
+            )
+        };
+        let mut machines = Vec::from_iter(world.nodes().map(|(id, node)| Machine {
+            node: Some((id, node)),
+            zone: Some(node.spec.zone.as_ref().map_or("", |it| it.as_str())),
+            slots: slots(Some(id)),
+        }));
+        machines.sort_by_key(|it| it.zone);
+        let unscheduled = Machine {
+            node: None,
+            zone: None,
+            slots: slots(None),
+        };
+        machines.extend(Some(unscheduled).filter(|it| !it.slots.is_empty()));
+        Layout {
+            cluster,
+            hides_machines,
+            files,
+            lost_files,
+            storage,
+            machines,
+            omitted,
+        }
+    }
+
+    /// Returns the line between a disk and a slot, if there is one.
+    pub(super) fn wire(&self, disk: &Storage<'_>, slot: &Slot<'_>) -> Option<Wire> {
+        let (volume, claim) = disk.ids();
+        match slot {
+            Slot::Attachments(ids) => ids.contains(&volume?).then_some(Wire::Attached),
+            Slot::Pod(id, pod, _) if !disk.is_used_by(self.cluster.world(), pod) => {
+                let mut late_bound = self.cluster.late_bound_volumes(*id).into_iter();
+                let (_, is_visible) = late_bound.find(|it| Some(it.0) == volume)?;
+                Some(if is_visible {
+                    Wire::Attached
+                } else {
+                    Wire::Blocked
+                })
+            }
+            Slot::Pod(_, pod, _) if pod.running_since.is_some() || pod.mounted_at.is_some() => {
+                Some(Wire::Attached)
+            }
+            Slot::Pod(_, _, blockers) => {
+                let is_involved = |it: &Blocker| {
+                    volume.is_some() && it.refs.volume == volume
+                        || claim.is_some() && it.refs.claim == claim
+                };
+                let is_final = blockers.last().is_some_and(|it| it.resolution.is_never());
+                Some(if is_final && blockers.iter().any(is_involved) {
+                    Wire::Blocked
+                } else {
+                    Wire::Waiting
+                })
+            }
+        }
+    }
+}
+
+/// Returns the PVs, the deleted ones that had files, the PVCs without a PV, and the snapshots.
+fn all_storage(cluster: &Cluster) -> Vec<Storage<'_>> {
+    let world = cluster.world();
+    let had_files = |id| {
+        cluster
+            .contents(id)
+            .is_some_and(|it| !it.files().is_empty())
+    };
+    let volumes = world
+        .volumes()
+        .filter(|(id, it)| it.exists() || had_files(*id));
+    let mut storage = Vec::from_iter(volumes.map(|(id, volume)| {
+        let claim = volume.claim.and_then(|id| Some((id, world.claim(id)?)));
+        Storage::Volume(
+            id,
+            volume,
+            claim.filter(|(_, it)| !it.removed && it.volume == Some(id)),
+        )
+    }));
+    for (id, claim) in world.claims().filter(|(_, it)| !it.removed) {
+        if storage.iter().all(|it| it.ids().1 != Some(id)) {
+            storage.push(Storage::Claim(id, claim));
+        }
+    }
+    storage.extend(cluster.snapshots().map(Storage::Snapshot));
+    storage
+}
