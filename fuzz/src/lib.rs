@@ -81,7 +81,9 @@ pub fn story(bytes: &[u8]) {
 /// Runs the lines that start with `$` or `>` in the playground, and applies the whole input as a manifest.
 /// No invariant may be violated, and a command that is not simulated may change nothing.
 pub fn playground(bytes: &[u8]) {
-    let (text, mut terminal) = (String::from_utf8_lossy(bytes), Terminal::new(Lang::En));
+    // A jq filter can run forever, on a command line or in a container. yq is not simulated.
+    let text = String::from_utf8_lossy(bytes).replace("jq", "yq");
+    let mut terminal = Terminal::new(Lang::En);
     terminal.write_file(
         "app.yaml",
         include_str!("../../crates/playground/tests/transcripts/app.yaml"),

@@ -69,7 +69,7 @@ const ALTERNATIVES: &[(&str, &str, &str)] = &[
         "use tar -z or kubectl cp",
     ),
     (
-        "jq yq",
+        "yq",
         "kubectl get -o yaml か -o jsonpath を使う",
         "use kubectl get -o yaml or -o jsonpath",
     ),

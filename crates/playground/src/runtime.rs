@@ -7,6 +7,7 @@ mod container;
 mod domains;
 pub(crate) mod editor;
 pub(crate) mod etcdctl;
+mod jq;
 mod kubelet;
 mod mount_errors;
 mod mounts;

@@ -6,7 +6,7 @@
 use crate::data::Data;
 use crate::disk::Disks;
 use crate::environment::Environment;
-use crate::error::{Result, Stop, Wait};
+use crate::error::{Abort, Result, Stop, Wait};
 use crate::limits;
 use crate::mount::Mount;
 use std::any::Any;
@@ -130,6 +130,8 @@ pub struct Call<'a> {
     pub input: &'a mut Input,
     /// The exit code, if the program reaches its end.
     pub status: u8,
+    /// The [steps](limits::STEPS) that a program of the system has taken, apart from its output.
+    pub steps: u64,
     /// The time at which the call started, in Unix milliseconds.
     pub now: u64,
     /// Whether the standard output goes to a terminal.
@@ -203,6 +205,20 @@ impl Call<'_> {
         match self.output.last_mut() {
             Some((last, buffer)) if *last == descriptor => buffer.append(&data),
             _ => self.output.push((descriptor, data)),
+        }
+    }
+
+    /// Lets a program that may never end stop early.
+    ///
+    /// # Errors
+    /// Aborts if the call has written or worked too much.
+    pub fn check_limits(&self) -> Result {
+        if self.output_bytes > limits::TEXT_BYTES {
+            Err(Abort::TooLarge.into())
+        } else if self.steps > limits::STEPS {
+            Err(Abort::TooLong.into())
+        } else {
+            Ok(())
         }
     }
 

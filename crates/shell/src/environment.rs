@@ -129,6 +129,11 @@ impl Environment {
             .as_deref()
     }
 
+    /// Returns the names and values of the variables that programs inherit.
+    pub fn exports(&self) -> impl Iterator<Item = (&str, &str)> {
+        (self.variables.keys()).filter_map(|name| Some((&**name, self.exported(name)?)))
+    }
+
     pub(crate) fn get(&self, name: &str) -> Option<&str> {
         self.variables.get(name)?.value.as_deref()
     }

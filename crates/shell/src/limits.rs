@@ -23,4 +23,4 @@ pub const FRAMES: usize = 1_000;
 /// The steps that a group can take without sleeping. A step is about a microsecond of work.
 pub const STEPS: u64 = 300_000;
 /// How many bytes of text count as one step.
-pub(crate) const BYTES_PER_STEP: u64 = 16;
+pub const BYTES_PER_STEP: u64 = 16;

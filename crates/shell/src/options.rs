@@ -24,7 +24,11 @@ impl Call<'_> {
         self.parse_options(self.arguments, spec)
     }
 
-    pub(crate) fn parse_options(&self, arguments: &[String], spec: &str) -> Result<Options> {
+    /// Parses some of the arguments.
+    ///
+    /// # Errors
+    /// Fails like [`Call::options`].
+    pub fn parse_options(&self, arguments: &[String], spec: &str) -> Result<Options> {
         let (letters, long) = spec.split_once(' ').unwrap_or((spec, ""));
         let unsupported = |option: String| Stop::unsupported(format!("{} {option}", self.name));
         let text = |value: OsString| value.to_string_lossy().into_owned();

@@ -710,6 +710,7 @@ impl<'a> Step<'a> {
                 environment: &mut environment,
                 input,
                 status: 0,
+                steps: 0,
                 now: step.system.now(),
                 is_terminal,
                 busy_mounts,
@@ -727,11 +728,8 @@ impl<'a> Step<'a> {
             } else {
                 step.with_files(|files| utility.unwrap_or(utilities::run_script)(&mut call, files))
             };
-            let result = if call.output_bytes > limits::TEXT_BYTES {
-                Err(Abort::TooLarge.into())
-            } else {
-                result
-            };
+            step.group.steps += call.steps;
+            let result = call.check_limits().and(result);
             (result, call.status, call.output, call.request)
         });
         self.process.environment = environment;

@@ -1,12 +1,11 @@
 //! The programs that a machine has in addition to the shell's utilities.
 
 use super::container::{NGINX_FILES, NGINX_LOGS, is_known_image, lacks_program};
+use super::jq::jq;
 use super::{Place, Runtime, to_unix};
 use crate::error::suggestion_line;
-use crate::json::plain;
 use crate::store::Store;
 use crate::typos::correct_program;
-use serde_json::Value;
 use std::sync::LazyLock;
 use tsunagu_i18n::localized;
 use tsunagu_model::cluster::World;
@@ -95,7 +94,7 @@ impl System for Host<'_> {
             "mount" => self.mount(call),
             "nsenter" => self.nsenter(call),
             "umount" => self.umount(call),
-            "jq" => jq(call),
+            "jq" => jq(call, &self.files(call)),
             "killall" | "pkill" => self.kill(call),
             "nano" | "vi" | "vim" => self.edit(call),
             "nginx" => self.nginx(call),
@@ -222,64 +221,4 @@ impl<'a> Host<'a> {
         }
         Ok(())
     }
-}
-
-/// Supports only paths such as `.items[].metadata.name`, `keys` and `length`, in a pipeline.
-fn jq(call: &mut Call<'_>) -> Result {
-    let options = call.options("cr")?;
-    let unsupported = || Stop::unsupported(format!("jq {}", options.operands.join(" ")));
-    let program = match &options.operands[..] {
-        [] => ".",
-        [program] => program,
-        _ => return Err(unsupported()),
-    };
-    let text = call.input.take_all()?.text()?;
-    let documents = serde_json::Deserializer::from_str(&text).into_iter::<Value>();
-    let documents = documents.collect::<serde_json::Result<Vec<_>>>();
-    let mut values = documents.map_err(|error| call.fail(5, format!("parse error: {error}")))?;
-    for filter in program.split('|').map(str::trim) {
-        let steps = match filter.strip_prefix('.') {
-            _ if filter.contains("..") => return Err(unsupported()),
-            Some(path) => Vec::from_iter(path.split(['.', '[']).filter(|it| !it.is_empty())),
-            None => vec![filter],
-        };
-        for step in steps {
-            let results = values
-                .into_iter()
-                .map(|it| jq_step(it, step, filter.starts_with('.')));
-            values = results
-                .collect::<Option<Vec<_>>>()
-                .ok_or_else(unsupported)?
-                .concat();
-        }
-    }
-    for value in values {
-        call.print(if options.has('r') && value.is_string() {
-            plain(&value)
-        } else if options.has('c') {
-            value.to_string()
-        } else {
-            format!("{value:#}")
-        });
-    }
-    Ok(())
-}
-
-/// Applies a function, or a step of a path: a name, `N]` or `]`.
-fn jq_step(value: Value, step: &str, is_path: bool) -> Option<Vec<Value>> {
-    let is_name = step
-        .chars()
-        .all(|it| it.is_ascii_alphanumeric() || it == '_');
-    Some(match (value, step) {
-        (Value::Array(items), "length") if !is_path => vec![items.len().into()],
-        (Value::Object(fields), "keys") if !is_path => vec![fields.keys().cloned().collect()],
-        _ if !is_path => return None,
-        (Value::Array(items), "]") => items,
-        (Value::Object(fields), "]") => fields.into_values().collect(),
-        (value @ (Value::Object(_) | Value::Null), _) if is_name => vec![value[step].clone()],
-        (value @ (Value::Array(_) | Value::Null), _) => {
-            vec![value[step.strip_suffix(']')?.parse::<usize>().ok()?].clone()]
-        }
-        _ => return None,
-    })
 }

@@ -104,6 +104,7 @@ transcripts!(
     mount_errors,
     snapshots,
     jobs,
+    jq,
     workloads,
     notes,
     owners,
