@@ -86,6 +86,7 @@ try {
 
   /** Records one picture of the playground for this many frames. */
   async function still(count) {
+    await ready(playground);
     const picture = await playground.locator('.playground').screenshot();
     playgroundFrames.push(...Array(count).fill(picture));
   }

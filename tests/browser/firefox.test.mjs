@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { maxHeights, pathOf } from './figures.mjs';
 import { site, test } from './firefox.mjs';
+import { ENDLESS } from './hostile.mjs';
 import { host } from './setup.mjs';
 
 test('every figure responds to a click and fits on one screen', '/page/en/', async page => {
@@ -39,9 +40,18 @@ test(
         selector,
       );
     const click = async selector => (await find(selector)).click();
+    const settled = () => find('.playground:not([data-busy])');
+    await settled();
+    await click('.prompt textarea');
+    await page.keyboard.type(`${ENDLESS}\n`);
+    await click('.running + .button');
+    assert.match(await (await find('.notice')).evaluate(it => it.textContent), /Ctrl-C/);
     await click('.prompt textarea');
     await page.keyboard.type('kubectl get pvc d');
-    for (const key of ['Tab', 'Enter']) await page.keyboard.press(key);
+    for (const key of ['Tab', 'Enter']) {
+      await page.keyboard.press(key);
+      await settled();
+    }
     assert.match(await (await find('.output pre')).evaluate(it => it.textContent), /data +Bound/);
     await click('[data-action="expand"]');
     await find(':popover-open');

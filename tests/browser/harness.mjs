@@ -59,9 +59,9 @@ export function test(
       if (['error', 'warning'].includes(line.type())) recordError(`${line.type()}: ${line.text()}`);
     });
     page.on('pageerror', error => recordError(`page error: ${error.message}`));
-    // A test that navigates away early aborts the download of the diagnosis web worker.
+    // A test that navigates away early aborts the download of a web worker.
     const abortedByNavigation = request =>
-      request.url().includes('why-worker') && request.failure()?.errorText === 'net::ERR_ABORTED';
+      /-worker|^blob:/.test(request.url()) && request.failure()?.errorText === 'net::ERR_ABORTED';
     page.on('requestfailed', request => {
       if (abortedByNavigation(request)) return;
       recordError(`failed: ${request.url()} ${request.failure()?.errorText}`);

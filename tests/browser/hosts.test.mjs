@@ -36,6 +36,11 @@ mounts.unshift(
   { at: '/book/', from: build('vitepress') },
   { at: '/plain/tsunagu/', from: embed },
   {
+    at: '/plain/exercise',
+    from: { 'index.html': plainHtml('playground/wrong-zone') },
+    headers: { 'content-security-policy': `${strictCsp}; worker-src blob:` },
+  },
+  {
     at: '/plain/',
     from: {
       'index.html': plainHtml('volumes'),
@@ -184,6 +189,9 @@ test('works in the VitePress dev server', { allowedErrors: /\b404\b/ }, async ({
   await ready(page);
   for (const node of ['node-a', 'node-b']) await lesson(page).clickOnNode(node, 'attach');
   assert.equal(await lesson(page).outcome(), 'attached-elsewhere');
+  await page.goto(`${server.resolvedUrls.local[0]}parts/exercise`);
+  await ready(page);
+  assert.match(await playground.type(page, 'kubectl get pvc'), /Bound/);
 });
 
 test(
@@ -234,10 +242,11 @@ for (const [lang, theme] of [
 
 for (const [name, url] of [
   ['VitePress', '/book/parts/exercise'],
-  ['plain HTML with a strict CSP', '/plain/playground'],
+  ['plain HTML with a strict CSP', '/plain/exercise'],
+  ...(isFullRun ? [['mdBook', '/mdbook/exercise.html']] : []),
 ]) {
   test(
-    `${name}: the playground keeps its height, has its editor, and expands`,
+    `${name}: the playground is prerendered, has its editor, and expands`,
     playground.laptop,
     async ({ page }) => {
       const release = await delayRequests(page, /\/tsunagu(\.[\w-]+)?\.js$/);
@@ -245,12 +254,12 @@ for (const [name, url] of [
       await page.waitForFunction(isParsedAndStyled);
       const box = selector => page.locator(selector).boundingBox();
       const reserved = await box('tsunagu-demo');
+      assert.match(await page.locator('.cluster').innerText(), /orders.txt/);
       release();
       await ready(page);
       assert.deepEqual(await box('.workbench'), reserved);
 
-      if (url.startsWith('/plain')) await page.locator('.intro > .link').click();
-      await playground.click(page.locator('.panes'), 'editor');
+      await playground.click(page, 'editor');
       await playground.enterEditor(page);
       // VitePress opens its search on a slash.
       await page.keyboard.type('# a/b');
@@ -274,14 +283,32 @@ for (const [name, url] of [
   );
 }
 
+test(
+  'the playground names what a policy lacks',
+  { url: '/plain/playground', wait: false, allowedErrors: /worker|blob:/ },
+  ({ page }) => page.getByText('must allow worker-src blob:').waitFor(),
+);
+
+test('the playground runs in a sandboxed cross-origin iframe', {}, async ({ page }) => {
+  await page.goto(
+    `${site().url}/frame/?from=${site().url.replace('127.0.0.1', 'localhost')}&lesson=playground&challenge=wrong-zone`,
+  );
+  const frame = page.frameLocator('#tsunagu');
+  await ready(frame);
+  await playground.prompt(frame).pressSequentially('kubectl get pvc\n');
+  assert.match(await playground.lastOutput(frame), /Bound/);
+});
+
 // Only a full run has optimized modules.
 nodeTest('the figures keep their download budgets', { skip: !isFullRun }, () => {
-  for (const bundle of new Set([...bundleOf.values(), 'playground'])) {
-    const budget = { [bundleOf.get('volumes')]: 200_000, playground: 1_400_000 }[bundle] ?? 350_000;
+  for (const bundle of new Set([...bundleOf.values(), 'playground', 'engine-worker'])) {
+    const budget =
+      { [bundleOf.get('volumes')]: 200_000, 'engine-worker': 1_900_000 }[bundle] ?? 350_000;
     const files = [
-      'tsunagu.js',
-      'early-input.js',
-      'prerendered.js',
+      ...(bundle === 'engine-worker'
+        ? ['engine.js']
+        : ['tsunagu.js', 'early-input.js', 'prerendered.js']),
+      ...(bundle === 'playground' ? ['playground-screens.js'] : []),
       `${bundle}.js`,
       `${bundle}_bg.wasm`,
     ];

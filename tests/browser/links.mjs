@@ -28,8 +28,7 @@ function resolves({ origin, pathname, hash }) {
   const [id, slug, body] = hash.slice(1).split('.');
   if (!id || file === 'why.html') return files.has(file);
   const start = slug === 'playground' ? body.split('~')[0] : id;
-  if (file.endsWith('/playground/index.html') && starts.includes(`${start}.yaml`))
-    return files.has(file);
+  if (file.includes('/playground/') && starts.includes(`${start}.yaml`)) return files.has(file);
   return pages.get(file)?.includes(` id="${slug ?? id}"`);
 }
 

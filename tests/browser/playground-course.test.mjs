@@ -14,6 +14,7 @@ import {
   outcome,
   phone,
   replaceInFile,
+  settled,
   type,
   url,
 } from './playground.mjs';
@@ -24,7 +25,9 @@ const checks = page =>
 
 const challenges = readdirSync(repoPath('crates/playground/challenges'))
   .map(file => file.replace('.yaml', ''))
-  .filter(name => !['intro', 'example', 'late-binding', 'quorum', 'first-volume'].includes(name));
+  .filter(
+    name => !['intro', 'example', 'empty', 'late-binding', 'quorum', 'first-volume'].includes(name),
+  );
 
 // The native tests solve them all, and try more shortcuts.
 for (const name of sample(challenges, 8)) {
@@ -53,6 +56,7 @@ async function followSteps(page, press = it => it.click()) {
     );
     await press(command);
     await press(page.locator('.prompt .button'));
+    await settled(page);
     assert.deepEqual(await clipped(page), []);
     places.push(
       ...(await page
@@ -245,7 +249,7 @@ test(
   'an author previews a file, and is told what is wrong with it',
   at('preview'),
   async ({ page }) => {
-    const report = () => page.locator('.verdict').first().innerText();
+    const report = () => page.locator('.playground:not([data-busy]) .verdict').first().innerText();
     assert.match(await report(), /the solution solves it/);
     for (const [from, to, expected] of [
       ['node-a', 'node-b', /still fails: Two replicas/],
@@ -339,7 +343,11 @@ for (const [lesson, scenario, challenge] of [
 test('the switches act on sites, hypervisors and links', at('example'), async ({ page }) => {
   await click(page, 'course');
   await page.getByRole('link', { name: 'etcd in two sites' }).click();
-  const toggle = name => page.getByRole('switch', { name }).click();
+  const toggle = name =>
+    page
+      .getByRole('switch', { name })
+      .click()
+      .then(() => settled(page));
   const leaderless = () =>
     page
       .locator('.machine', { hasText: 'no leader' })

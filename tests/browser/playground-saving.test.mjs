@@ -20,7 +20,7 @@ const at = name => ({
   url: `${url}#${name}`,
   permissions: ['clipboard-read', 'clipboard-write'],
 });
-const transcript = page => page.getByRole('log').innerText();
+const transcript = page => page.locator('.playground:not([data-busy]) .output').innerText();
 
 async function typeInEditor(page, text) {
   await enterEditor(page);
@@ -130,7 +130,7 @@ test(
   async ({ page }) => {
     await type(page, 'echo shared');
     await typeInEditor(page, '# shared');
-    assert.match(page.url(), /#example$/);
+    assert.match(page.url(), /example.html$/);
     await click(page, 'copy-link');
     await page.getByText('The link is copied').waitFor();
     const address = await page.evaluate(() => navigator.clipboard.readText());

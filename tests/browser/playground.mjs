@@ -6,16 +6,30 @@ export const laptop = { viewport: { width: 1366, height: 768 } };
 export const phone = { viewport: { width: 375, height: 667 }, hasTouch: true, isMobile: true };
 
 export const prompt = page => page.locator('.prompt textarea');
-export const click = (scope, action) => scope.locator(`[data-action="${action}"]`).click();
+
 export const node = (page, name) => page.getByRole('group', { name, exact: true });
-export const outcome = page => page.locator('.playground').getAttribute('data-outcome');
-export const lastOutput = page => page.locator('.output [data-status] > pre').last().textContent();
+
+/** Waits until the engine has answered every request. */
+export const settled = page => page.locator('.playground:not([data-busy])').waitFor();
+
+export async function click(page, action) {
+  await page.locator(`[data-action="${action}"]`).click();
+  await settled(page);
+}
+
+export const outcome = page =>
+  page.locator('.playground:not([data-busy])').getAttribute('data-outcome');
+export const lastOutput = page =>
+  page.locator('.playground:not([data-busy]) [data-status] > pre').last().textContent();
+
+const pack = value => deflateSync(JSON.stringify(value)).toString('base64url');
 
 /** Returns a link to these commands in free play. */
-export const link = (lines, version = 4) => {
-  const json = JSON.stringify([lines.map(line => [0, { Run: line }]), 0, [lines.length, 1e9]]);
-  return `${url}#v${version}.playground.example~${deflateSync(json).toString('base64url')}`;
-};
+export const link = (lines, version = 4) =>
+  `${url}#v${version}.playground.example~${pack([lines.map(line => [60_000, { Run: line }]), 0, [lines.length, 1e9]])}`;
+
+/** Returns a link to a challenge, which is an object with the keys of a challenge file. */
+export const challengeLink = challenge => `${url}#v4.playground.shared-${pack(challenge)}`;
 
 /** Types a command, and returns its output. */
 export async function type(page, line) {

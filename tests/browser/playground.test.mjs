@@ -16,17 +16,21 @@ import {
   phone,
   prompt,
   replaceInFile,
+  settled,
   type,
   url,
 } from './playground.mjs';
 
 const free = { ...laptop, url: `${url}#example` };
-const label = page => page.locator('#prompt').innerText();
-const entries = page => page.locator('.output [data-status]').count();
+const label = page => page.locator('.playground:not([data-busy]) #prompt').innerText();
+const entries = page => settled(page).then(() => page.locator('.output [data-status]').count());
 
 /** Presses keys, and returns the text at the prompt. */
 async function press(page, ...keys) {
-  for (const key of keys) await page.keyboard.press(key);
+  for (const key of keys) {
+    await page.keyboard.press(key);
+    await settled(page);
+  }
   return prompt(page).inputValue();
 }
 
@@ -148,7 +152,9 @@ test('kubectl edit and vi open the editor, and return to the prompt', free, asyn
   await click(page, 'apply');
   await page.keyboard.type('kubectl get pv\n');
   assert.match(await lastOutput(page), /Retain/);
-  await page.keyboard.type('kubectl exec -it db-0 -- vi /data/orders.txt\norder-0\n');
+  await page.keyboard.type('kubectl exec -it db-0 -- vi /data/orders.txt\n');
+  await settled(page);
+  await page.keyboard.type('order-0\n');
   await press(page, 'ControlOrMeta+Enter');
   await page.keyboard.type('kubectl exec db-0 -- cat /data/orders.txt\n');
   assert.equal(await lastOutput(page), 'order-0\norder-1\n');
@@ -215,6 +221,8 @@ test('the picture takes clicks, and the clock plays and goes back', free, async 
   await node(page, 'node-a').getByText('Terminating').waitFor();
   await page.locator('[data-action="step"][aria-disabled]').waitFor();
   await page.getByRole('slider').click({ position: { x: 2, y: 12 } });
+  await settled(page);
+
   assert.doesNotMatch(await node(page, 'node-a').innerText(), /NotReady/);
 });
 
@@ -249,9 +257,11 @@ test("the element takes an author's own challenge", { url: '/tsunagu/' }, async 
       for (const entry of Object.entries(attributes)) demo.setAttribute(...entry);
     }, attributes);
   await set({ challenge: source, lesson: 'playground' });
+  await ready(page);
   await type(page, source.match(/kubectl patch.*/)[0]);
   assert.equal(await outcome(page), 'solved');
   await set({ challenge: source.replace('checks:', 'chekcs:') });
+  await settled(page);
   assert.match(await page.locator('.notices').innerText(), /line \d+[^]*chekcs/);
 });
 

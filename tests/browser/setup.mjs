@@ -91,7 +91,7 @@ export const renderWithoutYielding = () => {
 };
 
 /** Waits until Yew has replaced the identical-looking prerendered markup. */
-export const ready = scope =>
+export const replaced = scope =>
   scope
     .locator('tsunagu-demo, #tsunagu, main:has(.figure, #playground)')
     .first()
@@ -102,12 +102,19 @@ export const ready = scope =>
             'tsunagu-demo': () =>
               container.shadowRoot?.querySelector('div:not([class]) > .lesson-container'),
             div: () => container.querySelector(':scope > .page'),
-            main: () => !container.querySelector('.figure:not([data-ready]), #playground[inert]'),
+            main: () =>
+              !container.querySelector('.figure:not([data-ready]), #playground > .prerendered'),
           }[container.localName];
           const poll = () => (isReady() ? resolve() : requestAnimationFrame(poll));
           poll();
         }),
     );
+
+/** Also waits until the engine of a playground has opened its challenge. */
+export async function ready(scope) {
+  await replaced(scope);
+  await scope.locator('[data-busy]').first().waitFor({ state: 'detached' });
+}
 
 /** Records layout shifts that were not caused by user input, starting at page load. */
 export const recordLayoutShifts = ({ page }) =>

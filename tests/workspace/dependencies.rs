@@ -12,6 +12,7 @@ const MODEL: &[&str] = &[
     "crates/i18n",
     "crates/cluster-text",
     "crates/printer",
+    "crates/protocol",
 ];
 const LESSONS: &[&str] = &[
     "crates/lessons",
@@ -25,7 +26,6 @@ const INPUT: &[&str] = &[
     "crates/parser",
     "crates/convert",
     "crates/shell",
-    "crates/protocol",
     "crates/playground",
 ];
 const CLI: &[&str] = &[
@@ -122,7 +122,8 @@ fn each_page_uses_only_its_crates_and_each_member_has_a_place() {
     let page = ["diagnosis/page"];
     assert_only_compiles(&page, false, &[MODEL, LESSONS, INPUT, CLI]);
     let playground = ["web/engine", "web/playground"];
-    assert_only_compiles(&playground, true, &[MODEL, LESSONS, INPUT]);
+    assert_only_compiles(&playground, true, &[MODEL, LESSONS, INPUT, &playground]);
+    assert_only_compiles(&["web/playground"], false, &[MODEL, LESSONS]);
     let products = [
         MODEL,
         LESSONS,

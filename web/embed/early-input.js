@@ -66,6 +66,20 @@ async function rendered() {
   } while (performance.now() - start >= 15);
 }
 
+/** Replaces a prerendered playground in `root`, and keeps the text and the focus of its prompt. */
+export function replacePlayground(root, live) {
+  const [early, prompt] = [root, live].map(it => it.querySelector('.prompt textarea'));
+  const hadFocus = early?.matches(':focus');
+  root.replaceChildren(live);
+  live.querySelector('.output').scrollTo(0, 1e9);
+  if (hadFocus) prompt?.focus({ preventScroll: true });
+  if (!prompt || !early?.value) return;
+  prompt.value = early.value;
+  prompt.dispatchEvent(
+    new InputEvent('input', { inputType: 'insertReplacementText', bubbles: true }),
+  );
+}
+
 /**
  * Replaces the contents of `root` with the `live` figure at once. Then repeats `steps`, except on
  * controls that an earlier step has removed, and restores the focus.

@@ -1,5 +1,5 @@
 // The <tsunagu-demo> custom element, which embeds a lesson in any page. See docs/embedding.md.
-import { recordInput, replaceFigure, whenReleased } from './early-input.js';
+import { recordInput, replaceFigure, replacePlayground, whenReleased } from './early-input.js';
 import { bundleOf, markup, style } from './prerendered.js';
 
 const sheet = new CSSStyleSheet();
@@ -40,6 +40,11 @@ const bundles = {
 };
 
 const loadEditor = () => import('./editor.js');
+const engineUrls = [
+  new URL('./engine-worker.js', import.meta.url),
+  new URL('./engine-worker_bg.wasm', import.meta.url),
+];
+const startEngine = async () => (await import('./engine.js')).startEngine(engineUrls);
 
 /** Returns the lesson in a permalink, which has the form `v1.<lesson>.<body>.<checksum>`. */
 const lessonOf = link => link.split('.')[1];
@@ -106,7 +111,7 @@ class TsunaguDemo extends HTMLElement {
     if (this.#mount) return; // the element was only moved
     this.#link = location.hash.slice(1);
     addEventListener('hashchange', this.#onHashChange);
-    if (!this.#root.childElementCount) this.#showPrerendered();
+    if (!this.#root.querySelector('.prerendered')) this.#showPrerendered();
     this.#updateRecording();
     viewportObserver.observe(this);
     // This waits for the host's router, and keeps a position that the reader or the browser has set.
@@ -154,11 +159,7 @@ class TsunaguDemo extends HTMLElement {
     if (!this.isConnected || this.#mount) return;
     if (bundle !== this.#bundle) return this.start(); // an attribute changed during the download
 
-    if (module.style) {
-      const own = new CSSStyleSheet();
-      own.replaceSync(module.style());
-      this.#root.adoptedStyleSheets = [sheet, own];
-    }
+    if (module.style) this.#adopt(module.style());
     this.#mountedBundle = bundle;
     this.#mount = bundle.spareMounts.pop() ?? new module.Mount(document.createElement('div'));
     // Page translators replace text nodes that Yew still references.
@@ -166,15 +167,22 @@ class TsunaguDemo extends HTMLElement {
     this.#showLesson();
   }
 
+  #adopt(style) {
+    const own = new CSSStyleSheet();
+    own.replaceSync(style);
+    this.#root.adoptedStyleSheets = [sheet, own];
+  }
+
   /** Replaces the prerendered markup. Doing so before Yew has finished would shift the layout. */
   #reveal() {
     if (!this.#mount || this.#mount.node.parentNode) return;
-    replaceFigure(this.#root, this.#mount.node, this.#takeInput());
+    if (this.#bundle === bundles.playground) replacePlayground(this.#root, this.#mount.node);
+    else replaceFigure(this.#root, this.#mount.node, this.#takeInput());
   }
 
   /** The prerendered markup shows the initial state, so its input does not apply to another one. */
   #updateRecording(earlierInput) {
-    if (this.#attributes.state) this.#takeInput();
+    if (this.#attributes.state || this.#bundle === bundles.playground) this.#takeInput();
     else this.#stopRecording ??= recordInput(this.#root, earlierInput);
   }
 
@@ -216,6 +224,7 @@ class TsunaguDemo extends HTMLElement {
       state: this.getAttribute('state') ?? (lessonOf(this.#link) === lesson ? this.#link : ''),
       challenge: challengeOf(this),
       loadEditor,
+      startEngine,
       // Whether to show the undo, redo and permalink controls.
       full: this.getAttribute('controls') !== 'chapter',
     };
@@ -227,6 +236,17 @@ class TsunaguDemo extends HTMLElement {
     this.#root.innerHTML = markup[`${lesson}.${lang}`] ?? '<slot></slot>';
     this.#takeInput(); // it was meant for the previous markup
     this.#updateRecording(earlierInput);
+    // If this download fails, so does that of `start`, which reports it.
+    if (lesson === 'playground') this.#showPlayground().catch(() => {});
+  }
+
+  /** The first screens of the playground are a download of their own. */
+  async #showPlayground() {
+    const { screen, style } = await import('./playground-screens.js');
+    if (this.#bundle !== bundles.playground) return;
+    this.#adopt(style);
+    const slot = this.#root.querySelector('slot');
+    if (slot) slot.outerHTML = screen(this.#attributes);
   }
 
   #showLesson() {

@@ -1,10 +1,10 @@
 // <Tsunagu lesson="volumes" lang="ja" /> for Vue and VitePress. See docs/embedding.md.
-import { defineComponent, h, onMounted, ref } from 'vue';
+import { defineComponent, h, onMounted, onServerPrefetch, ref } from 'vue';
 import { markup, style } from './prerendered.js';
 
 /** Returns a declarative shadow root that contains the prerendered lesson. */
-const shadowTemplate = ({ lesson, lang }) =>
-  `<template shadowrootmode="open"><style>${style}</style>${markup[`${lesson}.${lang}`] ?? '<slot></slot>'}</template>`;
+const shadowTemplate = ({ lesson, lang }, fallback = '<slot></slot>') =>
+  `<template shadowrootmode="open"><style>${style}</style>${markup[`${lesson}.${lang}`] ?? fallback}</template>`;
 
 export default defineComponent({
   props: {
@@ -24,12 +24,18 @@ export default defineComponent({
       if (!demo.value.shadowRoot) demo.value.setHTMLUnsafe?.(shadowTemplate(props));
       import('./tsunagu.js');
     });
+    let playground;
+    onServerPrefetch(async () => {
+      if (props.lesson !== 'playground') return;
+      const { screen, style } = await import('./playground-screens.js');
+      playground = `<style>${style}</style>${screen({ ...props, challenge: props.challenge ?? props.scenario })}`;
+    });
     const isServer = typeof document === 'undefined';
     return () =>
       h('tsunagu-demo', {
         ref: demo,
         ...props,
-        innerHTML: isServer ? shadowTemplate(props) : undefined,
+        innerHTML: isServer ? shadowTemplate(props, playground) : undefined,
       });
   },
 });

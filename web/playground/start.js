@@ -1,4 +1,4 @@
-// Starts the playground on its page. The URL fragment names the challenge, or is a link.
+// Starts the playground on its page. It is inlined after `early-input.js` and `engine.js`.
 const container = document.querySelector('#playground');
 const { lang } = document.documentElement;
 
@@ -28,32 +28,47 @@ function diagnose(urls, question) {
   return new Promise(resolve => (port1.onmessage = ({ data }) => resolve(data)));
 }
 
+const fileName = () => location.pathname.split('/').at(-1);
+const pageName = () => fileName().replace(/(^index)?\.html$/, '');
+/** The fragment is a link or the name of a challenge. Without one, the page names the challenge. */
+const linked = () => location.hash.slice(1) || pageName();
+
+/** Returns whether the challenge that will open is the one that is prerendered. */
+function isPrerendered() {
+  try {
+    const start = linked() || localStorage.getItem('tsunagu.playground.last') || 'intro';
+    return start.split(/[.~]/).includes(pageName() || 'intro');
+  } catch {
+    return true; // storage is blocked
+  }
+}
+
 async function start(script, wasm) {
   addEventListener('tsunagu:panic', reportFailure);
+  if (!isPrerendered()) container.replaceChildren(container.querySelector('template').content);
+  // On a phone, the focus would open the keyboard over the task.
+  if (matchMedia('(pointer: fine)').matches) container.querySelector('.prompt textarea')?.focus();
   const module = await load(script, wasm);
   const mount = new module.Mount(document.createElement('div'));
   // Page translators replace text nodes that Yew still references.
   mount.node.translate = false;
   const onEvent = ({ type }) => {
-    if (type !== 'ready' || !container.inert) return;
-    container.replaceChildren(mount.node);
-    container.inert = false;
-    const output = container.querySelector('.output');
-    output.scrollTop = output.scrollHeight;
-    // On a phone, the focus would open the keyboard over the task.
-    if (matchMedia('(pointer: fine)').matches) container.querySelector('.prompt textarea')?.focus();
+    if (type === 'ready' && !mount.node.parentNode) replacePlayground(container, mount.node);
+    // The playground changes the address to that of the challenge's page.
+    const translation = document.querySelector('.banner [data-control="lang"]');
+    translation.href = new URL(`./${fileName()}`, translation.href);
   };
-  // The files of the worker and the editor are next to the playground's, and have the same version.
-  const urls = [script, wasm].map(
-    url => new URL(url.replace('playground', 'why-worker'), location),
-  );
+  // The files of the workers and the editor are next to the playground's, and have the same version.
+  const urls = name =>
+    [script, wasm].map(url => new URL(url.replace('playground', name), location));
   const attributes = {
     lang,
     isPage: true,
-    diagnose: question => diagnose(urls, question),
+    diagnose: question => diagnose(urls('why-worker'), question),
+    startEngine: () => startEngine(urls('engine-worker')),
     loadEditor: () => import(script.replace('playground', 'editor')),
   };
-  const show = () => mount.show({ ...attributes, state: location.hash.slice(1) }, onEvent);
-  addEventListener('hashchange', show);
+  const show = () => mount.show({ ...attributes, state: linked() }, onEvent);
+  addEventListener('popstate', show);
   show();
 }

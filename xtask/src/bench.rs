@@ -70,7 +70,7 @@ const BENCHMARKS: [Benchmark; 11] = [
     },
     Benchmark {
         name: "playground",
-        description: "Commands on 50 pods in Chrome",
+        description: "Commands on 50 pods, and hostile links, in Chrome",
         run: || site_bench("tests/bench-playground.mjs"),
     },
 ];

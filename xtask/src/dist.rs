@@ -203,6 +203,7 @@ fn npm() -> Result<()> {
     );
     build_embed(Profile::Web)?;
     let stage = stage("npm", "web/embed")?;
+    bundle_licenses("web/engine", &stage.join("THIRDPARTY-engine.yml"))?;
     bundle_licenses("web/playground", &stage.join("THIRDPARTY-playground.yml"))?;
     run_command(command("cp -R dist/embed/.").arg(&stage))?;
     copy("docs/embedding.md", stage.join("README.md"))?;

@@ -117,7 +117,7 @@ fn generate(product: Product, profile: Profile, directory: &Path) -> Result<()> 
         Product::Site => "--features diagnosis -- site",
         Product::Demo => "-- site",
         Product::Lessons => "--no-default-features -- site",
-        Product::Embed => "--no-default-features -- embed",
+        Product::Embed => "-- embed",
     };
     if !matches!(product, Product::Lessons) {
         bundle_editor(product, profile, directory)?;

@@ -18,9 +18,9 @@ macro_rules! challenges {
     };
 }
 
-/// The name and the source of each start without a goal: in the default cluster, and then in each
+/// The name and the source of each start without a goal: two in the default cluster, and one in each
 /// [`Scenario`], whose name it has.
-pub const FREE_PLAY: [(&str, &str); 3] = challenges!["example", "late-binding", "quorum"];
+pub const FREE_PLAY: [(&str, &str); 4] = challenges!["example", "empty", "late-binding", "quorum"];
 
 /// The name and the source of the start on which a first visit opens.
 pub const INTRO: (&str, &str) = challenges!["intro"][0];
@@ -246,6 +246,10 @@ impl Challenge {
             ));
         }
         let challenge: Challenge = yaml::parse(text)?;
+        let sizes = challenge.solution.iter().map(|it| match it {
+            ScriptStep::Save { file, .. } => file.len(),
+            step => step.input().size(),
+        });
         for (key, count, limit) in [
             (
                 "checks and traps",
@@ -255,6 +259,11 @@ impl Challenge {
             ("hints", challenge.hints.len(), limits::HINTS),
             ("switches", challenge.switches.len(), limits::DOMAINS),
             ("solution", challenge.solution.len(), limits::SOLUTION_STEPS),
+            (
+                "bytes in the commands of solution",
+                sizes.sum(),
+                limits::SOLUTION_BYTES,
+            ),
         ] {
             if count > limit {
                 return Err(format!("{key}: there are more than {limit}"));

@@ -47,9 +47,7 @@ pub use scenario::Scenario;
 pub use session::{Entry, Session};
 pub use store::schema;
 pub use terminal::{Output, Terminal};
-pub use tsunagu_protocol::{
-    Block, Difficulty, Draft, FORMAT_VERSION, Input, Progress, Status, Step,
-};
+pub use tsunagu_protocol::{Block, Difficulty, Input, Progress, Status, Step};
 pub use tsunagu_shell::{Data, Inode};
 pub use why::Question;
-pub use workspace::{Link, Work, Workspace, mentions_secret};
+pub use workspace::{Link, Workspace};

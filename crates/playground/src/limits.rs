@@ -32,6 +32,8 @@ pub const CHALLENGE_BYTES: usize = 256_000;
 pub const HINTS: usize = 10;
 /// The number of steps in its solution.
 pub const SOLUTION_STEPS: usize = 100;
+/// The size of their commands and file names together, in bytes.
+pub const SOLUTION_BYTES: usize = 10_000;
 /// The length of each of its texts.
 pub const PROSE_CHARACTERS: usize = 2_000;
 /// The number of spans of code in each of them.
@@ -40,8 +42,6 @@ pub const CODE_SPANS: usize = 20;
 pub const CHECK_STEPS: u64 = INPUT_STEPS / CHECKS as u64;
 /// The number of vanished files of pods for which the picture looks for a copy.
 pub const LOST_FILES: usize = 20;
-/// The number of lines that the prompt recalls.
-pub const HISTORY: usize = 200;
 /// The work after which the clock stops.
 pub const SESSION_STEPS: u64 = 10 * INPUT_STEPS;
 /// The simulated time at which the clock stops.

@@ -2,6 +2,7 @@
 
 mod draft;
 mod proposal;
+mod secrets;
 mod verify;
 
 use crate::challenge::{Challenge, ScriptStep, data};

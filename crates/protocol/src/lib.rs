@@ -7,7 +7,7 @@ mod permalink;
 pub mod picture;
 mod view;
 
-pub use permalink::{FORMAT_VERSION, Permalink, Score};
+pub use permalink::{FORMAT_VERSION, FREE_PLAY, INTRO, Permalink, Score};
 pub use view::{Block, Difficulty, Entry, Listing, Progress, Status, Step, Task, View};
 
 use serde::{Deserialize, Serialize};
@@ -61,6 +61,17 @@ pub struct Draft {
     /// The number of entries after which a command had changed the file. The draft applies only
     /// before that.
     pub until: Option<usize>,
+}
+
+impl Draft {
+    /// Returns the draft of a text that has just been typed.
+    #[must_use]
+    pub fn new(text: &str) -> Draft {
+        Draft {
+            text: text.into(),
+            until: None,
+        }
+    }
 }
 
 /// The drafts of a session, by the name of the file.
@@ -124,10 +135,11 @@ pub enum Request {
     CheckManifest(String, String),
     /// The problem of this challenge file.
     CheckChallenge(String),
-    /// A link to the session at the current moment.
-    ShareSteps,
-    /// A link to the unsolved challenge.
-    ShareChallenge,
+    /// The parts of a link.
+    Share {
+        /// Whether it leads to the current moment, and not to the unsolved challenge.
+        with_steps: bool,
+    },
     /// A challenge file that starts where the session is.
     MakeChallenge,
     /// This challenge file, with the session as its solution.
@@ -152,7 +164,7 @@ pub enum Reply {
     Completed(String, Rc<[String]>),
     /// The first line of a file's error, if it has one.
     Checked(Option<String>),
-    /// For either request to share.
+    /// For [`Request::Share`].
     Shared(Rc<Shared>),
     /// For [`Request::MakeChallenge`].
     Made(Rc<str>),

@@ -6,6 +6,11 @@ use std::fmt;
 /// else, such as after a change to the setup of a challenge.
 pub const FORMAT_VERSION: u32 = 4;
 
+/// The start on which a first visit opens.
+pub const INTRO: &str = "intro";
+/// The start without a goal in the default cluster.
+pub const FREE_PLAY: &str = "example";
+
 /// `vVERSION.playground.START~STEPS~SCORE`, or only `START`.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Permalink<'a> {

@@ -52,6 +52,14 @@ pub struct Listing {
     pub lesson: Option<String>,
 }
 
+impl Listing {
+    /// Returns the name of its page, in the directory of the playground.
+    #[must_use]
+    pub fn file(&self) -> String {
+        format!("{}.html", self.name)
+    }
+}
+
 /// How hard a challenge is.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]

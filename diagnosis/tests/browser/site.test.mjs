@@ -4,7 +4,7 @@ import nodeTest from 'node:test';
 import { assertAccessible } from '../../../tests/browser/accessibility.mjs';
 import { lesson, ready, site, test } from '../../../tests/browser/harness.mjs';
 import { brokenLinks, pages } from '../../../tests/browser/links.mjs';
-import { laptop, outcome, prompt, type, url } from '../../../tests/browser/playground.mjs';
+import { laptop, outcome, prompt, settled, type, url } from '../../../tests/browser/playground.mjs';
 
 nodeTest('every link within the site resolves', () => {
   assert.ok(pages.size > 100);
@@ -61,6 +61,7 @@ test(
     await type(page, 'kubectl why');
     await page.locator('.answer li button', { hasText: 'power-on' }).click();
     await page.keyboard.press('Enter');
+    await settled(page);
     assert.equal(await page.locator('.answer li button').count(), 0);
     assert.match(await type(page, 'sleep 2m; kubectl get node node-a'), / Ready/);
   },
@@ -74,6 +75,7 @@ test(
     const first = await page.locator('.answer .fill').last().innerText();
     for (const line of ['cat > file', first]) await type(page, line);
     await page.keyboard.press('Control+d');
+    await settled(page);
     assert.equal(await page.locator('.answer .fill').last().innerText(), first);
   },
 );

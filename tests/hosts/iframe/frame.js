@@ -6,5 +6,4 @@ addEventListener('message', ({ source, data }) => {
   if (source === frame.contentWindow && data?.source === 'tsunagu')
     frame.style.height = `${data.height}px`;
 });
-const query = `lesson=volumes&lang=${params.get('lang')}&theme=${params.get('theme')}`;
-frame.src = `${params.get('from')}/tsunagu/index.html?${query}`;
+frame.src = `${params.get('from')}/tsunagu/index.html?${params}`;

@@ -230,7 +230,7 @@ fn pages_have_their_own_metadata_with_absolute_urls_if_the_site_has_one() {
     let sitemap = published.sitemap().expect("a sitemap");
     assert_eq!(SITE.sitemap(), None);
     let mut seen = BTreeSet::new();
-    for (page, lang) in Page::all().flat_map(|page| Lang::ALL.map(|lang| (page, lang))) {
+    for (page, lang) in Page::all(&[]).flat_map(|page| Lang::ALL.map(|lang| (page, lang))) {
         let html = published.render(page, lang);
         assert!(html.contains(&format!("<html lang=\"{}\"", lang.tag())));
         for (start, end) in [("<title>", "<"), ("name=\"description\" content=\"", "\"")] {

@@ -13,9 +13,7 @@ use text::Text;
 use tsunagu_figures::terminal::storage_cluster;
 use tsunagu_i18n::Lang;
 use tsunagu_playground::packing::{pack, unpack};
-use tsunagu_playground::{
-    Challenge, Session, TEMPLATE, Terminal, Work, Workspace, mentions_secret,
-};
+use tsunagu_playground::{Challenge, Session, TEMPLATE, Terminal, Workspace};
 use tsunagu_protocol::{
     Change, Input, Opening, Permalink, Reply, Request, Shared, Start, Task, Update,
 };
@@ -70,16 +68,12 @@ impl Engine {
             }
             Request::CheckManifest(name, text) => checked(Terminal::manifest_error(&name, &text)),
             Request::CheckChallenge(text) => checked(Challenge::parse(&text).err()),
-            Request::ShareSteps => share(self.source.as_ref(), Some(workspace?)),
-            Request::ShareChallenge => share(self.source.as_ref(), None),
-            Request::MakeChallenge => match workspace?.with_drafts() {
-                (session, true) => Reply::Made(session.draft_challenge()?.into()),
-                (session, false) => {
-                    return Err(Text::Incomplete.text(session.terminal().lang()).into());
-                }
-            },
+            Request::Share { with_steps } => share(self.source.as_ref(), workspace?, with_steps),
+            Request::MakeChallenge => {
+                Reply::Made(with_drafts(workspace?)?.draft_challenge()?.into())
+            }
             Request::RecordSolution(source) => {
-                Reply::Recorded(workspace?.session().record_solution(&source)?.into())
+                Reply::Recorded(with_drafts(workspace?)?.record_solution(&source)?.into())
             }
             Request::Pack(source) => {
                 Challenge::parse(&source)?;
@@ -116,7 +110,7 @@ impl Engine {
         let task = Task {
             source: self.source.clone().filter(|_| is_preview),
             error: error.map(|it| clip(&it, ERROR_LENGTH)),
-            ..view::task(session.challenge(), lang)
+            ..view::task(&session)
         };
         let mut is_rejected = false;
         if started.is_ok() && !opening.steps.is_empty() {
@@ -129,13 +123,7 @@ impl Engine {
                 None => is_rejected = true,
             }
         }
-        let workspace = Workspace::new(
-            session,
-            Work {
-                drafts: opening.drafts,
-                ..Work::default()
-            },
-        );
+        let workspace = Workspace::new(session, opening.drafts);
         let update = view::update(&workspace, workspace.session(), is_rejected);
         self.workspace = started.map(|_| workspace);
         (task, update)
@@ -162,10 +150,10 @@ fn apply(workspace: &mut Workspace, change: Change) -> Update {
         // Enter on an empty line matters only to a command that is reading.
         Change::Input(Input::Run(line)) if line.is_empty() && before.terminal().is_at_prompt() => {}
         Change::Input(input) => is_rejected = !workspace.submit(input),
-        Change::Seek(position) => workspace.change_session(|it| it.seek(position)),
-        Change::Undo => workspace.change_session(Session::undo),
-        Change::UndoLoss => workspace.change_session(Session::undo_loss),
-        Change::Redo => workspace.change_session(Session::redo),
+        Change::Seek(position) => workspace.session_mut().seek(position),
+        Change::Undo => workspace.session_mut().undo(),
+        Change::UndoLoss => workspace.session_mut().undo_loss(),
+        Change::Redo => workspace.session_mut().redo(),
         Change::MakeMistake => {
             for step in &before.challenge().mistake {
                 workspace.submit(step.input());
@@ -175,15 +163,22 @@ fn apply(workspace: &mut Workspace, change: Change) -> Update {
     view::update(workspace, &before, is_rejected)
 }
 
+fn with_drafts(workspace: &Workspace) -> Result<Session, String> {
+    match workspace.with_drafts() {
+        (session, true) => Ok(session),
+        (session, false) => Err(Text::Incomplete.text(session.terminal().lang()).into()),
+    }
+}
+
 fn packed(source: &str) -> String {
     format!("{}{}", Permalink::PACKED, pack(source))
 }
 
-fn share(source: Option<&Rc<str>>, work: Option<&Workspace>) -> Reply {
-    let link = work.map(Workspace::link);
+fn share(source: Option<&Rc<str>>, workspace: &Workspace, with_steps: bool) -> Reply {
+    let link = with_steps.then(|| workspace.link());
     Reply::Shared(Rc::new(Shared {
         challenge: source.map(|it| (packed(it), it.clone())),
-        has_secret: source.is_some_and(|it| mentions_secret(it))
+        has_secret: source.is_some_and(|it| workspace.session().challenge_has_secret(it))
             || link.as_ref().is_some_and(|it| it.has_secret),
         is_complete: link.as_ref().is_none_or(|it| it.is_complete),
         steps: link.map(|it| it.steps).unwrap_or_default(),
@@ -200,9 +195,9 @@ pub fn prerender(name: &str, lines: &[&str], lang: Lang) -> (Task, Update) {
     for &line in lines {
         session.push(Input::Run(line.into()));
     }
-    let workspace = Workspace::new(session.clone(), Work::default());
+    let workspace = Workspace::new(session.clone(), [].into());
     (
-        view::task(session.challenge(), lang),
+        view::task(&session),
         view::update(&workspace, &session, false),
     )
 }

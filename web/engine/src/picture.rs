@@ -79,6 +79,7 @@ pub(crate) fn reasons(terminal: &Terminal) -> Vec<String> {
         .pods()
         .filter(|(id, _)| cluster.is_in_api(*id) && !cluster.is_static(*id))
         .filter_map(|(id, pod)| layout::reason(world, id, pod, terminal.lang()))
+        .map(|it| clip(&it, 3 * LABEL_LENGTH))
         .take(MAX_REASONS)
         .collect()
 }

@@ -16,13 +16,17 @@ fn opening(start: &str) -> Opening {
 #[test]
 fn a_view_stays_small_and_says_what_it_cuts() {
     let lines = [
-        "seq 9000 > .a; for n in $(seq 300); do head -c 900 .a > $n; done",
+        "seq 9000 > .a",
+        "head -c 900 .a | tee $(seq 300)",
         "cat .a",
         "cat .a",
     ];
     let (_, update) = prerender("example", &lines, Lang::En);
     let output = &update.view.entries[0].output;
-    assert!(output.starts_with("[The first ") && output.ends_with("\n9000\n"));
+    assert!(
+        output.starts_with("[The first ") && output.ends_with("\n9000\n"),
+        "{output}"
+    );
     assert!(serde_json::json!(update).to_string().len() < 100_000);
 }
 
@@ -69,4 +73,40 @@ fn a_challenge_that_is_too_large_to_show_is_refused() {
             .expect(expected);
         assert!(error.starts_with(expected), "{error}");
     }
+}
+
+#[test]
+fn a_secret_is_found_however_it_is_written() {
+    for (keys, line, expected) in [
+        ("", "k get secrets", false),
+        ("", "a=secret\nk create $a generic a", true),
+        ("setup: [a=secret, k create $a generic a]", "ls", true),
+        ("solution:\n- k create\n  secret generic a", "ls", true),
+        ("files: {.a: 'kind: Secret'}", "ls", true),
+    ] {
+        let mut engine = Engine::default();
+        engine.open(
+            opening(&packed(&format!("title: a\ndescription: b\n{keys}"))),
+            drop,
+        );
+        engine.respond(
+            Request::Change(Change::Input(Input::Run(line.into()))),
+            drop,
+        );
+        let reply = engine.respond(Request::Share { with_steps: true }, drop);
+        assert!(
+            matches!(reply, Reply::Shared(it) if it.has_secret == expected),
+            "{keys} {line}"
+        );
+    }
+}
+
+#[test]
+fn a_file_reverts_to_its_text_after_the_setup() {
+    let start =
+        packed("{title: a, description: b, files: {f: old}, setup: [{file: f, text: new}]}");
+    assert_eq!(
+        Engine::default().open(opening(&start), drop).0.files["f"],
+        "new"
+    );
 }

@@ -16,7 +16,7 @@ use tsunagu_protocol::{Entry, Input, Listing, Status, Task, Update, View};
 /// of ASCII has size 1, and the others are roughly what they take to lay out.
 const SCROLLBACK: usize = 60_000;
 const LINE_SIZE: usize = 20;
-const NON_ASCII_SIZE: usize = 6;
+const NON_ASCII_SIZE: usize = 20;
 const ENTRY_SIZE: usize = 600;
 const DIAGNOSIS_SIZE: usize = 10_000;
 /// The length of an input in the transcript, in characters.
@@ -61,7 +61,8 @@ pub fn course(lang: Lang) -> Rc<[Listing]> {
         .collect()
 }
 
-pub(crate) fn task(challenge: &Challenge, lang: Lang) -> Task {
+pub(crate) fn task(session: &Session) -> Task {
+    let (challenge, lang) = (session.challenge(), session.terminal().lang());
     let text = |it: &Prose| it.get(lang).to_owned();
     let checks = challenge.checks.iter();
     Task {
@@ -69,7 +70,12 @@ pub(crate) fn task(challenge: &Challenge, lang: Lang) -> Task {
         description: text(&challenge.description),
         checks: checks
             .clone()
-            .map(|it| (text(&it.text), it.instruction.as_ref().map(text)))
+            .map(|it| {
+                (
+                    clip(it.text.get(lang), LABEL_LENGTH),
+                    it.instruction.as_ref().map(text),
+                )
+            })
             .collect(),
         is_guided: challenge.guided,
         hints: challenge.hints.iter().map(text).collect(),
@@ -80,7 +86,8 @@ pub(crate) fn task(challenge: &Challenge, lang: Lang) -> Task {
             .map(|it| [&it.cause, &it.trap, &it.production].map(text)),
         files: checks
             .flat_map(|it| it.files.clone())
-            .chain(challenge.files.clone())
+            .chain(session.origin().files())
+            .take(FILES)
             .collect(),
         course: course(lang),
         ..Task::default()
@@ -113,7 +120,7 @@ pub(crate) fn update(workspace: &Workspace, before: &Session, is_rejected: bool)
     Update {
         view: view.into(),
         files: files(workspace),
-        drafts: workspace.work().drafts.clone(),
+        drafts: workspace.drafts().clone(),
         steps: session.encode().into(),
         is_rejected,
     }
@@ -128,7 +135,7 @@ fn files(workspace: &Workspace) -> BTreeMap<String, Rc<str>> {
         .filter(|(index, (name, _))| {
             *index < FILES && name.len() <= LABEL_LENGTH
                 || Some(&**name) == edited
-                || workspace.work().drafts.contains_key(name)
+                || workspace.drafts().contains_key(name)
         });
     files.map(|(_, (name, text))| (name, text.into())).collect()
 }

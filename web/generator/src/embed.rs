@@ -1,13 +1,14 @@
 //! Everything in the embed.
 
 use crate::output::Output;
-use crate::wasm;
+use crate::{playground, wasm};
 use anyhow::Result;
 use tsunagu_figures::BUNDLES;
 use tsunagu_figures::figure::FigureView;
 use tsunagu_figures::prerender::render;
 use tsunagu_figures::style::{minify, stylesheet};
 use tsunagu_i18n::Lang;
+use tsunagu_protocol::INTRO;
 use yew::html;
 
 /// The files that are copied from `web/embed`.
@@ -25,7 +26,7 @@ const ASSETS: [&str; 9] = [
 
 /// Builds the embed into an empty directory.
 pub(crate) fn build(profile: &str, output: &Output) -> Result<()> {
-    let packages = ["tsunagu-embed", "tsunagu-playground-page"];
+    let packages = ["tsunagu-embed", "tsunagu-engine", "tsunagu-playground-page"];
     for bundle in BUNDLES {
         for module in wasm::compile(&packages, bundle.name, profile)? {
             let name = match module.name.as_str() {
@@ -38,6 +39,8 @@ pub(crate) fn build(profile: &str, output: &Output) -> Result<()> {
     for asset in ASSETS {
         output.copy("web/embed", asset)?;
     }
+    output.copy("web/playground", "engine.js")?;
+    prerender_playground(output)?;
     prerender(output)
 }
 
@@ -55,15 +58,10 @@ fn prerender(output: &Output) -> Result<()> {
             let (slug, lang) = (figure.slug, lang.tag());
             output.write(
                 &format!("snippets/{slug}.{lang}.html"),
-                snippet(slug, lang, &html),
+                snippet(&format!("lesson=\"{slug}\""), lang, &html),
             )?;
             markup.insert(format!("{slug}.{lang}"), html.into());
         }
-    }
-    for lang in Lang::ALL.map(Lang::tag) {
-        // It only reserves the height.
-        let html = snippet("playground", lang, "<slot></slot>");
-        output.write(&format!("snippets/playground.{lang}.html"), html)?;
     }
     let style = serde_json::to_string(&minify(&stylesheet(&BUNDLES)))?;
     let markup = serde_json::to_string_pretty(&markup)?;
@@ -85,13 +83,55 @@ fn prerender(output: &Output) -> Result<()> {
     output.write("prerendered.js", module)
 }
 
+/// Does the same for each start of the playground, in `playground-screens.js`.
+fn prerender_playground(output: &Output) -> Result<()> {
+    let (style, mut screens) = (
+        minify(tsunagu_playground_page::STYLE),
+        serde_json::Map::new(),
+    );
+    output.write("playground.css", &style)?;
+    for lang in Lang::ALL {
+        let (tag, screen) = (lang.tag(), |name: Option<&str>| {
+            render(playground::screen(name, false, lang))
+        });
+        screens.insert(tag.into(), screen(None).into());
+        for name in tsunagu_engine::course(lang).iter().map(|it| &*it.name) {
+            let html = screen(Some(name));
+            let (file, challenge) = match name {
+                INTRO => ("playground".into(), String::new()),
+                _ => (
+                    format!("playground/{name}"),
+                    format!(" challenge=\"{name}\""),
+                ),
+            };
+            let styled = format!("<link rel=\"stylesheet\" href=\"tsunagu/playground.css\">{html}");
+            output.write(
+                &format!("snippets/{file}.{tag}.html"),
+                snippet(&format!("lesson=\"playground\"{challenge}"), tag, &styled),
+            )?;
+            screens.insert(format!("{name}.{tag}"), html.into());
+        }
+    }
+    let (style, screens) = (
+        serde_json::to_string(&style)?,
+        serde_json::to_string_pretty(&screens)?,
+    );
+    let module = format!(
+        "export const style = {style};\n\n\
+         const screens = {screens};\n\n\
+         export const screen = ({{ challenge, state, lang }}) =>\n  \
+         screens[`${{challenge || state || '{INTRO}'}}.${{lang}}`] ?? screens[lang] ?? '';\n"
+    );
+    output.write("playground-screens.js", module)
+}
+
 /// Returns the snippet as a single line that starts with a script tag, which Markdown passes
 /// through unchanged.
-fn snippet(slug: &str, lang: &str, html: &str) -> String {
+fn snippet(attributes: &str, lang: &str, html: &str) -> String {
     let html = html.replace('\n', "&#10;");
     format!(
         "<script type=\"module\" src=\"tsunagu/tsunagu.js\"></script>\
-         <tsunagu-demo lesson=\"{slug}\" lang=\"{lang}\"><template shadowrootmode=\"open\">\
+         <tsunagu-demo {attributes} lang=\"{lang}\"><template shadowrootmode=\"open\">\
          <link rel=\"stylesheet\" href=\"tsunagu/tsunagu.css\">{html}</template></tsunagu-demo>\n"
     )
 }

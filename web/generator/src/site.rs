@@ -15,23 +15,15 @@ use tsunagu_site::paths;
 const PACKAGES: &[&str] = &[
     "tsunagu-site",
     #[cfg(feature = "playground")]
+    "tsunagu-engine",
+    #[cfg(feature = "playground")]
     "tsunagu-playground-page",
     #[cfg(feature = "diagnosis")]
     "tsunagu-why-page",
 ];
 
 #[cfg(feature = "playground")]
-const PLAYGROUND: Option<App> = {
-    use tsunagu_playground_page::{Playground, START_SCRIPT, STYLE, course, permalink, showcase};
-    Some(App {
-        view: |lang| yew::html! { <Playground {lang} is_page=true /> },
-        showcase,
-        challenges: course,
-        permalink,
-        style: STYLE,
-        start_script: START_SCRIPT,
-    })
-};
+const PLAYGROUND: Option<App> = Some(crate::playground::APP);
 
 #[cfg(not(feature = "playground"))]
 const PLAYGROUND: Option<App> = None;
@@ -52,7 +44,7 @@ pub(crate) fn build(profile: &str, output: &Output) -> Result<()> {
     };
 
     for lang in Lang::ALL {
-        for page in Page::all() {
+        for page in Page::all(&site.starts(lang)) {
             output.write(&page.file(lang), site.render(page, lang))?;
             output.copy("web/site", &page.preview(lang))?;
         }

@@ -4,7 +4,13 @@ import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirro
 import { yaml } from '@codemirror/lang-yaml';
 import { indentService, syntaxHighlighting } from '@codemirror/language';
 import { Compartment, EditorState, StateEffect, StateField } from '@codemirror/state';
-import { Decoration, EditorView, keymap, lineNumbers } from '@codemirror/view';
+import {
+  Decoration,
+  EditorView,
+  highlightSpecialChars,
+  keymap,
+  lineNumbers,
+} from '@codemirror/view';
 import { classHighlighter } from '@lezer/highlight';
 
 const setErrorLine = StateEffect.define();
@@ -48,6 +54,10 @@ export function enhance(area) {
       doc: area.value,
       extensions: [
         lineNumbers(),
+        // Shaping thousands of combining marks on one letter takes seconds.
+        highlightSpecialChars({
+          specialChars: /[\p{M}\p{Cf}\p{Grapheme_Extend}\p{Emoji_Modifier}]{8,}/gu,
+        }),
         EditorView.lineWrapping,
         history(),
         language.of(languageOf(area.dataset.file, area.value)),

@@ -1,13 +1,14 @@
 //! The answer of `kubectl why`.
 
 use crate::state::Action;
+use crate::task;
 use crate::text::Text;
-use crate::{ByAddress, task};
 use js_sys::{Function, Promise};
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
+use std::rc::Rc;
 use tsunagu_i18n::Lang;
-use tsunagu_playground::{Block, Entry, Question, Step};
+use tsunagu_protocol::{Block, Step};
 use tsunagu_ui::components::Button;
 use tsunagu_ui::inline_code;
 use wasm_bindgen::{JsCast, JsValue};
@@ -16,11 +17,15 @@ use web_sys::{Element, HtmlElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
+/// The size of an answer that is shown, and of one of its words, in bytes. It quotes the objects of a
+/// link, and the time to lay out a word can grow with the square of its length.
+const ANSWER_BYTES: usize = 100_000;
+const WORD_BYTES: usize = 2_000;
+
 #[derive(PartialEq, Properties)]
 pub(crate) struct AnswerProps {
     pub(crate) lang: Lang,
-    /// The entry with the question.
-    pub(crate) entry: ByAddress<Entry>,
+    pub(crate) question: Rc<str>,
     /// The commands that have succeeded since.
     pub(crate) later: Vec<String>,
     pub(crate) diagnose: Option<Function>,
@@ -33,15 +38,11 @@ pub(crate) struct AnswerProps {
 pub(crate) fn Answer(props: &AnswerProps) -> Html {
     let lang = props.lang;
     let (root, blocks) = (use_node_ref(), use_state(|| Err(Text::Diagnosing)));
-    use_effect_with(props.entry.clone(), {
+    use_effect_with(props.question.clone(), {
         let (diagnose, blocks) = (props.diagnose.clone(), blocks.setter());
-        move |entry| {
-            let entry = entry.clone();
-            spawn_local(async move {
-                if let Some(question) = &entry.output.question {
-                    blocks.set(ask(diagnose, question).await);
-                }
-            })
+        move |question| {
+            let question = question.clone();
+            spawn_local(async move { blocks.set(ask(diagnose, &question).await) })
         }
     });
     // The newest answer is read from its start.
@@ -132,13 +133,17 @@ fn position(
     }
 }
 
-async fn ask(diagnose: Option<Function>, question: &Question) -> Result<Vec<Block>, Text> {
-    let request = serde_json::json!(question).to_string().into();
+async fn ask(diagnose: Option<Function>, question: &str) -> Result<Vec<Block>, Text> {
     let promise = diagnose
         .ok_or(Text::NoDiagnosis)?
-        .call1(&JsValue::NULL, &request);
+        .call1(&JsValue::NULL, &question.into());
     let reply = JsFuture::from(Promise::resolve(&promise.unwrap_or_default())).await;
-    let json = reply.ok().and_then(|it| it.as_string());
-    json.and_then(|it| serde_json::from_str(&it).ok())
-        .ok_or(Text::DiagnosisFailed)
+    let json = reply
+        .ok()
+        .and_then(|it| it.as_string())
+        .ok_or(Text::DiagnosisFailed)?;
+    if json.len() > ANSWER_BYTES || json.split(' ').any(|it| it.len() > WORD_BYTES) {
+        return Err(Text::LongAnswer);
+    }
+    serde_json::from_str(&json).map_err(|_| Text::DiagnosisFailed)
 }

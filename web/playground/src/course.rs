@@ -1,84 +1,75 @@
-//! The built-in challenges, in their chapters.
+//! The built-in challenges in their chapters, and the reader's own.
 
-use crate::state::{Action, PREVIEW, Panel};
+use crate::backup::{Backup, Upload};
+use crate::state::{Action, Panel};
 use crate::text::Text;
+use crate::work::{PREVIEW, Work, own_key};
 use crate::{PaneProps, storage};
 use std::rc::Rc;
-use std::sync::LazyLock;
-use tsunagu_i18n::Lang;
-use tsunagu_playground::{CHALLENGES, Challenge, Difficulty, FREE_PLAY, INTRO};
-use tsunagu_ui::ChallengeSummary;
+use tsunagu_protocol::{Difficulty, Listing, Request};
 use yew::prelude::*;
-
-type Named = (&'static str, Challenge);
-
-static COURSE: LazyLock<[Named; CHALLENGES.len()]> = LazyLock::new(|| CHALLENGES.map(parse));
-
-fn parse((name, source): (&'static str, &str)) -> Named {
-    (name, Challenge::parse(source).expect(name))
-}
-
-/// Returns the built-in challenges that have a goal, in the order of the course.
-///
-/// # Panics
-/// If one does not parse, which a test rules out.
-#[must_use]
-pub fn course(lang: Lang) -> Vec<ChallengeSummary> {
-    let summary = |(name, challenge): &Named| ChallengeSummary {
-        name,
-        title: challenge.title.get(lang).into(),
-        lesson: challenge.lesson.clone(),
-    };
-    COURSE.iter().map(summary).collect()
-}
-
-/// Returns the number of a challenge in the course, from 1.
-pub(crate) fn number(name: &str) -> Option<usize> {
-    CHALLENGES
-        .iter()
-        .position(|it| it.0 == name)
-        .map(|it| it + 1)
-}
 
 #[component]
 pub(crate) fn Course(props: &PaneProps) -> Html {
-    let lang = props.state.props.lang;
-    let item = |(name, challenge): &Named| {
-        let difficulty = challenge.difficulty.map(|it| match it {
+    let PaneProps { state, dispatch } = props;
+    let (lang, all) = (state.props.lang, &state.task.course);
+    let (course, others) = all.split_at(all.partition_point(|it| it.number.is_some()));
+    let prefix = own_key("");
+    let own = storage::keys().into_iter().filter_map(|key| {
+        let name = key
+            .strip_prefix(&prefix)
+            .filter(|it| it.starts_with(PREVIEW) && *it != PREVIEW)?;
+        Some(html! { <li>{ link(props, name, &Work::load(&key)?.source?.title) }</li> })
+    });
+    let item = |Listing {
+                    name,
+                    title,
+                    number,
+                    difficulty,
+                    ..
+                }: &Listing| {
+        let difficulty = difficulty.map(|it| match it {
             Difficulty::Easy => Text::Easy,
             Difficulty::Medium => Text::Medium,
             Difficulty::Hard => Text::Hard,
         });
         let solved = storage::load(&storage::solved_key(name)).map(|_| Text::SolvedMark.text(lang));
         html! {
-            <li data-number={number(name).map(|it| it.to_string())} data-solved={solved}>
-                { link(props, name, challenge.title.get(lang)) }
+            <li data-number={number.map(|it| it.to_string())} data-solved={solved}>
+                { link(props, name, title) }
                 <small>{ difficulty.map(|it| it.text(lang)) }</small>
             </li>
         }
     };
     html! {
         <div class="course">
-            for chapter in COURSE.chunk_by(|_, next| next.1.chapter.is_none()) {
+            for chapter in course.chunk_by(|_, next| next.chapter.is_none()) {
                 <div>
-                    <h3>{ chapter[0].1.chapter.as_ref().map(|it| it.get(lang)) }</h3>
+                    <h3>{ chapter[0].chapter.as_deref() }</h3>
                     <ol>{ for chapter.iter().map(item) }</ol>
                 </div>
             }
             <div>
                 <h3>{ Text::NoGoal.text(lang) }</h3>
-                <ul>
-                    { for FREE_PLAY.into_iter().chain([INTRO]).map(|it| item(&parse(it))) }
-                    <li>{ link(props, PREVIEW, Text::WriteOwn.text(lang)) }</li>
-                </ul>
+                <ul>{ for others.iter().map(item) }</ul>
             </div>
+            <div>
+                <h3>{ Text::OwnChallenges.text(lang) }</h3>
+                <ul class="actions">
+                    <li><button type="button" class="link" onclick={dispatch.reform(|_| Action::Ask(Request::MakeChallenge))}>{ Text::Make.text(lang) }</button></li>
+                    <li>{ link(props, PREVIEW, Text::WriteOwn.text(lang)) }</li>
+                    <li><Upload label={Text::OpenChallenge.text(lang)} onload={dispatch.reform(|it| Action::Ask(Request::Pack(it)))} /></li>
+                </ul>
+                <ul>{ for own }</ul>
+            </div>
+            <Backup ..props.clone() />
         </div>
     }
 }
 
 /// Renders a control that opens a challenge. On the site it is a link, so that Back returns.
 pub(crate) fn link(PaneProps { state, dispatch }: &PaneProps, name: &str, label: &str) -> Html {
-    let is_current = *state.name == *name && !state.is_from_link;
+    let is_current = *state.target.key == own_key(name);
     if state.props.is_page && !is_current {
         return html! { <a class="link" href={format!("#{name}")}>{ label }</a> };
     }

@@ -6,17 +6,22 @@ use crate::text::Text;
 use gloo::timers::callback::Timeout;
 use js_sys::{Function, Promise};
 use std::rc::Rc;
+use std::time::Duration;
 use tsunagu_figures::figure::motion::ViewportObserver;
-use tsunagu_playground::{Challenge, Input, TEMPLATE, Terminal, limits};
+use tsunagu_protocol::{FILE_BYTES, Input, Request};
 use tsunagu_ui::components::Button;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::HtmlTextAreaElement;
 use yew::platform::spawn_local;
+use yew::platform::time::sleep;
 use yew::prelude::*;
 
 /// How long after the last key a file is checked, in milliseconds.
 const CHECK_DELAY: u32 = 500;
+/// The size of a file that is not shown until CodeMirror has loaded, in bytes. A text area lays out all
+/// its lines at once.
+const LARGE_FILE: usize = 4_000;
 
 // See `web/playground/editor/editor.js`. An exception that passed through Yew would stop it for good.
 #[wasm_bindgen]
@@ -49,21 +54,21 @@ enum View {
 
 #[component]
 pub(crate) fn Editor(PaneProps { state, dispatch }: &PaneProps) -> Html {
-    let (lang, session) = (state.props.lang, state.workspace.session());
-    let mut files = state.workspace.files();
+    let (lang, mut files) = (state.props.lang, state.files.clone());
     files.extend(
         state
-            .preview
+            .work
+            .source
             .iter()
-            .map(|it| (SOURCE.into(), it.source.to_string())),
+            .map(|it| (SOURCE.into(), it.edited.clone())),
     );
-    let edited = session.terminal().edited_file();
+    let edited = state.view.edited_file.as_deref();
     let (name, text) = (files.get_key_value(edited.unwrap_or(&state.file)))
         .or(files.first_key_value())
         .map_or(("app.yaml".into(), String::new()), |(name, text)| {
-            (name.clone(), text.clone())
+            (name.clone(), text.to_string())
         });
-    let is_source = state.preview.is_some() && name == SOURCE;
+    let is_source = state.is_preview() && name == SOURCE;
     let is_manifest = [".yaml", ".yml", ".json"]
         .iter()
         .any(|it| name.ends_with(it));
@@ -72,7 +77,7 @@ pub(crate) fn Editor(PaneProps { state, dispatch }: &PaneProps) -> Html {
     let view = use_code_mirror(&area, state.props.load_editor.clone());
     // While the reader types, the text here can be older than that in the text area.
     let requests = use_mut_ref(|| 0);
-    use_effect_with((state.revision, name.clone()), {
+    use_effect_with((state.revision, state.editor_requests, name.clone()), {
         let (area, view, text) = (area.clone(), view.clone(), text.clone());
         let count = state.editor_requests;
         move |_| {
@@ -90,26 +95,25 @@ pub(crate) fn Editor(PaneProps { state, dispatch }: &PaneProps) -> Html {
         }
     });
 
-    let error = use_state_eq(|| None::<String>);
-    use_effect_with((name.clone(), text.clone()), {
-        let error = error.setter();
-        move |(name, text)| {
-            let (name, text) = (name.clone(), text.clone());
-            error.set(None);
-            let timer = Timeout::new(CHECK_DELAY, move || {
-                error.set(match () {
-                    () if text.len() > limits::FILE_BYTES => None,
-                    () if is_source => Challenge::parse(&text).err(),
-                    () if is_manifest && !text.trim().is_empty() => {
-                        Terminal::manifest_error(&name, &text)
-                    }
-                    () => None,
-                })
-            });
-            move || drop(timer)
-        }
+    let check = match () {
+        () if text.len() > FILE_BYTES => None,
+        () if is_source => Some(Request::CheckChallenge(text.clone())),
+        () => (is_manifest && !text.trim().is_empty())
+            .then(|| Request::CheckManifest(name.clone(), text.clone())),
+    };
+    let error = state
+        .problem
+        .as_ref()
+        .filter(|it| Some(&it.0) == check.as_ref())
+        .map(|it| &*it.1);
+    use_effect_with((check, dispatch.clone()), |(check, dispatch)| {
+        let dispatch = dispatch.clone();
+        let timer = check
+            .clone()
+            .map(|it| Timeout::new(CHECK_DELAY, move || dispatch.emit(Action::Ask(it))));
+        move || drop(timer)
     });
-    let line = error.as_deref().and_then(|it| line_of(it, &name));
+    let line = error.and_then(|it| line_of(it, &name));
     use_effect_with((line, matches!(*view, View::Loaded(_))), {
         let view = view.clone();
         move |(line, _)| {
@@ -120,7 +124,7 @@ pub(crate) fn Editor(PaneProps { state, dispatch }: &PaneProps) -> Html {
     let primary = match edited {
         Some(_) => Some((
             Text::SaveAndClose,
-            dispatch.reform(|()| Action::Input(Input::Run(String::new()))),
+            dispatch.reform(|()| Action::input(Input::Run(String::new()))),
         )),
         None if is_source => Some((Text::Preview, dispatch.reform(|()| Action::Preview))),
         None if is_manifest => {
@@ -130,7 +134,7 @@ pub(crate) fn Editor(PaneProps { state, dispatch }: &PaneProps) -> Html {
             );
             Some((
                 Text::Apply,
-                dispatch.reform(move |()| Action::Input(Input::Click(command.clone()))),
+                dispatch.reform(move |()| Action::input(Input::Click(command.clone()))),
             ))
         }
         None => None,
@@ -158,11 +162,9 @@ pub(crate) fn Editor(PaneProps { state, dispatch }: &PaneProps) -> Html {
         dispatch.reform(move |()| Action::Replace(name.clone(), text.clone()))
     };
     let original = if is_source {
-        Some(TEMPLATE)
+        state.task.source.as_deref()
     } else {
-        let Challenge { files, checks, .. } = session.challenge();
-        let mut all = [files].into_iter().chain(checks.iter().map(|it| &it.files));
-        all.find_map(|it| it.get(&name)).map(|it| &**it)
+        state.task.files.get(&name).map(|it| &**it)
     };
     let unused = (1..)
         .map(|it| format!("new-{it}.yaml"))
@@ -172,6 +174,7 @@ pub(crate) fn Editor(PaneProps { state, dispatch }: &PaneProps) -> Html {
         let onclick = dispatch.reform(move |()| Action::OpenFile(choice.clone()));
         html! { <Button action="open-file" pressed={*file == name} {onclick}>{ file }</Button> }
     };
+    let is_prerendered = state.props.start_engine.is_none();
     let help = match *view {
         View::Unavailable => Text::PlainEditor,
         _ => Text::EditorKeys,
@@ -197,12 +200,13 @@ pub(crate) fn Editor(PaneProps { state, dispatch }: &PaneProps) -> Html {
             <div class="sheet">
                 <textarea
                     ref={area} aria-label={format!("{} {name}", Text::File.text(lang))} aria-describedby="editor-help"
+                    class={(matches!(*view, View::Waiting) && text.len() > LARGE_FILE).then_some("deferred")}
                     wrap="off" spellcheck="false" autocapitalize="off" autocorrect="off"
-                    data-file={name.clone()} {oninput}
+                    data-file={name.clone()} readonly={is_prerendered} defaultvalue={is_prerendered.then(|| text.clone())} {oninput}
                 />
             </div>
             <p class="status">
-                <span role="status">{ error.as_deref().and_then(|it| it.lines().next()) }</span>
+                <span role="status">{ error }</span>
                 <span id="editor-help" class={(help == Text::EditorKeys).then_some("keys")} hidden={error.is_some()}>{ help.text(lang) }</span>
             </p>
         </div>
@@ -264,6 +268,8 @@ fn use_code_mirror(area: &NodeRef, load: Option<Function>) -> UseStateHandle<Vie
 
 async fn enhance(load: Option<Function>, area: &HtmlTextAreaElement) -> Option<CodeMirror> {
     let module = JsFuture::from(Promise::resolve(&load?.call0(&JsValue::NULL).ok()?)).await;
+    // Evaluating the module and creating the editor would together be one long task.
+    sleep(Duration::ZERO).await;
     module
         .ok()?
         .unchecked_into::<EditorModule>()

@@ -1,23 +1,35 @@
 //! The large line above the picture: the outcome of a challenge, or a step of the introduction.
 
-use crate::state::{Action, PREVIEW};
+use crate::PaneProps;
+use crate::panels::share_button;
+use crate::state::Action;
 use crate::text::Text;
-use crate::{PaneProps, course};
-use tsunagu_playground::CHALLENGES;
+use crate::work::PREVIEW;
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::template::fill;
+use tsunagu_protocol::{Change, Score};
 use tsunagu_ui::{Label, inline_code};
 use yew::prelude::*;
 
 #[component]
-pub(crate) fn Headline(PaneProps { state, dispatch }: &PaneProps) -> Html {
-    let (lang, session) = (state.props.lang, state.workspace.session());
-    let (progress, text) = (session.progress(), |it: Text| it.text(lang));
+pub(crate) fn Headline(props: &PaneProps) -> Html {
+    let PaneProps { state, dispatch } = props;
+    let (lang, view) = (state.props.lang, &state.view);
+    let (progress, text) = (&view.progress, |it: Text| it.text(lang));
     let choose = |label, name: &str| {
         state
-            .props
-            .challenge
-            .is_empty()
+            .can_choose()
             .then(|| (text(label), Action::Choose(name.into())))
     };
+    let named = |number| {
+        state
+            .task
+            .course
+            .iter()
+            .find(|it| it.number == Some(number))
+            .map(|it| &*it.name)
+    };
+    let score = state.score().map(|it| score(it, view.par, lang));
     let (title, detail, button) = if let Some(loss) = &progress.loss {
         let detail = if state.is_intro() {
             text(Text::IntroLost)
@@ -27,28 +39,34 @@ pub(crate) fn Headline(PaneProps { state, dispatch }: &PaneProps) -> Html {
         (
             text(Text::Lost),
             detail,
-            Some((Label::Undo.text(lang), Action::UndoLoss)),
+            Some((Label::Undo.text(lang), Action::Change(Change::UndoLoss))),
         )
-    } else if state.is_intro() && session.position().1 == 0 {
+    } else if state.is_intro() && view.last == 0 {
         (
-            session.challenge().description.get(lang),
+            &*state.task.description,
             "",
-            Some((text(Text::DeletePod), Action::MakeMistake)),
+            Some((text(Text::DeletePod), Action::Change(Change::MakeMistake))),
         )
     } else if state.is_intro() {
         (
             text(Text::IntroDare),
             text(Text::IntroUndone),
-            choose(Text::FirstChallenge, CHALLENGES[0].0),
+            named(1).and_then(|it| choose(Text::FirstChallenge, it)),
         )
     } else if let Some(trap) = &progress.trap {
         (text(Text::Trapped), &**trap, None)
-    } else if progress.is_solved() {
-        let next = course::number(&state.name).and_then(|it| match CHALLENGES.get(it) {
-            Some((name, _)) => choose(Text::NextChallenge, name),
+    } else if let Some(request) = state.record_request() {
+        (
+            text(Text::Solved),
+            "",
+            Some((text(Text::Record), Action::Ask(request))),
+        )
+    } else if let Some(score) = &score {
+        let next = state.listing().and_then(|it| match named(it.number? + 1) {
+            Some(name) => choose(Text::NextChallenge, name),
             None => choose(Text::WriteOwn, PREVIEW),
         });
-        (text(Text::Solved), "", next)
+        (text(Text::Solved), &**score, next)
     } else {
         ("", "", None)
     };
@@ -59,9 +77,36 @@ pub(crate) fn Headline(PaneProps { state, dispatch }: &PaneProps) -> Html {
                     <strong>{ title }</strong><p>{ inline_code(detail) }</p>
                 }
             </div>
+            if score.is_some() && state.props.full {
+                { share_button(props) }
+            }
             if let Some((label, action)) = button {
                 { crate::replaceable_button(label, action, dispatch) }
             }
         </div>
     }
+}
+
+/// Returns a line such as "3 changing commands · par 2 · no hints".
+pub(crate) fn score(score: Score, par: Option<usize>, lang: Lang) -> String {
+    let count = |text: Text, count: usize| fill(text.text(lang), &[("count", &count.to_string())]);
+    let mut parts = vec![count(
+        if score.commands == 1 {
+            Text::OneChange
+        } else {
+            Text::Changes
+        },
+        score.commands,
+    )];
+    parts.extend(par.map(|it| count(Text::Par, it)));
+    parts.push(
+        if score.used_hints {
+            Text::WithHints
+        } else {
+            Text::NoHints
+        }
+        .text(lang)
+        .into(),
+    );
+    parts.join(" · ")
 }

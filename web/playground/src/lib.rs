@@ -1,6 +1,7 @@
 //! The playground: the task, the picture, the terminal and the editor of one challenge.
 
 mod answer;
+mod backup;
 mod course;
 mod editor;
 mod headline;
@@ -15,8 +16,8 @@ mod terminal;
 mod tests;
 mod text;
 mod timeline;
-
-pub use course::course;
+mod work;
+mod worker;
 
 use course::Course;
 use editor::Editor;
@@ -34,7 +35,7 @@ use terminal::{Terminal, Transcript};
 use text::Text;
 use timeline::Timeline;
 use tsunagu_i18n::Lang;
-use tsunagu_playground::{Challenge, FREE_PLAY, Input, Session};
+use tsunagu_protocol::{Change, FREE_PLAY, Permalink, Update, View};
 use tsunagu_ui::components::{Button, Toolbar};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{FocusOptions, HtmlElement};
@@ -44,7 +45,15 @@ use yew::prelude::*;
 pub const STYLE: &str = concat!(include_str!("playground.css"), include_str!("picture.css"));
 
 /// The script that starts the playground on its page of the site.
-pub const START_SCRIPT: &str = include_str!("../start.js");
+pub const START_SCRIPT: &str = concat!(
+    include_str!("../../embed/early-input.js"),
+    include_str!("../engine.js"),
+    include_str!("../start.js")
+);
+
+/// How long the prerendered screen stays while a challenge opens, in milliseconds. After that, the
+/// challenge may be stuck, and the reader needs the control that stops it.
+const PATIENCE: u32 = 2_000;
 
 /// Properties for [`Playground`].
 #[derive(Clone, PartialEq, Properties)]
@@ -61,13 +70,16 @@ pub struct PlaygroundProps {
     /// Whether to show undo, redo and the link button.
     #[prop_or(true)]
     pub full: bool,
-    /// Takes the JSON of a [`Question`](tsunagu_playground::Question), and returns a promise of the
-    /// JSON of its [`Block`](tsunagu_playground::Block)s. Without it, `kubectl why` is not available.
+    /// Takes the JSON of a [question](tsunagu_protocol::Entry::question), and returns a promise of the
+    /// JSON of its [`Block`](tsunagu_protocol::Block)s. Without it, `kubectl why` is not available.
     #[prop_or_default]
     pub diagnose: Option<Function>,
     /// Returns a promise of the module `web/playground/editor/editor.js`. Without it, the editor is a text area.
     #[prop_or_default]
     pub load_editor: Option<Function>,
+    /// Returns a promise of a new worker, as `web/playground/engine.js` does. Only prerendering does without it.
+    #[prop_or_default]
+    pub start_engine: Option<Function>,
     /// Whether it fills a page of the site, whose URL fragment selects the challenge.
     #[prop_or_default]
     pub is_page: bool,
@@ -86,8 +98,7 @@ struct PaneProps {
 /// The playground. It opens the saved work again when its properties change.
 #[component]
 pub fn Playground(props: &PlaygroundProps) -> Html {
-    let lang = props.lang;
-    let state = use_reducer(|| State::open(props));
+    let state = use_reducer(|| State::new(props));
     let dispatch = use_callback(state.dispatcher(), |action, state| state.dispatch(action));
     let has_started = use_mut_ref(|| false);
     use_effect_with(
@@ -96,9 +107,6 @@ pub fn Playground(props: &PlaygroundProps) -> Html {
             if has_started.replace(true) {
                 dispatch.emit(Action::Open(props.clone()));
             }
-            props
-                .on_event
-                .emit(json!({"type": "ready", "lesson": "playground"}).to_string());
             // Another tab may have worked on the same challenge in the meantime.
             let listeners = ["storage", "focus", "pageshow"].map(|event| {
                 let dispatch = dispatch.clone();
@@ -108,29 +116,85 @@ pub fn Playground(props: &PlaygroundProps) -> Html {
                     }
                 })
             });
-            move || drop(listeners)
+            let leave = EventListener::new(&window(), "pagehide", {
+                let dispatch = dispatch.clone();
+                move |_| dispatch.emit(Action::Leave)
+            });
+            move || drop((listeners, leave))
         },
     );
 
-    let session = state.workspace.session();
-    let ((position, last), progress) = (session.position(), session.progress());
-    let outcome = match progress {
+    worker::use_worker(&state, &dispatch);
+
+    let state = ByAddress(Rc::new(State::clone(&state)));
+    use_effect_with(ByAddress(state.task.clone()), {
+        let state = state.clone();
+        move |_| {
+            if state.props.is_page && state.is_open {
+                update_address(&state);
+            }
+        }
+    });
+
+    let error = state.load_error.as_ref().or(state.error.as_ref());
+    let is_ready = state.is_open || error.is_some() || state.queue.elapsed >= PATIENCE;
+    let announced = use_mut_ref(|| None);
+    use_effect_with(
+        is_ready.then(|| state.props.on_event.clone()),
+        move |on_event| {
+            if let Some(callback) = on_event
+                && announced.replace(on_event.clone()) != *on_event
+            {
+                callback.emit(json!({"type": "ready", "lesson": "playground"}).to_string());
+            }
+        },
+    );
+    let event = match error {
+        Some(reason) => Some(json!({"type": "error", "lesson": "playground", "reason": reason})),
+        None => state.is_open.then(|| {
+            let code = Permalink { start: &state.target.name, steps: state.steps(), score: None }.to_string();
+            json!({"type": "step", "lesson": "playground", "step": state.view.position, "outcome": outcome(&state.view), "state": code})
+        }),
+    };
+    use_effect_with(
+        (event, state.props.on_event.clone()),
+        |(event, on_event)| event.iter().for_each(|it| on_event.emit(it.to_string())),
+    );
+
+    html! { <Workbench {state} {dispatch} /> }
+}
+
+/// Gives the document the title and the address of the challenge's own page, if it has one.
+fn update_address(state: &State) -> Option<()> {
+    document().set_title(&format!("{} — Tsunagu", state.task.title));
+    let (query, link) = (window().location().search().ok()?, &state.props.state);
+    let url = match state.listing() {
+        Some(it) if state.target.is_own() => format!("{}{query}", it.file()),
+        Some(it) => format!("{}{query}#{link}", it.file()),
+        None => format!("./{query}#{link}"),
+    };
+    window()
+        .history()
+        .ok()?
+        .replace_state_with_url(&JsValue::NULL, "", Some(&url))
+        .ok()
+}
+
+fn outcome(View { progress, .. }: &View) -> &'static str {
+    match progress {
         _ if progress.loss.is_some() => "lost",
         _ if progress.is_solved() => "solved",
         _ if progress.trap.is_some() => "trap",
         _ if progress.passed.is_empty() => "ok",
         _ => "unsolved",
-    };
-    let event = match &state.error {
-        Some(reason) => json!({"type": "error", "lesson": "playground", "reason": reason}),
-        None => {
-            let code = state.permalink(&state.workspace.work().steps);
-            json!({"type": "step", "lesson": "playground", "step": position, "outcome": outcome, "state": code})
-        }
-    };
-    use_effect_with((event, props.on_event.clone()), |(event, on_event)| {
-        on_event.emit(event.to_string())
-    });
+    }
+}
+
+#[component]
+fn Workbench(pane: &PaneProps) -> Html {
+    let PaneProps { state, dispatch } = pane;
+    let (props, view) = (&state.props, &state.view);
+    let (lang, progress, outcome) = (props.lang, &view.progress, outcome(view));
 
     // The top layer is above the host's own header and sidebar, whatever their styles.
     let (root, is_expanded) = (use_node_ref(), use_state(|| false));
@@ -178,21 +242,6 @@ pub fn Playground(props: &PlaygroundProps) -> Html {
             }
         }
     };
-    // An empty fragment would open something else by the time that Back returns to it.
-    use_effect_with(
-        (props.is_page && props.state.is_empty(), state.name.clone()),
-        |(is_unnamed, name)| {
-            if *is_unnamed && let Ok(history) = window().history() {
-                let _ =
-                    history.replace_state_with_url(&JsValue::NULL, "", Some(&format!("#{name}")));
-            }
-        },
-    );
-
-    let pane = PaneProps {
-        state: ByAddress(Rc::new(State::clone(&state))),
-        dispatch: dispatch.clone(),
-    };
     let passed = progress.count();
     let tab = |(target, label): (Pane, Text)| {
         let onclick = dispatch.reform(move |()| Action::Show(target));
@@ -216,13 +265,13 @@ pub fn Playground(props: &PlaygroundProps) -> Html {
         .into_iter()
         .filter(|it| has_editor || it.0 != Pane::Editor);
     let toggle = |panel| dispatch.reform(move |()| Action::Toggle(panel));
-    let has_steps = !session.entries().is_empty();
-    let onreset = if has_steps {
+    let change = dispatch.reform(Action::Change);
+    let onreset = if view.input_count > 0 {
         toggle(Panel::Reset)
     } else {
-        dispatch.reform(|()| Action::Seek(0))
+        change.reform(|()| Change::Seek(0))
     };
-    let can_choose = props.challenge.is_empty();
+    let can_choose = state.can_choose();
     let expand = html! {
         <Button action="expand" onclick={onexpand}>{ if *is_expanded { Text::Collapse } else { Text::Expand }.text(lang) }</Button>
     };
@@ -230,9 +279,9 @@ pub fn Playground(props: &PlaygroundProps) -> Html {
         html! {
             <>
                 <Headline ..pane.clone() />
-                { recording(session, lang) }
+                { recording(view, lang) }
                 if can_choose {
-                    { course::link(&pane, FREE_PLAY[0].0, Text::SkipIntro.text(lang)) }
+                    { course::link(pane, FREE_PLAY, Text::SkipIntro.text(lang)) }
                 }
                 if *is_expanded { { expand } }
             </>
@@ -241,7 +290,10 @@ pub fn Playground(props: &PlaygroundProps) -> Html {
         html! {
             <>
                 <div class="lesson-header">
-                    <h2>{ course::number(&state.name).filter(|_| can_choose).map(|it| format!("{it}. ")) }{ session.challenge().title.get(lang) }</h2>
+                    <h2>
+                        if state.target.is_shared() { <small>{ Text::ByOtherMark.text(lang) }</small> }
+                        { state.listing().and_then(|it| it.number).filter(|_| can_choose).map(|it| format!("{it}. ")) }{ &state.task.title }
+                    </h2>
                     if can_choose {
                         <Button action="course" pressed={state.panel == Some(Panel::Course)} onclick={toggle(Panel::Course)}>
                             { Text::Challenges.text(lang) }
@@ -249,8 +301,8 @@ pub fn Playground(props: &PlaygroundProps) -> Html {
                     }
                     <Toolbar
                         {lang} full={props.full} {onreset}
-                        onundo={dispatch.reform(|()| Action::Undo)}
-                        onredo={dispatch.reform(|()| Action::Redo)}
+                        onundo={change.reform(|()| Change::Undo)}
+                        onredo={change.reform(|()| Change::Redo)}
                         onlink={toggle(Panel::CopyLink)}
                     />
                     if !props.is_page { { expand } }
@@ -258,23 +310,26 @@ pub fn Playground(props: &PlaygroundProps) -> Html {
                 { match state.panel {
                     Some(Panel::Course) => html! { <Course ..pane.clone() /> },
                     Some(Panel::Reset) => html! { <ConfirmReset ..pane.clone() /> },
-                    Some(Panel::CopyLink) => html! { <Share ..pane.clone() /> },
+                    Some(Panel::CopyLink | Panel::Share) => html! {
+                        if let Some(shared) = &state.shared { <Share pane={pane.clone()} {shared} /> }
+                    },
                     None => Html::default(),
                 } }
                 <div class="panes" role="group" aria-label={Text::Panes.text(lang)}>{ for tabs.map(tab) }</div>
                 // A pane forgets its own state when another challenge is opened.
-                for slot in [&*state.slot] {
-                    <key={slot}>
+                for key in [&*state.target.key] {
+                    <key={key}>
                         <Task ..pane.clone() />
                         <Headline ..pane.clone() />
                         <Picture
-                            {lang} session={ByAddress(session.clone())} cues={state.cues.clone()}
-                            is_whole={state.pane == Pane::Picture} dispatch={&dispatch}
+                            {lang} view={ByAddress(view.clone())}
+                            is_whole={state.pane == Pane::Picture} dispatch={dispatch.clone()}
                         />
                         <Timeline
-                            {lang} {position} {last} root={&root} suggests={progress.passed.is_empty()}
-                            time={tsunagu_cluster_text::format_duration(session.elapsed(), lang)}
-                            onseek={dispatch.reform(Action::Seek)}
+                            {lang} position={view.position} last={view.last} sought={state.queue.sought()}
+                            root={&root} suggests={progress.passed.is_empty()}
+                            time={view.elapsed.clone()}
+                            onseek={change.reform(Change::Seek)}
                         />
                         <Terminal ..pane.clone() />
                         if has_editor {
@@ -289,9 +344,10 @@ pub fn Playground(props: &PlaygroundProps) -> Html {
         <div class="lesson-container workbench" lang={lang.tag()} popover={is_expanded.then_some("manual")} ref={&root}>
             <div
                 class={classes!("lesson", "playground", if state.is_intro() { "intro" } else { "desk" })}
-                data-lesson="playground" data-outcome={outcome} data-pane={<&str>::from(state.pane)} {onkeydown}
+                data-lesson="playground" data-outcome={outcome} data-pane={<&str>::from(state.pane)}
+                data-busy={(!state.queue.requests.is_empty()).then_some("")} {onkeydown}
             >
-                <div class="notices" role="alert">{ notices(&state) }</div>
+                <div class="notices" role="alert">{ notices(pane) }</div>
                 { body }
             </div>
         </div>
@@ -328,77 +384,72 @@ fn replaceable_button(label: &str, action: Action, dispatch: &Callback<Action>) 
 }
 
 /// Renders the picture and the transcript of a session, to be watched only.
-fn recording(session: &Rc<Session>, lang: Lang) -> Html {
-    let (session, dispatch) = (ByAddress(session.clone()), Callback::noop());
+fn recording(view: &Rc<View>, lang: Lang) -> Html {
+    let (view, dispatch) = (ByAddress(view.clone()), Callback::noop());
     html! {
         <>
-            <Picture {lang} session={session.clone()} />
+            <Picture {lang} view={view.clone()} />
             <div class="console">
-                <div class="output" role="log" aria-label={Text::Output.text(lang)}><Transcript {lang} {session} start=0 {dispatch} /></div>
+                <div class="output" role="log" aria-label={Text::Output.text(lang)}><Transcript {lang} {view} start=0 {dispatch} /></div>
             </div>
         </>
     }
 }
 
-fn notices(state: &State) -> Html {
+fn notices(PaneProps { state, dispatch }: &PaneProps) -> Html {
     let lang = state.props.lang;
     let oversized = state
-        .workspace
         .oversized_file()
         .map(|name| format!("{name}: {}", Text::TooLarge.text(lang)));
     let conditions = [
-        (state.workspace.session().is_full(), Text::Full),
+        (state.view.is_full, Text::Full),
         (!state.is_saved, Text::NotSaved),
     ];
     let texts = conditions
         .into_iter()
         .filter(|it| it.0)
         .map(|it| it.1.text(lang));
-    html! {
-        for text in state.error.iter().chain(&oversized).map(String::as_str).chain(texts) {
-            <p class="notice">{ text }</p>
+    let stopped = state.work.stop_at.map(|it| {
+        if it == 0 {
+            Text::SetupStopped
+        } else {
+            Text::ReplayStopped
         }
+        .text(lang)
+    });
+    html! {
+        <>
+            for text in state.error.iter().chain(&oversized).map(String::as_str).chain(texts) {
+                <p class="notice">{ text }</p>
+            }
+            if let Some(text) = state.load_error.as_deref().or(stopped) {
+                <p class="notice">{ text }{ " " }{ replaceable_button(Text::Retry.text(lang), Action::Retry, dispatch) }</p>
+            }
+        </>
     }
 }
 
-/// Renders the picture and the transcript of a short session, without working controls. It is for
-/// the front page, and must be inside an inert element.
-///
-/// # Panics
-/// If the built-in example does not start, which a test rules out.
-pub fn showcase(lang: Lang) -> Html {
-    let session = session_after(
-        FREE_PLAY[0].0,
-        &[
-            "kubectl exec db-0 -- sh -c 'echo order-2 >> /data/orders.txt'",
-            "kubectl drain node-a",
-            "kubectl exec db-0 -- cat /data/orders.txt",
-        ],
-        lang,
-    );
+/// Renders a view without working controls. It is for the front page, and must be inside an inert element.
+pub fn showcase(view: &Rc<View>, lang: Lang) -> Html {
     html! {
         <div class="lesson-container">
-            <div class="lesson playground showcase">{ recording(&Rc::new(session), lang) }</div>
+            <div class="lesson playground showcase">{ recording(view, lang) }</div>
         </div>
     }
 }
 
-/// Returns the permalink code of a built-in challenge after these command lines.
-///
-/// # Panics
-/// If there is no challenge with this name.
-#[must_use]
-pub fn permalink(name: &str, lines: &[&str]) -> String {
-    state::permalink(name, &session_after(name, lines, Lang::En).encode())
-}
-
-fn session_after(name: &str, lines: &[&str], lang: Lang) -> Session {
-    let source = Challenge::built_in(name).expect("a built-in challenge");
-    let mut session = Session::start(source, lang).expect("it starts");
-    for &line in lines {
-        session.push(Input::Run(line.into()));
+/// Renders the first screen at build time. Without what the engine sends on opening, it has only the
+/// frame and the prompt.
+pub fn prerender(
+    props: &PlaygroundProps,
+    opened: Option<(tsunagu_protocol::Task, Update)>,
+) -> Html {
+    let mut state = State::new(props);
+    if let Some((task, update)) = opened {
+        (state.task, state.view, state.files, state.is_open) =
+            (task.into(), update.view, update.files, true);
     }
-    session
+    html! { <div class="prerendered"><Workbench state={ByAddress(Rc::new(state))} dispatch={Callback::noop()} /></div> }
 }
 
 /// A property that is compared by its address.

@@ -37,6 +37,7 @@ impl Mount {
             full: get("full") != false,
             diagnose: get("diagnose").dyn_into().ok(),
             load_editor: get("loadEditor").dyn_into().ok(),
+            start_engine: get("startEngine").dyn_into().ok(),
             is_page: get("isPage") == true,
             on_event: Callback::from(move |event: String| {
                 // The browser already reports exceptions thrown by a listener.

@@ -1,20 +1,66 @@
 //! The panels that make a link and that confirm a reset.
 
 use crate::PaneProps;
-use crate::state::{Action, Panel};
+use crate::backup::download;
+use crate::state::{Action, Panel, SOURCE};
 use crate::text::Text;
+use std::rc::Rc;
+use tsunagu_protocol::{Change, Permalink, Shared};
 use tsunagu_ui::components::Button;
 use tsunagu_ui::{Label, clipboard};
-
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// Copies the link at once, unless it has a Secret.
+/// The length of a challenge in a link, beyond which chat and mail programs tend to cut it.
+const MAX_LENGTH: usize = 8_000;
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct ShareProps {
+    pub(crate) pane: PaneProps,
+    pub(crate) shared: Rc<Shared>,
+}
+
+/// Copies the link at once, unless there is something to warn of.
 #[component]
-pub(crate) fn Share(PaneProps { state, dispatch }: &PaneProps) -> Html {
-    let (lang, is_preview) = (state.props.lang, state.preview.is_some());
-    let link = use_memo((), |()| state.workspace.link());
-    let url = clipboard::link_to(&state.permalink(&link.steps));
+pub(crate) fn Share(
+    ShareProps {
+        pane: PaneProps { state, dispatch },
+        shared,
+    }: &ShareProps,
+) -> Html {
+    let (lang, panel) = (state.props.lang, state.panel.unwrap_or(Panel::Share));
+    let link = Permalink {
+        start: shared
+            .challenge
+            .as_ref()
+            .map_or(&state.target.name, |it| &it.0),
+        steps: &shared.steps,
+        score: state.score().filter(|_| panel == Panel::Share),
+    };
+    let (url, fits) = (
+        clipboard::link_to(&link.to_string()),
+        link.start.len() <= MAX_LENGTH,
+    );
+    let conditions = [
+        (!fits, Text::TooLong),
+        (shared.has_secret, Text::HasSecret),
+        (state.task.error.is_some(), Text::NotVerified),
+        (
+            state
+                .work
+                .source
+                .as_ref()
+                .is_some_and(|it| it.edited != it.previewed),
+            Text::NotPreviewed,
+        ),
+    ];
+    let warnings = Vec::from_iter(
+        conditions
+            .iter()
+            .filter(|it| it.0)
+            .map(|it| it.1.text(lang)),
+    )
+    .join(" ");
     let is_copied = use_state(|| None);
     let copy = Callback::from({
         let (url, is_copied) = (url.clone(), is_copied.setter());
@@ -23,7 +69,7 @@ pub(crate) fn Share(PaneProps { state, dispatch }: &PaneProps) -> Html {
             spawn_local(async move { is_copied.set(Some(clipboard::write(&url).await)) });
         }
     });
-    use_effect_with(link.has_secret || is_preview, {
+    use_effect_with(!warnings.is_empty(), {
         let copy = copy.clone();
         move |&waits| {
             if !waits {
@@ -32,26 +78,37 @@ pub(crate) fn Share(PaneProps { state, dispatch }: &PaneProps) -> Html {
         }
     });
     let message = match *is_copied {
-        _ if is_preview => Text::ShareFile.text(lang),
-        Some(_) if !link.is_complete => Text::LinkIncomplete.text(lang),
+        Some(_) if !shared.is_complete => Text::LinkIncomplete.text(lang),
+        Some(true) if link.score.is_some() => Text::DareCopied.text(lang),
+        Some(true) if link.steps.is_empty() => Text::ChallengeCopied.text(lang),
         Some(true) => Text::LinkCopied.text(lang),
         Some(false) => Label::CopyManually.text(lang),
-        None if link.has_secret => Text::HasSecret.text(lang),
-        None => "",
+        None => &warnings,
     };
-    let onclose = dispatch.reform(|()| Action::Toggle(Panel::CopyLink));
+    let onclose = dispatch.reform(move |()| Action::Toggle(panel));
     html! {
         <div class="popup">
             <p role="alert">{ message }</p>
+            if state.is_preview() && !state.task.files.is_empty() {
+                <p>{ Text::Includes.text(lang) }{ Vec::from_iter(state.task.files.keys().cloned()).join(", ") }</p>
+            }
             if is_copied.is_some() {
                 <input readonly=true value={url} aria-label={Label::CopyManually.text(lang)} />
             }
-            if link.has_secret && !is_preview {
+            if !warnings.is_empty() {
                 <Button action="copy-anyway" onclick={copy}>{ Text::CopyAnyway.text(lang) }</Button>
+            }
+            if let Some((_, source)) = shared.challenge.clone() {
+                <Button action="download" onclick={move |()| { download(SOURCE, &source); }}>{ Text::Download.text(lang) }</Button>
             }
             <Button action="close" onclick={onclose}>{ Text::Close.text(lang) }</Button>
         </div>
     }
+}
+
+pub(crate) fn share_button(PaneProps { state, dispatch }: &PaneProps) -> Html {
+    let onclick = dispatch.reform(|()| Action::Toggle(Panel::Share));
+    html! { <Button action="share" {onclick}>{ state.text(Text::Share) }</Button> }
 }
 
 #[component]
@@ -60,7 +117,7 @@ pub(crate) fn ConfirmReset(PaneProps { state, dispatch }: &PaneProps) -> Html {
     html! {
         <div class="popup">
             <p role="alert">{ Text::ResetWarning.text(lang) }</p>
-            <Button action="confirm-reset" onclick={dispatch.reform(|()| Action::Seek(0))}>{ Label::Reset.text(lang) }</Button>
+            <Button action="confirm-reset" onclick={dispatch.reform(|()| Action::Change(Change::Seek(0)))}>{ Label::Reset.text(lang) }</Button>
             <Button action="close" onclick={dispatch.reform(|()| Action::Toggle(Panel::Reset))}>{ Text::Cancel.text(lang) }</Button>
         </div>
     }

@@ -4,9 +4,9 @@
 
 use crate::state::Action;
 use crate::text::Text;
-use crate::{PaneProps, replaceable_button};
+use crate::{ByAddress, PaneProps, replaceable_button};
 use std::rc::Rc;
-use tsunagu_playground::{Input, Terminal};
+use tsunagu_protocol::{Change, Input, Request};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
@@ -37,6 +37,8 @@ pub(crate) struct PromptProps {
 enum Mode {
     #[default]
     Typing,
+    /// Tab has asked the engine, with this text before and after the caret.
+    Completing(String, String),
     /// Tab has found several candidates.
     Listing,
     /// The arrow keys are this many lines back in the history, and the text had been typed before.
@@ -58,8 +60,8 @@ struct Keys {
 #[component]
 pub(crate) fn Prompt(props: &PromptProps) -> Html {
     let PaneProps { state, dispatch } = &props.pane;
-    let (lang, terminal) = (state.props.lang, state.workspace.session().terminal());
-    let line = &state.workspace.work().line;
+    let (lang, words) = (state.props.lang, &state.completions.1);
+    let line = &state.work.line;
     let keys = Keys {
         pane: props.pane.clone(),
         input: props.input.clone(),
@@ -80,18 +82,50 @@ pub(crate) fn Prompt(props: &PromptProps) -> Html {
         }
     });
 
-    let (mode, prompt) = (keys.mode.borrow().clone(), terminal.prompt());
-    let send = |label: &str, input| replaceable_button(label, Action::Input(input), dispatch);
+    use_effect_with(ByAddress(state.completions.clone()), {
+        let keys = keys.clone();
+        move |completions| {
+            let ((line, words), mode) = (&**completions, keys.mode.borrow().clone());
+            if let Mode::Completing(before, after) = mode
+                && before == *line
+            {
+                let (completed, mode) = complete(words, line);
+                keys.set(&completed, &after, mode);
+            }
+        }
+    });
+
+    let (mode, prompt) = (keys.mode.borrow().clone(), &state.view.prompt);
+    let send = |label: &str, input| replaceable_button(label, Action::input(input), dispatch);
     // A screen reader is told what a key has found, but not what every letter could start.
     let found = match mode {
         Mode::Searching(skipped) => search(keys.history(), line, skipped)
             .unwrap_or(Text::NoMatch.text(lang))
             .into(),
-        Mode::Listing => terminal.complete(line).join(" "),
+        Mode::Listing => words.join(" "),
         _ => String::new(),
     };
+    let running = state
+        .queue
+        .requests
+        .front()
+        .filter(|_| state.queue.is_slow() && state.load_error.is_none());
     let offers: Html = if let Mode::Searching(_) = mode {
         html! { <code>{ &found }</code> }
+    } else if let Some(request) = running {
+        let label = match request {
+            Request::Change(Change::Input(input)) => {
+                format!("{} {:.100}", Text::Running.text(lang), input.line())
+            }
+            Request::Open(_) => Text::Loading.text(lang).into(),
+            _ => Text::Running.text(lang).into(),
+        };
+        html! {
+            <>
+                <p class="running" role="status">{ label }</p>
+                if state.queue.worker.is_some() { { send(Text::Stop.text(lang), Input::Interrupt) } }
+            </>
+        }
     } else if !state.offers.is_empty() {
         state
             .offers
@@ -99,13 +133,15 @@ pub(crate) fn Prompt(props: &PromptProps) -> Html {
             .map(|it| send(it, Input::Click(it.clone())))
             .collect()
     } else if !line.is_empty() {
-        let words = terminal.complete(line).into_iter();
-        let choose = |word: String| {
-            let line = format!("{}{}", head(line), finished(&word));
-            replaceable_button(&word, Action::Fill(line), dispatch)
+        let words = words
+            .iter()
+            .filter(|_| head(&state.completions.0) == head(line));
+        let choose = |word: &String| {
+            let line = format!("{}{}", head(line), finished(word));
+            replaceable_button(word, Action::Fill(line), dispatch)
         };
         words.map(choose).collect()
-    } else if terminal.is_remote() || !terminal.is_at_prompt() {
+    } else if state.view.is_occupied {
         // A phone has no Ctrl key.
         html! { <>{ send("Ctrl-C", Input::Interrupt) }{ send("Ctrl-D", Input::EndOfFile) }</> }
     } else {
@@ -134,9 +170,12 @@ pub(crate) fn Prompt(props: &PromptProps) -> Html {
                 Mode::Recalling(..) => mode.clone(),
                 _ => Mode::Typing,
             });
-            dispatch.emit(Action::Type(
-                event.target_unchecked_into::<HtmlTextAreaElement>().value(),
-            ));
+            let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
+            // `early-input.js` replaces a saved line, which must stay in the history.
+            dispatch.emit(match &*event.input_type() {
+                "insertReplacementText" => Action::TakeOver(text),
+                _ => Action::Type(text),
+            });
         }
     };
     let onrun = move |_| {
@@ -148,7 +187,7 @@ pub(crate) fn Prompt(props: &PromptProps) -> Html {
             <div class={classes!("offers", (mode == Mode::Listing).then_some("listed"))}>{ offers }</div>
             <p class="visually-hidden" role="status">{ found }</p>
             <div class="prompt">
-                <span id="prompt">{ if matches!(mode, Mode::Searching(_)) { "(reverse-i-search)" } else { &prompt } }</span>
+                <span id="prompt">{ if matches!(mode, Mode::Searching(_)) { "(reverse-i-search)" } else { prompt } }</span>
                 <textarea
                     ref={&props.input} rows={line.split('\n').count().min(MAX_ROWS).to_string()}
                     aria-label={Text::Command.text(lang)} aria-describedby="prompt" enterkeyhint="send"
@@ -180,7 +219,7 @@ impl Keys {
 
     fn send(&self, input: Input) -> Option<()> {
         self.set("", "", Mode::Typing)?;
-        self.pane.dispatch.emit(Action::Input(input));
+        self.pane.dispatch.emit(Action::input(input));
         Some(())
     }
 
@@ -196,7 +235,7 @@ impl Keys {
     }
 
     fn history(&self) -> &[Rc<str>] {
-        &self.pane.state.workspace.work().history
+        &self.pane.state.work.history
     }
 
     fn run(&self) -> Option<()> {
@@ -258,17 +297,11 @@ impl Keys {
             }
             // On an empty line, Tab leaves the terminal.
             (false, "tab", _) if !text.is_empty() => {
-                let (completed, is_ambiguous) =
-                    complete(self.pane.state.workspace.session().terminal(), &before);
-                self.set(
-                    &completed,
-                    &after,
-                    if is_ambiguous {
-                        Mode::Listing
-                    } else {
-                        Mode::Typing
-                    },
-                )
+                self.mode.replace(Mode::Completing(before.clone(), after));
+                self.pane
+                    .dispatch
+                    .emit(Action::Ask(Request::Complete(before)));
+                Some(())
             }
             _ => None,
         }
@@ -313,17 +346,17 @@ fn head(line: &str) -> &str {
     line.trim_end_matches(|it: char| !it.is_whitespace() && !"|;&(".contains(it))
 }
 
-/// Extends the last word as far as it is unambiguous. Also returns whether candidates are left.
-fn complete(terminal: &Terminal, line: &str) -> (String, bool) {
-    match &terminal.complete(line)[..] {
-        [] => (line.into(), false),
-        [only] => (format!("{}{}", head(line), finished(only)), false),
+/// Extends the last word as far as it is unambiguous.
+fn complete(words: &[String], line: &str) -> (String, Mode) {
+    match words {
+        [] => (line.into(), Mode::Typing),
+        [only] => (format!("{}{}", head(line), finished(only)), Mode::Typing),
         [first, .., last] => {
             let common = first
                 .chars()
                 .zip(last.chars())
                 .map_while(|(a, b)| (a == b).then_some(a));
-            (head(line).chars().chain(common).collect(), true)
+            (head(line).chars().chain(common).collect(), Mode::Listing)
         }
     }
 }

@@ -1,34 +1,25 @@
-//! The state of the playground, and its permalink `vVERSION.playground.START~STEPS`. `START` is the
-//! name of a built-in challenge, the permalink of a lesson, or a hash of an author's own challenge.
+//! The state of the page: the reader's work, the engine's last view, and the requests in between.
 
+mod queue;
+mod signals;
+
+pub(crate) use signals::Signal;
+
+use crate::PlaygroundProps;
 use crate::text::Text;
-use crate::{PlaygroundProps, picture, storage};
-use js_sys::Date;
+use crate::work::{PREVIEW, Source, Target, Work};
+use queue::Queue;
+use std::collections::BTreeMap;
 use std::rc::Rc;
-use tsunagu_figures::figure::motion::{Cue, matches_media};
-use tsunagu_figures::terminal;
-use tsunagu_i18n::Lang;
-use tsunagu_lessons::permalink::checksum;
-use tsunagu_playground::{
-    Challenge, Entry, FORMAT_VERSION, FREE_PLAY, INTRO, Input, Session, Status, TEMPLATE, Terminal,
-    Work, Workspace,
+use tsunagu_figures::figure::motion::matches_media;
+use tsunagu_protocol::{
+    Change, Draft, FILE_BYTES, FORMAT_VERSION, INTRO, Input, Listing, Opening, Permalink, Request,
+    Score, Shared, Start, Task, View,
 };
 use yew::Reducible;
 
-/// The `START` at which an author tries a challenge file.
-pub(crate) const PREVIEW: &str = "preview";
-/// The name of that file in the editor, and its key in the storage.
+/// The name of an author's challenge file in the editor.
 pub(crate) const SOURCE: &str = "challenge.yaml";
-/// The key of that file as it was last previewed.
-const PREVIEWED: &str = "previewed.yaml";
-/// The key of the `START` that the reader had open last.
-const LAST: &str = "last";
-/// How long a link may take to replay, in milliseconds.
-const REPLAY_TIMEOUT: f64 = 5_000.0;
-/// The lines of output that a narrow screen has room for below another pane.
-const SHORT_OUTPUT: usize = 4;
-/// The bytes of an error, whose lines wrap, that it has room for.
-const SHORT_ERROR: usize = 160;
 
 /// What a narrow screen shows above the prompt.
 #[derive(Clone, Copy, PartialEq, strum::IntoStaticStr)]
@@ -40,27 +31,38 @@ pub(crate) enum Pane {
     Terminal,
 }
 
-/// What a button of the header opens.
+/// What a button opens.
 #[derive(Clone, Copy, PartialEq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum Panel {
     Course,
     Reset,
     CopyLink,
+    /// A link to the unsolved challenge.
+    Share,
 }
 
 #[derive(Clone)]
 pub(crate) struct State {
     pub(crate) props: PlaygroundProps,
-    /// The `START` of the permalink.
-    pub(crate) name: Rc<str>,
-    /// The key of the work in the storage. Work that continues a link has its own.
-    pub(crate) slot: Rc<str>,
-    pub(crate) is_from_link: bool,
-    pub(crate) workspace: Rc<Workspace>,
-    pub(crate) preview: Option<Preview>,
-    /// Why the link, the saved work or the challenge could not be opened.
+    pub(crate) target: Target,
+    pub(crate) work: Work,
+    pub(crate) queue: Queue,
+    /// Whether the next three fields are those of the target. Until then they are empty.
+    pub(crate) is_open: bool,
+    pub(crate) task: Rc<Task>,
+    pub(crate) view: Rc<View>,
+    pub(crate) files: BTreeMap<String, Rc<str>>,
+    /// The last line that the engine has completed, and the words for it.
+    pub(crate) completions: Rc<(String, Rc<[String]>)>,
+    /// The last request to check a file, if it has found a problem, and the problem.
+    pub(crate) problem: Option<(Request, String)>,
+    /// The link for the open panel.
+    pub(crate) shared: Option<Rc<Shared>>,
+    /// Why the last request has failed.
     pub(crate) error: Option<String>,
+    /// Why there is no engine.
+    pub(crate) load_error: Option<String>,
     /// Whether the browser has stored the last change.
     pub(crate) is_saved: bool,
     pub(crate) panel: Option<Panel>,
@@ -69,48 +71,41 @@ pub(crate) struct State {
     pub(crate) file: String,
     /// The commands for the object that was clicked in the picture.
     pub(crate) offers: Rc<[String]>,
-    /// The motion for the last action.
-    pub(crate) cues: Rc<[Cue]>,
-    /// Counts the actions after which the prompt takes its text from the workspace, and the focus.
+    /// Counts the actions after which the prompt takes its text from the work, and the focus.
     pub(crate) prompt_requests: usize,
     /// Counts how often work has been opened, after which the prompt takes only its text.
     pub(crate) openings: usize,
     /// Counts the actions after which the editor takes the focus.
     pub(crate) editor_requests: usize,
-    /// Counts the actions other than typing, after which the editor takes its text from here.
+    /// Counts the changes other than typing, after which the editor takes its text from here.
     pub(crate) revision: usize,
-}
-
-/// An author's challenge file.
-#[derive(Clone)]
-pub(crate) struct Preview {
-    /// The text in the editor.
-    pub(crate) source: Rc<str>,
-    /// What was wrong with it when it was last run.
-    pub(crate) report: Result<(), String>,
 }
 
 #[derive(Clone)]
 pub(crate) enum Action {
     Open(PlaygroundProps),
-    /// Opens the challenge with this `START`.
+    /// Opens the challenge with this permalink.
     Choose(Rc<str>),
     /// Starts the author's file afresh.
     Preview,
     /// Opens the saved work again, if somebody else has changed it.
     Refresh,
-    Input(Input),
-    Seek(usize),
-    Undo,
-    /// Goes back to before the data was lost.
-    UndoLoss,
-    /// Runs the challenge's mistake.
-    MakeMistake,
-    Redo,
+    /// The page is being unloaded, perhaps because its challenge does not open.
+    Leave,
+    /// Opens all of the work again, after a part or the engine has failed.
+    Retry,
+    Change(Change),
+    /// Sends a request that leaves the session as it is.
+    Ask(Request),
+    /// With the generation of the worker.
+    Engine(usize, Signal),
+    UseHint,
     /// The text at the prompt has changed.
     Type(String),
     /// Puts a command at the prompt.
     Fill(String),
+    /// The prompt has taken over the text of the prerendered one.
+    TakeOver(String),
     FocusPrompt,
     /// The text of this file has changed in the editor.
     Edit(String, String),
@@ -123,261 +118,273 @@ pub(crate) enum Action {
     Toggle(Panel),
 }
 
-pub(crate) fn permalink(start: &str, steps: &str) -> String {
-    format!("v{FORMAT_VERSION}.playground.{start}~{steps}")
+impl Action {
+    pub(crate) fn input(input: Input) -> Action {
+        Action::Change(Change::Input(input))
+    }
 }
 
 impl State {
-    /// Opens the challenge and the link. If that fails, shows the error over what can be opened.
-    /// Without either, opens what the reader had open last, or else the introduction.
-    pub(crate) fn open(props: &PlaygroundProps) -> State {
-        let props = &mut props.clone();
-        if props.challenge.is_empty() && props.state.is_empty() {
-            props.state = storage::load(LAST).unwrap_or(INTRO.0.into()).into();
-        }
-        let (challenge, link) = (&*props.challenge, &*props.state);
-        State::try_open(props, challenge, link).unwrap_or_else(|error| {
-            let start = link.split('~').next().unwrap_or_default();
-            let state = State::try_open(props, challenge, start)
-                .or_else(|_| State::try_open(props, "", ""));
-            State {
-                error: Some(error),
-                ..state.expect("the example starts")
-            }
-        })
-    }
-
-    fn try_open(props: &PlaygroundProps, challenge: &str, link: &str) -> Result<State, String> {
-        let lang = props.lang;
-        let (version, link) = link.split_once(".playground.").unwrap_or(("", link));
-        let (linked, steps) = link.split_once('~').unwrap_or((link, ""));
-        let mut names = [challenge, linked].into_iter();
-        let mut name = names
-            .find(|it| !it.is_empty())
-            .unwrap_or(FREE_PLAY[0].0)
-            .to_owned();
-        let (mut slot, mut preview) = (name.clone(), None);
-        let invalid = Text::InvalidLink.text(lang);
-        let mut session = if let Some(source) = Challenge::built_in(&name) {
-            Session::start(source, lang)?
-        } else if name == PREVIEW {
-            let [source, previewed] =
-                [SOURCE, PREVIEWED].map(|it| storage::load(it).unwrap_or(TEMPLATE.into()));
-            let (session, report) = run_preview(&previewed, lang)?;
-            let source = source.into();
-            preview = Some(Preview { source, report });
-            session
-        } else if challenge.is_empty() {
-            let (world, history, file) = terminal::storage_cluster(linked, lang).ok_or(invalid)?;
-            Session::new(
-                Challenge::parse(include_str!("lesson.yaml"))?,
-                Terminal::import(world, history, file.contents(), lang),
-            )
-        } else {
-            name = checksum(challenge);
-            slot = name.clone();
-            Session::start(challenge, lang)?
-        };
-
-        // A link with another start belongs to another playground on the same page.
-        let is_from_link = name == linked && !steps.is_empty();
-        if is_from_link {
-            if version != format!("v{FORMAT_VERSION}") {
-                return Err(Text::OtherVersion.text(lang).into());
-            }
-            slot = format!("{slot}~{}", checksum(steps));
-        }
-        let (work, mut error) = (load(&slot), None);
-        if let Some(work) = work.as_ref().filter(|it| !it.steps.is_empty()) {
-            let replayed = (work.version == FORMAT_VERSION)
-                .then(|| session.clone().replay(&work.steps, |_| true));
-            match replayed.flatten() {
-                Some(replayed) => session = replayed,
-                None => error = Some(Text::NotRestored.text(lang).into()),
-            }
-        } else if is_from_link {
-            let deadline = Date::now() + REPLAY_TIMEOUT;
-            session = session
-                .replay(steps, |_| Date::now() < deadline)
-                .filter(|_| Date::now() < deadline)
-                .ok_or(invalid)?;
-        }
-        if challenge.is_empty() && name == linked && !is_from_link && name != INTRO.0 {
-            storage::save(LAST, &name);
-        }
-        Ok(State {
+    /// Loads the work that the properties select, and asks the engine to open it.
+    pub(crate) fn new(props: &PlaygroundProps) -> State {
+        let mut state = State {
             props: props.clone(),
-            name: name.into(),
-            slot: slot.into(),
-            is_from_link,
-            workspace: Rc::new(Workspace::new(session, work.unwrap_or_default())),
-            file: preview.as_ref().map_or("app.yaml", |_| SOURCE).into(),
-            preview,
-            error,
+            target: Target::default(),
+            work: Work::default(),
+            queue: Queue::default(),
+            is_open: false,
+            task: Rc::default(),
+            view: Rc::default(),
+            files: BTreeMap::new(),
+            completions: Rc::default(),
+            problem: None,
+            shared: None,
+            error: None,
+            load_error: None,
             is_saved: true,
             panel: None,
             pane: Pane::Task,
+            file: String::new(),
             offers: Rc::default(),
-            cues: Rc::default(),
             prompt_requests: 0,
             openings: 0,
             editor_requests: 0,
             revision: 0,
-        })
+        };
+        state.open(props, false);
+        state
+    }
+
+    fn open(&mut self, props: &PlaygroundProps, is_chosen: bool) {
+        let link = Permalink::parse(&props.state);
+        let target = Target::new(&props.challenge, link.unwrap_or_default());
+        (self.props, self.error) = (props.clone(), None);
+        if props.state.is_empty() && self.can_choose() {
+            // Another tab can change what was open last.
+            self.props.state = target.name.clone().into();
+        }
+        self.work = Work::load(&target.key).unwrap_or_default();
+        self.openings += 1;
+        if std::mem::replace(&mut self.target, target).key != self.target.key {
+            self.task = Rc::new(Task {
+                course: self.task.course.clone(),
+                ..Task::default()
+            });
+            (self.is_open, self.view, self.files, self.offers, self.panel) = Default::default();
+            self.pane = Pane::Task;
+            self.file = if self.is_preview() {
+                SOURCE
+            } else {
+                "app.yaml"
+            }
+            .into();
+            self.editor_requests = 0;
+            // The reader has chosen it, and the control for that is gone.
+            self.prompt_requests = usize::from(is_chosen && has_mouse());
+        }
+        if link.is_none() {
+            self.report(Text::OtherVersion);
+        } else if self
+            .queue
+            .has(|it| matches!(it, Request::Change(Change::Input(_))))
+        {
+            self.report(Text::Dropped);
+        }
+        self.replay();
+    }
+
+    fn reopen(&mut self) {
+        self.open(&self.props.clone(), false);
+    }
+
+    /// Drops the requests so far, and has the engine open the work.
+    fn replay(&mut self) {
+        let start = if self.target.is_embedded {
+            Start::Embedded(self.props.challenge.as_str().into())
+        } else if self.is_preview() {
+            Start::Preview(self.work.source.as_ref().map(|it| it.previewed.clone()))
+        } else {
+            Start::Named(self.target.name.clone())
+        };
+        let mut steps = self.steps().clone();
+        if !self.work.steps.is_empty() && self.work.version != FORMAT_VERSION {
+            steps = Rc::default();
+            self.report(Text::NotRestored);
+        }
+        self.load_error = None;
+        self.revision += 1;
+        self.queue.clear();
+        self.queue.push(Request::Open(Opening {
+            lang: self.props.lang.tag().into(),
+            start,
+            steps,
+            drafts: self.work.drafts.clone(),
+            stop_at: self.work.stop_at,
+        }));
+    }
+
+    pub(crate) fn steps(&self) -> &Rc<str> {
+        if self.work.steps.is_empty() {
+            &self.target.steps
+        } else {
+            &self.work.steps
+        }
+    }
+
+    pub(crate) fn text(&self, text: Text) -> &'static str {
+        text.text(self.props.lang)
+    }
+
+    fn report(&mut self, error: Text) {
+        self.error = Some(self.text(error).into());
+    }
+
+    /// Returns whether the reader can open other challenges.
+    pub(crate) fn can_choose(&self) -> bool {
+        self.props.challenge.is_empty()
     }
 
     /// Returns whether this is the introduction, which has one button and is never saved.
     pub(crate) fn is_intro(&self) -> bool {
-        *self.name == *INTRO.0
+        *self.target.name == *INTRO && self.target.is_own()
+    }
+
+    pub(crate) fn is_preview(&self) -> bool {
+        self.work.source.is_some() || *self.target.name == *PREVIEW
+    }
+
+    /// Returns the entry of the course, if the challenge is built in.
+    pub(crate) fn listing(&self) -> Option<&Listing> {
+        self.task
+            .course
+            .iter()
+            .find(|it| *it.name == *self.target.name)
     }
 
     /// Returns whether there is an editor. A guided challenge has none until it has a file.
     pub(crate) fn has_editor(&self) -> bool {
-        !self.workspace.session().challenge().guided
-            || self.preview.is_some()
-            || !self.workspace.files().is_empty()
+        self.is_open && (!self.task.is_guided || self.is_preview() || !self.files.is_empty())
     }
 
-    /// Returns the permalink code for these steps from this start.
-    pub(crate) fn permalink(&self, steps: &str) -> String {
-        permalink(&self.name, steps)
+    /// Returns a file that is too large to save. Until it is shortened, no command runs.
+    pub(crate) fn oversized_file(&self) -> Option<&str> {
+        self.files
+            .iter()
+            .find(|it| it.1.len() > FILE_BYTES)
+            .map(|it| &**it.0)
     }
 
-    fn reopen(&mut self, props: &PlaygroundProps, is_chosen: bool) {
-        let mut state = State::open(props);
-        (state.is_saved, state.openings, state.revision) =
-            (self.is_saved, self.openings + 1, self.revision);
-        if state.slot == self.slot {
-            (state.prompt_requests, state.editor_requests) =
-                (self.prompt_requests, self.editor_requests);
-        } else if is_chosen && matches_media("(pointer: fine)") {
-            // The reader has chosen it, and the control for that is gone. On a phone, the focus would
-            // open the keyboard over the task.
-            state.prompt_requests = 1;
-        }
-        *self = state;
+    /// Returns the score of a solved challenge. A link with somebody's steps counts as a hint.
+    pub(crate) fn score(&self) -> Option<Score> {
+        (self.view.progress.is_solved() && !self.is_preview()).then(|| Score {
+            commands: self.view.commands,
+            used_hints: self.work.used_hints || !self.target.steps.is_empty(),
+        })
     }
 
-    fn save(&mut self, work: &Work) {
-        self.is_saved =
-            self.is_intro() || storage::save(&self.slot, &serde_json::json!(work).to_string());
+    /// Returns the request to record the solution, if an author has just solved their challenge.
+    pub(crate) fn record_request(&self) -> Option<Request> {
+        let source = self.work.source.as_ref()?;
+        (self.view.progress.is_solved() && self.view.input_count > 0)
+            .then(|| Request::RecordSolution(source.edited.clone()))
     }
 
-    /// Changes the workspace, and saves it.
-    fn change<T>(&mut self, change: impl FnOnce(&mut Workspace) -> T) -> T {
-        let before = self.workspace.session().clone();
-        let result = change(Rc::make_mut(&mut self.workspace));
-        self.save(self.workspace.clone().work());
+    /// Returns whether another tab or an import has changed the saved work.
+    fn is_outdated(&self) -> bool {
+        !self.is_intro() && Work::load(&self.target.key).is_some_and(|it| it != self.work)
+    }
+
+    fn save(&mut self) {
+        self.is_saved = self.is_intro() || self.work.save(&self.target.key);
+    }
+
+    fn choose(&mut self, link: &str) {
         self.panel = None;
-        let after = self.workspace.session();
-        if !Rc::ptr_eq(&before, after) {
-            self.cues = picture::cues(before.terminal().cluster(), after.terminal().cluster());
-            self.error = None;
-            let (before, after) = (before.progress(), after.progress());
-            if after.is_solved() && !self.is_from_link {
-                storage::save(&storage::solved_key(&self.name), "true");
-            }
-            if after.is_solved() && !before.is_solved()
-                || after.loss.is_some() && before.loss.is_none()
-                || self.pane == Pane::Editor && !self.has_editor()
-            {
-                self.pane = Pane::Task;
-            }
+        if self.props.is_page {
+            // The fragment opens it, so that Back returns.
+            let _ = gloo::utils::window().location().set_hash(link);
+        } else {
+            self.open(
+                &PlaygroundProps {
+                    state: link.to_owned().into(),
+                    ..self.props.clone()
+                },
+                true,
+            );
         }
-        result
     }
 
-    fn submit(&mut self, input: Input) {
-        let before = self.workspace.session().clone();
-        // Enter on an empty line matters only to a command that is reading.
-        if input == Input::Run(String::new()) && before.terminal().is_at_prompt() {
-            return;
+    fn preview(&mut self) {
+        if let Some(source) = &mut self.work.source {
+            *source = Source::new(&source.edited);
         }
-        let pane = self.pane;
-        if !self.change(|it| it.submit(input.clone()))
-            && let Input::Run(line) = input
-        {
-            self.fill(line);
-        }
-        if let Some(name) = self.workspace.oversized_file() {
-            (self.file, self.pane) = (name, Pane::Editor);
-            return;
-        }
-        let session = self.workspace.session().clone();
-        let (old, new) = (before.terminal(), session.terminal());
-        let output = session.entries().last().map(|it| &it.output);
-        let is_applied = |it: &Rc<Entry>| {
-            it.is_change
-                && it.output.status == Status::Success
-                && matches!(it.input, Input::Click(_))
-        };
-        match (old.edited_file(), new.edited_file()) {
-            (None, Some(_)) => {
-                self.pane = Pane::Editor;
-                self.editor_requests += 1;
-            }
-            (Some(name), None) => {
-                self.file = name.into();
-                self.prompt_requests += 1;
-            }
-            _ if self.pane == pane
-                && output.is_some_and(|it| {
-                    it.question.is_some()
-                        || it.text.lines().count() > SHORT_OUTPUT
-                        || it.status != Status::Success && it.text.len() > SHORT_ERROR
-                }) =>
+        (self.work.steps, self.pane) = (Rc::default(), Pane::Task);
+        self.retry();
+    }
+
+    fn retry(&mut self) {
+        (self.work.stop_at, self.error, self.panel) = (None, None, None);
+        self.save();
+        self.replay();
+    }
+
+    fn change(&mut self, change: Change) {
+        match &change {
+            // The reader has pressed it twice, and must not also stop the replay of their work.
+            Change::Input(Input::Interrupt)
+                if self.queue.is_recovering && self.queue.elapsed < crate::PATIENCE =>
             {
-                self.pane = Pane::Terminal;
+                return;
             }
-            // The editor of a narrow screen hides the picture.
-            _ if pane == Pane::Editor && session.entries().last().is_some_and(is_applied) => {
-                self.pane = Pane::Task
+            Change::Input(Input::Run(line)) => {
+                self.work.remember(line);
+                self.save();
             }
-            // A file that a command has just written is the one to look at.
-            _ => {
-                let files = old.files();
-                let is_new = |name: &String| {
-                    !files.contains_key(name) && !self.workspace.work().drafts.contains_key(name)
-                };
-                if let Some(name) = new.files().into_keys().find(is_new) {
-                    self.file = name;
-                }
-            }
+            _ => {}
         }
+        (self.panel, self.error) = (None, None);
+        self.queue.push(Request::Change(change));
+    }
+
+    fn type_line(&mut self, line: String) {
+        if !line.is_empty() {
+            self.queue.push(Request::Complete(line.clone()));
+        }
+        (self.work.line, self.panel, self.offers) = (line, None, Rc::default());
+        self.save();
     }
 
     fn fill(&mut self, line: String) {
-        self.change(|it| it.fill_line(line));
+        self.work.fill_line(line.clone());
+        self.type_line(line);
         self.prompt_requests += 1;
     }
 
     fn edit(&mut self, name: &str, text: &str) {
-        match &mut self.preview {
-            Some(preview) if name == SOURCE => {
-                preview.source = text.into();
-                self.is_saved = storage::save(SOURCE, text);
+        match &mut self.work.source {
+            Some(source) if name == SOURCE => source.edited = text.into(),
+            _ => {
+                self.work.drafts.insert(name.into(), Draft::new(text));
+                self.files.insert(name.into(), text.into());
+                self.queue.push(Request::Edit(name.into(), text.into()));
             }
-            _ => self.change(|it| it.edit(name, text)),
+        }
+        self.panel = None;
+        self.save();
+    }
+
+    fn toggle(&mut self, panel: Panel) {
+        (self.panel, self.shared) = (Some(panel).filter(|it| self.panel != Some(*it)), None);
+        if matches!(self.panel, Some(Panel::CopyLink | Panel::Share)) {
+            let with_steps = panel == Panel::CopyLink && !self.is_preview();
+            self.queue.push(Request::Share { with_steps });
         }
     }
 }
 
-fn load(slot: &str) -> Option<Work> {
-    serde_json::from_str(&storage::load(slot)?).ok()
-}
-
-/// Starts an author's challenge, or an empty cluster if it does not start, and tries its solution.
-fn run_preview(source: &str, lang: Lang) -> Result<(Session, Result<(), String>), String> {
-    Ok(match Session::start(source, lang) {
-        Ok(session) => {
-            let report = session.verify();
-            (session, report.map_err(|it| it.get(lang).into()))
-        }
-        Err(error) => (
-            Session::start(include_str!("preview.yaml"), lang)?,
-            Err(error),
-        ),
-    })
+/// Without one, focusing the prompt would open the keyboard over the task.
+fn has_mouse() -> bool {
+    matches_media("(pointer: fine)")
 }
 
 impl Reducible for State {
@@ -385,70 +392,44 @@ impl Reducible for State {
 
     fn reduce(self: Rc<State>, action: Action) -> Rc<State> {
         let mut state = State::clone(&self);
-        state.revision += usize::from(!matches!(action, Action::Type(_) | Action::Edit(..)));
         match action {
-            Action::Open(props) => state.reopen(&props, props.is_page),
-            // The fragment opens it, so that Back returns.
-            Action::Choose(name) if self.props.is_page => {
-                let _ = gloo::utils::window().location().set_hash(&name);
+            Action::Open(props) => state.open(&props, props.is_page),
+            Action::Choose(link) => state.choose(&link),
+            Action::Preview => state.preview(),
+            Action::Refresh if !self.is_outdated() => {}
+            Action::Refresh => state.reopen(),
+            Action::Leave
+                if self.queue.is_opening() && self.queue.stage_elapsed >= crate::PATIENCE =>
+            {
+                state.recover(Text::Interrupted)
             }
-            Action::Choose(name) => {
-                state.reopen(
-                    &PlaygroundProps {
-                        state: name.into(),
-                        ..self.props.clone()
-                    },
-                    true,
-                );
+            Action::Leave => {}
+            Action::Retry => state.retry(),
+            Action::Change(change) => state.change(change),
+            Action::Ask(request) => state.queue.push(request),
+            Action::Engine(generation, _) if generation != self.queue.generation => {}
+            Action::Engine(_, signal) => state.receive(signal),
+            Action::UseHint => {
+                state.work.used_hints |= !self.view.progress.is_solved();
+                state.save();
             }
-            Action::Preview => {
-                state.save(&Work {
-                    steps: Rc::default(),
-                    ..self.workspace.work().clone()
-                });
-                if let Some(preview) = &self.preview {
-                    storage::save(PREVIEWED, &preview.source);
-                }
-                state.reopen(&self.props, false);
-                state.save(state.workspace.clone().work());
-            }
-            Action::Refresh => {
-                let source = self.preview.as_ref().map(|it| &*it.source);
-                if load(&self.slot).is_none_or(|it| it == *self.workspace.work())
-                    && source
-                        .zip(storage::load(SOURCE))
-                        .is_none_or(|(own, saved)| own == saved)
-                {
-                    return self;
-                }
-                state.reopen(&self.props, false);
-            }
-            Action::Input(input) => state.submit(input),
-            Action::Seek(position) => state.change(|it| it.change_session(|it| it.seek(position))),
-            Action::Undo => state.change(|it| it.change_session(Session::undo)),
-            Action::UndoLoss => state.change(|it| it.change_session(Session::undo_loss)),
-            Action::MakeMistake => {
-                for line in &self.workspace.session().challenge().mistake {
-                    state.submit(line.input());
-                }
-            }
-            Action::Redo => state.change(|it| it.change_session(Session::redo)),
-            Action::Type(line) => {
-                state.offers = Rc::default();
-                state.change(|it| it.type_line(line));
-            }
+            Action::Type(line) => state.type_line(line),
             Action::Fill(line) => state.fill(line),
+            Action::TakeOver(line) => {
+                state.work.fill_line(line);
+                state.save();
+            }
             Action::FocusPrompt => state.prompt_requests += 1,
             Action::Edit(name, text) => state.edit(&name, &text),
             Action::Replace(name, text) => {
                 state.edit(&name, &text);
-                state.file = name;
+                (state.file, state.pane) = (name, Pane::Editor);
                 state.editor_requests += 1;
             }
             Action::OpenFile(name) => state.file = name,
             Action::Offer(commands) => state.offers = commands.into(),
             Action::Show(pane) => state.pane = pane,
-            Action::Toggle(panel) => state.panel = Some(panel).filter(|it| self.panel != Some(*it)),
+            Action::Toggle(panel) => state.toggle(panel),
         }
         Rc::new(state)
     }

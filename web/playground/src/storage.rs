@@ -2,10 +2,12 @@
 //! is closed.
 
 use std::cell::RefCell;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use web_sys::Storage;
 
 const PREFIX: &str = "tsunagu.playground.";
+/// The key of the start that the reader had open last. `start.js` reads it too.
+pub(crate) const LAST: &str = "last";
 
 thread_local! {
     static REFUSED: RefCell<BTreeMap<String, String>> = RefCell::default();
@@ -31,6 +33,16 @@ pub(crate) fn save(key: &str, value: &str) -> bool {
         false => refused.insert(key.into(), value.into()),
     });
     is_stored
+}
+
+/// Returns every key.
+pub(crate) fn keys() -> BTreeSet<String> {
+    let mut keys: BTreeSet<_> = REFUSED.with_borrow(|it| it.keys().cloned().collect());
+    if let Some(storage) = local_storage() {
+        let all = (0..).map_while(|index| storage.key(index).ok()?);
+        keys.extend(all.filter_map(|it| Some(it.strip_prefix(PREFIX)?.into())));
+    }
+    keys
 }
 
 /// Returns the key that exists once a challenge is solved. `web/site/start.js` reads it too.

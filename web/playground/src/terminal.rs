@@ -7,45 +7,36 @@ use crate::text::Text;
 use crate::{ByAddress, PaneProps};
 use gloo::utils::window;
 use js_sys::Function;
-use std::rc::Rc;
+
 use tsunagu_i18n::Lang;
-use tsunagu_playground::{Entry, Input, Session, Status};
+use tsunagu_protocol::{Entry, View};
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 #[component]
 pub(crate) fn Terminal(props: &PaneProps) -> Html {
     let PaneProps { state, dispatch } = props;
-    let (lang, session) = (state.props.lang, state.workspace.session());
-    let (log, input, entries) = (use_node_ref(), use_node_ref(), session.entries());
+    let (lang, count) = (state.props.lang, state.view.input_count);
+    let (log, input, view) = (
+        use_node_ref(),
+        use_node_ref(),
+        ByAddress(state.view.clone()),
+    );
 
     // The number of entries that Ctrl-L has hidden. A rewind shows them again.
     let cleared = use_state_eq(|| 0);
-    if *cleared > entries.len() {
+    if *cleared > count {
         cleared.set(0);
     }
-    let is_clear = |it: &Rc<Entry>| {
-        it.is_command && matches!(&it.input, Input::Run(line) if line.trim() == "clear")
-    };
-    let start = entries.iter().rposition(is_clear).map_or(0, |it| it + 1);
-    let start = start.max(*cleared).min(entries.len());
-    let onclear = {
-        let count = entries.len();
-        move |()| cleared.set(count)
-    };
-    use_effect_with(
-        (
-            entries.last().cloned().map(ByAddress),
-            state.pane,
-            log.clone(),
-        ),
-        |(.., log)| {
-            if let Some(log) = log.cast::<Element>() {
-                log.set_scroll_top(log.scroll_height());
-                log.set_scroll_left(0);
-            }
-        },
-    );
+    let start = *cleared;
+    let is_whole = start == 0 && view.entries.len() == count;
+    let onclear = move |()| cleared.set(count);
+    use_effect_with((view.clone(), state.pane, log.clone()), |(.., log)| {
+        if let Some(log) = log.cast::<Element>() {
+            log.set_scroll_top(log.scroll_height());
+            log.set_scroll_left(0);
+        }
+    });
 
     let focus = move |input: &NodeRef| input.cast::<HtmlElement>().map(|it| it.focus());
     // A click that ends a selection must not clear it.
@@ -76,10 +67,10 @@ pub(crate) fn Terminal(props: &PaneProps) -> Html {
     html! {
         <div class="console" {onclick}>
             <div class="output" role="log" aria-label={Text::Output.text(lang)} tabindex="0" ref={log} {onkeydown}>
-                if start == 0 {
+                if is_whole {
                     <p>{ Text::Welcome.text(lang) }<span class="keys">{ Text::PromptKeys.text(lang) }</span></p>
                 }
-                <Transcript {lang} session={ByAddress(session.clone())} {start} diagnose={state.props.diagnose.clone()} {dispatch} />
+                <Transcript {lang} {view} {start} diagnose={state.props.diagnose.clone()} {dispatch} />
             </div>
             <Prompt pane={props.clone()} {input} {onclear} />
         </div>
@@ -89,7 +80,7 @@ pub(crate) fn Terminal(props: &PaneProps) -> Html {
 #[derive(PartialEq, Properties)]
 pub(crate) struct TranscriptProps {
     pub(crate) lang: Lang,
-    pub(crate) session: ByAddress<Session>,
+    pub(crate) view: ByAddress<View>,
     /// The index of the first entry to show.
     pub(crate) start: usize,
     #[prop_or_default]
@@ -99,43 +90,31 @@ pub(crate) struct TranscriptProps {
 
 #[component]
 pub(crate) fn Transcript(props: &TranscriptProps) -> Html {
-    let (lang, entries) = (props.lang, props.session.entries());
-    let view = |(index, entry): (usize, &Rc<Entry>)| {
-        let Entry {
-            input,
-            prompt,
-            output,
-            ..
-        } = &**entry;
-        let line = match input {
-            Input::Run(line) => format!("{prompt} {line}"),
-            Input::Click(line) => format!("$ {line}"),
-            Input::Interrupt => format!("{prompt} ^C"),
-            Input::EndOfFile => format!("{prompt} ^D"),
-            Input::Save(name, _) => format!("# {name} {}", Text::Edited.text(lang)),
-        };
-        let later = entries[index + 1..]
+    let (lang, entries) = (props.lang, &props.view.entries);
+    let view = |Entry {
+                    index,
+                    echo,
+                    output,
+                    status,
+                    question,
+                    ..
+                }: &Entry| {
+        let later = entries
             .iter()
-            .filter_map(|it| match &it.input {
-                Input::Run(line) | Input::Click(line)
-                    if it.is_command && it.output.status == Status::Success =>
-                {
-                    Some(line.trim().to_owned())
-                }
-                _ => None,
-            });
+            .filter(|it| it.index > *index)
+            .filter_map(|it| it.command.clone());
         // Sentences and the messages of events wrap, but not other columns or indented lines.
-        let wraps = !output.text.contains("   ")
+        let wraps = !output.contains("   ")
             || ["  Message\n", "  MESSAGE\n"]
                 .iter()
-                .any(|it| output.text.contains(it));
+                .any(|it| output.contains(it));
         html! {
-            <div key={Rc::as_ptr(entry) as usize} data-status={output.status.to_string()}>
-                <b>{ line }</b>
-                <pre class={wraps.then_some("wraps")}>{ &output.text }</pre>
-                if output.question.is_some() {
+            <div key={*index} data-status={status.to_string()}>
+                <b>{ echo }</b>
+                <pre class={wraps.then_some("wraps")}>{ output.clone() }</pre>
+                if let Some(question) = question {
                     <Answer
-                        {lang} entry={ByAddress(entry.clone())} later={Vec::from_iter(later)}
+                        {lang} question={question.clone()} later={Vec::from_iter(later)}
                         diagnose={props.diagnose.clone()} dispatch={&props.dispatch}
                     />
                 }
@@ -144,8 +123,7 @@ pub(crate) fn Transcript(props: &TranscriptProps) -> Html {
     };
     entries
         .iter()
-        .enumerate()
-        .skip(props.start)
+        .filter(|it| it.index >= props.start)
         .map(view)
         .collect()
 }

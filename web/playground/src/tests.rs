@@ -2,10 +2,12 @@
 
 use crate::Playground;
 use gloo::utils::{body, document};
+use gloo::worker::{Bincode, Codec};
 use js_sys::Function;
 use std::time::Duration;
+use tsunagu_engine::Engine;
 use tsunagu_i18n::Lang;
-use wasm_bindgen::JsCast;
+use wasm_bindgen::prelude::*;
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 use web_sys::{Element, HtmlTextAreaElement};
 use yew::platform::time::sleep;
@@ -13,6 +15,12 @@ use yew::platform::time::sleep;
 wasm_bindgen_test_configure!(run_in_browser);
 
 const PRESS: &str = "this.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }))";
+
+/// Stands in for the worker, which the test runner does not serve. `this` is the engine.
+const START: &str = "const worker = new EventTarget();
+    worker.postMessage = request => queueMicrotask(() =>
+        worker.dispatchEvent(new MessageEvent('message', { data: this(request) })));
+    return worker";
 
 async fn mount() -> Element {
     let storage = gloo::utils::window().local_storage().ok().flatten();
@@ -22,9 +30,14 @@ async fn mount() -> Element {
         .expect("it can be cleared");
     let root = document().create_element("div").expect("a valid tag");
     body().append_child(&root).expect("a valid child");
+    let mut engine = Engine::default();
+    let respond = Closure::<dyn FnMut(JsValue) -> JsValue>::new(move |it| {
+        Bincode::encode(engine.respond(Bincode::decode(it), drop))
+    });
     let props = yew::props!(crate::PlaygroundProps {
         lang: Lang::En,
-        challenge: "example"
+        challenge: "example",
+        start_engine: Function::new_no_args(START).bind0(&respond.into_js_value())
     });
     yew::Renderer::<Playground>::with_root_and_props(root.clone(), props).render();
     root
@@ -48,6 +61,7 @@ async fn press(root: &Element, text: &str, key: &str) -> String {
     Function::new_with_args("key", PRESS)
         .call1(&input, &key.into())
         .expect(key);
+    find(root, ".playground:not([data-busy])").await;
     input.value()
 }
 

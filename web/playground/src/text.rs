@@ -18,12 +18,52 @@ tsunagu_i18n::texts! {
             "ブラウザのストレージが使えないか満杯のため、ページを閉じると作業内容が消える。残すにはリンクをコピーしよう。",
             "The browser's storage is blocked or full, so your work ends with this page. Copy a link to keep it.";
         Full: "このセッションは上限に達した。元に戻すか、リセットしよう。", "This session has reached its limit. Undo or reset to go on.";
+        Loading: "読み込み中…", "Loading…";
+        Running: "実行中…", "Running…";
+        Stop: "中断 (Ctrl-C)", "Stop (Ctrl-C)";
+        NotLoaded: "シミュレーターを読み込めなかった。", "The simulator could not be loaded.";
+        Interrupted: "Ctrl-C で中断した。", "Stopped with Ctrl-C.";
+        TimedOut:
+            "30 秒たっても終わらないため、シミュレーターを再起動した。",
+            "The simulator did not finish in 30 seconds, and was restarted.";
+        Crashed:
+            "シミュレーターが異常終了したため、再起動した。",
+            "The simulator crashed, and was restarted.";
+        Restored:
+            "実行中と実行待ちの入力を取り消し、その前の状態に戻した。",
+            " Your work is restored, without that input and any after it.";
+        Dropped:
+            "完了していないコマンドを取り消した。元のチャレンジでは ↑ で呼び出せる。",
+            "The commands that had not finished were taken back. In their challenge, ↑ recalls them.";
+        SetupStopped:
+            "このチャレンジの準備は終わらなかったため、自動では再実行しない。",
+            "This challenge did not finish opening, so it no longer starts by itself.";
+        ReplayStopped:
+            "終わらなかった入力の手前まで再生した。ここで何かを変更すると、その先の入力は消える。",
+            "The replay ends before an input that did not finish. A change from here discards the rest.";
+        Retry: "もう一度試す", "Try again";
 
         LinkCopied: "リンクをコピーした。ここまでのコマンドとファイルが含まれる。", "The link is copied. It has your commands and files up to this moment.";
+        ChallengeCopied:
+            "リンクをコピーした。チャレンジが未解決の状態で開く。",
+            "The link is copied. It opens the challenge unsolved.";
+        DareCopied:
+            "リンクをコピーした。未解決のチャレンジが、このスコアと一緒に開く。",
+            "The link is copied. It opens the challenge unsolved, with your score to beat.";
+        TooLong:
+            "リンクには大きすぎるので、ファイルで送ろう。受け取った人は「チャレンジ」から開ける。",
+            "This challenge is too large for a link. Send it as a file, which opens under Challenges.";
+        NotPreviewed:
+            "最後の「プレビュー」より後の変更は含まれない。",
+            "Your changes since the last Preview are not included.";
+        Download: "ファイルに保存", "Save as a file";
+        Includes: "含まれるファイル: ", "Its files: ";
+        Share: "共有", "Share";
         LinkIncomplete: "リンクには、エディターの変更の一部が入らなかった。ファイルは別に保存しよう。", "Some changes in the editor did not fit into the link. Save those files separately.";
-        HasSecret: "このリンクには Secret が含まれ、受け取った人は誰でも読める。", "This link contains a Secret, which anyone who gets it can read.";
+        HasSecret:
+            "Secret が含まれていて、受け取った人は誰でも読める。",
+            "This contains a Secret, which anyone who gets it can read.";
         CopyAnyway: "それでもコピー", "Copy anyway";
-        ShareFile: "プレビューにはリンクがない。challenge.yaml そのものを共有しよう。", "A preview has no link. Share challenge.yaml itself.";
         Close: "閉じる", "Close";
         Cancel: "やめる", "Cancel";
         ResetWarning:
@@ -31,6 +71,11 @@ tsunagu_i18n::texts! {
             "This takes back all your commands. Redo can bring them back only until you change something. Your edited files stay.";
         FromLink: "リンクを開いている。自分の作業は別に保存されている。", "You have opened a link. Your own work is kept apart. ";
         OwnWork: "自分の作業に戻る", "Return to it";
+        ByOther:
+            "Tsunagu ではない誰かが作ったチャレンジだ。コマンドを本物のクラスターでそのまま実行しないこと。",
+            "Someone else wrote this challenge. Do not trust its commands on a real cluster.";
+        ByOtherMark: "他の人が作成", "By someone else";
+        Dare: "送った人のスコア:", "The score to beat:";
 
         DeletePod: "Pod を削除する", "Delete the pod";
         IntroLost: "新しい Pod が引き継いだが、ファイルは古い Pod と一緒に消えた。", "A new pod took over, but the file died with the old one.";
@@ -44,7 +89,20 @@ tsunagu_i18n::texts! {
         Easy: "初級", "easy";
         Medium: "中級", "medium";
         Hard: "上級", "hard";
-        WriteOwn: "チャレンジを作る", "Write your own";
+        WriteOwn: "例をもとに作る", "Write your own";
+        OwnChallenges: "自作のチャレンジ", "Your own challenges";
+        Make: "この状態をチャレンジにする", "Make this a challenge";
+        OpenChallenge: "チャレンジのファイルを開く", "Open a challenge file";
+        Record: "解答として記録", "Record as the solution";
+        Progress: "進捗と下書き", "Progress and drafts";
+        Export: "ファイルにエクスポート", "Export to a file";
+        Import: "ファイルからインポート", "Import from a file";
+        Imported: "インポートした。", "Imported.";
+        Conflicts:
+            "インポートした。このブラウザに別の作業がある {count} 件は、そのままにした。",
+            "Imported, except where this browser has different work: {count} of the challenges.";
+        ReplaceWork: "それもファイルの内容で置き換える", "Replace that work too";
+        NotExport: "エクスポートしたファイルではない。", "This is not an exported file.";
         SolvedMark: "解決済み", "solved";
         Passed: "達成: ", "Passed: ";
         NotPassed: "未達成: ", "Not yet: ";
@@ -52,6 +110,11 @@ tsunagu_i18n::texts! {
         Hint: "ヒント", "Hint";
         Solution: "解答例", "A solution";
         Solved: "解決した", "Solved";
+        OneChange: "変更コマンド 1 回", "1 changing command";
+        Changes: "変更コマンド {count} 回", "{count} changing commands";
+        Par: "解答例は {count} 回", "par {count}";
+        WithHints: "ヒントあり", "with hints";
+        NoHints: "ヒントなし", "no hints";
         Lost: "データが失われた", "Data was lost";
         Trapped: "動いたが、まだ解決ではない", "It works, but is not solved";
         NextChallenge: "次のチャレンジ", "Next challenge";
@@ -60,41 +123,12 @@ tsunagu_i18n::texts! {
         Production: "本番では:", "In production:";
         Lesson: "レッスンを読む", "Read the lesson";
         Verified: "開始時は未解決で、solution で解決する。", "The start is unsolved, and the solution solves it.";
-        NotVerified: "challenge.yaml に問題がある。", "challenge.yaml has a problem.";
+        NotVerified: "解けることをまだ確認できていない。", "The challenge is not verified yet.";
 
-        Power: "{domain} の電源", "{domain} power";
-        PowerOff: "{domain} の電源を切る", "Power off {domain}";
-        TurnOn: "{domain} はオフ。オンにする", "{domain} is off. Turn it on";
-        Network: "{domain} の通信", "{domain} network";
-        Disconnect: "{domain} を切断する", "Disconnect {domain}";
         Clock: "時計", "Clock";
         SkipAhead: "時間を進める", "Skip ahead";
-        PoweredOff: "電源オフ", "powered off";
-        Disconnected: "通信断", "disconnected";
-        StillListed: "記録上は {status}", "listed as {status}";
-        Off: "{domain} ごと停止中", "off with {domain}";
-        Leader: "リーダー", "leader";
-        Follower: "フォロワー", "follower";
-        NoLeader: "リーダーなし", "no leader";
-        Votes: "etcd: {total} 票中 {count} 票が接続、必要なのは {needed} 票。", "etcd: {count} of {total} voters connected, {needed} needed.";
-        NoQuorum: "API は止まり、表示は最後に記録された状態。", "The API is down, so each status is the last one recorded.";
-        YourShell: "シェルはここ", "your shell";
-        Warm: "ウォーム", "warm";
-        NotVisible: " だがマウントが見えない", ", but does not see the mount";
-        Driver: "CSI ドライバー", "CSI driver";
-        Unscheduled: "ノードなし", "No node";
-        NoVolume: "PV なし", "no PV";
         Attached: "アタッチ中", "attached";
-        NoEviction: "退避不可", "no eviction";
-        Container: "コンテナ", "container";
-        KeptIn: "保存先: {place}", "in the {place}";
-        GoneFrom: "消失 ({place})", "lost from the {place}";
         Omitted: "図にないもの: {count} 個", "{count} more not drawn";
-        Deleted: "削除済み", "deleted";
-        DiskLost: "のディスクは消失", "has lost its disk";
-        StillRunning: "だが実行中", ", but still running";
-        Stopped: " だが停止中", ", but stopped";
-        Damaged: "破損のおそれ", "may be corrupt";
 
         Output: "コマンドの出力", "Command output";
         Command: "コマンド", "Command";
@@ -104,8 +138,10 @@ tsunagu_i18n::texts! {
             "Tab で補完、↑ と Ctrl-R で履歴、Shift-Enter で改行、Shift-Tab でここから出る。",
             "Tab completes, ↑ and Ctrl-R recall, Shift-Enter adds a line, and Shift-Tab leaves.";
         NoMatch: "(一致なし)", "(no match)";
-        Edited: "を編集", "edited";
         Diagnosing: "診断中…", "Diagnosing…";
+        LongAnswer:
+            "診断結果が長すぎて表示できない。オブジェクトを 1 つ指定しよう。",
+            "The diagnosis is too long to show. Ask about one object.";
         DiagnosisFailed: "診断を読み込めなかった。もう一度実行しよう。", "The diagnosis could not be loaded. Run the command again.";
         NoDiagnosis: "kubectl why は Tsunagu のサイトでだけ使える。", "kubectl why is available only on the Tsunagu site.";
         Continue: "確認した。次へ", "Done, continue";

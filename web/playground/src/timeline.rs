@@ -18,6 +18,8 @@ pub(crate) struct TimelineProps {
     pub(crate) position: usize,
     /// The index of the last moment.
     pub(crate) last: usize,
+    /// The index of the moment that the engine is going to.
+    pub(crate) sought: Option<usize>,
     pub(crate) time: AttrValue,
     /// Whether to highlight skipping ahead when something is due.
     pub(crate) suggests: bool,
@@ -33,29 +35,34 @@ pub(crate) fn Timeline(props: &TimelineProps) -> Html {
         lang,
         position,
         last,
+        sought,
         ..
     } = *props;
+    let position = sought.unwrap_or(position);
     // The position that playback has asked for last, or `None` while it is paused.
     let requested = use_state_eq(|| None);
-    let is_playing = *requested == Some(position) && position < last;
-    use_effect_with((is_playing, position), {
+    let is_playing = *requested == Some(position) && (position < last || sought.is_some());
+    use_effect_with((is_playing, position, sought), {
         let (root, onseek, requested) =
             (props.root.clone(), props.onseek.clone(), requested.setter());
         move |_| {
             if !is_playing {
                 requested.set(None);
             }
-            let playback = root.cast::<Element>().filter(|_| is_playing).map(|root| {
-                let next = requested.clone();
-                let timer = Timeout::new(INTERVAL, move || {
-                    next.set(Some(position + 1));
-                    onseek.emit(position + 1);
+            let playback = root
+                .cast::<Element>()
+                .filter(|_| is_playing && sought.is_none())
+                .map(|root| {
+                    let next = requested.clone();
+                    let timer = Timeout::new(INTERVAL, move || {
+                        next.set(Some(position + 1));
+                        onseek.emit(position + 1);
+                    });
+                    (
+                        timer,
+                        ViewportObserver::on_leave(&root, move || requested.set(None)),
+                    )
                 });
-                (
-                    timer,
-                    ViewportObserver::on_leave(&root, move || requested.set(None)),
-                )
-            });
             move || drop(playback)
         }
     });

@@ -5,12 +5,13 @@ mod content;
 use crate::banner::{PREFERENCES_SCRIPT, banner, language_link};
 use crate::lessons::LESSONS;
 use crate::{SiteText, paths};
+use std::rc::Rc;
 use std::slice;
 use tsunagu_figures::prerender::render;
 use tsunagu_figures::style::{minify, stylesheet};
 use tsunagu_figures::{BUNDLES, Bundle, CHAPTER, CLUSTER};
 use tsunagu_i18n::Lang;
-use tsunagu_ui::ChallengeSummary;
+use tsunagu_protocol::{INTRO, Listing};
 use tsunagu_ui::style::PAGE_STYLE;
 use yew::prelude::*;
 
@@ -21,16 +22,16 @@ const START_SCRIPT: &str = concat!(
 );
 
 /// A page, which exists in each language.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Page {
+#[derive(Clone, Copy, Debug)]
+pub enum Page<'a> {
     /// The front page.
     Front,
     /// The lesson with this index in [`LESSONS`].
     Lesson(usize),
     /// The rules of the simulators, with their sources.
     Rules,
-    /// The playground.
-    Playground,
+    /// The playground, or the page of one of its starts.
+    Playground(Option<&'a Listing>),
 }
 
 /// What the pages of one build have in common.
@@ -49,12 +50,12 @@ pub struct Site<'a> {
 /// An application that fills a page. The caller supplies it, because the lessons do not depend on it.
 #[derive(Clone, Copy, Debug)]
 pub struct App {
-    /// Renders its opening state.
-    pub view: fn(Lang) -> Html,
+    /// Renders the first screen of the start with this name.
+    pub view: fn(&str, Lang) -> Html,
     /// Renders it at work, without controls, for the front page.
     pub showcase: fn(Lang) -> Html,
-    /// Returns its challenges, in the order of the course.
-    pub challenges: fn(Lang) -> Vec<ChallengeSummary>,
+    /// Returns its starts, in the order of the course.
+    pub starts: fn(Lang) -> Rc<[Listing]>,
     /// Returns the URL fragment that opens the scenario with this name, after these commands.
     pub permalink: fn(&str, &[&str]) -> String,
     /// Its CSS.
@@ -63,45 +64,54 @@ pub struct App {
     pub start_script: &'static str,
 }
 
-impl Page {
-    /// Returns all pages.
-    pub fn all() -> impl Iterator<Item = Page> {
+impl<'a> Page<'a> {
+    /// Returns all pages, given the [`Site::starts`].
+    pub fn all(starts: &'a [Listing]) -> impl Iterator<Item = Page<'a>> {
         let lessons = (0..LESSONS.len()).map(Page::Lesson);
         [Page::Front]
             .into_iter()
             .chain(lessons)
-            .chain([Page::Rules, Page::Playground])
+            .chain([Page::Rules, Page::Playground(None)])
+            .chain(starts.iter().map(|it| Page::Playground(Some(it))))
     }
 
-    /// Returns the URL relative to the root of the site. It ends with a slash.
+    /// Returns the URL relative to the root of the site.
     #[must_use]
     pub fn path(self, lang: Lang) -> String {
         match self {
             Page::Front => paths::front(lang),
             Page::Lesson(index) => paths::lesson(LESSONS[index].slug, lang),
             Page::Rules => paths::rules(lang),
-            Page::Playground => paths::playground(lang),
+            Page::Playground(start) => {
+                paths::playground(lang) + &start.map(Listing::file).unwrap_or_default()
+            }
         }
     }
 
     /// Returns the path of the HTML file, relative to the root of the site.
     #[must_use]
     pub fn file(self, lang: Lang) -> String {
-        self.path(lang) + "index.html"
+        match self {
+            Page::Playground(Some(_)) => self.path(lang),
+            _ => self.path(lang) + "index.html",
+        }
     }
 
     /// Returns the URL of the preview image, relative to the root of the site.
     #[must_use]
     pub fn preview(self, lang: Lang) -> String {
-        let lesson = match self {
-            Page::Lesson(index) => &LESSONS[index],
-            Page::Front | Page::Rules | Page::Playground => &LESSONS[0],
+        let name = match self {
+            Page::Lesson(index) => LESSONS[index].slug,
+            Page::Front | Page::Rules => LESSONS[0].slug,
+            Page::Playground(start) => {
+                &format!("playground/{}", start.map_or("index", |it| &it.name))
+            }
         };
-        format!("previews/{}.{}.png", lesson.slug, lang.tag())
+        format!("previews/{name}.{}.png", lang.tag())
     }
 
     /// Returns the title and the description.
-    fn summary(self, lang: Lang) -> (&'static str, &'static str) {
+    fn summary(self, lang: Lang) -> (&'a str, &'a str) {
         match self {
             Page::Front => (SiteText::FrontTitle.text(lang), SiteText::Lead.text(lang)),
             Page::Lesson(index) => (
@@ -109,7 +119,8 @@ impl Page {
                 LESSONS[index].question.text(lang),
             ),
             Page::Rules => (SiteText::Rules.text(lang), SiteText::RulesLead.text(lang)),
-            Page::Playground => (
+            Page::Playground(Some(start)) => (&start.title, &start.description),
+            Page::Playground(None) => (
                 SiteText::Playground.text(lang),
                 SiteText::PlaygroundLead.text(lang),
             ),
@@ -127,7 +138,7 @@ impl Page {
                     .find(|bundle| bundle.figures.contains(figure))?;
                 Some((slice::from_ref(bundle), bundle.name))
             }
-            Page::Rules | Page::Playground => None,
+            Page::Rules | Page::Playground(_) => None,
         }
     }
 }
@@ -136,9 +147,17 @@ impl Site<'_> {
     /// The parts of the template that [`Site::fill`] replaces.
     pub const MARKERS: [&'static str; 3] = [r#"lang="en""#, "<!-- head -->", "<!-- body -->"];
 
+    /// Returns the starts of the playground, each of which has a page.
+    #[must_use]
+    pub fn starts(self, lang: Lang) -> Rc<[Listing]> {
+        self.playground
+            .map(|app| (app.starts)(lang))
+            .unwrap_or_default()
+    }
+
     /// Returns the HTML of a page at [`Page::path`].
     #[must_use]
-    pub fn render(self, page: Page, lang: Lang) -> String {
+    pub fn render(self, page: Page<'_>, lang: Lang) -> String {
         let root = "../".repeat(page.path(lang).matches('/').count());
         let (head, body) = self.parts(page, &root, lang);
         self.fill(&lang_attribute(lang), &head, body)
@@ -185,15 +204,17 @@ impl Site<'_> {
     }
 
     /// Returns the head and the body of a page.
-    fn parts(self, page: Page, root: &str, lang: Lang) -> (String, Html) {
+    fn parts(self, page: Page<'_>, root: &str, lang: Lang) -> (String, Html) {
         let (bundles, module) = page.figures().unzip();
-        let app = self.playground.filter(|_| page == Page::Playground);
+        let app = self
+            .playground
+            .filter(|_| matches!(page, Page::Playground(_)));
         let style = stylesheet(bundles.unwrap_or_default())
             + PAGE_STYLE
             + include_str!("../lesson.css")
             + self
                 .playground
-                .filter(|_| matches!(page, Page::Front | Page::Playground))
+                .filter(|_| matches!(page, Page::Front | Page::Playground(_)))
                 .map_or("", |app| app.style);
         let script = module
             .map(|module| self.script(START_SCRIPT, &format!("{root}site-{module}")))
@@ -206,10 +227,8 @@ impl Site<'_> {
         head += script.as_deref().unwrap_or_default();
 
         let other = lang.other();
-        let challenges = self
-            .playground
-            .map(|app| (app.challenges)(lang))
-            .unwrap_or_default();
+        let mut challenges = self.starts(lang).to_vec();
+        challenges.retain(|it| it.number.is_some());
         let content = match page {
             Page::Front => content::front(
                 root,
@@ -219,11 +238,14 @@ impl Site<'_> {
             ),
             Page::Lesson(index) => content::lesson(index, self.playground, &challenges, lang),
             Page::Rules => content::rules(lang),
-            Page::Playground => content::playground(app.map(|app| (app.view)(lang)), lang),
+            Page::Playground(start) => content::playground(
+                app.map(|app| (app.view)(start.map_or(INTRO, |it| &it.name), lang)),
+                lang,
+            ),
         };
         let width = match page {
             Page::Front => Some("wide"),
-            Page::Playground => Some("full"),
+            Page::Playground(_) => Some("full"),
             Page::Lesson(_) | Page::Rules => None,
         };
         let body = html! {
@@ -242,7 +264,7 @@ impl Site<'_> {
 
     /// Returns the title, the description, the translations and the preview image. Their URLs are
     /// absolute if the site has a base URL, which many crawlers require.
-    fn metadata(self, page: Page, root: &str, lang: Lang) -> String {
+    fn metadata(self, page: Page<'_>, root: &str, lang: Lang) -> String {
         let base = self.base_url.unwrap_or(root);
         let (title, description) = page.summary(lang);
         let url = |path: String| format!("{base}{path}");
@@ -250,13 +272,13 @@ impl Site<'_> {
         render(html! {
             <>
                 <title>{ format!("{title} — Tsunagu") }</title>
-                <meta name="description" content={description} />
+                <meta name="description" content={description.to_owned()} />
                 <link rel="canonical" href={url(page.path(lang))} />
                 { for Lang::ALL.map(alternate) }
                 <meta property="og:type" content="article" />
                 <meta property="og:site_name" content="Tsunagu" />
-                <meta property="og:title" content={title} />
-                <meta property="og:description" content={description} />
+                <meta property="og:title" content={title.to_owned()} />
+                <meta property="og:description" content={description.to_owned()} />
                 <meta property="og:url" content={url(page.path(lang))} />
                 <meta property="og:image" content={url(page.preview(lang))} />
                 <meta name="twitter:card" content="summary_large_image" />
@@ -271,7 +293,7 @@ impl Site<'_> {
         let base = self.base_url?.replace('&', "&amp;");
         let mut urls = String::new();
         for lang in Lang::ALL {
-            for path in Page::all()
+            for path in Page::all(&self.starts(lang))
                 .map(|page| page.path(lang))
                 .chain([paths::error("index", lang)])
             {

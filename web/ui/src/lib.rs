@@ -1,6 +1,5 @@
 //! The Yew components and stylesheets that the lessons and the diagnosis page share.
 
-mod challenge;
 pub mod clipboard;
 pub mod components;
 mod history;
@@ -9,7 +8,6 @@ mod panic;
 pub mod style;
 mod text;
 
-pub use challenge::ChallengeSummary;
 pub use history::{fragment, replace_url};
 pub use panic::panic_hook;
 pub use text::{ARROW, inline_code, inline_code_with, unbroken};

@@ -56,8 +56,10 @@ impl Session {
         }
         let (data, checks) = proposal::propose(self, &script.terminal.cluster);
         let head = localized!(
-            "title: 自作のチャレンジ\ndescription: データを失わずに、アプリを復旧させよう。\nhints: []\n",
-            "title: My challenge\ndescription: Get the app running again, without losing its data.\nhints: []\n"
+            "title: >-\n  自作のチャレンジ\n\
+             description: >-\n  データを失わずに、アプリを復旧させよう。\nhints: []\n",
+            "title: >-\n  My challenge\n\
+             description: >-\n  Get the app running again, without losing its data.\nhints: []\n"
         );
         let sections = [
             section("data", &data),

@@ -1,4 +1,4 @@
-//! Proposes the goal of a new challenge: its workloads are ready, and its files survive.
+//! Proposes the goal of a new challenge: its workloads are ready and can write, and its files survive.
 
 use super::Session;
 use crate::challenge::data;
@@ -6,6 +6,7 @@ use crate::json::JsonExt;
 use crate::store::{Kind, Object};
 use crate::{Cluster, Inode, limits};
 use serde::Serialize;
+use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use tsunagu_i18n::{Lang, localized};
 
@@ -30,13 +31,29 @@ pub(super) fn propose(session: &Session, start: &Cluster) -> (Vec<String>, Vec<P
         .iter()
         .map(|it| &it.before)
         .chain([&session.terminal]);
-    let (mut readers, mut workloads) = (BTreeMap::new(), Vec::new());
-    for terminal in states {
-        readers.extend(read_commands(&terminal.cluster));
-        // A workload that is gone or scaled to zero is the outage if no other is left.
-        let current = ready_checks(&terminal.cluster, lang);
-        if !current.is_empty() {
-            workloads = current;
+    let states = Vec::from_iter(states.map(|it| &it.cluster));
+    // A workload that is gone or scaled to zero is the outage if no other is left.
+    let goal = *states
+        .iter()
+        .rfind(|it| !ready_checks(it, lang).is_empty())
+        .unwrap_or(&start);
+    let workloads = ready_checks(goal, lang)
+        .into_iter()
+        .take(limits::CHECKS - FILES - 1)
+        .chain(write_check(goal, lang));
+    // A StatefulSet may be missing some of its pods.
+    let without_ordinal = |target: &str| target.replace(char::is_numeric, "");
+    let targets = BTreeSet::from_iter(
+        goal.store
+            .list(Kind::POD)
+            .flat_map(data_mounts)
+            .map(|it| without_ordinal(&it.0)),
+    );
+    let latest = BTreeMap::from_iter(states.into_iter().flat_map(read_commands));
+    let mut readers = BTreeMap::<_, Vec<_>>::new();
+    for ((name, target), commands) in latest {
+        if targets.contains(&without_ordinal(&target)) {
+            readers.entry(name).or_default().extend(commands);
         }
     }
     readers.retain(|name, _| !data::originals(start, name).is_empty());
@@ -47,14 +64,10 @@ pub(super) fn propose(session: &Session, start: &Cluster) -> (Vec<String>, Vec<P
         )
         .get(lang)
         .into(),
-        command: Vec::from_iter(commands.iter().cloned()).join("\n"),
+        command: commands.join("\n"),
         prints: vec![name.clone()],
     });
-    let checks = workloads
-        .into_iter()
-        .take(limits::CHECKS - FILES)
-        .chain(files)
-        .collect();
+    let checks = workloads.chain(files).collect();
     (readers.into_keys().take(FILES).collect(), checks)
 }
 
@@ -86,18 +99,16 @@ fn ready_checks(cluster: &Cluster, lang: Lang) -> Vec<Proposal> {
                     "kubectl rollout status {target} --timeout=1s\n\
                          test \"$(kubectl get {target} -o jsonpath='{{.status.readyReplicas}}')\" -ge {replicas}"
                 )
-            } else if object.text("/spec/restartPolicy") == "Always"
-                && object.items("/metadata/ownerReferences").is_empty()
-            {
+            } else if stays_up(object) && object.items("/metadata/ownerReferences").is_empty() {
                 format!("kubectl wait {target} --for=condition=Ready --timeout=1s")
             } else {
                 continue;
             };
             let text = match replicas {
-                0 | 1 => localized!("`{name}` が Ready になっている。", "`{name}` is ready."),
+                0 | 1 => localized!("`{target}` が Ready になっている。", "`{target}` is ready."),
                 _ => localized!(
-                    "`{name}` の {replicas} 個の Pod が Ready になっている。",
-                    "`{name}` has {replicas} ready pods."
+                    "`{target}` の {replicas} 個の Pod が Ready になっている。",
+                    "`{target}` has {replicas} ready pods."
                 ),
             };
             checks.push(Proposal {
@@ -110,31 +121,73 @@ fn ready_checks(cluster: &Cluster, lang: Lang) -> Vec<Proposal> {
     checks
 }
 
-/// Returns the commands that print the files on the volumes of pods, by the name of the file.
-fn read_commands(cluster: &Cluster) -> BTreeMap<String, BTreeSet<String>> {
+/// Returns the mounts of a pod's first container that hold its own data, each with the target of `kubectl exec`.
+fn data_mounts(pod: &Object) -> Vec<(String, &Value)> {
+    let owner = pod.at("/metadata/ownerReferences/0");
+    let name = match (owner.text("/kind"), owner.text("/name").rsplit_once('-')) {
+        ("ReplicaSet", Some((deployment, _))) => &format!("deployment/{deployment}"),
+        ("" | "StatefulSet", _) if stays_up(pod) => pod.text("/metadata/name"),
+        // Its name would not outlast it.
+        _ => return Vec::new(),
+    };
+    let holds_data = |mount: &&Value| {
+        pod.items("/spec/volumes").iter().any(|it| {
+            it.text("/name") == mount.text("/name")
+                && ["persistentVolumeClaim", "emptyDir", "nfs"]
+                    .iter()
+                    .any(|key| it.get(key).is_some_and(|it| it["readOnly"] != true))
+        })
+    };
+    let mounts = pod
+        .items("/spec/containers/0/volumeMounts")
+        .iter()
+        .filter(|it| is_application(pod) && holds_data(it));
+    mounts.map(|it| (target(pod, name), it)).collect()
+}
+
+fn stays_up(pod: &Object) -> bool {
+    pod.text("/spec/restartPolicy") == "Always"
+}
+
+/// Proposes the check that a full disk or a wrong owner fails.
+fn write_check(cluster: &Cluster, lang: Lang) -> Option<Proposal> {
+    let mounts = cluster
+        .store
+        .list(Kind::POD)
+        .flat_map(data_mounts)
+        .filter(|it| it.1["readOnly"] != true);
+    let commands = BTreeSet::from_iter(mounts.map(|(target, mount)| {
+        format!(
+            "kubectl exec {target} -- dd if=/dev/zero of={} bs=64k count=1",
+            path_in(mount, "probe")
+        )
+    }));
+    (!commands.is_empty()).then(|| Proposal {
+        text: localized!(
+            "Pod がボリュームに書き込める。",
+            "The pods can write to their volumes."
+        )
+        .get(lang)
+        .into(),
+        command: Vec::from_iter(commands).join("\n"),
+        prints: Vec::new(),
+    })
+}
+
+/// Returns the path of a file in a container, quoted for the shell.
+fn path_in(mount: &Value, file: &str) -> String {
+    let path = format!("{}/{file}", mount.text("/mountPath").trim_end_matches('/'));
+    shlex::try_quote(&path).unwrap_or_default().into()
+}
+
+/// Returns the commands that print the files on the volumes of pods, by file name and target.
+fn read_commands(cluster: &Cluster) -> BTreeMap<(String, String), BTreeSet<String>> {
     let mut commands = BTreeMap::<_, BTreeSet<_>>::new();
-    for (id, pod) in cluster.runtime.pods().filter(|it| is_application(it.1)) {
-        let owner = pod.at("/metadata/ownerReferences/0");
-        // The name of any other pod would not outlast it.
-        let target = match (owner.text("/kind"), owner.text("/name").rsplit_once('-')) {
-            ("ReplicaSet", Some((deployment, _))) => {
-                target(pod, &format!("deployment/{deployment}"))
-            }
-            ("" | "StatefulSet", _) => target(pod, pod.text("/metadata/name")),
-            _ => continue,
-        };
-        for mount in pod.items("/spec/containers/0/volumeMounts") {
-            let volume = mount.text("/name");
-            let holds_data = pod.items("/spec/volumes").iter().any(|it| {
-                it.text("/name") == volume
-                    && ["persistentVolumeClaim", "emptyDir", "nfs"]
-                        .iter()
-                        .any(|key| it.get(key).is_some())
-            });
+    for (id, pod) in cluster.runtime.pods() {
+        for (target, mount) in data_mounts(pod) {
             let root = cluster
                 .runtime
-                .volume_root(cluster.world(), id, volume)
-                .filter(|_| holds_data);
+                .volume_root(cluster.world(), id, mount.text("/name"));
             let directory = mount.text("/subPath");
             for (path, data) in root.map(Inode::files).unwrap_or_default() {
                 let relative = if directory.is_empty() {
@@ -146,16 +199,12 @@ fn read_commands(cluster: &Cluster) -> BTreeMap<String, BTreeSet<String>> {
                 else {
                     continue;
                 };
-                let absolute = format!(
-                    "{}/{relative}",
-                    mount.text("/mountPath").trim_end_matches('/')
-                );
-                let command = format!(
-                    "kubectl exec {target} -- cat {}",
-                    shlex::try_quote(&absolute).unwrap_or_default()
-                );
+                let command = format!("kubectl exec {target} -- cat {}", path_in(mount, relative));
                 commands
-                    .entry(path.rsplit('/').next().unwrap_or_default().into())
+                    .entry((
+                        path.rsplit('/').next().unwrap_or_default().into(),
+                        target.clone(),
+                    ))
                     .or_default()
                     .insert(command);
             }

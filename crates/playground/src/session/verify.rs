@@ -14,14 +14,17 @@ impl Session {
         let challenge = self.challenge();
         if self.progress().is_solved() {
             return Err(localized!(
-                "最初からすべてのチェックに合格している。",
-                "Every check already passes at the start."
+                "最初からすべてのチェックに合格している。setup で何かを壊すか、checks を変えよう。",
+                "Every check already passes at the start. Break something in setup, or change the checks."
             ));
         }
-        if challenge.checks.is_empty() || challenge.solution.is_empty() {
+        if challenge.checks.is_empty() {
+            return Err(localized!("checks がない。", "It has no checks."));
+        }
+        if challenge.solution.is_empty() {
             return Err(localized!(
-                "checks か solution がないため、解けるかどうか確認できない。",
-                "It has no checks or no solution, so nothing shows that it can be solved."
+                "challenge.yaml の title と description を書き、ここで一度解いて solution を記録しよう。",
+                "Write the title and the description in challenge.yaml. Then solve it once here, to record its solution."
             ));
         }
         let end = self.play(&challenge.solution);

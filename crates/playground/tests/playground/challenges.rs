@@ -2,7 +2,7 @@
 
 use super::{play, start};
 use tsunagu_i18n::Lang;
-use tsunagu_playground::{CHALLENGES, Input, Session, Status, TEMPLATE, Work, Workspace};
+use tsunagu_playground::{CHALLENGES, Input, Session, Status, TEMPLATE, Workspace};
 
 /// Plays the solution, and then these lines, each of which must succeed.
 fn after_solution(name: &str, lines: &[&str]) -> Session {
@@ -525,11 +525,11 @@ fn the_lost_file_has_to_be_read_in_the_pod() {
 fn a_draft_waits_for_the_step_of_its_file() {
     let session = play("first-volume", &solution("first-volume")[..3]);
     let (end, _) = session.position();
-    let mut workspace = Workspace::new(session, Work::default());
+    let mut workspace = Workspace::new(session, [].into());
     workspace.edit("app.yaml", "# draft");
-    workspace.change_session(|it| it.seek(0));
+    workspace.session_mut().seek(0);
     assert!(workspace.files().is_empty());
-    workspace.change_session(|it| it.seek(end));
+    workspace.session_mut().seek(end);
     assert_eq!(workspace.files()["app.yaml"], "# draft");
 }
 
@@ -604,7 +604,9 @@ fn an_author_is_told_what_is_wrong() {
     let solved = "{title: {ja: 題}, description: d, checks: [{text: t, command: 'true'}]}";
     assert_eq!(
         problem(solved).as_deref(),
-        Some("Every check already passes at the start.")
+        Some(
+            "Every check already passes at the start. Break something in setup, or change the checks."
+        )
     );
     let session = Session::start(solved, Lang::En).expect("it starts");
     assert_eq!(session.challenge().title.get(Lang::En), "題");

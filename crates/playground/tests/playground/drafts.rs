@@ -60,7 +60,7 @@ fn an_outage_becomes_a_challenge_that_protects_its_file() {
     run(&mut session, &["ssh node-b", "cat"]);
     let (source, mut made) = draft(&session);
     expect_test::expect_file!["../saved/draft.yaml"].assert_eq(&source);
-    assert_eq!(made.progress().passed, [false, false]);
+    assert_eq!(made.progress().passed, [false; 3]);
 
     run(
         &mut made,
@@ -129,4 +129,29 @@ fn an_edit_is_one_command_and_the_comments_stay() {
     let (source, recorded) = record(&session, TEMPLATE);
     assert_eq!(recorded.par(), Some(1));
     assert!(source.contains("# The preview runs") && !source.contains("kubectl patch"));
+}
+
+#[test]
+fn a_volume_that_takes_no_writes_is_an_outage() {
+    for name in ["full-disk", "permission-denied"] {
+        assert!(!draft(&start(name)).1.progress().passed[1], "{name}");
+    }
+}
+
+#[test]
+fn each_replica_is_asked_for_its_own_file() {
+    let mut session = start("example");
+    run(
+        &mut session,
+        &[
+            "k scale sts db --replicas 2",
+            "k exec db-1 -- sh -c 'echo other > /data/orders.txt'",
+            "k cordon node-a node-b node-c",
+            "k delete pod db-0",
+            "k delete pod db-1",
+        ],
+    );
+    let (source, mut made) = draft(&session);
+    run(&mut made, &["k uncordon node-a node-b"]);
+    assert_eq!(made.progress().passed, [true; 3], "{source}");
 }

@@ -4,7 +4,7 @@ use super::start;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use tsunagu_i18n::Lang;
-use tsunagu_playground::{CHALLENGES, Input, Status, Work, Workspace};
+use tsunagu_playground::{CHALLENGES, Input, Status, Workspace};
 
 /// `hints.yaml` explains these.
 #[derive(Deserialize)]
@@ -67,7 +67,7 @@ fn follow(name: &str, steps: &[Step]) {
     let challenge = session.challenge();
     let instructions = challenge.checks.iter().flat_map(|it| &it.instruction);
     let mut unread = BTreeMap::from_iter((1..).zip(instructions.chain(&challenge.hints)));
-    let workspace = &mut Workspace::new(session.clone(), Work::default());
+    let workspace = &mut Workspace::new(session.clone(), [].into());
     for step in steps {
         match step {
             Step::Type(line) => run(workspace, line),

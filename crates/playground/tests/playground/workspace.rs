@@ -1,12 +1,10 @@
 //! What the reader has typed survives everything but an explicit overwrite.
 
 use super::start;
-use tsunagu_playground::{
-    Challenge, FORMAT_VERSION, Input, Session, Status, Work, Workspace, limits,
-};
+use tsunagu_playground::{Challenge, Input, Session, Status, Workspace, limits};
 
 fn open(lines: &[&str]) -> Workspace {
-    let mut workspace = Workspace::new(start("example"), Work::default());
+    let mut workspace = Workspace::new(start("example"), [].into());
     lines
         .iter()
         .for_each(|line| drop(run(&mut workspace, line)));
@@ -44,7 +42,7 @@ fn only_a_change_replaces_the_future() {
             &workspace.files()["app.yaml"].replace("replicas: 1", "replicas: 2"),
         );
         run(&mut workspace, "k apply -f app.yaml");
-        workspace.change_session(Session::undo);
+        workspace.session_mut().undo();
         assert!(workspace.session().entries().is_empty());
         run(&mut workspace, line);
         run(&mut workspace, "true");
@@ -54,7 +52,7 @@ fn only_a_change_replaces_the_future() {
         );
         for mut session in [
             Session::clone(workspace.session()),
-            replay(&workspace.work().steps),
+            replay(&workspace.session().encode()),
         ] {
             session.redo();
             let has_second_pod = session
@@ -80,7 +78,6 @@ fn a_refused_draft_stays_and_stops_the_command() {
             .is_some()
     );
     assert!(workspace.files()["app.yaml"] == text && !workspace.session().is_full());
-    assert_eq!(&*workspace.work().history[0], "k delete -f app.yaml");
 }
 
 #[test]
@@ -91,14 +88,14 @@ fn a_command_replaces_a_draft_until_it_is_undone() {
     workspace.edit("new.txt", "typed again\n");
     run(&mut workspace, "echo written > new.txt");
     assert_eq!(workspace.files()["new.txt"], "written\n");
-    workspace.change_session(Session::undo);
+    workspace.session_mut().undo();
     assert_eq!(workspace.files()["new.txt"], "typed again\n");
     for _ in 0..3 {
         assert_eq!(run(&mut workspace, "cat new.txt"), "typed again\n");
     }
-    workspace.change_session(Session::redo);
+    workspace.session_mut().redo();
     assert_eq!(run(&mut workspace, "cat new.txt"), "written\n");
-    workspace.change_session(|it| it.seek(0));
+    workspace.session_mut().seek(0);
     run(&mut workspace, "k cordon node-a");
     for _ in 0..5 {
         assert_eq!(run(&mut workspace, "cat new.txt"), "typed again\n");
@@ -154,7 +151,7 @@ fn vi_ends_with_its_machine_and_keeps_the_draft() {
 fn a_link_has_the_drafts_but_not_the_future_and_reports_a_secret() {
     let mut workspace = open(&["k create secret generic a --from-literal a=b"]);
     assert!(workspace.link().has_secret);
-    workspace.change_session(Session::undo);
+    workspace.session_mut().undo();
     workspace.edit("pod.yaml", "secret: {secretName: a}");
     let link = workspace.link();
     let mut session = replay(&link.steps);
@@ -187,21 +184,12 @@ fn vi_discards_or_saves_for_good() {
     run(&mut workspace, ":q!");
     assert_eq!(run(&mut workspace, "cat a"), "old\n");
 
-    workspace.change_session(|it| it.seek(0));
+    workspace.session_mut().seek(0);
     run(&mut workspace, "k exec -it db-0 -- vi /data/a");
     workspace.edit("db-0:/data/a", "new\n");
     run(&mut workspace, "");
-    let mut terminal = replay(&workspace.work().steps).terminal().clone();
+    let mut terminal = replay(&workspace.session().encode()).terminal().clone();
     assert_eq!(terminal.run("k exec db-0 -- cat /data/a").text, "new\n");
-}
-
-#[test]
-fn a_line_that_a_click_replaces_can_be_recalled() {
-    let mut workspace = open(&[]);
-    for line in ["k get p", "k get pods ", "help"] {
-        workspace.fill_line(line.into());
-    }
-    assert_eq!(workspace.work().history, ["k get pods ".into()]);
 }
 
 #[test]
@@ -234,16 +222,16 @@ fn undo_returns_to_the_text_of_an_edit() {
     let text = workspace.files()[name].replace("replicas: 1", "replicas: 2");
     workspace.edit(name, &text);
     run(&mut workspace, "");
-    workspace.change_session(Session::undo);
+    workspace.session_mut().undo();
     assert_eq!(workspace.files()[name], text);
 }
 
 #[test]
 fn undo_takes_back_a_read_after_a_rewind_and_nothing_else() {
     let mut workspace = open(&["k cordon node-a", "k cordon node-b"]);
-    workspace.change_session(Session::undo);
+    workspace.session_mut().undo();
     run(&mut workspace, "k get nodes");
-    workspace.change_session(Session::undo);
+    workspace.session_mut().undo();
     assert_eq!(workspace.session().entries().len(), 1);
 }
 
@@ -256,8 +244,8 @@ fn saved_work_keeps_replaying() {
         ("late-binding", include_str!("../saved/late-binding.json")),
         ("stuck-rollout", include_str!("../saved/stuck-rollout.json")),
     ] {
-        let work: Work = serde_json::from_str(json).expect(name);
-        assert_eq!(work.version, FORMAT_VERSION, "{name}");
+        let work: serde_json::Value = serde_json::from_str(json).expect(name);
+        assert_eq!(work["version"], tsunagu_protocol::FORMAT_VERSION, "{name}");
         // Other objects come and go first, as they would after a change to a controller.
         let plain = start(name);
         let challenge = Challenge::parse(Challenge::built_in(name).expect(name)).expect(name);
@@ -266,8 +254,14 @@ fn saved_work_keeps_replaying() {
         let output = busy.run("k expose pod other --port 80; k delete pod,svc other");
         assert_eq!(output.status, Status::Success);
         for session in [Session::new(challenge, busy), plain] {
-            let session = session.replay(&work.steps, |_| true).expect(name);
-            assert_eq!(session.entries().len(), work.history.len(), "{name}");
+            let session = session
+                .replay(work["steps"].as_str().expect(name), |_| true)
+                .expect(name);
+            assert_eq!(
+                session.entries().len(),
+                work["history"].as_array().expect(name).len(),
+                "{name}"
+            );
             for entry in session.entries() {
                 assert_eq!(
                     entry.output.status,

@@ -1,5 +1,7 @@
-title: My challenge
-description: Get the app running again, without losing its data.
+title: >-
+  My challenge
+description: >-
+  Get the app running again, without losing its data.
 hints: []
 data:
 - orders.txt
@@ -8,6 +10,8 @@ checks:
   command: |-
     kubectl rollout status statefulset/db --timeout=1s
     test "$(kubectl get statefulset/db -o jsonpath='{.status.readyReplicas}')" -ge 1
+- text: The pods can write to their volumes.
+  command: kubectl exec db-0 -- dd if=/dev/zero of=/data/probe bs=64k count=1
 - text: "`orders.txt` survives, and its pod can read it."
   command: kubectl exec db-0 -- cat /data/orders.txt
   prints:

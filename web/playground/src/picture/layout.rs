@@ -1,370 +1,101 @@
-//! Decides which objects the picture shows, in which columns, and the lines between them.
+//! Fits the picture into a number of columns, and places the lines between its rows.
 
-use std::cell::LazyCell;
-use tsunagu_i18n::Lang;
-use tsunagu_model::cluster::{Blocker, Claim, ClaimId, Node, Pod, PodId, Volume, VolumeId, World};
-use tsunagu_model::names::NodeId;
-use tsunagu_playground::{Cluster, PodFile, Session, Snapshot};
+use tsunagu_protocol::picture::{Machine, Picture, Slot, Wire};
 
-/// How many disks are drawn. Those of stuck pods come first.
-const MAX_DISKS: usize = 9;
-/// How many pods and nodes are drawn together, stuck pods first. `picture.css` has a rule for each
-/// width of a zone up to this.
-const MAX_COLUMNS: usize = 12;
-
-pub(super) struct Layout<'a> {
-    cluster: &'a Cluster,
-    /// Whether to show only what the API server knows.
-    pub(super) hides_machines: bool,
-    /// The files that pods have outside PVs, and those that they have just lost.
-    pub(super) files: Vec<PodFile<'a>>,
-    pub(super) lost_files: Vec<PodFile<'a>>,
-    pub(super) storage: Vec<Storage<'a>>,
-    /// Sorted by zone.
-    pub(super) machines: Vec<Machine<'a>>,
-    /// The number of pods, nodes and disks that are not drawn.
-    pub(super) omitted: usize,
+pub(super) fn columns(machine: &Machine) -> usize {
+    machine.slots.len().max(1)
 }
 
-/// A column of the upper row.
-pub(super) enum Storage<'a> {
-    Volume(VolumeId, &'a Volume, Option<(ClaimId, &'a Claim)>),
-    /// A PVC without a PV.
-    Claim(ClaimId, &'a Claim),
-    Snapshot(Snapshot<'a>),
+fn slots(picture: &Picture) -> impl Iterator<Item = &Slot> {
+    picture.machines.iter().flat_map(|it| &it.slots)
 }
 
-/// A node, or the place of the pods that have none.
-pub(super) struct Machine<'a> {
-    pub(super) node: Option<(NodeId, &'a Node)>,
-    pub(super) zone: Option<&'a str>,
-    pub(super) slots: Vec<Slot<'a>>,
+/// Returns the index of the machine and of the slot in each column of the lower row.
+fn places(picture: &Picture) -> Vec<(usize, usize)> {
+    let machines = picture.machines.iter().enumerate();
+    machines
+        .flat_map(|(index, it)| (0..columns(it)).map(move |slot| (index, slot)))
+        .collect()
 }
 
-/// A column of the lower row.
-pub(super) enum Slot<'a> {
-    /// A pod, and what it is waiting for.
-    Pod(PodId, &'a Pod, Vec<Blocker>),
-    /// The volumes that are attached to the node, although none of its pods uses them.
-    Attachments(Vec<VolumeId>),
-}
-
-/// A line from a disk to a slot. Its ends are percentages of the width.
-pub(super) struct Wire {
-    pub(super) from: f64,
-    pub(super) to: f64,
-    /// `attached`, `waiting`, or `blocked` until somebody acts.
-    pub(super) state: &'static str,
-}
-
-impl Machine<'_> {
-    pub(super) fn columns(&self) -> usize {
-        self.slots.len().max(1)
-    }
-}
-
-impl Storage<'_> {
-    fn ids(&self) -> (Option<VolumeId>, Option<ClaimId>) {
-        match *self {
-            Storage::Volume(id, _, claim) => (Some(id), claim.map(|it| it.0)),
-            Storage::Claim(id, _) => (None, Some(id)),
-            Storage::Snapshot(_) => (None, None),
+/// Leaves at most `limit` columns in each row: first what has changed, then what is stuck, and then
+/// what has data.
+pub(super) fn narrow(picture: &mut Picture, limit: usize) {
+    let all = count(picture);
+    for _ in limit..places(picture).len() {
+        let least = places(picture)
+            .into_iter()
+            .rev()
+            .min_by_key(|&(index, slot)| interest(&picture.machines[index], slot));
+        let (index, slot) = least.unwrap_or_default();
+        if columns(&picture.machines[index]) == 1 {
+            picture.machines.remove(index);
+        } else {
+            picture.machines[index].slots.remove(slot);
         }
     }
-
-    fn is_used_by(&self, world: &World, pod: &Pod) -> bool {
-        if has_ended(pod) {
-            return false;
-        }
-        let (volume, claim) = self.ids();
-        let mut claims = pod
-            .spec
-            .claims
-            .iter()
-            .map(|it| world.claim_named(&pod.spec.namespace, it));
-        pod.volumes.iter().flatten().any(|it| Some(*it) == volume)
-            || claim.is_some() && claims.any(|it| it == claim)
-    }
-}
-
-/// Returns whether a pod has neither an object in the model nor a process.
-fn has_ended(pod: &Pod) -> bool {
-    pod.removed && !pod.process_running
-}
-
-pub(super) fn is_attached(world: &World, volume: VolumeId, node: NodeId) -> bool {
-    world
-        .attachments_of(volume)
-        .any(|it| it.attached_in_backend && it.node == node)
-}
-
-fn blockers(world: &World, id: PodId, pod: &Pod) -> Vec<Blocker> {
-    match world.api_outage_since() {
-        // To the model, every node is unreachable during an outage, but a running pod waits for nothing.
-        Some(_) if pod.process_running => Vec::new(),
-        _ if has_ended(pod) => Vec::new(),
-        _ => world.pod_blockers(id),
-    }
-}
-
-/// Says what a pod is waiting for, if anything, and why. The rest of the chain is left to `kubectl why`.
-pub(super) fn reason(world: &World, id: PodId, pod: &Pod, lang: Lang) -> Option<String> {
-    let blockers = Some(blockers(world, id, pod)).filter(|it| !it.is_empty())?;
-    let sentences = blockers
-        .iter()
-        .take(2)
-        .map(|it| tsunagu_cluster_text::blocker(world, it, lang));
-    let (name, text) = (pod.name.as_str(), Vec::from_iter(sentences).join(" "));
-    Some(if text.contains(name) {
-        text
-    } else {
-        format!("{name}: {text}")
-    })
-}
-
-impl<'a> Layout<'a> {
-    pub(super) fn new(session: &'a Session) -> Layout<'a> {
-        let (cluster, progress) = (session.terminal().cluster(), session.progress());
-        let world = cluster.world();
-        let hides_machines =
-            session.challenge().hide_machines && !progress.is_solved() && progress.loss.is_none();
-        let (files, lost_files) = match hides_machines {
-            true => Default::default(),
-            false => (cluster.pod_files(), session.lost_files()),
-        };
-        // A node shows its static pods as its role.
-        let is_shown = |(id, pod): &(PodId, &Pod)| {
-            !cluster.is_static(*id)
-                && (cluster.is_in_api(*id)
-                    || pod.process_running && !hides_machines
-                    || lost_files.iter().any(|it| it.pod == *id))
-        };
-        let all_pods = Vec::from_iter(world.pods().filter(is_shown));
-        let mut pods = all_pods.clone();
-        pods.sort_by_key(|(_, pod)| pod.ready && pod.deletion_requested_at.is_none());
-        pods.truncate(MAX_COLUMNS.saturating_sub(world.nodes().count()));
-        pods.sort_by_key(|(id, _)| *id);
-
-        let mut storage = all_storage(cluster);
-        let omitted = all_pods.len() - pods.len() + storage.len().saturating_sub(MAX_DISKS);
-        if storage.len() > MAX_DISKS {
-            storage.sort_by_cached_key(|it| !pods.iter().any(|(_, pod)| it.is_used_by(world, pod)));
-            storage.truncate(MAX_DISKS);
-        }
-
-        let slots = |node: Option<NodeId>| {
-            let own = pods.iter().filter(|(_, pod)| pod.node_id() == node);
-            let unused = storage.iter().filter_map(|disk| {
-                let volume = disk
-                    .ids()
-                    .0
-                    .filter(|it| node.is_some_and(|node| is_attached(world, *it, node)))?;
-                let is_used = all_pods
-                    .iter()
-                    .any(|(_, pod)| pod.node_id() == node && disk.is_used_by(world, pod));
-                (!is_used).then_some(volume)
-            });
-            let unused = Some(Vec::from_iter(unused))
-                .filter(|it| !it.is_empty())
-                .map(Slot::Attachments);
-            Vec::from_iter(
-                own.map(|&(id, pod)| Slot::Pod(id, pod, blockers(world, id, pod)))
-                    .chain(unused),
+    while picture.disks.len() > limit {
+        let interest = |&index: &usize| {
+            (
+                picture.disks[index].is_changed,
+                slots(picture).any(|it| it.wires[index].is_some()),
             )
         };
-        let mut machines = Vec::from_iter(world.nodes().map(|(id, node)| Machine {
-            node: Some((id, node)),
-            zone: Some(node.spec.zone.as_ref().map_or("", |it| it.as_str())),
-            slots: slots(Some(id)),
-        }));
-        machines.sort_by_key(|it| it.zone);
-        let unscheduled = Machine {
-            node: None,
-            zone: None,
-            slots: slots(None),
-        };
-        machines.extend(Some(unscheduled).filter(|it| !it.slots.is_empty()));
-        Layout {
-            cluster,
-            hides_machines,
-            files,
-            lost_files,
-            storage,
-            machines,
-            omitted,
+        let index = (0..picture.disks.len())
+            .rev()
+            .min_by_key(interest)
+            .unwrap_or_default();
+        picture.disks.remove(index);
+        for slot in picture.machines.iter_mut().flat_map(|it| &mut it.slots) {
+            slot.wires.remove(index);
         }
     }
+    picture.omitted += all - count(picture);
+}
 
-    /// Leaves at most `columns` in each row: first what has changed since `before`, then what is
-    /// stuck, and then what has data.
-    pub(super) fn narrow(&mut self, columns: usize, before: &Cluster) {
-        let (earlier_files, count) = (LazyCell::new(|| before.pod_files()), self.count());
-        while self.machines.iter().map(Machine::columns).sum::<usize>() > columns {
-            let places = self
-                .machines
-                .iter()
-                .enumerate()
-                .flat_map(|(index, it)| (0..it.columns()).map(move |slot| (index, slot)));
-            let interest = |&(index, slot): &(usize, usize)| {
-                self.interest(&self.machines[index], slot, before, &earlier_files)
-            };
-            let Some((index, slot)) = places.rev().min_by_key(interest) else {
-                break;
-            };
-            if self.machines[index].columns() == 1 {
-                self.machines.remove(index);
-            } else {
-                self.machines[index].slots.remove(slot);
-            }
-        }
-        while self.storage.len() > columns {
-            let interest = |&index: &usize| {
-                let disk = &self.storage[index];
-                let state = |cluster: &Cluster, id| {
-                    cluster
-                        .world()
-                        .volume(id)
-                        .map(|it| (it.phase, it.spec.clone(), cluster.contents(id).cloned()))
-                };
-                let is_changed = match *disk {
-                    Storage::Volume(id, ..) => state(before, id) != state(self.cluster, id),
-                    Storage::Claim(id, _) => before.world().claim(id).is_none(),
-                    Storage::Snapshot(ref new) => before.snapshots().all(|it| it.name != new.name),
-                };
-                (
-                    is_changed,
-                    self.slots().any(|it| self.state(disk, it).is_some()),
-                )
-            };
-            let index = (0..self.storage.len()).rev().min_by_key(interest);
-            self.storage.remove(index.unwrap_or_default());
-        }
-        self.omitted += count - self.count();
-    }
+/// Returns the number of pods, nodes and disks.
+fn count(picture: &Picture) -> usize {
+    slots(picture).flat_map(|it| &it.pod).count()
+        + picture.machines.iter().flat_map(|it| &it.node).count()
+        + picture.disks.len()
+}
 
-    /// Returns the number of pods, nodes and disks that are drawn.
-    fn count(&self) -> usize {
-        let pods = self.slots().filter(|it| matches!(it, Slot::Pod(..)));
-        pods.count() + self.machines.iter().flat_map(|it| it.node).count() + self.storage.len()
-    }
-
-    /// Returns whether a column of the lower row has changed, is stuck, has data, and has a pod.
-    fn interest(
-        &self,
-        machine: &Machine<'_>,
-        slot: usize,
-        before: &Cluster,
-        earlier_files: &[PodFile<'_>],
-    ) -> [bool; 4] {
-        let is_node_changed = machine.columns() == 1
-            && machine.node.is_some_and(|(id, node)| {
-                let state = |it: &Node| {
-                    (
-                        it.spec.clone(),
-                        it.cordoned,
-                        it.out_of_service,
-                        self.hides_machines || it.powered && it.connected,
-                    )
-                };
-                before.world().node(id).map(state) != Some(state(node))
-            });
-        let slot = machine.slots.get(slot);
-        let Some(slot @ Slot::Pod(id, pod, blockers)) = slot else {
-            return [is_node_changed, slot.is_some(), false, false];
-        };
-        let state = |it: &Pod| (it.ready, it.node, it.deletion_requested_at);
-        let files = Vec::from_iter(
-            self.files
-                .iter()
-                .chain(&self.lost_files)
-                .filter(|it| it.pod == *id),
-        );
-        [
-            is_node_changed
-                || before.world().pod(*id).map(state) != Some(state(pod))
-                || files.iter().any(|it| !earlier_files.contains(it)),
-            !blockers.is_empty(),
-            !files.is_empty() || self.storage.iter().any(|it| self.state(it, slot).is_some()),
+/// Returns whether a column of the lower row has changed, is stuck, has data, and has a pod.
+fn interest(machine: &Machine, slot: usize) -> [bool; 4] {
+    let is_node_changed =
+        columns(machine) == 1 && machine.node.as_ref().is_some_and(|it| it.is_changed);
+    match machine.slots.get(slot) {
+        Some(Slot {
+            pod: Some(pod),
+            wires,
+        }) => [
+            is_node_changed || pod.is_changed,
+            pod.is_stuck,
+            !pod.files.is_empty() || wires.iter().any(Option::is_some),
             true,
-        ]
-    }
-
-    fn slots(&self) -> impl Iterator<Item = &Slot<'a>> {
-        self.machines.iter().flat_map(|it| &it.slots)
-    }
-
-    pub(super) fn wires(&self) -> impl Iterator<Item = Wire> {
-        let center = |index: usize, count: usize| (index as f64 + 0.5) * 100.0 / count as f64;
-        let columns = Vec::from_iter(
-            self.machines
-                .iter()
-                .flat_map(|it| (0..it.columns()).map(|index| it.slots.get(index))),
-        );
-        let mut wires = Vec::new();
-        for (from, disk) in self.storage.iter().enumerate() {
-            for (to, slot) in columns.iter().enumerate() {
-                wires.extend(slot.and_then(|it| self.state(disk, it)).map(|state| Wire {
-                    from: center(from, self.storage.len()),
-                    to: center(to, columns.len()),
-                    state,
-                }));
-            }
-        }
-        wires.into_iter()
-    }
-
-    fn state(&self, disk: &Storage<'_>, slot: &Slot<'_>) -> Option<&'static str> {
-        let (volume, claim) = disk.ids();
-        match slot {
-            Slot::Attachments(ids) => ids.contains(&volume?).then_some("attached"),
-            Slot::Pod(id, pod, _) if !disk.is_used_by(self.cluster.world(), pod) => {
-                let mut late_bound = self.cluster.late_bound_volumes(*id).into_iter();
-                let (_, is_visible) = late_bound.find(|it| Some(it.0) == volume)?;
-                Some(if is_visible { "attached" } else { "blocked" })
-            }
-            Slot::Pod(_, pod, _) if pod.running_since.is_some() || pod.mounted_at.is_some() => {
-                Some("attached")
-            }
-            Slot::Pod(_, _, blockers) => {
-                let is_involved = |it: &Blocker| {
-                    volume.is_some() && it.refs.volume == volume
-                        || claim.is_some() && it.refs.claim == claim
-                };
-                let is_final = blockers.last().is_some_and(|it| it.resolution.is_never());
-                Some(if is_final && blockers.iter().any(is_involved) {
-                    "blocked"
-                } else {
-                    "waiting"
-                })
-            }
-        }
+        ],
+        slot => [is_node_changed, slot.is_some(), false, false],
     }
 }
 
-/// Returns the PVs, the deleted ones that had files, the PVCs without a PV, and the snapshots.
-fn all_storage(cluster: &Cluster) -> Vec<Storage<'_>> {
-    let world = cluster.world();
-    let had_files = |id| {
-        cluster
-            .contents(id)
-            .is_some_and(|it| !it.files().is_empty())
-    };
-    let volumes = world
-        .volumes()
-        .filter(|(id, it)| it.exists() || had_files(*id));
-    let mut storage = Vec::from_iter(volumes.map(|(id, volume)| {
-        let claim = volume.claim.and_then(|id| Some((id, world.claim(id)?)));
-        Storage::Volume(
-            id,
-            volume,
-            claim.filter(|(_, it)| !it.removed && it.volume == Some(id)),
-        )
-    }));
-    for (id, claim) in world.claims().filter(|(_, it)| !it.removed) {
-        if storage.iter().all(|it| it.ids().1 != Some(id)) {
-            storage.push(Storage::Claim(id, claim));
+/// Returns each line, with its upper and its lower end as percentages of the width.
+pub(super) fn wires(picture: &Picture) -> Vec<(Wire, f64, f64)> {
+    let center = |index: usize, count: usize| (index as f64 + 0.5) * 100.0 / count as f64;
+    let (places, mut wires) = (places(picture), Vec::new());
+    for from in 0..picture.disks.len() {
+        for (to, &(index, slot)) in places.iter().enumerate() {
+            let wire = picture.machines[index]
+                .slots
+                .get(slot)
+                .and_then(|it| it.wires[from]);
+            wires.extend(wire.map(|it| {
+                (
+                    it,
+                    center(from, picture.disks.len()),
+                    center(to, places.len()),
+                )
+            }));
         }
     }
-    storage.extend(cluster.snapshots().map(Storage::Snapshot));
-    storage
+    wires
 }

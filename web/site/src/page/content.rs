@@ -8,7 +8,8 @@ use crate::{SiteText, paths};
 use tsunagu_figures::{CLUSTER, node_failure, pv_binding, reclaim, rollout, volumes};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::template::fill;
-use tsunagu_ui::{ARROW, ChallengeSummary, inline_code, unbroken};
+use tsunagu_protocol::Listing;
+use tsunagu_ui::{ARROW, inline_code, unbroken};
 use yew::prelude::*;
 
 /// The chapter that the demo is from.
@@ -19,7 +20,7 @@ const CHAPTER_URL: &str = "https://sharin-2a1.pages.dev/parts/csi";
 pub(super) fn front(
     root: &str,
     showcase: Option<Html>,
-    challenges: &[ChallengeSummary],
+    challenges: &[Listing],
     lang: Lang,
 ) -> Html {
     let first = format!("{root}{}", paths::lesson(LESSONS[0].slug, lang));
@@ -55,12 +56,7 @@ pub(super) fn front(
 }
 
 /// Renders the lesson with this index.
-pub(super) fn lesson(
-    index: usize,
-    app: Option<App>,
-    challenges: &[ChallengeSummary],
-    lang: Lang,
-) -> Html {
+pub(super) fn lesson(index: usize, app: Option<App>, challenges: &[Listing], lang: Lang) -> Html {
     let lesson = &LESSONS[index];
     let storage = [
         volumes::FIGURE,
@@ -86,8 +82,8 @@ pub(super) fn lesson(
             <p class="position">{ position }</p>
             { heading(lesson.title(lang)) }
             { body }
-            if let Some(ChallengeSummary { name, title, .. }) = challenge_of(lesson, challenges) {
-                <a class="next-lesson" href={format!("{playground}#{name}")}>
+            if let Some(it @ Listing { name, title, .. }) = challenge_of(lesson, challenges) {
+                <a class="next-lesson" href={format!("{playground}{}", it.file())}>
                     <small>{ SiteText::Challenge.text(lang) }{ solved_mark(name, lang) }</small>
                     <strong>{ title }{ ARROW }</strong>
                 </a>
@@ -96,7 +92,7 @@ pub(super) fn lesson(
                 // `start.js` adds the state of the figure to this link.
                 <p class="start"><a href={playground} data-keeps-state="">{ SiteText::ContinueInPlayground.text(lang) }{ ARROW }</a></p>
             } else {
-                <p class="start"><a href={format!("{playground}#{scenario}")}>{ SiteText::TryPlayground.text(lang) }{ ARROW }</a></p>
+                <p class="start"><a href={format!("{playground}{scenario}.html")}>{ SiteText::TryPlayground.text(lang) }{ ARROW }</a></p>
             }
             if let Some(next) = LESSONS.get(index + 1) {
                 <a class="next-lesson" href={format!("{TO_ROOT}{}", paths::lesson(next.slug, lang))}>
@@ -162,7 +158,7 @@ fn heading(title: &'static str) -> Html {
     html! { <h1>{ &title[..start] }<span>{ &title[start..end] }</span>{ &title[end..] }</h1> }
 }
 
-fn lesson_list(root: &str, challenges: &[ChallengeSummary], lang: Lang) -> Html {
+fn lesson_list(root: &str, challenges: &[Listing], lang: Lang) -> Html {
     let card = |(index, lesson): (usize, &Lesson)| {
         html! {
             <a href={format!("{root}{}", paths::lesson(lesson.slug, lang))}>
@@ -170,7 +166,7 @@ fn lesson_list(root: &str, challenges: &[ChallengeSummary], lang: Lang) -> Html 
                 <strong>{ index + 1 }{ ". " }{ unbroken(lesson.title(lang)) }</strong>
                 <span>
                     { lesson.question.text(lang) }
-                    { for challenge_of(lesson, challenges).map(|it| solved_mark(it.name, lang)) }
+                    { for challenge_of(lesson, challenges).map(|it| solved_mark(&it.name, lang)) }
                 </span>
             </a>
         }
@@ -188,7 +184,7 @@ pub(super) fn playground(app: Option<Html>, lang: Lang) -> Html {
         <>
             <h1 class="visually-hidden">{ SiteText::Playground.text(lang) }</h1>
             if let Some(app) = app {
-                <div id="playground" inert=true><div class="prerendered">{ app }</div></div>
+                <div id="playground">{ app }</div>
             } else {
                 <p class="notice">{ SiteText::NotBuilt.text(lang) }</p>
             }
@@ -196,24 +192,21 @@ pub(super) fn playground(app: Option<Html>, lang: Lang) -> Html {
     }
 }
 
-fn challenge_of<'a>(
-    lesson: &Lesson,
-    challenges: &'a [ChallengeSummary],
-) -> Option<&'a ChallengeSummary> {
+fn challenge_of<'a>(lesson: &Lesson, challenges: &'a [Listing]) -> Option<&'a Listing> {
     challenges
         .iter()
         .find(|it| it.lesson.as_deref() == Some(lesson.slug))
 }
 
 /// Renders a mark that `start.js` shows once the reader has solved a challenge.
-fn solved_mark(name: &'static str, lang: Lang) -> Html {
-    html! { <em class="solved" data-challenge={name}>{ "✓ " }{ SiteText::Solved.text(lang) }</em> }
+fn solved_mark(name: &str, lang: Lang) -> Html {
+    html! { <em class="solved" data-challenge={name.to_owned()}>{ "✓ " }{ SiteText::Solved.text(lang) }</em> }
 }
 
 fn playground_section(
     root: &str,
     showcase: Option<Html>,
-    challenges: &[ChallengeSummary],
+    challenges: &[Listing],
     lang: Lang,
 ) -> Html {
     let href = format!("{root}{}", paths::playground(lang));
@@ -226,8 +219,8 @@ fn playground_section(
                 <p class="start"><a href={href.clone()}>{ SiteText::TryPlayground.text(lang) }{ ARROW }</a></p>
             </div>
             <ol>
-                for ChallengeSummary { name, title, .. } in challenges {
-                    <li><a href={format!("{href}#{name}")}>{ title }{ solved_mark(name, lang) }</a></li>
+                for it @ Listing { name, title, .. } in challenges {
+                    <li><a href={format!("{href}{}", it.file())}>{ title }{ solved_mark(name, lang) }</a></li>
                 }
             </ol>
         </section>

@@ -1,0 +1,52 @@
+//! Prerenders the playground, by running its engine and its page together.
+
+use tsunagu_engine::{course, prerender as play};
+use tsunagu_i18n::Lang;
+use tsunagu_playground_page::{PlaygroundProps, START_SCRIPT, STYLE, prerender, showcase};
+use tsunagu_protocol::{FREE_PLAY, Permalink};
+use tsunagu_site::page::App;
+use yew::{Html, html};
+
+/// The session on the front page.
+const SHOWCASE: [&str; 3] = [
+    "kubectl exec db-0 -- sh -c 'echo order-2 >> /data/orders.txt'",
+    "kubectl drain node-a",
+    "kubectl exec db-0 -- cat /data/orders.txt",
+];
+
+pub(crate) const APP: App = App {
+    // `start.js` shows the template if the address leads to another challenge.
+    view: |name, lang| html! { <>{ screen(Some(name), true, lang) }<template>{ screen(None, true, lang) }</template></> },
+    showcase: |lang| showcase(&play(FREE_PLAY, &SHOWCASE, lang).1.view, lang),
+    starts: course,
+    permalink: |start, lines| {
+        Permalink {
+            start,
+            steps: &play(start, lines, Lang::En).1.steps,
+            score: None,
+        }
+        .to_string()
+    },
+    style: STYLE,
+    start_script: START_SCRIPT,
+};
+
+/// Renders the first screen of a built-in start, or else an empty one.
+pub(crate) fn screen(name: Option<&str>, is_page: bool, lang: Lang) -> Html {
+    let state = name.unwrap_or(FREE_PLAY).to_owned();
+    // An embed shows any other start because its host has chosen that.
+    let challenge = if is_page || state == tsunagu_protocol::INTRO {
+        String::new()
+    } else {
+        state.clone()
+    };
+    prerender(
+        &yew::props!(PlaygroundProps {
+            lang,
+            is_page,
+            state,
+            challenge
+        }),
+        name.map(|it| play(it, &[], lang)),
+    )
+}

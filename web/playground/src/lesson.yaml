@@ -1,6 +1,0 @@
-title:
-  en: From the lesson
-  ja: レッスンの続き
-description:
-  en: This is the cluster of the lesson, as you left it. Start with `kubectl get pods,pvc,pv`.
-  ja: レッスンで操作したクラスターをそのまま引き継いでいる。まず `kubectl get pods,pvc,pv` を実行しよう。
