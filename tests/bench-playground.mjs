@@ -1,9 +1,12 @@
 // Times commands on 50 pods with a PVC each, and an hour with ten pods that keep writing, from Enter
-// until the page has been laid out again.
+// until the page has been laid out again. Then finds the longest task on the page's thread for each
+// hostile input.
+import { pages } from './browser/hostile.mjs';
+import { click, laptop, settled } from './browser/playground.mjs';
 import { serve } from './browser/server.mjs';
-import { launch, mounts, ready, renderWithoutYielding } from './browser/setup.mjs';
+import { launch, mounts, ready } from './browser/setup.mjs';
 
-const FRAME_MS = 1000 / 60;
+const BUDGET_MS = 50;
 const RUNS = 15;
 const COMMANDS = [
   'kubectl get pods -o wide',
@@ -18,25 +21,55 @@ const COMMANDS = [
 ];
 
 const [server, browser] = await Promise.all([serve(mounts), launch()]);
-const page = await browser.newPage({ viewport: { width: 1280, height: 900 } });
-await page.addInitScript(renderWithoutYielding);
-await page.goto(`${server.url}/page/en/playground/#example`);
-await ready(page);
-// Yew renders in a microtask, which runs between its listener and the last one.
-await page.evaluate(() => {
-  let start;
-  addEventListener('keydown', () => (start = performance.now()), { capture: true });
-  addEventListener('keydown', () => {
-    document.body.getBoundingClientRect();
-    window.result = {
-      time: performance.now() - start,
-      line: document.querySelector('.output > :last-child[data-status="success"] b')?.textContent,
-    };
+
+/** Opens a page whose `longest` is the duration of its longest task, or 0 if none exceeds 50 ms. */
+async function open(url) {
+  const page = await browser.newPage(laptop);
+  page.setDefaultTimeout(120_000);
+  await page.addInitScript(() => {
+    window.longest = 0;
+    new PerformanceObserver(list => {
+      window.longest = Math.max(window.longest, ...list.getEntries().map(it => it.duration));
+    }).observe({ type: 'longtask' });
   });
+  await page.goto(server.url + url);
+  await ready(page);
+  return page;
+}
+
+async function reportTasks(page, name) {
+  await page.waitForTimeout(1000);
+  const longest = await page.evaluate(() => window.longest);
+  await page.evaluate(() => (window.longest = 0));
+  console.log(`${`${longest || '< 50'}`.padStart(6)} ms  longest task: ${name}`);
+  if (longest > BUDGET_MS) process.exitCode = 1;
+}
+
+const page = await open('/page/en/playground/example.html');
+await reportTasks(page, 'opening free play');
+await page.evaluate(() => {
+  const root = document.querySelector('.playground');
+  const answered = () =>
+    new Promise(resolve => {
+      const start = performance.now();
+      new MutationObserver((_, observer) => {
+        if ('busy' in root.dataset || root.querySelector('.output').lastElementChild === last)
+          return;
+        observer.disconnect();
+        root.getBoundingClientRect();
+        resolve({
+          time: performance.now() - start,
+          line: root.querySelector('.output > :last-child[data-status="success"] b')?.textContent,
+        });
+      }).observe(root, { attributes: true, childList: true, subtree: true });
+      const last = root.querySelector('.output').lastElementChild;
+    });
+  addEventListener('keydown', () => (window.result = answered()), { capture: true });
 });
 
 async function run(command) {
   await page.locator('.prompt textarea').fill(command);
+  await settled(page);
   await page.keyboard.press('Enter');
   const { time, line } = await page.evaluate(() => window.result);
   if (line !== `$ ${command}`) throw new Error(`${command} was not answered`);
@@ -47,7 +80,7 @@ async function measure(command, budget) {
   const times = [];
   for (let round = 0; round < RUNS; round++) {
     times.push(await run(command));
-    await page.locator('[data-action="undo"]').click();
+    await click(page, 'undo');
   }
   const median = times.sort((a, b) => a - b)[RUNS >> 1];
   console.log(`${median.toFixed(1).padStart(6)} ms  ${command}`);
@@ -56,11 +89,11 @@ async function measure(command, budget) {
 
 await run('kubectl scale statefulset db --replicas=50');
 await run('kubectl rollout status statefulset db');
-for (const command of COMMANDS) await measure(command, FRAME_MS);
-console.log(`Medians of ${RUNS} runs. The budget is one frame, ${FRAME_MS.toFixed(1)} ms.`);
+for (const command of COMMANDS) await measure(command, BUDGET_MS);
+console.log(`Medians of ${RUNS} runs. The budget is ${BUDGET_MS} ms.`);
 
-await page.locator('[data-action="reset"]').click();
-await page.locator('[data-action="confirm-reset"]').click();
+await click(page, 'reset');
+await click(page, 'confirm-reset');
 const command = ['sh', '-c', 'while true; do echo $(date -u) >> /data/out.txt; sleep 5; done'];
 const spec = { replicas: 10, template: { spec: { containers: [{ name: 'db', command }] } } };
 await run(`kubectl patch statefulset db -p '${JSON.stringify({ spec })}'`);
@@ -68,4 +101,12 @@ await run('kubectl rollout status statefulset db');
 await measure('sleep 1h', 1000);
 await run('test $(kubectl exec db-9 -- cat /data/out.txt | wc -l) -gt 0');
 console.log('Ten pods write every five seconds. The budget is one second.');
+await reportTasks(page, 'all of these commands');
+await page.close();
+
+for (const [name, url] of pages) {
+  const page = await open(url);
+  await reportTasks(page, name);
+  await page.close();
+}
 await Promise.all([browser.close(), server.close()]);

@@ -1,6 +1,9 @@
-// Draws the image that a link preview shows for each lesson, from its card on the front page.
-// Run `cargo xtask build --dev` first. The images are written to web/site/previews/.
-import { launch, mounts, repoPath } from './browser/setup.mjs';
+// Draws the image that a link preview shows for each lesson, from its card on the front page,
+// and for each start of the playground, from its picture.
+// Install ffmpeg and run `cargo xtask build --dev` first. The images go to web/site/previews/.
+import { execFileSync } from 'node:child_process';
+import { readdirSync } from 'node:fs';
+import { launch, mounts, ready, repoPath } from './browser/setup.mjs';
 import { serve } from './browser/server.mjs';
 
 const style = `
@@ -16,6 +19,38 @@ const style = `
     }
   }`;
 
+const playgroundStyle = `
+  #playground .playground {
+    position: fixed; inset: 0; z-index: 9; display: flex; flex-direction: column;
+    padding: 28px 48px; border: 0; border-radius: 0; background: var(--tsunagu-bg);
+    > :not(.cluster), .switches { display: none; }
+    .cluster { flex: 1; border: 0; }
+    &::before { content: attr(title); padding-right: 170px; font-size: 50px; font-weight: 700; line-height: 1.3; }
+    &::after {
+      content: 'Tsunagu'; position: absolute; inset: 52px 48px auto auto;
+      color: var(--tsunagu-accent); font-size: 32px; font-weight: 700;
+    }
+  }`;
+
+/** Saves a screenshot with a palette, at a third of its size. */
+async function save(target, name) {
+  const filter = 'split[a][b];[a]palettegen=128[colors];[b][colors]paletteuse=dither=none';
+  execFileSync(
+    'ffmpeg',
+    [
+      '-y',
+      '-loglevel',
+      'error',
+      '-i',
+      '-',
+      '-vf',
+      filter,
+      repoPath(`web/site/previews/${name}.png`),
+    ],
+    { input: await target.screenshot() },
+  );
+}
+
 const server = await serve(mounts);
 const browser = await launch();
 const page = await browser.newPage({ viewport: { width: 1200, height: 630 } });
@@ -29,8 +64,23 @@ for (const lang of ['en', 'ja']) {
       const title = card.querySelector('strong');
       title.textContent = title.textContent.replace(/^\d+\. /, '');
     });
-    await page.screenshot({ path: repoPath(`web/site/previews/${slug}.${lang}.png`) });
+    await save(page, `${slug}.${lang}`);
     await card.evaluate(card => (card.className = ''));
+  }
+  const starts = readdirSync(repoPath('crates/playground/challenges')).map(it =>
+    it.replace('.yaml', ''),
+  );
+  for (const name of [...starts, 'index']) {
+    // The index is also the page of every challenge in a link.
+    const fragment = name === 'index' ? '#stuck-rollout' : '';
+    const response = await page.goto(
+      `${server.url}/page/${lang}/playground/${name}.html${fragment}`,
+    );
+    const [, title] = (await response.text()).match(/<title>(.*?) — /);
+    await ready(page);
+    await page.locator('.playground').evaluate((it, title) => (it.title = title), title);
+    await page.addStyleTag({ content: playgroundStyle });
+    await save(page.locator('.playground'), `playground/${name}.${lang}`);
   }
 }
 await browser.close();

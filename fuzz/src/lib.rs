@@ -2,12 +2,15 @@
 //! libFuzzer; `tests/workspace/fuzz.rs` calls them with the seeds and a fixed number of mutations,
 //! on any toolchain.
 
+use tsunagu_engine::Engine;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink;
 use tsunagu_lessons::quorum::Plan;
 use tsunagu_lessons::volumes::{Scene, Session};
 use tsunagu_model::Model;
+use tsunagu_playground::packing::pack;
 use tsunagu_playground::{Status, Terminal};
+use tsunagu_protocol::{Change, Opening, Permalink, Reply, Request, Start};
 use tsunagu_shell::{Environment, Machine, ProcessGroup};
 use tsunagu_story::Story;
 
@@ -81,8 +84,7 @@ pub fn story(bytes: &[u8]) {
 /// Runs the lines that start with `$` or `>` in the playground, and applies the whole input as a manifest.
 /// No invariant may be violated, and a command that is not simulated may change nothing.
 pub fn playground(bytes: &[u8]) {
-    // A jq filter can run forever, on a command line or in a container. yq is not simulated.
-    let text = String::from_utf8_lossy(bytes).replace("jq", "yq");
+    let text = without_jq(bytes);
     let mut terminal = Terminal::new(Lang::En);
     terminal.write_file(
         "app.yaml",
@@ -99,6 +101,47 @@ pub fn playground(bytes: &[u8]) {
         let after = terminal.cluster().world();
         assert!(status != Status::NotSimulated || *after == before, "{line}");
         assert_eq!(after.violated_invariant(), None, "{line}");
+    }
+}
+
+/// A jq filter can run forever, on a command line or in a container. yq is not simulated.
+fn without_jq(bytes: &[u8]) -> String {
+    String::from_utf8_lossy(bytes).replace("jq", "yq")
+}
+
+/// Opens the input as a link to the playground, as the challenge in a link, and as the steps in one.
+/// A link must survive printing, and whatever opens must survive the other requests.
+pub fn playground_link(bytes: &[u8]) {
+    let text = without_jq(bytes);
+    let (steps, empty) = (pack(&text), pack("{title: a, description: b}"));
+    let [challenge, empty] = [&steps, &empty].map(|it| format!("{}{it}", Permalink::PACKED));
+    let link = Permalink::parse(text.trim()).unwrap_or_default();
+    if !link.start.contains('~') {
+        assert_eq!(Permalink::parse(&link.to_string()), Some(link));
+    }
+    for (start, steps) in [(link.start, link.steps), (&challenge, ""), (&empty, &steps)] {
+        let mut engine = Engine::default();
+        let opening = Opening {
+            lang: "en".into(),
+            start: Start::Named(start.into()),
+            steps: steps.into(),
+            drafts: [].into(),
+            stop_at: None,
+        };
+        let Reply::Opened(task, update) = engine.respond(Request::Open(opening), drop) else {
+            panic!("every link opens, if only to an error")
+        };
+        if task.error.is_none() && !update.is_rejected {
+            assert_eq!(task.checks.len(), update.view.progress.passed.len());
+            let changes =
+                [Change::MakeMistake, Change::Undo, Change::Seek(usize::MAX)].map(Request::Change);
+            for request in changes
+                .into_iter()
+                .chain([Request::Share { with_steps: true }, Request::MakeChallenge])
+            {
+                engine.respond(request, drop);
+            }
+        }
     }
 }
 

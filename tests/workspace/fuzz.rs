@@ -170,6 +170,16 @@ fn playground_does_not_panic() {
 }
 
 #[test]
+fn playground_links_do_not_panic() {
+    let divisor = if tsunagu_tests::is_full_run() { 2 } else { 20 };
+    fuzz(
+        targets::playground_link,
+        &seeds(&["fuzz/corpus/playground_link"]),
+        ROUNDS / divisor,
+    );
+}
+
+#[test]
 fn shell_does_not_panic() {
     let vectors = include_str!("../../crates/shell/tests/busybox.txt").replace("\n> ", "\0");
     let scripts = vectors.lines().filter_map(|line| line.strip_prefix("$ "));

@@ -1,0 +1,177 @@
+// Challenges, scores and saved work travel to another browser.
+import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
+import { assertAccessible } from './accessibility.mjs';
+import {
+  ACTION_TIMEOUT_MS,
+  ready,
+  renderWithoutYielding,
+  repoPath,
+  site,
+  test,
+} from './harness.mjs';
+import {
+  click,
+  enterEditor,
+  fileText,
+  laptop,
+  lastOutput,
+  open,
+  outcome,
+  replaceInFile,
+  type,
+  url,
+} from './playground.mjs';
+
+const options = { ...laptop, permissions: ['clipboard-read', 'clipboard-write'] };
+const at = name => ({ ...options, url: `${url}#${name}` });
+const button = (page, name) => page.getByRole('button', { name });
+const saved = page => page.evaluate(() => ({ ...localStorage }));
+const TAINT = 'kubectl taint node node-a node.kubernetes.io/out-of-service=a:NoExecute';
+
+async function inCleanProfile({ context, t }, address) {
+  const page = await context.browser().newPage(options);
+  t.after(() => page.close());
+  page.on('pageerror', assert.ifError);
+  page.setDefaultTimeout(ACTION_TIMEOUT_MS);
+  await page.addInitScript(renderWithoutYielding);
+  await page.goto(address);
+  await ready(page);
+  return page;
+}
+
+async function share(page) {
+  await click(page, 'share');
+  await page.getByText('The link is copied').waitFor();
+  await assertAccessible(page);
+  return page.evaluate(() => navigator.clipboard.readText());
+}
+
+async function download(page, label) {
+  const [file] = await Promise.all([page.waitForEvent('download'), button(page, label).click()]);
+  return file.path();
+}
+
+async function upload(page, label, path) {
+  const [chooser] = await Promise.all([
+    page.waitForEvent('filechooser'),
+    button(page, label).click(),
+  ]);
+  await chooser.setFiles(path);
+}
+
+test(
+  'an outage becomes a challenge that somebody else solves',
+  at('example'),
+  async ({ page, ...test }) => {
+    for (const line of ['sim break node-a', 'sleep 10m', 'kubectl get pods'])
+      await type(page, line);
+    await click(page, 'make');
+    await page.getByText('solve it once here').waitFor();
+    await replaceInFile(page, 'My challenge', 'Last night: #1');
+    await type(page, TAINT);
+    await click(page, 'new-file');
+    await page.keyboard.type('# unsaved');
+    await button(page, 'Record as the solution').click();
+    await page.getByText('the solution solves it').waitFor();
+    await button(page, 'challenge.yaml').click();
+    assert.match(await fileText(page), /# unsaved/);
+
+    const other = await inCleanProfile(test, await share(page));
+    assert.equal(await other.title(), 'Last night: #1 — Tsunagu');
+    assert.equal(await outcome(other), 'unsolved');
+    assert.match(
+      await other.locator('.task').innerText(),
+      /Someone else wrote[^]*orders.txt survives/,
+    );
+    for (const line of ['kubectl get pods', 'kubectl cordon node-c', TAINT])
+      await type(other, line);
+    assert.match(
+      await other.locator('.headline').innerText(),
+      /Solved\s+2 changing commands · par 1 · no hints/,
+    );
+
+    const before = await saved(page);
+    await page.goto(await share(other));
+    await page.getByText('The score to beat: 2 changing commands').waitFor();
+    await type(page, TAINT);
+    const after = await saved(page);
+    assert.deepEqual(
+      Object.keys(after)
+        .filter(key => after[key] !== before[key])
+        .map(key => key.split('.')[2]),
+      ['link'],
+    );
+    await open(page, 'Last night');
+    await page.getByText('the solution solves it').waitFor();
+  },
+);
+
+test('a score leads to the page of the unsolved challenge', at('dead-node'), async ({ page }) => {
+  await page.getByText('Hint 1').click();
+  await type(page, TAINT);
+  const address = await share(page);
+  const html = await (await page.request.get(address)).text();
+  assert.match(
+    html,
+    /og:title" content="A node is dead"[^]*og:image" content="[^"]*dead-node.en.png/,
+  );
+  await page.goto(address);
+  await page.getByText('to beat: 1 changing command · with hints').waitFor();
+  assert.equal(await outcome(page), 'unsolved');
+  await open(page, 'A PVC stays Pending');
+  await page.locator('.banner [data-control="lang"]').click();
+  await page.waitForURL(/ja\/playground\/pending-pvc.html$/);
+  await ready(page);
+});
+
+test(
+  'a large challenge with a Secret travels as a file, after a warning',
+  at('preview'),
+  async ({ page, ...test }) => {
+    const secret = `kubectl create secret generic a --from-literal a=${randomBytes(7000).toString('hex')}`;
+    await replaceInFile(page, 'setup:\n', `setup:\n  - ${secret}\n`);
+    await click(page, 'share');
+    await page.getByText('since the last Preview').waitFor();
+    await click(page, 'close');
+    await click(page, 'apply');
+    await click(page, 'share');
+    assert.match(
+      await page.locator('.popup').innerText(),
+      /too large for a link.*contains a Secret/,
+    );
+    const other = await inCleanProfile(test, site().url + at('example').url);
+    await click(other, 'course');
+    await upload(other, 'Open a challenge file', await download(page, 'Save as a file'));
+    await other.getByText('Someone else wrote').waitFor();
+    assert.equal(await type(other, 'kubectl get secrets -o name'), 'secret/a\n');
+  },
+);
+
+test(
+  'an import brings all work, and asks before it replaces any',
+  at('dead-node'),
+  async ({ page, ...test }) => {
+    await type(page, TAINT);
+    await enterEditor(page);
+    await page.keyboard.type('# draft');
+    await open(page, 'Free play');
+    await type(page, 'echo exported');
+    await click(page, 'course');
+    const file = await download(page, 'Export');
+
+    const other = await inCleanProfile(test, page.url());
+    await type(other, 'echo mine');
+    await click(other, 'course');
+    await upload(other, 'Import', repoPath('docs/challenge.yaml'));
+    await other.getByText('not an exported file').waitFor();
+    await upload(other, 'Import', file);
+    await other.locator('[data-solved]').waitFor();
+    assert.equal(await lastOutput(other), 'mine\n');
+    await click(other, 'replace');
+    assert.equal(await lastOutput(other), 'exported\n');
+    await other.getByRole('link', { name: 'A node is dead' }).click();
+    await other.locator('[data-outcome="solved"]').waitFor();
+    assert.match(await fileText(other), /# draft$/);
+  },
+);
