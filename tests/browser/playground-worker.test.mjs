@@ -168,6 +168,8 @@ for (const [name, address] of new Set([
       ...laptop,
       url: address,
       wait: false,
+      // The demo is built without the diagnosis, whose own tests cover its answer.
+      allowedErrors: /^404: .*why-worker/,
       setup: ({ page }) =>
         page.addInitScript(() => (window.alert = () => console.error('a script has run'))),
     },

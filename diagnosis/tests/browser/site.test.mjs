@@ -4,6 +4,7 @@ import nodeTest from 'node:test';
 import { assertAccessible } from '../../../tests/browser/accessibility.mjs';
 import { lesson, ready, site, test } from '../../../tests/browser/harness.mjs';
 import { brokenLinks, pages } from '../../../tests/browser/links.mjs';
+import * as hostile from '../../../tests/browser/hostile.mjs';
 import { laptop, outcome, prompt, settled, type, url } from '../../../tests/browser/playground.mjs';
 
 nodeTest('every link within the site resolves', () => {
@@ -78,4 +79,10 @@ test(
     await settled(page);
     assert.equal(await page.locator('.answer .fill').last().innerText(), first);
   },
+);
+
+test(
+  'an answer that would block the page is not shown',
+  { url: new Map(hostile.pages).get('combining marks in a diagnosis, in a link') },
+  ({ page }) => page.getByText('too long to show').last().waitFor(),
 );
