@@ -71,7 +71,10 @@ const BENCHMARKS: [Benchmark; 11] = [
     Benchmark {
         name: "playground",
         description: "Commands on 50 pods, and hostile links, in Chrome",
-        run: || site_bench("tests/bench-playground.mjs"),
+        run: || {
+            build_embed(Profile::Web)?;
+            site_bench("tests/bench-playground.mjs")
+        },
     },
 ];
 

@@ -184,11 +184,6 @@ impl State {
         }
         if link.is_none() {
             self.report(Text::OtherVersion);
-        } else if self
-            .queue
-            .has(|it| matches!(it, Request::Change(Change::Input(_))))
-        {
-            self.report(Text::Dropped);
         }
         self.replay();
     }
@@ -210,6 +205,12 @@ impl State {
         if !self.work.steps.is_empty() && self.work.version != FORMAT_VERSION {
             steps = Rc::default();
             self.report(Text::NotRestored);
+        }
+        if self
+            .queue
+            .has(|it| matches!(it, Request::Change(Change::Input(_))))
+        {
+            self.report(Text::Dropped);
         }
         self.load_error = None;
         self.revision += 1;

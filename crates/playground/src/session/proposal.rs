@@ -155,7 +155,8 @@ fn write_check(cluster: &Cluster, lang: Lang) -> Option<Proposal> {
         .store
         .list(Kind::POD)
         .flat_map(data_mounts)
-        .filter(|it| it.1["readOnly"] != true);
+        // A subPath can be a single file.
+        .filter(|it| it.1["readOnly"] != true && it.1["subPath"].is_null());
     let commands = BTreeSet::from_iter(mounts.map(|(target, mount)| {
         format!(
             "kubectl exec {target} -- dd if=/dev/zero of={} bs=64k count=1",
