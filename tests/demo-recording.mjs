@@ -2,9 +2,9 @@
 //
 // Install ffmpeg and run `cargo xtask build` and `cargo xtask embed`.
 // Then run `node tests/demo-recording.mjs`.
-import { execFileSync } from 'node:child_process';
 import { serve } from './browser/server.mjs';
-import { host, launch, mounts, ready, repoPath } from './browser/setup.mjs';
+import { host, launch, mounts, ready } from './browser/setup.mjs';
+import { saveWithPalette } from './ffmpeg.mjs';
 
 const FRAMES_PER_SECOND = 20;
 const FRAMES_PER_MOVE = 16;
@@ -108,12 +108,5 @@ try {
   await server.close();
 }
 
-const input = `-f image2pipe -framerate ${FRAMES_PER_SECOND} -i -`;
-const palette = 'split[a][b];[a]palettegen[colors];[b][colors]paletteuse=dither=none';
-for (const [name, pictures] of Object.entries({ demo: frames, playground: playgroundFrames })) {
-  execFileSync(
-    'ffmpeg',
-    [...`-y -loglevel error ${input} -vf ${palette}`.split(' '), repoPath(`docs/${name}.gif`)],
-    { input: Buffer.concat(pictures) },
-  );
-}
+for (const [name, pictures] of Object.entries({ demo: frames, playground: playgroundFrames }))
+  saveWithPalette(`docs/${name}.gif`, pictures, { framesPerSecond: FRAMES_PER_SECOND });

@@ -1,10 +1,10 @@
 // Draws the image that a link preview shows for each lesson, from its card on the front page,
 // and for each start of the playground, from its picture.
 // Install ffmpeg and run `cargo xtask build --dev` first. The images go to web/site/previews/.
-import { execFileSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { launch, mounts, ready, repoPath } from './browser/setup.mjs';
 import { serve } from './browser/server.mjs';
+import { saveWithPalette } from './ffmpeg.mjs';
 
 const style = `
   .page .lessons a.preview {
@@ -34,21 +34,7 @@ const playgroundStyle = `
 
 /** Saves a screenshot with a palette, at a third of its size. */
 async function save(target, name) {
-  const filter = 'split[a][b];[a]palettegen=128[colors];[b][colors]paletteuse=dither=none';
-  execFileSync(
-    'ffmpeg',
-    [
-      '-y',
-      '-loglevel',
-      'error',
-      '-i',
-      '-',
-      '-vf',
-      filter,
-      repoPath(`web/site/previews/${name}.png`),
-    ],
-    { input: await target.screenshot() },
-  );
+  saveWithPalette(`web/site/previews/${name}.png`, [await target.screenshot()], { colors: 128 });
 }
 
 const server = await serve(mounts);

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { maxHeights, pathOf } from './figures.mjs';
 import { site, test } from './firefox.mjs';
 import { ENDLESS } from './hostile.mjs';
+import { SETTLED } from './playground.mjs';
 import { host } from './setup.mjs';
 
 test('every figure responds to a click and fits on one screen', '/page/en/', async page => {
@@ -40,7 +41,7 @@ test(
         selector,
       );
     const click = async selector => (await find(selector)).click();
-    const settled = () => find('.playground:not([data-busy])');
+    const settled = () => find(SETTLED);
     await settled();
     await click('.prompt textarea');
     await page.keyboard.type(`${ENDLESS}\n`);

@@ -5,6 +5,8 @@ import { assertAccessible } from './accessibility.mjs';
 import { pathOf } from './figures.mjs';
 import { host, ready, repoPath, sample, site, test } from './harness.mjs';
 import {
+  SETTLED,
+  at,
   click,
   clipped,
   fileText,
@@ -16,10 +18,8 @@ import {
   replaceInFile,
   settled,
   type,
-  url,
 } from './playground.mjs';
 
-const at = name => ({ ...laptop, url: `${url}#${name}` });
 const checks = page =>
   page.locator('.checks li').evaluateAll(items => items.map(it => it.dataset.passed === 'true'));
 
@@ -249,7 +249,7 @@ test(
   'an author previews a file, and is told what is wrong with it',
   at('preview'),
   async ({ page }) => {
-    const report = () => page.locator('.playground:not([data-busy]) .verdict').first().innerText();
+    const report = () => page.locator(`${SETTLED} .verdict`).first().innerText();
     assert.match(await report(), /the solution solves it/);
     for (const [from, to, expected] of [
       ['node-a', 'node-b', /still fails: Two replicas/],

@@ -2,25 +2,20 @@
 import assert from 'node:assert/strict';
 import { ready, site, test } from './harness.mjs';
 import {
+  SETTLED,
+  at,
   click,
   enterEditor,
   fileText,
-  laptop,
   lastOutput,
   link,
   open,
   prompt,
   replaceInFile,
   type,
-  url,
 } from './playground.mjs';
 
-const at = name => ({
-  ...laptop,
-  url: `${url}#${name}`,
-  permissions: ['clipboard-read', 'clipboard-write'],
-});
-const transcript = page => page.locator('.playground:not([data-busy]) .output').innerText();
+const transcript = page => page.locator(`${SETTLED} .output`).innerText();
 
 async function typeInEditor(page, text) {
   await enterEditor(page);
@@ -171,6 +166,28 @@ test(
     await page.getByText('another version').waitFor();
   },
 );
+
+for (const [name, damage] of [
+  ['of another version', { version: 1 }],
+  ['that are damaged', { steps: 'x' }],
+])
+  test(`saved commands ${name} stay until a change`, at('example'), async ({ page }) => {
+    const key = 'tsunagu.playground.work.example';
+    const saved = async () => JSON.parse(await page.evaluate(key => localStorage[key], key));
+    await type(page, 'kubectl cordon node-b');
+    const work = { ...(await saved()), ...damage };
+    await page.evaluate(([key, work]) => (localStorage[key] = JSON.stringify(work)), [key, work]);
+    await page.reload();
+    await page.getByText('could not be replayed').waitFor();
+    await prompt(page).press('Enter');
+    await click(page, 'undo');
+    await type(page, 'kubectl get pods');
+    assert.equal((await saved()).steps, work.steps);
+
+    for (const line of ['kubectl cordon node-c', 'echo later']) await type(page, line);
+    await page.reload();
+    assert.match(await transcript(page), /node-c cordoned[^]*later/);
+  });
 
 test('a second tab continues the work of the first', at('example'), async ({ page, context }) => {
   const other = await context.newPage();

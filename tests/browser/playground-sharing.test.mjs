@@ -11,26 +11,23 @@ import {
   test,
 } from './harness.mjs';
 import {
+  at,
   click,
   enterEditor,
   fileText,
-  laptop,
   lastOutput,
   open,
   outcome,
   replaceInFile,
   type,
-  url,
 } from './playground.mjs';
 
-const options = { ...laptop, permissions: ['clipboard-read', 'clipboard-write'] };
-const at = name => ({ ...options, url: `${url}#${name}` });
 const button = (page, name) => page.getByRole('button', { name });
 const saved = page => page.evaluate(() => ({ ...localStorage }));
 const TAINT = 'kubectl taint node node-a node.kubernetes.io/out-of-service=a:NoExecute';
 
 async function inCleanProfile({ context, t }, address) {
-  const page = await context.browser().newPage(options);
+  const page = await context.browser().newPage(at(''));
   t.after(() => page.close());
   page.on('pageerror', assert.ifError);
   page.setDefaultTimeout(ACTION_TIMEOUT_MS);
@@ -78,6 +75,7 @@ test(
     assert.match(await fileText(page), /# unsaved/);
 
     const other = await inCleanProfile(test, await share(page));
+    assert.match(await page.locator('.popup').innerText(), /files: app.yaml, new-1.yaml\n/);
     assert.equal(await other.title(), 'Last night: #1 — Tsunagu');
     assert.equal(await outcome(other), 'unsolved');
     assert.match(

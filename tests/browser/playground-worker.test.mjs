@@ -4,6 +4,7 @@ import { assertAccessible } from './accessibility.mjs';
 import { host, isFullRun, openSlowly, ready, replaced, sample, test } from './harness.mjs';
 import { ENDLESS, OVERFLOW, challenge, pages } from './hostile.mjs';
 import {
+  SETTLED,
   challengeLink,
   enterEditor,
   laptop,
@@ -17,7 +18,7 @@ import {
 
 const free = { ...laptop, url: `${url}example.html` };
 const stop = page => page.getByRole('button', { name: 'Stop' });
-const notices = page => page.locator('.playground:not([data-busy]) .notices').innerText();
+const notices = page => page.locator(`${SETTLED} .notices`).innerText();
 
 const countMessages = ({ page }) =>
   page.addInitScript(() => {
@@ -132,6 +133,7 @@ for (const [name, address, message, inputs] of [
     /no longer starts/,
     0,
   ],
+  ['solution', challengeLink(challenge({ solution: [ENDLESS] })), /no longer starts/, 0],
 ])
   test(
     `a reload does not run a link's endless ${name} again`,

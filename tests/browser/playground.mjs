@@ -5,22 +5,29 @@ export const url = '/page/en/playground/';
 export const laptop = { viewport: { width: 1366, height: 768 } };
 export const phone = { viewport: { width: 375, height: 667 }, hasTouch: true, isMobile: true };
 
+/** Returns the options of a test that opens this start on a laptop. */
+export const at = name => ({
+  ...laptop,
+  url: `${url}#${name}`,
+  permissions: ['clipboard-read', 'clipboard-write'],
+});
+
 export const prompt = page => page.locator('.prompt textarea');
 
 export const node = (page, name) => page.getByRole('group', { name, exact: true });
 
-/** Waits until the engine has answered every request. */
-export const settled = page => page.locator('.playground:not([data-busy])').waitFor();
+/** Selects the playground once its engine has answered every request. */
+export const SETTLED = '.playground:not([data-busy])';
+export const settled = page => page.locator(SETTLED).waitFor();
 
 export async function click(page, action) {
   await page.locator(`[data-action="${action}"]`).click();
   await settled(page);
 }
 
-export const outcome = page =>
-  page.locator('.playground:not([data-busy])').getAttribute('data-outcome');
+export const outcome = page => page.locator(SETTLED).getAttribute('data-outcome');
 export const lastOutput = page =>
-  page.locator('.playground:not([data-busy]) [data-status] > pre').last().textContent();
+  page.locator(`${SETTLED} [data-status] > pre`).last().textContent();
 
 const pack = value => deflateSync(JSON.stringify(value)).toString('base64url');
 

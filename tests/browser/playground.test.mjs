@@ -4,6 +4,8 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { assertAccessible, assertFitsViewport } from './accessibility.mjs';
 import { ready, repoPath, sample, site, test } from './harness.mjs';
 import {
+  SETTLED,
+  at,
   click,
   clipped,
   fileText,
@@ -21,8 +23,8 @@ import {
   url,
 } from './playground.mjs';
 
-const free = { ...laptop, url: `${url}#example` };
-const label = page => page.locator('.playground:not([data-busy]) #prompt').innerText();
+const free = at('example');
+const label = page => page.locator(`${SETTLED} #prompt`).innerText();
 const entries = page => settled(page).then(() => page.locator('.output [data-status]').count());
 
 /** Presses keys, and returns the text at the prompt. */

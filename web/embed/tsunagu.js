@@ -5,6 +5,9 @@ import { bundleOf, markup, style } from './prerendered.js';
 const sheet = new CSSStyleSheet();
 sheet.replaceSync(style);
 
+/** The first screens and the CSS of the playground are a download of their own. */
+const loadScreens = () => import('./playground-screens.js');
+
 /**
  * The WebAssembly modules. The paths are literals so that bundlers can find them.
  *
@@ -33,7 +36,10 @@ const bundles = {
     spareMounts: [],
   },
   playground: {
-    import: () => import('./playground.js'),
+    import: async () => {
+      const [module, { style }] = await Promise.all([import('./playground.js'), loadScreens()]);
+      return { ...module, style };
+    },
     wasm: new URL('./playground_bg.wasm', import.meta.url),
     spareMounts: [],
   },
@@ -159,7 +165,7 @@ class TsunaguDemo extends HTMLElement {
     if (!this.isConnected || this.#mount) return;
     if (bundle !== this.#bundle) return this.start(); // an attribute changed during the download
 
-    if (module.style) this.#adopt(module.style());
+    if (module.style) this.#adopt(module.style);
     this.#mountedBundle = bundle;
     this.#mount = bundle.spareMounts.pop() ?? new module.Mount(document.createElement('div'));
     // Page translators replace text nodes that Yew still references.
@@ -240,9 +246,8 @@ class TsunaguDemo extends HTMLElement {
     if (lesson === 'playground') this.#showPlayground().catch(() => {});
   }
 
-  /** The first screens of the playground are a download of their own. */
   async #showPlayground() {
-    const { screen, style } = await import('./playground-screens.js');
+    const { screen, style } = await loadScreens();
     if (this.#bundle !== bundles.playground) return;
     this.#adopt(style);
     const slot = this.#root.querySelector('slot');

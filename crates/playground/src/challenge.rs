@@ -18,12 +18,9 @@ macro_rules! challenges {
     };
 }
 
-/// The name and the source of each start without a goal: two in the default cluster, and one in each
-/// [`Scenario`], whose name it has.
-pub const FREE_PLAY: [(&str, &str); 4] = challenges!["example", "empty", "late-binding", "quorum"];
-
-/// The name and the source of the start on which a first visit opens.
-pub const INTRO: (&str, &str) = challenges!["intro"][0];
+/// The name and the source of each start without a goal. That in a [`Scenario`] has its name.
+pub const FREE_PLAY: [(&str, &str); 5] =
+    challenges!["example", "empty", "late-binding", "quorum", "intro"];
 
 /// The name and the source of each built-in challenge, in the order of the course.
 pub const CHALLENGES: [(&str, &str); 18] = challenges![
@@ -227,10 +224,10 @@ pub struct Debrief {
 pub struct Prose(Text);
 
 impl Challenge {
-    /// Returns the source of the [`INTRO`], or of one of the [`FREE_PLAY`] and the [`CHALLENGES`].
+    /// Returns the source of one of the [`FREE_PLAY`] and the [`CHALLENGES`].
     #[must_use]
     pub fn built_in(name: &str) -> Option<&'static str> {
-        let mut all = FREE_PLAY.iter().chain(&CHALLENGES).chain([&INTRO]);
+        let mut all = FREE_PLAY.iter().chain(&CHALLENGES);
         all.find(|it| it.0 == name).map(|it| it.1)
     }
 
@@ -278,6 +275,19 @@ impl Challenge {
             }
         }
         Ok(challenge)
+    }
+
+    /// Returns every step in it, and each of its files as the input that would save it.
+    pub fn inputs(&self) -> impl Iterator<Item = Input> {
+        let files = self
+            .checks
+            .iter()
+            .flat_map(|it| &it.files)
+            .chain(&self.files);
+        let steps = self.setup.iter().chain(&self.solution).chain(&self.mistake);
+        files
+            .map(|(name, text)| Input::Save(name.clone(), text.clone()))
+            .chain(steps.map(ScriptStep::input))
     }
 
     /// Runs the setup on a new cluster.

@@ -37,8 +37,7 @@ mod workspace;
 mod yaml;
 
 pub use challenge::{
-    CHALLENGES, Challenge, Check, ControlKey, Debrief, FREE_PLAY, INTRO, Prose, ScriptStep,
-    TEMPLATE, Trap,
+    CHALLENGES, Challenge, Check, ControlKey, Debrief, FREE_PLAY, Prose, ScriptStep, TEMPLATE, Trap,
 };
 pub use cluster::{Cluster, PodFile, STORAGE_CLASSES, SandboxOwner, Snapshot};
 pub use placement::{Machine, Placement};

@@ -7,7 +7,7 @@ mod permalink;
 pub mod picture;
 mod view;
 
-pub use permalink::{FORMAT_VERSION, FREE_PLAY, INTRO, Permalink, Score};
+pub use permalink::{EXAMPLE, FORMAT_VERSION, INTRO, Permalink, Score, page_file};
 pub use view::{Block, Difficulty, Entry, Listing, Progress, Status, Step, Task, View};
 
 use serde::{Deserialize, Serialize};
@@ -187,7 +187,7 @@ pub struct Update {
     pub drafts: Drafts,
     /// The encoded inputs to save.
     pub steps: Rc<str>,
-    /// Whether an input was left out, or the steps to replay were not valid.
+    /// Whether the inputs in the request were left out.
     pub is_rejected: bool,
 }
 
@@ -196,6 +196,8 @@ pub struct Update {
 pub struct Shared {
     /// The [`Permalink::start`] and the text of a challenge that the receiver does not have.
     pub challenge: Option<(String, Rc<str>)>,
+    /// The names of all files in the challenge, hidden ones too, separated by commas.
+    pub files: String,
     /// The [`Permalink::steps`].
     pub steps: String,
     /// Whether the challenge or one of the inputs writes a Secret.

@@ -1,4 +1,4 @@
-//! The fragment of a link to the playground.
+//! The links to the playground.
 
 use std::fmt;
 
@@ -9,7 +9,13 @@ pub const FORMAT_VERSION: u32 = 4;
 /// The start on which a first visit opens.
 pub const INTRO: &str = "intro";
 /// The start without a goal in the default cluster.
-pub const FREE_PLAY: &str = "example";
+pub const EXAMPLE: &str = "example";
+
+/// Returns the name of a built-in start's page, in the directory of the playground.
+#[must_use]
+pub fn page_file(start: &str) -> String {
+    format!("{start}.html")
+}
 
 /// `vVERSION.playground.START~STEPS~SCORE`, or only `START`.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]

@@ -21,6 +21,8 @@ pub struct Task {
     pub hints: Vec<String>,
     /// The inputs of the solution.
     pub solution: Vec<Input>,
+    /// Its [`View::commands`], if it solves the challenge.
+    pub par: Option<usize>,
     /// The cause, the trap, and the advice for production.
     pub debrief: Option<[String; 3]>,
     /// The original text of each file.
@@ -52,14 +54,6 @@ pub struct Listing {
     pub lesson: Option<String>,
 }
 
-impl Listing {
-    /// Returns the name of its page, in the directory of the playground.
-    #[must_use]
-    pub fn file(&self) -> String {
-        format!("{}.html", self.name)
-    }
-}
-
 /// How hard a challenge is.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
@@ -85,8 +79,6 @@ pub struct View {
     pub improves_with_time: bool,
     /// The number of commands that have changed something.
     pub commands: usize,
-    /// Once the challenge is solved, that number for its own solution.
-    pub par: Option<usize>,
     /// The index of this moment.
     pub position: usize,
     /// The highest index to seek.

@@ -8,6 +8,7 @@ mod view;
 
 pub use view::course;
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 use text::Text;
 use tsunagu_figures::terminal::storage_cluster;
@@ -19,8 +20,8 @@ use tsunagu_protocol::{
 };
 use view::clip;
 
-/// The length of an error that the page shows, in characters.
-const ERROR_LENGTH: usize = 2_000;
+/// The length of an error or a list that the page shows, in characters.
+const MESSAGE_LENGTH: usize = 2_000;
 
 /// The session of one page.
 pub struct Engine {
@@ -44,13 +45,13 @@ impl Engine {
     /// it from returning.
     pub fn respond(&mut self, request: Request, on_stage: impl Fn(usize)) -> Reply {
         self.try_respond(request, on_stage)
-            .unwrap_or_else(|error| Reply::Refused(clip(&error, ERROR_LENGTH)))
+            .unwrap_or_else(|error| Reply::Refused(clip(&error, MESSAGE_LENGTH)))
     }
 
     fn try_respond(&mut self, request: Request, on_stage: impl Fn(usize)) -> Result<Reply, String> {
         let workspace = self.workspace.as_mut().map_err(|it| it.clone());
         let checked = |error: Option<String>| {
-            Reply::Checked(error.and_then(|it| Some(clip(it.lines().next()?, ERROR_LENGTH))))
+            Reply::Checked(error.and_then(|it| Some(clip(it.lines().next()?, MESSAGE_LENGTH))))
         };
         Ok(match request {
             Request::Open(opening) => {
@@ -109,7 +110,9 @@ impl Engine {
         });
         let task = Task {
             source: self.source.clone().filter(|_| is_preview),
-            error: error.map(|it| clip(&it, ERROR_LENGTH)),
+            error: error.map(|it| clip(&it, MESSAGE_LENGTH)),
+            // A solution that never ends must stop the opening, and not the reader's last move.
+            par: session.par(),
             ..view::task(&session)
         };
         let mut is_rejected = false;
@@ -176,7 +179,13 @@ fn packed(source: &str) -> String {
 
 fn share(source: Option<&Rc<str>>, workspace: &Workspace, with_steps: bool) -> Reply {
     let link = with_steps.then(|| workspace.link());
+    let inputs = workspace.session().challenge().inputs();
+    let files = BTreeSet::from_iter(inputs.filter_map(|it| match it {
+        Input::Save(name, _) => Some(name),
+        _ => None,
+    }));
     Reply::Shared(Rc::new(Shared {
+        files: clip(&Vec::from_iter(files).join(", "), MESSAGE_LENGTH),
         challenge: source.map(|it| (packed(it), it.clone())),
         has_secret: source.is_some_and(|it| workspace.session().challenge_has_secret(it))
             || link.as_ref().is_some_and(|it| it.has_secret),

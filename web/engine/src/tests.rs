@@ -102,6 +102,18 @@ fn a_secret_is_found_however_it_is_written() {
 }
 
 #[test]
+fn sharing_names_the_files_that_the_editor_does_not_show() {
+    let start = packed(
+        "{title: a, description: b, files: {.hidden: a, deleted: a}, \
+         setup: [{file: deleted, text: b}, rm deleted], solution: [{file: fix, text: a}]}",
+    );
+    let mut engine = Engine::default();
+    assert!(engine.open(opening(&start), drop).1.files.is_empty());
+    let reply = engine.respond(Request::Share { with_steps: false }, drop);
+    assert!(matches!(reply, Reply::Shared(it) if it.files == ".hidden, deleted, fix"));
+}
+
+#[test]
 fn a_file_reverts_to_its_text_after_the_setup() {
     let start =
         packed("{title: a, description: b, files: {f: old}, setup: [{file: f, text: new}]}");

@@ -8,7 +8,7 @@ use std::sync::LazyLock;
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::template::fill;
 use tsunagu_playground::{
-    CHALLENGES, Challenge, FREE_PLAY, INTRO, Prose, ScriptStep, Session, Terminal, Workspace,
+    CHALLENGES, Challenge, FREE_PLAY, Prose, ScriptStep, Session, Terminal, Workspace,
 };
 use tsunagu_protocol::{Entry, Input, Listing, Status, Task, Update, View};
 
@@ -43,7 +43,7 @@ pub(crate) fn clip(text: &str, length: usize) -> String {
 #[must_use]
 pub fn course(lang: Lang) -> Rc<[Listing]> {
     static STARTS: LazyLock<Vec<(&str, Challenge)>> = LazyLock::new(|| {
-        let all = CHALLENGES.into_iter().chain(FREE_PLAY).chain([INTRO]);
+        let all = CHALLENGES.into_iter().chain(FREE_PLAY);
         all.map(|(name, source)| (name, Challenge::parse(source).expect(name)))
             .collect()
     });
@@ -105,7 +105,6 @@ pub(crate) fn update(workspace: &Workspace, before: &Session, is_rejected: bool)
         reasons: picture::reasons(terminal),
         improves_with_time: !progress.is_over() && session.improves_with_time(),
         commands: session.changing_commands(),
-        par: progress.is_solved().then(|| session.par()).flatten(),
         progress,
         position,
         last,

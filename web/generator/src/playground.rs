@@ -3,7 +3,7 @@
 use tsunagu_engine::{course, prerender as play};
 use tsunagu_i18n::Lang;
 use tsunagu_playground_page::{PlaygroundProps, START_SCRIPT, STYLE, prerender, showcase};
-use tsunagu_protocol::{FREE_PLAY, Permalink};
+use tsunagu_protocol::{EXAMPLE, Permalink};
 use tsunagu_site::page::App;
 use yew::{Html, html};
 
@@ -17,7 +17,7 @@ const SHOWCASE: [&str; 3] = [
 pub(crate) const APP: App = App {
     // `start.js` shows the template if the address leads to another challenge.
     view: |name, lang| html! { <>{ screen(Some(name), true, lang) }<template>{ screen(None, true, lang) }</template></> },
-    showcase: |lang| showcase(&play(FREE_PLAY, &SHOWCASE, lang).1.view, lang),
+    showcase: |lang| showcase(&play(EXAMPLE, &SHOWCASE, lang).1.view, lang),
     starts: course,
     permalink: |start, lines| {
         Permalink {
@@ -33,7 +33,7 @@ pub(crate) const APP: App = App {
 
 /// Renders the first screen of a built-in start, or else an empty one.
 pub(crate) fn screen(name: Option<&str>, is_page: bool, lang: Lang) -> Html {
-    let state = name.unwrap_or(FREE_PLAY).to_owned();
+    let state = name.unwrap_or(EXAMPLE).to_owned();
     // An embed shows any other start because its host has chosen that.
     let challenge = if is_page || state == tsunagu_protocol::INTRO {
         String::new()

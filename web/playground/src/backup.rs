@@ -85,7 +85,9 @@ pub(crate) fn Backup(PaneProps { state, dispatch }: &PaneProps) -> Html {
             </ul>
             <p role="status">{ message }</p>
             if !conflicts.is_empty() {
-                <Button action="replace" onclick={import.reform(move |()| (conflicts.clone(), Items::new()))}>{ Text::ReplaceWork.text(lang) }</Button>
+                <Button action="replace" onclick={import.reform(move |()| (conflicts.clone(), Items::new()))}>
+                    { Text::ReplaceWork.text(lang) }
+                </Button>
             }
         </div>
     }

@@ -41,6 +41,8 @@ pub(crate) fn Course(props: &PaneProps) -> Html {
             </li>
         }
     };
+    let onmake = dispatch.reform(|_| Action::Ask(Request::MakeChallenge));
+    let onload = dispatch.reform(|it| Action::Ask(Request::Pack(it)));
     html! {
         <div class="course">
             for chapter in course.chunk_by(|_, next| next.chapter.is_none()) {
@@ -56,9 +58,9 @@ pub(crate) fn Course(props: &PaneProps) -> Html {
             <div>
                 <h3>{ Text::OwnChallenges.text(lang) }</h3>
                 <ul class="actions">
-                    <li><button type="button" class="link" onclick={dispatch.reform(|_| Action::Ask(Request::MakeChallenge))}>{ Text::Make.text(lang) }</button></li>
+                    <li><button type="button" class="link" onclick={onmake}>{ Text::Make.text(lang) }</button></li>
                     <li>{ link(props, PREVIEW, Text::WriteOwn.text(lang)) }</li>
-                    <li><Upload label={Text::OpenChallenge.text(lang)} onload={dispatch.reform(|it| Action::Ask(Request::Pack(it)))} /></li>
+                    <li><Upload label={Text::OpenChallenge.text(lang)} {onload} /></li>
                 </ul>
                 <ul>{ for own }</ul>
             </div>

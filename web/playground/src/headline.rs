@@ -29,7 +29,7 @@ pub(crate) fn Headline(props: &PaneProps) -> Html {
             .find(|it| it.number == Some(number))
             .map(|it| &*it.name)
     };
-    let score = state.score().map(|it| score(it, view.par, lang));
+    let score = state.score().map(|it| score(it, state.task.par, lang));
     let (title, detail, button) = if let Some(loss) = &progress.loss {
         let detail = if state.is_intro() {
             text(Text::IntroLost)

@@ -35,7 +35,7 @@ use terminal::{Terminal, Transcript};
 use text::Text;
 use timeline::Timeline;
 use tsunagu_i18n::Lang;
-use tsunagu_protocol::{Change, FREE_PLAY, Permalink, Update, View};
+use tsunagu_protocol::{Change, EXAMPLE, Permalink, Update, View, page_file};
 use tsunagu_ui::components::{Button, Toolbar};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{FocusOptions, HtmlElement};
@@ -152,8 +152,19 @@ pub fn Playground(props: &PlaygroundProps) -> Html {
     let event = match error {
         Some(reason) => Some(json!({"type": "error", "lesson": "playground", "reason": reason})),
         None => state.is_open.then(|| {
-            let code = Permalink { start: &state.target.name, steps: state.steps(), score: None }.to_string();
-            json!({"type": "step", "lesson": "playground", "step": state.view.position, "outcome": outcome(&state.view), "state": code})
+            let code = Permalink {
+                start: &state.target.name,
+                steps: state.steps(),
+                score: None,
+            }
+            .to_string();
+            json!({
+                "type": "step",
+                "lesson": "playground",
+                "step": state.view.position,
+                "outcome": outcome(&state.view),
+                "state": code,
+            })
         }),
     };
     use_effect_with(
@@ -169,8 +180,8 @@ fn update_address(state: &State) -> Option<()> {
     document().set_title(&format!("{} — Tsunagu", state.task.title));
     let (query, link) = (window().location().search().ok()?, &state.props.state);
     let url = match state.listing() {
-        Some(it) if state.target.is_own() => format!("{}{query}", it.file()),
-        Some(it) => format!("{}{query}#{link}", it.file()),
+        Some(it) if state.target.is_own() => format!("{}{query}", page_file(&it.name)),
+        Some(it) => format!("{}{query}#{link}", page_file(&it.name)),
         None => format!("./{query}#{link}"),
     };
     window()
@@ -281,7 +292,7 @@ fn Workbench(pane: &PaneProps) -> Html {
                 <Headline ..pane.clone() />
                 { recording(view, lang) }
                 if can_choose {
-                    { course::link(pane, FREE_PLAY, Text::SkipIntro.text(lang)) }
+                    { course::link(pane, EXAMPLE, Text::SkipIntro.text(lang)) }
                 }
                 if *is_expanded { { expand } }
             </>
@@ -292,7 +303,8 @@ fn Workbench(pane: &PaneProps) -> Html {
                 <div class="lesson-header">
                     <h2>
                         if state.target.is_shared() { <small>{ Text::ByOtherMark.text(lang) }</small> }
-                        { state.listing().and_then(|it| it.number).filter(|_| can_choose).map(|it| format!("{it}. ")) }{ &state.task.title }
+                        { state.listing().and_then(|it| it.number).filter(|_| can_choose).map(|it| format!("{it}. ")) }
+                        { &state.task.title }
                     </h2>
                     if can_choose {
                         <Button action="course" pressed={state.panel == Some(Panel::Course)} onclick={toggle(Panel::Course)}>

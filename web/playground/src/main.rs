@@ -3,7 +3,7 @@
 
 use js_sys::{Function, JSON, Reflect};
 use tsunagu_i18n::Lang;
-use tsunagu_playground_page::{Playground, PlaygroundProps, STYLE};
+use tsunagu_playground_page::{Playground, PlaygroundProps};
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
 use yew::{AppHandle, Callback, Renderer};
@@ -58,13 +58,6 @@ impl Mount {
             app.destroy();
         }
     }
-}
-
-/// Returns the CSS that the playground needs in addition to that of the figures.
-#[wasm_bindgen]
-#[must_use]
-pub fn style() -> String {
-    STYLE.into()
 }
 
 fn main() {

@@ -89,8 +89,8 @@ pub(crate) fn Share(
     html! {
         <div class="popup">
             <p role="alert">{ message }</p>
-            if state.is_preview() && !state.task.files.is_empty() {
-                <p>{ Text::Includes.text(lang) }{ Vec::from_iter(state.task.files.keys().cloned()).join(", ") }</p>
+            if state.is_preview() && !shared.files.is_empty() {
+                <p>{ Text::Includes.text(lang) }{ &shared.files }</p>
             }
             if is_copied.is_some() {
                 <input readonly=true value={url} aria-label={Label::CopyManually.text(lang)} />
@@ -114,10 +114,11 @@ pub(crate) fn share_button(PaneProps { state, dispatch }: &PaneProps) -> Html {
 #[component]
 pub(crate) fn ConfirmReset(PaneProps { state, dispatch }: &PaneProps) -> Html {
     let lang = state.props.lang;
+    let onreset = dispatch.reform(|()| Action::Change(Change::Seek(0)));
     html! {
         <div class="popup">
             <p role="alert">{ Text::ResetWarning.text(lang) }</p>
-            <Button action="confirm-reset" onclick={dispatch.reform(|()| Action::Change(Change::Seek(0)))}>{ Label::Reset.text(lang) }</Button>
+            <Button action="confirm-reset" onclick={onreset}>{ Label::Reset.text(lang) }</Button>
             <Button action="close" onclick={dispatch.reform(|()| Action::Toggle(Panel::Reset))}>{ Text::Cancel.text(lang) }</Button>
         </div>
     }

@@ -63,6 +63,8 @@ pub(crate) struct State {
     pub(crate) error: Option<String>,
     /// Why there is no engine.
     pub(crate) load_error: Option<String>,
+    /// Whether the engine has every saved step. Otherwise they stay until a command changes something.
+    is_restored: bool,
     /// Whether the browser has stored the last change.
     pub(crate) is_saved: bool,
     pub(crate) panel: Option<Panel>,
@@ -141,6 +143,7 @@ impl State {
             shared: None,
             error: None,
             load_error: None,
+            is_restored: true,
             is_saved: true,
             panel: None,
             pane: Pane::Task,
@@ -201,9 +204,10 @@ impl State {
         } else {
             Start::Named(self.target.name.clone())
         };
+        self.is_restored = self.work.stop_at.is_none();
         let mut steps = self.steps().clone();
         if !self.work.steps.is_empty() && self.work.version != FORMAT_VERSION {
-            steps = Rc::default();
+            (steps, self.is_restored) = (Rc::default(), false);
             self.report(Text::NotRestored);
         }
         if self

@@ -83,7 +83,9 @@ pub(crate) fn Task(props: &PaneProps) -> Html {
             }
             { hints(props, &reasons) }
             if has_begun && task.checks.is_empty() && state.can_choose() && !state.is_preview() {
-                <Button action="make" onclick={dispatch.reform(|()| Action::Ask(Request::MakeChallenge))}>{ Text::Make.text(lang) }</Button>
+                <Button action="make" onclick={dispatch.reform(|()| Action::Ask(Request::MakeChallenge))}>
+                    { Text::Make.text(lang) }
+                </Button>
             }
         </div>
     }

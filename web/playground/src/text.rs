@@ -12,8 +12,8 @@ tsunagu_i18n::texts! {
         InvalidLink: "リンクが壊れているか大きすぎるため、開けなかった。", "The link is damaged or too large, so it was not opened.";
         OtherVersion: "このリンクは別のバージョンで作られたため、開けなかった。", "The link was made by another version of the playground, so it was not opened.";
         NotRestored:
-            "保存されていた操作を再生できなかった。編集したファイルと、↑ の履歴は残っている。",
-            "Your saved commands could not be replayed. Your edited files are kept, and ↑ still recalls the commands.";
+            "保存されていた操作を再生できなかった。何かを変更すると上書きされる。編集したファイルと、↑ の履歴は残る。",
+            "Your saved commands could not be replayed, and your next change replaces them. Your edited files are kept, and ↑ still recalls the commands.";
         NotSaved:
             "ブラウザのストレージが使えないか満杯のため、ページを閉じると作業内容が消える。残すにはリンクをコピーしよう。",
             "The browser's storage is blocked or full, so your work ends with this page. Copy a link to keep it.";
@@ -57,7 +57,9 @@ tsunagu_i18n::texts! {
             "最後の「プレビュー」より後の変更は含まれない。",
             "Your changes since the last Preview are not included.";
         Download: "ファイルに保存", "Save as a file";
-        Includes: "含まれるファイル: ", "Its files: ";
+        Includes:
+            "コマンドのほかに、次のファイルを含む: ",
+            "Besides your commands, it contains these files: ";
         Share: "共有", "Share";
         LinkIncomplete: "リンクには、エディターの変更の一部が入らなかった。ファイルは別に保存しよう。", "Some changes in the editor did not fit into the link. Save those files separately.";
         HasSecret:

@@ -11,7 +11,7 @@ use tsunagu_figures::prerender::render;
 use tsunagu_figures::style::{minify, stylesheet};
 use tsunagu_figures::{BUNDLES, Bundle, CHAPTER, CLUSTER};
 use tsunagu_i18n::Lang;
-use tsunagu_protocol::{INTRO, Listing};
+use tsunagu_protocol::{INTRO, Listing, page_file};
 use tsunagu_ui::style::PAGE_STYLE;
 use yew::prelude::*;
 
@@ -83,7 +83,7 @@ impl<'a> Page<'a> {
             Page::Lesson(index) => paths::lesson(LESSONS[index].slug, lang),
             Page::Rules => paths::rules(lang),
             Page::Playground(start) => {
-                paths::playground(lang) + &start.map(Listing::file).unwrap_or_default()
+                paths::playground(lang) + &start.map(|it| page_file(&it.name)).unwrap_or_default()
             }
         }
     }

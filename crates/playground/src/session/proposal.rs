@@ -160,7 +160,7 @@ fn write_check(cluster: &Cluster, lang: Lang) -> Option<Proposal> {
     let commands = BTreeSet::from_iter(mounts.map(|(target, mount)| {
         format!(
             "kubectl exec {target} -- dd if=/dev/zero of={} bs=64k count=1",
-            path_in(mount, "probe")
+            path_in(mount, ".write-check")
         )
     }));
     (!commands.is_empty()).then(|| Proposal {

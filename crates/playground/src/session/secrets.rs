@@ -3,7 +3,7 @@
 
 use super::Session;
 use crate::store::{Kind, Object};
-use crate::{Input, ScriptStep, Terminal};
+use crate::{Input, Terminal};
 
 impl Session {
     /// Returns whether one of the inputs writes a Secret.
@@ -20,22 +20,8 @@ impl Session {
     /// folded or escaped a command.
     #[must_use]
     pub fn challenge_has_secret(&self, source: &str) -> bool {
-        let challenge = self.challenge();
-        let steps = [&challenge.setup, &challenge.solution, &challenge.mistake]
-            .into_iter()
-            .flatten();
-        let files = challenge
-            .checks
-            .iter()
-            .flat_map(|it| &it.files)
-            .chain(&challenge.files);
-        let saves = files.map(|(name, text)| Input::Save(name.clone(), text.clone()));
-        mention_secret(
-            steps
-                .map(ScriptStep::input)
-                .chain(saves)
-                .chain([Input::Run(source.into())]),
-        ) || secrets(&self.start).next().is_some()
+        mention_secret(self.challenge.inputs().chain([Input::Run(source.into())]))
+            || secrets(&self.start).next().is_some()
     }
 }
 

@@ -11,7 +11,7 @@ checks:
     kubectl rollout status statefulset/db --timeout=1s
     test "$(kubectl get statefulset/db -o jsonpath='{.status.readyReplicas}')" -ge 1
 - text: The pods can write to their volumes.
-  command: kubectl exec db-0 -- dd if=/dev/zero of=/data/probe bs=64k count=1
+  command: kubectl exec db-0 -- dd if=/dev/zero of=/data/.write-check bs=64k count=1
 - text: "`orders.txt` survives, and its pod can read it."
   command: kubectl exec db-0 -- cat /data/orders.txt
   prints:

@@ -140,6 +140,7 @@ impl State {
 
     fn opened(&mut self, task: Rc<Task>, update: Update) {
         if update.is_rejected {
+            self.is_restored = false;
             self.report(if self.work.steps.is_empty() {
                 Text::InvalidLink
             } else {
@@ -184,9 +185,8 @@ impl State {
 
     fn changed(&mut self, input: Option<Input>, update: Update) {
         let (before, files) = (self.view.clone(), self.files.clone());
-        // The steps that were not replayed stay until a command changes something.
-        if self.work.stop_at.is_none() || input.is_some() && update.view.commands > before.commands
-        {
+        self.is_restored |= input.is_some() && update.view.commands > before.commands;
+        if self.is_restored {
             (self.work.version, self.work.steps, self.work.stop_at) =
                 (FORMAT_VERSION, update.steps.clone(), None);
         }

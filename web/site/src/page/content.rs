@@ -8,7 +8,7 @@ use crate::{SiteText, paths};
 use tsunagu_figures::{CLUSTER, node_failure, pv_binding, reclaim, rollout, volumes};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::template::fill;
-use tsunagu_protocol::Listing;
+use tsunagu_protocol::{Listing, page_file};
 use tsunagu_ui::{ARROW, inline_code, unbroken};
 use yew::prelude::*;
 
@@ -82,8 +82,8 @@ pub(super) fn lesson(index: usize, app: Option<App>, challenges: &[Listing], lan
             <p class="position">{ position }</p>
             { heading(lesson.title(lang)) }
             { body }
-            if let Some(it @ Listing { name, title, .. }) = challenge_of(lesson, challenges) {
-                <a class="next-lesson" href={format!("{playground}{}", it.file())}>
+            if let Some(Listing { name, title, .. }) = challenge_of(lesson, challenges) {
+                <a class="next-lesson" href={format!("{playground}{}", page_file(name))}>
                     <small>{ SiteText::Challenge.text(lang) }{ solved_mark(name, lang) }</small>
                     <strong>{ title }{ ARROW }</strong>
                 </a>
@@ -92,7 +92,7 @@ pub(super) fn lesson(index: usize, app: Option<App>, challenges: &[Listing], lan
                 // `start.js` adds the state of the figure to this link.
                 <p class="start"><a href={playground} data-keeps-state="">{ SiteText::ContinueInPlayground.text(lang) }{ ARROW }</a></p>
             } else {
-                <p class="start"><a href={format!("{playground}{scenario}.html")}>{ SiteText::TryPlayground.text(lang) }{ ARROW }</a></p>
+                <p class="start"><a href={playground + &page_file(scenario)}>{ SiteText::TryPlayground.text(lang) }{ ARROW }</a></p>
             }
             if let Some(next) = LESSONS.get(index + 1) {
                 <a class="next-lesson" href={format!("{TO_ROOT}{}", paths::lesson(next.slug, lang))}>
@@ -219,8 +219,8 @@ fn playground_section(
                 <p class="start"><a href={href.clone()}>{ SiteText::TryPlayground.text(lang) }{ ARROW }</a></p>
             </div>
             <ol>
-                for it @ Listing { name, title, .. } in challenges {
-                    <li><a href={format!("{href}{}", it.file())}>{ title }{ solved_mark(name, lang) }</a></li>
+                for Listing { name, title, .. } in challenges {
+                    <li><a href={format!("{href}{}", page_file(name))}>{ title }{ solved_mark(name, lang) }</a></li>
                 }
             </ol>
         </section>
