@@ -1,6 +1,7 @@
 // Nothing that is typed in the playground is lost.
 import assert from 'node:assert/strict';
 import { ready, site, test } from './harness.mjs';
+import { host } from './setup.mjs';
 import {
   SETTLED,
   at,
@@ -162,6 +163,9 @@ test(
     assert.match(await transcript(page), /can't open '<img src=x>'/);
     await page.goto(site().url + link(Array(600).fill('ls')));
     await page.getByText('damaged or too large').waitFor();
+    await type(page, 'echo kept');
+    await reload(page);
+    assert.match(await transcript(page), /kept/);
     await page.goto(site().url + link(['ls'], 99));
     await page.getByText('another version').waitFor();
   },
@@ -183,11 +187,30 @@ for (const [name, damage] of [
     await click(page, 'undo');
     await type(page, 'kubectl get pods');
     assert.equal((await saved()).steps, work.steps);
+    assert.match(await page.locator('.notices').innerText(), /your next change replaces them/);
 
     for (const line of ['kubectl cordon node-c', 'echo later']) await type(page, line);
     await page.reload();
     assert.match(await transcript(page), /node-c cordoned[^]*later/);
   });
+
+test(
+  'the host is told the state on the screen, not the commands that were not replayed',
+  { url: host('steps.html', '<tsunagu-demo state="v4.playground.example"></tsunagu-demo>') },
+  async ({ page }) => {
+    await type(page, 'kubectl cordon node-b');
+    await page.addInitScript(() => {
+      const key = 'tsunagu.playground.work.example';
+      localStorage[key] = JSON.stringify({ ...JSON.parse(localStorage[key]), version: 1 });
+      addEventListener('tsunagu:step', event => (window.code = event.detail.state));
+    });
+    await reload(page);
+    assert.equal(await page.evaluate('code'), 'v4.playground.example');
+    await type(page, 'echo now');
+    await page.goto(site().url + at(await page.evaluate('code')).url);
+    assert.match(await transcript(page), /echo now/);
+  },
+);
 
 test('a second tab continues the work of the first', at('example'), async ({ page, context }) => {
   const other = await context.newPage();

@@ -112,7 +112,7 @@ impl Engine {
             source: self.source.clone().filter(|_| is_preview),
             error: error.map(|it| clip(&it, MESSAGE_LENGTH)),
             // A solution that never ends must stop the opening, and not the reader's last move.
-            par: session.par(),
+            par: if is_preview { None } else { session.par() },
             ..view::task(&session)
         };
         let mut is_rejected = false;

@@ -154,7 +154,7 @@ pub fn Playground(props: &PlaygroundProps) -> Html {
         None => state.is_open.then(|| {
             let code = Permalink {
                 start: &state.target.name,
-                steps: state.steps(),
+                steps: &state.steps,
                 score: None,
             }
             .to_string();
@@ -416,6 +416,10 @@ fn notices(PaneProps { state, dispatch }: &PaneProps) -> Html {
     let conditions = [
         (state.view.is_full, Text::Full),
         (!state.is_saved, Text::NotSaved),
+        (
+            !state.is_restored && state.work.stop_at.is_none(),
+            Text::NotRestored,
+        ),
     ];
     let texts = conditions
         .into_iter()

@@ -48,10 +48,12 @@ pub(crate) struct State {
     pub(crate) target: Target,
     pub(crate) work: Work,
     pub(crate) queue: Queue,
-    /// Whether the next three fields are those of the target. Until then they are empty.
+    /// Whether the next four fields are those of the target. Until then they are empty.
     pub(crate) is_open: bool,
     pub(crate) task: Rc<Task>,
     pub(crate) view: Rc<View>,
+    /// The encoded inputs that lead to the view.
+    pub(crate) steps: Rc<str>,
     pub(crate) files: BTreeMap<String, Rc<str>>,
     /// The last line that the engine has completed, and the words for it.
     pub(crate) completions: Rc<(String, Rc<[String]>)>,
@@ -64,7 +66,7 @@ pub(crate) struct State {
     /// Why there is no engine.
     pub(crate) load_error: Option<String>,
     /// Whether the engine has every saved step. Otherwise they stay until a command changes something.
-    is_restored: bool,
+    pub(crate) is_restored: bool,
     /// Whether the browser has stored the last change.
     pub(crate) is_saved: bool,
     pub(crate) panel: Option<Panel>,
@@ -137,6 +139,7 @@ impl State {
             is_open: false,
             task: Rc::default(),
             view: Rc::default(),
+            steps: Rc::default(),
             files: BTreeMap::new(),
             completions: Rc::default(),
             problem: None,
@@ -173,8 +176,8 @@ impl State {
                 course: self.task.course.clone(),
                 ..Task::default()
             });
-            (self.is_open, self.view, self.files, self.offers, self.panel) = Default::default();
-            self.pane = Pane::Task;
+            (self.is_open, self.view, self.steps, self.files) = Default::default();
+            (self.offers, self.panel, self.pane) = (Rc::default(), None, Pane::Task);
             self.file = if self.is_preview() {
                 SOURCE
             } else {
@@ -205,11 +208,14 @@ impl State {
             Start::Named(self.target.name.clone())
         };
         self.is_restored = self.work.stop_at.is_none();
-        let mut steps = self.steps().clone();
-        if !self.work.steps.is_empty() && self.work.version != FORMAT_VERSION {
-            (steps, self.is_restored) = (Rc::default(), false);
-            self.report(Text::NotRestored);
-        }
+        let steps = if self.work.steps.is_empty() {
+            self.target.steps.clone()
+        } else if self.work.version == FORMAT_VERSION {
+            self.work.steps.clone()
+        } else {
+            self.is_restored = false;
+            Rc::default()
+        };
         if self
             .queue
             .has(|it| matches!(it, Request::Change(Change::Input(_))))
@@ -226,14 +232,6 @@ impl State {
             drafts: self.work.drafts.clone(),
             stop_at: self.work.stop_at,
         }));
-    }
-
-    pub(crate) fn steps(&self) -> &Rc<str> {
-        if self.work.steps.is_empty() {
-            &self.target.steps
-        } else {
-            &self.work.steps
-        }
     }
 
     pub(crate) fn text(&self, text: Text) -> &'static str {

@@ -140,12 +140,11 @@ impl State {
 
     fn opened(&mut self, task: Rc<Task>, update: Update) {
         if update.is_rejected {
-            self.is_restored = false;
-            self.report(if self.work.steps.is_empty() {
-                Text::InvalidLink
+            if self.work.steps.is_empty() {
+                self.report(Text::InvalidLink);
             } else {
-                Text::NotRestored
-            });
+                self.is_restored = false;
+            }
         }
         if let Some(text) = &task.source {
             let source = self.work.source.get_or_insert_with(|| Source::new(text));
@@ -170,6 +169,7 @@ impl State {
             view,
             mut files,
             mut drafts,
+            steps,
             ..
         }: Update,
     ) {
@@ -180,6 +180,7 @@ impl State {
             }
         }
         self.revision += usize::from(files != self.files);
+        self.steps = if view.last == 0 { Rc::default() } else { steps };
         (self.view, self.files, self.work.drafts) = (view, files, drafts);
     }
 
