@@ -16,6 +16,9 @@ import {
   type,
 } from './playground.mjs';
 
+const embedded = {
+  url: host('steps.html', '<tsunagu-demo state="v4.playground.example"></tsunagu-demo>'),
+};
 const transcript = page => page.locator(`${SETTLED} .output`).innerText();
 
 async function typeInEditor(page, text) {
@@ -196,7 +199,7 @@ for (const [name, damage] of [
 
 test(
   'the host is told the state on the screen, not the commands that were not replayed',
-  { url: host('steps.html', '<tsunagu-demo state="v4.playground.example"></tsunagu-demo>') },
+  embedded,
   async ({ page }) => {
     await type(page, 'kubectl cordon node-b');
     await page.addInitScript(() => {
@@ -209,6 +212,19 @@ test(
     await type(page, 'echo now');
     await page.goto(site().url + at(await page.evaluate('code')).url);
     assert.match(await transcript(page), /echo now/);
+  },
+);
+
+test(
+  'a host that writes the state back does not move the work elsewhere',
+  embedded,
+  async ({ page }) => {
+    await page.evaluate(() =>
+      addEventListener('tsunagu:step', it => it.target.setAttribute('state', it.detail.state)),
+    );
+    for (const line of ['echo one', 'echo two']) await type(page, line);
+    await reload(page);
+    assert.match(await transcript(page), /one[^]*two/);
   },
 );
 

@@ -100,6 +100,7 @@ class TsunaguDemo extends HTMLElement {
   #mount;
   #mountedBundle;
   #link = ''; // the last permalink in the host page's URL
+  #shownState; // the permalink in the last step event
   #stopRecording; // set while the prerendered markup accepts input
 
   constructor() {
@@ -143,7 +144,8 @@ class TsunaguDemo extends HTMLElement {
       this.#showPrerendered(name === 'lesson' ? [] : this.#takeInput());
       viewportObserver.observe(this); // the previous download may have failed
     } else if (this.#bundle === this.#mountedBundle) {
-      this.#showLesson();
+      // A host may write the state of each step back, which must not restart the figure.
+      if (name !== 'state' || newValue !== this.#shownState) this.#showLesson();
     } else {
       // The new figure is in another bundle, so start over as a newly connected element.
       this.#unmount();
@@ -255,9 +257,11 @@ class TsunaguDemo extends HTMLElement {
   }
 
   #showLesson() {
+    this.#shownState = undefined;
     this.#mount.show(this.#attributes, ({ type, ...detail }) => {
       whenReleased(this.#root, () => {
         if (type === 'ready') this.#reveal();
+        if (type === 'step') this.#shownState = detail.state;
         this.#emit(type, detail);
       });
     });
