@@ -46,7 +46,7 @@ export const launch = () =>
 const hostPage = (body, head = '') => `<!doctype html>
 <html lang="ja"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
 <title>host</title>
-<style>:root{color-scheme:light dark} body{max-width:688px;margin:0 auto} tsunagu-demo{display:block;min-height:200px}</style>${head}
+<style>:root{color-scheme:light dark} body{max-width:688px;margin:0 auto;font-family:system-ui,sans-serif} tsunagu-demo{display:block;min-height:200px}</style>${head}
 <script type="module" src="/tsunagu/tsunagu.js"></script></head><body>${body}</body></html>`;
 
 const fallback = '<p class="fallback">fallback</p>';

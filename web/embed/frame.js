@@ -5,6 +5,8 @@ import './tsunagu.js';
 const demo = document.createElement('tsunagu-demo');
 for (const [name, value] of new URLSearchParams(location.search)) demo.setAttribute(name, value);
 document.body.style.margin = demo.style.margin = 0;
+// The font of the parent page does not reach into a frame.
+document.body.style.fontFamily = 'system-ui, sans-serif';
 document.body.append(demo);
 
 new ResizeObserver(() => {
