@@ -98,12 +98,11 @@ test(
 );
 
 test(
-  'the verdict and the log have ARIA roles from the start, and no button is disabled',
+  'the verdict has its ARIA role from the start, and no button is disabled',
   { url: targets.page },
   async ({ page }) => {
     const figure = lesson(page);
     assert.equal(await figure.find('[data-role="verdict"]').getAttribute('role'), 'status');
-    assert.equal(await figure.find('[data-role="log"]').getAttribute('role'), 'log');
     assert.equal(await figure.find('button[disabled]').count(), 0);
     assert.equal(await figure.find('button:not([type="button"])').count(), 0);
   },

@@ -196,7 +196,7 @@ test(
     const demo = lesson(page);
     for (const node of ['node-a', 'node-b'])
       for (const action of ['attach', 'mount']) await demo.clickOnNode(node, action);
-    for (const action of ['undo', 'redo', 'detach', 'force-detach', 'reset'])
+    for (const action of ['undo', 'detach', 'force-detach', 'reset'])
       await demo.clickAction(action);
     assert.equal(await hostState(), before);
     assert.equal(
@@ -293,5 +293,18 @@ test(
     );
     assert.ok(after.nodes <= before.nodes + 10, `nodes ${before.nodes} -> ${after.nodes}`);
     assert.equal(after.memory, before.memory, 'wasm memory');
+  },
+);
+
+test(
+  "a figure takes its host's font, but not the size",
+  { url: host('font.html', `<div style="font: italic 700 30px Georgia, serif">${demo()}</div>`) },
+  async ({ page }) => {
+    const fontOf = selector =>
+      lesson(page)
+        .find(selector)
+        .evaluate(element => getComputedStyle(element).font);
+    assert.equal(await fontOf('.verdict p'), '14px / 20px Georgia, serif');
+    assert.equal(await fontOf('[data-action="detach"]'), '500 14px / 20px Georgia, serif');
   },
 );

@@ -75,6 +75,17 @@ for (const lang of ['ja', 'en']) {
 }
 
 test(
+  'volumes: three pods fit on a node in the column of a 320 px book',
+  { url: '/one.html', viewport: { width: 272, height: 900 }, reducedMotion: 'reduce' },
+  async ({ page }) => {
+    const demo = lesson(page);
+    await runActions(demo, 'attach node-a, mount node-a, mount node-a, mount node-a');
+    assert.equal(await demo.find('[data-pod]:not(.visually-hidden)').count(), 3);
+    assert.deepEqual(await demo.root.evaluate(layoutProblems), []);
+  },
+);
+
+test(
   "in a 624 px column, the playground's title has at most two lines, and a gap follows it",
   {
     url: host(

@@ -11,8 +11,6 @@ texts! {
     pub enum Punctuation {
         /// Separates two sentences.
         Space: "", " ";
-        /// Separates two events on one line.
-        Semicolon: "。", "; ";
         /// Separates the names in a list.
         Comma: "、", ", ";
         /// Precedes the last name in a list.

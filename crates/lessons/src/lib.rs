@@ -6,15 +6,14 @@
 //!
 //! ```
 //! use tsunagu_i18n::Lang;
-//! use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings, UserAction, text};
+//! use tsunagu_lessons::volumes::{NODE_A, NODE_B, Scene, Session, UserAction, text};
 //!
-//! let actions = [UserAction::Attach(NODE_A), UserAction::Attach(NODE_B)];
-//! let timeline = UserAction::replay(Settings::default(), actions);
-//! let step = timeline.last().expect("two steps were applied");
-//! let rejection = step.rejection().expect("the volume is attached to node-a");
+//! let mut demo = Session::opening(Scene::Full);
+//! demo.apply(UserAction::Attach(NODE_A));
+//! demo.apply(UserAction::Attach(NODE_B));
 //! assert_eq!(
-//!     text::rejection(timeline.now(), rejection, Lang::En),
-//!     "node-b cannot attach pv-1: node-a has it, and ReadWriteOnce allows only one node."
+//!     text::verdict(demo.cluster(), Lang::En).summary,
+//!     "node-b cannot attach pv-1 while node-a has it (Multi-Attach error)."
 //! );
 //! ```
 #![no_std]

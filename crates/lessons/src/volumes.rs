@@ -8,6 +8,6 @@ pub mod text;
 pub mod to_cluster;
 
 pub use cluster::Cluster;
-pub use demo::{History, NODE_A, NODE_B, Settings, UserAction, latest_claim};
+pub use demo::{History, NODE_A, NODE_B, Setting, Settings, UserAction, latest_claim};
 pub use scene::Scene;
 pub use session::Session;

@@ -150,17 +150,8 @@ fn fix_for_a_bare_pod_deletes_it_instead_of_scaling_down() {
 #[test]
 fn volumes_is_diagnosed_at_every_step() {
     for HintStep { code, outcome } in (figures::volumes::FIGURE.hints)("") {
-        let session = Session::parse_permalink(Scene::Full, body(&code)).unwrap();
-        let is_single_pod = session.cluster().settings.mode == AccessMode::ReadWriteOncePod;
-        let is_unused = session
-            .cluster()
-            .volume()
-            .is_some_and(|it| it.mount_count() == 0);
         let expected = match outcome {
-            // A cluster is about to detach a volume that no pod uses.
-            "attached-elsewhere" if is_unused => Cause::SlowButNormal,
-            "attached-elsewhere" if !is_single_pod => Cause::HeldByRunningPod,
-            "attached-elsewhere" | "single-pod-only" => Cause::ReadWriteOncePodInUse,
+            "attached-elsewhere" => Cause::HeldByRunningPod,
             "zone-mismatch" => Cause::ZoneConflict,
             _ => Cause::Healthy,
         };

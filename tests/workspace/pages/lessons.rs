@@ -59,7 +59,6 @@ fn volumes_lesson_renders_every_control() {
     for action in [
         "reset",
         "undo",
-        "redo",
         "copy-link",
         "unmount-all",
         "detach",
@@ -70,7 +69,7 @@ fn volumes_lesson_renders_every_control() {
     for action in ["attach", "mount"] {
         assert_eq!(count(&html, "data-action", action), 2, "{action}");
     }
-    for role in ["badge", "verdict", "log"] {
+    for role in ["badge", "verdict"] {
         assert_eq!(count(&html, "data-role", role), 1, "{role}");
     }
     for node in ["node-a", "node-b"] {

@@ -21,7 +21,7 @@ const CLAIMS: &[(&str, &[&str])] = &[
         &["FailedAttachVolume Multi-Attach", "! FailedScheduling"],
     ),
     (
-        "(FailedScheduling)",
+        "No other pod can use",
         &["Warning FailedScheduling", "0/1 Pending", "! Multi-Attach"],
     ),
     (
@@ -29,22 +29,20 @@ const CLAIMS: &[(&str, &[&str])] = &[
         &["0/1 ContainerCreating", "Multi-Attach"],
     ),
     (
-        "and node-b is in zone-b",
+        "cannot use pv-1, which is in",
         &["FailedScheduling", "0/1 Pending", "! Multi-Attach"],
     ),
     ("There is no PVC", &["! data"]),
-    ("was provisioned for PVC data", &["data Bound"]),
+    ("was provisioned for the PVC", &["data Bound"]),
     (
         "waiting for its first pod",
         &["data Pending", "volumeBindingMode: WaitForFirstConsumer"],
     ),
     ("pv-1 is not attached", &["! pv-1 true", "! Running"]),
-    ("No pod uses pv-1", &["! Running", "! Terminating"]),
-    ("No pod mounts it", &["pv-1 true", "! Running"]),
-    (
-        "on node-a uses pv-1",
-        &["Running node-a", "pv-1 node-a true"],
-    ),
+    ("pv-1 was unmounted", &["! Running", "! Terminating"]),
+    ("No pod sees it", &["pv-1 true", "! Running"]),
+    ("on node-a uses pv-1", &["Running node-a"]),
+    ("has written an order", &["pv-1 true"]),
     ("on node-b uses pv-1", &["Running node-b"]),
     (
         "2 pods on node-a share",
@@ -54,12 +52,12 @@ const CLAIMS: &[(&str, &[&str])] = &[
         "on node-a and node-b share",
         &["Running node-a", "Running node-b"],
     ),
-    ("still uses it", &["1/1 Running"]),
+    ("still mounted in", &["1/1 Running"]),
     (
         "until the volume is detached",
         &["0/1 ContainerCreating", "Multi-Attach"],
     ),
-    ("started by itself", &["1/1 Running", "! Multi-Attach"]),
+    ("start by themselves", &["1/1 Running", "! Multi-Attach"]),
     (
         "is not scheduled",
         &["0/1 Pending", "FailedScheduling", "! Multi-Attach"],

@@ -24,13 +24,13 @@ pub(crate) use clock::Clock;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use demo::Demo;
 pub(crate) use drag::NewPod;
-pub(crate) use frame::{failure_view, frame, transcript, verdict_view};
+pub(crate) use frame::{failure_view, frame, transcript, verdict_view, verdict_with_fold};
 pub(crate) use hint::{Hint, Instruction};
 pub use scrubber::{Scrubber, ScrubberProps};
 pub(crate) use settings::{SettingChoices, SettingOption};
-pub(crate) use state::{Action, Context, State, View};
 #[cfg(test)]
-pub(crate) use state::{Playback, Tool};
+pub(crate) use state::{Action, Playback, Tool};
+pub(crate) use state::{Context, State, View};
 
 use serde::Serialize;
 use tsunagu_i18n::Lang;

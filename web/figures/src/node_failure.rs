@@ -185,8 +185,7 @@ impl State for NodeFailure {
         question.text(lang)
     }
 
-    fn hint(&self, question: Question, lang: Lang) -> Hint<Click> {
-        use Instruction::{BackTo, Choose};
+    fn hint(&self, question: Question, lang: Lang) -> Option<Hint<Click>> {
         let outage = self.choices.outage;
         let with_fix = |fix| Outage { fix, ..QUIZ };
         let Outage {
@@ -198,7 +197,7 @@ impl State for NodeFailure {
         } = match question {
             // The quiz highlights all of its answers, so as not to reveal the right one.
             Question::Guess => {
-                return Instruction::Guess.hint(Click::Guess(Guess::Never), "");
+                return Some(Instruction::Guess.hint(Click::Guess(Guess::Never), ""));
             }
             Question::ForceDelete => with_fix(Fix::ForceDelete),
             Question::Taint => with_fix(Fix::Taint),
@@ -212,30 +211,27 @@ impl State for NodeFailure {
                 ..QUIZ
             },
         };
-        let (instruction, next, label) = if outage.failure != failure {
-            let instruction = if failure == QUIZ.failure {
-                BackTo
-            } else {
-                Choose
-            };
-            (
-                instruction,
-                Outage { failure, ..outage },
-                messages::failure_label(failure).text(lang),
-            )
+        // The figure opens with the settings of the quiz.
+        let would_go_back = (outage.failure != failure && failure == QUIZ.failure)
+            || (outage.fix != fix && fix == QUIZ.fix)
+            || (outage.workload != workload && workload == QUIZ.workload)
+            || (outage.shared != shared && shared == QUIZ.shared);
+        if would_go_back {
+            return None;
+        }
+        let (next, label) = if outage.failure != failure {
+            let label = messages::failure_label(failure).text(lang);
+            (Outage { failure, ..outage }, label)
         } else if outage.fix != fix {
-            (
-                Choose,
-                Outage { fix, ..outage },
-                messages::fix_label(fix, failure).text(lang),
-            )
+            let label = messages::fix_label(fix, failure).text(lang);
+            (Outage { fix, ..outage }, label)
         } else if outage.workload != workload {
-            (Choose, Outage { workload, ..outage }, workload.as_str())
+            (Outage { workload, ..outage }, workload.as_str())
         } else {
             let next = Outage { shared, ..outage };
-            (Choose, next, settings::access_mode(next).as_str())
+            (next, settings::access_mode(next).as_str())
         };
-        instruction.hint(Click::Select(next), label)
+        Some(Instruction::Choose.hint(Click::Select(next), label))
     }
 
     fn view(&self, context: &Context<Click>) -> View {

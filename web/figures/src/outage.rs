@@ -197,7 +197,7 @@ impl State for Outage {
         question.text(lang)
     }
 
-    fn hint(&self, question: Question, lang: Lang) -> Hint<UserAction> {
+    fn hint(&self, question: Question, lang: Lang) -> Option<Hint<UserAction>> {
         let scenario = self.scenario();
         let (example, domain) = match question {
             Question::OnlyQuorum => (Example::TwoSites, "hv-a"),
@@ -206,13 +206,13 @@ impl State for Outage {
             Question::ThreeSites => (Example::ThreeSites, "site-a"),
             Question::NoService => (Example::TwoSites, "lb-a"),
         };
-        if scenario.example == example {
-            Instruction::Click.hint(UserAction::ToggleFailure(domain), domain)
-        } else {
-            Instruction::Choose.hint(
+        match (scenario.example, example) {
+            (Example::TwoSites, Example::ThreeSites) => Some(Instruction::Choose.hint(
                 UserAction::SelectExample(example),
                 example_label(example).text(lang),
-            )
+            )),
+            (Example::ThreeSites, Example::TwoSites) => None,
+            _ => Some(Instruction::Click.hint(UserAction::ToggleFailure(domain), domain)),
         }
     }
 

@@ -153,7 +153,7 @@ impl State for PvBinding {
         question.text(lang)
     }
 
-    fn hint(&self, question: Question, lang: Lang) -> Hint<UserAction> {
+    fn hint(&self, question: Question, lang: Lang) -> Option<Hint<UserAction>> {
         let size = |size: &str| UserAction::SetSize(size.into());
         let mode = |mode: AccessMode| UserAction::SetAccessMode(mode as usize);
         let set = |field: Field, value| {
@@ -162,38 +162,36 @@ impl State for PvBinding {
         };
         let [now, later] = ["Immediate", "WaitForFirstConsumer"].map(|it| set(Field::Binding, it));
         let (once, manual) = (mode(AccessMode::ReadWriteOnce), set(Field::Class, "manual"));
-        let needed = match question {
-            Question::ExactSize => vec![size("10G")],
-            Question::TooSmall => vec![size("10Gi")],
-            Question::Provisioned => vec![set(Field::Class, "")],
-            Question::NoClass => vec![set(Field::Class, "\"\"")],
-            Question::WrongNode => vec![now, set(Field::Node, "node-b")],
-            Question::RightNode => vec![later, set(Field::Node, "node-b")],
-            Question::Outranked => {
-                vec![size("10Gi"), once, manual, now, UserAction::CheckVolume(2)]
-            }
-            Question::SizeOnly => vec![size("10Gi"), once, manual, later],
-            Question::Unsupported => vec![
-                size("10Gi"),
-                set(Field::Class, ""),
-                mode(AccessMode::ReadWriteMany),
-            ],
+        // A question needs some fields to keep their opening values, and then some clicks.
+        let (kept, clicks) = match question {
+            Question::ExactSize => (vec![], vec![size("10G")]),
+            Question::TooSmall => (vec![], vec![size("10Gi")]),
+            Question::Provisioned => (vec![], vec![set(Field::Class, "")]),
+            Question::NoClass => (vec![], vec![set(Field::Class, "\"\"")]),
+            Question::WrongNode => (vec![now], vec![set(Field::Node, "node-b")]),
+            Question::RightNode => (vec![], vec![later, set(Field::Node, "node-b")]),
+            Question::Outranked => (
+                vec![size("10Gi"), once, manual, now],
+                vec![UserAction::CheckVolume(2)],
+            ),
+            Question::SizeOnly => (vec![size("10Gi"), once, manual], vec![later]),
+            Question::Unsupported => (
+                vec![size("10Gi")],
+                vec![set(Field::Class, ""), mode(AccessMode::ReadWriteMany)],
+            ),
         };
-        let is_left = |click: &UserAction| match *click {
+        if !kept.iter().all(|field| self.request.is_unchanged_by(field)) {
+            return None;
+        }
+        let click = clicks.into_iter().find(|click| match *click {
             UserAction::CheckVolume(index) => self.inspected() != Some(index),
             _ => !(self.has_selection() && self.request.is_unchanged_by(click)),
+        })?;
+        let instruction = match question {
+            Question::NoClass => Instruction::ChooseEmpty,
+            _ => Instruction::Choose,
         };
-        match needed.into_iter().find(is_left) {
-            Some(click) => {
-                let instruction = match question {
-                    Question::NoClass => Instruction::ChooseEmpty,
-                    _ => Instruction::Choose,
-                };
-                instruction.hint(click.clone(), &manifests::option(&click, lang).label)
-            }
-            // A link has set a field that has no control.
-            None => Hint::reset(lang),
-        }
+        Some(instruction.hint(click.clone(), &manifests::option(&click, lang).label))
     }
 
     fn view(&self, context: &Context<UserAction>) -> View {
@@ -236,8 +234,8 @@ impl State for PvBinding {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::figure::Demo;
     use crate::figure::testing::explore;
-    use crate::figure::{Action, Demo, Tool};
 
     #[test]
     fn the_hints_work_in_every_state() {
@@ -257,13 +255,9 @@ mod tests {
     }
 
     #[test]
-    fn only_a_reset_undoes_a_field_that_a_link_has_set() {
-        let block = UserAction::SelectOption(Field::VolumeMode, 1);
-        let steps = Demo::after(PvBinding::new(Scene::Full, Vec::new()), [block]);
-        let mut demos = [steps.clone()].into_iter().chain(steps.follow());
-        assert!(demos.any(|it| {
-            it.hint(Lang::En)
-                .is_some_and(|(action, _)| action == Action::Tool(Tool::Reset))
-        }));
+    fn no_hint_asks_to_restore_a_field_that_the_reader_has_changed() {
+        let too_large = UserAction::SetSize("50Gi".into());
+        let demo = Demo::after(PvBinding::new(Scene::Full, Vec::new()), [too_large]);
+        assert_eq!(demo.suggestion(), None);
     }
 }

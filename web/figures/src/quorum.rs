@@ -193,7 +193,7 @@ impl State for Quorum {
         question.text(lang)
     }
 
-    fn hint(&self, question: Question, lang: Lang) -> Hint<Click> {
+    fn hint(&self, question: Question, lang: Lang) -> Option<Hint<Click>> {
         let (preset, name) = match question {
             Question::TwoSites => (Preset::TwoSites, "site-a"),
             Question::ThreeSites => (Preset::ThreeSites, "site-a"),
@@ -201,19 +201,16 @@ impl State for Quorum {
         };
         let world = self.world();
         let goal = world.placement().domain_named(name);
-        let other = world.failed().iter().find(|&it| Some(it) != goal);
-        let (instruction, domain) = match (self.preset(), other, goal) {
-            (Some(_), Some(other), _) => (Instruction::BackOn, other),
-            (Some(current), _, Some(goal)) if current == preset => (Instruction::SwitchOff, goal),
-            _ => {
-                return Instruction::Choose.hint(
-                    Click::Choose(preset),
-                    messages::placement_name(preset, lang),
-                );
-            }
-        };
-        let click = Click::Toggle(ClickTarget::standalone(domain));
-        instruction.hint(click, &picture::domain_name(world, domain))
+        if world.failed().iter().any(|failed| Some(failed) != goal) {
+            return None;
+        }
+        if self.preset() == Some(preset) {
+            let click = Click::Toggle(ClickTarget::standalone(goal?));
+            return Some(Instruction::SwitchOff.hint(click, name));
+        }
+        // The figure opens with two sites.
+        let label = messages::placement_name(preset, lang);
+        (preset != Preset::TwoSites).then(|| Instruction::Choose.hint(Click::Choose(preset), label))
     }
 
     fn view(&self, context: &Context<Click>) -> View {

@@ -87,15 +87,17 @@ impl State for Reclaim {
         question.text(lang)
     }
 
-    fn hint(&self, question: Question, lang: Lang) -> Hint<UserAction> {
+    fn hint(&self, question: Question, lang: Lang) -> Option<Hint<UserAction>> {
         use DataLocation::{Available, Claimed, Deleted, Released, Terminating};
         let world = &self.world;
-        let needs_retain = question != Question::Deleted;
+        let (needs_retain, is_retained) =
+            (question != Question::Deleted, reclaim::is_retained(world));
         let claim = reclaim::current_claim(world).and_then(|id| world.claim(id));
         let (object, click) = match (DataLocation::from_world(world), claim) {
-            (Deleted, _) => return Hint::reset(lang),
-            (Released | Available, _) if !needs_retain => return Hint::reset(lang),
-            (Claimed | Terminating, _) if reclaim::is_retained(world) != needs_retain => {
+            (Deleted, _) => return None,
+            _ if is_retained && !needs_retain => return None,
+            (Available, _) if question != Question::Recovered => return None,
+            (Claimed | Terminating, _) if needs_retain && !is_retained => {
                 ("pv-1", UserAction::TogglePolicy)
             }
             (_, Some(claim)) if claim.deletion_requested_at.is_some() => {
@@ -107,7 +109,11 @@ impl State for Reclaim {
             (Released, None) if question == Question::Recovered => ("pv-1", UserAction::Reserve),
             _ => ("PVC uploads", UserAction::ToggleClaim),
         };
-        Hint::on(object, click, picture::label(world, click).text(lang))
+        Some(Hint::on(
+            object,
+            click,
+            picture::label(world, click).text(lang),
+        ))
     }
 
     fn view(&self, context: &Context<UserAction>) -> View {
@@ -130,6 +136,30 @@ impl State for Reclaim {
 mod tests {
     use super::*;
     use crate::figure::testing::explore;
+    use crate::figure::{Action, Demo, Tool};
+    use UserAction::{ToggleClaim, TogglePod, TogglePolicy};
+
+    fn suggestion_after(clicks: &[UserAction]) -> Option<Action<UserAction>> {
+        Demo::after(Reclaim::new(Vec::new()), clicks.iter().copied()).suggestion()
+    }
+
+    #[test]
+    fn the_hints_carry_on_from_a_rescue() {
+        assert_eq!(
+            suggestion_after(&[ToggleClaim, TogglePolicy]),
+            Some(Action::Click(TogglePod))
+        );
+    }
+
+    #[test]
+    fn a_new_start_is_offered_once_when_the_data_is_gone() {
+        let clicks = [ToggleClaim, TogglePod, ToggleClaim];
+        assert_eq!(
+            suggestion_after(&clicks[..2]),
+            Some(Action::Tool(Tool::Reset))
+        );
+        assert_eq!(suggestion_after(&clicks), None);
+    }
 
     #[test]
     fn the_hints_work_in_every_state() {

@@ -203,21 +203,26 @@ impl State for Rollout {
         question.text(lang)
     }
 
-    fn hint(&self, question: Question, lang: Lang) -> Hint<Click> {
-        let (setup, target) = match question {
-            Question::SameNode => (Setup::Default, Target::SameNode),
-            Question::Deadlock => (Setup::Default, Target::OtherNode),
-            Question::Downtime => (Setup::Recreate, Target::OtherNode),
-            Question::Shared => (Setup::ReadWriteMany, Target::OtherNode),
+    fn hint(&self, question: Question, lang: Lang) -> Option<Hint<Click>> {
+        let Scenario { setup, target } = self.choices.scenario;
+        let schedule = |target: Target| {
+            let label = Label::Schedule.text(lang);
+            Some(Hint::on(target.name(), Click::Schedule(target), label))
         };
-        if self.choices.scenario.setup == setup {
-            Hint::on(
-                target.name(),
-                Click::Schedule(target),
-                Label::Schedule.text(lang),
-            )
-        } else {
-            Instruction::Choose.hint(Click::Choose(setup), messages::setup(setup, lang))
+        // The reader sees what their own choice of fix does before another one is suggested.
+        let can_move_on = setup == Setup::Default || target == Some(Target::OtherNode);
+        let choose = |fix| {
+            let label = messages::setup(fix, lang);
+            can_move_on.then(|| Instruction::Choose.hint(Click::Choose(fix), label))
+        };
+        match (question, setup) {
+            (Question::SameNode, Setup::Default) => schedule(Target::SameNode),
+            (Question::Deadlock, Setup::Default)
+            | (Question::Downtime, Setup::Recreate | Setup::NoSurge)
+            | (Question::Shared, Setup::ReadWriteMany) => schedule(Target::OtherNode),
+            (Question::Downtime, _) => choose(Setup::Recreate),
+            (Question::Shared, _) => choose(Setup::ReadWriteMany),
+            (Question::SameNode | Question::Deadlock, _) => None,
         }
     }
 

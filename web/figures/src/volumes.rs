@@ -3,26 +3,22 @@
 //! Its six figures are one component. A [`Scene`] selects the start and the controls.
 
 mod discoveries;
-mod log;
 mod motion;
 mod picture;
 mod settings;
 #[cfg(test)]
 mod tests;
-mod verdict;
 
 pub(crate) use picture::orders;
 
 use crate::figure::motion::Cue;
-use crate::figure::{Clock, Context, Figure, Hint, State, View, figure};
-use log::EventLog;
+use crate::figure::{Clock, Context, Figure, Hint, State, View, figure, verdict_with_fold};
 use picture::Picture;
 use settings::SettingsPanel;
-use std::rc::Rc;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::volumes::text::{self as messages, Question, Title};
-use tsunagu_lessons::volumes::{Scene, Session, Settings, UserAction};
+use tsunagu_lessons::volumes::{Scene, Session, Setting, UserAction};
 use tsunagu_model::names::Name;
 use yew::prelude::*;
 
@@ -31,7 +27,7 @@ macro_rules! scene {
         figure!(
             Scene::$name.slug(),
             Title::$name,
-            Volumes::new(Session::opening(Scene::$name))
+            Session::opening(Scene::$name)
         )
     };
 }
@@ -51,102 +47,80 @@ pub const ZONES: Figure = scene!(Zones);
 
 /// A click on one of the figure's controls.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Click {
+pub(crate) enum Click {
     /// Performs an action.
     Do(UserAction),
-    /// Replays the same actions under other settings.
-    Choose(Settings),
+    /// Changes a setting, which starts afresh.
+    Choose(Setting),
 }
 
-/// The state of a figure.
-#[derive(Clone)]
-struct Volumes {
-    session: Rc<Session>,
-    /// The state before the last click, if that changed a setting.
-    before_change: Option<Rc<Session>>,
-}
-
-impl Volumes {
-    fn new(session: Session) -> Volumes {
-        Volumes {
-            session: Rc::new(session),
-            before_change: None,
-        }
-    }
-}
-
-impl State for Volumes {
+impl State for Session {
     type Click = Click;
     type Discovery = Question;
 
+    const HAS_REDO: bool = false;
+
     fn is_small(&self) -> bool {
-        self.session.scene() != Scene::Full
+        self.scene() != Scene::Full
     }
 
     fn permalink(&self) -> String {
-        self.session.permalink()
+        Session::permalink(self)
     }
 
-    fn restore(&self, body: &str) -> Result<Volumes, LinkError> {
-        Session::parse_permalink(self.session.scene(), body).map(Volumes::new)
+    fn restore(&self, body: &str) -> Result<Session, LinkError> {
+        Session::parse_permalink(self.scene(), body)
+    }
+
+    /// As in the book, Reset keeps the settings.
+    fn reset(&self, _opening: &Session) -> Session {
+        Session::replay(self.scene(), self.cluster().settings, [])
     }
 
     fn apply(&mut self, click: Click) {
-        self.before_change = match click {
-            Click::Do(action) => {
-                Rc::make_mut(&mut self.session).apply(action);
-                None
-            }
-            Click::Choose(settings) => {
-                let actions = self.session.actions().iter().copied();
-                let replayed = Session::replay(self.session.scene(), settings, actions);
-                Some(std::mem::replace(&mut self.session, Rc::new(replayed)))
-            }
-        };
+        match click {
+            Click::Do(action) => Session::apply(self, action),
+            Click::Choose(setting) => self.choose(setting),
+        }
     }
 
     fn outcome(&self) -> &'static str {
-        self.session.outcome()
+        Session::outcome(self)
     }
 
     fn discoveries(&self) -> Vec<Question> {
-        discoveries::of(self.session.scene()).to_vec()
+        discoveries::of(self.scene()).to_vec()
     }
 
     fn shows(&self, question: Question) -> bool {
-        let was_refused = |it: &Session| discoveries::answers(it.cluster(), Question::WrongZone);
-        // WaitForFirstConsumer makes its point only as a contrast.
-        discoveries::answers(self.session.cluster(), question)
-            && (question != Question::RightZone
-                || self.before_change.as_deref().is_some_and(was_refused))
+        discoveries::is_settled(self.cluster(), question)
     }
 
     fn question(&self, question: Question, lang: Lang) -> &'static str {
-        discoveries::to_ask(self.session.cluster(), question).text(lang)
+        question.text(lang)
     }
 
-    fn hint(&self, question: Question, lang: Lang) -> Hint<Click> {
-        discoveries::hint(&self.session, question, lang)
+    fn hint(&self, question: Question, lang: Lang) -> Option<Hint<Click>> {
+        discoveries::hint(self.cluster(), question, lang)
+    }
+
+    fn new_start(&self, question: Question, lang: Lang) -> Hint<Click> {
+        discoveries::new_start(self.cluster(), question, lang)
     }
 
     fn dropped(&self, _pod: &str, node: &str) -> Option<Click> {
-        let world = self.session.cluster().history.now();
+        let world = self.cluster().history.now();
         let node = world.node_named(&Name::new_unchecked(node)).ok()?;
         Some(Click::Do(UserAction::StartPod(node)))
     }
 
     fn motion(&self, _: Option<&Clock>) -> Vec<Cue> {
-        self.session
-            .clusters()
-            .iter()
-            .flat_map(motion::cues)
-            .collect()
+        self.clusters().iter().flat_map(motion::cues).collect()
     }
 
     fn view(&self, context: &Context<Click>) -> View {
-        let (session, lang) = (&self.session, context.lang);
-        let scene = session.scene();
-        let volume = session.cluster().volume();
+        let (scene, lang) = (self.scene(), context.lang);
+        let volume = self.cluster().volume();
         let zone = volume.and_then(|volume| volume.zone.as_ref());
         View {
             class: classes!("volumes", (scene != Scene::Full).then_some("small")),
@@ -162,22 +136,29 @@ impl State for Volumes {
                     if scene == Scene::Full {
                         <SettingsPanel
                             {lang}
-                            settings={session.cluster().settings}
+                            settings={self.cluster().settings}
                             next={context.next.filter(|next| matches!(next, Click::Choose(_)))}
                             onclick={&context.on_click}
                         />
                     }
-                    { Picture { session, context }.render() }
+                    { Picture { session: self, context }.render() }
                 </>
             },
-            verdict: verdict::view(session, self.before_change.as_deref(), lang),
+            verdict: verdicts(self, lang),
             takeaway: messages::takeaway(scene, lang),
-            footer: html! {
-                if scene == Scene::Full {
-                    <EventLog {lang} session={session.clone()} />
-                }
-            },
-            evidence: None,
+            ..View::default()
         }
     }
+}
+
+/// Renders the result of the last click in each cluster, with its reason in plain sight.
+fn verdicts(session: &Session, lang: Lang) -> Html {
+    let verdicts = session.clusters().iter().map(|cluster| {
+        verdict_with_fold(
+            messages::verdict(cluster, lang),
+            cluster.rejection().is_some(),
+            None,
+        )
+    });
+    html! { <div class="side-by-side">{ for verdicts }</div> }
 }

@@ -18,7 +18,6 @@ texts! {
         Pause: "一時停止", "Pause";
         Next: "次へ", "Next";
         Rewind: "最初へ", "Rewind";
-        Log: "ログ", "Log";
         Details: "詳しく", "Details";
         Takeaway: "まとめ：", "Takeaway: ";
         Pods: "使用中の Pod", "Pods using it";

@@ -252,9 +252,9 @@ impl Scenario for WarmPool {
     const SLUG: &'static str = "warm-pool";
     const DISCOVERIES: &'static [Status] = &[
         Status::Working,
+        Status::Resumed,
         Status::WorkingOutsideVolume,
         Status::ReadyNotVisible,
-        Status::Resumed,
     ];
 
     fn replay(actions: &[Action]) -> WarmPool {

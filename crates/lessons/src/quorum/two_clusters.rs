@@ -193,8 +193,8 @@ texts! {
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Question {
         Independent:
-            "site-a を失っても、site-b は変更できる？",
-            "Can you change site-b after losing site-a?";
+            "片方の拠点を失っても、もう一方は変更できる？",
+            "Can you change one site after losing the other?";
         Behind: "その変更は、もう一方にも届く？", "Does the change reach the other cluster?";
     }
 }

@@ -1,11 +1,20 @@
 //! One cluster of a figure: the volume simulator, and the pods that wait for the volume.
 
-use super::demo::{History, NODE_A, Settings, UserAction, latest_claim};
+use super::demo::{History, NODE_A, NODE_B, Setting, Settings, UserAction, latest_claim};
 use super::scene::Scene;
 use alloc::vec::Vec;
 use tsunagu_model::names::{Name, NodeId};
-use tsunagu_model::volume::{Command, Event, PodRef, Rejection, Volume, World};
+use tsunagu_model::volume::{AccessMode, Command, Event, PodRef, Rejection, Rule, Volume, World};
 use tsunagu_model::{Model, Step};
+
+/// Something that the reader has done.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Change {
+    Action(UserAction),
+    /// An action that has left the cluster as it was.
+    Nothing,
+    Setting(Setting),
+}
 
 /// One of the clusters that a figure shows.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -23,8 +32,10 @@ pub struct Cluster {
     pub mounts: Vec<(Name, Option<Name>)>,
     /// The number of pods that have been created, so that no name is used twice.
     created: usize,
+    /// What the reader did last. A permalink does not record which setting that was.
+    pub(super) last_change: Option<Change>,
     /// The index of the first step of the reader's last action.
-    last_action: usize,
+    first_new_step: usize,
 }
 
 impl Cluster {
@@ -40,21 +51,31 @@ impl Cluster {
             waiting: Vec::new(),
             mounts: Vec::new(),
             created: 0,
-            last_action: 0,
+            last_change: None,
+            first_new_step: 0,
         };
         match scene {
             Scene::AttachMount => cluster.create_pod(NODE_A),
             Scene::Sharing | Scene::Moving => cluster.apply(UserAction::StartPod(NODE_A)),
             _ => {}
         }
-        cluster.last_action = cluster.history.past().len();
+        cluster.last_change = None;
+        cluster.first_new_step = cluster.history.past().len();
         cluster
     }
 
     /// Returns the steps of the reader's last action.
     #[must_use]
     pub fn last_steps(&self) -> &[Step<World>] {
-        &self.history.past()[self.last_action..]
+        &self.history.past()[self.first_new_step..]
+    }
+
+    /// Returns whether the reader's last action has caused such an event.
+    pub(super) fn has_just(&self, is_match: fn(&Event) -> bool) -> bool {
+        self.last_steps()
+            .iter()
+            .flat_map(Step::events)
+            .any(is_match)
     }
 
     /// Returns the PV of the lesson's PVC, if it has one.
@@ -68,6 +89,13 @@ impl Cluster {
     #[must_use]
     pub fn rejection(&self) -> Option<&Rejection> {
         self.history.last()?.rejection()
+    }
+
+    /// Returns whether the volume is attached to this node.
+    #[must_use]
+    pub fn is_attached_to(&self, node: NodeId) -> bool {
+        self.volume()
+            .is_some_and(|volume| volume.attachment_on(node).is_some())
     }
 
     /// Returns whether a pod on this node mounts the volume.
@@ -89,6 +117,19 @@ impl Cluster {
         self.is_used_on(node) || self.unconfirmed().iter().any(|pod| pod.node == node)
     }
 
+    /// Returns whether a pod on node-b uses the volume, and no older pod may still be running.
+    #[must_use]
+    pub fn has_moved_safely(&self) -> bool {
+        self.is_used_on(NODE_B) && self.unconfirmed().is_empty()
+    }
+
+    /// Returns whether two nodes may be writing to block storage right now.
+    #[must_use]
+    pub fn has_two_writers(&self) -> bool {
+        self.volume()
+            .is_some_and(|volume| volume.rival_writers().next().is_some())
+    }
+
     /// Returns whether two nodes have written to block storage at the same time. Stopping one of
     /// them does not repair it.
     #[must_use]
@@ -105,8 +146,51 @@ impl Cluster {
             .err()
     }
 
+    /// Returns the node that a rejection concerns: the one that was refused, or else the one whose
+    /// pods are in the way.
+    pub(super) fn node_concerned(&self, rejection: &Rejection) -> Option<NodeId> {
+        match *rejection {
+            Rejection::ZoneMismatch { node, .. }
+            | Rejection::AttachedElsewhere { node, .. }
+            | Rejection::NotAttachedToNode { node, .. } => Some(node),
+            _ => self
+                .history
+                .now()
+                .node_ids()
+                .find(|&node| self.is_used_on(node)),
+        }
+    }
+
+    /// Returns the rule that a real cluster would report for a pod that meets this rejection. The pod
+    /// needs a node before an attach, and an attach before a mount, so an earlier stage can be at
+    /// fault.
+    pub(super) fn root_cause(&self, rejection: &Rejection) -> Rule {
+        let obstacle = match *rejection {
+            Rejection::NotAttachedToNode { node, .. } => self.obstacle(node),
+            _ => None,
+        };
+        let has_its_only_pod = self.settings.mode == AccessMode::ReadWriteOncePod
+            && self.volume().is_some_and(|volume| volume.mount_count() > 0);
+        match obstacle.as_ref().unwrap_or(rejection).rule() {
+            // The scheduler rejects a second pod, so no attach is ever tried for it.
+            Rule::AttachedElsewhere if has_its_only_pod => Rule::ReadWriteOncePodConflict,
+            rule => rule,
+        }
+    }
+
     pub(super) fn apply(&mut self, action: UserAction) {
-        self.last_action = self.history.past().len();
+        let (world, waiting) = (self.history.now().clone(), self.waiting.clone());
+        self.first_new_step = self.history.past().len();
+        self.perform(action);
+        let is_unchanged = world == *self.history.now() && waiting == self.waiting;
+        self.last_change = Some(if is_unchanged {
+            Change::Nothing
+        } else {
+            Change::Action(action)
+        });
+    }
+
+    fn perform(&mut self, action: UserAction) {
         let claim = latest_claim(self.history.now());
         match action {
             UserAction::StartPod(node) => {
@@ -188,7 +272,6 @@ impl Cluster {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::volumes::NODE_B;
     use UserAction::{CreateClaim, Detach, StartPod, StopPods, UnmountAll};
     use alloc::format;
     use alloc::string::String;

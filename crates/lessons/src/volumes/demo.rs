@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use tsunagu_model::names::{Name, NodeId, Zone};
 use tsunagu_model::volume::{
     AccessMode, ClaimId, ClaimSpec, Command, InitialState, Node, ReclaimPolicy, StorageClass,
-    Volume, VolumeBindingMode, VolumeId, World,
+    VolumeBindingMode, World,
 };
 use tsunagu_model::{Start, Timeline};
 
@@ -32,6 +32,48 @@ pub struct Settings {
     pub reclaim: ReclaimPolicy,
 }
 
+/// One option of one of the [`Settings`] that have a control.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Setting {
+    /// See [`Settings::mode`].
+    Mode(AccessMode),
+    /// See [`Settings::zones`].
+    Zones(bool),
+    /// See [`Settings::binding`].
+    Binding(VolumeBindingMode),
+}
+
+impl Setting {
+    /// Returns the options for the access mode.
+    #[must_use]
+    pub fn modes() -> [Setting; 4] {
+        AccessMode::ALL.map(Setting::Mode)
+    }
+
+    /// Returns the options for the zones.
+    #[must_use]
+    pub fn zones() -> [Setting; 2] {
+        [false, true].map(Setting::Zones)
+    }
+
+    /// Returns the options for the binding mode.
+    #[must_use]
+    pub fn bindings() -> [Setting; 2] {
+        VolumeBindingMode::ALL.map(Setting::Binding)
+    }
+
+    /// Returns the option's name in `data-value` attributes.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        match self {
+            Setting::Mode(mode) => mode.as_str(),
+            Setting::Zones(false) => "off",
+            Setting::Zones(true) => "on",
+            Setting::Binding(binding) => binding.as_str(),
+        }
+    }
+}
+
 /// An action that the reader can take.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum UserAction {
@@ -49,8 +91,6 @@ pub enum UserAction {
     DeleteClaim,
     /// Creates the PVC.
     CreateClaim,
-    /// Makes the oldest retained, Released PV available again.
-    ClearClaimRef,
     /// Creates a pod on this node. It attaches and mounts the volume as soon as it can.
     StartPod(NodeId),
     /// Deletes the pods on this node, which unmounts and detaches the volume there.
@@ -69,12 +109,14 @@ impl Default for Settings {
 }
 
 impl Settings {
-    /// Returns how many of the three settings that have a control differ from `other`.
+    /// Returns these settings with one option chosen.
     #[must_use]
-    pub fn distance(self, other: Settings) -> u8 {
-        u8::from(self.mode != other.mode)
-            + u8::from(self.zones != other.zones)
-            + u8::from(self.binding != other.binding)
+    pub const fn with(self, setting: Setting) -> Settings {
+        match setting {
+            Setting::Mode(mode) => Settings { mode, ..self },
+            Setting::Zones(zones) => Settings { zones, ..self },
+            Setting::Binding(binding) => Settings { binding, ..self },
+        }
     }
 
     /// Returns the state just after the PVC was created, and the PVC's ID.
@@ -136,30 +178,11 @@ pub fn latest_claim(world: &World) -> ClaimId {
     world.claim_ids().last().unwrap_or(ClaimId::from_index(0))
 }
 
-/// Returns the PVC whose volume a detach applies to. This is the latest PVC, unless its volume is
-/// not attached and a deleted PVC has left an attached volume behind.
-fn claim_to_detach(world: &World) -> ClaimId {
-    let latest = latest_claim(world);
-    let is_attached = world
-        .volume_of(latest)
-        .is_ok_and(|volume| !volume.attachments.is_empty());
-    if is_attached {
-        return latest;
-    }
-    world
-        .claim_ids()
-        .find(|&id| world.attached_leftover_volume(id).is_some())
-        .unwrap_or(latest)
-}
-
 impl UserAction {
     /// Returns the command of this action in a cluster that was created with `settings`. For the
     /// actions on pods, it is the command that concerns their node.
     pub(super) fn command(self, settings: Settings, world: &World) -> Command {
-        let claim = match self {
-            UserAction::Detach | UserAction::ForceDetach => claim_to_detach(world),
-            _ => latest_claim(world),
-        };
+        let claim = latest_claim(world);
         match self {
             UserAction::Attach(node) | UserAction::StartPod(node) => {
                 Command::Attach { claim, node }
@@ -174,27 +197,6 @@ impl UserAction {
             UserAction::ForceDetach => Command::ForceDetach { claim, node: None },
             UserAction::DeleteClaim => Command::DeleteClaim { claim },
             UserAction::CreateClaim => Command::CreateClaim(settings.claim()),
-            UserAction::ClearClaimRef => {
-                let retained = world
-                    .volume_ids()
-                    .find(|&id| world.volume(id).is_some_and(Volume::is_retained));
-                // If no PV is retained, fall back to the newest one, so that the rejection explains
-                // why its `claimRef` cannot be cleared.
-                let volume = retained
-                    .or(world.volume_ids().last())
-                    .unwrap_or(VolumeId::from_index(0));
-                Command::ClearClaimRef { volume }
-            }
         }
-    }
-
-    /// Applies the command of each action in order, starting just after the PVC was created.
-    #[must_use]
-    pub fn replay(settings: Settings, actions: impl IntoIterator<Item = UserAction>) -> History {
-        let mut history = Timeline::from_start(settings.initial_state());
-        for action in actions {
-            history.apply(action.command(settings, history.now()));
-        }
-        history
     }
 }

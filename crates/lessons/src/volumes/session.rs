@@ -1,7 +1,7 @@
 //! The reader's actions in one figure, and the clusters that result from them.
 
-use super::cluster::Cluster;
-use super::demo::{Settings, UserAction};
+use super::cluster::{Change, Cluster};
+use super::demo::{Setting, Settings, UserAction};
 use super::scene::Scene;
 use crate::permalink::{self, LinkError};
 use alloc::string::String;
@@ -59,6 +59,15 @@ impl Session {
         self.actions.push(action);
         for cluster in &mut self.clusters {
             cluster.apply(action);
+        }
+    }
+
+    /// Changes a setting, and starts afresh with a new PVC, as the chapter's demo does. In Kubernetes
+    /// too, a volume keeps the access mode and the zone that it was provisioned with.
+    pub fn choose(&mut self, setting: Setting) {
+        *self = Session::replay(self.scene, self.cluster().settings.with(setting), []);
+        for cluster in &mut self.clusters {
+            cluster.last_change = Some(Change::Setting(setting));
         }
     }
 

@@ -430,8 +430,7 @@ impl World {
 
     /// Returns the volume that a deleted PVC left attached to a node, unless another PVC has bound
     /// it.
-    #[must_use]
-    pub fn attached_leftover_volume(&self, id: ClaimId) -> Option<VolumeId> {
+    pub(super) fn attached_leftover_volume(&self, id: ClaimId) -> Option<VolumeId> {
         self.leftover_volume(id)
             .filter(|&volume| !self.volume_at(volume).attachments.is_empty())
     }

@@ -1,7 +1,6 @@
 //! The initial state of a timeline.
 
 use super::command::Command;
-use super::event::Event;
 use super::spec::{Node, StorageClass};
 use super::world::{DuplicateName, World, check_unique_names};
 use crate::{Model, Start};
@@ -52,27 +51,15 @@ impl InitialState {
     pub fn commands(&self) -> &[Command] {
         &self.commands
     }
-
-    /// Returns the events that precede the first step.
-    #[must_use]
-    pub fn initial_events(&self) -> Vec<Event> {
-        self.build().1
-    }
-
-    fn build(&self) -> (World, Vec<Event>) {
-        let mut world = World::new_unchecked(self.classes.clone(), self.nodes.clone());
-        let mut all_events = Vec::new();
-        for command in &self.commands {
-            if let Ok(mut events) = world.apply(command) {
-                all_events.append(&mut events);
-            }
-        }
-        (world, all_events)
-    }
 }
 
 impl Start<World> for InitialState {
     fn initial_state(&self) -> World {
-        self.build().0
+        let mut world = World::new_unchecked(self.classes.clone(), self.nodes.clone());
+        for command in &self.commands {
+            // A rejected command changes nothing.
+            let _ = world.apply(command);
+        }
+        world
     }
 }

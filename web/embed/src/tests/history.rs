@@ -1,4 +1,5 @@
-//! Undo, redo and reset, which must behave the same in every figure. A small one has only reset.
+//! Undo, redo and reset, which must behave the same in every figure. A small one has only reset,
+//! and the chapter's demo has no redo.
 
 use super::harness::MountedFigure;
 use crate::FIGURES;
@@ -16,7 +17,12 @@ async fn reset_returns_to_the_opening_state_and_can_be_undone() {
         };
         let mut states = vec![snapshot()];
         while states.len() < 3 && !figure.has_takeaway() {
-            figure.click_suggestion().await;
+            // The second hint of this figure is Reset itself, so the test takes another step.
+            if slug == "late-binding" && states.len() == 2 {
+                figure.click_action("drain").await;
+            } else {
+                figure.click_suggestion().await;
+            }
             assert_ne!(states.last(), Some(&snapshot()), "{slug}");
             states.push(snapshot());
         }
@@ -47,7 +53,16 @@ async fn reset_returns_to_the_opening_state_and_can_be_undone() {
             ("redo", 0),
             ("undo", 2),
         ];
-        for (tool, index) in expected {
+        let has_redo = slug != "volumes";
+        assert_eq!(
+            figure.count("[data-action=redo]"),
+            usize::from(has_redo),
+            "{slug}"
+        );
+        for (tool, index) in expected
+            .into_iter()
+            .take_while(|it| has_redo || it.0 != "redo")
+        {
             figure.click_action(tool).await;
             assert_eq!(snapshot(), states[index], "{slug}: {tool}");
         }
@@ -61,4 +76,15 @@ async fn reset_returns_to_the_opening_state_and_can_be_undone() {
             "{slug}"
         );
     }
+}
+
+#[wasm_bindgen_test]
+async fn a_click_after_undo_discards_the_redo_history() {
+    let figure = MountedFigure::new("quorum").await;
+    figure.click("[data-domain=site-a]").await;
+    figure.click_action("undo").await;
+    figure.click("[data-domain=site-b]").await;
+    let verdict = figure.verdict();
+    figure.click_action("redo").await;
+    assert_eq!(figure.verdict(), verdict);
 }

@@ -19,11 +19,10 @@ fn a_thousand_actions_replay_to_the_same_state() {
         UserAction::UnmountAll,
     ];
     let actions = cycle.into_iter().cycle().take(1000);
-    let timeline = UserAction::replay(Settings::default(), actions.clone());
-    assert_eq!(
-        timeline.now(),
-        UserAction::replay(Settings::default(), actions).now()
-    );
+    let replay = || Session::replay(Scene::Full, Settings::default(), actions.clone());
+    let session = replay();
+    assert_eq!(session, replay());
+    let timeline = &session.cluster().history;
     assert_eq!(timeline.now().violated_invariant(), None);
     assert_eq!(timeline.past().len(), 1000);
 }

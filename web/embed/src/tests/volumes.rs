@@ -4,6 +4,8 @@
 use super::harness::{MountedFigure, wait_for_render};
 use wasm_bindgen_test::wasm_bindgen_test;
 
+const NEW_CLAIM: &str = "this is a new PVC";
+
 /// The `volumes` figure.
 struct Demo {
     figure: MountedFigure,
@@ -60,10 +62,11 @@ impl Demo {
         assert_eq!(self.diagram(), diagram);
         assert_ne!(self.figure.verdict(), verdict);
         self.run("undo").await;
-        assert_eq!(
-            (self.figure.outcome(), self.figure.verdict()),
-            ("ok".into(), verdict)
-        );
+        assert_eq!(self.figure.outcome(), "ok");
+        // Only the click on a setting says that the PVC is new.
+        if !verdict.contains(NEW_CLAIM) {
+            assert_eq!(self.figure.verdict(), verdict);
+        }
     }
 
     fn diagram(&self) -> DiagramState {
@@ -98,7 +101,7 @@ async fn the_hints_teach_the_chapter_in_its_order() {
     for line in english.lines() {
         let (margin, text) = line.split_at(4);
         if margin.trim().is_empty() {
-            let text = text.trim_matches([' ', '(', ')']);
+            let text = text.trim();
             figure.assert_verdict_contains(text.rsplit("] ").next().unwrap_or(text));
             continue;
         }
@@ -112,14 +115,52 @@ async fn the_hints_teach_the_chapter_in_its_order() {
     outcomes.retain(|it| it != "ok");
     assert_eq!(
         outcomes,
-        [
-            "attached-elsewhere",
-            "still-mounted",
-            "zone-mismatch",
-            "single-pod-only"
-        ]
+        ["attached-elsewhere", "still-mounted", "zone-mismatch"]
     );
     assert!(figure.has_takeaway());
+}
+
+/// The clicks that the paragraph below the book's demo describes, by a reader who ignores the hints.
+#[wasm_bindgen_test]
+async fn the_chapters_paragraph_has_the_books_results_and_makes_its_points() {
+    let demo = Demo::new(&[]).await;
+    let says = |words| demo.figure.assert_verdict_contains(words);
+
+    demo.assert_accepts("attach node-a, mount node-a, mount node-a")
+        .await;
+    says("2 pods on node-a share pv-1, although it is ReadWriteOnce");
+    says("“Once” counts nodes");
+    demo.assert_accepts("mount node-a").await;
+    let drawn = "[data-pod]:not(.visually-hidden)";
+    assert_eq!(
+        demo.figure.attributes(drawn, "data-pod"),
+        ["web-1", "web-2", "web-3"]
+    );
+
+    demo.run("attach node-b").await;
+    assert_eq!(demo.figure.outcome(), "attached-elsewhere");
+    says("ReadWriteOnce allows only one node");
+    demo.run("detach").await;
+    assert_eq!(demo.figure.outcome(), "still-mounted");
+    demo.assert_accepts("force-detach").await;
+    assert!(demo.diagram().attached_nodes.is_empty());
+
+    demo.figure.choose("zones", "on").await;
+    says("fixed the volume in zone-a");
+    demo.run("attach node-b").await;
+    assert_eq!(demo.figure.outcome(), "zone-mismatch");
+    says("Immediate fixed the volume's zone");
+
+    demo.figure.choose("binding", "WaitForFirstConsumer").await;
+    assert!(!demo.diagram().is_provisioned);
+    demo.assert_accepts("attach node-b").await;
+    says("WaitForFirstConsumer lets the volume's zone follow the pod");
+    demo.assert_accepts("mount node-b").await;
+    assert_eq!(demo.diagram().zone, "zone-b");
+    assert_eq!(demo.diagram().pods, ["node-b/web-1"]);
+
+    assert!(demo.figure.has_takeaway());
+    assert_eq!(demo.figure.count("details"), 0);
 }
 
 #[wasm_bindgen_test]
@@ -140,23 +181,12 @@ async fn a_volume_is_provisioned_then_attached_then_mounted() {
 }
 
 #[wasm_bindgen_test]
-async fn pods_on_the_same_node_share_a_read_write_once_volume() {
-    let demo = Demo::new(&[]).await;
-    demo.assert_accepts("attach node-a, mount node-a, mount node-a")
-        .await;
-    assert_eq!(demo.diagram().attached_nodes, ["node-a"]);
-    assert_eq!(demo.diagram().pods, ["node-a/web-1", "node-a/web-2"]);
-    demo.figure
-        .assert_verdict_contains("allows multiple pods on the same node");
-}
-
-#[wasm_bindgen_test]
 async fn read_write_once_blocks_an_attach_to_a_second_node() {
     let demo = Demo::new(&[]).await;
     demo.assert_accepts("attach node-a").await;
     demo.assert_rejects("attach node-b", "attached-elsewhere")
         .await;
-    demo.run("redo").await;
+    demo.run("attach node-b").await;
     demo.figure.assert_verdict_contains("Multi-Attach");
     assert_eq!(demo.figure.count(".attachment.right.blocked"), 1);
 }
@@ -191,7 +221,7 @@ async fn read_only_many_attaches_to_both_nodes() {
     let demo = Demo::new(&[("mode", "ReadOnlyMany")]).await;
     demo.assert_accepts("attach node-a, attach node-b").await;
     assert_eq!(demo.diagram().attached_nodes, ["node-a", "node-b"]);
-    demo.figure.assert_verdict_contains("none can write");
+    demo.figure.assert_verdict_contains("no pod write");
 }
 
 #[wasm_bindgen_test]
@@ -215,7 +245,8 @@ async fn read_write_once_pod_allows_one_node_and_one_pod() {
     demo.assert_accepts("mount node-b").await;
     demo.assert_rejects("mount node-b", "single-pod-only").await;
     demo.run("attach node-a").await;
-    demo.figure.assert_verdict_contains("The scheduler rejects");
+    demo.figure
+        .assert_verdict_contains("allows one pod in the whole cluster");
     assert!(!demo.figure.verdict().contains("Multi-Attach"));
 }
 
@@ -240,24 +271,25 @@ async fn wait_for_first_consumer_provisions_in_the_zone_of_the_first_node() {
 }
 
 #[wasm_bindgen_test]
-async fn binding_modes_can_be_compared_without_a_reset() {
-    let demo = Demo::new(&[("zones", "on")]).await;
-    demo.run("attach node-b").await;
-    assert_eq!(demo.figure.outcome(), "zone-mismatch");
-    demo.figure.choose("binding", "WaitForFirstConsumer").await;
-    assert_eq!(demo.figure.outcome(), "ok");
-    assert_eq!(demo.diagram().zone, "zone-b");
+async fn a_setting_starts_afresh_and_can_be_undone() {
+    let demo = Demo::new(&[]).await;
+    let opening = demo.diagram();
+    demo.run("attach node-b, mount node-b").await;
+    let before = demo.diagram();
+    demo.figure.choose("mode", "ReadWriteMany").await;
+    assert_eq!(demo.diagram(), opening);
+    demo.figure.assert_verdict_contains("lets many nodes write");
+    demo.figure.assert_verdict_contains(NEW_CLAIM);
+    demo.run("undo").await;
+    assert_eq!(demo.diagram(), before);
 }
 
 #[wasm_bindgen_test]
-async fn a_change_of_settings_can_be_undone() {
-    let demo = Demo::new(&[]).await;
-    demo.run("attach node-b, mount node-b").await;
-    let before = demo.diagram();
-    demo.figure.choose("zones", "on").await;
-    assert!(demo.diagram().pods.is_empty());
-    demo.run("undo").await;
-    assert_eq!(demo.diagram(), before);
+async fn reset_keeps_the_settings() {
+    let demo = Demo::new(&[("zones", "on"), ("binding", "WaitForFirstConsumer")]).await;
+    demo.assert_accepts("attach node-a, reset, attach node-b")
+        .await;
+    assert_eq!(demo.diagram().zone, "zone-b");
 }
 
 #[wasm_bindgen_test]
@@ -266,17 +298,18 @@ async fn the_verdict_tells_an_attached_node_from_one_that_has_pods() {
     demo.run("attach node-a, attach node-b, mount node-a, mount node-a")
         .await;
     demo.figure
-        .assert_verdict_contains("attached to node-a and node-b and used by 2 pods");
+        .assert_verdict_contains("2 pods on node-a share");
     demo.run("mount node-b, force-detach").await;
     demo.figure
-        .assert_verdict_contains("3 pods on node-a and node-b may still be writing");
+        .assert_verdict_contains("3 pods on node-a and node-b may still be using");
 }
 
 #[wasm_bindgen_test]
 async fn a_file_share_is_bound_to_a_zone_only_as_a_simplification() {
     let demo = Demo::new(&[("zones", "on"), ("mode", "ReadWriteMany")]).await;
     demo.assert_accepts("attach node-a").await;
-    demo.assert_rejects("attach node-b", "zone-mismatch").await;
+    demo.run("attach node-b").await;
+    assert_eq!(demo.figure.outcome(), "zone-mismatch");
     demo.figure.assert_verdict_contains("usually spans zones");
 }
 
@@ -293,36 +326,7 @@ async fn repeating_an_action_is_accepted_and_changes_nothing() {
 }
 
 #[wasm_bindgen_test]
-async fn changing_a_setting_replays_the_clicks_and_reports_the_difference() {
-    let demo = Demo::new(&[]).await;
-    demo.run("attach node-a, attach node-b").await;
-    demo.figure.choose("mode", "ReadWriteMany").await;
-    assert_eq!(demo.diagram().attached_nodes, ["node-a", "node-b"]);
-    demo.figure
-        .assert_verdict_contains("Replayed with ReadWriteMany: the attach to node-b succeeds");
-    demo.figure.choose("zones", "on").await;
-    assert_eq!(demo.diagram().attached_nodes, ["node-a"]);
-    assert_eq!(demo.figure.outcome(), "zone-mismatch");
-    assert_eq!(
-        demo.figure.attributes("[data-node]", "data-zone"),
-        ["zone-a", "zone-b"]
-    );
-    demo.figure.choose("zones", "off").await;
-    demo.figure.choose("mode", "ReadWriteOnce").await;
-    assert_eq!(demo.figure.outcome(), "attached-elsewhere");
-}
-
-#[wasm_bindgen_test]
-async fn after_a_replay_the_verdict_describes_the_current_diagram() {
-    let demo = Demo::new(&[]).await;
-    demo.run("attach node-a, attach node-b, detach").await;
-    demo.figure.choose("mode", "ReadWriteMany").await;
-    assert!(demo.diagram().attached_nodes.is_empty());
-    demo.figure.assert_verdict_contains("pv-1 is not attached");
-}
-
-#[wasm_bindgen_test]
-async fn undo_and_redo_step_through_the_history_and_stop_at_its_ends() {
+async fn undo_steps_through_the_history_and_stops_at_its_start() {
     let demo = Demo::new(&[]).await;
     let snapshot = || (demo.diagram(), demo.figure.outcome(), demo.figure.verdict());
     let actions = "attach node-a, attach node-b, mount node-a, mount node-a, detach, \
@@ -332,26 +336,11 @@ async fn undo_and_redo_step_through_the_history_and_stop_at_its_ends() {
         demo.run(action).await;
         snapshots.push(snapshot());
     }
-    // Each loop ends with one extra click, which must leave the state unchanged.
+    // The loop ends with one extra click, which must leave the state unchanged.
     for expected in snapshots.iter().rev().skip(1).chain(snapshots.first()) {
         demo.run("undo").await;
         assert_eq!(&snapshot(), expected);
     }
-    for expected in snapshots.iter().skip(1).chain(snapshots.last()) {
-        demo.run("redo").await;
-        assert_eq!(&snapshot(), expected);
-    }
-    demo.run("reset").await;
-    assert_eq!(snapshot(), snapshots[0]);
-}
-
-#[wasm_bindgen_test]
-async fn an_action_after_undo_discards_the_redo_history() {
-    let demo = Demo::new(&[]).await;
-    demo.run("attach node-a, mount node-a, undo, undo, attach node-b, redo")
-        .await;
-    assert_eq!(demo.figure.outcome(), "ok");
-    assert_eq!(demo.diagram().attached_nodes, ["node-b"]);
 }
 
 #[wasm_bindgen_test]

@@ -18,7 +18,7 @@ async fn a_pvc_gets_one_volume_which_is_deleted_with_it() {
     let figure = MountedFigure::new("provision").await;
     assert_eq!(figure.count(".file-disk.present, [data-node]"), 0);
     figure.click_action("create-claim").await;
-    figure.assert_verdict_contains("pv-1 was provisioned for PVC data");
+    figure.assert_verdict_contains("pv-1 was provisioned for the PVC");
     figure.click_action("create-claim").await;
     assert_eq!(figure.outcome(), "claim-exists");
     assert_eq!(figure.attribute(".file-disk.present", "aria-label"), "pv-1");

@@ -1,6 +1,7 @@
 //! The behavior that all figures share: undo, redo, reset, playback and the record of discoveries.
 
 use super::clock::Clock;
+use super::hint::Hint;
 use super::motion::Cue;
 use super::state::{Action, Playback, State, Tool};
 use std::mem::discriminant;
@@ -24,6 +25,8 @@ pub(crate) struct Demo<S: State> {
     pub(super) has_played: bool,
     /// The discovery that the last step has made, until playback has shown it.
     answered: Option<S::Discovery>,
+    /// Whether the last step has made a discovery, or the figure has just opened on one.
+    has_discovered: bool,
     /// Changes whenever the motion must start again.
     pub(super) run: usize,
     /// The last step, if it was a click.
@@ -50,6 +53,7 @@ impl<S: State> Demo<S> {
             past: Vec::from_iter((code != opening_code).then_some(opening_code)),
             outcome: state.outcome(),
             clock: state.clock(),
+            has_discovered: state.discoveries().into_iter().any(|it| state.shows(it)),
             state,
             code,
             is_playing: false,
@@ -71,24 +75,46 @@ impl<S: State> Demo<S> {
         self.past.len()
     }
 
-    /// Returns the first discovery that is left.
-    pub(super) fn goal(&self) -> Option<S::Discovery> {
-        let mut discoveries = self.state.discoveries().into_iter().enumerate();
-        Some(discoveries.find(|(bit, _)| self.found >> bit & 1 == 0)?.1)
+    /// Returns the discoveries that the reader has not made yet, in teaching order.
+    fn undiscovered(&self) -> impl Iterator<Item = S::Discovery> {
+        let discoveries = self.state.discoveries().into_iter().enumerate();
+        discoveries.filter_map(|(bit, discovery)| (self.found >> bit & 1 == 0).then_some(discovery))
     }
 
-    /// Returns the next action toward that discovery and the text of its hint, or `None` once the
-    /// reader has made them all. While the clock plays toward a result, the hint is only a question.
+    /// Returns whether the reader has made every discovery.
+    pub(crate) fn is_complete(&self) -> bool {
+        self.undiscovered().next().is_none()
+    }
+
+    /// Returns the first discovery that is left and lies ahead of the state, with the way there.
+    ///
+    /// A step that makes a discovery and leaves none ahead ends an attempt. Only then is a new start
+    /// offered, so a reader who carries on is not asked again.
+    pub(super) fn goal(&self, lang: Lang) -> Option<(S::Discovery, Hint<S::Click>)> {
+        let ahead = self
+            .undiscovered()
+            .find_map(|goal| Some((goal, self.state.hint(goal, lang)?)));
+        ahead.or_else(|| {
+            let goal = self.undiscovered().next().filter(|_| self.has_discovered)?;
+            Some((goal, self.state.new_start(goal, lang)))
+        })
+    }
+
+    /// Returns the next action toward the [`goal`](Demo::goal) and the text of its hint, or `None`
+    /// if there is no goal. While the clock plays toward a result, the hint is only a question.
     pub(crate) fn hint(&self, lang: Lang) -> Option<(Action<S::Click>, String)> {
-        let is_under_way =
-            self.is_playing && self.clock.as_ref().is_some_and(|it| !it.is_settled());
-        let answered = self.answered.filter(|_| self.has_played);
-        let goal = answered.or_else(|| self.goal())?;
-        let question = self.state.question(goal, lang);
-        if answered.is_some() || is_under_way {
-            return Some((Action::Playback(Playback::Next), question.into()));
+        let only_question = |goal| {
+            let question = self.state.question(goal, lang);
+            (Action::Playback(Playback::Next), question.into())
+        };
+        if let Some(answered) = self.answered.filter(|_| self.has_played) {
+            return Some(only_question(answered));
         }
-        let hint = self.state.hint(goal, lang);
+        let (goal, hint) = self.goal(lang)?;
+        if self.is_playing && self.clock.as_ref().is_some_and(|it| !it.is_settled()) {
+            return Some(only_question(goal));
+        }
+        let question = self.state.question(goal, lang);
         let text = [question, &hint.text(lang)].join(Punctuation::Space.text(lang));
         Some((hint.action, text))
     }
@@ -195,8 +221,9 @@ impl<S: State> Reducible for Demo<S> {
             }
             Action::Tool(Tool::Reset) => {
                 is_new_step = true;
-                demo.state = S::clone(&self.opening);
-                if self.goal().is_none() {
+                demo.state = self.state.reset(&self.opening);
+                // The hints start again too, if the figure is back where they begin.
+                if self.is_complete() && demo.state.permalink() == self.opening.permalink() {
                     demo.found = 0;
                 }
             }
@@ -208,8 +235,10 @@ impl<S: State> Reducible for Demo<S> {
             demo.past.push(self.code.clone());
             demo.future.clear();
         }
+        let answered = demo.observe();
         Rc::new(Demo {
-            answered: demo.observe(),
+            answered,
+            has_discovered: answered.is_some(),
             outcome: demo.state.outcome(),
             clock: demo.state.clock(),
             is_playing: false,
@@ -223,7 +252,7 @@ impl<S: State> Reducible for Demo<S> {
 
 #[cfg(not(target_arch = "wasm32"))]
 impl<S: State> Demo<S> {
-    /// Follows the hints until nothing is left. Returns the figure after each action.
+    /// Follows the hints until there is none. Returns the figure after each action.
     pub(crate) fn follow(mut self: Rc<Self>) -> Vec<Rc<Self>> {
         let mut steps = Vec::new();
         while let Some((action, _)) = self.hint(Lang::En) {

@@ -139,7 +139,7 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
         >
             <header class="lesson-header">
                 <h2>{ title }</h2>
-                <Toolbar {lang} {full} {code} {suggest_reset} {onundo} {onredo} {onreset} />
+                <Toolbar {lang} {full} {code} {suggest_reset} {onundo} onredo={S::HAS_REDO.then_some(onredo)} {onreset} />
             </header>
             { view.body }
             if let Some(clock) = demo.clock.clone() {
@@ -148,7 +148,7 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
             <div class="feedback">
                 { view.verdict }
                 { view.evidence.as_deref().map(transcript) }
-                <Guide {lang} {hint} takeaway={view.takeaway} />
+                <Guide {lang} {hint} takeaway={demo.is_complete().then_some(view.takeaway)} />
             </div>
             { view.footer }
             <Motion run={demo.run} {cues} {elapsed} is_paused={is_paused && demo.has_played} />
@@ -175,14 +175,24 @@ pub(crate) fn transcript(text: &str) -> Html {
     }
 }
 
-/// Renders a verdict. If `rejected` is true, it is styled as a failure regardless of its tone.
+/// Renders a verdict whose reason is folded. If `rejected` is true, it is styled as a failure
+/// regardless of its tone.
 pub(crate) fn verdict_view(verdict: tsunagu_lessons::Verdict, rejected: bool, lang: Lang) -> Html {
+    verdict_with_fold(verdict, rejected, Some(Label::Details.text(lang)))
+}
+
+/// Like [`verdict_view`], with the label that unfolds the reason. Without one, it is always shown.
+pub(crate) fn verdict_with_fold(
+    verdict: tsunagu_lessons::Verdict,
+    rejected: bool,
+    fold: Option<&'static str>,
+) -> Html {
     let tsunagu_lessons::Verdict {
         tone,
         summary,
         reason,
     } = verdict;
-    html! { <Verdict {rejected} {tone} {summary} {reason} fold={Label::Details.text(lang)} /> }
+    html! { <Verdict {rejected} {tone} {summary} {reason} {fold} /> }
 }
 
 /// Renders a verdict, as a failure if its tone is [`Tone::Danger`].

@@ -6,7 +6,7 @@ use tsunagu_i18n::{Lang, texts};
 use tsunagu_ui::Label;
 
 texts! {
-    /// What a hint asks the reader to do. Those that start with "First" undo an earlier experiment.
+    /// What a hint asks the reader to do.
     pub(crate) enum Instruction {
         Click: "「{control}」を押そう。", "Click “{control}”.";
         ClickOn: "{object} の「{control}」を押そう。", "Click “{control}” on {object}.";
@@ -17,9 +17,7 @@ texts! {
         Slide: "「{control}」を右端まで動かそう。", "Drag “{control}” to the end.";
         SwitchOn: "「{control}」をオンにしよう。", "Switch “{control}” on.";
         SwitchOff: "「{control}」をオフにしよう。", "Switch “{control}” off.";
-        BackOn: "まず「{control}」をオンに戻そう。", "First switch “{control}” back on.";
-        BackTo: "まず「{control}」に戻そう。", "First go back to “{control}”.";
-        Reset: "まず右上の「{control}」を押そう。", "First click “{control}” at the top.";
+        Reset: "「{control}」すると、試せる。", "“{control}” lets you try that.";
     }
 }
 
@@ -53,7 +51,7 @@ impl<C> Hint<C> {
         }
     }
 
-    /// Returns the hint to start over.
+    /// Returns the offer to start again with Reset.
     pub(crate) fn reset(lang: Lang) -> Hint<C> {
         Hint {
             action: Action::Tool(Tool::Reset),

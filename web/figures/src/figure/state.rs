@@ -12,7 +12,7 @@ use yew::prelude::*;
 pub(crate) enum Tool {
     Undo,
     Redo,
-    /// Returns to the opening state, as a step that can be undone.
+    /// Starts again, as a step that can be undone. See [`State::reset`].
     Reset,
 }
 
@@ -50,6 +50,9 @@ pub(crate) trait State: Clone + 'static {
     /// Whether a discovery lasts after the state has stopped showing it, as after a reset.
     const KEEPS_DISCOVERIES: bool = true;
 
+    /// Whether the toolbar has Redo, unless the figure [is small](State::is_small).
+    const HAS_REDO: bool = true;
+
     /// Returns whether this is a figure about one idea, whose toolbar has only Reset.
     fn is_small(&self) -> bool {
         false
@@ -60,6 +63,11 @@ pub(crate) trait State: Clone + 'static {
 
     /// Returns the same figure in the state of a permalink body.
     fn restore(&self, body: &str) -> Result<Self, LinkError>;
+
+    /// Returns the state that Reset leads to, given the one in which the figure opened.
+    fn reset(&self, opening: &Self) -> Self {
+        opening.clone()
+    }
 
     /// Applies a click, including everything that follows from it in time.
     fn apply(&mut self, click: Self::Click);
@@ -82,9 +90,15 @@ pub(crate) trait State: Clone + 'static {
     /// Returns the question that a discovery answers. It opens every hint on the way there.
     fn question(&self, discovery: Self::Discovery, lang: Lang) -> &'static str;
 
-    /// Returns the next action toward a discovery that this state does not show: a change to a
-    /// setting that it needs, one of its steps, or a reset. Repeating this must reach it.
-    fn hint(&self, discovery: Self::Discovery, lang: Lang) -> Hint<Self::Click>;
+    /// Returns the next action toward a discovery that this state does not show, or `None` if the
+    /// reader would have to take something back to get there. Repeating the action must reach the
+    /// discovery, and every discovery must be within reach of the opening state.
+    fn hint(&self, discovery: Self::Discovery, lang: Lang) -> Option<Hint<Self::Click>>;
+
+    /// Returns the new start that brings a discovery within reach again.
+    fn new_start(&self, _discovery: Self::Discovery, lang: Lang) -> Hint<Self::Click> {
+        Hint::reset(lang)
+    }
 
     /// Returns the click that dropping an element stands for. The arguments are the values of its
     /// `data-drag` and of the target's `data-drop`.

@@ -14,6 +14,11 @@ impl<S: State> Demo<S> {
         let actions = clicks.into_iter().map(Action::Click);
         actions.fold(Rc::new(Demo::new(opening, "", 0)), Reducible::reduce)
     }
+
+    /// Returns the action that the hint suggests, if there is one.
+    pub(crate) fn suggestion(&self) -> Option<Action<S::Click>> {
+        self.hint(Lang::En).map(|(action, _)| action)
+    }
 }
 
 /// Returns one state for each `situation` that these clicks can reach from `start`. A situation is
@@ -38,50 +43,46 @@ pub(crate) fn reachable<S: State, K: Hash + Eq>(
     states
 }
 
-/// Asserts that the hints lead from `start` to each discovery. Returns the states on the way.
-pub(crate) fn hinted_from<S: State>(opening: &S, start: &S) -> Vec<S> {
-    let mut states = Vec::new();
-    for goal in opening.discoveries() {
-        let (mut state, limit) = (start.clone(), states.len() + 12);
-        while !state.shows(goal) {
-            match state.hint(goal, Lang::En).action {
-                Action::Click(click) => state.apply(click),
-                _ => state = opening.clone(),
+/// Asserts that each hint of a state outlines a control that is drawn, and leads on to its
+/// discovery.
+fn assert_hints_arrive<S: State>(start: &S) {
+    const MAX_CLICKS: usize = 12;
+    let next_click = |state: &S, goal| match state.hint(goal, Lang::En)?.action {
+        Action::Click(click) => Some(click),
+        _ => None,
+    };
+    for goal in start.discoveries() {
+        let Some(first) = next_click(start, goal).filter(|_| !start.shows(goal)) else {
+            continue;
+        };
+        let route = format!("{} {}", start.question(goal, Lang::En), start.permalink());
+        let body = render(view(start, Some(first), Lang::En).body);
+        assert!(body.contains("suggested"), "nothing is outlined: {route}");
+
+        let mut state = start.clone();
+        for _ in 0..MAX_CLICKS {
+            if !state.shows(goal) {
+                let click = next_click(&state, goal);
+                state.apply(click.unwrap_or_else(|| panic!("the hints give up: {route}")));
             }
-            states.push(state.clone());
-            let question = state.question(goal, Lang::En);
-            assert!(
-                states.len() < limit,
-                "{question} loops from {}",
-                start.permalink()
-            );
         }
+        assert!(state.shows(goal), "the hints loop: {route}");
     }
-    states
 }
 
-/// Asserts that the hints lead to each discovery from every [`reachable`] state, by controls that
-/// are drawn.
+/// Asserts that every discovery has a hint in the `opening` state, and that the hints of each
+/// [`reachable`] state [arrive](assert_hints_arrive).
 pub(crate) fn explore<S: State, K: Hash + Eq>(
     opening: S,
     clicks: &[S::Click],
     situation: impl Fn(&S) -> K,
 ) {
-    for state in reachable(opening.clone(), clicks, situation) {
-        hinted_from(&opening, &state);
-        assert_outlined(&state);
+    for goal in opening.discoveries() {
+        let question = opening.question(goal, Lang::En);
+        assert!(opening.hint(goal, Lang::En).is_some(), "{question}");
     }
-}
-
-/// Asserts that each hint of a state has a control to outline.
-pub(crate) fn assert_outlined<S: State>(state: &S) {
-    for goal in state.discoveries() {
-        if !state.shows(goal)
-            && let Action::Click(click) = state.hint(goal, Lang::En).action
-        {
-            let body = render(view(state, Some(click), Lang::En).body);
-            assert!(body.contains("suggested"), "{}", state.permalink());
-        }
+    for state in reachable(opening, clicks, situation) {
+        assert_hints_arrive(&state);
     }
 }
 
@@ -94,24 +95,27 @@ pub(crate) fn view<S: State>(state: &S, next: Option<S::Click>, lang: Lang) -> V
     })
 }
 
-/// Returns a verdict as lines: the tone of its icon in brackets with its sentence, and the folded
-/// details in parentheses.
+/// Returns a verdict as lines: the tone of its icon in brackets with its sentence, and then its
+/// reason, in parentheses if it is folded.
 pub(crate) fn verdict_text(verdict: Html) -> String {
+    let html = render(verdict);
+    let (open, close) = if html.contains("<details") {
+        ("(", ")")
+    } else {
+        ("", "")
+    };
     let mut text = String::new();
-    for (tag, content) in render(verdict)
-        .split('<')
-        .filter_map(|it| it.split_once('>'))
-    {
+    for (tag, content) in html.split('<').filter_map(|it| it.split_once('>')) {
         if let Some((_, tone)) = tag.split_once("data-tone=\"") {
             text += &format!("[{}] ", tone.split('"').next().unwrap_or_default());
         } else if tag == "/strong" {
             text.push('\n');
         } else if tag == "/p" {
-            text += ")\n";
+            text += &format!("{close}\n");
         }
         match tag {
             "small" => {}
-            "p" => text += &format!("  ({content}"),
+            "p" => text += &format!("  {open}{content}"),
             _ => text += content,
         }
     }
@@ -139,7 +143,7 @@ pub(crate) fn script<S: State>(opening: S, lang: Lang) -> String {
             Some((_, hint)) => format!("{number:2}. {hint}\n"),
             None => format!(" => {}\n", view.takeaway),
         };
-        goals.extend(demo.goal());
+        goals.extend(demo.goal(lang).map(|(goal, _)| goal));
     }
     goals.dedup();
     assert!(

@@ -37,12 +37,12 @@ impl Drawn for Race {
         messages::question(discovery, lang)
     }
 
-    fn hint(&self, conditions: Conditions, lang: Lang) -> Hint<Conditions> {
+    fn hint(&self, conditions: Conditions, lang: Lang) -> Option<Hint<Conditions>> {
         if conditions == self.conditions {
-            Instruction::Click.hint(conditions, Label::Start.text(lang))
-        } else {
-            Instruction::Choose.hint(conditions, messages::conditions(conditions, lang))
+            return Some(Instruction::Click.hint(conditions, Label::Start.text(lang)));
         }
+        let label = messages::conditions(conditions, lang);
+        (conditions != Conditions::default()).then(|| Instruction::Choose.hint(conditions, label))
     }
 
     fn picture(&self, _: &Scene<Race>, context: &Context<Conditions>) -> Html {

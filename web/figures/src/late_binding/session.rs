@@ -1,7 +1,7 @@
 //! The state that the figures of the `late-binding` lesson share: a list of actions, and the
 //! [`Scenario`] that results from it.
 
-use crate::figure::{Action, Clock, Context, Hint, State, View, failure_view};
+use crate::figure::{Clock, Context, Hint, State, View, failure_view};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::late_binding::Scenario;
 use tsunagu_lessons::late_binding::text::Captions;
@@ -17,7 +17,7 @@ pub(super) trait Drawn: Scenario + Clone + 'static {
     fn question(discovery: Self::Discovery, lang: Lang) -> &'static str;
 
     /// See [`State::hint`].
-    fn hint(&self, discovery: Self::Discovery, lang: Lang) -> Hint<Self::Action>;
+    fn hint(&self, discovery: Self::Discovery, lang: Lang) -> Option<Hint<Self::Action>>;
 
     /// See [`State::clock`].
     fn clock(&self) -> Option<Clock> {
@@ -126,12 +126,8 @@ impl<S: Drawn> State for Session<S> {
         S::question(discovery, lang)
     }
 
-    fn hint(&self, discovery: S::Discovery, lang: Lang) -> Hint<S::Action> {
-        let hint = self.scenario.hint(discovery, lang);
-        match hint.action {
-            Action::Click(action) if self.scene.has_control(action) => hint,
-            _ => Hint::reset(lang),
-        }
+    fn hint(&self, discovery: S::Discovery, lang: Lang) -> Option<Hint<S::Action>> {
+        self.scenario.hint(discovery, lang)
     }
 
     fn clock(&self) -> Option<Clock> {

@@ -29,15 +29,13 @@ impl Drawn for GuideRun {
         messages::question(discovery, lang)
     }
 
-    fn hint(&self, goal: Deviation, lang: Lang) -> Hint<Deviation> {
-        let other = self.deviations.iter().copied().find(|&it| it != goal);
-        let click = other.unwrap_or(goal);
-        let instruction = other.map_or(Instruction::SwitchOff, |_| Instruction::BackOn);
-        let stage = match click {
+    fn hint(&self, goal: Deviation, lang: Lang) -> Option<Hint<Deviation>> {
+        let stage = match goal {
             Deviation::Skip(step) => Stage::Step(step),
             Deviation::Drain => Stage::Drain,
         };
-        instruction.hint(click, messages::stage(stage, lang))
+        let hint = Instruction::SwitchOff.hint(goal, messages::stage(stage, lang));
+        self.deviations.is_empty().then_some(hint)
     }
 
     fn picture(&self, _: &Scene<GuideRun>, context: &Context<Deviation>) -> Html {

@@ -52,27 +52,29 @@ impl Drawn for WarmPool {
         messages::question(discovery, lang)
     }
 
-    fn hint(&self, goal: Status, lang: Lang) -> Hint<Action> {
-        let omitted = match goal {
-            Status::WorkingOutsideVolume => Some(Setting::HostToContainer),
-            Status::ReadyNotVisible => Some(Setting::ForceShared),
-            _ => None,
+    fn hint(&self, goal: Status, lang: Lang) -> Option<Hint<Action>> {
+        let (needed, omitted): (&[Setting], _) = match goal {
+            Status::WorkingOutsideVolume => {
+                (&[Setting::ForceShared], Some(Setting::HostToContainer))
+            }
+            Status::ReadyNotVisible => (&[], Some(Setting::ForceShared)),
+            _ => (&Setting::ALL, None),
         };
         let is_on = |setting: &Setting| setting.is_on(self.world.template());
-        let mut needed = Setting::ALL.into_iter().filter(|&it| Some(it) != omitted);
-        if let Some(setting) = needed.find(|it| !is_on(it)) {
-            return Instruction::BackOn.hint(Action::Toggle(setting), setting.into());
+        if !needed.iter().all(is_on) {
+            return None;
         }
         if let Some(setting) = omitted.filter(is_on) {
-            return Instruction::SwitchOff.hint(Action::Toggle(setting), setting.into());
+            return Some(Instruction::SwitchOff.hint(Action::Toggle(setting), setting.into()));
         }
         let step = match self.status() {
             Status::Idle | Status::Paused => Step::Claim,
             Status::Claimed if goal != Status::Paused => Step::Mount,
             Status::Mounted | Status::MountNotVisible => Step::Signal,
-            _ => Step::Pause,
+            _ if matches!(goal, Status::Paused | Status::Resumed) => Step::Pause,
+            _ => return None,
         };
-        Instruction::Click.hint(Action::Perform(step), messages::step(self, step, lang))
+        Some(Instruction::Click.hint(Action::Perform(step), messages::step(self, step, lang)))
     }
 
     /// Returns the log of the guide's agent, which trusts `.ready` without looking for the volume.

@@ -87,11 +87,10 @@ impl State for Unreachable {
         question.text(lang)
     }
 
-    fn hint(&self, _: Question, lang: Lang) -> Hint<Click> {
-        let left = self.clusters.iter().find(|it| !it.is_forced());
-        let failure = left.map_or(Failure::Power, |it| it.failure);
+    fn hint(&self, _: Question, lang: Lang) -> Option<Hint<Click>> {
+        let failure = self.clusters.iter().find(|it| !it.is_forced())?.failure;
         let click = (failure, UserAction::Force);
-        if self.clicks.is_empty() {
+        Some(if self.clicks.is_empty() {
             Instruction::Bet.hint(click, "")
         } else {
             Hint::on(
@@ -99,7 +98,7 @@ impl State for Unreachable {
                 click,
                 Text::Force.text(lang),
             )
-        }
+        })
     }
 
     fn clock(&self) -> Option<Clock> {

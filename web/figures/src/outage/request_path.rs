@@ -77,8 +77,8 @@ impl State for RequestPath {
         messages::part(part, lang).hint
     }
 
-    fn hint(&self, part: Part, lang: Lang) -> Hint<Part> {
-        Instruction::Click.hint(part, messages::part(part, lang).name)
+    fn hint(&self, part: Part, lang: Lang) -> Option<Hint<Part>> {
+        Some(Instruction::Click.hint(part, messages::part(part, lang).name))
     }
 
     fn clock(&self) -> Option<Clock> {

@@ -110,34 +110,30 @@ impl State for Vpn {
         question.text(lang)
     }
 
-    fn hint(&self, question: Question, lang: Lang) -> Hint<Click> {
+    fn hint(&self, question: Question, lang: Lang) -> Option<Hint<Click>> {
+        use Question::{Failover, LocalCommit, MinorityWrite, RemoteCommit};
         let state = &self.state;
         let write = |site, side| Hint::on(site, Click::Write(side), Label::Write.text(lang));
-        let leading_side = match question {
-            Question::LocalCommit => Side::Majority,
-            _ => Side::Minority,
-        };
-        match question {
-            _ if state
-                .failover
-                .is_some_and(|it| it.stage < Stage::SteppedDown) =>
-            {
-                Hint::next(lang)
+        let is_failing_over = state
+            .failover
+            .is_some_and(|it| it.stage < Stage::SteppedDown);
+        Some(match (question, Side::of(state.leader())) {
+            (Failover | MinorityWrite, _) if is_failing_over => Hint::next(lang),
+            (MinorityWrite, _) if state.is_cut() => write("site-b", Side::Minority),
+            _ if state.is_cut() => return None,
+            (LocalCommit, Side::Minority) => return None,
+            (LocalCommit, Side::Majority) | (RemoteCommit, Side::Minority) => {
+                write("site-a", Side::Majority)
             }
-            Question::MinorityWrite if state.is_cut() => write("site-b", Side::Minority),
-            _ if state.is_cut() => Instruction::BackOn.hint(Click::ToggleVpn, "vpn"),
-            _ if question != Question::MinorityWrite
-                && Side::of(state.leader()) != leading_side =>
-            {
-                let member = leading_side.first_member();
-                Instruction::Click.hint(
-                    Click::MoveLeader(member),
-                    &member_name(&state.world, member),
-                )
+            (RemoteCommit | Failover, Side::Majority) => {
+                let member = Side::Minority.first_member();
+                let name = member_name(&state.world, member);
+                Instruction::Click.hint(Click::MoveLeader(member), &name)
             }
-            Question::LocalCommit | Question::RemoteCommit => write("site-a", Side::Majority),
-            _ => Instruction::SwitchOff.hint(Click::ToggleVpn, "vpn"),
-        }
+            (Failover, Side::Minority) | (MinorityWrite, _) => {
+                Instruction::SwitchOff.hint(Click::ToggleVpn, "vpn")
+            }
+        })
     }
 
     fn view(&self, context: &Context<Click>) -> View {

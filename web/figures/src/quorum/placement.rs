@@ -35,10 +35,14 @@ struct Placement {
 }
 
 impl Placement {
-    /// Selects m2, the only member that has to move. Member IDs start at 0.
     fn new(layout: Layout) -> Placement {
-        let selected = MemberId::numbered(1);
+        let selected = Placement::movable_member();
         Placement { layout, selected }
+    }
+
+    /// Returns m2, the only member that has to move. Member IDs start at 0.
+    fn movable_member() -> MemberId {
+        MemberId::numbered(1)
     }
 }
 
@@ -91,30 +95,28 @@ impl State for Placement {
         question.text(lang)
     }
 
-    fn hint(&self, question: Question, lang: Lang) -> Hint<Click> {
+    fn hint(&self, question: Question, lang: Lang) -> Option<Hint<Click>> {
         let choose = |fourth| {
             Instruction::Choose.hint(Click::SetFourth(fourth), messages::fourth(fourth, lang))
         };
-        let hosts = match question {
-            Question::Learner => return choose(FourthMember::Learner),
-            Question::Voter => return choose(FourthMember::Voter),
-            Question::SeparateHosts => [Host::A1, Host::A2, Host::B1],
-            Question::ThreeSites => [Host::A1, Host::C1, Host::B1],
+        let host = match question {
+            Question::Learner => return Some(choose(FourthMember::Learner)),
+            Question::Voter => return Some(choose(FourthMember::Voter)),
+            Question::SeparateHosts => Host::A2,
+            Question::ThreeSites => Host::C1,
         };
-        let misplaced = self
-            .layout
-            .members()
-            .zip(hosts)
-            .find(|((_, from), to)| from != to);
-        match misplaced.filter(|_| self.layout.fourth() == FourthMember::Absent) {
-            Some(((id, _), host)) if id == self.selected => {
-                Hint::on(host.name(), Click::Move(id, host), "+")
+        let member = Placement::movable_member();
+        let moved = self.layout.with_member_on(member, host);
+        let is_solution =
+            self.layout.fourth() == FourthMember::Absent && Placement::new(moved).shows(question);
+        is_solution.then(|| {
+            if self.selected == member {
+                Hint::on(host.name(), Click::Move(member, host), "+")
+            } else {
+                let name = member_name(&self.layout.world(), member);
+                Instruction::Choose.hint(Click::Select(member), &name)
             }
-            Some(((id, _), _)) => {
-                Instruction::Choose.hint(Click::Select(id), &member_name(&self.layout.world(), id))
-            }
-            None => choose(FourthMember::Absent),
-        }
+        })
     }
 
     fn dropped(&self, member: &str, host: &str) -> Option<Click> {

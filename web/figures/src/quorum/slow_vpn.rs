@@ -90,15 +90,15 @@ impl State for SlowVpn {
         question.text(lang)
     }
 
-    fn hint(&self, question: Question, lang: Lang) -> Hint<Click> {
-        match (question, self.is_leader_down) {
-            (Question::Local, true) => Instruction::BackOn.hint(Click::ToggleLeader, LEADER),
+    fn hint(&self, question: Question, lang: Lang) -> Option<Hint<Click>> {
+        Some(match (question, self.is_leader_down) {
+            (Question::Local, true) => return None,
             (Question::Election, false) => Instruction::SwitchOff.hint(Click::ToggleLeader, LEADER),
             _ => Instruction::Slide.hint(
                 Click::Slide(ROUND_TRIPS.len() - 1),
                 Text::RoundTrip.text(lang),
             ),
-        }
+        })
     }
 
     fn clock(&self) -> Option<Clock> {

@@ -53,22 +53,22 @@ impl State for TwoClusters {
         question.text(lang)
     }
 
-    fn hint(&self, question: Question, lang: Lang) -> Hint<Click> {
+    fn hint(&self, question: Question, lang: Lang) -> Option<Hint<Click>> {
         let toggle = |instruction: Instruction, site: Site| {
             instruction.hint(Click::Toggle(site), site.name())
         };
+        let deploy =
+            |site: Site| Hint::on(site.name(), Click::Deploy(site), Label::Deploy.text(lang));
+        let up = Site::ALL.into_iter().rfind(|&site| self.is_up(site))?;
+        let down = Site::ALL.into_iter().find(|&site| !self.is_up(site));
         let versions = Site::ALL.map(|site| self.version(site));
-        match (question, versions, Site::ALL.map(|site| self.is_up(site))) {
-            (Question::Behind, [2, 2], _) => Hint::reset(lang),
-            (.., [_, false]) => toggle(Instruction::SwitchOn, Site::B),
-            (Question::Behind, [1, 2] | [2, 1], _) => toggle(Instruction::SwitchOn, Site::A),
-            (.., [true, _]) => toggle(Instruction::SwitchOff, Site::A),
-            _ => Hint::on(
-                Site::B.name(),
-                Click::Deploy(Site::B),
-                Label::Deploy.text(lang),
-            ),
-        }
+        Some(match (question, down, versions) {
+            (Question::Independent, None, _) => toggle(Instruction::SwitchOff, Site::A),
+            (Question::Independent, Some(_), _) | (Question::Behind, _, [1, 1]) => deploy(up),
+            // The site that comes back is what shows the difference.
+            (Question::Behind, Some(down), [1, 2] | [2, 1]) => toggle(Instruction::SwitchOn, down),
+            (Question::Behind, ..) => return None,
+        })
     }
 
     fn view(&self, context: &Context<Click>) -> View {

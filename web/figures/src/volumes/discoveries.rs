@@ -1,14 +1,15 @@
 //! What there is to discover in each scene, and the way there.
 
 use super::Click;
-use super::settings::changed_label;
 use crate::figure::{Hint, Instruction};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::volumes::text::{self as messages, Question};
-use tsunagu_lessons::volumes::{Cluster, NODE_A, NODE_B, Scene, Session, Settings, UserAction};
+use tsunagu_lessons::volumes::{Cluster, NODE_A, NODE_B, Scene, Setting, UserAction};
+use tsunagu_model::names::NodeId;
 use tsunagu_model::volume::{AccessMode, Event, Rule, VolumeBindingMode};
 
-/// Returns the questions of a scene. Those of the chapter's demo are in the chapter's order.
+/// Returns the questions of a scene. Those of the chapter's demo are in the chapter's order, and
+/// all of them are about ReadWriteOnce.
 pub(super) const fn of(scene: Scene) -> &'static [Question] {
     match scene {
         Scene::Provision => &[Question::Provisioned, Question::Deleted],
@@ -26,48 +27,24 @@ pub(super) const fn of(scene: Scene) -> &'static [Question] {
             Question::TwoWriters,
             Question::WrongZone,
             Question::RightZone,
-            // Each of these modes allows more than the last, so that a replay loses no click.
-            Question::OnlyPod,
-            Question::BothRead,
-            Question::BothWrite,
         ],
     }
 }
 
-/// Returns the settings under which a question makes its point. Those that do not matter keep
-/// their `current` value.
-fn settings_for(question: Question, current: Settings) -> Settings {
-    use AccessMode::{ReadOnlyMany, ReadWriteMany, ReadWriteOnce, ReadWriteOncePod};
-    let Settings { zones, binding, .. } = current;
-    let (mode, zones, binding) = match question {
-        Question::SecondNode | Question::TwoWriters => (ReadWriteOnce, false, binding),
-        Question::WrongZone => (ReadWriteOnce, true, VolumeBindingMode::Immediate),
-        Question::RightZone => (ReadWriteOnce, true, VolumeBindingMode::WaitForFirstConsumer),
-        Question::OnlyPod => (ReadWriteOncePod, false, binding),
-        Question::BothRead => (ReadOnlyMany, false, binding),
-        Question::BothWrite => (ReadWriteMany, false, binding),
-        _ => (ReadWriteOnce, zones, binding),
-    };
-    Settings {
-        mode,
-        zones,
-        binding,
-        ..current
-    }
-}
-
-/// Returns whether a pod may have outlived a force detach, in a question that is not about that.
-/// The verdict then warns of this pod instead of answering.
-fn is_sidetracked(cluster: &Cluster, question: Question) -> bool {
-    !matches!(question, Question::Forced | Question::TwoWriters)
-        && !cluster.unconfirmed().is_empty()
+/// Returns whether a question need not be asked any more. The chapter's three points are sharing, the
+/// second node and the zones. A reader who has got to the last is not sent back for detaching.
+pub(super) fn is_settled(cluster: &Cluster, question: Question) -> bool {
+    let is_about_detaching = matches!(
+        question,
+        Question::StillMounted | Question::Forced | Question::TwoWriters
+    );
+    answers(cluster, question) || (is_about_detaching && answers(cluster, Question::RightZone))
 }
 
 /// Returns whether a cluster answers a question.
-pub(super) fn answers(cluster: &Cluster, question: Question) -> bool {
-    if cluster.settings != settings_for(question, cluster.settings)
-        || is_sidetracked(cluster, question)
-    {
+fn answers(cluster: &Cluster, question: Question) -> bool {
+    let settings = cluster.settings;
+    if settings.mode != AccessMode::ReadWriteOnce {
         return false;
     }
     let Some(volume) = cluster.volume() else {
@@ -81,81 +58,104 @@ pub(super) fn answers(cluster: &Cluster, question: Question) -> bool {
         Question::Deleted => false,
         Question::Attached => !volume.attachments.is_empty(),
         Question::Mounted => volume.mount_count() > 0,
-        Question::SecondPod => volume.mount_count() > 1 && rule.is_none(),
+        Question::SecondPod => volume.mount_count() > 1 && !cluster.has_two_writers(),
         Question::SecondNode => rule == Some(Rule::AttachedElsewhere),
         Question::StillMounted => rule == Some(Rule::StillMounted),
-        Question::Moved => cluster.is_used_on(NODE_B),
+        Question::Moved => cluster.has_moved_safely(),
         Question::Forced => !cluster.unconfirmed().is_empty(),
-        Question::TwoWriters => volume.rival_writers().next().is_some(),
+        Question::TwoWriters => cluster.has_two_writers(),
         Question::FullZone | Question::WrongZone => rule == Some(Rule::ZoneMismatch),
-        Question::RightZone => volume.attachment_on(NODE_B).is_some() && rule.is_none(),
-        Question::BothRead | Question::BothWrite => {
-            cluster.is_used_on(NODE_A) && cluster.is_used_on(NODE_B)
+        Question::RightZone => {
+            settings.zones && settings.binding == VolumeBindingMode::WaitForFirstConsumer
         }
-        Question::OnlyPod => rule == Some(Rule::ReadWriteOncePodConflict),
     }
 }
 
-/// Returns the question to ask on the way to `goal`. A contrast starts at the refusal.
-pub(super) fn to_ask(cluster: &Cluster, goal: Question) -> Question {
-    match goal {
-        Question::RightZone if !answers(cluster, Question::WrongZone) => Question::WrongZone,
-        _ => goal,
+/// Returns the next click toward the answer to a question, if that lies ahead.
+pub(super) fn hint(cluster: &Cluster, question: Question, lang: Lang) -> Option<Hint<Click>> {
+    if !lies_ahead(cluster, question) {
+        return None;
     }
-}
-
-/// Returns the next action toward the answer to a question.
-pub(super) fn hint(session: &Session, question: Question, lang: Lang) -> Hint<Click> {
-    let (scene, cluster) = (session.scene(), session.cluster());
-    let question = to_ask(cluster, question);
-    // The binding modes differ only if the first attach is to node-b.
-    let first_attach = session
-        .actions()
-        .iter()
-        .find(|it| matches!(it, UserAction::Attach(_)));
-    let has_no_contrast = matches!(question, Question::WrongZone | Question::RightZone)
-        && first_attach == Some(&UserAction::Attach(NODE_A));
-    // `Scene::Moving` cannot start another pod on node-a.
-    let has_moved = (scene, question) == (Scene::Moving, Question::TwoWriters)
-        && !cluster.may_be_used_on(NODE_A);
-    if has_no_contrast || has_moved || is_sidetracked(cluster, question) {
-        return Hint::reset(lang);
+    if let Some(setting) = missing_setting(cluster, question) {
+        return Some(choose(setting, lang));
     }
-
-    let current = cluster.settings;
-    let Settings {
-        mode,
-        zones,
-        binding,
-        ..
-    } = settings_for(question, current);
-    // Zones go off before the mode changes and on after it, so that no file share is bound to one.
-    let changes = [
-        Settings {
-            zones: zones && current.zones,
-            ..current
-        },
-        Settings { mode, ..current },
-        Settings { zones, ..current },
-        Settings { binding, ..current },
-    ];
-    if let Some(next) = changes.into_iter().find(|&it| it != current) {
-        let opening = Settings::default();
-        let instruction = if next.distance(opening) < current.distance(opening) {
-            Instruction::BackTo
-        } else {
-            Instruction::Choose
-        };
-        return instruction.hint(Click::Choose(next), changed_label(current, next, lang));
-    }
-
     let action = next_action(cluster, question);
-    let (click, label) = (Click::Do(action), messages::button(scene, action, lang));
-    match scene.node_with(action) {
+    let click = Click::Do(action);
+    let label = messages::button(cluster.scene, action, lang);
+    Some(match cluster.scene.node_with(action) {
         Some(NODE_A) => Hint::on("node-a", click, label),
         Some(_) => Hint::on("node-b", click, label),
         None => Instruction::Click.hint(click, label),
+    })
+}
+
+/// Returns the new start for a question that does not lie ahead. Reset keeps the settings, so if one
+/// of them is in the way, the new start is to change it.
+pub(super) fn new_start(cluster: &Cluster, question: Question, lang: Lang) -> Hint<Click> {
+    match question {
+        Question::WrongZone => choose(Setting::Binding(VolumeBindingMode::Immediate), lang),
+        _ if cluster.settings.zones => choose(Setting::Zones(false), lang),
+        _ => Hint::reset(lang),
     }
+}
+
+fn choose(setting: Setting, lang: Lang) -> Hint<Click> {
+    Instruction::Choose.hint(Click::Choose(setting), messages::option(setting, lang))
+}
+
+/// Returns whether a question can be answered without undoing what the reader has done.
+fn lies_ahead(cluster: &Cluster, question: Question) -> bool {
+    let settings = cluster.settings;
+    let is_attached = cluster.is_attached_to(NODE_A) || cluster.is_attached_to(NODE_B);
+    let is_about_pods = matches!(question, Question::Mounted | Question::SecondPod);
+    match question {
+        _ if settings.mode != AccessMode::ReadWriteOnce => false,
+        Question::WrongZone => settings.binding == VolumeBindingMode::Immediate,
+        Question::FullZone | Question::RightZone => true,
+        // With zones, a second node is refused for another reason. And a reader who has just chosen
+        // them wants to see what they do before anything else.
+        _ if settings.zones && !(is_about_pods && is_attached) => false,
+        // This scene cannot start another pod on node-a.
+        Question::TwoWriters if cluster.scene == Scene::Moving => cluster.may_be_used_on(NODE_A),
+        Question::Moved => cluster.unconfirmed().is_empty(),
+        _ if has_let_go(cluster) => false,
+        Question::TwoWriters => {
+            forced_from(cluster).is_none_or(|node| !cluster.is_attached_to(node))
+        }
+        // After a force detach, the story is about the pods that may have outlived it.
+        _ => cluster.unconfirmed().is_empty(),
+    }
+}
+
+/// Returns whether the reader's latest move was to take the volume away from its pods or its node. A
+/// force detach under running pods does not count, because what follows it is worth seeing.
+fn has_let_go(cluster: &Cluster) -> bool {
+    let moves = cluster.history.events().filter_map(|event| match event {
+        Event::Attached { .. } | Event::Mounted { .. } => Some(false),
+        Event::Unmounted { .. } | Event::Detached { .. } => Some(true),
+        Event::ForceDetached { .. } => Some(cluster.unconfirmed().is_empty()),
+        _ => None,
+    });
+    moves.last().unwrap_or(false)
+}
+
+/// Returns the node whose pods may have outlived a force detach.
+fn forced_from(cluster: &Cluster) -> Option<NodeId> {
+    cluster.unconfirmed().first().map(|pod| pod.node)
+}
+
+/// Returns a setting that a question needs, and that has not been chosen yet.
+fn missing_setting(cluster: &Cluster, question: Question) -> Option<Setting> {
+    let needed: &[Setting] = match question {
+        Question::WrongZone => &[Setting::Zones(true)],
+        Question::RightZone => &[
+            Setting::Zones(true),
+            Setting::Binding(VolumeBindingMode::WaitForFirstConsumer),
+        ],
+        _ => &[],
+    };
+    let is_missing = |setting: &Setting| cluster.settings.with(*setting) != cluster.settings;
+    needed.iter().copied().find(is_missing)
 }
 
 /// Returns the button that leads toward an answer, once the settings are right.
@@ -163,34 +163,34 @@ fn next_action(cluster: &Cluster, question: Question) -> UserAction {
     use UserAction::{
         Attach, CreateClaim, DeleteClaim, Detach, ForceDetach, Mount, StartPod, UnmountAll,
     };
-    let volume = cluster.volume();
-    let is_attached = |node| volume.is_some_and(|it| it.attachment_on(node).is_some());
     let start_on = |node| match cluster.scene {
         Scene::Sharing | Scene::Moving | Scene::Zones => StartPod(node),
-        _ if is_attached(node) => Mount(node),
+        _ if cluster.is_attached_to(node) => Mount(node),
         _ => Attach(node),
     };
     // `home` is the node that the volume was forced from, or else one that has it or can get it.
-    let forced_from = cluster.unconfirmed().first().map(|pod| pod.node);
+    let forced_from = forced_from(cluster);
     let (home, other) = match (forced_from, cluster.obstacle(NODE_A)) {
         (Some(NODE_A), _) | (None, None) => (NODE_A, NODE_B),
         _ => (NODE_B, NODE_A),
     };
     let is_used = cluster.is_used_on(home);
     match question {
-        Question::Provisioned | Question::Deleted | Question::FullZone if volume.is_none() => {
+        Question::Provisioned | Question::Deleted | Question::FullZone
+            if cluster.volume().is_none() =>
+        {
             CreateClaim
         }
         Question::Deleted => DeleteClaim,
-        Question::SecondNode if is_attached(home) => start_on(other),
+        Question::SecondNode if cluster.is_attached_to(home) => start_on(other),
         Question::StillMounted if is_used => Detach,
         Question::Moved if is_used => UnmountAll,
-        Question::Moved if is_attached(NODE_A) => Detach,
+        Question::Moved if cluster.is_attached_to(NODE_A) => Detach,
         Question::Forced | Question::TwoWriters if is_used => ForceDetach,
-        Question::TwoWriters if forced_from.is_some() && is_attached(home) => Detach,
         Question::TwoWriters if forced_from.is_some() => start_on(other),
-        Question::Moved | Question::FullZone | Question::WrongZone => start_on(NODE_B),
-        Question::BothRead | Question::BothWrite if is_used => start_on(other),
+        Question::Moved | Question::FullZone | Question::WrongZone | Question::RightZone => {
+            start_on(NODE_B)
+        }
         _ => start_on(home),
     }
 }

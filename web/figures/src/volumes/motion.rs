@@ -43,7 +43,7 @@ pub(super) fn cues(cluster: &Cluster) -> Vec<Cue> {
     }
 
     let rejection = cluster.last_steps().last().and_then(Step::rejection);
-    let refusal = rejection.and_then(|it| messages::refusal(cluster.history.now(), it, Lang::En));
+    let refusal = rejection.and_then(|it| messages::refusal(cluster, it, Lang::En));
     if let Some(refusal) = refusal.filter(|refusal| refusal.is_attach) {
         script.reject(column(refusal.node));
     }

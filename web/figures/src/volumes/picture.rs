@@ -5,7 +5,7 @@ use super::Click;
 use crate::figure::{Context, NewPod};
 use crate::storage::{Column, Line, Orders, writer_of};
 use tsunagu_i18n::Lang;
-use tsunagu_lessons::volumes::text::{self as messages, Label, in_words_of};
+use tsunagu_lessons::volumes::text::{self as messages, Label};
 use tsunagu_lessons::volumes::{Cluster, NODE_A, NODE_B, Scene, Session, UserAction, latest_claim};
 use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::volume::AccessMode;
@@ -69,7 +69,7 @@ impl Picture<'_> {
                     <FileDisk
                         {lang}
                         volume={volume.map(|volume| volume.name.to_string())}
-                        absent={Label::NoVolume.text(lang)}
+                        absent={messages::no_volume(cluster, lang)}
                         file={orders(cluster).file(lang)}
                     />
                 </div>
@@ -101,7 +101,11 @@ impl Picture<'_> {
                 }
                 if let Some(spec) = spec {
                     <span data-term="pvc">
-                        { "PVC " }<b>{ spec.name.as_str() }</b>
+                        if scene == Scene::Full {
+                            { Label::Claim.text(lang) }
+                        } else {
+                            { "PVC " }<b>{ spec.name.as_str() }</b>
+                        }
                         if scene == Scene::Provision {
                             { format!(" · {} GiB", spec.size_gib) }
                         } else if matches!(scene, Scene::Sharing | Scene::Moving) {
@@ -112,32 +116,32 @@ impl Picture<'_> {
                     <span class="absent" data-term="pvc">{ Label::NoClaim.text(lang) }</span>
                 }
                 if scene == Scene::Full {
-                    { " → " }<span data-role="badge">{ in_words_of(scene, messages::badge(world, id, lang), lang) }</span>
+                    { " → " }<span data-role="badge">{ messages::badge(cluster, lang) }</span>
                 }
             </p>
         }
     }
 
     fn line(&self, cluster: &Cluster, node: NodeId, from: Column) -> Html {
-        let (world, lang) = (cluster.history.now(), self.context.lang);
         // What a pod waits for stays in the picture for as long as the pod does.
         let obstacle = waiting_pods(cluster, node)
             .next()
             .and_then(|_| cluster.obstacle(node));
         let refusal = (cluster.rejection().into_iter().chain(&obstacle))
-            .filter_map(|rejection| messages::refusal(world, rejection, lang))
+            .filter_map(|rejection| messages::refusal(cluster, rejection, self.context.lang))
             .find(|refusal| refusal.node == node && cluster.scene != Scene::Zones);
-        let state = match cluster.volume() {
-            Some(volume) if volume.attachment_on(node).is_some() => Some("attached"),
-            _ if refusal.as_ref().is_some_and(|it| it.is_attach) => Some("blocked"),
-            _ if cluster.may_be_used_on(node) => Some("stale"),
-            _ => None,
+        let state = if cluster.is_attached_to(node) {
+            Some("attached")
+        } else if refusal.as_ref().is_some_and(|it| it.is_attach) {
+            Some("blocked")
+        } else {
+            cluster.may_be_used_on(node).then_some("stale")
         };
         Line {
             from,
             to: column_of(cluster.scene, node),
             state,
-            refusal: refusal.map(|it| in_words_of(cluster.scene, it.text, lang)),
+            refusal: refusal.map(|it| it.text),
         }
         .render()
     }
@@ -145,9 +149,7 @@ impl Picture<'_> {
     fn node(&self, cluster: &Cluster, id: NodeId) -> Option<Html> {
         let (scene, lang) = (cluster.scene, self.context.lang);
         let node = cluster.history.now().node(id)?;
-        let attached = cluster
-            .volume()
-            .is_some_and(|it| it.attachment_on(id).is_some());
+        let attached = cluster.is_attached_to(id);
         // An attach belongs to the node, and everything else to its pods.
         let mut buttons = self.buttons(Some(id));
         let attach = scene
@@ -155,6 +157,8 @@ impl Picture<'_> {
             .contains(&UserAction::Attach(id))
             .then(|| buttons.next());
         let accepts_pods = scene.controls().contains(&UserAction::StartPod(id));
+        let pods = pods(cluster, id);
+        let visible = visible_pods(scene, pods.len());
         Some(html! {
             <section
                 key={node.name.as_str()}
@@ -174,7 +178,7 @@ impl Picture<'_> {
                     }
                 </header>
                 { attach.flatten() }
-                <Pods {lang} pods={pods(cluster, id)} {attached} />
+                <Pods {lang} {pods} {attached} {visible} />
                 <div class="actions">{ for buttons }</div>
             </section>
         })
@@ -202,22 +206,26 @@ struct StageLabelsProps {
     lang: Lang,
 }
 
-/// The name of each stage, with its scope and the component that performs it.
+/// The name of each stage, and what it is done for.
 #[component]
 fn StageLabels(&StageLabelsProps { lang }: &StageLabelsProps) -> Html {
-    let stage = |slug: &'static str, name: Label, unit: Label, detail: Label| {
+    let stage = |slug: &'static str, name: Label, unit: Label| {
         html! {
             <p class="stage" data-stage={slug}>
                 <strong>{ name.text(lang) }</strong>{ " " }
-                <small>{ unit.text(lang) }<span>{ detail.text(lang) }</span></small>
+                // The Japanese names are everyday words, so the chapter adds the standard term.
+                if lang == Lang::Ja {
+                    <span lang="en">{ slug }</span>
+                }
+                <small>{ unit.text(lang) }</small>
             </p>
         }
     };
     html! {
         <div class="stage-labels">
-            { stage("provision", Label::ProvisionStage, Label::ProvisionUnit, Label::ProvisionDetail) }
-            { stage("attach", Label::AttachStage, Label::AttachUnit, Label::AttachDetail) }
-            { stage("mount", Label::MountStage, Label::MountUnit, Label::MountDetail) }
+            { stage("provision", Label::ProvisionStage, Label::ProvisionUnit) }
+            { stage("attach", Label::AttachStage, Label::AttachUnit) }
+            { stage("mount", Label::MountStage, Label::MountUnit) }
         </div>
     }
 }
@@ -243,7 +251,6 @@ fn ActionButton(props: &ActionButtonProps) -> Html {
         UserAction::ForceDetach => "force-detach",
         UserAction::DeleteClaim => "delete-claim",
         UserAction::CreateClaim => "create-claim",
-        UserAction::ClearClaimRef => "clear-claim-ref",
         UserAction::StartPod(_) => "start-pod",
         UserAction::StopPods(_) => "stop-pods",
     };
@@ -254,16 +261,28 @@ fn ActionButton(props: &ActionButtonProps) -> Html {
     }
 }
 
-/// Returns the pods on a node: those whose termination is unconfirmed, those that mount the
-/// volume, and those that wait. If there are too many, the last ones are only counted.
+/// Returns the pods on a node: those that mount the volume, those whose termination is unconfirmed,
+/// and those that wait.
 fn pods(cluster: &Cluster, node: NodeId) -> Vec<PodPicture> {
-    let unconfirmed = cluster.unconfirmed().iter().filter(|it| it.node == node);
-    let mut pods = Vec::from_iter(unconfirmed.map(|it| pod(&it.pod, PodState::Unconfirmed)));
     let attachment = cluster.volume().and_then(|it| it.attachment_on(node));
     let mounted = attachment.into_iter().flat_map(|it| &it.pods);
-    pods.extend(mounted.map(|name| pod(name, PodState::Using)));
+    let mut pods = Vec::from_iter(mounted.map(|name| pod(name, PodState::Using)));
+    let unconfirmed = cluster.unconfirmed().iter().filter(|it| it.node == node);
+    pods.extend(unconfirmed.map(|it| pod(&it.pod, PodState::Unconfirmed)));
     pods.extend(waiting_pods(cluster, node).filter(|_| cluster.scene != Scene::Zones));
     pods
+}
+
+/// Returns how many of a node's pods are drawn. If they do not all fit, the count of the others
+/// takes the last place.
+const fn visible_pods(scene: Scene, count: usize) -> usize {
+    // The chapter draws three. The four nodes of `Scene::Zones` are too narrow for that.
+    const PLACES: usize = 3;
+    if count <= PLACES && !matches!(scene, Scene::Zones) {
+        PLACES
+    } else {
+        PLACES - 1
+    }
 }
 
 fn waiting_pods(cluster: &Cluster, node: NodeId) -> impl Iterator<Item = PodPicture> {

@@ -3,9 +3,8 @@
 use super::Click;
 use crate::figure::{SettingChoices, SettingOption};
 use tsunagu_i18n::Lang;
-use tsunagu_lessons::volumes::Settings;
-use tsunagu_lessons::volumes::text::Label;
-use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
+use tsunagu_lessons::volumes::text::{self as messages, Label};
+use tsunagu_lessons::volumes::{Setting, Settings};
 use yew::prelude::*;
 
 /// Properties for [`SettingsPanel`].
@@ -25,55 +24,24 @@ pub(super) struct SettingsPanelProps {
 #[component]
 pub(super) fn SettingsPanel(props: &SettingsPanelProps) -> Html {
     let SettingsPanelProps { lang, settings, .. } = *props;
-    let modes = AccessMode::ALL.map(|mode| SettingOption {
-        value: mode.as_str(),
-        label: mode.as_str(),
-        settings: Click::Choose(Settings { mode, ..settings }),
-    });
-    let bindings = VolumeBindingMode::ALL.map(|binding| SettingOption {
-        value: binding.as_str(),
-        label: binding.as_str(),
-        settings: Click::Choose(Settings {
-            binding,
-            ..settings
-        }),
-    });
-    let zones = [(false, "off"), (true, "on")].map(|(zones, value)| SettingOption {
-        value,
-        label: zones_label(zones, lang),
-        settings: Click::Choose(Settings { zones, ..settings }),
-    });
-
-    let choices = SettingChoices {
-        current: Click::Choose(settings),
-        suggested: props.next,
-        onchoose: &props.onclick,
+    let choice = |control, legend: Label, current, options: &[Setting]| {
+        let options = options.iter().map(|&setting| SettingOption {
+            value: setting.as_str(),
+            label: messages::option(setting, lang),
+            settings: Click::Choose(setting),
+        });
+        let choices = SettingChoices {
+            current: Click::Choose(current),
+            suggested: props.next,
+            onchoose: &props.onclick,
+        };
+        choices.render(control, legend.text(lang), options.collect())
     };
     html! {
         <div class="settings">
-            { choices.render("mode", Label::Mode.text(lang), modes.into()) }
-            { choices.render("zones", Label::Zones.text(lang), zones.into()) }
-            { choices.render("binding", Label::Binding.text(lang), bindings.into()) }
+            { choice("mode", Label::Mode, Setting::Mode(settings.mode), &Setting::modes()) }
+            { choice("zones", Label::Zones, Setting::Zones(settings.zones), &Setting::zones()) }
+            { choice("binding", Label::Binding, Setting::Binding(settings.binding), &Setting::bindings()) }
         </div>
     }
-}
-
-/// Returns the label of the option that is selected in `after` but was not in `before`.
-pub(super) fn changed_label(before: Settings, after: Settings, lang: Lang) -> &'static str {
-    if before.mode != after.mode {
-        after.mode.as_str()
-    } else if before.binding != after.binding {
-        after.binding.as_str()
-    } else {
-        zones_label(after.zones, lang)
-    }
-}
-
-fn zones_label(zones: bool, lang: Lang) -> &'static str {
-    let label = if zones {
-        Label::ZonesOn
-    } else {
-        Label::ZonesOff
-    };
-    label.text(lang)
 }

@@ -1,23 +1,41 @@
 //! Checks the hints, the picture and the verdict in every reachable state.
 
 use super::*;
-use crate::figure::Demo;
-use crate::figure::testing::{
-    assert_outlined, explore, hinted_from, reachable, verdict_text, view,
-};
+use crate::figure::testing::{explore, reachable, verdict_text, view};
+use crate::figure::{Action, Demo, Tool};
 use crate::prerender::render;
+use UserAction::{Attach, Detach, ForceDetach, Mount, UnmountAll};
 use std::hash::Hash;
-use tsunagu_lessons::volumes::{NODE_A, NODE_B};
-use tsunagu_model::Step;
-use tsunagu_model::volume::{AccessMode, Event, VolumeBindingMode};
+use std::rc::Rc;
+use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings};
+use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
+use tsunagu_tests::text::assert_statement;
+
+const ZONES_ON: Click = Click::Choose(Setting::Zones(true));
+const WAIT: Click = Click::Choose(Setting::Binding(VolumeBindingMode::WaitForFirstConsumer));
 
 fn buttons(scene: Scene) -> Vec<Click> {
     scene.controls().iter().copied().map(Click::Do).collect()
 }
 
+/// Returns every control of a scene, except for its toolbar.
+fn controls(scene: Scene) -> Vec<Click> {
+    let mut controls = buttons(scene);
+    if scene == Scene::Full {
+        let options = [
+            &Setting::modes()[..],
+            &Setting::zones(),
+            &Setting::bindings(),
+        ]
+        .concat();
+        controls.extend(options.into_iter().map(Click::Choose));
+    }
+    controls
+}
+
 /// Returns a state without its names and its history, counting at most two pods of each kind.
-fn situation(state: &Volumes) -> impl Hash + Eq + use<> {
-    let (cluster, actions) = (state.session.cluster(), state.session.actions());
+fn situation(state: &Session) -> impl Hash + Eq + use<> {
+    let cluster = state.cluster();
     let volume = cluster.volume();
     let nodes = [NODE_A, NODE_B].map(|node| {
         let attachment = volume.and_then(|volume| volume.attachment_on(node));
@@ -28,50 +46,26 @@ fn situation(state: &Volumes) -> impl Hash + Eq + use<> {
             cluster.unconfirmed().iter().any(|pod| pod.node == node),
         )
     });
-    let first_attach = actions
-        .iter()
-        .find(|it| matches!(it, UserAction::Attach(_)));
-    let clicks = format!("{first_attach:?} {:?}", actions.last());
-    (
-        volume.is_some(),
-        nodes,
-        cluster.is_damaged(),
-        clicks,
-        state.outcome(),
-    )
+    let zone = volume.map(|volume| volume.zone.clone());
+    (cluster.settings, zone, nodes, cluster.is_damaged())
 }
 
-/// Returns every state of the chapter's demo under all settings, and after each change of one.
-fn states() -> Vec<Volumes> {
-    let mut all = Vec::new();
-    for mode in AccessMode::ALL {
-        for binding in VolumeBindingMode::ALL {
-            all.extend([false, true].map(|zones| Settings {
-                mode,
-                binding,
-                zones,
-                ..Settings::default()
-            }));
-        }
-    }
-    let mut states = Vec::new();
-    for &from in &all {
-        let start = Volumes::new(Session::replay(Scene::Full, from, []));
-        for state in reachable(start, &buttons(Scene::Full), situation) {
-            for &to in all.iter().filter(|to| to.distance(from) == 1) {
-                let mut replayed = state.clone();
-                replayed.apply(Click::Choose(to));
-                states.push(replayed);
-            }
-            states.push(state);
+/// Returns the result of every click in every situation of a scene, and the opening state.
+fn states(scene: Scene) -> Vec<Session> {
+    let (opening, controls) = (Session::opening(scene), controls(scene));
+    let mut states = vec![opening.clone()];
+    for before in reachable(opening, &controls, situation) {
+        for &click in &controls {
+            let mut after = before.clone();
+            State::apply(&mut after, click);
+            states.push(after);
         }
     }
     states
 }
 
-fn is_zonal_share(state: &Volumes) -> bool {
-    let settings = state.session.cluster().settings;
-    settings.zones && settings.mode == AccessMode::ReadWriteMany
+fn demo_after(clicks: &[Click]) -> Rc<Demo<Session>> {
+    Demo::after(Session::opening(Scene::Full), clicks.iter().copied())
 }
 
 /// Returns whether pods on both nodes could ever write to a disk at once, by replaying the clicks.
@@ -89,101 +83,201 @@ fn had_two_writing_nodes(session: &Session) -> bool {
 }
 
 #[test]
-fn the_hints_of_a_small_figure_work_in_every_state() {
-    for scene in Scene::ALL.into_iter().filter(|&it| it != Scene::Full) {
-        assert!(scene.controls().len() <= 4, "{scene:?}");
-        explore(
-            Volumes::new(Session::opening(scene)),
-            &buttons(scene),
-            situation,
+fn the_hints_work_in_every_state() {
+    for scene in Scene::ALL {
+        assert!(
+            scene == Scene::Full || scene.controls().len() <= 4,
+            "{scene:?}"
+        );
+        explore(Session::opening(scene), &controls(scene), situation);
+    }
+}
+
+#[test]
+fn no_hint_returns_a_setting_to_its_opening_value() {
+    for state in states(Scene::Full) {
+        for goal in state
+            .discoveries()
+            .into_iter()
+            .filter(|&it| !state.shows(it))
+        {
+            if let Some(Action::Click(Click::Choose(setting))) =
+                state.hint(goal, Lang::En).map(|hint| hint.action)
+            {
+                assert_ne!(Settings::default().with(setting), Settings::default());
+            }
+        }
+    }
+}
+
+#[test]
+fn the_route_has_at_most_15_clicks_and_no_reset() {
+    let route = demo_after(&[]).follow();
+    assert!(route.len() <= 15, "{}", route.len());
+    let reset = Some(Action::Tool(Tool::Reset));
+    assert!(route.iter().all(|demo| demo.suggestion() != reset));
+}
+
+#[test]
+fn the_hints_carry_on_from_a_force_detach() {
+    let demo = demo_after(&[Attach(NODE_A), Mount(NODE_A), ForceDetach].map(Click::Do));
+    assert_eq!(
+        demo.suggestion(),
+        Some(Action::Click(Click::Do(Attach(NODE_B))))
+    );
+}
+
+#[test]
+fn no_hint_asks_for_what_was_just_taken_away() {
+    for actions in [
+        &[Attach(NODE_A), Mount(NODE_A), UnmountAll][..],
+        &[Attach(NODE_A), Detach, Detach],
+        &[Attach(NODE_A), ForceDetach],
+    ] {
+        let demo = demo_after(&Vec::from_iter(actions.iter().copied().map(Click::Do)));
+        assert_eq!(
+            demo.suggestion(),
+            Some(Action::Click(ZONES_ON)),
+            "{actions:?}"
         );
     }
 }
 
 #[test]
-fn the_hints_reach_every_discovery_without_binding_a_file_share_to_a_zone() {
-    let opening = Volumes::new(Session::opening(Scene::Full));
-    for state in states() {
-        if state.before_change.is_none() {
-            assert_outlined(&state);
+fn a_reader_who_starts_with_the_zones_is_still_led_to_every_point() {
+    let route = demo_after(&[WAIT, ZONES_ON]).follow();
+    let mut refusals = Vec::from_iter(route.iter().map(|demo| demo.state.outcome()));
+    refusals.retain(|&outcome| outcome != "ok");
+    assert_eq!(refusals, ["attached-elsewhere", "zone-mismatch"]);
+    assert!(route[route.len() - 1].is_complete());
+}
+
+#[test]
+fn a_reader_who_follows_the_chapter_gets_the_takeaway() {
+    let [attach_a, mount_a, attach_b] =
+        [Attach(NODE_A), Mount(NODE_A), Attach(NODE_B)].map(Click::Do);
+    let clicks = [
+        attach_a, mount_a, mount_a, attach_b, ZONES_ON, attach_b, WAIT, attach_b,
+    ];
+    assert_eq!(
+        demo_after(&clicks[..5]).suggestion(),
+        Some(Action::Click(attach_b))
+    );
+    assert!(demo_after(&clicks).is_complete());
+}
+
+#[test]
+fn every_verdict_has_a_result_and_a_reason_of_one_sentence_each() {
+    for state in Scene::ALL.into_iter().flat_map(states) {
+        for (lang, period) in [(Lang::Ja, '。'), (Lang::En, '.')] {
+            let verdicts = state
+                .clusters()
+                .iter()
+                .map(|it| messages::verdict(it, lang));
+            let mut sentences = Vec::from_iter(verdicts.flat_map(|it| [it.summary, it.reason]));
+            sentences.retain(|sentence| !sentence.is_empty());
+            assert_eq!(sentences.len(), 2, "{sentences:?}");
+            for sentence in sentences {
+                assert_statement(&sentence, lang);
+                assert_eq!(sentence.split_terminator(period).count(), 1, "{sentence}");
+                assert!(!sentence.contains("0 pods"), "{sentence}");
+            }
         }
-        let route = hinted_from(&opening, &state);
-        assert!(!route.iter().any(is_zonal_share), "{}", state.permalink());
     }
 }
 
 #[test]
-fn a_reader_who_tried_a_binding_mode_early_still_sees_the_contrast() {
-    for binding in VolumeBindingMode::ALL {
-        let zonal = Settings {
-            zones: true,
-            binding,
-            ..Settings::default()
-        };
-        let clicks = [Click::Choose(zonal), Click::Do(UserAction::Attach(NODE_B))];
-        let route = Demo::after(Volumes::new(Session::opening(Scene::Full)), clicks).follow();
-        let verdict = |it: &Rc<Demo<_>>| verdict_text(view(&it.state, None, Lang::En).verdict);
-        let contrast = "WaitForFirstConsumer: the attach to node-b succeeds";
-        assert!(route.iter().any(|it| verdict(it).contains(contrast)));
+fn the_three_points_are_said_whenever_they_happen() {
+    let mut states = states(Scene::Full);
+    states.retain(|it| {
+        it.cluster().settings.mode == AccessMode::ReadWriteOnce && !it.cluster().is_damaged()
+    });
+    let assert_said = |words: &str, happens: &dyn Fn(&Session) -> bool| {
+        let occasions = Vec::from_iter(states.iter().filter(|state| happens(state)));
+        assert!(!occasions.is_empty(), "{words}");
+        for state in occasions {
+            let said = messages::verdict(state.cluster(), Lang::En).full_text(Lang::En);
+            assert!(said.contains(words), "{said} {}", state.permalink());
+        }
+    };
+    let waits = |state: &Session| state.cluster().settings.binding != VolumeBindingMode::Immediate;
+
+    assert_said(
+        "although it is ReadWriteOnce. “Once” counts nodes",
+        &|state| {
+            let is_shared = state
+                .cluster()
+                .volume()
+                .is_some_and(|it| it.mount_count() > 1);
+            is_shared && state.outcome() == "ok" && matches!(state.actions(), [.., Mount(_)])
+        },
+    );
+    assert_said("ReadWriteOnce allows only one node", &|state| {
+        state.outcome() == "attached-elsewhere"
+    });
+    assert_said("Immediate fixed the volume's zone", &|state| {
+        state.outcome() == "zone-mismatch" && !waits(state)
+    });
+    assert_said("lets the volume's zone follow the pod", &|state| {
+        state.cluster().settings.zones && waits(state) && matches!(state.actions(), [Attach(_)])
+    });
+}
+
+#[test]
+fn the_chapters_demo_speaks_in_the_words_on_its_buttons() {
+    for state in states(Scene::Full) {
+        let view = view(&state, None, Lang::Ja);
+        let shown = render(view.body) + &verdict_text(view.verdict);
+        for term in [
+            "アタッチ",
+            "デタッチ",
+            "マウント",
+            "プロビジョニング",
+            "ゾーン",
+        ] {
+            assert!(!shown.contains(term), "{term}: {}", state.permalink());
+        }
+        assert_eq!(shown.matches("PVC").count(), 1, "{}", state.permalink());
     }
 }
 
 #[test]
 fn the_icon_the_words_and_the_picture_describe_the_last_click() {
-    for state in states() {
+    for state in states(Scene::Full) {
         let view = view(&state, None, Lang::En);
         let (picture, verdict) = (render(view.body), verdict_text(view.verdict));
-        let (headline, detail) = verdict.split_once('\n').expect("two lines");
+        let (result, _) = verdict.split_once('\n').expect("two lines");
         let check = |holds: bool, what| assert!(holds, "{what}: {}\n{verdict}", state.permalink());
 
         let is_rejected = state.outcome() != "ok";
-        let refusals = ["cannot", "No pod on", "is rejected", "has no PV"];
-        let refuses = |text: &str| refusals.iter().any(|it| text.contains(it));
-        check(headline.starts_with("[rejected]") == is_rejected, "icon");
-        check(refuses(headline) == is_rejected, "headline");
-        check(is_rejected || !refuses(detail), "detail");
-        check(
-            state.outcome() != "still-mounted" || verdict.contains("still use"),
-            "cause",
-        );
-        check(
-            !state.shows(Question::RightZone) || headline.contains("attach to node-b succeeds"),
-            "contrast",
-        );
-        let events = state.session.cluster().history.last().map(Step::events);
-        check(
-            !headline.contains("succeeds")
-                || !matches!(events, Some([Event::NothingAttached { .. }])),
-            "a detach without effect",
-        );
+        check(result.starts_with("[rejected]") == is_rejected, "icon");
         let has_mark = is_rejected && state.outcome() != "not-provisioned";
+        let refuses = ["cannot", "No pod on", "No other pod"]
+            .iter()
+            .any(|it| result.contains(it));
+        check(refuses == has_mark, "result");
         check(picture.contains("refusal") == has_mark, "mark");
-        if let Some(UserAction::Attach(node) | UserAction::Mount(node)) =
-            state.session.actions().last()
-            && (has_mark || headline.contains("succeeds"))
-        {
-            let named = headline.split("node-").nth(1);
+        if let Some(Attach(node) | Mount(node)) = state.actions().last().filter(|_| has_mark) {
+            let named = result.split("node-").nth(1);
             check(
                 named.is_none_or(|it| it.starts_with(['a', 'b'][node.index()])),
-                "node in the headline",
+                "node in the result",
             );
             let line = picture.split("class=\"attachment ").nth(1 + node.index());
             check(
-                line.is_some_and(|it| it.contains("refusal") == has_mark),
+                line.is_some_and(|it| it.contains("refusal")),
                 "node of the mark",
             );
         }
 
-        let is_corrupted = had_two_writing_nodes(&state.session);
+        let is_corrupted = had_two_writing_nodes(&state);
         check(picture.contains("garbled") == is_corrupted, "file");
         check(is_corrupted || !verdict.contains("corrupted"), "corruption");
         check(
-            !is_corrupted || is_rejected || headline.starts_with("[danger]"),
+            !is_corrupted || is_rejected || result.starts_with("[danger]"),
             "warning",
         );
-        check(
-            detail.contains("spans zones") == is_zonal_share(&state),
-            "simplification",
-        );
+        let is_read_only = state.cluster().settings.mode == AccessMode::ReadOnlyMany;
+        check(!is_read_only || !verdict.contains("writing"), "read-only");
     }
 }

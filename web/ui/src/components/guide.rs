@@ -9,22 +9,21 @@ use yew::prelude::*;
 pub struct GuideProps {
     /// The display language.
     pub lang: Lang,
-    /// A question with the instruction to use the highlighted control, or `None` if the user has
-    /// completed all suggested steps.
+    /// A question with the instruction to use the highlighted control, if there is one to suggest.
     pub hint: Option<AttrValue>,
-    /// The sentence that sums up the figure.
-    pub takeaway: AttrValue,
+    /// The sentence that sums up the figure, once the reader has discovered everything.
+    pub takeaway: Option<AttrValue>,
 }
 
-/// Shows the current hint, or the takeaway if no hint is left.
+/// Shows the hint, or else the takeaway, or nothing.
 #[component]
 pub fn Guide(props: &GuideProps) -> Html {
     html! {
         if let Some(hint) = &props.hint {
             <p class="guide" data-role="hint">{ unbroken(hint) }</p>
-        } else {
+        } else if let Some(takeaway) = &props.takeaway {
             <p class="guide" data-role="takeaway">
-                <strong>{ Label::Takeaway.text(props.lang) }</strong>{ unbroken(&props.takeaway) }
+                <strong>{ Label::Takeaway.text(props.lang) }</strong>{ unbroken(takeaway) }
             </p>
         }
     }

@@ -6,9 +6,6 @@ use crate::Label;
 use tsunagu_i18n::Lang;
 use yew::prelude::*;
 
-/// The number of pods that fit without making the node's card taller.
-pub const MAX_VISIBLE_PODS: usize = 2;
-
 /// A pod in the list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PodPicture {
@@ -40,6 +37,9 @@ pub struct PodsProps {
     pub pods: Vec<PodPicture>,
     /// Whether the disk is attached.
     pub attached: bool,
+    /// How many pods are drawn. The others are only counted, so that the node's card does not grow.
+    #[prop_or(2)]
+    pub visible: usize,
 }
 
 /// The list of pods below a disk, connected to it by a line.
@@ -49,9 +49,10 @@ pub fn Pods(
         lang,
         pods,
         attached,
+        visible,
     }: &PodsProps,
 ) -> Html {
-    let hidden = pods.len().saturating_sub(MAX_VISIBLE_PODS);
+    let hidden = pods.len().saturating_sub(*visible);
     let pod = |(index, pod): (usize, &PodPicture)| {
         let (shape, class, label) = match pod.state {
             PodState::Using => (Shape::Check, None, None),
@@ -65,7 +66,7 @@ pub fn Pods(
         html! {
             <li
                 key={pod.name.clone()}
-                class={classes!(class, (index >= MAX_VISIBLE_PODS).then_some("visually-hidden"))}
+                class={classes!(class, (index >= *visible).then_some("visually-hidden"))}
                 data-term="pod"
                 data-pod={pod.name.clone()}
                 data-writer={pod.writer.map(Writer::attribute)}

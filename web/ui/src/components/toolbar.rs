@@ -22,8 +22,8 @@ pub struct ToolbarProps {
     pub suggest_reset: bool,
     /// Called to undo a step.
     pub onundo: Callback<()>,
-    /// Called to redo a step.
-    pub onredo: Callback<()>,
+    /// Called to redo a step. Without it, there is no such button.
+    pub onredo: Option<Callback<()>>,
     /// Called to reset the lesson.
     pub onreset: Callback<()>,
     /// Called for the link button, which then does not copy `code`.
@@ -104,6 +104,8 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
         <div class="toolbar" data-permalink={&code}>
             if full {
                 { tool("undo", Label::Undo, Shape::Undo, onundo) }
+            }
+            if let Some(onredo) = onredo.filter(|_| full) {
                 { tool("redo", Label::Redo, Shape::Redo, onredo) }
             }
             { tool("reset", Label::Reset, Shape::Reset, onreset) }

@@ -1,44 +1,35 @@
 //! The everyday Japanese words of the chapter, which its demo has on its buttons.
 
-use crate::volumes::Scene;
-use alloc::string::String;
-use tsunagu_i18n::Lang;
+use super::messages::Message;
 
-/// Each phrase of the messages that has a standard term, and the chapter's phrase for it. They are
-/// replaced in this order.
-const PHRASES: [(&str, &str); 23] = [
-    ("強制デタッチした", "応答を待たずに外した"),
-    ("強制デタッチ", "応答を待たずに外す操作"),
-    ("デタッチした", "外した"),
-    ("デタッチできない", "外せない"),
-    ("デタッチの前", "外す前"),
-    ("デタッチ", "外す操作"),
-    ("アンマウントした", "見えなくした"),
-    ("アンマウントする", "見えなくする"),
-    ("アンマウント", "見えなくする操作"),
-    ("へのアタッチ", "に繋ぐ操作"),
-    ("アタッチした", "繋いだ"),
-    ("アタッチされ", "繋がれ"),
-    ("アタッチできない", "繋げない"),
-    ("アタッチ先", "繋ぎ先"),
-    ("未アタッチ", "未接続"),
-    ("でのマウント", "で見せる操作"),
-    ("マウントした", "見せた"),
-    ("にマウントできる", "に見せられる"),
-    ("がマウントできる", "が見せられる"),
-    ("マウントできない", "見せられない"),
-    ("マウントしている", "見えている"),
-    ("マウント中", "見えている"),
-    ("ゾーン", "区画"),
-];
-
-/// Returns a message in the words that a scene has on its buttons.
-#[must_use]
-pub fn in_words_of(scene: Scene, message: String, lang: Lang) -> String {
-    if (scene, lang) != (Scene::Full, Lang::Ja) {
-        return message;
-    }
-    PHRASES
-        .iter()
-        .fold(message, |text, (term, word)| text.replace(term, word))
+/// Returns the chapter's Japanese for a message that the small figures give in standard terms.
+pub(super) const fn japanese(message: Message) -> Option<&'static str> {
+    Some(match message {
+        Message::Unattached => "実体はあるが、どのノードにも繋がっていない。",
+        Message::MountNeedsAttach => "ノードに繋ぐのが先で、Pod に見せるのはその後だ。",
+        Message::Attached => "{volume} は {nodes} に繋がっている。",
+        Message::NotMountedYet => "繋いだだけでは、Pod から見えない。",
+        Message::AttachedElsewhere => {
+            "{nodes} に接続中なので、{node} には繋げない（Multi-Attach error）。"
+        }
+        Message::OneNodeOnly => {
+            "二重書き込みによる破損を防ぐため、{mode} で繋げるのは 1 台だけだ。"
+        }
+        Message::NotAttachedHere => "{node} に繋がっていないので、Pod に見せられない。",
+        Message::Used => "{pod_nodes} の {pods} から、{volume} が見えている。",
+        Message::StillAttached => "見えなくしたが、{volume} は {nodes} に繋がったままだ。",
+        Message::DetachIsSeparate => "見えなくするのと、ノードから外すのは、別々の段だ。",
+        Message::StillMounted => "まだ {pods} から見えているので、外せない。",
+        Message::UnmountComesFirst => "先に、すべての Pod から見えなくする必要がある。",
+        Message::Detached => "{volume} をノードから外した。",
+        Message::FreeToMove => "これで、どのノードにも繋ぎ直せる。",
+        Message::Unconfirmed => {
+            "外れているが、{old_nodes} の {old_pods} はまだ使っているかもしれない。"
+        }
+        Message::ForceDoesNotWait => "応答を待たずに外すと、Pod が止まったかを確かめられない。",
+        Message::NoVolume => "実体なし",
+        Message::MarkNotAttached => "繋がっていない",
+        Message::MarkStillMounted => "まだ見えている",
+        _ => return None,
+    })
 }

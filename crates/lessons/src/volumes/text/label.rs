@@ -1,31 +1,38 @@
 //! Short labels for the `volumes` lesson: buttons, headings and hints.
 
-use crate::volumes::{Scene, UserAction};
+use crate::volumes::{Scene, Setting, UserAction};
 use tsunagu_i18n::{Lang, texts};
 
 texts! {
-    /// A label that does not refer to any simulated object.
+    /// A label without placeholders.
     ///
     /// The stages and the settings appear only in the chapter's demo, and keep its Japanese words.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
         ProvisionStage: "① 作る", "1. Provision";
-        ProvisionUnit: "PVC ごと", "per PVC";
-        ProvisionDetail: "に\nCSI ドライバーが\nプロビジョニング", ", by the\nCSI provisioner";
+        ProvisionUnit: "要求単位", "per PVC";
         AttachStage: "② 繋ぐ", "2. Attach";
-        AttachUnit: "ノードごと", "per node";
-        AttachDetail: "に\nコントローラーが\nアタッチ", ", by the\nattach/detach\ncontroller";
+        AttachUnit: "ノード単位", "per node";
         MountStage: "③ 見せる", "3. Mount";
-        MountUnit: "Pod ごと", "per pod";
-        MountDetail: "に\nkubelet がマウント", ", by\nthe kubelet";
+        MountUnit: "Pod 単位", "per pod";
         Mode: "アクセスモード", "Access mode";
-        Binding: "PV を作る時期", "Volume binding";
-        Zones: "区画（ゾーン）", "Zones";
+        Binding: "実体を作る時機", "Volume binding";
+        Zones: "区画", "Zones";
         ZonesOff: "区画なし", "One zone";
         ZonesOn: "区画あり", "Two zones";
+        Claim: "要求 (PVC)", "PVC data";
         NoClaim: "PVC なし", "no PVC";
-        NoVolume: "PV なし", "no PV";
         Full: "空きなし", "full";
+    }
+}
+
+/// Returns the label of an option of a setting.
+#[must_use]
+pub fn option(setting: Setting, lang: Lang) -> &'static str {
+    match setting {
+        Setting::Zones(false) => Label::ZonesOff.text(lang),
+        Setting::Zones(true) => Label::ZonesOn.text(lang),
+        Setting::Mode(_) | Setting::Binding(_) => setting.as_str(),
     }
 }
 
@@ -39,9 +46,8 @@ texts! {
         ForceDetach: "強制デタッチ", "Force detach";
         CreateClaim: "PVC を作成", "Create the PVC";
         DeleteClaim: "PVC を削除", "Delete the PVC";
-        ClearClaimRef: "claimRef を削除", "Clear claimRef";
         StartPod: "Pod を起動", "Start a pod";
-        StopPods: "停止", "Stop all";
+        StopPods: "Pod を停止", "Stop all";
     }
 }
 
@@ -72,7 +78,6 @@ pub fn button(scene: Scene, action: UserAction, lang: Lang) -> &'static str {
         (_, UserAction::ForceDetach) => ButtonText::ForceDetach.text(lang),
         (_, UserAction::CreateClaim) => ButtonText::CreateClaim.text(lang),
         (_, UserAction::DeleteClaim) => ButtonText::DeleteClaim.text(lang),
-        (_, UserAction::ClearClaimRef) => ButtonText::ClearClaimRef.text(lang),
         (_, UserAction::StartPod(_)) => ButtonText::StartPod.text(lang),
         (_, UserAction::StopPods(_)) => ButtonText::StopPods.text(lang),
     }
@@ -86,7 +91,7 @@ texts! {
         AttachMount: "web-1 を起動するには？", "What does web-1 need to start?";
         Sharing: "2 つ目の Pod は使える？", "Can a second pod use it?";
         Moving: "node-b へ移す", "Moving to node-b";
-        Zones: "どのゾーンにできる？", "Which zone gets the volume?";
+        Zones: "PV はどのゾーンに作られる？", "Which zone gets the volume?";
         Full: "CSI とボリューム", "CSI and volumes";
     }
 }
@@ -104,7 +109,7 @@ texts! {
             "WaitForFirstConsumer は、Pod のいるゾーンに PV を作る。",
             "WaitForFirstConsumer creates the volume in the pod's zone.";
         Full:
-            "PV は区画に作り、ノードに繋ぎ、Pod に見せる。「Once」はノード 1 台のこと。",
+            "実体を作り、ノードに繋ぎ、Pod に見せる。「Once」はノード 1 台のこと。",
             "Attach per node, mount per pod: “once” means one node.";
     }
 }
@@ -130,19 +135,16 @@ texts! {
     pub enum Question {
         Provisioned: "20 GiB を要求すると、何ができる？", "What appears when you request 20 GiB?";
         Deleted: "PVC がなくなると、PV はどうなる？", "What happens to the volume without its PVC?";
-        Attached: "pv-1 を Pod で使うには、まず何が要る？", "What comes first, before a pod can use pv-1?";
-        Mounted: "ノードから Pod へは、どう届く？", "How does it get from the node to a pod?";
+        Attached: "Pod で使うには、まず何が要る？", "What comes first, before a pod can use pv-1?";
+        Mounted: "Pod から使えるようにするには？", "How does it get from the node to a pod?";
         SecondPod: "同じノードなら、2 つの Pod で使える？", "Can two pods on the same node use it?";
         SecondNode: "2 台のノードで、同時に使える？", "Can two nodes use it at the same time?";
         Moved: "データを壊さずに node-b へ移すには？", "How does the file get to node-b intact?";
         StillMounted: "Pod に見せたまま、外せる？", "Can you detach it while a pod uses it?";
-        Forced: "使用中のノードが応答しなくなったら？", "What if the node that uses it stops responding?";
+        Forced: "ノードが応答しなくなったら？", "What if its node stops responding?";
         TwoWriters: "強制的に外して、別のノードが書くと？", "After a force detach, what if the other node writes?";
         FullZone: "zone-a に空きがない。Pod は起動できる？", "zone-a is full. Can a pod still start?";
-        WrongZone: "先に作った PV は、別の区画で使える？", "Can a volume that exists be used in another zone?";
-        RightZone: "node-b に繋ぐまで、作るのを待てば？", "What if provisioning waits for node-b?";
-        BothRead: "読むだけなら、両方のノードで使える？", "Can both nodes use it if they only read?";
-        BothWrite: "両方のノードから書くには？", "What does it take for both nodes to write?";
-        OnlyPod: "同じノードでも、Pod を 1 つに限れる？", "Can it be limited to one pod, even on one node?";
+        WrongZone: "別の区画のノードにも繋げる？", "Can a node in another zone use it?";
+        RightZone: "置き場所が決まってから作ると？", "What if provisioning waits for the pod?";
     }
 }

@@ -1,333 +1,200 @@
-//! The Japanese and English message tables for [`tsunagu_model::volume`].
+//! The messages about a cluster. `names` describes their placeholders.
 
 use tsunagu_i18n::texts;
 
 texts! {
-    /// The message for each event.
-    pub(crate) enum EventText {
-        ClaimCreated:
-            "PVC {claim} が {count} GiB、{mode} を要求した",
-            "PVC {claim} requested {count} GiB, {mode}";
-        WaitForFirstConsumer: "PVC {claim} は最初の Pod を待つ", "PVC {claim} waits for its first pod";
-        ProvisionedInZone: "{volume} を {zone} に作った", "{volume} was provisioned in {zone}";
-        Provisioned: "{volume} を作った", "{volume} was provisioned";
-        Bound:
-            "既存の {volume} を {claim} にバインドした。中身は前のまま",
-            "{volume} was bound to {claim} with its existing data";
-        Attached: "{volume} を {node} にアタッチした", "{volume} was attached to {node}";
-        AlreadyAttached:
-            "{volume} はすでに {node} にアタッチされている",
-            "{volume} is already attached to {node}";
-        Mounted: "{volume} を {pod} にマウントした", "{volume} was mounted in {pod}";
-        MountedShared:
-            "{volume} を {pod} にもマウントした。{node} の Pod {count} 個で共有している",
-            "{volume} was also mounted in {pod}: {count} pods on {node} share it";
-        AlreadyMounted:
-            "{volume} は {pod} にマウント済み",
-            "{pod} already mounts {volume}";
-        OneOtherWriter:
-            "{volume} に書くのは {pod} だけとは限らない。止まったと確かめていない Pod が {count} 個ある",
-            "{pod} may not be the only writer to {volume}: one pod may still be running";
-        ManyOtherWriters:
-            "{volume} に書くのは {pod} だけとは限らない。止まったと確かめていない Pod が {count} 個ある",
-            "{pod} may not be the only writer to {volume}: {count} pods may still be running";
-        PodConfirmed: "{node} が {pod} の状態を報告した", "{node} reported the status of {pod}";
-        Unmounted:
-            "{volume} を {pod} からアンマウントした",
-            "{volume} was unmounted from {pod}";
-        NothingMounted: "マウントしている Pod はない", "no pod has it mounted";
-        Detached:
-            "{volume} を {node} からデタッチした",
-            "{volume} was detached from {node}";
-        ForceDetached:
-            "{volume} を {node} から強制デタッチした",
-            "{volume} was force detached from {node}";
-        PodUnconfirmed:
-            "{node} の {pod} が止まったかは、確かめていない",
-            "{pod} on {node} may still be running";
-        NothingAttached:
-            "{volume} はどのノードにもアタッチされていない",
-            "{volume} is not attached";
-        TerminatingOnePod:
-            "PVC {claim} は削除中。{count} 個の Pod が使っているあいだは残る",
-            "PVC {claim} stays Terminating while one pod uses it";
-        TerminatingManyPods:
-            "PVC {claim} は削除中。{count} 個の Pod が使っているあいだは残る",
-            "PVC {claim} stays Terminating while {count} pods use it";
-        ClaimDeleted: "PVC {claim} が消えた", "PVC {claim} was deleted";
-        Released: "{volume} は Released になった", "{volume} is now Released";
-        VolumeDeleted:
-            "{volume} を中身ごと消した",
-            "{volume} and its data were deleted";
-        MadeAvailable:
-            "{volume} は Available になった。中身は残っている",
-            "{volume} is Available for the next PVC, with its data";
-        More: "ほかに {count} 件", "and {count} more";
-    }
-}
-
-texts! {
-    /// The message for each rejection.
-    pub(crate) enum RejectionText {
-        UnknownStorageClass:
-            "StorageClass {other} は存在しない。",
-            "StorageClass {other} does not exist.";
-        InvalidSize:
-            "{other} が 0 GiB を要求している。",
-            "PVC {other} requests 0 GiB.";
-        ClaimExists: "PVC {claim} はすでにある。", "PVC {claim} already exists.";
-        ClaimDeleted:
-            "PVC {other} はもうない。",
-            "PVC {other} no longer exists.";
-        ClaimNotFound: "PVC がない。", "The PVC does not exist.";
-        UnknownNodeName: "ノード {other} はない。", "Node {other} does not exist.";
-        UnknownNodeId: "そのようなノードはない。", "The node does not exist.";
-        VolumeDeleted: "{other} はもうない。", "{other} no longer exists.";
-        VolumeNotFound: "Available にできる PV がない。", "There is no PV to make Available.";
-        ClaimTerminating:
-            "PVC {claim} は削除中なので、新しくは使えない。",
-            "PVC {claim} is being deleted, so new pods cannot use it.";
-        NotProvisioned:
-            "PVC {claim} の PV はまだない。アタッチ先のノードが決まってから作る。",
-            "PVC {claim} has no PV yet: attaching selects a node, and the PV is provisioned there.";
-        ZoneMismatch:
-            "{node} では使えない。{volume} は {zone} にあり、{node} は {other} にある。",
-            "No pod on {node} can use {volume}: {volume} is in {zone}, and {node} is in {other}.";
-        AttachedElsewhere:
-            "{node} にはアタッチできない。{volume} は {holder} にあり、{mode} はノード 1 台まで。",
-            "{node} cannot attach {volume}: {holder} has it, and {mode} allows only one node.";
-        UsedByOnlyPod:
-            "{node} では使えない。{volume} は {other} が使っていて、ReadWriteOncePod は Pod 1 個まで。",
-            "No pod on {node} can use {volume}: {other} uses it, and ReadWriteOncePod allows one pod.";
-        AttachedToOtherNode:
-            "{node} ではマウントできない。{volume} のアタッチ先は {holder} だけ。",
-            "No pod on {node} can mount {volume}: it is attached only to {holder}.";
-        NotAttached:
-            "{node} ではマウントできない。{volume} がアタッチされていない。",
-            "No pod on {node} can mount {volume}: it is not attached.";
-        ReadWriteOncePodConflict:
-            "{pod} にはマウントできない。{other} が使用中で、ReadWriteOncePod は Pod 1 個まで。",
-            "{pod} cannot mount {volume}: {other} uses it, and ReadWriteOncePod allows one pod.";
-        MountedByOne:
-            "{volume} はデタッチできない。{count} 個の Pod が使用中。",
-            "{volume} cannot be detached: one pod still uses it.";
-        MountedByMany:
-            "{volume} はデタッチできない。{count} 個の Pod が使用中。",
-            "{volume} cannot be detached: {count} pods still use it.";
-        NotReleased:
-            "{volume} は Released ではないので、Available にできない。",
-            "{volume} cannot be made Available: it is not Released.";
-    }
-}
-
-texts! {
-    /// The rationale for each rule.
-    pub(crate) enum Reason {
-        UnknownStorageClass:
-            "PV の作り方を決める StorageClass が必要。実際のクラスターは PVC を受け付け、Pending のままにする。",
-            "The StorageClass defines how PVs are provisioned, so it must exist. A real cluster accepts the PVC and leaves it Pending.";
-        InvalidSize: "PVC は 0 GiB より大きい容量を要求する必要がある。", "A PVC must request more than 0 GiB.";
-        ClaimExists:
-            "同じ名前の PVC は 1 つだけ。もう一度作成しても PV は増えない。",
-            "PVC names are unique: creating one twice does not add a second PV.";
-        UnknownClaim:
-            "削除した PVC は戻らない。同じ名前で作成しても、別の PVC になる。",
-            "A deleted PVC cannot be restored. Reusing its name creates a different PVC.";
-        UnknownNode:
-            "対象のノードが存在する必要がある。",
-            "The target node must exist.";
-        UnknownVolume:
-            "PV が存在する必要がある。",
-            "The PV must exist.";
-        ClaimTerminating:
-            "削除中の PVC を、新しい Pod は使えない。使っている Pod はそのまま動く。",
-            "New pods cannot use a PVC that is being deleted. Existing pods keep running.";
-        NotProvisioned:
-            "ボリュームは、作る、ノードに繋ぐ、Pod に見せる、の順に進む。",
-            "A volume is provisioned, then attached, then mounted.";
-        ZoneMismatch:
-            "PV はゾーンから動かせないので、スケジューラーが Pod を拒否する（FailedScheduling）。",
-            "A volume cannot leave its zone, so the scheduler rejects the pod (FailedScheduling).";
-        AttachedElsewhere:
-            "2 台のノードが書くとデータが壊れる。これが Multi-Attach error。",
-            "Two nodes writing would corrupt the data. This is the Multi-Attach error.";
-        NotAttachedToNode:
-            "kubelet がマウントできるのは、自分のノードにアタッチされたボリュームだけ。",
-            "The kubelet mounts only volumes attached to its node.";
-        ReadWriteOncePodConflict:
-            "Pod を 1 つに限る唯一のモード。2 つ目はスケジューラーが拒否する（FailedScheduling）。",
-            "Only this mode counts pods. The scheduler rejects a second one (FailedScheduling).";
-        StillMounted:
-            "デタッチの前に、すべての Pod からアンマウントする必要がある。",
-            "A volume must be unmounted from all pods before it is detached.";
-        NotReleased:
-            "PV はバインドされた PVC のもの。PVC が消えても残るのは Retain の PV だけで、手動で回収する。",
-            "A bound PV belongs to its PVC. With the Retain policy, the PV outlives the PVC and must be reclaimed manually.";
-    }
-}
-
-texts! {
-    /// Status messages for a PVC: full sentences, badges, and pod lists or counts.
-    pub(crate) enum StatusText {
+    /// One sentence, or a few words in the picture.
+    ///
+    /// The Japanese has the standard terms, except in a message that only the chapter's demo shows.
+    pub(super) enum Message {
+        // The PVC.
         NoClaim: "PVC はまだない。", "There is no PVC yet.";
-        Waiting:
-            "PVC {claim} は、使う Pod を待っている。",
-            "PVC {claim} is waiting for its first pod.";
-        Terminating:
-            "PVC {claim} は削除中。",
-            "PVC {claim} is being deleted.";
-        ConcurrentWriters:
-            "2 台のノードが {volume} に書いているかもしれない。",
-            "Two nodes may be writing to {volume}.";
-        Unconfirmed:
-            "{unreachable} の {unconfirmed}は、まだ {volume} に書いているかもしれない。",
-            "{unconfirmed} on {unreachable} may still be writing to {volume}.";
-        UnconfirmedReaders:
-            "{unreachable} の {unconfirmed}は、まだ {volume} を読んでいるかもしれない。",
-            "{unconfirmed} on {unreachable} may still be reading {volume}.";
-        Provisioned: "PVC {claim} 用に {volume} が作られた。", "{volume} was provisioned for PVC {claim}.";
-        Zoned:
-            "{volume} は {zone} にある。",
-            "{volume} is in {zone}.";
-        Unattached:
-            "{volume} は、どのノードにもアタッチされていない。",
-            "{volume} is not attached.";
-        Attached:
-            "{volume} は {nodes} にアタッチされている。",
-            "{volume} is attached to {nodes}.";
-        StillAttached:
-            "使う Pod はなくなったが、{volume} は {nodes} にアタッチされたままだ。",
-            "No pod uses {volume} now, but it is still attached to {nodes}.";
-        AttachedUnconfirmed:
-            "{volume} は {nodes} にアタッチされたが、古い Pod もまだ書いているかもしれない。",
-            "{volume} is attached to {nodes}, but an old pod may still be writing.";
-        AttachedInZone:
-            "{volume} は {zone} に作られ、{nodes} にアタッチされている。",
-            "{volume} was provisioned in {zone} and is attached to {nodes}.";
-        Used:
-            "{nodes} の {pods}が {volume} を使っている。",
-            "{pods} on {nodes} uses {volume}.";
-        Shared:
-            "{nodes} の {count} 個の Pod が {volume} を共有している。",
-            "{count} pods on {nodes} share {volume}.";
-        UsedMultiNode:
-            "{volume} は {nodes} にアタッチされ、{pods}が使っている。",
-            "{volume} is attached to {nodes} and used by {pods}.";
-        SharedMultiNode:
-            "{nodes} の {count} 個の Pod が {volume} を共有している。",
-            "{count} pods on {nodes} share {volume}.";
-        Deleted:
-            "PVC {claim} は消え、{volume} も中身ごと消えた。",
-            "PVC {claim} was deleted, along with {volume} and its data.";
-        DeletedUnprovisioned:
-            "PVC {claim} は消えた。PV は作られていなかった。",
-            "PVC {claim} was deleted. No PV was provisioned.";
-        Retained:
-            "PVC {claim} は消えたが、{volume} は中身ごと残っている。Retain だから。",
-            "PVC {claim} was deleted, but the Retain policy keeps {volume} and its data.";
-        Available:
-            "PVC {claim} は消え、{volume} は次の PVC を待っている。中身は残っている。",
-            "PVC {claim} was deleted, and {volume} is Available for the next PVC, with its data.";
-        RetainedAttached:
-            "PVC {claim} は消えた。{volume} は {nodes} にアタッチされたまま残る。",
-            "PVC {claim} was deleted. {volume} stays attached to {nodes}.";
-        DeletedAfterDetach:
-            "PVC {claim} は消えた。{volume} は {nodes} からデタッチされるまで消えない。",
-            "PVC {claim} was deleted. {volume} stays until it is detached from {nodes}.";
-
-        NoVolume: "PV なし", "no PV";
-        NoVolumeYet: "PV なし ・ 待機中", "no PV · waiting";
-        VolumeDeleted: "{volume} ・ 消えた", "{volume} · deleted";
-        VolumeDetached:
-            "{volume} ・ 未アタッチ",
-            "{volume} · not attached";
-        VolumeOnNodes:
-            "{volume} ・ {nodes}",
-            "{volume} · {nodes}";
-
-        // These fill the `{pods}` and `{unconfirmed}` placeholders above. The trailing space
-        // separates the Latin text from the Japanese particle that follows it.
-        FewPods: "{pods} ", "{pods}";
-        OnePod: "{count} 個の Pod ", "{count} pod";
-        ManyPods: "{count} 個の Pod ", "{count} pods";
-    }
-}
-
-texts! {
-    /// The reason that follows a [`StatusText`] sentence.
-    pub(crate) enum StatusReason {
-        NoClaim: "PVC で要求されるまで、ディスクは作られない。", "No disk is created until a PVC requests one.";
+        DiskNeedsClaim: "PVC で要求されるまで、ディスクは作られない。", "No disk is created until a PVC requests one.";
         Provisioned:
+            "PVC「data」のために、{volume} が作られた。",
+            "{volume} was provisioned for the PVC “data”.";
+        DriverCreatedIt:
             "CSI ドライバーがディスクを作り、Kubernetes がそれを PVC にバインドした。",
             "The CSI driver created the disk, and Kubernetes bound it to the PVC.";
-        Waiting:
-            "このデモでは、アタッチ先がその Pod のノードになり、そこに PV ができる。",
-            "In this demo, an attach picks that pod's node, and the PV is provisioned there.";
-        Terminating:
-            "{pods}が使っているあいだ、pvc-protection が削除を止める。",
-            "The pvc-protection finalizer blocks deletion while the PVC is used by {pods}.";
-        ConcurrentWriters:
-            "{unreachable} の {unconfirmed}が動いていれば、図のようにファイルが壊れる。",
-            "If {unconfirmed} on {unreachable} did not stop, the file is corrupted, as drawn.";
-        MayBeRunning:
-            "{unreachable} の {unconfirmed}の停止を確認できていない。",
-            "{unconfirmed} on {unreachable} may still be running.";
+        ClaimExists: "PVC「data」はすでにある。", "The PVC “data” already exists.";
+        NamesAreUnique:
+            "同じ名前の PVC は 1 つだけなので、PV も増えない。",
+            "Two PVCs cannot share a name, so nothing new is created.";
         Deleted:
-            "デフォルトでは、PV は PVC と一緒に削除される。",
-            "By default, a PV is deleted with its PVC.";
+            "PVC「data」は消え、その PV も中身ごと消えた。",
+            "The PVC “data” was deleted, and its volume with it.";
+        DeletedByDefault: "デフォルトでは、PV は PVC と一緒に削除される。", "By default, a PV is deleted with its PVC.";
+        NothingToDelete: "削除する PVC がない。", "There is no PVC to delete.";
+
+        // A new setting, and what each option means.
+        NewClaim:
+            "設定を変えたので、新しい要求で始め直した。",
+            "A new setting starts afresh, so this is a new PVC.";
+        MeansOneNode:
+            "ReadWriteOnce は、1 台のノードから読み書きできる。",
+            "ReadWriteOnce lets one node read and write.";
+        MeansReadOnly:
+            "ReadOnlyMany は何台からでも読めるが、どの Pod も書けない。",
+            "ReadOnlyMany lets many nodes read, and no pod write.";
+        MeansFileShare:
+            "ReadWriteMany は何台からでも書けるが、NFS などのファイルストレージが要る。",
+            "ReadWriteMany lets many nodes write, but needs file storage such as NFS.";
+        MeansOnePod:
+            "ReadWriteOncePod は、使える Pod を 1 つに限る。",
+            "ReadWriteOncePod allows one pod in the whole cluster.";
+        MeansOneZone:
+            "区画がなければ、実体はどのノードにも繋げる。",
+            "In one zone, the volume can be attached to either node.";
+        MeansImmediate:
+            "Immediate は、要求が来た時点で実体を作る。",
+            "Immediate provisions the volume as soon as the PVC exists.";
+        MeansImmediateInZones:
+            "Immediate は先に実体を作るので、区画は {zone} に固定された。",
+            "Immediate provisions first, which has fixed the volume in {zone}.";
+        MeansWaiting:
+            "WaitForFirstConsumer は、Pod の置き場所が決まるまで実体を作らない。",
+            "WaitForFirstConsumer provisions nothing until a pod has a node.";
+        MeansWaitingInZones:
+            "WaitForFirstConsumer は、Pod を待って、その区画に実体を作る。",
+            "WaitForFirstConsumer waits for a pod, and provisions in its zone.";
+
+        // Provisioning and zones.
+        NotProvisioned: "実体はまだない。", "There is no volume yet.";
+        AttachProvisions:
+            "待つ設定なので、ノードに繋ぐときに、その場所に合わせて作られる。",
+            "It is provisioned once an attach picks the first pod's node.";
+        Zoned: "実体は {zone} にあり、どのノードにも繋がっていない。", "{volume} is in {zone}, and is not attached.";
+        ProvisionedOnAttach: "実体を作り、そのまま {nodes} に繋いだ。", "{volume} was provisioned and attached to {nodes}.";
+        ProvisionedInZone: "実体を {zone} に作り、そのまま {nodes} に繋いだ。", "{volume} was provisioned in {zone} and attached to {nodes}.";
+        FollowsPod:
+            "WaitForFirstConsumer は、Pod の置き場所に合わせて実体を作る。",
+            "WaitForFirstConsumer lets the volume's zone follow the pod.";
+        WrongZone:
+            "実体は {zone} にあるので、別の区画の {node} には繋がらない。",
+            "{node} cannot use {volume}, which is in {zone}.";
+        ImmediateFixedZone:
+            "Immediate では Pod の置き場所より先に区画が決まり、もう動かせない。",
+            "Immediate fixed the volume's zone before any pod had a node.";
+        ImmediateWasLucky:
+            "Immediate が先に決めた区画に、たまたまこのノードがあった。",
+            "This node happens to be in the zone that Immediate fixed.";
+        FirstPodFixedZone:
+            "最初の Pod に合わせて作った実体も、その区画からは動かせない。",
+            "The first pod decided its zone, and it cannot leave.";
+        ShareSpansZones:
+            "このデモでは区画に固定されるが、実際の NFS はふつう区画をまたげる。",
+            "This demo ties it to a zone, but real NFS usually spans zones.";
+
+        // Attaching.
+        Unattached: "{volume} は、どのノードにもアタッチされていない。", "{volume} is not attached.";
+        MountNeedsAttach:
+            "ノードへのアタッチが先で、Pod へのマウントはその後だ。",
+            "The attach comes first, and the mount after it.";
+        Attached: "{volume} は {nodes} にアタッチされている。", "{volume} is attached to {nodes}.";
+        NotMountedYet: "アタッチしただけでは、Pod から見えない。", "No pod sees it until it is mounted.";
+        ShareSkipsAttach: "実際の NFS は、ふつうこの繋ぐ段を省く。", "Real NFS usually skips this step.";
+        AttachedElsewhere:
+            "{nodes} に接続中なので、{node} にはアタッチできない（Multi-Attach error）。",
+            "{node} cannot attach {volume} while {nodes} has it (Multi-Attach error).";
+        OneNodeOnly:
+            "二重書き込みによる破損を防ぐため、{mode} でアタッチできるのは 1 台だけだ。",
+            "{mode} allows only one node, since two could corrupt the data.";
+
+        // Mounting.
+        NotAttachedHere:
+            "{node} にアタッチされていないので、マウントできない。",
+            "No pod on {node} can mount {volume}: it is not attached there.";
+        Used: "{pod_nodes} の {pods} が、{volume} を使っている。", "{pods} on {pod_nodes} uses {volume}.";
+        HasWritten: "Pod は、試しに注文を 1 行書き込んだ。", "The pod has written an order to the file.";
+        Shared:
+            "{pods} が、{pod_nodes} で {volume} を共有している。",
+            "{pods} on {pod_nodes} share {volume}.";
+        SharedDespiteOnce:
+            "ReadWriteOnce のまま、{pods} で共有できた。",
+            "{pods} on {pod_nodes} share {volume}, although it is ReadWriteOnce.";
+        OnceCountsNodes: "「Once」が数えるのは、Pod ではなくノードだからだ。", "“Once” counts nodes, not pods.";
+        UsedByOnlyPod: "{pods} から見えている間は、ほかの Pod は使えない。", "No other pod can use {volume} while {pods} does.";
+
+        // Unmounting and detaching.
+        StillAttached:
+            "アンマウントしたが、{volume} は {nodes} にアタッチされたままだ。",
+            "{volume} was unmounted, but is still attached to {nodes}.";
+        DetachIsSeparate: "アンマウントとデタッチは、別々の段だ。", "Detaching is a step of its own.";
+        Detached: "{volume} をノードからデタッチした。", "{volume} was detached.";
+        FreeToMove: "これで、どのノードにもアタッチし直せる。", "Either node can attach it now.";
+        StillMounted:
+            "まだ {pods} がマウントしているので、デタッチできない。",
+            "{volume} cannot be detached: it is still mounted in {pods}.";
+        UnmountComesFirst: "先に、すべての Pod からアンマウントする必要がある。", "Every pod must unmount it first.";
+        Moved:
+            "{volume} を {nodes} に付け替えても、ファイルは無事だ。",
+            "{volume} has moved to {nodes}, and its file is intact.";
+        OldPodHadStopped: "古い Pod が止まってから、新しい Pod が書いたからだ。", "The old pod had stopped before {pods} wrote to it.";
+
+        // After a force detach.
         Unconfirmed:
-            "強制デタッチしたので、止まったかどうか分からない。",
-            "A force detach does not wait for the node to confirm that its pods have stopped.";
-        Zoned:
-            "どのノードにもアタッチされていない。ほかのゾーンへは移せない。",
-            "It is not attached, and it cannot leave its zone.";
-        Unattached:
-            "Pod にマウントできるのは、アタッチしたノードの上だけ。",
-            "Pods can mount it only where it is attached.";
-        Attached:
-            "マウントしている Pod はまだない。",
-            "No pod mounts it.";
-        OneNode: "{mode} はノード 1 台まで。", "{mode} allows one node.";
-        OnePod:
-            "{mode} はクラスター全体で Pod 1 個まで。",
-            "{mode} allows one pod in the whole cluster.";
-        ManyPodsOnOneNode:
-            "{mode} は同じノードなら複数の Pod で使える。",
-            "{mode} allows multiple pods on the same node.";
-        ManyNodes: "{mode} は何台のノードでもよい。", "{mode} allows any number of nodes.";
-    }
-}
+            "デタッチ済みだが、{old_nodes} の {old_pods} はまだ {volume} を使っているかもしれない。",
+            "{volume} is detached, but {old_pods} on {old_nodes} may still be using it.";
+        ForceDoesNotWait:
+            "強制デタッチは、Pod が止まったことを確かめない。",
+            "A force detach does not wait for the pods to stop.";
+        OldPodsMayWrite:
+            "{old_nodes} の {old_pods} も、まだ書いているかもしれない。",
+            "{old_pods} on {old_nodes} may still be writing to it.";
+        TwoWriters: "2 台のノードが {volume} に書いているかもしれない。", "Two nodes may be writing to {volume}.";
+        CorruptedAsDrawn:
+            "{old_nodes} の Pod が止まっていなければ、図のようにファイルが壊れる。",
+            "If {old_nodes} did not stop writing, the file is corrupted, as drawn.";
+        StaysCorrupted: "壊れたファイルは、元に戻らない。", "The file stays corrupted.";
 
-texts! {
-    /// The name of each command, as a noun phrase.
-    pub(crate) enum CommandText {
-        Attach: "{node} へのアタッチ", "attach to {node}";
-        Mount: "{node} でのマウント", "mount on {node}";
-        Unmount: "アンマウント", "unmount";
-        Detach: "デタッチ", "detach";
-        ForceDetach: "強制デタッチ", "force detach";
-        CreateClaim: "PVC の作成", "PVC creation";
-        DeleteClaim: "PVC の削除", "PVC deletion";
-        ClearClaimRef: "claimRef の削除", "claimRef removal";
-    }
-}
+        // A pod that waits.
+        WaitsForDetach:
+            "{waiting} は、ボリュームがデタッチされるのを待っている。",
+            "{waiting} waits until the volume is detached.";
+        WaitsForMount:
+            "{waiting} は、マウントされるまで起動できない。",
+            "{waiting} cannot start until {volume} is mounted in it.";
+        StartedByItself:
+            "ボリュームが空いたので、待っていた Pod が自動で起動した。",
+            "Waiting pods start by themselves as soon as the volume is free.";
 
-texts! {
-    /// Messages for a step that changed nothing.
-    pub(crate) enum StepText {
-        NothingToDo: "何も変わらない。", "Nothing changes.";
-        Unchanged: "{command}：変化なし", "{command}: no change";
-        Rejected: "{command}：拒否", "{command}: rejected";
-    }
-}
+        // The two clusters of `zones`, which have one sentence each.
+        ZoneHasNoClaim: "{binding}：PVC はまだない。", "{binding}: There is no PVC yet.";
+        ZonePodNeedsClaim:
+            "{binding}：PVC がないので、{waiting} は配置されない。",
+            "{binding}: {waiting} is not scheduled, since its PVC does not exist.";
+        ZoneHasClaim:
+            "{binding}：PVC「data」はすでにある。",
+            "{binding}: The PVC already exists.";
+        ZoneIsFixed:
+            "Immediate：Pod より先に作ったので、{volume} は {zone} に固定された。",
+            "Immediate: {volume} is fixed in {zone}, before any pod has a node.";
+        ZoneIsOpen:
+            "WaitForFirstConsumer：Pod を待つので、ゾーンはまだ決まらない。",
+            "WaitForFirstConsumer: The PVC is waiting for its first pod.";
+        ZoneIsFull:
+            "Immediate：{volume} は空きのない {zone} に固定されていて、{waiting} を配置できない。",
+            "Immediate: {waiting} is not scheduled, since {volume} is fixed in {zone}, which is full.";
+        ZoneFollowedPod:
+            "WaitForFirstConsumer：{volume} を Pod のいる {zone} に作ったので、起動できた。",
+            "WaitForFirstConsumer: The pod runs, since {volume} was provisioned for it in {zone}.";
 
-texts! {
-    /// The reason for a rejection in a few words, for the place in the diagram where it happened.
-    pub(crate) enum RefusalText {
-        AttachedElsewhere: "{holder} が占有中", "held by {holder}";
-        ZoneMismatch: "ゾーンが違う", "wrong zone";
-        NotAttached: "未アタッチ", "not attached";
-        OnePod: "Pod は 1 つまで", "one pod only";
-        StillMounted: "まだマウント中", "still mounted";
+        NothingChanges: "何も変わらない。", "Nothing changes.";
+        Rejected: "この操作は拒否された。", "The step was rejected.";
+
+        // In the picture.
+        NoVolume: "PV なし", "no PV";
+        BadgeWaiting: "実体 (PV) はまだない", "no PV · waiting";
+        BadgeUnattached: "実体 (PV) {volume} ・ 未接続", "{volume} · not attached";
+        BadgeOneNode: "実体 (PV) {volume} ・ {nodes}", "{volume} · {nodes}";
+        BadgeBothNodes: "実体 (PV) {volume} ・ 両ノード", "{volume} · both nodes";
+        MarkHeld: "{nodes} に接続中", "held by {nodes}";
+        MarkWrongZone: "区画が違う", "wrong zone";
+        MarkNotAttached: "未アタッチ", "not attached";
+        MarkOnePod: "Pod は 1 つまで", "one pod only";
+        MarkStillMounted: "まだマウント中", "still mounted";
+
+        /// Stands for the names of several pods.
+        PodCount: "{count} 個の Pod", "{count} pods";
     }
 }

@@ -1,0 +1,57 @@
+//! The few words that stand in the picture itself.
+
+use super::messages::Message;
+use super::names::render;
+use crate::volumes::Cluster;
+use alloc::string::String;
+use tsunagu_i18n::Lang;
+use tsunagu_model::names::NodeId;
+use tsunagu_model::volume::{Rejection, Rule};
+
+/// A rejection, as the picture shows it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Refusal {
+    /// The node that it concerns.
+    pub node: NodeId,
+    /// The reason in a few words.
+    pub text: String,
+    /// Whether an attach is what fails. Otherwise the scheduler or the kubelet refuses.
+    pub is_attach: bool,
+}
+
+/// Returns where and why a rejection happened, or `None` if it does not concern a node.
+#[must_use]
+pub fn refusal(cluster: &Cluster, rejection: &Rejection, lang: Lang) -> Option<Refusal> {
+    let rule = cluster.root_cause(rejection);
+    let message = match rule {
+        Rule::ReadWriteOncePodConflict => Message::MarkOnePod,
+        Rule::AttachedElsewhere => Message::MarkHeld,
+        Rule::ZoneMismatch => Message::MarkWrongZone,
+        Rule::NotAttachedToNode => Message::MarkNotAttached,
+        Rule::StillMounted => Message::MarkStillMounted,
+        _ => return None,
+    };
+    Some(Refusal {
+        node: cluster.node_concerned(rejection)?,
+        text: render(message, cluster, None, lang),
+        is_attach: rule == Rule::AttachedElsewhere,
+    })
+}
+
+/// Returns the volume of the chapter's demo, and where it is attached.
+#[must_use]
+pub fn badge(cluster: &Cluster, lang: Lang) -> String {
+    let message = match cluster.volume().map(|volume| volume.attachments.len()) {
+        None => Message::BadgeWaiting,
+        Some(0) => Message::BadgeUnattached,
+        Some(1) => Message::BadgeOneNode,
+        Some(_) => Message::BadgeBothNodes,
+    };
+    render(message, cluster, None, lang)
+}
+
+/// Returns the label of the outline that is drawn while there is no volume.
+#[must_use]
+pub fn no_volume(cluster: &Cluster, lang: Lang) -> String {
+    render(Message::NoVolume, cluster, None, lang)
+}

@@ -1,0 +1,249 @@
+//! Chooses what to say about the reader's last click: one sentence for its result, and one for the
+//! reason.
+
+use super::messages::Message;
+use super::names::render;
+use crate::Verdict;
+use crate::volumes::cluster::Change;
+use crate::volumes::{Cluster, NODE_B, Scene, Setting, UserAction};
+use tsunagu_i18n::{Lang, Tone};
+use tsunagu_model::volume::{AccessMode, Event, Rejection, Rule, Volume, VolumeBindingMode};
+
+/// A verdict before it is put into words.
+struct Explanation {
+    tone: Tone,
+    result: Message,
+    reason: Option<Message>,
+}
+
+impl Explanation {
+    const fn new(tone: Tone, result: Message, reason: Message) -> Explanation {
+        Explanation {
+            tone,
+            result,
+            reason: Some(reason),
+        }
+    }
+
+    const fn plain(result: Message, reason: Message) -> Explanation {
+        Explanation::new(Tone::Plain, result, reason)
+    }
+
+    const fn without_reason(tone: Tone, result: Message) -> Explanation {
+        Explanation {
+            tone,
+            result,
+            reason: None,
+        }
+    }
+}
+
+/// Returns the verdict on what the reader did last in a cluster or, at first, on its state.
+#[must_use]
+pub fn verdict(cluster: &Cluster, lang: Lang) -> Verdict {
+    let rejection = cluster.rejection();
+    let explanation = match (cluster.last_change, rejection) {
+        _ if cluster.scene == Scene::Zones => explain_binding_mode(cluster),
+        (Some(Change::Setting(setting)), _) => {
+            Explanation::plain(meaning_of_setting(cluster, setting), Message::NewClaim)
+        }
+        (_, Some(rejection)) => explain_rejection(cluster, rejection),
+        (Some(Change::Nothing), None) => {
+            let state = explain_state(cluster);
+            Explanation::new(state.tone, Message::NothingChanges, state.result)
+        }
+        _ => explain_state(cluster),
+    };
+    let node = rejection.and_then(|rejection| cluster.node_concerned(rejection));
+    let sentence = |message| render(message, cluster, node, lang);
+    Verdict {
+        tone: explanation.tone,
+        summary: sentence(explanation.result),
+        reason: explanation.reason.map(sentence).unwrap_or_default(),
+    }
+}
+
+/// Says what an option does. Zones and the binding mode are explained together, because their
+/// effect is.
+const fn meaning_of_setting(cluster: &Cluster, setting: Setting) -> Message {
+    use VolumeBindingMode::{Immediate, WaitForFirstConsumer};
+    match (setting, cluster.settings.binding, cluster.settings.zones) {
+        (Setting::Mode(mode), ..) => meaning_of_mode(mode),
+        (Setting::Zones(false), ..) => Message::MeansOneZone,
+        (_, Immediate, false) => Message::MeansImmediate,
+        (_, Immediate, true) => Message::MeansImmediateInZones,
+        (_, WaitForFirstConsumer, false) => Message::MeansWaiting,
+        (_, WaitForFirstConsumer, true) => Message::MeansWaitingInZones,
+    }
+}
+
+const fn meaning_of_mode(mode: AccessMode) -> Message {
+    match mode {
+        AccessMode::ReadWriteOnce => Message::MeansOneNode,
+        AccessMode::ReadOnlyMany => Message::MeansReadOnly,
+        AccessMode::ReadWriteMany => Message::MeansFileShare,
+        AccessMode::ReadWriteOncePod => Message::MeansOnePod,
+    }
+}
+
+fn explain_rejection(cluster: &Cluster, rejection: &Rejection) -> Explanation {
+    let (result, reason) = match cluster.root_cause(rejection) {
+        Rule::AttachedElsewhere if rejection.rule() == Rule::NotAttachedToNode => {
+            (Message::NotAttachedHere, Message::OneNodeOnly)
+        }
+        Rule::AttachedElsewhere => (Message::AttachedElsewhere, Message::OneNodeOnly),
+        Rule::NotAttachedToNode => (Message::NotAttachedHere, Message::MountNeedsAttach),
+        Rule::ZoneMismatch => (Message::WrongZone, why_the_zone_is_fixed(cluster)),
+        Rule::ReadWriteOncePodConflict => (Message::UsedByOnlyPod, Message::MeansOnePod),
+        Rule::StillMounted => (Message::StillMounted, Message::UnmountComesFirst),
+        Rule::NotProvisioned => (Message::NotProvisioned, Message::AttachProvisions),
+        Rule::ClaimExists => (Message::ClaimExists, Message::NamesAreUnique),
+        Rule::UnknownClaim => (Message::NothingToDelete, Message::DiskNeedsClaim),
+        // No button of a figure leads to the other rules.
+        _ => return Explanation::without_reason(Tone::Plain, Message::Rejected),
+    };
+    Explanation::plain(result, reason)
+}
+
+const fn why_the_zone_is_fixed(cluster: &Cluster) -> Message {
+    match (cluster.settings.mode, cluster.settings.binding) {
+        (AccessMode::ReadWriteMany, _) => Message::ShareSpansZones,
+        (_, VolumeBindingMode::Immediate) => Message::ImmediateFixedZone,
+        (_, VolumeBindingMode::WaitForFirstConsumer) => Message::FirstPodFixedZone,
+    }
+}
+
+/// Explains the state that the last action has left.
+fn explain_state(cluster: &Cluster) -> Explanation {
+    let Some(volume) = cluster.volume() else {
+        return explain_missing_volume(cluster);
+    };
+    if cluster.has_two_writers() {
+        return Explanation::new(Tone::Danger, Message::TwoWriters, Message::CorruptedAsDrawn);
+    }
+    let has_just_attached = cluster.has_just(|event| matches!(event, Event::Attached { .. }))
+        && !cluster.has_just(|event| matches!(event, Event::Mounted { .. }));
+    let explanation = if volume.attachments.is_empty() {
+        explain_unattached(cluster, volume)
+    } else if volume.mount_count() == 0 || has_just_attached {
+        explain_attached(cluster, volume)
+    } else {
+        explain_mounted(cluster, volume)
+    };
+    with_news_of_other_pods(cluster, explanation)
+}
+
+fn explain_missing_volume(cluster: &Cluster) -> Explanation {
+    match cluster.last_change {
+        _ if cluster.scene == Scene::Full => {
+            Explanation::plain(Message::NotProvisioned, Message::AttachProvisions)
+        }
+        Some(_) => Explanation::plain(Message::Deleted, Message::DeletedByDefault),
+        None => Explanation::plain(Message::NoClaim, Message::DiskNeedsClaim),
+    }
+}
+
+fn explain_unattached(cluster: &Cluster, volume: &Volume) -> Explanation {
+    if cluster.scene == Scene::Provision {
+        Explanation::plain(Message::Provisioned, Message::DriverCreatedIt)
+    } else if !volume.unconfirmed.is_empty() {
+        Explanation::new(
+            Tone::Danger,
+            Message::Unconfirmed,
+            Message::ForceDoesNotWait,
+        )
+    } else if volume.zone.is_some() {
+        Explanation::plain(Message::Zoned, why_the_zone_is_fixed(cluster))
+    } else if cluster
+        .has_just(|event| matches!(event, Event::Detached { .. } | Event::ForceDetached { .. }))
+    {
+        Explanation::plain(Message::Detached, Message::FreeToMove)
+    } else {
+        Explanation::plain(Message::Unattached, Message::MountNeedsAttach)
+    }
+}
+
+fn explain_attached(cluster: &Cluster, volume: &Volume) -> Explanation {
+    let has_zone = volume.zone.is_some();
+    if cluster.has_just(|event| matches!(event, Event::Provisioned { .. })) {
+        let (result, reason) = if has_zone {
+            (Message::ProvisionedInZone, Message::FollowsPod)
+        } else {
+            (Message::ProvisionedOnAttach, Message::MeansWaiting)
+        };
+        return Explanation::new(Tone::Success, result, reason);
+    }
+    if cluster.has_just(|event| matches!(event, Event::Unmounted { .. })) {
+        return Explanation::plain(Message::StillAttached, Message::DetachIsSeparate);
+    }
+    let reason = if volume.attachments.len() > 1 {
+        meaning_of_mode(volume.mode)
+    } else if volume.mode == AccessMode::ReadWriteMany {
+        Message::ShareSkipsAttach
+    } else if has_zone && cluster.settings.binding == VolumeBindingMode::Immediate {
+        Message::ImmediateWasLucky
+    } else {
+        Message::NotMountedYet
+    };
+    Explanation::plain(Message::Attached, reason)
+}
+
+fn explain_mounted(cluster: &Cluster, volume: &Volume) -> Explanation {
+    let (result, reason) = match (volume.mode, volume.mount_count()) {
+        (_, 1) if cluster.scene == Scene::Moving && cluster.has_moved_safely() => {
+            (Message::Moved, Message::OldPodHadStopped)
+        }
+        (_, 1) if has_started_by_itself(cluster) => (Message::Used, Message::StartedByItself),
+        (AccessMode::ReadWriteOnce, 1) => (Message::Used, Message::HasWritten),
+        (AccessMode::ReadWriteOnce, _) => (Message::SharedDespiteOnce, Message::OnceCountsNodes),
+        (mode, 1) => (Message::Used, meaning_of_mode(mode)),
+        (mode, _) => (Message::Shared, meaning_of_mode(mode)),
+    };
+    Explanation::new(Tone::Success, result, reason)
+}
+
+/// Replaces the reason if there is more pressing news: damage, a pod that may cause some, or a pod
+/// that waits. Only damage displaces the point of the chapter, that "once" counts nodes.
+fn with_news_of_other_pods(cluster: &Cluster, explanation: Explanation) -> Explanation {
+    let Explanation { tone, result, .. } = explanation;
+    let may_collide =
+        !cluster.unconfirmed().is_empty() && !cluster.settings.mode.is_multi_attach_allowed();
+    let obstacle = cluster
+        .waiting
+        .first()
+        .map(|pod| cluster.obstacle(pod.node));
+    match (result, obstacle) {
+        _ if cluster.is_damaged() => {
+            Explanation::new(Tone::Danger, result, Message::StaysCorrupted)
+        }
+        (Message::SharedDespiteOnce | Message::Unconfirmed, _) => explanation,
+        _ if may_collide => Explanation::new(Tone::Danger, result, Message::OldPodsMayWrite),
+        (_, Some(Some(_))) => Explanation::new(tone, result, Message::WaitsForDetach),
+        (Message::Attached, Some(None)) => Explanation::new(tone, result, Message::WaitsForMount),
+        _ => explanation,
+    }
+}
+
+/// Explains one of the two clusters of [`Scene::Zones`], in a single sentence.
+fn explain_binding_mode(cluster: &Cluster) -> Explanation {
+    if cluster.is_used_on(NODE_B) && cluster.rejection().is_none() {
+        return Explanation::without_reason(Tone::Success, Message::ZoneFollowedPod);
+    }
+    let result = match cluster.rejection().map(Rejection::rule) {
+        Some(Rule::UnknownClaim) => Message::ZonePodNeedsClaim,
+        Some(Rule::ClaimExists) => Message::ZoneHasClaim,
+        Some(_) => Message::ZoneIsFull,
+        None if cluster.volume().is_some() => Message::ZoneIsFixed,
+        None if cluster.last_change.is_some() => Message::ZoneIsOpen,
+        None => Message::ZoneHasNoClaim,
+    };
+    Explanation::without_reason(Tone::Plain, result)
+}
+
+/// Returns whether a pod has started because the reader stopped the pods that held the volume.
+fn has_started_by_itself(cluster: &Cluster) -> bool {
+    matches!(
+        cluster.last_change,
+        Some(Change::Action(UserAction::StopPods(_)))
+    ) && cluster.has_just(|event| matches!(event, Event::Mounted { .. }))
+}
