@@ -150,9 +150,11 @@ fn fix_for_a_bare_pod_deletes_it_instead_of_scaling_down() {
 #[test]
 fn volumes_is_diagnosed_at_every_step() {
     for HintStep { code, outcome } in (figures::volumes::FIGURE.hints)("") {
+        let session = Session::parse_permalink(Scene::Full, body(&code)).unwrap();
         let expected = match outcome {
             "attached-elsewhere" => Cause::HeldByRunningPod,
             "zone-mismatch" => Cause::ZoneConflict,
+            _ if session.cluster().volume().is_none() => Cause::WaitsForFirstConsumer,
             _ => Cause::Healthy,
         };
         assert_eq!(cause(&code), Some(expected), "{code}");

@@ -158,6 +158,12 @@ fn two_writers(trace: &OutageTrace, now: Millis, lang: Lang) -> Option<Html> {
     let old = spans(node_a).next().filter(|span| span.state)?;
     let from = minutes(spans(node_b).find(|span| span.state)?.from);
     let to = Some(minutes(old.to.unwrap_or(now).min(now))).filter(|&to| to > from)?;
+    // The label ends where the period does, unless it would then cover the name of the lane.
+    let (anchor, offset) = if to < MINUTES_AFTER / 2.0 {
+        ("start", "8")
+    } else {
+        ("end", "-8")
+    };
     Some(html! {
         <g class="two-writers">
             <rect
@@ -167,7 +173,7 @@ fn two_writers(trace: &OutageTrace, now: Millis, lang: Lang) -> Option<Html> {
                 height={(BAR_TOPS[1] - BAR_TOPS[0] + BAR_HEIGHT + 8.0).to_string()}
                 rx="6"
             />
-            <text x={x_position(to)} dx="-8" y={(BAR_TOPS[1] - 8.0).to_string()}>
+            <text x={x_position(to)} dx={offset} y={(BAR_TOPS[1] - 8.0).to_string()} text-anchor={anchor}>
                 { Label::BothRunning.text(lang) }
             </text>
         </g>
