@@ -52,6 +52,20 @@ const cues = (figure, selector, landmarks = []) =>
 const click = (figure, selector) => figure.locator(selector).click();
 const startPod = (figure, node) => click(figure, `[data-node="${node}"] [data-action="start-pod"]`);
 
+for (const [slug, controls] of Object.entries({
+  provision: ['[data-action="create-claim"]'],
+  volumes: ['[data-value="WaitForFirstConsumer"]', '[data-node="node-b"] [data-action="attach"]'],
+}))
+  test(`${slug}: the PVC's request travels, and then the volume appears`, site, async fixture => {
+    const figure = await openPaused(fixture, slug);
+    for (const control of controls) await click(figure, control);
+    const [claim, volume] = ['[data-term="pvc"]', '.file-disk'];
+    const requests = await cues(figure, '.request', [claim, volume]);
+    const request = requests.find(({ passes }) => passes[0] === claim);
+    assert.deepEqual(request?.passes, [claim, volume]);
+    assert.equal((await cues(figure, volume))[0].start, request.end);
+  });
+
 test('an attach travels to the node and connects, and then a pod writes', site, async fixture => {
   const figure = await openPaused(fixture, 'attach-mount');
   assert.deepEqual(await cues(figure, '*'), [], 'nothing moves before a click');

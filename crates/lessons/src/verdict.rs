@@ -1,8 +1,7 @@
 //! The status message that each figure shows below its diagram.
 
 use alloc::string::String;
-use tsunagu_i18n::template::Punctuation;
-use tsunagu_i18n::{Lang, Tone};
+use tsunagu_i18n::Tone;
 
 /// A one-sentence summary of the current state, with its reason.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,16 +23,5 @@ impl Verdict {
             summary: summary.into(),
             reason: String::new(),
         }
-    }
-
-    /// Returns the summary followed by its reason.
-    #[must_use]
-    pub fn full_text(&self, lang: Lang) -> String {
-        let space = if self.reason.is_empty() {
-            ""
-        } else {
-            Punctuation::Space.text(lang)
-        };
-        [&self.summary, space, &self.reason].concat()
     }
 }

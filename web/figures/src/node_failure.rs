@@ -188,13 +188,7 @@ impl State for NodeFailure {
     fn hint(&self, question: Question, lang: Lang) -> Option<Hint<Click>> {
         let outage = self.choices.outage;
         let with_fix = |fix| Outage { fix, ..QUIZ };
-        let Outage {
-            failure,
-            fix,
-            workload,
-            shared,
-            ..
-        } = match question {
+        let goal = match question {
             // The quiz highlights all of its answers, so as not to reveal the right one.
             Question::Guess => {
                 return Some(Instruction::Guess.hint(Click::Guess(Guess::Never), ""));
@@ -211,26 +205,13 @@ impl State for NodeFailure {
                 ..QUIZ
             },
         };
+        let ahead = single_changes(outage, goal, lang);
         // The figure opens with the settings of the quiz.
-        let would_go_back = (outage.failure != failure && failure == QUIZ.failure)
-            || (outage.fix != fix && fix == QUIZ.fix)
-            || (outage.workload != workload && workload == QUIZ.workload)
-            || (outage.shared != shared && shared == QUIZ.shared);
-        if would_go_back {
+        let back = single_changes(outage, QUIZ, lang);
+        if ahead.iter().any(|change| back.contains(change)) {
             return None;
         }
-        let (next, label) = if outage.failure != failure {
-            let label = messages::failure_label(failure).text(lang);
-            (Outage { failure, ..outage }, label)
-        } else if outage.fix != fix {
-            let label = messages::fix_label(fix, failure).text(lang);
-            (Outage { fix, ..outage }, label)
-        } else if outage.workload != workload {
-            (Outage { workload, ..outage }, workload.as_str())
-        } else {
-            let next = Outage { shared, ..outage };
-            (next, settings::access_mode(next).as_str())
-        };
+        let &(next, label) = ahead.first()?;
         Some(Instruction::Choose.hint(Click::Select(next), label))
     }
 
@@ -287,6 +268,28 @@ impl State for NodeFailure {
             ..View::default()
         }
     }
+}
+
+/// Returns each outage that one click brings closer to `goal`, with the label of that control.
+fn single_changes(outage: Outage, goal: Outage, lang: Lang) -> Vec<(Outage, &'static str)> {
+    let Outage {
+        failure,
+        fix,
+        workload,
+        shared,
+        ..
+    } = goal;
+    let failure_label = messages::failure_label(failure).text(lang);
+    let fix_label = messages::fix_label(fix, outage.failure).text(lang);
+    let access_mode = settings::access_mode(goal).as_str();
+    let mut changes = vec![
+        (Outage { failure, ..outage }, failure_label),
+        (Outage { fix, ..outage }, fix_label),
+        (Outage { workload, ..outage }, workload.as_str()),
+        (Outage { shared, ..outage }, access_mode),
+    ];
+    changes.retain(|&(changed, _)| changed != outage);
+    changes
 }
 
 #[cfg(test)]

@@ -173,7 +173,10 @@ impl Script {
 
     /// The PVC's request travels to the place of the volume, which then appears.
     pub(crate) fn provision(&mut self) {
-        let route = [self.select(".claim b"), self.select(".file-disk")];
+        let route = [
+            self.select(".claim [data-term=pvc]"),
+            self.select(".file-disk"),
+        ];
         self.travel(&route, Token::Request, Direction::Forward);
         self.appear(".file-disk");
     }

@@ -20,6 +20,7 @@ use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::volumes::text::{self as messages, Question, Title};
 use tsunagu_lessons::volumes::{Scene, Session, Setting, UserAction};
 use tsunagu_model::names::Name;
+use tsunagu_ui::components::Tools;
 use yew::prelude::*;
 
 macro_rules! scene {
@@ -58,7 +59,7 @@ impl State for Session {
     type Click = Click;
     type Discovery = Question;
 
-    const HAS_REDO: bool = false;
+    const TOOLS: Tools = Tools::WithoutRedo;
 
     fn is_small(&self) -> bool {
         self.scene() != Scene::Full

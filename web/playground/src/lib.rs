@@ -36,7 +36,7 @@ use text::Text;
 use timeline::Timeline;
 use tsunagu_i18n::Lang;
 use tsunagu_protocol::{Change, EXAMPLE, Permalink, Update, View, page_file};
-use tsunagu_ui::components::{Button, Toolbar};
+use tsunagu_ui::components::{Button, Toolbar, Tools};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{FocusOptions, HtmlElement};
 use yew::prelude::*;
@@ -312,7 +312,8 @@ fn Workbench(pane: &PaneProps) -> Html {
                         </Button>
                     }
                     <Toolbar
-                        {lang} full={props.full} {onreset}
+                        {lang} {onreset}
+                        tools={if props.full { Tools::All } else { Tools::ResetOnly }}
                         onundo={change.reform(|()| Change::Undo)}
                         onredo={change.reform(|()| Change::Redo)}
                         onlink={toggle(Panel::CopyLink)}

@@ -24,6 +24,6 @@ pub use icon::{Icon, Shape};
 pub use node::NodeCard;
 pub use pods::{PodPicture, PodState, Pods};
 pub use switch::Switch;
-pub use toolbar::Toolbar;
+pub use toolbar::{Toolbar, Tools};
 pub use verdict::Verdict;
 pub use wire::Wire;

@@ -12,6 +12,6 @@ mod rule;
 mod verdict;
 
 pub use label::{Label, Question, Title, button, option, takeaway};
-pub use picture::{Refusal, badge, no_volume, refusal};
+pub use picture::{Refusal, badge, claim, no_volume, refusal};
 pub use rule::rule;
 pub use verdict::verdict;

@@ -8,7 +8,7 @@ use super::state::{Action, Context, Playback, State, Tool};
 use super::{FigureEvent, FigureProps, progress, use_change};
 use std::rc::Rc;
 use tsunagu_i18n::{Lang, Tone};
-use tsunagu_ui::components::{Guide, Toolbar, Verdict};
+use tsunagu_ui::components::{Guide, Toolbar, Tools, Verdict};
 use tsunagu_ui::{Label, unbroken};
 use yew::prelude::*;
 
@@ -59,12 +59,15 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
             progress::save(slug, found);
         }
     });
-    let full = full && !demo.state.is_small();
+    let tools = if full && !demo.state.is_small() {
+        S::TOOLS
+    } else {
+        Tools::ResetOnly
+    };
     // The callbacks are memoized, so that a click re-renders only the components that it changes.
     let callbacks = use_memo(demo.dispatcher(), |demo| {
         let demo = demo.clone();
         let dispatch = Callback::from(move |action| demo.dispatch(action));
-        let tools = [Tool::Undo, Tool::Redo, Tool::Reset];
         let (click, on_playback) = (
             dispatch.reform(Action::Click),
             dispatch.reform(Action::Playback),
@@ -77,7 +80,8 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
                     on_playback.emit(Playback::Start);
                 }
             }),
-            tools.map(|tool| dispatch.reform(move |()| Action::Tool(tool))),
+            [Tool::Undo, Tool::Redo, Tool::Reset]
+                .map(|tool| dispatch.reform(move |()| Action::Tool(tool))),
         )
     });
     let (on_playback, on_click, [onundo, onredo, onreset]) = (*callbacks).clone();
@@ -139,7 +143,7 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
         >
             <header class="lesson-header">
                 <h2>{ title }</h2>
-                <Toolbar {lang} {full} {code} {suggest_reset} {onundo} onredo={S::HAS_REDO.then_some(onredo)} {onreset} />
+                <Toolbar {lang} {tools} {code} {suggest_reset} {onundo} {onredo} {onreset} />
             </header>
             { view.body }
             if let Some(clock) = demo.clock.clone() {

@@ -5,6 +5,7 @@ use super::hint::Hint;
 use super::motion::Cue;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
+use tsunagu_ui::components::Tools;
 use yew::prelude::*;
 
 /// A button of the toolbar.
@@ -50,8 +51,8 @@ pub(crate) trait State: Clone + 'static {
     /// Whether a discovery lasts after the state has stopped showing it, as after a reset.
     const KEEPS_DISCOVERIES: bool = true;
 
-    /// Whether the toolbar has Redo, unless the figure [is small](State::is_small).
-    const HAS_REDO: bool = true;
+    /// The buttons of the toolbar, unless the figure [is small](State::is_small).
+    const TOOLS: Tools = Tools::All;
 
     /// Returns whether this is a figure about one idea, whose toolbar has only Reset.
     fn is_small(&self) -> bool {

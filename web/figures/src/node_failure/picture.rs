@@ -158,12 +158,7 @@ fn two_writers(trace: &OutageTrace, now: Millis, lang: Lang) -> Option<Html> {
     let old = spans(node_a).next().filter(|span| span.state)?;
     let from = minutes(spans(node_b).find(|span| span.state)?.from);
     let to = Some(minutes(old.to.unwrap_or(now).min(now))).filter(|&to| to > from)?;
-    // The label ends where the period does, unless it would then cover the name of the lane.
-    let (anchor, offset) = if to < MINUTES_AFTER / 2.0 {
-        ("start", "8")
-    } else {
-        ("end", "-8")
-    };
+    let (anchor, offset) = label_beside(to, 8);
     Some(html! {
         <g class="two-writers">
             <rect
@@ -183,18 +178,13 @@ fn two_writers(trace: &OutageTrace, now: Millis, lang: Lang) -> Option<Html> {
 /// Renders the marker for the time of the fix. Its line crosses the bars only if the user has
 /// selected a fix other than waiting.
 fn fix_marker(outage: Outage, lang: Lang) -> Html {
-    let x = x_position(minutes(outage.fix_delay));
+    let minute = minutes(outage.fix_delay);
+    let x = x_position(minute);
     let top = match outage.fix {
         Fix::Wait => BAR_TOPS[1] + BAR_HEIGHT,
         _ => BAR_TOPS[0] - 4.0,
     };
-    // For later times, the label goes to the left of the marker. On the right, it would overflow a
-    // narrow screen.
-    let (anchor, offset) = if outage.fix_delay < Millis::minutes(9) {
-        ("start", "20")
-    } else {
-        ("end", "-20")
-    };
+    let (anchor, offset) = label_beside(minute, 20);
     html! {
         <g class="marker">
             <line x1={x.clone()} x2={x.clone()} y1={top.to_string()} y2="126" />
@@ -223,6 +213,17 @@ fn playhead(trace: &OutageTrace, now: Millis) -> Html {
                 </svg>
             }
         </g>
+    }
+}
+
+/// Returns the `text-anchor` and the `dx` that put a label `gap` pixels beside a minute, on the side
+/// with more room. On a narrow screen, it would otherwise overflow or cover the name of a lane.
+fn label_beside(minute: f64, gap: i32) -> (&'static str, String) {
+    let (room_before, room_after) = (MINUTES_BEFORE + minute, MINUTES_AFTER - minute);
+    if room_before < room_after {
+        ("start", gap.to_string())
+    } else {
+        ("end", (-gap).to_string())
     }
 }
 

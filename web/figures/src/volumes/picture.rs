@@ -69,7 +69,7 @@ impl Picture<'_> {
                     <FileDisk
                         {lang}
                         volume={volume.map(|volume| volume.name.to_string())}
-                        absent={messages::no_volume(cluster, lang)}
+                        absent={messages::no_volume(cluster.scene, lang)}
                         file={orders(cluster).file(lang)}
                     />
                 </div>
@@ -101,11 +101,7 @@ impl Picture<'_> {
                 }
                 if let Some(spec) = spec {
                     <span data-term="pvc">
-                        if scene == Scene::Full {
-                            { Label::Claim.text(lang) }
-                        } else {
-                            { "PVC " }<b>{ spec.name.as_str() }</b>
-                        }
+                        { messages::claim(scene, lang) }
                         if scene == Scene::Provision {
                             { format!(" · {} GiB", spec.size_gib) }
                         } else if matches!(scene, Scene::Sharing | Scene::Moving) {

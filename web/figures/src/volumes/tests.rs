@@ -68,6 +68,12 @@ fn demo_after(clicks: &[Click]) -> Rc<Demo<Session>> {
     Demo::after(Session::opening(Scene::Full), clicks.iter().copied())
 }
 
+/// Returns the English result and reason of the last click.
+fn said(state: &Session) -> String {
+    let verdict = messages::verdict(state.cluster(), Lang::En);
+    format!("{} {}", verdict.summary, verdict.reason)
+}
+
 /// Returns whether pods on both nodes could ever write to a disk at once, by replaying the clicks.
 fn had_two_writing_nodes(session: &Session) -> bool {
     let settings = session.cluster().settings;
@@ -196,7 +202,7 @@ fn the_three_points_are_said_whenever_they_happen() {
         let occasions = Vec::from_iter(states.iter().filter(|state| happens(state)));
         assert!(!occasions.is_empty(), "{words}");
         for state in occasions {
-            let said = messages::verdict(state.cluster(), Lang::En).full_text(Lang::En);
+            let said = said(state);
             assert!(said.contains(words), "{said} {}", state.permalink());
         }
     };
@@ -221,6 +227,28 @@ fn the_three_points_are_said_whenever_they_happen() {
     assert_said("lets the volume's zone follow the pod", &|state| {
         state.cluster().settings.zones && waits(state) && matches!(state.actions(), [Attach(_)])
     });
+}
+
+#[test]
+fn a_click_that_takes_something_away_says_so() {
+    let zones = Settings::default().with(Setting::Zones(true));
+    assert_eq!(
+        said(&Session::replay(
+            Scene::Full,
+            zones,
+            [Attach(NODE_A), Detach]
+        )),
+        "pv-1 was detached. Only a node in zone-a can attach it again."
+    );
+    let actions = [UserAction::StartPod(NODE_B), UserAction::StopPods(NODE_B)];
+    assert_eq!(
+        said(&Session::replay(
+            Scene::Sharing,
+            Settings::default(),
+            actions
+        )),
+        "No pod waits for pv-1 any more. web-1 on node-a uses pv-1."
+    );
 }
 
 #[test]

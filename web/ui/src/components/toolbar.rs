@@ -7,13 +7,24 @@ use tsunagu_i18n::Lang;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
+/// The buttons that a [`Toolbar`] has.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Tools {
+    /// Reset.
+    ResetOnly,
+    /// Undo, reset and the permalink.
+    WithoutRedo,
+    /// Undo, redo, reset and the permalink.
+    All,
+}
+
 /// Properties for [`Toolbar`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct ToolbarProps {
     /// The display language.
     pub lang: Lang,
-    /// Whether to show undo, redo and the permalink in addition to reset.
-    pub full: bool,
+    /// The buttons to show.
+    pub tools: Tools,
     /// The current state, encoded as the URL fragment of its permalink.
     #[prop_or_default]
     pub code: AttrValue,
@@ -22,8 +33,8 @@ pub struct ToolbarProps {
     pub suggest_reset: bool,
     /// Called to undo a step.
     pub onundo: Callback<()>,
-    /// Called to redo a step. Without it, there is no such button.
-    pub onredo: Option<Callback<()>>,
+    /// Called to redo a step.
+    pub onredo: Callback<()>,
     /// Called to reset the lesson.
     pub onreset: Callback<()>,
     /// Called for the link button, which then does not copy `code`.
@@ -45,7 +56,7 @@ enum CopyResult {
 pub fn Toolbar(props: &ToolbarProps) -> Html {
     let ToolbarProps {
         lang,
-        full,
+        tools,
         code,
         suggest_reset,
         onundo,
@@ -102,14 +113,14 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
     };
     html! {
         <div class="toolbar" data-permalink={&code}>
-            if full {
+            if tools != Tools::ResetOnly {
                 { tool("undo", Label::Undo, Shape::Undo, onundo) }
             }
-            if let Some(onredo) = onredo.filter(|_| full) {
+            if tools == Tools::All {
                 { tool("redo", Label::Redo, Shape::Redo, onredo) }
             }
             { tool("reset", Label::Reset, Shape::Reset, onreset) }
-            if full {
+            if tools != Tools::ResetOnly {
                 { tool("copy-link", copy_label, copy_shape, onlink.unwrap_or(oncopy)) }
             }
             if let Some(url) = manual_url {

@@ -1,10 +1,24 @@
 //! The everyday Japanese words of the chapter, which its demo has on its buttons.
 
 use super::messages::Message;
+use crate::volumes::Scene;
+use tsunagu_i18n::Lang;
+
+/// Returns the template of a message in the words of a scene: the chapter's in its Japanese demo,
+/// and otherwise the standard terms.
+pub(super) fn wording(message: Message, scene: Scene, lang: Lang) -> &'static str {
+    japanese(message)
+        .filter(|_| (scene, lang) == (Scene::Full, Lang::Ja))
+        .unwrap_or(message.text(lang))
+}
 
 /// Returns the chapter's Japanese for a message that the small figures give in standard terms.
-pub(super) const fn japanese(message: Message) -> Option<&'static str> {
+const fn japanese(message: Message) -> Option<&'static str> {
     Some(match message {
+        Message::ButtonAttach => "繋ぐ",
+        Message::ButtonMount => "Pod に見せる",
+        Message::ButtonDetach => "ノードから外す",
+        Message::ButtonForceDetach => "応答を待たずに外す",
         Message::Unattached => "実体はあるが、どのノードにも繋がっていない。",
         Message::MountNeedsAttach => "ノードに繋ぐのが先で、Pod に見せるのはその後だ。",
         Message::Attached => "{volume} は {nodes} に繋がっている。",
@@ -27,6 +41,7 @@ pub(super) const fn japanese(message: Message) -> Option<&'static str> {
             "外れているが、{old_nodes} の {old_pods} はまだ使っているかもしれない。"
         }
         Message::ForceDoesNotWait => "応答を待たずに外すと、Pod が止まったかを確かめられない。",
+        Message::Claim => "要求 (PVC)",
         Message::NoVolume => "実体なし",
         Message::MarkNotAttached => "繋がっていない",
         Message::MarkStillMounted => "まだ見えている",

@@ -1,5 +1,7 @@
 //! Short labels for the `volumes` lesson: buttons, headings and hints.
 
+use super::chapter::wording;
+use super::messages::Message;
 use crate::volumes::{Scene, Setting, UserAction};
 use tsunagu_i18n::{Lang, texts};
 
@@ -20,7 +22,6 @@ texts! {
         Zones: "区画", "Zones";
         ZonesOff: "区画なし", "One zone";
         ZonesOn: "区画あり", "Two zones";
-        Claim: "要求 (PVC)", "PVC data";
         NoClaim: "PVC なし", "no PVC";
         Full: "空きなし", "full";
     }
@@ -36,51 +37,23 @@ pub fn option(setting: Setting, lang: Lang) -> &'static str {
     }
 }
 
-texts! {
-    /// The label of a button, in standard terms.
-    enum ButtonText {
-        Attach: "アタッチ", "Attach";
-        Mount: "マウント", "Mount";
-        UnmountAll: "止めてアンマウント", "Stop and unmount";
-        Detach: "デタッチ", "Detach";
-        ForceDetach: "強制デタッチ", "Force detach";
-        CreateClaim: "PVC を作成", "Create the PVC";
-        DeleteClaim: "PVC を削除", "Delete the PVC";
-        StartPod: "Pod を起動", "Start a pod";
-        StopPods: "Pod を停止", "Stop all";
-    }
-}
-
-texts! {
-    /// The label of a button in the chapter's demo, which uses everyday Japanese words.
-    enum ChapterText {
-        Attach: "繋ぐ", "Attach";
-        Mount: "Pod に見せる", "Mount";
-        UnmountAll: "すべて見えなくする", "Unmount all";
-        Detach: "ノードから外す", "Detach";
-        ForceDetach: "応答を待たずに外す", "Force detach";
-    }
-}
-
 /// Returns the label of an action's button in a scene.
 #[must_use]
 pub fn button(scene: Scene, action: UserAction, lang: Lang) -> &'static str {
-    match (scene, action) {
-        (Scene::Full, UserAction::Attach(_)) => ChapterText::Attach.text(lang),
-        (Scene::Full, UserAction::Mount(_)) => ChapterText::Mount.text(lang),
-        (Scene::Full, UserAction::UnmountAll) => ChapterText::UnmountAll.text(lang),
-        (Scene::Full, UserAction::Detach) => ChapterText::Detach.text(lang),
-        (Scene::Full, UserAction::ForceDetach) => ChapterText::ForceDetach.text(lang),
-        (_, UserAction::Attach(_)) => ButtonText::Attach.text(lang),
-        (_, UserAction::Mount(_)) => ButtonText::Mount.text(lang),
-        (_, UserAction::UnmountAll) => ButtonText::UnmountAll.text(lang),
-        (_, UserAction::Detach) => ButtonText::Detach.text(lang),
-        (_, UserAction::ForceDetach) => ButtonText::ForceDetach.text(lang),
-        (_, UserAction::CreateClaim) => ButtonText::CreateClaim.text(lang),
-        (_, UserAction::DeleteClaim) => ButtonText::DeleteClaim.text(lang),
-        (_, UserAction::StartPod(_)) => ButtonText::StartPod.text(lang),
-        (_, UserAction::StopPods(_)) => ButtonText::StopPods.text(lang),
-    }
+    let message = match action {
+        UserAction::Attach(_) => Message::ButtonAttach,
+        UserAction::Mount(_) => Message::ButtonMount,
+        // The chapter's demo has no button that starts a pod, so none speaks of stopping one.
+        UserAction::UnmountAll if scene == Scene::Full => Message::ButtonUnmountAll,
+        UserAction::UnmountAll => Message::ButtonStopAndUnmount,
+        UserAction::Detach => Message::ButtonDetach,
+        UserAction::ForceDetach => Message::ButtonForceDetach,
+        UserAction::CreateClaim => Message::ButtonCreateClaim,
+        UserAction::DeleteClaim => Message::ButtonDeleteClaim,
+        UserAction::StartPod(_) => Message::ButtonStartPod,
+        UserAction::StopPods(_) => Message::ButtonStopPods,
+    };
+    wording(message, scene, lang)
 }
 
 texts! {

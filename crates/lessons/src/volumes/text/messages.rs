@@ -3,7 +3,7 @@
 use tsunagu_i18n::texts;
 
 texts! {
-    /// One sentence, or a few words in the picture.
+    /// One sentence, or a few words on a button or in the picture.
     ///
     /// The Japanese has the standard terms, except in a message that only the chapter's demo shows.
     pub(super) enum Message {
@@ -122,6 +122,9 @@ texts! {
         DetachIsSeparate: "アンマウントとデタッチは、別々の段だ。", "Detaching is a step of its own.";
         Detached: "{volume} をノードからデタッチした。", "{volume} was detached.";
         FreeToMove: "これで、どのノードにもアタッチし直せる。", "Either node can attach it now.";
+        FreeWithinZone:
+            "繋ぎ直せるのは、同じ {zone} のノードだけだ。",
+            "Only a node in {zone} can attach it again.";
         StillMounted:
             "まだ {pods} がマウントしているので、デタッチできない。",
             "{volume} cannot be detached: it is still mounted in {pods}.";
@@ -154,6 +157,9 @@ texts! {
         WaitsForMount:
             "{waiting} は、マウントされるまで起動できない。",
             "{waiting} cannot start until {volume} is mounted in it.";
+        StoppedWhileWaiting:
+            "{volume} を待っていた Pod を止めた。",
+            "No pod waits for {volume} any more.";
         StartedByItself:
             "ボリュームが空いたので、待っていた Pod が自動で起動した。",
             "Waiting pods start by themselves as soon as the volume is free.";
@@ -182,7 +188,20 @@ texts! {
         NothingChanges: "何も変わらない。", "Nothing changes.";
         Rejected: "この操作は拒否された。", "The step was rejected.";
 
+        // On the buttons.
+        ButtonAttach: "アタッチ", "Attach";
+        ButtonMount: "マウント", "Mount";
+        ButtonUnmountAll: "すべて見えなくする", "Unmount all";
+        ButtonStopAndUnmount: "止めてアンマウント", "Stop and unmount";
+        ButtonDetach: "デタッチ", "Detach";
+        ButtonForceDetach: "強制デタッチ", "Force detach";
+        ButtonCreateClaim: "PVC を作成", "Create the PVC";
+        ButtonDeleteClaim: "PVC を削除", "Delete the PVC";
+        ButtonStartPod: "Pod を起動", "Start a pod";
+        ButtonStopPods: "Pod を停止", "Stop all";
+
         // In the picture.
+        Claim: "PVC data", "PVC data";
         NoVolume: "PV なし", "no PV";
         BadgeWaiting: "実体 (PV) はまだない", "no PV · waiting";
         BadgeUnattached: "実体 (PV) {volume} ・ 未接続", "{volume} · not attached";

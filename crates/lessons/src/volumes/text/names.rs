@@ -10,9 +10,9 @@
 //! | `old_pods`, `old_nodes` | The pods that may have outlived a force detach, and their nodes |
 //! | `waiting` | The oldest pod that waits for the volume |
 
-use super::chapter;
+use super::chapter::wording;
 use super::messages::Message;
-use crate::volumes::{Cluster, Scene};
+use crate::volumes::Cluster;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use tsunagu_i18n::Lang;
@@ -28,16 +28,13 @@ pub(super) fn render(
     node: Option<NodeId>,
     lang: Lang,
 ) -> String {
-    let template = chapter::japanese(message)
-        .filter(|_| (cluster.scene, lang) == (Scene::Full, Lang::Ja))
-        .unwrap_or(message.text(lang));
     let volume = cluster.volume();
     let pods = volume.map(mounted_pods).unwrap_or_default();
     let old_pods = volume.map(old_pods).unwrap_or_default();
     let nodes = |is_listed: &dyn Fn(NodeId) -> bool| node_names(cluster, is_listed, lang);
     let nodes_of = |pods: &[PodRef]| nodes(&|id| pods.iter().any(|pod| pod.node == id));
     fill(
-        template,
+        wording(message, cluster.scene, lang),
         &[
             ("volume", volume.map_or("", |volume| volume.name.as_str())),
             (

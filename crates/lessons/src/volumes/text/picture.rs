@@ -1,8 +1,9 @@
 //! The few words that stand in the picture itself.
 
+use super::chapter::wording;
 use super::messages::Message;
 use super::names::render;
-use crate::volumes::Cluster;
+use crate::volumes::{Cluster, Scene};
 use alloc::string::String;
 use tsunagu_i18n::Lang;
 use tsunagu_model::names::NodeId;
@@ -50,8 +51,14 @@ pub fn badge(cluster: &Cluster, lang: Lang) -> String {
     render(message, cluster, None, lang)
 }
 
+/// Returns the label of the PVC.
+#[must_use]
+pub fn claim(scene: Scene, lang: Lang) -> &'static str {
+    wording(Message::Claim, scene, lang)
+}
+
 /// Returns the label of the outline that is drawn while there is no volume.
 #[must_use]
-pub fn no_volume(cluster: &Cluster, lang: Lang) -> String {
-    render(Message::NoVolume, cluster, None, lang)
+pub fn no_volume(scene: Scene, lang: Lang) -> &'static str {
+    wording(Message::NoVolume, scene, lang)
 }

@@ -52,6 +52,9 @@ pub fn verdict(cluster: &Cluster, lang: Lang) -> Verdict {
             let state = explain_state(cluster);
             Explanation::new(state.tone, Message::NothingChanges, state.result)
         }
+        _ if has_stopped_only_waiting_pods(cluster) => {
+            Explanation::plain(Message::StoppedWhileWaiting, explain_state(cluster).result)
+        }
         _ => explain_state(cluster),
     };
     let node = rejection.and_then(|rejection| cluster.node_concerned(rejection));
@@ -145,22 +148,24 @@ fn explain_missing_volume(cluster: &Cluster) -> Explanation {
 
 fn explain_unattached(cluster: &Cluster, volume: &Volume) -> Explanation {
     if cluster.scene == Scene::Provision {
-        Explanation::plain(Message::Provisioned, Message::DriverCreatedIt)
-    } else if !volume.unconfirmed.is_empty() {
-        Explanation::new(
+        return Explanation::plain(Message::Provisioned, Message::DriverCreatedIt);
+    }
+    if !volume.unconfirmed.is_empty() {
+        return Explanation::new(
             Tone::Danger,
             Message::Unconfirmed,
             Message::ForceDoesNotWait,
-        )
-    } else if volume.zone.is_some() {
-        Explanation::plain(Message::Zoned, why_the_zone_is_fixed(cluster))
-    } else if cluster
-        .has_just(|event| matches!(event, Event::Detached { .. } | Event::ForceDetached { .. }))
-    {
-        Explanation::plain(Message::Detached, Message::FreeToMove)
-    } else {
-        Explanation::plain(Message::Unattached, Message::MountNeedsAttach)
+        );
     }
+    let has_just_detached = cluster
+        .has_just(|event| matches!(event, Event::Detached { .. } | Event::ForceDetached { .. }));
+    let (result, reason) = match (has_just_detached, &volume.zone) {
+        (true, None) => (Message::Detached, Message::FreeToMove),
+        (true, Some(_)) => (Message::Detached, Message::FreeWithinZone),
+        (false, None) => (Message::Unattached, Message::MountNeedsAttach),
+        (false, Some(_)) => (Message::Zoned, why_the_zone_is_fixed(cluster)),
+    };
+    Explanation::plain(result, reason)
 }
 
 fn explain_attached(cluster: &Cluster, volume: &Volume) -> Explanation {
@@ -242,8 +247,17 @@ fn explain_binding_mode(cluster: &Cluster) -> Explanation {
 
 /// Returns whether a pod has started because the reader stopped the pods that held the volume.
 fn has_started_by_itself(cluster: &Cluster) -> bool {
+    has_stopped_pods(cluster) && cluster.has_just(|event| matches!(event, Event::Mounted { .. }))
+}
+
+/// Returns whether the pods that the reader has just stopped had never mounted the volume.
+fn has_stopped_only_waiting_pods(cluster: &Cluster) -> bool {
+    has_stopped_pods(cluster) && !cluster.has_just(|event| matches!(event, Event::Unmounted { .. }))
+}
+
+const fn has_stopped_pods(cluster: &Cluster) -> bool {
     matches!(
         cluster.last_change,
         Some(Change::Action(UserAction::StopPods(_)))
-    ) && cluster.has_just(|event| matches!(event, Event::Mounted { .. }))
+    )
 }

@@ -100,7 +100,7 @@ fn every_state_has_a_verdict() {
                         assert_well_formed(&points, lang);
                         assert!(world.leader().is_some());
                     }
-                    verdicts.insert(verdict.full_text(lang));
+                    verdicts.insert([verdict.summary, verdict.reason]);
                 }
             }
         }
@@ -117,10 +117,16 @@ fn every_state_has_a_verdict() {
 #[test]
 fn two_site_verdicts_render_as_expected() {
     let mut world = Preset::TwoSites.world();
-    let verdict_text = |world: &World, lang| messages::verdict(world, lang).full_text(lang);
+    let verdict_text = |world: &World, lang| {
+        let verdict = messages::verdict(world, lang);
+        [verdict.summary, verdict.reason]
+    };
     assert_eq!(
         verdict_text(&world, Lang::Ja),
-        "etcd は 3 台中 2 台がそろえば書き込める。どの 1 台が止まってもよい。"
+        [
+            "etcd は 3 台中 2 台がそろえば書き込める。",
+            "どの 1 台が止まってもよい。"
+        ]
     );
     assert_eq!(
         messages::single_points_of_failure(&world, Lang::Ja).unwrap(),
@@ -130,11 +136,17 @@ fn two_site_verdicts_render_as_expected() {
     world.apply(&Command::Fail(vpn)).unwrap();
     assert_eq!(
         verdict_text(&world, Lang::Ja),
-        "書き込めるのは m1 と m2 だけ。m3 では通常の読み取りも失敗する。serializable 指定なら読めるが、値は古いかもしれない。"
+        [
+            "書き込めるのは m1 と m2 だけ。",
+            "m3 では通常の読み取りも失敗する。serializable 指定なら読めるが、値は古いかもしれない。"
+        ]
     );
     assert_eq!(
         verdict_text(&world, Lang::En),
-        "Only m1 and m2 can write. Default reads fail on m3 too. Only serializable reads work, and they may be stale."
+        [
+            "Only m1 and m2 can write.",
+            "Default reads fail on m3 too. Only serializable reads work, and they may be stale."
+        ]
     );
     let site = world.placement().recommend_change(DomainKind::Site);
     assert_eq!(
