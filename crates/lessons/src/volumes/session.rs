@@ -12,7 +12,6 @@ use tsunagu_model::volume::VolumeBindingMode;
 /// A scene after the reader's actions.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Session {
-    scene: Scene,
     actions: Vec<UserAction>,
     clusters: Vec<Cluster>,
 }
@@ -41,7 +40,6 @@ impl Session {
             })
         };
         let mut session = Session {
-            scene,
             actions: Vec::new(),
             clusters: match scene {
                 Scene::Zones => VolumeBindingMode::ALL.map(zonal).into(),
@@ -65,7 +63,7 @@ impl Session {
     /// Changes a setting, and starts afresh with a new PVC, as the chapter's demo does. In Kubernetes
     /// too, a volume keeps the access mode and the zone that it was provisioned with.
     pub fn choose(&mut self, setting: Setting) {
-        *self = Session::replay(self.scene, self.cluster().settings.with(setting), []);
+        *self = Session::replay(self.scene(), self.cluster().settings.with(setting), []);
         for cluster in &mut self.clusters {
             cluster.last_change = Some(Change::Setting(setting));
         }
@@ -73,8 +71,8 @@ impl Session {
 
     /// Returns the scene.
     #[must_use]
-    pub const fn scene(&self) -> Scene {
-        self.scene
+    pub fn scene(&self) -> Scene {
+        self.cluster().scene
     }
 
     /// Returns the reader's actions, in order.
@@ -104,7 +102,10 @@ impl Session {
     /// Returns a link to this state.
     #[must_use]
     pub fn permalink(&self) -> String {
-        permalink::create(self.scene.slug(), &(self.cluster().settings, &self.actions))
+        permalink::create(
+            self.scene().slug(),
+            &(self.cluster().settings, &self.actions),
+        )
     }
 
     /// Decodes the body of a link to a scene.

@@ -216,11 +216,11 @@ fn playhead(trace: &OutageTrace, now: Millis) -> Html {
     }
 }
 
-/// Returns the `text-anchor` and the `dx` that put a label `gap` pixels beside a minute, on the side
-/// with more room. On a narrow screen, it would otherwise overflow or cover the name of a lane.
+/// Returns the `text-anchor` and the `dx` that put a label `gap` pixels beside a minute. On a narrow
+/// screen, it would cover the name of a lane to the left of an early minute, and overflow to the
+/// right of a late one.
 fn label_beside(minute: f64, gap: i32) -> (&'static str, String) {
-    let (room_before, room_after) = (MINUTES_BEFORE + minute, MINUTES_AFTER - minute);
-    if room_before < room_after {
+    if minute < MINUTES_AFTER / 2.0 {
         ("start", gap.to_string())
     } else {
         ("end", (-gap).to_string())

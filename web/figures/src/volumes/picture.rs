@@ -69,7 +69,7 @@ impl Picture<'_> {
                     <FileDisk
                         {lang}
                         volume={volume.map(|volume| volume.name.to_string())}
-                        absent={messages::no_volume(cluster.scene, lang)}
+                        absent={messages::no_volume(scene, lang)}
                         file={orders(cluster).file(lang)}
                     />
                 </div>

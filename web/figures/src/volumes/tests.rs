@@ -4,7 +4,7 @@ use super::*;
 use crate::figure::testing::{explore, reachable, verdict_text, view};
 use crate::figure::{Action, Demo, Tool};
 use crate::prerender::render;
-use UserAction::{Attach, Detach, ForceDetach, Mount, UnmountAll};
+use UserAction::{Attach, Detach, ForceDetach, Mount, StartPod, StopPods, UnmountAll};
 use std::hash::Hash;
 use std::rc::Rc;
 use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings};
@@ -238,17 +238,36 @@ fn a_click_that_takes_something_away_says_so() {
             zones,
             [Attach(NODE_A), Detach]
         )),
-        "pv-1 was detached. Only a node in zone-a can attach it again."
+        "pv-1 was detached. It stays in zone-a all the same."
     );
-    let actions = [UserAction::StartPod(NODE_B), UserAction::StopPods(NODE_B)];
-    assert_eq!(
+    let sharing = |actions: &[UserAction]| {
         said(&Session::replay(
             Scene::Sharing,
             Settings::default(),
-            actions
-        )),
+            actions.to_vec(),
+        ))
+    };
+    assert_eq!(
+        sharing(&[StartPod(NODE_B), StopPods(NODE_B)]),
         "No pod waits for pv-1 any more. web-1 on node-a uses pv-1."
     );
+    assert_eq!(
+        sharing(&[StartPod(NODE_B), StartPod(NODE_B), StopPods(NODE_A)]),
+        "2 pods on node-b share pv-1. Waiting pods start by themselves as soon as the volume is free."
+    );
+}
+
+#[test]
+fn a_safe_move_is_reported_however_many_pods_have_waited() {
+    for pods in 1..=2 {
+        let actions = [vec![StartPod(NODE_B); pods], vec![UnmountAll, Detach]].concat();
+        let said = said(&Session::replay(
+            Scene::Moving,
+            Settings::default(),
+            actions,
+        ));
+        assert!(said.starts_with("pv-1 has moved to node-b"), "{said}");
+    }
 }
 
 #[test]

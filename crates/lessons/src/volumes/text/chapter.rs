@@ -31,14 +31,14 @@ const fn japanese(message: Message) -> Option<&'static str> {
         }
         Message::NotAttachedHere => "{node} に繋がっていないので、Pod に見せられない。",
         Message::Used => "{pod_nodes} の {pods} から、{volume} が見えている。",
-        Message::StillAttached => "見えなくしたが、{volume} は {nodes} に繋がったままだ。",
+        Message::StillAttached => "Pod から見えなくしたが、{volume} は {nodes} に繋がったままだ。",
         Message::DetachIsSeparate => "見えなくするのと、ノードから外すのは、別々の段だ。",
         Message::StillMounted => "まだ {pods} から見えているので、外せない。",
         Message::UnmountComesFirst => "先に、すべての Pod から見えなくする必要がある。",
         Message::Detached => "{volume} をノードから外した。",
         Message::FreeToMove => "これで、どのノードにも繋ぎ直せる。",
         Message::Unconfirmed => {
-            "外れているが、{old_nodes} の {old_pods} はまだ使っているかもしれない。"
+            "実体は外れたが、{old_nodes} の {old_pods} はまだ使っているかもしれない。"
         }
         Message::ForceDoesNotWait => "応答を待たずに外すと、Pod が止まったかを確かめられない。",
         Message::Claim => "要求 (PVC)",

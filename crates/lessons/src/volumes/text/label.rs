@@ -115,7 +115,7 @@ texts! {
         Moved: "データを壊さずに node-b へ移すには？", "How does the file get to node-b intact?";
         StillMounted: "Pod に見せたまま、外せる？", "Can you detach it while a pod uses it?";
         Forced: "ノードが応答しなくなったら？", "What if its node stops responding?";
-        TwoWriters: "強制的に外して、別のノードが書くと？", "After a force detach, what if the other node writes?";
+        TwoWriters: "強制的に外した後、別のノードが書くと？", "After a force detach, what if the other node writes?";
         FullZone: "zone-a に空きがない。Pod は起動できる？", "zone-a is full. Can a pod still start?";
         WrongZone: "別の区画のノードにも繋げる？", "Can a node in another zone use it?";
         RightZone: "置き場所が決まってから作ると？", "What if provisioning waits for the pod?";

@@ -62,15 +62,18 @@ texts! {
         NotProvisioned: "実体はまだない。", "There is no volume yet.";
         AttachProvisions:
             "待つ設定なので、ノードに繋ぐときに、その場所に合わせて作られる。",
-            "It is provisioned once an attach picks the first pod's node.";
+            "It is provisioned for the first node that you attach it to.";
         Zoned: "実体は {zone} にあり、どのノードにも繋がっていない。", "{volume} is in {zone}, and is not attached.";
         ProvisionedOnAttach: "実体を作り、そのまま {nodes} に繋いだ。", "{volume} was provisioned and attached to {nodes}.";
+        AttachEndsWait:
+            "このデモでは、繋いだ時点で Pod の置き場所が決まるからだ。",
+            "In this demo, an attach stands for a pod getting its node.";
         ProvisionedInZone: "実体を {zone} に作り、そのまま {nodes} に繋いだ。", "{volume} was provisioned in {zone} and attached to {nodes}.";
         FollowsPod:
             "WaitForFirstConsumer は、Pod の置き場所に合わせて実体を作る。",
             "WaitForFirstConsumer lets the volume's zone follow the pod.";
         WrongZone:
-            "実体は {zone} にあるので、別の区画の {node} には繋がらない。",
+            "実体は {zone} にあるので、別の区画の {node} からは使えない。",
             "{node} cannot use {volume}, which is in {zone}.";
         ImmediateFixedZone:
             "Immediate では Pod の置き場所より先に区画が決まり、もう動かせない。",
@@ -80,7 +83,7 @@ texts! {
             "This node happens to be in the zone that Immediate fixed.";
         FirstPodFixedZone:
             "最初の Pod に合わせて作った実体も、その区画からは動かせない。",
-            "The first pod decided its zone, and it cannot leave.";
+            "The first pod has fixed the volume's zone for good.";
         ShareSpansZones:
             "このデモでは区画に固定されるが、実際の NFS はふつう区画をまたげる。",
             "This demo ties it to a zone, but real NFS usually spans zones.";
@@ -122,9 +125,7 @@ texts! {
         DetachIsSeparate: "アンマウントとデタッチは、別々の段だ。", "Detaching is a step of its own.";
         Detached: "{volume} をノードからデタッチした。", "{volume} was detached.";
         FreeToMove: "これで、どのノードにもアタッチし直せる。", "Either node can attach it now.";
-        FreeWithinZone:
-            "繋ぎ直せるのは、同じ {zone} のノードだけだ。",
-            "Only a node in {zone} can attach it again.";
+        StaysInZone: "外しても、実体は {zone} から動かない。", "It stays in {zone} all the same.";
         StillMounted:
             "まだ {pods} がマウントしているので、デタッチできない。",
             "{volume} cannot be detached: it is still mounted in {pods}.";

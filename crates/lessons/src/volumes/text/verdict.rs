@@ -161,7 +161,7 @@ fn explain_unattached(cluster: &Cluster, volume: &Volume) -> Explanation {
         .has_just(|event| matches!(event, Event::Detached { .. } | Event::ForceDetached { .. }));
     let (result, reason) = match (has_just_detached, &volume.zone) {
         (true, None) => (Message::Detached, Message::FreeToMove),
-        (true, Some(_)) => (Message::Detached, Message::FreeWithinZone),
+        (true, Some(_)) => (Message::Detached, Message::StaysInZone),
         (false, None) => (Message::Unattached, Message::MountNeedsAttach),
         (false, Some(_)) => (Message::Zoned, why_the_zone_is_fixed(cluster)),
     };
@@ -174,7 +174,7 @@ fn explain_attached(cluster: &Cluster, volume: &Volume) -> Explanation {
         let (result, reason) = if has_zone {
             (Message::ProvisionedInZone, Message::FollowsPod)
         } else {
-            (Message::ProvisionedOnAttach, Message::MeansWaiting)
+            (Message::ProvisionedOnAttach, Message::AttachEndsWait)
         };
         return Explanation::new(Tone::Success, result, reason);
     }
@@ -194,15 +194,22 @@ fn explain_attached(cluster: &Cluster, volume: &Volume) -> Explanation {
 }
 
 fn explain_mounted(cluster: &Cluster, volume: &Volume) -> Explanation {
-    let (result, reason) = match (volume.mode, volume.mount_count()) {
-        (_, 1) if cluster.scene == Scene::Moving && cluster.has_moved_safely() => {
+    let is_shared = volume.mount_count() > 1;
+    let usage = if is_shared {
+        Message::Shared
+    } else {
+        Message::Used
+    };
+    let (result, reason) = match volume.mode {
+        _ if cluster.scene == Scene::Moving && cluster.has_moved_safely() => {
             (Message::Moved, Message::OldPodHadStopped)
         }
-        (_, 1) if has_started_by_itself(cluster) => (Message::Used, Message::StartedByItself),
-        (AccessMode::ReadWriteOnce, 1) => (Message::Used, Message::HasWritten),
-        (AccessMode::ReadWriteOnce, _) => (Message::SharedDespiteOnce, Message::OnceCountsNodes),
-        (mode, 1) => (Message::Used, meaning_of_mode(mode)),
-        (mode, _) => (Message::Shared, meaning_of_mode(mode)),
+        _ if has_started_by_itself(cluster) => (usage, Message::StartedByItself),
+        AccessMode::ReadWriteOnce if is_shared => {
+            (Message::SharedDespiteOnce, Message::OnceCountsNodes)
+        }
+        AccessMode::ReadWriteOnce => (usage, Message::HasWritten),
+        mode => (usage, meaning_of_mode(mode)),
     };
     Explanation::new(Tone::Success, result, reason)
 }
