@@ -249,7 +249,7 @@ fn a_click_that_takes_something_away_says_so() {
     };
     assert_eq!(
         sharing(&[StartPod(NODE_B), StopPods(NODE_B)]),
-        "No pod waits for pv-1 any more. web-1 on node-a uses pv-1."
+        "Every pod that waited for pv-1 was stopped. web-1 on node-a uses pv-1."
     );
     assert_eq!(
         sharing(&[StartPod(NODE_B), StartPod(NODE_B), StopPods(NODE_A)]),
@@ -258,15 +258,14 @@ fn a_click_that_takes_something_away_says_so() {
 }
 
 #[test]
-fn a_safe_move_is_reported_however_many_pods_have_waited() {
+fn a_safe_move_is_reported_once_however_many_pods_have_waited() {
+    let reports_move = |state: &Session| said(state).starts_with("pv-1 has moved to node-b");
     for pods in 1..=2 {
         let actions = [vec![StartPod(NODE_B); pods], vec![UnmountAll, Detach]].concat();
-        let said = said(&Session::replay(
-            Scene::Moving,
-            Settings::default(),
-            actions,
-        ));
-        assert!(said.starts_with("pv-1 has moved to node-b"), "{said}");
+        let mut state = Session::replay(Scene::Moving, Settings::default(), actions);
+        assert!(reports_move(&state), "{pods}");
+        state.apply(StartPod(NODE_B));
+        assert!(!reports_move(&state), "{pods}");
     }
 }
 

@@ -55,7 +55,7 @@ texts! {
             "WaitForFirstConsumer は、Pod の置き場所が決まるまで実体を作らない。",
             "WaitForFirstConsumer provisions nothing until a pod has a node.";
         MeansWaitingInZones:
-            "WaitForFirstConsumer は、Pod を待って、その区画に実体を作る。",
+            "WaitForFirstConsumer は、Pod の置き場所を待って、その区画に実体を作る。",
             "WaitForFirstConsumer waits for a pod, and provisions in its zone.";
 
         // Provisioning and zones.
@@ -66,7 +66,7 @@ texts! {
         Zoned: "実体は {zone} にあり、どのノードにも繋がっていない。", "{volume} is in {zone}, and is not attached.";
         ProvisionedOnAttach: "実体を作り、そのまま {nodes} に繋いだ。", "{volume} was provisioned and attached to {nodes}.";
         AttachEndsWait:
-            "このデモでは、繋いだ時点で Pod の置き場所が決まるからだ。",
+            "このデモでは、「繋ぐ」を押すと Pod の置き場所が決まるからだ。",
             "In this demo, an attach stands for a pod getting its node.";
         ProvisionedInZone: "実体を {zone} に作り、そのまま {nodes} に繋いだ。", "{volume} was provisioned in {zone} and attached to {nodes}.";
         FollowsPod:
@@ -115,7 +115,7 @@ texts! {
         SharedDespiteOnce:
             "ReadWriteOnce のまま、{pods} で共有できた。",
             "{pods} on {pod_nodes} share {volume}, although it is ReadWriteOnce.";
-        OnceCountsNodes: "「Once」が数えるのは、Pod ではなくノードだからだ。", "“Once” counts nodes, not pods.";
+        OnceCountsNodes: "「Once」は、Pod ではなくノードを数えるからだ。", "“Once” counts nodes, not pods.";
         UsedByOnlyPod: "{pods} から見えている間は、ほかの Pod は使えない。", "No other pod can use {volume} while {pods} does.";
 
         // Unmounting and detaching.
@@ -133,7 +133,7 @@ texts! {
         Moved:
             "{volume} を {nodes} に付け替えても、ファイルは無事だ。",
             "{volume} has moved to {nodes}, and its file is intact.";
-        OldPodHadStopped: "古い Pod が止まってから、新しい Pod が書いたからだ。", "The old pod had stopped before {pods} wrote to it.";
+        OldPodHadStopped: "古い Pod が止まってから、新しい Pod が書いたからだ。", "The old pod had stopped before a new one wrote to the file.";
 
         // After a force detach.
         Unconfirmed:
@@ -160,7 +160,7 @@ texts! {
             "{waiting} cannot start until {volume} is mounted in it.";
         StoppedWhileWaiting:
             "{volume} を待っていた Pod を止めた。",
-            "No pod waits for {volume} any more.";
+            "Every pod that waited for {volume} was stopped.";
         StartedByItself:
             "ボリュームが空いたので、待っていた Pod が自動で起動した。",
             "Waiting pods start by themselves as soon as the volume is free.";

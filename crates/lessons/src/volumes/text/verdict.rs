@@ -201,9 +201,7 @@ fn explain_mounted(cluster: &Cluster, volume: &Volume) -> Explanation {
         Message::Used
     };
     let (result, reason) = match volume.mode {
-        _ if cluster.scene == Scene::Moving && cluster.has_moved_safely() => {
-            (Message::Moved, Message::OldPodHadStopped)
-        }
+        _ if has_just_moved(cluster) => (Message::Moved, Message::OldPodHadStopped),
         _ if has_started_by_itself(cluster) => (usage, Message::StartedByItself),
         AccessMode::ReadWriteOnce if is_shared => {
             (Message::SharedDespiteOnce, Message::OnceCountsNodes)
@@ -250,6 +248,13 @@ fn explain_binding_mode(cluster: &Cluster) -> Explanation {
         None => Message::ZoneHasNoClaim,
     };
     Explanation::without_reason(Tone::Plain, result)
+}
+
+/// Returns whether the reader's last action has completed the safe move of [`Scene::Moving`].
+fn has_just_moved(cluster: &Cluster) -> bool {
+    cluster.scene == Scene::Moving
+        && cluster.has_moved_safely()
+        && cluster.has_just(|event| matches!(event, Event::Attached { .. }))
 }
 
 /// Returns whether a pod has started because the reader stopped the pods that held the volume.
