@@ -23,6 +23,7 @@ const LESSONS: &[&str] = &[
 ];
 /// The crates that turn input into a simulated cluster, without the catalog.
 const INPUT: &[&str] = &[
+    "crates/manifests",
     "crates/parser",
     "crates/convert",
     "crates/shell",

@@ -30,12 +30,13 @@ const RELEASE_DIR: &str = "dist/release";
 const KREW_MANIFEST: &str = "why.yaml";
 
 /// The crates that can be published, without their `tsunagu-` prefix.
-const LIBRARIES: [&str; 13] = [
+const LIBRARIES: [&str; 14] = [
     "model",
     "i18n",
     "cluster-text",
     "printer",
     "lessons",
+    "manifests",
     "parser",
     "convert",
     "catalog",

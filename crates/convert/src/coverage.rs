@@ -11,8 +11,8 @@ use tsunagu_i18n::{Text, localized};
 use tsunagu_model::cluster::{Requirement, TaintEffect};
 use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
 use tsunagu_parser::observed::{
-    Claim, ClaimStatus, Kind, Node, Observation, PER_POD_LABELS, Pod, StorageClass, Volume,
-    non_empty, text,
+    Claim, ClaimStatus, FormatObject, Kind, Node, Observation, PER_POD_LABELS, Pod, StorageClass,
+    Volume, non_empty, text,
 };
 
 /// A reason why a prediction cannot be trusted. Objects are written as `kind/name`.

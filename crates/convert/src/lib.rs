@@ -22,7 +22,6 @@
 pub mod coverage;
 pub mod manifests;
 mod reference;
-pub mod request;
 pub mod shell;
 mod snapshot;
 pub mod text;
@@ -33,3 +32,4 @@ pub use snapshot::{
     is_same_topology, is_zone_key, mismatches, name, name_ordinal, namespace, node, ordinal,
     pod_id, policy, snapshot, volume, workload_key,
 };
+pub use tsunagu_manifests::request;

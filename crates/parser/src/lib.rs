@@ -13,13 +13,11 @@
 //! ```
 
 pub mod etcdctl;
-pub mod json;
 pub mod message;
 pub mod observed;
 pub mod parse;
 mod phrases;
 mod redact;
-pub mod selector;
 mod syntax;
 pub mod unapplied;
 pub mod unnamed;
@@ -29,3 +27,4 @@ pub use parse::{Resource, read, read_from};
 pub use redact::redact;
 pub use syntax::lines::Lines;
 pub use syntax::time::parse_age;
+pub use tsunagu_manifests::{json, selector};

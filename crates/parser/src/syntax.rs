@@ -6,6 +6,7 @@ pub(crate) mod lines;
 mod list_item;
 pub(crate) mod prompt;
 pub(crate) mod time;
-pub(crate) mod tree;
 pub(crate) mod wrap;
 pub(crate) mod yaml;
+
+pub(crate) use tsunagu_manifests::tree;

@@ -2,8 +2,8 @@
 
 use crate::limits::OBJECTS;
 use std::fmt::Display;
-use tsunagu_convert::request;
 use tsunagu_i18n::{Lang, Text, localized};
+use tsunagu_manifests::request;
 use tsunagu_shell::{Abort, Stop, Wait};
 
 /// The reason why a command stopped.

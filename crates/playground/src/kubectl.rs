@@ -36,8 +36,8 @@ use clap::error::{ContextKind, ErrorKind};
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::fmt::Display;
-use tsunagu_convert::request::parse_operands;
 use tsunagu_i18n::{Text, localized};
+use tsunagu_manifests::request::parse_operands;
 use tsunagu_model::time::Millis;
 use tsunagu_shell::{Call, Errno, Files, STDERR, Wait};
 

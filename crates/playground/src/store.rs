@@ -19,9 +19,9 @@ use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::ops::Deref;
 use std::rc::Rc;
+use tsunagu_manifests::IntOrPercent;
 use tsunagu_model::cluster::{Label, Operator, Quantity, Requirement};
 use tsunagu_model::time::Millis;
-use tsunagu_parser::unapplied::IntOrPercent;
 use tsunagu_printer::yaml::timestamp;
 
 pub(crate) const OWNERS: &str = "/metadata/ownerReferences";

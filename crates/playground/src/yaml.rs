@@ -2,8 +2,7 @@
 
 use serde::de::DeserializeOwned;
 use serde_path_to_error::Segment;
-use tsunagu_parser::json;
-use tsunagu_parser::unapplied::FieldPath;
+use tsunagu_manifests::{FieldPath, json};
 
 /// Parses a document. An error has the line and the reason.
 pub(crate) fn parse<T: DeserializeOwned>(text: &str) -> Result<T, String> {

@@ -1,5 +1,29 @@
 //! The tables of `etcdctl`, and what `kubectl` says when etcd is unavailable.
 
+/// The header of `etcdctl member list -w table`.
+pub const MEMBER_COLUMNS: [&str; 6] = [
+    "ID",
+    "STATUS",
+    "NAME",
+    "PEER ADDRS",
+    "CLIENT ADDRS",
+    "IS LEARNER",
+];
+
+/// The header of `etcdctl endpoint status -w table` in etcdctl 3.4 and 3.5.
+pub const STATUS_COLUMNS: [&str; 10] = [
+    "ENDPOINT",
+    "ID",
+    "VERSION",
+    "DB SIZE",
+    "IS LEADER",
+    "IS LEARNER",
+    "RAFT TERM",
+    "RAFT INDEX",
+    "RAFT APPLIED INDEX",
+    "ERRORS",
+];
+
 /// The error of a write to an API server whose etcd has no quorum.
 pub const WRITE_TIMEOUT: &str =
     "Error from server: rpc error: code = Unknown desc = context deadline exceeded";

@@ -1,7 +1,7 @@
 //! Suggests names that resemble a mistyped one.
 
 use std::fmt::Display;
-use tsunagu_parser::observed::{Kind, Meta};
+use tsunagu_parser::observed::{FormatObject, Kind, Meta};
 
 const MAX_SUGGESTIONS: usize = 3;
 /// How similar a suggestion must be to what was typed, from 0 to 1.

@@ -36,7 +36,7 @@ use analysis::Analysis;
 use std::collections::BTreeSet;
 use tsunagu_convert::coverage::Gap;
 use tsunagu_convert::{Index, ObjectRef, VolumeRef};
-use tsunagu_parser::observed::{Kind, Pod, Volume};
+use tsunagu_parser::observed::{FormatObject, Kind, Pod, Volume};
 
 /// A change to a cluster. An object need not be in the input.
 ///

@@ -18,8 +18,8 @@ use std::convert::identity;
 use tsunagu_i18n::Lang;
 use tsunagu_parser::ObservedState;
 use tsunagu_parser::observed::{
-    ApiKind, Claim, ClaimStatus, Kind, Node, Observation, Pod, Volume, is_multi_node, non_empty,
-    text,
+    ApiKind, Claim, ClaimStatus, FormatObject, Kind, Node, Observation, Pod, Volume, is_multi_node,
+    non_empty, text,
 };
 use tsunagu_why::{Cause, Diagnostics, Resolution, diagnose_objects};
 

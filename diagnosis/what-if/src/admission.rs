@@ -5,7 +5,9 @@ use std::collections::HashSet;
 use tsunagu_convert::coverage::Gap;
 use tsunagu_convert::{Index, workload_key};
 use tsunagu_i18n::{Text, localized};
-use tsunagu_parser::observed::{Kind, Namespace, Pod, ResourceQuota, Workload, WorkloadKey};
+use tsunagu_parser::observed::{
+    FormatObject, Kind, Namespace, Pod, ResourceQuota, Workload, WorkloadKey,
+};
 
 const ENFORCE_LABEL: &str = "pod-security.kubernetes.io/enforce";
 const VERSION_LABEL: &str = "pod-security.kubernetes.io/enforce-version";

@@ -8,7 +8,7 @@ use tsunagu_convert::Index;
 use tsunagu_convert::coverage::Gap;
 use tsunagu_i18n::Text;
 use tsunagu_parser::observed::{
-    Claim, Kind, Meta, Observation, ObservedState, Owner, Volume, VolumeStatus, text,
+    Claim, FormatObject, Kind, Meta, Observation, ObservedState, Owner, Volume, VolumeStatus, text,
 };
 
 /// The prefixes of the finalizers that the storage controllers remove once a volume is unused.

@@ -9,8 +9,8 @@ use tsunagu_convert::{Index, ordinal, workload_key};
 use tsunagu_effects::{Destination, Effects, Loss, LossCause, Reversal};
 use tsunagu_model::cluster::{PodImpact, Taint};
 use tsunagu_parser::observed::{
-    ClusterAmbiguity, Kind, Node, Observation, ObservedState, Pod, ResourceQuota, VolumeStatus,
-    Workload, fact,
+    ClusterAmbiguity, FormatObject, Kind, Node, Observation, ObservedState, Pod, ResourceQuota,
+    VolumeStatus, Workload, fact,
 };
 use tsunagu_parser::parse::KubectlArgs;
 

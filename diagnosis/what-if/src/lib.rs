@@ -26,7 +26,7 @@ use tsunagu_convert::request::{self, TaintChange};
 use tsunagu_effects::Effects;
 use tsunagu_i18n::{Lang, Text, localized};
 use tsunagu_model::cluster::{Taint, TaintEffect};
-use tsunagu_parser::observed::{Kind, ObservedState};
+use tsunagu_parser::observed::{FormatObject, Kind, ObservedState};
 
 /// An operation on a cluster, or a failure in it.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -31,7 +31,9 @@ use tsunagu_model::cluster::{Blocker, Operation, Rule};
 use tsunagu_model::time::Millis;
 use tsunagu_parser::Lines;
 use tsunagu_parser::message::MessageKind;
-use tsunagu_parser::observed::{Claim, Fact, Kind, ObservedState, ObservedTime, TextFact, lines};
+use tsunagu_parser::observed::{
+    Claim, Fact, FormatObject, Kind, ObservedState, ObservedTime, TextFact, lines,
+};
 use tsunagu_parser::unnamed::{Unnamed, is_unnamed, observed_name};
 use tsunagu_printer::age;
 

@@ -37,7 +37,7 @@ use tsunagu_convert::{Index, ObjectRef};
 use tsunagu_effects::{Change, Effects, LossCause, concurrent_writers};
 use tsunagu_i18n::Text;
 use tsunagu_model::cluster::Eta;
-use tsunagu_parser::observed::{Kind, ObservedState};
+use tsunagu_parser::observed::{FormatObject, Kind, ObservedState};
 
 /// The maximum number of causes that one fix may address.
 const MAX_CAUSES: usize = 3;

@@ -26,7 +26,7 @@ use tsunagu_catalog::{Driver, Persistence};
 use tsunagu_model::cluster::{Goal, Operation, Timings};
 use tsunagu_parser::Lines;
 use tsunagu_parser::message::{Fault, Message, MessageKind};
-use tsunagu_parser::observed::{Claim, Event, Kind, Object, ObservedState, Pod};
+use tsunagu_parser::observed::{Claim, Event, FormatObject, Kind, Object, ObservedState, Pod};
 use tsunagu_parser::unnamed::observed_name;
 
 /// The maximum number of questions for which both answers are simulated. If another question comes

@@ -22,7 +22,7 @@ use known_errors::finding;
 use std::cell::RefCell;
 use std::collections::{BTreeMap, HashMap};
 use tsunagu_parser::observed::{
-    Claim, ClaimStatus, Kind, Meta, Observation, ObservedState, Pod, text,
+    Claim, ClaimStatus, FormatObject, Kind, Meta, Observation, ObservedState, Pod, text,
 };
 
 /// The maximum number of diagnostics per kind: pods, PVCs and PVs.

@@ -6,7 +6,7 @@
 use super::DriverCall::{self, Attach, Detach, Provision};
 use super::Index;
 use std::collections::BTreeSet;
-use tsunagu_parser::observed::{Kind, Meta, Pod, non_empty};
+use tsunagu_parser::observed::{FormatObject, Kind, Meta, Pod, non_empty};
 
 /// The words that tell no driver from another.
 const COMMON_WORDS: [&str; 9] = [

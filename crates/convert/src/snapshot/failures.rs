@@ -2,7 +2,7 @@
 
 use super::Index;
 use tsunagu_parser::message::MessageKind;
-use tsunagu_parser::observed::{ClaimStatus, Event, Kind, Observation, text};
+use tsunagu_parser::observed::{ClaimStatus, Event, FormatObject, Kind, Observation, text};
 use tsunagu_parser::redact;
 
 /// The maximum number of characters that are quoted from an error.

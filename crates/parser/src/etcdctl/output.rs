@@ -4,8 +4,6 @@
 
 mod formats;
 
-pub use formats::{MEMBER_COLUMNS, STATUS_COLUMNS};
-
 use crate::syntax::lines::{Line, clean};
 use std::collections::HashSet;
 

@@ -7,14 +7,11 @@ mod meta;
 mod namespace;
 mod node;
 mod policy;
-mod resources;
 mod storage;
 mod table;
 mod workload;
 
-pub use constraints::{
-    Constraints, NOT_READY, OUT_OF_SERVICE, PER_POD_LABELS, SecurityViolation, UNREACHABLE,
-};
+pub use constraints::{Constraints, NOT_READY, OUT_OF_SERVICE, SecurityViolation, UNREACHABLE};
 pub use event::{Event, REPEAT_INTERVAL_SECS};
 pub use free_text::{FreeText, LogSource};
 pub use meta::{Meta, Object};
@@ -23,11 +20,9 @@ pub use node::Node;
 pub use policy::{
     Autoscaler, DisruptionBudget, JobPolicy, LimitRange, LimitRangeItem, ResourceQuota,
 };
-pub(crate) use resources::ContainerType;
-pub use resources::{Container, PodResources, Requirements};
-pub use storage::{
-    Attachment, Claim, Driver, NO_PROVISIONER, Snapshot, StorageClass, Volume, is_multi_node,
-};
+pub use storage::{Attachment, Claim, Driver, Snapshot, StorageClass, Volume, is_multi_node};
 pub use table::Table;
+pub use tsunagu_manifests::drivers::NO_PROVISIONER;
+pub use tsunagu_manifests::pod::{Container, PER_POD_LABELS, PodResources, Requirements};
 pub(crate) use workload::REVISION_LABEL;
 pub use workload::{Pod, Workload, WorkloadKey};

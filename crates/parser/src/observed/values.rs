@@ -13,7 +13,7 @@ mod taint;
 
 pub use fact::{Fact, Observation, ObservedTime, TextFact, Topology, fact, lines, non_empty, text};
 pub(crate) use fact::{TIMESTAMP_UNCERTAINTY_SECS, parsed};
-pub use kind::{ApiKind, Kind};
+pub use kind::{ApiKind, FormatObject, Kind};
 pub use owner::Owner;
 pub use parsed::Parsed;
 pub use status::{ClaimStatus, NodeStatus, PodStatus, Readiness, VolumeStatus};

@@ -7,8 +7,8 @@ use crate::limits;
 use crate::store::validate::{HEALTH_PORT, containers};
 use crate::store::{Key, Kind, OWNERS, Object, Store};
 use serde_json::Value;
-use tsunagu_convert::request;
 use tsunagu_i18n::localized;
+use tsunagu_manifests::request;
 use tsunagu_model::cluster::{
     NoExecuteToleration, Node, PodSpec, ResourceList, Taint, TaintEffect, World,
 };

@@ -5,9 +5,8 @@ use crate::json::JsonExt;
 use crate::runtime::{Source, is_valid_image, surely_exists};
 use crate::store::validate::containers;
 use crate::store::{Kind, Object, class_name};
-use tsunagu_convert::manifests::drivers::is_well_known_class;
 use tsunagu_i18n::{Text, localized};
-use tsunagu_parser::observed::NO_PROVISIONER;
+use tsunagu_manifests::drivers::{NO_PROVISIONER, is_well_known_class};
 use tsunagu_shell::normalize;
 
 const PROGRAM_DIRECTORIES: [&str; 6] = ["/", "/bin", "/lib", "/usr", "/usr/bin", "/usr/lib"];

@@ -7,7 +7,8 @@ use crate::store::validate::csi_source;
 use crate::store::{Object, Store, class_name, is_default_class, labels, labels_at, requirements};
 use serde_json::{Value, json};
 use std::sync::Arc;
-use tsunagu_convert::manifests::drivers::regional_driver;
+use tsunagu_manifests::drivers::{NO_PROVISIONER, regional_driver};
+use tsunagu_manifests::pod::{PodConstraints, unreachable_toleration};
 use tsunagu_model::cluster::{
     AccessModes, ClaimRef, ClaimSpec, DisruptionBudget, Label, NodeSelectorTerm, PodSelector,
     PodSpec, Quantity, StorageClass, VolumeSpec,
@@ -15,7 +16,6 @@ use tsunagu_model::cluster::{
 use tsunagu_model::names::Name;
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
-use tsunagu_parser::observed::{Constraints, NO_PROVISIONER};
 
 pub(super) const SELECTED_NODE: &str = "/metadata/annotations/volume.kubernetes.io~1selected-node";
 
@@ -61,8 +61,8 @@ pub(super) fn pod(object: &Object, store: &Store) -> PodSpec {
     let mut pod =
         json!({"metadata": {"labels": object.at("/metadata/labels")}, "spec": object.pod_spec()});
     store.apply_runtime_class(&mut pod["spec"]);
-    let mut constraints = Constraints::from_json(&pod, &object.key.namespace);
-    Arc::make_mut(&mut constraints.scheduling).external_workload = workload(object, store);
+    let mut constraints = PodConstraints::from_json(&pod, &object.key.namespace);
+    constraints.scheduling.external_workload = workload(object, store);
     let claims = object
         .claims()
         .map(|(_, key)| Name::new_unchecked(&key.name));
@@ -70,9 +70,9 @@ pub(super) fn pod(object: &Object, store: &Store) -> PodSpec {
         namespace: Name::new_unchecked(&object.key.namespace),
         node_name: optional_name(pod.text("/spec/nodeName")),
         node_selector: labels_at(&pod, "/spec/nodeSelector"),
-        unreachable_toleration: constraints.unreachable_toleration(),
+        unreachable_toleration: unreachable_toleration(&constraints.scheduling),
         termination_grace: Millis::secs(constraints.grace_period_seconds.into()),
-        scheduling: constraints.scheduling,
+        scheduling: Arc::new(constraints.scheduling),
         ..PodSpec::new(Name::new_unchecked(&object.key.name), claims.collect())
     }
 }

@@ -10,7 +10,7 @@ use serde::Deserialize;
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
-use tsunagu_convert::manifests::drivers::regional_driver;
+use tsunagu_manifests::drivers::regional_driver;
 
 /// `fields.yaml`, which documents the fields.
 #[derive(Deserialize)]

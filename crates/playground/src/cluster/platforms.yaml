@@ -1,5 +1,5 @@
 # What well-known platforms and storage drivers add to a cluster. How the drivers behave is in
-# crates/convert/src/manifests/drivers.rs.
+# crates/manifests/src/drivers.rs.
 # Source: the manifests and the documentation of each project.
 
 # The StorageClasses that come with a platform, without their parameters. Those that its users write

@@ -4,8 +4,8 @@ use crate::json::JsonExt;
 use crate::runtime::NODE_RESOURCES;
 use crate::store::{Kind, Store, format_resource};
 use serde_json::{Value, json};
+use tsunagu_manifests::pod::PodConstraints;
 use tsunagu_model::cluster::ResourceList;
-use tsunagu_parser::observed::Constraints;
 
 /// Returns the `pods` on a node with their `metadata`, and the `requests` and `limits` of each and
 /// of all, in cells such as `500m (3%)`.
@@ -14,7 +14,7 @@ pub(super) fn allocation(store: &Store, node: &str) -> Value {
         <(Vec<Value>, ResourceList, ResourceList)>::default();
     let pods = store.list(Kind::POD);
     for pod in pods.filter(|it| it.text("/spec/nodeName") == node && !it.is_finished()) {
-        let own = Constraints::from_json(pod, "").resources.total();
+        let own = PodConstraints::from_json(pod, "").resources.total();
         requests.add(&own.requests);
         limits.add(&own.limits);
         rows.push(json!({

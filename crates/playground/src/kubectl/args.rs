@@ -1,9 +1,9 @@
 //! The verbs and flags that are simulated. The doc comments are their `--help`.
 
 use clap::{ArgAction, Args, Parser, Subcommand, ValueEnum};
+use tsunagu_manifests::parse_age;
+use tsunagu_manifests::selector::LabelSelector;
 use tsunagu_model::time::Millis;
-use tsunagu_parser::parse_age;
-use tsunagu_parser::selector::LabelSelector;
 
 /// Read and change the simulated cluster
 #[derive(Parser)]

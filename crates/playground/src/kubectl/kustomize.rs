@@ -15,7 +15,7 @@ use generators::{Generator, Options};
 use serde::Deserialize;
 use serde_json::{Map, Value};
 use std::collections::BTreeSet;
-use tsunagu_parser::json::parse_like_kubectl;
+use tsunagu_manifests::json::parse_like_kubectl;
 use tsunagu_printer::yaml::remove_nulls;
 use tsunagu_protocol::KUSTOMIZATION_FILES;
 use tsunagu_shell::strip_directory;

@@ -7,7 +7,7 @@ use crate::json::JsonExt;
 use crate::store::{Key, Kind, Object};
 use serde_json::Value;
 use std::collections::BTreeSet;
-use tsunagu_convert::request::TaintChange;
+use tsunagu_manifests::request::TaintChange;
 use tsunagu_model::cluster::{Command, DrainBlocker, PodId};
 
 impl Kubectl<'_, '_> {

@@ -429,7 +429,7 @@ impl Kubectl<'_, '_> {
         }
         let kinds = || {
             Kind::all().filter(|it| {
-                tsunagu_parser::observed::Kind::from_name(it.name())
+                tsunagu_manifests::kind::Kind::from_name(it.name())
                     .api()
                     .is_some()
             })

@@ -9,8 +9,7 @@ use crate::seeds::hash;
 use serde_json::json;
 use tsunagu_model::names::NodeId;
 use tsunagu_model::quorum::{MemberId, World};
-use tsunagu_parser::etcdctl::output::{MEMBER_COLUMNS, STATUS_COLUMNS};
-use tsunagu_printer::etcd::table;
+use tsunagu_printer::etcd::{MEMBER_COLUMNS, STATUS_COLUMNS, table};
 use tsunagu_printer::yaml::timestamp;
 use tsunagu_shell::{Abort, Call, Result, STDERR, STDOUT, Stop, Wait};
 

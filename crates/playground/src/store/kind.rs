@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use std::fmt::{self, Display};
 use std::rc::Rc;
 use std::sync::LazyLock;
-use tsunagu_parser::observed::ApiKind;
+use tsunagu_manifests::kind::ApiKind;
 
 /// The name of an entry of `kinds.yaml`, such as `StatefulSet`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

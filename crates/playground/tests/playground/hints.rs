@@ -110,7 +110,7 @@ fn follow(name: &str, steps: &[Step]) {
 
 #[test]
 fn the_hints_of_each_challenge_solve_it() {
-    let documents = tsunagu_parser::json::parse(include_str!("hints.yaml")).expect("valid");
+    let documents = tsunagu_manifests::json::parse(include_str!("hints.yaml")).expect("valid");
     let all = BTreeMap::<String, Vec<Step>>::deserialize(&documents[0].value).expect("valid");
     assert_eq!(all.len(), CHALLENGES.len());
     let mut failed = Vec::from(CHALLENGES.map(|it| it.0));

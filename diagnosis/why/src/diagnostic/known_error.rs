@@ -9,7 +9,7 @@ use tsunagu_catalog::{Confidence, Driver, Fault, Operation, Persistence, Rule, c
 use tsunagu_convert::shell::{is_object_name, with_cluster_options};
 use tsunagu_i18n::{Lang, Text};
 use tsunagu_model::cluster::{self, Command};
-use tsunagu_parser::observed::{Fact, Kind, Observation, ObservedState, non_empty};
+use tsunagu_parser::observed::{Fact, FormatObject, Kind, Observation, ObservedState, non_empty};
 
 /// Converts the instruction of a step in the catalog.
 pub(crate) fn instruction(step: &tsunagu_catalog::Step) -> Text {

@@ -9,7 +9,7 @@ use tsunagu_catalog::{
 };
 use tsunagu_convert::shell::{is_object_name, is_plain};
 use tsunagu_parser::message::{Fault, Message, MessageKind};
-use tsunagu_parser::observed::{Event, Fact, FreeText, Kind, non_empty};
+use tsunagu_parser::observed::{Event, Fact, FormatObject, FreeText, Kind, non_empty};
 use tsunagu_parser::{Lines, redact};
 
 /// How many bytes on each side of the matching phrase are searched for credentials.

@@ -6,7 +6,7 @@ use crate::evidence::{Evidence, NodeHealth, PodLifecycle, Subject};
 use crate::simulation::Resolution;
 use tsunagu_catalog::Persistence;
 use tsunagu_parser::message::{Fault, MessageKind};
-use tsunagu_parser::observed::{Claim, ClaimStatus, Kind, Observation};
+use tsunagu_parser::observed::{Claim, ClaimStatus, FormatObject, Kind, Observation};
 
 /// Returns the diagnostic for a pod whose only volume error is a permanent one that the catalog
 /// knows. Returns `None` if timing, blocking or data loss is in question: the error may clear, it

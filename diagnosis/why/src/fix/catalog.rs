@@ -12,7 +12,7 @@ use tsunagu_convert::shell::{is_object_name, save, with_cluster_options};
 use tsunagu_convert::{Index, ObjectRef, VolumeRef, workload_key};
 use tsunagu_effects::Change;
 use tsunagu_i18n::{Lang, Text};
-use tsunagu_parser::observed::{Kind, ObservedState, Pod};
+use tsunagu_parser::observed::{FormatObject, Kind, ObservedState, Pod};
 use tsunagu_parser::unnamed::Unnamed;
 
 /// The objects that the steps of a rule act on.

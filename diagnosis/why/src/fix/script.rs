@@ -14,7 +14,9 @@ use tsunagu_convert::{ObjectRef, VolumeRef};
 use tsunagu_effects::Unobserved;
 use tsunagu_i18n::Text;
 use tsunagu_model::cluster::{Command, HOSTNAME, Operation};
-use tsunagu_parser::observed::{Kind, OUT_OF_SERVICE, Observation, ObservedState, VolumeStatus};
+use tsunagu_parser::observed::{
+    FormatObject, Kind, OUT_OF_SERVICE, Observation, ObservedState, VolumeStatus,
+};
 use tsunagu_parser::unnamed::is_unnamed;
 
 /// The change to a Deployment's manifest, for a fix that is too uncertain to have a command.

@@ -5,7 +5,7 @@ use crate::simulation::Resolution;
 use crate::text::localized;
 use tsunagu_catalog::Operation;
 use tsunagu_convert::shell::namespace_option;
-use tsunagu_parser::observed::{Kind, Object, ObservedState, Table};
+use tsunagu_parser::observed::{FormatObject, Kind, Object, ObservedState, Table};
 use tsunagu_parser::parse::KubectlArgs;
 
 /// Returns the commands to suggest for a diagnostic.

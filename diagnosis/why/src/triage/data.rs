@@ -12,7 +12,9 @@ use tsunagu_convert::text::list_names;
 use tsunagu_convert::{Index, ObjectRef};
 use tsunagu_effects::{Change, Effects};
 use tsunagu_i18n::Text;
-use tsunagu_parser::observed::{Claim, ClaimStatus, Kind, Observation, Volume, lines, non_empty};
+use tsunagu_parser::observed::{
+    Claim, ClaimStatus, FormatObject, Kind, Observation, Volume, lines, non_empty,
+};
 
 /// Adds the threats to the data of an object to its diagnostic. `diagnostic` is `None` if the
 /// object is not blocked, and stays so unless it is a PVC whose data is threatened.

@@ -15,7 +15,9 @@ use tsunagu_convert::is_accessible;
 use tsunagu_convert::shell::{cluster_options, is_object_name, namespace_option, patch, safe_name};
 use tsunagu_effects::Change;
 use tsunagu_i18n::Text;
-use tsunagu_parser::observed::{DisruptionBudget, Kind, Node, ObservedState, Pod, lines};
+use tsunagu_parser::observed::{
+    DisruptionBudget, FormatObject, Kind, Node, ObservedState, Pod, lines,
+};
 use tsunagu_parser::unnamed::Unnamed;
 
 /// How the API server refuses an eviction, up to an apostrophe that logs may escape.

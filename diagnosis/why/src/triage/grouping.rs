@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 use tsunagu_catalog::Operation;
 use tsunagu_convert::text::{format_english_list, format_list, format_pods};
 use tsunagu_parser::message::MessageKind;
-use tsunagu_parser::observed::{ClaimStatus, Kind, Observation, non_empty};
+use tsunagu_parser::observed::{ClaimStatus, FormatObject, Kind, Observation, non_empty};
 
 /// The maximum number of input messages that a merged diagnostic cites.
 const MAX_CITED_MESSAGES: usize = 5;

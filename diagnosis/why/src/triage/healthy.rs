@@ -12,8 +12,8 @@ use tsunagu_convert::text::format_object;
 use tsunagu_i18n::Text;
 use tsunagu_parser::message::MessageKind;
 use tsunagu_parser::observed::{
-    Claim, ClaimStatus, ClusterAmbiguity, Event, Kind, Node, Observation, ObservedState, Pod,
-    PodStatus, VolumeStatus, lines,
+    Claim, ClaimStatus, ClusterAmbiguity, Event, FormatObject, Kind, Node, Observation,
+    ObservedState, Pod, PodStatus, VolumeStatus, lines,
 };
 
 /// The number of seconds after a Multi-Attach error during which the volume may still be attached

@@ -13,8 +13,8 @@ use tsunagu_i18n::Text;
 use tsunagu_parser::Lines;
 use tsunagu_parser::message::MessageKind;
 use tsunagu_parser::observed::{
-    Attachment, Claim, ClaimStatus, Event, Kind, Meta, Object, Observation, Owner, Pod, PodStatus,
-    Volume, VolumeStatus, Workload, lines, non_empty, text,
+    Attachment, Claim, ClaimStatus, Event, FormatObject, Kind, Meta, Object, Observation, Owner,
+    Pod, PodStatus, Volume, VolumeStatus, Workload, lines, non_empty, text,
 };
 
 /// Diagnoses the objects that are not blocked but show signs of a problem, except those that

@@ -9,7 +9,7 @@ use tsunagu_convert::shell::namespace_option;
 use tsunagu_convert::text::format_object;
 use tsunagu_i18n::Text;
 use tsunagu_parser::message::MessageKind;
-use tsunagu_parser::observed::{Claim, Event, Kind, non_empty};
+use tsunagu_parser::observed::{Claim, Event, FormatObject, Kind, non_empty};
 use tsunagu_parser::unnamed::Unnamed;
 
 /// The longest delay between retries of a workload controller, in seconds (client-go

@@ -3,7 +3,7 @@
 use crate::evidence::{Evidence, Subject, workload_of};
 use crate::selection::{ResourceType, Target};
 use tsunagu_parser::observed::{
-    Kind, Meta, Node, Observation, ObservedState, Owner, Pod, Volume, Workload,
+    FormatObject, Kind, Meta, Node, Observation, ObservedState, Owner, Pod, Volume, Workload,
 };
 
 /// What a target refers to.

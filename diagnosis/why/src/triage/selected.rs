@@ -15,7 +15,9 @@ use crate::text::localized;
 use std::cell::OnceCell;
 use std::collections::HashSet;
 use tsunagu_i18n::Text;
-use tsunagu_parser::observed::{Kind, Node, ObservedState, Pod, Workload, lines, text};
+use tsunagu_parser::observed::{
+    FormatObject, Kind, Node, ObservedState, Pod, Workload, lines, text,
+};
 
 const DISK_PRESSURE_TAINT: &str = "node.kubernetes.io/disk-pressure";
 

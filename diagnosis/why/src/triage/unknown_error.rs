@@ -13,7 +13,7 @@ use tsunagu_catalog::Operation;
 use tsunagu_i18n::Text;
 use tsunagu_parser::Lines;
 use tsunagu_parser::message::{Message, MessageKind};
-use tsunagu_parser::observed::{Event, FreeText, Kind};
+use tsunagu_parser::observed::{Event, FormatObject, FreeText, Kind};
 use tsunagu_parser::parse::klog_severity;
 
 /// How many of the last log entries are searched.

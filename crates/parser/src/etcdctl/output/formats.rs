@@ -5,30 +5,7 @@ use super::{HealthRow, MemberRow, Output, ParseError, StatusRow};
 use crate::syntax::lines::Line;
 use crate::syntax::tree::{Value, YamlNode};
 use crate::syntax::yaml::parse_json;
-
-/// The header of `etcdctl member list -w table`.
-pub const MEMBER_COLUMNS: [&str; 6] = [
-    "ID",
-    "STATUS",
-    "NAME",
-    "PEER ADDRS",
-    "CLIENT ADDRS",
-    "IS LEARNER",
-];
-
-/// The header of `etcdctl endpoint status -w table` in etcdctl 3.4 and 3.5.
-pub const STATUS_COLUMNS: [&str; 10] = [
-    "ENDPOINT",
-    "ID",
-    "VERSION",
-    "DB SIZE",
-    "IS LEADER",
-    "IS LEARNER",
-    "RAFT TERM",
-    "RAFT INDEX",
-    "RAFT APPLIED INDEX",
-    "ERRORS",
-];
+use tsunagu_printer::etcd::{MEMBER_COLUMNS, STATUS_COLUMNS};
 
 /// The index of `IS LEADER` in [`STATUS_COLUMNS`].
 const LEADER_COLUMN: usize = 4;

@@ -1,21 +1,9 @@
 //! The parts of a pod spec that affect scheduling, admission and eviction. They are complete only
 //! if the input has the YAML or JSON of the pod.
 
-use super::resources::{PodResources, Requirements};
 use std::sync::Arc;
-use tsunagu_model::cluster::{
-    Label, NoExecuteToleration, POD_INDEX_LABEL, POD_NAME_LABEL, QuotaUsage, ResourceList,
-    Scheduling, Taint, TaintEffect,
-};
-use tsunagu_model::time::Millis;
-
-/// Labels that differ between the pods of one template. The template alone does not determine which
-/// pods a selector on them matches.
-pub const PER_POD_LABELS: [&str; 3] = [
-    POD_NAME_LABEL,
-    POD_INDEX_LABEL,
-    "batch.kubernetes.io/job-completion-index",
-];
+use tsunagu_manifests::pod::{PodResources, unreachable_toleration};
+use tsunagu_model::cluster::{NoExecuteToleration, QuotaUsage, Scheduling, Taint};
 
 /// The taint key of a node whose Ready condition is Unknown.
 pub const UNREACHABLE: &str = Taint::UNREACHABLE;
@@ -91,58 +79,14 @@ impl Constraints {
         Arc::make_mut(&mut self.scheduling).node_affinity = None;
     }
 
-    /// Returns how long the pod tolerates an unreachable node. Without a matching toleration, this
-    /// is the 300 seconds that the DefaultTolerationSeconds admission plugin adds.
+    /// Returns how long the pod tolerates an unreachable node.
     pub fn unreachable_toleration(&self) -> NoExecuteToleration {
-        let toleration = |key, value| {
-            self.scheduling
-                .toleration(key, value, TaintEffect::NoExecute)
-        };
-        match toleration(UNREACHABLE, "").map(|toleration| toleration.seconds) {
-            None => NoExecuteToleration::default(),
-            // In the model, `Forever` also tolerates the out-of-service taint. A pod that has no
-            // time limit but does not tolerate that taint gets the longest possible limit instead.
-            Some(None) if toleration(OUT_OF_SERVICE, "nodeshutdown").is_some() => {
-                NoExecuteToleration::Forever
-            }
-            Some(seconds) => {
-                NoExecuteToleration::For(Millis::secs(seconds.unwrap_or(u32::MAX).into()))
-            }
-        }
+        unreachable_toleration(&self.scheduling)
     }
 
     /// Returns what the pod counts against a ResourceQuota.
-    ///
-    /// Source: Kubernetes v1.36, `pkg/quota/v1/evaluator/core/pods.go`.
     pub fn quota_usage(&self) -> QuotaUsage {
-        let Requirements { requests, limits } = self.resources.total();
-        let requests = requests
-            .iter()
-            .map(|(name, amount)| (format!("requests.{name}"), amount));
-        let limits = limits
-            .iter()
-            .map(|(name, amount)| (format!("limits.{name}"), amount));
-        let counts = ["pods", "count/pods"].map(|name| (name.into(), ResourceList::UNIT));
-
-        let qos_scope = if self.resources.is_best_effort() {
-            "BestEffort"
-        } else {
-            "NotBestEffort"
-        };
-        let deadline_scope = if self.has_deadline {
-            "Terminating"
-        } else {
-            "NotTerminating"
-        };
-        let mut scopes = vec![Label::new(qos_scope, ""), Label::new(deadline_scope, "")];
-        if let Some(class) = &self.priority_class {
-            scopes.push(Label::new("PriorityClass", class));
-        }
-
-        QuotaUsage {
-            amounts: requests.chain(limits).chain(counts).collect(),
-            unspecified: self.resources.unspecified(),
-            scopes,
-        }
+        self.resources
+            .quota_usage(self.has_deadline, self.priority_class.as_deref())
     }
 }

@@ -1,9 +1,9 @@
 //! The policies that restrict eviction, admission and scaling.
 
 use super::meta::{Meta, Object, objects};
-use super::resources::{PodResources, Requirements};
 use super::workload::Pod;
 use crate::observed::values::Kind;
+use tsunagu_manifests::pod::{PodResources, Requirements};
 use tsunagu_model::cluster::{Requirement, ResourceList};
 
 objects! {

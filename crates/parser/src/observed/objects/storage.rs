@@ -6,11 +6,9 @@ use crate::observed::values::{
     VolumeMode, VolumeStatus, non_empty, text,
 };
 use crate::unnamed::Unnamed;
+use tsunagu_manifests::drivers::NO_PROVISIONER;
 use tsunagu_model::cluster::{Label, NodeSelectorTerm, Requirement};
 use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
-
-/// The provisioner of a StorageClass whose PVs are statically provisioned.
-pub const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";
 
 objects! {
     /// A PersistentVolumeClaim.

@@ -2,23 +2,12 @@
 
 use super::allowlist::{self, any_at};
 use super::pod_security;
-use super::scheduling::SchedulingReader;
-use super::selector::labels;
-use crate::observed::{Constraints, Kind, PodResources};
+use crate::observed::{Constraints, Kind};
 use crate::syntax::tree::YamlNode;
-use tsunagu_model::cluster::{Label, Scheduling};
-use tsunagu_model::names::Name;
-
-/// The default of `terminationGracePeriodSeconds`.
-const DEFAULT_GRACE_PERIOD_SECONDS: u32 = 30;
+use tsunagu_manifests::pod::PodConstraints;
+use tsunagu_model::cluster::Label;
 
 impl Constraints {
-    /// Reads a pod, given as JSON, that is in `namespace`.
-    #[must_use]
-    pub fn from_json(pod: &serde_json::Value, namespace: &str) -> Constraints {
-        Constraints::read(&pod.into(), namespace, None)
-    }
-
     /// Reads a pod or pod template. `extra_label` is a label that the controller adds to the pods
     /// that it creates.
     pub(super) fn read(
@@ -29,39 +18,25 @@ impl Constraints {
         let Some(spec) = pod.at(&["spec"]) else {
             return Constraints::default();
         };
-        let resources = PodResources::read(spec);
+        let simulated = PodConstraints::read(pod, namespace, extra_label);
         let volumes = spec.list_at(&["volumes"]);
         let mut unmodeled = allowlist::unmodeled_fields(Kind::Pod, pod);
-        let labels = labels(pod.at(&["metadata", "labels"]))
-            .into_iter()
-            .chain(extra_label)
-            .collect();
-        let reader = SchedulingReader {
-            namespace: Name::new(namespace).ok(),
-            labels,
-            unmodeled: &mut unmodeled,
-        };
-        let scheduling = Scheduling {
-            requests: resources.node_requests(),
-            ..reader.read(spec)
-        };
+        unmodeled.extend(simulated.unmodeled);
 
         let [baseline_violation, restricted_violation] = pod_security::violations(pod, spec);
         Constraints {
             from_manifest: true,
-            scheduling: scheduling.into(),
-            resources,
+            scheduling: simulated.scheduling.into(),
+            resources: simulated.resources,
             priority: spec.parsed_at(&["priority"]).unwrap_or(0),
-            priority_class: spec.text_at(&["priorityClassName"]).map(Into::into),
+            priority_class: simulated.priority_class,
             has_runtime_class: spec.text_at(&["runtimeClassName"]).is_some(),
             has_limit_range_defaults: pod
                 .at(&["metadata", "annotations", "kubernetes.io/limit-ranger"])
                 .is_some(),
             edited: pod.parsed_at::<u64>(&["metadata", "generation"]) > Some(1),
-            has_deadline: spec.at(&["activeDeadlineSeconds"]).is_some(),
-            grace_period_seconds: spec
-                .parsed_at(&["terminationGracePeriodSeconds"])
-                .unwrap_or(DEFAULT_GRACE_PERIOD_SECONDS),
+            has_deadline: simulated.has_deadline,
+            grace_period_seconds: simulated.grace_period_seconds,
             has_empty_dir: volumes
                 .iter()
                 .any(|volume| volume.at(&["emptyDir"]).is_some()),

@@ -1,10 +1,10 @@
 //! Reads Nodes and CSINodes.
 
 use super::meta::read_meta;
-use super::resources::resource_list;
 use super::{condition, string_pairs, text_fact, timestamp};
 use crate::observed::{Fact, Node, NodeStatus, NodeTaint, ObservedTime};
 use crate::syntax::tree::YamlNode;
+use tsunagu_manifests::pod::resource_list;
 use tsunagu_model::cluster::ResourceList;
 
 /// The kubelet's default `maxPods`, which is assumed if `status.allocatable` was trimmed.

@@ -2,13 +2,13 @@
 //! ResourceQuotas, LimitRanges, HorizontalPodAutoscalers, and the retry limit of a Job.
 
 use super::meta::{built_in_kind, read_meta};
-use super::resources::resource_list;
-use super::selector::{optional_selector, requirement};
 use crate::observed::{
     Autoscaler, DisruptionBudget, JobPolicy, LimitRange, LimitRangeItem, Requirements,
     ResourceQuota,
 };
 use crate::syntax::tree::YamlNode;
+use tsunagu_manifests::labels::{optional_selector, requirement};
+use tsunagu_manifests::pod::resource_list;
 use tsunagu_model::cluster::{Operator, Requirement, ResourceList};
 
 /// The default of a Job's `spec.backoffLimit`.

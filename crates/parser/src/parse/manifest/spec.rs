@@ -1,11 +1,11 @@
 //! Reads the typed content of a manifest that has not been applied.
 
 use super::meta::is_custom_resource;
-use super::selector::optional_selector;
 use super::{add_object, pod, workload};
 use crate::observed::unapplied::{Autoscaler, Budget, Controller, Spec};
 use crate::observed::{Kind, Object, ObservedState, Table, Workload};
 use crate::syntax::tree::YamlNode;
+use tsunagu_manifests::labels::optional_selector;
 
 /// The other built-in kinds that manifests commonly have. Any kind that is not listed is treated as
 /// a custom resource, so that a misspelled one does not pass unnoticed.

@@ -2,13 +2,13 @@
 
 use super::allowlist::unmodeled_fields;
 use super::meta::{annotation, built_in_kind, owner_references, parse_owner, read_meta};
-use super::selector::{labels, selector, terms};
 use super::{strings, text_fact};
 use crate::observed::{
     AccessModeList, Attachment, Claim, ClaimStatus, Fact, Kind, Parsed, Snapshot, StorageClass,
     TextFact, Volume, VolumeStatus, fact, parsed,
 };
 use crate::syntax::tree::{Value, YamlNode};
+use tsunagu_manifests::labels::{labels, selector, terms};
 use tsunagu_model::volume::VolumeBindingMode;
 
 /// Reads a PVC or a PVC template.

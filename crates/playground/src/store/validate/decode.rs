@@ -12,8 +12,8 @@ use crate::store::{Key, Kind};
 use base64::engine::{GeneralPurpose, GeneralPurposeConfig};
 use base64::{DecodeError, Engine};
 use serde_json::{Value, json};
+use tsunagu_manifests::FieldPath;
 use tsunagu_model::cluster::{ParseQuantityError, Quantity};
-use tsunagu_parser::unapplied::FieldPath;
 use tsunagu_printer::yaml::parse_timestamp;
 
 /// Creates the error for the path of a field and a reason.
@@ -73,7 +73,7 @@ fn read(
     text: &str,
     visit: &mut dyn FnMut(Kind, Value, Locate<'_>) -> Result,
 ) -> Result {
-    let documents = tsunagu_parser::json::parse_like_kubectl(text)
+    let documents = tsunagu_manifests::json::parse_like_kubectl(text)
         .map_err(|error| Error::client(format!("{file}:{}", error.trim_start_matches("line "))))?;
     for document in documents.iter().filter(|it| !it.value.is_null()) {
         let manifests = match document.value.text("/kind") {

@@ -10,7 +10,7 @@ use crate::json::{JsonExt, plain};
 use crate::store::{Key, Kind, Object, Store, format_resource, milli_value};
 use serde_json::{Value, json};
 use std::cmp::Ordering;
-use tsunagu_parser::observed::Constraints;
+use tsunagu_manifests::pod::PodConstraints;
 
 const ANNOTATION: &str = "/metadata/annotations/kubernetes.io~1limit-ranger";
 
@@ -103,7 +103,7 @@ fn bounded_resources(object: &Object, subject: &str) -> Vec<Value> {
             .map(|it| it["resources"].clone())
             .collect(),
         (Kind::POD, "Pod") => {
-            let total = Constraints::from_json(object, "").resources.total();
+            let total = PodConstraints::from_json(object, "").resources.total();
             let [requests, limits] = [total.requests, total.limits].map(|list| {
                 Value::from_iter(list.iter().map(|(name, it)| (name, format_resource(it))))
             });

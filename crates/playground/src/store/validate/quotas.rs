@@ -8,8 +8,8 @@ use crate::json::JsonExt;
 use crate::store::{Kind, Object, Store, class_name, format_resource, milli_value};
 use crate::typos::real_names;
 use serde_json::{Value, json};
+use tsunagu_manifests::pod::PodConstraints;
 use tsunagu_model::cluster::ResourceList;
-use tsunagu_parser::observed::Constraints;
 
 const PER_CLASS: &str = ".storageclass.storage.k8s.io/";
 
@@ -41,7 +41,13 @@ fn usage(store: &Store, quota: &Object, object: &Object) -> Option<ResourceList>
     let mut amounts = ResourceList::from_iter([(format!("count/{}", kind.plural()), ONE)]);
     match kind {
         Kind::POD => {
-            let pod = Constraints::from_json(object, "").quota_usage();
+            let PodConstraints {
+                resources,
+                has_deadline,
+                priority_class,
+                ..
+            } = PodConstraints::from_json(object, "");
+            let pod = resources.quota_usage(has_deadline, priority_class.as_deref());
             if !scopes
                 .iter()
                 .all(|scope| pod.scopes.iter().any(|it| *scope == *it.key))

@@ -11,7 +11,7 @@ use tsunagu_convert::shell::namespace_option;
 use tsunagu_convert::text::{describe_unnamed, format_list, format_object, format_pods};
 use tsunagu_effects::{Change, Effects, Reversal, Stop, rebind_instructions};
 use tsunagu_i18n::Text;
-use tsunagu_parser::observed::{Kind, Volume};
+use tsunagu_parser::observed::{FormatObject, Kind, Volume};
 
 impl Check<'_, '_> {
     pub(super) fn add_cautions(&mut self, effects: &Effects<'_>) {

@@ -18,7 +18,7 @@ use tsunagu_effects::{
 };
 use tsunagu_model::cluster::Command;
 use tsunagu_model::volume::AccessMode;
-use tsunagu_parser::observed::{Claim, Kind, Observation, Pod, text};
+use tsunagu_parser::observed::{Claim, FormatObject, Kind, Observation, Pod, text};
 use tsunagu_parser::unnamed::is_unnamed;
 
 /// The gRPC codes with which, by the CSI specification, a driver rejects one particular volume.

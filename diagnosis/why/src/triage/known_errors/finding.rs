@@ -6,7 +6,7 @@ use crate::evidence::{
 use std::collections::HashSet;
 use tsunagu_catalog::{Match, Operation, normalize};
 use tsunagu_parser::message::MessageKind;
-use tsunagu_parser::observed::{Event, FreeText, Kind, Observation, Pod, PodStatus};
+use tsunagu_parser::observed::{Event, FormatObject, FreeText, Kind, Observation, Pod, PodStatus};
 
 /// How many log entries after an error are searched for a sign of recovery.
 const MAX_LOOKAHEAD_ENTRIES: usize = 1000;

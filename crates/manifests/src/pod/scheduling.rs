@@ -1,13 +1,22 @@
 //! Reads the scheduling fields of a pod spec.
 
-use super::selector::{optional_selector, requirement};
-use crate::observed::{ObservedEffect, PER_POD_LABELS};
-use crate::syntax::tree::YamlNode;
+use crate::labels::{optional_selector, requirement};
+use crate::tree::YamlNode;
 use tsunagu_model::cluster::{
-    HostPort, Label, NAMESPACE_NAME_LABEL, NodeSelectorTerm, Operator, PodAffinityTerm,
-    PodSelector, Requirement, Scheduling, SpreadConstraint, Toleration,
+    HostPort, Label, NAMESPACE_NAME_LABEL, NoExecuteToleration, NodeSelectorTerm, Operator,
+    POD_INDEX_LABEL, POD_NAME_LABEL, PodAffinityTerm, PodSelector, Requirement, Scheduling,
+    SpreadConstraint, Taint, TaintEffect, Toleration,
 };
 use tsunagu_model::names::Name;
+use tsunagu_model::time::Millis;
+
+/// Labels that differ between the pods of one template. The template alone does not determine which
+/// pods a selector on them matches.
+pub const PER_POD_LABELS: [&str; 3] = [
+    POD_NAME_LABEL,
+    POD_INDEX_LABEL,
+    "batch.kubernetes.io/job-completion-index",
+];
 
 const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 const PREFERRED: &str = "preferredDuringSchedulingIgnoredDuringExecution";
@@ -126,6 +135,21 @@ impl SchedulingReader<'_> {
     }
 }
 
+/// Returns how long a pod tolerates an unreachable node. Without a matching toleration, this
+/// is the 300 seconds that the DefaultTolerationSeconds admission plugin adds.
+pub fn unreachable_toleration(scheduling: &Scheduling) -> NoExecuteToleration {
+    let toleration = |key, value| scheduling.toleration(key, value, TaintEffect::NoExecute);
+    match toleration(Taint::UNREACHABLE, "").map(|toleration| toleration.seconds) {
+        None => NoExecuteToleration::default(),
+        // In the model, `Forever` also tolerates the out-of-service taint. A pod that has no
+        // time limit but does not tolerate that taint gets the longest possible limit instead.
+        Some(None) if toleration(Taint::OUT_OF_SERVICE, "nodeshutdown").is_some() => {
+            NoExecuteToleration::Forever
+        }
+        Some(seconds) => NoExecuteToleration::For(Millis::secs(seconds.unwrap_or(u32::MAX).into())),
+    }
+}
+
 /// Parses a node selector term. Its `matchFields` become ordinary expressions, because
 /// [`Scheduling::matches_node`] treats `metadata.name` as a label of the node.
 fn node_term(term: &YamlNode<'_>) -> NodeSelectorTerm {
@@ -140,13 +164,16 @@ fn node_term(term: &YamlNode<'_>) -> NodeSelectorTerm {
     }
 }
 
+/// Reads a toleration. Returns `None` for one that only affects scoring.
 fn toleration(entry: &YamlNode<'_>) -> Option<Toleration> {
     let matches_value = matches!(entry.text_at(&["operator"]), None | Some("Equal"));
     Some(Toleration {
         key: entry.text_at(&["key"]).map(Into::into),
         value: matches_value.then(|| entry.text_at(&["value"]).unwrap_or_default().into()),
         effect: match entry.text_at(&["effect"]) {
-            Some(text) => Some(ObservedEffect::from(text).to_model()?),
+            Some("PreferNoSchedule") => return None,
+            Some("NoExecute") => Some(TaintEffect::NoExecute),
+            Some(_) => Some(TaintEffect::NoSchedule),
             None => None,
         },
         seconds: entry.parsed_at(&["tolerationSeconds"]),

@@ -2,7 +2,18 @@
 //!
 //! Source: Kubernetes v1.36, `component-helpers/resource/helpers.go`.
 
-use tsunagu_model::cluster::ResourceList;
+use crate::tree::YamlNode;
+use tsunagu_model::cluster::{Label, Quantity, QuotaUsage, ResourceList};
+
+/// Reads `{cpu: 500m, memory: 1Gi}`. Invalid quantities, which the API server rejects, are skipped.
+pub fn resource_list(list: Option<&YamlNode<'_>>) -> ResourceList {
+    let pairs = list.map(YamlNode::pairs).unwrap_or_default().iter();
+    pairs
+        .filter_map(|(name, amount)| {
+            Some((name, Quantity::parse(amount.text()?).ok()?.milli_value()))
+        })
+        .collect()
+}
 
 /// A `resources` field.
 #[derive(Clone, Debug, Default)]
@@ -15,7 +26,7 @@ pub struct Requirements {
 
 /// When a container runs. A sidecar is an init container with `restartPolicy: Always`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum ContainerType {
+enum ContainerType {
     Init,
     Sidecar,
     Regular,
@@ -26,7 +37,7 @@ pub(crate) enum ContainerType {
 pub struct Container {
     /// The container name.
     pub name: String,
-    pub(crate) kind: ContainerType,
+    kind: ContainerType,
     /// Its requests and limits.
     pub resources: Requirements,
 }
@@ -37,12 +48,18 @@ pub struct PodResources {
     /// The containers, in start order.
     pub containers: Vec<Container>,
     /// `spec.resources`, which overrides the sum of the containers.
-    pub(crate) pod_level: Requirements,
+    pod_level: Requirements,
     /// `spec.overhead`, which a RuntimeClass sets.
     pub overhead: ResourceList,
 }
 
 impl Requirements {
+    fn read(parent: &YamlNode<'_>) -> Requirements {
+        let [requests, limits] =
+            ["requests", "limits"].map(|key| resource_list(parent.at(&["resources", key])));
+        Requirements { requests, limits }
+    }
+
     /// Fills in the missing requests and limits from `defaults`.
     pub fn default_to(&mut self, defaults: &Requirements) {
         self.requests.default_to(&defaults.requests);
@@ -74,6 +91,34 @@ impl Requirements {
 }
 
 impl PodResources {
+    pub(super) fn read(spec: &YamlNode<'_>) -> PodResources {
+        let container = |entry: &YamlNode<'_>, kind| {
+            let mut resources = Requirements::read(entry);
+            // A missing request defaults to its limit when the pod is created.
+            resources.requests.default_to(&resources.limits);
+            Container {
+                name: entry.text_at(&["name"]).unwrap_or_default().into(),
+                kind,
+                resources,
+            }
+        };
+        let init = spec.list_at(&["initContainers"]).iter().map(|entry| {
+            match entry.text_at(&["restartPolicy"]) {
+                Some("Always") => container(entry, ContainerType::Sidecar),
+                _ => container(entry, ContainerType::Init),
+            }
+        });
+        let regular = spec
+            .list_at(&["containers"])
+            .iter()
+            .map(|entry| container(entry, ContainerType::Regular));
+        PodResources {
+            containers: init.chain(regular).collect(),
+            pod_level: Requirements::read(spec),
+            overhead: resource_list(spec.at(&["overhead"])),
+        }
+    }
+
     /// The effective requests and limits of the whole pod.
     pub fn total(&self) -> Requirements {
         Requirements {
@@ -87,6 +132,42 @@ impl PodResources {
         let mut requests = self.requests();
         requests.set("pods", ResourceList::UNIT);
         requests
+    }
+
+    /// Returns what the pod counts against a ResourceQuota. Whether it has an
+    /// `activeDeadlineSeconds`, and its `priorityClassName`, decide the scopes that it is in.
+    ///
+    /// Source: Kubernetes v1.36, `pkg/quota/v1/evaluator/core/pods.go`.
+    pub fn quota_usage(&self, has_deadline: bool, priority_class: Option<&str>) -> QuotaUsage {
+        let Requirements { requests, limits } = self.total();
+        let requests = requests
+            .iter()
+            .map(|(name, amount)| (format!("requests.{name}"), amount));
+        let limits = limits
+            .iter()
+            .map(|(name, amount)| (format!("limits.{name}"), amount));
+        let counts = ["pods", "count/pods"].map(|name| (name.into(), ResourceList::UNIT));
+
+        let qos_scope = if self.is_best_effort() {
+            "BestEffort"
+        } else {
+            "NotBestEffort"
+        };
+        let deadline_scope = if has_deadline {
+            "Terminating"
+        } else {
+            "NotTerminating"
+        };
+        let mut scopes = vec![Label::new(qos_scope, ""), Label::new(deadline_scope, "")];
+        if let Some(class) = priority_class {
+            scopes.push(Label::new("PriorityClass", class));
+        }
+
+        QuotaUsage {
+            amounts: requests.chain(limits).chain(counts).collect(),
+            unspecified: self.unspecified(),
+            scopes,
+        }
     }
 
     fn requests(&self) -> ResourceList {
@@ -131,7 +212,7 @@ impl PodResources {
 
     /// The CPU and memory requests and limits that some container omits, such as `limits.cpu`. A
     /// ResourceQuota on one of them rejects the pod. Empty if the pod sets pod-level resources.
-    pub(super) fn unspecified(&self) -> Vec<&'static str> {
+    fn unspecified(&self) -> Vec<&'static str> {
         let has_pod_level_resources = self
             .pod_level
             .cpu_and_memory()
@@ -151,7 +232,7 @@ impl PodResources {
     }
 
     /// Whether the pod is in the BestEffort QoS class.
-    pub(super) fn is_best_effort(&self) -> bool {
+    fn is_best_effort(&self) -> bool {
         self.containers
             .iter()
             .map(|container| &container.resources)

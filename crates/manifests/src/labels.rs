@@ -1,10 +1,10 @@
 //! Reads labels, label selectors and node selector terms.
 
-use crate::syntax::tree::{Value, YamlNode};
+use crate::tree::{Value, YamlNode};
 use tsunagu_model::cluster::{Label, NodeSelectorTerm, Operator, Requirement};
 
 /// Parses the `nodeSelectorTerms` of a PV.
-pub(super) fn terms(field: &YamlNode<'_>) -> Vec<NodeSelectorTerm> {
+pub fn terms(field: &YamlNode<'_>) -> Vec<NodeSelectorTerm> {
     let term = |item| NodeSelectorTerm {
         expressions: selector(item),
         has_match_fields: !item.list_at(&["matchFields"]).is_empty(),
@@ -13,7 +13,7 @@ pub(super) fn terms(field: &YamlNode<'_>) -> Vec<NodeSelectorTerm> {
 }
 
 /// Parses the `matchLabels` and `matchExpressions` of a selector.
-pub(super) fn selector(field: &YamlNode<'_>) -> Vec<Requirement> {
+pub fn selector(field: &YamlNode<'_>) -> Vec<Requirement> {
     let expressions = field.read_list(&["matchExpressions"], |item| requirement(item, "key"));
     labels(field.at(&["matchLabels"]))
         .into_iter()
@@ -23,7 +23,7 @@ pub(super) fn selector(field: &YamlNode<'_>) -> Vec<Requirement> {
 }
 
 /// Parses a mapping of label keys to values.
-pub(super) fn labels(field: Option<&YamlNode<'_>>) -> Vec<Label> {
+pub fn labels(field: Option<&YamlNode<'_>>) -> Vec<Label> {
     let pairs = field.map(YamlNode::pairs).unwrap_or_default();
     pairs
         .iter()
@@ -32,7 +32,7 @@ pub(super) fn labels(field: Option<&YamlNode<'_>>) -> Vec<Label> {
 }
 
 /// Reads a match expression whose key is in `key_field`.
-pub(super) fn requirement(expression: &YamlNode<'_>, key_field: &str) -> Option<Requirement> {
+pub fn requirement(expression: &YamlNode<'_>, key_field: &str) -> Option<Requirement> {
     let operator = expression.text_at(&["operator"])?;
     Some(Requirement {
         key: expression.text_at(&[key_field])?.into(),
@@ -45,7 +45,7 @@ pub(super) fn requirement(expression: &YamlNode<'_>, key_field: &str) -> Option<
 
 /// Reads a label selector, keeping the difference between `null` (matches nothing) and `{}`
 /// (everything).
-pub(super) fn optional_selector(field: Option<&YamlNode<'_>>) -> Option<Vec<Requirement>> {
+pub fn optional_selector(field: Option<&YamlNode<'_>>) -> Option<Vec<Requirement>> {
     field
         .filter(|field| field.value != Value::Null)
         .map(selector)

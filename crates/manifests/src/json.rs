@@ -3,14 +3,14 @@
 //! Source: `sigs.k8s.io/yaml`, which reads YAML 1.1: `on` is a Boolean, and `0644` is octal.
 //!
 //! ```
-//! let documents = tsunagu_parser::json::parse("mode: 0644\nlist: [on, 'on']").unwrap();
+//! let documents = tsunagu_manifests::json::parse("mode: 0644\nlist: [on, 'on']").unwrap();
 //! assert_eq!(documents[0].value.to_string(), r#"{"list":[true,"on"],"mode":420}"#);
 //! assert_eq!(documents[0].line_of(&"list".into()), 2);
 //! ```
 
-use crate::observed::unapplied::FieldPath;
-use crate::syntax::tree::{Value, YamlNode};
-use crate::syntax::yaml::{Loader, SyntaxError};
+use crate::FieldPath;
+use crate::tree::{Value, YamlNode};
+use crate::yaml::{Loader, SyntaxError};
 
 /// A document of a YAML stream.
 pub struct Document {

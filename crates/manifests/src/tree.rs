@@ -8,29 +8,36 @@ use std::str::FromStr;
 
 /// A value and its position.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct YamlNode<'t> {
+pub struct YamlNode<'t> {
     /// The 1-based input line. For a value in a mapping, the line of its key.
-    pub(crate) line: u32,
-    /// Whether it is a scalar that is quoted, a block, or tagged as a string. Only a verbatim loader records that.
+    pub line: u32,
+    /// Whether it is a scalar that is quoted, a block, or tagged as a string. Only a verbatim
+    /// loader records that.
     pub(crate) is_string: bool,
-    pub(crate) value: Value<'t>,
+    /// What is written there.
+    pub value: Value<'t>,
 }
 
 /// A YAML or JSON value. Numbers and booleans are kept as text; see [`YamlNode::parsed_at`].
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) enum Value<'t> {
+pub enum Value<'t> {
+    /// `null`, `~` or nothing.
     #[default]
     Null,
+    /// Any other scalar.
     Text(Cow<'t, str>),
+    /// A sequence.
     List(Vec<YamlNode<'t>>),
+    /// A mapping, in the order of the input.
     Map(Vec<Entry<'t>>),
 }
 
 /// A key of a mapping and its value.
-pub(crate) type Entry<'t> = (Cow<'t, str>, YamlNode<'t>);
+pub type Entry<'t> = (Cow<'t, str>, YamlNode<'t>);
 
 impl<'t> YamlNode<'t> {
-    pub(crate) fn new(line: u32, value: Value<'t>) -> YamlNode<'t> {
+    /// Creates a node on a 1-based line.
+    pub fn new(line: u32, value: Value<'t>) -> YamlNode<'t> {
         YamlNode {
             line,
             is_string: false,
@@ -39,7 +46,7 @@ impl<'t> YamlNode<'t> {
     }
 
     /// Returns a copy that does not borrow from the input.
-    pub(crate) fn to_static(&self) -> YamlNode<'static> {
+    pub fn to_static(&self) -> YamlNode<'static> {
         let value = match &self.value {
             Value::Null => Value::Null,
             Value::Text(text) => Value::Text(text.to_string().into()),
@@ -55,14 +62,14 @@ impl<'t> YamlNode<'t> {
     }
 
     /// The number of levels below this node, which is 0 for a scalar or an empty collection.
-    pub(crate) fn depth(&self) -> usize {
+    pub fn depth(&self) -> usize {
         let values = self.pairs().iter().map(|(_, value)| value);
         let children = self.list().iter().chain(values);
         children.map(|child| child.depth() + 1).max().unwrap_or(0)
     }
 
     /// The node at a path, such as `["metadata", "name"]`.
-    pub(crate) fn at(&self, path: &[&str]) -> Option<&YamlNode<'t>> {
+    pub fn at(&self, path: &[&str]) -> Option<&YamlNode<'t>> {
         path.iter().try_fold(self, |node, wanted| {
             node.pairs()
                 .iter()
@@ -72,7 +79,7 @@ impl<'t> YamlNode<'t> {
     }
 
     /// The value of a key of this mapping, for modification.
-    pub(crate) fn get_mut(&mut self, key: &str) -> Option<&mut YamlNode<'t>> {
+    pub fn get_mut(&mut self, key: &str) -> Option<&mut YamlNode<'t>> {
         let Value::Map(entries) = &mut self.value else {
             return None;
         };
@@ -81,7 +88,7 @@ impl<'t> YamlNode<'t> {
     }
 
     /// Adds a scalar to this mapping, unless it already has the key.
-    pub(crate) fn insert_if_missing(&mut self, key: &'static str, text: &str) {
+    pub fn insert_if_missing(&mut self, key: &'static str, text: &str) {
         if self.at(&[key]).is_none()
             && let Value::Map(entries) = &mut self.value
         {
@@ -91,7 +98,7 @@ impl<'t> YamlNode<'t> {
     }
 
     /// The text of a non-empty scalar.
-    pub(crate) fn text(&self) -> Option<&str> {
+    pub fn text(&self) -> Option<&str> {
         match &self.value {
             Value::Text(text) if !text.is_empty() => Some(text),
             _ => None,
@@ -99,17 +106,17 @@ impl<'t> YamlNode<'t> {
     }
 
     /// The text of the non-empty scalar at a path.
-    pub(crate) fn text_at(&self, path: &[&str]) -> Option<&str> {
+    pub fn text_at(&self, path: &[&str]) -> Option<&str> {
         self.at(path)?.text()
     }
 
     /// The scalar at a path, converted with [`parse_scalar`].
-    pub(crate) fn parsed_at<T: FromStr>(&self, path: &[&str]) -> Option<T> {
+    pub fn parsed_at<T: FromStr>(&self, path: &[&str]) -> Option<T> {
         parse_scalar(self.text_at(path)?)
     }
 
     /// The scalar as a boolean, in any of the YAML 1.1 spellings that kubectl accepts.
-    pub(crate) fn bool(&self) -> Option<bool> {
+    pub fn bool(&self) -> Option<bool> {
         match self.text()?.to_ascii_lowercase().as_str() {
             "true" | "yes" | "y" | "on" => Some(true),
             "false" | "no" | "n" | "off" => Some(false),
@@ -118,12 +125,12 @@ impl<'t> YamlNode<'t> {
     }
 
     /// The boolean at a path.
-    pub(crate) fn bool_at(&self, path: &[&str]) -> Option<bool> {
+    pub fn bool_at(&self, path: &[&str]) -> Option<bool> {
         self.at(path)?.bool()
     }
 
     /// The items of a sequence. Empty for any other value.
-    pub(crate) fn list(&self) -> &[YamlNode<'t>] {
+    pub fn list(&self) -> &[YamlNode<'t>] {
         match &self.value {
             Value::List(items) => items,
             _ => &[],
@@ -131,21 +138,17 @@ impl<'t> YamlNode<'t> {
     }
 
     /// The items of the sequence at a path.
-    pub(crate) fn list_at(&self, path: &[&str]) -> &[YamlNode<'t>] {
+    pub fn list_at(&self, path: &[&str]) -> &[YamlNode<'t>] {
         self.at(path).map_or(&[], YamlNode::list)
     }
 
     /// Reads each item of the sequence at a path, and skips those that cannot be read.
-    pub(crate) fn read_list<T>(
-        &self,
-        path: &[&str],
-        read: impl FnMut(&Self) -> Option<T>,
-    ) -> Vec<T> {
+    pub fn read_list<T>(&self, path: &[&str], read: impl FnMut(&Self) -> Option<T>) -> Vec<T> {
         self.list_at(path).iter().filter_map(read).collect()
     }
 
     /// The entries of a mapping. Empty for any other value.
-    pub(crate) fn pairs(&self) -> &[Entry<'t>] {
+    pub fn pairs(&self) -> &[Entry<'t>] {
         match &self.value {
             Value::Map(entries) => entries,
             _ => &[],
@@ -174,7 +177,7 @@ impl<'t> From<&'t serde_json::Value> for YamlNode<'t> {
 }
 
 /// Parses a scalar as a `T`. Like kubectl, it accepts a number such as `1.0` as an integer.
-pub(crate) fn parse_scalar<T: FromStr>(text: &str) -> Option<T> {
+pub fn parse_scalar<T: FromStr>(text: &str) -> Option<T> {
     text.parse().ok().or_else(|| {
         let (integer, fraction) = text.split_once('.')?;
         let is_whole = fraction.bytes().all(|digit| digit == b'0');

@@ -1,6 +1,6 @@
 //! The position of a field within a manifest.
 
-use crate::syntax::tree::YamlNode;
+use crate::tree::YamlNode;
 use std::fmt;
 
 /// The keys and list indices that lead to a field. It is displayed as
@@ -8,9 +8,12 @@ use std::fmt;
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct FieldPath(Vec<Segment>);
 
+/// One step of a [`FieldPath`].
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Segment {
+pub enum Segment {
+    /// A key of a mapping.
     Key(String),
+    /// A 0-based index into a list.
     Index(usize),
 }
 
@@ -55,10 +58,7 @@ impl FieldPath {
     }
 
     /// Returns the nodes along it, starting with the root, as far as they exist.
-    pub(crate) fn walk<'n, 't>(
-        &self,
-        root: &'n YamlNode<'t>,
-    ) -> impl Iterator<Item = &'n YamlNode<'t>> {
+    pub fn walk<'n, 't>(&self, root: &'n YamlNode<'t>) -> impl Iterator<Item = &'n YamlNode<'t>> {
         let mut segments = self.0.iter();
         std::iter::successors(Some(root), move |node| match segments.next()? {
             Segment::Key(key) => node.at(&[key]),
@@ -66,7 +66,8 @@ impl FieldPath {
         })
     }
 
-    pub(crate) fn segments(&self) -> &[Segment] {
+    /// Returns its steps, starting at the root.
+    pub fn segments(&self) -> &[Segment] {
         &self.0
     }
 }
