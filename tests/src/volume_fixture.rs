@@ -94,7 +94,6 @@ impl Fixture {
     /// Parses a command in one of these forms:
     ///
     /// - `create-claim PVC CLASS [ACCESS_MODE [SIZE_GIB [ZONE]]]`
-    /// - `clear-claim-ref PV`
     /// - `VERB PVC [NODE [POD]]`, such as `mount data node-a web-1`
     pub fn command(&self, line: &str) -> Result<Command, Rejection> {
         let args: Vec<&str> = line.split(' ').collect();
@@ -111,13 +110,6 @@ impl Fixture {
                     .unwrap(),
                 zone: optional_arg(5).map(|zone| Zone::new(zone).unwrap()),
             }));
-        }
-        if args[0] == "clear-claim-ref" {
-            let mut ids = self.world.volume_ids();
-            let volume = ids
-                .find(|&id| self.world.volume(id).unwrap().name.as_str() == args[1])
-                .unwrap();
-            return Ok(Command::ClearClaimRef { volume });
         }
         let claim = self.world.claim_named(&name(args[1]))?;
         let maybe_node = optional_arg(2)

@@ -38,7 +38,7 @@
 //!   chapter, the volume can be attached to such a node.
 //! - Time, node health, and actions that controllers take on their own.
 //! - Volume contents, and sizes other than the requested one.
-//! - Snapshots, clones, expansion and static provisioning.
+//! - Snapshots, clones, expansion, static provisioning, and the reuse of a Released PV.
 
 #[cfg(feature = "testing")]
 mod candidates;

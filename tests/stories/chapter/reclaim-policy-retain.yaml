@@ -1,6 +1,6 @@
 # Chapter: ① 要求と実体, code for Reclaim, Retain. 設計の観点, item 6. 対照と実例, table of claims,
-# row 4, and note 6. The chapter does not cover reuse: an administrator clears the PV's claimRef.
-title: With Retain, the PV is kept and can be reused
+# row 4, and note 6.
+title: With Retain, the PV is kept, and no other PVC gets it
 model: volume
 given:
   classes:
@@ -22,15 +22,11 @@ steps:
       outcome: ok
       claims: {data: absent}
       volumes: {pv-1: {phase: Released, attached: []}}
-  - clear-claim-ref: {volume: pv-1}
-    expect:
-      outcome: ok
-      volumes: {pv-1: {phase: Available}}
   - create-claim: {name: again, storageClassName: kept, storage: 20Gi, accessModes: [ReadWriteOnce]}
     expect:
       outcome: ok
-      claims: {again: {phase: Bound, volume: pv-1}}
+      claims: {again: {phase: Bound, volume: pv-2}}
 expect:
-  claims: {data: absent, again: {phase: Bound, volume: pv-1}}
-  volumes: {pv-1: {phase: Bound, claim: again}, pv-2: absent}
+  claims: {data: absent, again: {phase: Bound, volume: pv-2}}
+  volumes: {pv-1: {phase: Released, claim: data}, pv-2: {phase: Bound, claim: again}}
 because: kubernetes, Persistent Volumes, Reclaiming, Retain

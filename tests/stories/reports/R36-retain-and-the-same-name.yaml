@@ -1,6 +1,5 @@
-# Report R36: a PVC with a Retain PV is deleted and recreated. Case (i) leaves the old data
-# unreachable. In case (ii), the report names the PV and clears only the UID; this story clears the
-# whole claimRef and then creates the PVC.
+# Report R36: a PVC with a Retain PV is deleted and recreated, which leaves the old data
+# unreachable. cluster/R36-retain-and-a-new-claim.yaml shows how to reach it again.
 title: A recreated PVC with the same name gets a new volume
 model: volume
 given:
@@ -15,23 +14,9 @@ steps:
     expect:
       outcome: ok
       volumes: {pv-1: {phase: Released}}
-  # Case (i): the PVC is recreated.
   - create-claim: {name: claim-1, storageClassName: block, storage: 10Gi, accessModes: [ReadWriteOnce]}
     expect:
       outcome: ok
       claims: {claim-1: {phase: Bound, volume: pv-2}}
       volumes: {pv-1: {phase: Released}}
-  - delete-claim: {claim: claim-1}
-  # Case (ii): the claimRef is cleared first.
-  - clear-claim-ref: {volume: pv-1}
-    expect:
-      outcome: ok
-      volumes: {pv-1: {phase: Available}, pv-2: {phase: Released}}
-  - create-claim: {name: claim-1, storageClassName: block, storage: 10Gi, accessModes: [ReadWriteOnce]}
-    expect:
-      outcome: ok
-      claims: {claim-1: {volume: pv-1}}
-expect:
-  claims: {claim-1: {phase: Bound, volume: pv-1}}
-  volumes: {pv-1: {phase: Bound, claim: claim-1}, pv-2: {phase: Released}, pv-3: absent}
 because: kubernetes/kubernetes#33102

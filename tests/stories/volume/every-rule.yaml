@@ -6,7 +6,6 @@ given:
   claims:
     - {name: pending, storageClassName: late, storage: 20Gi, accessModes: [ReadWriteOnce]}
     - {name: data, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce]}
-    - {name: spare, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce]}
     - {name: single, storageClassName: late, storage: 20Gi, accessModes: [ReadWriteOncePod]}
     - {name: used, storageClassName: late, storage: 20Gi, accessModes: [ReadWriteOnce]}
     - {name: gone, storageClassName: late, storage: 20Gi, accessModes: [ReadWriteOnce]}
@@ -23,9 +22,6 @@ steps:
     expect: {outcome: unknown-claim}
   - attach: {claim: pending, node: node-z}
     expect: {outcome: unknown-node}
-  - delete-claim: {claim: spare}
-  - clear-claim-ref: {volume: pv-2}
-    expect: {outcome: unknown-volume}
 
   - attach: {claim: used, node: node-a}
   - mount: {claim: used, node: node-a, pod: web-1}
@@ -49,5 +45,3 @@ steps:
     expect: {outcome: single-pod-only}
   - detach: {claim: data}
     expect: {outcome: still-mounted}
-  - clear-claim-ref: {volume: pv-1}
-    expect: {outcome: not-released}

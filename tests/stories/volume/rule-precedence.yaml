@@ -8,7 +8,6 @@ given:
     - {name: node-a, zone: zone-a}
     - {name: node-b, zone: zone-b}
   claims:
-    - {name: spare, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce]}
     - {name: data, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOncePod]}
     - {name: zonal, storageClassName: late, storage: 20Gi, accessModes: [ReadWriteOnce]}
     - {name: pending, storageClassName: late, storage: 20Gi, accessModes: [ReadWriteOnce]}
@@ -33,12 +32,6 @@ steps:
     expect: {outcome: not-provisioned}
   - mount: {claim: data, node: node-a, pod: web-1}
     expect: {outcome: not-attached-here}
-
-  - delete-claim: {claim: spare}
-  - clear-claim-ref: {volume: pv-1}
-    expect: {outcome: unknown-volume}
-  - clear-claim-ref: {volume: pv-2}
-    expect: {outcome: not-released}
 
   - attach: {claim: zonal, node: node-a}
     expect: {outcome: ok}

@@ -7,8 +7,7 @@ use alloc::vec::Vec;
 
 impl Explorable for World {
     /// Returns the commands for each PVC: recreate it if it is gone, or else attach, mount,
-    /// unmount, delete and detach. These are followed by clearing the `claimRef` of each retained
-    /// PV.
+    /// unmount, delete and detach.
     fn candidate_commands(&self) -> Vec<Command> {
         let mut commands = Vec::new();
         for (claim, pvc) in self.claim_ids().zip(&self.claims) {
@@ -30,10 +29,6 @@ impl Explorable for World {
                 commands.push(Command::ForceDetach { claim, node: None });
             }
         }
-        let retained = self
-            .volume_ids()
-            .filter(|&id| self.volume_at(id).is_retained());
-        commands.extend(retained.map(|volume| Command::ClearClaimRef { volume }));
         commands
     }
 }

@@ -1,6 +1,5 @@
 //! The commands of the volume model.
 
-use super::persistent::VolumeId;
 use super::spec::{ClaimId, ClaimSpec};
 use crate::names::{Name, NodeId};
 
@@ -10,12 +9,10 @@ use crate::names::{Name, NodeId};
 /// stopped.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Command {
-    /// Creates a PVC. With an `Immediate` StorageClass, it is bound right away, to a matching
-    /// Available PV or else to a newly provisioned one.
+    /// Creates a PVC. With an `Immediate` StorageClass, its volume is provisioned right away.
     CreateClaim(ClaimSpec),
     /// Attaches the PVC's volume to a node (`ControllerPublishVolume`). If the PVC is waiting for
-    /// its first consumer, it is first bound to an Available PV that the node can access, or else
-    /// to one that is provisioned in the node's zone.
+    /// its first consumer, the volume is first provisioned in the node's zone.
     Attach {
         /// The PVC.
         claim: ClaimId,
@@ -65,11 +62,5 @@ pub enum Command {
     DeleteClaim {
         /// The PVC.
         claim: ClaimId,
-    },
-    /// Makes a retained PV available to another PVC by clearing its `spec.claimRef`. The data is
-    /// not wiped, so the next PVC sees it.
-    ClearClaimRef {
-        /// The PV.
-        volume: VolumeId,
     },
 }

@@ -73,7 +73,6 @@ impl World {
             Command::Detach { claim, node } => self.detach(*claim, *node, events),
             Command::ForceDetach { claim, node } => self.force_detach(*claim, *node, events),
             Command::DeleteClaim { claim } => self.delete_claim(*claim, events),
-            Command::ClearClaimRef { volume } => self.clear_claim_ref(*volume, events),
         }
     }
 
@@ -108,8 +107,7 @@ impl World {
                 events.emit(Event::WaitForFirstConsumer { claim })
             }
             VolumeBindingMode::Immediate => {
-                // No node is known yet, so available PVs in any zone are eligible.
-                self.bind(claim, spec, class, None, spec.zone.as_ref(), events);
+                self.provision(claim, spec.zone.as_ref(), events);
             }
         }
         Ok(())
@@ -118,16 +116,13 @@ impl World {
     fn attach(&self, id: ClaimId, node: NodeId, events: &mut Events) -> CheckResult {
         let claim = self.require_claim(id)?;
         let node_zone = self.require_node_zone(node)?;
-        let volume = match claim.phase.volume() {
-            Some(volume) => volume,
-            None => self.bind(id, &claim.spec, claim.class, node_zone, node_zone, events),
-        };
-        let Some(pv) = self.volume(volume) else {
-            // This command has just provisioned the volume, so it is unattached and in this node's
-            // zone.
+        let Some(volume) = claim.phase.volume() else {
+            // The PVC was waiting for its first consumer, whose node decides the zone.
+            let volume = self.provision(id, node_zone, events);
             events.emit(Event::Attached { volume, node });
             return Ok(());
         };
+        let pv = self.volume_at(volume);
         if pv.attachment_on(node).is_some() {
             events.emit(Event::AlreadyAttached { volume, node });
             return Ok(());
@@ -336,68 +331,15 @@ impl World {
         Ok(())
     }
 
-    fn clear_claim_ref(&self, id: VolumeId, events: &mut Events) -> CheckResult {
-        let pv = self.volume(id).filter(|volume| volume.exists());
-        let Some(pv) = pv else {
-            let volume = self.volume(id).map(|volume| volume.name.clone());
-            return Err(Rejection::UnknownVolume { volume });
-        };
-        if !pv.is_retained() {
-            return Err(Rejection::NotReleased { volume: id });
-        }
-        events.emit(Event::MadeAvailable { volume: id });
-        Ok(())
-    }
-
-    /// Binds an available PV that is accessible from `required_zone`, or else provisions one in
-    /// `provision_zone`. An available PV may still be attached to a node.
-    fn bind(
-        &self,
-        claim: ClaimId,
-        spec: &ClaimSpec,
-        class: ClassId,
-        required_zone: Option<&Zone>,
-        provision_zone: Option<&Zone>,
-        events: &mut Events,
-    ) -> VolumeId {
-        match self.smallest_available(spec, class, required_zone) {
-            Some(volume) => {
-                events.emit(Event::Bound { volume, claim });
-                volume
-            }
-            None => {
-                let volume = VolumeId(self.volumes.len() as u32);
-                events.emit(Event::Provisioned {
-                    volume,
-                    claim,
-                    zone: provision_zone.cloned(),
-                });
-                volume
-            }
-        }
-    }
-
-    /// Returns the smallest available PV that matches. The oldest wins a tie.
-    ///
-    /// Source: Kubernetes `pkg/controller/volume/persistentvolume/index.go`, which also scans
-    /// linearly. Real PVs and PVCs have multiple access modes and labels. Here a PV matches if it
-    /// has the same StorageClass and access mode, is large enough, and is accessible from the zone.
-    fn smallest_available(
-        &self,
-        spec: &ClaimSpec,
-        class: ClassId,
-        required_zone: Option<&Zone>,
-    ) -> Option<VolumeId> {
-        let is_match = |pv: &Volume| {
-            let accessible =
-                pv.zone.is_none() || required_zone.is_none() || pv.zone.as_ref() == required_zone;
-            pv.class == class && pv.mode == spec.mode && pv.size_gib >= spec.size_gib && accessible
-        };
-        self.available
-            .iter()
-            .copied()
-            .filter(|&id| is_match(self.volume_at(id)))
-            .min_by_key(|&id| self.volume_at(id).size_gib)
+    /// Provisions a new volume for the PVC. Without a zone, every node can access it.
+    fn provision(&self, claim: ClaimId, zone: Option<&Zone>, events: &mut Events) -> VolumeId {
+        let volume = VolumeId(self.volumes.len() as u32);
+        events.emit(Event::Provisioned {
+            volume,
+            claim,
+            zone: zone.cloned(),
+        });
+        volume
     }
 
     /// Returns the PVC's volume and the attachments that a detach from `node` affects. A deleted
@@ -428,22 +370,18 @@ impl World {
         Ok((volume, attachments))
     }
 
-    /// Returns the volume that a deleted PVC left attached to a node, unless another PVC has bound
-    /// it.
+    /// Returns the volume that a deleted PVC left attached to a node.
     pub(super) fn attached_leftover_volume(&self, id: ClaimId) -> Option<VolumeId> {
         self.leftover_volume(id)
             .filter(|&volume| !self.volume_at(volume).attachments.is_empty())
     }
 
-    /// Returns the volume that a deleted PVC left behind, unless another PVC has bound it.
+    /// Returns the volume that a deleted PVC left behind, unless that has been deleted too.
     fn leftover_volume(&self, id: ClaimId) -> Option<VolumeId> {
         let ClaimPhase::Deleted { leftover_volume } = self.claim(id)?.phase else {
             return None;
         };
-        leftover_volume.filter(|&volume| match self.volume_at(volume).phase {
-            VolumePhase::Released { from } | VolumePhase::Available { from } => from == id,
-            VolumePhase::Bound { .. } | VolumePhase::Deleted => false,
-        })
+        leftover_volume.filter(|&volume| self.volume_at(volume).exists())
     }
 
     /// Returns the zone of a node, or a rejection if the node does not exist.

@@ -37,14 +37,6 @@ pub enum Event {
         /// The volume's zone, which never changes.
         zone: Option<Zone>,
     },
-    /// An available PV, with its existing data, was bound to a PVC. Not emitted for a newly
-    /// provisioned volume.
-    Bound {
-        /// The volume.
-        volume: VolumeId,
-        /// The PVC.
-        claim: ClaimId,
-    },
     /// The volume was attached to a node.
     Attached {
         /// The volume.
@@ -162,11 +154,6 @@ pub enum Event {
     },
     /// The volume was deleted, along with its data. Never emitted for a `Retain` volume.
     VolumeDeleted {
-        /// The volume.
-        volume: VolumeId,
-    },
-    /// The PV became Available, so another PVC can bind to it.
-    MadeAvailable {
         /// The volume.
         volume: VolumeId,
     },

@@ -13,13 +13,12 @@ use alloc::vec::Vec;
 impl World {
     pub(super) fn evolve(&mut self, event: &Event) {
         match event {
-            Event::ClaimCreated { claim, spec, class } => {
+            Event::ClaimCreated { spec, class, .. } => {
                 self.claims.push(Claim {
                     spec: spec.clone(),
                     class: *class,
                     phase: ClaimPhase::Pending,
                 });
-                self.claims_by_name.insert(spec.name.clone(), *claim);
             }
             Event::Provisioned {
                 volume,
@@ -39,11 +38,6 @@ impl World {
                     attachments: Vec::new(),
                     unconfirmed: Vec::new(),
                 });
-            }
-            Event::Bound { volume, claim } => {
-                self.claim_mut(*claim).phase = ClaimPhase::Bound { volume: *volume };
-                self.volume_mut(*volume).phase = VolumePhase::Bound { claim: *claim };
-                remove_first(&mut self.available, |other| other == volume);
             }
             Event::Attached { volume, node } => {
                 let attachments = &mut self.volume_mut(*volume).attachments;
@@ -111,14 +105,6 @@ impl World {
                 let volume = self.volume_mut(*volume);
                 volume.phase = VolumePhase::Deleted;
                 volume.unconfirmed.clear();
-            }
-            Event::MadeAvailable { volume } => {
-                let phase = &mut self.volume_mut(*volume).phase;
-                if let VolumePhase::Released { from } = *phase {
-                    *phase = VolumePhase::Available { from };
-                }
-                let index = self.available.partition_point(|other| other < volume);
-                self.available.insert(index, *volume);
             }
             Event::WaitForFirstConsumer { .. }
             | Event::AlreadyAttached { .. }

@@ -43,9 +43,6 @@ impl World {
             {
                 Some("a Released, detached volume with the Delete policy was not deleted")
             }
-            VolumePhase::Available { .. } if volume.mount_count() > 0 => {
-                Some("an available volume is in use")
-            }
             VolumePhase::Deleted if attached > 0 => Some("a deleted volume is attached"),
             VolumePhase::Deleted if volume.reclaim == ReclaimPolicy::Retain => {
                 Some("a Retain volume was deleted")
@@ -56,7 +53,7 @@ impl World {
 
     fn check_claim(&self, id: ClaimId) -> Option<&'static str> {
         let claim = &self.claims[id.index()];
-        let is_indexed = self.find_claim(&claim.spec.name) == Some(id);
+        let is_found_by_name = self.find_claim(&claim.spec.name) == Some(id);
         match claim.phase {
             ClaimPhase::Terminating { volume } if self.volume_at(volume).mount_count() == 0 => {
                 Some("an unused PVC is still Terminating")
@@ -66,8 +63,8 @@ impl World {
             {
                 Some("a PVC is bound to a PV that is not Bound")
             }
-            phase if phase.exists() != is_indexed => {
-                Some("the index of existing PVCs is inconsistent")
+            phase if phase.exists() && !is_found_by_name => {
+                Some("two existing PVCs have the same name")
             }
             _ => None,
         }

@@ -40,11 +40,6 @@ pub struct Volume {
 /// The phase of a PV.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum VolumePhase {
-    /// The PV can be bound to a matching PVC. It may still be attached to a node.
-    Available {
-        /// The PVC to which it was last bound.
-        from: ClaimId,
-    },
     /// The PV is bound to a PVC.
     Bound {
         /// The PVC.
@@ -84,13 +79,6 @@ impl Volume {
     #[must_use]
     pub fn exists(&self) -> bool {
         self.phase != VolumePhase::Deleted
-    }
-
-    /// Returns `true` if the PV is Released with the `Retain` policy, and waits for an
-    /// administrator.
-    #[must_use]
-    pub fn is_retained(&self) -> bool {
-        self.reclaim == ReclaimPolicy::Retain && matches!(self.phase, VolumePhase::Released { .. })
     }
 
     /// Returns the attachment to a node.

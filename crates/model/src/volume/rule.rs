@@ -22,8 +22,6 @@ rules! {
     UnknownClaim "unknown-claim" "kubernetes" "pkg/scheduler/framework/plugins/volumebinding, PreFilter";
     /// The node does not exist.
     UnknownNode "unknown-node" "CSI" "ControllerPublishVolume, NOT_FOUND";
-    /// The PV does not exist.
-    UnknownVolume "unknown-volume" "kubernetes API conventions" "404 NotFound";
     /// The PVC is being deleted, so it cannot get new consumers.
     ClaimTerminating "claim-terminating" "kubernetes" "pkg/scheduler/framework/plugins/volumebinding, PreFilter";
     /// The PVC has no volume yet.
@@ -38,8 +36,6 @@ rules! {
     ReadWriteOncePodConflict "single-pod-only" "kubernetes" "pkg/scheduler/framework/plugins/volumerestrictions, and the kubelet's operation_generator.go";
     /// Pods still have the volume mounted.
     StillMounted "still-mounted" "CSI" "ControllerUnpublishVolume, after all NodeUnpublishVolume and NodeUnstageVolume";
-    /// Only a retained, Released PV can be made available.
-    NotReleased "not-released" "kubernetes" "Persistent Volumes, Reclaiming, Retain";
 }
 
 /// The reason why a command was rejected, with its details.
@@ -69,11 +65,6 @@ pub enum Rejection {
     UnknownNode {
         /// The node's name, if it was specified by name.
         node: Option<Name>,
-    },
-    /// See [`Rule::UnknownVolume`].
-    UnknownVolume {
-        /// The PV's name, if it is known.
-        volume: Option<Name>,
     },
     /// See [`Rule::ClaimTerminating`].
     ClaimTerminating {
@@ -130,11 +121,6 @@ pub enum Rejection {
         /// The number of pods that have it mounted on the nodes that it would be detached from.
         pods: u32,
     },
-    /// See [`Rule::NotReleased`].
-    NotReleased {
-        /// The volume.
-        volume: VolumeId,
-    },
 }
 
 impl Rejection {
@@ -147,7 +133,6 @@ impl Rejection {
             Rejection::ClaimExists { .. } => Rule::ClaimExists,
             Rejection::UnknownClaim { .. } => Rule::UnknownClaim,
             Rejection::UnknownNode { .. } => Rule::UnknownNode,
-            Rejection::UnknownVolume { .. } => Rule::UnknownVolume,
             Rejection::ClaimTerminating { .. } => Rule::ClaimTerminating,
             Rejection::NotProvisioned { .. } => Rule::NotProvisioned,
             Rejection::ZoneMismatch { .. } => Rule::ZoneMismatch,
@@ -155,7 +140,6 @@ impl Rejection {
             Rejection::NotAttachedToNode { .. } => Rule::NotAttachedToNode,
             Rejection::ReadWriteOncePodConflict { .. } => Rule::ReadWriteOncePodConflict,
             Rejection::StillMounted { .. } => Rule::StillMounted,
-            Rejection::NotReleased { .. } => Rule::NotReleased,
         }
     }
 }

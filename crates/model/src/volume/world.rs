@@ -6,24 +6,17 @@ use super::rule::Rejection;
 use super::spec::{Claim, ClaimId, ClassId, Node, StorageClass};
 use crate::names::{Name, NodeId};
 use alloc::vec::Vec;
-use fnv::FnvBuildHasher;
-use hashbrown::HashMap;
 
 /// The state of the StorageClasses, nodes, PVCs and PVs.
 ///
 /// Deleted PVCs and PVs stay in their lists, so that IDs remain stable and past events can still
-/// refer to them. Commands find objects by ID or in a hash table, so they do not slow down as the
-/// lists get longer.
+/// refer to them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct World {
     pub(super) classes: Vec<StorageClass>,
     pub(super) nodes: Vec<Node>,
     pub(super) claims: Vec<Claim>,
     pub(super) volumes: Vec<Volume>,
-    /// The most recent PVC with each name, whether or not it still exists.
-    pub(super) claims_by_name: HashMap<Name, ClaimId, FnvBuildHasher>,
-    /// The Available PVs, in creation order. Each was made available by clearing its `claimRef`.
-    pub(super) available: Vec<VolumeId>,
 }
 
 /// The error for two StorageClasses or two nodes with the same name.
@@ -55,8 +48,6 @@ impl World {
             nodes,
             claims: Vec::new(),
             volumes: Vec::new(),
-            claims_by_name: HashMap::default(),
-            available: Vec::new(),
         }
     }
 
@@ -163,8 +154,10 @@ impl World {
 
     /// Returns the PVC with this name, unless it has been removed.
     pub(super) fn find_claim(&self, name: &Name) -> Option<ClaimId> {
-        let id = *self.claims_by_name.get(name)?;
-        self.claims[id.index()].phase.exists().then_some(id)
+        self.claim_ids().find(|id| {
+            let claim = &self.claims[id.index()];
+            claim.phase.exists() && claim.spec.name == *name
+        })
     }
 
     pub(super) fn require_claim(&self, id: ClaimId) -> Result<&Claim, Rejection> {

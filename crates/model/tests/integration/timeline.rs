@@ -48,8 +48,6 @@ fn commands() -> Vec<Command> {
         }
         commands.extend(lines.iter().filter_map(|line| fixture.command(line).ok()));
     }
-    let volumes = fixture.world.volume_ids();
-    commands.extend(volumes.map(|volume| Command::ClearClaimRef { volume }));
     commands
 }
 

@@ -8,12 +8,12 @@ use crate::expect::Fact;
 use crate::format::{Keyword, NameRef, Names, Zone};
 use crate::runner::{self, AliasedAction, Aliases, ModelAdapter};
 use crate::yaml::Spanned;
-use input::{Action, Claim, Given, VolumeName};
+use input::{Action, Claim, Given};
 use tsunagu_model::Start;
 use tsunagu_model::names::NodeId;
 use tsunagu_model::volume::{
     self as model, ClaimId, ClaimSpec, Command, Event, Node, ReclaimPolicy, Rule, StorageClass,
-    VolumeBindingMode, VolumeId, World,
+    VolumeBindingMode, World,
 };
 
 pub(crate) struct Adapter;
@@ -95,9 +95,6 @@ impl ModelAdapter for Adapter {
             Action::DeleteClaim { claim } => Command::DeleteClaim {
                 claim: claim_id(claim)?,
             },
-            Action::ClearClaimRef { volume } => Command::ClearClaimRef {
-                volume: resolve_volume(context, volume)?,
-            },
         })
     }
 
@@ -174,16 +171,4 @@ fn resolve_node(context: &Context<'_>, name: &NameRef) -> Result<NodeId> {
         .node_ids()
         .filter_map(|id| Some((id, world.node(id)?.name.as_str())));
     context.resolve_latest("node", name, None, nodes, NodeId::UNKNOWN)
-}
-
-fn resolve_volume(context: &Context<'_>, name: &Spanned<VolumeName>) -> Result<VolumeId> {
-    let world = context.world;
-    let name = Spanned {
-        location: name.location,
-        value: name.0.clone(),
-    };
-    let volumes = world
-        .volume_ids()
-        .filter_map(|id| Some((id, world.volume(id)?.name.as_str())));
-    context.resolve_latest("volume", &name, None, volumes, VolumeId::UNKNOWN)
 }

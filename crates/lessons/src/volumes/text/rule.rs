@@ -19,9 +19,6 @@ texts! {
         UnknownNode:
             "対象のノードが存在する必要がある。",
             "The target node must exist.";
-        UnknownVolume:
-            "PV が存在する必要がある。",
-            "The PV must exist.";
         ClaimTerminating:
             "削除中の PVC を、新しい Pod は使えない。使っている Pod はそのまま動く。",
             "New pods cannot use a PVC that is being deleted. Existing pods keep running.";
@@ -43,9 +40,6 @@ texts! {
         StillMounted:
             "デタッチの前に、すべての Pod からアンマウントする必要がある。",
             "A volume must be unmounted from all pods before it is detached.";
-        NotReleased:
-            "PV はバインドされた PVC のもの。PVC が消えても残るのは Retain の PV だけで、手動で回収する。",
-            "A bound PV belongs to its PVC. With the Retain policy, the PV outlives the PVC and must be reclaimed manually.";
     }
 }
 
@@ -58,7 +52,6 @@ pub fn rule(rule: Rule, lang: Lang) -> &'static str {
         Rule::ClaimExists => Reason::ClaimExists,
         Rule::UnknownClaim => Reason::UnknownClaim,
         Rule::UnknownNode => Reason::UnknownNode,
-        Rule::UnknownVolume => Reason::UnknownVolume,
         Rule::ClaimTerminating => Reason::ClaimTerminating,
         Rule::NotProvisioned => Reason::NotProvisioned,
         Rule::ZoneMismatch => Reason::ZoneMismatch,
@@ -66,7 +59,6 @@ pub fn rule(rule: Rule, lang: Lang) -> &'static str {
         Rule::NotAttachedToNode => Reason::NotAttachedToNode,
         Rule::ReadWriteOncePodConflict => Reason::ReadWriteOncePodConflict,
         Rule::StillMounted => Reason::StillMounted,
-        Rule::NotReleased => Reason::NotReleased,
     };
     reason.text(lang)
 }

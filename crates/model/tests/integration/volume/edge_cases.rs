@@ -34,22 +34,6 @@ fn next_pod_name_is_unused_on_every_node() {
 }
 
 #[test]
-fn rejection_names_the_available_volume_that_is_still_attached() {
-    let mut fixture = Fixture::new(Topology::Flat);
-    fixture.apply_ok("create-claim old wffc-retain");
-    fixture.apply_ok("attach old node-b");
-    fixture.apply_ok("delete-claim old");
-    fixture.apply_ok("clear-claim-ref pv-1");
-    fixture.apply_ok("create-claim new wffc-retain");
-    let rejection = Rejection::AttachedElsewhere {
-        volume: VolumeId::from_index(0),
-        attached_node: fixture.node("node-b"),
-        node: fixture.node("node-a"),
-    };
-    assert_eq!(fixture.apply("attach new node-a"), Err(rejection));
-}
-
-#[test]
 fn detach_from_one_node_ignores_other_nodes() {
     let mut fixture = Fixture::new(Topology::Flat);
     fixture.apply_ok("create-claim data immediate ReadWriteMany");

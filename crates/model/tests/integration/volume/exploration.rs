@@ -132,12 +132,12 @@ type Counts = [StateCounts; 8];
 const RWO_COUNTS: Counts = [
     StateCounts { with_force: 9113, without_force: 359 }, // Immediate, Delete
     StateCounts { with_force: 4259, without_force: 292 }, // Immediate, Delete, zones
-    StateCounts { with_force: 17_849, without_force: 571 }, // Immediate, Retain
-    StateCounts { with_force: 32_021, without_force: 1631 }, // Immediate, Retain, zones
+    StateCounts { with_force: 11_105, without_force: 409 }, // Immediate, Retain
+    StateCounts { with_force: 6087, without_force: 367 }, // Immediate, Retain, zones
     StateCounts { with_force: 13_364, without_force: 490 }, // WaitForFirstConsumer, Delete
     StateCounts { with_force: 2572, without_force: 556 }, // WaitForFirstConsumer, Delete, zones
-    StateCounts { with_force: 34_996, without_force: 986 }, // WaitForFirstConsumer, Retain
-    StateCounts { with_force: 8260, without_force: 1396 }, // WaitForFirstConsumer, Retain, zones
+    StateCounts { with_force: 18_004, without_force: 602 }, // WaitForFirstConsumer, Retain
+    StateCounts { with_force: 4180, without_force: 804 }, // WaitForFirstConsumer, Retain, zones
 ];
 
 /// The multi-node access modes differ only in whether pods may write, which is not modeled here.
@@ -145,24 +145,24 @@ const RWO_COUNTS: Counts = [
 const MULTI_NODE_COUNTS: Counts = [
     StateCounts { with_force: 29_413, without_force: 1729 }, // Immediate, Delete
     StateCounts { with_force: 8529, without_force: 657 }, // Immediate, Delete, zones
-    StateCounts { with_force: 48_653, without_force: 2309 }, // Immediate, Retain
-    StateCounts { with_force: 70_745, without_force: 4169 }, // Immediate, Retain, zones
+    StateCounts { with_force: 33_005, without_force: 1841 }, // Immediate, Retain
+    StateCounts { with_force: 11_285, without_force: 781 }, // Immediate, Retain, zones
     StateCounts { with_force: 40_820, without_force: 2132 }, // WaitForFirstConsumer, Delete
     StateCounts { with_force: 2572, without_force: 556 }, // WaitForFirstConsumer, Delete, zones
-    StateCounts { with_force: 86_420, without_force: 3412 }, // WaitForFirstConsumer, Retain
-    StateCounts { with_force: 8260, without_force: 1396 }, // WaitForFirstConsumer, Retain, zones
+    StateCounts { with_force: 48_916, without_force: 2372 }, // WaitForFirstConsumer, Retain
+    StateCounts { with_force: 4180, without_force: 804 }, // WaitForFirstConsumer, Retain, zones
 ];
 
 #[rustfmt::skip]
 const RWOP_COUNTS: Counts = [
     StateCounts { with_force: 8049, without_force: 259 }, // Immediate, Delete
     StateCounts { with_force: 3749, without_force: 202 }, // Immediate, Delete, zones
-    StateCounts { with_force: 16_273, without_force: 439 }, // Immediate, Retain
-    StateCounts { with_force: 28_865, without_force: 1191 }, // Immediate, Retain, zones
+    StateCounts { with_force: 9913, without_force: 301 }, // Immediate, Retain
+    StateCounts { with_force: 5473, without_force: 265 }, // Immediate, Retain, zones
     StateCounts { with_force: 12_036, without_force: 370 }, // WaitForFirstConsumer, Delete
     StateCounts { with_force: 2284, without_force: 428 }, // WaitForFirstConsumer, Delete, zones
-    StateCounts { with_force: 32_644, without_force: 802 }, // WaitForFirstConsumer, Retain
-    StateCounts { with_force: 7684, without_force: 1172 }, // WaitForFirstConsumer, Retain, zones
+    StateCounts { with_force: 16_420, without_force: 466 }, // WaitForFirstConsumer, Retain
+    StateCounts { with_force: 3796, without_force: 644 }, // WaitForFirstConsumer, Retain, zones
 ];
 
 /// Larger configurations are explored only in a full run.

@@ -98,7 +98,6 @@ fn observe_claim(world: &World, id: ClaimId) -> Fact {
 
 fn observe_volume(world: &World, volume: &Volume) -> Fact {
     let (phase, claim_ref) = match volume.phase {
-        VolumePhase::Available { .. } => ("Available", None),
         VolumePhase::Bound { claim } => ("Bound", world.claim(claim)),
         VolumePhase::Released { from } => ("Released", world.claim(from)),
         VolumePhase::Deleted => return Fact::Absent,
@@ -150,7 +149,7 @@ pub(super) fn describe_event(world: &World, event: &Event) -> String {
         | Event::NothingMounted { claim }
         | Event::ClaimDeleted { claim } => pvc(claim).to_owned(),
         Event::ClaimTerminating { claim, pods } => format!("{} pods={pods}", pvc(claim)),
-        Event::Provisioned { volume, claim, .. } | Event::Bound { volume, claim } => {
+        Event::Provisioned { volume, claim, .. } => {
             format!("{} {}", pv(volume), pvc(claim))
         }
         Event::Attached { volume, node }
@@ -171,8 +170,7 @@ pub(super) fn describe_event(world: &World, event: &Event) -> String {
         } => format!("{} {pod} conflicts={conflicts}", pv(volume)),
         Event::NothingAttached { volume }
         | Event::Released { volume }
-        | Event::VolumeDeleted { volume }
-        | Event::MadeAvailable { volume } => pv(volume).to_owned(),
+        | Event::VolumeDeleted { volume } => pv(volume).to_owned(),
     };
     format!("{} {subject}", event_kind(event))
 }

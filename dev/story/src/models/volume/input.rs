@@ -84,14 +84,12 @@ pub(crate) enum Action {
     },
     /// Deletes a PVC.
     DeleteClaim { claim: NameRef },
-    /// Removes the `claimRef` of a Released PV, so that another PVC can bind to it.
-    ClearClaimRef { volume: Spanned<VolumeName> },
 }
 
 /// The name of a provisioned PV: `pv-1`, `pv-2` and so on.
 #[derive(Deserialize)]
 #[serde(try_from = "String")]
-pub(crate) struct VolumeName(pub(super) Name);
+pub(crate) struct VolumeName;
 
 impl TryFrom<String> for VolumeName {
     type Error = String;
@@ -104,6 +102,6 @@ impl TryFrom<String> for VolumeName {
                 quote(&text)
             ));
         }
-        Name::try_from(text).map(VolumeName)
+        Name::try_from(text).map(|_| VolumeName)
     }
 }

@@ -67,13 +67,6 @@ pub(crate) fn check_state(
             released && nodes > 0,
             "a Released volume is still attached",
         );
-
-        let available = matches!(volume.phase, VolumePhase::Available { .. });
-        cover(
-            covered,
-            available && nodes > 0,
-            "an Available volume is still attached",
-        );
         cover(
             covered,
             !volume.unconfirmed.is_empty(),
@@ -203,11 +196,6 @@ fn record_transition_coverage(
     );
     cover(
         covered,
-        any(|event| matches!(event, Event::Bound { .. })),
-        "a retained volume is bound again",
-    );
-    cover(
-        covered,
         any(|event| matches!(event, Event::PodConfirmed { .. })),
         "a node confirms termination late",
     );
@@ -243,9 +231,7 @@ fn has_known_ids(event: &Event, world: &World) -> bool {
         | Event::NothingMounted { claim }
         | Event::ClaimTerminating { claim, .. }
         | Event::ClaimDeleted { claim } => has_claim(claim),
-        Event::Provisioned { volume, claim, .. } | Event::Bound { volume, claim } => {
-            has_claim(claim) && has_volume(volume)
-        }
+        Event::Provisioned { volume, claim, .. } => has_claim(claim) && has_volume(volume),
         Event::Attached { volume, node }
         | Event::AlreadyAttached { volume, node }
         | Event::Mounted { volume, node, .. }
@@ -258,7 +244,6 @@ fn has_known_ids(event: &Event, world: &World) -> bool {
         Event::ConcurrentWritersPossible { volume, .. }
         | Event::NothingAttached { volume }
         | Event::Released { volume }
-        | Event::VolumeDeleted { volume }
-        | Event::MadeAvailable { volume } => has_volume(volume),
+        | Event::VolumeDeleted { volume } => has_volume(volume),
     }
 }

@@ -10,7 +10,7 @@ use tsunagu_model::volume::{
 
 /// The maximum number of volumes that exist at a time.
 pub(crate) const MAX_VOLUMES: usize = 2;
-/// The PVC names. Either PVC may bind to a volume that the other released.
+/// The PVC names.
 const CLAIMS: [&str; 2] = ["data", "logs"];
 /// The pods, each with the index of its node. Any pod may use either or both PVCs.
 const PODS: [(usize, &str); 3] = [(0, "web-1"), (0, "web-2"), (1, "web-3")];
@@ -99,7 +99,6 @@ impl Config {
             ("not-attached-here", true),
             ("single-pod-only", single_pod),
             ("still-mounted", true),
-            ("not-released", true),
             // States.
             ("two pods share a volume on one node", !single_pod),
             (
@@ -107,7 +106,6 @@ impl Config {
                 multi_attach && self.can_reach_both_nodes(),
             ),
             ("a Released volume is still attached", true),
-            ("an Available volume is still attached", retain),
             ("a pod's termination is unconfirmed", allow_force),
             (
                 "two pods may be writing",
@@ -117,7 +115,6 @@ impl Config {
             ("a PVC is deleted after its last unmount", true),
             ("a PVC is deleted after a force detach", allow_force),
             ("a PVC reuses the name of a Released volume's PVC", true),
-            ("a retained volume is bound again", retain),
             ("a volume is deleted after its last detach", !retain),
             ("a node confirms termination late", allow_force),
             ("a command is a no-op", true),
@@ -178,11 +175,8 @@ pub(crate) fn all_commands(config: Config, world: &World) -> Vec<Command> {
         commands.extend(targets().map(|node| Command::ForceDetach { claim, node }));
     }
 
-    for (id, volume) in existing_volumes(world) {
-        commands.push(Command::ClearClaimRef { volume: id });
-        if let VolumePhase::Released { from: claim } | VolumePhase::Available { from: claim } =
-            volume.phase
-        {
+    for (_, volume) in existing_volumes(world) {
+        if let VolumePhase::Released { from: claim } = volume.phase {
             commands.extend(targets().map(|node| Command::Detach { claim, node }));
             commands.extend(targets().map(|node| Command::ForceDetach { claim, node }));
         }
@@ -218,12 +212,11 @@ pub(crate) fn key(world: &World) -> u64 {
     push_digit(volumes.len() as u64, 1 + MAX_VOLUMES as u64);
     for (_, volume) in &volumes {
         let phase = match volume.phase {
-            VolumePhase::Available { .. } => 0,
-            VolumePhase::Bound { .. } => 1,
-            VolumePhase::Released { .. } => 2,
+            VolumePhase::Bound { .. } => 0,
+            VolumePhase::Released { .. } => 1,
             VolumePhase::Deleted => unreachable!("deleted volumes are filtered out"),
         };
-        push_digit(phase, 3);
+        push_digit(phase, 2);
 
         let zone = match volume.zone.as_ref().map(Zone::as_str) {
             None => 0,
