@@ -21,15 +21,15 @@ const LESSONS: &[&str] = &[
     "web/site",
     "web/embed",
 ];
-/// The crates that turn input into a simulated cluster, without the catalog.
-const INPUT: &[&str] = &[
+/// The playground's cluster and its programs.
+const PLAYGROUND: &[&str] = &[
     "crates/manifests",
-    "crates/parser",
-    "crates/convert",
     "crates/shell",
     "crates/databases",
     "crates/playground",
 ];
+/// The crates that turn the input of the diagnosis into a simulated cluster, without the catalog.
+const INPUT: &[&str] = &["crates/manifests", "diagnosis/parser", "diagnosis/convert"];
 const CLI: &[&str] = &[
     "diagnosis/catalog",
     "diagnosis/check",
@@ -102,7 +102,7 @@ fn the_model_depends_on_neither_product() {
 }
 
 #[test]
-fn the_lessons_are_built_and_tested_without_the_parser_or_the_diagnosis() {
+fn the_lessons_are_built_and_tested_without_the_playground_or_the_diagnosis() {
     assert_only_compiles(LESSONS, false, &[MODEL, LESSONS]);
     assert_only_compiles(LESSONS, true, &[MODEL, LESSONS, &["tests"]]);
 }
@@ -122,13 +122,19 @@ fn only_why_needs_the_catalog_to_simulate_input() {
 #[test]
 fn each_page_uses_only_its_crates_and_each_member_has_a_place() {
     let page = ["diagnosis/page"];
-    assert_only_compiles(&page, false, &[MODEL, LESSONS, INPUT, CLI]);
+    assert_only_compiles(&page, false, &[MODEL, LESSONS, PLAYGROUND, INPUT, CLI]);
+    assert_only_compiles(PLAYGROUND, true, &[MODEL, PLAYGROUND]);
     let playground = ["web/engine", "web/playground"];
-    assert_only_compiles(&playground, true, &[MODEL, LESSONS, INPUT, &playground]);
+    assert_only_compiles(
+        &playground,
+        true,
+        &[MODEL, LESSONS, PLAYGROUND, &playground],
+    );
     assert_only_compiles(&["web/playground"], false, &[MODEL, LESSONS]);
     let products = [
         MODEL,
         LESSONS,
+        PLAYGROUND,
         INPUT,
         CLI,
         &page,

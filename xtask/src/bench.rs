@@ -55,25 +55,25 @@ const BENCHMARKS: [Benchmark; 11] = [
             Requirement::install_all(PLAYWRIGHT)?;
             build_embed(Profile::Web)?;
             build_site(Profile::Web)?;
-            run("node tests/bench.mjs")
+            run("node tests/benches/embed.mjs")
         },
     },
     Benchmark {
         name: "playback",
         description: "The frame rate of the figures with a clock in Chrome",
-        run: || site_bench("tests/bench-playback.mjs"),
+        run: || site_bench("tests/benches/playback.mjs"),
     },
     Benchmark {
         name: "paste",
         description: "The diagnosis page in Chrome",
-        run: || site_bench("diagnosis/tests/bench.mjs"),
+        run: || site_bench("diagnosis/tests/benches/paste.mjs"),
     },
     Benchmark {
         name: "playground",
         description: "Commands on 50 pods, and hostile links, in Chrome",
         run: || {
             build_embed(Profile::Web)?;
-            site_bench("tests/bench-playground.mjs")
+            site_bench("tests/benches/playground.mjs")
         },
     },
 ];

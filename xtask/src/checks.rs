@@ -121,8 +121,9 @@ pub(crate) const LINT: Suite = Suite {
 macro_rules! test_diagnosis {
     ($args:literal) => {
         concat!(
-            "cargo test -p tsunagu -p tsunagu-catalog -p tsunagu-check -p tsunagu-diagnosis-tests \
-             -p tsunagu-effects -p tsunagu-lab -p tsunagu-live -p tsunagu-what-if -p tsunagu-why* ",
+            "cargo test -p tsunagu -p tsunagu-catalog -p tsunagu-check -p tsunagu-convert \
+             -p tsunagu-diagnosis-tests -p tsunagu-effects -p tsunagu-lab -p tsunagu-live \
+             -p tsunagu-parser -p tsunagu-what-if -p tsunagu-why* ",
             $args
         )
     };

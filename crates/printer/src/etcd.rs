@@ -65,7 +65,7 @@ mod tests {
     fn a_table_is_laid_out_as_in_the_recordings() {
         for name in ["learner-member-list", "no-leader-endpoint-status"] {
             let root = env!("CARGO_MANIFEST_DIR");
-            let path = format!("{root}/../../tests/vectors/etcdctl/3.5.1/{name}-table.out");
+            let path = format!("{root}/tests/fixtures/{name}-table.out");
             let recorded = std::fs::read_to_string(path).expect(name);
             let lines = recorded
                 .lines()

@@ -47,8 +47,8 @@ pub(super) fn run(binaries: &Binaries, options: &Options, seeds: &BTreeSet<u32>)
     lab.apply(STORAGE_CLASSES)?;
     let mut terminal = Terminal::new(Lang::En);
     terminal.run("kubectl cordon node-a node-b node-c");
-    let manifests =
-        tsunagu_parser::json::parse(include_str!("mutation/manifests.yaml")).map_err(Error::msg)?;
+    let manifests = tsunagu_manifests::json::parse(include_str!("mutation/manifests.yaml"))
+        .map_err(Error::msg)?;
     let (mut report, mut totals) = (Report::default(), BTreeMap::new());
     for &seed in seeds {
         let mut comparison = Comparison {

@@ -1,5 +1,5 @@
 <script setup>
-// A minimal Vue version of the lesson's two node cards. tests/bench.mjs uses it as the baseline for
+// A minimal Vue version of the lesson's two node cards. tests/benches/embed.mjs uses it as the baseline for
 // start-up and clicks.
 import { computed, onMounted, reactive } from 'vue'
 

@@ -1,10 +1,10 @@
 // Times commands on 50 pods with a PVC each, and an hour with ten pods that keep writing, from Enter
 // until the page has been laid out again. Then finds the longest task on the page's thread for each
 // hostile input.
-import { pages } from './browser/hostile.mjs';
-import { click, laptop, settled } from './browser/playground.mjs';
-import { serve } from './browser/server.mjs';
-import { launch, mounts, ready } from './browser/setup.mjs';
+import { pages } from '../browser/hostile.mjs';
+import { click, laptop, settled } from '../browser/playground.mjs';
+import { serve } from '../browser/server.mjs';
+import { launch, mounts, ready } from '../browser/setup.mjs';
 
 const BUDGET_MS = 50;
 const RUNS = 15;

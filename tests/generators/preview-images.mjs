@@ -2,8 +2,8 @@
 // and for each start of the playground, from its picture.
 // Install ffmpeg and run `cargo xtask build --dev` first. The images go to web/site/previews/.
 import { readdirSync } from 'node:fs';
-import { launch, mounts, ready, repoPath } from './browser/setup.mjs';
-import { serve } from './browser/server.mjs';
+import { launch, mounts, ready, repoPath } from '../browser/setup.mjs';
+import { serve } from '../browser/server.mjs';
 import { saveWithPalette } from './ffmpeg.mjs';
 
 const style = `

@@ -27,4 +27,4 @@ pub use parse::{Resource, read, read_from};
 pub use redact::redact;
 pub use syntax::lines::Lines;
 pub use syntax::time::parse_age;
-pub use tsunagu_manifests::{json, selector};
+pub use tsunagu_manifests::selector;

@@ -2,7 +2,7 @@
 //!
 //! A pattern is literal text in which `{name}` captures a value and `{_}` skips text.
 //!
-//! The first matching row wins. `docs/messages.md` is generated from these tables, and explains the
+//! The first matching row wins. `diagnosis/docs/messages.md` is generated from these tables, and explains the
 //! last two columns and how to add a row.
 
 use super::kind::{Fault, FilterReason, MessageKind};

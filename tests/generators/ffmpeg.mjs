@@ -1,6 +1,6 @@
 // Converts screenshots with ffmpeg, which must be installed.
 import { execFileSync } from 'node:child_process';
-import { repoPath } from './browser/setup.mjs';
+import { repoPath } from '../browser/setup.mjs';
 
 /** Saves PNG frames as one PNG or GIF with a palette, at a path in the repository. */
 export function saveWithPalette(path, frames, { colors = 256, framesPerSecond = 1 }) {

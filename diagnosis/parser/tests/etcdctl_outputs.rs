@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use tsunagu_parser::etcdctl::output::{self, MemberRow, Output, ParseError, StatusRow};
 
-const BUILT_IN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/etcdctl");
+const BUILT_IN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/fixtures/etcdctl");
 const FORMATS: [&str; 6] = ["default", "fields", "json-hex", "json", "simple", "table"];
 
 /// What one run of `etcdctl` printed.

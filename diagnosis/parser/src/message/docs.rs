@@ -1,11 +1,11 @@
-//! Generates the tables in `docs/messages.md`. The text above them is written by hand.
+//! Generates the tables in `diagnosis/docs/messages.md`. The text above them is written by hand.
 
 use super::patterns::{EVENT_REASONS, FAULTS, MESSAGES, Pattern, REASONS};
 use expect_test::expect_file;
 use std::fmt::Debug;
 use std::fs;
 
-const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/messages.md");
+const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/messages.md");
 const MARKER: &str = "<!-- The rest is generated from patterns.rs. -->\n";
 const ENUMS: &str = include_str!("kind.rs");
 
@@ -57,7 +57,7 @@ fn table<T: Debug>(title: &str, enum_name: &str, patterns: &[Pattern<T>]) -> Str
 
 #[test]
 fn documentation_is_up_to_date() {
-    let current = fs::read_to_string(FILE).expect("docs/messages.md");
+    let current = fs::read_to_string(FILE).expect("diagnosis/docs/messages.md");
     let (handwritten, _) = current
         .split_once(MARKER)
         .expect("the marker should precede the tables");

@@ -1,8 +1,8 @@
 // Measures how quickly the page diagnoses pasted input, and how long it blocks rendering. The exit
 // code is 1 if a budget is missed.
-import { launch, mounts } from '../../tests/browser/setup.mjs';
-import { cases, knownError, longInput, readDiagnosis } from './browser/diagnosis.mjs';
-import { serve } from '../../tests/browser/server.mjs';
+import { launch, mounts } from '../../../tests/browser/setup.mjs';
+import { cases, knownError, longInput, readDiagnosis } from '../browser/diagnosis.mjs';
+import { serve } from '../../../tests/browser/server.mjs';
 
 const site = await serve(mounts, { isolated: true });
 const browser = await launch();

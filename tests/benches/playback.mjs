@@ -1,7 +1,7 @@
 // Counts the frames while each figure with a clock plays, and the work of its page afterward.
-import { clocks, openFigure, press } from './browser/figures.mjs';
-import { serve } from './browser/server.mjs';
-import { launch, mounts } from './browser/setup.mjs';
+import { clocks, openFigure, press } from '../browser/figures.mjs';
+import { serve } from '../browser/server.mjs';
+import { launch, mounts } from '../browser/setup.mjs';
 
 const FRAMES_PER_SECOND = 60;
 const IDLE_MS = 2000;

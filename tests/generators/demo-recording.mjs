@@ -1,9 +1,9 @@
 // Generates docs/demo.gif and docs/playground.gif, the recordings in the README.
 //
 // Install ffmpeg and run `cargo xtask build` and `cargo xtask embed`.
-// Then run `node tests/demo-recording.mjs`.
-import { serve } from './browser/server.mjs';
-import { host, launch, mounts, ready } from './browser/setup.mjs';
+// Then run `node tests/generators/demo-recording.mjs`.
+import { serve } from '../browser/server.mjs';
+import { host, launch, mounts, ready } from '../browser/setup.mjs';
 import { saveWithPalette } from './ffmpeg.mjs';
 
 const FRAMES_PER_SECOND = 20;

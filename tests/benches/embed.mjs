@@ -1,9 +1,9 @@
 // Measures the start-up and the clicks of the chapter's demo in a VitePress page, and those of a
 // minimal Vue version (tests/hosts/vitepress/docs/components/Twin.vue) in its place. The exit code
 // is 1 if a budget is missed.
-import { build } from './hosts/build.mjs';
-import { demo, host, launch, mounts } from './browser/setup.mjs';
-import { serve } from './browser/server.mjs';
+import { build } from '../hosts/build.mjs';
+import { demo, host, launch, mounts } from '../browser/setup.mjs';
+import { serve } from '../browser/server.mjs';
 
 const CLICKS = 500;
 const WARMUP_CLICKS = 50;
