@@ -1,4 +1,4 @@
-//! Exercises, which are data files, and the check of their goals. See `docs/playground.md`.
+//! Exercises, which are data files, and the check of their goals. See `docs/challenges.md`.
 
 pub(crate) mod data;
 
@@ -52,7 +52,7 @@ pub const CHALLENGES: [(&str, &str); 20] = challenges![
     "lost-site",
 ];
 
-/// The source of the complete example in the guide, from which an author starts.
+/// The source of the complete example in `docs/`, from which an author starts.
 pub const TEMPLATE: &str = include_str!("../../../docs/challenge.yaml");
 
 /// A starting state, and what to achieve from it.
@@ -65,7 +65,7 @@ pub struct Challenge {
     pub description: Prose,
     /// For a built-in challenge, the slug of the site's lesson that explains it.
     pub lesson: Option<String>,
-    /// For a built-in challenge, the title of the chapter of the course that starts with it.
+    /// For a built-in challenge, the title of the unit of the course that starts with it.
     pub chapter: Option<Prose>,
     /// For a built-in challenge, how hard it is.
     pub difficulty: Option<Difficulty>,
