@@ -4,7 +4,7 @@ title:
 description:
   en: node-a needs maintenance, but `kubectl drain node-a` hangs. A short outage has been approved. Move the database to another node with its data.
   ja: node-a を保守したいが、`kubectl drain node-a` が終わらない。短時間の停止は許可されている。データベースをデータごと別のノードへ移そう。
-chapter:
+unit:
   en: When a node goes away
   ja: ノードがなくなるとき
 difficulty: medium

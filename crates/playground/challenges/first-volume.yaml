@@ -4,7 +4,7 @@ title:
 description:
   en: A cluster is a group of machines, called nodes. A pod is a running app on one of them, and `kubectl` controls it all. Click each command, and press Run.
   ja: クラスターは、ノードと呼ぶマシンの集まりだ。Pod はその上で動くアプリで、どれも `kubectl` で操作する。コマンドをクリックして「実行」を押そう。
-chapter:
+unit:
   en: Where files live
   ja: ファイルの置き場所
 difficulty: easy

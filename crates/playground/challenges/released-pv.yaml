@@ -4,7 +4,7 @@ title:
 description:
   en: The shop was reinstalled, and started with an empty volume. Give it its old data back.
   ja: ショップを再インストールしたら、空のボリュームで起動した。元のデータを使えるようにしよう。
-chapter:
+unit:
   en: Rescue and move data
   ja: データの救出と移動
 difficulty: medium

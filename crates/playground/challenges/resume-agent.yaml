@@ -4,7 +4,7 @@ title:
 description:
   en: The SandboxClaim `session-1` holds a pod, whose agent works on `notes.txt`, on a volume that `bind.sh` mounted into the running pod. End that session, and resume the work in a claim `session-2`. `on-node.sh` runs a command in a claim's emptyDir on the node, as in `sh on-node.sh session-1 'ls -A . data'`
   ja: SandboxClaim `session-1` が確保した Pod で、エージェントが `notes.txt` を編集している。そのボリュームは、`bind.sh` が実行中の Pod にマウントしたものだ。このセッションを終了し、クレーム `session-2` で作業を再開しよう。`on-node.sh` は、ノード上のクレームの emptyDir でコマンドを実行する。例は `sh on-node.sh session-1 'ls -A . data'`
-chapter:
+unit:
   en: Sandboxes and sites
   ja: サンドボックスと拠点
 difficulty: hard

@@ -4,7 +4,7 @@ title:
 description:
   en: The update to `shop:2` has hung for ten minutes. Finish it, and keep the data.
   ja: '`shop:2` への更新が 10 分間止まっている。データを残したまま完了させよう。'
-chapter:
+unit:
   en: Everyday faults
   ja: よくある障害
 difficulty: medium

@@ -66,7 +66,7 @@ pub struct Challenge {
     /// For a built-in challenge, the slug of the site's lesson that explains it.
     pub lesson: Option<String>,
     /// For a built-in challenge, the title of the unit of the course that starts with it.
-    pub chapter: Option<Prose>,
+    pub unit: Option<Prose>,
     /// For a built-in challenge, how hard it is.
     pub difficulty: Option<Difficulty>,
     /// The cluster and the files to start with, instead of the default cluster.

@@ -46,8 +46,8 @@ pub struct Listing {
     pub description: String,
     /// Its number in the course, from 1, if it has a goal.
     pub number: Option<usize>,
-    /// The title of the chapter that starts with it.
-    pub chapter: Option<String>,
+    /// The title of the unit that starts with it.
+    pub unit: Option<String>,
     /// How hard it is.
     pub difficulty: Option<Difficulty>,
     /// The slug of the lesson that explains it.

@@ -54,7 +54,7 @@ pub fn course(lang: Lang) -> Rc<[Listing]> {
             title: challenge.title.get(lang).into(),
             description: challenge.description.get(lang).replace('`', ""),
             number: (number <= CHALLENGES.len()).then_some(number),
-            chapter: challenge.chapter.as_ref().map(|it| it.get(lang).into()),
+            unit: challenge.unit.as_ref().map(|it| it.get(lang).into()),
             difficulty: challenge.difficulty,
             lesson: challenge.lesson.clone(),
         })

@@ -1,4 +1,4 @@
-//! The built-in challenges in their chapters, and the reader's own.
+//! The built-in challenges in their units, and the reader's own.
 
 use crate::backup::{Backup, Upload};
 use crate::state::{Action, Panel};
@@ -45,10 +45,10 @@ pub(crate) fn Course(props: &PaneProps) -> Html {
     let onload = dispatch.reform(|it| Action::Ask(Request::Pack(it)));
     html! {
         <div class="course">
-            for chapter in course.chunk_by(|_, next| next.chapter.is_none()) {
+            for unit in course.chunk_by(|_, next| next.unit.is_none()) {
                 <div>
-                    <h3>{ chapter[0].chapter.as_deref() }</h3>
-                    <ol>{ for chapter.iter().map(item) }</ol>
+                    <h3>{ unit[0].unit.as_deref() }</h3>
+                    <ol>{ for unit.iter().map(item) }</ol>
                 </div>
             }
             <div>
