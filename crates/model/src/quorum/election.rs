@@ -49,7 +49,7 @@ pub enum InvalidTimers {
 /// How well elections work over a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LinkMargin {
-    /// The election timeout is at least ten round trips, as etcd's tuning guide asks.
+    /// The election timeout is at least ten round trips, as etcd's tuning page asks.
     Ample,
     /// Elections succeed on a steady link, but jitter, loss or a slow disk can depose the leader.
     Thin,
@@ -60,7 +60,7 @@ pub enum LinkMargin {
 impl Timers {
     /// Returns how well a member can win an election whose deciding vote takes `round_trip`.
     ///
-    /// Sources: etcd's tuning guide, and runs of etcd's Raft library with the default timers, which
+    /// Sources: etcd's tuning page, and runs of etcd's Raft library with the default timers, which
     /// kept one leader at 800 ms and committed nothing at 1000 ms.
     #[must_use]
     pub fn margin(self, round_trip: Millis) -> LinkMargin {

@@ -223,8 +223,8 @@ fn full_disk_is_an_error() {
 
 #[test]
 fn documented_example_matches_the_output() {
-    let guide = fs::read_to_string(workspace_path("docs/story-format.md")).unwrap();
-    let (_, example) = guide.split_once("\n$ cargo xtask story ").unwrap();
+    let document = fs::read_to_string(workspace_path("docs/story-format.md")).unwrap();
+    let (_, example) = document.split_once("\n$ cargo xtask story ").unwrap();
     let (args, rest) = example.split_once('\n').unwrap();
     let (expected, _) = rest.split_once("```").unwrap();
     assert_eq!(run(&args.split(' ').collect::<Vec<_>>()).stdout, expected);

@@ -105,7 +105,7 @@ async fn the_hints_teach_the_chapter_in_its_order() {
             figure.assert_verdict_contains(text.rsplit("] ").next().unwrap_or(text));
             continue;
         }
-        assert!(figure.text(".guide").ends_with(text), "{line}");
+        assert!(figure.text(".hint-or-takeaway").ends_with(text), "{line}");
         if !figure.has_takeaway() {
             figure.click_suggestion().await;
             outcomes.push(figure.outcome());

@@ -8,7 +8,7 @@ use super::state::{Action, Context, Playback, State, Tool};
 use super::{FigureEvent, FigureProps, progress, use_change};
 use std::rc::Rc;
 use tsunagu_i18n::{Lang, Tone};
-use tsunagu_ui::components::{Guide, Toolbar, Tools, Verdict};
+use tsunagu_ui::components::{HintOrTakeaway, Toolbar, Tools, Verdict};
 use tsunagu_ui::{Label, unbroken};
 use yew::prelude::*;
 
@@ -152,7 +152,7 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
             <div class="feedback">
                 { view.verdict }
                 { view.evidence.as_deref().map(transcript) }
-                <Guide {lang} {hint} takeaway={demo.is_complete().then_some(view.takeaway)} />
+                <HintOrTakeaway {lang} {hint} takeaway={demo.is_complete().then_some(view.takeaway)} />
             </div>
             { view.footer }
             <Motion run={demo.run} {cues} {elapsed} is_paused={is_paused && demo.has_played} />

@@ -4,9 +4,9 @@ use crate::{Label, unbroken};
 use tsunagu_i18n::Lang;
 use yew::prelude::*;
 
-/// Properties for [`Guide`].
+/// Properties for [`HintOrTakeaway`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct GuideProps {
+pub struct HintOrTakeawayProps {
     /// The display language.
     pub lang: Lang,
     /// A question with the instruction to use the highlighted control, if there is one to suggest.
@@ -17,12 +17,12 @@ pub struct GuideProps {
 
 /// Shows the hint, or else the takeaway, or nothing.
 #[component]
-pub fn Guide(props: &GuideProps) -> Html {
+pub fn HintOrTakeaway(props: &HintOrTakeawayProps) -> Html {
     html! {
         if let Some(hint) = &props.hint {
-            <p class="guide" data-role="hint">{ unbroken(hint) }</p>
+            <p class="hint-or-takeaway" data-role="hint">{ unbroken(hint) }</p>
         } else if let Some(takeaway) = &props.takeaway {
-            <p class="guide" data-role="takeaway">
+            <p class="hint-or-takeaway" data-role="takeaway">
                 <strong>{ Label::Takeaway.text(props.lang) }</strong>{ unbroken(takeaway) }
             </p>
         }
