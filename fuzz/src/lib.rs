@@ -20,9 +20,9 @@ pub fn permalink(bytes: &[u8]) {
     let Ok(text) = std::str::from_utf8(bytes) else {
         return;
     };
-    if let Ok((lesson, body)) = permalink::decode(text) {
+    if let Ok((figure, body)) = permalink::decode(text) {
         assert_eq!(
-            permalink::encode(lesson, body),
+            permalink::encode(figure, body),
             text,
             "a link has only one encoding"
         );
@@ -38,7 +38,7 @@ pub fn permalink(bytes: &[u8]) {
     check_quorum(text);
 }
 
-/// Treats `body` as the settings and actions of the `volumes` lesson. If it parses, it must replay
+/// Treats `body` as the settings and actions of the `volumes` figure. If it parses, it must replay
 /// without violating an invariant and round-trip through its link.
 fn check_demo(body: &str) {
     let Ok(session) = Session::parse_permalink(Scene::Full, body) else {
@@ -52,7 +52,7 @@ fn check_demo(body: &str) {
     assert_eq!(world.violated_invariant(), None, "{link}");
 }
 
-/// Treats `body` as the state of the `quorum` lesson. If it parses, it must replay without
+/// Treats `body` as the state of the `quorum` figure. If it parses, it must replay without
 /// violating an invariant.
 fn check_quorum(body: &str) {
     let Ok((plan, commands)) = Plan::parse_permalink(body) else {

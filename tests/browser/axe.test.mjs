@@ -1,9 +1,19 @@
-// Accessibility of the page and the element: axe-core's rules in every color scheme and lesson
+// Accessibility of the page and the element: axe-core's rules in every color scheme and figure
 // state, and the roles that screen readers rely on.
 import assert from 'node:assert/strict';
 import { assertAccessible } from './accessibility.mjs';
 import { lessons } from './figures.mjs';
-import { choose, demo, distribute, host, lesson, ready, sample, site, test } from './harness.mjs';
+import {
+  choose,
+  demo,
+  distribute,
+  host,
+  ready,
+  sample,
+  site,
+  test,
+  volumesFigure,
+} from './harness.mjs';
 import { runActions } from './actions.mjs';
 
 const colorModes = {
@@ -40,7 +50,7 @@ for (const [{ colorMode, target }, checked] of distribute(
     { url: targets[target], reducedMotion: 'reduce', ...colorModes[colorMode] },
     async ({ page }) => {
       for (const [state, actions] of Object.entries(states)) {
-        await runActions(lesson(page), actions);
+        await runActions(volumesFigure(page), actions);
         if (checked.includes(state)) await assertAccessible(page, state);
       }
     },
@@ -101,7 +111,7 @@ test(
   'the verdict has its ARIA role from the start, and no button is disabled',
   { url: targets.page },
   async ({ page }) => {
-    const figure = lesson(page);
+    const figure = volumesFigure(page);
     assert.equal(await figure.find('[data-role="verdict"]').getAttribute('role'), 'status');
     assert.equal(await figure.find('button[disabled]').count(), 0);
     assert.equal(await figure.find('button:not([type="button"])').count(), 0);

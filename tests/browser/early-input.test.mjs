@@ -7,13 +7,13 @@ import { lessons } from './figures.mjs';
 import {
   delayRequests,
   host,
-  lesson,
   openSlowly,
   ready,
   repoPath,
   sample,
   site,
   test,
+  volumesFigure,
 } from './harness.mjs';
 
 const WASM = /\.wasm/;
@@ -79,7 +79,7 @@ for (const [name, url] of Object.entries(volumes)) {
     {},
     async ({ page }) => {
       const release = await openSlowly(page, url, WASM);
-      const demo = lesson(page);
+      const demo = volumesFigure(page);
       await demo.choose('mode', 'ReadWriteMany');
       await demo.clickOnNode('node-b', 'attach');
       await demo.clickOnNode('node-b', 'mount');
@@ -108,7 +108,7 @@ for (const [name, url] of Object.entries(volumes)) {
         };
       });
       const release = await openSlowly(page, url, WASM);
-      const demo = lesson(page);
+      const demo = volumesFigure(page);
       const attach = demo.find('[data-node="node-b"] [data-action="attach"]');
       await attach.hover();
       await attach.focus();
@@ -121,7 +121,7 @@ for (const [name, url] of Object.entries(volumes)) {
   }
 
   test(`${name}: a figure that will open a permalink is not ready`, { url }, async ({ page }) => {
-    const demo = lesson(page);
+    const demo = volumesFigure(page);
     await demo.clickOnNode('node-b', 'attach');
     const link = `${url}?again#${await permalink(demo.root)}`;
     const release = await openSlowly(page, link, WASM);
@@ -140,10 +140,10 @@ for (const [name, url, pattern] of [
 ]) {
   test(name, {}, async ({ page }) => {
     const release = await openSlowly(page, url, pattern);
-    await waitForDimmed(page.locator('.lesson'), true);
+    await waitForDimmed(page.locator('.figure-root'), true);
     release();
     await ready(page);
-    await waitForDimmed(page.locator('.lesson'), false);
+    await waitForDimmed(page.locator('.figure-root'), false);
   });
 }
 
@@ -189,7 +189,7 @@ test(
 test('the focus stays in the figure that was used last', {}, async ({ page }) => {
   const release = await openSlowly(page, volumes.site, WASM);
   for (const action of ['attach', 'mount', 'mount'])
-    await lesson(page).clickOnNode('node-b', action);
+    await volumesFigure(page).clickOnNode('node-b', action);
   await page.locator('#sharing .terminal > summary').click();
   await page.locator('#sharing .transcript').click();
   release();

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { bundleOf } from '../../dist/embed/prerendered.js';
 import { maxHeights } from './figures.mjs';
-import { demo, host, lesson, ready, test } from './harness.mjs';
+import { demo, host, ready, test, volumesFigure } from './harness.mjs';
 
 const oneElement = { url: '/one.html' };
 const twoElements = { url: '/two.html' };
@@ -26,7 +26,7 @@ test(
       }),
   },
   async ({ page }) => {
-    const demo = lesson(page);
+    const demo = volumesFigure(page);
     const expected = [['ready', 'tsunagu-demo', { lesson: 'volumes' }]];
     for (const [node, step, outcome] of [
       ['node-a', 1, 'ok'],
@@ -41,7 +41,7 @@ test(
 );
 
 test(
-  'changing lang, theme or controls, even in a step handler, keeps the lesson state',
+  'changing lang, theme or controls, even in a step handler, keeps the figure state',
   oneElement,
   async ({ page }) => {
     await page.evaluate(() =>
@@ -50,7 +50,7 @@ test(
         target.setAttribute('theme', 'dark');
       }),
     );
-    const demo = lesson(page);
+    const demo = volumesFigure(page);
     await demo.clickOnNode('node-a', 'attach');
     await demo.clickOnNode('node-a', 'mount');
     await setAttribute(page, 'controls', 'chapter');
@@ -91,7 +91,7 @@ test(
   'a permalink in the URL opens without a reload, and stays open',
   oneElement,
   async ({ page }) => {
-    const volumes = lesson(page);
+    const volumes = volumesFigure(page);
     for (const node of ['node-a', 'node-b']) await volumes.clickOnNode(node, 'attach');
     const link = await volumes.find('[data-permalink]').getAttribute('data-permalink');
     await volumes.clickAction('reset');
@@ -118,7 +118,7 @@ test(
     viewport: { width: 688, height: 9000 },
   },
   async ({ page }) => {
-    const english = (await lesson(page).find('[data-role="verdict"]').allInnerTexts()).map(
+    const english = (await volumesFigure(page).find('[data-role="verdict"]').allInnerTexts()).map(
       text => !/[ぁ-ん]/.test(text),
     );
     assert.deepEqual(english, [true, true, true, false, false, false]);
@@ -129,7 +129,7 @@ test(
   'two elements are independent; moving one keeps its state and removing one resets it',
   twoElements,
   async ({ page }) => {
-    const [a, b] = [lesson(page, '#a'), lesson(page, '#b')];
+    const [a, b] = [volumesFigure(page, '#a'), volumesFigure(page, '#b')];
     const other = await b.snapshot();
     await a.clickOnNode('node-a', 'attach');
     await page.evaluate(() => document.body.append(document.querySelector('#a')));
@@ -193,7 +193,7 @@ test(
         ]),
       );
     const before = await hostState();
-    const demo = lesson(page);
+    const demo = volumesFigure(page);
     for (const node of ['node-a', 'node-b'])
       for (const action of ['attach', 'mount']) await demo.clickOnNode(node, action);
     for (const action of ['undo', 'detach', 'force-detach', 'reset'])
@@ -215,7 +215,7 @@ test(
       window.keys = [];
       document.addEventListener('keydown', ({ key }) => window.keys.push(key));
     });
-    await lesson(page).find('[data-node="node-a"] [data-action="attach"]').focus();
+    await volumesFigure(page).find('[data-node="node-a"] [data-action="attach"]').focus();
     for (const key of ['ArrowRight', 's', '/', '?', 'Control+k', 'Escape', 'Tab'])
       await page.keyboard.press(key);
     assert.deepEqual(await page.evaluate(() => window.keys), ['Control', 'k', 'Escape', 'Tab']);
@@ -232,7 +232,7 @@ for (const [kind, state, message] of [
     { url: host(`state-${kind}.html`, demo(`lang="en" state="${state}"`)) },
     async ({ page }) => {
       assert.match(await page.locator('tsunagu-demo .notice').innerText(), message);
-      assert.equal(await lesson(page).root.getAttribute('data-provisioned'), 'true');
+      assert.equal(await volumesFigure(page).root.getAttribute('data-provisioned'), 'true');
     },
   );
 }
@@ -247,7 +247,7 @@ test(
         throw new Error('broken by the host');
       };
     });
-    await lesson(page).clickOnNode('node-a', 'mount');
+    await volumesFigure(page).clickOnNode('node-a', 'mount');
     assert.match(await page.locator('tsunagu-demo [role="alert"]').innerText(), /止まった/);
   },
 );
@@ -301,7 +301,7 @@ test(
   { url: host('font.html', `<div style="font: italic 700 30px Georgia, serif">${demo()}</div>`) },
   async ({ page }) => {
     const fontOf = selector =>
-      lesson(page)
+      volumesFigure(page)
         .find(selector)
         .evaluate(element => getComputedStyle(element).font);
     assert.equal(await fontOf('.verdict p'), '14px / 20px Georgia, serif');

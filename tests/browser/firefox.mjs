@@ -33,7 +33,7 @@ export const test = (name, url, body) =>
         document.querySelector('#tsunagu > .page, .figure[data-ready]') ??
         document
           .querySelector('tsunagu-demo')
-          ?.shadowRoot?.querySelector('div:not([class]) > .lesson-container');
+          ?.shadowRoot?.querySelector('div:not([class]) > .figure-container');
       while (!rendered()) await new Promise(resolve => setTimeout(resolve, 20));
     });
     await body(page);

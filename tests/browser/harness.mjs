@@ -135,7 +135,7 @@ export const choose = (scope, control, value) =>
  * Returns a page object for a figure of the `volumes` lesson in `scope`, a selector ('' for the
  * whole page).
  */
-export function lesson(page, scope = '', slug = 'volumes') {
+export function volumesFigure(page, scope = '', slug = 'volumes') {
   const root = page.locator(`${scope} [data-lesson="${slug}"]`);
   const find = selector => root.locator(selector);
   const state = () =>

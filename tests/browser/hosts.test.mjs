@@ -12,13 +12,13 @@ import {
   distribute,
   isFullRun,
   repoPath,
-  lesson,
   mounts,
   ready,
   site,
   takeLayoutShifts,
   test,
   recordLayoutShifts,
+  volumesFigure,
 } from './harness.mjs';
 import * as playground from './playground.mjs';
 
@@ -26,10 +26,10 @@ const strictCsp =
   "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; connect-src 'self'; img-src 'self'";
 const embed = repoPath('dist/embed');
 const read = path => readFileSync(repoPath(path), 'utf8');
-const plainHtml = lesson =>
+const plainHtml = figure =>
   read('tests/hosts/plain/index.html').replace(
     '<!-- snippet -->',
-    read(`dist/embed/snippets/${lesson}.ja.html`),
+    read(`dist/embed/snippets/${figure}.ja.html`),
   );
 
 mounts.unshift(
@@ -82,7 +82,7 @@ if (isFullRun) {
 for (const [width, entries] of distribute(Object.entries(hosts), [1280, 360]))
   for (const [name, url] of entries) {
     test(
-      `${name}, ${width} px: the lesson becomes interactive without a layout shift`,
+      `${name}, ${width} px: the figure becomes interactive without a layout shift`,
       { viewport: { width, height: 900 }, setup: recordLayoutShifts },
       async ({ page }) => {
         // A busy browser paints the host before it is complete, so start counting after that.
@@ -99,7 +99,7 @@ for (const [width, entries] of distribute(Object.entries(hosts), [1280, 360]))
           [],
         );
 
-        const demo = lesson(page, 'tsunagu-demo');
+        const demo = volumesFigure(page, 'tsunagu-demo');
         await demo.clickOnNode('node-a', 'attach');
         await demo.clickOnNode('node-b', 'attach');
         assert.equal(await demo.outcome(), 'attached-elsewhere');
@@ -110,24 +110,24 @@ for (const [width, entries] of distribute(Object.entries(hosts), [1280, 360]))
 
 for (const [name, url] of Object.entries(hosts)) {
   test(`${name}: a link opens at its figure`, { url }, async ({ page, context }) => {
-    await lesson(page).clickOnNode('node-b', 'attach');
+    await volumesFigure(page).clickOnNode('node-b', 'attach');
     const code = await page.locator('[data-permalink]').getAttribute('data-permalink');
     const other = await context.newPage();
     await other.setViewportSize({ width: 375, height: 300 });
     await other.goto(`${page.url()}#${code}`);
     await other.waitForFunction(() => scrollY > 0);
     await ready(other);
-    const { y } = await lesson(other).root.boundingBox();
+    const { y } = await volumesFigure(other).root.boundingBox();
     assert.ok(y >= 0 && y < 60, `${y}`);
-    assert.equal(await lesson(other).attached('node-b'), true);
+    assert.equal(await volumesFigure(other).attached('node-b'), true);
   });
 
   test(
-    `${name}: the prerendered lesson has the same layout with and without JavaScript`,
+    `${name}: the prerendered figure has the same layout with and without JavaScript`,
     { url },
     async ({ page, context }) => {
       const boxes = page =>
-        page.locator('tsunagu-demo .lesson-container').evaluate(container =>
+        page.locator('tsunagu-demo .figure-container').evaluate(container =>
           [container, ...container.querySelectorAll('*')].map(node => {
             const { x, y, width, height } = node.getBoundingClientRect();
             return [node.localName, ...[x, y, width, height].map(Math.round)].join(' ');
@@ -140,7 +140,7 @@ for (const [name, url] of Object.entries(hosts)) {
       try {
         const other = await noScriptContext.newPage();
         await other.goto(page.url());
-        assert.match(await other.locator('tsunagu-demo .lesson-container').innerText(), /node-a/);
+        assert.match(await other.locator('tsunagu-demo .figure-container').innerText(), /node-a/);
         assert.deepEqual(await boxes(other), withScript);
       } finally {
         await noScriptContext.close();
@@ -150,10 +150,10 @@ for (const [name, url] of Object.entries(hosts)) {
 }
 
 test(
-  'VitePress: the lesson follows navigation, the language button and the dark mode switch',
+  'VitePress: the figure follows navigation, the language button and the dark mode switch',
   { url: '/book/parts/volumes', viewport: { width: 1280, height: 900 }, colorScheme: 'light' },
   async ({ page }) => {
-    const demo = lesson(page, 'tsunagu-demo');
+    const demo = volumesFigure(page, 'tsunagu-demo');
     const verdict = demo.find('[data-role="verdict"]');
     await page.locator('#lang').click();
     await page.waitForFunction(() =>
@@ -187,22 +187,22 @@ test('works in the VitePress dev server', { allowedErrors: /\b404\b/ }, async ({
   await server.listen();
   await page.goto(`${server.resolvedUrls.local[0]}parts/volumes`);
   await ready(page);
-  for (const node of ['node-a', 'node-b']) await lesson(page).clickOnNode(node, 'attach');
-  assert.equal(await lesson(page).outcome(), 'attached-elsewhere');
+  for (const node of ['node-a', 'node-b']) await volumesFigure(page).clickOnNode(node, 'attach');
+  assert.equal(await volumesFigure(page).outcome(), 'attached-elsewhere');
   await page.goto(`${server.resolvedUrls.local[0]}parts/exercise`);
   await ready(page);
   assert.match(await playground.type(page, 'kubectl get pvc'), /Bound/);
 });
 
 test(
-  'if the wasm fails to load, the prerendered lesson stays and an alert offers a retry',
+  'if the wasm fails to load, the prerendered figure stays and an alert offers a retry',
   { allowedErrors: /wasm|ERR_FAILED/i },
   async ({ page }) => {
     await page.route(/\.wasm$/, route => route.abort());
     await page.goto(`${site().url}/plain/`);
     const notice = page.locator('tsunagu-demo [role="alert"]');
     await notice.waitFor();
-    assert.match(await page.locator('tsunagu-demo .lesson-container').innerText(), /node-a/);
+    assert.match(await page.locator('tsunagu-demo .figure-container').innerText(), /node-a/);
     await page.unroute(/\.wasm$/);
     await notice.locator('button').click();
     await ready(page);
@@ -214,13 +214,13 @@ for (const [lang, theme] of [
   ['en', 'dark'],
 ]) {
   test(
-    `a sandboxed cross-origin iframe resizes to fit the lesson: ${lang}, ${theme}`,
+    `a sandboxed cross-origin iframe resizes to fit the figure: ${lang}, ${theme}`,
     {},
     async ({ page }) => {
       await page.goto(
         `${site().url}/frame/?from=${site().url.replace('127.0.0.1', 'localhost')}&lang=${lang}&theme=${theme}`,
       );
-      const demo = lesson(page.frameLocator('#tsunagu'));
+      const demo = volumesFigure(page.frameLocator('#tsunagu'));
       await ready(page.frameLocator('#tsunagu'));
       assert.match(await demo.verdict(), lang === 'ja' ? /[ぁ-ん]/ : /^[^ぁ-ん]+$/);
       const textBrightness = await brightness(demo.find('[data-role="verdict"]'));

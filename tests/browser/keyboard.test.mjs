@@ -1,7 +1,7 @@
 // Operates the figures with a real keyboard. Their other behavior is tested in web/embed/src/tests.
 import assert from 'node:assert/strict';
 import { memberStates } from './figures.mjs';
-import { lesson, test } from './harness.mjs';
+import { test, volumesFigure } from './harness.mjs';
 
 const figureNamed = (page, slug) => page.locator(`[data-lesson="${slug}"]`);
 const outcome = figure => figure.getAttribute('data-outcome');
@@ -22,7 +22,7 @@ test(
   'volumes: choosing, attaching, a rejection and undo',
   { url: '/page/ja/volumes/' },
   async ({ page }) => {
-    const demo = lesson(page);
+    const demo = volumesFigure(page);
     const modes = demo.find('[data-control="mode"] input');
     const attachButton = node => demo.find(`[data-node="${node}"] [data-action="attach"]`);
     await demo.find('[data-action="copy-link"]').focus();

@@ -1,10 +1,10 @@
 // Visual checks: overflow, phones, touch target sizes and forced colors.
 import assert from 'node:assert/strict';
 import { layoutProblems, lessons, memberStates, openFigure } from './figures.mjs';
-import { choose, demo, distribute, host, lesson, sample, test } from './harness.mjs';
+import { choose, demo, distribute, host, sample, test, volumesFigure } from './harness.mjs';
 import { runActions } from './actions.mjs';
 
-const midLesson = 'attach node-a, mount node-a, mount node-a, attach node-b';
+const midway = 'attach node-a, mount node-a, mount node-a, attach node-b';
 
 /** Runs in the page. Clicks each figure's suggested controls and returns any layout problems. */
 const problemsWhileFollowingHints = async () => {
@@ -59,7 +59,7 @@ for (const lang of ['ja', 'en']) {
       viewport: { width: 624, height: 900 },
     },
     async ({ page }) => {
-      const { root, find } = lesson(page);
+      const { root, find } = volumesFigure(page);
       const [mode, zones, binding] = await find('[data-control]').evaluateAll(controls =>
         controls.map(control => control.getBoundingClientRect()),
       );
@@ -78,7 +78,7 @@ test(
   'volumes: three pods fit on a node in the column of a 320 px book',
   { url: '/one.html', viewport: { width: 272, height: 900 }, reducedMotion: 'reduce' },
   async ({ page }) => {
-    const demo = lesson(page);
+    const demo = volumesFigure(page);
     await runActions(demo, 'attach node-a, mount node-a, mount node-a, mount node-a');
     assert.equal(await demo.find('[data-pod]:not(.visually-hidden)').count(), 3);
     assert.deepEqual(await demo.root.evaluate(layoutProblems), []);
@@ -96,7 +96,7 @@ test(
   },
   async ({ page }) => {
     const box = selector => page.locator(selector).boundingBox();
-    assert.ok((await box('.playground .lesson-header h2')).height <= 40);
+    assert.ok((await box('.playground .figure-header h2')).height <= 40);
     const { y, height } = await box('.playground');
     assert.ok((await box('[lesson="volumes"]')).y - y - height >= 16);
   },
@@ -106,7 +106,7 @@ test(
   'touch targets are at least 24 px, and the attach and mount buttons at least 40 px',
   { url: '/one.html', viewport: { width: 320, height: 800 } },
   async ({ page }) => {
-    const small = await lesson(page).root.evaluate(root =>
+    const small = await volumesFigure(page).root.evaluate(root =>
       [...root.querySelectorAll('button, label, summary, a, input:not([type="radio"])')]
         .map(element => [
           element.textContent || element.value,
@@ -127,8 +127,8 @@ test(
   'the diagram uses system colors in forced-colors mode',
   { url: '/page/en/volumes/', forcedColors: 'active' },
   async ({ page }) => {
-    await runActions(lesson(page), midLesson);
-    const nonSystemColors = await lesson(page).root.evaluate(root => {
+    await runActions(volumesFigure(page), midway);
+    const nonSystemColors = await volumesFigure(page).root.evaluate(root => {
       const system = [
         'CanvasText',
         'Canvas',

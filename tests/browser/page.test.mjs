@@ -5,19 +5,19 @@ import { assertFitsViewport } from './accessibility.mjs';
 import { lessons } from './figures.mjs';
 import {
   distribute,
-  lesson,
   ready,
   site,
   takeLayoutShifts,
   test,
   testFailedDownload,
   recordLayoutShifts,
+  volumesFigure,
 } from './harness.mjs';
 
 const japanesePage = { url: '/page/ja/volumes/?theme=light' };
 const englishPage = { url: '/page/en/volumes/', reducedMotion: 'reduce' };
 const japanese = /[ぁ-ん]/;
-const sharing = page => lesson(page, '', 'sharing');
+const sharing = page => volumesFigure(page, '', 'sharing');
 const paths = ['', 'rules/', ...Object.keys(lessons).map(slug => `${slug}/`)];
 const attributes = (locator, name) =>
   locator.evaluateAll((elements, name) => elements.map(element => element[name]), name);
@@ -34,7 +34,7 @@ for (const [locale, query, lang] of [
     async ({ page }) => {
       await page.goto(`${site().url}/page/${query}`, { waitUntil: 'commit' });
       await page.locator(`html[lang="${lang}"] #volumes[data-ready]`).waitFor();
-      assert.equal(japanese.test(await lesson(page).verdict()), lang === 'ja');
+      assert.equal(japanese.test(await volumesFigure(page).verdict()), lang === 'ja');
     },
   );
 }
@@ -112,12 +112,12 @@ test('the Back button restores every figure after a link', englishPage, async ({
   await sharing(page).clickOnNode('node-b', 'start-pod');
   const link = page.url();
   await sharing(page).clickAction('reset');
-  await lesson(page).clickOnNode('node-b', 'attach');
+  await volumesFigure(page).clickOnNode('node-b', 'attach');
   await page.goto(link);
   await rejected.waitFor();
   await page.goBack();
   await rejected.waitFor({ state: 'detached' });
-  assert.deepEqual((await lesson(page).state()).attached, ['node-b']);
+  assert.deepEqual((await volumesFigure(page).state()).attached, ['node-b']);
 });
 
 test(
@@ -125,17 +125,17 @@ test(
   japanesePage,
   async ({ page }) => {
     await sharing(page).clickOnNode('node-b', 'start-pod');
-    await lesson(page).clickOnNode('node-b', 'attach');
+    await volumesFigure(page).clickOnNode('node-b', 'attach');
     for (const navigate of [() => page.reload(), () => page.click('[data-control="lang"]')]) {
       await Promise.all([page.waitForEvent('load'), navigate()]);
       await ready(page);
       assert.equal(await sharing(page).outcome(), 'attached-elsewhere');
-      assert.deepEqual((await lesson(page).state()).attached, ['node-b']);
+      assert.deepEqual((await volumesFigure(page).state()).attached, ['node-b']);
     }
-    assert.doesNotMatch(await lesson(page).verdict(), japanese);
+    assert.doesNotMatch(await volumesFigure(page).verdict(), japanese);
     await page.goto(`${site().url}/page/`);
     await ready(page);
-    assert.doesNotMatch(await lesson(page).verdict(), japanese);
+    assert.doesNotMatch(await volumesFigure(page).verdict(), japanese);
   },
 );
 
@@ -143,7 +143,7 @@ test(
   'an earned takeaway survives a reload, until the next reset',
   englishPage,
   async ({ page }) => {
-    const { find, clickAction } = lesson(page, '', 'moving');
+    const { find, clickAction } = volumesFigure(page, '', 'moving');
     const takeawaysAfterReload = async () => {
       await page.reload();
       await ready(page);
@@ -199,10 +199,10 @@ test(
 );
 
 test(
-  'a copied link restores the lesson state',
+  'a copied link restores the figure state',
   { ...japanesePage, permissions: ['clipboard-read', 'clipboard-write'] },
   async ({ page, context }) => {
-    const demo = lesson(page);
+    const demo = volumesFigure(page);
     await demo.clickAction('copy-link');
     await demo.clickOnNode('node-a', 'attach');
     await demo.clickOnNode('node-a', 'mount');
@@ -210,7 +210,7 @@ test(
     const other = await context.newPage();
     await other.goto(link);
     await ready(other);
-    assert.equal(await lesson(other).snapshot(), await demo.snapshot());
+    assert.equal(await volumesFigure(other).snapshot(), await demo.snapshot());
   },
 );
 
@@ -221,7 +221,7 @@ test(
     setup: ({ page }) => page.addInitScript(() => delete Navigator.prototype.clipboard),
   },
   async ({ page }) => {
-    const demo = lesson(page);
+    const demo = volumesFigure(page);
     await demo.clickAction('copy-link');
     assert.match(await demo.find('input[readonly]').inputValue(), /#v1\.volumes\./);
   },
@@ -259,7 +259,7 @@ test(
 );
 
 test('pointing at a term highlights its object', englishPage, async ({ page }) => {
-  const node = lesson(page, '', 'attach-mount').find('[data-node]');
+  const node = volumesFigure(page, '', 'attach-mount').find('[data-node]');
   const outline = () => node.evaluate(node => getComputedStyle(node).outlineStyle);
   await page.locator('.prose [data-term="pod"]').first().hover();
   assert.equal(await outline(), 'none');
@@ -271,7 +271,7 @@ testFailedDownload(englishPage.url);
 
 test('a figure opts out of automatic page translation', japanesePage, async ({ page }) => {
   assert.equal(
-    await lesson(page).root.evaluate(root => root.closest('[translate="no"]') !== null),
+    await volumesFigure(page).root.evaluate(root => root.closest('[translate="no"]') !== null),
     true,
   );
 });

@@ -100,7 +100,7 @@ export const replaced = scope =>
         new Promise(resolve => {
           const isReady = {
             'tsunagu-demo': () =>
-              container.shadowRoot?.querySelector('div:not([class]) > .lesson-container'),
+              container.shadowRoot?.querySelector('div:not([class]) > .figure-container'),
             div: () => container.querySelector(':scope > .page'),
             main: () =>
               !container.querySelector('.figure:not([data-ready]), #playground > .prerendered'),

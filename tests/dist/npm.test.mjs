@@ -4,7 +4,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import nodeTest from 'node:test';
-import { lesson, mounts, ready, repoPath, test } from '../browser/harness.mjs';
+import { mounts, ready, repoPath, test, volumesFigure } from '../browser/harness.mjs';
 import {
   assertLicensed,
   releasePath,
@@ -64,7 +64,7 @@ mounts.unshift({ at: '/app/', from: join(book, 'app/dist') });
 /** Clicks through the `volumes` figure until the second attach is rejected. */
 async function attachTwice(page) {
   await ready(page);
-  const demo = lesson(page);
+  const demo = volumesFigure(page);
   await demo.clickOnNode('node-a', 'attach');
   assert.equal(await demo.outcome(), 'ok');
   await demo.clickOnNode('node-b', 'attach');
@@ -77,7 +77,7 @@ test(
   'the built book shows the figure without JavaScript',
   { url: '/book/', javaScriptEnabled: false, allowedErrors: /\.js csp$/ },
   async ({ page }) =>
-    assert.match(await page.locator('tsunagu-demo .lesson-container').innerText(), /node-a/),
+    assert.match(await page.locator('tsunagu-demo .figure-container').innerText(), /node-a/),
 );
 
 test(
@@ -117,10 +117,10 @@ nodeTest('the types accept every figure, and reject mistakes', async () => {
   write(
     'usage.ts',
     `import { h } from 'vue';
-    import type { Lesson } from 'tsunagu-embed';
+    import type { FigureName } from 'tsunagu-embed';
     import Tsunagu from 'tsunagu-embed/vue';
 
-    export const figures: Record<Lesson, true> = ${JSON.stringify(figures)};
+    export const figures: Record<FigureName, true> = ${JSON.stringify(figures)};
     h(Tsunagu, { lesson: 'volumes', lang: 'en', theme: 'dark', controls: 'chapter' });
     // @ts-expect-error
     h(Tsunagu, { lesson: 'volume' });

@@ -1,12 +1,12 @@
 // A smoke test of every part of the site, shared by the tests of the release and of `serve`.
 import assert from 'node:assert/strict';
 import { example, knownError, readDiagnosis } from '../../diagnosis/tests/browser/diagnosis.mjs';
-import { lesson, ready } from '../browser/harness.mjs';
+import { ready, volumesFigure } from '../browser/harness.mjs';
 
 /** Attaches the volume to each node in the demo of the front page. The second one is rejected. */
 export async function attachToBothNodes(page) {
   await ready(page);
-  const demo = lesson(page);
+  const demo = volumesFigure(page);
   await demo.clickOnNode('node-a', 'attach');
   assert.equal(await demo.outcome(), 'ok');
   await demo.clickOnNode('node-b', 'attach');

@@ -1,4 +1,4 @@
-// Shows one lesson in an iframe (index.html?lesson=volumes&lang=ja) and reports its height to the
+// Shows one figure in an iframe (index.html?lesson=volumes&lang=ja) and reports its height to the
 // parent page.
 import './tsunagu.js';
 

@@ -1,7 +1,7 @@
 // Types of the <tsunagu-demo> custom element. See docs/embedding.md.
 
 /** The name of a figure. */
-export type Lesson =
+export type FigureName =
   | 'provision'
   | 'attach-mount'
   | 'sharing'
@@ -36,8 +36,8 @@ export type Lesson =
 
 /** The attributes of the element, which are also the props of the Vue component. */
 export interface TsunaguAttributes {
-  /** The figure to show. Defaults to `volumes`. */
-  lesson?: Lesson;
+  /** The name of the figure to show. Defaults to `volumes`. */
+  lesson?: FigureName;
   lang?: 'ja' | 'en';
   /** Defaults to `auto`, which uses the host page's colors. */
   theme?: 'auto' | 'light' | 'dark';

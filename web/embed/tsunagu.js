@@ -1,4 +1,4 @@
-// The <tsunagu-demo> custom element, which embeds a lesson in any page. See docs/embedding.md.
+// The <tsunagu-demo> custom element, which embeds a figure in any page. See docs/embedding.md.
 import { recordInput, replaceFigure, replacePlayground, whenReleased } from './early-input.js';
 import { bundleOf, markup, style } from './prerendered.js';
 
@@ -52,8 +52,8 @@ const engineUrls = [
 ];
 const startEngine = async () => (await import('./engine.js')).startEngine(engineUrls);
 
-/** Returns the lesson in a permalink, which has the form `v1.<lesson>.<body>.<checksum>`. */
-const lessonOf = link => link.split('.')[1];
+/** Returns the figure in a permalink, which has the form `v1.<figure>.<body>.<checksum>`. */
+const figureOf = link => link.split('.')[1];
 
 /** Free play in a scenario is the built-in challenge of that name. */
 const challengeOf = demo => demo.getAttribute('challenge') ?? demo.getAttribute('scenario');
@@ -75,7 +75,7 @@ async function load(bundle) {
   }
 }
 
-/** Loads a lesson when it approaches the viewport. */
+/** Loads a figure when it approaches the viewport. */
 const viewportObserver = new IntersectionObserver(
   entries => entries.filter(entry => entry.isIntersecting).forEach(entry => entry.target.start()),
   { rootMargin: '400px' },
@@ -83,9 +83,9 @@ const viewportObserver = new IntersectionObserver(
 
 /** Scrolls to the element that the permalink in the URL is for. A frame leaves that to its host. */
 function showLinked() {
-  const [, lesson, challenge] = location.hash.match(/^#v\d+\.([\w-]+)\.([\w-]*)/) ?? [];
+  const [, figure, challenge] = location.hash.match(/^#v\d+\.([\w-]+)\.([\w-]*)/) ?? [];
   const demos = [...document.querySelectorAll('tsunagu-demo:not([state])')].filter(
-    demo => (demo.getAttribute('lesson') ?? 'volumes') === lesson,
+    demo => (demo.getAttribute('lesson') ?? 'volumes') === figure,
   );
   const demo = demos.find(demo => challengeOf(demo) === challenge) ?? demos[0];
   if (window === top) demo?.scrollIntoView();
@@ -106,7 +106,7 @@ class TsunaguDemo extends HTMLElement {
   constructor() {
     super();
     this.#root.adoptedStyleSheets = [sheet];
-    // Documentation sites bind single keys to page navigation, so keep those keys in the lesson.
+    // Documentation sites bind single keys to page navigation, so keep those keys in the figure.
     this.#root.addEventListener('keydown', event => {
       const isHostKey =
         event.ctrlKey || event.metaKey || event.altKey || ['Escape', 'Tab'].includes(event.key);
@@ -122,7 +122,7 @@ class TsunaguDemo extends HTMLElement {
     this.#updateRecording();
     viewportObserver.observe(this);
     // This waits for the host's router, and keeps a position that the reader or the browser has set.
-    if (lessonOf(this.#link)) requestAnimationFrame(() => scrollY === 0 && showLinked());
+    if (figureOf(this.#link)) requestAnimationFrame(() => scrollY === 0 && showLinked());
   }
 
   disconnectedCallback() {
@@ -145,7 +145,7 @@ class TsunaguDemo extends HTMLElement {
       viewportObserver.observe(this); // the previous download may have failed
     } else if (this.#bundle === this.#mountedBundle) {
       // A host may write the state of each step back, which must not restart the figure.
-      if (name !== 'state' || newValue !== this.#shownState) this.#showLesson();
+      if (name !== 'state' || newValue !== this.#shownState) this.#showFigure();
     } else {
       // The new figure is in another bundle, so start over as a newly connected element.
       this.#unmount();
@@ -172,7 +172,7 @@ class TsunaguDemo extends HTMLElement {
     this.#mount = bundle.spareMounts.pop() ?? new module.Mount(document.createElement('div'));
     // Page translators replace text nodes that Yew still references.
     this.#mount.node.translate = false;
-    this.#showLesson();
+    this.#showFigure();
   }
 
   #adopt(style) {
@@ -204,9 +204,9 @@ class TsunaguDemo extends HTMLElement {
   /** Opens a permalink to this figure, as written by its copy-link button. */
   #onHashChange = () => {
     const link = location.hash.slice(1);
-    if (lessonOf(link) !== this.#attributes.lesson) return;
+    if (figureOf(link) !== this.#attributes.lesson) return;
     this.#link = link;
-    if (this.#mount) this.#showLesson();
+    if (this.#mount) this.#showFigure();
     else this.#updateRecording();
   };
 
@@ -219,17 +219,18 @@ class TsunaguDemo extends HTMLElement {
 
   /** The bundle that contains the figure. A permalink overrides the `lesson` attribute. */
   get #bundle() {
-    const { lesson, state } = this.#attributes;
-    if ([lesson, lessonOf(state)].includes('playground')) return bundles.playground;
-    return bundles[bundleOf.get(lessonOf(state)) ?? bundleOf.get(lesson) ?? 'chapter'];
+    const { lesson: figure, state } = this.#attributes;
+    if ([figure, figureOf(state)].includes('playground')) return bundles.playground;
+    return bundles[bundleOf.get(figureOf(state)) ?? bundleOf.get(figure) ?? 'chapter'];
   }
 
   get #attributes() {
-    const lesson = this.getAttribute('lesson') ?? 'volumes';
+    // The `lesson` attribute takes the name of a figure.
+    const figure = this.getAttribute('lesson') ?? 'volumes';
     return {
-      lesson,
+      lesson: figure,
       lang: /^en\b/i.test(this.closest('[lang]')?.lang) ? 'en' : 'ja',
-      state: this.getAttribute('state') ?? (lessonOf(this.#link) === lesson ? this.#link : ''),
+      state: this.getAttribute('state') ?? (figureOf(this.#link) === figure ? this.#link : ''),
       challenge: challengeOf(this),
       loadEditor,
       startEngine,
@@ -238,14 +239,14 @@ class TsunaguDemo extends HTMLElement {
     };
   }
 
-  /** Shows the prerendered initial state, or the element's children if the lesson is unknown. */
+  /** Shows the prerendered initial state, or the element's children if the figure is unknown. */
   #showPrerendered(earlierInput) {
-    const { lesson, lang } = this.#attributes;
-    this.#root.innerHTML = markup[`${lesson}.${lang}`] ?? '<slot></slot>';
+    const { lesson: figure, lang } = this.#attributes;
+    this.#root.innerHTML = markup[`${figure}.${lang}`] ?? '<slot></slot>';
     this.#takeInput(); // it was meant for the previous markup
     this.#updateRecording(earlierInput);
     // If this download fails, so does that of `start`, which reports it.
-    if (lesson === 'playground') this.#showPlayground().catch(() => {});
+    if (figure === 'playground') this.#showPlayground().catch(() => {});
   }
 
   async #showPlayground() {
@@ -256,7 +257,7 @@ class TsunaguDemo extends HTMLElement {
     if (slot) slot.outerHTML = screen(this.#attributes);
   }
 
-  #showLesson() {
+  #showFigure() {
     this.#shownState = undefined;
     this.#mount.show(this.#attributes, ({ type, ...detail }) => {
       whenReleased(this.#root, () => {
@@ -275,7 +276,7 @@ class TsunaguDemo extends HTMLElement {
 
   /** Shows an error and a retry button below the current content. */
   fail(kind, reason, retry) {
-    const { lesson, lang } = this.#attributes;
+    const { lesson: figure, lang } = this.#attributes;
     const notice = document.createElement('p');
     const button = document.createElement('button');
     notice.className = 'notice';
@@ -288,7 +289,7 @@ class TsunaguDemo extends HTMLElement {
       retry();
     });
     this.#root.append(notice);
-    this.#emit('error', { lesson, reason });
+    this.#emit('error', { lesson: figure, reason });
   }
 }
 

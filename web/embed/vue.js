@@ -2,13 +2,13 @@
 import { defineComponent, h, onMounted, onServerPrefetch, ref } from 'vue';
 import { markup, style } from './prerendered.js';
 
-/** Returns a declarative shadow root that contains the prerendered lesson. */
-const shadowTemplate = ({ lesson, lang }, fallback = '<slot></slot>') =>
-  `<template shadowrootmode="open"><style>${style}</style>${markup[`${lesson}.${lang}`] ?? fallback}</template>`;
+/** Returns a declarative shadow root that contains the prerendered figure. */
+const shadowTemplate = ({ lesson: figure, lang }, fallback = '<slot></slot>') =>
+  `<template shadowrootmode="open"><style>${style}</style>${markup[`${figure}.${lang}`] ?? fallback}</template>`;
 
 export default defineComponent({
   props: {
-    lesson: { type: String, default: 'volumes' },
+    lesson: { type: String, default: 'volumes' }, // the name of a figure
     lang: { type: String, default: 'ja' },
     theme: String,
     state: String,
@@ -19,7 +19,7 @@ export default defineComponent({
   setup(props) {
     const demo = ref();
     onMounted(() => {
-      // Server-rendered HTML already contains the lesson, but a page rendered by client-side
+      // Server-rendered HTML already contains the figure, but a page rendered by client-side
       // navigation does not.
       if (!demo.value.shadowRoot) demo.value.setHTMLUnsafe?.(shadowTemplate(props));
       import('./tsunagu.js');

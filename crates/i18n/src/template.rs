@@ -1,7 +1,7 @@
 //! Message templates with `{name}` placeholders.
 //!
 //! Messages are runtime templates rather than `format!` calls, so that a language adds only string
-//! data and no code. This reduces the download size of the first lesson by 3 kB.
+//! data and no code. This reduces the download size of the first figure by 3 kB.
 
 use crate::{Lang, texts};
 use alloc::string::String;

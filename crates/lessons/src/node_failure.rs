@@ -57,13 +57,13 @@ impl Scene {
 
     /// Returns whether a state shows the outage. The quiz hides it until the reader has guessed.
     #[must_use]
-    pub fn reveals(self, state: LessonState) -> bool {
+    pub fn reveals(self, state: FigureState) -> bool {
         self != Scene::Downtime || state.guess.is_some()
     }
 
     /// Returns a link to a state of this scene.
     #[must_use]
-    pub fn permalink(self, state: LessonState) -> String {
+    pub fn permalink(self, state: FigureState) -> String {
         permalink::create(self.slug(), &state)
     }
 
@@ -71,15 +71,15 @@ impl Scene {
     ///
     /// # Errors
     /// [`LinkError::InvalidState`] if the body is malformed, or the scene cannot reach its state.
-    pub fn parse_permalink(self, body: &str) -> Result<LessonState, LinkError> {
-        let state: LessonState = permalink::read(body)?;
-        let LessonState {
+    pub fn parse_permalink(self, body: &str) -> Result<FigureState, LinkError> {
+        let state: FigureState = permalink::read(body)?;
+        let FigureState {
             outage,
             guess,
             elapsed,
         } = state;
         let is_reachable = match (self, guess) {
-            (Scene::Downtime, None) => state == LessonState::default(),
+            (Scene::Downtime, None) => state == FigureState::default(),
             (Scene::Downtime, Some(_)) => outage == QUIZ,
             (Scene::Failover, None) => self
                 .fixes()
@@ -181,7 +181,7 @@ impl Guess {
 
 /// The state of the figure, as stored in a permalink.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct LessonState {
+pub struct FigureState {
     /// One of [`outages`].
     pub outage: Outage,
     /// The reader's guess, if there is one.
@@ -190,9 +190,9 @@ pub struct LessonState {
     pub elapsed: Millis,
 }
 
-impl Default for LessonState {
-    fn default() -> LessonState {
-        LessonState {
+impl Default for FigureState {
+    fn default() -> FigureState {
+        FigureState {
             outage: QUIZ,
             guess: None,
             elapsed: END,
@@ -205,7 +205,7 @@ mod tests {
     use super::*;
 
     fn round_trips(scene: Scene, outage: Outage, guess: Option<Guess>, elapsed: Millis) -> bool {
-        let state = LessonState {
+        let state = FigureState {
             outage,
             guess,
             elapsed,

@@ -1,8 +1,8 @@
-//! Permalinks: `v1.<lesson>.<body>.<checksum>`.
+//! Permalinks: `v1.<figure>.<body>.<checksum>`.
 //!
-//! The body is the lesson's state, serialized with [postcard] and encoded as URL-safe base64. A
+//! The body is the figure's state, serialized with [postcard] and encoded as URL-safe base64. A
 //! link contains only letters, digits, `-`, `_` and `.`, so it needs no quoting in a URL or a
-//! shell. The checksum detects truncation and typos. It is not a signature, so every lesson
+//! shell. The checksum detects truncation and typos. It is not a signature, so every figure
 //! validates the state that it decodes.
 //!
 //! Postcard identifies fields and enum variants by position. Renaming them or appending a variant
@@ -39,19 +39,19 @@ pub enum LinkError {
     TooLong,
     /// The checksum is missing or wrong: the link was truncated or modified.
     ChecksumMismatch,
-    /// The checksum matches, but the body is not a valid state of the lesson.
+    /// The checksum matches, but the body is not a valid state of the figure.
     InvalidState,
 }
 
-/// Returns a link to `state` in `lesson`.
+/// Returns a link to `state` in `figure`.
 ///
 /// The length is not checked here; [`decode`] rejects links longer than [`MAX_LEN`].
 ///
 /// # Panics
 /// If postcard cannot represent `state`, such as a sequence of unknown length.
 #[must_use]
-pub fn create(lesson: &str, state: &impl Serialize) -> String {
-    encode(lesson, &URL_SAFE_NO_PAD.encode(serialize(state)))
+pub fn create(figure: &str, state: &impl Serialize) -> String {
+    encode(figure, &URL_SAFE_NO_PAD.encode(serialize(state)))
 }
 
 /// Deserializes the body of a link.
@@ -74,14 +74,14 @@ fn serialize(state: &impl Serialize) -> Vec<u8> {
     postcard::to_allocvec(state).expect("postcard can serialize the state")
 }
 
-/// Adds the version, lesson name and checksum to an encoded body.
+/// Adds the version, figure name and checksum to an encoded body.
 #[must_use]
-pub fn encode(lesson: &str, body: &str) -> String {
-    let content = format!("v{VERSION}.{lesson}.{body}");
+pub fn encode(figure: &str, body: &str) -> String {
+    let content = format!("v{VERSION}.{figure}.{body}");
     format!("{content}.{}", checksum(&content))
 }
 
-/// Verifies a link and splits it into the lesson name and the encoded body.
+/// Verifies a link and splits it into the figure name and the encoded body.
 ///
 /// # Errors
 /// If the text is not a link, has an unsupported version, is too long or fails the checksum.
@@ -104,7 +104,7 @@ pub fn decode(link: &str) -> Result<(&str, &str), LinkError> {
     link.rsplit_once('.')
         .filter(|(content, expected)| checksum(content) == *expected)
         .and_then(|(content, _)| content.split_once('.'))
-        .and_then(|(_, lesson_and_body)| lesson_and_body.split_once('.'))
+        .and_then(|(_, figure_and_body)| figure_and_body.split_once('.'))
         .ok_or(LinkError::ChecksumMismatch)
 }
 
@@ -128,16 +128,16 @@ mod tests {
     #[test]
     fn state_round_trips() {
         let link = create("volumes", &(7_u8, "繋ぐ"));
-        let (lesson, body) = decode(&link).expect("a valid link");
+        let (figure, body) = decode(&link).expect("a valid link");
         assert_eq!(
-            (lesson, read(body)),
+            (figure, read(body)),
             ("volumes", Ok((7_u8, String::from("繋ぐ"))))
         );
     }
 
     #[test]
     fn every_truncation_and_changed_character_is_detected() {
-        let link = create("volumes", &"some state of a lesson");
+        let link = create("volumes", &"some state of a figure");
         for index in 0..link.len() {
             assert!(decode(&link[..index]).is_err(), "truncated at {index}");
             let mut other = link.clone().into_bytes();

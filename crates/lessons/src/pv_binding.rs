@@ -202,9 +202,9 @@ mod tests {
         }
         for count in 0..=actions.len() {
             let link = Scene::Full.permalink(&actions[..count]);
-            let (lesson, body) = permalink::decode(&link).expect("the permalink is valid");
+            let (figure, body) = permalink::decode(&link).expect("the permalink is valid");
             assert_eq!(
-                (lesson, Scene::Full.parse_permalink(body)),
+                (figure, Scene::Full.parse_permalink(body)),
                 ("pv-binding", Ok(actions[..count].to_vec())),
                 "{link}"
             );

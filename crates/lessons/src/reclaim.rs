@@ -298,8 +298,8 @@ mod tests {
     #[test]
     fn a_link_round_trips_and_unknown_values_are_rejected() {
         let link = permalink(&RELEASE);
-        let (lesson, body) = permalink::decode(&link).expect("the permalink is valid");
-        assert_eq!((lesson, parse_permalink(body)), (SLUG, Ok(RELEASE.into())));
+        let (figure, body) = permalink::decode(&link).expect("the permalink is valid");
+        assert_eq!((figure, parse_permalink(body)), (SLUG, Ok(RELEASE.into())));
         let unknown_action = permalink::create(SLUG, &[4_u8].as_slice());
         assert_eq!(
             parse_permalink(permalink::body(&unknown_action)),

@@ -138,14 +138,14 @@ impl Scenario {
 
 /// The state of the figure, as stored in a permalink.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct LessonState {
+pub struct FigureState {
     /// The reader's choices.
     pub scenario: Scenario,
     /// The index of the displayed frame, in a run with typical timing.
     pub frame: usize,
 }
 
-impl LessonState {
+impl FigureState {
     /// Returns a link to this state.
     #[must_use]
     pub fn permalink(&self) -> String {
@@ -156,8 +156,8 @@ impl LessonState {
     ///
     /// # Errors
     /// [`LinkError::InvalidState`] if the body is malformed, or the run has no such frame.
-    pub fn parse_permalink(body: &str) -> Result<LessonState, LinkError> {
-        let state: LessonState = permalink::read(body)?;
+    pub fn parse_permalink(body: &str) -> Result<FigureState, LinkError> {
+        let state: FigureState = permalink::read(body)?;
         if state.frame >= state.scenario.simulate(TimingCase::Typical).frames().len() {
             return Err(LinkError::InvalidState);
         }
@@ -174,9 +174,9 @@ mod tests {
         let scenario = Scenario::new(Setup::Recreate, Target::OtherNode);
         let count = scenario.simulate(TimingCase::Typical).frames().len();
         for frame in 0..=count {
-            let state = LessonState { scenario, frame };
+            let state = FigureState { scenario, frame };
             assert_eq!(
-                LessonState::parse_permalink(permalink::body(&state.permalink())),
+                FigureState::parse_permalink(permalink::body(&state.permalink())),
                 (frame < count)
                     .then_some(state)
                     .ok_or(LinkError::InvalidState)

@@ -3,7 +3,7 @@
 use crate::model::Model;
 use alloc::vec::Vec;
 
-/// A command and its outcome. Rejected commands are also recorded, because lessons explain them.
+/// A command and its outcome. Rejected commands are also recorded, because figures explain them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step<M: Model> {
     /// The command.
@@ -36,7 +36,7 @@ impl<M: Model> Step<M> {
 }
 
 /// A source of a timeline's initial state: the state itself, or anything that can rebuild it.
-/// A lesson keeps the latter, so that it can still read its own settings.
+/// A figure keeps the latter, so that it can still read its own settings.
 pub trait Start<M> {
     /// Returns the state before the first step.
     fn initial_state(&self) -> M;

@@ -80,7 +80,7 @@ impl Placement {
         }
     }
 
-    /// Returns that of a lesson's cluster, in which a zone can be empty.
+    /// Returns that of a figure's cluster, in which a zone can be empty.
     pub(crate) fn of(world: &World) -> Placement {
         Placement::plain(world.nodes().map(|(_, node)| {
             let zone = node.spec.zone.as_ref().map_or("", |it| it.as_str());

@@ -89,7 +89,7 @@ impl Terminal {
         terminal
     }
 
-    /// Continues a lesson's cluster, and writes its objects to `app.yaml`. The cluster must use
+    /// Continues a figure's cluster, and writes its objects to `app.yaml`. The cluster must use
     /// only the default namespace, and label the pods of each workload with `app=NAME`. `file` is the
     /// name and the text of the file on its first PV.
     #[must_use]

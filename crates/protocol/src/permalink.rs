@@ -20,7 +20,7 @@ pub fn page_file(start: &str) -> String {
 /// `vVERSION.playground.START~STEPS~SCORE`, or only `START`.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Permalink<'a> {
-    /// The name of a built-in challenge, the permalink of a lesson, the hash of an embedded
+    /// The name of a built-in challenge, the permalink of a figure, the hash of an embedded
     /// challenge, or [`Permalink::PACKED`] and a compressed challenge file.
     pub start: &'a str,
     /// The encoded inputs, or nothing.

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import nodeTest from 'node:test';
 import { assertAccessible } from '../../../tests/browser/accessibility.mjs';
-import { lesson, ready, site, test } from '../../../tests/browser/harness.mjs';
+import { ready, site, test, volumesFigure } from '../../../tests/browser/harness.mjs';
 import { brokenLinks, pages } from '../../../tests/browser/links.mjs';
 import * as hostile from '../../../tests/browser/hostile.mjs';
 import { laptop, outcome, prompt, settled, type, url } from '../../../tests/browser/playground.mjs';
@@ -16,7 +16,7 @@ test(
   'the panel of a figure links to the diagnosis, and going back works',
   { url: '/page/en/volumes/', reducedMotion: 'reduce' },
   async ({ page }) => {
-    await lesson(page, '', 'sharing').clickOnNode('node-b', 'start-pod');
+    await volumesFigure(page, '', 'sharing').clickOnNode('node-b', 'start-pod');
     await page.locator('#sharing [data-role="terminal"] > summary').click();
     await page.locator('#sharing [data-role="terminal"] [data-action="diagnose"]').click();
     assert.match(

@@ -6,7 +6,7 @@ use tsunagu_lessons::late_binding::Scenario as _;
 use tsunagu_lessons::late_binding::steps::{Deviation, GuideRun, GuideStep};
 use tsunagu_lessons::pv_binding::static_provisioning::Field;
 use tsunagu_lessons::quorum::{Plan, Preset};
-use tsunagu_lessons::rollout::{LessonState, Scenario, Setup, Target};
+use tsunagu_lessons::rollout::{FigureState, Scenario, Setup, Target};
 use tsunagu_lessons::volumes::{NODE_A, NODE_B, Scene, Session, Settings, UserAction};
 use tsunagu_lessons::{node_failure, outage, permalink, pv_binding, reclaim};
 use tsunagu_model::quorum::Command;
@@ -97,7 +97,7 @@ fn states_that_no_hint_leads_to_are_diagnosed() {
 }
 
 #[test]
-fn outage_and_sandbox_diagnoses_match_their_lessons() {
+fn outage_and_sandbox_diagnoses_match_their_figures() {
     let outage = |example, domain| {
         use outage::state::{Scene, UserAction};
         cause(&Scene::Full.permalink(&[
@@ -164,7 +164,7 @@ fn volumes_is_diagnosed_at_every_step() {
 #[test]
 fn only_the_rollout_deadlock_is_diagnosed_as_held_by_a_running_pod() {
     for HintStep { code, .. } in (figures::rollout::FIGURE.hints)("") {
-        let state = LessonState::parse_permalink(body(&code)).unwrap();
+        let state = FigureState::parse_permalink(body(&code)).unwrap();
         let run = state.scenario.simulate(TimingCase::Typical);
         let cause = cause(&code);
         assert_eq!(
@@ -182,7 +182,7 @@ fn attach_after_the_old_pod_has_gone_is_not_diagnosed_as_a_conflict() {
         let scenario = Scenario { setup, target };
         let frames = scenario.simulate(TimingCase::Typical).frames().len();
         for frame in 0..frames {
-            let cause = cause(&LessonState { scenario, frame }.permalink());
+            let cause = cause(&FigureState { scenario, frame }.permalink());
             assert!(
                 !matches!(
                     cause,
@@ -201,7 +201,7 @@ fn node_failure_is_diagnosed_as_an_unreachable_node() {
         let state = node_failure::Scene::Failover
             .parse_permalink(body(&code))
             .unwrap();
-        let code = node_failure::Scene::Full.permalink(node_failure::LessonState {
+        let code = node_failure::Scene::Full.permalink(node_failure::FigureState {
             elapsed: Millis::minutes(9),
             ..state
         });

@@ -39,7 +39,7 @@ fn no_figure_has_inline_styles_handlers_or_resources() {
 }
 
 #[test]
-fn volumes_lesson_renders_every_control() {
+fn volumes_figure_renders_every_control() {
     let html = figure_html("volumes", "", Lang::En);
     for control in ["mode", "binding", "zones"] {
         assert_eq!(count(&html, "data-control", control), 1, "{control}");
@@ -96,7 +96,7 @@ fn chapter_controls_omit_undo_and_links() {
 }
 
 #[test]
-fn invalid_link_shows_an_alert_and_resets_the_lesson() {
+fn invalid_link_shows_an_alert_and_resets_the_figure() {
     let cases = [
         ("volumes", "nonsense", "not a Tsunagu link"),
         ("volumes", "v7.volumes.x", "version 7"),
@@ -117,8 +117,8 @@ fn invalid_link_shows_an_alert_and_resets_the_lesson() {
         let notice = html.split_once("role=\"alert\"").expect(link).1;
         let notice = notice.split(['>', '<']).nth(1).unwrap_or_default();
         assert!(notice.contains(expected), "{name} {link}: {notice}");
-        let lesson = name.replace("nowhere", "provision");
-        assert_eq!(count(&html, "data-lesson", &lesson), 1, "{link}");
+        let figure = name.replace("nowhere", "provision");
+        assert_eq!(count(&html, "data-lesson", &figure), 1, "{link}");
         assert_eq!(count(&html, "data-attached", "true"), 0, "{link}");
     }
 }

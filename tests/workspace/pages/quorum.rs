@@ -1,4 +1,4 @@
-//! Renders the `quorum` lesson to HTML on the host, without a browser.
+//! Renders the `quorum` figure to HTML on the host, without a browser.
 
 use super::html::{count, figure_html};
 use tsunagu_i18n::Lang;
@@ -18,7 +18,7 @@ fn fail(preset: Preset, name: &str) -> Command {
     Command::Fail(domain_set(preset, name))
 }
 
-/// Renders the lesson in English after these domains of a placement have failed.
+/// Renders the figure in English after these domains of a placement have failed.
 fn render_after_failure(preset: Preset, names: &[&str]) -> String {
     let commands = names.iter().map(|name| fail(preset, name));
     figure_html(
@@ -104,7 +104,7 @@ fn partitioned_members_do_not_form_a_quorum() {
     assert!(html.contains("2 running, but too few reach each other"));
 }
 
-/// A permalink can encode states that the lesson has no buttons for, such as a custom placement.
+/// A permalink can encode states that the figure has no buttons for, such as a custom placement.
 #[test]
 fn links_open_with_any_placement_and_command() {
     let domain = DomainId::numbered;

@@ -266,11 +266,11 @@ fn volumes_states() -> Vec<String> {
 
 /// Returns a link for each position of the scrubber in each update of `rollout`.
 fn rollout_states() -> impl Iterator<Item = String> {
-    use rollout::{LessonState, Scenario, Setup, Target};
+    use rollout::{FigureState, Scenario, Setup, Target};
     let scenarios = Setup::ALL.map(|setup| Target::ALL.map(|target| Scenario::new(setup, target)));
     scenarios.into_iter().flatten().flat_map(|scenario| {
         let frames = scenario.simulate(TimingCase::Typical).frames().len();
-        (0..frames).map(move |frame| LessonState { scenario, frame }.permalink())
+        (0..frames).map(move |frame| FigureState { scenario, frame }.permalink())
     })
 }
 
@@ -285,13 +285,13 @@ fn reclaim_states() -> impl Iterator<Item = String> {
 /// Returns a link for each outage and fix in `node-failure`, with the default time of the fix, at
 /// every event.
 fn node_failure_states() -> impl Iterator<Item = String> {
-    use node_failure::{END, LessonState, QUIZ, Scene, simulation::Simulation};
+    use node_failure::{END, FigureState, QUIZ, Scene, simulation::Simulation};
     let outages = node_failure::outages().into_iter();
     let outages = outages.filter(|outage| outage.fix_delay == QUIZ.fix_delay);
     outages.flat_map(|outage| {
         let events = Simulation::new(outage).events().into_iter();
         events.chain([END]).map(move |elapsed| {
-            Scene::Full.permalink(LessonState {
+            Scene::Full.permalink(FigureState {
                 outage,
                 guess: None,
                 elapsed,

@@ -37,8 +37,9 @@ pub struct Mount {
 /// The attributes of the custom element.
 #[derive(Deserialize)]
 struct Attributes {
-    /// The slug of the figure to show.
-    lesson: String,
+    /// The `lesson` attribute, which takes the name of a figure.
+    #[serde(rename = "lesson")]
+    figure: String,
     lang: String,
     /// A permalink code to start from, or an empty string.
     state: String,
@@ -74,7 +75,7 @@ impl Mount {
     /// Returns an error if an attribute is missing or has the wrong type.
     pub fn show(&mut self, attributes: JsValue, on_event: Function) -> Result<(), JsError> {
         let Attributes {
-            lesson,
+            figure,
             lang,
             state,
             full,
@@ -88,7 +89,7 @@ impl Mount {
         let lang = Lang::from_tag(&lang);
         let figure = FigureViewProps {
             figures: &FIGURES,
-            slug: lesson.into(),
+            slug: figure.into(),
             state: state.into(),
             lang,
             full,

@@ -133,7 +133,7 @@ impl Engine {
     }
 }
 
-/// Starts a built-in challenge, or continues the cluster of a lesson's permalink.
+/// Starts a built-in challenge, or continues the cluster of a figure's permalink.
 fn start_named(name: &str, lang: Lang) -> Result<Session, String> {
     if let Some(source) = Challenge::built_in(name) {
         return Session::start(source, lang);
@@ -142,7 +142,7 @@ fn start_named(name: &str, lang: Lang) -> Result<Session, String> {
     let terminal = Terminal::import(world, history, file.contents(), lang);
     let challenge = Challenge {
         files: terminal.files(),
-        ..Challenge::parse(include_str!("lesson.yaml"))?
+        ..Challenge::parse(include_str!("figure.yaml"))?
     };
     Ok(Session::new(challenge, terminal))
 }

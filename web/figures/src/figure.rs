@@ -1,7 +1,7 @@
 //! An interactive figure, and the component that displays one by name or from a permalink.
 //!
-//! A figure is the unit of embedding. The custom element calls it a lesson, as in
-//! `<tsunagu-demo lesson="volumes">`.
+//! A figure is the unit of embedding. The custom element's `lesson` attribute takes the name of a
+//! figure, as in `<tsunagu-demo lesson="volumes">`.
 //!
 //! A permalink *code* consists of the slug of a figure and a *body*, which encodes the state of
 //! that figure.
@@ -34,7 +34,7 @@ pub(crate) use state::{Context, State, View};
 
 use serde::Serialize;
 use tsunagu_i18n::Lang;
-use tsunagu_lessons::permalink::text::{invalid_link, unknown_lesson};
+use tsunagu_lessons::permalink::text::{invalid_link, unknown_figure};
 use tsunagu_lessons::permalink::{self, LinkError};
 use yew::prelude::*;
 
@@ -131,12 +131,14 @@ pub enum FigureEvent {
     /// The figure is rendered and interactive.
     Ready {
         /// The slug of the figure.
-        lesson: &'static str,
+        #[serde(rename = "lesson")]
+        figure: &'static str,
     },
     /// A step was taken, undone or redone.
     Step {
         /// The slug of the figure.
-        lesson: &'static str,
+        #[serde(rename = "lesson")]
+        figure: &'static str,
         /// The number of steps that can be undone.
         step: usize,
         /// `ok`, the slug of the rule that rejected the last step, or a figure-specific slug for
@@ -148,7 +150,8 @@ pub enum FigureEvent {
     /// A link could not be opened, or the figure is unknown.
     Error {
         /// The slug of the figure that is shown instead.
-        lesson: &'static str,
+        #[serde(rename = "lesson")]
+        figure: &'static str,
         /// The error message, in the reader's language.
         reason: String,
     },
@@ -212,10 +215,10 @@ pub fn FigureView(props: &FigureViewProps) -> Html {
     use_effect_with(resolved.clone(), {
         let (on_event, notice) = (on_event.clone(), notice.clone());
         move |resolved| {
-            let lesson = resolved.figure.slug;
-            on_event.emit(FigureEvent::Ready { lesson });
+            let figure = resolved.figure.slug;
+            on_event.emit(FigureEvent::Ready { figure });
             if let Some(reason) = notice {
-                on_event.emit(FigureEvent::Error { lesson, reason });
+                on_event.emit(FigureEvent::Error { figure, reason });
             }
         }
     });
@@ -230,7 +233,7 @@ pub fn FigureView(props: &FigureViewProps) -> Html {
     // A figure reads its state only when it is mounted, so the key must change with the state.
     let key = format!("{} {}", resolved.figure.slug, resolved.body);
     html! {
-        <div class="lesson-container" lang={lang.tag()}>
+        <div class="figure-container" lang={lang.tag()}>
             if let Some(notice) = notice {
                 <p class="notice" role="alert">{ notice }</p>
             }
@@ -258,7 +261,7 @@ impl OpenError {
     fn message(&self, lang: Lang) -> String {
         match self {
             OpenError::InvalidLink(error) => invalid_link(error, lang),
-            OpenError::UnknownFigure(name) => unknown_lesson(name, lang),
+            OpenError::UnknownFigure(name) => unknown_figure(name, lang),
         }
     }
 }

@@ -20,7 +20,7 @@ use tsunagu_i18n::Lang;
 use tsunagu_lessons::node_failure::simulation::{FixResult, Risk, Simulation};
 use tsunagu_lessons::node_failure::text::{self as messages, Label, Question};
 use tsunagu_lessons::node_failure::trace::WaitReason;
-use tsunagu_lessons::node_failure::{END, Guess, LessonState, QUIZ, Scene};
+use tsunagu_lessons::node_failure::{END, FigureState, Guess, QUIZ, Scene};
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_model::cluster::Damage;
 use tsunagu_model::cluster::examples::{Failure, Fix, Outage, Workload};
@@ -31,7 +31,7 @@ macro_rules! scene {
         figure!(
             Scene::$name.slug(),
             Label::$title,
-            NodeFailure::new(Scene::$name, LessonState::default())
+            NodeFailure::new(Scene::$name, FigureState::default())
         )
     };
 }
@@ -58,7 +58,7 @@ enum Click {
 #[derive(Clone)]
 struct NodeFailure {
     scene: Scene,
-    choices: LessonState,
+    choices: FigureState,
     /// The fixes whose results the reader has seen.
     tried: Vec<Fix>,
     /// This is computed on first use.
@@ -66,7 +66,7 @@ struct NodeFailure {
 }
 
 impl NodeFailure {
-    fn new(scene: Scene, choices: LessonState) -> NodeFailure {
+    fn new(scene: Scene, choices: FigureState) -> NodeFailure {
         NodeFailure {
             scene,
             choices,
@@ -165,7 +165,7 @@ impl State for NodeFailure {
     }
 
     fn shows(&self, question: Question) -> bool {
-        let LessonState { outage, guess, .. } = self.choices;
+        let FigureState { outage, guess, .. } = self.choices;
         // Each simulation is guarded by the settings that can lead to its result.
         let result = || FixResult::new(outage);
         match question {
@@ -216,7 +216,7 @@ impl State for NodeFailure {
     }
 
     fn view(&self, context: &Context<Click>) -> View {
-        let LessonState {
+        let FigureState {
             outage,
             guess,
             elapsed,
@@ -302,7 +302,7 @@ mod tests {
     use yew::Reducible;
 
     fn opening(scene: Scene) -> NodeFailure {
-        NodeFailure::new(scene, LessonState::default())
+        NodeFailure::new(scene, FigureState::default())
     }
 
     #[test]

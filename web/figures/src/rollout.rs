@@ -17,7 +17,7 @@ use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::rollout::text::{self as messages, Label, Question};
 use tsunagu_lessons::rollout::{
-    self, Frame, Health, LessonState, ObjectNames, Run, Scenario, Setup, Target,
+    self, FigureState, Frame, Health, ObjectNames, Run, Scenario, Setup, Target,
 };
 use tsunagu_model::time::{Millis, TimingCase};
 use tsunagu_printer::multi_attach_message;
@@ -65,9 +65,9 @@ enum Click {
 /// The reader's choices, and the simulated update that they lead to.
 #[derive(Clone)]
 struct Rollout {
-    /// The object names from the reader's own input, or `None` to use the lesson's example names.
+    /// The object names from the reader's own input, or `None` to use the figure's example names.
     names: Option<ObjectNames>,
-    choices: LessonState,
+    choices: FigureState,
     run: Rc<Run>,
 }
 
@@ -79,7 +79,7 @@ impl Rollout {
         let frame = run.frames().len() - 1;
         Rollout {
             names,
-            choices: LessonState { scenario, frame },
+            choices: FigureState { scenario, frame },
             run: Rc::new(run),
         }
     }
@@ -143,7 +143,7 @@ impl State for Rollout {
     }
 
     fn restore(&self, body: &str) -> Result<Rollout, LinkError> {
-        let choices = LessonState::parse_permalink(body)?;
+        let choices = FigureState::parse_permalink(body)?;
         let last = Rollout::new(self.names.clone(), choices.scenario);
         Ok(Rollout { choices, ..last })
     }
@@ -159,7 +159,7 @@ impl State for Rollout {
     }
 
     fn clock(&self) -> Option<Clock> {
-        let LessonState { scenario, frame } = self.choices;
+        let FigureState { scenario, frame } = self.choices;
         scenario.target.map(|_| clock(&self.run, frame))
     }
 

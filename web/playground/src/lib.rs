@@ -64,7 +64,7 @@ pub struct PlaygroundProps {
     /// choose.
     #[prop_or_default]
     pub challenge: AttrValue,
-    /// A permalink code of the playground or of a lesson, or the name of a built-in challenge.
+    /// A permalink code of the playground or of a figure, or the name of a built-in challenge.
     #[prop_or_default]
     pub state: AttrValue,
     /// Whether to show undo, redo and the link button.
@@ -300,7 +300,7 @@ fn Workbench(pane: &PaneProps) -> Html {
     } else {
         html! {
             <>
-                <div class="lesson-header">
+                <div class="figure-header">
                     <h2>
                         if state.target.is_shared() { <small>{ Text::ByOtherMark.text(lang) }</small> }
                         { state.listing().and_then(|it| it.number).filter(|_| can_choose).map(|it| format!("{it}. ")) }
@@ -354,9 +354,9 @@ fn Workbench(pane: &PaneProps) -> Html {
         }
     };
     html! {
-        <div class="lesson-container workbench" lang={lang.tag()} popover={is_expanded.then_some("manual")} ref={&root}>
+        <div class="figure-container workbench" lang={lang.tag()} popover={is_expanded.then_some("manual")} ref={&root}>
             <div
-                class={classes!("lesson", "playground", if state.is_intro() { "intro" } else { "desk" })}
+                class={classes!("figure-root", "playground", if state.is_intro() { "intro" } else { "desk" })}
                 data-lesson="playground" data-outcome={outcome} data-pane={<&str>::from(state.pane)}
                 data-busy={(!state.queue.requests.is_empty()).then_some("")} {onkeydown}
             >
@@ -449,8 +449,8 @@ fn notices(PaneProps { state, dispatch }: &PaneProps) -> Html {
 /// Renders a view without working controls. It is for the front page, and must be inside an inert element.
 pub fn showcase(view: &Rc<View>, lang: Lang) -> Html {
     html! {
-        <div class="lesson-container">
-            <div class="lesson playground showcase">{ recording(view, lang) }</div>
+        <div class="figure-container">
+            <div class="figure-root playground showcase">{ recording(view, lang) }</div>
         </div>
     }
 }

@@ -1,4 +1,4 @@
-//! The cluster, drawn as in the lessons: the volumes above, the nodes with their pods below, and a
+//! The cluster, drawn as in the figures: the volumes above, the nodes with their pods below, and a
 //! line from each PVC to each pod that uses it.
 //!
 //! Both rows have columns of equal width, so the lines are placed without measuring anything.

@@ -1,4 +1,4 @@
-//! Components shared by the lessons. Each has a single purpose, and none contains simulation rules.
+//! Components shared by the figures. Each has a single purpose, and none contains simulation rules.
 
 mod brand;
 mod button;

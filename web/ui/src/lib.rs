@@ -1,4 +1,4 @@
-//! The Yew components and stylesheets that the lessons and the diagnosis page share.
+//! The Yew components and stylesheets that the figures and the diagnosis page share.
 
 pub mod clipboard;
 pub mod components;

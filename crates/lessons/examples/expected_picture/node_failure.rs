@@ -4,7 +4,7 @@
 use crate::Expected;
 use tsunagu_lessons::node_failure::simulation::Simulation;
 use tsunagu_lessons::node_failure::trace::{WaitReason, spans, state_at};
-use tsunagu_lessons::node_failure::{LessonState, Scene, unreachable};
+use tsunagu_lessons::node_failure::{FigureState, Scene, unreachable};
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_model::cluster::examples::Failure;
 
@@ -33,7 +33,7 @@ pub(crate) fn unreachable(body: &str) -> Result<Expected, LinkError> {
 
 pub(crate) fn expected(scene: Scene, body: &str) -> Result<Expected, LinkError> {
     let state = scene.parse_permalink(body)?;
-    let LessonState { outage, guess, .. } = state;
+    let FigureState { outage, guess, .. } = state;
     let mut expected = Expected::default();
     if !scene.reveals(state) {
         // Until the reader has guessed, the figure shows only the four choices.

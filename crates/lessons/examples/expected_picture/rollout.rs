@@ -3,12 +3,12 @@
 
 use crate::Expected;
 use tsunagu_lessons::permalink::LinkError;
-use tsunagu_lessons::rollout::LessonState;
+use tsunagu_lessons::rollout::FigureState;
 use tsunagu_model::cluster::Rule;
 use tsunagu_model::time::TimingCase;
 
 pub(crate) fn expected(body: &str) -> Result<Expected, LinkError> {
-    let state = LessonState::parse_permalink(body)?;
+    let state = FigureState::parse_permalink(body)?;
     let run = state.scenario.simulate(TimingCase::Typical);
     let frame = &run.frames()[state.frame];
     let world = &frame.world;

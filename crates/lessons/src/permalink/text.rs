@@ -23,7 +23,7 @@ texts! {
         InvalidState:
             "リンクに保存された状態が無効なため、初期状態から始める。",
             "The link contains an invalid state, so the lesson was reset.";
-        UnknownLesson:
+        UnknownFigure:
             "レッスン「{name}」はここにはない。代わりに下の図を開いた。",
             "Lesson “{name}” is not available here. Showing this figure instead.";
     }
@@ -47,8 +47,8 @@ pub fn invalid_link(error: &LinkError, lang: Lang) -> String {
     fill(template.text(lang), &[("number", &number.to_string())])
 }
 
-/// Reports that no lesson is called `name`.
+/// Reports that no figure is called `name`.
 #[must_use]
-pub fn unknown_lesson(name: &str, lang: Lang) -> String {
-    fill(LinkErrorText::UnknownLesson.text(lang), &[("name", name)])
+pub fn unknown_figure(name: &str, lang: Lang) -> String {
+    fill(LinkErrorText::UnknownFigure.text(lang), &[("name", name)])
 }

@@ -1,4 +1,4 @@
-//! The initial state of the `quorum` lesson, and its permalink.
+//! The initial state of the `quorum` figure, and its permalink.
 
 use super::examples::Preset;
 use crate::permalink::{self, LinkError};
@@ -13,7 +13,7 @@ use tsunagu_model::{Start, Timeline};
 /// The figure's name in permalinks.
 pub const SLUG: &str = "quorum";
 
-/// The initial state of the lesson: a placement, the etcd settings and the first leader.
+/// The initial state of the figure: a placement, the etcd settings and the first leader.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "EncodedPlan", into = "EncodedPlan")]
 pub struct Plan {
@@ -250,8 +250,8 @@ mod tests {
                 .all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte)),
             "{link}"
         );
-        let (lesson, body) = permalink::decode(&link).expect("a valid link");
-        assert_eq!(lesson, SLUG);
+        let (figure, body) = permalink::decode(&link).expect("a valid link");
+        assert_eq!(figure, SLUG);
         assert_eq!(
             Plan::parse_permalink(body),
             Ok((plan.clone(), commands.to_vec()))

@@ -78,7 +78,7 @@ impl Cluster {
             .any(is_match)
     }
 
-    /// Returns the PV of the lesson's PVC, if it has one.
+    /// Returns the PV of the figure's PVC, if it has one.
     #[must_use]
     pub fn volume(&self) -> Option<&Volume> {
         let world = self.history.now();

@@ -1,5 +1,5 @@
-//! Converts a state of the `volumes` lesson into a full cluster, in which controllers perform the
-//! lesson's manual steps.
+//! Converts a state of a `volumes` figure into a full cluster, in which controllers perform the
+//! figure's manual steps.
 //!
 //! The cluster has the same PVC, PV, attachments and pods, including those that wait. It has no
 //! unconfirmed pods: those are the ones that Kubernetes no longer knows about.
@@ -22,26 +22,26 @@ const SETTLE_TIME: Millis = Millis::minutes(5);
 /// too short for an attach or a detach to complete.
 const FIRST_EVENTS_TIME: Millis = Millis(200);
 
-/// Converts the lesson's current state. Returns the cluster and all events that occurred in it.
+/// Converts the figure's current state. Returns the cluster and all events that occurred in it.
 #[must_use]
-pub fn convert(lesson: &Cluster) -> (World, Vec<Event>) {
-    let current = lesson.history.now();
+pub fn convert(figure: &Cluster) -> (World, Vec<Event>) {
+    let current = figure.history.now();
     let mut builder = ClusterBuilder {
-        lesson,
-        world: empty_cluster(lesson),
+        figure,
+        world: empty_cluster(figure),
         events: Vec::new(),
     };
     let claim = current.claim(latest_claim(current));
     if let Some(claim) = claim.filter(|claim| claim.phase.exists()) {
-        builder.add_claim(&claim.spec, lesson.volume());
+        builder.add_claim(&claim.spec, figure.volume());
     }
-    if let Some(volume) = lesson.volume() {
+    if let Some(volume) = figure.volume() {
         builder.add_attachments(volume);
     }
-    for PodRef { node, pod } in lesson.waiting.iter().chain(&implied_pod(lesson)) {
+    for PodRef { node, pod } in figure.waiting.iter().chain(&implied_pod(figure)) {
         builder.add_pod(*node, pod.clone());
         // Stop the clock between the attach and the mount.
-        if lesson
+        if figure
             .volume()
             .is_some_and(|it| it.attachment_on(*node).is_some_and(|it| it.pods.is_empty()))
         {
@@ -58,11 +58,11 @@ pub fn convert(lesson: &Cluster) -> (World, Vec<Event>) {
 /// Returns the pod that a rejected attach or mount was meant for. The chapter's demo does not draw
 /// it, but a cluster takes these steps only for a pod.
 #[must_use]
-pub fn implied_pod(lesson: &Cluster) -> Option<PodRef> {
-    let step = lesson
+pub fn implied_pod(figure: &Cluster) -> Option<PodRef> {
+    let step = figure
         .history
         .last()
-        .filter(|_| lesson.scene == Scene::Full)?;
+        .filter(|_| figure.scene == Scene::Full)?;
     step.rejection()?;
     let (volume::Command::Attach { node, .. } | volume::Command::Mount { node, .. }) = step.command
     else {
@@ -72,14 +72,14 @@ pub fn implied_pod(lesson: &Cluster) -> Option<PodRef> {
     Some(PodRef { node, pod })
 }
 
-fn empty_cluster(lesson: &Cluster) -> World {
-    let initial_state = lesson.history.start();
-    let has_zones = lesson.settings.zones;
+fn empty_cluster(figure: &Cluster) -> World {
+    let initial_state = figure.history.start();
+    let has_zones = figure.settings.zones;
     let driver = CsiDriver {
         topology_key: has_zones.then(|| ZONE.into()),
-        // The lesson has chosen a driver that supports the access mode.
+        // The figure has chosen a driver that supports the access mode.
         multi_node: MultiNodeSupport::Always,
-        attach_required: lesson.settings.mode != volume::AccessMode::ReadWriteMany,
+        attach_required: figure.settings.mode != volume::AccessMode::ReadWriteMany,
         ..CsiDriver::disk(initial_state.classes()[0].name.clone())
     };
     let class = |class: &volume::StorageClass| StorageClass {
@@ -97,14 +97,14 @@ fn empty_cluster(lesson: &Cluster) -> World {
         drivers: [driver].into(),
         ..InitialState::default()
     };
-    if lesson.scene == Scene::Zones {
+    if figure.scene == Scene::Zones {
         initial_state.nodes[NODE_A.index()].capacity = 0;
     }
-    World::new(initial_state).expect("the lesson's names are unique")
+    World::new(initial_state).expect("the figure's names are unique")
 }
 
 struct ClusterBuilder<'a> {
-    lesson: &'a Cluster,
+    figure: &'a Cluster,
     world: World,
     events: Vec<Event>,
 }
@@ -155,7 +155,7 @@ impl ClusterBuilder<'_> {
                 self.add_pod(attachment.node, pod.clone());
             }
             let is_awaited = self
-                .lesson
+                .figure
                 .waiting
                 .iter()
                 .any(|it| it.node == attachment.node);
@@ -182,8 +182,8 @@ impl ClusterBuilder<'_> {
     /// Creates a pod that uses the PVC. It is pinned to its node, unless that is the only one with
     /// room.
     fn add_pod(&mut self, node: NodeId, name: Name) -> Option<PodId> {
-        let node = self.lesson.history.now().node(node)?.name.as_str();
-        let pin = (self.lesson.scene != Scene::Zones).then(|| Label::new(HOSTNAME, node));
+        let node = self.figure.history.now().node(node)?.name.as_str();
+        let pin = (self.figure.scene != Scene::Zones).then(|| Label::new(HOSTNAME, node));
         self.apply(&Command::CreatePod(PodSpec {
             node_selector: pin.into_iter().collect(),
             ..PodSpec::new(name, [Name::new_unchecked("data")].into())

@@ -1,4 +1,4 @@
-//! Tests the intentional differences between the `volumes` lesson and the chapter "CSI and volumes"
+//! Tests the intentional differences between the `volumes` figure and the chapter "CSI and volumes"
 //! (see the README). They are listed in `docs/deviations.md`, and those that a story can express
 //! are tested in `tests/stories/chapter`.
 

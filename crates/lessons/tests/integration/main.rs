@@ -1,4 +1,4 @@
-//! Integration tests of the lesson scenarios.
+//! Integration tests of the figures' scenarios.
 #![allow(clippy::unwrap_used, reason = "a panic is how a test fails")]
 
 mod chapter_deviations;

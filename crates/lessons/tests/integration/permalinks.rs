@@ -64,8 +64,8 @@ fn demo(settings: Settings, actions: impl IntoIterator<Item = UserAction>) -> Se
 
 /// Decodes a link to the `volumes` demo.
 fn parse_demo(link: &str) -> Result<Session, LinkError> {
-    let (lesson, body) = permalink::decode(link)?;
-    assert_eq!(lesson, SLUG);
+    let (figure, body) = permalink::decode(link)?;
+    assert_eq!(figure, SLUG);
     Session::parse_permalink(Scene::Full, body)
 }
 
@@ -121,7 +121,7 @@ proptest! {
             let _ = quorum::slow_vpn::SlowVpn::parse_permalink(body).map(|link| link.margin());
             let _ = quorum::Plan::parse_permalink(body);
             let _ = reclaim::parse_permalink(body);
-            let _ = rollout::LessonState::parse_permalink(body);
+            let _ = rollout::FigureState::parse_permalink(body);
             for scene in pv_binding::Scene::ALL {
                 let _ = scene.parse_permalink(body).map(|it| scene.request(&it).evaluate());
             }
@@ -189,7 +189,7 @@ fn an_overlong_link_is_rejected_before_decoding() {
 /// Fails if a change to a serialized type would break existing links.
 /// `web/embed/src/tests/model.rs` also checks the first link in a browser.
 #[test]
-fn lesson_encodings_are_stable() {
+fn figure_encodings_are_stable() {
     let vpn = Domains::singleton(DomainId::numbered(2));
     let outage = vec![outage::state::UserAction::ToggleFailure("hv-a")];
     let links = [
@@ -211,7 +211,7 @@ fn lesson_encodings_are_stable() {
         quorum::Plan::from_preset(quorum::Preset::TwoSites)
             .permalink(&[tsunagu_model::quorum::Command::Fail(vpn)]),
         outage::state::Scene::Full.permalink(&outage),
-        rollout::LessonState {
+        rollout::FigureState {
             scenario: rollout::Scenario::new(rollout::Setup::NoSurge, rollout::Target::OtherNode),
             frame: 3,
         }

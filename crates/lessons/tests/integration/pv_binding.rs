@@ -1,4 +1,4 @@
-//! Checks that the `pv-binding` lesson binds a PVC to static PVs in the same way as the full cluster
+//! Checks that the `pv-binding` figure binds a PVC to static PVs in the same way as the full cluster
 //! model.
 
 use std::collections::BTreeSet;
@@ -48,7 +48,7 @@ fn access_mode_sets() -> impl Iterator<Item = AccessModes> {
 }
 
 #[test]
-fn lesson_binding_matches_the_cluster_model() {
+fn figure_binding_matches_the_cluster_model() {
     let mut covered = BTreeSet::new();
     let sizes = ["10G", "10Gi", "13Gi", "60Gi", "0"];
     for (index, request) in sizes.into_iter().flat_map(requests).enumerate() {

@@ -200,9 +200,9 @@ fn link_round_trips_the_history() {
         let link = timeline
             .start()
             .permalink(timeline.past().iter().map(|step| &step.command));
-        let (lesson, body) = permalink::decode(&link).unwrap();
+        let (figure, body) = permalink::decode(&link).unwrap();
         let (decoded, commands) = Plan::parse_permalink(body).unwrap();
-        assert_eq!((lesson, decoded.preset()), (SLUG, Some(preset)));
+        assert_eq!((figure, decoded.preset()), (SLUG, Some(preset)));
         assert_eq!(decoded.replay(commands), timeline);
     }
 }

@@ -1,4 +1,4 @@
-//! Takes over the cluster of a lesson, whose objects have no manifests.
+//! Takes over the cluster of a figure, whose objects have no manifests.
 
 use super::Cluster;
 use crate::controllers::{deployments, stateful_sets};
@@ -70,7 +70,7 @@ impl Cluster {
         for (id, workload) in workloads {
             cluster
                 .import_replicas(workload)
-                .expect("a lesson's workload is simulated");
+                .expect("a figure's workload is simulated");
             cluster.notify(&Command::DeleteWorkload {
                 workload: id,
                 orphan: true,

@@ -150,9 +150,9 @@ fn a_new_replica_avoids_the_nodes_of_imported_ones() {
 
 #[test]
 fn an_imported_class_is_not_replaced_by_that_of_a_platform() {
-    let mut lesson = Terminal::new(Lang::En);
-    lesson.run("k get sc disk -o yaml | sed 's/name: disk/name: standard/' | k create -f -");
-    let world = lesson.cluster().world().clone();
+    let mut figure = Terminal::new(Lang::En);
+    figure.run("k get sc disk -o yaml | sed 's/name: disk/name: standard/' | k create -f -");
+    let world = figure.cluster().world().clone();
     let mut terminal = Terminal::import(world, Vec::new(), None, Lang::En);
     let before = terminal.run("k get sc standard -o yaml");
     assert_eq!(before.status, Status::Success);

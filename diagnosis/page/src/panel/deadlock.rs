@@ -19,7 +19,7 @@ pub(super) fn view(finding: &Finding, lang: Lang) -> Html {
         <>
             <h3>{ PageText::Simulation.text(lang) }</h3>
             <p class="caption">{ rollout_caption(deployment, claim, lang) }</p>
-            <div class="lesson-container deadlock">
+            <div class="figure-container deadlock">
                 <Deadlock key={format!("{deployment} {claim}")} {lang} names={names.clone()} />
             </div>
         </>

@@ -16,14 +16,14 @@ use yew::prelude::*;
 pub(super) struct MembersProps {
     /// The display language.
     pub(super) lang: Lang,
-    /// The etcd cluster to draw, encoded as a permalink to the `quorum` lesson.
+    /// The etcd cluster to draw, encoded as a permalink to the `quorum` figure.
     pub(super) code: AttrValue,
     /// Whether the diagnosed problem resolves on its own. If that is unknown, the diagram has a
     /// caption stating that it assumes that every started member responds.
     pub(super) resolution: Resolution,
 }
 
-/// Draws the etcd members with the diagram of the `quorum` lesson. Clicking a failure domain opens
+/// Draws the etcd members with the diagram of the `quorum` figure. Clicking a failure domain opens
 /// the lesson with that domain toggled. The lesson opens in a new tab, because leaving the page
 /// would discard the reader's input.
 #[component]
@@ -52,8 +52,8 @@ pub(super) fn Members(props: &MembersProps) -> Html {
         );
     };
     html! {
-        <div class="lesson-container members">
-            <div class="lesson quorum">
+        <div class="figure-container members">
+            <div class="figure-root quorum">
                 if *resolution == Resolution::Unknown {
                     <p>{ PageText::IfAllMembersRespond.text(lang) }</p>
                 }

@@ -27,7 +27,7 @@ pub(super) struct Analysis {
     pub(super) selected: usize,
     /// The data for the diagrams that illustrate the diagnosis.
     pub(super) pictures: Option<Pictures>,
-    /// The etcd members, as a permalink code for the `quorum` lesson.
+    /// The etcd members, as a permalink code for the `quorum` figure.
     pub(super) quorum: Option<String>,
     /// The input lines that support each cause.
     pub(super) quotes: Vec<Vec<String>>,

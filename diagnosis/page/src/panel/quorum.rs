@@ -1,4 +1,4 @@
-//! Converts the etcd members in the input into a state of the `quorum` lesson.
+//! Converts the etcd members in the input into a state of the `quorum` figure.
 
 use tsunagu_lessons::quorum::Plan;
 use tsunagu_model::quorum::{
@@ -9,7 +9,7 @@ use tsunagu_model::time::Millis;
 use tsunagu_parser::ObservedState;
 use tsunagu_why::{Cause, LocalizedDiagnostic, Resolution};
 
-/// Returns the permalink code that shows the user's etcd cluster in the `quorum` lesson.
+/// Returns the permalink code that shows the user's etcd cluster in the `quorum` figure.
 ///
 /// Each member gets its own host, and the hosts of unreachable members are marked as failed. If the
 /// input has only a member list, every started member is assumed to be running. Returns `None` if
@@ -20,7 +20,7 @@ pub(super) fn quorum_permalink(
 ) -> Option<String> {
     let etcd = &observed.etcd;
     let count = etcd.members.len().max(etcd.endpoints.len());
-    // The lesson cannot show a mismatched or stale member list. It needs a failure domain for each
+    // The figure cannot show a mismatched or stale member list. It needs a failure domain for each
     // member, and one more for the network.
     if diagnostic.object != "etcd"
         || diagnostic.cause == Cause::MemberMismatch

@@ -33,7 +33,7 @@ fn permalinks_are_the_same_as_on_the_host() {
     let link = Session::replay(Scene::Full, Settings::default(), actions).permalink();
     assert_eq!(link, LINK);
     assert_eq!(
-        permalink::decode(&link).map(|(lesson, _)| lesson),
+        permalink::decode(&link).map(|(figure, _)| figure),
         Ok("volumes")
     );
 }

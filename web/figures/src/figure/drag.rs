@@ -93,7 +93,7 @@ impl Drop for Drag {
 
 /// Returns the `data-drop` of the target that is nearest to the pointer, if one is within reach.
 fn target_at(item: &Element, event: &PointerEvent) -> Option<String> {
-    let figure = item.closest(".lesson").ok()??;
+    let figure = item.closest(".figure-root").ok()??;
     let targets = Array::from(&figure.query_selector_all("[data-drop]").ok()?.into());
     let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
     let with_distance = |target: Element| {

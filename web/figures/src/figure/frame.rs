@@ -87,7 +87,7 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
     let (on_playback, on_click, [onundo, onredo, onreset]) = (*callbacks).clone();
 
     let event = FigureEvent::Step {
-        lesson: slug,
+        figure: slug,
         step: demo.steps(),
         outcome: demo.outcome,
         state: demo.code.to_string(),
@@ -133,7 +133,7 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
     let figure = use_node_ref();
     let mut root = html! {
         <section
-            class={classes!("lesson", view.class)}
+            class={classes!("figure-root", view.class)}
             aria-label={title}
             data-lesson={slug}
             data-outcome={demo.state.outcome()}
@@ -141,7 +141,7 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
             ref={&figure}
             {onpointerdown}
         >
-            <header class="lesson-header">
+            <header class="figure-header">
                 <h2>{ title }</h2>
                 <Toolbar {lang} {tools} {code} {suggest_reset} {onundo} {onredo} {onreset} />
             </header>

@@ -132,7 +132,7 @@ pub fn cluster(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
     }
     Ok(Some(match slug {
         rollout::SLUG => {
-            let state = rollout::LessonState::parse_permalink(body)?;
+            let state = rollout::FigureState::parse_permalink(body)?;
             let run = state.scenario.simulate(TimingCase::Typical);
             let frame = &run.frames()[state.frame];
             let mut terminal =
@@ -186,7 +186,7 @@ pub fn cluster(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
 
 /// Shows the time on the scrubber. Until the reader has guessed, that is the moment of the failure,
 /// because anything later would reveal the answer.
-fn node_failure(scene: node_failure::Scene, state: node_failure::LessonState) -> Terminal {
+fn node_failure(scene: node_failure::Scene, state: node_failure::FigureState) -> Terminal {
     let elapsed = Some(state.elapsed).filter(|_| scene.reveals(state));
     let (world, history) =
         node_failure::trace::cluster_at(&state.outage, elapsed.unwrap_or_default());

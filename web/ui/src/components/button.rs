@@ -1,4 +1,4 @@
-//! The button for an action in a lesson.
+//! The button for an action in a figure.
 
 use yew::prelude::*;
 
@@ -20,7 +20,7 @@ pub struct ButtonProps {
 }
 
 /// A button that is never disabled: an invalid action is rejected, and the rejection is what the
-/// lesson teaches.
+/// figure teaches.
 #[component]
 pub fn Button(props: &ButtonProps) -> Html {
     let ButtonProps {

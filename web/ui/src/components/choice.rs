@@ -44,7 +44,7 @@ pub fn Choice(props: &ChoiceProps) -> Html {
         onchoose,
         suggested,
     } = props;
-    // Radio buttons are grouped by name, so two lessons on one page must not share a name.
+    // Radio buttons are grouped by name, so two figures on one page must not share a name.
     let group = use_memo((), |()| format!("{control}-{}", unique_id()));
     let option = |(index, option): (usize, &ChoiceOption)| {
         let onchange = onchoose.reform(move |_: Event| index);

@@ -1,4 +1,4 @@
-//! The toolbar of a lesson.
+//! The toolbar of a figure.
 
 use super::icon::{Icon, Shape};
 use crate::Label;
@@ -35,7 +35,7 @@ pub struct ToolbarProps {
     pub onundo: Callback<()>,
     /// Called to redo a step.
     pub onredo: Callback<()>,
-    /// Called to reset the lesson.
+    /// Called to reset the figure.
     pub onreset: Callback<()>,
     /// Called for the link button, which then does not copy `code`.
     #[prop_or_default]

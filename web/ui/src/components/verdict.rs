@@ -1,4 +1,4 @@
-//! The status message of a lesson.
+//! The status message of a figure.
 
 use super::icon::{Icon, Shape};
 use crate::unbroken;

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
-use tsunagu_lessons::permalink::text::{invalid_link, unknown_lesson};
+use tsunagu_lessons::permalink::text::{invalid_link, unknown_figure};
 use tsunagu_lessons::volumes::text::{self as volume, Question};
 use tsunagu_model::volume::Rule;
 use tsunagu_tests::text::assert_well_formed;
@@ -32,8 +32,8 @@ fn link_errors_render_with_their_numbers() {
     }
     assert_eq!(rendered.len(), 10, "5 errors in 2 languages are distinct");
     for lang in Lang::ALL {
-        assert_well_formed(&unknown_lesson("nowhere", lang), lang);
-        assert!(unknown_lesson("nowhere", lang).contains("nowhere"));
+        assert_well_formed(&unknown_figure("nowhere", lang), lang);
+        assert!(unknown_figure("nowhere", lang).contains("nowhere"));
     }
 }
 

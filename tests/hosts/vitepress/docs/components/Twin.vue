@@ -1,6 +1,6 @@
 <script setup>
-// A minimal Vue version of the lesson's two node cards. tests/benches/embed.mjs uses it as the baseline for
-// start-up and clicks.
+// A minimal Vue version of the figure's two node cards. tests/benches/embed.mjs uses it as the
+// baseline for start-up and clicks.
 import { computed, onMounted, reactive } from 'vue'
 
 onMounted(() => dispatchEvent(new Event('twin:ready')))
