@@ -87,7 +87,7 @@ pub enum Start {
     Named(Rc<str>),
     /// The text of a challenge file that the host page has.
     Embedded(Rc<str>),
-    /// The text of a challenge file to verify for its author, or `None` for the manual's example.
+    /// The text of a challenge file to verify for its author, or `None` for `docs/challenge.yaml`.
     Preview(Option<Rc<str>>),
 }
 

@@ -10,22 +10,22 @@ texts! {
     pub(crate) enum LinkErrorText {
         NotALink:
             "リンクの形式が正しくないため、初期状態から始める。",
-            "This is not a Tsunagu link, so the lesson was reset.";
+            "This is not a Tsunagu link, so the figure was reset.";
         UnsupportedVersion:
             "リンクはバージョン {number} で、対応しているのは 1 のみ。初期状態から始める。",
-            "The link uses version {number}, but only version 1 is supported, so the lesson was reset.";
+            "The link uses version {number}, but only version 1 is supported, so the figure was reset.";
         TooLong:
             "リンクが {number} バイトを超えているため、初期状態から始める。",
-            "The link is longer than {number} bytes, so the lesson was reset.";
+            "The link is longer than {number} bytes, so the figure was reset.";
         ChecksumMismatch:
             "リンクが途中で切れたか、書き換えられている。初期状態から始める。",
-            "The link is truncated or corrupted, so the lesson was reset.";
+            "The link is truncated or corrupted, so the figure was reset.";
         InvalidState:
             "リンクに保存された状態が無効なため、初期状態から始める。",
-            "The link contains an invalid state, so the lesson was reset.";
+            "The link contains an invalid state, so the figure was reset.";
         UnknownFigure:
-            "レッスン「{name}」はここにはない。代わりに下の図を開いた。",
-            "Lesson “{name}” is not available here. Showing this figure instead.";
+            "図「{name}」はここにはない。代わりに下の図を開いた。",
+            "Figure “{name}” is not available here. Showing this one instead.";
     }
 }
 
