@@ -3,23 +3,34 @@
 use tsunagu_i18n::Lang;
 use tsunagu_playground::{Input, Status, Terminal};
 
+/// Splits a recording into its commands, each with the output that follows it.
+fn exchanges(recorded: &str) -> Vec<(&str, String)> {
+    let mut exchanges: Vec<(&str, String)> = Vec::new();
+    for line in recorded.split_inclusive('\n') {
+        match line.strip_prefix("$ ") {
+            Some(command) => exchanges.push((command.trim_end(), String::new())),
+            None => exchanges.last_mut().expect("a command").1.push_str(line),
+        }
+    }
+    exchanges
+}
+
+/// Runs the commands of a recording in order, and compares the output of each with its own.
 fn compare(options: &str, recorded: &str) {
     let mut terminal = Terminal::new(Lang::En);
     terminal.run(&format!("k run db {options}"));
-    let commands = Vec::from_iter(recorded.lines().filter_map(|it| it.strip_prefix("$ ")));
-    let differences = String::from_iter(commands.iter().filter_map(|command| {
-        terminal.write_file(
-            "script",
-            &format!("({command}) < /dev/null || echo \"[$?]\""),
-        );
-        let actual = format!(
-            "$ {command}\n{}",
-            terminal.run("k exec -i db -- bash < script").text
-        );
-        (!format!("{recorded}$ ").contains(&format!("{actual}$ "))).then_some(actual)
-    }));
+    let exchanges = exchanges(recorded);
+    assert!(exchanges.len() > 30);
+    let mut differences = String::new();
+    for (command, expected) in exchanges {
+        let script = format!("({command}) < /dev/null || echo \"[$?]\"");
+        terminal.write_file("script", &script);
+        let actual = terminal.run("k exec -i db -- bash < script").text;
+        if actual != expected {
+            differences += &format!("$ {command}\n{actual}instead of\n{expected}");
+        }
+    }
     assert!(differences.is_empty(), "these differ:\n{differences}");
-    assert!(commands.len() > 30);
 }
 
 #[test]

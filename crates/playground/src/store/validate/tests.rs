@@ -4,6 +4,7 @@ use super::rules::{Action, RULES};
 use crate::store::Kind;
 use crate::store::schema::{STRUCTS, Shape, Type};
 use regex_lite::Regex;
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
@@ -28,21 +29,60 @@ fn resolve(root: Type, path: &str, separators: &str) -> Vec<Type> {
     })
 }
 
-/// Returns the pointers in Rust code that no type has. A string is a pointer if it starts like one,
-/// or is given to an accessor.
-fn unknown_pointers(code: &str) -> Vec<String> {
-    let accessor = r"\.(?:at|count|fields|items|pointer|pointer_mut|set|set_default|text|time)\(|items_mut\([^,]*,";
-    let pattern = format!(
-        r#"(?:{accessor})\s*(?:&format!\()?"(/[^"]*)"|"(/(?:metadata|spec|status)\b[^"]*)""#
-    );
-    let pattern = Regex::new(&pattern).expect("it is valid");
-    let is_unknown = |pointer: &&str| {
-        STRUCTS
-            .keys()
-            .all(|it| resolve(Type(it), pointer.trim_start_matches("/0"), "/").is_empty())
+/// The types that a variable of each name can hold. One with another name can hold any.
+const VARIABLES: &[(&str, &str)] = &[
+    ("budget", "PodDisruptionBudget"),
+    ("claim", "PersistentVolumeClaim"),
+    ("class", "RuntimeClass StorageClass VolumeSnapshotClass"),
+    ("container", "Container"),
+    ("cron_job", "CronJob"),
+    ("deployment", "Deployment"),
+    ("job", "Job"),
+    ("mount", "VolumeMount"),
+    ("node", "CSINode Node"),
+    ("pod", "Pod PodSpec"),
+    ("quota", "ResourceQuota ResourceQuotaSpec"),
+    ("secret", "Secret"),
+    ("service", "Service"),
+    ("set", "DaemonSet ReplicaSet StatefulSet"),
+    ("snapshot", "VolumeSnapshot"),
+    ("volume", "PersistentVolume Volume"),
+];
+
+fn types_of(variable: &str) -> Vec<Type> {
+    match VARIABLES.iter().find(|(name, _)| *name == variable) {
+        Some((_, types)) => types.split(' ').map(Type).collect(),
+        None => STRUCTS.keys().map(|name| Type(name)).collect(),
+    }
+}
+
+/// Returns each path that Rust code looks up, with the variable that it starts at, if there is one.
+fn lookups(code: &str) -> Vec<[&str; 2]> {
+    let patterns = [
+        // A pointer that is given to an accessor, as in `pod.text("/spec/nodeName")`.
+        r#"(\w*)\s*\.(?:at|count|fields|items|pointer|pointer_mut|set|set_default|text|time)\(\s*(?:&format!\()?"(/[^"]*)""#,
+        r#"items_mut\([^,]*?(\w*),\s*(?:&format!\()?"(/[^"]*)""#,
+        // Any other string that starts like a pointer.
+        r#"()"(/(?:metadata|spec|status)\b[^"]*)""#,
+        // A chain of keys, as in `pod["spec"]["nodeName"]`.
+        r#"(\w+|[)\]?])((?:\["\w+"\])+)"#,
+    ];
+    let mut found = Vec::new();
+    for pattern in patterns {
+        let pattern = Regex::new(pattern).expect("it is valid");
+        found.extend(pattern.captures_iter(code).map(|it| it.extract().1));
+    }
+    found
+}
+
+/// Returns the lookups in Rust code that lead to no field of any type that their variable can hold.
+fn unknown_lookups(code: &str) -> BTreeSet<String> {
+    let is_known = |[variable, path]: &[&str; 2]| {
+        let has_path = |ty| !resolve(ty, path.trim_start_matches("/0"), "/[]\"").is_empty();
+        types_of(variable).into_iter().any(has_path)
     };
-    let pointers = pattern.captures_iter(code).map(|it| it.extract::<1>().1[0]);
-    pointers.filter(is_unknown).map(Into::into).collect()
+    let unknown = lookups(code).into_iter().filter(|it| !is_known(it));
+    unknown.map(|lookup| lookup.concat()).collect()
 }
 
 fn read_code(path: &Path) -> String {
@@ -54,11 +94,34 @@ fn read_code(path: &Path) -> String {
 }
 
 #[test]
-fn the_pointers_in_the_code_exist() {
-    let sample = r#"it.text("/nmae"); ["/spec/replicas", "/spec/replica", "/tmp"]"#;
-    assert_eq!(unknown_pointers(sample), ["/nmae", "/spec/replica"]);
+fn a_misspelled_field_or_one_of_another_kind_is_unknown() {
+    for (code, expected) in [
+        (r#"it.text("/nmae"); it.text("/name")"#, "it/nmae"),
+        (
+            r#"["/spec/replicas", "/spec/replica", "/tmp"]"#,
+            "/spec/replica",
+        ),
+        (
+            r#"pod.at("/spec/nodeName"); claim.at("/spec/nodeName")"#,
+            "claim/spec/nodeName",
+        ),
+        (
+            r#"spec["restartPolicy"]; spec["restartPolcy"]"#,
+            r#"spec["restartPolcy"]"#,
+        ),
+        (
+            r#"job["spec"]["suspend"]; job["status"]["suspend"]"#,
+            r#"job["status"]["suspend"]"#,
+        ),
+    ] {
+        assert_eq!(unknown_lookups(code), [expected.into()].into());
+    }
+}
+
+#[test]
+fn the_fields_in_the_code_exist() {
     let code = read_code(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"));
-    assert_eq!(unknown_pointers(&code), [""; 0]);
+    assert_eq!(unknown_lookups(&code), BTreeSet::new());
 }
 
 #[test]
