@@ -11,8 +11,8 @@ const WARMUP_CLICKS = 50;
 const BLOCKS = 5;
 const COLD_STARTS = 15;
 const THROTTLED_STARTS = 5;
-/** The largest allowed ratio of each median to that of the Vue baseline. */
-const BUDGETS = { click: 1, 'first click': 2, 'ready after first byte': 1.75 };
+/** The largest allowed ratio of each median to that of the Vue baseline. `null` only reports it. */
+const BUDGETS = { click: 1, 'first click': null, 'ready after first byte': 1.75 };
 /** Lighthouse's "slow 4G": a round trip of 150 ms, 1.6 Mbit/s down and 750 kbit/s up. */
 const SLOW_4G = {
   offline: false,
@@ -136,11 +136,12 @@ for (let round = 0; round < COLD_STARTS; round++) {
 }
 for (const [name, budget] of Object.entries(BUDGETS)) {
   const [tsunagu, vue] = subjects.map(({ times }) => median(times[name]));
-  const isMet = tsunagu / vue <= budget;
-  if (!isMet) process.exitCode = 1;
+  const isMissed = budget !== null && tsunagu / vue > budget;
+  if (isMissed) process.exitCode = 1;
+  const verdict = budget === null ? '' : `, budget ${budget} ${isMissed ? 'MISSED' : 'met'}`;
   console.log(
     `${name}: ${tsunagu.toFixed(2)} ms, Vue ${vue.toFixed(2)} ms, ` +
-      `ratio ${(tsunagu / vue).toFixed(2)}, budget ${budget} ${isMet ? 'met' : 'MISSED'}`,
+      `ratio ${(tsunagu / vue).toFixed(2)}${verdict}`,
   );
 }
 

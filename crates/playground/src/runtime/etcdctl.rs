@@ -1,6 +1,6 @@
 //! `etcdctl member list`, `endpoint status` and `endpoint health`.
 //!
-//! Source: the recordings of etcdctl 3.5 that `docs/test-data.md` lists. Certificates are not checked,
+//! Source: the recordings of etcdctl 3.5 in `docs/test-data.md`. Certificates are not checked,
 //! and the version, the size of the database and the durations are fixed.
 
 use super::{FailureDomains, Host, Place, node_address};

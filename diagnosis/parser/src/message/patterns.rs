@@ -2,8 +2,8 @@
 //!
 //! A pattern is literal text in which `{name}` captures a value and `{_}` skips text.
 //!
-//! The first matching row wins. `diagnosis/docs/messages.md` is generated from these tables, and explains the
-//! last two columns and how to add a row.
+//! The first matching row wins. `diagnosis/docs/messages.md` is generated from these tables, and
+//! explains the last two columns and how to add a row.
 
 use super::kind::{Fault, FilterReason, MessageKind};
 
