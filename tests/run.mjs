@@ -1,7 +1,7 @@
 // Runs the browser test suites in parallel. The last line of output is `N passed, M failed`.
 // `node run.mjs element` runs only the files whose name contains "element".
 // Firefox, mdBook and the size budgets are tested only with TSUNAGU_FULL=1.
-// `--diagnosis`, `--dist` and `--serve` select other suites than the demo's.
+// `--diagnosis`, `--dist`, `--example` and `--serve` select other suites than the demo's.
 import { readdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { basename } from 'node:path';
@@ -17,6 +17,7 @@ const DIRECTORIES = {
   demo: ['browser/'],
   diagnosis: ['../diagnosis/tests/browser/'],
   dist: ['dist/', '../diagnosis/tests/dist/'],
+  example: ['example/'],
   serve: ['serve/'],
 };
 

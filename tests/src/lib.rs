@@ -17,6 +17,12 @@ pub fn is_full_run() -> bool {
     std::env::var_os("TSUNAGU_FULL").is_some_and(|value| value == "1")
 }
 
+/// Returns `n`, so that a slow test runs every `n`th case, or 1 in [a full run](is_full_run).
+#[must_use]
+pub fn stride(n: usize) -> usize {
+    if is_full_run() { 1 } else { n }
+}
+
 /// Returns the name of an enum's variant, for counting the kinds of events that a test covers.
 #[must_use]
 pub fn variant_name(value: &impl std::fmt::Debug) -> String {

@@ -20,6 +20,7 @@ const LESSONS: &[&str] = &[
     "web/figures",
     "web/site",
     "web/embed",
+    "web/example",
 ];
 /// The playground's cluster and its programs.
 const PLAYGROUND: &[&str] = &[
@@ -123,7 +124,8 @@ fn only_why_needs_the_catalog_to_simulate_input() {
 fn each_page_uses_only_its_crates_and_each_member_has_a_place() {
     let page = ["diagnosis/page"];
     assert_only_compiles(&page, false, &[MODEL, LESSONS, PLAYGROUND, INPUT, CLI]);
-    assert_only_compiles(PLAYGROUND, true, &[MODEL, PLAYGROUND]);
+    assert_only_compiles(PLAYGROUND, false, &[MODEL, PLAYGROUND]);
+    assert_only_compiles(PLAYGROUND, true, &[MODEL, PLAYGROUND, &["tests"]]);
     let playground = ["web/engine", "web/playground"];
     assert_only_compiles(
         &playground,

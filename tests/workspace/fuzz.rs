@@ -11,6 +11,7 @@ mod targets;
 use std::fs;
 use std::panic::{RefUnwindSafe, catch_unwind};
 use std::path::Path;
+use tsunagu_tests::stride;
 
 /// The number of mutated inputs per target.
 const ROUNDS: usize = 5_000;
@@ -139,11 +140,6 @@ fn permalink_parser_does_not_panic() {
 
 #[test]
 fn story_parser_does_not_panic() {
-    let rounds = if tsunagu_tests::is_full_run() {
-        ROUNDS
-    } else {
-        ROUNDS / 10
-    };
     fuzz(
         targets::story,
         &seeds(&[
@@ -151,7 +147,7 @@ fn story_parser_does_not_panic() {
             "tests/stories",
             "dev/story/tests/fixtures",
         ]),
-        rounds,
+        ROUNDS / stride(10),
     );
 }
 
@@ -165,17 +161,16 @@ fn playground_does_not_panic() {
             Vec::from_iter(lines.filter(|line| line.starts_with(b"$ ") || line.starts_with(b"> ")))
                 .concat();
     }
-    let divisor = if tsunagu_tests::is_full_run() { 5 } else { 50 };
-    fuzz(targets::playground, &seeds, ROUNDS / divisor);
+    let seeds = Vec::from_iter(seeds.into_iter().step_by(stride(4)));
+    fuzz(targets::playground, &seeds, ROUNDS / 5 / stride(50));
 }
 
 #[test]
 fn playground_links_do_not_panic() {
-    let divisor = if tsunagu_tests::is_full_run() { 2 } else { 20 };
     fuzz(
         targets::playground_link,
         &seeds(&["fuzz/corpus/playground_link"]),
-        ROUNDS / divisor,
+        ROUNDS / 2 / stride(25),
     );
 }
 
@@ -184,8 +179,7 @@ fn shell_does_not_panic() {
     let vectors = include_str!("../../crates/shell/tests/busybox.txt").replace("\n> ", "\0");
     let scripts = vectors.lines().filter_map(|line| line.strip_prefix("$ "));
     let seeds = Vec::from_iter(scripts.map(|script| script.replace('\0', "\n").into_bytes()));
-    let factor = if tsunagu_tests::is_full_run() { 4 } else { 1 };
-    fuzz(targets::shell, &seeds, ROUNDS * factor);
+    fuzz(targets::shell, &seeds, ROUNDS * 4 / stride(10));
 }
 
 #[test]

@@ -28,8 +28,18 @@ struct Check {
     depends_on: &'static [&'static str],
     /// Whether the command reports test counts. Such a check fails if it ran no test.
     runs_tests: bool,
-    /// Whether the check runs only by name or with `--full`.
-    full_only: bool,
+    tier: Tier,
+}
+
+/// When a check runs. Any check also runs if it is named.
+#[derive(Clone, Copy, PartialEq)]
+enum Tier {
+    /// Even if nothing is named.
+    Default,
+    /// If its product is named, as in CI.
+    Product,
+    /// Only with `--full`.
+    Full,
 }
 
 impl Check {
@@ -43,7 +53,7 @@ impl Check {
             full_requires: &[],
             depends_on: &[],
             runs_tests: false,
-            full_only: false,
+            tier: Tier::Default,
         }
     }
 
@@ -54,9 +64,10 @@ impl Check {
         }
     }
 
-    const fn of(self, product: &'static str) -> Check {
+    const fn of(self, product: &'static str, tier: Tier) -> Check {
         Check {
             product: Some(product),
+            tier,
             ..self
         }
     }
@@ -82,7 +93,7 @@ impl Check {
 
     const fn full_only(self) -> Check {
         Check {
-            full_only: true,
+            tier: Tier::Full,
             ..self
         }
     }
@@ -103,7 +114,7 @@ const DIAGNOSIS: &str = "diagnosis";
 
 pub(crate) const TEST: Suite = Suite {
     usage: "test [--full] [demo | diagnosis | CHECK]…\n\n\
-            Without a name, it tests the demo, and with --full everything.",
+            Without a name, it runs the demo's native and Yew tests, and with --full everything.",
     stages: &[
         &[COMPILE],
         &[NATIVE, WEB, CLUSTER, TIMEOUTS],
@@ -130,16 +141,17 @@ macro_rules! test_diagnosis {
 }
 
 const COMPILE: Lane = &[
-    Check::new("compile", "cargo test --no-run --locked").of(DEMO),
-    Check::new("diagnosis-compile", test_diagnosis!("--no-run --locked")).of(DIAGNOSIS),
+    Check::new("compile", "cargo test --no-run --locked").of(DEMO, Tier::Default),
+    Check::new("diagnosis-compile", test_diagnosis!("--no-run --locked"))
+        .of(DIAGNOSIS, Tier::Product),
 ];
 
 const NATIVE: Lane = &[
     Check::tests("native", "cargo test --no-fail-fast")
-        .of(DEMO)
+        .of(DEMO, Tier::Default)
         .depends_on(&["compile"]),
     Check::tests("diagnosis-native", test_diagnosis!("--no-fail-fast"))
-        .of(DIAGNOSIS)
+        .of(DIAGNOSIS, Tier::Product)
         .depends_on(&["diagnosis-compile"]),
 ];
 
@@ -147,11 +159,11 @@ const NATIVE: Lane = &[
 /// the size budgets are tested too. Both products use `dist/page`, so they share a lane.
 const WEB: Lane = &[
     Check::new("page", "cargo xtask build demo")
-        .of(DEMO)
+        .of(DEMO, Tier::Product)
         .short_args("--dev")
         .requires(&[Requirement::Trunk]),
     Check::new("embed", "cargo xtask embed")
-        .of(DEMO)
+        .of(DEMO, Tier::Product)
         .short_args("--dev"),
     // In one call, the two packages reuse the dependencies that the pages were built with.
     Check::tests(
@@ -159,23 +171,33 @@ const WEB: Lane = &[
         "wasm-pack test --headless --chrome --mode no-install web/embed \
          --lib -p tsunagu-embed -p tsunagu-playground-page",
     )
-    .of(DEMO)
+    .of(DEMO, Tier::Default)
     .requires(&[
         Requirement::WasmPack,
         Requirement::Chrome,
         Requirement::ChromeDriver,
     ]),
     Check::tests("browser", "node tests/run.mjs")
-        .of(DEMO)
+        .of(DEMO, Tier::Product)
         .depends_on(&["compile", "page", "embed"])
         .requires(PLAYWRIGHT)
         .full_requires(&[Requirement::Firefox, Requirement::MdBook]),
+    Check::new(
+        "example-page",
+        "trunk build --skip-version-check --config web/example/Trunk.toml",
+    )
+    .of(DEMO, Tier::Full)
+    .requires(&[Requirement::Trunk, Requirement::WasmBindgen]),
+    Check::tests("example", "node tests/run.mjs --example")
+        .of(DEMO, Tier::Full)
+        .depends_on(&["example-page"])
+        .requires(PLAYWRIGHT),
     Check::new("diagnosis-page", "cargo xtask build")
-        .of(DIAGNOSIS)
+        .of(DIAGNOSIS, Tier::Product)
         .short_args("--dev")
         .requires(&[Requirement::Trunk]),
     Check::tests("diagnosis-browser", "node tests/run.mjs --diagnosis")
-        .of(DIAGNOSIS)
+        .of(DIAGNOSIS, Tier::Product)
         .depends_on(&["diagnosis-compile", "diagnosis-page"])
         .requires(PLAYWRIGHT)
         .full_requires(&[Requirement::Firefox]),
@@ -187,19 +209,17 @@ const CLUSTER: Lane = &[Check::tests(
     "cluster",
     test_diagnosis!("--no-fail-fast --test *cluster* -- --ignored --test-threads 16"),
 )
-.of(DIAGNOSIS)
+.of(DIAGNOSIS, Tier::Full)
 .short_args("--skip slow_")
-.depends_on(&["diagnosis-compile"])
-.full_only()];
+.depends_on(&["diagnosis-compile"])];
 
 /// The tests that wait for the CLI's real timeouts.
 const TIMEOUTS: Lane = &[Check::tests(
     "timeouts",
     test_diagnosis!("--test api_server -- --ignored"),
 )
-.of(DIAGNOSIS)
-.depends_on(&["diagnosis-compile"])
-.full_only()];
+.of(DIAGNOSIS, Tier::Full)
+.depends_on(&["diagnosis-compile"])];
 
 const LINTS: Lane = &[
     Check::new("fmt", "cargo fmt --all --check"),
@@ -276,10 +296,10 @@ impl Suite {
         if args.iter().any(|arg| matches!(*arg, "--help" | "-h")) {
             println!("Usage: cargo xtask {}\n\nChecks:", self.usage);
             for check in self.checks() {
-                let note = if check.full_only {
-                    " (only by name or with --full)"
-                } else {
-                    ""
+                let note = match check.tier {
+                    Tier::Default => "",
+                    Tier::Product => " (only if it or its product is named)",
+                    Tier::Full => " (only by name or with --full)",
                 };
                 let product = check.product.unwrap_or_default();
                 println!("  {:18}{product:11}{}{note}", check.name, check.command);
@@ -345,10 +365,11 @@ impl Suite {
     }
 
     /// Returns the named checks, the checks of the named products, and what they depend on. Without
-    /// a name, the diagnosis is left out unless `full` is set.
+    /// a name, these are the checks of [`Tier::Default`], or all if `full` is set.
     fn select(&self, names: &[&str], full: bool) -> Result<Vec<&'static str>> {
         let is_named = |check: &Check, name: &str| {
-            check.name == name || (check.product == Some(name) && (full || !check.full_only))
+            check.name == name
+                || (check.product == Some(name) && (full || check.tier != Tier::Full))
         };
         for name in names {
             ensure!(
@@ -359,7 +380,7 @@ impl Suite {
         let mut selected = Vec::new();
         for check in self.checks() {
             let is_selected = match names {
-                [] => full || !(check.full_only || check.product == Some(DIAGNOSIS)),
+                [] => full || check.tier == Tier::Default,
                 names => names.iter().any(|name| is_named(check, name)),
             };
             if is_selected {
@@ -553,11 +574,18 @@ mod tests {
     }
 
     #[test]
-    fn the_two_products_have_separate_checks_and_the_demo_is_the_default() -> Result<()> {
-        let demo = TEST.select(&[], false)?;
+    fn the_default_checks_need_no_node_and_build_no_site() -> Result<()> {
+        let mut selected = TEST.select(&[], false)?;
+        selected.dedup();
+        assert_eq!(selected, ["compile", "native", "wasm"]);
+        Ok(())
+    }
+
+    #[test]
+    fn the_two_products_have_separate_checks() -> Result<()> {
+        let demo = TEST.select(&[DEMO], false)?;
         let diagnosis = TEST.select(&[DIAGNOSIS], false)?;
-        assert_eq!(demo, TEST.select(&[DEMO], false)?);
-        for check in TEST.checks().filter(|check| !check.full_only) {
+        for check in TEST.checks().filter(|check| check.tier != Tier::Full) {
             let name = &check.name;
             assert_ne!(demo.contains(name), diagnosis.contains(name), "{name}");
         }
@@ -582,7 +610,7 @@ mod tests {
 
     #[test]
     fn slow_checks_run_only_by_name_or_with_full() -> Result<()> {
-        for name in ["cluster", "timeouts", "dist"] {
+        for name in ["cluster", "timeouts", "dist", "example"] {
             assert!(!TEST.select(&[], false)?.contains(&name));
             assert!(!TEST.select(&[DEMO, DIAGNOSIS], false)?.contains(&name));
             assert!(TEST.select(&[], true)?.contains(&name));

@@ -24,9 +24,10 @@ Commands:
   embed [--dev]           Build the embeddable component into dist/embed/; likewise
   dist [PART…]            Build the release files into dist/release/ (see --help)
   package                 Check that the library crates can be packaged; publishes nothing
-  test                    Test the demo
+  test                    Run the demo's native tests, and its Yew tests in headless Chrome
+  test browser            Build the site and the embed, and run their end-to-end tests
   test diagnosis          Test the diagnosis and the lab
-  test --full             Test both and the release files, with the long-running tests (see --help)
+  test --full             Test all that and the release files, with the long-running tests (see --help)
   lint [CHECK…]           Run rustfmt, Prettier, Clippy, rustdoc and the no_std check, or the named ones
   story run PATH…         Run story files and report the expectations that fail (see --help)
   cluster                 Start a real Kubernetes control plane with fake nodes and CSI drivers

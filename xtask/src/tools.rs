@@ -14,7 +14,9 @@ pub(crate) enum Requirement {
     /// A target without `std`. Compiling for it proves that a crate is `no_std`.
     BareMetalTarget,
     Trunk,
-    /// wasm-pack, with wasm-bindgen and the wasm target.
+    /// The wasm-bindgen CLI, with the wasm target. Trunk would otherwise download it.
+    WasmBindgen,
+    /// wasm-pack, with [`Requirement::WasmBindgen`].
     WasmPack,
     MdBook,
     CargoDeny,
@@ -65,9 +67,12 @@ impl Requirement {
             Requirement::WasmTarget => install_target("wasm32-unknown-unknown"),
             Requirement::BareMetalTarget => install_target("thumbv7em-none-eabi"),
             Requirement::Trunk => TRUNK.install(),
-            Requirement::WasmPack => {
+            Requirement::WasmBindgen => {
                 Requirement::WasmTarget.install()?;
-                WASM_BINDGEN.install()?;
+                WASM_BINDGEN.install()
+            }
+            Requirement::WasmPack => {
+                Requirement::WasmBindgen.install()?;
                 WASM_PACK.install()
             }
             Requirement::MdBook => MDBOOK.install(),

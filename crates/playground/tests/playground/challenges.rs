@@ -3,6 +3,7 @@
 use super::{play, start};
 use tsunagu_i18n::Lang;
 use tsunagu_playground::{CHALLENGES, Input, Session, Status, TEMPLATE, Workspace};
+use tsunagu_tests::is_full_run;
 
 /// Plays the solution, and then these lines, each of which must succeed.
 fn after_solution(name: &str, lines: &[&str]) -> Session {
@@ -71,7 +72,7 @@ fn no_challenge_stays_solved_with_a_broken_application() {
         "{op: add, path: /spec/template/spec/containers/0/volumeMounts/0/subPath, value: a}",
         "{op: remove, path: /spec/template/spec/containers/0/volumeMounts/0}",
     ];
-    for (name, source) in &CHALLENGES[1..] {
+    for (turn, (name, source)) in CHALLENGES[1..].iter().enumerate() {
         let workload = match *name {
             "resume-agent" => continue,
             "new-disk" => "deploy db",
@@ -79,8 +80,15 @@ fn no_challenge_stays_solved_with_a_broken_application() {
             _ if source.contains("kind: StatefulSet") => "sts db",
             _ => "deploy web",
         };
+        // By default, the changes take turns.
+        let turn = turn % changes.len();
+        let sample = if is_full_run() {
+            &changes[..]
+        } else {
+            &changes[turn..=turn]
+        };
         // Another directory of its disk is another solution.
-        for change in changes
+        for change in sample
             .iter()
             .filter(|it| *name != "new-disk" || !it.contains("subPath"))
         {

@@ -11,6 +11,7 @@ use tsunagu_model::cluster::{
 use tsunagu_model::names::Name;
 use tsunagu_model::time::Millis;
 use tsunagu_playground::{Status, Terminal};
+use tsunagu_tests::is_full_run;
 
 const WEB: WorkloadId = WorkloadId::from_index(0);
 
@@ -76,10 +77,11 @@ fn explore(mut world: World, mut terminal: Terminal, object: &str, path: &[Strin
         summary(&world),
         "{path:?}"
     );
-    for (line, commands) in changes(&world, object)
-        .into_iter()
-        .filter(|_| path.len() < 3)
-    {
+    let max_changes = if is_full_run() { 3 } else { 2 };
+    if path.len() == max_changes {
+        return;
+    }
+    for (line, commands) in changes(&world, object) {
         let (mut world, mut terminal) = (world.clone(), terminal.clone());
         assert_eq!(terminal.run(&line).status, Status::Success, "{line}");
         for command in commands {

@@ -3,6 +3,7 @@
 use super::start;
 use tsunagu_i18n::Lang;
 use tsunagu_playground::{CHALLENGES, Input, Session, TEMPLATE};
+use tsunagu_tests::stride;
 
 fn run(session: &mut Session, lines: &[&str]) {
     lines
@@ -100,7 +101,7 @@ fn a_moment_that_no_setup_reaches_is_reported() {
 
 #[test]
 fn every_built_in_solution_can_be_recorded_and_continued() {
-    for (name, source) in CHALLENGES {
+    for (name, source) in CHALLENGES.iter().step_by(stride(4)) {
         let mut session = start(name);
         for step in session.challenge().solution.clone() {
             session.push(step.input());

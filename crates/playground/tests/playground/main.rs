@@ -13,6 +13,7 @@ use std::fs;
 use tsunagu_i18n::Lang;
 use tsunagu_model::Model;
 use tsunagu_playground::{Challenge, Input, Session, Status, Terminal, limits};
+use tsunagu_tests::stride;
 
 const APP: &str = include_str!("../transcripts/app.yaml");
 
@@ -213,7 +214,7 @@ fn a_link_restores_every_moment() {
     );
     session.push(Input::Save("new.yaml".into(), APP.into()));
     session.push(Input::Run("k apply -f new.yaml".into()));
-    for position in 0..session.position().1 + 5 {
+    for position in (0..session.position().1 + 5).step_by(stride(4)) {
         session.seek(position);
         let replay = start("example")
             .replay(&session.encode(), |_| true)

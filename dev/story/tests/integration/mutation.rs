@@ -1,12 +1,13 @@
 //! Mutation tests: changing any expected value in a story must make exactly that check fail, and
 //! misspelling any key must not go unnoticed.
 
-use crate::support::{run, stories, stride};
+use crate::support::{run, stories};
 use serde_saphyr::granit_parser::{Event, Parser};
 use std::collections::BTreeSet;
 use std::fs;
 use std::ops::Range;
 use tsunagu_story::{Location, Report, Story};
+use tsunagu_tests::stride;
 
 const MUTANT: &str = "mutant.yaml";
 

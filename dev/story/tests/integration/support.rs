@@ -36,15 +36,6 @@ pub(crate) fn valid_files() -> Vec<PathBuf> {
     [stories(), edge_cases].concat()
 }
 
-/// Returns `n`, so that a slow test runs every `n`th case, or 1 if `TSUNAGU_FULL=1` is set.
-pub(crate) fn stride(n: usize) -> usize {
-    if std::env::var_os("TSUNAGU_FULL").is_some_and(|value| value == "1") {
-        1
-    } else {
-        n
-    }
-}
-
 pub(crate) fn run(name: &str, bytes: &[u8]) -> Result<Report, Error> {
     Story::read(name, bytes)?.run()
 }
