@@ -1,13 +1,17 @@
-//! Deterministic simulators of Kubernetes storage, etcd quorum and agent sandboxes.
+//! The `no_std` core of Tsunagu: deterministic simulators of Kubernetes storage.
+//!
+//! This is the story of the book chapter "CSI and volumes", told with the [`volume`] model:
 //!
 //! ```
-//! use tsunagu_model::Timeline;
+//! use tsunagu_model::Model;
 //! use tsunagu_model::names::{Name, NodeId};
 //! use tsunagu_model::volume::{
-//!     AccessMode, ClaimId, ClaimSpec, Command, Node, ReclaimPolicy, Rule, StorageClass,
+//!     AccessMode, ClaimSpec, Command, Node, ReclaimPolicy, Rejection, StorageClass,
 //!     VolumeBindingMode, World,
 //! };
 //!
+//! # fn main() -> Result<(), Rejection> {
+//! // A cluster has one StorageClass and two nodes.
 //! let name = |text| Name::new(text).expect("the name is valid");
 //! let class = StorageClass {
 //!     name: name("disk"),
@@ -15,23 +19,35 @@
 //!     reclaim_policy: ReclaimPolicy::Delete,
 //! };
 //! let nodes = ["node-a", "node-b"].map(|text| Node { name: name(text), zone: None });
-//! let mut timeline = Timeline::new(World::new([class], nodes).expect("the names are unique"));
-//!
-//! let spec = ClaimSpec::new(name("data"), name("disk"), 20, AccessMode::ReadWriteOnce);
-//! timeline.apply(Command::CreateClaim(spec));
-//! let claim = ClaimId::from_index(0);
+//! let mut world = World::new([class], nodes).expect("the names are unique");
 //! let [node_a, node_b] = [0, 1].map(NodeId::from_index);
 //!
-//! // ReadWriteOnce allows multiple pods on the same node to use the volume.
-//! timeline.apply(Command::Attach { claim, node: node_a });
-//! timeline.apply(timeline.now().next_mount(claim, node_a));
-//! timeline.apply(timeline.now().next_mount(claim, node_a));
-//! assert!(timeline.last().is_some_and(|step| step.outcome.is_ok()));
+//! // A PVC asks for 20 GiB, and gets a volume.
+//! let spec = ClaimSpec::new(name("data"), name("disk"), 20, AccessMode::ReadWriteOnce);
+//! world.apply(&Command::CreateClaim(spec))?;
+//! let claim = world.claim_named(&name("data"))?;
 //!
-//! // Attaching it to a second node is rejected.
-//! let step = timeline.apply(Command::Attach { claim, node: node_b });
-//! assert_eq!(step.rejection().map(|rejection| rejection.rule()), Some(Rule::AttachedElsewhere));
+//! // ReadWriteOnce means one node, not one pod: two pods on node-a share the volume.
+//! world.apply(&Command::Attach { claim, node: node_a })?;
+//! world.apply(&Command::Mount { claim, node: node_a, pod: name("web-1") })?;
+//! world.apply(&Command::Mount { claim, node: node_a, pod: name("web-2") })?;
+//! assert_eq!(world.volume_of(claim)?.mount_count(), 2);
+//!
+//! // node-b is refused. This is Kubernetes' Multi-Attach error.
+//! let attach_to_b = Command::Attach { claim, node: node_b };
+//! assert!(matches!(world.apply(&attach_to_b), Err(Rejection::AttachedElsewhere { .. })));
+//!
+//! // The volume can move only after it has been unmounted and detached, in that order.
+//! let detach = Command::Detach { claim, node: Some(node_a) };
+//! assert!(matches!(world.apply(&detach), Err(Rejection::StillMounted { pods: 2, .. })));
+//! world.apply(&Command::UnmountAll { claim })?;
+//! world.apply(&detach)?;
+//! world.apply(&attach_to_b)?;
+//! # Ok(())
+//! # }
 //! ```
+//!
+//! Each simulator is a [`Model`]: a state, and commands that yield events or a rejection.
 //!
 //! - [`volume`]: the volume lifecycle (provision, attach, mount), driven one step at a time.
 //! - [`cluster`]: the same lifecycle with controllers, time and node failures.
