@@ -85,7 +85,7 @@ test(
   'node-failure, before and after a failure',
   { url: '/page/ja/node-failure/', reducedMotion: 'reduce' },
   async ({ page }) => {
-    const figure = page.locator('[data-lesson="node-failure"]');
+    const figure = page.locator('[data-figure="node-failure"]');
     const modes = [
       { colorScheme: 'light' },
       { colorScheme: 'dark' },

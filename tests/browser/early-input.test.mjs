@@ -103,7 +103,7 @@ for (const [name, url] of Object.entries(volumes)) {
       await page.addInitScript(() => {
         const { setAttribute } = Element.prototype;
         Element.prototype.setAttribute = function (name, value) {
-          if (name === 'data-lesson' && value === 'volumes') window.hasRendered = true;
+          if (name === 'data-figure' && value === 'volumes') window.hasRendered = true;
           setAttribute.call(this, name, value);
         };
       });

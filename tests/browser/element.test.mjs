@@ -78,7 +78,7 @@ test(
     for (const slug of slugs.toReversed()) {
       await setAttribute(page, 'lesson', slug);
       await ready(page);
-      const figure = page.locator(`[data-lesson="${slug}"]`);
+      const figure = page.locator(`[data-figure="${slug}"]`);
       const link = await figure.locator('[data-permalink]').getAttribute('data-permalink');
       await figure.locator('.suggested').first().click();
       await figure.locator(`[data-permalink]:not([data-permalink="${link}"])`).waitFor();

@@ -73,7 +73,7 @@ export async function openFigure(page, slug, lang = 'en') {
   const url = new URL(pathOf(slug, lang), page.url());
   if (url.pathname !== new URL(page.url()).pathname) await page.goto(url.href);
   await ready(page);
-  const figure = page.locator(`[data-lesson="${slug}"]`);
+  const figure = page.locator(`[data-figure="${slug}"]`);
   await figure.locator('[data-action="reset"]').click();
   // As in the book, Reset keeps the settings of the chapter's demo.
   if (slug === 'volumes')

@@ -25,7 +25,7 @@ const defineInspect = ({ slug, controls, maxHeight, seed }) => {
   window.states = new Map();
   let hasMoved = () => false;
   window.inspect = mode => {
-    const root = document.querySelector(`[data-lesson="${slug}"]`);
+    const root = document.querySelector(`[data-figure="${slug}"]`);
     const moved = hasMoved();
     hasMoved = () => false;
     const { top, height } = root.getBoundingClientRect();

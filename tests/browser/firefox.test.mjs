@@ -11,7 +11,7 @@ test('every figure responds to a click and fits on one screen', '/page/en/', asy
   await page.waitForSelector('#unreachable[data-ready]');
   for (const [slug, { wide }] of Object.entries(maxHeights)) {
     await page.goto(site.url + pathOf(slug, 'en'));
-    const figure = await page.waitForSelector(`[data-ready] [data-lesson="${slug}"]`);
+    const figure = await page.waitForSelector(`[data-ready] [data-figure="${slug}"]`);
     const text = () => figure.evaluate(element => element.textContent);
     const before = await text();
     await (await figure.$('.suggested')).click();

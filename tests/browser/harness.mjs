@@ -136,7 +136,7 @@ export const choose = (scope, control, value) =>
  * whole page).
  */
 export function volumesFigure(page, scope = '', slug = 'volumes') {
-  const root = page.locator(`${scope} [data-lesson="${slug}"]`);
+  const root = page.locator(`${scope} [data-figure="${slug}"]`);
   const find = selector => root.locator(selector);
   const state = () =>
     root.evaluate(root => {

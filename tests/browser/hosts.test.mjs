@@ -171,7 +171,7 @@ test(
     const dark = await brightness(verdict);
     assert.ok(light < 300 && dark > 450, `${light} -> ${dark}`);
     await page.locator('main').getByRole('link', { name: '次の章' }).first().click();
-    await page.locator('tsunagu-demo [data-lesson="quorum"]').waitFor();
+    await page.locator('tsunagu-demo [data-figure="quorum"]').waitFor();
     await page.goBack();
     await demo.root.waitFor();
     await ready(page);

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { memberStates } from './figures.mjs';
 import { test, volumesFigure } from './harness.mjs';
 
-const figureNamed = (page, slug) => page.locator(`[data-lesson="${slug}"]`);
+const figureNamed = (page, slug) => page.locator(`[data-figure="${slug}"]`);
 const outcome = figure => figure.getAttribute('data-outcome');
 const press = (page, key) => page.keyboard.press(key);
 const hasFocus = control =>
@@ -151,7 +151,7 @@ test(
 
     await tabTo(figureNamed(page, 'partition').locator('[data-member="m3"]'));
     await press(page, 'Enter');
-    await page.locator('[data-lesson="partition"][data-leader="m3"]').waitFor();
+    await page.locator('[data-figure="partition"][data-leader="m3"]').waitFor();
 
     await tabTo(page.getByLabel('Move m2 to host-5'));
     await press(page, 'Enter');

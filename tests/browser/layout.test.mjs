@@ -10,11 +10,11 @@ const midway = 'attach node-a, mount node-a, mount node-a, attach node-b';
 const problemsWhileFollowingHints = async () => {
   const MAX_HINTS = 40;
   const problems = new Set();
-  for (const root of document.querySelectorAll('[data-lesson]')) {
+  for (const root of document.querySelectorAll('[data-figure]')) {
     for (let step = 0; step < MAX_HINTS; step++) {
       root.scrollIntoView();
       for (const problem of window.layoutProblems(root))
-        problems.add(`${root.dataset.lesson}: ${problem}`);
+        problems.add(`${root.dataset.figure}: ${problem}`);
       const suggested = root.querySelector('.suggested');
       if (!suggested) break;
       const { left, top, width, height } = suggested.getBoundingClientRect();
@@ -178,7 +178,7 @@ test(
   'outage: each box encloses exactly its own domains',
   { url: '/page/en/outage/' },
   async ({ page }) => {
-    const figure = page.locator('[data-lesson="outage"]');
+    const figure = page.locator('[data-figure="outage"]');
     for (const example of ['two-sites', 'three-sites']) {
       await choose(figure, 'example', example);
       for (const [width, minHeight] of [
@@ -197,7 +197,7 @@ test(
   'quorum: on a phone, a tap anywhere on a card fails the site, and every switch has a label',
   { url: '/page/en/quorum/', reducedMotion: 'reduce', viewport: { width: 380, height: 900 } },
   async ({ page }) => {
-    const figure = page.locator('[data-lesson="quorum"]');
+    const figure = page.locator('[data-figure="quorum"]');
     const site = figure.locator('[data-domain="site-a"]');
     const { width, height } = await site.boundingBox();
     for (const x of [0.1, 0.25, 0.5, 0.75, 0.9])

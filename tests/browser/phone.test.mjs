@@ -78,7 +78,7 @@ for (const lang of ['ja', 'en']) {
       `on ${name}, the front page's demo can be followed to its end without scrolling, ${lang}`,
       { ...options, url: `/page/${lang}/` },
       async ({ page }) => {
-        const figure = page.locator('[data-lesson="volumes"]');
+        const figure = page.locator('[data-figure="volumes"]');
         if (options.isMobile) await figure.evaluate(figure => figure.scrollIntoView());
         const { y: top } = await figure.boundingBox();
         for (let step = 0; await figure.locator('.suggested').count(); step++) {

@@ -6,7 +6,7 @@ import { diagnoseWithCli, example, paste, readDiagnosis, why } from './diagnosis
 
 const manifests = example('manifests');
 const recreate = '# deployment/shop, spec\nstrategy:\n  type: Recreate';
-const figure = page => page.locator('.diagnosis [data-lesson="rollout"]');
+const figure = page => page.locator('.diagnosis [data-figure="rollout"]');
 const clipboard = page => page.evaluate(() => navigator.clipboard.readText());
 const openExample = async page => {
   await page.getByRole('button', { name: 'Manifests before they are applied' }).click();

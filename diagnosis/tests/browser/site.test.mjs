@@ -24,7 +24,7 @@ test(
       /web-2 is waiting for a volume that is in use by Pod web-1 on node-a/,
     );
     await page.goBack();
-    await page.locator('[data-lesson="sharing"][data-outcome="attached-elsewhere"]').waitFor();
+    await page.locator('[data-figure="sharing"][data-outcome="attached-elsewhere"]').waitFor();
   },
 );
 

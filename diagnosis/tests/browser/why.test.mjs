@@ -211,7 +211,7 @@ test(
     await page.getByRole('button', { name: 'etcd has no leader' }).press('Enter');
     await page.locator('.diagnoses:focus .diagnosis').waitFor();
     const lesson = await openTab(action(page, 'lesson'));
-    await lesson.locator('[data-lesson="quorum"]').waitFor();
+    await lesson.locator('[data-figure="quorum"]').waitFor();
     await page.locator('[data-cause="quorum-lost"]').waitFor();
     assert.equal(await field(page).inputValue(), example('etcd-no-leader'));
   },
@@ -228,11 +228,11 @@ test(
       .join('');
     await paste(page, list);
     const lesson = await openTab(action(page, 'lesson'));
-    await lesson.locator('[data-lesson="quorum"]').waitFor();
+    await lesson.locator('[data-figure="quorum"]').waitFor();
     await page.locator('.members [data-member="cp-1"]').waitFor();
     assert.equal(await page.locator('.members .crown').count(), 0, 'the list reports no leader');
     const tab = await openTab(page.locator('.members [data-member="cp-1"]'));
-    await tab.locator('[data-lesson="quorum"][data-writes="all"] [data-member="cp-2"]').click();
+    await tab.locator('[data-figure="quorum"][data-writes="all"] [data-member="cp-2"]').click();
     await tab.locator('#quorum .terminal > summary').click();
     await action(tab.locator('#quorum'), 'diagnose').click();
     await field(tab).waitFor();

@@ -17,7 +17,7 @@ fn every_figure_shows_its_title_in_both_languages() {
     for entry in figures() {
         for lang in Lang::ALL {
             let html = figure_html(entry.slug, "", lang);
-            assert_eq!(count(&html, "data-lesson", entry.slug), 1, "{}", entry.slug);
+            assert_eq!(count(&html, "data-figure", entry.slug), 1, "{}", entry.slug);
             assert!(
                 html.contains((entry.title)(lang)),
                 "{} in {lang:?}",
@@ -118,7 +118,7 @@ fn invalid_link_shows_an_alert_and_resets_the_figure() {
         let notice = notice.split(['>', '<']).nth(1).unwrap_or_default();
         assert!(notice.contains(expected), "{name} {link}: {notice}");
         let figure = name.replace("nowhere", "provision");
-        assert_eq!(count(&html, "data-lesson", &figure), 1, "{link}");
+        assert_eq!(count(&html, "data-figure", &figure), 1, "{link}");
         assert_eq!(count(&html, "data-attached", "true"), 0, "{link}");
     }
 }
@@ -143,7 +143,7 @@ fn front_page_lists_the_numbered_lessons_before_the_diagnosis() {
     for lang in Lang::ALL {
         let html = searchable(&SITE.render(Page::Front, lang));
         let mut rest = html
-            .split_once("data-lesson=\"volumes\"")
+            .split_once("data-figure=\"volumes\"")
             .expect("the figure")
             .1;
         for (number, lesson) in (1..).zip(LESSONS) {
@@ -158,7 +158,7 @@ fn front_page_lists_the_numbered_lessons_before_the_diagnosis() {
 fn lesson_page_has_its_figures_and_one_module_that_contains_them() {
     for (lesson, _, html) in lesson_pages() {
         let slugs: Vec<_> = lesson.figures.iter().map(|figure| figure.slug).collect();
-        assert_eq!(between(&html, "data-lesson=\"", "\""), slugs);
+        assert_eq!(between(&html, "data-figure=\"", "\""), slugs);
         let [module] = between(&html, "\"../../site-", "_bg.wasm")[1..] else {
             panic!("{} should load one module", lesson.slug);
         };

@@ -357,7 +357,7 @@ fn Workbench(pane: &PaneProps) -> Html {
         <div class="figure-container workbench" lang={lang.tag()} popover={is_expanded.then_some("manual")} ref={&root}>
             <div
                 class={classes!("figure-root", "playground", if state.is_intro() { "intro" } else { "desk" })}
-                data-lesson="playground" data-outcome={outcome} data-pane={<&str>::from(state.pane)}
+                data-figure="playground" data-outcome={outcome} data-pane={<&str>::from(state.pane)}
                 data-busy={(!state.queue.requests.is_empty()).then_some("")} {onkeydown}
             >
                 <div class="notices" role="alert">{ notices(pane) }</div>

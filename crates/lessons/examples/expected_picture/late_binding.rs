@@ -16,7 +16,7 @@ fn replay_link<S: Scenario>(body: &str) -> Result<(S, Expected), LinkError> {
     let state = S::replay(&S::parse_permalink(body)?);
     let mut expected = Expected::default();
     expected.one(format!(
-        "[data-lesson][data-outcome={}]",
+        "[data-figure][data-outcome={}]",
         state.outcome_slug()
     ));
     Ok((state, expected))

@@ -46,13 +46,13 @@ pub(crate) fn expected(scene: Scene, body: &str) -> Result<Expected, LinkError> 
     if let Some(wait) = simulation.in_progress(state.elapsed) {
         // The bars grow between two events, so the permalink does not determine them.
         if let WaitReason::Blocked(rule) = wait {
-            expected.one(format!("[data-lesson][data-outcome={}]", rule.as_str()));
+            expected.one(format!("[data-figure][data-outcome={}]", rule.as_str()));
         }
         expected.none(".endless, [data-correct]");
         return Ok(expected);
     }
     let slug = simulation.outcome_slug();
-    expected.one(format!("[data-lesson][data-outcome={slug}]"));
+    expected.one(format!("[data-figure][data-outcome={slug}]"));
     if let Some(guess) = guess {
         expected.one(format!("[data-correct={}]", guess.is_correct()));
     }

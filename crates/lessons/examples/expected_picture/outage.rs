@@ -18,7 +18,7 @@ pub(crate) fn expected(scene: Scene, body: &str) -> Result<Expected, LinkError> 
     let outcome = report.map_or("ok", |report| report.outcome().as_str());
 
     let mut expected = Expected::default();
-    expected.one(format!("[data-lesson][data-outcome={outcome}]"));
+    expected.one(format!("[data-figure][data-outcome={outcome}]"));
     expected.count("[data-domain]", world.layout().domains().len());
     expected.count("[aria-pressed=true]", report.is_some());
     if let Some(name) = scenario.failed_domain {
@@ -63,7 +63,7 @@ pub(crate) fn expected_request_path(body: &str) -> Result<Expected, LinkError> {
     let status = Status::after(&request_path::parse_permalink(body)?);
 
     let mut expected = Expected::default();
-    expected.one(format!("[data-lesson][data-outcome={}]", status.outcome()));
+    expected.one(format!("[data-figure][data-outcome={}]", status.outcome()));
     expected.count("[data-path=write][data-succeeds=true]", status.has_quorum);
     expected.count(
         "[data-path=request][data-succeeds=true]",

@@ -68,7 +68,7 @@ pub(crate) fn partition(body: &str) -> Result<Expected, LinkError> {
 
     let mut expected = Expected::default();
     expected.one(format!(
-        "[data-lesson][data-outcome={}]",
+        "[data-figure][data-outcome={}]",
         state.outcome_slug()
     ));
     expected.count("[data-domain=vpn][aria-checked=false]", state.is_cut());

@@ -13,7 +13,7 @@ pub(crate) fn expected(body: &str) -> Result<Expected, LinkError> {
     let claim = reclaim::current_claim(&world).and_then(|id| world.claim(id));
 
     let mut expected = Expected::default();
-    expected.one(format!("[data-lesson][data-outcome={}]", location.slug()));
+    expected.one(format!("[data-figure][data-outcome={}]", location.slug()));
     expected.count("[data-object=Pod].absent", pod.is_none());
     expected.count("[data-object=PVC].absent", claim.is_none());
     expected.count(

@@ -10,7 +10,7 @@ use tsunagu_model::volume::{AccessMode, Event, Rule};
 pub(crate) fn expected(scene: Scene, body: &str) -> Result<Expected, LinkError> {
     let session = Session::parse_permalink(scene, body)?;
     let mut expected = Expected::default();
-    expected.one(format!("[data-lesson][data-outcome={}]", session.outcome()));
+    expected.one(format!("[data-figure][data-outcome={}]", session.outcome()));
     expected.count("[data-binding]", session.clusters().len());
     for cluster in session.clusters() {
         expect_cluster(&mut expected, cluster);

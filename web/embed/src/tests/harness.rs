@@ -39,7 +39,7 @@ impl MountedFigure {
         wait_for_render().await;
         let figure = MountedFigure { mount };
         // Panics if the figure was not rendered.
-        figure.find(&format!("[data-lesson='{slug}']"));
+        figure.find(&format!("[data-figure='{slug}']"));
         figure
     }
 
@@ -117,7 +117,7 @@ impl MountedFigure {
 
     /// Returns the `data-outcome` of the figure.
     pub(super) fn outcome(&self) -> String {
-        self.attribute("[data-lesson]", "data-outcome")
+        self.attribute("[data-figure]", "data-outcome")
     }
 
     /// Returns an attribute of the only element that matches, or an empty string if it is not set.

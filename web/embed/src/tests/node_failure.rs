@@ -72,7 +72,7 @@ async fn only_the_node_that_still_runs_corrupts_the_file() {
 #[wasm_bindgen_test]
 async fn answer_is_hidden_until_the_reader_has_guessed() {
     let figure = MountedFigure::new("downtime").await;
-    assert!(!figure.text("[data-lesson]").contains("waits for node-a"));
+    assert!(!figure.text("[data-figure]").contains("waits for node-a"));
     assert_eq!(
         figure.attributes(".suggested", "data-value"),
         ["11", "15", "20", "never"]

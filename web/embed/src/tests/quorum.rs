@@ -27,7 +27,7 @@ fn member_states(figure: &MountedFigure) -> String {
 
 /// Returns whether `all`, `some` or `none` of the running voting members accept writes.
 fn writes(figure: &MountedFigure) -> String {
-    figure.attribute("[data-lesson]", "data-writes")
+    figure.attribute("[data-figure]", "data-writes")
 }
 
 /// Returns the members that are marked as leaders.

@@ -80,7 +80,7 @@ impl Demo {
             per_node.concat()
         };
         DiagramState {
-            zone: self.figure.attribute("[data-lesson]", "data-volume-zone"),
+            zone: self.figure.attribute("[data-figure]", "data-volume-zone"),
             is_provisioned: self
                 .figure
                 .count("[data-provisioned=true] .file-disk.present")

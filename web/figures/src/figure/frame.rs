@@ -135,7 +135,7 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
         <section
             class={classes!("figure-root", view.class)}
             aria-label={title}
-            data-lesson={slug}
+            data-figure={slug}
             data-outcome={demo.state.outcome()}
             data-playback={is_playing.then_some("playing").or(is_paused.then_some("paused"))}
             ref={&figure}

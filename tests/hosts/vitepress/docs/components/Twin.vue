@@ -46,7 +46,7 @@ function detach() {
 </script>
 
 <template>
-  <div class="twin" data-lesson="twin" :data-outcome="state.outcome">
+  <div class="twin" data-figure="twin" :data-outcome="state.outcome">
     <p data-role="badge">{{ badge }}</p>
     <div class="cards">
       <section v-for="node in nodes" :key="node" :data-node="node" :data-attached="state.attached === node">
