@@ -47,7 +47,7 @@ const packages = [
 run('npm', ['install', '--no-audit', '--no-fund', ...packages], options);
 
 write('docs/index.md', `# Volumes\n\n${documented("'tsunagu-embed/vue'")}`);
-write('docs/exercise.md', documented('my-challenge', 'playground'));
+write('docs/exercise.md', documented('my-challenge', 'challenges'));
 write('docs/my-challenge.yaml', readFileSync(repoPath('docs/challenge.yaml')));
 run(tool('vitepress'), ['build', 'docs', '--base', '/book/'], options);
 mounts.unshift({ at: '/book/', from: join(book, 'docs/.vitepress/dist') });

@@ -1,5 +1,5 @@
-//! Runs the fuzz targets on any toolchain, with every seed and a few thousand deterministic
-//! mutations. See `fuzz/README.md` for longer runs with libFuzzer.
+//! Runs the fuzz targets on any toolchain, with their seeds and deterministic mutations of them.
+//! By default, the slow targets run a fixed sample. See `fuzz/README.md` for libFuzzer.
 
 #[path = "../../fuzz/src/lib.rs"]
 #[allow(

@@ -165,7 +165,7 @@ const WEB: Lane = &[
     Check::new("embed", "cargo xtask embed")
         .of(DEMO, Tier::Product)
         .short_args("--dev"),
-    // In one call, the two packages reuse the dependencies that the pages were built with.
+    // In one call, the two packages share one build of their dependencies, also with the pages.
     Check::tests(
         "wasm",
         "wasm-pack test --headless --chrome --mode no-install web/embed \

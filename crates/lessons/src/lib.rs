@@ -1,4 +1,4 @@
-//! The scenarios of the interactive lessons, built on the simulators in [`tsunagu_model`].
+//! The setup, actions and text of each figure, built on the simulators in [`tsunagu_model`].
 //!
 //! Each module is named after a lesson. It defines the starting state, the actions that a reader
 //! can take, and how both are stored in a [`permalink`]. Its `text` module has the messages in

@@ -1,4 +1,7 @@
 //! Resource kinds and the names that kubectl accepts for them.
+//!
+//! This table decides which objects the playground passes to the diagnosis in `kubectl why`. The
+//! playground has more kinds, in its own `kinds.yaml`.
 
 use strum::IntoStaticStr;
 

@@ -2,6 +2,9 @@
 //! YAML, of which it is a subset, apart from long keys and some unprintable characters.
 //!
 //! Aliases and merge keys are resolved, and tags are ignored.
+//!
+//! [`Loader::parse_stream`] fails at the first error, as kubectl does. [`Loader::parse`] builds the
+//! same tree, but keeps what it can of damaged input. Only the diagnosis needs that.
 
 use crate::tree::{Entry, Value, YamlNode};
 use granit_parser::{Event, Marker, Parser, ScalarStyle, StrInput};

@@ -45,12 +45,6 @@ impl InitialState {
     pub fn nodes(&self) -> &[Node] {
         &self.nodes
     }
-
-    /// Returns the commands that run before the first step.
-    #[must_use]
-    pub fn commands(&self) -> &[Command] {
-        &self.commands
-    }
 }
 
 impl Start<World> for InitialState {

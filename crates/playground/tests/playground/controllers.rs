@@ -66,7 +66,7 @@ fn summary(world: &World) -> Vec<String> {
     lines
 }
 
-/// Tries every sequence of three changes.
+/// Tries every sequence of two changes or, in a full run, of three.
 fn explore(mut world: World, mut terminal: Terminal, object: &str, path: &[String]) {
     world
         .apply(&Command::Advance(Millis::minutes(15)))

@@ -60,7 +60,6 @@ enum PvcPhase {
 
 #[derive(Deserialize)]
 enum PvPhase {
-    Available,
     Bound,
     Released,
 }
