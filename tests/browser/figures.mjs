@@ -1,5 +1,6 @@
 // The list of figures, and the checks that hold for all of them in every state.
-import { ready } from './setup.mjs';
+import { readFileSync } from 'node:fs';
+import { ready, repoPath } from './setup.mjs';
 
 /** The maximum height of each figure in pixels, in a 688 px column and on a 360 px screen. */
 export const maxHeights = {
@@ -38,17 +39,25 @@ export const maxHeights = {
 /** The figures to test. `TSUNAGU_FIGURES=a,b` selects some. */
 export const selectedFigures = process.env.TSUNAGU_FIGURES?.split(',') ?? Object.keys(maxHeights);
 
+/** Returns the figures that the article of a lesson inserts, in reading order. */
+const figuresOf = lesson =>
+  readFileSync(repoPath(`web/site/articles/${lesson}.en.md`), 'utf8').match(
+    /(?<=^<!-- figure )\S+/gm,
+  );
+
 /** The figures on the page of each lesson. */
-export const lessons = {
-  volumes: ['provision', 'attach-mount', 'sharing', 'moving', 'zones', 'volumes'],
-  rollout: ['rollout'],
-  'node-failure': ['unreachable', 'downtime', 'failover', 'node-failure'],
-  'pv-binding': ['pv-size', 'pv-class', 'pv-node', 'pv-binding'],
-  reclaim: ['reclaim'],
-  'late-binding': ['sandbox-claim', 'host-mount', 'warm-pool', 'cold-start', 'late-binding'],
-  quorum: ['quorum', 'partition', 'slow-vpn', 'placement', 'two-clusters'],
-  outage: ['request-path', 'shared-domains', 'third-site', 'outage'],
-};
+export const lessons = Object.fromEntries(
+  [
+    'volumes',
+    'rollout',
+    'node-failure',
+    'pv-binding',
+    'reclaim',
+    'late-binding',
+    'quorum',
+    'outage',
+  ].map(lesson => [lesson, figuresOf(lesson)]),
+);
 
 /** The figures with a clock, and the controls that start it. */
 export const clocks = {

@@ -6,7 +6,8 @@ mounts.unshift({ at: '/example/', from: repoPath('dist/example') });
 
 test(
   'two pods on node-a share the volume, and node-b is rejected',
-  { url: '/example/', wait: false },
+  // Chrome warns about the `integrity` attribute that Trunk gives every preloaded module.
+  { url: '/example/', wait: false, allowedErrors: /`integrity` attribute is currently ignored/ },
   async ({ page }) => {
     const demo = volumesFigure(page);
     for (const action of ['attach', 'mount', 'mount']) {

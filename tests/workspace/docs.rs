@@ -1,7 +1,9 @@
-//! Checks the file references and versions in documents and manifests.
+//! Checks the file references, lists and versions in documents and manifests.
 
 use std::fs;
 use std::path::{Path, PathBuf};
+use tsunagu_model::volume::Rule;
+use tsunagu_site::lessons::figures;
 
 fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR"))
@@ -81,6 +83,28 @@ fn relative_links_and_images_resolve() {
         paths.len()
     );
     assert!(broken.is_empty(), "{}", broken.join("\n"));
+}
+
+/// Asserts that a file mentions each name.
+#[track_caller]
+fn assert_lists(path: &str, names: impl Iterator<Item = String>) {
+    let text = fs::read_to_string(root().join(path)).unwrap();
+    let missing: Vec<_> = names.filter(|name| !text.contains(name)).collect();
+    assert!(missing.is_empty(), "{path} does not list {missing:?}");
+}
+
+#[test]
+fn every_figure_is_documented() {
+    let quoted = |quote| figures().map(move |figure| format!("{quote}{}{quote}", figure.slug));
+    assert_lists("docs/embedding.md", quoted('`'));
+    assert_lists("docs/teaching.md", quoted('`'));
+    assert_lists("web/embed/tsunagu.d.ts", quoted('\''));
+}
+
+#[test]
+fn every_rule_of_the_volume_model_is_documented() {
+    let slugs = Rule::ALL.iter().map(|rule| format!("`{}`", rule.as_str()));
+    assert_lists("docs/outcomes.md", slugs);
 }
 
 #[test]

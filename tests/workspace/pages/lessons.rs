@@ -157,7 +157,7 @@ fn front_page_lists_the_numbered_lessons_before_the_diagnosis() {
 #[test]
 fn lesson_page_has_its_figures_and_one_module_that_contains_them() {
     for (lesson, _, html) in lesson_pages() {
-        let slugs: Vec<_> = lesson.figures.iter().map(|figure| figure.slug).collect();
+        let slugs: Vec<_> = lesson.figures().map(|figure| figure.slug).collect();
         assert_eq!(between(&html, "data-figure=\"", "\""), slugs);
         let [module] = between(&html, "\"../../site-", "_bg.wasm")[1..] else {
             panic!("{} should load one module", lesson.slug);
@@ -167,7 +167,7 @@ fn lesson_page_has_its_figures_and_one_module_that_contains_them() {
             .find(|bundle| bundle.name == module)
             .expect(module);
         assert!(
-            lesson.figures.iter().all(|it| bundle.figures.contains(it)),
+            lesson.figures().all(|it| bundle.figures.contains(it)),
             "{}",
             lesson.slug
         );
@@ -195,14 +195,10 @@ fn every_term_in_an_article_is_drawn_in_one_of_its_figures() {
     for (lesson, lang, html) in lesson_pages() {
         let terms = between((lesson.article)(lang), "](term:", ")");
         assert!(terms.len() >= 2, "{} in {lang:?}", lesson.slug);
-        let figures = lesson
-            .figures
-            .iter()
-            .map(|it| figure_html(it.slug, "", lang));
+        let figures = lesson.figures().map(|it| figure_html(it.slug, "", lang));
         // Some objects are drawn only after the first click.
         let steps = lesson
-            .figures
-            .iter()
+            .figures()
             .map(|it| figure_html(it.slug, &(it.hints)("")[0].code, lang));
         let drawn: String = figures.chain(steps).collect();
         for term in terms {
@@ -260,8 +256,7 @@ fn pages_have_their_own_metadata_with_absolute_urls_if_the_site_has_one() {
 fn articles_have_one_placeholder_for_each_figure_and_table() {
     for entry in LESSONS {
         let figures = entry
-            .figures
-            .iter()
+            .figures()
             .map(|figure| format!("figure {}", figure.slug));
         let tables = entry
             .tables

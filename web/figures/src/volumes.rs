@@ -1,6 +1,6 @@
 //! The `volumes` lesson: one PVC, its volume, and two nodes that compete for it.
 //!
-//! Its six figures are one component. A [`Scene`] selects the start and the controls.
+//! Its figures are one component. A [`Scene`] selects the start and the controls.
 
 mod discoveries;
 mod motion;

@@ -9,7 +9,7 @@
 //!
 //! | Comment | Content |
 //! |---|---|
-//! | `<!-- figure SLUG -->` | One of [`Lesson::figures`] |
+//! | `<!-- figure SLUG -->` | A figure. Those of one lesson must be in the same bundle |
 //! | `<!-- table NAME -->` | One of [`Lesson::tables`] |
 //! | `<!-- next -->` | The link to the next lesson. The appendices follow it, and are folded |
 
@@ -18,6 +18,7 @@ use crate::island::Island;
 use crate::page::App;
 use crate::paths::{self, TO_ROOT};
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
+use tsunagu_figures::BUNDLES;
 use tsunagu_figures::figure::Figure;
 use tsunagu_figures::terminal::{self, Observe};
 use tsunagu_i18n::Lang;
@@ -31,8 +32,6 @@ pub struct Lesson {
     pub slug: &'static str,
     /// Returns the article as Markdown. Its first line is the title, as a heading of plain text.
     pub article: fn(Lang) -> &'static str,
-    /// The figures, in reading order. They are all in one bundle.
-    pub figures: &'static [Figure],
     /// A thumbnail, as SVG that uses the classes in `lesson.css`.
     pub thumbnail: &'static str,
     /// The question that introduces the lesson in the list.
@@ -64,11 +63,24 @@ pub struct RuleRow {
     pub source: Source,
 }
 
+fn figure_named(slug: &str) -> Option<&'static Figure> {
+    let mut figures = BUNDLES.iter().flat_map(|bundle| bundle.figures);
+    figures.find(|figure| figure.slug == slug)
+}
+
 impl Lesson {
     /// Returns the title of the article.
     #[must_use]
     pub fn title(&self, lang: Lang) -> &'static str {
         self.split(lang).0
+    }
+
+    /// Returns the figures that the article inserts, in reading order.
+    pub fn figures(&self) -> impl Iterator<Item = &'static Figure> + use<> {
+        let slugs = (self.article)(Lang::En)
+            .lines()
+            .filter_map(|line| line.strip_prefix("<!-- figure ")?.strip_suffix(" -->"));
+        slugs.filter_map(figure_named)
     }
 
     /// Returns the title and the rest of the article.
@@ -111,8 +123,7 @@ impl Lesson {
             let (comment, prose) = piece.split_once(" -->").unwrap_or(("", piece));
             let content = match comment.split_once(' ') {
                 Some(("figure", slug)) => {
-                    let figure = self.figures.iter().find(|figure| figure.slug == slug);
-                    figure.map(|figure| island(figure, Some(terminal::any), lang))
+                    figure_named(slug).map(|figure| island(figure, Some(terminal::any), lang))
                 }
                 Some(("table", name)) => {
                     let table = self.tables.iter().find(|table| table.name == name);

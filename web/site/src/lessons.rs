@@ -44,14 +44,6 @@ pub const LESSONS: &[Lesson] = &[
     Lesson {
         slug: volumes::FIGURE.slug,
         article: article!("volumes"),
-        figures: &[
-            volumes::PROVISION,
-            volumes::ATTACH_MOUNT,
-            volumes::SHARING,
-            volumes::MOVING,
-            volumes::ZONES,
-            volumes::FIGURE,
-        ],
         thumbnail: include_str!("../thumbnails/volumes.svg"),
         question: SiteText::VolumesQuestion,
         steps: &[],
@@ -64,7 +56,6 @@ pub const LESSONS: &[Lesson] = &[
     Lesson {
         slug: rollout::FIGURE.slug,
         article: article!("rollout"),
-        figures: &[rollout::FIGURE],
         thumbnail: include_str!("../thumbnails/rollout.svg"),
         question: SiteText::RolloutQuestion,
         steps: &[],
@@ -84,12 +75,6 @@ pub const LESSONS: &[Lesson] = &[
     Lesson {
         slug: node_failure::FIGURE.slug,
         article: article!("node-failure"),
-        figures: &[
-            node_failure::unreachable::FIGURE,
-            node_failure::DOWNTIME,
-            node_failure::FAILOVER,
-            node_failure::FIGURE,
-        ],
         thumbnail: include_str!("../thumbnails/node-failure.svg"),
         question: SiteText::NodeFailureQuestion,
         steps: &[],
@@ -102,12 +87,6 @@ pub const LESSONS: &[Lesson] = &[
     Lesson {
         slug: pv_binding::FIGURE.slug,
         article: article!("pv-binding"),
-        figures: &[
-            pv_binding::SIZE,
-            pv_binding::CLASS,
-            pv_binding::NODE,
-            pv_binding::FIGURE,
-        ],
         thumbnail: include_str!("../thumbnails/pv-binding.svg"),
         question: SiteText::PvBindingQuestion,
         steps: &[],
@@ -117,7 +96,6 @@ pub const LESSONS: &[Lesson] = &[
     Lesson {
         slug: reclaim::FIGURE.slug,
         article: article!("reclaim"),
-        figures: &[reclaim::FIGURE],
         thumbnail: include_str!("../thumbnails/reclaim.svg"),
         question: SiteText::ReclaimQuestion,
         steps: &[],
@@ -134,13 +112,6 @@ pub const LESSONS: &[Lesson] = &[
     Lesson {
         slug: late_binding::steps::FIGURE.slug,
         article: article!("late-binding"),
-        figures: &[
-            late_binding::warm_pool::CLAIM,
-            late_binding::warm_pool::HOST_MOUNT,
-            late_binding::warm_pool::FIGURE,
-            late_binding::cold_start::FIGURE,
-            late_binding::steps::FIGURE,
-        ],
         thumbnail: include_str!("../thumbnails/late-binding.svg"),
         question: SiteText::LateBindingQuestion,
         steps: &[
@@ -184,13 +155,6 @@ pub const LESSONS: &[Lesson] = &[
     Lesson {
         slug: quorum::FIGURE.slug,
         article: article!("quorum"),
-        figures: &[
-            quorum::FIGURE,
-            quorum::partition::FIGURE,
-            quorum::slow_vpn::FIGURE,
-            quorum::placement::FIGURE,
-            quorum::two_clusters::FIGURE,
-        ],
         thumbnail: include_str!("../thumbnails/quorum.svg"),
         question: SiteText::QuorumQuestion,
         steps: &[],
@@ -216,12 +180,6 @@ pub const LESSONS: &[Lesson] = &[
     Lesson {
         slug: outage::FIGURE.slug,
         article: article!("outage"),
-        figures: &[
-            outage::request_path::FIGURE,
-            outage::SHARED_DOMAINS,
-            outage::THIRD_SITE,
-            outage::FIGURE,
-        ],
         thumbnail: include_str!("../thumbnails/outage.svg"),
         question: SiteText::OutageQuestion,
         steps: &[],
@@ -238,7 +196,7 @@ pub const LESSONS: &[Lesson] = &[
 
 /// Returns all figures, in reading order.
 pub fn figures() -> impl Iterator<Item = &'static Figure> {
-    LESSONS.iter().flat_map(|lesson| lesson.figures)
+    LESSONS.iter().flat_map(Lesson::figures)
 }
 
 fn pv_binding_rules(lang: Lang) -> Vec<RuleRow> {

@@ -132,7 +132,7 @@ impl<'a> Page<'a> {
         match self {
             Page::Front => Some((&[CHAPTER, CLUSTER], "front")),
             Page::Lesson(index) => {
-                let figure = &LESSONS[index].figures[0];
+                let figure = LESSONS[index].figures().next()?;
                 let bundle = BUNDLES
                     .iter()
                     .find(|bundle| bundle.figures.contains(figure))?;
