@@ -36,9 +36,6 @@ export const maxHeights = {
   outage: { wide: 640, narrow: 960 },
 };
 
-/** The figures to test. `TSUNAGU_FIGURES=a,b` selects some. */
-export const selectedFigures = process.env.TSUNAGU_FIGURES?.split(',') ?? Object.keys(maxHeights);
-
 /** Returns the figures that the article of a lesson inserts, in reading order. */
 const figuresOf = lesson =>
   readFileSync(repoPath(`web/site/articles/${lesson}.en.md`), 'utf8').match(
@@ -58,6 +55,10 @@ export const lessons = Object.fromEntries(
     'outage',
   ].map(lesson => [lesson, figuresOf(lesson)]),
 );
+
+/** The figures to test. `TSUNAGU_FIGURES=a,b` selects some. */
+export const selectedFigures =
+  process.env.TSUNAGU_FIGURES?.split(',') ?? Object.values(lessons).flat();
 
 /** The figures with a clock, and the controls that start it. */
 export const clocks = {

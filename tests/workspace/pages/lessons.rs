@@ -294,8 +294,7 @@ fn articles_have_a_title_and_a_takeaway() {
 
 #[test]
 fn every_figure_is_in_exactly_one_bundle() {
-    let bundled = BUNDLES.iter().flat_map(|bundle| bundle.figures);
-    let mut bundled: Vec<_> = bundled.map(|figure| figure.slug).collect();
+    let mut bundled: Vec<_> = tsunagu_figures::all().map(|figure| figure.slug).collect();
     let mut all: Vec<_> = figures().map(|figure| figure.slug).collect();
     bundled.sort_unstable();
     all.sort_unstable();

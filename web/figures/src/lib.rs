@@ -111,3 +111,8 @@ pub const SANDBOX_QUORUM: Bundle = Bundle {
 
 /// All bundles. Each figure is in exactly one.
 pub const BUNDLES: [Bundle; 4] = [CHAPTER, CLUSTER, OUTAGE, SANDBOX_QUORUM];
+
+/// Returns the figures of all bundles. A module that calls this contains them all.
+pub fn all() -> impl Iterator<Item = &'static Figure> {
+    BUNDLES.iter().flat_map(|bundle| bundle.figures)
+}

@@ -49,7 +49,7 @@ pub(crate) fn build(profile: &str, output: &Output) -> Result<()> {
 fn prerender(output: &Output) -> Result<()> {
     output.write("tsunagu.css", stylesheet(&BUNDLES))?;
     let mut markup = serde_json::Map::new();
-    for figure in BUNDLES.iter().flat_map(|bundle| bundle.figures) {
+    for figure in tsunagu_figures::all() {
         for lang in Lang::ALL {
             let figures = std::slice::from_ref(figure);
             let html = render(html! {

@@ -18,7 +18,6 @@ use crate::island::Island;
 use crate::page::App;
 use crate::paths::{self, TO_ROOT};
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
-use tsunagu_figures::BUNDLES;
 use tsunagu_figures::figure::Figure;
 use tsunagu_figures::terminal::{self, Observe};
 use tsunagu_i18n::Lang;
@@ -64,8 +63,7 @@ pub struct RuleRow {
 }
 
 fn figure_named(slug: &str) -> Option<&'static Figure> {
-    let mut figures = BUNDLES.iter().flat_map(|bundle| bundle.figures);
-    figures.find(|figure| figure.slug == slug)
+    tsunagu_figures::all().find(|figure| figure.slug == slug)
 }
 
 impl Lesson {

@@ -155,7 +155,7 @@ pub(crate) fn script<S: State>(opening: S, lang: Lang) -> String {
 
 #[test]
 fn the_hints_of_each_figure_follow_its_script() {
-    for figure in crate::BUNDLES.iter().flat_map(|bundle| bundle.figures) {
+    for figure in crate::all() {
         let scripts =
             Lang::ALL.map(|lang| format!("# {}\n{}", (figure.title)(lang), (figure.script)(lang)));
         expect_test::expect_file![format!("../../hints/{}.txt", figure.slug)]
