@@ -148,8 +148,8 @@ fn is_match(pattern: &str, name: &str) -> bool {
     }
 }
 
-/// If a parameter with this value makes a StorageClass replicate its disks across zones, returns the
-/// synthetic driver to simulate in place of the zonal one.
+/// If a parameter with this value makes a StorageClass replicate its disks across zones, returns
+/// the synthetic driver to simulate in place of the zonal one.
 pub fn regional_driver(provisioner: &str, value: &str) -> Option<&'static str> {
     match value.to_ascii_lowercase().as_str() {
         _ if DriverFamily::of(provisioner) != Some(DriverFamily::ZonalDisk) => None,

@@ -3,7 +3,7 @@
 //!
 //! | To read | Use |
 //! |---|---|
-//! | YAML or JSON, with the line of each field | [`json`], or [`yaml`] for the underlying [`tree`] |
+//! | YAML or JSON, with the line of each field | [`json`], or [`yaml`] for its [`tree`] |
 //! | A part of a manifest | [`pod`], [`labels`], [`drivers`], [`IntOrPercent`] |
 //! | An argument of kubectl | [`kind`], [`selector`], [`request`], [`parse_age`] |
 //!

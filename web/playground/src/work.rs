@@ -6,7 +6,8 @@ use sha2::{Digest, Sha256};
 use std::rc::Rc;
 use tsunagu_protocol::{Drafts, INTRO, Permalink, Score};
 
-/// The start at which an author edits `docs/challenge.yaml`, and the prefix of their other challenges.
+/// The start at which an author edits `docs/challenge.yaml`, and the prefix of their other
+/// challenges.
 pub(crate) const PREVIEW: &str = "preview";
 /// The number of lines that the prompt recalls.
 const HISTORY: usize = 200;
