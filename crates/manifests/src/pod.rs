@@ -4,7 +4,7 @@ mod resources;
 mod scheduling;
 
 pub use resources::{Container, PodResources, Requirements, resource_list};
-pub use scheduling::{PER_POD_LABELS, unreachable_toleration};
+pub use scheduling::{PER_POD_LABELS, taint_effect, unreachable_toleration};
 
 use crate::labels::labels;
 use crate::tree::YamlNode;

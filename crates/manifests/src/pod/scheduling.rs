@@ -164,6 +164,17 @@ fn node_term(term: &YamlNode<'_>) -> NodeSelectorTerm {
     }
 }
 
+/// Reads the effect of a taint or toleration. Returns `None` for `PreferNoSchedule`, which only
+/// affects scoring, and takes unrecognized text for `NoSchedule`.
+#[must_use]
+pub fn taint_effect(text: &str) -> Option<TaintEffect> {
+    match text {
+        "PreferNoSchedule" => None,
+        "NoExecute" => Some(TaintEffect::NoExecute),
+        _ => Some(TaintEffect::NoSchedule),
+    }
+}
+
 /// Reads a toleration. Returns `None` for one that only affects scoring.
 fn toleration(entry: &YamlNode<'_>) -> Option<Toleration> {
     let matches_value = matches!(entry.text_at(&["operator"]), None | Some("Equal"));
@@ -171,9 +182,7 @@ fn toleration(entry: &YamlNode<'_>) -> Option<Toleration> {
         key: entry.text_at(&["key"]).map(Into::into),
         value: matches_value.then(|| entry.text_at(&["value"]).unwrap_or_default().into()),
         effect: match entry.text_at(&["effect"]) {
-            Some("PreferNoSchedule") => return None,
-            Some("NoExecute") => Some(TaintEffect::NoExecute),
-            Some(_) => Some(TaintEffect::NoSchedule),
+            Some(text) => Some(taint_effect(text)?),
             None => None,
         },
         seconds: entry.parsed_at(&["tolerationSeconds"]),

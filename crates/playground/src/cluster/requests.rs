@@ -354,7 +354,7 @@ impl Cluster {
                 if old.is_some() && is_changed("/metadata/labels") {
                     self.notify(&Command::SetPodLabels(id, labels(object)));
                 }
-                // This includes a pod that the model has had since a figure.
+                // This includes a pod that was taken over from a figure.
                 if is_changed(OWNERS) {
                     self.world
                         .set_external_workload(id, convert::workload(object, &self.store));

@@ -2,6 +2,7 @@
 
 use std::fmt;
 use strum::{Display, EnumString};
+use tsunagu_manifests::pod::taint_effect;
 use tsunagu_model::cluster::TaintEffect;
 
 /// The effect of a taint or toleration.
@@ -22,11 +23,7 @@ impl ObservedEffect {
     /// Converts to the model's type. Returns `None` for `PreferNoSchedule`, which only affects
     /// scoring.
     pub(crate) fn to_model(&self) -> Option<TaintEffect> {
-        match self {
-            Self::PreferNoSchedule => None,
-            Self::NoExecute => Some(TaintEffect::NoExecute),
-            Self::NoSchedule | Self::Other(_) => Some(TaintEffect::NoSchedule),
-        }
+        taint_effect(&self.to_string())
     }
 }
 
