@@ -2,7 +2,7 @@
 // minimal Vue version (tests/hosts/vitepress/docs/components/Twin.vue) in its place. The exit code
 // is 1 if a budget is missed.
 import { build } from '../hosts/build.mjs';
-import { demo, host, launch, mounts } from '../browser/setup.mjs';
+import { demo, host, launch, mounts, useSlow4G } from '../browser/setup.mjs';
 import { serve } from '../browser/server.mjs';
 
 const CLICKS = 500;
@@ -13,13 +13,6 @@ const COLD_STARTS = 15;
 const THROTTLED_STARTS = 5;
 /** The largest allowed ratio of each median to that of the Vue baseline. `null` only reports it. */
 const BUDGETS = { click: 1, 'first click': null, 'ready after first byte': 1.75 };
-/** Lighthouse's "slow 4G": a round trip of 150 ms, 1.6 Mbit/s down and 750 kbit/s up. */
-const SLOW_4G = {
-  offline: false,
-  latency: 150,
-  downloadThroughput: 1_600_000 / 8,
-  uploadThroughput: 750_000 / 8,
-};
 
 mounts.unshift({ at: '/book/', from: build('vitepress') });
 const site = await serve(mounts, { isolated: true, brotli: true });
@@ -101,9 +94,7 @@ const measureClicks = (page, { selector }, count) =>
 async function measureThrottledStart(url) {
   const context = await browser.newContext({ viewport: { width: 688, height: 900 } });
   const page = await context.newPage();
-  const client = await context.newCDPSession(page);
-  await client.send('Network.enable');
-  await client.send('Network.emulateNetworkConditions', SLOW_4G);
+  await useSlow4G(page);
   await page.goto(site.url + url, { waitUntil: 'commit' });
   await page.locator('[data-node="node-b"] .actions button').first().click();
   const timeHandle = await page.waitForFunction(() => {

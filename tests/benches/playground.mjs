@@ -1,13 +1,14 @@
-// Times commands on 50 pods with a PVC each, and an hour with ten pods that keep writing, from Enter
-// until the page has been laid out again. Then finds the longest task on the page's thread for each
-// hostile input.
+// Times the first answer on a slow connection. Then times commands on 50 pods with a PVC each, and
+// an hour with ten pods that keep writing, from Enter until the page has been laid out again.
+// Finally finds the longest task on the page's thread for each hostile input.
 import { pages } from '../browser/hostile.mjs';
 import { click, laptop, settled } from '../browser/playground.mjs';
 import { serve } from '../browser/server.mjs';
-import { launch, mounts, ready } from '../browser/setup.mjs';
+import { launch, mounts, ready, useSlow4G } from '../browser/setup.mjs';
 
 const BUDGET_MS = 50;
 const RUNS = 15;
+const THROTTLED_STARTS = 5;
 const COMMANDS = [
   'kubectl get pods -o wide',
   'kubectl get pvc,pv',
@@ -45,6 +46,42 @@ async function reportTasks(page, name) {
   if (longest > BUDGET_MS) process.exitCode = 1;
 }
 
+const median = times => times.toSorted((a, b) => a - b)[times.length >> 1];
+
+/**
+ * Opens the playground on slow 4G with an empty cache, and clicks its first button as soon as that
+ * takes a click. Returns the milliseconds from the navigation until then, and until the answer.
+ */
+async function measureFirstAnswer(site) {
+  const page = await browser.newPage(laptop);
+  page.setDefaultTimeout(120_000);
+  await useSlow4G(page);
+  await page.goto(`${site.url}/page/en/playground/`, { waitUntil: 'commit' });
+  await page.getByRole('button', { name: 'Delete the pod' }).click();
+  const clicked = await page.evaluate(() => performance.now());
+  const isAnswered = () => document.querySelector('[data-outcome="lost"]') && performance.now();
+  const answered = await (await page.waitForFunction(isAnswered)).jsonValue();
+  await page.close();
+  return { clicked, answered };
+}
+
+async function reportFirstAnswer() {
+  const site = await serve(mounts, { brotli: true });
+  await measureFirstAnswer(site); // makes the server compress the files
+  const starts = [];
+  for (let round = 0; round < THROTTLED_STARTS; round++)
+    starts.push(await measureFirstAnswer(site));
+  for (const [key, name] of [
+    ['clicked', 'the first click that counts'],
+    ['answered', 'the first answer'],
+  ]) {
+    const time = median(starts.map(start => start[key]));
+    console.log(`${time.toFixed(0).padStart(6)} ms  from navigation to ${name}, on slow 4G`);
+  }
+  await site.close();
+}
+
+await reportFirstAnswer();
 const page = await open('/page/en/playground/example.html');
 await reportTasks(page, 'opening free play');
 await page.evaluate(() => {
@@ -82,9 +119,8 @@ async function measure(command, budget) {
     times.push(await run(command));
     await click(page, 'undo');
   }
-  const median = times.sort((a, b) => a - b)[RUNS >> 1];
-  console.log(`${median.toFixed(1).padStart(6)} ms  ${command}`);
-  if (median > budget) process.exitCode = 1;
+  console.log(`${median(times).toFixed(1).padStart(6)} ms  ${command}`);
+  if (median(times) > budget) process.exitCode = 1;
 }
 
 await run('kubectl scale statefulset db --replicas=50');

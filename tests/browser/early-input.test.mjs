@@ -1,18 +1,21 @@
-// On a slow connection, input to a prerendered page takes effect, or its control is visibly not
-// ready. Each test holds back a response.
+// On a slow or broken connection, input to a prerendered figure takes effect once it has loaded.
+// Each test holds back a response. `playground-loading.test.mjs` does the same for the playground.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { markup } from '../../dist/embed/prerendered.js';
-import { lessons } from './figures.mjs';
+import { lessons, press } from './figures.mjs';
 import {
   delayRequests,
+  failingOnce,
   host,
+  loadingLabel,
   openSlowly,
   ready,
   repoPath,
   sample,
   site,
   test,
+  tryAgain,
   volumesFigure,
 } from './harness.mjs';
 
@@ -120,32 +123,48 @@ for (const [name, url] of Object.entries(volumes)) {
     });
   }
 
-  test(`${name}: a figure that will open a permalink is not ready`, { url }, async ({ page }) => {
-    const demo = volumesFigure(page);
-    await demo.clickOnNode('node-b', 'attach');
-    const link = `${url}?again#${await permalink(demo.root)}`;
-    const release = await openSlowly(page, link, WASM);
-    await page.waitForLoadState('domcontentloaded');
-    await waitForDimmed(demo.root, true);
-    release();
-    await ready(page);
-    await waitForDimmed(demo.root, false);
-    assert.equal(await demo.attached('node-b'), true);
-  });
+  test(
+    `${name}: a figure that will open a permalink shows no other state`,
+    { url },
+    async ({ page }) => {
+      const demo = volumesFigure(page);
+      await demo.clickOnNode('node-b', 'attach');
+      const link = `${url}?again#${await permalink(demo.root)}`;
+      const release = await openSlowly(page, link, WASM);
+      await page.waitForLoadState('domcontentloaded');
+      await demo.root.waitFor({ state: 'hidden' });
+      assert.equal(await loadingLabel(page.locator('.placeholder')), 'Loading…');
+      release();
+      await ready(page);
+      assert.equal(await demo.attached('node-b'), true);
+    },
+  );
+
+  for (const file of [WASM, /chapter\.js/])
+    test(
+      `${name}: a failed download of ${file} is reported in view, and a retry keeps the clicks`,
+      { url, ...failingOnce(file) },
+      async ({ page }) => {
+        await volumesFigure(page).clickOnNode('node-b', 'attach');
+        const { y } = await page.getByRole('alert').boundingBox();
+        assert.ok(y >= 0 && y < page.viewportSize().height, `${y}`);
+        assert.equal(await loadingLabel(page.locator('.prerendered').last()), undefined);
+        await tryAgain(page);
+        await page
+          .locator('[data-figure="volumes"] [data-node="node-b"][data-attached="true"]')
+          .waitFor();
+      },
+    );
 }
 
-for (const [name, url, pattern] of [
-  ['an embedded figure is not ready without its script', volumes.embed, /tsunagu\.js/],
-  ['the playground is not ready without its module', '/page/en/playground/', WASM],
-]) {
-  test(name, {}, async ({ page }) => {
-    const release = await openSlowly(page, url, pattern);
-    await waitForDimmed(page.locator('.figure-root'), true);
-    release();
-    await ready(page);
-    await waitForDimmed(page.locator('.figure-root'), false);
-  });
-}
+test('an embedded figure is dimmed until its script can keep a click', {}, async ({ page }) => {
+  const release = await openSlowly(page, volumes.embed, /tsunagu\.js/);
+  await waitForDimmed(page.locator('.figure-root'), true);
+  assert.equal(await loadingLabel(page.locator('.prerendered')), 'Loading…');
+  release();
+  await ready(page);
+  await waitForDimmed(page.locator('.figure-root'), false);
+});
 
 test(
   'a click follows its control through a change of layout and of language',
@@ -170,21 +189,27 @@ test(
   },
 );
 
-test(
-  'a slider, which a click cannot replay, is not ready until its figure is',
-  {},
-  async ({ page }) => {
-    await page.setContent(Object.values(markup).join(''));
-    const others = 'input:not([type="radio"], [type="range"]), select, textarea';
-    assert.equal(await page.locator(others).count(), 0);
+test('no figure opens with a kind of control that is not recorded', {}, async ({ page }) => {
+  await page.setContent(Object.values(markup).join(''));
+  const others = 'input:not([type="radio"], [type="range"]), select, textarea';
+  assert.equal(await page.locator(others).count(), 0);
+});
 
-    const release = await openSlowly(page, embedded('slow-vpn'), WASM);
-    const slider = page.locator('.recording [type="range"]');
-    assert.equal(await slider.evaluate(slider => getComputedStyle(slider).pointerEvents), 'none');
-    release();
-    await ready(page);
-  },
-);
+test('a slider keeps its position', {}, async ({ page }) => {
+  const url = embedded('slow-vpn');
+  const slider = page.locator('[data-action="round-trip"]');
+  await page.goto(site().url + url);
+  await ready(page);
+  await press(slider);
+  const expected = await permalink(page);
+
+  const release = await openSlowly(page, url, WASM);
+  await page.locator('.recording').waitFor();
+  await press(slider);
+  assert.notEqual(await permalink(page), expected);
+  release();
+  await page.locator(`[data-permalink="${expected}"]`).waitFor();
+});
 
 test('the focus stays in the figure that was used last', {}, async ({ page }) => {
   const release = await openSlowly(page, volumes.site, WASM);

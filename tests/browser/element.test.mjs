@@ -239,7 +239,11 @@ for (const [kind, state, message] of [
 
 test(
   'shows an alert after a panic',
-  { ...oneElement, allowedErrors: /unreachable|broken by the host/ },
+  {
+    ...oneElement,
+    allowedErrors: /broken by the host/,
+    provokedError: /unreachable|broken by the host/,
+  },
   async ({ page }) => {
     await page.evaluate(() => {
       // Simulate a browser extension that makes DOM insertions fail, so that Yew panics.

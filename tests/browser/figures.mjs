@@ -203,6 +203,36 @@ export const layoutProblems = root => {
   return [...problems];
 };
 
+/**
+ * Runs in a page that has `window.layoutProblems`. Clicks each figure's suggested controls, and
+ * returns any layout problems.
+ */
+export const problemsWhileFollowingHints = async () => {
+  const MAX_HINTS = 40;
+  const problems = new Set();
+  for (const root of document.querySelectorAll('[data-figure]')) {
+    for (let step = 0; step < MAX_HINTS; step++) {
+      root.scrollIntoView();
+      for (const problem of window.layoutProblems(root))
+        problems.add(`${root.dataset.figure}: ${problem}`);
+      const suggested = root.querySelector('.suggested');
+      if (!suggested) break;
+      const { left, top, width, height } = suggested.getBoundingClientRect();
+      const hit = document.elementFromPoint(left + width / 2, top + height / 2);
+      if (hit.type === 'range') {
+        hit.value = hit.max;
+        hit.dispatchEvent(new Event('input', { bubbles: true }));
+      } else hit.closest('button, input, label').click();
+      await new Promise(resolve => setTimeout(resolve));
+    }
+  }
+  for (const appendix of document.querySelectorAll('.appendix')) appendix.open = true;
+  for (const cell of document.querySelectorAll('.article td'))
+    if (cell.checkVisibility() && cell.textContent.length > 8 && cell.offsetWidth < 40)
+      problems.add(`"${cell.textContent}" is squeezed`);
+  return [...problems];
+};
+
 /** Returns the states of the etcd members in a figure, separated by spaces. */
 export const memberStates = figure =>
   figure

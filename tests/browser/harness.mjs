@@ -34,12 +34,21 @@ after(async () => {
  * Defines a browser test. `body` receives a page in a fresh context. If `url` is given, the page is
  * opened there and, unless `wait` is false, is already interactive.
  *
- * The test fails on any console error or warning, page error, failed request or HTTP status of 400
- * or above, unless it matches `allowedErrors`.
+ * The test fails on an uncaught error in any page of the context, unless the test provokes one
+ * that matches `provokedError`. It also fails on any console error or warning, failed request or
+ * HTTP status of 400 or above, unless that matches `allowedErrors`.
  */
 export function test(
   name,
-  { url, allowedErrors, wait = true, setup, timeout = TEST_TIMEOUT_MS, ...contextOptions },
+  {
+    url,
+    allowedErrors,
+    provokedError,
+    wait = true,
+    setup,
+    timeout = TEST_TIMEOUT_MS,
+    ...contextOptions
+  },
   body,
 ) {
   nodeTest(name, { timeout }, async t => {
@@ -58,7 +67,10 @@ export function test(
     page.on('console', line => {
       if (['error', 'warning'].includes(line.type())) recordError(`${line.type()}: ${line.text()}`);
     });
-    page.on('pageerror', error => recordError(`page error: ${error.message}`));
+    context.on('weberror', event => {
+      const { message } = event.error();
+      if (!provokedError?.test(message)) errors.push(`uncaught: ${message}`);
+    });
     // A test that navigates away early aborts the download of a web worker.
     const abortedByNavigation = request =>
       /-worker|^blob:/.test(request.url()) && request.failure()?.errorText === 'net::ERR_ABORTED';
@@ -85,18 +97,24 @@ export function test(
   });
 }
 
-/** Defines the test that a page says so if its module cannot be downloaded. */
-export const testFailedDownload = url =>
-  test(
-    `${url} shows a notice if the wasm cannot be downloaded`,
-    {
-      url,
-      wait: false,
-      allowedErrors: /wasm|fetch|ERR_FAILED/i,
-      setup: ({ page }) => page.route(/\.wasm/, route => route.abort()),
-    },
-    ({ page }) => page.getByRole('alert').getByText('could not be loaded').waitFor(),
-  );
+/** Returns the options of a test in which the first request that matches `pattern` fails. */
+export const failingOnce = pattern => ({
+  wait: false,
+  allowedErrors: /ERR_FAILED|Failed to fetch/,
+  setup: ({ page }) => page.route(pattern, route => route.abort(), { times: 1 }),
+});
+
+/** Waits for the notice that a download has failed, and clicks its button. */
+export const tryAgain = page =>
+  page
+    .getByRole('alert')
+    .filter({ hasText: 'could not be loaded' })
+    .getByRole('button', { name: 'Try again' })
+    .click();
+
+/** Returns the text of the label that says that a prerendered figure is loading, if it has one. */
+export const loadingLabel = figure =>
+  figure.evaluate(figure => getComputedStyle(figure, '::after').content.match(/"(.+)"/)?.[1]);
 
 /** Holds back the requests that match `pattern`. Returns a function that lets them through. */
 export async function delayRequests(page, pattern) {

@@ -1,37 +1,16 @@
 // Visual checks: overflow, phones, touch target sizes and forced colors.
 import assert from 'node:assert/strict';
-import { layoutProblems, lessons, memberStates, openFigure } from './figures.mjs';
+import {
+  layoutProblems,
+  lessons,
+  memberStates,
+  openFigure,
+  problemsWhileFollowingHints,
+} from './figures.mjs';
 import { choose, demo, distribute, host, sample, test, volumesFigure } from './harness.mjs';
 import { runActions } from './actions.mjs';
 
 const midway = 'attach node-a, mount node-a, mount node-a, attach node-b';
-
-/** Runs in the page. Clicks each figure's suggested controls and returns any layout problems. */
-const problemsWhileFollowingHints = async () => {
-  const MAX_HINTS = 40;
-  const problems = new Set();
-  for (const root of document.querySelectorAll('[data-figure]')) {
-    for (let step = 0; step < MAX_HINTS; step++) {
-      root.scrollIntoView();
-      for (const problem of window.layoutProblems(root))
-        problems.add(`${root.dataset.figure}: ${problem}`);
-      const suggested = root.querySelector('.suggested');
-      if (!suggested) break;
-      const { left, top, width, height } = suggested.getBoundingClientRect();
-      const hit = document.elementFromPoint(left + width / 2, top + height / 2);
-      if (hit.type === 'range') {
-        hit.value = hit.max;
-        hit.dispatchEvent(new Event('input', { bubbles: true }));
-      } else hit.closest('button, input, label').click();
-      await new Promise(resolve => setTimeout(resolve));
-    }
-  }
-  for (const appendix of document.querySelectorAll('.appendix')) appendix.open = true;
-  for (const cell of document.querySelectorAll('.article td'))
-    if (cell.checkVisibility() && cell.textContent.length > 8 && cell.offsetWidth < 40)
-      problems.add(`"${cell.textContent}" is squeezed`);
-  return [...problems];
-};
 
 // figures.test.mjs covers 360 and 688 px. A 656 px screen leaves a 624 px column.
 const combinations = [320, 656].flatMap(width => ['ja', 'en'].map(lang => ({ width, lang })));

@@ -9,7 +9,6 @@ import {
   site,
   takeLayoutShifts,
   test,
-  testFailedDownload,
   recordLayoutShifts,
   volumesFigure,
 } from './harness.mjs';
@@ -266,8 +265,6 @@ test('pointing at a term highlights its object', englishPage, async ({ page }) =
   await page.locator('.prose [data-term="node"]').first().hover();
   assert.equal(await outline(), 'solid');
 });
-
-testFailedDownload(englishPage.url);
 
 test('a figure opts out of automatic page translation', japanesePage, async ({ page }) => {
   assert.equal(

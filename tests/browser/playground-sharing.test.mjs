@@ -170,3 +170,25 @@ test(
     assert.match(await fileText(other), /# draft$/);
   },
 );
+
+test(
+  'a link that the clipboard refuses is shown, and the next click copies it',
+  {
+    ...at('dead-node'),
+    // Like Safari, this allows copying only during a click.
+    setup: ({ page }) =>
+      page.addInitScript(() => {
+        const { writeText } = Clipboard.prototype;
+        Clipboard.prototype.writeText = function (text) {
+          return window.event?.type === 'click' ? writeText.call(this, text) : Promise.reject();
+        };
+      }),
+  },
+  async ({ page }) => {
+    await click(page, 'copy-link');
+    const shown = await page.getByLabel('Copy from here').inputValue();
+    await click(page, 'copy');
+    await page.getByText('The link is copied').waitFor();
+    assert.equal(await page.evaluate(() => navigator.clipboard.readText()), shown);
+  },
+);

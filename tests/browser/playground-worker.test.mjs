@@ -1,7 +1,7 @@
-// The page stays usable while its engine loads, hangs or crashes.
+// The page stays usable while its engine hangs or crashes.
 import assert from 'node:assert/strict';
 import { assertAccessible } from './accessibility.mjs';
-import { host, isFullRun, openSlowly, ready, replaced, sample, test } from './harness.mjs';
+import { isFullRun, ready, replaced, sample, test } from './harness.mjs';
 import { ENDLESS, OVERFLOW, challenge, pages } from './hostile.mjs';
 import {
   SETTLED,
@@ -30,42 +30,6 @@ const countMessages = ({ page }) =>
       }
     };
   });
-
-for (const address of [
-  `${url}dead-node.html`,
-  host(
-    'early.html',
-    '<tsunagu-demo lesson="playground" challenge="dead-node" lang="en"></tsunagu-demo>',
-  ),
-])
-  test(`${address} can be read and typed in while its engine loads`, laptop, async ({ page }) => {
-    const release = await openSlowly(page, address, /engine-worker_bg/);
-    await page.getByText('node-a died ten minutes ago').waitFor();
-    await page.locator('.pod', { hasText: 'Terminating' }).waitFor();
-    await prompt(page).click();
-    await page.keyboard.type('echo ear');
-    release();
-    await ready(page);
-    await page.keyboard.type('ly\n');
-    assert.equal(await lastOutput(page), 'early\n');
-  });
-
-test(
-  'an engine that does not load can be tried again, with what was typed',
-  {
-    ...free,
-    wait: false,
-    allowedErrors: /engine-worker|ERR_FAILED/,
-    setup: ({ page }) => page.route(/engine-worker_bg/, route => route.abort(), { times: 1 }),
-  },
-  async ({ page }) => {
-    await page.getByText('The simulator could not be loaded').waitFor();
-    await page.keyboard.type('echo kept');
-    await page.getByRole('button', { name: 'Try again' }).click();
-    await prompt(page).press('Enter');
-    assert.equal(await lastOutput(page), 'kept\n');
-  },
-);
 
 test(
   'Ctrl-C ends a command and its worker, and loses nothing else',

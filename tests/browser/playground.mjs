@@ -45,23 +45,19 @@ export async function type(page, line) {
   return lastOutput(page);
 }
 
-/** Returns what the picture cuts off: itself, or labels. */
-export async function clipped(page) {
-  await page.evaluate(
-    () => new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done))),
-  );
-  return page
-    .locator('.viewport, .file-disk > b, .listing li, .pod-name, .pvc')
-    .evaluateAll(all =>
-      all
-        .filter(
-          it =>
-            it.scrollWidth > it.clientWidth + 1 ||
-            (it.matches('.viewport') && it.scrollHeight > it.clientHeight + 1),
-        )
-        .map(it => it.className || it.textContent),
-    );
+/** Runs in the page. Returns what the picture cuts off: itself, or labels. */
+export async function clippedParts() {
+  await new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)));
+  const root = document.querySelector('tsunagu-demo')?.shadowRoot ?? document;
+  const isClipped = part =>
+    part.scrollWidth > part.clientWidth + 1 ||
+    (part.matches('.viewport') && part.scrollHeight > part.clientHeight + 1);
+  return [...root.querySelectorAll('.viewport, .file-disk > b, .listing li, .pod-name, .pvc')]
+    .filter(isClipped)
+    .map(part => part.className || part.textContent);
 }
+
+export const clipped = page => page.evaluate(clippedParts);
 
 /** Opens a challenge from the list. */
 export async function open(page, title) {

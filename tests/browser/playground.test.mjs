@@ -180,7 +180,7 @@ test('kubectl edit and vi open the editor, and return to the prompt', free, asyn
 });
 
 test(
-  'without CodeMirror, the editor is a text area and says so',
+  'without CodeMirror, the editor is a text area, says so, and can be tried again',
   {
     ...free,
     allowedErrors: /editor\.js|ERR_FAILED/,
@@ -193,6 +193,9 @@ test(
       .fill((await fileText(page)).replace('replicas: 1', 'replicas: 2'));
     await press(page, 'ControlOrMeta+Enter');
     assert.match(await lastOutput(page), /configured/);
+    await page.unroute(/editor\.js/);
+    await page.getByRole('button', { name: 'Try again' }).click();
+    await page.locator('.cm-line', { hasText: 'replicas: 2' }).waitFor();
   },
 );
 

@@ -12,6 +12,12 @@ export const binaryPath = name =>
 /** Whether the tests run under `cargo xtask test --full`, which runs all cases, not a sample. */
 export const isFullRun = process.env.TSUNAGU_FULL === '1';
 
+const browsersOfFullRun = process.platform === 'linux' ? ['firefox', 'webkit'] : ['firefox'];
+
+/** The browsers to test besides Chromium. `TSUNAGU_BROWSERS=webkit` selects one, in any run. */
+export const otherBrowsers =
+  process.env.TSUNAGU_BROWSERS?.split(',') ?? (isFullRun ? browsersOfFullRun : []);
+
 /** Returns every `stride`-th case or, in a full run, all cases. */
 export const sample = (cases, stride) =>
   cases.filter((_, index) => isFullRun || index % stride === 0);
@@ -41,6 +47,21 @@ export const launch = () =>
     executablePath: process.env.TSUNAGU_CHROMIUM ?? '/usr/bin/chromium',
     args: flags.split(' '),
   });
+
+/** Lighthouse's "slow 4G": a round trip of 150 ms, 1.6 Mbit/s down and 750 kbit/s up. */
+const SLOW_4G = {
+  offline: false,
+  latency: 150,
+  downloadThroughput: 1_600_000 / 8,
+  uploadThroughput: 750_000 / 8,
+};
+
+/** Slows the connection of a page in Chromium down to that. */
+export async function useSlow4G(page) {
+  const client = await page.context().newCDPSession(page);
+  await client.send('Network.enable');
+  await client.send('Network.emulateNetworkConditions', SLOW_4G);
+}
 
 /** Returns a minimal host page, as an embedder would write it. */
 const hostPage = (body, head = '') => `<!doctype html>

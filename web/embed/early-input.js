@@ -1,16 +1,24 @@
 // Records input to a prerendered figure and replays it once the WebAssembly has loaded. Both the
-// page and the custom element use this. While nothing records, the style sheet shows the controls
-// in `.prerendered` as not ready.
+// page and the custom element use this. The classes that it sets are in `base.css`.
 
 const CONTROLS = 'button, input[type="radio"], summary';
+const TOGGLE = '[aria-pressed], [role="switch"]';
+const SLIDER = 'input[type="range"]';
+/** The prompt of the playground, its Run button, and a button that puts a command at the prompt. */
+const PROMPT = '.prompt textarea';
+const RUN = '[data-action="run"]';
+const FILL = '.fill';
+const ENTER = 13;
 /** The attributes that name the object of a control, on the control or on an ancestor. */
 const OBJECTS = ['data-node', 'data-volume', 'data-member', 'data-domain', 'data-part'];
 
-/** Identifies a control by what it does, because an earlier click may have moved it. */
+/** Identifies a control by what it does or else by its label, because a click may have moved it. */
 function keyOf(control) {
   const object = control.closest(OBJECTS.map(name => `[${name}]`).join());
   const { action, value } = control.dataset;
-  return [action, value, ...OBJECTS.map(name => object?.getAttribute(name))].join();
+  const names = [action, value, ...OBJECTS.map(name => object?.getAttribute(name))];
+  const label = control.matches(CONTROLS) ? control.textContent : control.ariaLabel;
+  return names.some(Boolean) ? names.join() : label;
 }
 
 const findAll = (root, tag, key) =>
@@ -23,28 +31,77 @@ function locate(root, control) {
   return { tag, key, index: findAll(root, tag, key).indexOf(control) };
 }
 
+function fillPrompt(root, line) {
+  const prompt = root.querySelector(PROMPT);
+  prompt.value = line;
+  prompt.focus();
+}
+
+/** Moves the line at the prompt to the output, as a terminal does, and returns it. */
+function takeLine(root) {
+  const line = root.querySelector(PROMPT).value;
+  const echo = document.createElement('pre');
+  echo.className = 'queued wraps';
+  echo.textContent = `$ ${line}`;
+  root.querySelector('.output').append(echo);
+  echo.scrollIntoView({ block: 'nearest' });
+  fillPrompt(root, '');
+  return line;
+}
+
 /**
- * Starts recording the clicks on the controls inside `root`, an element or a shadow root, after any
- * earlier `steps`. A clicked control gets the class `queued`.
+ * Starts recording the use of the controls inside `root`, an element or a shadow root, after any
+ * earlier `steps`. A control that was used gets the class `queued`.
  *
  * Returns a function that stops the recording and returns the steps, for `replaceFigure`.
  */
 export function recordInput(root, steps = []) {
-  const record = ({ target }) => {
-    const control = target.closest(CONTROLS);
-    if (!control) return;
-    steps.push(locate(root, control));
+  const record = (control, details) => {
+    // A toggle has not moved yet, so a second click is impatience, and must not cancel the first.
+    if (control.matches(TOGGLE) && control === steps.at(-1)?.control) return;
+    steps.push({ ...locate(root, control), control, ...details });
     (control.closest('label') ?? control).classList.add('queued');
+  };
+  const listeners = {
+    click({ target }) {
+      const control = target.closest(CONTROLS);
+      if (control?.matches(FILL)) fillPrompt(root, control.textContent);
+      else if (control?.matches(RUN)) record(control, { value: takeLine(root), isCommand: true });
+      else if (control) record(control);
+    },
+    change({ target }) {
+      if (target.matches(SLIDER)) record(target, { value: target.value });
+    },
+    keydown(event) {
+      if (!event.target.matches(PROMPT) || event.shiftKey) return;
+      // Tab cannot complete a word yet, but must not take the next keys elsewhere.
+      if (event.key === 'Tab' && event.target.value) event.preventDefault();
+      // Safari ends a composition before the Enter that confirms it, so `isComposing` won't do.
+      if (event.keyCode !== ENTER) return;
+      event.preventDefault();
+      root.querySelector(RUN).click();
+    },
   };
 
   const figure = root.querySelector('.prerendered');
+  const recording = new AbortController();
+  figure?.classList.remove('placeholder');
   figure?.classList.add('recording');
-  figure?.addEventListener('click', record);
+  for (const [type, listener] of Object.entries(listeners))
+    figure?.addEventListener(type, listener, { signal: recording.signal });
   return () => {
     figure?.classList.remove('recording');
-    figure?.removeEventListener('click', record);
+    recording.abort();
     return steps;
   };
+}
+
+/**
+ * Hides the prerendered figure inside `root`, which a permalink is going to replace. It shows the
+ * opening state, so input to it would not apply.
+ */
+export function showPlaceholder(root) {
+  root.querySelector('.prerendered')?.classList.add('placeholder');
 }
 
 /**
@@ -66,33 +123,73 @@ async function rendered() {
   } while (performance.now() - start >= 15);
 }
 
-/** Replaces a prerendered playground in `root`, and keeps the text and the focus of its prompt. */
-export function replacePlayground(root, live) {
-  const [early, prompt] = [root, live].map(it => it.querySelector('.prompt textarea'));
-  const hadFocus = early?.matches(':focus');
-  root.replaceChildren(live);
-  live.querySelector('.output').scrollTo(0, 1e9);
-  if (hadFocus) prompt?.focus({ preventScroll: true });
-  if (!prompt || !early?.value) return;
-  prompt.value = early.value;
-  prompt.dispatchEvent(
+/** Resolves when a playground inside `live` starts or stops waiting for its engine. */
+function busyChanged(live) {
+  return new Promise(resolve => {
+    const observer = new MutationObserver(() => resolve(observer.disconnect()));
+    observer.observe(live, { subtree: true, attributeFilter: ['data-busy'] });
+  });
+}
+
+/** Waits for Yew, and for the engine of a playground. */
+async function settled(live) {
+  await rendered();
+  while (live.querySelector('[data-busy]')) await busyChanged(live).then(rendered);
+}
+
+/** Changes the value of a field, as the reader would. */
+function setValue(field, value) {
+  field.value = value;
+  field.dispatchEvent(
     new InputEvent('input', { inputType: 'insertReplacementText', bubbles: true }),
   );
 }
 
+/** Runs a line in a live playground, and leaves what the reader is typing at its prompt. */
+function runLine(live, line) {
+  const prompt = live.querySelector(PROMPT);
+  const typed = prompt.value;
+  prompt.value = line;
+  live.querySelector(RUN).click();
+  setValue(prompt, typed);
+}
+
 /**
- * Replaces the contents of `root` with the `live` figure at once. Then repeats `steps`, except on
- * controls that an earlier step has removed, and restores the focus.
+ * Repeats `steps` in the `live` figure, except on controls that an earlier step has removed. With
+ * `movesFocus`, each control gets the focus first.
  */
-export async function replaceFigure(root, live, steps) {
+async function replay(live, steps, movesFocus) {
+  for (const { tag, key, index, value, isCommand, focusOnly } of steps) {
+    // The engine queues commands itself, so those that the reader enters now stay behind these.
+    await (isCommand ? rendered() : settled(live));
+    if (!live.isConnected) return;
+    const control = findAll(live, tag, key)[index];
+    if (movesFocus) control?.focus({ preventScroll: true });
+    if (!control || focusOnly) continue;
+    if (control.matches(SLIDER)) setValue(control, value);
+    else if (isCommand) runLine(live, value);
+    else control.click();
+  }
+}
+
+/** Replaces the contents of `root` with the `live` figure, repeats `steps` and restores the focus. */
+export function replaceFigure(root, live, steps) {
   const focused = root.getRootNode().activeElement;
-  const hadFocus = focused !== root && root.contains(focused);
+  // `replacePlayground` moves the focus of a prompt itself.
+  const hadFocus = focused !== root && root.contains(focused) && !focused.matches(PROMPT);
   if (hadFocus) steps.push({ ...locate(root, focused), focusOnly: true });
   root.replaceChildren(live);
-  for (const { tag, key, index, focusOnly } of steps) {
-    await rendered();
-    const control = findAll(root, tag, key)[index];
-    if (hadFocus) control?.focus({ preventScroll: true });
-    if (!focusOnly) control?.click();
-  }
+  replay(live, steps, hadFocus);
+}
+
+/** Does the same for a playground. Its prompt takes over at once, so that no key is lost. */
+export function replacePlayground(root, live, steps) {
+  const [early, prompt] = [root, live].map(screen => screen.querySelector(PROMPT));
+  const isTyping = early?.matches(':focus');
+  replaceFigure(root, live, steps);
+  live.querySelector('.output').scrollTo(0, 1e9);
+  if (isTyping) prompt?.focus({ preventScroll: true });
+  if (!prompt || !early?.value) return;
+  setValue(prompt, early.value);
+  prompt.setSelectionRange(early.selectionStart, early.selectionEnd);
 }

@@ -1,5 +1,11 @@
 // The <tsunagu-demo> custom element, which embeds a figure in any page. See docs/embedding.md.
-import { recordInput, replaceFigure, replacePlayground, whenReleased } from './early-input.js';
+import {
+  recordInput,
+  replaceFigure,
+  replacePlayground,
+  showPlaceholder,
+  whenReleased,
+} from './early-input.js';
 import { bundleOf, markup, style } from './prerendered.js';
 
 const sheet = new CSSStyleSheet();
@@ -40,6 +46,7 @@ const bundles = {
       const [module, { style }] = await Promise.all([import('./playground.js'), loadScreens()]);
       return { ...module, style };
     },
+    downloadEngine: async () => (await import('./engine.js')).downloadEngine(engineUrls),
     wasm: new URL('./playground_bg.wasm', import.meta.url),
     spareMounts: [],
   },
@@ -141,7 +148,8 @@ class TsunaguDemo extends HTMLElement {
     if (!this.#mount) {
       if (!this.isConnected) return;
       if (oldValue === null) return this.#updateRecording();
-      this.#showPrerendered(name === 'lesson' ? [] : this.#takeInput());
+      const isSameFigure = ['lang', 'controls'].includes(name);
+      this.#showPrerendered(isSameFigure ? this.#takeInput() : []);
       viewportObserver.observe(this); // the previous download may have failed
     } else if (this.#bundle === this.#mountedBundle) {
       // A host may write the state of each step back, which must not restart the figure.
@@ -160,7 +168,7 @@ class TsunaguDemo extends HTMLElement {
     const bundle = this.#bundle;
     let module;
     try {
-      module = await load(bundle);
+      [module] = await Promise.all([load(bundle), bundle.downloadEngine?.()]);
     } catch (error) {
       return this.fail('loadFailed', error.message, () => this.start());
     }
@@ -184,14 +192,18 @@ class TsunaguDemo extends HTMLElement {
   /** Replaces the prerendered markup. Doing so before Yew has finished would shift the layout. */
   #reveal() {
     if (!this.#mount || this.#mount.node.parentNode) return;
-    if (this.#bundle === bundles.playground) replacePlayground(this.#root, this.#mount.node);
-    else replaceFigure(this.#root, this.#mount.node, this.#takeInput());
+    const replace = this.#bundle === bundles.playground ? replacePlayground : replaceFigure;
+    replace(this.#root, this.#mount.node, this.#takeInput());
   }
 
-  /** The prerendered markup shows the initial state, so its input does not apply to another one. */
+  /** Records the input to the prerendered markup, unless that is not what the figure will show. */
   #updateRecording(earlierInput) {
-    if (this.#attributes.state || this.#bundle === bundles.playground) this.#takeInput();
-    else this.#stopRecording ??= recordInput(this.#root, earlierInput);
+    if (this.#attributes.state && this.#bundle !== bundles.playground) {
+      this.#takeInput();
+      showPlaceholder(this.#root);
+    } else {
+      this.#stopRecording ??= recordInput(this.#root, earlierInput);
+    }
   }
 
   /** Stops recording, and returns the input to the prerendered markup. */
@@ -254,7 +266,9 @@ class TsunaguDemo extends HTMLElement {
     if (this.#bundle !== bundles.playground) return;
     this.#adopt(style);
     const slot = this.#root.querySelector('slot');
-    if (slot) slot.outerHTML = screen(this.#attributes);
+    if (!slot) return;
+    slot.outerHTML = screen(this.#attributes);
+    this.#updateRecording(this.#takeInput());
   }
 
   #showFigure() {
@@ -288,6 +302,7 @@ class TsunaguDemo extends HTMLElement {
       notice.remove();
       retry();
     });
+    this.#root.querySelector(':host > .notice')?.remove();
     this.#root.append(notice);
     this.#emit('error', { lesson: figure, reason });
   }

@@ -23,13 +23,17 @@ async function download(url) {
 /** Kept, so that replacing a worker needs no network. */
 let engineFiles;
 
-/** Resolves to a new worker. `urls` are those of its script and its module. */
-export async function startEngine(urls) {
-  engineFiles ??= Promise.all(urls.map(download));
-  const [script, wasm] = await engineFiles.catch(error => {
+/** Downloads the worker's script and module from `urls` once. A failure can be retried. */
+export function downloadEngine(urls) {
+  return (engineFiles ??= Promise.all(urls.map(download)).catch(error => {
     engineFiles = undefined;
     throw error;
-  });
+  }));
+}
+
+/** Resolves to a new worker. `urls` are as for `downloadEngine`. */
+export async function startEngine(urls) {
+  const [script, wasm] = await downloadEngine(urls);
   const url = URL.createObjectURL(new Blob([script, WORKER], { type: 'text/javascript' }));
   const worker = new Worker(url);
   worker.postMessage(wasm);

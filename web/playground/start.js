@@ -1,5 +1,6 @@
-// Starts the playground on its page. It is inlined after `early-input.js` and `engine.js`.
+// Starts the playground on its page. It is inlined after `load.js`, `early-input.js` and `engine.js`.
 const container = document.querySelector('#playground');
+const emptyScreen = container.querySelector('template');
 const { lang } = document.documentElement;
 
 /** Runs in a worker, so that the diagnosis neither loads nor runs on the page's thread. */
@@ -29,44 +30,80 @@ function diagnose(urls, question) {
 }
 
 const fileName = () => location.pathname.split('/').at(-1);
-const pageName = () => fileName().replace(/(^index)?\.html$/, '');
+// WebKit does not match `/(^index)?\.html$/`, which would do both at once.
+const pageName = () =>
+  fileName()
+    .replace(/\.html$/, '')
+    .replace(/^index$/, '');
 /** The fragment is a link or the name of a challenge. Without one, the page names the challenge. */
 const linked = () => location.hash.slice(1) || pageName();
 
-/** Returns whether the challenge that will open is the one that is prerendered. */
+/** Returns whether the prerendered challenge will open, and without the commands of a link. */
 function isPrerendered() {
   try {
     const start = linked() || localStorage.getItem('tsunagu.playground.last') || 'intro';
-    return start.split(/[.~]/).includes(pageName() || 'intro');
+    // A link has the form `v4.playground.<challenge>~<commands>~<score>`.
+    const [challenge, commands] = start.split('~');
+    return !commands && challenge.split('.').at(-1) === (pageName() || 'intro');
   } catch {
     return true; // storage is blocked
   }
 }
 
+/**
+ * Records the input to the prerendered screen. Returns a function that replaces that screen with
+ * the live one, and replays the input.
+ */
+function awaitPlayground() {
+  let stopRecording;
+  const startRecording = () => {
+    // On a phone, the focus would open the keyboard over the task.
+    if (matchMedia('(pointer: fine)').matches) container.querySelector(PROMPT)?.focus();
+    stopRecording = recordInput(container);
+  };
+  // The input so far goes with the screen that it was meant for.
+  const showEmptyScreen = () => {
+    container.replaceChildren(emptyScreen.content.cloneNode(true));
+    startRecording();
+  };
+  if (isPrerendered()) startRecording();
+  else showEmptyScreen();
+  // The reader has followed a link to another challenge.
+  addEventListener('popstate', showEmptyScreen);
+  return live =>
+    whenReleased(container, () => {
+      if (live.parentNode) return;
+      removeEventListener('popstate', showEmptyScreen);
+      replacePlayground(container, live, stopRecording());
+    });
+}
+
 async function start(script, wasm) {
-  addEventListener('tsunagu:panic', reportFailure);
-  if (!isPrerendered()) container.replaceChildren(container.querySelector('template').content);
-  // On a phone, the focus would open the keyboard over the task.
-  if (matchMedia('(pointer: fine)').matches) container.querySelector('.prompt textarea')?.focus();
-  const module = await load(script, wasm);
+  // After a panic the module is unusable until the page is reloaded.
+  addEventListener('tsunagu:panic', () => offerRetry().then(() => location.reload()));
+  const reveal = awaitPlayground();
+  // The files of the workers and the editor are next to the playground's, and have the same version.
+  const urls = name =>
+    [script, wasm].map(url => new URL(url.replace('playground', name), location));
+  const [module] = await Promise.all([
+    load(script, wasm),
+    withRetry(() => downloadEngine(urls('engine-worker'))),
+  ]);
   const mount = new module.Mount(document.createElement('div'));
   // Page translators replace text nodes that Yew still references.
   mount.node.translate = false;
   const onEvent = ({ type }) => {
-    if (type === 'ready' && !mount.node.parentNode) replacePlayground(container, mount.node);
+    if (type === 'ready') reveal(mount.node);
     // The playground changes the address to that of the challenge's page.
     const translation = document.querySelector('.banner [data-control="lang"]');
     translation.href = new URL(`./${fileName()}`, translation.href);
   };
-  // The files of the workers and the editor are next to the playground's, and have the same version.
-  const urls = name =>
-    [script, wasm].map(url => new URL(url.replace('playground', name), location));
   const attributes = {
     lang,
     isPage: true,
     diagnose: question => diagnose(urls('why-worker'), question),
     startEngine: () => startEngine(urls('engine-worker')),
-    loadEditor: () => import(script.replace('playground', 'editor')),
+    loadEditor: () => importScript(script.replace('playground', 'editor')),
   };
   const show = () => mount.show({ ...attributes, state: linked() }, onEvent);
   addEventListener('popstate', show);

@@ -1,19 +1,46 @@
-/** Downloads and instantiates a WebAssembly module, and returns its exports. */
-async function load(script, wasm) {
+let failedImports = 0;
+
+/** Imports a script. A browser may remember a failure, so the next attempt has another URL. */
+async function importScript(url) {
   try {
-    // Both downloads start at once, which saves a round trip.
-    const [module, response] = await Promise.all([import(script), fetch(wasm)]);
-    await module.default({ module_or_path: response });
-    return module;
+    return await import(`${url}#${failedImports}`);
   } catch (error) {
-    reportFailure();
+    failedImports++;
     throw error;
   }
 }
 
-/** Shows the page's notice, and dims the figures that were waiting for the module. */
-function reportFailure() {
-  for (const notice of document.querySelectorAll('.load-failed')) notice.hidden = false;
-  for (const figure of document.querySelectorAll('.recording'))
-    figure.classList.remove('recording');
+/** Downloads and instantiates a WebAssembly module, and returns its exports. */
+function load(script, wasm) {
+  return withRetry(async () => {
+    // Both downloads start at once, which saves a round trip.
+    const [module, response] = await Promise.all([importScript(script), fetch(wasm)]);
+    await module.default({ module_or_path: response });
+    return module;
+  });
+}
+
+/** Returns the result of `download`. After each failure, the reader can try again. */
+async function withRetry(download) {
+  while (true) {
+    try {
+      return await download();
+    } catch (error) {
+      console.error(error);
+      await offerRetry();
+    }
+  }
+}
+
+/** Shows the page's notice until the reader clicks its button. */
+async function offerRetry() {
+  // The diagnosis page has one in each language.
+  const notices = document.querySelectorAll('.load-failed');
+  await new Promise(resolve => {
+    for (const notice of notices) {
+      notice.hidden = false;
+      notice.querySelector('button').addEventListener('click', resolve, { once: true });
+    }
+  });
+  for (const notice of notices) notice.hidden = true;
 }

@@ -18,9 +18,10 @@ function showLinkedFigure() {
 function awaitIsland(figure) {
   const stopRecording = recordInput(figure);
   const hadOpenPanel = figure.matches(':has(.terminal[open])');
-  // The prerendered markup shows the opening state, so its input does not apply to another one.
   const discardIfLinked = () => {
-    if (location.hash.includes(`.${figure.id}.`)) stopRecording().length = 0;
+    if (!location.hash.includes(`.${figure.id}.`)) return;
+    stopRecording().length = 0;
+    showPlaceholder(figure);
   };
   discardIfLinked();
   addEventListener('hashchange', discardIfLinked);

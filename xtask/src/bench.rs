@@ -70,7 +70,7 @@ const BENCHMARKS: [Benchmark; 11] = [
     },
     Benchmark {
         name: "playground",
-        description: "Commands on 50 pods, and hostile links, in Chrome",
+        description: "The first answer on slow 4G, commands on 50 pods, and hostile links, in Chrome",
         run: || {
             build_embed(Profile::Web)?;
             site_bench("tests/benches/playground.mjs")

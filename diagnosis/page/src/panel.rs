@@ -32,6 +32,7 @@ use tsunagu_ui::inline_code;
 use tsunagu_why::LocalizedDiagnostic;
 use tsunagu_why::text::Label;
 use web_sys::HtmlElement;
+use worker::Failure;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -61,7 +62,7 @@ pub(crate) fn DiagnosisPanel(
     // One of the diagnoses is selected, and one of its causes may be highlighted.
     let selected = use_state_eq(|| 0);
     let highlighted = use_state_eq(|| None::<usize>);
-    let (reply, busy) = use_analysis((*input).clone(), lang, *selected);
+    let (reply, busy, retry) = use_analysis((*input).clone(), lang, *selected);
 
     let oninput = use_callback((), {
         let input = input.setter();
@@ -120,7 +121,13 @@ pub(crate) fn DiagnosisPanel(
             *highlighted,
             &onhighlight,
         ),
-        (_, Reply::Failed) => {
+        (_, Reply::Failed(Failure::NotLoaded)) => html! {
+            <p class="notice" role="alert">
+                { SiteText::LoadFailed.text(lang) }{ " " }
+                <button type="button" onclick={retry.reform(drop)}>{ tsunagu_ui::Label::Retry.text(lang) }</button>
+            </p>
+        },
+        (_, Reply::Failed(Failure::NotAnalyzed)) => {
             html! { <p class="notice" role="alert">{ inline_code(PageText::Failed.text(lang)) }</p> }
         }
         (_, Reply::Pending) => {
@@ -229,17 +236,22 @@ fn render_analysis(
 enum Reply {
     /// The worker has not replied yet.
     Pending,
-    /// The worker failed to load, or could not process the input.
-    Failed,
+    /// The request has failed.
+    Failed(Failure),
     /// The input was analyzed.
     Ready(Rc<Analysis>),
 }
 
-/// Returns the worker's last reply, and whether a newer one is pending.
+/// Returns the worker's last reply, whether a newer one is pending, and a callback that repeats the
+/// request.
 ///
 /// Only one request is in flight at a time, so edits made in the meantime are analyzed together.
 #[hook]
-fn use_analysis(input: Option<Rc<Input>>, lang: Lang, selected: usize) -> (Reply, bool) {
+fn use_analysis(
+    input: Option<Rc<Input>>,
+    lang: Lang,
+    selected: usize,
+) -> (Reply, bool, Callback<()>) {
     let request = input.map(|input| {
         (
             input,
@@ -255,6 +267,7 @@ fn use_analysis(input: Option<Rc<Input>>, lang: Lang, selected: usize) -> (Reply
     let (last_request, reply) = &*last;
     let busy = *last_request != request;
     let reply = reply.clone();
+    let retry = use_callback(last.setter(), |(), last| last.set((None, Reply::Pending)));
 
     use_effect_with((), |()| worker::warm_up());
     use_effect(move || {
@@ -263,8 +276,8 @@ fn use_analysis(input: Option<Rc<Input>>, lang: Lang, selected: usize) -> (Reply
             spawn_local(async move {
                 let reply = match &request {
                     Some((input, request)) => match worker::send(input, request).await {
-                        Some(analysis) => Reply::Ready(Rc::new(analysis)),
-                        None => Reply::Failed,
+                        Ok(analysis) => Reply::Ready(Rc::new(analysis)),
+                        Err(failure) => Reply::Failed(failure),
                     },
                     None => Reply::Pending,
                 };
@@ -273,5 +286,5 @@ fn use_analysis(input: Option<Rc<Input>>, lang: Lang, selected: usize) -> (Reply
             });
         }
     });
-    (reply, busy)
+    (reply, busy, retry)
 }

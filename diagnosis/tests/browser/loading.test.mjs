@@ -5,11 +5,35 @@ import {
   openPartly,
   openSlowly,
   test,
-  testFailedDownload,
+  failingOnce,
+  tryAgain,
 } from '../../../tests/browser/harness.mjs';
 import { knownError } from './diagnosis.mjs';
 
-testFailedDownload('/page/why.html?lang=en');
+test(
+  'a failed download of the page can be tried again',
+  { url: '/page/why.html?lang=en', ...failingOnce(/why-page_bg/) },
+  async ({ page }) => {
+    await tryAgain(page);
+    await page.locator('#why-field').waitFor();
+  },
+);
+
+test(
+  'a failed download of the worker can be tried again, with the same input',
+  {
+    url: '/page/why.html?lang=en',
+    allowedErrors: /\b404\b/,
+    setup: ({ page }) => page.route(/why-worker_bg/, route => route.fulfill({ status: 404 })),
+  },
+  async ({ page }) => {
+    await page.locator('#why-field').fill(knownError);
+    await page.getByRole('alert').waitFor();
+    await page.unroute(/why-worker_bg/);
+    await tryAgain(page);
+    await page.getByRole('link', { name: 'nfs-client-missing' }).waitFor();
+  },
+);
 
 test(
   'the diagnosis page has no controls without its module, and keeps text for its worker',
@@ -45,3 +69,19 @@ test(
     await page.getByRole('button', { name: 'Copied' }).waitFor();
   },
 );
+
+for (const url of ['/page/why.html?lang=en', '/page/errors/en/nfs-client-missing.html'])
+  test(
+    `${url}: without a clipboard, Copy selects the command`,
+    {
+      url,
+      wait: false,
+      setup: ({ page }) => page.addInitScript(() => delete Navigator.prototype.clipboard),
+    },
+    async ({ page }) => {
+      if (url.includes('why')) await page.locator('#why-field').fill(knownError);
+      await page.locator('[data-action="copy-command"]').first().click();
+      const command = await page.locator('.command code').first().textContent();
+      await page.waitForFunction(command => String(getSelection()) === command, command);
+    },
+  );

@@ -280,20 +280,6 @@ test('works offline once loaded', why, async ({ page, context }) => {
   assert.equal((await paste(page, example('etcd-no-leader'))).cause, 'quorum-lost');
 });
 
-test(
-  'shows an error if the worker fails to load',
-  {
-    ...why,
-    allowedErrors: /\b404\b/,
-    setup: ({ page }) =>
-      page.route('**/why-worker_bg.wasm', route => route.fulfill({ status: 404 })),
-  },
-  async ({ page }) => {
-    await paste(page, nodeNotReady);
-    assert.match(await page.getByRole('alert').innerText(), /Reload the page/);
-  },
-);
-
 const appearances = [
   ['ja', 'dark', 360],
   ['en', 'light', 360],

@@ -9,6 +9,7 @@ use tsunagu_figures::prerender::render;
 use tsunagu_figures::style::{minify, stylesheet};
 use tsunagu_i18n::Lang;
 use tsunagu_protocol::INTRO;
+use tsunagu_ui::components::Prerendered;
 use yew::html;
 
 /// The files that are copied from `web/embed`.
@@ -53,7 +54,7 @@ fn prerender(output: &Output) -> Result<()> {
         for lang in Lang::ALL {
             let figures = std::slice::from_ref(figure);
             let html = render(html! {
-                <div class="prerendered"><FigureView {figures} slug={figure.slug} {lang} /></div>
+                <Prerendered {lang}><FigureView {figures} slug={figure.slug} {lang} /></Prerendered>
             });
             let (slug, lang) = (figure.slug, lang.tag());
             output.write(

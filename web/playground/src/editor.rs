@@ -9,6 +9,7 @@ use std::rc::Rc;
 use std::time::Duration;
 use tsunagu_figures::figure::motion::ViewportObserver;
 use tsunagu_protocol::{FILE_BYTES, Input, Request};
+use tsunagu_ui::Label;
 use tsunagu_ui::components::Button;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
@@ -185,6 +186,10 @@ pub(crate) fn Editor(PaneProps { state, dispatch }: &PaneProps) -> Html {
         View::Unavailable => Text::PlainEditor,
         _ => Text::EditorKeys,
     };
+    let onretry = {
+        let view = view.setter();
+        move |_| view.set(View::Waiting)
+    };
     html! {
         <div class="file-editor" {onkeydown}>
             <div class="tabs">
@@ -214,6 +219,9 @@ pub(crate) fn Editor(PaneProps { state, dispatch }: &PaneProps) -> Html {
             <p class="status">
                 <span role="status">{ error }</span>
                 <span id="editor-help" class={(help == Text::EditorKeys).then_some("keys")} hidden={error.is_some()}>{ help.text(lang) }</span>
+                if help == Text::PlainEditor && error.is_none() {
+                    { " " }<button type="button" class="link" onclick={onretry}>{ Label::Retry.text(lang) }</button>
+                }
             </p>
         </div>
     }
@@ -234,7 +242,7 @@ fn call(
     true
 }
 
-/// Loads CodeMirror when the text area first comes into view.
+/// Loads CodeMirror when the text area first comes into view, and again after [`View::Waiting`] is set.
 #[hook]
 fn use_code_mirror(area: &NodeRef, load: Option<Function>) -> UseStateHandle<View> {
     let view = use_state(|| View::Waiting);
@@ -248,10 +256,10 @@ fn use_code_mirror(area: &NodeRef, load: Option<Function>) -> UseStateHandle<Vie
             move || drop(observer)
         }
     });
-    use_effect_with(*is_seen, {
+    use_effect_with(*is_seen && matches!(*view, View::Waiting), {
         let (area, view) = (area.clone(), view.setter());
-        move |&is_seen| {
-            if let Some(area) = area.cast().filter(|_| is_seen) {
+        move |&is_due| {
+            if let Some(area) = area.cast().filter(|_| is_due) {
                 spawn_local(async move {
                     let loaded = enhance(load, &area).await;
                     view.set(loaded.map_or(View::Unavailable, |it| View::Loaded(Rc::new(it))));

@@ -36,7 +36,8 @@ use text::Text;
 use timeline::Timeline;
 use tsunagu_i18n::Lang;
 use tsunagu_protocol::{Change, EXAMPLE, Permalink, Update, View, page_file};
-use tsunagu_ui::components::{Button, Toolbar, Tools};
+use tsunagu_ui::Label;
+use tsunagu_ui::components::{Button, Prerendered, Toolbar, Tools};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{FocusOptions, HtmlElement};
 use yew::prelude::*;
@@ -440,7 +441,7 @@ fn notices(PaneProps { state, dispatch }: &PaneProps) -> Html {
                 <p class="notice">{ text }</p>
             }
             if let Some(text) = state.load_error.as_deref().or(stopped) {
-                <p class="notice">{ text }{ " " }{ replaceable_button(Text::Retry.text(lang), Action::Retry, dispatch) }</p>
+                <p class="notice">{ text }{ " " }{ replaceable_button(Label::Retry.text(lang), Action::Retry, dispatch) }</p>
             }
         </>
     }
@@ -466,7 +467,11 @@ pub fn prerender(
         (state.task, state.view, state.files, state.is_open) =
             (task.into(), update.view, update.files, true);
     }
-    html! { <div class="prerendered"><Workbench state={ByAddress(Rc::new(state))} dispatch={Callback::noop()} /></div> }
+    html! {
+        <Prerendered lang={props.lang}>
+            <Workbench state={ByAddress(Rc::new(state))} dispatch={Callback::noop()} />
+        </Prerendered>
+    }
 }
 
 /// A property that is compared by its address.

@@ -97,6 +97,9 @@ pub(crate) fn Share(
             }
             if !warnings.is_empty() {
                 <Button action="copy-anyway" onclick={copy}>{ Text::CopyAnyway.text(lang) }</Button>
+            } else if *is_copied == Some(false) {
+                // Safari allows copying only during a click, which has ended when the engine answers.
+                <Button action="copy" onclick={copy}>{ Label::Copy.text(lang) }</Button>
             }
             if let Some((_, source)) = shared.challenge.clone() {
                 <Button action="download" onclick={move |()| { download(SOURCE, &source); }}>{ Text::Download.text(lang) }</Button>

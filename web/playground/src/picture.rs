@@ -86,7 +86,7 @@ pub(crate) fn Picture(props: &PictureProps) -> Html {
                         <div class="disks">{ for picture.disks.iter().map(|it| canvas.disk(it)) }</div>
                         <svg class="wires" viewBox="0 0 100 28" preserveAspectRatio="none" aria-hidden="true">{ for wires }</svg>
                     }
-                    <div class="areas">{ for zones.map(|it| canvas.zone(it)) }</div>
+                    <div class="areas" data-columns={total_columns(&picture.machines)}>{ for zones.map(|it| canvas.zone(it)) }</div>
                     <p class="legend">
                         if !picture.votes.is_empty() { <span class="votes">{ label(&picture.votes) }</span> }
                         if picture.omitted > 0 {
@@ -130,7 +130,7 @@ impl Canvas<'_> {
     fn zone(&self, machines: &[Machine]) -> Html {
         let zone = &machines[0].zone;
         html! {
-            <div class="area" data-columns={machines.iter().map(layout::columns).sum::<usize>().to_string()}>
+            <div class="area" data-columns={total_columns(machines)}>
                 { for machines.iter().map(|it| self.machine(it)) }
                 if !zone.label.is_empty() { { self.object("area-name", zone, None) } }
             </div>
@@ -204,6 +204,12 @@ impl Canvas<'_> {
             </div>
         }
     }
+}
+
+/// Returns the value of `data-columns` for a row of machines.
+fn total_columns(machines: &[Machine]) -> String {
+    let columns: usize = machines.iter().map(layout::columns).sum();
+    columns.to_string()
 }
 
 fn label(spans: &[Span]) -> Html {

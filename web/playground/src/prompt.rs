@@ -7,6 +7,7 @@ use crate::text::Text;
 use crate::{ByAddress, PaneProps, replaceable_button};
 use std::rc::Rc;
 use tsunagu_protocol::{Change, Input, Request};
+use tsunagu_ui::Label;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
@@ -117,7 +118,7 @@ pub(crate) fn Prompt(props: &PromptProps) -> Html {
             Request::Change(Change::Input(input)) => {
                 format!("{} {:.100}", Text::Running.text(lang), input.line())
             }
-            Request::Open(_) => Text::Loading.text(lang).into(),
+            Request::Open(_) => Label::Loading.text(lang).into(),
             _ => Text::Running.text(lang).into(),
         };
         html! {

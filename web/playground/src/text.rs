@@ -18,7 +18,6 @@ tsunagu_i18n::texts! {
             "ブラウザのストレージが使えないか満杯のため、ページを閉じると作業内容が消える。残すにはリンクをコピーしよう。",
             "The browser's storage is blocked or full, so your work ends with this page. Copy a link to keep it.";
         Full: "このセッションは上限に達した。元に戻すか、リセットしよう。", "This session has reached its limit. Undo or reset to go on.";
-        Loading: "読み込み中…", "Loading…";
         Running: "実行中…", "Running…";
         Stop: "中断 (Ctrl-C)", "Stop (Ctrl-C)";
         NotLoaded: "シミュレーターを読み込めなかった。", "The simulator could not be loaded.";
@@ -41,7 +40,6 @@ tsunagu_i18n::texts! {
         ReplayStopped:
             "終わらなかった入力の手前まで再生した。ここで何かを変更すると、その先の入力は消える。",
             "The replay ends before an input that did not finish. A change from here discards the rest.";
-        Retry: "もう一度試す", "Try again";
 
         LinkCopied: "リンクをコピーした。ここまでのコマンドとファイルが含まれる。", "The link is copied. It has your commands and files up to this moment.";
         ChallengeCopied:

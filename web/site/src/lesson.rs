@@ -22,6 +22,7 @@ use tsunagu_figures::figure::Figure;
 use tsunagu_figures::terminal::{self, Observe};
 use tsunagu_i18n::Lang;
 use tsunagu_model::Source;
+use tsunagu_ui::components::Prerendered;
 use yew::prelude::*;
 
 /// A page of the site. The `<tsunagu-demo>` custom element embeds only its figures, without the
@@ -145,7 +146,7 @@ pub(crate) fn island(figure: &'static Figure, observe: Option<Observe>, lang: La
     html! {
         // Page translators replace text nodes that Yew still references.
         <div class="figure" id={figure.slug} translate="no" tabindex="-1">
-            <div class="prerendered"><Island {figure} {observe} {lang} /></div>
+            <Prerendered {lang}><Island {figure} {observe} {lang} /></Prerendered>
         </div>
     }
 }

@@ -12,6 +12,7 @@ use tsunagu_figures::style::{minify, stylesheet};
 use tsunagu_figures::{BUNDLES, Bundle, CHAPTER, CLUSTER};
 use tsunagu_i18n::Lang;
 use tsunagu_protocol::{INTRO, Listing, page_file};
+use tsunagu_ui::Label;
 use tsunagu_ui::style::PAGE_STYLE;
 use yew::prelude::*;
 
@@ -314,7 +315,10 @@ pub fn script_notices(lang: Lang) -> Html {
     html! {
         <>
             <noscript><p class="notice">{ SiteText::NoScript.text(lang) }</p></noscript>
-            <p class="notice load-failed" role="alert" hidden=true>{ SiteText::LoadFailed.text(lang) }</p>
+            <p class="notice load-failed" role="alert" hidden=true>
+                { SiteText::LoadFailed.text(lang) }{ " " }
+                <button type="button">{ Label::Retry.text(lang) }</button>
+            </p>
         </>
     }
 }

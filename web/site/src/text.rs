@@ -50,10 +50,7 @@ texts! {
         ReferenceLink: "エラー", "Errors";
         ReferenceTitle: "エラーメッセージから調べる", "Look up an error message";
         Skip: "本文へ移動", "Skip to content";
-        Loading: "読み込んでいます…", "Loading…";
-        LoadFailed:
-            "ページを読み込めませんでした。再読み込みしてください。",
-            "The page could not be loaded. Reload it to try again.";
+        LoadFailed: "ページの一部を読み込めませんでした。", "Part of this page could not be loaded.";
         NoScript:
             "図の操作と診断には JavaScript が必要です。",
             "The figures and the diagnosis need JavaScript.";

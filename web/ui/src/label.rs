@@ -13,6 +13,8 @@ texts! {
         CopyLink: "リンクをコピー", "Copy link";
         Copied: "コピー済み", "Copied";
         CopyManually: "ここからコピー", "Copy from here";
+        Loading: "読み込み中…", "Loading…";
+        Retry: "もう一度試す", "Try again";
         Time: "時刻", "Time";
         Play: "再生", "Play";
         Pause: "一時停止", "Pause";

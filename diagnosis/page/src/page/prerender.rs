@@ -7,6 +7,7 @@ use tsunagu_i18n::Lang;
 use tsunagu_site::SiteText;
 use tsunagu_site::banner::PREFERENCES_SCRIPT;
 use tsunagu_site::page::{Site, script_notices};
+use tsunagu_ui::Label;
 use tsunagu_ui::style::PAGE_STYLE;
 use yew::prelude::*;
 
@@ -28,7 +29,7 @@ pub fn prerender(site: Site) -> String {
             <div lang={lang.tag()}>
                 { layout(Html::default(), &Callback::noop(), lang) }
                 { script_notices(lang) }
-                <p class="page loading">{ SiteText::Loading.text(lang) }</p>
+                <p class="page loading">{ Label::Loading.text(lang) }</p>
             </div>
         }
     };

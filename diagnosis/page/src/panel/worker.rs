@@ -10,6 +10,7 @@ use super::input::{Input, after_paint};
 use super::query::{Analysis, WorkerRequest};
 use gloo::utils::{document, head, window};
 use js_sys::{Array, Promise};
+use std::cell::RefCell;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, future_to_promise};
 use web_sys::{
@@ -23,7 +24,17 @@ const POLICY: &str = "default-src 'none'; script-src 'wasm-unsafe-eval'; worker-
     style-src 'unsafe-inline'; img-src data:; form-action 'none'; base-uri 'none'";
 
 thread_local! {
-    static WORKER: Promise = future_to_promise(spawn());
+    /// Resolves to the worker. It is `None` before the first request, and after a failed download.
+    static WORKER: RefCell<Option<Promise>> = const { RefCell::new(None) };
+}
+
+/// Why a request has no reply.
+#[derive(Clone, Copy)]
+pub(super) enum Failure {
+    /// The worker could not be downloaded. The next request tries again.
+    NotLoaded,
+    /// The worker could not process the input.
+    NotAnalyzed,
 }
 
 /// Warms up the worker with an example, so that the first paste does not wait for WebAssembly
@@ -40,17 +51,26 @@ pub(super) fn warm_up() {
             lang: String::new(),
             selected: 0,
         };
-        send(&input, &request).await;
+        let _ = send(&input, &request).await;
     });
 }
 
-/// Sends a request to the worker. Returns `None` if the worker failed to load or could not
-/// process the input.
-pub(super) async fn send(input: &Input, request: &WorkerRequest) -> Option<Analysis> {
-    let worker: Worker = JsFuture::from(WORKER.with(Promise::clone))
-        .await
-        .ok()?
-        .unchecked_into();
+/// Sends a request to the worker, which is started first if necessary.
+pub(super) async fn send(input: &Input, request: &WorkerRequest) -> Result<Analysis, Failure> {
+    let started = WORKER.with_borrow_mut(|worker| {
+        worker
+            .get_or_insert_with(|| future_to_promise(spawn()))
+            .clone()
+    });
+    let Ok(worker) = JsFuture::from(started).await else {
+        WORKER.take();
+        return Err(Failure::NotLoaded);
+    };
+    let reply = exchange(worker.unchecked_ref(), input, request).await;
+    reply.ok_or(Failure::NotAnalyzed)
+}
+
+async fn exchange(worker: &Worker, input: &Input, request: &WorkerRequest) -> Option<Analysis> {
     if !input.chunks.is_empty() {
         // Sending a large input blocks the main thread, so let the browser paint first.
         after_paint().await;

@@ -4,8 +4,14 @@
 addEventListener('click', async ({ target }) => {
   const button = target.closest('[data-action="copy-command"]');
   if (!button) return;
-  await navigator.clipboard.writeText(button.previousElementSibling.textContent);
-  button.ariaLabel = button.dataset.note = document.body.dataset.copied;
+  const command = button.previousElementSibling;
+  try {
+    await navigator.clipboard.writeText(command.textContent);
+    button.ariaLabel = button.dataset.note = document.body.dataset.copied;
+  } catch {
+    // The clipboard is unavailable, so the reader has to copy the text.
+    getSelection().selectAllChildren(command);
+  }
 });
 
 /**

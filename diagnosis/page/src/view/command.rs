@@ -1,5 +1,6 @@
 //! A shell command or YAML fragment that can be copied.
 
+use gloo::utils::window;
 use tsunagu_i18n::Lang;
 use tsunagu_ui::components::{Icon, Shape};
 use tsunagu_ui::{Label, clipboard};
@@ -18,19 +19,22 @@ pub(crate) struct CommandProps {
     pub(crate) scroll: bool,
 }
 
-/// A shell command with a copy button. If the clipboard is unavailable, the text can still be
-/// selected.
+/// A shell command with a copy button. If the clipboard is unavailable, the button selects the
+/// text.
 #[component]
 pub(crate) fn Command(CommandProps { lang, line, scroll }: &CommandProps) -> Html {
     let copied = use_state(AttrValue::default);
     let is_copied = *copied == *line;
+    let code = use_node_ref();
     let onclick = {
-        let line = line.clone();
+        let (line, code) = (line.clone(), code.clone());
         Callback::from(move |_: MouseEvent| {
-            let (copied, line) = (copied.clone(), line.clone());
+            let (copied, line, code) = (copied.clone(), line.clone(), code.clone());
             spawn_local(async move {
                 if clipboard::write(&line).await {
                     copied.set(line);
+                } else {
+                    select(&code);
                 }
             });
         })
@@ -43,7 +47,7 @@ pub(crate) fn Command(CommandProps { lang, line, scroll }: &CommandProps) -> Htm
     let label = label.text(*lang);
     html! {
         <div class="command">
-            <code class={classes!(scroll.then_some("scroll"))} tabindex={scroll.then_some("0")}>
+            <code ref={code} class={classes!(scroll.then_some("scroll"))} tabindex={scroll.then_some("0")}>
                 { line }
             </code>
             <button
@@ -57,4 +61,10 @@ pub(crate) fn Command(CommandProps { lang, line, scroll }: &CommandProps) -> Htm
             </button>
         </div>
     }
+}
+
+/// Selects the text of an element, so that the reader can copy it.
+fn select(element: &NodeRef) -> Option<()> {
+    let selection = window().get_selection().ok()??;
+    selection.select_all_children(&element.get()?).ok()
 }

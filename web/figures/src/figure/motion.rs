@@ -395,6 +395,8 @@ impl ViewportObserver {
 impl Drop for ViewportObserver {
     fn drop(&mut self) {
         self.observer.disconnect();
+        // WebKit would still deliver the entries that are pending, to the dropped callback.
+        self.observer.take_records();
     }
 }
 

@@ -1,0 +1,143 @@
+// The playground keeps the reader's input while its engine downloads, and if that fails.
+import assert from 'node:assert/strict';
+import { failingOnce, host, loadingLabel, openSlowly, ready, test, tryAgain } from './harness.mjs';
+import { laptop, lastOutput, link, outcome, phone, prompt, url } from './playground.mjs';
+
+const ENGINE = /engine-worker_bg/;
+const embedded = (name, attributes = '') =>
+  host(name, `<tsunagu-demo lesson="playground" lang="en" ${attributes}></tsunagu-demo>`);
+const deletePod = page => page.getByRole('button', { name: 'Delete the pod' });
+
+for (const [name, intro, deadNode] of [
+  ['site', url, `${url}dead-node.html`],
+  ['embed', embedded('intro.html'), embedded('dead-node.html', 'challenge="dead-node"')],
+]) {
+  test(
+    `${name}: the first button keeps its tap, and further taps do not reach the next button`,
+    phone,
+    async ({ page }) => {
+      const release = await openSlowly(page, intro, ENGINE);
+      for (let tap = 0; tap < 3; tap++) await deletePod(page).tap();
+      assert.equal(await page.locator('.queued').innerText(), 'Delete the pod');
+      assert.equal(await loadingLabel(page.locator('.prerendered')), 'Loading…');
+      release();
+      await page.getByText('Data was lost').waitFor();
+      await page.waitForTimeout(500);
+      assert.equal(await outcome(page), 'lost');
+      assert.equal(await page.locator('[data-status]', { hasText: 'kubectl delete' }).count(), 1);
+    },
+  );
+
+  test(`${name}: the engine does not wait for the page's module`, laptop, async ({ page }) => {
+    const requested = page.waitForRequest(ENGINE);
+    const release = await openSlowly(page, intro, /playground_bg/);
+    await requested;
+    release();
+    await ready(page);
+  });
+
+  test(
+    `${name}: the task can be read, and typing goes on after loading`,
+    laptop,
+    async ({ page }) => {
+      const release = await openSlowly(page, deadNode, ENGINE);
+      await page.getByText('node-a died ten minutes ago').waitFor();
+      await page.locator('.pod', { hasText: 'Terminating' }).waitFor();
+      await prompt(page).click();
+      await page.keyboard.type('echo eary');
+      for (const key of ['Tab', 'ArrowLeft']) await page.keyboard.press(key);
+      release();
+      await ready(page);
+      await page.keyboard.type('l\n');
+      assert.equal(await lastOutput(page), 'early\n');
+    },
+  );
+
+  test(
+    `${name}: a failed download can be tried again, and runs the commands that were entered`,
+    { ...laptop, url: deadNode, ...failingOnce(ENGINE) },
+    async ({ page }) => {
+      await prompt(page).click();
+      await page.keyboard.type('name=kept\necho $name\necho unfini');
+      await page.locator('.output .queued', { hasText: 'echo $name' }).waitFor();
+      await tryAgain(page);
+      await page.locator('[data-status] > pre', { hasText: 'kept' }).waitFor();
+      await page.keyboard.type('shed\n');
+      assert.equal(await lastOutput(page), 'unfinished\n');
+      assert.equal(
+        await page.getByText('could not be loaded').filter({ visible: true }).count(),
+        0,
+      );
+    },
+  );
+}
+
+test('a command of the task goes to the prompt, where Enter runs it', laptop, async ({ page }) => {
+  const release = await openSlowly(page, `${url}first-volume.html`, ENGINE);
+  const command = page.locator('.instruction .fill');
+  const line = await command.innerText();
+  await command.click();
+  assert.equal(await prompt(page).inputValue(), line);
+  await page.keyboard.press('Enter');
+  release();
+  await page.locator('[data-status="success"]', { hasText: line }).waitFor();
+});
+
+test('nothing can rewind saved work before it is shown', laptop, async ({ page }) => {
+  const rewinders = page.locator('[data-action="undo"], [data-action="reset"], [type="range"]');
+  const release = await openSlowly(page, `${url}wrong-zone.html`, ENGINE);
+  await page.locator('.recording').waitFor();
+  assert.equal(await rewinders.filter({ visible: true }).count(), 0);
+  release();
+  await ready(page);
+  assert.equal(await rewinders.filter({ visible: true }).count(), 3);
+});
+
+test('a second tap does not close the list that the first will open', phone, async ({ page }) => {
+  const release = await openSlowly(page, `${url}dead-node.html`, ENGINE);
+  for (let tap = 0; tap < 2; tap++) await page.locator('[data-action="course"]').tap();
+  release();
+  await page.locator('.course').waitFor();
+  await page.waitForTimeout(500);
+  assert.ok(await page.locator('.course').isVisible());
+});
+
+test(
+  "a link with commands does not show the challenge's opening state",
+  laptop,
+  async ({ page }) => {
+    const address = link(['kubectl cordon node-b']).replace('#', 'example.html#');
+    const release = await openSlowly(page, address, ENGINE);
+    await page.locator('.recording').waitFor();
+    assert.equal(await page.locator('.machine').count(), 0);
+    release();
+    assert.match(await lastOutput(page), /cordoned/);
+  },
+);
+
+test('a link to another challenge leaves the screen and its clicks', laptop, async ({ page }) => {
+  const release = await openSlowly(page, url, ENGINE);
+  await deletePod(page).click();
+  await page.getByText('Skip to free play').click();
+  await deletePod(page).waitFor({ state: 'detached' });
+  await page.keyboard.type('kubectl get pods\n');
+  release();
+  assert.match(await lastOutput(page), /db-0/);
+});
+
+test(
+  'an engine that arrives damaged can be tried again, with what was typed',
+  {
+    ...laptop,
+    url: `${url}example.html`,
+    wait: false,
+    setup: ({ page }) => page.route(ENGINE, route => route.fulfill({ body: 'no' }), { times: 1 }),
+  },
+  async ({ page }) => {
+    await page.getByText('The simulator could not be loaded').waitFor();
+    await page.keyboard.type('echo kept');
+    await tryAgain(page);
+    await prompt(page).press('Enter');
+    assert.equal(await lastOutput(page), 'kept\n');
+  },
+);
