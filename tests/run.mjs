@@ -1,6 +1,6 @@
 // Runs the browser test suites in parallel. The last line of output is `N passed, M failed`.
 // `node run.mjs element` runs only the files whose name contains "element".
-// Firefox, mdBook and the size budgets are tested only with TSUNAGU_FULL=1.
+// Firefox, WebKit, mdBook and the size budgets are tested only with TSUNAGU_FULL=1.
 // `--diagnosis`, `--dist`, `--example` and `--serve` select other suites than the demo's.
 import { readdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -8,10 +8,16 @@ import { basename } from 'node:path';
 import { run } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import { otherBrowsers } from './browser/setup.mjs';
 
 const SUITE_TIMEOUT_MS = 60 * 60_000;
 /** The slowest suites. They start first to shorten the total run time. */
-const SLOW_SUITES = ['figures.test.mjs', 'hosts.test.mjs', 'why.test.mjs'];
+const SLOW_SUITES = [
+  'cross-browser.test.mjs',
+  'figures.test.mjs',
+  'hosts.test.mjs',
+  'why.test.mjs',
+];
 
 const DIRECTORIES = {
   demo: ['browser/'],
@@ -32,7 +38,7 @@ const files = DIRECTORIES[group]
   .map(directory => fileURLToPath(new URL(directory, import.meta.url)))
   .flatMap(directory => readdirSync(directory).map(name => directory + name))
   .filter(file => file.endsWith('.test.mjs') && basename(file).includes(filter))
-  .filter(file => basename(file) !== 'firefox.test.mjs' || process.env.TSUNAGU_FULL === '1')
+  .filter(file => basename(file) !== 'cross-browser.test.mjs' || otherBrowsers.length > 0)
   .sort((a, b) => isSlow(b) - isSlow(a) || a.localeCompare(b));
 
 const total = { passed: 0, failed: 0 };

@@ -17,6 +17,7 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/setup
+      - run: sudo apt-get install --yes --quiet webkit2gtk-driver xvfb
       - run: cargo xtask test --full
       - if: failure()
         uses: actions/upload-artifact@v4

@@ -21,6 +21,7 @@ import {
   volumesFigure,
 } from './harness.mjs';
 import * as playground from './playground.mjs';
+import { Key, test as crossBrowserTest } from './webdriver.mjs';
 
 const strictCsp =
   "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; connect-src 'self'; img-src 'self'";
@@ -180,6 +181,28 @@ test(
   },
 );
 
+crossBrowserTest('VitePress: the demo and the playground work', async tab => {
+  const expectRefusal = async () => {
+    await tab.find('div:not([class]) > .figure-container');
+    for (const node of ['node-a', 'node-b'])
+      await tab.click(`[data-node="${node}"] [data-action="attach"]`);
+    await tab.find('[data-outcome="attached-elsewhere"]');
+  };
+  await tab.open('/book/parts/volumes');
+  await expectRefusal();
+  await tab.click('main a[href*="next"]');
+  await tab.find('[data-figure="quorum"]');
+  await tab.back();
+  await tab.find('[data-figure="volumes"]');
+  await expectRefusal();
+
+  await tab.open('/book/parts/exercise');
+  await tab.find(playground.SETTLED);
+  await tab.click('.prompt textarea');
+  await tab.type('kubectl get pvc', Key.ENTER);
+  await tab.waitForText('.output', /data +Bound/);
+});
+
 test('works in the VitePress dev server', { allowedErrors: /\b404\b/ }, async ({ page, t }) => {
   const server = await createServer(repoPath('tests/hosts/vitepress/docs'), { port: 0 });
   // The server must outlive the page, whose attempts to reconnect would count as errors.
@@ -193,21 +216,6 @@ test('works in the VitePress dev server', { allowedErrors: /\b404\b/ }, async ({
   await ready(page);
   assert.match(await playground.type(page, 'kubectl get pvc'), /Bound/);
 });
-
-test(
-  'if the wasm fails to load, the prerendered figure stays and an alert offers a retry',
-  { allowedErrors: /wasm|ERR_FAILED/i },
-  async ({ page }) => {
-    await page.route(/\.wasm$/, route => route.abort());
-    await page.goto(`${site().url}/plain/`);
-    const notice = page.locator('tsunagu-demo [role="alert"]');
-    await notice.waitFor();
-    assert.match(await page.locator('tsunagu-demo .figure-container').innerText(), /node-a/);
-    await page.unroute(/\.wasm$/);
-    await notice.locator('button').click();
-    await ready(page);
-  },
-);
 
 for (const [lang, theme] of [
   ['ja', 'light'],

@@ -23,9 +23,10 @@ const contentTypes = {
  * response `headers`. With `pause`, a response stops `before` a text, `until` a promise resolves.
  *
  * `isolated` turns on cross-origin isolation, which improves the page's timer resolution from
- * 100 µs to 5 µs for the benchmarks. `brotli` compresses the responses.
+ * 100 µs to 5 µs for the benchmarks. `brotli` compresses the responses. `initScript` is a function
+ * that each HTML page runs before its own scripts.
  */
-export async function serve(mounts, { isolated = false, brotli = false } = {}) {
+export async function serve(mounts, { isolated = false, brotli = false, initScript } = {}) {
   const requests = [];
   const server = createServer(async (request, response) => {
     const path = decodeURIComponent(new URL(request.url, 'http://x').pathname);
@@ -45,7 +46,10 @@ export async function serve(mounts, { isolated = false, brotli = false } = {}) {
     headers['content-type'] = contentTypes[extname(file.name)] ?? 'application/octet-stream';
     if (brotli) headers['content-encoding'] = 'br';
     response.writeHead(200, headers);
-    let body = brotli ? compress(path, file.bytes) : file.bytes;
+    let body = file.bytes;
+    if (initScript && extname(file.name) === '.html')
+      body = String(body).replace('<head>', () => `<head><script>(${initScript})()</script>`);
+    if (brotli) body = compress(path, body);
     if (mount.pause) {
       const offset = body.indexOf(mount.pause.before);
       response.write(body.slice(0, offset));

@@ -155,8 +155,8 @@ const NATIVE: Lane = &[
         .depends_on(&["diagnosis-compile"]),
 ];
 
-/// With `--full`, the site and the embed are optimized as for a release, and Firefox, mdBook and
-/// the size budgets are tested too. Both products use `dist/page`, so they share a lane.
+/// With `--full`, the site and the embed are optimized as for a release, and Firefox, WebKit,
+/// mdBook and the size budgets are tested too. Both products use `dist/page`, so they share a lane.
 const WEB: Lane = &[
     Check::new("page", "cargo xtask build demo")
         .of(DEMO, Tier::Product)
@@ -181,7 +181,11 @@ const WEB: Lane = &[
         .of(DEMO, Tier::Product)
         .depends_on(&["compile", "page", "embed"])
         .requires(PLAYWRIGHT)
-        .full_requires(&[Requirement::Firefox, Requirement::MdBook]),
+        .full_requires(&[
+            Requirement::Firefox,
+            Requirement::WebKit,
+            Requirement::MdBook,
+        ]),
     Check::new(
         "example-page",
         "trunk build --skip-version-check --config web/example/Trunk.toml",
@@ -200,7 +204,7 @@ const WEB: Lane = &[
         .of(DIAGNOSIS, Tier::Product)
         .depends_on(&["diagnosis-compile", "diagnosis-page"])
         .requires(PLAYWRIGHT)
-        .full_requires(&[Requirement::Firefox]),
+        .full_requires(&[Requirement::Firefox, Requirement::WebKit]),
 ];
 
 /// The tests on a real control plane. They mostly wait, so they use more threads than cores.

@@ -27,7 +27,10 @@ pub(crate) enum Requirement {
     EditorPackages,
     Chrome,
     ChromeDriver,
+    /// Firefox with geckodriver.
     Firefox,
+    /// WebKitGTK with its driver, and the X server that it needs. It is tested only on Linux.
+    WebKit,
 }
 
 /// What the browser tests and benchmarks need.
@@ -58,6 +61,10 @@ impl Requirement {
             Requirement::Chrome => CHROME.install(),
             Requirement::ChromeDriver => CHROMEDRIVER.install(),
             Requirement::Firefox => FIREFOX.install(),
+            Requirement::WebKit if cfg!(target_os = "linux") => {
+                WEBKIT_DRIVER.install()?;
+                XVFB.install()
+            }
             _ => Ok(()),
         }
     }
@@ -80,7 +87,8 @@ impl Requirement {
             Requirement::BundleLicenses => BUNDLE_LICENSES.install(),
             Requirement::NodePackages => install_node_packages("tests"),
             Requirement::EditorPackages => install_node_packages("web/playground/editor"),
-            Requirement::Chrome | Requirement::ChromeDriver | Requirement::Firefox => Ok(()),
+            Requirement::Firefox => GECKODRIVER.install(),
+            Requirement::Chrome | Requirement::ChromeDriver | Requirement::WebKit => Ok(()),
         }
     }
 }
@@ -115,6 +123,10 @@ const WASM_PACK: CargoTool = CargoTool {
     ..CargoTool::new("wasm-pack", "0.14.0")
 };
 const MDBOOK: CargoTool = CargoTool::new("mdbook", "0.5.4");
+const GECKODRIVER: CargoTool = CargoTool {
+    prebuilt: true,
+    ..CargoTool::new("geckodriver", "0.37.1")
+};
 const CARGO_DENY: CargoTool = CargoTool {
     prebuilt: true,
     ..CargoTool::new("cargo-deny", "0.19.0")
@@ -201,7 +213,8 @@ struct SystemTool {
     /// Names on the `PATH`, and absolute paths on macOS.
     candidates: &'static [&'static str],
     debian_packages: &'static str,
-    homebrew_cask: &'static str,
+    /// `None` for a tool that does not run on macOS.
+    homebrew_cask: Option<&'static str>,
 }
 
 const CHROME: SystemTool = SystemTool {
@@ -218,7 +231,7 @@ const CHROME: SystemTool = SystemTool {
         "/Applications/Chromium.app/Contents/MacOS/Chromium",
     ],
     debian_packages: "chromium chromium-headless-shell fonts-noto-cjk",
-    homebrew_cask: "google-chrome",
+    homebrew_cask: Some("google-chrome"),
 };
 
 const CHROMEDRIVER: SystemTool = SystemTool {
@@ -226,7 +239,7 @@ const CHROMEDRIVER: SystemTool = SystemTool {
     variable: "CHROMEDRIVER",
     candidates: &["chromedriver"],
     debian_packages: "chromium-driver",
-    homebrew_cask: "chromedriver",
+    homebrew_cask: Some("chromedriver"),
 };
 
 const FIREFOX: SystemTool = SystemTool {
@@ -238,7 +251,23 @@ const FIREFOX: SystemTool = SystemTool {
         "/Applications/Firefox.app/Contents/MacOS/firefox",
     ],
     debian_packages: "firefox-esr",
-    homebrew_cask: "firefox",
+    homebrew_cask: Some("firefox"),
+};
+
+const WEBKIT_DRIVER: SystemTool = SystemTool {
+    name: "WebKitWebDriver",
+    variable: "TSUNAGU_WEBKIT_DRIVER",
+    candidates: &["WebKitWebDriver"],
+    debian_packages: "webkit2gtk-driver",
+    homebrew_cask: None,
+};
+
+const XVFB: SystemTool = SystemTool {
+    name: "Xvfb",
+    variable: "TSUNAGU_XVFB",
+    candidates: &["Xvfb"],
+    debian_packages: "xvfb",
+    homebrew_cask: None,
 };
 
 impl SystemTool {
@@ -266,13 +295,15 @@ impl SystemTool {
             run("apt-get update --quiet")?;
             return run(&apt_install);
         }
+        let on_macos = match self.homebrew_cask {
+            Some(cask) => format!("\n  macOS:  brew install --cask {cask}"),
+            None => String::new(),
+        };
         bail!(
             "{} was not found. Install it, or set {} to its path.\n  \
-             Debian: sudo {apt_install}\n  \
-             macOS:  brew install --cask {}",
+             Debian: sudo {apt_install}{on_macos}",
             self.name,
-            self.variable,
-            self.homebrew_cask
+            self.variable
         );
     }
 }
@@ -284,6 +315,7 @@ pub(crate) fn environment() -> Vec<(&'static str, OsString)> {
         WASM_BINDGEN,
         WASM_PACK,
         MDBOOK,
+        GECKODRIVER,
         CARGO_DENY,
         BUNDLE_LICENSES,
     ]
@@ -292,7 +324,7 @@ pub(crate) fn environment() -> Vec<(&'static str, OsString)> {
     let inherited = env::var_os("PATH").unwrap_or_default();
     let path = env::join_paths(pinned.chain(env::split_paths(&inherited))).unwrap_or(inherited);
 
-    let browsers = [CHROME, FIREFOX]
+    let browsers = [CHROME, FIREFOX, WEBKIT_DRIVER, XVFB]
         .into_iter()
         .filter_map(|tool| Some((tool.variable, tool.find()?)));
     browsers.chain([("PATH", path)]).collect()

@@ -1,0 +1,236 @@
+// What a reader does, in Firefox and in WebKit. `hosts.test.mjs` has the same for VitePress.
+import assert from 'node:assert/strict';
+import { layoutProblems, lessons, maxHeights, problemsWhileFollowingHints } from './figures.mjs';
+import { ENDLESS, challenge } from './hostile.mjs';
+import { SETTLED, challengeLink, clippedParts, phone, url as playground } from './playground.mjs';
+import { host, mounts, renderWithoutYielding } from './setup.mjs';
+import { Key, test } from './webdriver.mjs';
+
+const TAINT = 'kubectl taint node node-a node.kubernetes.io/out-of-service=a:NoExecute';
+const LAST_OUTPUT = `${SETTLED} .output > :last-child > pre`;
+
+/** Waits until the playground is live, and checks that it has opened `title` without a notice. */
+async function expectChallenge(tab, title) {
+  await tab.find(SETTLED);
+  assert.equal(await tab.text('.notices'), '');
+  await tab.waitForText(`${SETTLED} :is(h2, .headline strong)`, title);
+}
+
+async function run(tab, line) {
+  await tab.click('.prompt textarea');
+  await tab.type(line, Key.ENTER);
+  await tab.find(SETTLED);
+}
+
+/** Runs in the page. Makes a click show its result at once, which WebDriver has no setting for. */
+function reduceMotion() {
+  window.matchMedia = query => ({ matches: query.includes('prefers-reduced-motion: reduce') });
+  const style = document.head.appendChild(document.createElement('style'));
+  style.textContent = '* { transition: none !important }';
+}
+
+/** Each kind of page, and what waits until it works. The diagnosis has a suite of its own. */
+const pages = {
+  '/page/': tab => tab.find('#unreachable[data-ready]'),
+  '/page/ja/': tab => tab.find('#unreachable[data-ready]'),
+  '/page/en/quorum/': tab => tab.find('#quorum[data-ready]'),
+  '/page/en/rules/': tab => tab.waitForText('h1', /rules/i),
+  [playground]: tab => expectChallenge(tab, /orders/),
+  [`${playground}index.html`]: tab => expectChallenge(tab, /orders/),
+  [`${playground}wrong-zone.html`]: tab => expectChallenge(tab, /in another zone/),
+  '/page/ja/playground/#wrong-zone': tab => expectChallenge(tab, /別のゾーン/),
+};
+
+test('an uncaught error fails a test, also after the page has been left', async tab => {
+  for (const script of ['throw new Error("provoked")', 'Promise.reject(new Error("provoked"))']) {
+    await tab.open('/page/en/rules/');
+    await tab.addScript(script);
+    await tab.driver.sleep(500);
+    await tab.open('/page/ja/rules/');
+    await assert.rejects(tab.assertNoErrors(), /provoked/);
+    await tab.evaluate(() => sessionStorage.clear());
+  }
+});
+
+test('each kind of page opens, also after a reload and after Back', async tab => {
+  for (const [path, expectPage] of Object.entries(pages)) {
+    await tab.open(path);
+    await expectPage(tab);
+    await tab.reload();
+    await expectPage(tab);
+    await tab.follow('.banner [data-control="lang"]');
+    await tab.back();
+    await expectPage(tab);
+    // Otherwise the language that was just chosen would apply to the root of the site.
+    await tab.evaluate(() => localStorage.clear());
+  }
+});
+
+test("the chapter's demo shares a volume on one node only, and its link opens", async tab => {
+  const press = (node, action) =>
+    tab.click(`#volumes [data-node="${node}"] [data-action="${action}"]`);
+  const expectRefusal = async () => {
+    await tab.find('#volumes[data-ready] [data-outcome="attached-elsewhere"]');
+    await tab.find('#volumes [data-node="node-a"] [data-pod="web-2"]');
+  };
+  await tab.open('/page/ja/volumes/');
+  await tab.find('#volumes[data-ready]');
+  for (const action of ['attach', 'mount', 'mount']) await press('node-a', action);
+  await press('node-b', 'attach');
+  await expectRefusal();
+
+  await tab.click('#volumes [data-action="copy-link"]');
+  await tab.find('#volumes [aria-label="コピー済み"]');
+  await tab.open(await tab.readClipboard());
+  await expectRefusal();
+  await tab.reload();
+  await expectRefusal();
+
+  await tab.follow('[data-keeps-state]');
+  await expectChallenge(tab, /./);
+  await run(tab, 'kubectl get pods');
+  await tab.waitForText(LAST_OUTPUT, /web-2 +1\/1/);
+  await tab.back();
+  await expectRefusal();
+});
+
+test('the bet plays, pauses when it is scrolled away, and plays to its end', async tab => {
+  await tab.open('/page/en/node-failure/');
+  await tab.find('#unreachable[data-ready]');
+  // As on a fast device, the pause then drops an observer whose entries are still pending.
+  await tab.addScript(`(${renderWithoutYielding})()`);
+  await tab.click('#unreachable .suggested');
+  await tab.find('#unreachable [aria-label="Pause"]');
+  await tab.evaluate(() => scrollTo(0, document.body.scrollHeight));
+  await tab.find('#unreachable [aria-label="Play"]');
+  assert.equal(await tab.text('#unreachable [data-action="step"]'), 'Next');
+  await tab.click('#unreachable [aria-label="Play"]');
+  await tab.waitForText('#unreachable [data-action="step"]', /Rewind/);
+});
+
+for (const [width, lang] of [
+  [375, 'ja'],
+  [1280, 'en'],
+])
+  test(`every figure fits ${width} px while its hints are followed, ${lang}`, async tab => {
+    for (const lesson of Object.keys(lessons)) {
+      await tab.openInFrame(`/page/${lang}/${lesson}/`, { width, height: 1200 });
+      await tab.find('main:has(.figure):not(:has(.prerendered))');
+      await tab.addScript(`(${renderWithoutYielding})(); (${reduceMotion})()`);
+      await tab.addScript(`window.layoutProblems = ${layoutProblems}`);
+      assert.deepEqual(await tab.evaluate(problemsWhileFollowingHints), [], lesson);
+    }
+  });
+
+test('every figure keeps its maximum height', async tab => {
+  for (const [lesson, figures] of Object.entries(lessons)) {
+    await tab.open(`/page/en/${lesson}/`);
+    for (const slug of figures) {
+      const { height } = await (await tab.find(`[data-ready] [data-figure="${slug}"]`)).getRect();
+      assert.ok(height <= maxHeights[slug].wide, `${slug}: ${height} px`);
+    }
+  }
+});
+
+test('the first minute fits a phone, leads to challenge 1, and Back returns', async tab => {
+  await tab.openInFrame(playground, phone.viewport);
+  for (const headline of [/Data was lost/, /Can you keep the file/]) {
+    await tab.click('.headline .button');
+    await tab.waitForText(`${SETTLED} .headline`, headline);
+    // A quicker click would count as the second of a double click.
+    await tab.driver.sleep(600);
+    assert.deepEqual(await tab.evaluate(clippedParts), []);
+  }
+  await tab.click('.headline .button');
+  await tab.click('.instruction .fill');
+  await tab.click('[data-action="run"]');
+  await tab.find('.checks [data-passed="true"]');
+  assert.deepEqual(await tab.evaluate(clippedParts), []);
+  await tab.evaluate(() => history.back());
+  await tab.find(`.intro${SETTLED}`);
+});
+
+test('the work at the prompt and in the editor is there on the next visit', async tab => {
+  await tab.open(`${playground}wrong-zone.html`);
+  await expectChallenge(tab, /in another zone/);
+  await tab.click('.prompt textarea');
+  await tab.type('kubectl get pvc d', Key.TAB);
+  await tab.find(SETTLED);
+  await tab.type(Key.ENTER);
+  await tab.waitForText(LAST_OUTPUT, /data +Bound/);
+
+  const file = await (await tab.find('.sheet textarea')).getProperty('value');
+  const afterZone = file.split('zone-2')[1];
+  await tab.click('.cm-scroller');
+  await tab.pressWithControl(Key.END);
+  await tab.type(Key.ARROW_LEFT.repeat(afterZone.length), Key.BACK_SPACE, '1');
+  await tab.open(playground);
+  await expectChallenge(tab, /in another zone/);
+  await tab.waitForText(LAST_OUTPUT, /data +Bound/);
+  await tab.click('.cm-scroller');
+  await tab.pressWithControl(Key.ENTER);
+  await tab.find('[data-outcome="solved"]');
+  assert.deepEqual(await tab.evaluate(clippedParts), []);
+});
+
+test("the playground's links open with its commands, or with a score to beat", async tab => {
+  const copy = async action => {
+    await tab.click(`[data-action="${action}"]`);
+    await tab.find('.popup input');
+    if (await tab.text('[data-action="copy"]')) await tab.click('[data-action="copy"]');
+    await tab.waitForText('.popup', /The link is copied/);
+    return tab.readClipboard();
+  };
+  await tab.open(`${playground}dead-node.html`);
+  await expectChallenge(tab, /node/);
+  await run(tab, TAINT);
+  const [withCommands, withScore] = [await copy('copy-link'), await copy('share')];
+  await tab.evaluate(() => localStorage.clear());
+
+  await tab.open(withCommands);
+  await tab.find(`${SETTLED}[data-outcome="solved"]`);
+  await tab.open(withScore);
+  await tab.waitForText(`${SETTLED}[data-outcome="unsolved"] .dare`, /1 changing command/);
+});
+
+test('a shared challenge opens, also after a reload, and can be solved', async tab => {
+  const checks = [{ text: 'done exists', command: 'test -f done' }];
+  await tab.open(challengeLink(challenge({ title: 'From a friend', checks })));
+  await expectChallenge(tab, /From a friend/);
+  await tab.reload();
+  await expectChallenge(tab, /From a friend/);
+  await run(tab, 'touch done');
+  await tab.find('[data-outcome="solved"]');
+});
+
+for (const file of ['playground.js', 'engine-worker_bg.wasm'])
+  test(`a click is kept while ${file} fails to load, and is tried again`, async tab => {
+    mounts.unshift({ at: `/page/${file}`, from: {} });
+    try {
+      await tab.open(playground);
+      await tab.find('.load-failed:not([hidden])');
+      await tab.click('.headline .button');
+    } finally {
+      mounts.shift();
+    }
+    await tab.click('.load-failed button');
+    await tab.find('[data-outcome="lost"]');
+  });
+
+test('an embedded playground stops an endless command, and expands', async tab => {
+  await tab.open(
+    host(
+      'playground.html',
+      '<tsunagu-demo lesson="playground" scenario="example" lang="en"></tsunagu-demo>',
+    ),
+  );
+  await expectChallenge(tab, /./);
+  await tab.click('.prompt textarea');
+  await tab.type(ENDLESS, Key.ENTER);
+  await tab.click('.running + .button');
+  await tab.waitForText(`${SETTLED} .notice`, /Ctrl-C/);
+  await tab.click('[data-action="expand"]');
+  await tab.find(':popover-open');
+  await run(tab, 'kubectl get pvc');
+  await tab.waitForText(LAST_OUTPUT, /Bound/);
+});
