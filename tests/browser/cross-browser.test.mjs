@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { layoutProblems, lessons, maxHeights, problemsWhileFollowingHints } from './figures.mjs';
 import { ENDLESS, challenge } from './hostile.mjs';
 import { SETTLED, challengeLink, clippedParts, phone, url as playground } from './playground.mjs';
-import { host, mounts, renderWithoutYielding } from './setup.mjs';
+import { host, mounts } from './setup.mjs';
 import { Key, test } from './webdriver.mjs';
 
 const TAINT = 'kubectl taint node node-a node.kubernetes.io/out-of-service=a:NoExecute';
@@ -97,10 +97,9 @@ test("the chapter's demo shares a volume on one node only, and its link opens", 
 test('the bet plays, pauses when it is scrolled away, and plays to its end', async tab => {
   await tab.open('/page/en/node-failure/');
   await tab.find('#unreachable[data-ready]');
-  // As on a fast device, the pause then drops an observer whose entries are still pending.
-  await tab.addScript(`(${renderWithoutYielding})()`);
   await tab.click('#unreachable .suggested');
   await tab.find('#unreachable [aria-label="Pause"]');
+  // The pause drops an observer whose entries are still pending.
   await tab.evaluate(() => scrollTo(0, document.body.scrollHeight));
   await tab.find('#unreachable [aria-label="Play"]');
   assert.equal(await tab.text('#unreachable [data-action="step"]'), 'Next');
@@ -116,7 +115,7 @@ for (const [width, lang] of [
     for (const lesson of Object.keys(lessons)) {
       await tab.openInFrame(`/page/${lang}/${lesson}/`, { width, height: 1200 });
       await tab.find('main:has(.figure):not(:has(.prerendered))');
-      await tab.addScript(`(${renderWithoutYielding})(); (${reduceMotion})()`);
+      await tab.addScript(`(${reduceMotion})()`);
       await tab.addScript(`window.layoutProblems = ${layoutProblems}`);
       assert.deepEqual(await tab.evaluate(problemsWhileFollowingHints), [], lesson);
     }

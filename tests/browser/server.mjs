@@ -23,7 +23,7 @@ const contentTypes = {
  * response `headers`. With `pause`, a response stops `before` a text, `until` a promise resolves.
  *
  * `isolated` turns on cross-origin isolation, which improves the page's timer resolution from
- * 100 µs to 5 µs for the benchmarks. `brotli` compresses the responses. `initScript` is a function
+ * 100 µs to 5 µs for the benchmarks. `brotli` compresses the responses. `initScript` is JavaScript
  * that each HTML page runs before its own scripts.
  */
 export async function serve(mounts, { isolated = false, brotli = false, initScript } = {}) {
@@ -48,7 +48,7 @@ export async function serve(mounts, { isolated = false, brotli = false, initScri
     response.writeHead(200, headers);
     let body = file.bytes;
     if (initScript && extname(file.name) === '.html')
-      body = String(body).replace('<head>', () => `<head><script>(${initScript})()</script>`);
+      body = String(body).replace('<head>', () => `<head><script>${initScript}</script>`);
     if (brotli) body = compress(path, body);
     if (mount.pause) {
       const offset = body.indexOf(mount.pause.before);

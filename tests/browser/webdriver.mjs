@@ -9,7 +9,14 @@ import firefox from 'selenium-webdriver/firefox.js';
 import { findFreePort } from 'selenium-webdriver/net/portprober.js';
 import remote from 'selenium-webdriver/remote/index.js';
 import { serve } from './server.mjs';
-import { ACTION_TIMEOUT_MS, TEST_TIMEOUT_MS, host, mounts, otherBrowsers } from './setup.mjs';
+import {
+  ACTION_TIMEOUT_MS,
+  TEST_TIMEOUT_MS,
+  host,
+  mounts,
+  otherBrowsers,
+  renderWithoutYielding,
+} from './setup.mjs';
 
 export { Key };
 
@@ -210,7 +217,8 @@ class Tab {
 export function test(name, body) {
   for (const browser of otherBrowsers)
     nodeTest(`${browser}: ${name}`, { timeout: TEST_TIMEOUT_MS }, async t => {
-      const site = await serve(mounts, { initScript: recordErrors });
+      const initScript = `(${recordErrors})(); (${renderWithoutYielding})()`;
+      const site = await serve(mounts, { initScript });
       t.after(site.close);
       await withBrowser[browser](async driver => {
         const tab = new Tab(driver, site);
