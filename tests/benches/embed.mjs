@@ -4,6 +4,7 @@
 import { build } from '../hosts/build.mjs';
 import { demo, host, launch, mounts, useSlow4G } from '../browser/setup.mjs';
 import { serve } from '../browser/server.mjs';
+import { median } from './statistics.mjs';
 
 const CLICKS = 500;
 const WARMUP_CLICKS = 50;
@@ -105,8 +106,6 @@ async function measureThrottledStart(url) {
   await context.close();
   return time;
 }
-
-const median = times => times.toSorted((a, b) => a - b)[times.length >> 1];
 
 // The subjects alternate, so that background load affects both alike.
 for (const subject of subjects) {

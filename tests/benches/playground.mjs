@@ -5,6 +5,7 @@ import { pages } from '../browser/hostile.mjs';
 import { click, laptop, settled } from '../browser/playground.mjs';
 import { serve } from '../browser/server.mjs';
 import { launch, mounts, ready, useSlow4G } from '../browser/setup.mjs';
+import { median } from './statistics.mjs';
 
 const BUDGET_MS = 50;
 const RUNS = 15;
@@ -45,8 +46,6 @@ async function reportTasks(page, name) {
   console.log(`${`${longest || '< 50'}`.padStart(6)} ms  longest task: ${name}`);
   if (longest > BUDGET_MS) process.exitCode = 1;
 }
-
-const median = times => times.toSorted((a, b) => a - b)[times.length >> 1];
 
 /**
  * Opens the playground on slow 4G with an empty cache, and clicks its first button as soon as that

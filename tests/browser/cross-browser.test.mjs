@@ -2,11 +2,17 @@
 import assert from 'node:assert/strict';
 import { layoutProblems, lessons, maxHeights, problemsWhileFollowingHints } from './figures.mjs';
 import { ENDLESS, challenge } from './hostile.mjs';
-import { SETTLED, challengeLink, clippedParts, phone, url as playground } from './playground.mjs';
+import {
+  SETTLED,
+  TAINT,
+  challengeLink,
+  clippedParts,
+  phone,
+  url as playground,
+} from './playground.mjs';
 import { host, mounts } from './setup.mjs';
 import { Key, test } from './webdriver.mjs';
 
-const TAINT = 'kubectl taint node node-a node.kubernetes.io/out-of-service=a:NoExecute';
 const LAST_OUTPUT = `${SETTLED} .output > :last-child > pre`;
 
 /** Waits until the playground is live, and checks that it has opened `title` without a notice. */
@@ -43,8 +49,7 @@ const pages = {
 
 test('an uncaught error fails a test, also after the page has been left', async tab => {
   for (const script of ['throw new Error("provoked")', 'Promise.reject(new Error("provoked"))']) {
-    await tab.open('/page/en/rules/');
-    await tab.addScript(script);
+    await tab.open(host('faulty.html', `<script>${script}</script>`));
     await tab.driver.sleep(500);
     await tab.open('/page/ja/rules/');
     await assert.rejects(tab.assertNoErrors(), /provoked/);
@@ -115,8 +120,8 @@ for (const [width, lang] of [
     for (const lesson of Object.keys(lessons)) {
       await tab.openInFrame(`/page/${lang}/${lesson}/`, { width, height: 1200 });
       await tab.find('main:has(.figure):not(:has(.prerendered))');
-      await tab.addScript(`(${reduceMotion})()`);
-      await tab.addScript(`window.layoutProblems = ${layoutProblems}`);
+      await tab.evaluate(reduceMotion);
+      await tab.evaluate(`window.layoutProblems = ${layoutProblems}`);
       assert.deepEqual(await tab.evaluate(problemsWhileFollowingHints), [], lesson);
     }
   });

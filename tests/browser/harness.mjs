@@ -97,6 +97,10 @@ export function test(
   });
 }
 
+/** A `setup` that removes the clipboard API, as browsers do on a page that is not served securely. */
+export const removeClipboard = ({ page }) =>
+  page.addInitScript(() => delete Navigator.prototype.clipboard);
+
 /** Returns the options of a test in which the first request that matches `pattern` fails. */
 export const failingOnce = pattern => ({
   wait: false,

@@ -10,6 +10,7 @@ import {
   takeLayoutShifts,
   test,
   recordLayoutShifts,
+  removeClipboard,
   volumesFigure,
 } from './harness.mjs';
 
@@ -215,10 +216,7 @@ test(
 
 test(
   'without a clipboard, the link is shown for manual copying',
-  {
-    ...japanesePage,
-    setup: ({ page }) => page.addInitScript(() => delete Navigator.prototype.clipboard),
-  },
+  { ...japanesePage, setup: removeClipboard },
   async ({ page }) => {
     const demo = volumesFigure(page);
     await demo.clickAction('copy-link');

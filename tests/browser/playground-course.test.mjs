@@ -6,6 +6,7 @@ import { pathOf } from './figures.mjs';
 import { host, ready, repoPath, sample, site, test } from './harness.mjs';
 import {
   SETTLED,
+  TAINT,
   at,
   click,
   clipped,
@@ -242,7 +243,7 @@ test(
 );
 
 test('two writers tick no check', at('partitioned-node'), async ({ page }) => {
-  await type(page, 'kubectl taint node node-a node.kubernetes.io/out-of-service=a:NoExecute');
+  await type(page, TAINT);
   assert.deepEqual([await outcome(page), await checks(page)], ['lost', [false, false, false]]);
   assert.match(await node(page, 'node-a').innerText(), /deleted, but still running/);
   await assertAccessible(page);

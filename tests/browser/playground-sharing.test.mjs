@@ -11,6 +11,7 @@ import {
   test,
 } from './harness.mjs';
 import {
+  TAINT,
   at,
   click,
   enterEditor,
@@ -24,7 +25,6 @@ import {
 
 const button = (page, name) => page.getByRole('button', { name });
 const saved = page => page.evaluate(() => ({ ...localStorage }));
-const TAINT = 'kubectl taint node node-a node.kubernetes.io/out-of-service=a:NoExecute';
 
 async function inCleanProfile({ context, t }, address) {
   const page = await context.browser().newPage(at(''));

@@ -5,6 +5,9 @@ export const url = '/page/en/playground/';
 export const laptop = { viewport: { width: 1366, height: 768 } };
 export const phone = { viewport: { width: 375, height: 667 }, hasTouch: true, isMobile: true };
 
+/** Declares node-a out of service. That solves `dead-node`, and loses `partitioned-node`. */
+export const TAINT = 'kubectl taint node node-a node.kubernetes.io/out-of-service=a:NoExecute';
+
 /** Returns the options of a test that opens this start on a laptop. */
 export const at = name => ({
   ...laptop,

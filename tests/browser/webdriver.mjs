@@ -36,36 +36,46 @@ const withBrowser = {
     await withDriver(builder, use);
   },
 
-  async webkit(use) {
-    // WebKitGTK has no headless mode. This X server picks a free display, and prints its number.
-    const xServer = spawn(
-      process.env.TSUNAGU_XVFB ?? 'Xvfb',
-      ['-displayfd', '1', '-screen', '0', '1400x1000x24'],
-      { stdio: ['ignore', 'pipe', 'ignore'] },
-    );
-    const [display] = await Promise.race([once(xServer.stdout, 'data'), once(xServer, 'exit')]);
-    assert.equal(xServer.exitCode, null, 'Xvfb did not start');
-    const port = await findFreePort();
-    const service = new remote.DriverService(
-      process.env.TSUNAGU_WEBKIT_DRIVER ?? 'WebKitWebDriver',
-      {
-        port,
-        args: [`--port=${port}`],
-        loopback: true,
-        env: { ...process.env, DISPLAY: `:${Number(display)}` },
-      },
-    );
-    try {
-      const builder = new Builder()
-        .usingServer(await service.start())
-        .withCapabilities({ browserName: 'MiniBrowser' });
-      await withDriver(builder, use);
-    } finally {
-      service.kill();
-      xServer.kill();
-    }
-  },
+  // WebKitGTK has no headless mode.
+  webkit: use =>
+    withDisplay(async display => {
+      const port = await findFreePort();
+      const service = new remote.DriverService(
+        process.env.TSUNAGU_WEBKIT_DRIVER ?? 'WebKitWebDriver',
+        {
+          port,
+          args: [`--port=${port}`],
+          loopback: true,
+          env: { ...process.env, DISPLAY: display },
+        },
+      );
+      try {
+        const builder = new Builder()
+          .usingServer(await service.start())
+          .withCapabilities({ browserName: 'MiniBrowser' });
+        await withDriver(builder, use);
+      } finally {
+        service.kill();
+      }
+    }),
 };
+
+/** Starts a virtual X server, calls `use` with its display, such as `:1`, and ends it. */
+async function withDisplay(use) {
+  // The server picks a free display, and prints its number.
+  const xServer = spawn(
+    process.env.TSUNAGU_XVFB ?? 'Xvfb',
+    ['-displayfd', '1', '-screen', '0', '1400x1000x24'],
+    { stdio: ['ignore', 'pipe', 'ignore'] },
+  );
+  try {
+    const [number] = await Promise.race([once(xServer.stdout, 'data'), once(xServer, 'exit')]);
+    assert.equal(xServer.exitCode, null, 'Xvfb did not start');
+    await use(`:${Number(number)}`);
+  } finally {
+    xServer.kill();
+  }
+}
 
 async function withDriver(builder, use) {
   const driver = await builder.build();
@@ -132,13 +142,6 @@ class Tab {
 
   /** Runs a function in the page, and returns its result. The function may be asynchronous. */
   evaluate = (run, ...args) => this.driver.executeScript(run, ...args);
-
-  /** Runs JavaScript as the page itself. In Firefox, `evaluate` has its own globals such as `Date`. */
-  addScript = text =>
-    this.evaluate(
-      text => document.head.append(Object.assign(document.createElement('script'), { text })),
-      text,
-    );
 
   /** Waits until `probe` resolves to something truthy, and returns that. An error ends the wait. */
   waitUntil(probe, description) {

@@ -1,5 +1,6 @@
 // Measures how quickly the page diagnoses pasted input, and how long it blocks rendering. The exit
 // code is 1 if a budget is missed.
+import { median } from '../../../tests/benches/statistics.mjs';
 import { launch, mounts } from '../../../tests/browser/setup.mjs';
 import { cases, knownError, longInput, readDiagnosis } from '../browser/diagnosis.mjs';
 import { serve } from '../../../tests/browser/server.mjs';
@@ -59,12 +60,11 @@ const paste = async texts => {
 };
 
 const printRow = (name, times, budget) => {
-  const sorted = times.toSorted((a, b) => a - b);
-  const median = sorted[Math.floor(sorted.length / 2)];
-  const verdict = budget ? `   budget ${budget} ms ${median <= budget ? 'met' : 'MISSED'}` : '';
-  if (budget && median > budget) process.exitCode = 1;
+  const [typical, worst] = [median(times), Math.max(...times)];
+  const verdict = budget ? `   budget ${budget} ms ${typical <= budget ? 'met' : 'MISSED'}` : '';
+  if (budget && typical > budget) process.exitCode = 1;
   const ms = time => `${time.toFixed(0).padStart(5)} ms`;
-  console.log(`${name.padEnd(36)} median ${ms(median)}   worst ${ms(sorted.at(-1))}${verdict}`);
+  console.log(`${name.padEnd(36)} median ${ms(typical)}   worst ${ms(worst)}${verdict}`);
 };
 
 const distanceFrom200Lines = text => Math.abs(text.split('\n').length - 200);

@@ -4,6 +4,7 @@ import {
   delayRequests,
   openPartly,
   openSlowly,
+  removeClipboard,
   test,
   failingOnce,
   tryAgain,
@@ -73,11 +74,7 @@ test(
 for (const url of ['/page/why.html?lang=en', '/page/errors/en/nfs-client-missing.html'])
   test(
     `${url}: without a clipboard, Copy selects the command`,
-    {
-      url,
-      wait: false,
-      setup: ({ page }) => page.addInitScript(() => delete Navigator.prototype.clipboard),
-    },
+    { url, wait: false, setup: removeClipboard },
     async ({ page }) => {
       if (url.includes('why')) await page.locator('#why-field').fill(knownError);
       await page.locator('[data-action="copy-command"]').first().click();
