@@ -99,6 +99,27 @@ test("the chapter's demo shares a volume on one node only, and its link opens", 
   await expectRefusal();
 });
 
+/** Runs in the page. Returns the lines into which the text of an element wraps. */
+function linesOf(element) {
+  const lines = new Map();
+  const range = new Range();
+  for (const node of element.childNodes)
+    for (const [index, character] of [...node.textContent].entries()) {
+      range.setStart(node, index);
+      range.setEnd(node, index + 1);
+      const { bottom } = range.getBoundingClientRect();
+      lines.set(bottom, (lines.get(bottom) ?? '') + character);
+    }
+  return [...lines.values()];
+}
+
+test("on a phone, a button of the chapter's demo wraps between Japanese phrases", async tab => {
+  await tab.openInFrame('/page/ja/volumes/', { width: 320, height: 568 });
+  const button = await tab.find('#volumes[data-ready] [data-action="force-detach"]');
+  const lines = await tab.evaluate(linesOf, button);
+  assert.match(lines.join('\n'), /^応答を\n待たずに\n?外す$/);
+});
+
 test('the bet plays, pauses when it is scrolled away, and plays to its end', async tab => {
   await tab.open('/page/en/node-failure/');
   await tab.find('#unreachable[data-ready]');

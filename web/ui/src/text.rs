@@ -46,3 +46,26 @@ pub fn unbroken(text: &str) -> Html {
     parts.push(Html::from(&text[rendered..]));
     parts.into_iter().collect()
 }
+
+/// Renders a label with `<wbr>` between the words that no space separates, as in `ReadWriteOnce`
+/// and 応答を待たずに外す.
+///
+/// With `word-break: keep-all`, Japanese wraps only there. `auto-phrase` would find those places
+/// itself, but only Chromium has it.
+pub fn with_word_breaks(label: &str) -> Html {
+    let characters: Vec<char> = label.chars().collect();
+    let words = characters.chunk_by(|&before, &after| !is_word_boundary(before, after));
+    html! {
+        for (index, word) in words.enumerate() {
+            if index > 0 { <wbr /> }
+            { String::from_iter(word) }
+        }
+    }
+}
+
+/// A Japanese phrase ends with its particles and inflections, which are written in hiragana.
+fn is_word_boundary(before: char, after: char) -> bool {
+    let is_hiragana = |character| matches!(character, 'ぁ'..='ん');
+    let is_camel_case = before.is_ascii_lowercase() && after.is_ascii_uppercase();
+    is_camel_case || (is_hiragana(before) && !is_hiragana(after))
+}

@@ -10,6 +10,7 @@ use tsunagu_lessons::volumes::{Cluster, NODE_A, NODE_B, Scene, Session, UserActi
 use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::volume::AccessMode;
 use tsunagu_ui::components::{Button, FileDisk, PodPicture, PodState, Pods, Writer};
+use tsunagu_ui::with_word_breaks;
 use yew::prelude::*;
 
 /// The state to draw, with the controls of its scene.
@@ -252,7 +253,7 @@ fn ActionButton(props: &ActionButtonProps) -> Html {
     };
     html! {
         <Button {action} suggested={props.suggested} onclick={props.onclick.reform(move |()| click)}>
-            { props.label }
+            { with_word_breaks(props.label) }
         </Button>
     }
 }

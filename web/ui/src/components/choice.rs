@@ -1,5 +1,6 @@
 //! A group of radio buttons.
 
+use crate::with_word_breaks;
 use yew::prelude::*;
 
 /// One option of a [`Choice`].
@@ -76,19 +77,6 @@ pub fn Choice(props: &ChoiceProps) -> Html {
             <legend class="visually-hidden">{ legend }</legend>
             { for options.iter().enumerate().map(option) }
         </fieldset>
-    }
-}
-
-/// Marks the words of a label such as `ReadWriteOnce`, where a style sheet can let it wrap.
-fn with_word_breaks(label: &str) -> Html {
-    let words = label
-        .as_bytes()
-        .chunk_by(|a, b| !(a.is_ascii_lowercase() && b.is_ascii_uppercase()));
-    html! {
-        for (index, word) in words.enumerate() {
-            if index > 0 { <wbr /> }
-            { str::from_utf8(word).unwrap_or_default() }
-        }
     }
 }
 
