@@ -17,7 +17,7 @@ const LAST_OUTPUT = `${SETTLED} .output > :last-child > pre`;
 
 /** Waits until the playground is live, and checks that it has opened `title` without a notice. */
 async function expectChallenge(tab, title) {
-  await tab.find(SETTLED);
+  await tab.waitFor(SETTLED);
   assert.equal(await tab.text('.notices'), '');
   await tab.waitForText(`${SETTLED} :is(h2, .headline strong)`, title);
 }
@@ -25,7 +25,7 @@ async function expectChallenge(tab, title) {
 async function run(tab, line) {
   await tab.click('.prompt textarea');
   await tab.type(line, Key.ENTER);
-  await tab.find(SETTLED);
+  await tab.waitFor(SETTLED);
 }
 
 /** Runs in the page. Makes a click show its result at once, which WebDriver has no setting for. */
@@ -37,9 +37,9 @@ function reduceMotion() {
 
 /** Each kind of page, and what waits until it works. The diagnosis has a suite of its own. */
 const pages = {
-  '/page/': tab => tab.find('#unreachable[data-ready]'),
-  '/page/ja/': tab => tab.find('#unreachable[data-ready]'),
-  '/page/en/quorum/': tab => tab.find('#quorum[data-ready]'),
+  '/page/': tab => tab.waitFor('#unreachable[data-ready]'),
+  '/page/ja/': tab => tab.waitFor('#unreachable[data-ready]'),
+  '/page/en/quorum/': tab => tab.waitFor('#quorum[data-ready]'),
   '/page/en/rules/': tab => tab.waitForText('h1', /rules/i),
   [playground]: tab => expectChallenge(tab, /orders/),
   [`${playground}index.html`]: tab => expectChallenge(tab, /orders/),
@@ -75,17 +75,17 @@ test("the chapter's demo shares a volume on one node only, and its link opens", 
   const press = (node, action) =>
     tab.click(`#volumes [data-node="${node}"] [data-action="${action}"]`);
   const expectRefusal = async () => {
-    await tab.find('#volumes[data-ready] [data-outcome="attached-elsewhere"]');
-    await tab.find('#volumes [data-node="node-a"] [data-pod="web-2"]');
+    await tab.waitFor('#volumes[data-ready] [data-outcome="attached-elsewhere"]');
+    await tab.waitFor('#volumes [data-node="node-a"] [data-pod="web-2"]');
   };
   await tab.open('/page/ja/volumes/');
-  await tab.find('#volumes[data-ready]');
+  await tab.waitFor('#volumes[data-ready]');
   for (const action of ['attach', 'mount', 'mount']) await press('node-a', action);
   await press('node-b', 'attach');
   await expectRefusal();
 
   await tab.click('#volumes [data-action="copy-link"]');
-  await tab.find('#volumes [aria-label="コピー済み"]');
+  await tab.waitFor('#volumes [aria-label="コピー済み"]');
   await tab.open(await tab.readClipboard());
   await expectRefusal();
   await tab.reload();
@@ -115,19 +115,19 @@ function linesOf(element) {
 
 test("on a phone, a button of the chapter's demo wraps between Japanese phrases", async tab => {
   await tab.openInFrame('/page/ja/volumes/', { width: 320, height: 568 });
-  const button = await tab.find('#volumes[data-ready] [data-action="force-detach"]');
-  const lines = await tab.evaluate(linesOf, button);
+  await tab.waitFor('#volumes[data-ready]');
+  const lines = await tab.evaluateOn('#volumes [data-action="force-detach"]', linesOf);
   assert.match(lines.join('\n'), /^応答を\n待たずに\n?外す$/);
 });
 
 test('the bet plays, pauses when it is scrolled away, and plays to its end', async tab => {
   await tab.open('/page/en/node-failure/');
-  await tab.find('#unreachable[data-ready]');
+  await tab.waitFor('#unreachable[data-ready]');
   await tab.click('#unreachable .suggested');
-  await tab.find('#unreachable [aria-label="Pause"]');
+  await tab.waitFor('#unreachable [aria-label="Pause"]');
   // The pause drops an observer whose entries are still pending.
   await tab.evaluate(() => scrollTo(0, document.body.scrollHeight));
-  await tab.find('#unreachable [aria-label="Play"]');
+  await tab.waitFor('#unreachable [aria-label="Play"]');
   assert.equal(await tab.text('#unreachable [data-action="step"]'), 'Next');
   await tab.click('#unreachable [aria-label="Play"]');
   await tab.waitForText('#unreachable [data-action="step"]', /Rewind/);
@@ -140,7 +140,7 @@ for (const [width, lang] of [
   test(`every figure fits ${width} px while its hints are followed, ${lang}`, async tab => {
     for (const lesson of Object.keys(lessons)) {
       await tab.openInFrame(`/page/${lang}/${lesson}/`, { width, height: 1200 });
-      await tab.find('main:has(.figure):not(:has(.prerendered))');
+      await tab.waitFor('main:has(.figure):not(:has(.prerendered))');
       await tab.evaluate(reduceMotion);
       await tab.evaluate(`window.layoutProblems = ${layoutProblems}`);
       assert.deepEqual(await tab.evaluate(problemsWhileFollowingHints), [], lesson);
@@ -151,7 +151,9 @@ test('every figure keeps its maximum height', async tab => {
   for (const [lesson, figures] of Object.entries(lessons)) {
     await tab.open(`/page/en/${lesson}/`);
     for (const slug of figures) {
-      const { height } = await (await tab.find(`[data-ready] [data-figure="${slug}"]`)).getRect();
+      const figure = `[data-ready] [data-figure="${slug}"]`;
+      await tab.waitFor(figure);
+      const height = await tab.evaluateOn(figure, root => root.getBoundingClientRect().height);
       assert.ok(height <= maxHeights[slug].wide, `${slug}: ${height} px`);
     }
   }
@@ -169,10 +171,10 @@ test('the first minute fits a phone, leads to challenge 1, and Back returns', as
   await tab.click('.headline .button');
   await tab.click('.instruction .fill');
   await tab.click('[data-action="run"]');
-  await tab.find('.checks [data-passed="true"]');
+  await tab.waitFor('.checks [data-passed="true"]');
   assert.deepEqual(await tab.evaluate(clippedParts), []);
   await tab.evaluate(() => history.back());
-  await tab.find(`.intro${SETTLED}`);
+  await tab.waitFor(`.intro${SETTLED}`);
 });
 
 test('the work at the prompt and in the editor is there on the next visit', async tab => {
@@ -180,11 +182,11 @@ test('the work at the prompt and in the editor is there on the next visit', asyn
   await expectChallenge(tab, /in another zone/);
   await tab.click('.prompt textarea');
   await tab.type('kubectl get pvc d', Key.TAB);
-  await tab.find(SETTLED);
+  await tab.waitFor(SETTLED);
   await tab.type(Key.ENTER);
   await tab.waitForText(LAST_OUTPUT, /data +Bound/);
 
-  const file = await (await tab.find('.sheet textarea')).getProperty('value');
+  const file = await tab.value('.sheet textarea');
   const afterZone = file.split('zone-2')[1];
   await tab.click('.cm-scroller');
   await tab.pressWithControl(Key.END);
@@ -194,14 +196,14 @@ test('the work at the prompt and in the editor is there on the next visit', asyn
   await tab.waitForText(LAST_OUTPUT, /data +Bound/);
   await tab.click('.cm-scroller');
   await tab.pressWithControl(Key.ENTER);
-  await tab.find('[data-outcome="solved"]');
+  await tab.waitFor('[data-outcome="solved"]');
   assert.deepEqual(await tab.evaluate(clippedParts), []);
 });
 
 test("the playground's links open with its commands, or with a score to beat", async tab => {
   const copy = async action => {
     await tab.click(`[data-action="${action}"]`);
-    await tab.find('.popup input');
+    await tab.waitFor('.popup input');
     if (await tab.text('[data-action="copy"]')) await tab.click('[data-action="copy"]');
     await tab.waitForText('.popup', /The link is copied/);
     return tab.readClipboard();
@@ -213,7 +215,7 @@ test("the playground's links open with its commands, or with a score to beat", a
   await tab.evaluate(() => localStorage.clear());
 
   await tab.open(withCommands);
-  await tab.find(`${SETTLED}[data-outcome="solved"]`);
+  await tab.waitFor(`${SETTLED}[data-outcome="solved"]`);
   await tab.open(withScore);
   await tab.waitForText(`${SETTLED}[data-outcome="unsolved"] .dare`, /1 changing command/);
 });
@@ -225,7 +227,7 @@ test('a shared challenge opens, also after a reload, and can be solved', async t
   await tab.reload();
   await expectChallenge(tab, /From a friend/);
   await run(tab, 'touch done');
-  await tab.find('[data-outcome="solved"]');
+  await tab.waitFor('[data-outcome="solved"]');
 });
 
 for (const file of ['playground.js', 'engine-worker_bg.wasm'])
@@ -233,13 +235,13 @@ for (const file of ['playground.js', 'engine-worker_bg.wasm'])
     mounts.unshift({ at: `/page/${file}`, from: {} });
     try {
       await tab.open(playground);
-      await tab.find('.load-failed:not([hidden])');
+      await tab.waitFor('.load-failed:not([hidden])');
       await tab.click('.headline .button');
     } finally {
       mounts.shift();
     }
     await tab.click('.load-failed button');
-    await tab.find('[data-outcome="lost"]');
+    await tab.waitFor('[data-outcome="lost"]');
   });
 
 test('an embedded playground stops an endless command, and expands', async tab => {
@@ -255,7 +257,7 @@ test('an embedded playground stops an endless command, and expands', async tab =
   await tab.click('.running + .button');
   await tab.waitForText(`${SETTLED} .notice`, /Ctrl-C/);
   await tab.click('[data-action="expand"]');
-  await tab.find(':popover-open');
+  await tab.waitFor(':popover-open');
   await run(tab, 'kubectl get pvc');
   await tab.waitForText(LAST_OUTPUT, /Bound/);
 });

@@ -183,21 +183,21 @@ test(
 
 crossBrowserTest('VitePress: the demo and the playground work', async tab => {
   const expectRefusal = async () => {
-    await tab.find('div:not([class]) > .figure-container');
+    await tab.waitFor('div:not([class]) > .figure-container');
     for (const node of ['node-a', 'node-b'])
       await tab.click(`[data-node="${node}"] [data-action="attach"]`);
-    await tab.find('[data-outcome="attached-elsewhere"]');
+    await tab.waitFor('[data-outcome="attached-elsewhere"]');
   };
   await tab.open('/book/parts/volumes');
   await expectRefusal();
   await tab.click('main a[href*="next"]');
-  await tab.find('[data-figure="quorum"]');
+  await tab.waitFor('[data-figure="quorum"]');
   await tab.back();
-  await tab.find('[data-figure="volumes"]');
+  await tab.waitFor('[data-figure="volumes"]');
   await expectRefusal();
 
   await tab.open('/book/parts/exercise');
-  await tab.find(playground.SETTLED);
+  await tab.waitFor(playground.SETTLED);
   await tab.click('.prompt textarea');
   await tab.type('kubectl get pvc', Key.ENTER);
   await tab.waitForText('.output', /data +Bound/);

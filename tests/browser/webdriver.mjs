@@ -143,6 +143,13 @@ class Tab {
   /** Runs a function in the page, and returns its result. The function may be asynchronous. */
   evaluate = (run, ...args) => this.driver.executeScript(run, ...args);
 
+  /**
+   * Runs a function in the page on the first match of `selector`, or on `null`. No element leaves
+   * the page, because WebDriver fails on one that is replaced meanwhile, as prerendered ones are.
+   */
+  evaluateOn = (selector, run) =>
+    this.evaluate(`return (${run})((${query})(arguments[0]))`, selector);
+
   /** Waits until `probe` resolves to something truthy, and returns that. An error ends the wait. */
   waitUntil(probe, description) {
     const poll = async () => {
@@ -152,11 +159,17 @@ class Tab {
     return this.driver.wait(poll, ACTION_TIMEOUT_MS, description, POLL_INTERVAL_MS);
   }
 
-  /** Waits for an element, and returns it. */
-  find = selector => this.waitUntil(() => this.evaluate(query, selector), selector);
+  /** Waits for an element. */
+  waitFor(selector) {
+    const exists = () => this.evaluateOn(selector, element => element !== null);
+    return this.waitUntil(exists, selector);
+  }
 
   /** Returns the text of an element, or an empty string if there is none. */
-  text = selector => this.evaluate(`return (${query})(arguments[0])?.textContent ?? ''`, selector);
+  text = selector => this.evaluateOn(selector, element => element?.textContent ?? '');
+
+  /** Returns the value of a field. */
+  value = selector => this.evaluateOn(selector, field => field.value);
 
   /** Waits for an element whose text matches `pattern`. */
   waitForText(selector, pattern) {
@@ -166,8 +179,7 @@ class Tab {
 
   /** Clicks with the mouse. WebKit's `element.click()` refuses an element in a shadow root. */
   async click(selector) {
-    const findCenter = () =>
-      this.evaluate(`return (${centerOf})((${query})(arguments[0]))`, selector);
+    const findCenter = () => this.evaluateOn(selector, centerOf);
     const center = await this.waitUntil(findCenter, `${selector} to be clickable`);
     await this.driver
       .actions()

@@ -6,7 +6,7 @@ import { cases, diagnoseWithCli, example, readDiagnosis, trySend } from './diagn
 
 test('the fixtures get the same diagnoses as in the CLI, in Japanese', async tab => {
   await tab.open('/page/why.html?lang=ja');
-  await tab.find('#why-field');
+  await tab.waitFor('#why-field');
   for (const { name, text } of cases())
     assert.deepEqual(await tab.evaluate(readDiagnosis, text), diagnoseWithCli(text, 'ja'), name);
 });
@@ -19,7 +19,7 @@ test('pasted input is diagnosed and cannot be sent anywhere', async tab => {
   // Select all, cut, and paste twice.
   for (const key of 'axvv') await tab.pressWithControl(key);
   assert.equal((await tab.evaluate(readDiagnosis)).cause, 'node-dead');
-  assert.equal(await (await tab.find('#why-field')).getProperty('value'), `${text}\n${text}`);
+  assert.equal(await tab.value('#why-field'), `${text}\n${text}`);
   await tab.evaluate(trySend, `${tab.site.url}/leak`);
   assert.ok(!tab.site.requests.includes('/leak'));
 });
@@ -45,11 +45,11 @@ test('the reference finds an error, and copies its command', async tab => {
   await tab.waitForText('.filters [role="status"] span', /^1$/);
   await tab.follow('section [data-rule="nfs-client-missing"] a');
   await tab.click('[data-action="copy-command"]');
-  await tab.find('[aria-label="Copied"]');
+  await tab.waitFor('[aria-label="Copied"]');
   assert.equal(await tab.readClipboard(), await tab.text('.command code'));
   await tab.reload();
   await tab.back();
-  await tab.find('.filters');
+  await tab.waitFor('.filters');
 });
 
 test('kubectl why answers in the playground', async tab => {
