@@ -282,3 +282,11 @@ for (const lang of ['en', 'ja']) {
     },
   );
 }
+
+test('the places where a label may wrap do not split its name', japanesePage, async ({ page }) => {
+  // Playwright's own computation of names ignores `<wbr>`.
+  const client = await page.context().newCDPSession(page);
+  const { nodes } = await client.send('Accessibility.getFullAXTree');
+  const names = nodes.filter(node => node.role?.value === 'button').map(node => node.name.value);
+  assert.ok(names.includes('応答を待たずに外す'), names.join());
+});

@@ -52,6 +52,8 @@ pub fn unbroken(text: &str) -> Html {
 ///
 /// With `word-break: keep-all`, Japanese wraps only there. `auto-phrase` would find those places
 /// itself, but only Chromium has it.
+///
+/// Chromium reads `<wbr>` as a space in an accessible name, so give a control an `aria-label`.
 pub fn with_word_breaks(label: &str) -> Html {
     let characters: Vec<char> = label.chars().collect();
     let words = characters.chunk_by(|&before, &after| !is_word_boundary(before, after));

@@ -252,7 +252,12 @@ fn ActionButton(props: &ActionButtonProps) -> Html {
         UserAction::StopPods(_) => "stop-pods",
     };
     html! {
-        <Button {action} suggested={props.suggested} onclick={props.onclick.reform(move |()| click)}>
+        <Button
+            {action}
+            suggested={props.suggested}
+            onclick={props.onclick.reform(move |()| click)}
+            aria_label={props.label}
+        >
             { with_word_breaks(props.label) }
         </Button>
     }

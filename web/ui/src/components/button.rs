@@ -15,6 +15,9 @@ pub struct ButtonProps {
     /// The state of a toggle button, or `None` for a plain one.
     #[prop_or_default]
     pub pressed: Option<bool>,
+    /// The accessible name, if it differs from the one that a browser derives from the label.
+    #[prop_or_default]
+    pub aria_label: Option<&'static str>,
     /// The label.
     pub children: Html,
 }
@@ -28,6 +31,7 @@ pub fn Button(props: &ButtonProps) -> Html {
         onclick,
         suggested,
         pressed,
+        aria_label,
         children,
     } = props;
     html! {
@@ -36,6 +40,7 @@ pub fn Button(props: &ButtonProps) -> Html {
             class={classes!("button", suggested.then_some("suggested"))}
             data-action={*action}
             aria-pressed={pressed.map(|on| on.to_string())}
+            aria-label={*aria_label}
             onclick={onclick.reform(|_: MouseEvent| ())}
         >
             { children.clone() }
