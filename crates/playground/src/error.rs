@@ -69,6 +69,11 @@ const ALTERNATIVES: &[(&str, &str, &str)] = &[
         "use tar -z or kubectl cp",
     ),
     (
+        "hint hints solution undo reset",
+        "ヒントは課題の下に、「元に戻す」と「リセット」は画面の上にある",
+        "the hints are below the task, and Undo and Reset are at the top",
+    ),
+    (
         "yq",
         "kubectl get -o yaml か -o jsonpath を使う",
         "use kubectl get -o yaml or -o jsonpath",

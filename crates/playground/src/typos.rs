@@ -102,9 +102,9 @@ pub(crate) fn correct_program(name: &str, programs: &[&'static str]) -> Option<S
     if programs.contains(&"kubectl") && real_names("verbs").any(|it| it == name) {
         return Some(format!("kubectl {name}"));
     }
-    // A Japanese input method types this space.
-    if name.contains('\u{3000}') {
-        return Some(name.replace('\u{3000}', " "));
+    let half_width: String = name.chars().map(to_half_width).collect();
+    if half_width != name {
+        return Some(half_width);
     }
     if name.trim().contains(' ') {
         return Some(format!("sh -c '{name}'"));
@@ -114,4 +114,14 @@ pub(crate) fn correct_program(name: &str, programs: &[&'static str]) -> Option<S
     real_names("programs")
         .all(|it| it != name)
         .then(|| meant.into())
+}
+
+/// Returns the ASCII for what a Japanese input method types in its place, such as `k` for `ｋ`.
+fn to_half_width(character: char) -> char {
+    match character {
+        '\u{3000}' => ' ',
+        'ー' | '−' => '-',
+        '！'..='～' => char::from(b'!' + (u32::from(character) - u32::from('！')) as u8),
+        _ => character,
+    }
 }

@@ -96,7 +96,12 @@ fn read(
                     &format!("strict decoding error: unknown field \"{path}\""),
                 );
                 let name = path.rsplit('.').next().unwrap_or_default();
-                return Err(error.suggest(name, owner.fields().map(|it| it.0)));
+                let error = error.suggest(name, owner.fields().map(|it| it.0));
+                return Err(match (error, kind.schema().path_to(name)) {
+                    // It is spelled correctly, but indented wrongly.
+                    (Error::Failed(message), Some(path)) => Error::Typo(message, path),
+                    (error, _) => error,
+                });
             }
             visit(kind, manifest.clone(), &locate)?;
         }
