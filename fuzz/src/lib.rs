@@ -134,7 +134,7 @@ pub fn playground_link(bytes: &[u8]) {
         if task.error.is_none() && !update.is_rejected {
             assert_eq!(task.checks.len(), update.view.progress.passed.len());
             let changes =
-                [Change::MakeMistake, Change::Undo, Change::Seek(usize::MAX)].map(Request::Change);
+                [Change::MakeMistake, Change::Undo, Change::SkipAhead].map(Request::Change);
             for request in changes
                 .into_iter()
                 .chain([Request::Share { with_steps: true }, Request::MakeChallenge])

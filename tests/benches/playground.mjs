@@ -2,11 +2,13 @@
 // an hour with ten pods that keep writing, from Enter until the page has been laid out again.
 // Finally finds the longest task on the page's thread for each hostile input.
 import { pages } from '../browser/hostile.mjs';
-import { click, laptop, settled } from '../browser/playground.mjs';
+import { click, laptop as stillLaptop, settled } from '../browser/playground.mjs';
 import { serve } from '../browser/server.mjs';
 import { launch, mounts, ready, useSlow4G } from '../browser/setup.mjs';
 import { median } from './statistics.mjs';
 
+/** The tasks that play a change count too. */
+const laptop = { ...stillLaptop, reducedMotion: 'no-preference' };
 const BUDGET_MS = 50;
 const RUNS = 15;
 const THROTTLED_STARTS = 5;
@@ -58,7 +60,7 @@ async function measureFirstAnswer(site) {
   await page.goto(`${site.url}/page/en/playground/`, { waitUntil: 'commit' });
   await page.getByRole('button', { name: 'Delete the pod' }).click();
   const clicked = await page.evaluate(() => performance.now());
-  const isAnswered = () => document.querySelector('[data-outcome="lost"]') && performance.now();
+  const isAnswered = () => document.querySelector('.steps li') && performance.now();
   const answered = await (await page.waitForFunction(isAnswered)).jsonValue();
   await page.close();
   return { clicked, answered };

@@ -169,9 +169,8 @@ test('the first minute fits a phone, leads to challenge 1, and Back returns', as
     assert.deepEqual(await tab.evaluate(clippedParts), []);
   }
   await tab.click('.headline .button');
-  await tab.click('.instruction .fill');
-  await tab.click('[data-action="run"]');
-  await tab.waitFor('.checks [data-passed="true"]');
+  await tab.click('.step .command');
+  await tab.waitForText('.step h3', /2\/7/);
   assert.deepEqual(await tab.evaluate(clippedParts), []);
   await tab.evaluate(() => history.back());
   await tab.waitFor(`.intro${SETTLED}`);
@@ -188,19 +187,21 @@ test('the work at the prompt and in the editor is there on the next visit', asyn
 
   const file = await tab.value('.sheet textarea');
   const afterZone = file.split('zone-2')[1];
+  await tab.click('[data-action="open-file"]');
   await tab.click('.cm-scroller');
   await tab.pressWithControl(Key.END);
   await tab.type(Key.ARROW_LEFT.repeat(afterZone.length), Key.BACK_SPACE, '1');
   await tab.open(playground);
   await expectChallenge(tab, /in another zone/);
   await tab.waitForText(LAST_OUTPUT, /data +Bound/);
+  await tab.click('[data-action="open-file"]');
   await tab.click('.cm-scroller');
   await tab.pressWithControl(Key.ENTER);
   await tab.waitFor('[data-outcome="solved"]');
   assert.deepEqual(await tab.evaluate(clippedParts), []);
 });
 
-test("the playground's links open with its commands, or with a score to beat", async tab => {
+test("the playground's links open with its commands, or unsolved", async tab => {
   const copy = async action => {
     await tab.click(`[data-action="${action}"]`);
     await tab.waitFor('.popup input');
@@ -211,13 +212,13 @@ test("the playground's links open with its commands, or with a score to beat", a
   await tab.open(`${playground}dead-node.html`);
   await expectChallenge(tab, /node/);
   await run(tab, TAINT);
-  const [withCommands, withScore] = [await copy('copy-link'), await copy('share')];
+  const [withCommands, unsolved] = [await copy('copy-link'), await copy('share')];
   await tab.evaluate(() => localStorage.clear());
 
   await tab.open(withCommands);
   await tab.waitFor(`${SETTLED}[data-outcome="solved"]`);
-  await tab.open(withScore);
-  await tab.waitForText(`${SETTLED}[data-outcome="unsolved"] .dare`, /1 changing command/);
+  await tab.open(unsolved);
+  await tab.waitFor(`${SETTLED}[data-outcome="unsolved"]`);
 });
 
 test('a shared challenge opens, also after a reload, and can be solved', async tab => {

@@ -16,6 +16,7 @@ import {
   node,
   outcome,
   phone,
+  prompt,
   replaceInFile,
   settled,
   type,
@@ -50,75 +51,81 @@ for (const name of sample(challenges, 8)) {
   });
 }
 
-/** Clicks through challenge 1, and returns where the picture has the file after each step. */
+/** Presses the commands of challenge 1, and returns where the picture has the file after each. */
 async function followSteps(page, press = it => it.click()) {
   const places = [];
-  for (let step = 0; step < 7; step++) {
-    assert.equal(await page.locator('[data-action="apply"]').count(), Number(step >= 3));
-    const command = page.locator('.instruction .fill');
+  for (let step = 1; step <= 7; step++) {
+    await page.locator('.step h3', { hasText: `${step}/7` }).waitFor();
+    const command = page.locator('.step .command');
     // A click would scroll a covered command into view.
     await page.waitForFunction(
       it => {
         const { x, y, width, height } = it.getBoundingClientRect();
-        return it.getRootNode().elementFromPoint(x + width / 2, y + height / 2) === it;
+        return it.getRootNode().elementFromPoint(x + width / 2, y + height - 4) === it;
       },
       await command.elementHandle(),
     );
     await press(command);
-    await press(page.locator('.prompt .button'));
-    await settled(page);
+    await page
+      .locator(`${SETTLED} [data-status="success"]`)
+      .nth(step - 1)
+      .waitFor();
     assert.deepEqual(await clipped(page), []);
-    places.push(
-      ...(await page
-        .locator('.pod-file, .file', { hasText: 'note.txt' })
-        .evaluateAll(all => [all[0]?.className])),
-    );
+    const files = page.locator('.pod-file, .file', { hasText: 'order-200' });
+    places.push(await files.evaluateAll(all => all[0]?.className));
   }
+  assert.match(await lastOutput(page), /order-200/);
   return places;
 }
 
+/** Taps a control, and asserts that this moves no pane and raises no keyboard. */
+async function tapInPlace(control) {
+  const page = control.page();
+  const panes = page.locator('.figure-header, .cluster, .console, .prompt');
+  const boxes = () => panes.evaluateAll(all => all.map(it => it.getBoundingClientRect().toJSON()));
+  const before = await boxes();
+  // A quicker tap would count as the second of a double tap.
+  await page.waitForTimeout(600);
+  await control.tap();
+  await settled(page);
+  assert.deepEqual(await boxes(), before);
+  assert.equal(await page.locator('textarea:focus').count(), 0);
+}
+
 for (const [name, lang, options, press] of [
-  ['laptop', 'en', { viewport: { width: 1366, height: 650 } }, it => it.click()],
+  ['laptop', 'en', laptop, it => it.click()],
   ['phone', 'ja', { ...phone, colorScheme: 'dark' }, it => it.tap()],
 ]) {
   const home = `/page/${lang}/playground/`;
-  test(
-    `the first minute on a ${name}`,
-    { ...options, url: home, reducedMotion: 'reduce' },
-    async ({ page }) => {
-      for (const isLost of [false, true, false]) {
-        assert.equal(await outcome(page), isLost ? 'lost' : 'ok');
-        assert.match(
-          await page.locator(isLost ? '.lost' : '.pod-file:not(.lost)').innerText(),
-          /order-200/,
-        );
-        if (isLost) assert.match(await lastOutput(page), /No such file/);
-        assert.deepEqual(await clipped(page), []);
-        await assertAccessible(page);
-        await page.locator('a[href="#example"]').waitFor();
-        // A quicker tap would count as the second of a double tap.
-        await page.waitForTimeout(600);
-        // This fails if there is more than one.
-        await press(page.locator('.playground button'));
-      }
-      await page.locator('.instruction').waitFor();
-      assert.deepEqual(await followSteps(page, press), [
-        'pod-file',
-        'pod-file lost',
-        'pod-file lost',
-        undefined,
-        undefined,
-        'file',
-        'file',
-      ]);
+  test(`the first minute on a ${name}`, { ...options, url: home }, async ({ page }) => {
+    for (const isLost of [false, true, false]) {
+      assert.equal(await outcome(page), isLost ? 'lost' : 'ok');
+      assert.match(
+        await page.locator(isLost ? '.lost' : '.pod-file:not(.lost)').innerText(),
+        /order-200/,
+      );
+      if (isLost) assert.match(await lastOutput(page), /No such file/);
+      assert.deepEqual(await clipped(page), []);
       await assertAccessible(page);
-      await page.goBack();
-      await page.locator('.intro').waitFor();
-      await page.goto(site().url + home);
-      await ready(page);
-      assert.equal(await outcome(page), 'solved');
-    },
-  );
+      await page.locator('a[href="#example"]').waitFor();
+      // A quicker tap would count as the second of a double tap.
+      await page.waitForTimeout(600);
+      // This fails if there is more than one.
+      await press(page.locator('.playground button'));
+    }
+    await page.locator('.instruction').waitFor();
+    await assertAccessible(page);
+    assert.deepEqual(await followSteps(page, options.hasTouch ? tapInPlace : press), [
+      ...['pod-file', 'pod-file', undefined],
+      ...['file', 'file', 'file', 'file'],
+    ]);
+    await assertAccessible(page);
+    await page.goBack();
+    await page.locator('.intro').waitFor();
+    await page.goto(site().url + home);
+    await ready(page);
+    assert.equal(await outcome(page), 'solved');
+  });
 }
 
 test(
@@ -147,6 +154,37 @@ test(
         .evaluateAll(all => all.map(it => it.pathname)),
       ['/page/ja/volumes/'],
     );
+  },
+);
+
+test('Tab and Enter lead through challenge 1 to the next', at('first-volume'), async ({ page }) => {
+  await page.locator('.prompt textarea:focus').waitFor();
+  for (let press = 0; press < 8; press++) {
+    const next = press < 7 ? /^Tab → kubectl/ : /^Tab → Next challenge/;
+    assert.match(await prompt(page).getAttribute('placeholder'), next);
+    await page.keyboard.press('Tab');
+    await page.keyboard.press('Enter');
+    await settled(page);
+  }
+  await page.getByRole('heading', { name: 'A PVC stays Pending' }).waitFor();
+});
+
+test(
+  'an open check gives its reason, and a hint its place',
+  at('permission-denied'),
+  async ({ page }) => {
+    await replaceInFile(page, 'date >> /data/orders.txt && ', '');
+    await click(page, 'apply');
+    assert.equal(await page.locator('.failure').innerText(), 'The pod cannot write to the file.');
+    await click(page, 'fold');
+    await page.getByText('Hint 2').click();
+    assert.match(
+      await page.locator('.hints .block').innerText(),
+      /^securityContext:\n[^]*  fsGroup: 1000/,
+    );
+    await page.locator('.hints').getByRole('button', { name: 'app.yaml' }).click();
+    await page.locator('.cm-content:focus').waitFor();
+    await assertAccessible(page);
   },
 );
 
@@ -242,12 +280,16 @@ test(
   },
 );
 
-test('two writers tick no check', at('partitioned-node'), async ({ page }) => {
-  await type(page, TAINT);
-  assert.deepEqual([await outcome(page), await checks(page)], ['lost', [false, false, false]]);
-  assert.match(await node(page, 'node-a').innerText(), /deleted, but still running/);
-  await assertAccessible(page);
-});
+test(
+  'two writers lose the data, whatever the checks say',
+  at('partitioned-node'),
+  async ({ page }) => {
+    await type(page, TAINT);
+    assert.deepEqual([await outcome(page), await checks(page)], ['lost', []]);
+    assert.match(await node(page, 'node-a').innerText(), /deleted\s+but still running/);
+    await assertAccessible(page);
+  },
+);
 
 test('a workaround is not a solution', at('stuck-rollout'), async ({ page }) => {
   for (const count of [0, 1]) await type(page, `kubectl scale deploy web --replicas ${count}`);
@@ -261,6 +303,7 @@ test(
   async ({ page }) => {
     const report = () => page.locator(`${SETTLED} .verdict`).first().innerText();
     assert.match(await report(), /the solution solves it/);
+    await page.getByRole('button', { name: 'challenge.yaml' }).click();
     for (const [from, to, expected] of [
       ['node-a', 'node-b', /still fails: Two replicas/],
       ['node-b', 'node-a', /the solution solves it/],
@@ -389,7 +432,7 @@ test(
       'sh bind.sh session-1',
     ];
     for (const line of bind) await type(page, line);
-    assert.equal(await page.locator('.wires .attached').count(), 1);
+    assert.equal(await page.locator('.wires .connected').count(), 1);
     assert.match(await page.locator('.storage').innerText(), /hello from pool-/);
     await click(page, 'reset');
     await click(page, 'confirm-reset');

@@ -72,25 +72,25 @@ for (const [name, intro, deadNode] of [
   );
 }
 
-test('a command of the task goes to the prompt, where Enter runs it', laptop, async ({ page }) => {
+test('a command of the task is kept, and runs once', laptop, async ({ page }) => {
   const release = await openSlowly(page, `${url}first-volume.html`, ENGINE);
-  const command = page.locator('.instruction .fill');
+  const command = page.locator('.step .command');
   const line = await command.innerText();
-  await command.click();
-  assert.equal(await prompt(page).inputValue(), line);
-  await page.keyboard.press('Enter');
+  for (let click = 0; click < 2; click++) await command.click();
   release();
   await page.locator('[data-status="success"]', { hasText: line }).waitFor();
+  await page.waitForTimeout(500);
+  assert.equal(await page.locator('[data-status]').count(), 1);
 });
 
 test('nothing can rewind saved work before it is shown', laptop, async ({ page }) => {
-  const rewinders = page.locator('[data-action="undo"], [data-action="reset"], [type="range"]');
+  const rewinders = page.locator('[data-action="undo"], [data-action="reset"]');
   const release = await openSlowly(page, `${url}wrong-zone.html`, ENGINE);
   await page.locator('.recording').waitFor();
   assert.equal(await rewinders.filter({ visible: true }).count(), 0);
   release();
   await ready(page);
-  assert.equal(await rewinders.filter({ visible: true }).count(), 3);
+  assert.equal(await rewinders.filter({ visible: true }).count(), 2);
 });
 
 test('a second tap does not close the list that the first will open', phone, async ({ page }) => {

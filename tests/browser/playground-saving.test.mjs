@@ -11,13 +11,14 @@ import {
   lastOutput,
   link,
   open,
+  openEditor,
   prompt,
   replaceInFile,
   type,
 } from './playground.mjs';
 
 const embedded = {
-  url: host('steps.html', '<tsunagu-demo state="v4.playground.example"></tsunagu-demo>'),
+  url: host('steps.html', '<tsunagu-demo state="v5.playground.example"></tsunagu-demo>'),
 };
 const transcript = page => page.locator(`${SETTLED} .output`).innerText();
 
@@ -61,7 +62,7 @@ test(
   async ({ page }) => {
     await replaceInFile(page, 'replicas: 1', 'replicas: 2');
     await click(page, 'apply');
-    await page.getByRole('slider').click({ position: { x: 2, y: 12 } });
+    await click(page, 'undo');
     assert.doesNotMatch(await type(page, 'kubectl get po'), /db-1/);
     assert.match(await fileText(page), /replicas: 2/);
     await reload(page);
@@ -89,6 +90,7 @@ test(
     assert.doesNotMatch(await transcript(page), /unchanged|configured/);
     await reload(page);
     assert.ok((await fileText(page)).length > 70_000);
+    await openEditor(page);
     await click(page, 'revert');
     await click(page, 'apply');
     // kubectl sends a patch every time, because the volumeClaimTemplates omit their defaults.
@@ -133,7 +135,7 @@ test(
     await click(page, 'copy-link');
     await page.getByText('The link is copied').waitFor();
     const address = await page.evaluate(() => navigator.clipboard.readText());
-    assert.match(address, /#v4\.playground\.example~/);
+    assert.match(address, /#v5\.playground\.example~/);
     await type(page, 'echo mine');
     await page.goto(address);
     await page.getByText('You have opened a link').waitFor();
@@ -208,7 +210,7 @@ test(
       addEventListener('tsunagu:step', event => (window.code = event.detail.state));
     });
     await reload(page);
-    assert.equal(await page.evaluate('code'), 'v4.playground.example');
+    assert.equal(await page.evaluate('code'), 'v5.playground.example');
     await type(page, 'echo now');
     await page.goto(site().url + at(await page.evaluate('code')).url);
     assert.match(await transcript(page), /echo now/);

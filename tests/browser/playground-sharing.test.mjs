@@ -1,4 +1,4 @@
-// Challenges, scores and saved work travel to another browser.
+// Challenges and saved work travel to another browser.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { assertAccessible } from './accessibility.mjs';
@@ -21,10 +21,10 @@ import {
   outcome,
   replaceInFile,
   type,
+  url,
 } from './playground.mjs';
 
 const button = (page, name) => page.getByRole('button', { name });
-const saved = page => page.evaluate(() => ({ ...localStorage }));
 
 async function inCleanProfile({ context, t }, address) {
   const page = await context.browser().newPage(at(''));
@@ -65,7 +65,17 @@ test(
       await type(page, line);
     await click(page, 'make');
     await page.getByText('solve it once here').waitFor();
-    await replaceInFile(page, 'My challenge', 'Last night: #1');
+    assert.ok(await page.locator('.sheet').isHidden());
+    for (const [label, text] of [
+      ['Title', 'Last night: #1'],
+      ['Description', 'It is "down".'],
+      ['Cause', 'The node was dead.'],
+    ]) {
+      await page.getByLabel(label).click();
+      await page.keyboard.press('ControlOrMeta+a');
+      await page.keyboard.type(text);
+    }
+    await assertAccessible(page);
     await type(page, TAINT);
     await click(page, 'new-file');
     await page.keyboard.type('# unsaved');
@@ -78,53 +88,54 @@ test(
     assert.match(await page.locator('.popup').innerText(), /files: app.yaml, new-1.yaml\n/);
     assert.equal(await other.title(), 'Last night: #1 — Tsunagu');
     assert.equal(await outcome(other), 'unsolved');
-    assert.match(await other.locator('.task').innerText(), /Someone else wrote[^]*orders survives/);
-    for (const line of ['kubectl get pods', 'kubectl cordon node-c', TAINT])
-      await type(other, line);
     assert.match(
-      await other.locator('.headline').innerText(),
-      /Solved\s+2 changing commands · par 1 · no hints/,
+      await other.locator('.task').innerText(),
+      /Someone else wrote[^]*It is "down"[^]*orders survives/,
     );
+    await type(other, TAINT);
+    assert.match(await other.locator('.headline').innerText(), /Solved\s+No data lost, no hints/);
+    assert.equal(await other.locator('.debrief').innerText(), 'Cause: The node was dead.');
 
-    const before = await saved(page);
-    await page.goto(await share(other));
-    await page.getByText('The score to beat: 2 changing commands').waitFor();
-    await type(page, TAINT);
-    const after = await saved(page);
-    assert.deepEqual(
-      Object.keys(after)
-        .filter(key => after[key] !== before[key])
-        .map(key => key.split('.')[2]),
-      ['link'],
-    );
+    // The receiver finds it again, at the playground's own address and in the list.
+    await other.goto(site().url + url);
+    await other.getByRole('heading', { name: 'Last night' }).waitFor();
+    await open(other, 'Free play');
+    await open(other, 'Last night');
+    assert.equal(await outcome(other), 'solved');
+
+    await open(page, 'Free play');
     await open(page, 'Last night');
     await page.getByText('the solution solves it').waitFor();
   },
 );
 
-test('a score leads to the page of the unsolved challenge', at('dead-node'), async ({ page }) => {
-  await page.getByText('Hint 1').click();
-  await type(page, TAINT);
-  const address = await share(page);
-  const html = await (await page.request.get(address)).text();
-  assert.match(
-    html,
-    /og:title" content="A node is dead"[^]*og:image" content="[^"]*dead-node.en.png/,
-  );
-  await page.goto(address);
-  await page.getByText('to beat: 1 changing command · with hints').waitFor();
-  assert.equal(await outcome(page), 'unsolved');
-  await open(page, 'A PVC stays Pending');
-  await page.locator('.banner [data-control="lang"]').click();
-  await page.waitForURL(/ja\/playground\/pending-pvc.html$/);
-  await ready(page);
-});
+test(
+  'Share leads to the page of the unsolved challenge',
+  at('dead-node'),
+  async ({ page, ...test }) => {
+    await page.getByText('Hint 1').click();
+    await type(page, TAINT);
+    assert.equal(await page.locator('.headline p').innerText(), 'No data lost.');
+    const address = await share(page);
+    const html = await (await page.request.get(address)).text();
+    assert.match(
+      html,
+      /og:title" content="A node is dead"[^]*og:image" content="[^"]*dead-node.en.png/,
+    );
+    assert.equal(await outcome(await inCleanProfile(test, address)), 'unsolved');
+    await open(page, 'A PVC stays Pending');
+    await page.locator('.banner [data-control="lang"]').click();
+    await page.waitForURL(/ja\/playground\/pending-pvc.html$/);
+    await ready(page);
+  },
+);
 
 test(
   'a large challenge with a Secret travels as a file, after a warning',
   at('preview'),
   async ({ page, ...test }) => {
     const secret = `kubectl create secret generic a --from-literal a=${randomBytes(7000).toString('hex')}`;
+    await button(page, 'challenge.yaml').click();
     await replaceInFile(page, 'setup:\n', `setup:\n  - ${secret}\n`);
     await click(page, 'share');
     await page.getByText('since the last Preview').waitFor();
@@ -170,6 +181,17 @@ test(
     assert.match(await fileText(other), /# draft$/);
   },
 );
+
+test('an import stores nothing that is not work', at('example'), async ({ page }) => {
+  const junk = 'x'.repeat(100_000);
+  const items = { junk, 'work.empty': JSON.stringify({ junk, line: 'kept' }), 'link.a': junk };
+  const buffer = Buffer.from(JSON.stringify({ 'tsunagu.playground': items }));
+  await click(page, 'course');
+  await upload(page, 'Import', { name: 'a.json', mimeType: 'application/json', buffer });
+  await page.getByText('Imported.').waitFor();
+  const stored = await page.evaluate(() => JSON.stringify(localStorage));
+  assert.ok(stored.includes('kept') && stored.length < 2_000, stored.slice(0, 200));
+});
 
 test(
   'a link that the clipboard refuses is shown, and the next click copies it',

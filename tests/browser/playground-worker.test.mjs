@@ -97,7 +97,6 @@ for (const [name, address, message, inputs] of [
     /no longer starts/,
     0,
   ],
-  ['solution', challengeLink(challenge({ solution: [ENDLESS] })), /no longer starts/, 0],
 ])
   test(
     `a reload does not run a link's endless ${name} again`,

@@ -2,8 +2,15 @@
 import { deflateSync } from 'node:zlib';
 
 export const url = '/page/en/playground/';
-export const laptop = { viewport: { width: 1366, height: 768 } };
-export const phone = { viewport: { width: 375, height: 667 }, hasTouch: true, isMobile: true };
+/** With motion, each change takes two seconds. `playground-steps.test.mjs` turns it on. */
+const still = { reducedMotion: 'reduce' };
+export const laptop = { ...still, viewport: { width: 1366, height: 650 } };
+export const phone = {
+  ...still,
+  viewport: { width: 375, height: 667 },
+  hasTouch: true,
+  isMobile: true,
+};
 
 /** Declares node-a out of service. That solves `dead-node`, and loses `partitioned-node`. */
 export const TAINT = 'kubectl taint node node-a node.kubernetes.io/out-of-service=a:NoExecute';
@@ -19,8 +26,8 @@ export const prompt = page => page.locator('.prompt textarea');
 
 export const node = (page, name) => page.getByRole('group', { name, exact: true });
 
-/** Selects the playground once its engine has answered every request. */
-export const SETTLED = '.playground:not([data-busy])';
+/** Selects the playground once its engine has answered every request, and that has been played. */
+export const SETTLED = '.playground:not([data-busy], [data-playing])';
 export const settled = page => page.locator(SETTLED).waitFor();
 
 export async function click(page, action) {
@@ -35,11 +42,11 @@ export const lastOutput = page =>
 const pack = value => deflateSync(JSON.stringify(value)).toString('base64url');
 
 /** Returns a link to these commands in free play. */
-export const link = (lines, version = 4) =>
-  `${url}#v${version}.playground.example~${pack([lines.map(line => [60_000, { Run: line }]), 0, [lines.length, 1e9]])}`;
+export const link = (lines, version = 5) =>
+  `${url}#v${version}.playground.example~${pack([lines.map(line => [60_000, { Run: line }]), 0, lines.length])}`;
 
 /** Returns a link to a challenge, which is an object with the keys of a challenge file. */
-export const challengeLink = challenge => `${url}#v4.playground.shared-${pack(challenge)}`;
+export const challengeLink = challenge => `${url}#v5.playground.shared-${pack(challenge)}`;
 
 /** Types a command, and returns its output. */
 export async function type(page, line) {
@@ -72,8 +79,16 @@ export async function open(page, title) {
 /** Returns the text of the file in the editor. CodeMirror renders only the lines in view. */
 export const fileText = page => page.locator('.sheet textarea').inputValue();
 
+/** Unfolds the editor with its first file, unless it is open. */
+export async function openEditor(page) {
+  await page.locator('.file-editor').waitFor();
+  if (await page.locator('.sheet').isHidden())
+    await page.locator('[data-action="open-file"]').first().click();
+}
+
 /** Clicks into CodeMirror, and moves to the end of the file. */
 export async function enterEditor(page) {
+  await openEditor(page);
   await page.locator('.cm-scroller').click();
   await page.keyboard.press('ControlOrMeta+End');
 }

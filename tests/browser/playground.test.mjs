@@ -13,6 +13,7 @@ import {
   lastOutput,
   node,
   open,
+  openEditor,
   outcome,
   paste,
   phone,
@@ -123,7 +124,7 @@ test(
     await type(page, 'psql');
     assert.equal(await label(page), 'postgres=#');
     await type(page, "INSERT INTO orders (item) VALUES ('miso');");
-    assert.match(await node(page, 'pv-1').innerText(), /orders[^]*3 \| miso/);
+    assert.match(await node(page, 'pv-1 · 1Gi').innerText(), /orders[^]*3 \| miso/);
     await click(page, 'power-off');
     assert.equal(await label(page), '$');
   },
@@ -133,6 +134,7 @@ test(
   'the editor indents, marks the line of an error, and applies with Ctrl-Enter',
   free,
   async ({ page }) => {
+    await openEditor(page);
     await page.locator('.tok-propertyName').first().waitFor();
     await click(page, 'new-file');
     await page.keyboard.type('apiVersion: v1\nkind: Namespace\nmetadata:\nname: shop\nlables: x');
@@ -153,6 +155,7 @@ test(
 );
 
 test('Apply builds a kustomization, wherever it is', free, async ({ page }) => {
+  await openEditor(page);
   for (const [name, directory] of [
     ['here', '.'],
     ['there', 'my base'],
@@ -187,6 +190,7 @@ test(
     setup: ({ page }) => page.route(/editor\.js/, route => route.abort()),
   },
   async ({ page }) => {
+    await openEditor(page);
     await page.getByText('this is a plain text area').waitFor();
     await page
       .locator('.sheet textarea')
@@ -203,6 +207,7 @@ test(
   'an exception in CodeMirror leaves the text area and a working terminal',
   free,
   async ({ page }) => {
+    await openEditor(page);
     await page.locator('.cm-content').waitFor();
 
     await page.locator('.cm-content').evaluate(content => {
@@ -227,49 +232,46 @@ test('deeply nested text is not highlighted, and can be reverted', free, async (
   assert.equal(await type(page, 'echo alive'), 'alive\n');
 });
 
-test('the picture takes clicks, and the clock plays and goes back', free, async ({ page }) => {
-  await page.locator('.facts').click();
+test('the picture takes clicks, and offers to skip a wait', free, async ({ page }) => {
+  await page.locator('.storage').click();
   await page.getByRole('button', { name: 'kubectl describe pv pv-1' }).click();
   assert.match(await lastOutput(page), /^Name: +pv-1/);
+  const skip = page.getByRole('button', { name: 'Skip ahead' });
+  assert.equal(await skip.count(), 0);
   await click(page, 'power-off');
   assert.match(
     await node(page, 'node-a').innerText(),
-    /Running, but stopped[^]*powered off[^]*listed as Ready/,
+    /Running\s+but stopped[^]*powered off[^]*listed as Ready/,
   );
-  await click(page, 'step');
-  assert.match(await node(page, 'node-a').innerText(), /NotReady/);
-  await click(page, 'play');
-  await node(page, 'node-a').getByText('Terminating').waitFor();
-  await page.locator('[data-action="step"][aria-disabled]').waitFor();
-  await page.getByRole('slider').click({ position: { x: 2, y: 12 } });
-  await settled(page);
-
-  assert.doesNotMatch(await node(page, 'node-a').innerText(), /NotReady/);
+  for (const expected of [/NotReady/, /Terminating/]) {
+    await click(page, 'skip-ahead');
+    assert.match(await node(page, 'node-a').innerText(), expected);
+  }
+  assert.equal(await skip.count(), 0);
+  await click(page, 'undo');
+  assert.doesNotMatch(await node(page, 'node-a').innerText(), /Terminating/);
 });
 
-test(
-  'the picture draws what a pod is waiting for',
-  { ...free, url: `${url}#stuck-rollout` },
-  async ({ page }) => {
-    const box = selector => page.locator(selector).boundingBox();
-    const [wire, claim, pod] = await Promise.all(
-      ['.wires .blocked', '.pvc', '.pod.waiting'].map(box),
-    );
-    for (const [end, object] of [
-      [wire.y, claim],
-      [wire.y + wire.height, pod],
-    ])
-      assert.ok(object.y - 8 <= end && end <= object.y + object.height + 8);
-    for (const { x, width } of [claim, pod])
-      assert.ok(wire.x < x + width && x < wire.x + wire.width);
-    assert.equal(await page.locator('.reason').isVisible(), false);
-    await page.getByText('Hint 1').click();
-    assert.match(await page.locator('.reason').innerText(), /web-\w+-\w+: .*node-a/);
-    await open(page, 'Free play');
-    await type(page, 'kubectl create pdb db --selector app=db --min-available 1');
-    assert.match(await node(page, 'node-a').innerText(), /PDB db: no eviction/);
-  },
-);
+test('the picture draws what a pod is waiting for', at('stuck-rollout'), async ({ page }) => {
+  const box = selector => page.locator(selector).boundingBox();
+  assert.equal(await page.locator('.awaited').innerText(), 'Waiting to attach pv-1 to node-b');
+  const [wire, claim, pod] = await Promise.all(
+    ['.wires .blocked path', '.pvc', '.slot:has(.pod.waiting)'].map(box),
+  );
+  for (const [end, object] of [
+    [wire.y, claim],
+    [wire.y + wire.height, pod],
+  ])
+    assert.ok(object.y - 8 <= end && end <= object.y + object.height + 8);
+  for (const { x, width } of [claim, pod]) assert.ok(wire.x < x + width && x < wire.x + wire.width);
+  assert.equal(await page.locator('.reason').isVisible(), false);
+  await page.getByText('Hint 1').click();
+  assert.match(await page.locator('.reason').innerText(), /web-\w+-\w+: .*node-a/);
+  await open(page, 'Free play');
+  await type(page, 'kubectl create pdb db --selector app=db --min-available 1');
+  await type(page, 'kubectl cordon node-a');
+  assert.match(await node(page, 'node-a').innerText(), /cannot be evicted \(PDB db\)/);
+});
 
 test("the element takes an author's own challenge", { url: '/tsunagu/' }, async ({ page }) => {
   const source = readFileSync(repoPath('docs/challenge.yaml'), 'utf8');
@@ -301,8 +303,8 @@ async function assertInView(page, ...selectors) {
 }
 
 for (const [lang, colorScheme, width, height, lines] of [
-  ['en', 'light', 1366, 650, 8],
-  ['ja', 'dark', 1920, 1080, 16],
+  ['en', 'light', 1366, 650, 16],
+  ['ja', 'dark', 1920, 1080, 32],
 ]) {
   const options = {
     url: `/page/${lang}/playground/#pending-pvc`,
@@ -311,9 +313,11 @@ for (const [lang, colorScheme, width, height, lines] of [
   };
   test(`everything is in view at ${width} px`, options, async ({ page }) => {
     await type(page, 'kubectl get pods,pv -o wide');
+    assert.ok((await page.locator('.output').boundingBox()).height >= lines * 18);
+    await assertAccessible(page);
+    await openEditor(page);
     await page.locator('.cm-content').waitFor();
     await assertInView(page, '.task', '.cluster', '.prompt', '.file-editor');
-    assert.ok((await page.locator('.output').boundingBox()).height >= lines * 18);
     await assertAccessible(page);
   });
 }
@@ -334,7 +338,6 @@ for (const [lang, colorScheme, width] of [
       const bottom = await prompt(page).boundingBox();
       for (const [pane, selector] of Object.entries({
         task: '.task',
-        picture: '.cluster',
         terminal: '.output',
         editor: '.cm-editor',
       })) {
@@ -351,11 +354,24 @@ for (const [lang, colorScheme, width] of [
   );
 }
 
+test(
+  'a long command stays inside the terminal of a phone',
+  { ...phone, url: `${url}#dead-node` },
+  async ({ page }) => {
+    const terminal = await page.locator('.console').boundingBox();
+    await prompt(page).fill('kubectl get pods '.repeat(20));
+    await settled(page);
+    assert.deepEqual(await page.locator('.console').boundingBox(), terminal);
+    const { y, height } = await page.locator('.prompt').boundingBox();
+    assert.ok(y + height <= terminal.y + terminal.height);
+  },
+);
+
 const starts = readdirSync(repoPath('crates/playground/challenges')).map(it =>
   it.replace('.yaml', ''),
 );
 for (const [lang, device] of [
-  ['en', { viewport: { width: 1366, height: 650 } }],
+  ['en', laptop],
   ['ja', phone],
 ])
   for (const name of sample(starts, 8))
@@ -391,8 +407,6 @@ test(
     assert.equal(await node(page, 'worker-a').count(), 0);
     await type(page, 'kubectl cordon worker-a');
     await assertInView(page, '[aria-label="worker-a"]', '.pod', '.prompt');
-    await click(page, 'picture');
-    assert.equal(await page.locator('.machine').count(), 5);
   },
 );
 

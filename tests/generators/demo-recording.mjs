@@ -8,6 +8,8 @@ import { saveWithPalette } from './ffmpeg.mjs';
 
 const FRAMES_PER_SECOND = 20;
 const FRAMES_PER_MOVE = 16;
+/** How long the playground shows each of six steps. */
+const STEP_MS = 400;
 
 // Screenshots do not include the mouse pointer, so the page draws one. It has a ring while pressed.
 const pointer = `
@@ -77,10 +79,8 @@ try {
   await click('node-b', 'attach', 'ReadWriteOnce allows only one node');
   await hold(5);
 
-  const playground = await browser.newPage({
-    viewport: { width: 1100, height: 700 },
-    reducedMotion: 'reduce',
-  });
+  const playground = await browser.newPage({ viewport: { width: 1100, height: 640 } });
+  await playground.clock.install();
   await playground.goto(`${server.url}/page/en/playground/#example`);
   await ready(playground);
 
@@ -100,7 +100,15 @@ try {
       await playground.locator('.prompt textarea').pressSequentially(keys);
       await still(2);
     }
+    // The steps of the change wait for their screenshots.
+    await playground.clock.pauseAt((await playground.evaluate(() => Date.now())) + 1000);
     await playground.keyboard.press('Enter');
+    while ((await playground.locator('[data-busy]').count()) > 0) await playground.clock.runFor(1);
+    while ((await playground.locator('[data-playing]').count()) > 0) {
+      await still((STEP_MS * FRAMES_PER_SECOND) / 1000);
+      await playground.clock.runFor(STEP_MS);
+    }
+    await playground.clock.resume();
     await still(3 * FRAMES_PER_SECOND);
   }
 } finally {

@@ -4,10 +4,9 @@
 const CONTROLS = 'button, input[type="radio"], summary';
 const TOGGLE = '[aria-pressed], [role="switch"]';
 const SLIDER = 'input[type="range"]';
-/** The prompt of the playground, its Run button, and a button that puts a command at the prompt. */
+/** The prompt of the playground, and its Run button. */
 const PROMPT = '.prompt textarea';
 const RUN = '[data-action="run"]';
-const FILL = '.fill';
 const ENTER = 13;
 /** The attributes that name the object of a control, on the control or on an ancestor. */
 const OBJECTS = ['data-node', 'data-volume', 'data-member', 'data-domain', 'data-part'];
@@ -31,21 +30,17 @@ function locate(root, control) {
   return { tag, key, index: findAll(root, tag, key).indexOf(control) };
 }
 
-function fillPrompt(root, line) {
-  const prompt = root.querySelector(PROMPT);
-  prompt.value = line;
-  prompt.focus();
-}
-
 /** Moves the line at the prompt to the output, as a terminal does, and returns it. */
 function takeLine(root) {
-  const line = root.querySelector(PROMPT).value;
+  const prompt = root.querySelector(PROMPT);
+  const line = prompt.value;
   const echo = document.createElement('pre');
   echo.className = 'queued wraps';
   echo.textContent = `$ ${line}`;
   root.querySelector('.output').append(echo);
   echo.scrollIntoView({ block: 'nearest' });
-  fillPrompt(root, '');
+  prompt.value = '';
+  prompt.focus();
   return line;
 }
 
@@ -65,8 +60,7 @@ export function recordInput(root, steps = []) {
   const listeners = {
     click({ target }) {
       const control = target.closest(CONTROLS);
-      if (control?.matches(FILL)) fillPrompt(root, control.textContent);
-      else if (control?.matches(RUN)) record(control, { value: takeLine(root), isCommand: true });
+      if (control?.matches(RUN)) record(control, { value: takeLine(root), isCommand: true });
       else if (control) record(control);
     },
     change({ target }) {

@@ -51,6 +51,7 @@ setup:
   - kubectl apply -f app.yaml
   - kubectl uncordon node-b node-c
   - kubectl exec db-0 -- sh -c 'for n in $(seq 200); do echo order-$n $RANDOM; done > /data/orders.txt'
+  - try: kubectl drain node-a --timeout=10s
 data: [orders.txt]
 checks:
   - text:
@@ -59,20 +60,12 @@ checks:
     command: kubectl get pod db-0 -o jsonpath='{.spec.nodeName} {.status.phase}' | grep -q 'node-[bc] Running'
   - text:
       en: The pods of `db` are ready, with the image `db:1`.
-      ja: db がイメージ `db:1` で Ready になっている。
-    command: |
-      kubectl rollout status sts/db --timeout=1s
-      test "$(kubectl get pods -l app=db -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = db:1
-      kubectl exec db-0 -- true
+      ja: '`db` の Pod が、イメージ `db:1` で Ready になっている。'
+    command: is_ready sts/db db:1
   - text:
       en: '`/data/orders.txt` has all 200 orders, and new ones are kept on a PVC.'
       ja: '`/data/orders.txt` に 200 件の注文があり、追記した注文も PVC に残る。'
-    command: |
-      kubectl exec db-0 -- sh -c 'echo probe >> /data/orders.txt'
-      test -z "$(kubectl get pods -l app=db -o jsonpath='{.items[*].spec.volumes[*].hostPath}')"
-      kubectl delete pod -l app=db --timeout=1m
-      kubectl rollout status sts/db --timeout=1m
-      kubectl exec db-0 -- sh -c 'grep -q probe /data/orders.txt && cat /data/orders.txt'
+    command: keeps_file sts/db /data/orders.txt
     prints: [orders.txt]
   - text:
       en: The PodDisruptionBudget still keeps a replica running.
@@ -82,8 +75,14 @@ checks:
 hints:
   - en: How many disruptions does `kubectl get pdb` allow?
     ja: '`kubectl get pdb` で、許容される停止の数を確認しよう。'
-  - en: Read `persistentVolumeClaimRetentionPolicy` before you scale to 0. Relaxing the PodDisruptionBudget is safer.
-    ja: 0 にスケールする前に `persistentVolumeClaimRetentionPolicy` を読もう。PodDisruptionBudget を緩めるほうが安全だ。
+  - en: |-
+      Read `persistentVolumeClaimRetentionPolicy` before you scale to 0. It is safer to relax the PodDisruptionBudget at the end of `app.yaml` for the drain, and to restore it afterward:
+      `spec:
+        minAvailable: 0`
+    ja: |-
+      0 にスケールする前に `persistentVolumeClaimRetentionPolicy` を読もう。`app.yaml` の終わりにある PodDisruptionBudget を drain の間だけ緩め、後で戻すほうが安全だ:
+      `spec:
+        minAvailable: 0`
 solution:
   - kubectl patch pdb db -p '{"spec":{"minAvailable":0}}'
   - kubectl drain node-a

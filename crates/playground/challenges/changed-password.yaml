@@ -89,8 +89,10 @@ checks:
       en: The shop is running, and reads its 200 orders.
       ja: ショップが動いていて、200 件の注文を読める。
     command: |
+      is_running deploy/web
       kubectl rollout status deploy/web --timeout=1s
-      test "$(kubectl exec deploy/web -- psql -h db -U postgres -Atc 'SELECT count(*) FROM orders')" -ge 200
+      test "$(kubectl exec deploy/web -- psql -h db -U postgres -Atc 'SELECT count(*) FROM orders')" -ge 200 ||
+        fail 'It runs, but cannot read all of them.' '動いてはいるが、すべての注文は読めない。'
       kubectl exec db-0 -- sh -c 'cat "$PGDATA/base/postgres/orders"'
     prints: [orders]
   - text:

@@ -48,20 +48,12 @@ checks:
     command: kubectl get pod db-0 -o jsonpath='{.spec.nodeName} {.status.phase}' | grep -q 'node-[bc] Running'
   - text:
       en: The pods of `db` are ready, with the image `db:1`.
-      ja: db がイメージ `db:1` で Ready になっている。
-    command: |
-      kubectl rollout status sts/db --timeout=1s
-      test "$(kubectl get pods -l app=db -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = db:1
-      kubectl exec db-0 -- true
+      ja: '`db` の Pod が、イメージ `db:1` で Ready になっている。'
+    command: is_ready sts/db db:1
   - text:
       en: '`/data/orders.txt` has all 200 orders, and new ones are kept on a PVC.'
       ja: '`/data/orders.txt` に 200 件の注文があり、追記した注文も PVC に残る。'
-    command: |
-      kubectl exec db-0 -- sh -c 'echo probe >> /data/orders.txt'
-      test -z "$(kubectl get pods -l app=db -o jsonpath='{.items[*].spec.volumes[*].hostPath}')"
-      kubectl delete pod -l app=db --timeout=1m
-      kubectl rollout status sts/db --timeout=1m
-      kubectl exec db-0 -- sh -c 'grep -q probe /data/orders.txt && cat /data/orders.txt'
+    command: keeps_file sts/db /data/orders.txt
     prints: [orders.txt]
 traps:
   - text:
@@ -78,8 +70,8 @@ traps:
 hints:
   - en: db-0 stays Terminating, because no kubelet confirms that it has stopped.
     ja: 停止を報告する kubelet がいないので、db-0 は Terminating のままになる。
-  - en: You know that the machine is off. Tell Kubernetes with the taint `node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`.
-    ja: マシンが止まっていることを、taint `node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` で Kubernetes に伝えよう。
+  - en: 'You know that the machine is off. Tell Kubernetes with a taint: `kubectl taint node node-a node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`'
+    ja: 'マシンが止まっていることは分かっている。それを taint で Kubernetes に伝えよう: `kubectl taint node node-a node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`'
 solution:
   - kubectl taint node node-a node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
 mistake:

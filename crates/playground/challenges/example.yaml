@@ -2,8 +2,8 @@ title:
   en: Free play
   ja: 自由に試す
 description:
-  en: A stand-in for PostgreSQL is running, with the table `orders` on its disk. Power off its node and skip ahead, or apply your own YAML, and see whether the rows survive. Click a node, a zone or a disk for its switches.
-  ja: PostgreSQL の代役が動いていて、ディスクにテーブル `orders` がある。ノードの電源を切って時間を進めたり、自分の YAML を適用したりして、行が残るか確かめよう。ノード、ゾーン、ディスクをクリックすると、そのスイッチが出る。
+  en: A stand-in for PostgreSQL is running, with the table `orders` on its disk. Power off its node and skip ahead, or apply your own YAML, and see whether the rows survive. Select a node or a disk in the picture for its switches.
+  ja: PostgreSQL の代役が動いていて、ディスクにテーブル `orders` がある。ノードの電源を切って時間を進めたり、自分の YAML を適用したりして、行が残るか確かめよう。図のノードやディスクを選ぶと、そのスイッチが出る。
 files:
   app.yaml: |
     apiVersion: apps/v1

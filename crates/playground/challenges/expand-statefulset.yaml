@@ -38,40 +38,53 @@ setup:
   - kubectl apply -f app.yaml
   - kubectl exec db-0 -- sh -c 'for n in $(seq 200); do echo order-$n $RANDOM; done > /data/shard-0.txt'
   - kubectl exec db-1 -- sh -c 'for n in $(seq 201 400); do echo order-$n $RANDOM; done > /data/shard-1.txt'
+  - for pod in db-0 db-1; do kubectl exec $pod -- fallocate -l 950M /data/index.db; done
 data: [shard-0.txt, shard-1.txt]
 checks:
   - text:
       en: The pods of `db` are ready, with the image `db:1`.
-      ja: db がイメージ `db:1` で Ready になっている。
-    command: |
-      kubectl rollout status sts/db --timeout=1s
-      test "$(kubectl get pods -l app=db -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = db:1
-      kubectl exec sts/db -- true
+      ja: '`db` の Pod が、イメージ `db:1` で Ready になっている。'
+    command: is_ready sts/db db:1
   - text:
       en: Each replica has its own orders, and can add one.
       ja: 各レプリカに自分の注文があり、追記できる。
     command: |
-      kubectl delete pod db-0 db-1 --timeout=1m
-      kubectl rollout status sts/db --timeout=2m
-      kubectl exec db-0 -- sh -c 'cat /data/shard-0.txt && echo probe >> /data/shard-0.txt'
-      kubectl exec db-1 -- sh -c 'cat /data/shard-1.txt && echo probe >> /data/shard-1.txt'
+      replace_pods sts/db
+      for n in 0 1; do
+        kubectl exec db-$n -- sh -c "cat /data/shard-$n.txt && echo probe >> /data/shard-$n.txt" ||
+          fail "db-$n cannot read and write shard-$n.txt." "db-$n が shard-$n.txt を読み書きできない。"
+      done
     prints: [shard-0.txt, shard-1.txt]
   - text:
       en: '`/data` has 2Gi on both replicas, and on a third one.'
       ja: 2 つのレプリカと、追加した 3 つ目のレプリカで `/data` が 2Gi ある。
     command: |
-      has_room() { kubectl exec $1 -- sh -c 'df /data | grep -q /dev/ && fallocate -l 1850M /data/check'; }
+      has_room() {
+        kubectl exec $1 -- sh -c 'df /data | grep -q /dev/ && rm -f /data/index.db && fallocate -l 1850M /data/check' ||
+          fail "$1 has less." "$1 の容量が足りない。"
+      }
       has_room db-0
       has_room db-1
-      test "$(kubectl get sts db -o jsonpath='{.spec.volumeClaimTemplates[0].spec.resources.requests.storage}')" != 1Gi
+      test "$(kubectl get sts db -o jsonpath='{.spec.volumeClaimTemplates[0].spec.resources.requests.storage}')" != 1Gi ||
+        fail 'A third one would get 1Gi.' '3 つ目は 1Gi になってしまう。'
       kubectl scale sts db --replicas=3
-      kubectl rollout status sts/db --timeout=1m
+      kubectl rollout status sts/db --timeout=1m || fail 'A third one does not start.' '3 つ目が起動しない。'
       has_room db-2
 hints:
-  - en: '`volumeClaimTemplates` is immutable, but you can patch each PVC. Expanding the file system then takes about a minute.'
-    ja: '`volumeClaimTemplates` は変更できないが、各 PVC は patch できる。ファイルシステムの拡張には 1 分ほどかかる。'
-  - en: To change the template, recreate the StatefulSet. `--cascade=orphan` keeps its pods and PVCs.
-    ja: テンプレートを変えるには StatefulSet を作り直す。`--cascade=orphan` なら Pod と PVC が残る。
+  - en: |-
+      `volumeClaimTemplates` is immutable, but each PVC can be changed, as with `kubectl edit pvc data-db-0`. Expanding the file system then takes about a minute:
+      `spec:
+        resources:
+          requests:
+            storage: 2Gi`
+    ja: |-
+      `volumeClaimTemplates` は変更できないが、各 PVC は `kubectl edit pvc data-db-0` などで変更できる。ファイルシステムの拡張には 1 分ほどかかる:
+      `spec:
+        resources:
+          requests:
+            storage: 2Gi`
+  - en: 'To change the template, recreate the StatefulSet. This keeps its pods and PVCs: `kubectl delete sts db --cascade=orphan` Then change the size at the end of `app.yaml`, and press Apply.'
+    ja: 'テンプレートを変えるには StatefulSet を作り直す。こうすれば Pod と PVC が残る: `kubectl delete sts db --cascade=orphan` その後 `app.yaml` の終わりのサイズを変えて「適用」を押そう。'
 solution:
   - kubectl patch pvc data-db-0 data-db-1 -p '{"spec":{"resources":{"requests":{"storage":"2Gi"}}}}'
   - kubectl patch statefulset db --type=json -p '[{"op":"replace","path":"/spec/volumeClaimTemplates/0/spec/resources/requests/storage","value":"2Gi"}]' --dry-run=client -o yaml > db.yaml

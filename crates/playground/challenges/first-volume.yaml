@@ -2,8 +2,8 @@ title:
   en: Your first volume
   ja: はじめてのボリューム
 description:
-  en: A cluster is a group of machines, called nodes. A pod is a running app on one of them, and `kubectl` controls it all. Click each command, and press Run.
-  ja: クラスターは、ノードと呼ぶマシンの集まりだ。Pod はその上で動くアプリで、どれも `kubectl` で操作する。コマンドをクリックして「実行」を押そう。
+  en: The shop's 200 orders are inside its pod, and would end with it. Move them to a disk, which outlives pods.
+  ja: ショップの 200 件の注文は Pod の中にあり、Pod と一緒に消えてしまう。Pod より長く残るディスクへ移そう。
 unit:
   en: Where files live
   ja: ファイルの置き場所
@@ -16,64 +16,53 @@ placement:
 files:
   .before.yaml: |
     apiVersion: apps/v1
-    kind: Deployment
+    kind: StatefulSet
     metadata:
-      name: notes
+      name: shop
     spec:
-      replicas: 1
-      strategy:
-        type: Recreate
       selector:
-        matchLabels: {app: notes}
+        matchLabels: {app: shop}
       template:
         metadata:
-          labels: {app: notes}
+          labels: {app: shop}
         spec:
           containers:
-            - name: notes
-              image: busybox
-              command: [sh, -c, 'mkdir -p /data; sleep infinity']
+            - name: shop
+              image: nginx
 setup:
   - kubectl apply -f .before.yaml
-  - kubectl label pod -l app=notes original=true
+  - kubectl exec shop-0 -- sh -c 'mkdir /data; for n in $(seq 200); do echo order-$n $RANDOM; done > /data/orders.txt'
+data: [orders.txt]
 guided: true
 checks:
   - text:
-      en: Write the file `/data/note.txt` in the pod.
-      ja: Pod の中にファイル `/data/note.txt` を書く。
+      en: Look at the last orders.
+      ja: 最新の注文を見る。
     instruction:
-      en: '`exec` runs what follows `--` in the pod''s container, the box that holds the app and its files: `kubectl exec deploy/notes -- sh -c ''echo hello > /data/note.txt''`'
-      ja: '`exec` は、`--` の後のコマンドを Pod のコンテナ (アプリとファイルの入れ物) で実行する: `kubectl exec deploy/notes -- sh -c ''echo hello > /data/note.txt''`'
-    command: kubectl exec deploy/notes -- test -s /data/note.txt
+      en: '`kubectl` controls the cluster, and `exec` runs a command in a pod. Press this: `kubectl exec shop-0 -- tail -n 2 /data/orders.txt`'
+      ja: 'クラスターは `kubectl` で操作する。`exec` は Pod の中でコマンドを実行する。これを押そう: `kubectl exec shop-0 -- tail -n 2 /data/orders.txt`'
+    seen: [order-200]
+    command: is_running shop-0
   - text:
-      en: Delete the pod.
-      ja: Pod を削除する。
+      en: Copy them to your machine.
+      ja: 注文を手元にコピーする。
     instruction:
-      en: 'Updates and node failures replace pods all the time. A Deployment, here `notes`, starts a new one each time: `kubectl delete pod -l app=notes`'
-      ja: '更新やノードの障害で、Pod は頻繁に置き換わる。Deployment `notes` が新しい Pod を起動する: `kubectl delete pod -l app=notes`'
-    command: |
-      test -z "$(kubectl get pod -l original --ignore-not-found)"
-      kubectl exec deploy/notes -- test ! -e /data/note.txt
+      en: 'A running pod cannot be given a disk. A new pod will replace it, so get the file out first: `kubectl cp shop-0:/data/orders.txt orders.txt`'
+      ja: '動いている Pod にディスクは足せない。新しい Pod に置き換わるので、先にファイルを取り出しておく: `kubectl cp shop-0:/data/orders.txt orders.txt`'
+    command: cat orders.txt
+    prints: [orders.txt]
   - text:
-      en: Try to read the file in the new pod.
-      ja: 新しい Pod でファイルを読んでみる。
+      en: Give the shop a disk.
+      ja: ショップにディスクを付ける。
     instruction:
-      en: '`cat` prints a file. Expect an error, or else delete the pod again: `kubectl exec deploy/notes -- cat /data/note.txt`'
-      ja: '`cat` はファイルを表示する。エラーにならなければ、もう一度 Pod を削除しよう: `kubectl exec deploy/notes -- cat /data/note.txt`'
-    seen: [notes, note.txt, No such file]
-    command: kubectl exec deploy/notes -- true
-  - text:
-      en: 'Give the pod a volume at `/data`: a disk that outlives it.'
-      ja: Pod より長く残るディスク (ボリューム) を `/data` に追加する。
-    instruction:
-      en: 'The file went with the old pod. The editor now has `app.yaml`, which adds a PersistentVolumeClaim (PVC), a request for a disk, and mounts it: the disk appears as `/data`. Apply it: `kubectl apply -f app.yaml`'
-      ja: 'ファイルは古い Pod と一緒に消えた。エディターに現れた `app.yaml` は、ディスクの要求である PersistentVolumeClaim (PVC) を追加してマウントする。ディスクが `/data` として見えるようになる。適用しよう: `kubectl apply -f app.yaml`'
+      en: '`app.yaml` asks for one with a PersistentVolumeClaim (PVC). The cluster provisions it as a PersistentVolume (PV): `kubectl apply -f app.yaml`'
+      ja: '`app.yaml` は PersistentVolumeClaim (PVC) でディスクを要求する。クラスターは PersistentVolume (PV) を作って応える: `kubectl apply -f app.yaml`'
     files:
       app.yaml: |
         apiVersion: v1
         kind: PersistentVolumeClaim
         metadata:
-          name: notes
+          name: data
         spec:
           accessModes: [ReadWriteOnce]
           resources:
@@ -81,68 +70,73 @@ checks:
               storage: 1Gi
         ---
         apiVersion: apps/v1
-        kind: Deployment
+        kind: StatefulSet
         metadata:
-          name: notes
+          name: shop
         spec:
-          replicas: 1
-          strategy:
-            type: Recreate
           selector:
-            matchLabels: {app: notes}
+            matchLabels: {app: shop}
           template:
             metadata:
-              labels: {app: notes}
+              labels: {app: shop}
             spec:
               containers:
-                - name: notes
-                  image: busybox
-                  command: [sh, -c, 'mkdir -p /data; sleep infinity']
+                - name: shop
+                  image: nginx
                   volumeMounts:
                     - {name: data, mountPath: /data}
               volumes:
                 - name: data
-                  persistentVolumeClaim: {claimName: notes}
+                  persistentVolumeClaim: {claimName: data}
     command: |
-      kubectl get deploy notes -o yaml | grep -q claimName
-      kubectl exec deploy/notes -- mount | grep -q ' /data '
+      kubectl get pod shop-0 -o yaml | grep -q claimName
+      kubectl exec shop-0 -- mount | grep -q ' /data '
   - text:
-      en: See that the PVC has its disk.
-      ja: PVC にディスクがあることを確かめる。
+      en: Put the orders on the disk.
+      ja: 注文をディスクに置く。
     instruction:
-      en: 'The cluster has created the disk as a PersistentVolume (PV). A PVC is Pending until it has one, and then Bound: `kubectl get pvc`'
-      ja: 'クラスターはディスクを作り、PersistentVolume (PV) として登録した。PVC は PV を得るまで Pending で、得ると Bound になる: `kubectl get pvc`'
-    seen: [Bound]
-    command: kubectl get pvc | grep -q Bound
+      en: 'The disk is attached to node-a, the machine that runs the pod, and mounted in the pod as `/data`: `kubectl cp orders.txt shop-0:/data/orders.txt`'
+      ja: 'ディスクは、Pod を動かすマシン node-a に繋がり (アタッチ)、Pod には `/data` として見えている (マウント): `kubectl cp orders.txt shop-0:/data/orders.txt`'
+    command: kubectl exec shop-0 -- cat /data/orders.txt
+    prints: [orders.txt]
   - text:
-      en: Write `/data/note.txt` on the volume.
-      ja: ボリュームに `/data/note.txt` を書く。
+      en: Delete the pod again.
+      ja: もう一度 Pod を削除する。
     instruction:
-      en: 'This time the same command writes to the disk: `kubectl exec deploy/notes -- sh -c ''echo hello > /data/note.txt''`'
-      ja: '同じコマンドが、今度はディスクに書き込む: `kubectl exec deploy/notes -- sh -c ''echo hello > /data/note.txt''`'
-    command: kubectl exec deploy/notes -- test -s /data/note.txt
+      en: 'This is the command that lost the orders before. Watch the disk: `kubectl delete pod shop-0`'
+      ja: 'ディスクがなければ、注文はこのコマンドで消えていた。ディスクに注目しよう: `kubectl delete pod shop-0`'
+    command: kubectl exec shop-0 -- sh -c 'test $(stat -c %Y /data/orders.txt) -lt $(stat -c %Y /etc/hostname)'
   - text:
-      en: Delete the pod, and keep the file.
-      ja: Pod を削除しても、ファイルが残る。
+      en: Move the shop to another machine.
+      ja: ショップを別のマシンへ移す。
     instruction:
-      en: 'Watch the disk in the picture: `kubectl delete pod -l app=notes`'
-      ja: '図のディスクに注目しよう: `kubectl delete pod -l app=notes`'
-    command: kubectl exec deploy/notes -- sh -c 'test $(stat -c %Y /data/note.txt) -lt $(stat -c %Y /etc/hostname)'
+      en: '`drain` closes a node to new pods (cordons it), and moves its pods away. Watch the disk follow the pod, step by step: `kubectl drain node-a`'
+      ja: '`drain` はノードの受け入れを止め (cordon)、Pod を立ち退かせる。ディスクが Pod を追って移る様子を、順に見よう: `kubectl drain node-a`'
+    command: kubectl get pod shop-0 -o jsonpath='{.spec.nodeName} {.status.phase}' | grep -q 'node-b Running'
+  - text:
+      en: Read the orders back.
+      ja: 注文が残っているか確かめる。
+    instruction:
+      en: 'It is a new pod, on another node: `kubectl exec shop-0 -- tail -n 2 /data/orders.txt`'
+      ja: 'Pod もノードも、もう別のものだ: `kubectl exec shop-0 -- tail -n 2 /data/orders.txt`'
+    seen: [shop-0, order-200]
+    command: kubectl exec shop-0 -- cat /data/orders.txt
+    prints: [orders.txt]
 hints:
   - en: If the suggested command no longer works, press Undo until it does. In the editor, Revert takes back your changes to the file.
     ja: 提示されたコマンドで進めなくなったら、進めるところまで「元に戻す」を押そう。ファイルの変更は、エディターの「最初の内容に戻す」で取り消せる。
 solution:
-  - kubectl exec deploy/notes -- sh -c 'echo hello > /data/note.txt'
-  - kubectl delete pod -l app=notes
-  - kubectl exec deploy/notes -- cat /data/note.txt
+  - kubectl exec shop-0 -- tail -n 2 /data/orders.txt
+  - kubectl cp shop-0:/data/orders.txt orders.txt
   - kubectl apply -f app.yaml
-  - kubectl get pvc
-  - kubectl exec deploy/notes -- sh -c 'echo hello > /data/note.txt'
-  - kubectl delete pod -l app=notes
+  - kubectl cp orders.txt shop-0:/data/orders.txt
+  - kubectl delete pod shop-0
+  - kubectl drain node-a
+  - kubectl exec shop-0 -- tail -n 2 /data/orders.txt
 debrief:
   cause:
-    en: 'A container''s own files end with the container. A PV is a separate object, so the next pod finds the file: `kubectl exec deploy/notes -- cat /data/note.txt`'
-    ja: 'コンテナ自身のファイルは、コンテナと一緒に消える。PV は別のオブジェクトなので、次の Pod もファイルを読める: `kubectl exec deploy/notes -- cat /data/note.txt`'
+    en: A pod's own files end with it, but a PV stays. To follow its pod, it is unmounted and detached on one node, and then attached and mounted on the next.
+    ja: Pod 自身のファイルは Pod と一緒に消えるが、PV は残る。移るときは、古い Pod から隠し (アンマウント)、ノードから外し (デタッチ)、次のノードに繋いで (アタッチ)、新しい Pod に見せる (マウント)。
   trap:
     en: The disk outlives pods, but not its PVC. By default, deleting the PVC deletes the disk too.
     ja: ディスクは Pod より長く残るが、PVC より長くは残らない。既定では、PVC を削除するとディスクも削除される。

@@ -53,30 +53,34 @@ data: [orders.txt, transactions.log]
 checks:
   - text:
       en: The pods of `web` are ready, with the image `shop:1`.
-      ja: web がイメージ `shop:1` で Ready になっている。
-    command: |
-      kubectl rollout status deploy/web --timeout=1s
-      test "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = shop:1
-      kubectl exec deploy/web -- true
+      ja: '`web` の Pod が、イメージ `shop:1` で Ready になっている。'
+    command: is_ready deploy/web shop:1
   - text:
       en: '`/data/orders.txt` has all 200 orders, and new ones are kept on a PVC.'
       ja: '`/data/orders.txt` に 200 件の注文があり、追記した注文も PVC に残る。'
-    command: |
-      kubectl exec deploy/web -- sh -c 'echo probe >> /data/orders.txt'
-      test -z "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.volumes[*].hostPath}')"
-      kubectl delete pod -l app=web --timeout=1m
-      kubectl rollout status deploy/web --timeout=1m
-      kubectl exec deploy/web -- sh -c 'grep -q probe /data/orders.txt && cat /data/orders.txt'
+    command: keeps_file deploy/web /data/orders.txt
     prints: [orders.txt]
   - text:
       en: '`/data` still has `transactions.log`, and at least 500Mi are free.'
       ja: '`/data` に `transactions.log` が残っていて、500Mi 以上の空きがある。'
-    command: kubectl exec deploy/web -- sh -c 'test $(stat -c %s /data/transactions.log) -gt 900000000 && head -c 4000 /data/transactions.log | grep -q commit-200 && fallocate -l 500M /data/check'
+    command: |
+      is_running deploy/web
+      kubectl exec deploy/web -- sh -c 'test $(stat -c %s /data/transactions.log) -gt 900000000 && head -c 4000 /data/transactions.log | grep -q commit-200' ||
+        fail 'The log is missing or cut short.' 'ログがないか、欠けている。'
+      kubectl exec deploy/web -- fallocate -l 500M /data/check || fail 'There is not enough room.' '空きが足りない。'
 hints:
   - en: Start with `kubectl exec deploy/web -- df -h /data` and `kubectl exec deploy/web -- ls -lh /data`. Is the disposable file large enough?
     ja: '`kubectl exec deploy/web -- df -h /data` と `kubectl exec deploy/web -- ls -lh /data` から始めよう。捨ててよいファイルだけで足りるだろうか。'
-  - en: '`kubectl get storageclass` shows that the class allows expansion. Raise the request of the PVC, and let a minute pass with `sleep 1m`.'
-    ja: '`kubectl get storageclass` を見ると拡張できる。PVC の要求サイズを増やし、`sleep 1m` で時間を進めよう。'
+  - en: |-
+      `kubectl get storageclass` shows that the class allows expansion. Raise the request of the PVC in `app.yaml`, press Apply, and wait with `sleep 1m`:
+      `resources:
+        requests:
+          storage: 2Gi`
+    ja: |-
+      `kubectl get storageclass` を見ると拡張できる。`app.yaml` で PVC の要求サイズを増やして「適用」を押し、`sleep 1m` で待とう:
+      `resources:
+        requests:
+          storage: 2Gi`
 solution:
   - kubectl patch pvc data -p '{"spec":{"resources":{"requests":{"storage":"2Gi"}}}}'
   - sleep 1m

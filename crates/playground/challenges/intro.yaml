@@ -19,8 +19,8 @@ setup:
         metadata: {labels: {app: shop}}
         spec: {containers: [{name: shop, image: nginx}]}
     EOF
-  - kubectl exec shop-0 -- sh -c 'for n in $(seq 200); do echo order-$n $RANDOM; done > /orders.txt'
+  - kubectl exec shop-0 -- sh -c 'mkdir /data; for n in $(seq 200); do echo order-$n $RANDOM; done > /data/orders.txt'
 data: [orders.txt]
 mistake:
   - kubectl delete pod shop-0
-  - kubectl exec shop-0 -- cat /orders.txt
+  - kubectl exec shop-0 -- cat /data/orders.txt

@@ -1,6 +1,6 @@
 title:
   en: Quorum, but no service
-  ja: クォーラムはあるのにサービスがない
+  ja: クォーラムは無事なのに動かない
 description:
   en: site-b burned down ten minutes ago. etcd still has its quorum and kubectl works, but the database is down. Bring it back in site-a, with as many of its orders as can be saved.
   ja: site-b は 10 分前に焼失した。etcd はクォーラムを保ち kubectl も動くが、データベースは止まっている。救える注文をできるだけ残して、site-a で復旧させよう。
@@ -70,28 +70,20 @@ checks:
     command: kubectl get pod db-0 -o jsonpath='{.spec.nodeName} {.status.phase}' | grep -qE '(worker-a|cp-[12]) Running'
   - text:
       en: The pods of `db` are ready, with the image `db:1`.
-      ja: db がイメージ `db:1` で Ready になっている。
-    command: |
-      kubectl rollout status sts/db --timeout=1s
-      test "$(kubectl get pods -l app=db -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = db:1
-      kubectl exec db-0 -- true
+      ja: '`db` の Pod が、イメージ `db:1` で Ready になっている。'
+    command: is_ready sts/db db:1
   - text:
       en: '`/data/orders.txt` has the first 200 orders, and new ones are kept on a PVC.'
       ja: '`/data/orders.txt` に最初の 200 件の注文があり、追記した注文も PVC に残る。'
-    command: |
-      kubectl exec db-0 -- sh -c 'echo probe >> /data/orders.txt'
-      test -z "$(kubectl get pods -l app=db -o jsonpath='{.items[*].spec.volumes[*].hostPath}')"
-      kubectl delete pod -l app=db --timeout=1m
-      kubectl rollout status sts/db --timeout=1m
-      kubectl exec db-0 -- sh -c 'grep -q probe /data/orders.txt && cat /data/orders.txt'
+    command: keeps_file sts/db /data/orders.txt
     prints: [orders.txt]
 hints:
-  - en: db-0 stays Terminating until Kubernetes knows that worker-b is off. Its replacement then stays Pending, because the disk was in site-b.
-    ja: worker-b が止まっていると Kubernetes に伝えるまで、db-0 は Terminating のままだ。伝えた後も、ディスクが site-b にあったため、代わりの Pod は Pending になる。
+  - en: 'db-0 stays Terminating until Kubernetes knows that worker-b is off: `kubectl taint node worker-b node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` Its replacement then stays Pending, because the disk was in site-b.'
+    ja: 'worker-b が止まっていると Kubernetes に伝えるまで、db-0 は Terminating のままだ: `kubectl taint node worker-b node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` 伝えた後も、ディスクが site-b にあったため、代わりの Pod は Pending になる。'
   - en: '`kubectl get volumesnapshots` shows a copy that was kept outside the site.'
     ja: '`kubectl get volumesnapshots` を見ると、拠点の外に保管されたコピーがある。'
-  - en: The StatefulSet uses whichever PVC is named `data-db-0`. Scale it to zero, so that it does not create an empty one while you replace that.
-    ja: StatefulSet は `data-db-0` という名前の PVC を使う。差し替えている間に空の PVC を作られないよう、レプリカ数を 0 にしておこう。
+  - en: 'The StatefulSet uses whichever PVC is named `data-db-0`. Set `replicas: 0` in `app.yaml`, so that it does not create an empty one while you replace that from `restore.yaml`.'
+    ja: 'StatefulSet は `data-db-0` という名前の PVC を使う。`restore.yaml` で差し替えている間に空の PVC を作られないよう、`app.yaml` を `replicas: 0` にしておこう。'
 solution:
   - kubectl scale statefulset db --replicas=0
   - kubectl taint node worker-b node.kubernetes.io/out-of-service=nodeshutdown:NoExecute

@@ -66,31 +66,25 @@ checks:
       for nodes in 'cp-1 cp-2' worker-a cp-3 worker-b; do
         test -n "$(for node in $nodes; do ssh $node echo on || true; done)" || off=$((off + 1))
       done
-      test $off -ge 2
+      test $off -ge 2 || fail "So far: $off." "今は $off 台。"
   - text:
       en: The API accepts writes, and the database and two of the voters have run without a break. If not, undo.
       ja: API が書き込みを受け付け、データベースと 2 台の投票者は一度も止まっていない。止めてしまったら元に戻そう。
     # A container's own files are gone once it has stopped.
     command: |
-      kubectl annotate namespace default probe=1 --overwrite
-      kubectl exec db-0 -- test -f /tmp/started
-      test "$(for node in cp-1 cp-2 cp-3; do kubectl -n kube-system exec etcd-$node -- ls /tmp/started || true; done | wc -l)" -ge 2
+      kubectl annotate namespace default probe=1 --overwrite ||
+        fail 'The API accepts no writes.' 'API が書き込みを受け付けない。'
+      kubectl exec db-0 -- test -f /tmp/started || fail 'The database has stopped.' 'データベースが止まった。'
+      test "$(for node in cp-1 cp-2 cp-3; do kubectl -n kube-system exec etcd-$node -- ls /tmp/started || true; done | wc -l)" -ge 2 ||
+        fail 'Two of the voters have stopped.' '投票者が 2 台止まった。'
   - text:
       en: The pods of `db` are ready, with the image `db:1`.
-      ja: db がイメージ `db:1` で Ready になっている。
-    command: |
-      kubectl rollout status sts/db --timeout=1s
-      test "$(kubectl get pods -l app=db -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = db:1
-      kubectl exec db-0 -- true
+      ja: '`db` の Pod が、イメージ `db:1` で Ready になっている。'
+    command: is_ready sts/db db:1
   - text:
       en: '`/data/orders.txt` has all 200 orders, and new ones are kept on a PVC.'
       ja: '`/data/orders.txt` に 200 件の注文があり、追記した注文も PVC に残る。'
-    command: |
-      kubectl exec db-0 -- sh -c 'echo probe >> /data/orders.txt'
-      test -z "$(kubectl get pods -l app=db -o jsonpath='{.items[*].spec.volumes[*].hostPath}')"
-      kubectl delete pod -l app=db --timeout=1m
-      kubectl rollout status sts/db --timeout=1m
-      kubectl exec db-0 -- sh -c 'grep -q probe /data/orders.txt && cat /data/orders.txt'
+    command: keeps_file sts/db /data/orders.txt
     prints: [orders.txt]
 switches: [hv-1, hv-2, hv-3, hv-4]
 hints:

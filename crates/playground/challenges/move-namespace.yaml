@@ -52,30 +52,46 @@ data: [orders.txt]
 checks:
   - text:
       en: The pods of `web` are ready, with the image `shop:1`, in the namespace `shop`.
-      ja: Namespace `shop` で、web がイメージ `shop:1` で Ready になっている。
+      ja: Namespace `shop` で、`web` の Pod がイメージ `shop:1` で Ready になっている。
     command: |
-      kubectl rollout status deploy/web -n shop --timeout=1s
-      test "$(kubectl get pods -n shop -l app=web -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = shop:1
-      kubectl exec deploy/web -n shop -- true
+      kubectl config set-context --current --namespace shop
+      kubectl get deploy/web || fail '`web` is not in `shop`.' '`shop` に `web` がない。'
+      is_ready deploy/web shop:1
   - text:
       en: '`/data/orders.txt` has all 200 orders, and new ones are kept on a PVC.'
       ja: '`/data/orders.txt` に 200 件の注文があり、追記した注文も PVC に残る。'
     command: |
-      kubectl exec deploy/web -n shop -- sh -c 'echo probe >> /data/orders.txt'
-      test -z "$(kubectl get pods -n shop -l app=web -o jsonpath='{.items[*].spec.volumes[*].hostPath}')"
-      kubectl delete pod -n shop -l app=web --timeout=1m
-      kubectl rollout status deploy/web -n shop --timeout=1m
-      kubectl exec deploy/web -n shop -- sh -c 'grep -q probe /data/orders.txt && cat /data/orders.txt'
+      kubectl config set-context --current --namespace shop
+      kubectl get deploy/web || fail '`web` is not in `shop`.' '`shop` に `web` がない。'
+      keeps_file deploy/web /data/orders.txt
     prints: [orders.txt]
   - text:
       en: No Deployment, pod or PVC is left in `default`.
       ja: '`default` に Deployment、Pod、PVC が残っていない。'
-    command: test -z "$(kubectl get deploy,pods,pvc -o name)"
+    command: |
+      left=$(kubectl get deploy,pods,pvc -o name | head -n 1)
+      test -z "$left" || fail "$left is left." "$left が残っている。"
 hints:
-  - en: A PVC cannot change its namespace, but a PV has none. Make sure that the PV outlives the PVC.
-    ja: PVC の Namespace は変えられないが、PV には Namespace がない。PVC を消しても PV が残るようにしよう。
-  - en: Once the PV is Released, remove the `uid` from its `claimRef` and set the `namespace` there. Then apply with `-n shop`.
-    ja: PV が Released になったら、`claimRef` の `uid` を消し、`namespace` を書き換える。その後 `-n shop` を付けて適用しよう。
+  - en: |-
+      A PVC cannot change its namespace, but a PV has none. Make sure that the PV outlives the PVC, with `kubectl edit pv pv-1`:
+      `spec:
+        persistentVolumeReclaimPolicy: Retain`
+    ja: |-
+      PVC の Namespace は変えられないが、PV には Namespace がない。`kubectl edit pv pv-1` で、PVC を消しても PV が残るようにしよう:
+      `spec:
+        persistentVolumeReclaimPolicy: Retain`
+  - en: |-
+      Once the PV is Released, edit it again: change the `namespace`, and delete the line with `uid`. Then apply `app.yaml` with `-n shop`:
+      `spec:
+        claimRef:
+          namespace: shop
+          uid: …`
+    ja: |-
+      PV が Released になったら、もう一度編集する。`namespace` を書き換え、`uid` の行を消そう。その後 `-n shop` を付けて `app.yaml` を適用する:
+      `spec:
+        claimRef:
+          namespace: shop
+          uid: …`
 solution:
   - kubectl patch pv pv-1 -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
   - kubectl delete -f app.yaml

@@ -86,24 +86,36 @@ checks:
       en: PostgreSQL is running, and the table `orders` has the 200 orders.
       ja: PostgreSQL が動いていて、テーブル `orders` に 200 件の注文がある。
     command: |
+      is_running deploy/db
       kubectl rollout status deploy/db --timeout=1s
-      test "$(kubectl exec deploy/db -- psql -U postgres -Atc 'SELECT count(*) FROM orders')" -ge 200
+      test "$(kubectl exec deploy/db -- psql -U postgres -Atc 'SELECT count(*) FROM orders')" -ge 200 ||
+        fail 'It runs, but without the orders.' '動いてはいるが、注文がない。'
   - text:
       en: New orders are kept on the PVC `data`, even when the pod is replaced.
       ja: 新しい注文が PVC `data` に保存され、Pod を作り直しても残る。
     command: |
-      kubectl exec deploy/db -- psql -U postgres -c 'INSERT INTO orders VALUES (-1, 0)'
-      kubectl delete pod -l app=db --timeout=1m
-      kubectl rollout status deploy/db --timeout=1m
-      kubectl exec deploy/db -- psql -U postgres -Atc 'SELECT id FROM orders WHERE id = -1' | grep -q 1
-      test -z "$(kubectl get pods -l app=db -o jsonpath='{.items[*].spec.volumes[*].hostPath}')"
-      test "$(kubectl get pods -l app=db -o jsonpath='{.items[*].spec.volumes[*].persistentVolumeClaim.claimName}' | tr ' ' '\n' | grep -vx import)" = data
-      kubectl exec deploy/db -- sh -c 'df "$PGDATA"' | grep -q ^/dev/
+      is_running deploy/db
+      kubectl exec deploy/db -- psql -U postgres -c 'INSERT INTO orders VALUES (-1, 0)' ||
+        fail 'No order can be added.' '注文を追加できない。'
+      replace_pods deploy/db
+      kubectl exec deploy/db -- psql -U postgres -Atc 'SELECT id FROM orders WHERE id = -1' | grep -q 1 ||
+        fail 'A new order ends with the pod.' '新しい注文が Pod と一緒に消える。'
+      claims=$(kubectl get pods -l app=db -o jsonpath='{.items[*].spec.volumes[*].persistentVolumeClaim.claimName}')
+      test "$(echo $claims | tr ' ' '\n' | grep -vx import)" = data && kubectl exec deploy/db -- sh -c 'df "$PGDATA"' | grep -q ^/dev/ ||
+        fail 'They are kept somewhere else.' '別の場所に保存されている。'
 hints:
   - en: '`kubectl logs deploy/db` says why. A new ext4 disk has no files, but it has one directory.'
     ja: '`kubectl logs deploy/db` に理由がある。新しい ext4 のディスクにファイルはないが、ディレクトリが 1 つある。'
-  - en: 'Give PostgreSQL a subdirectory of the disk. In `app.yaml`, add `subPath: pgdata` to the mount of `data`, and apply it.'
-    ja: 'PostgreSQL にはディスクのサブディレクトリを渡そう。`app.yaml` で `data` のマウントに `subPath: pgdata` を追加して適用する。'
+  - en: |-
+      Give PostgreSQL a subdirectory of the disk. In `app.yaml`, add `subPath` to this mount, and press Apply:
+      `- name: data
+        mountPath: /var/lib/postgresql/data
+        subPath: pgdata`
+    ja: |-
+      PostgreSQL にはディスクのサブディレクトリを渡そう。`app.yaml` でこのマウントに `subPath` を追加し、「適用」を押す:
+      `- name: data
+        mountPath: /var/lib/postgresql/data
+        subPath: pgdata`
 solution:
   - kubectl patch deployment db --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/volumeMounts/0/subPath","value":"pgdata"}]'
 mistake:

@@ -3,7 +3,7 @@ title:
   ja: ボリュームが空のまま
 description:
   en: 'The shop has a PVC, yet it lost its orders at the last restart. New ones are in `/var/lib/shop/orders.txt`. Make them survive the next. First see which directory is on the disk: `kubectl get deploy -o yaml | grep mountPath:`'
-  ja: 'ショップには PVC があるのに、前回の再起動で注文が消えた。`/var/lib/shop/orders.txt` の新しい注文は消えないようにしよう。まず、ディスク上にあるディレクトリを調べる: `kubectl get deploy -o yaml | grep mountPath:`'
+  ja: 'ショップには PVC があるのに、前回の再起動で注文が消えた。`/var/lib/shop/orders.txt` の新しい注文は消えないようにしよう。まず、ディスクのマウント先を調べる: `kubectl get deploy -o yaml | grep mountPath:`'
 difficulty: easy
 files:
   app.yaml: |
@@ -47,28 +47,28 @@ data: [orders.txt]
 checks:
   - text:
       en: The pods of `web` are ready, with the image `shop:1`.
-      ja: web がイメージ `shop:1` で Ready になっている。
-    command: |
-      kubectl rollout status deploy/web --timeout=1s
-      test "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = shop:1
-      kubectl exec deploy/web -- true
+      ja: '`web` の Pod が、イメージ `shop:1` で Ready になっている。'
+    command: is_ready deploy/web shop:1
   - text:
       en: '`/var/lib/shop/orders.txt` has all 200 orders, and new ones are kept on a PVC.'
       ja: '`/var/lib/shop/orders.txt` に 200 件の注文があり、追記した注文も PVC に残る。'
-    command: |
-      kubectl exec deploy/web -- sh -c 'echo probe >> /var/lib/shop/orders.txt'
-      test -z "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.volumes[*].hostPath}')"
-      kubectl delete pod -l app=web --timeout=1m
-      kubectl rollout status deploy/web --timeout=1m
-      kubectl exec deploy/web -- sh -c 'grep -q probe /var/lib/shop/orders.txt && cat /var/lib/shop/orders.txt'
+    command: keeps_file deploy/web /var/lib/shop/orders.txt
     prints: [orders.txt]
 hints:
   - en: 'Only the directory in `mountPath` is on the volume. `overlay` is the container itself: `kubectl exec deploy/web -- df /data /var/lib/shop`'
     ja: 'ボリューム上にあるのは `mountPath` のディレクトリだけだ。`overlay` はコンテナ自身を表す: `kubectl exec deploy/web -- df /data /var/lib/shop`'
   - en: 'Changing `mountPath` replaces the pod, so copy the file to the volume first: `kubectl exec deploy/web -- cp /var/lib/shop/orders.txt /data/`'
     ja: '`mountPath` を変えると Pod が置き換わるので、先にファイルをボリュームへコピーする: `kubectl exec deploy/web -- cp /var/lib/shop/orders.txt /data/`'
-  - en: After the copy, change `mountPath` to `/var/lib/shop` near the end of the file in the editor, and press Apply.
-    ja: コピーしたら、エディターでファイルの終わり近くの `mountPath` を `/var/lib/shop` に変え、「適用」を押そう。
+  - en: |-
+      After the copy, change the path near the end of `app.yaml`, and press Apply:
+      `volumeMounts:
+        - name: data
+          mountPath: /var/lib/shop`
+    ja: |-
+      コピーしたら、`app.yaml` の終わり近くのパスを変えて「適用」を押そう:
+      `volumeMounts:
+        - name: data
+          mountPath: /var/lib/shop`
 solution:
   - kubectl exec deploy/web -- cp /var/lib/shop/orders.txt /data/
   - 'sed -i ''s|mountPath: /data|mountPath: /var/lib/shop|'' app.yaml'
@@ -82,7 +82,7 @@ debrief:
     ja: ボリュームは `/data` にマウントされていたが、ショップは `/var/lib/shop` に書く。そこはコンテナ自身のファイルシステムで、警告は何も出ない。
   trap:
     en: Correcting `mountPath` is itself a restart, which deletes the only copy.
-    ja: '`mountPath` の修正そのものが再起動になり、唯一のコピーが消える。'
+    ja: '`mountPath` の修正そのものが再起動になり、ここにしかないデータが消える。'
   production:
     en: 'Stop the writes and copy the data out before you change the pod. `readOnlyRootFilesystem: true` turns this mistake into an error on the first day.'
     ja: '書き込みを止めてデータをコピーしてから、Pod を変更する。`readOnlyRootFilesystem: true` にしておけば、この誤りは初日にエラーになる。'

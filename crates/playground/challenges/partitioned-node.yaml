@@ -49,27 +49,19 @@ checks:
     command: kubectl get pod db-0 -o jsonpath='{.spec.nodeName} {.status.phase}' | grep -q 'node-[bc] Running'
   - text:
       en: The pods of `db` are ready, with the image `db:1`.
-      ja: db がイメージ `db:1` で Ready になっている。
-    command: |
-      kubectl rollout status sts/db --timeout=1s
-      test "$(kubectl get pods -l app=db -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = db:1
-      kubectl exec db-0 -- true
+      ja: '`db` の Pod が、イメージ `db:1` で Ready になっている。'
+    command: is_ready sts/db db:1
   - text:
       en: '`/data/orders.txt` has all 200 orders, and new ones are kept on a PVC.'
       ja: '`/data/orders.txt` に 200 件の注文があり、追記した注文も PVC に残る。'
-    command: |
-      kubectl exec db-0 -- sh -c 'echo probe >> /data/orders.txt'
-      test -z "$(kubectl get pods -l app=db -o jsonpath='{.items[*].spec.volumes[*].hostPath}')"
-      kubectl delete pod -l app=db --timeout=1m
-      kubectl rollout status sts/db --timeout=1m
-      kubectl exec db-0 -- sh -c 'grep -q probe /data/orders.txt && cat /data/orders.txt'
+    command: keeps_file sts/db /data/orders.txt
     prints: [orders.txt]
 switches: [node-a]
 hints:
   - en: NotReady means only that the heartbeats have stopped. The old pod may still be writing.
     ja: NotReady はハートビートが止まったことしか意味しない。古い Pod はまだ書き込んでいるかもしれない。
-  - en: Power off the machine before you add the `out-of-service` taint.
-    ja: '`out-of-service` の taint を付ける前に、マシンの電源を切ろう。'
+  - en: 'First make sure that the machine is off: `sim power-off node-a` Only then tell Kubernetes so: `kubectl taint node node-a node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`'
+    ja: '先にマシンを確実に止める: `sim power-off node-a` Kubernetes に伝えるのはその後だ: `kubectl taint node node-a node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`'
 solution:
   - sim power-off node-a
   - kubectl taint node node-a node.kubernetes.io/out-of-service=nodeshutdown:NoExecute

@@ -96,29 +96,23 @@ data: [orders.txt]
 checks:
   - text:
       en: The pods of `web` are ready, with the image `shop:1`.
-      ja: web がイメージ `shop:1` で Ready になっている。
+      ja: '`web` の Pod が、イメージ `shop:1` で Ready になっている。'
     instruction:
       en: 'A PVC asks for a disk, and is Bound once it has one: `kubectl get pvc` The last line of this says why one is not: `kubectl describe pvc uploads`'
-      ja: 'PVC はディスクの要求で、得られると Bound になる: `kubectl get pvc` Bound にならない理由は、この出力の最後の行にある: `kubectl describe pvc uploads`'
-    command: |
-      kubectl rollout status deploy/web --timeout=1s
-      test "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = shop:1
-      kubectl exec deploy/web -- true
+      ja: 'PVC はディスクを要求し、割り当てられると Bound になる: `kubectl get pvc` Bound にならない理由は、この出力の最後の行にある: `kubectl describe pvc uploads`'
+    command: is_ready deploy/web shop:1
   - text:
       en: '`/data/orders.txt` has all 200 orders, and new ones are kept on a PVC.'
       ja: '`/data/orders.txt` に 200 件の注文があり、追記した注文も PVC に残る。'
-    command: |
-      kubectl exec deploy/web -- sh -c 'echo probe >> /data/orders.txt'
-      test -z "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.volumes[*].hostPath}')"
-      kubectl delete pod -l app=web --timeout=1m
-      kubectl rollout status deploy/web --timeout=1m
-      kubectl exec deploy/web -- sh -c 'grep -q probe /data/orders.txt && cat /data/orders.txt'
+    command: keeps_file deploy/web /data/orders.txt
     prints: [orders.txt]
   - text:
       en: What the shop writes to `/uploads` goes to the PVC `uploads`.
       ja: '`/uploads` に書いたファイルが PVC `uploads` に保存される。'
     command: |
-      kubectl exec deploy/web -- touch /uploads/check
+      is_running deploy/web
+      kubectl exec deploy/web -- touch /uploads/check ||
+        fail 'The pod cannot write there.' 'Pod がそこに書き込めない。'
       node=$(kubectl get pods -l app=web -o jsonpath='{.items[0].spec.nodeName}')
       kubectl delete deploy web --cascade=foreground --timeout=1m
       kubectl create -f - <<EOF
@@ -130,15 +124,15 @@ checks:
         containers: [{name: check, image: nginx, volumeMounts: [{name: uploads, mountPath: /uploads}]}]
         volumes: [{name: uploads, persistentVolumeClaim: {claimName: uploads}}]
       EOF
-      kubectl wait pod check --for=condition=Ready --timeout=2m
-      kubectl exec check -- find /uploads | grep -q check
+      kubectl wait pod check --for=condition=Ready --timeout=2m && kubectl exec check -- find /uploads | grep -q check ||
+        fail 'It goes somewhere else.' '別の場所に保存されている。'
 hints:
   - en: 'A PVC names a StorageClass, which is the kind of disk to create. These are the ones that exist: `kubectl get storageclass`'
     ja: 'PVC は、作るディスクの種類である StorageClass を指定する。存在するのはこれだけだ: `kubectl get storageclass`'
   - en: 'The StorageClass of a PVC cannot be changed, so it has to be created again. Delete it only while it is Pending, and so has no disk: `kubectl delete pvc uploads`'
     ja: 'PVC の StorageClass は変更できないので、作り直す。削除してよいのは、ディスクのない Pending の間だけだ: `kubectl delete pvc uploads`'
-  - en: In the editor, change `fast` to `disk` on line 6, and press Apply.
-    ja: エディターで 6 行目の `fast` を `disk` に変え、「適用」を押そう。
+  - en: 'In `app.yaml`, change `fast` to `disk` on line 6, and press Apply.'
+    ja: '`app.yaml` の 6 行目の `fast` を `disk` に変え、「適用」を押そう。'
 solution:
   - kubectl patch pvc uploads -p '{"spec":{"storageClassName":"disk"}}' --dry-run=client -o yaml > uploads.yaml
   - kubectl delete pvc uploads

@@ -3,7 +3,7 @@ title:
   ja: アプリケーションが書き込めない
 description:
   en: A security review made the shop run as user 1000, and it has been crashing ever since. Get it running with its data, without going back to root.
-  ja: セキュリティレビューを受けてショップをユーザー 1000 で動かすようにしてから、クラッシュし続けている。root に戻さずに、データと一緒に起動させよう。
+  ja: セキュリティレビューを受けてショップをユーザー 1000 で動かすようにしてから、クラッシュし続けている。root に戻さずに、データを残したまま動くようにしよう。
 difficulty: medium
 files:
   .before.yaml: |
@@ -85,32 +85,34 @@ data: [orders.txt]
 checks:
   - text:
       en: The pods of `web` are ready, with the image `shop:1`.
-      ja: web がイメージ `shop:1` で Ready になっている。
-    command: |
-      kubectl rollout status deploy/web --timeout=1s
-      test "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = shop:1
-      kubectl exec deploy/web -- true
+      ja: '`web` の Pod が、イメージ `shop:1` で Ready になっている。'
+    command: is_ready deploy/web shop:1
   - text:
       en: '`/data/orders.txt` has all 200 orders, and new ones are kept on a PVC.'
       ja: '`/data/orders.txt` に 200 件の注文があり、追記した注文も PVC に残る。'
-    command: |
-      kubectl exec deploy/web -- sh -c 'echo probe >> /data/orders.txt'
-      test -z "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.volumes[*].hostPath}')"
-      kubectl delete pod -l app=web --timeout=1m
-      kubectl rollout status deploy/web --timeout=1m
-      kubectl exec deploy/web -- sh -c 'grep -q probe /data/orders.txt && cat /data/orders.txt'
+    command: keeps_file deploy/web /data/orders.txt
     prints: [orders.txt]
   - text:
       en: The shop does not run as root, and other users cannot change its orders.
       ja: root で動いておらず、他のユーザーは注文を変更できない。
     command: |
-      test "$(kubectl exec deploy/web -- id -u)" -ne 0
-      test "$(kubectl exec deploy/web -- stat -c %A /data /data/orders.txt | grep -c -e '-.$')" = 2
+      is_running deploy/web
+      test "$(kubectl exec deploy/web -- id -u)" -ne 0 || fail 'It runs as root.' 'root で動いている。'
+      test "$(kubectl exec deploy/web -- stat -c %A /data /data/orders.txt | grep -c -e '-.$')" = 2 ||
+        fail 'Anyone can write to the file or its directory.' 'ファイルかディレクトリに、誰でも書き込める。'
 hints:
   - en: '`kubectl logs deploy/web` has the error. The file belongs to root.'
-    ja: '`kubectl logs deploy/web` にエラーがある。ファイルの所有者は root だ。'
-  - en: With `fsGroup` in the pod's `securityContext`, the kubelet gives that group write access to the volume.
-    ja: Pod の `securityContext` に `fsGroup` を指定すると、kubelet がそのグループにボリュームへの書き込み権限を与える。
+    ja: '`kubectl logs deploy/web` でエラーを確認できる。ファイルの所有者は root だ。'
+  - en: |-
+      With `fsGroup`, the kubelet gives a group write access to the volume. In `app.yaml`, add it to the pod's `securityContext`, and press Apply:
+      `securityContext:
+        runAsUser: 1000
+        fsGroup: 1000`
+    ja: |-
+      `fsGroup` を指定すると、kubelet がそのグループにボリュームへの書き込み権限を与える。`app.yaml` で Pod の `securityContext` に追加し、「適用」を押そう:
+      `securityContext:
+        runAsUser: 1000
+        fsGroup: 1000`
 solution:
   - kubectl patch deployment web -p '{"spec":{"template":{"spec":{"securityContext":{"fsGroup":1000}}}}}'
 mistake:

@@ -53,26 +53,28 @@ data: [orders.txt]
 checks:
   - text:
       en: The pods of `web` are ready, with the image `shop:1`.
-      ja: web がイメージ `shop:1` で Ready になっている。
-    command: |
-      kubectl rollout status deploy/web --timeout=1s
-      test "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = shop:1
-      kubectl exec deploy/web -- true
+      ja: '`web` の Pod が、イメージ `shop:1` で Ready になっている。'
+    command: is_ready deploy/web shop:1
   - text:
       en: '`/data/orders.txt` has all 200 orders, and new ones are kept on a PVC.'
       ja: '`/data/orders.txt` に 200 件の注文があり、追記した注文も PVC に残る。'
-    command: |
-      kubectl exec deploy/web -- sh -c 'echo probe >> /data/orders.txt'
-      test -z "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.volumes[*].hostPath}')"
-      kubectl delete pod -l app=web --timeout=1m
-      kubectl rollout status deploy/web --timeout=1m
-      kubectl exec deploy/web -- sh -c 'grep -q probe /data/orders.txt && cat /data/orders.txt'
+    command: keeps_file deploy/web /data/orders.txt
     prints: [orders.txt]
 hints:
   - en: In `kubectl get pv pv-1 -o yaml`, `claimRef` still has the `uid` of the deleted PVC.
     ja: '`kubectl get pv pv-1 -o yaml` の `claimRef` には、削除された PVC の `uid` が残っている。'
-  - en: Without that `uid`, the PV is reserved for the next PVC with the same name. A PVC that is already bound must be recreated.
-    ja: その `uid` を消すと、PV は同じ名前の次の PVC 用に予約される。バインド済みの PVC は作り直す必要がある。
+  - en: |-
+      Without that `uid`, the PV is reserved for the next PVC with the same name. Delete its line with `kubectl edit pv pv-1`. The PVC is already bound, so delete and apply `app.yaml` again:
+      `spec:
+        claimRef:
+          name: data
+          uid: …`
+    ja: |-
+      その `uid` を消すと、PV は同じ名前の次の PVC 用に予約される。`kubectl edit pv pv-1` でその行を消そう。今の PVC はバインド済みなので、`app.yaml` を削除して適用し直す:
+      `spec:
+        claimRef:
+          name: data
+          uid: …`
 solution:
   - kubectl delete -f app.yaml
   - kubectl patch pv pv-1 -p '{"spec":{"claimRef":{"uid":null}}}'

@@ -82,20 +82,12 @@ data: [orders.txt, payments.txt]
 checks:
   - text:
       en: The pods of `web` are ready, with the image `shop:1`.
-      ja: web がイメージ `shop:1` で Ready になっている。
-    command: |
-      kubectl rollout status deploy/web --timeout=1s
-      test "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = shop:1
-      kubectl exec deploy/web -- true
+      ja: '`web` の Pod が、イメージ `shop:1` で Ready になっている。'
+    command: is_ready deploy/web shop:1
   - text:
       en: '`/data/orders.txt` has all 200 orders, and new ones are kept on a PVC.'
       ja: '`/data/orders.txt` に 200 件の注文があり、追記した注文も PVC に残る。'
-    command: |
-      kubectl exec deploy/web -- sh -c 'echo probe >> /data/orders.txt'
-      test -z "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.volumes[*].hostPath}')"
-      kubectl delete pod -l app=web --timeout=1m
-      kubectl rollout status deploy/web --timeout=1m
-      kubectl exec deploy/web -- sh -c 'grep -q probe /data/orders.txt && cat /data/orders.txt'
+    command: keeps_file deploy/web /data/orders.txt
     prints: [orders.txt]
   - text:
       en: The payments are still in `/data/payments.txt`.

@@ -3,7 +3,7 @@ title:
   ja: エージェントを一時停止して再開する
 description:
   en: The SandboxClaim `session-1` holds a pod, whose agent works on `notes.txt`, on a volume that `bind.sh` mounted into the running pod. End that session, and resume the work in a claim `session-2`. `on-node.sh` runs a command in a claim's emptyDir on the node, as in `sh on-node.sh session-1 'ls -A . data'`
-  ja: SandboxClaim `session-1` が確保した Pod で、エージェントが `notes.txt` を編集している。そのボリュームは、`bind.sh` が実行中の Pod にマウントしたものだ。このセッションを終了し、クレーム `session-2` で作業を再開しよう。`on-node.sh` は、ノード上のクレームの emptyDir でコマンドを実行する。例は `sh on-node.sh session-1 'ls -A . data'`
+  ja: SandboxClaim `session-1` が確保した Pod で、エージェントが `notes.txt` を編集している。そのボリュームは、`bind.sh` が実行中の Pod にマウントしたものだ。このセッションを終了し、クレーム `session-2` で作業を再開しよう。`on-node.sh` は、ノード上のクレームの emptyDir でコマンドを実行する。たとえば `sh on-node.sh session-1 'ls -A . data'` で中身が見える。
 unit:
   en: Sandboxes and sites
   ja: サンドボックスと拠点
@@ -21,14 +21,19 @@ checks:
       en: '`session-1` and its pod are gone.'
       ja: '`session-1` とその Pod がなくなっている。'
     command: |
-      test -z "$(kubectl get sandboxclaim session-1 --ignore-not-found -o name)"
-      test -z "$(kubectl get pods -l extensions.agents.x-k8s.io/claimed-by=session-1 -o name)"
+      test -z "$(kubectl get sandboxclaim session-1 --ignore-not-found -o name)" ||
+        fail 'The claim still exists.' 'クレームがまだある。'
+      test -z "$(kubectl get pods -l extensions.agents.x-k8s.io/claimed-by=session-1 -o name)" ||
+        fail 'The pod still exists.' 'Pod がまだある。'
   - text:
       en: The agent of `session-2` has added its own line to the old `notes.txt`.
       ja: '`session-2` のエージェントが、元の `notes.txt` に自分の行を追記している。'
     command: |
-      pod=$(kubectl get sandboxclaim session-2 -o jsonpath='{.status.sandbox.name}')
-      kubectl exec "$pod" -- sh -ec 'cd /work/data; cat notes.txt; grep -q "from $HOSTNAME" notes.txt'
+      pod=$(kubectl get sandboxclaim session-2 -o jsonpath='{.status.sandbox.name}') ||
+        fail 'There is no such claim.' 'このクレームがない。'
+      kubectl exec "$pod" -- cat /work/data/notes.txt || fail 'Its pod does not see the file.' 'Pod からファイルが見えない。'
+      kubectl exec "$pod" -- sh -c 'grep -q "from $HOSTNAME" /work/data/notes.txt' ||
+        fail 'The agent has not begun.' 'エージェントが作業を始めていない。'
     prints: [notes.txt]
   - text:
       en: What it writes goes to the PVC `notes`.
@@ -50,8 +55,8 @@ hints:
     ja: Pod が終了すると、kubelet は emptyDir の中身を、そこにマウントされているものも含めてすべて削除する。先に `data` をアンマウントしよう。
   - en: The mount is busy because the agent works in it. Its script in `app.yaml` shows what makes it stop.
     ja: マウントが busy なのは、エージェントがその中で作業しているからだ。止め方は `app.yaml` のスクリプトを読むと分かる。
-  - en: The claim has a finalizer, which you have to remove yourself. Then apply a claim with the new name, and run `sh bind.sh session-2`.
-    ja: クレームにはファイナライザーがあり、自分で外す必要がある。その後、新しい名前のクレームを適用して `sh bind.sh session-2` を実行しよう。
+  - en: 'The claim has a finalizer. With `kubectl edit sandboxclaim session-1`, delete `finalizers` and its item from `metadata`, and then delete the claim. Apply `claim.yaml` with the new name, and run `sh bind.sh session-2`.'
+    ja: 'クレームにはファイナライザーがある。`kubectl edit sandboxclaim session-1` で `metadata` から `finalizers` とその項目を消し、クレームを削除する。`claim.yaml` を新しい名前で適用し、`sh bind.sh session-2` を実行しよう。'
 solution:
   - kubectl delete sandboxclaim session-1 --wait=false
   - sh on-node.sh session-1 'rm .ready && sleep 1 && umount data'

@@ -85,22 +85,20 @@ data: [orders.txt]
 checks:
   - text:
       en: The pods of `web` are ready, with the image `shop:2`.
-      ja: web がイメージ `shop:2` で Ready になっている。
-    command: |
-      kubectl rollout status deploy/web --timeout=1s
-      test "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = shop:2
-      kubectl exec deploy/web -- true
+      ja: '`web` の Pod が、イメージ `shop:2` で Ready になっている。'
+    command: is_ready deploy/web shop:2
   - text:
       en: '`/data/orders.txt` has all 200 orders, and new ones are kept on a PVC.'
       ja: '`/data/orders.txt` に 200 件の注文があり、追記した注文も PVC に残る。'
-    command: |
-      kubectl exec deploy/web -- sh -c 'echo probe >> /data/orders.txt'
-      test -z "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.volumes[*].hostPath}')"
-      kubectl delete pod -l app=web --timeout=1m
-      kubectl rollout status deploy/web --timeout=1m
-      kubectl exec deploy/web -- sh -c 'grep -q probe /data/orders.txt && cat /data/orders.txt'
+    command: keeps_file deploy/web /data/orders.txt
     prints: [orders.txt]
 traps:
+  - text:
+      en: The pod is now tied to one node, and will stay down whenever that node is. Change how the Deployment replaces its pod instead.
+      ja: Pod が 1 台のノードに固定され、そのノードが止まると動けなくなる。代わりに、Deployment が Pod を置き換える方法を変えよう。
+    command: |
+      node=$(kubectl get pods -l app=web -o jsonpath='{.items[0].spec.nodeName}')
+      kubectl get deploy/web -o jsonpath='{.spec.template.spec}' | grep -q $node
   - text:
       en: The next update can hang in the same way. Change the Deployment so that it cannot.
       ja: 次の更新も同じように止まるおそれがある。そうならないように Deployment を変更しよう。
@@ -115,8 +113,16 @@ traps:
 hints:
   - en: '`kubectl describe pod -l app=web` shows what the new pod is waiting for.'
     ja: '`kubectl describe pod -l app=web` で、新しい Pod が何を待っているか分かる。'
-  - en: 'Each pod waits for the other. With `strategy: {type: Recreate}`, the old one stops first.'
-    ja: '2 つの Pod が互いを待っている。`strategy: {type: Recreate}` なら、古い Pod が先に止まる。'
+  - en: |-
+      Each pod waits for the other. With the strategy `Recreate`, the old one stops first. In `app.yaml`, add it to the Deployment's `spec`, and press Apply:
+      `spec:
+        replicas: 1
+        strategy: {type: Recreate}`
+    ja: |-
+      2 つの Pod が互いを待っている。strategy を `Recreate` にすると、古い Pod が先に止まる。`app.yaml` で Deployment の `spec` に追加し、「適用」を押そう:
+      `spec:
+        replicas: 1
+        strategy: {type: Recreate}`
 solution:
   - kubectl patch deployment web -p '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'
 mistake:

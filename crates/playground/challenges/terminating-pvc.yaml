@@ -48,26 +48,28 @@ data: [orders.txt]
 checks:
   - text:
       en: The pods of `web` are ready, with the image `shop:1`.
-      ja: web がイメージ `shop:1` で Ready になっている。
-    command: |
-      kubectl rollout status deploy/web --timeout=1s
-      test "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = shop:1
-      kubectl exec deploy/web -- true
+      ja: '`web` の Pod が、イメージ `shop:1` で Ready になっている。'
+    command: is_ready deploy/web shop:1
   - text:
       en: '`/data/orders.txt` has all 200 orders, and new ones are kept on a PVC.'
       ja: '`/data/orders.txt` に 200 件の注文があり、追記した注文も PVC に残る。'
-    command: |
-      kubectl exec deploy/web -- sh -c 'echo probe >> /data/orders.txt'
-      test -z "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.volumes[*].hostPath}')"
-      kubectl delete pod -l app=web --timeout=1m
-      kubectl rollout status deploy/web --timeout=1m
-      kubectl exec deploy/web -- sh -c 'grep -q probe /data/orders.txt && cat /data/orders.txt'
+    command: keeps_file deploy/web /data/orders.txt
     prints: [orders.txt]
 hints:
   - en: Only the pod keeps the PVC alive. Read the reclaim policy in `kubectl get pv` before you stop it.
     ja: PVC が残っているのは Pod が使っているからだ。Pod を止める前に、`kubectl get pv` で再クレームポリシーを確認しよう。
-  - en: Set the PV to `Retain`, stop the pod, remove the `uid` from the `claimRef` of the PV, and apply again.
-    ja: PV を `Retain` にして Pod を止め、PV の `claimRef` から `uid` を消して、適用し直そう。
+  - en: |-
+      With `kubectl edit pv pv-1`, first set the policy to `Retain`. Then scale `web` to 0, delete the line with `uid`, and apply `app.yaml` again:
+      `spec:
+        claimRef:
+          uid: …
+        persistentVolumeReclaimPolicy: Retain`
+    ja: |-
+      まず `kubectl edit pv pv-1` でポリシーを `Retain` にする。その後で `web` を 0 にスケールし、`uid` の行を消して、`app.yaml` を適用し直そう:
+      `spec:
+        claimRef:
+          uid: …
+        persistentVolumeReclaimPolicy: Retain`
 solution:
   - kubectl patch pv pv-1 -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
   - kubectl scale deployment web --replicas=0

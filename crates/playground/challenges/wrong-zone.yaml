@@ -3,7 +3,7 @@ title:
   ja: ボリュームが別のゾーンにある
 description:
   en: Since the last change to its manifest, the shop cannot be scheduled. Get it running with its data.
-  ja: マニフェストを変更してから、ショップの Pod がスケジュールされない。データと一緒に起動させよう。
+  ja: マニフェストを変更してから、ショップの Pod がスケジュールされない。データを残したまま動くようにしよう。
 difficulty: medium
 lesson: volumes
 files:
@@ -85,26 +85,24 @@ data: [orders.txt]
 checks:
   - text:
       en: The pods of `web` are ready, with the image `shop:1`.
-      ja: web がイメージ `shop:1` で Ready になっている。
-    command: |
-      kubectl rollout status deploy/web --timeout=1s
-      test "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}' | tr ' ' '\n' | sort -u)" = shop:1
-      kubectl exec deploy/web -- true
+      ja: '`web` の Pod が、イメージ `shop:1` で Ready になっている。'
+    command: is_ready deploy/web shop:1
   - text:
       en: '`/data/orders.txt` has all 200 orders, and new ones are kept on a PVC.'
       ja: '`/data/orders.txt` に 200 件の注文があり、追記した注文も PVC に残る。'
-    command: |
-      kubectl exec deploy/web -- sh -c 'echo probe >> /data/orders.txt'
-      test -z "$(kubectl get pods -l app=web -o jsonpath='{.items[*].spec.volumes[*].hostPath}')"
-      kubectl delete pod -l app=web --timeout=1m
-      kubectl rollout status deploy/web --timeout=1m
-      kubectl exec deploy/web -- sh -c 'grep -q probe /data/orders.txt && cat /data/orders.txt'
+    command: keeps_file deploy/web /data/orders.txt
     prints: [orders.txt]
 hints:
   - en: Compare `kubectl describe pod -l app=web` with `kubectl describe pv pv-1`.
     ja: '`kubectl describe pod -l app=web` と `kubectl describe pv pv-1` を見比べよう。'
-  - en: A zonal disk cannot move, so the pod has to. Remove its `nodeSelector`.
-    ja: ゾーンディスクは移動できないので、Pod を動かす。`nodeSelector` を削除しよう。
+  - en: |-
+      A zonal disk cannot move, so the pod has to. Remove these two lines from `app.yaml`, and press Apply:
+      `nodeSelector:
+        topology.kubernetes.io/zone: zone-2`
+    ja: |-
+      ゾーンディスクは移動できないので、Pod を動かす。`app.yaml` からこの 2 行を消して「適用」を押そう:
+      `nodeSelector:
+        topology.kubernetes.io/zone: zone-2`
 solution:
   - kubectl rollout undo deployment/web
 mistake:

@@ -4,7 +4,7 @@ pub(crate) mod data;
 
 use crate::placement::Placement;
 use crate::scenario::Scenario;
-use crate::terminal::Terminal;
+use crate::terminal::{Output, Terminal};
 use crate::{Difficulty, Input, Progress, Status, limits, yaml};
 use serde::de::{self, MapAccess, Visitor, value::MapAccessDeserializer};
 use serde::{Deserialize, Serialize};
@@ -186,7 +186,8 @@ pub struct Check {
     pub text: Prose,
     /// What to do, which is shown while this is the first check that fails.
     pub instruction: Option<Prose>,
-    /// A script for `sh -e`. It runs on a copy of the cluster, and passes with exit code 0.
+    /// A script for `sh -e`, which can call the functions of `challenge/checks.sh`. It runs on a
+    /// copy of the cluster, and passes with exit code 0.
     pub command: String,
     /// Files of [`Challenge::data`] whose whole original text the script must print.
     #[serde(default)]
@@ -204,6 +205,35 @@ impl Check {
     pub(crate) fn is_seen_in(&self, transcript: &str) -> bool {
         self.seen.iter().all(|it| transcript.contains(it))
     }
+
+    /// Runs it on the state `now`, which must have been reached from the challenge's `start`.
+    ///
+    /// # Errors
+    /// Says which part fails, if the script or [`Check::prints`] tells.
+    fn run(&self, start: &Terminal, now: &Terminal) -> Result<(), Option<String>> {
+        let output = run_script(&self.command, now);
+        if output.status != Status::Success {
+            let mut lines = output.text.lines().rev();
+            return Err(lines.find_map(|line| Some(line.strip_prefix("fail: ")?.into())));
+        }
+        for name in &self.prints {
+            let originals = data::originals(&start.cluster, name);
+            if !originals.iter().all(|file| data::is_in(file, &output.text)) {
+                let reason = localized!(
+                    "`{name}` の元の内容が、欠けているか変わっている。",
+                    "Some of the original contents of `{name}` are missing or changed."
+                );
+                return Err(Some(reason.get(now.lang()).into()));
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Runs the script of a check or a trap on a copy of the cluster.
+pub(crate) fn run_script(script: &str, terminal: &Terminal) -> Output {
+    let (language, functions) = (terminal.lang().tag(), include_str!("challenge/checks.sh"));
+    terminal.try_script(&format!("language={language}\n{functions}\n{script}"))
 }
 
 /// A workaround that leaves the problem in place, or a risk that the reader got away with.
@@ -223,9 +253,9 @@ pub struct Debrief {
     /// Why the incident happened.
     pub cause: Prose,
     /// The plausible fix that makes it worse.
-    pub trap: Prose,
+    pub trap: Option<Prose>,
     /// What to do on a real cluster.
-    pub production: Prose,
+    pub production: Option<Prose>,
 }
 
 /// A text for the reader, in which backticks mark code. In a file, it is a string, or
@@ -285,6 +315,12 @@ impl Challenge {
             }
         }
         Ok(challenge)
+    }
+
+    /// Returns whether it has neither a goal nor data to keep.
+    #[must_use]
+    pub fn is_free_play(&self) -> bool {
+        self.checks.is_empty() && self.data.is_empty()
     }
 
     /// Returns every step in it, and each of its files as the input that would save it.
@@ -357,28 +393,20 @@ impl Challenge {
         seen: &str,
     ) -> Progress {
         let loss = data::loss(&start.cluster, &now.cluster, &self.data);
-        let run = |script| Some(now.try_script(script)).filter(|it| it.status == Status::Success);
-        let mut passed = Vec::new();
-        for (index, check) in self.checks.iter().enumerate() {
-            passed.push(match self.guided {
-                _ if loss.is_some() => false,
-                true if index < done => true,
-                true if index > done || !check.is_seen_in(seen) => false,
-                _ => run(&check.command).is_some_and(|output| {
-                    let mut originals = check
-                        .prints
-                        .iter()
-                        .flat_map(|it| data::originals(&start.cluster, it));
-                    originals.all(|it| data::is_in(it, &output.text))
-                }),
-            });
-        }
-        let trap = self
-            .traps
-            .iter()
-            .find(|it| !passed.contains(&false) && run(&it.command).is_some());
+        let results: Vec<_> = (self.checks.iter().enumerate())
+            .map(|(index, check)| match self.guided {
+                _ if loss.is_some() => Err(None),
+                true if index < done => Ok(()),
+                true if index > done || !check.is_seen_in(seen) => Err(None),
+                _ => check.run(start, now),
+            })
+            .collect();
+        let passed: Vec<_> = results.iter().map(Result::is_ok).collect();
+        let is_taken = |trap: &&Trap| run_script(&trap.command, now).status == Status::Success;
+        let trap = (self.traps.iter()).find(|trap| !passed.contains(&false) && is_taken(trap));
         Progress {
             passed,
+            reasons: results.into_iter().map(|result| result.err()?).collect(),
             loss: loss.map(|it| it.get(now.lang()).into()),
             trap: trap.map(|it| it.text.get(now.lang()).into()),
         }

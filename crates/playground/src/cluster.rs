@@ -21,7 +21,7 @@ mod requests;
 mod services;
 mod snapshots;
 
-pub use inspect::{PodFile, SandboxOwner, Snapshot};
+pub use inspect::{PodDetails, PodFile, SandboxOwner, Snapshot};
 pub(crate) use mirror::is_custom_condition;
 
 use crate::controllers::{self, Api, Memory};
@@ -49,8 +49,18 @@ use tsunagu_shell::{Call, Environment, Files, Inode};
 /// The manifests of the StorageClasses with which every cluster starts.
 pub const STORAGE_CLASSES: &str = include_str!("cluster/classes.yaml");
 
+/// The namespaces with which it starts.
+const NAMESPACES: [&str; 4] = ["default", "kube-node-lease", "kube-public", "kube-system"];
+
 /// How many changes a watch can look back.
 const WATCHED_CHANGES: usize = 1_000;
+/// After a change, the clock runs on for as long as the next step is this close. That covers
+/// starting a pod, but not noticing a failed node.
+const SHORT_WAIT: Millis = Millis::secs(20);
+/// For that purpose, the steps of a container count for this long after its start.
+const STARTUP: Millis = Millis::secs(30);
+/// The longest that the clock runs on after a change.
+const MAX_CATCH_UP: Millis = Millis::minutes(2);
 
 /// A simulated cluster, with its objects, its files and its past events.
 #[derive(Clone)]
@@ -88,6 +98,8 @@ pub struct Cluster {
     pub(crate) is_driver_failing: bool,
     /// Whether the controllers have failed to settle, which stops the clock for good.
     is_looping: bool,
+    /// The earlier states that a session has asked for. See [`crate::Session::take_trail`].
+    pub(crate) trail: Option<Vec<Rc<Cluster>>>,
 }
 
 impl Cluster {
@@ -135,8 +147,9 @@ impl Cluster {
             work_limit: limits::SESSION_STEPS,
             is_driver_failing: false,
             is_looping: false,
+            trail: None,
         };
-        for name in ["default", "kube-node-lease", "kube-public", "kube-system"] {
+        for name in NAMESPACES {
             cluster
                 .create(&Kind::NAMESPACE.key("", name), json!({}))
                 .expect("the name is valid");
@@ -281,11 +294,16 @@ impl Cluster {
     /// Returns whether a user has changed an object, a machine or a file since an earlier state.
     pub(crate) fn is_changed_since(&self, before: &Cluster) -> bool {
         let has_connected = self.changes != before.changes;
-        self.requests != before.requests
+        self.has_requests_since(before)
             || self.runtime.disks.get(WORKSTATION) != before.runtime.disks.get(WORKSTATION)
             || has_connected
                 && (self.runtime.disks != before.runtime.disks
                     || self.runtime.servers().ne(before.runtime.servers()))
+    }
+
+    /// Returns whether a user has written to the API server or used `sim` since an earlier state.
+    pub(crate) fn has_requests_since(&self, before: &Cluster) -> bool {
+        self.requests != before.requests
     }
 
     /// Returns the work so far, in the steps of [`limits::INPUT_STEPS`].
@@ -351,6 +369,44 @@ impl Cluster {
         }
     }
 
+    /// Runs the cluster through the steps that follow each other closely.
+    pub(crate) fn catch_up(&mut self) {
+        let end = self.now() + MAX_CATCH_UP;
+        while let Some(next) = self.next_step(self.now() - STARTUP)
+            && next <= end.min(self.now() + SHORT_WAIT)
+        {
+            self.advance_to(next.max(self.now() + Millis(1)));
+        }
+    }
+
+    /// Runs the cluster until a node, a pod or a volume changes in a way that `kubectl get` shows,
+    /// but not beyond the time `end`.
+    pub(crate) fn advance_to_next_change(&mut self, end: Millis) {
+        let is_change = |event: &Event| {
+            matches!(
+                event.kind,
+                EventKind::NodeUnreachable
+                    | EventKind::NodeReady
+                    | EventKind::PodTerminating
+                    | EventKind::PodDeleted
+                    | EventKind::Running
+                    | EventKind::ReadinessChanged
+                    | EventKind::Attached
+                    | EventKind::Detached
+                    | EventKind::Bound
+                    | EventKind::VolumeDeleted
+                    | EventKind::FileSystemResized
+            )
+        };
+        let known = self.events().count();
+        while !self.events().skip(known).any(is_change)
+            && self.now() < end
+            && let Some(next) = self.next_control_step()
+        {
+            self.advance_to(next.clamp(self.now() + Millis(1), end));
+        }
+    }
+
     /// Lets the controllers and the containers react to each other, without advancing the clock.
     pub(crate) fn settle(&mut self) {
         let (start, mut rounds) = (self.store.version, 0);
@@ -364,6 +420,21 @@ impl Cluster {
                 ));
             }
         }
+        self.extend_trail();
+    }
+
+    /// Adds this state to the trail, if one is kept and something has happened since its last.
+    fn extend_trail(&mut self) {
+        let Some(mut trail) = self.trail.take() else {
+            return;
+        };
+        let is_known = trail
+            .last()
+            .is_some_and(|last| last.history.len() == self.history.len());
+        if !is_known && trail.len() < limits::TRAIL {
+            trail.push(Rc::new(self.clone()));
+        }
+        self.trail = Some(trail);
     }
 
     /// Gives the containers, the controllers and the model one turn. Returns whether there was a

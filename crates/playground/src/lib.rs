@@ -37,16 +37,17 @@ mod why;
 mod workspace;
 mod yaml;
 
+pub use challenge::data::main_file;
 pub use challenge::{
     CHALLENGES, Challenge, Check, ControlKey, Debrief, FREE_PLAY, Prose, ScriptStep, TEMPLATE, Trap,
 };
-pub use cluster::{Cluster, PodFile, STORAGE_CLASSES, SandboxOwner, Snapshot};
+pub use cluster::{Cluster, PodDetails, PodFile, STORAGE_CLASSES, SandboxOwner, Snapshot};
 pub use placement::{Machine, Placement};
 pub use runtime::{FailureDomains, Supply};
 pub use scenario::Scenario;
 pub use session::{Entry, Session};
 pub use store::schema;
-pub use terminal::{Output, Terminal};
+pub use terminal::{Output, Terminal, status};
 pub use tsunagu_databases::{has_rows, last_rows};
 pub use tsunagu_protocol::{Block, Difficulty, Input, Progress, Status, Step};
 pub use tsunagu_shell::{Data, Inode};

@@ -42,8 +42,10 @@ pub const PROSE_CHARACTERS: usize = 2_000;
 pub const CODE_SPANS: usize = 20;
 /// The work after which a check fails.
 pub const CHECK_STEPS: u64 = INPUT_STEPS / CHECKS as u64;
-/// The number of vanished files of pods for which the picture looks for a copy.
+/// The number of vanished files, of all pods or of one volume, for which a copy is looked for.
 pub const LOST_FILES: usize = 20;
+/// The number of states that are kept of one input, for the picture to play.
+pub const TRAIL: usize = 40;
 /// The work after which the clock stops.
 pub const SESSION_STEPS: u64 = 10 * INPUT_STEPS;
 /// The simulated time at which the clock stops.

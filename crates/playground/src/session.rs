@@ -1,4 +1,4 @@
-//! The inputs of a reader and their results. Undo, the clock and links all replay them.
+//! The inputs of a reader and their results. Undo and links both replay them.
 
 mod draft;
 mod proposal;
@@ -6,7 +6,7 @@ mod secrets;
 mod verify;
 
 use crate::challenge::{Challenge, ScriptStep, data};
-use crate::cluster::PodFile;
+use crate::cluster::{Cluster, PodFile};
 use crate::terminal::{Output, Terminal};
 use crate::{Input, Progress, Status, limits, packing};
 use std::cell::OnceCell;
@@ -14,6 +14,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
 use tsunagu_model::time::Millis;
+
+/// A time that outlasts the wait for a forced detach.
+const LONG_WAIT: Millis = Millis::minutes(10);
 
 /// An input and its result.
 #[derive(Clone)]
@@ -42,23 +45,23 @@ impl Entry {
     }
 }
 
-/// A point to which the clock can be dragged: a number of entries, and a time after the last.
-type Moment = (usize, Millis);
-
 /// A challenge, and everything that was done in it.
 #[derive(Clone)]
 pub struct Session {
     challenge: Rc<Challenge>,
     start: Rc<Terminal>,
     entries: Vec<Rc<Entry>>,
-    /// Sorted, and never empty.
-    moments: Vec<Moment>,
+    /// The time after the last entry, once the cluster has caught up with it.
+    end: Millis,
+    /// The number of entries that are not undone.
     position: usize,
     terminal: Rc<Terminal>,
     /// That of `terminal`, once it has been asked for.
     progress: OnceCell<Progress>,
     /// The session as it was after a rewind, for as long as the inputs since then have only read.
     rewound: Option<Rc<Session>>,
+    /// The states since [`Session::start_trail`]. It is lent to the cluster while that runs.
+    trail: Option<Vec<Rc<Cluster>>>,
 }
 
 impl Session {
@@ -80,19 +83,20 @@ impl Session {
         Session {
             challenge: Rc::new(challenge),
             entries: Vec::new(),
-            moments: vec![(0, start.cluster.world().now())],
+            end: start.cluster.now(),
             position: 0,
             terminal: start.clone(),
             start,
             progress: OnceCell::new(),
             rewound: None,
+            trail: None,
         }
     }
 
     /// Replays the result of [`Session::encode`] on a new session, for as long as `proceeds`, which
     /// gets the number of each input, from 1. Returns `None` if it is damaged or exceeds the [`limits`].
     pub fn replay(mut self, code: &str, proceeds: impl Fn(usize) -> bool) -> Option<Session> {
-        let (inputs, end, moment): (Vec<(Millis, Input)>, Millis, Moment) =
+        let (inputs, end, position): (Vec<(Millis, Input)>, Millis, usize) =
             serde_json::from_str(&packing::unpack(code)?).ok()?;
         for (number, (time, input)) in (1..).zip(inputs) {
             self.pass_time(|terminal| terminal.cluster.advance_to(time));
@@ -105,28 +109,22 @@ impl Session {
             self.record(input);
         }
         self.pass_time(|terminal| terminal.cluster.advance_to(end));
-        self.seek(
-            self.moments
-                .partition_point(|it| *it <= moment)
-                .saturating_sub(1),
-        );
+        self.seek(position);
         Some(self)
     }
 
-    /// Encodes all inputs and the current moment, in characters that are safe in a URL.
+    /// Encodes all inputs and how many are not undone, in characters that are safe in a URL.
     #[must_use]
     pub fn encode(&self) -> String {
         let session = self.rewound.as_deref().unwrap_or(self);
         let inputs = Vec::from_iter(session.entries.iter().map(|it| (it.started_at, &it.input)));
-        let end = session.moments[session.moments.len() - 1].1;
-        let json = serde_json::json!([inputs, end, session.moments[session.position]]).to_string();
-        packing::pack(&json)
+        packing::pack(&serde_json::json!([inputs, session.end, session.position]).to_string())
     }
 
     /// Forgets everything after the current moment.
     pub(crate) fn truncate(&mut self) {
-        self.entries.truncate(self.entries().len());
-        self.moments.truncate(self.position + 1);
+        self.entries.truncate(self.position);
+        self.end = self.now();
         self.rewound = None;
     }
 
@@ -145,7 +143,7 @@ impl Session {
     /// Returns the entries up to the current moment.
     #[must_use]
     pub fn entries(&self) -> &[Rc<Entry>] {
-        &self.entries[..self.moments[self.position].0]
+        &self.entries[..self.position]
     }
 
     /// Returns whether the inputs since a rewind have only read, so that the later ones are kept.
@@ -167,6 +165,14 @@ impl Session {
                 .last()
                 .map(|it| (it.steps_done, it.transcript()))
                 .unwrap_or_default();
+            if self.challenge.is_free_play() {
+                let loss =
+                    data::storage_loss(&self.before_change().cluster, &self.terminal.cluster);
+                return Progress {
+                    loss: loss.map(|loss| loss.get(self.terminal.lang()).into()),
+                    ..Progress::default()
+                };
+            }
             self.challenge
                 .progress(&self.start, &self.terminal, done, &seen)
         })
@@ -229,7 +235,8 @@ impl Session {
             .last()
             .into_iter()
             .flat_map(|it| [&*it.after, &it.before]);
-        let start = self.progress().loss.as_ref().map(|_| &*self.start);
+        let is_lost = self.progress().loss.is_some() && !self.challenge.is_free_play();
+        let start = is_lost.then_some(&*self.start);
         let key = |it: &PodFile<'_>| (it.pod, it.source, it.path.clone());
         let mut known = BTreeSet::from_iter(now.pod_files().iter().map(key));
         last.chain([self.before_change()])
@@ -241,21 +248,6 @@ impl Session {
             .collect()
     }
 
-    /// Returns the number of commands that have changed something. Edits of files do not count.
-    #[must_use]
-    pub fn changing_commands(&self) -> usize {
-        let is_change = |it: &Rc<Entry>| it.is_change && !matches!(it.input, Input::Save(..));
-        let commands = self.entries().chunk_by(|_, next| !next.is_command);
-        commands.filter(|it| it.iter().any(is_change)).count()
-    }
-
-    /// Returns the [`Session::changing_commands`] of the challenge's solution, if that solves it.
-    #[must_use]
-    pub fn par(&self) -> Option<usize> {
-        let end = self.play(&self.challenge.solution);
-        end.progress().is_solved().then(|| end.changing_commands())
-    }
-
     /// Returns a session with only these steps.
     fn play(&self, steps: &[ScriptStep]) -> Session {
         let mut session = self.clone();
@@ -263,12 +255,6 @@ impl Session {
         session.truncate();
         steps.iter().for_each(|it| session.push(it.input()));
         session
-    }
-
-    /// Returns the simulated time since the end of the setup.
-    #[must_use]
-    pub fn elapsed(&self) -> Millis {
-        self.now() - self.moments[0].1
     }
 
     fn now(&self) -> Millis {
@@ -300,7 +286,7 @@ impl Session {
         let is_final = files
             .iter()
             .any(|it| Some(&*it.0) == self.terminal.edited_file());
-        let has_future = self.position + 1 < self.moments.len();
+        let has_future = self.position < self.entries.len();
         let rewound = (self.rewound.clone()).or_else(|| has_future.then(|| Rc::new(self.clone())));
         let is_accepted = files.iter().all(|(name, text)| self.save(name, text)) && !self.is_full();
         let (changes, steps) = (self.terminal.cluster.changes(), self.steps_done());
@@ -325,7 +311,6 @@ impl Session {
     fn record(&mut self, input: Input) -> &Entry {
         let (steps_done, files) = (self.steps_done(), self.new_files());
         self.truncate();
-        self.progress.take();
         let started_at = self.now();
         let mut refusals = String::new();
         for (name, text) in files {
@@ -334,16 +319,11 @@ impl Session {
                 .text;
         }
         let before = self.terminal.clone();
-        let terminal = Rc::make_mut(&mut self.terminal);
-        let prompt = terminal.prompt();
-        let is_command = terminal.is_at_prompt() || matches!(input, Input::Click(_));
-        let mut output = terminal.receive(&input);
-        output.text += &(refusals + &terminal.take_notes());
+        let prompt = before.prompt();
+        let is_command = before.is_at_prompt() || matches!(input, Input::Click(_));
+        let mut output = self.run(|terminal| terminal.receive(&input));
+        output.text += &(refusals + &self.run(Terminal::take_notes));
         let after = self.terminal.clone();
-        // The clock can be dragged into a command that only waits, such as `sleep`.
-        if after.cluster.changes() == before.cluster.changes() {
-            self.add_moments(started_at);
-        }
 
         self.entries.push(Rc::new(Entry {
             input,
@@ -356,51 +336,57 @@ impl Session {
             before,
             after,
         }));
-        self.moments.push((self.entries.len(), self.now()));
-        self.position = self.moments.len() - 1;
-        &self.entries[self.entries.len() - 1]
+        self.position = self.entries.len();
+        &self.entries[self.position - 1]
     }
 
-    /// Advances the clock from the last moment, and adds a moment for each event on the way.
+    /// Advances the clock after the last entry, which gets the notes of that time.
     fn pass_time(&mut self, advance: impl FnOnce(&mut Terminal)) {
-        let before = self.now();
-        self.progress.take();
-        let terminal = Rc::make_mut(&mut self.terminal);
-        advance(terminal);
-        let notes = terminal.take_notes();
+        self.run(advance);
+        let notes = self.run(Terminal::take_notes);
         if let Some(last) = self.entries.last_mut().filter(|_| !notes.is_empty()) {
             Rc::make_mut(last).output.text += &notes;
         }
-        self.add_moments(before);
-        self.moments.push((self.entries.len(), self.now()));
-        self.moments.dedup();
-        self.position = self.moments.len() - 1;
     }
 
-    /// Adds a moment for each event between `start` and now.
-    fn add_moments(&mut self, start: Millis) {
-        let now = self.now();
-        let times = self.terminal.cluster.events().map(|event| event.at);
-        let times = times.filter(|time| start < *time && *time < now);
-        self.moments
-            .extend(times.map(|time| (self.entries.len(), time)));
-        self.moments.dedup();
+    /// Changes the state after the last entry.
+    fn run<T>(&mut self, action: impl FnOnce(&mut Terminal) -> T) -> T {
+        self.progress.take();
+        let terminal = Rc::make_mut(&mut self.terminal);
+        terminal.cluster.trail = self.trail.take();
+        let result = action(terminal);
+        self.trail = terminal.cluster.trail.take();
+        self.end = terminal.cluster.now();
+        result
     }
 
-    /// Returns the index of the current moment, and the highest one for [`Session::seek`].
+    /// Starts to keep the states that the cluster passes through, for [`Session::take_trail`].
+    pub fn start_trail(&mut self) {
+        self.trail = Some(vec![Rc::new(self.terminal.cluster.clone())]);
+    }
+
+    /// Returns the state at [`Session::start_trail`], and then that after each instant at which
+    /// something has happened, up to [`limits::TRAIL`] in all. No further ones are kept.
+    pub fn take_trail(&mut self) -> Vec<Rc<Cluster>> {
+        self.trail.take().unwrap_or_default()
+    }
+
+    /// Returns whether a node, a pod or a volume has a timer that ends within ten minutes. The
+    /// deadlines of workloads do not count, since they change only a condition.
     #[must_use]
-    pub fn position(&self) -> (usize, usize) {
-        if let Some(rewound) = &self.rewound {
-            return rewound.position();
-        }
-        let last = self.moments.len() - 1;
-        let has_future = self.position == last
-            && self
-                .terminal
-                .cluster
-                .next_step_with_cron_jobs(limits::TIME)
-                .is_some();
-        (self.position, last + usize::from(has_future))
+    pub fn is_waiting(&self) -> bool {
+        let next = self.terminal.cluster.world().next_wakeup();
+        next.is_some_and(|next| next <= self.now() + LONG_WAIT) && !self.is_full()
+    }
+
+    /// Returns how long to sleep until the next change of a node, pod or volume, and the steps
+    /// that closely follow it. That is ten minutes if the controllers only keep retrying.
+    #[must_use]
+    pub fn time_to_next_change(&self) -> Millis {
+        let mut cluster = self.terminal.cluster.clone();
+        cluster.advance_to_next_change(self.now() + LONG_WAIT);
+        cluster.catch_up();
+        cluster.now() - self.now()
     }
 
     /// Returns whether more checks will pass if the reader only waits.
@@ -413,34 +399,26 @@ impl Session {
         self.after_waiting().count() > self.progress().count()
     }
 
-    /// Returns the progress in ten minutes, which outlast the wait for a forced detach.
+    /// Returns the progress after a [`LONG_WAIT`].
     fn after_waiting(&self) -> Progress {
         let mut later = self.clone();
         later.truncate();
-        later.pass_time(|terminal| {
-            terminal
-                .cluster
-                .advance_to(self.now() + Millis::minutes(10))
-        });
+        later.pass_time(|terminal| terminal.cluster.advance_to(self.now() + LONG_WAIT));
         later.progress().clone()
     }
 
-    /// Goes to a moment. An index after the last one runs the cluster up to its next step.
+    /// Goes to the moment after this number of entries, or after all if there are fewer.
     pub fn seek(&mut self, position: usize) {
         self.return_to_rewound();
         self.progress.take();
-        self.position = position.min(self.moments.len() - 1);
-        let last = self.entries().last();
-        let mut terminal = Terminal::clone(last.map_or(&self.start, |it| &it.after));
-        terminal.cluster.advance_to(self.moments[self.position].1);
+        self.position = position.min(self.entries.len());
+        let (last, next) = (self.entries().last(), self.entries.get(self.position));
+        let mut terminal = Terminal::clone(last.map_or(&self.start, |entry| &entry.after));
+        let time = next.map_or(self.end, |entry| entry.started_at);
+        terminal.cluster.advance_to(time);
         // The entries have them already.
         terminal.take_notes();
         self.terminal = Rc::new(terminal);
-        if position > self.position
-            && let Some(next) = self.terminal.cluster.next_step_with_cron_jobs(limits::TIME)
-        {
-            self.pass_time(|terminal| terminal.cluster.advance_to(next));
-        }
     }
 
     /// Goes back to just before the last command, and the files that were saved for it. Commands
@@ -449,9 +427,8 @@ impl Session {
         if self.is_rewound() {
             return self.return_to_rewound();
         }
-        // The clock may have been dragged into an input that is not shown yet.
-        let starts = self.commands().map(|index| self.position_before(index));
-        self.seek(starts.filter(|it| *it < self.position).max().unwrap_or(0));
+        let last = self.commands().filter(|start| *start < self.position).max();
+        self.seek(last.unwrap_or(0));
     }
 
     /// Undoes commands until no data is lost, and waiting would lose none.
@@ -466,8 +443,8 @@ impl Session {
     /// Goes forward to the result of the next command.
     pub fn redo(&mut self) {
         self.return_to_rewound();
-        let next = self.commands().find(|it| *it > self.entries().len());
-        self.seek(self.position_before(next.unwrap_or(self.entries.len())));
+        let next = self.commands().find(|start| *start > self.position);
+        self.seek(next.unwrap_or(self.entries.len()));
     }
 
     /// Drops the inputs that have only read since a rewind.
@@ -488,13 +465,5 @@ impl Session {
         };
         (0..self.entries.len())
             .filter(move |&index| index == 0 || !is_save(&self.entries[index - 1]))
-    }
-
-    /// Returns the moment at which an entry started, or the last one if there is no such entry.
-    fn position_before(&self, index: usize) -> usize {
-        let start = self.entries.get(index).map(|it| (index, it.started_at));
-        self.moments
-            .partition_point(|it| start.is_none_or(|start| *it <= start))
-            - 1
     }
 }

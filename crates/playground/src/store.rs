@@ -417,7 +417,7 @@ impl Store {
         self.get(&key).filter(|it| reference["uid"] == it.uid())
     }
 
-    fn controller_of(&self, object: &Object) -> Option<&Object> {
+    pub(crate) fn controller_of(&self, object: &Object) -> Option<&Object> {
         self.owner(object, object.controller()?)
     }
 

@@ -14,17 +14,9 @@ use crate::{Input, Status, limits};
 use std::collections::BTreeMap;
 use tsunagu_i18n::{Lang, Text, localized};
 use tsunagu_model::cluster::{Event, World};
-use tsunagu_model::time::Millis;
 use tsunagu_shell::{Environment, ProcessGroup, Wait};
 use workstation::Workstation;
 
-/// After a change, the clock runs on for as long as the next step is this close. That covers
-/// starting a pod, but not noticing a failed node.
-const SHORT_WAIT: Millis = Millis::secs(20);
-/// For that purpose, the steps of a container count for this long after its start.
-const STARTUP: Millis = Millis::secs(30);
-/// The longest that the clock runs on after a change.
-const MAX_CATCH_UP: Millis = Millis::minutes(2);
 /// How often a command such as `tail -f` looks for news, before it is interrupted.
 const POLLS: usize = 10;
 
@@ -63,6 +55,17 @@ fn login(environment: Environment) -> ProcessGroup {
     let mut shell = ProcessGroup::new(&["bash"], environment);
     (shell.input().is_closed, shell.input().is_terminal) = (false, true);
     shell
+}
+
+/// Returns the STATUS column of a node, pod or PV, unless it has been deleted.
+#[must_use]
+pub fn status(cluster: &Cluster, kind: &str, namespace: &str, name: &str) -> Option<String> {
+    let (kind, store) = (Kind::new(kind)?, &cluster.store);
+    let mut columns = kind.info().columns.iter();
+    let template = columns.find_map(|column| column.strip_prefix("STATUS="))?;
+    let object = store.get(&kind.key(namespace, name))?;
+    let now = cluster.now();
+    Formatter { store, now }.cell(template, object).ok()
 }
 
 impl Terminal {
@@ -112,24 +115,6 @@ impl Terminal {
     #[must_use]
     pub fn cluster(&self) -> &Cluster {
         &self.cluster
-    }
-
-    /// Returns the STATUS column of a node, pod or PV, unless it has been deleted.
-    #[must_use]
-    pub fn status(&self, kind: &str, namespace: &str, name: &str) -> Option<String> {
-        let (kind, store) = (Kind::new(kind)?, &self.cluster.store);
-        let template = kind
-            .info()
-            .columns
-            .iter()
-            .find_map(|it| it.strip_prefix("STATUS="))?;
-        let formatter = Formatter {
-            store,
-            now: self.cluster.now(),
-        };
-        formatter
-            .cell(template, store.get(&kind.key(namespace, name))?)
-            .ok()
     }
 
     /// Returns the namespace of kubectl's context.
@@ -415,16 +400,9 @@ impl Terminal {
     /// Runs the cluster through the steps that follow each other closely, if there have been more
     /// than `changes` changes.
     pub(crate) fn catch_up(&mut self, changes: usize) {
-        let end = self.cluster.now() + MAX_CATCH_UP;
-        self.limited(|Terminal { cluster, .. }| {
-            while cluster.changes() != changes
-                && let Some(next) = cluster
-                    .next_step(cluster.now() - STARTUP)
-                    .filter(|it| *it <= end.min(cluster.now() + SHORT_WAIT))
-            {
-                cluster.advance_to(next.max(cluster.now() + Millis(1)));
-            }
-        });
+        if self.cluster.changes() != changes {
+            self.limited(|terminal| terminal.cluster.catch_up());
+        }
     }
 
     /// Runs an action, and undoes it if it meets something that is not simulated.

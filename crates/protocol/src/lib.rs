@@ -3,13 +3,17 @@
 //! The page sends one [`Request`] at a time, and the engine answers each with one [`Reply`]. The page
 //! keeps everything that a new engine needs to continue, so it can terminate one at any time.
 
+pub mod challenge_file;
 mod permalink;
 pub mod picture;
 mod view;
 
-pub use permalink::{EXAMPLE, FORMAT_VERSION, INTRO, Permalink, Score, page_file};
-pub use view::{Block, Difficulty, Entry, Listing, Progress, Status, Step, Task, View};
+pub use permalink::{EXAMPLE, FORMAT_VERSION, INTRO, Permalink, page_file};
+pub use view::{
+    Block, Debrief, Difficulty, Entry, Listing, Progress, Status, Step, Task, View, is_command,
+};
 
+use picture::Frame;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -111,8 +115,10 @@ pub struct Opening {
 pub enum Change {
     /// Saves the drafts, and adds an input.
     Input(Input),
-    /// Goes to the moment with this index.
-    Seek(usize),
+    /// Adds the input that sleeps until the next change in the cluster.
+    SkipAhead,
+    /// Goes back to the start.
+    Reset,
     /// Goes back by one command.
     Undo,
     /// Goes back to before the data was lost.
@@ -190,6 +196,10 @@ pub struct Update {
     pub drafts: Drafts,
     /// The encoded inputs to save.
     pub steps: Rc<str>,
+    /// Whether the request has added an input that did more than read or wait.
+    pub is_change: bool,
+    /// The first steps that the cluster has taken during the request, in their order.
+    pub frames: Rc<[Frame]>,
     /// Whether the inputs in the request were left out.
     pub is_rejected: bool,
 }

@@ -4,7 +4,7 @@ use std::fmt;
 
 /// The version of links and of saved work. Raise it when the same inputs come to mean something
 /// else, such as after a change to the setup of a challenge.
-pub const FORMAT_VERSION: u32 = 4;
+pub const FORMAT_VERSION: u32 = 5;
 
 /// The start on which a first visit opens.
 pub const INTRO: &str = "intro";
@@ -17,7 +17,7 @@ pub fn page_file(start: &str) -> String {
     format!("{start}.html")
 }
 
-/// `vVERSION.playground.START~STEPS~SCORE`, or only `START`.
+/// `vVERSION.playground.START~STEPS`, or only `START`.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Permalink<'a> {
     /// The name of a built-in challenge, the permalink of a figure, the hash of an embedded
@@ -25,17 +25,6 @@ pub struct Permalink<'a> {
     pub start: &'a str,
     /// The encoded inputs, or nothing.
     pub steps: &'a str,
-    /// What the sender says that they have achieved.
-    pub score: Option<Score>,
-}
-
-/// How a challenge was solved. In a link it is the number, and then `h` for hints.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Score {
-    /// The number of commands that changed something.
-    pub commands: usize,
-    /// Whether a hint or the solution was opened.
-    pub used_hints: bool,
 }
 
 impl<'a> Permalink<'a> {
@@ -51,41 +40,18 @@ impl<'a> Permalink<'a> {
                 ..Permalink::default()
             });
         };
-        let mut parts = body.splitn(3, '~');
-        let [start, steps, score] = std::array::from_fn(|_| parts.next().unwrap_or_default());
-        let score = score
-            .trim_end_matches('h')
-            .parse()
-            .ok()
-            .map(|commands| Score {
-                commands,
-                used_hints: score.ends_with('h'),
-            });
-        (version == format!("v{FORMAT_VERSION}")).then_some(Permalink {
-            start,
-            steps,
-            score,
-        })
+        let (start, steps) = body.split_once('~').unwrap_or((body, ""));
+        (version == format!("v{FORMAT_VERSION}")).then_some(Permalink { start, steps })
     }
 }
 
 impl fmt::Display for Permalink<'_> {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Permalink {
-            start,
-            steps,
-            score,
-        } = self;
-        write!(formatter, "v{FORMAT_VERSION}.playground.{start}")?;
-        match score {
-            Some(it) => write!(
-                formatter,
-                "~{steps}~{}{}",
-                it.commands,
-                if it.used_hints { "h" } else { "" }
-            ),
-            None if steps.is_empty() => Ok(()),
-            None => write!(formatter, "~{steps}"),
-        }
+        let Permalink { start, steps } = self;
+        let separator = if steps.is_empty() { "" } else { "~" };
+        write!(
+            formatter,
+            "v{FORMAT_VERSION}.playground.{start}{separator}{steps}"
+        )
     }
 }

@@ -2,6 +2,15 @@
 
 use serde::{Deserialize, Serialize};
 
+/// The cluster while it takes one step, such as the detaching of a volume.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Frame {
+    /// The step, as an instruction such as "Detach pv-1 from node-a".
+    pub caption: String,
+    /// The state during the step, with what it acts on marked.
+    pub picture: Picture,
+}
+
 /// The objects to draw.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Picture {
@@ -11,7 +20,7 @@ pub struct Picture {
     pub machines: Vec<Machine>,
     /// The state of etcd's quorum, or nothing.
     pub votes: Vec<Span>,
-    /// The number of pods, nodes and disks that are left out.
+    /// The number of pods, nodes and disks for which there is no room. Idle nodes do not count.
     pub omitted: usize,
     /// The switches for each selection.
     pub switches: Vec<(Option<Selection>, Vec<Switch>)>,
@@ -19,7 +28,7 @@ pub struct Picture {
     pub transfers: Vec<(usize, usize, Transfer)>,
 }
 
-/// A part of a label.
+/// A part of a label. The page puts a space between the parts.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Span {
     /// Ordinary text.
@@ -69,14 +78,18 @@ pub struct Disk {
     pub title: String,
     /// The end of that file, or the names of its first files.
     pub lines: Vec<String>,
-    /// Whether it has several files.
+    /// Whether the lines are names.
     pub is_listing: bool,
+    /// How full it is, in percent, unless that is less than 1.
+    pub usage: Option<u8>,
     /// The label above it.
     pub facts: Option<Object>,
     /// The PVC below it.
     pub claim: Option<Object>,
     /// Whether the reader's last change has affected it.
     pub is_changed: bool,
+    /// Whether the step of the frame creates, expands or deletes it.
+    pub is_active: bool,
 }
 
 /// A node, or the place of the pods that have none.
@@ -95,7 +108,7 @@ pub struct Machine {
 pub struct Node {
     /// Its name.
     pub name: String,
-    /// Its name, status and taints.
+    /// Its name, and its status and taints if they are not normal.
     pub object: Object,
     /// Its state as a machine and as a member of etcd, and what it depends on.
     pub roles: Vec<Vec<Span>>,
@@ -112,17 +125,22 @@ pub struct Node {
 pub struct Slot {
     /// The pod, or `None` for the attached volumes that no pod uses.
     pub pod: Option<Pod>,
-    /// Its line to each of [`Picture::disks`].
+    /// The line from its node to each of [`Picture::disks`].
     pub wires: Vec<Option<Wire>>,
 }
 
-/// The state of a line between a disk and a slot.
+/// The state of an attachment, which is a line from a disk to a node, or of a mount, which leads on
+/// from there to a pod.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize, strum::IntoStaticStr)]
 #[strum(serialize_all = "lowercase")]
 pub enum Wire {
-    /// In use.
-    Attached,
-    /// On its way.
+    /// In place.
+    Connected,
+    /// The step of the frame makes it.
+    Connecting,
+    /// The step of the frame removes it.
+    Disconnecting,
+    /// Wanted, but not there yet.
     Waiting,
     /// Stuck until somebody acts.
     Blocked,
@@ -139,6 +157,8 @@ pub struct Pod {
     pub look: Look,
     /// Its status, and how the truth differs.
     pub status: Vec<Span>,
+    /// The path and the state of each of its mounts of a PV.
+    pub mounts: Vec<(String, Wire)>,
     /// Its files outside PVs.
     pub files: Vec<PodFile>,
     /// Its sandbox's owner, and the budget that blocks its eviction.
@@ -147,6 +167,8 @@ pub struct Pod {
     pub is_stuck: bool,
     /// Whether the reader's last change has affected it.
     pub is_changed: bool,
+    /// Whether the step of the frame stops, removes or starts it.
+    pub is_active: bool,
 }
 
 /// How a pod is drawn.
@@ -157,6 +179,8 @@ pub enum Look {
     Healthy,
     /// Terminating, or not as the API server lists it.
     Unconfirmed,
+    /// A container keeps failing.
+    Crashing,
     /// Deleted.
     Ended,
     /// Anything else.
@@ -205,9 +229,7 @@ pub enum SimCommand {
 /// What has passed between a volume and a pod.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Transfer {
-    /// The volume was mounted.
-    Mount,
-    /// It was refused.
+    /// The volume was refused, because another node has it.
     Refusal,
     /// The pod has written to it.
     Write,

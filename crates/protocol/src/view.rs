@@ -21,18 +21,43 @@ pub struct Task {
     pub hints: Vec<String>,
     /// The inputs of the solution.
     pub solution: Vec<Input>,
-    /// Its [`View::commands`], if it solves the challenge.
-    pub par: Option<usize>,
-    /// The cause, the trap, and the advice for production.
-    pub debrief: Option<[String; 3]>,
+    /// What the reader is told at the end.
+    pub debrief: Debrief,
     /// The original text of each file.
     pub files: BTreeMap<String, String>,
     /// In a preview, the challenge file.
     pub source: Option<Rc<str>>,
+    /// Whether the challenge has started. Otherwise the texts are not its own.
+    pub has_started: bool,
     /// Why the challenge did not start or, in a preview, why it is not verified.
     pub error: Option<String>,
     /// The built-in starts: the challenges in the order of the course, and then those without a goal.
     pub course: Rc<[Listing]>,
+}
+
+/// Returns whether a span of code in the prose of a [`Task`] is a command that the reader can run.
+/// A mere name, such as `kubectl cp`, is none.
+#[must_use]
+pub fn is_command(code: &str) -> bool {
+    let words: Vec<_> = code.splitn(3, ' ').collect();
+    matches!(
+        words[..],
+        ["kubectl", "events" | "why"]
+            | ["sim", "fail-driver" | "repair-driver"]
+            | ["sh" | "sleep" | "ssh", _, ..]
+            | ["etcdctl" | "kubectl" | "sim", _, _]
+    )
+}
+
+/// The explanation of a solved challenge. Any part of it can be empty.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Debrief {
+    /// Why the incident happened.
+    pub cause: String,
+    /// The plausible fix that makes it worse.
+    pub trap: String,
+    /// What to do on a real cluster.
+    pub production: String,
 }
 
 /// A built-in start.
@@ -75,16 +100,12 @@ pub struct View {
     pub reasons: Vec<String>,
     /// The results of the checks.
     pub progress: Progress,
+    /// The step that cannot happen yet, such as "Waiting to attach pv-1 to node-b".
+    pub awaited_step: Option<String>,
+    /// Whether [`Change::SkipAhead`](crate::Change::SkipAhead) lets a controller go on.
+    pub can_skip_ahead: bool,
     /// Whether more checks will pass if the reader only waits.
     pub improves_with_time: bool,
-    /// The number of commands that have changed something.
-    pub commands: usize,
-    /// The index of this moment.
-    pub position: usize,
-    /// The highest index to seek.
-    pub last: usize,
-    /// The simulated time since the end of the setup.
-    pub elapsed: String,
     /// The number of inputs up to this moment.
     pub input_count: usize,
     /// The last of them.
@@ -136,7 +157,10 @@ pub enum Status {
 pub struct Progress {
     /// Whether each check passes. None does while data is lost.
     pub passed: Vec<bool>,
-    /// Describes the data that is gone, so that the goal is out of reach.
+    /// For each check that fails, which part of it does, if that is known.
+    pub reasons: Vec<Option<String>>,
+    /// Describes the data that is gone: in free play since the last change, and otherwise so that
+    /// the goal is out of reach.
     pub loss: Option<String>,
     /// The text of the trap by which every check has been passed.
     pub trap: Option<String>,

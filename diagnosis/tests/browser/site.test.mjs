@@ -51,6 +51,8 @@ test(
       await page.keyboard.press('Enter');
     }
     assert.equal(await outcome(page), 'solved');
+    // It counts as a hint.
+    assert.equal(await page.locator('.headline p').innerText(), 'No data lost.');
     assert.match(commands.join('\n'), /sim power-off node-a\nkubectl taint/);
   },
 );

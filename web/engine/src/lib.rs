@@ -1,6 +1,7 @@
 //! Answers the [`Request`]s of the playground's page: in a web worker, and natively to prerender it.
 
 mod picture;
+mod steps;
 #[cfg(test)]
 mod tests;
 mod text;
@@ -13,8 +14,9 @@ use std::rc::Rc;
 use text::Text;
 use tsunagu_figures::terminal::storage_cluster;
 use tsunagu_i18n::Lang;
+use tsunagu_model::time::Millis;
 use tsunagu_playground::packing::{pack, unpack};
-use tsunagu_playground::{Challenge, Session, TEMPLATE, Terminal, Workspace};
+use tsunagu_playground::{Challenge, ScriptStep, Session, TEMPLATE, Terminal, Workspace};
 use tsunagu_protocol::{
     Change, Input, Opening, Permalink, Reply, Request, Shared, Start, Task, Update,
 };
@@ -111,8 +113,7 @@ impl Engine {
         let task = Task {
             source: self.source.clone().filter(|_| is_preview),
             error: error.map(|it| clip(&it, MESSAGE_LENGTH)),
-            // A solution that never ends must stop the opening, and not the reader's last move.
-            par: if is_preview { None } else { session.par() },
+            has_started: started.is_ok(),
             ..view::task(&session)
         };
         let mut is_rejected = false;
@@ -127,7 +128,10 @@ impl Engine {
             }
         }
         let workspace = Workspace::new(session, opening.drafts);
-        let update = view::update(&workspace, workspace.session(), is_rejected);
+        let update = Update {
+            is_rejected,
+            ..view::update(&workspace, workspace.session())
+        };
         self.workspace = started.map(|_| workspace);
         (task, update)
     }
@@ -148,22 +152,46 @@ fn start_named(name: &str, lang: Lang) -> Result<Session, String> {
 }
 
 fn apply(workspace: &mut Workspace, change: Change) -> Update {
-    let (before, mut is_rejected) = (workspace.session().clone(), false);
-    match change {
+    let before = workspace.session().clone();
+    let inputs = match change {
         // Enter on an empty line matters only to a command that is reading.
-        Change::Input(Input::Run(line)) if line.is_empty() && before.terminal().is_at_prompt() => {}
-        Change::Input(input) => is_rejected = !workspace.submit(input),
-        Change::Seek(position) => workspace.session_mut().seek(position),
-        Change::Undo => workspace.session_mut().undo(),
-        Change::UndoLoss => workspace.session_mut().undo_loss(),
-        Change::Redo => workspace.session_mut().redo(),
-        Change::MakeMistake => {
-            for step in &before.challenge().mistake {
-                workspace.submit(step.input());
-            }
+        Change::Input(Input::Run(line)) if line.is_empty() && before.terminal().is_at_prompt() => {
+            Vec::new()
         }
+        Change::Input(input) => vec![input],
+        Change::SkipAhead => {
+            let Millis(wait) = before.time_to_next_change();
+            vec![Input::Click(format!("sleep {}", wait.div_ceil(1_000)))]
+        }
+        Change::MakeMistake => before
+            .challenge()
+            .mistake
+            .iter()
+            .map(ScriptStep::input)
+            .collect(),
+        Change::Reset => return rewind(workspace, |session| session.seek(0)),
+        Change::Undo => return rewind(workspace, Session::undo),
+        Change::UndoLoss => return rewind(workspace, Session::undo_loss),
+        Change::Redo => return rewind(workspace, Session::redo),
+    };
+    workspace.session_mut().start_trail();
+    let is_accepted = inputs.into_iter().all(|input| workspace.submit(input));
+    let trail = workspace.session_mut().take_trail();
+    let session = workspace.session();
+    let new_entries = session.entries().iter().skip(before.entries().len());
+    let mut commands = new_entries.filter(|entry| !matches!(entry.input, Input::Save(..)));
+    Update {
+        is_change: commands.any(|entry| entry.is_change),
+        frames: steps::frames(session, &trail),
+        is_rejected: !is_accepted,
+        ..view::update(workspace, &before)
     }
-    view::update(workspace, &before, is_rejected)
+}
+
+/// Goes to another moment of the session, without playing the way there.
+fn rewind(workspace: &mut Workspace, seek: impl FnOnce(&mut Session)) -> Update {
+    seek(workspace.session_mut());
+    view::update(workspace, workspace.session())
 }
 
 fn with_drafts(workspace: &Workspace) -> Result<Session, String> {
@@ -205,8 +233,5 @@ pub fn prerender(name: &str, lines: &[&str], lang: Lang) -> (Task, Update) {
         session.push(Input::Run(line.into()));
     }
     let workspace = Workspace::new(session.clone(), [].into());
-    (
-        view::task(&session),
-        view::update(&workspace, &session, false),
-    )
+    (view::task(&session), view::update(&workspace, &session))
 }

@@ -1,4 +1,6 @@
-//! What the engine sends for hostile sessions. The browser tests cover the ordinary ones.
+//! What the engine sends for hostile sessions.
+
+mod picture;
 
 use super::*;
 use std::cell::Cell;

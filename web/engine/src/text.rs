@@ -5,36 +5,60 @@ tsunagu_i18n::texts! {
         InvalidLink:
             "リンクが壊れているか、その名前のチャレンジがない。",
             "The link is damaged, or there is no challenge with this name.";
+
+        // The captions of the steps. Their Japanese verbs are those of the chapter.
+        Provision: "{volume} を作る", "Provision {volume}";
+        Bind: "PVC {claim} に PV を用意する", "Find a PV for PVC {claim}";
+        Schedule: "{pod} を置くノードを決める", "Find a node for {pod}";
+        Attach: "{volume} を {node} に繋ぐ", "Attach {volume} to {node}";
+        Mount: "{volume} を {pod} に見せる", "Mount {volume} in {pod}";
+        Start: "{pod} を起動する", "Start {pod}";
+        Stop: "{pod} を止める", "Stop {pod}";
+        ForceDelete: "応答を待たずに {pod} を消す", "Force delete {pod}";
+        Unmount: "{volume} を {pod} から隠す", "Unmount {volume} from {pod}";
+        Detach: "{volume} を {node} から外す", "Detach {volume} from {node}";
+        ForceDetach: "応答を待たずに {volume} を {node} から外す", "Force detach {volume} from {node}";
+        Expand: "{volume} を拡張する", "Expand {volume}";
+        DeleteClaim: "PVC {claim} を消す", "Delete PVC {claim}";
+        DeleteVolume: "{volume} をディスクごと消す", "Delete {volume} and its disk";
+        OldPod: "古い {pod}", "old {pod}";
+        MissingClaim: "存在しない PVC {claim} を待っている", "Waiting for PVC {claim}, which does not exist";
+        Awaited: "{step}のを待っている", "Waiting to {step}";
+
         Power: "{domain} の電源", "{domain} power";
         PowerOff: "{domain} の電源を切る", "Power off {domain}";
         TurnOn: "{domain} はオフ。オンにする", "{domain} is off. Turn it on";
         Network: "{domain} の通信", "{domain} network";
         Disconnect: "{domain} を切断する", "Disconnect {domain}";
         PoweredOff: "電源オフ", "powered off";
-        Disconnected: "通信断", "disconnected";
+        Disconnected: "通信できない", "disconnected";
         StillListed: "記録上は {status}", "listed as {status}";
         Off: "{domain} ごと停止中", "off with {domain}";
         Leader: "リーダー", "leader";
         Follower: "フォロワー", "follower";
         NoLeader: "リーダーなし", "no leader";
-        Votes: "etcd: {total} 票中 {count} 票が接続、必要なのは {needed} 票。", "etcd: {count} of {total} voters connected, {needed} needed.";
-        NoQuorum: "API は止まり、表示は最後に記録された状態。", "The API is down, so each status is the last one recorded.";
+        Votes: "etcd は {total} 台のうち {count} 台がつながっている。必要なのは {needed} 台。", "etcd: {count} of {total} voters connected, {needed} needed.";
+        NoQuorum: "API が止まっているので、最後に記録された状態を表示している。", "The API is down, so each status is the last one recorded.";
         YourShell: "シェルはここ", "your shell";
         Warm: "ウォーム", "warm";
-        NotVisible: " だがマウントが見えない", ", but does not see the mount";
+        NotVisible: "マウントが見えていない", "does not see the mount";
         Driver: "CSI ドライバー", "CSI driver";
         Unscheduled: "ノードなし", "No node";
         NoVolume: "PV なし", "no PV";
-        NoEviction: "退避不可", "no eviction";
+        NoEviction: "退避できない", "cannot be evicted";
+        Cordoned: "cordon 中", "cordoned";
+        Old: "旧版", "old";
+        NoFiles: "ファイルなし", "no files";
         Container: "コンテナ", "container";
-        KeptIn: "保存先: {place}", "in the {place}";
-        GoneFrom: "消失 ({place})", "lost from the {place}";
+        KeptIn: "{place}の中", "in the {place}";
+        GoneFrom: "{place}から消えた", "lost from the {place}";
         Deleted: "削除済み", "deleted";
-        DiskLost: "のディスクは消失", "has lost its disk";
-        StillRunning: "だが実行中", ", but still running";
-        Stopped: " だが停止中", ", but stopped";
-        NotReady: " だが Ready でない", ", but not ready";
-        Damaged: "破損のおそれ", "may be corrupt";
+        VolumeDeleted: "{volume} は削除された", "{volume} deleted";
+        DiskLost: "{volume} のディスクは失われた", "{volume} has lost its disk";
+        StillRunning: "実際はまだ動いている", "but still running";
+        Stopped: "実際は止まっている", "but stopped";
+        NotReady: "Ready でない", "not ready";
+        Damaged: "壊れたおそれがある", "may be corrupt";
         Edited: "を編集", "edited";
         NotStarted: "チャレンジは開始されていない。", "The challenge was not started.";
         Cut:

@@ -1,7 +1,7 @@
 //! Makes the view of a session. It is cut to what a page can lay out without a pause.
 
-use crate::picture;
 use crate::text::Text;
+use crate::{picture, steps};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::sync::LazyLock;
@@ -10,7 +10,7 @@ use tsunagu_i18n::template::fill;
 use tsunagu_playground::{
     CHALLENGES, Challenge, FREE_PLAY, Prose, ScriptStep, Session, Terminal, Workspace,
 };
-use tsunagu_protocol::{Entry, Input, Listing, Status, Task, Update, View};
+use tsunagu_protocol::{Debrief, Entry, Input, Listing, Status, Task, Update, View};
 
 /// The size of the transcript after which older entries are left out, and of one output. A character
 /// of ASCII has size 1, and the others are roughly what they take to lay out.
@@ -83,7 +83,11 @@ pub(crate) fn task(session: &Session) -> Task {
         debrief: challenge
             .debrief
             .as_ref()
-            .map(|it| [&it.cause, &it.trap, &it.production].map(text)),
+            .map_or_else(Debrief::default, |debrief| Debrief {
+                cause: text(&debrief.cause),
+                trap: debrief.trap.as_ref().map(text).unwrap_or_default(),
+                production: debrief.production.as_ref().map(text).unwrap_or_default(),
+            }),
         files: checks
             .flat_map(|it| it.files.clone())
             .chain(session.origin().files())
@@ -95,20 +99,21 @@ pub(crate) fn task(session: &Session) -> Task {
 }
 
 /// `before` is the session that the page has shown so far.
-pub(crate) fn update(workspace: &Workspace, before: &Session, is_rejected: bool) -> Update {
+pub(crate) fn update(workspace: &Workspace, before: &Session) -> Update {
     let session = workspace.session();
     let (terminal, mut progress) = (session.terminal(), session.progress().clone());
     progress.loss = progress.loss.map(|it| clip(&it, 2 * LABEL_LENGTH));
-    let (position, last) = session.position();
+    for reason in progress.reasons.iter_mut().flatten() {
+        *reason = clip(reason, LABEL_LENGTH);
+    }
+    let improves_with_time = !progress.is_over() && session.improves_with_time();
     let view = View {
         picture: picture::draw(session, before),
         reasons: picture::reasons(terminal),
-        improves_with_time: !progress.is_over() && session.improves_with_time(),
-        commands: session.changing_commands(),
+        improves_with_time,
+        awaited_step: steps::awaited(terminal.cluster(), terminal.lang()),
+        can_skip_ahead: improves_with_time || session.is_waiting() && !progress.is_over(),
         progress,
-        position,
-        last,
-        elapsed: tsunagu_cluster_text::format_duration(session.elapsed(), terminal.lang()),
         input_count: session.entries().len(),
         entries: transcript(session),
         prompt: clip(&terminal.prompt(), LABEL_LENGTH),
@@ -121,7 +126,9 @@ pub(crate) fn update(workspace: &Workspace, before: &Session, is_rejected: bool)
         files: files(workspace),
         drafts: workspace.drafts().clone(),
         steps: session.encode().into(),
-        is_rejected,
+        is_change: false,
+        frames: Rc::default(),
+        is_rejected: false,
     }
 }
 

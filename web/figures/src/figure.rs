@@ -26,7 +26,6 @@ pub(crate) use demo::Demo;
 pub(crate) use drag::NewPod;
 pub(crate) use frame::{failure_view, frame, transcript, verdict_view, verdict_with_fold};
 pub(crate) use hint::{Hint, Instruction};
-pub use scrubber::{Scrubber, ScrubberProps};
 pub(crate) use settings::{SettingChoices, SettingOption};
 #[cfg(test)]
 pub(crate) use state::{Action, Playback, Tool};

@@ -23,7 +23,6 @@ pub(crate) const APP: App = App {
         Permalink {
             start,
             steps: &play(start, lines, Lang::En).1.steps,
-            score: None,
         }
         .to_string()
     },

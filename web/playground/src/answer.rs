@@ -1,7 +1,7 @@
 //! The answer of `kubectl why`.
 
+use crate::prose;
 use crate::state::Action;
-use crate::task;
 use crate::text::Text;
 use js_sys::{Function, Promise};
 use std::collections::BTreeSet;
@@ -32,6 +32,7 @@ pub(crate) struct AnswerProps {
     pub(crate) dispatch: Callback<Action>,
 }
 
+/// A click only puts a command at the prompt, since it may need a value or a second thought.
 /// Only the first open step of a fix, and its alternative, can be clicked. A step is open until it has
 /// succeeded or, if it has no command, until the reader has confirmed it.
 #[component]
@@ -79,7 +80,7 @@ pub(crate) fn Answer(props: &AnswerProps) -> Html {
                     <p>{ inline_code(text) }</p>
                     if let Some(yaml) = yaml { <pre>{ yaml }</pre> }
                     { match command {
-                        Some(line) if open.contains(&index) => task::command(line, &props.dispatch),
+                        Some(line) if open.contains(&index) => prose::command(line, Action::Fill, &props.dispatch),
                         Some(line) => html! { <code>{ line }</code> },
                         None if open.contains(&index) && index + 1 < steps.len() => html! {
                             <Button action="confirm" {onclick}>{ Text::Continue.text(lang) }</Button>
@@ -95,7 +96,7 @@ pub(crate) fn Answer(props: &AnswerProps) -> Html {
         Block::Text(text) => html! { <p>{ inline_code(text) }</p> },
         Block::Steps(list) => steps(index, list),
         Block::Commands(lines) => {
-            html! { for line in lines { <p>{ task::command(line, &props.dispatch) }</p> } }
+            html! { for line in lines { <p>{ prose::command(line, Action::Fill, &props.dispatch) }</p> } }
         }
     };
     html! {

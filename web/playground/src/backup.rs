@@ -2,6 +2,7 @@
 
 use crate::state::Action;
 use crate::text::Text;
+use crate::work::Work;
 use crate::{PaneProps, storage};
 use gloo::file::callbacks::read_as_text;
 use gloo::file::{Blob, File, ObjectUrl};
@@ -27,7 +28,11 @@ struct Export {
 
 /// An import replaces different work at the same key only if the reader then asks for that.
 #[component]
-pub(crate) fn Backup(PaneProps { state, dispatch }: &PaneProps) -> Html {
+pub(crate) fn Backup(
+    PaneProps {
+        state, dispatch, ..
+    }: &PaneProps,
+) -> Html {
     let lang = state.props.lang;
     let result = use_state(|| (String::new(), Items::new()));
     let import = {
@@ -52,7 +57,7 @@ pub(crate) fn Backup(PaneProps { state, dispatch }: &PaneProps) -> Html {
     let onload = {
         let (import, result) = (import.clone(), result.setter());
         move |text: String| match serde_json::from_str(&text) {
-            Ok(Export { items }) => import.emit(items.into_iter().partition(|(key, value)| {
+            Ok(Export { items }) => import.emit(known(items).partition(|(key, value)| {
                 key == storage::LAST || storage::load(key).is_none_or(|it| it == *value)
             })),
             Err(error) => result.set((
@@ -91,6 +96,18 @@ pub(crate) fn Backup(PaneProps { state, dispatch }: &PaneProps) -> Html {
             }
         </div>
     }
+}
+
+/// Returns the items that the playground itself could have stored, without any fields that it lacks.
+fn known(items: Items) -> impl Iterator<Item = (String, String)> {
+    items.into_iter().filter_map(|(key, value)| {
+        let is_mark = key.starts_with(&storage::solved_key("")) && value == storage::SOLVED;
+        if is_mark || key == storage::LAST {
+            return Some((key, value));
+        }
+        let work = Work::parse(&key, &value).filter(|work| *work != Work::default())?;
+        Some((key, work.to_json()))
+    })
 }
 
 /// Has the browser save a text as a file.

@@ -1,84 +1,113 @@
-//! The built-in challenges in their units, and the reader's own.
+//! The built-in challenges in their units, those that the reader has received, and their own.
 
 use crate::backup::{Backup, Upload};
 use crate::state::{Action, Panel};
 use crate::text::Text;
-use crate::work::{PREVIEW, Work, own_key};
+use crate::work::{PREVIEW, Target, Work, own_key};
 use crate::{PaneProps, storage};
+use std::collections::BTreeMap;
 use std::rc::Rc;
-use tsunagu_protocol::{Difficulty, Listing, Request};
+use tsunagu_protocol::{Difficulty, Listing, Permalink, Request};
 use yew::prelude::*;
 
 #[component]
-pub(crate) fn Course(props: &PaneProps) -> Html {
-    let PaneProps { state, dispatch } = props;
-    let (lang, all) = (state.props.lang, &state.task.course);
-    let (course, others) = all.split_at(all.partition_point(|it| it.number.is_some()));
-    let prefix = own_key("");
-    let own = storage::keys().into_iter().filter_map(|key| {
-        let name = key
-            .strip_prefix(&prefix)
-            .filter(|it| it.starts_with(PREVIEW) && *it != PREVIEW)?;
-        Some(html! { <li>{ link(props, name, &Work::load(&key)?.source?.title) }</li> })
-    });
-    let item = |Listing {
-                    name,
-                    title,
-                    number,
-                    difficulty,
-                    ..
-                }: &Listing| {
-        let difficulty = difficulty.map(|it| match it {
-            Difficulty::Easy => Text::Easy,
-            Difficulty::Medium => Text::Medium,
-            Difficulty::Hard => Text::Hard,
-        });
-        let solved = storage::load(&storage::solved_key(name)).map(|_| Text::SolvedMark.text(lang));
-        html! {
-            <li data-number={number.map(|it| it.to_string())} data-solved={solved}>
-                { link(props, name, title) }
-                <small>{ difficulty.map(|it| it.text(lang)) }</small>
-            </li>
-        }
+pub(crate) fn Course(pane: &PaneProps) -> Html {
+    let (state, all) = (&pane.state, &pane.state.task.course);
+    let (course, others) = all.split_at(all.partition_point(|listing| listing.number.is_some()));
+    let items = |listings: &[Listing]| -> Html {
+        listings.iter().map(|listing| item(pane, listing)).collect()
     };
-    let onmake = dispatch.reform(|_| Action::Ask(Request::MakeChallenge));
-    let onload = dispatch.reform(|it| Action::Ask(Request::Pack(it)));
+    let load = |key: String| Some((Work::parse(&key, &storage::load(&key)?)?, key));
+    let saved: Vec<_> = storage::keys().into_iter().filter_map(load).collect();
     html! {
         <div class="course">
             for unit in course.chunk_by(|_, next| next.unit.is_none()) {
-                <div>
-                    <h3>{ unit[0].unit.as_deref() }</h3>
-                    <ol>{ for unit.iter().map(item) }</ol>
-                </div>
+                <div><h3>{ unit[0].unit.as_deref() }</h3><ol>{ items(unit) }</ol></div>
             }
-            <div>
-                <h3>{ Text::NoGoal.text(lang) }</h3>
-                <ul>{ for others.iter().map(item) }</ul>
-            </div>
-            <div>
-                <h3>{ Text::OwnChallenges.text(lang) }</h3>
-                <ul class="actions">
-                    <li><button type="button" class="link" onclick={onmake}>{ Text::Make.text(lang) }</button></li>
-                    <li>{ link(props, PREVIEW, Text::WriteOwn.text(lang)) }</li>
-                    <li><Upload label={Text::OpenChallenge.text(lang)} {onload} /></li>
-                </ul>
-                <ul>{ for own }</ul>
-            </div>
-            <Backup ..props.clone() />
+            <div><h3>{ state.text(Text::NoGoal) }</h3><ul>{ items(others) }</ul></div>
+            { received(pane, &saved) }
+            { own(pane, &saved) }
+            <Backup ..pane.clone() />
         </div>
     }
 }
 
-/// Renders a control that opens a challenge. On the site it is a link, so that Back returns.
-pub(crate) fn link(PaneProps { state, dispatch }: &PaneProps, name: &str, label: &str) -> Html {
-    let is_current = *state.target.key == own_key(name);
-    if state.props.is_page && !is_current {
-        return html! { <a class="link" href={format!("#{name}")}>{ label }</a> };
+fn item(pane: &PaneProps, listing: &Listing) -> Html {
+    let difficulty = listing.difficulty.map(|difficulty| match difficulty {
+        Difficulty::Easy => Text::Easy,
+        Difficulty::Medium => Text::Medium,
+        Difficulty::Hard => Text::Hard,
+    });
+    let solved = storage::load(&storage::solved_key(&listing.name));
+    html! {
+        <li data-number={listing.number.map(|number| number.to_string())} data-solved={solved.map(|_| pane.state.text(Text::SolvedMark))}>
+            { link(pane, &listing.name, &listing.title) }
+            <small>{ difficulty.map(|text| pane.state.text(text)) }</small>
+        </li>
     }
-    let name = Rc::<str>::from(name);
+}
+
+/// `saved` has all work, each with its key.
+fn received(pane: &PaneProps, saved: &[(Work, String)]) -> Html {
+    // Of several links to one challenge, that without anybody's steps is the reader's own work.
+    let mut challenges = BTreeMap::new();
+    for challenge in saved.iter().filter_map(|(work, _)| work.received.as_ref()) {
+        let Permalink { start, steps } = Permalink::parse(&challenge.link).unwrap_or_default();
+        if steps.is_empty() || !challenges.contains_key(start) {
+            challenges.insert(start, challenge);
+        }
+    }
+    let onload = pane
+        .dispatch
+        .reform(|source| Action::Ask(Request::Pack(source)));
+    html! {
+        <div>
+            <h3>{ pane.state.text(Text::ReceivedChallenges) }</h3>
+            <ul>for challenge in challenges.values() { <li>{ link(pane, &challenge.link, &challenge.title) }</li> }</ul>
+            <ul class="actions"><li><Upload label={pane.state.text(Text::OpenChallenge)} {onload} /></li></ul>
+        </div>
+    }
+}
+
+fn own(pane: &PaneProps, saved: &[(Work, String)]) -> Html {
+    let challenges = saved.iter().filter_map(|(work, key)| {
+        let name = key
+            .strip_prefix(&own_key(""))
+            .filter(|name| *name != PREVIEW)?;
+        Some(html! { <li>{ link(pane, name, &work.source.as_ref()?.title) }</li> })
+    });
+    let onclick = pane
+        .dispatch
+        .reform(|_| Action::Ask(Request::MakeChallenge));
+    html! {
+        <div>
+            <h3>{ pane.state.text(Text::OwnChallenges) }</h3>
+            <ul>{ for challenges }</ul>
+            <ul class="actions">
+                <li><button type="button" class="link" {onclick}>{ pane.state.text(Text::Make) }</button></li>
+                <li>{ link(pane, PREVIEW, pane.state.text(Text::WriteOwn)) }</li>
+            </ul>
+        </div>
+    }
+}
+
+/// Renders a control that opens a permalink. On the site it is a link, so that Back returns.
+pub(crate) fn link(
+    PaneProps {
+        state, dispatch, ..
+    }: &PaneProps,
+    code: &str,
+    label: &str,
+) -> Html {
+    let target = Permalink::parse(code).map(|link| Target::new("", link, None));
+    let is_current = target.is_some_and(|target| target.key == state.target.key);
+    if state.props.is_page && !is_current {
+        return html! { <a class="link" href={format!("#{code}")}>{ label }</a> };
+    }
+    let code = Rc::<str>::from(code);
     let onclick = dispatch.reform(move |_| match is_current {
         true => Action::Toggle(Panel::Course),
-        false => Action::Choose(name.clone()),
+        false => Action::Choose(code.clone()),
     });
     html! { <button type="button" class="link" aria-current={is_current.then_some("page")} {onclick}>{ label }</button> }
 }

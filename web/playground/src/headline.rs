@@ -1,112 +1,132 @@
-//! The large line above the picture: the outcome of a challenge, or a step of the introduction.
+//! The large line above the task: the outcome of a challenge, or a step of the introduction.
 
-use crate::PaneProps;
 use crate::panels::share_button;
-use crate::state::Action;
+use crate::state::{Action, State};
 use crate::text::Text;
 use crate::work::PREVIEW;
-use tsunagu_i18n::Lang;
-use tsunagu_i18n::template::fill;
-use tsunagu_protocol::{Change, Score};
+use crate::{PaneProps, replaceable_button};
+use tsunagu_protocol::Change;
 use tsunagu_ui::{Label, inline_code};
 use yew::prelude::*;
 
+/// What the headline says.
+pub(crate) struct Message<'a> {
+    title: &'a str,
+    detail: &'a str,
+    /// The label and the action of what to do next.
+    pub(crate) button: Option<(&'static str, Action)>,
+}
+
 #[component]
-pub(crate) fn Headline(props: &PaneProps) -> Html {
-    let PaneProps { state, dispatch } = props;
-    let (lang, view) = (state.props.lang, &state.view);
-    let (progress, text) = (&view.progress, |it: Text| it.text(lang));
-    let choose = |label, name: &str| {
-        state
-            .can_choose()
-            .then(|| (text(label), Action::Choose(name.into())))
-    };
-    let named = |number| {
-        state
-            .task
-            .course
-            .iter()
-            .find(|it| it.number == Some(number))
-            .map(|it| &*it.name)
-    };
-    let score = state.score().map(|it| score(it, state.task.par, lang));
-    let (title, detail, button) = if let Some(loss) = &progress.loss {
-        let detail = if state.is_intro() {
-            text(Text::IntroLost)
-        } else {
-            loss
-        };
-        (
-            text(Text::Lost),
-            detail,
-            Some((Label::Undo.text(lang), Action::Change(Change::UndoLoss))),
-        )
-    } else if state.is_intro() && view.last == 0 {
-        (
-            &*state.task.description,
-            "",
-            Some((text(Text::DeletePod), Action::Change(Change::MakeMistake))),
-        )
-    } else if state.is_intro() {
-        (
-            text(Text::IntroDare),
-            text(Text::IntroUndone),
-            named(1).and_then(|it| choose(Text::FirstChallenge, it)),
-        )
-    } else if let Some(trap) = &progress.trap {
-        (text(Text::Trapped), &**trap, None)
-    } else if let Some(request) = state.record_request() {
-        (
-            text(Text::Solved),
-            "",
-            Some((text(Text::Record), Action::Ask(request))),
-        )
-    } else if let Some(score) = &score {
-        let next = state.listing().and_then(|it| match named(it.number? + 1) {
-            Some(name) => choose(Text::NextChallenge, name),
-            None => choose(Text::WriteOwn, PREVIEW),
-        });
-        (text(Text::Solved), &**score, next)
-    } else {
-        ("", "", None)
-    };
+pub(crate) fn Headline(pane: &PaneProps) -> Html {
+    let PaneProps {
+        state, dispatch, ..
+    } = pane;
+    let message = message(state);
+    let can_share = state.progress().is_solved() && !state.is_preview() && state.props.full;
     html! {
         <div class="headline">
             <div role="status">
-                if !title.is_empty() {
+                if let Some(Message { title, detail, .. }) = message {
                     <strong>{ title }</strong><p>{ inline_code(detail) }</p>
                 }
             </div>
-            if score.is_some() && state.props.full {
-                { share_button(props) }
+            if let Some((label, action)) = message.and_then(|message| message.button) {
+                { replaceable_button(label, action, dispatch) }
             }
-            if let Some((label, action)) = button {
-                { crate::replaceable_button(label, action, dispatch) }
-            }
+            if can_share { { share_button(pane) } }
         </div>
     }
 }
 
-/// Returns a line such as "3 changing commands · par 2 · no hints".
-pub(crate) fn score(score: Score, par: Option<usize>, lang: Lang) -> String {
-    let count = |text: Text, count: usize| fill(text.text(lang), &[("count", &count.to_string())]);
-    let mut parts = vec![count(
-        if score.commands == 1 {
-            Text::OneChange
+/// Returns what there is to say, if anything.
+pub(crate) fn message(state: &State) -> Option<Message<'_>> {
+    let progress = state.progress();
+    let (title, detail, button) = if let Some(loss) = &progress.loss {
+        let detail = if state.is_intro() {
+            state.text(Text::IntroLost)
         } else {
-            Text::Changes
-        },
-        score.commands,
-    )];
-    parts.extend(par.map(|it| count(Text::Par, it)));
-    parts.push(
-        if score.used_hints {
-            Text::WithHints
-        } else {
-            Text::NoHints
-        }
-        .text(lang)
-        .into(),
-    );
-    parts.join(" · ")
+            loss
+        };
+        let undo = (
+            Label::Undo.text(state.props.lang),
+            Action::Change(Change::UndoLoss),
+        );
+        (Text::Lost, detail, Some(undo))
+    } else if state.is_intro() {
+        return Some(intro_message(state));
+    } else if let Some(trap) = &progress.trap {
+        (Text::Trapped, &**trap, None)
+    } else if !progress.is_solved() {
+        return None;
+    } else if state.is_preview() {
+        (
+            Text::Solved,
+            "",
+            Some((
+                state.text(Text::Record),
+                Action::Ask(state.record_request()?),
+            )),
+        )
+    } else {
+        (
+            Text::Solved,
+            state.text(achievement(state)),
+            next_challenge(state),
+        )
+    };
+    let title = state.text(title);
+    Some(Message {
+        title,
+        detail,
+        button,
+    })
+}
+
+fn intro_message(state: &State) -> Message<'_> {
+    let is_deleting = state.playback.holds_progress();
+    // Only the deletion gives the introduction any steps.
+    if is_deleting || state.work.steps.is_empty() {
+        let delete = (
+            state.text(Text::DeletePod),
+            Action::Change(Change::MakeMistake),
+        );
+        return Message {
+            title: &state.task.description,
+            detail: "",
+            button: (!is_deleting).then_some(delete),
+        };
+    }
+    Message {
+        title: state.text(Text::IntroDare),
+        detail: state.text(Text::IntroUndone),
+        button: challenge_name(state, 1).and_then(|name| choose(state, Text::FirstChallenge, name)),
+    }
+}
+
+/// The steps of a guided challenge, and those in somebody's link, count as hints.
+fn achievement(state: &State) -> Text {
+    match state.work.used_hints || state.task.is_guided || !state.target.steps.is_empty() {
+        true => Text::NoLoss,
+        false => Text::NoLossNoHints,
+    }
+}
+
+fn next_challenge(state: &State) -> Option<(&'static str, Action)> {
+    match challenge_name(state, state.listing()?.number? + 1) {
+        Some(name) => choose(state, Text::NextChallenge, name),
+        None => choose(state, Text::WriteOwn, PREVIEW),
+    }
+}
+
+/// Returns the name of the challenge with this number in the course.
+fn challenge_name(state: &State, number: usize) -> Option<&str> {
+    let mut course = state.task.course.iter();
+    Some(&course.find(|listing| listing.number == Some(number))?.name)
+}
+
+fn choose(state: &State, label: Text, name: &str) -> Option<(&'static str, Action)> {
+    state
+        .can_choose()
+        .then(|| (state.text(label), Action::Choose(name.into())))
 }

@@ -24,18 +24,19 @@ pub(crate) struct ShareProps {
 #[component]
 pub(crate) fn Share(
     ShareProps {
-        pane: PaneProps { state, dispatch },
+        pane: PaneProps {
+            state, dispatch, ..
+        },
         shared,
     }: &ShareProps,
 ) -> Html {
-    let (lang, panel) = (state.props.lang, state.panel.unwrap_or(Panel::Share));
+    let (lang, panel) = (state.props.lang, state.screen.panel.unwrap_or(Panel::Share));
     let link = Permalink {
         start: shared
             .challenge
             .as_ref()
             .map_or(&state.target.name, |it| &it.0),
         steps: &shared.steps,
-        score: state.score().filter(|_| panel == Panel::Share),
     };
     let (url, fits) = (
         clipboard::link_to(&link.to_string()),
@@ -79,7 +80,6 @@ pub(crate) fn Share(
     });
     let message = match *is_copied {
         Some(_) if !shared.is_complete => Text::LinkIncomplete.text(lang),
-        Some(true) if link.score.is_some() => Text::DareCopied.text(lang),
         Some(true) if link.steps.is_empty() => Text::ChallengeCopied.text(lang),
         Some(true) => Text::LinkCopied.text(lang),
         Some(false) => Label::CopyManually.text(lang),
@@ -109,15 +109,23 @@ pub(crate) fn Share(
     }
 }
 
-pub(crate) fn share_button(PaneProps { state, dispatch }: &PaneProps) -> Html {
+pub(crate) fn share_button(
+    PaneProps {
+        state, dispatch, ..
+    }: &PaneProps,
+) -> Html {
     let onclick = dispatch.reform(|()| Action::Toggle(Panel::Share));
     html! { <Button action="share" {onclick}>{ state.text(Text::Share) }</Button> }
 }
 
 #[component]
-pub(crate) fn ConfirmReset(PaneProps { state, dispatch }: &PaneProps) -> Html {
+pub(crate) fn ConfirmReset(
+    PaneProps {
+        state, dispatch, ..
+    }: &PaneProps,
+) -> Html {
     let lang = state.props.lang;
-    let onreset = dispatch.reform(|()| Action::Change(Change::Seek(0)));
+    let onreset = dispatch.reform(|()| Action::Change(Change::Reset));
     html! {
         <div class="popup">
             <p role="alert">{ Text::ResetWarning.text(lang) }</p>

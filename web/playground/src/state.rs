@@ -1,32 +1,39 @@
 //! The state of the page: the reader's work, the engine's last view, and the requests in between.
+//!
+//! [`State::update`] is the reducer. It reads only from a [`Browser`], and returns what is to be
+//! done as [`Effect`]s, so its tests need no page.
 
+mod opening;
+mod playback;
 mod queue;
 mod signals;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
 
+pub(crate) use playback::Playback;
+pub(crate) use queue::Engine;
 pub(crate) use signals::Signal;
 
-use crate::PlaygroundProps;
 use crate::text::Text;
-use crate::work::{PREVIEW, Source, Target, Work};
+use crate::work::{PREVIEW, Target, Work};
+use crate::{PATIENCE, PlaygroundProps};
 use queue::Queue;
 use std::collections::BTreeMap;
 use std::rc::Rc;
-use tsunagu_figures::figure::motion::matches_media;
 use tsunagu_protocol::{
-    Change, Draft, FILE_BYTES, FORMAT_VERSION, INTRO, Input, Listing, Opening, Permalink, Request,
-    Score, Shared, Start, Task, View,
+    Change, Draft, FILE_BYTES, INTRO, Input, Listing, Progress, Request, Shared, Task, View,
+    challenge_file,
 };
-use yew::Reducible;
 
 /// The name of an author's challenge file in the editor.
 pub(crate) const SOURCE: &str = "challenge.yaml";
 
 /// What a narrow screen shows above the prompt.
-#[derive(Clone, Copy, PartialEq, strum::IntoStaticStr)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum Pane {
+    #[default]
     Task,
-    Picture,
     Editor,
     Terminal,
 }
@@ -42,12 +49,36 @@ pub(crate) enum Panel {
     Share,
 }
 
+/// Where the reader can type.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum Field {
+    Prompt,
+    Editor,
+}
+
+/// What is open and chosen. Each challenge starts with the default.
+#[derive(Clone, Default)]
+pub(crate) struct Screen {
+    pub(crate) panel: Option<Panel>,
+    pub(crate) pane: Pane,
+    /// Whether the reader has unfolded the editor.
+    pub(crate) is_unfolded: bool,
+    /// The file that was chosen for the editor, if any.
+    pub(crate) file: Option<String>,
+    /// The commands for the object that was clicked in the picture.
+    pub(crate) offers: Rc<[String]>,
+    /// The field that is to take the keyboard focus, until it has.
+    pub(crate) focus: Option<Field>,
+}
+
 #[derive(Clone)]
 pub(crate) struct State {
     pub(crate) props: PlaygroundProps,
     pub(crate) target: Target,
     pub(crate) work: Work,
     pub(crate) queue: Queue,
+    pub(crate) screen: Screen,
+    pub(crate) playback: Playback,
     /// Whether the next four fields are those of the target. Until then they are empty.
     pub(crate) is_open: bool,
     pub(crate) task: Rc<Task>,
@@ -69,20 +100,6 @@ pub(crate) struct State {
     pub(crate) is_restored: bool,
     /// Whether the browser has stored the last change.
     pub(crate) is_saved: bool,
-    pub(crate) panel: Option<Panel>,
-    pub(crate) pane: Pane,
-    /// The file that was chosen for the editor.
-    pub(crate) file: String,
-    /// The commands for the object that was clicked in the picture.
-    pub(crate) offers: Rc<[String]>,
-    /// Counts the actions after which the prompt takes its text from the work, and the focus.
-    pub(crate) prompt_requests: usize,
-    /// Counts how often work has been opened, after which the prompt takes only its text.
-    pub(crate) openings: usize,
-    /// Counts the actions after which the editor takes the focus.
-    pub(crate) editor_requests: usize,
-    /// Counts the changes other than typing, after which the editor takes its text from here.
-    pub(crate) revision: usize,
 }
 
 #[derive(Clone)]
@@ -96,26 +113,43 @@ pub(crate) enum Action {
     Refresh,
     /// The page is being unloaded, perhaps because its challenge does not open.
     Leave,
-    /// Opens all of the work again, after a part or the engine has failed.
-    Retry,
+    /// Opens all of the work again: after a failure, or to take over the author's texts.
+    Restart,
     Change(Change),
+    /// Runs a command that the task quotes.
+    RunQuoted(String),
     /// Sends a request that leaves the session as it is.
     Ask(Request),
-    /// With the generation of the worker.
-    Engine(usize, Signal),
+    Engine(Signal),
+    /// Whether the browser has stored an [`Effect::SaveWork`].
+    Saved(bool),
     UseHint,
+
+    /// Plays the last change again.
+    Replay,
+    /// The frame that is shown has had its time.
+    NextFrame,
+    SkipPlayback,
+
     /// The text at the prompt has changed.
     Type(String),
     /// Puts a command at the prompt.
     Fill(String),
     /// The prompt has taken over the text of the prerendered one.
     TakeOver(String),
-    FocusPrompt,
     /// The text of this file has changed in the editor.
     Edit(String, String),
     /// Replaces the text of this file, and shows it.
     Replace(String, String),
+    /// The author has changed the text at this path of keys in the challenge file.
+    Describe(&'static [&'static str], String),
+
+    /// Focuses the prompt, unless that would open a keyboard over the task.
+    FocusPrompt,
+    /// The field of [`Screen::focus`] has taken it.
+    Focused,
     OpenFile(String),
+    FoldEditor,
     Offer(Vec<String>),
     Show(Pane),
     /// Opens a panel, or closes it if it is open.
@@ -128,14 +162,69 @@ impl Action {
     }
 }
 
+/// What the reducer has the store do.
+#[derive(Debug, PartialEq)]
+pub(crate) enum Effect {
+    /// Stores a [`Work`], and answers with [`Action::Saved`].
+    SaveWork {
+        key: String,
+        json: String,
+    },
+    /// Stores what the reader can do without.
+    Remember {
+        key: String,
+        value: String,
+    },
+    /// Answers with [`Action::Open`] for this permalink.
+    Navigate(Rc<str>),
+    /// Replaces the engine's worker, and answers with [`Action::Engine`].
+    StartEngine,
+    StopEngine,
+    /// Sends a request to it, and answers in the same way.
+    Send(Request),
+}
+
+/// What the reducer needs to know of its surroundings.
+pub(crate) trait Browser {
+    /// Returns what is stored under a key.
+    fn load(&self, key: &str) -> Option<String>;
+    /// Without one, focusing a field opens a keyboard on the screen.
+    fn has_mouse(&self) -> bool;
+    fn prefers_reduced_motion(&self) -> bool;
+}
+
+/// The surroundings of one action, and its effects so far.
+struct Context<'a> {
+    browser: &'a dyn Browser,
+    effects: Vec<Effect>,
+}
+
+impl Context<'_> {
+    fn load_work(&self, key: &str) -> Option<Work> {
+        Work::parse(key, &self.browser.load(key)?)
+    }
+
+    fn save_work(&mut self, key: &str, work: &Work) {
+        let (key, json) = (key.into(), work.to_json());
+        self.effects.push(Effect::SaveWork { key, json });
+    }
+
+    fn remember(&mut self, key: &str, value: &str) {
+        let (key, value) = (key.into(), value.into());
+        self.effects.push(Effect::Remember { key, value });
+    }
+}
+
 impl State {
-    /// Loads the work that the properties select, and asks the engine to open it.
+    /// Returns the state before [`Action::Open`].
     pub(crate) fn new(props: &PlaygroundProps) -> State {
-        let mut state = State {
+        State {
             props: props.clone(),
             target: Target::default(),
             work: Work::default(),
             queue: Queue::default(),
+            screen: Screen::default(),
+            playback: Playback::default(),
             is_open: false,
             task: Rc::default(),
             view: Rc::default(),
@@ -148,98 +237,229 @@ impl State {
             load_error: None,
             is_restored: true,
             is_saved: true,
-            panel: None,
-            pane: Pane::Task,
-            file: String::new(),
-            offers: Rc::default(),
-            prompt_requests: 0,
-            openings: 0,
-            editor_requests: 0,
-            revision: 0,
-        };
-        state.open(props, false);
-        state
+        }
     }
 
-    fn open(&mut self, props: &PlaygroundProps, is_chosen: bool) {
-        let link = Permalink::parse(&props.state);
-        let target = Target::new(&props.challenge, link.unwrap_or_default());
-        (self.props, self.error) = (props.clone(), None);
-        if props.state.is_empty() && self.can_choose() {
-            // Another tab can change what was open last.
-            self.props.state = target.name.clone().into();
-        }
-        self.work = Work::load(&target.key).unwrap_or_default();
-        self.openings += 1;
-        if std::mem::replace(&mut self.target, target).key != self.target.key {
-            self.task = Rc::new(Task {
-                course: self.task.course.clone(),
-                ..Task::default()
-            });
-            (self.is_open, self.view, self.steps, self.files) = Default::default();
-            (self.offers, self.panel, self.pane) = (Rc::default(), None, Pane::Task);
-            self.file = if self.is_preview() {
-                SOURCE
-            } else {
-                "app.yaml"
+    /// Applies an action, and returns its effects in the order in which to carry them out.
+    pub(crate) fn update(&mut self, action: Action, browser: &dyn Browser) -> Vec<Effect> {
+        let effects = Vec::new();
+        let mut context = Context { browser, effects };
+        self.apply(action, &mut context);
+        context.effects.extend(self.queue.advance());
+        context.effects
+    }
+
+    fn apply(&mut self, action: Action, cx: &mut Context<'_>) {
+        match action {
+            Action::Open(props) => self.open(props, cx),
+            Action::Choose(link) => self.choose(link, cx),
+            Action::Preview => self.preview(cx),
+            Action::Refresh if self.is_outdated(cx) => self.reopen(cx),
+            Action::Leave if self.queue.is_opening() && self.queue.stage_elapsed >= PATIENCE => {
+                self.recover(Text::Interrupted, cx);
             }
-            .into();
-            self.editor_requests = 0;
-            // The reader has chosen it, and the control for that is gone.
-            self.prompt_requests = usize::from(is_chosen && has_mouse());
-        }
-        if link.is_none() {
-            self.report(Text::OtherVersion);
-        }
-        self.replay();
-    }
+            Action::Refresh | Action::Leave => {}
+            Action::Restart => self.restart(cx),
+            Action::Change(change) => self.change(change, cx),
+            Action::RunQuoted(line) => self.run_quoted(line, cx),
+            Action::Ask(request) => self.queue.push(request),
+            Action::Engine(signal) => self.receive(signal, cx),
+            Action::Saved(is_saved) => self.is_saved = is_saved,
+            Action::UseHint => self.use_hint(cx),
 
-    fn reopen(&mut self) {
-        self.open(&self.props.clone(), false);
-    }
+            Action::Replay => self.playback.position = Some(0),
+            Action::NextFrame => match self.playback.next_position() {
+                None => self.end_playback(),
+                next => self.playback.position = next,
+            },
+            Action::SkipPlayback => self.end_playback(),
 
-    /// Drops the requests so far, and has the engine open the work.
-    fn replay(&mut self) {
-        let start = if self.target.is_embedded {
-            Start::Embedded(self.props.challenge.as_str().into())
-        } else if self.is_preview() {
-            Start::Preview(self.work.source.as_ref().map(|it| it.previewed.clone()))
-        } else {
-            Start::Named(self.target.name.clone())
-        };
-        self.is_restored = self.work.stop_at.is_none();
-        let steps = if self.work.steps.is_empty() {
-            self.target.steps.clone()
-        } else if self.work.version == FORMAT_VERSION {
-            self.work.steps.clone()
-        } else {
-            self.is_restored = false;
-            Rc::default()
-        };
-        if self
-            .queue
-            .has(|it| matches!(it, Request::Change(Change::Input(_))))
-        {
-            self.report(Text::Dropped);
+            Action::Type(line) => self.type_line(line, cx),
+            Action::Fill(line) => self.fill(line, cx),
+            Action::TakeOver(line) => {
+                self.work.fill_line(line);
+                self.save(cx);
+            }
+            Action::Edit(name, text) => self.edit(&name, &text, cx),
+            Action::Replace(name, text) => {
+                self.edit(&name, &text, cx);
+                self.show_file(name);
+                self.screen.focus = Some(Field::Editor);
+            }
+            Action::Describe(path, text) => self.describe(path, &text, cx),
+
+            Action::FocusPrompt => self.focus_with_mouse(Field::Prompt, cx),
+            Action::Focused => self.screen.focus = None,
+            Action::OpenFile(name) => {
+                self.show_file(name);
+                self.focus_with_mouse(Field::Editor, cx);
+            }
+            Action::FoldEditor => {
+                (self.screen.is_unfolded, self.screen.pane) = (false, Pane::Task);
+                self.focus_with_mouse(Field::Prompt, cx);
+            }
+            Action::Offer(commands) => self.screen.offers = commands.into(),
+            Action::Show(pane) => self.show_pane(pane),
+            Action::Toggle(panel) => self.toggle(panel),
         }
-        self.load_error = None;
-        self.revision += 1;
-        self.queue.clear();
-        self.queue.push(Request::Open(Opening {
-            lang: self.props.lang.tag().into(),
-            start,
-            steps,
-            drafts: self.work.drafts.clone(),
-            stop_at: self.work.stop_at,
-        }));
-    }
-
-    pub(crate) fn text(&self, text: Text) -> &'static str {
-        text.text(self.props.lang)
     }
 
     fn report(&mut self, error: Text) {
         self.error = Some(self.text(error).into());
+    }
+
+    fn save(&self, cx: &mut Context<'_>) {
+        if !self.is_intro() {
+            cx.save_work(&self.target.key, &self.work);
+        }
+    }
+
+    fn change(&mut self, change: Change, cx: &mut Context<'_>) {
+        match &change {
+            // The reader has pressed it twice, and must not also stop the replay of their work.
+            Change::Input(Input::Interrupt)
+                if self.queue.is_recovering && self.queue.elapsed < PATIENCE =>
+            {
+                return;
+            }
+            Change::Input(Input::Run(line)) => {
+                self.work.remember(line);
+                self.save(cx);
+            }
+            _ => {}
+        }
+        (self.screen.panel, self.error) = (None, None);
+        self.queue.push(Request::Change(change));
+    }
+
+    fn run_quoted(&mut self, line: String, cx: &mut Context<'_>) {
+        if self.is_step_taken() {
+            self.end_playback();
+        } else if self.view.is_occupied {
+            // Only the reader knows whether it is meant for the program that has the terminal.
+            self.fill(line, cx);
+        } else {
+            self.change(Change::Input(Input::Run(line)), cx);
+        }
+        self.focus_with_mouse(Field::Prompt, cx);
+    }
+
+    fn use_hint(&mut self, cx: &mut Context<'_>) {
+        self.work.used_hints |= !self.view.progress.is_solved();
+        self.save(cx);
+    }
+
+    /// Shows the current state, and what it means for the task.
+    fn end_playback(&mut self) {
+        self.playback.position = None;
+        let Some(before) = self.playback.earlier_progress.take() else {
+            return;
+        };
+        let after = &self.view.progress;
+        if after.is_solved() && !before.is_solved() || after.loss.is_some() && before.loss.is_none()
+        {
+            self.screen.pane = Pane::Task;
+        }
+    }
+
+    fn type_line(&mut self, line: String, cx: &mut Context<'_>) {
+        if !line.is_empty() {
+            self.queue.push(Request::Complete(line.clone()));
+        }
+        self.work.line = line;
+        (self.screen.panel, self.screen.offers) = (None, Rc::default());
+        self.save(cx);
+    }
+
+    fn fill(&mut self, line: String, cx: &mut Context<'_>) {
+        self.work.fill_line(line.clone());
+        self.type_line(line, cx);
+        self.focus_with_mouse(Field::Prompt, cx);
+    }
+
+    fn edit(&mut self, name: &str, text: &str, cx: &mut Context<'_>) {
+        match &mut self.work.source {
+            Some(source) if name == SOURCE => source.edited = text.into(),
+            _ => {
+                self.work.drafts.insert(name.into(), Draft::new(text));
+                self.files.insert(name.into(), text.into());
+                self.queue.push(Request::Edit(name.into(), text.into()));
+            }
+        }
+        self.screen.panel = None;
+        self.save(cx);
+    }
+
+    /// A text does not change the cluster, so the steps so far stay valid.
+    fn describe(&mut self, path: &[&str], text: &str, cx: &mut Context<'_>) {
+        if let Some(source) = &mut self.work.source {
+            for file in [&mut source.edited, &mut source.previewed] {
+                if let Some(changed) =
+                    challenge_file::set_text(file, path, self.props.lang.tag(), text)
+                {
+                    *file = changed.into();
+                }
+            }
+        }
+        self.screen.panel = None;
+        self.save(cx);
+    }
+
+    fn focus_with_mouse(&mut self, field: Field, cx: &Context<'_>) {
+        self.screen.focus = cx.browser.has_mouse().then_some(field);
+    }
+
+    fn show_file(&mut self, name: String) {
+        self.screen.file = Some(name);
+        self.show_pane(Pane::Editor);
+    }
+
+    fn show_pane(&mut self, pane: Pane) {
+        self.screen.pane = pane;
+        self.screen.is_unfolded |= pane == Pane::Editor;
+    }
+
+    fn toggle(&mut self, panel: Panel) {
+        self.screen.panel = (self.screen.panel != Some(panel)).then_some(panel);
+        self.shared = None;
+        if matches!(self.screen.panel, Some(Panel::CopyLink | Panel::Share)) {
+            let with_steps = panel == Panel::CopyLink && !self.is_preview();
+            self.queue.push(Request::Share { with_steps });
+        }
+    }
+}
+
+/// What the components ask.
+impl State {
+    pub(crate) fn text(&self, text: Text) -> &'static str {
+        text.text(self.props.lang)
+    }
+
+    /// Returns the progress to show, which waits for the picture.
+    pub(crate) fn progress(&self) -> &Progress {
+        (self.playback.earlier_progress.as_ref()).unwrap_or(&self.view.progress)
+    }
+
+    /// Returns the instruction of the first check that fails, if it has one.
+    pub(crate) fn instruction(&self) -> Option<&str> {
+        let progress = Some(self.progress()).filter(|progress| !progress.is_over())?;
+        self.task.checks.get(progress.leading())?.1.as_deref()
+    }
+
+    /// Returns whether the step that a guided challenge shows may have been taken already.
+    pub(crate) fn is_step_taken(&self) -> bool {
+        self.task.is_guided && (self.playback.holds_progress() || self.queue.has_input())
+    }
+
+    /// Returns whether a wide screen shows more of the editor than the names of its files.
+    pub(crate) fn is_editor_open(&self) -> bool {
+        self.screen.is_unfolded || self.view.edited_file.is_some()
+    }
+
+    /// Returns the text of a file in the editor, which may be the author's challenge.
+    pub(crate) fn file(&self, name: &str) -> Option<&Rc<str>> {
+        let source = self.work.source.as_ref().filter(|_| name == SOURCE);
+        source.map(|source| &source.edited).or(self.files.get(name))
     }
 
     /// Returns whether the reader can open other challenges.
@@ -277,163 +497,10 @@ impl State {
             .map(|it| &**it.0)
     }
 
-    /// Returns the score of a solved challenge. A link with somebody's steps counts as a hint.
-    pub(crate) fn score(&self) -> Option<Score> {
-        (self.view.progress.is_solved() && !self.is_preview()).then(|| Score {
-            commands: self.view.commands,
-            used_hints: self.work.used_hints || !self.target.steps.is_empty(),
-        })
-    }
-
     /// Returns the request to record the solution, if an author has just solved their challenge.
     pub(crate) fn record_request(&self) -> Option<Request> {
         let source = self.work.source.as_ref()?;
         (self.view.progress.is_solved() && self.view.input_count > 0)
             .then(|| Request::RecordSolution(source.edited.clone()))
-    }
-
-    /// Returns whether another tab or an import has changed the saved work.
-    fn is_outdated(&self) -> bool {
-        !self.is_intro() && Work::load(&self.target.key).is_some_and(|it| it != self.work)
-    }
-
-    fn save(&mut self) {
-        self.is_saved = self.is_intro() || self.work.save(&self.target.key);
-    }
-
-    fn choose(&mut self, link: &str) {
-        self.panel = None;
-        if self.props.is_page {
-            // The fragment opens it, so that Back returns.
-            let _ = gloo::utils::window().location().set_hash(link);
-        } else {
-            self.open(
-                &PlaygroundProps {
-                    state: link.to_owned().into(),
-                    ..self.props.clone()
-                },
-                true,
-            );
-        }
-    }
-
-    fn preview(&mut self) {
-        if let Some(source) = &mut self.work.source {
-            *source = Source::new(&source.edited);
-        }
-        (self.work.steps, self.pane) = (Rc::default(), Pane::Task);
-        self.retry();
-    }
-
-    fn retry(&mut self) {
-        (self.work.stop_at, self.error, self.panel) = (None, None, None);
-        self.save();
-        self.replay();
-    }
-
-    fn change(&mut self, change: Change) {
-        match &change {
-            // The reader has pressed it twice, and must not also stop the replay of their work.
-            Change::Input(Input::Interrupt)
-                if self.queue.is_recovering && self.queue.elapsed < crate::PATIENCE =>
-            {
-                return;
-            }
-            Change::Input(Input::Run(line)) => {
-                self.work.remember(line);
-                self.save();
-            }
-            _ => {}
-        }
-        (self.panel, self.error) = (None, None);
-        self.queue.push(Request::Change(change));
-    }
-
-    fn type_line(&mut self, line: String) {
-        if !line.is_empty() {
-            self.queue.push(Request::Complete(line.clone()));
-        }
-        (self.work.line, self.panel, self.offers) = (line, None, Rc::default());
-        self.save();
-    }
-
-    fn fill(&mut self, line: String) {
-        self.work.fill_line(line.clone());
-        self.type_line(line);
-        self.prompt_requests += 1;
-    }
-
-    fn edit(&mut self, name: &str, text: &str) {
-        match &mut self.work.source {
-            Some(source) if name == SOURCE => source.edited = text.into(),
-            _ => {
-                self.work.drafts.insert(name.into(), Draft::new(text));
-                self.files.insert(name.into(), text.into());
-                self.queue.push(Request::Edit(name.into(), text.into()));
-            }
-        }
-        self.panel = None;
-        self.save();
-    }
-
-    fn toggle(&mut self, panel: Panel) {
-        (self.panel, self.shared) = (Some(panel).filter(|it| self.panel != Some(*it)), None);
-        if matches!(self.panel, Some(Panel::CopyLink | Panel::Share)) {
-            let with_steps = panel == Panel::CopyLink && !self.is_preview();
-            self.queue.push(Request::Share { with_steps });
-        }
-    }
-}
-
-/// Without one, focusing the prompt would open the keyboard over the task.
-fn has_mouse() -> bool {
-    matches_media("(pointer: fine)")
-}
-
-impl Reducible for State {
-    type Action = Action;
-
-    fn reduce(self: Rc<State>, action: Action) -> Rc<State> {
-        let mut state = State::clone(&self);
-        match action {
-            Action::Open(props) => state.open(&props, props.is_page),
-            Action::Choose(link) => state.choose(&link),
-            Action::Preview => state.preview(),
-            Action::Refresh if !self.is_outdated() => {}
-            Action::Refresh => state.reopen(),
-            Action::Leave
-                if self.queue.is_opening() && self.queue.stage_elapsed >= crate::PATIENCE =>
-            {
-                state.recover(Text::Interrupted)
-            }
-            Action::Leave => {}
-            Action::Retry => state.retry(),
-            Action::Change(change) => state.change(change),
-            Action::Ask(request) => state.queue.push(request),
-            Action::Engine(generation, _) if generation != self.queue.generation => {}
-            Action::Engine(_, signal) => state.receive(signal),
-            Action::UseHint => {
-                state.work.used_hints |= !self.view.progress.is_solved();
-                state.save();
-            }
-            Action::Type(line) => state.type_line(line),
-            Action::Fill(line) => state.fill(line),
-            Action::TakeOver(line) => {
-                state.work.fill_line(line);
-                state.save();
-            }
-            Action::FocusPrompt => state.prompt_requests += 1,
-            Action::Edit(name, text) => state.edit(&name, &text),
-            Action::Replace(name, text) => {
-                state.edit(&name, &text);
-                (state.file, state.pane) = (name, Pane::Editor);
-                state.editor_requests += 1;
-            }
-            Action::OpenFile(name) => state.file = name,
-            Action::Offer(commands) => state.offers = commands.into(),
-            Action::Show(pane) => state.pane = pane,
-            Action::Toggle(panel) => state.toggle(panel),
-        }
-        Rc::new(state)
     }
 }

@@ -8,15 +8,15 @@ use web_sys::Storage;
 const PREFIX: &str = "tsunagu.playground.";
 /// The key of the start that the reader had open last. `start.js` reads it too.
 pub(crate) const LAST: &str = "last";
+/// The value of a [`solved_key`].
+pub(crate) const SOLVED: &str = "true";
 
 thread_local! {
     static REFUSED: RefCell<BTreeMap<String, String>> = RefCell::default();
 }
 
 fn local_storage() -> Option<Storage> {
-    // The page is also rendered at build time.
-    let window = cfg!(target_arch = "wasm32").then(gloo::utils::window)?;
-    window.local_storage().ok()?
+    gloo::utils::window().local_storage().ok()?
 }
 
 pub(crate) fn load(key: &str) -> Option<String> {

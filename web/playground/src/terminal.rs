@@ -15,7 +15,9 @@ use yew::prelude::*;
 
 #[component]
 pub(crate) fn Terminal(props: &PaneProps) -> Html {
-    let PaneProps { state, dispatch } = props;
+    let PaneProps {
+        state, dispatch, ..
+    } = props;
     let (lang, count) = (state.props.lang, state.view.input_count);
     let (log, input, view) = (
         use_node_ref(),
@@ -31,12 +33,20 @@ pub(crate) fn Terminal(props: &PaneProps) -> Html {
     let start = *cleared;
     let is_whole = start == 0 && view.entries.len() == count;
     let onclear = move |()| cleared.set(count);
-    use_effect_with((view.clone(), state.pane, log.clone()), |(.., log)| {
-        if let Some(log) = log.cast::<Element>() {
-            log.set_scroll_top(log.scroll_height());
-            log.set_scroll_left(0);
-        }
-    });
+    use_effect_with(
+        (
+            view.clone(),
+            state.screen.pane,
+            state.is_editor_open(),
+            log.clone(),
+        ),
+        |(.., log)| {
+            if let Some(log) = log.cast::<Element>() {
+                log.set_scroll_top(log.scroll_height());
+                log.set_scroll_left(0);
+            }
+        },
+    );
 
     let focus = move |input: &NodeRef| input.cast::<HtmlElement>().map(|it| it.focus());
     // A click that ends a selection must not clear it.

@@ -18,6 +18,7 @@ const PRESS: &str = "this.dispatchEvent(new KeyboardEvent('keydown', { key, bubb
 
 /// Stands in for the worker, which the test runner does not serve. `this` is the engine.
 const START: &str = "const worker = new EventTarget();
+    worker.terminate = () => {};
     worker.postMessage = request => queueMicrotask(() =>
         worker.dispatchEvent(new MessageEvent('message', { data: this(request) })));
     return worker";

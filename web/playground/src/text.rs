@@ -8,7 +8,6 @@ tsunagu_i18n::texts! {
         Editor: "エディター", "Editor";
         Terminal: "ターミナル", "Terminal";
         Expand: "拡大", "Expand";
-        Collapse: "閉じる", "Close";
         InvalidLink: "リンクが壊れているか大きすぎるため、開けなかった。", "The link is damaged or too large, so it was not opened.";
         OtherVersion: "このリンクは別のバージョンで作られたため、開けなかった。", "The link was made by another version of the playground, so it was not opened.";
         NotRestored:
@@ -45,9 +44,6 @@ tsunagu_i18n::texts! {
         ChallengeCopied:
             "リンクをコピーした。チャレンジが未解決の状態で開く。",
             "The link is copied. It opens the challenge unsolved.";
-        DareCopied:
-            "リンクをコピーした。未解決のチャレンジが、このスコアと一緒に開く。",
-            "The link is copied. It opens the challenge unsolved, with your score to beat.";
         TooLong:
             "リンクには大きすぎるので、ファイルで送ろう。受け取った人は「チャレンジ」から開ける。",
             "This challenge is too large for a link. Send it as a file, which opens under Challenges.";
@@ -75,21 +71,21 @@ tsunagu_i18n::texts! {
             "Tsunagu ではない誰かが作ったチャレンジだ。コマンドを本物のクラスターでそのまま実行しないこと。",
             "Someone else wrote this challenge. Do not trust its commands on a real cluster.";
         ByOtherMark: "他の人が作成", "By someone else";
-        Dare: "送った人のスコア:", "The score to beat:";
 
         DeletePod: "Pod を削除する", "Delete the pod";
         IntroLost: "新しい Pod が引き継いだが、ファイルは古い Pod と一緒に消えた。", "A new pod took over, but the file died with the old one.";
         IntroDare: "次はファイルを残せるだろうか。", "Can you keep the file next time?";
-        IntroUndone: "注文は戻った。本物のクラスターでは元に戻せない。", "The orders are back, but a real cluster has no Undo.";
+        IntroUndone: "注文は戻った。ただし、本物のクラスターでは元に戻せない。", "The orders are back, but a real cluster has no Undo.";
         FirstChallenge: "チャレンジ 1 を始める", "Start challenge 1";
-        SkipIntro: "飛ばして自由に試す", "Skip to free play";
+        SkipIntro: "スキップして自由に試す", "Skip to free play";
 
         Challenges: "チャレンジ", "Challenges";
-        NoGoal: "課題なし", "Without a goal";
+        NoGoal: "自由モード", "Without a goal";
         Easy: "初級", "easy";
         Medium: "中級", "medium";
         Hard: "上級", "hard";
         WriteOwn: "例をもとに作る", "Write your own";
+        ReceivedChallenges: "受け取ったチャレンジ", "Challenges from others";
         OwnChallenges: "自作のチャレンジ", "Your own challenges";
         Make: "この状態をチャレンジにする", "Make this a challenge";
         OpenChallenge: "チャレンジのファイルを開く", "Open a challenge file";
@@ -106,15 +102,11 @@ tsunagu_i18n::texts! {
         SolvedMark: "解決済み", "solved";
         Passed: "達成: ", "Passed: ";
         NotPassed: "未達成: ", "Not yet: ";
-        Waiting: "クラスターは処理の途中で、時計が止まっている。時間を進めるには `sleep 1m`", "The cluster is still at work, but its clock stands still. To let time pass, run `sleep 1m`";
         Hint: "ヒント", "Hint";
         Solution: "解答例", "A solution";
         Solved: "解決した", "Solved";
-        OneChange: "変更コマンド 1 回", "1 changing command";
-        Changes: "変更コマンド {count} 回", "{count} changing commands";
-        Par: "解答例は {count} 回", "par {count}";
-        WithHints: "ヒントあり", "with hints";
-        NoHints: "ヒントなし", "no hints";
+        NoLoss: "データは無事だ。", "No data lost.";
+        NoLossNoHints: "データは無事、ヒントなし。", "No data lost, no hints.";
         Lost: "データが失われた", "Data was lost";
         Trapped: "動いたが、まだ解決ではない", "It works, but is not solved";
         NextChallenge: "次のチャレンジ", "Next challenge";
@@ -122,16 +114,23 @@ tsunagu_i18n::texts! {
         Trap: "落とし穴:", "Trap:";
         Production: "本番では:", "In production:";
         Lesson: "レッスンを読む", "Read the lesson";
-        Verified: "開始時は未解決で、solution で解決する。", "The start is unsolved, and the solution solves it.";
+        Verified: "記録した解答で解ける。共有しよう。", "Ready to share: the solution solves it.";
         NotVerified: "解けることをまだ確認できていない。", "The challenge is not verified yet.";
 
-        Clock: "時計", "Clock";
+        TitleField: "タイトル", "Title";
+        DescriptionField: "状況と課題", "Description";
+        CauseField: "原因 (解決後に表示)", "Cause (shown at the end)";
+
+        Steps: "クラスターで起きたこと", "What the cluster has done";
+        Replay: "もう一度再生する", "Play it again";
         SkipAhead: "時間を進める", "Skip ahead";
-        Attached: "アタッチ中", "attached";
-        Omitted: "図にないもの: {count} 個", "{count} more not drawn";
+        Attached: "繋がったまま", "still attached";
+        Usage: "{percent}% 使用", "{percent}% full";
+        Omitted: "ほか {count} 個は省略", "{count} more not drawn";
 
         Output: "コマンドの出力", "Command output";
         Command: "コマンド", "Command";
+        TabLeadsTo: "Tab → {next}", "Tab → {next}";
         Run: "実行", "Run";
         Welcome: "help でコマンドの一覧を表示する。", "Type help for the commands. ";
         PromptKeys:

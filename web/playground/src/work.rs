@@ -1,14 +1,16 @@
 //! What is saved of a session, and under which key.
 
-use crate::storage;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 use std::rc::Rc;
-use tsunagu_protocol::{Drafts, INTRO, Permalink, Score};
+use tsunagu_protocol::{Drafts, INTRO, Permalink};
 
 /// The start at which an author edits `docs/challenge.yaml`, and the prefix of their other
 /// challenges.
 pub(crate) const PREVIEW: &str = "preview";
+/// The prefixes of the keys of work: the reader's own, and that which continues a link.
+const OWN: &str = "work.";
+const LINKED: &str = "link.";
 /// The number of lines that the prompt recalls.
 const HISTORY: usize = 200;
 
@@ -27,8 +29,18 @@ pub(crate) struct Work {
     pub(crate) history: Vec<Rc<str>>,
     /// The text at the prompt.
     pub(crate) line: String,
+    /// Whether the reader has opened a hint or the solution, or asked `kubectl why`.
     pub(crate) used_hints: bool,
     pub(crate) source: Option<Source>,
+    pub(crate) received: Option<Received>,
+}
+
+/// How to find a challenge again that has come in a link or a file.
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Received {
+    /// Its permalink.
+    pub(crate) link: String,
+    pub(crate) title: String,
 }
 
 /// An author's challenge file.
@@ -52,15 +64,16 @@ impl Source {
 }
 
 impl Work {
-    pub(crate) fn load(key: &str) -> Option<Work> {
-        let work: Work = serde_json::from_str(&storage::load(key)?).ok()?;
+    /// Reads what is stored under a key. Returns `None` if that is no work, or does not belong there.
+    pub(crate) fn parse(key: &str, json: &str) -> Option<Work> {
+        let work: Work = serde_json::from_str(json).ok()?;
         // An imported file must not pass off its own challenge as a built-in one.
-        (work.source.is_none() || key.starts_with(&own_key(PREVIEW))).then_some(work)
+        let is_in_place = work.source.is_none() || key.starts_with(&own_key(PREVIEW));
+        (is_in_place && [OWN, LINKED].iter().any(|prefix| key.starts_with(prefix))).then_some(work)
     }
 
-    /// Returns whether it will survive a reload.
-    pub(crate) fn save(&self, key: &str) -> bool {
-        serde_json::to_string(self).is_ok_and(|it| storage::save(key, &it))
+    pub(crate) fn to_json(&self) -> String {
+        serde_json::to_string(self).expect("the keys of its maps are strings")
     }
 
     /// Puts a command at the prompt. What it replaces can be recalled.
@@ -89,41 +102,42 @@ pub(crate) struct Target {
     /// The key of the work. Each link that brings anything with it has its own.
     pub(crate) key: Rc<str>,
     pub(crate) is_embedded: bool,
-    /// The steps and the score in the link.
+    /// The steps in the link.
     pub(crate) steps: Rc<str>,
-    pub(crate) score: Option<Score>,
 }
 
 impl Target {
-    /// Without a challenge or a link, selects what the reader had open last, or else the introduction.
-    pub(crate) fn new(challenge: &str, link: Permalink<'_>) -> Target {
+    /// Without a challenge or a link, selects the `last` start that was open, or else the introduction.
+    pub(crate) fn new(challenge: &str, link: Permalink<'_>, last: Option<String>) -> Target {
         let is_embedded = challenge.contains([':', '\n']);
         let name = match (challenge, link.start) {
-            ("", "") => storage::load(storage::LAST).unwrap_or(INTRO.into()),
+            ("", "") => last.unwrap_or(INTRO.into()),
             _ if is_embedded => hash(challenge),
             ("", name) | (name, _) => name.into(),
         };
         // A link with another start belongs to another playground on the same page. A preview
         // exists only in this browser.
-        let link = if name == link.start && !name.starts_with(PREVIEW) {
-            link
-        } else {
-            Permalink::default()
+        let has_steps = name == link.start && !name.starts_with(PREVIEW);
+        let link = Permalink {
+            start: &name,
+            steps: if has_steps { link.steps } else { "" },
         };
-        let is_own =
-            link.steps.is_empty() && link.score.is_none() && !name.starts_with(Permalink::PACKED);
+        let key = match link.steps.is_empty() && !name.starts_with(Permalink::PACKED) {
+            true => own_key(&name),
+            false => format!("{LINKED}{}", hash(&link.to_string())),
+        };
         Target {
-            key: if is_own {
-                own_key(&name)
-            } else {
-                format!("link.{}", hash(&link.to_string()))
-            }
-            .into(),
-            name: name.into(),
+            name: link.start.into(),
+            key: key.into(),
             is_embedded,
             steps: link.steps.into(),
-            score: link.score,
         }
+    }
+
+    /// Returns the permalink that selects it.
+    pub(crate) fn link(&self) -> String {
+        let (start, steps) = (&*self.name, &*self.steps);
+        Permalink { start, steps }.to_string()
     }
 
     /// Returns whether the challenge itself has come in the link.
@@ -138,7 +152,7 @@ impl Target {
 
 /// Returns the key of the reader's own work at a start.
 pub(crate) fn own_key(name: &str) -> String {
-    format!("work.{name}")
+    format!("{OWN}{name}")
 }
 
 /// With a mere checksum, a link could be made to have the key of another one.

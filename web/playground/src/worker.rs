@@ -1,69 +1,93 @@
-//! Runs the first request of the queue in the engine's web worker.
+//! Runs requests in the engine's web worker.
 //!
 //! The messages have gloo's encoding. Its `WorkerBridge` is not used, because that can neither
 //! terminate a worker that is busy nor report one that has failed.
 
-use crate::state::{Action, Signal, State};
+use crate::state::Signal;
 use gloo::events::EventListener;
 use gloo::timers::callback::Interval;
 use gloo::worker::{Bincode, Codec};
-use js_sys::{Error, Promise};
+use js_sys::{Error, Function, Promise};
+use std::cell::{OnceCell, RefCell};
+use std::rc::Rc;
+use tsunagu_protocol::{Reply, Request};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{MessageEvent, Worker};
+use yew::Callback;
 use yew::platform::spawn_local;
-use yew::prelude::*;
 
 /// The time between two of [`Signal::Tick`], in milliseconds.
 pub(crate) const TICK: u32 = 250;
 
-#[hook]
-pub(crate) fn use_worker(state: &State, dispatch: &Callback<Action>) {
-    let generation = state.queue.generation;
-    let signal = dispatch.reform(move |it| Action::Engine(generation, it));
-    use_effect_with(generation, {
-        let (start, signal) = (state.props.start_engine.clone(), signal.clone());
-        move |_| {
-            let started = start.and_then(|it| it.call0(&JsValue::NULL).ok());
-            let promise = Promise::resolve(&started.unwrap_or_default());
-            let [started, ended] = [promise.clone(), promise].map(JsFuture::from);
-            spawn_local(async move {
-                signal.emit(match started.await {
-                    Ok(worker) => Signal::Started(worker.unchecked_into()),
-                    Err(error) => {
-                        Signal::NotLoaded(error.unchecked_into::<Error>().message().into())
-                    }
-                })
-            });
-            || {
-                spawn_local(async {
-                    if let Ok(worker) = ended.await {
-                        worker.unchecked_into::<Worker>().terminate();
-                    }
-                })
-            }
-        }
-    });
+/// A worker, from the start of its download. Dropping this terminates it, and ends its signals.
+pub(crate) struct Connection {
+    signal: Callback<Signal>,
+    worker: OnceCell<RunningWorker>,
+    /// Those of the request that is running.
+    listeners: RefCell<Option<(EventListener, Interval)>>,
+}
 
-    let request = state.queue.requests.front().cloned();
-    use_effect_with(
-        (state.queue.worker.clone(), state.queue.turn, request),
-        |(worker, _, request)| {
-            let running = worker
-                .as_ref()
-                .zip(request.as_ref())
-                .map(|(worker, request)| {
-                    let _ = worker.post_message(&Bincode::encode(request));
-                    let tick = signal.reform(|()| Signal::Tick);
-                    let listener = EventListener::new(worker, "message", move |event| {
-                        signal.emit(match event.unchecked_ref::<MessageEvent>().data() {
-                            data if data.is_null() => Signal::Trapped,
-                            data => Signal::Reply(Bincode::decode(data)),
-                        })
-                    });
-                    (listener, Interval::new(TICK, move || tick.emit(())))
-                });
-            move || drop(running)
-        },
-    );
+struct RunningWorker(Worker);
+
+impl Drop for RunningWorker {
+    fn drop(&mut self) {
+        self.0.terminate();
+    }
+}
+
+impl Connection {
+    /// `start` is [`crate::PlaygroundProps::start_engine`]. The first signal says how that has ended.
+    pub(crate) fn open(start: Option<Function>, signal: Callback<Signal>) -> Rc<Connection> {
+        let connection = Rc::new(Connection {
+            signal,
+            worker: OnceCell::new(),
+            listeners: RefCell::default(),
+        });
+        let started = start.and_then(|start| start.call0(&JsValue::NULL).ok());
+        let started = JsFuture::from(Promise::resolve(&started.unwrap_or_default()));
+        let this = Rc::downgrade(&connection);
+        spawn_local(async move {
+            let worker = started
+                .await
+                .map(|worker| RunningWorker(worker.unchecked_into()));
+            let Some(this) = this.upgrade() else { return };
+            this.signal.emit(match worker {
+                Ok(worker) => {
+                    this.worker.get_or_init(|| worker);
+                    Signal::Started
+                }
+                Err(error) => Signal::NotLoaded(error.unchecked_into::<Error>().message().into()),
+            });
+        });
+        connection
+    }
+
+    /// Sends a request to a worker that has started and is not busy. It ticks until the reply.
+    pub(crate) fn send(self: &Rc<Connection>, request: &Request) {
+        let Some(RunningWorker(worker)) = self.worker.get() else {
+            return;
+        };
+        let this = Rc::downgrade(self);
+        let listener = EventListener::new(worker, "message", move |event| {
+            if let Some(this) = this.upgrade() {
+                this.receive(event.unchecked_ref::<MessageEvent>().data());
+            }
+        });
+        let signal = self.signal.clone();
+        let ticks = Interval::new(TICK, move || signal.emit(Signal::Tick));
+        self.listeners.replace(Some((listener, ticks)));
+        let _ = worker.post_message(&Bincode::encode(request));
+    }
+
+    fn receive(&self, message: JsValue) {
+        let signal = match message.is_null() {
+            true => Signal::Trapped,
+            false => Signal::Reply(Bincode::decode(message)),
+        };
+        if !matches!(signal, Signal::Reply(Reply::Stage(_))) {
+            self.listeners.take();
+        }
+        self.signal.emit(signal);
+    }
 }

@@ -3,6 +3,9 @@
 use crate::cluster::Cluster;
 use crate::limits;
 use crate::placement::WORKSTATION;
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+use tsunagu_databases::{has_rows, last_rows};
 use tsunagu_i18n::{Text, localized};
 use tsunagu_model::cluster::{Damage, Volume, VolumeId, VolumePhase};
 use tsunagu_shell::{Data, Inode, decompressed};
@@ -36,13 +39,80 @@ pub(super) fn loss(start: &Cluster, now: &Cluster, names: &[String]) -> Option<T
                 volumes.find(|(id, _)| named(start.contents(*id), name).contains(&original));
             let uses_corrupt_copy = volume
                 .is_some_and(|(_, it)| it.damage().is_some() && it.phase == VolumePhase::Bound);
-            if uses_corrupt_copy || !has_copy(now, original) {
-                losses.push(describe(now, name, volume));
+            let survives = || has_copy(now, original) || is_updated_table(now, name, original);
+            if uses_corrupt_copy || !survives() {
+                losses.push(describe(now, name, original, volume));
             }
         }
     }
     losses.dedup();
     losses.into_iter().reduce(|all, next| all.and(&next))
+}
+
+/// Describes the first file that the cluster has lost since `before`, together with its PV or its
+/// snapshot. What a command in a container deletes is meant to go, and does not count.
+pub(crate) fn storage_loss(before: &Cluster, now: &Cluster) -> Option<Text> {
+    let without_copy = |root| {
+        valuable_files(root)
+            .into_iter()
+            .find(|(_, file)| !has_copy(now, file))
+    };
+    let of_volumes = now.world().volumes().filter_map(|(id, volume)| {
+        let was_corrupt = before
+            .world()
+            .volume(id)
+            .is_some_and(|old| old.damage().is_some());
+        // A kubelet or the recycler empties a volume after a request to the API server.
+        let is_emptied = || {
+            now.has_requests_since(before)
+                && now.contents(id) != before.contents(id)
+                && now.contents(id).and_then(main_file).is_none()
+        };
+        let (name, file) = match () {
+            () if was_corrupt || before.is_destroyed(id) => return None,
+            () if volume.damage().is_some() => main_file(now.contents(id)?)?,
+            () if now.is_destroyed(id) => without_copy(now.contents(id)?)?,
+            () if is_emptied() => without_copy(before.contents(id)?)?,
+            () => return None,
+        };
+        Some(describe(now, &name, file, Some((id, volume))))
+    });
+    let of_snapshots = before.snapshots().filter_map(|old| {
+        let is_kept = now.snapshots().any(|new| new.contents == old.contents);
+        let (name, file) = without_copy(old.contents.filter(|_| !is_kept)?)?;
+        Some(describe(now, &name, file, None))
+    });
+    of_volumes.chain(of_snapshots).next()
+}
+
+/// Returns the largest files below a directory, with their names. If there are tables, the other
+/// files belong to their server, and are left out.
+fn valuable_files(root: &Inode) -> Vec<(String, &Data)> {
+    let mut files = root.files();
+    let has_tables = files.iter().any(|(_, file)| has_rows(file));
+    files.retain(|(_, file)| has_rows(file) || !has_tables);
+    files.sort_by_key(|(_, file)| Reverse(file.len()));
+    let named = files
+        .into_iter()
+        .filter_map(|(path, file)| Some((path.rsplit('/').next()?.into(), file)));
+    named.take(limits::LOST_FILES).collect()
+}
+
+/// Returns the file that stands for all below a directory, with its name: the largest table of a
+/// database, or else the largest file.
+#[must_use]
+pub fn main_file(root: &Inode) -> Option<(String, &Data)> {
+    valuable_files(root).into_iter().next()
+}
+
+/// Returns whether `original` is a table that has only been updated: one with its name has as many
+/// rows, and some of them are the same.
+fn is_updated_table(cluster: &Cluster, name: &str, original: &Data) -> bool {
+    let rows = |table| BTreeSet::from_iter(last_rows(table, usize::MAX).unwrap_or_default());
+    let old = rows(original);
+    let disks = cluster.runtime.intact_disks(cluster.world());
+    let tables = disks.flat_map(|disk| named(disk.get("/"), name));
+    (tables.map(rows)).any(|new| new.len() >= old.len() && !new.is_disjoint(&old))
 }
 
 /// Returns whether a file on a disk that is not corrupt starts with these bytes, or has them inside
@@ -76,30 +146,35 @@ fn unpacked(file: &Data) -> Option<String> {
     decompressed(start).ok()?.text().ok()
 }
 
-fn describe(now: &Cluster, file: &str, volume: Option<(VolumeId, &Volume)>) -> Text {
+fn describe(now: &Cluster, name: &str, file: &Data, volume: Option<(VolumeId, &Volume)>) -> Text {
+    let Text { ja, en } = if has_rows(file) {
+        localized!("テーブル {name}", "the table {name}")
+    } else {
+        localized!("{name}", "{name}")
+    };
     let Some((id, volume)) = volume else {
         return localized!(
-            "{file} の唯一のコピーが失われた。",
-            "The only copy of {file} is gone."
+            "{ja} の唯一のコピーが失われた。",
+            "The only copy of {en} is gone."
         );
     };
-    let name = &volume.spec.name;
+    let volume_name = &volume.spec.name;
     match volume.damage() {
         _ if now.is_destroyed(id) => localized!(
-            "PV {name} のディスクが {file} ごと削除された。",
-            "The disk of PV {name} was deleted, and {file} with it."
+            "PV {volume_name} のディスクが、{ja} ごと削除された。",
+            "The disk of PV {volume_name} was deleted, and {en} with it."
         ),
         Some(Damage::DetachedWhileMounted) => localized!(
-            "Pod の書き込み中に PV {name} がデタッチされたため、{file} は壊れているおそれがある。",
-            "PV {name} was detached while a pod was writing to it, so {file} may be corrupt."
+            "Pod の書き込み中に PV {volume_name} がデタッチされたため、{ja} は壊れているおそれがある。",
+            "PV {volume_name} was detached while a pod was writing to it, so {en} may be corrupt."
         ),
         Some(Damage::ConcurrentWriters) => localized!(
-            "2 つの Pod が PV {name} に同時に書き込んだため、{file} は壊れているおそれがある。",
-            "Two pods wrote to PV {name} at once, so {file} may be corrupt."
+            "2 つの Pod が PV {volume_name} に同時に書き込んだため、{ja} は壊れているおそれがある。",
+            "Two pods wrote to PV {volume_name} at once, so {en} may be corrupt."
         ),
         None => localized!(
-            "PV {name} の {file} が削除されたか、上書きされた。",
-            "{file} on PV {name} was deleted or overwritten."
+            "PV {volume_name} で、{ja} が削除されたか、上書きされた。",
+            "On PV {volume_name}, {en} was deleted or overwritten."
         ),
     }
 }

@@ -1,8 +1,8 @@
 //! What the picture shows, but the model does not know.
 
-use super::Cluster;
+use super::{Cluster, NAMESPACES};
 use crate::json::JsonExt;
-use crate::store::{Kind, OWNERS, selects};
+use crate::store::{Kind, OWNERS, Object, TEMPLATE_HASH, selects};
 use serde_json::json;
 use std::collections::BTreeMap;
 use tsunagu_model::cluster::{PodId, VolumeId};
@@ -29,6 +29,18 @@ pub struct PodFile<'a> {
     pub path: String,
     /// Its contents.
     pub data: &'a Data,
+}
+
+/// What the object of a pod says about it.
+pub struct PodDetails {
+    /// Its name without the generated parts, such as `web` for `web-2h6b8ldxk9-fqxxd`.
+    pub short_name: String,
+    /// The image of its first container.
+    pub image: String,
+    /// Whether its Deployment has a newer revision.
+    pub is_outdated: bool,
+    /// The name of each of its PVCs that a container mounts, with the first path at which one does.
+    pub mounts: Vec<(String, String)>,
 }
 
 /// The controller of a Sandbox.
@@ -66,6 +78,68 @@ impl Cluster {
     pub fn is_static(&self, pod: PodId) -> bool {
         self.pod_object(pod)
             .is_some_and(|it| it.is_controlled_by(Kind::NODE))
+    }
+
+    /// Returns the details of a pod, while the API server or its kubelet knows it.
+    #[must_use]
+    pub fn pod_details(&self, id: PodId) -> Option<PodDetails> {
+        let on_node = || {
+            Some(
+                self.runtime
+                    .pods()
+                    .find(|(other, _)| *other == id)?
+                    .1
+                    .clone(),
+            )
+        };
+        let pod = &self.pod_object(id).or_else(on_node)?;
+        let revisions = self
+            .store
+            .controller_of(pod)
+            .zip(self.store.workload_of(pod));
+        Some(PodDetails {
+            short_name: self.short_name(pod).into(),
+            image: pod.text("/spec/containers/0/image").into(),
+            is_outdated: revisions.is_some_and(|(own, latest)| own.revision() < latest.revision()),
+            mounts: pod
+                .claims()
+                .filter_map(|(volume, claim)| {
+                    let path = mount_path(pod, volume.text("/name"))?;
+                    Some((claim.name.to_string(), path.into()))
+                })
+                .collect(),
+        })
+    }
+
+    fn short_name<'a>(&'a self, pod: &'a Object) -> &'a str {
+        // A Sandbox gives its own generated name to its pod.
+        let sandbox = self
+            .store
+            .get(&pod.key.sibling(Kind::SANDBOX, &pod.key.name));
+        let prefix = sandbox.unwrap_or(pod).text("/metadata/generateName");
+        let prefix = prefix.trim_end_matches('-');
+        let prefix = prefix
+            .strip_suffix(pod.text(TEMPLATE_HASH))
+            .unwrap_or(prefix);
+        match prefix.trim_end_matches('-') {
+            "" => &pod.key.name,
+            prefix => prefix,
+        }
+    }
+
+    /// Returns whether somebody has created a namespace.
+    #[must_use]
+    pub fn has_own_namespace(&self) -> bool {
+        let mut namespaces = self.store.list(Kind::NAMESPACE);
+        namespaces.any(|namespace| !NAMESPACES.contains(&&*namespace.key.name))
+    }
+
+    /// Returns how full the disk behind a PV is, in percent, if the PV has one to itself.
+    #[must_use]
+    pub fn usage(&self, volume: VolumeId) -> Option<u8> {
+        let disk = self.runtime.own_disk(volume)?;
+        let percent = (u128::from(disk.used("/")) * 100).checked_div(disk.capacity.into())?;
+        Some(percent.min(100) as u8)
     }
 
     /// Returns who has the Sandbox of a pod.
@@ -154,4 +228,15 @@ impl Cluster {
         pods.map(|it| format!("{}/{}", it.spec.namespace, it.name))
             .collect()
     }
+}
+
+/// Returns the first path at which a container of a pod has the volume with this name.
+fn mount_path<'a>(pod: &'a Object, volume: &str) -> Option<&'a str> {
+    let containers = pod.items("/spec/containers").iter();
+    let mut uses = containers.flat_map(|container| {
+        let devices = container.items("/volumeDevices");
+        container.items("/volumeMounts").iter().chain(devices)
+    });
+    let found = uses.find(|mount| mount.text("/name") == volume)?;
+    found.get("mountPath").or(found.get("devicePath"))?.as_str()
 }

@@ -290,6 +290,14 @@ impl Runtime {
         }
     }
 
+    /// Returns the disk of a PV, unless the PV is only a directory of a node or a server.
+    pub(crate) fn own_disk(&self, id: VolumeId) -> Option<&Disk> {
+        match self.source(id)? {
+            Source::Disk(name) => self.disks.get(name),
+            _ => None,
+        }
+    }
+
     /// Returns all disks but those of volumes that may be corrupt.
     pub(crate) fn intact_disks(&self, world: &World) -> impl Iterator<Item = &Disk> {
         let damaged = world.volumes().filter(|(_, it)| it.damage().is_some());

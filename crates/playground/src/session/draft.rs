@@ -7,6 +7,7 @@ use serde::Serialize;
 use std::collections::BTreeMap;
 use tsunagu_i18n::localized;
 use tsunagu_model::time::Millis;
+use tsunagu_protocol::challenge_file;
 
 /// Runs steps as it writes them down.
 struct Script {
@@ -94,16 +95,8 @@ impl Session {
     pub fn record_solution(&self, source: &str) -> Result<String, String> {
         let steps = |is_concise| self.script(self.origin().clone(), is_concise).steps;
         let solution = Some(steps(true)).filter(|it| self.play(it).progress().is_solved());
-        let (mut text, mut is_solution) = (String::new(), false);
-        for line in source.lines() {
-            if line.starts_with(char::is_alphabetic) {
-                is_solution = line.starts_with("solution:");
-            }
-            if !is_solution || line.starts_with('#') {
-                text = text + line + "\n";
-            }
-        }
-        text += &section("solution", &solution.unwrap_or_else(|| steps(false)))?;
+        let solution = section("solution", &solution.unwrap_or_else(|| steps(false)))?;
+        let text = challenge_file::replace_section(source, "solution", &solution);
         Challenge::parse(&text).map(|_| text)
     }
 

@@ -40,8 +40,9 @@ pub(super) fn propose(session: &Session, start: &Cluster) -> (Vec<String>, Vec<P
         .unwrap_or(&start);
     let workloads = ready_checks(goal, lang)
         .into_iter()
-        .take(limits::CHECKS - FILES - 1)
-        .chain(write_check(goal, lang));
+        .take(limits::CHECKS - FILES - 2)
+        .chain(write_check(goal, lang))
+        .chain(deletion_check(start, lang));
     // A StatefulSet may be missing some of its pods.
     let without_ordinal = |target: &str| target.replace(char::is_numeric, "");
     let targets = BTreeSet::from_iter(
@@ -172,6 +173,21 @@ fn write_check(cluster: &Cluster, lang: Lang) -> Option<Proposal> {
         .get(lang)
         .into(),
         command: Vec::from_iter(commands).join("\n"),
+        prints: Vec::new(),
+    })
+}
+
+/// Proposes the check that fails while a PVC or a PV is Terminating. Its pod works until it stops.
+fn deletion_check(cluster: &Cluster, lang: Lang) -> Option<Proposal> {
+    let mut storage = (cluster.store.list(Kind::CLAIM)).chain(cluster.store.list(Kind::VOLUME));
+    let text = localized!(
+        "削除中の PVC や PV がない。",
+        "No PVC or PV is being deleted."
+    );
+    let deletions = "kubectl get pvc,pv -A -o jsonpath='{.items[*].metadata.deletionTimestamp}'";
+    storage.any(Object::is_terminating).then(|| Proposal {
+        text: text.get(lang).into(),
+        command: format!("test -z \"$({deletions})\""),
         prints: Vec::new(),
     })
 }

@@ -2,6 +2,7 @@
 
 use super::{Entry, Session};
 use crate::ScriptStep;
+use crate::challenge::run_script;
 use tsunagu_i18n::{Text, localized};
 
 impl Session {
@@ -23,8 +24,8 @@ impl Session {
         }
         if challenge.solution.is_empty() {
             return Err(localized!(
-                "challenge.yaml の title と description を書き、ここで一度解いて solution を記録しよう。",
-                "Write the title and the description in challenge.yaml. Then solve it once here, to record its solution."
+                "一度解いて、解答を記録しよう。",
+                "Solve it once here, to record its solution."
             ));
         }
         let end = self.play(&challenge.solution);
@@ -52,7 +53,7 @@ impl Session {
         }
         if let Some(check) = challenge.checks.get(end.progress().leading()) {
             let text = check.text.get(end.terminal.lang());
-            let output = end.terminal.try_script(&check.command).text;
+            let output = run_script(&check.command, &end.terminal).text;
             return Err(localized!(
                 "solution の後も、このチェックに合格しない: {text}\n{output}",
                 "After the solution, this check still fails: {text}\n{output}"

@@ -158,6 +158,10 @@ fn sim(cluster: &mut Cluster, call: &mut Call<'_>) -> Result {
     let Some(command) = parse_arguments(call)? else {
         return Ok(());
     };
+    // Nobody reaches a switch before the controllers have acted on the command before it.
+    if !cluster.is_new_line {
+        cluster.catch_up();
+    }
     let (Domains { domains }, supply, is_up) = match &command {
         Sim::PowerOff(domains) | Sim::Break(domains) => (domains, Supply::Power, false),
         Sim::PowerOn(domains) => (domains, Supply::Power, true),

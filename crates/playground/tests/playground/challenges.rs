@@ -2,7 +2,7 @@
 
 use super::{play, start};
 use tsunagu_i18n::Lang;
-use tsunagu_playground::{CHALLENGES, Input, Session, Status, TEMPLATE, Workspace};
+use tsunagu_playground::{CHALLENGES, Input, Session, Status, TEMPLATE, Workspace, status};
 use tsunagu_tests::is_full_run;
 
 /// Plays the solution, and then these lines, each of which must succeed.
@@ -50,8 +50,8 @@ fn no_challenge_solves_itself_or_lacks_a_text() {
             &challenge.title,
             &challenge.description,
             &debrief.cause,
-            &debrief.trap,
-            &debrief.production,
+            debrief.trap.as_ref().expect(name),
+            debrief.production.as_ref().expect(name),
         ];
         for text in checks
             .chain(texts)
@@ -265,6 +265,14 @@ fn a_trap_passes_the_checks_but_is_no_solution() {
             "k scale deploy web --replicas 0\nk scale deploy web --replicas 1",
         ),
         ("stuck-rollout", "k drain node-b"),
+        (
+            "stuck-rollout",
+            "k patch deploy web -p 'spec: {template: {spec: {nodeName: node-a}}}'",
+        ),
+        (
+            "stuck-rollout",
+            "k patch deploy web -p 'spec: {template: {spec: {nodeSelector: {kubernetes.io/hostname: node-a}}}}'",
+        ),
         ("stuck-rollout", "k taint node node-b a=b:NoExecute"),
         ("dead-node", "k delete pod db-0 --force\nsleep 7m"),
         ("resume-agent", &unmount("umount -l data")),
@@ -289,10 +297,6 @@ fn a_correct_alternative_passes() {
         (
             "stuck-rollout",
             "k patch deploy web -p 'spec: {strategy: {rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}}'",
-        ),
-        (
-            "stuck-rollout",
-            "k patch deploy web -p 'spec: {template: {spec: {nodeSelector: {kubernetes.io/hostname: node-a}}}}'",
         ),
         (
             "dead-node",
@@ -363,6 +367,7 @@ fn a_file_that_ends_with_its_pod_is_remembered_until_the_next_change() {
 #[test]
 fn an_empty_dir_outlasts_a_power_cut_but_not_its_pod_or_zone() {
     let lines = [
+        "k uncordon node-a",
         "k patch sts db -p 'spec: {template: {spec: {volumes: [{name: t, emptyDir: {}}], containers: [{name: db, volumeMounts: [{name: t, mountPath: /v}]}]}}}'",
         "k exec db-0 -- mv /data/orders.txt /v",
         "sim power-off node-a; sleep 10m",
@@ -500,18 +505,13 @@ fn the_steps_of_a_guided_challenge_count_in_order() {
     session.undo();
     assert_eq!(session.progress().leading(), 6);
     // A step that only reads is saved, even after an undo.
-    let mut repeated = play("first-volume", &steps[..3]);
+    let mut repeated = play("first-volume", &steps[..1]);
     repeated.undo();
-    repeated.push(Input::Run(steps[2].clone()));
+    repeated.push(Input::Run(steps[0].clone()));
     let replayed = start("first-volume").replay(&repeated.encode(), |_| true);
-    assert_eq!(replayed.expect("it replays").progress().leading(), 3);
+    assert_eq!(replayed.expect("it replays").progress().leading(), 1);
     // The manifest with the volume does not exist before its step.
-    for (order, done) in [
-        (&[3, 0][..], 1),
-        (&[3, 0, 1, 3], 2),
-        (&[1, 0, 2], 1),
-        (&[0, 1, 2, 3, 5, 6], 4),
-    ] {
+    for (order, done) in [(&[2, 0][..], 1), (&[1, 0], 1), (&[0, 1, 2, 4, 5], 3)] {
         let lines = Vec::from_iter(order.iter().map(|it| &steps[*it]));
         assert_eq!(
             play("first-volume", &lines).progress().leading(),
@@ -522,28 +522,142 @@ fn the_steps_of_a_guided_challenge_count_in_order() {
 }
 
 #[test]
-fn the_lost_file_has_to_be_read_in_the_pod() {
-    let steps = solution("first-volume");
-    for (first, second, done) in [
-        ("true", "cat /data/note.txt", 2),
-        ("true", "k exec deploy/notes -- ls /data/note.txt", 3),
-        ("k exec -it deploy/notes -- sh", "cat /data/note.txt", 3),
+fn the_orders_have_to_be_read_back_in_the_pod() {
+    let steps = solution("first-volume")[..6].join("\n");
+    for (lines, is_solved) in [
+        (&["tail orders.txt"][..], false),
+        (&["k exec -it shop-0 -- sh", "tail /data/orders.txt"], true),
     ] {
-        let session = play("first-volume", &[&steps[0], &steps[1], first, second]);
-        assert_eq!(session.progress().leading(), done, "{first}; {second}");
+        let lines: Vec<_> = steps.lines().chain(lines.iter().copied()).collect();
+        let session = play("first-volume", &lines);
+        assert_eq!(session.progress().is_solved(), is_solved, "{lines:?}");
     }
 }
 
 #[test]
 fn a_draft_waits_for_the_step_of_its_file() {
-    let session = play("first-volume", &solution("first-volume")[..3]);
-    let (end, _) = session.position();
+    let session = play("first-volume", &solution("first-volume")[..2]);
     let mut workspace = Workspace::new(session, [].into());
     workspace.edit("app.yaml", "# draft");
     workspace.session_mut().seek(0);
     assert!(workspace.files().is_empty());
-    workspace.session_mut().seek(end);
+    workspace.session_mut().seek(2);
     assert_eq!(workspace.files()["app.yaml"], "# draft");
+}
+
+#[test]
+fn an_open_check_says_which_part_fails() {
+    let idle = "sed -i 's|date >> /data/orders.txt && ||' app.yaml; k apply -f app.yaml";
+    let retype = "k exec deploy/web -- sh -c 'echo order-1 > /data/orders.txt'";
+    for (name, line, expected) in [
+        ("permission-denied", "", "No pod answers."),
+        (
+            "permission-denied",
+            idle,
+            "The pod cannot write to the file.",
+        ),
+        (
+            "outside-mount",
+            "",
+            "What the pod writes there ends with the pod.",
+        ),
+        (
+            "terminating-pvc",
+            "",
+            "If the pod is deleted, no new one starts.",
+        ),
+        ("released-pv", "", "The pod has no such file."),
+        (
+            "released-pv",
+            retype,
+            "Some of the original contents of `orders.txt` are missing or changed.",
+        ),
+    ] {
+        let reason = play(name, &[line]).progress().reasons[1].clone();
+        assert_eq!(reason.as_deref(), Some(expected), "{name}: {line}");
+    }
+    let session = Session::start(super::source("released-pv"), Lang::Ja).expect("it starts");
+    let reason = session.progress().reasons[1].as_deref();
+    assert_eq!(reason, Some("Pod にこのファイルがない。"));
+}
+
+#[test]
+fn a_switch_on_the_same_line_does_not_outrun_the_controllers() {
+    let mut steps = solution("partitioned-node");
+    assert!(
+        play("partitioned-node", &[steps.join("; ")])
+            .progress()
+            .is_solved()
+    );
+    steps.reverse();
+    assert!(
+        play("partitioned-node", &[steps.join("; ")])
+            .progress()
+            .loss
+            .is_some()
+    );
+}
+
+#[test]
+fn free_play_announces_a_loss_until_the_next_change() {
+    let lines = [
+        "k delete -f app.yaml",
+        "k delete pvc --all",
+        "k get pv",
+        "k apply -f app.yaml",
+    ];
+    let loss = "The disk of PV pv-1 was deleted, and the table orders with it.";
+    for (count, expected) in (1..).zip([None, Some(loss), Some(loss), None]) {
+        let session = play("example", &lines[..count]);
+        assert_eq!(session.progress().loss.as_deref(), expected, "{count}");
+    }
+    let backup = "k exec db-0 -- tar c -C /var/lib/postgresql/data . > db.tar";
+    assert_eq!(
+        play("example", &[backup, lines[0], lines[1]])
+            .progress()
+            .loss,
+        None
+    );
+}
+
+#[test]
+fn free_play_announces_what_the_cluster_deletes_and_not_what_the_reader_does() {
+    let remove = "k delete -f app.yaml; k delete pvc --all";
+    let write = "k exec db-0 -- sh -c 'seq 500 > /data/big'; k cp db-0:/data/big big";
+    let snapshot = "echo '{apiVersion: snapshot.storage.k8s.io/v1, kind: VolumeSnapshot, \
+        metadata: {name: a}, spec: {source: {persistentVolumeClaimName: data-db-0}}}' | k create -f -";
+    for (lines, is_lost) in [
+        (&["k exec db-0 -- rm /data/orders.txt"][..], false),
+        (&[write, remove], true),
+        (&[snapshot, remove], false),
+        (&[snapshot, remove, "k delete volumesnapshot a"], true),
+    ] {
+        let loss = play("one-file", lines).progress().loss.clone();
+        assert_eq!(
+            loss.is_some_and(|loss| loss.contains("orders.txt")),
+            is_lost,
+            "{lines:?}"
+        );
+    }
+    let bind = "k apply -f app.yaml\nk apply -f claim.yaml\nsh bind.sh session-1\nsleep 5";
+    let end = "k delete pod -l extensions.agents.x-k8s.io/claimed-by --wait=false";
+    assert!(play("late-binding", &[bind, end]).progress().loss.is_some());
+}
+
+#[test]
+fn skipping_ahead_goes_from_one_change_to_the_next() {
+    let mut session = play("example", &["sim power-off node-a"]);
+    for (kind, namespace, name, expected) in [
+        ("Node", "", "node-a", "NotReady"),
+        ("Pod", "default", "db-0", "Terminating"),
+    ] {
+        assert!(session.is_waiting());
+        let seconds = session.time_to_next_change().0.div_ceil(1_000);
+        session.push(Input::Click(format!("sleep {seconds}")));
+        let status = status(session.terminal().cluster(), kind, namespace, name);
+        assert_eq!(status.as_deref(), Some(expected));
+    }
+    assert!(!session.is_waiting());
 }
 
 #[test]

@@ -57,7 +57,7 @@ fn an_outage_becomes_a_challenge_that_protects_its_file() {
     );
     session.push(Input::EndOfFile);
     session.push(Input::Click("sim break node-a".into()));
-    session.seek(usize::MAX);
+    session.push(Input::Click("sleep 50".into()));
     run(&mut session, &["ssh node-b", "cat"]);
     let (source, mut made) = draft(&session);
     expect_test::expect_file!["../saved/draft.yaml"].assert_eq(&source);
@@ -71,7 +71,7 @@ fn an_outage_becomes_a_challenge_that_protects_its_file() {
         ],
     );
     let (_, recorded) = record(&made, &source);
-    assert_eq!((made.changing_commands(), recorded.par()), (1, Some(1)));
+    assert_eq!(recorded.challenge().solution.len(), 1);
     run(&mut made, &["k exec db-0 -- rm /data/orders.txt"]);
     assert!(made.progress().loss.is_some());
 }
@@ -87,37 +87,20 @@ fn a_command_that_seems_only_to_read_stays_if_the_cluster_needs_it() {
 }
 
 #[test]
-fn a_moment_that_no_setup_reaches_is_reported() {
-    let mut session = start("one-file");
-    run(&mut session, &["k scale sts db --replicas 3"]);
-    session.seek(2);
-    assert!(
-        session
-            .draft_challenge()
-            .expect("a draft")
-            .starts_with("# This setup does not")
-    );
-}
-
-#[test]
 fn every_built_in_solution_can_be_recorded_and_continued() {
     for (name, source) in CHALLENGES.iter().step_by(stride(4)) {
         let mut session = start(name);
         for step in session.challenge().solution.clone() {
             session.push(step.input());
         }
-        assert_eq!(
-            record(&session, source).1.par(),
-            Some(session.changing_commands()),
-            "{name}"
-        );
+        record(&session, source);
         let (source, made) = draft(&session);
         assert!(!made.progress().passed.contains(&false), "{name}: {source}");
     }
 }
 
 #[test]
-fn an_edit_is_one_command_and_the_comments_stay() {
+fn an_edit_can_be_recorded_and_the_comments_stay() {
     let mut session = Session::start(TEMPLATE, Lang::En).expect("it starts");
     run(&mut session, &["k edit deploy blog"]);
     let name = "kubectl-edit-blog.yaml";
@@ -127,8 +110,7 @@ fn an_edit_is_one_command_and_the_comments_stay() {
     );
     session.push(Input::Save(name.into(), text));
     run(&mut session, &[""]);
-    let (source, recorded) = record(&session, TEMPLATE);
-    assert_eq!(recorded.par(), Some(1));
+    let (source, _) = record(&session, TEMPLATE);
     assert!(source.contains("# The preview runs") && !source.contains("kubectl patch"));
 }
 
@@ -155,4 +137,24 @@ fn each_replica_is_asked_for_its_own_file() {
     let (source, mut made) = draft(&session);
     run(&mut made, &["k uncordon node-a node-b"]);
     assert_eq!(made.progress().passed, [true; 3], "{source}");
+}
+
+#[test]
+fn an_update_loses_no_data_but_a_deleted_row_does() {
+    let (_, mut made) = draft(&start("example"));
+    let sql = |statement| format!("k exec db-0 -- psql -c \"{statement}\"");
+    run(
+        &mut made,
+        &[&sql("UPDATE orders SET item = 'miso' WHERE id = 1")],
+    );
+    assert_eq!(made.progress().loss, None);
+    run(&mut made, &[&sql("DELETE FROM orders WHERE id = 1")]);
+    assert!(made.progress().loss.is_some());
+}
+
+#[test]
+fn a_pvc_that_is_being_deleted_is_an_outage() {
+    let mut session = start("example");
+    run(&mut session, &["k delete pvc data-db-0 --wait=false"]);
+    assert_eq!(draft(&session).1.progress().passed, [true, false, true]);
 }

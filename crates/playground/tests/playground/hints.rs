@@ -5,6 +5,7 @@ use serde::Deserialize;
 use std::collections::BTreeMap;
 use tsunagu_i18n::Lang;
 use tsunagu_playground::{CHALLENGES, Input, Status, Workspace};
+use tsunagu_protocol::is_command;
 
 /// `hints.yaml` explains these.
 #[derive(Deserialize)]
@@ -13,7 +14,6 @@ enum Step {
     Type(String),
     Hint {
         hint: usize,
-        fails: Option<String>,
     },
     Apply {
         apply: String,
@@ -27,14 +27,9 @@ enum Step {
     },
 }
 
-/// Returns the commands between backticks. A name such as `kubectl cp` is none.
+/// Returns the commands between backticks. An `edit` step stands for `kubectl edit`.
 fn commands(hint: &str) -> Vec<&str> {
-    let is_command = |code: &&str| {
-        matches!(
-            Vec::from_iter(code.split(' '))[..],
-            ["sleep", _] | ["etcdctl" | "kubectl" | "sh" | "sim", _, _, ..]
-        )
-    };
+    let is_command = |code: &&str| is_command(code) && !code.starts_with("kubectl edit");
     hint.split('`')
         .skip(1)
         .step_by(2)
@@ -42,18 +37,20 @@ fn commands(hint: &str) -> Vec<&str> {
         .collect()
 }
 
-fn submit(workspace: &mut Workspace, input: Input, expected: Status) {
+fn submit(workspace: &mut Workspace, input: Input) {
     assert!(workspace.submit(input));
     let entry = workspace.session().entries().last().expect("an entry");
     assert_eq!(
-        entry.output.status, expected,
+        entry.output.status,
+        Status::Success,
         "{:?}: {}",
-        entry.input, entry.output.text
+        entry.input,
+        entry.output.text
     );
 }
 
 fn run(workspace: &mut Workspace, line: &str) {
-    submit(workspace, Input::Run(line.into()), Status::Success);
+    submit(workspace, Input::Run(line.into()));
 }
 
 fn replace(workspace: &mut Workspace, file: &str, from: &str, to: &str) {
@@ -71,24 +68,18 @@ fn follow(name: &str, steps: &[Step]) {
     for step in steps {
         match step {
             Step::Type(line) => run(workspace, line),
-            Step::Hint { hint, fails } => {
+            Step::Hint { hint } => {
                 let text = unread.remove(hint).expect("an unread hint");
                 let [en, ja] = [Lang::En, Lang::Ja].map(|it| commands(text.get(it)));
                 assert_eq!(en, ja);
-                for line in en {
-                    let expected = match fails {
-                        Some(part) if line.contains(part) => Status::Failure,
-                        _ => Status::Success,
-                    };
-                    submit(workspace, Input::Run(line.into()), expected);
-                }
+                en.iter().for_each(|line| run(workspace, line));
             }
             Step::Apply { apply, from, to } => {
                 if let (Some(from), Some(to)) = (from, to) {
                     replace(workspace, apply, from, to);
                 }
                 let click = Input::Click(format!("kubectl apply -f {apply}"));
-                submit(workspace, click, Status::Success);
+                submit(workspace, click);
             }
             Step::Edit { edit, from, to } => {
                 run(workspace, &format!("kubectl edit {edit}"));

@@ -1,12 +1,12 @@
 # What a reader does after each hint, for hints.rs. Write it from the hints, not from the solution.
 #
 # TEXT      types a command
-# hint      runs the commands that this hint or instruction quotes. The one with `fails` in it must fail
+# hint      runs the commands that this hint or instruction quotes.
 # apply     presses Apply on a file
 # edit      runs `kubectl edit`, and presses "Save and close"
 # from, to  first replaces the last occurrence of a text in the editor
 
-first-volume: [{hint: 1}, {hint: 2}, {hint: 3, fails: cat}, {hint: 4}, {hint: 5}, {hint: 6}, {hint: 7}, {hint: 8}]
+first-volume: [{hint: 1}, {hint: 2}, {hint: 3}, {hint: 4}, {hint: 5}, {hint: 6}, {hint: 7}, {hint: 8}]
 
 pending-pvc:
   - hint: 1
@@ -51,13 +51,10 @@ blocked-drain:
 dead-node:
   - hint: 1
   - hint: 2
-  - kubectl taint node node-a node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
 
 partitioned-node:
   - hint: 1
   - hint: 2
-  - sim power-off node-a
-  - kubectl taint node node-a node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
 
 released-pv:
   - hint: 1
@@ -98,7 +95,6 @@ expand-statefulset:
   - {edit: pvc data-db-1, from: "requests:\n      storage: 1Gi", to: 'requests: {storage: 2Gi}'}
   - sleep 1m
   - hint: 2
-  - kubectl delete sts db --cascade=orphan
   - {apply: app.yaml, from: 1Gi, to: 2Gi}
 
 resume-agent:
@@ -118,7 +114,6 @@ maintenance:
 
 lost-site:
   - hint: 1
-  - kubectl taint node worker-b node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
   - hint: 2
   - hint: 3
   - {apply: app.yaml, from: 'replicas: 1', to: 'replicas: 0'}

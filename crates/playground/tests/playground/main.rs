@@ -214,7 +214,7 @@ fn a_link_restores_every_moment() {
     );
     session.push(Input::Save("new.yaml".into(), APP.into()));
     session.push(Input::Run("k apply -f new.yaml".into()));
-    for position in (0..session.position().1 + 5).step_by(stride(4)) {
+    for position in (0..=session.entries().len()).step_by(stride(2)) {
         session.seek(position);
         let replay = start("example")
             .replay(&session.encode(), |_| true)
@@ -286,9 +286,7 @@ fn edit_waits_for_the_editor() {
         "statefulset.apps/db edited\n"
     );
     assert_eq!(
-        session
-            .terminal()
-            .status("Pod", "default", "db-1")
+        tsunagu_playground::status(session.terminal().cluster(), "Pod", "default", "db-1")
             .as_deref(),
         Some("Running")
     );
@@ -337,7 +335,7 @@ fn a_session_stops_at_its_limits() {
             "sleep 9999h",
         ],
     );
-    assert!(endless.is_full() && endless.elapsed() <= limits::TIME);
+    assert!(endless.is_full() && endless.terminal().cluster().world().now() <= limits::TIME);
     let mut long = play("example", &["ls"; limits::INPUTS + 1]);
     assert_eq!(long.entries().len(), limits::INPUTS);
     long.undo();

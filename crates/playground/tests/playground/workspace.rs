@@ -55,10 +55,9 @@ fn only_a_change_replaces_the_future() {
             replay(&workspace.session().encode()),
         ] {
             session.redo();
-            let has_second_pod = session
-                .terminal()
-                .status("Pod", "default", "db-1")
-                .is_some();
+            let has_second_pod =
+                tsunagu_playground::status(session.terminal().cluster(), "Pod", "default", "db-1")
+                    .is_some();
             assert_eq!(has_second_pod, keeps_future, "{line}");
         }
     }
@@ -71,11 +70,13 @@ fn a_refused_draft_stays_and_stops_the_command() {
     workspace.edit("app.yaml", &text);
     assert!(!workspace.submit(Input::Run("k delete -f app.yaml".into())));
     assert!(
-        workspace
-            .session()
-            .terminal()
-            .status("Pod", "default", "db-0")
-            .is_some()
+        tsunagu_playground::status(
+            workspace.session().terminal().cluster(),
+            "Pod",
+            "default",
+            "db-0"
+        )
+        .is_some()
     );
     assert!(workspace.files()["app.yaml"] == text && !workspace.session().is_full());
 }

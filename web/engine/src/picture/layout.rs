@@ -1,10 +1,9 @@
-//! Decides which objects the picture shows, in which columns, and the lines between them.
+//! Decides which objects the picture shows, and in which columns.
 
 use tsunagu_i18n::Lang;
 use tsunagu_model::cluster::{Blocker, Claim, ClaimId, Node, Pod, PodId, Volume, VolumeId, World};
 use tsunagu_model::names::NodeId;
 use tsunagu_playground::{Cluster, PodFile, Session, Snapshot};
-use tsunagu_protocol::picture::Wire;
 
 /// How many disks are drawn. Those of stuck pods come first.
 const MAX_DISKS: usize = 9;
@@ -13,7 +12,6 @@ const MAX_DISKS: usize = 9;
 const MAX_COLUMNS: usize = 12;
 
 pub(super) struct Layout<'a> {
-    cluster: &'a Cluster,
     /// Whether to show only what the API server knows.
     pub(super) hides_machines: bool,
     /// The files that pods have outside PVs, and those that they have just lost.
@@ -22,7 +20,9 @@ pub(super) struct Layout<'a> {
     pub(super) storage: Vec<Storage<'a>>,
     /// Sorted by zone.
     pub(super) machines: Vec<Machine<'a>>,
-    /// The number of pods, nodes and disks that are not drawn.
+    /// Whether the nodes that are drawn are in several zones.
+    pub(super) shows_zones: bool,
+    /// The number of pods and disks for which there is no room.
     pub(super) omitted: usize,
 }
 
@@ -50,7 +50,7 @@ pub(super) enum Slot<'a> {
 }
 
 impl Storage<'_> {
-    fn ids(&self) -> (Option<VolumeId>, Option<ClaimId>) {
+    pub(super) fn ids(&self) -> (Option<VolumeId>, Option<ClaimId>) {
         match *self {
             Storage::Volume(id, _, claim) => (Some(id), claim.map(|it| it.0)),
             Storage::Claim(id, _) => (None, Some(id)),
@@ -58,7 +58,7 @@ impl Storage<'_> {
         }
     }
 
-    fn is_used_by(&self, world: &World, pod: &Pod) -> bool {
+    pub(super) fn is_used_by(&self, world: &World, pod: &Pod) -> bool {
         if has_ended(pod) {
             return false;
         }
@@ -84,7 +84,8 @@ pub(super) fn is_attached(world: &World, volume: VolumeId, node: NodeId) -> bool
         .any(|it| it.attached_in_backend && it.node == node)
 }
 
-fn blockers(world: &World, id: PodId, pod: &Pod) -> Vec<Blocker> {
+/// Returns what a pod is waiting for.
+pub(crate) fn blockers(world: &World, id: PodId, pod: &Pod) -> Vec<Blocker> {
     match world.api_outage_since() {
         // To the model, every node is unreachable during an outage, but a running pod waits for nothing.
         Some(_) if pod.process_running => Vec::new(),
@@ -109,15 +110,24 @@ pub(super) fn reason(world: &World, id: PodId, pod: &Pod, lang: Lang) -> Option<
 }
 
 impl<'a> Layout<'a> {
-    pub(super) fn new(session: &'a Session) -> Layout<'a> {
-        let (cluster, progress) = (session.terminal().cluster(), session.progress());
+    /// `cluster` is that of the session, or a state on the way there.
+    pub(super) fn new(
+        session: &'a Session,
+        cluster: &'a Cluster,
+        lost_files: &[PodFile<'a>],
+    ) -> Layout<'a> {
         let world = cluster.world();
-        let hides_machines =
-            session.challenge().hide_machines && !progress.is_solved() && progress.loss.is_none();
-        let (files, lost_files) = match hides_machines {
+        let hides_machines = session.challenge().hide_machines && !session.progress().is_over();
+        let (files, mut lost_files) = match hides_machines {
             true => Default::default(),
-            false => (cluster.pod_files(), session.lost_files()),
+            false => (cluster.pod_files(), lost_files.to_vec()),
         };
+        lost_files.retain(|lost| {
+            !files
+                .iter()
+                .any(|file| (file.pod, &file.path) == (lost.pod, &lost.path))
+        });
+
         // A node shows its static pods as its role.
         let is_shown = |(id, pod): &(PodId, &Pod)| {
             !cluster.is_static(*id)
@@ -138,32 +148,25 @@ impl<'a> Layout<'a> {
             storage.truncate(MAX_DISKS);
         }
 
-        let slots = |node: Option<NodeId>| {
+        let slots = |node: Option<NodeId>| -> Vec<_> {
             let own = pods.iter().filter(|(_, pod)| pod.node_id() == node);
-            let unused = storage.iter().filter_map(|disk| {
-                let volume = disk
-                    .ids()
-                    .0
-                    .filter(|it| node.is_some_and(|node| is_attached(world, *it, node)))?;
-                let is_used = all_pods
-                    .iter()
-                    .any(|(_, pod)| pod.node_id() == node && disk.is_used_by(world, pod));
-                (!is_used).then_some(volume)
-            });
-            let unused = Some(Vec::from_iter(unused))
-                .filter(|it| !it.is_empty())
-                .map(Slot::Attachments);
-            Vec::from_iter(
-                own.map(|&(id, pod)| Slot::Pod(id, pod, blockers(world, id, pod)))
-                    .chain(unused),
-            )
+            let own = own.map(|&(id, pod)| Slot::Pod(id, pod, blockers(world, id, pod)));
+            let unused = node.and_then(|node| unused_attachments(world, node, &storage, &all_pods));
+            own.chain(unused).collect()
         };
         let mut machines = Vec::from_iter(world.nodes().map(|(id, node)| Machine {
             node: Some((id, node)),
             zone: Some(node.spec.zone.as_ref().map_or("", |it| it.as_str())),
             slots: slots(Some(id)),
         }));
+        // An empty cluster has nothing else to show.
+        if !pods.is_empty() || !storage.is_empty() {
+            machines.retain(|machine| !is_idle(session, machine));
+        }
         machines.sort_by_key(|it| it.zone);
+        let shows_zones = machines
+            .iter()
+            .any(|machine| machine.zone != machines[0].zone);
         let unscheduled = Machine {
             node: None,
             zone: None,
@@ -171,47 +174,65 @@ impl<'a> Layout<'a> {
         };
         machines.extend(Some(unscheduled).filter(|it| !it.slots.is_empty()));
         Layout {
-            cluster,
             hides_machines,
             files,
             lost_files,
             storage,
             machines,
+            shows_zones,
             omitted,
         }
     }
 
-    /// Returns the line between a disk and a slot, if there is one.
-    pub(super) fn wire(&self, disk: &Storage<'_>, slot: &Slot<'_>) -> Option<Wire> {
-        let (volume, claim) = disk.ids();
-        match slot {
-            Slot::Attachments(ids) => ids.contains(&volume?).then_some(Wire::Attached),
-            Slot::Pod(id, pod, _) if !disk.is_used_by(self.cluster.world(), pod) => {
-                let mut late_bound = self.cluster.late_bound_volumes(*id).into_iter();
-                let (_, is_visible) = late_bound.find(|it| Some(it.0) == volume)?;
-                Some(if is_visible {
-                    Wire::Attached
-                } else {
-                    Wire::Blocked
-                })
-            }
-            Slot::Pod(_, pod, _) if pod.running_since.is_some() || pod.mounted_at.is_some() => {
-                Some(Wire::Attached)
-            }
-            Slot::Pod(_, _, blockers) => {
-                let is_involved = |it: &Blocker| {
-                    volume.is_some() && it.refs.volume == volume
-                        || claim.is_some() && it.refs.claim == claim
-                };
-                let is_final = blockers.last().is_some_and(|it| it.resolution.is_never());
-                Some(if is_final && blockers.iter().any(is_involved) {
-                    Wire::Blocked
-                } else {
-                    Wire::Waiting
-                })
-            }
-        }
+    pub(super) fn pods(&self) -> impl Iterator<Item = PodId> {
+        let slots = self.machines.iter().flat_map(|machine| &machine.slots);
+        slots.filter_map(|slot| match slot {
+            Slot::Pod(id, ..) => Some(*id),
+            Slot::Attachments(_) => None,
+        })
     }
+}
+
+/// Returns the slot for the volumes that are attached to a node, although none of its pods uses them.
+fn unused_attachments<'a>(
+    world: &World,
+    node: NodeId,
+    storage: &[Storage<'_>],
+    pods: &[(PodId, &Pod)],
+) -> Option<Slot<'a>> {
+    let is_used = |disk: &Storage<'_>| {
+        (pods.iter()).any(|(_, pod)| pod.node_id() == Some(node) && disk.is_used_by(world, pod))
+    };
+    let unused = storage.iter().filter(|disk| !is_used(disk));
+    let volumes = unused.filter_map(|disk| disk.ids().0);
+    let attached: Vec<_> = volumes.filter(|id| is_attached(world, *id, node)).collect();
+    (!attached.is_empty()).then_some(Slot::Attachments(attached))
+}
+
+/// Returns whether a node has nothing to show. One that takes part in the reader's last change is
+/// drawn from its start to its end, so that the picture stays in place while that is played.
+fn is_idle(session: &Session, machine: &Machine<'_>) -> bool {
+    let (Some((id, _)), []) = (machine.node, &machine.slots[..]) else {
+        return false;
+    };
+    let states = [session.before_change(), session.terminal()].map(|state| state.cluster());
+    let spec = &states[0].domains().placement().nodes[id.index()];
+    let is_unremarkable = |cluster: &Cluster| {
+        let (world, mut pods) = (cluster.world(), cluster.world().pods());
+        let is_normal = world.node(id).is_some_and(|node| {
+            let is_up = node.powered && node.connected && node.is_ready();
+            is_up
+                && !node.cordoned
+                && node.out_of_service.is_none()
+                && node.spec.taints.len() == spec.roles().count()
+        });
+        is_normal && !pods.any(|(_, pod)| !pod.removed && pod.node_id() == Some(id))
+    };
+    // Its failure is what the reader is to try.
+    let is_subject = spec.control_plane
+        || !spec.domains.is_empty()
+        || session.challenge().switches.contains(&spec.name);
+    !is_subject && states.into_iter().all(is_unremarkable)
 }
 
 /// Returns the PVs, the deleted ones that had files, the PVCs without a PV, and the snapshots.

@@ -183,7 +183,8 @@ pub fn matches_media(query: &str) -> bool {
 }
 
 /// Returns whether the reader has asked for less motion.
-pub(super) fn is_reduced() -> bool {
+#[must_use]
+pub fn is_reduced() -> bool {
     matches_media("(prefers-reduced-motion: reduce)")
 }
 

@@ -1,8 +1,8 @@
 //! Runs the clock of a figure.
 
-use super::Scrubber;
 use super::clock::Clock;
 use super::motion::ViewportObserver;
+use super::scrubber::Scrubber;
 use super::state::Playback;
 use gloo::events::EventListener;
 use gloo::render::request_animation_frame;

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 /// Properties for [`Scrubber`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct ScrubberProps {
+pub(super) struct ScrubberProps {
     /// The display language.
     pub lang: Lang,
     /// The position of the slider, from 0.
@@ -26,9 +26,6 @@ pub struct ScrubberProps {
     pub suggested: bool,
     /// The label of that button.
     pub next: &'static str,
-    /// Whether the buttons are shown as having nothing to do.
-    #[prop_or_default]
-    pub is_disabled: bool,
     /// Called to play or to pause.
     pub onplay: Callback<()>,
     /// Called to jump to the next event, or to rewind.
@@ -39,15 +36,13 @@ pub struct ScrubberProps {
 
 /// A slider through a simulation, with buttons to play it and to jump to its next event.
 #[component]
-pub fn Scrubber(props: &ScrubberProps) -> Html {
+pub(super) fn Scrubber(props: &ScrubberProps) -> Html {
     let ScrubberProps {
         lang,
         position,
         last,
         ..
     } = *props;
-    // `disabled` would take the keyboard focus away from the button.
-    let disabled = props.is_disabled.then_some("true");
     let oninput = props.onseek.reform(|event: InputEvent| {
         let slider: HtmlInputElement = event.target_unchecked_into();
         slider.value_as_number() as usize
@@ -73,7 +68,6 @@ pub fn Scrubber(props: &ScrubberProps) -> Html {
                     data-action="play"
                     title={play}
                     aria-label={play}
-                    aria-disabled={disabled}
                     onclick={props.onplay.reform(drop)}
                 >
                     <Icon {shape} />
@@ -98,7 +92,6 @@ pub fn Scrubber(props: &ScrubberProps) -> Html {
                     type="button"
                     class={classes!("button", props.suggested.then_some("suggested"))}
                     data-action="step"
-                    aria-disabled={disabled}
                     onclick={props.onnext.reform(drop)}
                 >
                     { props.next }

@@ -11,35 +11,41 @@ const SCALES: [f64; 12] = [
     3.2, 2.6, 2.1, 1.75, 1.5, 1.3, 1.15, 1.0, 0.92, 0.85, 0.78, 0.7,
 ];
 
+/// The scale of a drawing, and the [`sizes`] for which it was chosen.
+#[derive(Default)]
+struct Fit {
+    /// An index of [`SCALES`].
+    scale: usize,
+    sizes: Option<Vec<(i32, i32, u32)>>,
+    /// Whether the drawing is one frame of several, which must not grow and shrink in turn.
+    is_playing: bool,
+}
+
 /// Sets `--scale` on the child of `viewport` whenever its contents or its size change, to the largest
 /// at which it fits. Returns the width of the viewport in pixels, once it has been shown.
 #[hook]
-pub(super) fn use_fit(viewport: &NodeRef) -> Option<usize> {
-    let width = use_state_eq(|| None);
-    let (viewport, setter) = (viewport.clone(), width.setter());
-    let observed = viewport.clone();
-    // Fitting takes several layouts, which most commands do not need.
-    let fitted = use_mut_ref(|| None);
-    let update = move || {
-        if let Some(viewport) = viewport
-            .cast::<HtmlElement>()
-            .filter(|it| it.offset_width() > 0)
-        {
-            if *fitted.borrow() != sizes(&viewport) {
-                fit(&viewport);
-                fitted.replace(sizes(&viewport));
+pub(super) fn use_fit(viewport: &NodeRef, is_playing: bool) -> Option<usize> {
+    let (width, fit) = (use_state_eq(|| None), use_mut_ref(Fit::default));
+    fit.borrow_mut().is_playing = is_playing;
+    let update = {
+        let (viewport, width) = (viewport.clone(), width.setter());
+        move || {
+            let viewport = viewport.cast::<HtmlElement>();
+            if let Some(viewport) = viewport.filter(|viewport| viewport.offset_width() > 0) {
+                fit.borrow_mut().update(&viewport);
+                width.set(Some(viewport.offset_width() as usize));
             }
-            setter.set(Some(viewport.offset_width() as usize));
         }
     };
     use_effect(update.clone());
-    use_effect_with((), move |()| {
+    use_effect_with(viewport.clone(), move |viewport| {
         let callback = Closure::<dyn Fn()>::new(update);
         let observer = ResizeObserver::new(callback.as_ref().unchecked_ref()).ok();
         // Unlike the viewport, its parent keeps its size when a scroll bar comes or goes.
-        if let (Some(observer), Some(parent)) =
-            (&observer, observed.get().and_then(|it| it.parent_element()))
-        {
+        let parent = viewport
+            .get()
+            .and_then(|viewport| viewport.parent_element());
+        if let (Some(observer), Some(parent)) = (&observer, parent) {
             observer.observe(&parent);
         }
         move || {
@@ -48,6 +54,17 @@ pub(super) fn use_fit(viewport: &NodeRef) -> Option<usize> {
         }
     });
     *width
+}
+
+impl Fit {
+    fn update(&mut self, viewport: &HtmlElement) {
+        // Fitting takes several layouts, which most commands do not need.
+        if self.sizes != sizes(viewport) {
+            let largest = if self.is_playing { self.scale } else { 0 };
+            self.scale = fit(viewport, largest).unwrap_or(self.scale);
+            self.sizes = sizes(viewport).filter(|_| !self.is_playing);
+        }
+    }
 }
 
 /// Returns the width, the height and the number of objects of the viewport and of each row.
@@ -70,7 +87,8 @@ fn sizes(viewport: &HtmlElement) -> Option<Vec<(i32, i32, u32)>> {
     )
 }
 
-fn fit(viewport: &HtmlElement) -> Option<()> {
+/// Sets the first of the [`SCALES`] that fits, from the index `largest` on, and returns its index.
+fn fit(viewport: &HtmlElement, largest: usize) -> Option<usize> {
     let canvas: HtmlElement = viewport.first_element_child()?.unchecked_into();
     let set = |scale: f64| {
         canvas
@@ -79,10 +97,12 @@ fn fit(viewport: &HtmlElement) -> Option<()> {
             .ok()
     };
     let room = viewport.get_bounding_client_rect();
-    let too_large = SCALES.partition_point(|&scale| {
+    let too_large = SCALES[largest..].partition_point(|&scale| {
         set(scale);
         let size = canvas.get_bounding_client_rect();
         size.width() > room.width() + 0.5 || size.height() > room.height() + 0.5
     });
-    set(SCALES[too_large.min(SCALES.len() - 1)])
+    let index = (largest + too_large).min(SCALES.len() - 1);
+    set(SCALES[index])?;
+    Some(index)
 }

@@ -69,7 +69,7 @@ fn interest(machine: &Machine, slot: usize) -> [bool; 4] {
             pod: Some(pod),
             wires,
         }) => [
-            is_node_changed || pod.is_changed,
+            is_node_changed || pod.is_changed || pod.is_active,
             pod.is_stuck,
             !pod.files.is_empty() || wires.iter().any(Option::is_some),
             true,

@@ -1,24 +1,33 @@
 //! The requests that the engine has yet to answer.
 
+use super::Effect;
 use crate::worker::TICK;
 use std::collections::VecDeque;
 use std::mem::discriminant;
 use tsunagu_protocol::{Change, Input, Request};
-use web_sys::Worker;
 
 /// How long one input may run, in milliseconds. The slowest that the simulator's own limits allow
 /// takes about five seconds on a laptop.
 const TIMEOUT: u32 = 30_000;
 
+/// What the engine is doing.
+#[derive(Clone, Copy, Default, PartialEq)]
+pub(crate) enum Engine {
+    /// The next request starts a new one.
+    #[default]
+    Absent,
+    Loading,
+    Idle,
+    /// It has the first request.
+    Busy,
+    /// It does not load or keeps hanging. The requests wait until the reader tries again.
+    Failed,
+}
+
 #[derive(Clone, Default)]
 pub(crate) struct Queue {
-    /// The first one is running, once there is a worker.
     pub(crate) requests: VecDeque<Request>,
-    /// Counts the workers. A change replaces the current one.
-    pub(crate) generation: usize,
-    pub(crate) worker: Option<Worker>,
-    /// Counts the replies.
-    pub(crate) turn: usize,
+    pub(crate) engine: Engine,
     /// How long the first request has run, in milliseconds. A suspended page does not count.
     pub(crate) elapsed: u32,
     /// The stage that it has reached.
@@ -38,7 +47,6 @@ impl Queue {
                 .back()
                 .is_some_and(|last| match (last, &request) {
                     (Request::Edit(old, _), Request::Edit(new, _)) => old == new,
-                    (Request::Change(Change::Seek(_)), Request::Change(Change::Seek(_))) => true,
                     (Request::Change(_), _) => false,
                     _ => discriminant(last) == discriminant(&request),
                 });
@@ -48,30 +56,52 @@ impl Queue {
         self.requests.push_back(request);
     }
 
+    /// Returns what brings the first request closer to its reply, unless that is under way.
+    pub(super) fn advance(&mut self) -> Option<Effect> {
+        let request = self.requests.front()?;
+        let (engine, effect) = match self.engine {
+            Engine::Absent => (Engine::Loading, Effect::StartEngine),
+            Engine::Idle => (Engine::Busy, Effect::Send(request.clone())),
+            Engine::Loading | Engine::Busy | Engine::Failed => return None,
+        };
+        self.engine = engine;
+        Some(effect)
+    }
+
+    /// Removes the request that the engine has answered.
     pub(super) fn pop(&mut self) -> Option<Request> {
-        self.turn += 1;
-        (
-            self.elapsed,
-            self.stage,
-            self.stage_elapsed,
-            self.is_recovering,
-        ) = Default::default();
+        *self = Queue {
+            requests: std::mem::take(&mut self.requests),
+            engine: Engine::Idle,
+            ..Queue::default()
+        };
         self.requests.pop_front()
     }
 
-    /// Drops all requests, and the worker if one was running or still waiting for it to load.
+    /// Drops all requests, and the engine if it is running one or has failed.
     pub(super) fn clear(&mut self) {
-        if !self.requests.is_empty() {
-            *self = Queue {
-                generation: self.generation + 1,
-                ..Queue::default()
-            };
-        }
+        let engine = match self.engine {
+            Engine::Busy | Engine::Failed => Engine::Absent,
+            engine => engine,
+        };
+        *self = Queue {
+            engine,
+            ..Queue::default()
+        };
+    }
+
+    /// Returns whether a request has no reply yet, or the first one is still to come.
+    pub(crate) fn is_busy(&self) -> bool {
+        !self.requests.is_empty() || self.engine == Engine::Absent
     }
 
     /// Returns whether the reader has had time to notice the wait.
     pub(crate) fn is_slow(&self) -> bool {
-        self.elapsed >= TICK || self.worker.is_none()
+        self.elapsed >= TICK || self.engine == Engine::Loading
+    }
+
+    pub(super) fn has_input(&self) -> bool {
+        self.has(|request| matches!(request, Request::Change(Change::Input(_))))
     }
 
     pub(super) fn is_opening(&self) -> bool {
@@ -89,13 +119,5 @@ impl Queue {
     pub(super) fn is_interrupted(&self) -> bool {
         let mut waiting = self.requests.iter().skip(1);
         waiting.any(|it| *it == Request::Change(Change::Input(Input::Interrupt)))
-    }
-
-    /// Returns the moment that the reader has asked for last, until the engine has reached it.
-    pub(crate) fn sought(&self) -> Option<usize> {
-        self.requests.iter().rev().find_map(|it| match it {
-            Request::Change(Change::Seek(position)) => Some(*position),
-            _ => None,
-        })
     }
 }

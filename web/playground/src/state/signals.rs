@@ -1,26 +1,27 @@
 //! What the page does with the engine's replies, and when there is none.
 
-use super::{Pane, SOURCE, State};
+use super::{Context, Effect, Engine, Field, Pane, Playback, SOURCE, State};
 use crate::storage;
 use crate::text::Text;
 use crate::work::{PREVIEW, Source, Work, hash, own_key};
 use crate::worker::TICK;
 use std::collections::BTreeMap;
 use std::rc::Rc;
+use tsunagu_protocol::picture::Frame;
 use tsunagu_protocol::{
-    Change, Draft, FORMAT_VERSION, Input, Permalink, Reply, Request, Status, Task, Update, View,
+    Change, Draft, Entry, FORMAT_VERSION, Input, Permalink, Progress, Reply, Request, Status,
+    Update, View,
 };
-use web_sys::Worker;
 
 /// The lines of output that a narrow screen has room for below another pane.
-const SHORT_OUTPUT: usize = 4;
+const SHORT_OUTPUT: usize = 3;
 /// The bytes of an error, whose lines wrap, that it has room for.
 const SHORT_ERROR: usize = 160;
 
 /// What happens to the worker.
 #[derive(Clone)]
 pub(crate) enum Signal {
-    Started(Worker),
+    Started,
     /// With the browser's reason.
     NotLoaded(String),
     Reply(Reply),
@@ -30,60 +31,65 @@ pub(crate) enum Signal {
 }
 
 impl State {
-    pub(super) fn receive(&mut self, signal: Signal) {
+    pub(super) fn receive(&mut self, signal: Signal, cx: &mut Context<'_>) {
         match signal {
             // A hidden page has not followed another tab, and must not save over its work.
             Signal::Reply(Reply::Opened(..) | Reply::Changed(_) | Reply::Recorded(_))
-                if self.is_outdated() =>
+                if self.is_outdated(cx) =>
             {
-                self.reopen()
+                self.reopen(cx);
             }
-            Signal::Started(worker) => self.queue.worker = Some(worker),
+            Signal::Started => self.queue.engine = Engine::Idle,
             Signal::NotLoaded(reason) => {
-                self.load_error = Some(format!("{} ({reason})", self.text(Text::NotLoaded)))
+                self.give_up(format!("{} ({reason})", self.text(Text::NotLoaded)), cx);
             }
-            Signal::Reply(reply) => self.reply(reply),
-            Signal::Trapped => self.recover(Text::Crashed),
-            Signal::Tick => {
-                self.queue.elapsed += TICK;
-                self.queue.stage_elapsed += TICK;
-                if self.queue.is_overdue() {
-                    self.recover(Text::TimedOut);
-                } else if self.queue.is_interrupted() {
-                    self.recover(Text::Interrupted);
-                    // The Stop button is gone.
-                    self.prompt_requests += usize::from(super::has_mouse());
-                }
-            }
+            Signal::Reply(reply) => self.reply(reply, cx),
+            Signal::Trapped => self.recover(Text::Crashed, cx),
+            Signal::Tick => self.tick(cx),
+        }
+    }
+
+    fn tick(&mut self, cx: &mut Context<'_>) {
+        self.queue.elapsed += TICK;
+        self.queue.stage_elapsed += TICK;
+        if self.queue.is_overdue() {
+            self.recover(Text::TimedOut, cx);
+        } else if self.queue.is_interrupted() {
+            self.recover(Text::Interrupted, cx);
+            // The Stop button is gone.
+            self.focus_with_mouse(Field::Prompt, cx);
         }
     }
 
     /// Replays the work in a new worker. The work never has an input that did not complete, but a
     /// link can. The waiting inputs are dropped too, because they may depend on this one.
-    pub(super) fn recover(&mut self, cause: Text) {
-        if self.is_outdated() {
-            return self.reopen();
+    pub(super) fn recover(&mut self, cause: Text, cx: &mut Context<'_>) {
+        if self.is_outdated(cx) {
+            return self.reopen(cx);
         }
         let mut error = self.text(cause).to_owned();
         if let Some(Request::Open(opening)) = self.queue.requests.front() {
             // If leaving out an input has not helped, the challenge itself is to blame.
             self.work.stop_at = Some(match opening.stop_at {
                 None => self.queue.stage,
-                Some(0) => {
-                    (self.queue.worker, self.load_error) = (None, Some(error));
-                    return;
-                }
+                Some(0) => return self.give_up(error, cx),
                 Some(_) => 0,
             });
-            self.save();
+            self.save(cx);
         } else {
             error += self.text(Text::Restored);
         }
         self.replay();
-        (self.error, self.panel, self.queue.is_recovering) = (Some(error), None, true);
+        (self.error, self.screen.panel, self.queue.is_recovering) = (Some(error), None, true);
     }
 
-    fn reply(&mut self, reply: Reply) {
+    /// Does without an engine until the reader tries again.
+    fn give_up(&mut self, error: String, cx: &mut Context<'_>) {
+        (self.queue.engine, self.load_error) = (Engine::Failed, Some(error));
+        cx.effects.push(Effect::StopEngine);
+    }
+
+    fn reply(&mut self, reply: Reply, cx: &mut Context<'_>) {
         let is_final = !matches!(reply, Reply::Stage(_));
         let request = is_final.then(|| self.queue.pop()).flatten();
         let input = match &request {
@@ -92,167 +98,184 @@ impl State {
         };
         match reply {
             Reply::Stage(stage) => (self.queue.stage, self.queue.stage_elapsed) = (stage, 0),
-            Reply::Opened(task, update) => self.opened(task, update),
-            Reply::Changed(update) => self.changed(input, update),
+            Reply::Opened(task, update) => self.opened(task, update, cx),
+            Reply::Changed(update) => self.changed(input, update, cx),
             Reply::Edited => {}
             Reply::Completed(line, words) => self.completions = Rc::new((line, words)),
             Reply::Checked(problem) => self.problem = request.zip(problem),
             // The panel has been opened again, perhaps for another kind of link.
             Reply::Shared(_) if self.queue.has(|it| matches!(it, Request::Share { .. })) => {}
             Reply::Shared(shared) => self.shared = Some(shared),
-            Reply::Made(text) => {
-                let name = format!("{PREVIEW}-{}", hash(&text));
-                let work = Work {
-                    source: Some(Source::new(&text)),
-                    ..Work::default()
-                };
-                Work::load(&own_key(&name))
-                    .unwrap_or(work)
-                    .save(&own_key(&name));
-                self.choose(&name);
-            }
+            Reply::Made(text) => self.made(&text, cx),
             // The author has gone on typing.
             Reply::Recorded(_)
                 if request != self.record_request()
                     || self.queue.has(|it| matches!(it, Request::Edit(..))) =>
             {
-                self.queue.requests.extend(self.record_request())
+                self.queue.requests.extend(self.record_request());
             }
             Reply::Recorded(text) => {
-                self.edit(SOURCE, &text);
+                self.edit(SOURCE, &text, cx);
                 // The solution has them now.
                 self.work.drafts.clear();
-                self.preview();
+                self.preview(cx);
             }
-            Reply::Packed(start) => self.choose(
-                &Permalink {
+            Reply::Packed(start) => {
+                let link = Permalink {
                     start: &start,
-                    ..Permalink::default()
-                }
-                .to_string(),
-            ),
+                    steps: "",
+                };
+                self.choose(link.to_string().into(), cx);
+            }
             Reply::Refused(error) => {
-                (self.error, self.panel) = (Some(error), None);
-                self.give_back(input);
+                (self.error, self.screen.panel) = (Some(error), None);
+                self.give_back(input, cx);
             }
         }
     }
 
-    fn opened(&mut self, task: Rc<Task>, update: Update) {
-        if update.is_rejected {
-            if self.work.steps.is_empty() {
-                self.report(Text::InvalidLink);
-            } else {
-                self.is_restored = false;
-            }
-        }
-        if let Some(text) = &task.source {
-            let source = self.work.source.get_or_insert_with(|| Source::new(text));
-            if source.title.is_empty() {
-                source.title = task.title.clone();
-            }
-            self.save();
-        } else if task.error.is_some() {
-            self.error = self.error.take().or(task.error.clone());
-        }
-        if self.can_choose() && self.target.is_own() && !self.is_intro() && self.error.is_none() {
-            storage::save(storage::LAST, &self.target.name);
-        }
-        (self.task, self.is_open) = (task, true);
-        self.show(update);
+    /// Opens a challenge that the reader has made, with their work if they have made it before.
+    fn made(&mut self, source: &Rc<str>, cx: &mut Context<'_>) {
+        let name = format!("{PREVIEW}-{}", hash(source));
+        let work = cx.load_work(&own_key(&name)).unwrap_or_else(|| Work {
+            source: Some(Source::new(source)),
+            ..Work::default()
+        });
+        cx.save_work(&own_key(&name), &work);
+        self.choose(name.into(), cx);
     }
 
     /// Takes over an update, except for what the reader has typed since its request.
-    fn show(
-        &mut self,
-        Update {
+    pub(super) fn show(&mut self, update: Update) {
+        let Update {
             view,
             mut files,
             mut drafts,
             steps,
             ..
-        }: Update,
-    ) {
+        } = update;
         for request in &self.queue.requests {
             if let Request::Edit(name, text) = request {
                 files.insert(name.clone(), text.as_str().into());
                 drafts.insert(name.clone(), Draft::new(text));
             }
         }
-        self.revision += usize::from(files != self.files);
-        self.steps = if view.last == 0 { Rc::default() } else { steps };
+        self.steps = if view.input_count == 0 {
+            Rc::default()
+        } else {
+            steps
+        };
         (self.view, self.files, self.work.drafts) = (view, files, drafts);
     }
 
-    fn changed(&mut self, input: Option<Input>, update: Update) {
+    /// Takes the reply to a change. `input` is that of the change, if the reader has given one.
+    fn changed(&mut self, input: Option<Input>, update: Update, cx: &mut Context<'_>) {
+        self.end_playback();
         let (before, files) = (self.view.clone(), self.files.clone());
-        self.is_restored |= input.is_some() && update.view.commands > before.commands;
+        let (is_change, frames) = (update.is_change, update.frames.clone());
+        self.is_restored |= is_change;
         if self.is_restored {
             (self.work.version, self.work.steps, self.work.stop_at) =
                 (FORMAT_VERSION, update.steps.clone(), None);
         }
-        self.give_back(input.clone().filter(|_| update.is_rejected));
+        self.give_back(input.clone().filter(|_| update.is_rejected), cx);
         self.show(update);
-        self.save();
-        if let Some(input) = input {
-            self.follow(&input, &before, &files);
+        // `kubectl why` names the cause, and often the fix.
+        let has_asked = self
+            .entry_since(&before)
+            .is_some_and(|entry| entry.question.is_some());
+        self.work.used_hints |=
+            has_asked && self.props.diagnose.is_some() && !before.progress.is_solved();
+        self.save(cx);
+        self.remember_progress(cx);
+
+        if let Some(input) = &input {
+            let is_applied = is_change && matches!(input, Input::Click(_));
+            self.follow(is_applied, &before, &files);
         }
-        let (before, after) = (&before.progress, &self.view.progress);
-        if after.is_solved() && self.target.steps.is_empty() && self.listing().is_some() {
-            storage::save(&storage::solved_key(&self.target.name), "true");
+        if self.screen.pane == Pane::Editor && !self.has_editor() {
+            self.screen.pane = Pane::Task;
         }
-        if after.is_solved() && !before.is_solved()
-            || after.loss.is_some() && before.loss.is_none()
-            || self.pane == Pane::Editor && !self.has_editor()
+        // The steps stay listed while the reader only looks around.
+        if input.is_none() || is_change || !frames.is_empty() {
+            self.playback = Playback::ended(frames.clone());
+        }
+        self.play(&frames, &before.progress, cx);
+    }
+
+    /// Starts to play new frames, or else shows at once what has become of the earlier progress.
+    fn play(&mut self, frames: &[Frame], earlier: &Progress, cx: &Context<'_>) {
+        self.playback.earlier_progress = Some(earlier.clone());
+        if frames.is_empty() || cx.browser.prefers_reduced_motion() {
+            self.end_playback();
+        } else {
+            self.playback.position = Some(0);
+        }
+    }
+
+    fn remember_progress(&self, cx: &mut Context<'_>) {
+        if self.target.is_shared() {
+            self.remember_as_last(cx);
+        }
+        if self.view.progress.is_solved()
+            && self.target.steps.is_empty()
+            && self.listing().is_some()
         {
-            self.pane = Pane::Task;
+            cx.remember(&storage::solved_key(&self.target.name), storage::SOLVED);
         }
     }
 
     /// Returns a line that was not run to the prompt, unless that has the next one.
-    fn give_back(&mut self, input: Option<Input>) {
+    fn give_back(&mut self, input: Option<Input>, cx: &mut Context<'_>) {
         if let Some(Input::Run(line)) = input.filter(|_| self.work.line.is_empty()) {
-            self.fill(line);
+            self.fill(line, cx);
         }
     }
 
-    /// Shows the pane and the file that have the result of an input.
-    fn follow(&mut self, input: &Input, before: &View, files: &BTreeMap<String, Rc<str>>) {
-        if let Some(name) = self.oversized_file() {
-            (self.file, self.pane) = (name.into(), Pane::Editor);
-            return;
-        }
-        let entry = self
-            .view
+    /// Returns the last entry of the transcript, unless an earlier view had it too.
+    fn entry_since(&self, earlier: &View) -> Option<&Entry> {
+        self.view
             .entries
             .last()
-            .filter(|it| it.index >= before.input_count);
-        let is_long = entry.is_some_and(|it| {
-            it.question.is_some()
-                || it.output.lines().count() > SHORT_OUTPUT
-                || it.status != Status::Success && it.output.len() > SHORT_ERROR
-        });
-        let is_applied = matches!(input, Input::Click(_))
-            && self.view.commands > before.commands
-            && entry.is_some_and(|it| it.status == Status::Success);
+            .filter(|entry| entry.index >= earlier.input_count)
+    }
+
+    /// Shows the pane and the file that have the result of an input. `before` and `files` are from
+    /// before it.
+    fn follow(&mut self, is_applied: bool, before: &View, files: &BTreeMap<String, Rc<str>>) {
+        if let Some(name) = self.oversized_file() {
+            return self.show_file(name.into());
+        }
+        let entry = self.entry_since(before);
+        let has_succeeded = entry.is_some_and(|entry| entry.status == Status::Success);
         match (&before.edited_file, &self.view.edited_file) {
             (None, Some(_)) => {
-                self.pane = Pane::Editor;
-                self.editor_requests += 1;
+                self.screen.pane = Pane::Editor;
+                self.screen.focus = Some(Field::Editor);
             }
             (Some(name), None) => {
-                self.file = name.clone();
-                self.prompt_requests += 1;
+                self.screen.file = Some(name.clone());
+                self.screen.pane = Pane::Terminal;
+                self.screen.focus = Some(Field::Prompt);
             }
-            _ if is_long => self.pane = Pane::Terminal,
+            _ if entry.is_some_and(is_long) => self.screen.pane = Pane::Terminal,
             // The editor of a narrow screen hides the picture.
-            _ if self.pane == Pane::Editor && is_applied => self.pane = Pane::Task,
+            _ if self.screen.pane == Pane::Editor && is_applied && has_succeeded => {
+                self.screen.pane = Pane::Task;
+            }
             // A file that a command has just written is the one to look at.
             _ => {
-                if let Some(name) = self.files.keys().find(|it| !files.contains_key(*it)) {
-                    self.file = name.clone();
+                if let Some(name) = self.files.keys().find(|name| !files.contains_key(*name)) {
+                    self.screen.file = Some(name.clone());
                 }
             }
         }
     }
+}
+
+/// Returns whether a narrow screen has no room for an entry below another pane.
+fn is_long(entry: &Entry) -> bool {
+    entry.question.is_some()
+        || entry.output.lines().count() > SHORT_OUTPUT
+        || entry.status != Status::Success && entry.output.len() > SHORT_ERROR
 }

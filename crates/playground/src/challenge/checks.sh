@@ -1,0 +1,42 @@
+# The functions that the script of a check can call. `docs/challenges.md` describes them.
+
+# fail REASON [REASON_IN_JAPANESE]
+fail() {
+  if [ "$language" = ja ]; then reason=${2:-$1}; else reason=$1; fi
+  printf '\nfail: %s\n' "$reason"
+  exit 1
+}
+
+# is_running WORKLOAD
+is_running() {
+  kubectl exec $1 -- true || fail 'No pod answers.' '応答する Pod がない。'
+}
+
+# is_ready WORKLOAD IMAGE
+is_ready() {
+  is_running $1
+  kubectl rollout status $1 --timeout=1s ||
+    fail 'A pod is not ready, or not updated yet.' 'Ready でない Pod か、未更新の Pod がある。'
+  images=$(kubectl get pods -l app=${1#*/} -o jsonpath='{.items[*].spec.containers[0].image}')
+  test "$(echo "$images" | tr ' ' '\n' | sort -u)" = $2 ||
+    fail 'A pod has another image.' 'イメージの違う Pod がある。'
+}
+
+# replace_pods WORKLOAD
+replace_pods() {
+  test -z "$(kubectl get pods -l app=${1#*/} -o jsonpath='{.items[*].spec.volumes[*].hostPath}')" ||
+    fail 'The pod uses a directory of its node.' 'Pod がノードのディレクトリを使っている。'
+  kubectl delete pod -l app=${1#*/} --timeout=1m && kubectl rollout status $1 --timeout=2m ||
+    fail 'If the pod is deleted, no new one starts.' 'Pod を削除すると、新しい Pod が起動しない。'
+}
+
+# keeps_file WORKLOAD PATH
+keeps_file() {
+  is_running $1
+  kubectl exec $1 -- test -f $2 || fail 'The pod has no such file.' 'Pod にこのファイルがない。'
+  kubectl exec $1 -- sh -c "echo probe >> $2" ||
+    fail 'The pod cannot write to the file.' 'Pod がファイルに書き込めない。'
+  replace_pods $1
+  kubectl exec $1 -- sh -c "grep -q probe $2 && cat $2" ||
+    fail 'What the pod writes there ends with the pod.' '書き込んだ内容が Pod と一緒に消える。'
+}

@@ -1,0 +1,259 @@
+//! The steps that a change plays, and what the picture shows and leaves out.
+
+use super::*;
+use tsunagu_protocol::picture::{Look, Picture, Pod, Span, Wire};
+
+const TAINT: &str = "kubectl taint node node-a node.kubernetes.io/out-of-service=a:NoExecute";
+
+/// Opens a start, makes these changes, and returns the last update.
+fn play(start: &str, changes: impl IntoIterator<Item = Change>) -> Update {
+    let mut engine = Engine::default();
+    let mut last = engine.open(opening(start), drop).1;
+    for change in changes {
+        let Reply::Changed(update) = engine.respond(Request::Change(change), drop) else {
+            panic!("{start} has not opened");
+        };
+        last = update;
+    }
+    last
+}
+
+fn run(line: &str) -> Change {
+    Change::Input(Input::Run(line.into()))
+}
+
+fn captions(update: &Update) -> String {
+    let captions: Vec<_> = update.frames.iter().map(|frame| &*frame.caption).collect();
+    captions.join(", ")
+}
+
+fn first_screen(start: &str) -> Picture {
+    play(start, []).view.picture.clone()
+}
+
+fn pods(picture: &Picture) -> Vec<&Pod> {
+    let slots = picture.machines.iter().flat_map(|machine| &machine.slots);
+    slots.flat_map(|slot| &slot.pod).collect()
+}
+
+/// Returns the words of a label that a sighted reader sees.
+fn visible(label: &[Span]) -> String {
+    let words = label.iter().filter_map(|span| match span {
+        Span::Plain(text) | Span::Name(text) | Span::Warning(text) | Span::Deleted(text) => {
+            Some(&**text)
+        }
+        Span::Hidden(_) => None,
+    });
+    words.collect::<Vec<_>>().join(" ")
+}
+
+#[test]
+fn a_change_is_played_in_the_order_of_its_steps() {
+    let recreate =
+        "k patch deploy web -p 'spec: {strategy: {type: Recreate, rollingUpdate: null}}'";
+    for (start, changes, expected) in [
+        (
+            "intro",
+            vec![Change::MakeMistake],
+            "Stop shop-0, Start shop-0",
+        ),
+        (
+            "example",
+            vec![run("k drain node-a")],
+            "Stop db-0, Unmount pv-1 from db-0, Detach pv-1 from node-a, \
+             Attach pv-1 to node-b, Mount pv-1 in db-0, Start db-0",
+        ),
+        (
+            "stuck-rollout",
+            vec![run(recreate)],
+            "Stop old web, Unmount pv-1 from old web, Detach pv-1 from node-a, \
+             Attach pv-1 to node-b, Mount pv-1 in web, Start web",
+        ),
+        (
+            "dead-node",
+            vec![run(TAINT)],
+            "Force delete db-0, Force detach pv-1 from node-a, \
+             Attach pv-1 to node-b, Mount pv-1 in db-0, Start db-0",
+        ),
+        (
+            "dead-node",
+            vec![run("k delete pod db-0 --force"), Change::SkipAhead],
+            "Force detach pv-1 from node-a, Attach pv-1 to node-b, Mount pv-1 in db-0, Start db-0",
+        ),
+        (
+            "terminating-pvc",
+            vec![run("k delete deploy web")],
+            "Stop web, Unmount pv-1 from web, Delete PVC data, Detach pv-1 from node-a, \
+             Delete pv-1 and its disk",
+        ),
+        (
+            "example",
+            vec![run("k delete pod db-0 --force")],
+            "Force delete db-0, Mount pv-1 in db-0, Stop old db-0, Unmount pv-1 from old db-0, Start db-0",
+        ),
+        // The kubelet that returns completes an ordinary eviction.
+        (
+            "example",
+            vec![
+                run("sim power-off node-a; sleep 7m"),
+                run("sim power-on node-a"),
+                Change::SkipAhead,
+            ],
+            "Mount pv-1 in db-0, Start db-0",
+        ),
+        // None of these is a step, and the last would give away what the challenge hides.
+        ("example", vec![run("k get pods")], ""),
+        ("example", vec![run("k drain node-a"), Change::Undo], ""),
+        ("example", vec![run("k drain node-a; helm install")], ""),
+        ("partitioned-node", vec![run("sim power-off node-a")], ""),
+    ] {
+        assert_eq!(captions(&play(start, changes)), expected, "{start}");
+    }
+}
+
+#[test]
+fn each_frame_marks_the_line_that_its_step_makes_or_removes() {
+    use Wire::{Connected, Connecting, Disconnecting, Waiting};
+    let update = play("example", [run("k drain node-a")]);
+    // The attachment and the mount on node-a, and then those on node-b.
+    let lines = |picture: &Picture| -> Vec<_> {
+        let slots = picture.machines.iter().map(|machine| machine.slots.first());
+        let lines = slots.flat_map(|slot| {
+            let mount = slot.and_then(|slot| Some(slot.pod.as_ref()?.mounts[0].1));
+            [slot.and_then(|slot| slot.wires[0]), mount]
+        });
+        lines.collect()
+    };
+    let frames: Vec<_> = update
+        .frames
+        .iter()
+        .map(|frame| lines(&frame.picture))
+        .collect();
+    assert_eq!(
+        frames,
+        [
+            [Some(Connected), Some(Connected), None, None],
+            [Some(Connected), Some(Disconnecting), None, None],
+            [Some(Disconnecting), None, Some(Waiting), Some(Waiting)],
+            [None, None, Some(Connecting), Some(Waiting)],
+            [None, None, Some(Connected), Some(Connecting)],
+            [None, None, Some(Connected), Some(Connected)],
+        ]
+    );
+}
+
+#[test]
+fn a_long_change_is_cut_short_and_says_so() {
+    let update = play("example", [run("k scale sts db --replicas 9")]);
+    assert_eq!(update.frames.len(), 8);
+    assert!(captions(&update).ends_with(" …"));
+    let line = "k delete pvc data-db-0 --wait=false; k delete pod db-0 --wait=false";
+    assert!(captions(&play("example", [run(line)])).contains("Delete pv-1 and its disk"));
+}
+
+#[test]
+fn a_pod_starts_only_after_its_init_container() {
+    let spec =
+        r#"{"spec":{"initContainers":[{"name":"i","image":"busybox","command":["sleep","100"]}]}}"#;
+    let create = run(&format!("k run a --image nginx --overrides '{spec}'"));
+    let waiting = play("empty", [create.clone()]);
+    assert_eq!(captions(&waiting), "");
+    assert_eq!(
+        waiting.view.awaited_step.as_deref(),
+        Some("Waiting to start a")
+    );
+    assert_eq!(
+        captions(&play("empty", [create, run("sleep 2m")])),
+        "Start a"
+    );
+}
+
+#[test]
+fn the_step_that_cannot_happen_is_named() {
+    for (start, line, expected) in [
+        ("example", "", None),
+        ("permission-denied", "", None),
+        (
+            "pending-pvc",
+            "",
+            Some("Waiting to find a PV for PVC uploads"),
+        ),
+        (
+            "stuck-rollout",
+            "",
+            Some("Waiting to attach pv-1 to node-b"),
+        ),
+        ("wrong-zone", "", Some("Waiting to find a node for web")),
+        (
+            "pending-pvc",
+            "k delete pvc uploads",
+            Some("Waiting for PVC uploads, which does not exist"),
+        ),
+        ("dead-node", "", Some("Waiting to stop db-0")),
+        (
+            "dead-node",
+            "k delete pod db-0 --force",
+            Some("Waiting to detach pv-1 from node-a"),
+        ),
+        ("terminating-pvc", "", Some("Waiting to delete PVC data")),
+        (
+            "full-disk",
+            "k patch pvc data -p 'spec: {resources: {requests: {storage: 2Gi}}}'",
+            Some("Waiting to expand pv-1"),
+        ),
+    ] {
+        let awaited = play(start, [run(line)]).view.awaited_step.clone();
+        assert_eq!(awaited.as_deref(), expected, "{start}: {line}");
+    }
+}
+
+#[test]
+fn the_picture_shows_the_symptom() {
+    assert_eq!(first_screen("full-disk").disks[0].usage, Some(100));
+    assert!(
+        first_screen("new-disk")
+            .disks
+            .iter()
+            .any(|disk| disk.lines == ["lost+found/"])
+    );
+    assert_eq!(
+        pods(&first_screen("permission-denied"))[0].look,
+        Look::Crashing
+    );
+    assert_eq!(
+        pods(&first_screen("outside-mount"))[0].mounts,
+        [("/data".into(), Wire::Connected)]
+    );
+    for (start, expected) in [
+        ("stuck-rollout", &["web-… old shop:1", "web-… shop:2"][..]),
+        ("move-namespace", &["default/web-…"]),
+    ] {
+        let picture = first_screen(start);
+        let names: Vec<_> = pods(&picture)
+            .iter()
+            .map(|pod| visible(&pod.object.label))
+            .collect();
+        assert_eq!(names, expected);
+    }
+}
+
+#[test]
+fn the_picture_leaves_out_what_is_idle_or_normal() {
+    let nodes = |picture: &Picture| -> Vec<_> {
+        let nodes = picture.machines.iter().flat_map(|machine| &machine.node);
+        nodes.map(|node| visible(&node.object.label)).collect()
+    };
+    let picture = first_screen("example");
+    assert_eq!(nodes(&picture), ["node-a"]);
+    assert_eq!(picture.machines[0].zone.label, []);
+    assert_eq!(visible(&pods(&picture)[0].status), "");
+    assert_eq!(
+        visible(&picture.disks[0].facts.as_ref().expect("a PV").label),
+        ""
+    );
+
+    let picture = &play("example", [run("k cordon node-c")]).view.picture;
+    assert_eq!(nodes(picture), ["node-a", "node-c cordoned"]);
+    assert_eq!(visible(&picture.machines[1].zone.label), "zone-2");
+    assert_eq!(nodes(&first_screen("empty")).len(), 3);
+}

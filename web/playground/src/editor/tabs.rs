@@ -1,0 +1,82 @@
+//! The row above the editor: its files, and what can be done with the open one.
+
+use super::OpenFile;
+use crate::PaneProps;
+use crate::state::{Action, SOURCE, State};
+use crate::text::Text;
+use std::collections::BTreeSet;
+use tsunagu_protocol::{Input, KUSTOMIZATION_FILES};
+use tsunagu_ui::components::Button;
+use yew::prelude::*;
+
+pub(super) fn tabs(
+    PaneProps {
+        state, dispatch, ..
+    }: &PaneProps,
+    file: &OpenFile,
+) -> Html {
+    let send = |action: Action| dispatch.reform(move |()| action.clone());
+    let (is_open, is_awaited) = (state.is_editor_open(), state.view.edited_file.is_some());
+    let source = state.work.source.as_ref().map(|_| SOURCE);
+    let mut names: BTreeSet<_> = state
+        .files
+        .keys()
+        .map(String::as_str)
+        .chain(source)
+        .collect();
+    names.retain(|name| !is_awaited || *name == file.name);
+    let mut new_names = (1..).map(|number| format!("new-{number}.yaml"));
+    let new_name = new_names
+        .find(|name| state.file(name).is_none())
+        .unwrap_or_default();
+    let original = original(state, file).filter(|original| **original != *file.text);
+    html! {
+        <div class="tabs">
+            <div>
+                for name in names {
+                    <Button action="open-file" pressed={is_open && name == file.name} onclick={send(Action::OpenFile(name.into()))}>{ name }</Button>
+                }
+                if !is_awaited {
+                    <Button action="new-file" aria_label={state.text(Text::NewFile)} onclick={send(Action::Replace(new_name, String::new()))}>{ "+" }</Button>
+                }
+            </div>
+            if let Some(original) = original.filter(|_| is_open) {
+                <Button action="revert" onclick={send(Action::Replace(file.name.clone(), original.into()))}>{ state.text(Text::Revert) }</Button>
+            }
+            if let Some((label, action)) = primary_action(state, file).filter(|_| is_open) {
+                <Button action="apply" onclick={send(action)}>{ state.text(label) }</Button>
+            }
+            if is_open && !is_awaited {
+                <Button action="fold" onclick={send(Action::FoldEditor)}>{ state.text(Text::Close) }</Button>
+            }
+        </div>
+    }
+}
+
+/// Returns the text with which a file has started, if the challenge has brought it.
+fn original<'a>(state: &'a State, file: &OpenFile) -> Option<&'a str> {
+    match file.is_source {
+        true => state.task.source.as_deref(),
+        false => state.task.files.get(&file.name).map(String::as_str),
+    }
+}
+
+/// Returns the label and the action of the button that Ctrl-Enter presses.
+pub(super) fn primary_action(state: &State, file: &OpenFile) -> Option<(Text, Action)> {
+    if state.view.edited_file.is_some() {
+        return Some((Text::SaveAndClose, Action::input(Input::Run(String::new()))));
+    }
+    if file.is_source {
+        return Some((Text::Preview, Action::Preview));
+    }
+    let (flag, path) = match file.name.rsplit_once('/').unwrap_or((".", &file.name)) {
+        (directory, name) if KUSTOMIZATION_FILES.contains(&name) => ("-k", directory),
+        _ => ("-f", &*file.name),
+    };
+    let command = format!(
+        "kubectl apply {flag} {}",
+        shlex::try_quote(path).unwrap_or_default()
+    );
+    file.is_manifest()
+        .then(|| (Text::Apply, Action::input(Input::Click(command))))
+}

@@ -1,0 +1,86 @@
+//! What the playground tells the page around it: its address, and the events of `tsunagu.d.ts`.
+
+use crate::state::State;
+use crate::{ByAddress, PATIENCE};
+use gloo::utils::{document, window};
+use serde_json::{Value, json};
+use tsunagu_protocol::{Permalink, Progress, page_file};
+use wasm_bindgen::JsValue;
+use yew::prelude::*;
+
+/// Keeps the title and the address of a page of the site those of the open challenge.
+#[hook]
+pub(crate) fn use_address(state: &ByAddress<State>) {
+    let state = state.clone();
+    use_effect_with(ByAddress(state.task.clone()), move |_| {
+        if state.props.is_page && state.is_open {
+            update_address(&state);
+        }
+    });
+}
+
+/// Gives the document the title and the address of the challenge's own page, if it has one.
+fn update_address(state: &State) -> Option<()> {
+    document().set_title(&format!("{} — Tsunagu", state.task.title));
+    let (query, link) = (window().location().search().ok()?, &state.props.state);
+    let url = match state.listing() {
+        Some(it) if state.target.is_own() => format!("{}{query}", page_file(&it.name)),
+        Some(it) => format!("{}{query}#{link}", page_file(&it.name)),
+        None => format!("./{query}#{link}"),
+    };
+    window()
+        .history()
+        .ok()?
+        .replace_state_with_url(&JsValue::NULL, "", Some(&url))
+        .ok()
+}
+
+/// Sends `ready` once to each listener, and then `step` or `error` whenever that changes.
+#[hook]
+pub(crate) fn use_events(state: &State) {
+    let (listener, event) = (state.props.on_event.clone(), event(state));
+    let is_ready = event.is_some() || state.queue.elapsed >= PATIENCE;
+    let announced = use_mut_ref(|| None);
+    use_effect_with(is_ready.then(|| listener.clone()), move |listener| {
+        if let Some(callback) = listener
+            && announced.replace(listener.clone()) != *listener
+        {
+            callback.emit(json!({"type": "ready", "lesson": "playground"}).to_string());
+        }
+    });
+    use_effect_with((event, listener), |(event, listener)| {
+        if let Some(event) = event {
+            listener.emit(event.to_string());
+        }
+    });
+}
+
+fn event(state: &State) -> Option<Value> {
+    if let Some(reason) = state.load_error.as_ref().or(state.error.as_ref()) {
+        return Some(json!({"type": "error", "lesson": "playground", "reason": reason}));
+    }
+    let link = Permalink {
+        start: &state.target.name,
+        steps: &state.steps,
+    };
+    state.is_open.then(|| {
+        json!({
+            "type": "step",
+            "lesson": "playground",
+            "step": state.view.input_count,
+            "outcome": outcome(&state.view.progress),
+            "state": link.to_string(),
+        })
+    })
+}
+
+/// Returns the `outcome` of an event, which is also the `data-outcome` of the playground.
+pub(crate) fn outcome(progress: &Progress) -> &'static str {
+    match progress {
+        _ if progress.loss.is_some() => "lost",
+        _ if progress.is_solved() => "solved",
+        _ if progress.trap.is_some() => "trap",
+        _ if progress.passed.is_empty() => "ok",
+        _ => "unsolved",
+    }
+}

@@ -1,0 +1,204 @@
+//! Renders each object of the picture.
+
+use super::layout;
+use crate::state::Action;
+use crate::text::Text;
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::template::fill;
+use tsunagu_protocol::picture::{
+    Disk, Look, Machine, Object, Picture, PodFile, Selection, Slot, Span, Wire,
+};
+use tsunagu_ui::components::{File, FileDisk, Icon, Shape, Writer};
+use yew::prelude::*;
+
+/// How full a disk has to be for a warning, in percent.
+const NEARLY_FULL: u8 = 90;
+
+pub(super) struct Canvas<'a> {
+    pub(super) selection: UseStateHandle<Option<Selection>>,
+    pub(super) dispatch: &'a Option<Callback<Action>>,
+    pub(super) lang: Lang,
+}
+
+impl Canvas<'_> {
+    pub(super) fn draw(&self, picture: &Picture) -> Html {
+        let zones = picture
+            .machines
+            .chunk_by(|left, right| left.zone == right.zone);
+        let columns = total_columns(&picture.machines).max(picture.disks.len());
+        let omitted = fill(
+            Text::Omitted.text(self.lang),
+            &[("count", &picture.omitted.to_string())],
+        );
+        html! {
+            <div class="canvas" data-columns={columns.to_string()}>
+                if !picture.disks.is_empty() {
+                    <div class="disks">{ for picture.disks.iter().map(|disk| self.disk(disk)) }</div>
+                    <div class="wires" aria-hidden="true">{ wires(picture) }</div>
+                }
+                <div class="areas" data-columns={total_columns(&picture.machines).to_string()}>{ for zones.map(|zone| self.zone(zone)) }</div>
+                <p class="legend">
+                    if !picture.votes.is_empty() { <span class="votes">{ label(&picture.votes) }</span> }
+                    if picture.omitted > 0 { <span class="omitted">{ omitted }</span> }
+                </p>
+            </div>
+        }
+    }
+
+    /// Renders an object, with more after its label. A click offers its commands, and selects or deselects it.
+    fn object(&self, class: &'static str, object: &Object, more: Option<Html>) -> Html {
+        let label = html! { <>{ label(&object.label) }{ more }</> };
+        let Object {
+            offers, selects, ..
+        } = object.clone();
+        let Some(dispatch) = self
+            .dispatch
+            .as_ref()
+            .filter(|_| !offers.is_empty() || selects.is_some())
+        else {
+            return html! { <span {class}>{ label }</span> };
+        };
+        let selection = self.selection.setter();
+        let pressed =
+            matches!(selects, Some(Selection::Domain(_))).then(|| *self.selection == selects);
+        let onclick = dispatch.reform(move |_| {
+            selection.set(selects.clone().filter(|_| pressed != Some(true)));
+            Action::Offer(offers.clone())
+        });
+        html! { <button type="button" {class} aria-pressed={pressed.map(|it| it.to_string())} {onclick}>{ label }</button> }
+    }
+
+    fn zone(&self, machines: &[Machine]) -> Html {
+        let zone = &machines[0].zone;
+        html! {
+            <div class="area" data-columns={total_columns(machines).to_string()}>
+                { for machines.iter().map(|it| self.machine(it)) }
+                if !zone.label.is_empty() { { self.object("area-name", zone, None) } }
+            </div>
+        }
+    }
+
+    fn machine(&self, machine: &Machine) -> Html {
+        let columns = layout::columns(machine).to_string();
+        let slots =
+            html! { <div class="slots">{ for machine.slots.iter().map(|it| self.slot(it)) }</div> };
+        let Some(node) = &machine.node else {
+            return html! { <div class="machine nowhere" data-columns={columns}>{ slots }</div> };
+        };
+        html! {
+            <div
+                class="machine" role="group" aria-label={node.name.clone()} data-columns={columns}
+                data-down={node.is_down.to_string()} data-attached={node.is_attached.to_string()}
+            >
+                { slots }
+                <p class="role">for role in &node.roles { <span>{ label(role) }</span> }</p>
+                { self.object("machine-name", &node.object, None) }
+            </div>
+        }
+    }
+
+    fn slot(&self, slot: &Slot) -> Html {
+        let Some(pod) = &slot.pod else {
+            return html! { <div class="slot"><span class="socket">{ Text::Attached.text(self.lang) }</span></div> };
+        };
+        let shape = match pod.look {
+            Look::Healthy => Shape::Check,
+            Look::Unconfirmed => Shape::Question,
+            Look::Crashing | Look::Ended => Shape::Cross,
+            Look::Waiting => Shape::Clock,
+        };
+        html! {
+            <div key={pod.id} class="slot">
+                <div class="mounts">
+                    for (path, wire) in &pod.mounts {
+                        <span class={<&str>::from(wire)}>{ breakable(path) }</span>
+                    }
+                </div>
+                <div class={classes!("pod", <&str>::from(pod.look), pod.is_active.then_some("active"))} data-pod={pod.id.to_string()}>
+                    { self.object("pod-name", &pod.object, Some(html! { <span class="pod-status"><Icon {shape} />{ label(&pod.status) }</span> })) }
+                    { for pod.files.iter().map(pod_file) }
+                </div>
+                { for pod.notes.iter().map(|it| self.object("", it, None)) }
+            </div>
+        }
+    }
+
+    fn disk(&self, disk: &Disk) -> Html {
+        let (name, mut file) = (
+            AttrValue::from(disk.name.clone()),
+            File::new(disk.title.clone()),
+        );
+        for line in &disk.lines {
+            file.append(Writer(0), line.clone());
+        }
+        let class = classes!(
+            "storage",
+            disk.is_snapshot.then_some("snapshot"),
+            disk.is_listing.then_some("listing"),
+            disk.is_active.then_some("active"),
+        );
+        html! {
+            <div {class} data-volume={disk.volume.map(|it| it.to_string())}>
+                { for disk.facts.iter().map(|it| self.object("facts", it, None)) }
+                <FileDisk lang={self.lang} volume={disk.exists.then(|| name.clone())} absent={&name} {file} />
+                { disk.usage.map(|percent| self.usage(percent)) }
+                { for disk.claim.iter().map(|it| self.object("pvc", it, None)) }
+            </div>
+        }
+    }
+
+    fn usage(&self, percent: u8) -> Html {
+        let text = fill(
+            Text::Usage.text(self.lang),
+            &[("percent", &percent.to_string())],
+        );
+        html! {
+            <p class={classes!("usage", (percent >= NEARLY_FULL).then_some("full"))}>
+                <svg viewBox="0 0 100 1" preserveAspectRatio="none" aria-hidden="true"><rect width={percent.to_string()} height="1" /></svg>
+                { text }
+            </p>
+        }
+    }
+}
+
+/// Renders each line as an image of its own, which can be uncovered from the disk downward.
+fn wires(picture: &Picture) -> Html {
+    let wire = |(wire, from, to): (Wire, f64, f64)| {
+        html! {
+            <svg class={<&str>::from(wire)} viewBox="0 0 100 32" preserveAspectRatio="none">
+                <path d={format!("M{from:.2} 0C{from:.2} 22 {to:.2} 10 {to:.2} 32")} />
+            </svg>
+        }
+    };
+    layout::wires(picture).into_iter().map(wire).collect()
+}
+
+fn pod_file(file: &PodFile) -> Html {
+    html! {
+        <div class={classes!("pod-file", file.is_lost.then_some("lost"))}>
+            <small>{ &file.caption }</small>
+            <b>{ breakable(&file.title) }</b>
+            <ol>for line in &file.lines { <li>{ line }</li> }</ol>
+        </div>
+    }
+}
+
+/// Renders a path that wraps after its slashes.
+fn breakable(path: &str) -> Html {
+    html! { for part in path.split_inclusive('/') { { part }<wbr /> } }
+}
+
+fn total_columns(machines: &[Machine]) -> usize {
+    machines.iter().map(layout::columns).sum()
+}
+
+fn label(spans: &[Span]) -> Html {
+    let render = |span: &Span| match span {
+        Span::Plain(text) => html! { <span>{ text }</span> },
+        Span::Name(text) => html! { <b>{ text }</b> },
+        Span::Warning(text) => html! { <em>{ text }</em> },
+        Span::Deleted(text) => html! { <del>{ text }</del> },
+        Span::Hidden(text) => html! { <span class="visually-hidden">{ text }</span> },
+    };
+    html! { for span in spans { { render(span) }{ " " } } }
+}

@@ -1,0 +1,175 @@
+//! The reducer, with the real engine and a stand-in for the browser.
+
+use super::*;
+use crate::storage;
+use tsunagu_engine::Engine as Simulator;
+use tsunagu_i18n::Lang;
+
+#[derive(Default)]
+struct FakeBrowser {
+    storage: BTreeMap<String, String>,
+    is_touch: bool,
+    reduces_motion: bool,
+}
+
+impl Browser for FakeBrowser {
+    fn load(&self, key: &str) -> Option<String> {
+        self.storage.get(key).cloned()
+    }
+
+    fn has_mouse(&self) -> bool {
+        !self.is_touch
+    }
+
+    fn prefers_reduced_motion(&self) -> bool {
+        self.reduces_motion
+    }
+}
+
+/// Carries out every effect at once, as the store does in its own time.
+struct Page {
+    state: State,
+    browser: FakeBrowser,
+    engine: Simulator,
+}
+
+impl Page {
+    fn open(link: &str, browser: FakeBrowser) -> Page {
+        let mut page = Page {
+            state: State::new(&props("")),
+            browser,
+            engine: Simulator::default(),
+        };
+        page.dispatch(Action::Open(props(link)));
+        page
+    }
+
+    fn dispatch(&mut self, action: Action) {
+        for effect in self.state.update(action, &self.browser) {
+            match effect {
+                Effect::SaveWork { key, json: value } | Effect::Remember { key, value } => {
+                    self.browser.storage.insert(key, value);
+                }
+                Effect::Navigate(link) => self.dispatch(Action::Open(props(&link))),
+                Effect::StartEngine => self.dispatch(Action::Engine(Signal::Started)),
+                Effect::StopEngine => {}
+                Effect::Send(request) => {
+                    let reply = self.engine.respond(request, drop);
+                    self.dispatch(Action::Engine(Signal::Reply(reply)));
+                }
+            }
+        }
+    }
+
+    fn run(&mut self, line: &str) {
+        self.dispatch(Action::input(Input::Run(line.into())));
+    }
+}
+
+fn props(link: &str) -> PlaygroundProps {
+    yew::props!(PlaygroundProps {
+        lang: Lang::En,
+        state: link.to_owned(),
+    })
+}
+
+const TAINT: &str = "kubectl taint node node-a node.kubernetes.io/out-of-service=a:NoExecute";
+
+#[test]
+fn the_outcome_waits_for_the_last_frame_but_is_saved_at_once() {
+    let mut page = Page::open("dead-node", FakeBrowser::default());
+    page.run(TAINT);
+    assert!(
+        page.browser
+            .load(&storage::solved_key("dead-node"))
+            .is_some()
+    );
+    for position in 0..5 {
+        assert_eq!(page.state.playback.position, Some(position));
+        assert!(!page.state.progress().is_solved());
+        page.dispatch(Action::NextFrame);
+    }
+    assert!(!page.state.playback.is_playing() && page.state.progress().is_solved());
+    page.dispatch(Action::Replay);
+    assert!(page.state.playback.is_playing() && page.state.progress().is_solved());
+}
+
+#[test]
+fn the_steps_stay_listed_until_the_next_change() {
+    let browser = FakeBrowser {
+        reduces_motion: true,
+        ..FakeBrowser::default()
+    };
+    let mut page = Page::open("example", browser);
+    for (line, count) in [
+        ("k drain node-a", 6),
+        ("k get pods", 6),
+        ("k uncordon node-a", 0),
+        ("k drain node-b", 6),
+    ] {
+        page.run(line);
+        let playback = &page.state.playback;
+        assert_eq!(
+            (playback.frames.len(), playback.position),
+            (count, None),
+            "{line}"
+        );
+    }
+    page.dispatch(Action::Change(Change::Undo));
+    assert!(page.state.playback.frames.is_empty());
+}
+
+#[test]
+fn a_step_that_is_still_playing_is_not_run_twice() {
+    let browser = FakeBrowser {
+        is_touch: true,
+        ..FakeBrowser::default()
+    };
+    let mut page = Page::open("first-volume", browser);
+    let lines = page.state.task.solution.clone();
+    for index in [0, 1, 2, 2] {
+        page.dispatch(Action::RunQuoted(lines[index].line().into()));
+    }
+    assert_eq!(
+        (page.state.view.input_count, page.state.progress().leading()),
+        (3, 3)
+    );
+    assert_eq!(
+        (page.state.screen.pane, page.state.screen.focus),
+        (Pane::Task, None)
+    );
+}
+
+#[test]
+fn a_received_challenge_becomes_the_last_one_only_when_it_is_worked_on() {
+    let mut page = Page::open("example", FakeBrowser::default());
+    page.dispatch(Action::Ask(Request::Pack(
+        "{title: Sent, description: d}".into(),
+    )));
+    assert_eq!(
+        page.state.work.received.as_ref().map(|it| &*it.title),
+        Some("Sent")
+    );
+    assert_eq!(page.browser.load(storage::LAST).as_deref(), Some("example"));
+    page.run("touch mine");
+    let again = Page::open("", page.browser).state;
+    assert!(again.task.title == "Sent" && again.files.contains_key("mine"));
+}
+
+#[test]
+fn the_texts_of_an_author_do_not_take_back_their_commands() {
+    let mut page = Page::open(PREVIEW, FakeBrowser::default());
+    page.run("k cordon node-c");
+    page.dispatch(Action::Describe(&["title"], "Last night: #1".into()));
+    page.dispatch(Action::Describe(
+        &["debrief", "cause"],
+        "a\n\\\u{7f}\u{fffe}".into(),
+    ));
+    page.dispatch(Action::Restart);
+    let State { task, view, .. } = &page.state;
+    assert_eq!(
+        (&*task.title, &*task.debrief.cause),
+        ("Last night: #1", "a\n\\\u{7f}\u{fffe}")
+    );
+    assert_eq!((task.error.as_deref(), view.input_count), (None, 1));
+}

@@ -1,0 +1,59 @@
+//! The goal of a challenge: a checklist, or the current step of a guided one.
+
+use crate::PaneProps;
+use crate::prose::prose;
+use crate::text::Text;
+use tsunagu_ui::components::{Icon, Shape};
+use tsunagu_ui::inline_code;
+use yew::prelude::*;
+
+pub(super) fn checks(pane: &PaneProps) -> Html {
+    let task = &pane.state.task;
+    html! {
+        if task.is_guided {
+            <div class="step" aria-live="polite">{ current_step(pane) }</div>
+        } else if !task.checks.is_empty() {
+            <ul class="checks" aria-live="polite">{ for (0..task.checks.len()).map(|index| check(pane, index)) }</ul>
+        }
+    }
+}
+
+fn current_step(pane: &PaneProps) -> Option<Html> {
+    let (index, steps) = (pane.state.progress().leading(), &pane.state.task.checks);
+    let (text, _) = steps.get(index)?;
+    Some(html! {
+        <>
+            <h3><small>{ format!("{}/{} ", index + 1, steps.len()) }</small>{ inline_code(text) }</h3>
+            { reason(pane, index) }
+            { instruction(pane) }
+        </>
+    })
+}
+
+fn check(pane: &PaneProps, index: usize) -> Html {
+    let (state, progress) = (&pane.state, pane.state.progress());
+    let is_passed = progress.passed.get(index) == Some(&true);
+    let (shape, status) = match is_passed {
+        true => (Shape::Check, Text::Passed),
+        false => (Shape::Dot, Text::NotPassed),
+    };
+    html! {
+        <li data-passed={is_passed.to_string()}>
+            <Icon {shape} />
+            <span class="visually-hidden">{ state.text(status) }</span>
+            <p>{ inline_code(&state.task.checks[index].0) }{ " " }{ reason(pane, index) }</p>
+            if index == progress.leading() { { instruction(pane) } }
+        </li>
+    }
+}
+
+/// Says which part of a check fails.
+fn reason(pane: &PaneProps, index: usize) -> Option<Html> {
+    let reasons = &pane.state.progress().reasons;
+    let reason = reasons.get(index)?.as_ref()?;
+    Some(html! { <span class="failure">{ inline_code(reason) }</span> })
+}
+
+fn instruction(pane: &PaneProps) -> Option<Html> {
+    Some(html! { <p class="instruction">{ prose(pane.state.instruction()?, pane) }</p> })
+}

@@ -1,0 +1,284 @@
+//! The frame of the playground, and the place of each pane in it. `layout.css` arranges them.
+
+use crate::course::{self, Course};
+use crate::editor::Editor;
+use crate::headline::Headline;
+use crate::host::outcome;
+use crate::panels::{ConfirmReset, Share};
+use crate::picture::Picture;
+use crate::state::{Action, Pane, Panel, Playback};
+use crate::task::Task;
+use crate::terminal::{Terminal, Transcript};
+use crate::text::Text;
+use crate::{ByAddress, PaneProps, replaceable_button};
+use gloo::events::EventListener;
+use gloo::utils::{document, window};
+use std::rc::Rc;
+use tsunagu_i18n::Lang;
+use tsunagu_protocol::{Change, EXAMPLE, View};
+use tsunagu_ui::Label;
+use tsunagu_ui::components::{Button, Toolbar, Tools};
+use wasm_bindgen::JsCast;
+use web_sys::{FocusOptions, HtmlElement};
+use yew::prelude::*;
+
+#[component]
+pub(crate) fn Workbench(pane: &PaneProps) -> Html {
+    let PaneProps {
+        state, dispatch, ..
+    } = pane;
+    let (panel, outcome) = (state.screen.panel, outcome(state.progress()));
+    let root = use_node_ref();
+    let is_expanded = use_expansion(&root);
+    // A control that disappears must not take the keyboard focus with it.
+    use_effect_with(state.is_open.then_some((panel, outcome)), {
+        let root = root.clone();
+        move |&shown| {
+            move || {
+                shown.and_then(|(panel, _)| restore_focus(&root, panel));
+            }
+        }
+    });
+    let dispatch = dispatch.clone();
+    let onkeydown = move |event: KeyboardEvent| {
+        if let Some(panel) = panel.filter(|_| event.key() == "Escape") {
+            event.prevent_default();
+            dispatch.emit(Action::Toggle(panel));
+        }
+    };
+    let expand = expand_button(&is_expanded, state.props.lang);
+    let (class, body) = match state.is_intro() {
+        true => ("intro", intro(pane, is_expanded.then_some(expand))),
+        false => ("desk", desk(pane, (!state.props.is_page).then_some(expand))),
+    };
+    html! {
+        <div class="figure-container workbench" lang={state.props.lang.tag()} popover={is_expanded.then_some("manual")} ref={&root}>
+            <div
+                class={classes!("figure-root", "playground", class)} data-figure="playground"
+                data-outcome={outcome} data-pane={<&str>::from(state.screen.pane)}
+                data-busy={state.queue.is_busy().then_some("")}
+                data-playing={state.playback.is_playing().then_some("")} {onkeydown}
+            >
+                <div class="notices" role="alert">{ notices(pane) }</div>
+                { body }
+            </div>
+        </div>
+    }
+}
+
+fn intro(pane: &PaneProps, expand: Option<Html>) -> Html {
+    let state = &pane.state;
+    html! {
+        <>
+            <Headline ..pane.clone() />
+            { recording(&state.view, &state.playback, state.props.lang) }
+            if state.can_choose() {
+                { course::link(pane, EXAMPLE, state.text(Text::SkipIntro)) }
+            }
+            { expand }
+        </>
+    }
+}
+
+fn desk(pane: &PaneProps, expand: Option<Html>) -> Html {
+    let PaneProps {
+        state, dispatch, ..
+    } = pane;
+    let (lang, view) = (state.props.lang, ByAddress(state.view.clone()));
+    // A pane forgets its own state when another challenge is opened.
+    let panes = html! {
+        <key={&*state.target.key}>
+            <Task ..pane.clone() />
+            <Picture {lang} {view} playback={state.playback.clone()} dispatch={dispatch.clone()} />
+            <div class="tools">
+                if state.has_editor() { <Editor ..pane.clone() /> }
+                <Terminal ..pane.clone() />
+            </div>
+            // It is shown above the task. Here, its button is one Tab from the prompt.
+            <Headline ..pane.clone() />
+        </>
+    };
+    html! { <>{ header(pane, expand) }{ panel(pane) }{ tabs(pane) }{ for [panes] }</> }
+}
+
+fn header(
+    PaneProps {
+        state, dispatch, ..
+    }: &PaneProps,
+    expand: Option<Html>,
+) -> Html {
+    let toggle = |panel| dispatch.reform(move |()| Action::Toggle(panel));
+    let change = |change: Change| dispatch.reform(move |()| Action::Change(change.clone()));
+    let onreset = match state.view.input_count {
+        0 => change(Change::Reset),
+        _ => toggle(Panel::Reset),
+    };
+    let listing = state.listing().filter(|_| state.can_choose());
+    html! {
+        <div class="figure-header">
+            <h2>
+                if state.target.is_shared() { <small>{ state.text(Text::ByOtherMark) }</small> }
+                { listing.and_then(|listing| listing.number).map(|number| format!("{number}. ")) }
+                { &state.task.title }
+            </h2>
+            if state.can_choose() {
+                <Button action="course" pressed={state.screen.panel == Some(Panel::Course)} onclick={toggle(Panel::Course)}>
+                    { state.text(Text::Challenges) }
+                </Button>
+            }
+            <Toolbar
+                lang={state.props.lang} tools={if state.props.full { Tools::All } else { Tools::ResetOnly }}
+                onundo={change(Change::Undo)} onredo={change(Change::Redo)} {onreset} onlink={toggle(Panel::CopyLink)}
+            />
+            { expand }
+        </div>
+    }
+}
+
+fn panel(pane: &PaneProps) -> Html {
+    match (pane.state.screen.panel, &pane.state.shared) {
+        (Some(Panel::Course), _) => html! { <Course ..pane.clone() /> },
+        (Some(Panel::Reset), _) => html! { <ConfirmReset ..pane.clone() /> },
+        (Some(Panel::CopyLink | Panel::Share), Some(shared)) => {
+            html! { <Share pane={pane.clone()} {shared} /> }
+        }
+        _ => Html::default(),
+    }
+}
+
+/// Renders the buttons with which a narrow screen chooses its pane.
+fn tabs(
+    PaneProps {
+        state, dispatch, ..
+    }: &PaneProps,
+) -> Html {
+    let tab = |pane: Pane, label: String| {
+        let onclick = dispatch.reform(move |()| Action::Show(pane));
+        html! { <Button action={<&str>::from(pane)} pressed={state.screen.pane == pane} {onclick}>{ label }</Button> }
+    };
+    let (progress, task) = (state.progress(), state.text(Text::Task));
+    let task = match progress.passed.len() {
+        total @ 1.. if progress.loss.is_none() && !state.task.is_guided => {
+            format!("{task} {}/{total}", progress.count())
+        }
+        _ => task.into(),
+    };
+    html! {
+        <div class="panes" role="group" aria-label={state.text(Text::Panes)}>
+            { tab(Pane::Task, task) }
+            { tab(Pane::Terminal, state.text(Text::Terminal).into()) }
+            if state.has_editor() { { tab(Pane::Editor, state.text(Text::Editor).into()) } }
+        </div>
+    }
+}
+
+/// Renders the picture and the transcript of a session, to be watched only.
+pub(crate) fn recording(view: &Rc<View>, playback: &Playback, lang: Lang) -> Html {
+    let (view, dispatch) = (ByAddress(view.clone()), Callback::noop());
+    html! {
+        <>
+            <Picture {lang} view={view.clone()} playback={playback.clone()} />
+            <div class="console">
+                <div class="output" role="log" aria-label={Text::Output.text(lang)}><Transcript {lang} {view} start=0 {dispatch} /></div>
+            </div>
+        </>
+    }
+}
+
+fn notices(
+    PaneProps {
+        state, dispatch, ..
+    }: &PaneProps,
+) -> Html {
+    let lang = state.props.lang;
+    let oversized = state
+        .oversized_file()
+        .map(|name| format!("{name}: {}", Text::TooLarge.text(lang)));
+    let conditions = [
+        (state.view.is_full, Text::Full),
+        (!state.is_saved, Text::NotSaved),
+        (
+            !state.is_restored && state.work.stop_at.is_none(),
+            Text::NotRestored,
+        ),
+    ];
+    let texts = conditions
+        .into_iter()
+        .filter(|it| it.0)
+        .map(|it| it.1.text(lang));
+    let stopped = state.work.stop_at.map(|it| {
+        if it == 0 {
+            Text::SetupStopped
+        } else {
+            Text::ReplayStopped
+        }
+        .text(lang)
+    });
+    html! {
+        <>
+            for text in state.error.iter().chain(&oversized).map(String::as_str).chain(texts) {
+                <p class="notice">{ text }</p>
+            }
+            if let Some(text) = state.load_error.as_deref().or(stopped) {
+                <p class="notice">{ text }{ " " }{ replaceable_button(Label::Retry.text(lang), Action::Restart, dispatch) }</p>
+            }
+        </>
+    }
+}
+
+/// Returns whether an embed fills the window. It is then in the top layer, which is above the host's
+/// own header and sidebar, whatever their styles.
+#[hook]
+fn use_expansion(root: &NodeRef) -> UseStateHandle<bool> {
+    let is_expanded = use_state(|| false);
+    let (root, setter) = (root.clone(), is_expanded.setter());
+    use_effect_with(*is_expanded, move |&is_expanded| {
+        let root = root.cast::<HtmlElement>().filter(|_| is_expanded);
+        let listener = root.map(|root| {
+            let _ = root.show_popover();
+            EventListener::new(&window(), "keydown", move |event| {
+                let event: &KeyboardEvent = event.unchecked_ref();
+                // Esc also ends a search at the prompt, and lets Tab leave the editor.
+                let is_taken = event.default_prevented()
+                    || event.is_composing()
+                    || matches!(root.query_selector(".cm-focused"), Ok(Some(_)));
+                if event.key() == "Escape" && !is_taken {
+                    setter.set(false);
+                }
+            })
+        });
+        move || drop(listener)
+    });
+    is_expanded
+}
+
+fn expand_button(is_expanded: &UseStateHandle<bool>, lang: Lang) -> Html {
+    let label = if **is_expanded {
+        Text::Close
+    } else {
+        Text::Expand
+    };
+    let is_expanded = is_expanded.clone();
+    let onclick = move |()| is_expanded.set(!*is_expanded);
+    html! { <Button action="expand" {onclick}>{ label.text(lang) }</Button> }
+}
+
+/// Focuses the button of a panel that has closed, or else Undo, if nothing has the focus.
+fn restore_focus(root: &NodeRef, panel: Option<Panel>) -> Option<()> {
+    let action = panel.map_or("undo", <&str>::from);
+    document()
+        .active_element()
+        .filter(|it| it.tag_name() == "BODY")?;
+    let button = root
+        .cast::<HtmlElement>()?
+        .query_selector(&format!(
+            "[data-action='{action}'], .intro .headline .button"
+        ))
+        .ok()??;
+    let options = FocusOptions::new();
+    options.set_prevent_scroll(true);
+    button
+        .unchecked_into::<HtmlElement>()
+        .focus_with_options(&options)
+        .ok()
+}
