@@ -213,12 +213,17 @@ test("the playground's links open with its commands, or unsolved", async tab => 
   await expectChallenge(tab, /node/);
   await run(tab, TAINT);
   const [withCommands, unsolved] = [await copy('copy-link'), await copy('share')];
+  assert.match(unsolved, /#v5\.playground\.dead-node$/);
   await tab.evaluate(() => localStorage.clear());
 
-  await tab.open(withCommands);
-  await tab.waitFor(`${SETTLED}[data-outcome="solved"]`);
-  await tab.open(unsolved);
-  await tab.waitFor(`${SETTLED}[data-outcome="unsolved"]`);
+  for (const [address, expected] of [
+    [withCommands, 'solved'],
+    [unsolved, 'unsolved'],
+  ]) {
+    await tab.open(address);
+    await expectChallenge(tab, /node/);
+    assert.equal(await tab.evaluateOn(SETTLED, root => root.dataset.outcome), expected);
+  }
 });
 
 test('a shared challenge opens, also after a reload, and can be solved', async tab => {

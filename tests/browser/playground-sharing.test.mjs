@@ -137,7 +137,7 @@ test(
     const secret = `kubectl create secret generic a --from-literal a=${randomBytes(7000).toString('hex')}`;
     await button(page, 'challenge.yaml').click();
     await replaceInFile(page, 'setup:\n', `setup:\n  - ${secret}\n`);
-    await click(page, 'share');
+    await click(page, 'copy-link');
     await page.getByText('since the last Preview').waitFor();
     await click(page, 'close');
     await click(page, 'apply');

@@ -2,8 +2,8 @@ title:
   en: Your first volume
   ja: はじめてのボリューム
 description:
-  en: The shop's 200 orders are inside its pod, and would end with it. Move them to a disk, which outlives pods.
-  ja: ショップの 200 件の注文は Pod の中にあり、Pod と一緒に消えてしまう。Pod より長く残るディスクへ移そう。
+  en: Move the shop's 200 orders out of its pod, to a disk that outlives it.
+  ja: Pod の中にある 200 件の注文を、Pod より長く残るディスクへ移そう。
 unit:
   en: Where files live
   ja: ファイルの置き場所
@@ -39,8 +39,8 @@ checks:
       en: Look at the last orders.
       ja: 最新の注文を見る。
     instruction:
-      en: '`kubectl` controls the cluster, and `exec` runs a command in a pod. Press this: `kubectl exec shop-0 -- tail -n 2 /data/orders.txt`'
-      ja: 'クラスターは `kubectl` で操作する。`exec` は Pod の中でコマンドを実行する。これを押そう: `kubectl exec shop-0 -- tail -n 2 /data/orders.txt`'
+      en: '`kubectl` controls Kubernetes. Press this: `kubectl exec shop-0 -- tail -n 2 /data/orders.txt`'
+      ja: '操作には `kubectl` を使う。これを押そう: `kubectl exec shop-0 -- tail -n 2 /data/orders.txt`'
     seen: [order-200]
     command: is_running shop-0
   - text:

@@ -14,7 +14,8 @@ use yew::platform::time::sleep;
 
 wasm_bindgen_test_configure!(run_in_browser);
 
-const PRESS: &str = "this.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }))";
+const PRESS: &str = "this.dispatchEvent(new InputEvent('input', { bubbles: true }));
+    this.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }))";
 
 /// Stands in for the worker, which the test runner does not serve. `this` is the engine.
 const START: &str = "const worker = new EventTarget();
@@ -70,6 +71,8 @@ async fn press(root: &Element, text: &str, key: &str) -> String {
 async fn a_command_prints_its_output_and_changes_the_picture() {
     let root = mount().await;
     assert_eq!(press(&root, "kubectl drain node-a", "Enter").await, "");
+    // Any key skips the steps.
+    press(&root, "", "Shift").await;
     for (selector, expected) in [
         (".output", "node/node-a drained"),
         ("[aria-label=node-b]", "db-0"),

@@ -117,6 +117,7 @@ tsunagu_i18n::texts! {
         Verified: "記録した解答で解ける。共有しよう。", "Ready to share: the solution solves it.";
         NotVerified: "解けることをまだ確認できていない。", "The challenge is not verified yet.";
 
+        AwaitsPreview: "challenge.yaml の変更は、「プレビュー」を押すと反映される。", "Press Preview to take over your changes to challenge.yaml.";
         TitleField: "タイトル", "Title";
         DescriptionField: "状況と課題", "Description";
         CauseField: "原因 (解決後に表示)", "Cause (shown at the end)";

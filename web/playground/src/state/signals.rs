@@ -247,6 +247,9 @@ impl State {
             return self.show_file(name.into());
         }
         let entry = self.entry_since(before);
+        // After a step of a guided challenge, the reader needs the next one more than the output.
+        let is_step =
+            self.task.is_guided && self.view.progress.leading() > before.progress.leading();
         let has_succeeded = entry.is_some_and(|entry| entry.status == Status::Success);
         match (&before.edited_file, &self.view.edited_file) {
             (None, Some(_)) => {
@@ -258,7 +261,7 @@ impl State {
                 self.screen.pane = Pane::Terminal;
                 self.screen.focus = Some(Field::Prompt);
             }
-            _ if entry.is_some_and(is_long) => self.screen.pane = Pane::Terminal,
+            _ if entry.is_some_and(is_long) && !is_step => self.screen.pane = Pane::Terminal,
             // The editor of a narrow screen hides the picture.
             _ if self.screen.pane == Pane::Editor && is_applied && has_succeeded => {
                 self.screen.pane = Pane::Task;

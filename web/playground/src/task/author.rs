@@ -32,7 +32,11 @@ pub(super) fn Author(pane: &PaneProps) -> Html {
     };
     html! {
         <>
-            if state.record_request().is_none() { { verdict(pane) } }
+            if is_stale {
+                <p class="notice">{ state.text(Text::AwaitsPreview) }</p>
+            } else if state.record_request().is_none() {
+                { verdict(pane) }
+            }
             <div class="texts">
                 { field(Text::TitleField, &["title"], TITLE_LENGTH, &task.title) }
                 { field(Text::DescriptionField, &["description"], PROSE_LENGTH, &task.description) }
