@@ -75,11 +75,11 @@ test(
   { ...laptop, url: `${url}#terminating-pvc` },
   async ({ page }) => {
     await type(page, 'kubectl why');
-    const first = await page.locator('.answer .fill').last().innerText();
+    const first = await page.locator('.answer .command').last().innerText();
     for (const line of ['cat > file', first]) await type(page, line);
     await page.keyboard.press('Control+d');
     await settled(page);
-    assert.equal(await page.locator('.answer .fill').last().innerText(), first);
+    assert.equal(await page.locator('.answer .command').last().innerText(), first);
   },
 );
 
