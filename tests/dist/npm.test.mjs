@@ -85,8 +85,7 @@ test(
   { url: '/book/exercise.html' },
   async ({ page }) => {
     await page.locator('.hints summary').last().click();
-    await page.locator('.solution .fill').click();
-    await page.keyboard.press('Enter');
+    await page.locator('.solution .command').click();
     await page.locator('[data-outcome="solved"]').waitFor();
     await page.locator('.panes [data-action="editor"]').click();
     await page.locator('.cm-content').waitFor();
