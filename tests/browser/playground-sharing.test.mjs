@@ -90,7 +90,7 @@ test(
     assert.equal(await outcome(other), 'unsolved');
     assert.match(
       await other.locator('.task').innerText(),
-      /Someone else wrote[^]*It is "down"[^]*orders survives/,
+      /Someone else wrote[^]*It is "down"[^]*original contents of orders/,
     );
     await type(other, TAINT);
     assert.match(await other.locator('.headline').innerText(), /Solved\s+No data lost, no hints/);

@@ -62,7 +62,7 @@ pub(super) fn propose(session: &Session, start: &Cluster) -> (Vec<String>, Vec<P
     let files = readers.iter().take(FILES).map(|(name, commands)| Proposal {
         text: localized!(
             "Pod が `{name}` の元の内容を読める。",
-            "`{name}` survives, and its pod can read it."
+            "A pod can read the original contents of `{name}`."
         )
         .get(lang)
         .into(),

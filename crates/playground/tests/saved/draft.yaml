@@ -12,7 +12,7 @@ checks:
     test "$(kubectl get statefulset/db -o jsonpath='{.status.readyReplicas}')" -ge 1
 - text: The pods can write to their volumes.
   command: kubectl exec db-0 -- dd if=/dev/zero of=/data/.write-check bs=64k count=1
-- text: "`orders.txt` survives, and its pod can read it."
+- text: A pod can read the original contents of `orders.txt`.
   command: kubectl exec db-0 -- cat /data/orders.txt
   prints:
   - orders.txt
