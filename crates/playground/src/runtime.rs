@@ -32,8 +32,8 @@ use crate::limits;
 use crate::notes::Notes;
 use crate::placement::{Placement, WORKSTATION};
 use crate::seeds::Seeds;
-use crate::store::Store;
 use crate::store::validate::containers;
+use crate::store::{Object, Store};
 use editor::EditedFile;
 use kubelet::Sandbox;
 use std::collections::{BTreeMap, BTreeSet};
@@ -264,8 +264,13 @@ impl Runtime {
     }
 
     /// Returns the pods that are on a node, as its kubelet knows them.
-    pub(crate) fn pods(&self) -> impl Iterator<Item = (PodId, &crate::store::Object)> {
+    pub(crate) fn pods(&self) -> impl Iterator<Item = (PodId, &Object)> {
         self.sandboxes.iter().map(|(id, it)| (*id, &it.pod))
+    }
+
+    /// Returns one of [`Runtime::pods`].
+    pub(crate) fn pod(&self, id: PodId) -> Option<&Object> {
+        self.sandboxes.get(&id).map(|sandbox| &sandbox.pod)
     }
 
     /// Returns the files that the containers of a pod have written outside any volume.

@@ -230,22 +230,30 @@ impl Session {
     #[must_use]
     pub fn lost_files(&self) -> Vec<PodFile<'_>> {
         let now = &self.terminal.cluster;
-        let last = self
-            .entries()
-            .last()
+        let key = |file: &PodFile<'_>| (file.pod, file.source, file.path.clone());
+        let mut known: BTreeSet<_> = now.all_pod_files().map(|file| key(&file)).collect();
+        self.states_to_search()
             .into_iter()
-            .flat_map(|it| [&*it.after, &it.before]);
-        let is_lost = self.progress().loss.is_some() && !self.challenge.is_free_play();
-        let start = is_lost.then_some(&*self.start);
-        let key = |it: &PodFile<'_>| (it.pod, it.source, it.path.clone());
-        let mut known = BTreeSet::from_iter(now.pod_files().iter().map(key));
-        last.chain([self.before_change()])
-            .chain(start)
-            .flat_map(|it| it.cluster.pod_files())
-            .filter(|it| known.insert(key(it)))
+            .flat_map(|state| state.cluster.all_pod_files())
+            .filter(|file| known.insert(key(file)))
             .take(limits::LOST_FILES)
-            .filter(|it| !data::has_copy(now, it.data))
+            .filter(|file| !data::has_copy(now, file.data))
             .collect()
+    }
+
+    /// Returns the states in which [`Session::lost_files`] looks, latest first.
+    fn states_to_search(&self) -> Vec<&Terminal> {
+        let mut states: Vec<&Terminal> = Vec::new();
+        if let Some(last) = self.entries().last() {
+            states.extend([&*last.after, &last.before]);
+        }
+        states.push(self.before_change());
+        if self.progress().loss.is_some() && !self.challenge.is_free_play() {
+            states.push(&self.start);
+        }
+        // Usually the last input is also the last change, and listing all files is slow.
+        states.dedup_by(|a, b| std::ptr::eq(*a, *b));
+        states
     }
 
     /// Returns a session with only these steps.

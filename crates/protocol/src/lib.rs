@@ -11,6 +11,7 @@ mod view;
 pub use permalink::{EXAMPLE, FORMAT_VERSION, INTRO, Permalink, page_file};
 pub use view::{
     Block, Debrief, Difficulty, Entry, Listing, Progress, Status, Step, Task, View, is_command,
+    quoted_commands,
 };
 
 use picture::Frame;

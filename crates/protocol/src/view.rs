@@ -49,6 +49,12 @@ pub fn is_command(code: &str) -> bool {
     )
 }
 
+/// Returns the [commands](is_command) that such prose has between backticks.
+pub fn quoted_commands(prose: &str) -> impl Iterator<Item = &str> {
+    let code = prose.split('`').skip(1).step_by(2);
+    code.filter(|code| is_command(code))
+}
+
 /// The explanation of a solved challenge. Any part of it can be empty.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Debrief {

@@ -34,9 +34,8 @@ struct Painter<'a> {
     steps: &'a [Step],
     world: &'a World,
     layout: Layout<'a>,
-    /// The cluster before the reader's last change, and the files of its pods.
+    /// The cluster before the reader's last change.
     before: &'a Cluster,
-    earlier_files: &'a [PodFile<'a>],
     /// Those of the pods that are drawn.
     details: BTreeMap<PodId, PodDetails>,
 }
@@ -44,8 +43,7 @@ struct Painter<'a> {
 /// A session, with what all pictures of its last change have in common.
 pub(crate) struct Scene<'a> {
     session: &'a Session,
-    /// The files that pods had outside PVs before the change, and those that they have lost.
-    earlier_files: Vec<PodFile<'a>>,
+    /// The files that pods had outside PVs, and have lost.
     lost_files: Vec<PodFile<'a>>,
 }
 
@@ -53,7 +51,6 @@ impl<'a> Scene<'a> {
     pub(crate) fn new(session: &'a Session) -> Scene<'a> {
         Scene {
             session,
-            earlier_files: session.before_change().cluster().pod_files(),
             lost_files: session.lost_files(),
         }
     }
@@ -124,7 +121,6 @@ impl<'a> Painter<'a> {
             details: layout.pods().filter_map(details).collect(),
             layout,
             before,
-            earlier_files: &scene.earlier_files,
         }
     }
 

@@ -8,7 +8,7 @@ use std::rc::Rc;
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::template::fill;
 use tsunagu_model::cluster::{
-    Actor, ClaimId, Event, EventKind, Pod, PodId, PodPhase, Rule, VolumeId, World,
+    Actor, Claim, ClaimId, Event, EventKind, Node, Pod, PodId, PodPhase, Rule, VolumeId, World,
 };
 use tsunagu_model::names::{Name, NodeId};
 use tsunagu_playground::{Cluster, Session, status};
@@ -130,7 +130,7 @@ fn verb_of(event: &Event, before: &Cluster, after: &Cluster) -> Option<Verb> {
     let refs = &event.refs;
     // A power cut also ends processes and mounts, but not as steps that anybody takes.
     let node = refs.node.and_then(|node| after.world().node(node));
-    let is_orderly = node.is_some_and(|node| node.powered && node.connected);
+    let is_orderly = node.is_some_and(Node::is_up);
     Some(match event.kind {
         EventKind::Provisioned => Verb::Provision,
         EventKind::Attached => Verb::Attach,
@@ -187,39 +187,48 @@ fn was_forced(detach: &Event, cluster: &Cluster) -> bool {
 
 /// Names the step that the first stuck pod or PVC is waiting for.
 pub(crate) fn awaited(cluster: &Cluster, lang: Lang) -> Option<String> {
-    let world = cluster.world();
-    let pods = world
-        .pods()
-        .filter(|(id, _)| cluster.is_in_api(*id) && !cluster.is_static(*id));
-    let of_pods = pods.filter_map(|(id, pod)| awaited_by_pod(cluster, id, pod));
-    let of_claims = world
-        .claims()
-        .filter(|(_, claim)| !claim.removed)
-        .filter_map(|(id, claim)| {
-            let verb = match claim.deletion_requested_at {
-                Some(_) => Verb::DeleteClaim,
-                None => claim.needs_expansion().then_some(Verb::Expand)?,
-            };
-            Some(Step {
-                verb,
-                pod: None,
-                node: None,
-                volume: claim.volume,
-                claim: Some(id),
-            })
-        });
-    let step = of_pods.chain(of_claims).next()?;
-    if let Some(claim) = step.pod.and_then(|pod| missing_claim(world, pod)) {
-        return Some(fill(
-            Text::MissingClaim.text(lang),
-            &[("claim", &clip(claim.as_str(), NAME_LENGTH))],
-        ));
+    let step = first_awaited_step(cluster)?;
+    if let Some(claim) = step.pod.and_then(|pod| missing_claim(cluster.world(), pod)) {
+        let claim = clip(claim.as_str(), NAME_LENGTH);
+        return Some(fill(Text::MissingClaim.text(lang), &[("claim", &claim)]));
     }
     let mut caption = step.caption(cluster, cluster, lang);
     if lang == Lang::En {
+        // It continues a sentence, and starts with its verb.
         caption[..1].make_ascii_lowercase();
     }
     Some(fill(Text::Awaited.text(lang), &[("step", &caption)]))
+}
+
+/// Returns the step of a pod, or else of a PVC, whose deletion waits for its pods anyway.
+fn first_awaited_step(cluster: &Cluster) -> Option<Step> {
+    let world = cluster.world();
+    let of_pods = world
+        .pods()
+        .filter(|(id, _)| cluster.is_in_api(*id) && !cluster.is_static(*id))
+        .filter_map(|(id, pod)| awaited_by_pod(cluster, id, pod));
+    let of_claims = world
+        .claims()
+        .filter(|(_, claim)| !claim.removed)
+        .filter_map(|(id, claim)| awaited_by_claim(id, claim));
+    of_pods.chain(of_claims).next()
+}
+
+fn awaited_by_claim(id: ClaimId, claim: &Claim) -> Option<Step> {
+    let verb = if claim.deletion_requested_at.is_some() {
+        Verb::DeleteClaim
+    } else if claim.needs_expansion() {
+        Verb::Expand
+    } else {
+        return None;
+    };
+    Some(Step {
+        verb,
+        pod: None,
+        node: None,
+        volume: claim.volume,
+        claim: Some(id),
+    })
 }
 
 /// Returns a PVC that a pod needs in order to start, and that does not exist.

@@ -116,10 +116,15 @@ fn replaceable_button(label: &str, action: Action, dispatch: &Callback<Action>) 
 fn on_first_click(action: Action, dispatch: &Callback<Action>) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |event: MouseEvent| {
-        if event.detail() < 2 {
+        if is_first_click(&event) {
             dispatch.emit(action.clone());
         }
     })
+}
+
+/// Returns whether a click is a single one, the first of several, or made with the keyboard.
+fn is_first_click(event: &MouseEvent) -> bool {
+    event.detail() < 2
 }
 
 /// Gives a text area a text, unless it has that already. Returns whether it has changed.

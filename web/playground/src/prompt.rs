@@ -3,12 +3,12 @@
 mod keys;
 mod offers;
 
-use crate::prose::first_command;
 use crate::state::{Action, Field, State};
 use crate::text::Text;
 use crate::{ByAddress, PaneProps, headline};
 use keys::{Keys, Mode};
 use tsunagu_i18n::template::fill;
+use tsunagu_protocol::quoted_commands;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
@@ -85,7 +85,7 @@ fn use_keys(props: &PromptProps) -> Keys {
 /// Returns the command of the current step, if the challenge is guided and has moved on to it.
 fn next_command(state: &State) -> Option<&str> {
     let is_current = state.task.is_guided && !state.is_step_taken();
-    first_command(state.instruction().filter(|_| is_current)?)
+    quoted_commands(state.instruction().filter(|_| is_current)?).next()
 }
 
 /// Says where Tab leads from the empty prompt, if that is the way on.

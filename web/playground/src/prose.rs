@@ -29,14 +29,6 @@ pub(crate) fn prose(
     })
 }
 
-/// Returns the first command that a text quotes.
-pub(crate) fn first_command(text: &str) -> Option<&str> {
-    text.split('`')
-        .skip(1)
-        .step_by(2)
-        .find(|code| is_command(code))
-}
-
 /// Renders a command as a button for an action on it.
 pub(crate) fn command(
     line: &str,

@@ -52,37 +52,51 @@ pub(super) fn loss(start: &Cluster, now: &Cluster, names: &[String]) -> Option<T
 /// Describes the first file that the cluster has lost since `before`, together with its PV or its
 /// snapshot. What a command in a container deletes is meant to go, and does not count.
 pub(crate) fn storage_loss(before: &Cluster, now: &Cluster) -> Option<Text> {
-    let without_copy = |root| {
-        valuable_files(root)
-            .into_iter()
-            .find(|(_, file)| !has_copy(now, file))
+    let mut volumes = now.world().volumes();
+    volumes
+        .find_map(|(id, volume)| volume_loss(before, now, id, volume))
+        .or_else(|| snapshot_loss(before, now))
+}
+
+/// Describes a file of a PV that has become corrupt, or has been destroyed or emptied.
+fn volume_loss(before: &Cluster, now: &Cluster, id: VolumeId, volume: &Volume) -> Option<Text> {
+    let earlier_damage = before.world().volume(id).and_then(Volume::damage);
+    if earlier_damage.is_some() || before.is_destroyed(id) {
+        return None;
+    }
+    let (name, file) = if volume.damage().is_some() {
+        main_file(now.contents(id)?)?
+    } else if now.is_destroyed(id) {
+        file_without_copy(now.contents(id)?, now)?
+    } else if was_emptied_by_cluster(before, now, id) {
+        file_without_copy(before.contents(id)?, now)?
+    } else {
+        return None;
     };
-    let of_volumes = now.world().volumes().filter_map(|(id, volume)| {
-        let was_corrupt = before
-            .world()
-            .volume(id)
-            .is_some_and(|old| old.damage().is_some());
-        // A kubelet or the recycler empties a volume after a request to the API server.
-        let is_emptied = || {
-            now.has_requests_since(before)
-                && now.contents(id) != before.contents(id)
-                && now.contents(id).and_then(main_file).is_none()
-        };
-        let (name, file) = match () {
-            () if was_corrupt || before.is_destroyed(id) => return None,
-            () if volume.damage().is_some() => main_file(now.contents(id)?)?,
-            () if now.is_destroyed(id) => without_copy(now.contents(id)?)?,
-            () if is_emptied() => without_copy(before.contents(id)?)?,
-            () => return None,
-        };
-        Some(describe(now, &name, file, Some((id, volume))))
-    });
-    let of_snapshots = before.snapshots().filter_map(|old| {
-        let is_kept = now.snapshots().any(|new| new.contents == old.contents);
-        let (name, file) = without_copy(old.contents.filter(|_| !is_kept)?)?;
-        Some(describe(now, &name, file, None))
-    });
-    of_volumes.chain(of_snapshots).next()
+    Some(describe(now, &name, file, Some((id, volume))))
+}
+
+/// Returns whether a kubelet or the recycler has deleted all files of a PV. They do so only after a
+/// request to the API server, which sets them apart from the reader's own `rm`.
+fn was_emptied_by_cluster(before: &Cluster, now: &Cluster, id: VolumeId) -> bool {
+    now.has_requests_since(before)
+        && now.contents(id) != before.contents(id)
+        && now.contents(id).and_then(main_file).is_none()
+}
+
+/// Describes a file whose last copy was in a snapshot that has been deleted.
+fn snapshot_loss(before: &Cluster, now: &Cluster) -> Option<Text> {
+    let (name, file) = before
+        .snapshots()
+        .filter(|old| now.snapshots().all(|new| new.contents != old.contents))
+        .find_map(|deleted| file_without_copy(deleted.contents?, now))?;
+    Some(describe(now, &name, file, None))
+}
+
+/// Returns the first of the [`valuable_files`] below a directory of which a cluster has no copy.
+fn file_without_copy<'a>(root: &'a Inode, cluster: &Cluster) -> Option<(String, &'a Data)> {
+    let mut files = valuable_files(root).into_iter();
+    files.find(|(_, file)| !has_copy(cluster, file))
 }
 
 /// Returns the largest files below a directory, with their names. If there are tables, the other

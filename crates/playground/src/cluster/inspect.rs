@@ -8,6 +8,9 @@ use std::collections::BTreeMap;
 use tsunagu_model::cluster::{PodId, VolumeId};
 use tsunagu_shell::{Data, Inode};
 
+/// The types of volume that hold a pod's files without a PV.
+const INLINE_SOURCES: [&str; 3] = ["emptyDir", "hostPath", "nfs"];
+
 /// A VolumeSnapshot.
 pub struct Snapshot<'a> {
     /// Its namespace.
@@ -83,15 +86,7 @@ impl Cluster {
     /// Returns the details of a pod, while the API server or its kubelet knows it.
     #[must_use]
     pub fn pod_details(&self, id: PodId) -> Option<PodDetails> {
-        let on_node = || {
-            Some(
-                self.runtime
-                    .pods()
-                    .find(|(other, _)| *other == id)?
-                    .1
-                    .clone(),
-            )
-        };
+        let on_node = || self.runtime.pod(id).cloned();
         let pod = &self.pod_object(id).or_else(on_node)?;
         let revisions = self
             .store
@@ -191,37 +186,40 @@ impl Cluster {
         budgets.collect()
     }
 
-    /// Returns the files that pods have outside PVs, pod by pod and volume by volume.
+    /// Returns the files that a pod has outside PVs, volume by volume.
     #[must_use]
-    pub fn pod_files(&self) -> Vec<PodFile<'_>> {
-        let mut all = Vec::new();
-        for (pod, object) in self.runtime.pods() {
-            let mut sources = vec![(None, self.runtime.container_files(pod))];
-            for volume in object.items("/spec/volumes") {
-                let mut types = ["emptyDir", "hostPath", "nfs"].into_iter();
-                if let Some(source) = types.find(|it| volume.get(it).is_some())
-                    && let Some(root) =
-                        self.runtime
-                            .volume_root(&self.world, pod, volume.text("/name"))
-                {
-                    sources.push((Some(source), root.files()));
-                }
-            }
-            for (source, files) in sources {
-                all.extend(files.into_iter().map(|(path, data)| PodFile {
-                    pod,
-                    source,
-                    path,
-                    data,
-                }));
+    pub fn pod_files(&self, pod: PodId) -> Vec<PodFile<'_>> {
+        let Some(object) = self.runtime.pod(pod) else {
+            return Vec::new();
+        };
+        let mut sources = vec![(None, self.runtime.container_files(pod))];
+        for volume in object.items("/spec/volumes") {
+            let (name, mut types) = (volume.text("/name"), INLINE_SOURCES.into_iter());
+            if let Some(source) = types.find(|source| volume.get(source).is_some())
+                && let Some(root) = self.runtime.volume_root(&self.world, pod, name)
+            {
+                sources.push((Some(source), root.files()));
             }
         }
-        all
+        let files = sources.into_iter().flat_map(|(source, files)| {
+            files.into_iter().map(move |(path, data)| PodFile {
+                pod,
+                source,
+                path,
+                data,
+            })
+        });
+        files.collect()
+    }
+
+    /// Returns the [`Cluster::pod_files`] of each pod.
+    pub fn all_pod_files(&self) -> impl Iterator<Item = PodFile<'_>> {
+        self.runtime.pods().flat_map(|(pod, _)| self.pod_files(pod))
     }
 
     /// Returns the pods that have files in a container or an emptyDir, as `namespace/name`.
     pub(crate) fn pods_with_ephemeral_files(&self) -> Vec<String> {
-        let mut files = self.pod_files();
+        let mut files: Vec<_> = self.all_pod_files().collect();
         files.retain(|it| matches!(it.source, None | Some("emptyDir")));
         files.dedup_by_key(|it| it.pod);
         let pods = files.iter().filter_map(|it| self.world.pod(it.pod));

@@ -373,7 +373,7 @@ fn an_empty_dir_outlasts_a_power_cut_but_not_its_pod_or_zone() {
         "sim power-off node-a; sleep 10m",
     ];
     let mut session = play("blocked-drain", &lines);
-    assert_eq!(session.terminal().cluster().pod_files().len(), 1);
+    assert_eq!(session.terminal().cluster().all_pod_files().count(), 1);
     for end in [
         "sim power-on node-a; sleep 3m",
         "sim break zone-1; sleep 10m",

@@ -5,7 +5,7 @@ use serde::Deserialize;
 use std::collections::BTreeMap;
 use tsunagu_i18n::Lang;
 use tsunagu_playground::{CHALLENGES, Input, Status, Workspace};
-use tsunagu_protocol::is_command;
+use tsunagu_protocol::quoted_commands;
 
 /// `hints.yaml` explains these.
 #[derive(Deserialize)]
@@ -29,11 +29,8 @@ enum Step {
 
 /// Returns the commands between backticks. An `edit` step stands for `kubectl edit`.
 fn commands(hint: &str) -> Vec<&str> {
-    let is_command = |code: &&str| is_command(code) && !code.starts_with("kubectl edit");
-    hint.split('`')
-        .skip(1)
-        .step_by(2)
-        .filter(is_command)
+    quoted_commands(hint)
+        .filter(|command| !command.starts_with("kubectl edit"))
         .collect()
 }
 

@@ -1,5 +1,6 @@
 //! Decides which objects the picture shows, and in which columns.
 
+use std::collections::BTreeSet;
 use tsunagu_i18n::Lang;
 use tsunagu_model::cluster::{Blocker, Claim, ClaimId, Node, Pod, PodId, Volume, VolumeId, World};
 use tsunagu_model::names::NodeId;
@@ -14,8 +15,7 @@ const MAX_COLUMNS: usize = 12;
 pub(super) struct Layout<'a> {
     /// Whether to show only what the API server knows.
     pub(super) hides_machines: bool,
-    /// The files that pods have outside PVs, and those that they have just lost.
-    pub(super) files: Vec<PodFile<'a>>,
+    /// The files that pods had outside PVs, and have just lost.
     pub(super) lost_files: Vec<PodFile<'a>>,
     pub(super) storage: Vec<Storage<'a>>,
     /// Sorted by zone.
@@ -58,18 +58,17 @@ impl Storage<'_> {
         }
     }
 
-    pub(super) fn is_used_by(&self, world: &World, pod: &Pod) -> bool {
-        if has_ended(pod) {
-            return false;
-        }
-        let (volume, claim) = self.ids();
-        let mut claims = pod
-            .spec
-            .claims
-            .iter()
-            .map(|it| world.claim_named(&pod.spec.namespace, it));
-        pod.volumes.iter().flatten().any(|it| Some(*it) == volume)
-            || claim.is_some() && claims.any(|it| it == claim)
+    pub(super) fn is_used_by(&self, pod: &Pod) -> bool {
+        let (volume, claim) = match *self {
+            Storage::Volume(id, _, claim) => (Some(id), claim.map(|(_, claim)| claim)),
+            Storage::Claim(_, claim) => (None, Some(claim)),
+            Storage::Snapshot(_) => return false,
+        };
+        let has_volume = pod.volumes.iter().flatten().any(|id| Some(*id) == volume);
+        let names_claim = claim.is_some_and(|Claim { spec, .. }| {
+            spec.namespace == pod.spec.namespace && pod.spec.claims.contains(&spec.name)
+        });
+        !has_ended(pod) && (has_volume || names_claim)
     }
 }
 
@@ -118,15 +117,10 @@ impl<'a> Layout<'a> {
     ) -> Layout<'a> {
         let world = cluster.world();
         let hides_machines = session.challenge().hide_machines && !session.progress().is_over();
-        let (files, mut lost_files) = match hides_machines {
-            true => Default::default(),
-            false => (cluster.pod_files(), lost_files.to_vec()),
+        let lost_files = match hides_machines {
+            true => Vec::new(),
+            false => already_gone(lost_files, cluster),
         };
-        lost_files.retain(|lost| {
-            !files
-                .iter()
-                .any(|file| (file.pod, &file.path) == (lost.pod, &lost.path))
-        });
 
         // A node shows its static pods as its role.
         let is_shown = |(id, pod): &(PodId, &Pod)| {
@@ -144,7 +138,7 @@ impl<'a> Layout<'a> {
         let mut storage = all_storage(cluster);
         let omitted = all_pods.len() - pods.len() + storage.len().saturating_sub(MAX_DISKS);
         if storage.len() > MAX_DISKS {
-            storage.sort_by_cached_key(|it| !pods.iter().any(|(_, pod)| it.is_used_by(world, pod)));
+            storage.sort_by_cached_key(|it| !pods.iter().any(|(_, pod)| it.is_used_by(pod)));
             storage.truncate(MAX_DISKS);
         }
 
@@ -175,7 +169,6 @@ impl<'a> Layout<'a> {
         machines.extend(Some(unscheduled).filter(|it| !it.slots.is_empty()));
         Layout {
             hides_machines,
-            files,
             lost_files,
             storage,
             machines,
@@ -193,6 +186,16 @@ impl<'a> Layout<'a> {
     }
 }
 
+/// Returns those of the lost files that a state on the way to the current one no longer has.
+fn already_gone<'a>(lost_files: &[PodFile<'a>], cluster: &Cluster) -> Vec<PodFile<'a>> {
+    let pods: BTreeSet<_> = lost_files.iter().map(|file| file.pod).collect();
+    let mut gone = lost_files.to_vec();
+    for file in pods.into_iter().flat_map(|pod| cluster.pod_files(pod)) {
+        gone.retain(|lost| (lost.pod, &lost.path) != (file.pod, &file.path));
+    }
+    gone
+}
+
 /// Returns the slot for the volumes that are attached to a node, although none of its pods uses them.
 fn unused_attachments<'a>(
     world: &World,
@@ -201,7 +204,7 @@ fn unused_attachments<'a>(
     pods: &[(PodId, &Pod)],
 ) -> Option<Slot<'a>> {
     let is_used = |disk: &Storage<'_>| {
-        (pods.iter()).any(|(_, pod)| pod.node_id() == Some(node) && disk.is_used_by(world, pod))
+        (pods.iter()).any(|(_, pod)| pod.node_id() == Some(node) && disk.is_used_by(pod))
     };
     let unused = storage.iter().filter(|disk| !is_used(disk));
     let volumes = unused.filter_map(|disk| disk.ids().0);
@@ -220,8 +223,8 @@ fn is_idle(session: &Session, machine: &Machine<'_>) -> bool {
     let is_unremarkable = |cluster: &Cluster| {
         let (world, mut pods) = (cluster.world(), cluster.world().pods());
         let is_normal = world.node(id).is_some_and(|node| {
-            let is_up = node.powered && node.connected && node.is_ready();
-            is_up
+            node.is_up()
+                && node.is_ready()
                 && !node.cordoned
                 && node.out_of_service.is_none()
                 && node.spec.taints.len() == spec.roles().count()

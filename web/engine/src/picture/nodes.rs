@@ -39,7 +39,7 @@ impl Painter<'_> {
             }
             Slot::Attachments(_) => return None,
         };
-        if !disk.is_used_by(self.world, pod) {
+        if !disk.is_used_by(pod) {
             let mut late_bound = self.cluster.late_bound_volumes(id).into_iter();
             let (_, is_visible) = late_bound.find(|(other, _)| Some(*other) == volume)?;
             return Some(if is_visible {
@@ -100,13 +100,13 @@ impl Painter<'_> {
         let status = self.status(["Node", "", name]);
         // `cordoned` stands for the rest.
         let status = status.trim_end_matches(",SchedulingDisabled");
-        let is_up = self.layout.hides_machines || node.powered && node.connected;
+        let seems_up = |node: &Node| self.layout.hides_machines || node.is_up();
         let spec = &self.cluster.domains().placement().nodes[id.index()];
 
         let mut label = vec![Span::Name(name.into())];
         label.extend(spec.gvisor.then(|| plain("gVisor")));
         match status {
-            "Ready" if is_up => {}
+            "Ready" if seems_up(node) => {}
             "Ready" => label.push(self.listed(status)),
             _ => label.push(warning(status)),
         }
@@ -118,8 +118,12 @@ impl Painter<'_> {
         label.extend(taints.map(|key| warning(&format!("taint: {key}"))));
 
         let state = |node: &Node| {
-            let is_up = self.layout.hides_machines || node.powered && node.connected;
-            (node.spec.clone(), node.cordoned, node.out_of_service, is_up)
+            (
+                node.spec.clone(),
+                node.cordoned,
+                node.out_of_service,
+                seems_up(node),
+            )
         };
         picture::Node {
             name: name.into(),
@@ -129,7 +133,7 @@ impl Painter<'_> {
                 selects: Some(Selection::Domain(name.into())),
             },
             roles: self.roles(id, node),
-            is_down: status == "NotReady" || !is_up,
+            is_down: status == "NotReady" || !seems_up(node),
             is_attached: (self.world.volumes())
                 .any(|(volume, _)| is_attached(self.world, volume, id)),
             is_changed: self.before.world().node(id).map(state) != Some(state(node)),

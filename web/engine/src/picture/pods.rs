@@ -18,29 +18,31 @@ const MAX_MOUNTS: usize = 3;
 
 impl Painter<'_> {
     pub(super) fn pod(&self, id: PodId, pod: &Pod, blockers: &[Blocker]) -> picture::Pod {
-        let (files, lost_files) = (&self.layout.files, &self.layout.lost_files);
+        let files = match self.layout.hides_machines {
+            true => Vec::new(),
+            false => self.cluster.pod_files(id),
+        };
+        let mut lost_files = self.layout.lost_files.clone();
+        lost_files.retain(|file| file.pod == id);
         let (look, status) = self.condition(id, pod);
         let state = |pod: &Pod| (pod.ready, pod.node, pod.deletion_requested_at);
-        let mut own_files = files.iter().chain(lost_files).filter(|file| file.pod == id);
+        let earlier_files = self.before.pod_files(id);
+        let mut all_files = files.iter().chain(&lost_files);
+        let has_new_file = all_files.any(|file| !earlier_files.contains(file));
         picture::Pod {
             id: id.index(),
             object: self.name(id, pod),
             look,
             status,
             mounts: self.mounts(id, pod, blockers),
-            files: [
-                self.files(id, files, false),
-                self.files(id, lost_files, true),
-            ]
-            .concat(),
+            files: [self.sheets(files, false), self.sheets(lost_files, true)].concat(),
             notes: self
                 .owner(id, pod)
                 .into_iter()
                 .chain(self.budget(id, pod))
                 .collect(),
             is_stuck: !blockers.is_empty() || look == Look::Crashing,
-            is_changed: self.before.world().pod(id).map(state) != Some(state(pod))
-                || own_files.any(|file| !self.earlier_files.contains(file)),
+            is_changed: self.before.world().pod(id).map(state) != Some(state(pod)) || has_new_file,
             is_active: self.steps.iter().any(|step| {
                 step.pod == Some(id)
                     && matches!(step.verb, Verb::Start | Verb::Stop | Verb::ForceDelete)
@@ -129,7 +131,7 @@ impl Painter<'_> {
             .layout
             .storage
             .iter()
-            .filter(|disk| disk.is_used_by(self.world, pod));
+            .filter(|disk| disk.is_used_by(pod));
         let mount = |disk: &Storage<'_>| {
             let (volume, claim) = disk.ids();
             let claim = self.world.claim(claim?)?.spec.name.as_str();
@@ -193,13 +195,13 @@ impl Painter<'_> {
         Some(note)
     }
 
-    fn files(&self, pod: PodId, all: &[PodFile<'_>], is_lost: bool) -> Vec<picture::PodFile> {
-        let mut files = Vec::from_iter(all.iter().filter(|it| it.pod == pod));
+    /// Returns one sheet for each place in which a pod has these files.
+    fn sheets(&self, mut files: Vec<PodFile<'_>>, is_lost: bool) -> Vec<picture::PodFile> {
         files.sort_by_key(|it| (it.source, Reverse((has_rows(it.data), it.data.len()))));
-        let sheet = |files: &[&PodFile<'_>]| {
+        let sheet = |files: &[PodFile<'_>]| {
             let PodFile {
                 source, path, data, ..
-            } = files[0];
+            } = &files[0];
             let place = match (source, self.terminal.lang()) {
                 (None, _) => self.text(Text::Container),
                 // A space separates a Latin word from the particle after it.

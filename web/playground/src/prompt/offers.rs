@@ -3,7 +3,7 @@
 use super::keys::{Keys, Mode, head};
 use crate::state::{Action, Engine};
 use crate::text::Text;
-use crate::{PaneProps, replaceable_button};
+use crate::{PaneProps, is_first_click, replaceable_button};
 use tsunagu_protocol::{Change, Input, Request};
 use tsunagu_ui::Label;
 use yew::prelude::*;
@@ -70,7 +70,7 @@ fn completions(keys: &Keys) -> Html {
         let (keys, picked) = (keys.clone(), word.clone());
         // The second click of a double click would pick one of the next words.
         let onclick = move |event: MouseEvent| {
-            if event.detail() < 2 {
+            if is_first_click(&event) {
                 keys.pick(&picked);
             }
         };

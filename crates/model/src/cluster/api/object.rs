@@ -71,11 +71,17 @@ pub enum TaintEffect {
 }
 
 impl Node {
+    /// Returns `true` if the machine has power and a network, whatever the API server knows of it.
+    #[must_use]
+    pub fn is_up(&self) -> bool {
+        self.powered && self.connected
+    }
+
     /// Returns `true` if the kubelet is running and connected to the API server, whether or not the
     /// Node object exists.
     #[must_use]
     pub fn is_reachable(&self) -> bool {
-        self.powered && self.connected && self.api_writable && self.heartbeat_resumes_at.is_none()
+        self.is_up() && self.api_writable && self.heartbeat_resumes_at.is_none()
     }
 
     /// Returns `true` if the Node object exists and is Ready.

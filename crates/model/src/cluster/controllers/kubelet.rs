@@ -56,7 +56,7 @@ impl World {
     pub(crate) fn heartbeat_resumes_at(&self, id: NodeId) -> Option<Millis> {
         let node = &self.nodes[id.index()];
         node.heartbeat_resumes_at
-            .filter(|_| node.powered && node.connected && node.api_writable)
+            .filter(|_| node.is_up() && node.api_writable)
     }
 
     /// Returns when the kubelet next reports `status.volumesInUse`.

@@ -82,7 +82,7 @@ impl World {
         };
         for node in &mut self.nodes {
             node.api_writable = true;
-            if node.powered && node.connected {
+            if node.is_up() {
                 node.heartbeat_resumes_at.get_or_insert(now);
             }
         }
