@@ -2,7 +2,7 @@
 // state, and the roles that screen readers rely on.
 import assert from 'node:assert/strict';
 import { assertAccessible } from './accessibility.mjs';
-import { lessons } from './figures.mjs';
+import { lessons, unfoldFigures } from './figures.mjs';
 import {
   choose,
   demo,
@@ -68,12 +68,13 @@ for (const [[lang, colorScheme], paths] of distribute(allPaths, [
     async ({ page }) => {
       for (const path of paths) {
         await page.goto(`${site().url}/page/${lang}/${path}`);
+        await unfoldFigures(page);
         for (const figure of await page.locator('.figure').all()) {
           await ready(page);
           await figure.locator('.suggested').first().click();
         }
         if (lessons[path.slice(0, -1)]) await page.locator('.terminal > summary').first().click();
-        for (const appendix of await page.locator('.appendix > summary').all())
+        for (const appendix of await page.locator('.appendix:not(:has(.figure)) > summary').all())
           await appendix.click();
         await assertAccessible(page, page.url());
       }
@@ -85,6 +86,7 @@ test(
   'node-failure, before and after a failure',
   { url: '/page/ja/node-failure/', reducedMotion: 'reduce' },
   async ({ page }) => {
+    await unfoldFigures(page);
     const figure = page.locator('[data-figure="node-failure"]');
     const modes = [
       { colorScheme: 'light' },

@@ -71,7 +71,7 @@ for (const [slug, figures] of sample(Object.entries(lessons), 4)) {
           await page.locator(`[data-ready] [data-permalink="${code}"]`).waitFor();
         compared += expected.length;
       }
-      assert.ok(compared >= figures.length);
+      assert.ok(compared >= (await page.locator('.figure:visible').count()));
     },
   );
 }

@@ -78,11 +78,18 @@ export const clocks = {
 export const pathOf = (slug, lang) =>
   `/page/${lang}/${Object.keys(lessons).find(lesson => lessons[lesson].includes(slug))}/`;
 
+/** Opens the folded sections of a lesson that have a figure. */
+export async function unfoldFigures(page) {
+  const folded = page.locator('.appendix:not([open]):has(.figure) > summary');
+  while (await folded.count()) await folded.first().click();
+}
+
 /** Returns a figure in its opening state. Loads its lesson, unless that is the current page. */
 export async function openFigure(page, slug, lang = 'en') {
   const url = new URL(pathOf(slug, lang), page.url());
   if (url.pathname !== new URL(page.url()).pathname) await page.goto(url.href);
   await ready(page);
+  await unfoldFigures(page);
   const figure = page.locator(`[data-figure="${slug}"]`);
   await figure.locator('[data-action="reset"]').click();
   // As in the book, Reset keeps the settings of the chapter's demo.
@@ -134,8 +141,7 @@ export const layoutProblems = root => {
     let bounds = outer;
     // `clip-path: inset(50%)` hides text that is meant only for screen readers.
     if (!outer || style.clipPath === 'inset(50%)' || style.opacity === '0') bounds = null;
-    else if (style.visibility === 'hidden' || element.matches('details:not([open]) > p'))
-      bounds = null;
+    else if (style.visibility === 'hidden') bounds = null;
     else if (style.overflow !== 'visible' || element.matches('button, label'))
       bounds = [...outer, element.getBoundingClientRect()];
     cache.set(element, bounds);
@@ -210,6 +216,7 @@ export const layoutProblems = root => {
 export const problemsWhileFollowingHints = async () => {
   const MAX_HINTS = 40;
   const problems = new Set();
+  for (const appendix of document.querySelectorAll('.appendix')) appendix.open = true;
   for (const root of document.querySelectorAll('[data-figure]')) {
     for (let step = 0; step < MAX_HINTS; step++) {
       root.scrollIntoView();
@@ -226,7 +233,6 @@ export const problemsWhileFollowingHints = async () => {
       await new Promise(resolve => setTimeout(resolve));
     }
   }
-  for (const appendix of document.querySelectorAll('.appendix')) appendix.open = true;
   for (const cell of document.querySelectorAll('.article td'))
     if (cell.checkVisibility() && cell.textContent.length > 8 && cell.offsetWidth < 40)
       problems.add(`"${cell.textContent}" is squeezed`);

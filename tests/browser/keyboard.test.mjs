@@ -1,6 +1,6 @@
 // Operates the figures with a real keyboard. Their other behavior is tested in web/embed/src/tests.
 import assert from 'node:assert/strict';
-import { memberStates } from './figures.mjs';
+import { memberStates, unfoldFigures } from './figures.mjs';
 import { test, volumesFigure } from './harness.mjs';
 
 const figureNamed = (page, slug) => page.locator(`[data-figure="${slug}"]`);
@@ -58,12 +58,14 @@ test(
   'node-failure: the guess, the slider, a fix and a setting',
   { url: '/page/en/node-failure/', reducedMotion: 'reduce' },
   async ({ page }) => {
+    await unfoldFigures(page);
     const figure = figureNamed(page, 'node-failure');
     await page.locator('[data-action="guess"]').first().focus();
     await press(page, 'Space');
     assert.equal(await outcome(figureNamed(page, 'downtime')), 'termination-unconfirmed');
 
     const slider = figure.locator('[data-action="fix-time"]');
+    await figure.locator('[data-action="reset"]').focus();
     await tabTo(slider);
     await press(page, 'ArrowLeft');
     assert.equal(await slider.getAttribute('aria-valuetext'), 'act after 9 min');
@@ -81,6 +83,7 @@ test(
   'pv-binding: choosing a size and inspecting a PV',
   { url: '/page/en/pv-binding/', locale: 'en' },
   async ({ page }) => {
+    await unfoldFigures(page);
     const figure = figureNamed(page, 'pv-binding');
     await figure.locator('[data-control="size"] :checked').focus();
     await press(page, 'ArrowRight');

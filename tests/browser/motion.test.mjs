@@ -1,7 +1,7 @@
 // The animations that show the cause of a change, and the playback of the figures with a clock.
 import assert from 'node:assert/strict';
 import { clocks, openFigure, press } from './figures.mjs';
-import { sample, test } from './harness.mjs';
+import { test } from './harness.mjs';
 
 const site = { url: '/page/en/volumes/' };
 
@@ -155,11 +155,9 @@ async function startClock(page, slug) {
   });
   for (const control of clocks[slug]) await press(figure.locator(control));
 
-  const slider = figure.locator('[data-action="scrub"]');
   return {
     figure,
-    slider,
-    position: async () => Number(await slider.inputValue()),
+    time: () => figure.locator('[data-role="time"]').innerText(),
     playback: () => figure.getAttribute('data-playback'),
   };
 }
@@ -170,26 +168,41 @@ const hurry = page =>
     for (let frame = 0; frame < 5; frame++) await new Promise(requestAnimationFrame);
   });
 
-for (const slug of sample(Object.keys(clocks), 3)) {
+/** Runs in the page. Returns the box and the text of everything that a figure draws. */
+const drawing = async figure => {
+  await Promise.allSettled(figure.getAnimations({ subtree: true }).map(it => it.finished));
+  const origin = figure.getBoundingClientRect();
+  return [...figure.querySelectorAll(':not(.feedback, .feedback *, .motion)')]
+    .filter(element => element.checkVisibility())
+    .map(element => {
+      const { x, y, width, height } = element.getBoundingClientRect();
+      const box = [x - origin.x, y - origin.y, width, height].map(Math.round);
+      return `${element.localName} ${element.children.length ? '' : element.textContent}: ${box}`;
+    });
+};
+
+for (const slug of Object.keys(clocks)) {
   test(
-    `${slug}: a click starts the clock, which takes no step and then rests`,
+    `${slug}: the clock takes no step, and ends on the picture that is drawn without motion`,
     site,
     async ({ page }) => {
-      const { figure, slider, position, playback } = await startClock(page, slug);
+      const { figure, time, playback } = await startClock(page, slug);
       const url = page.url();
       assert.equal(await playback(), 'playing');
       await figure.getByRole('button', { name: 'Pause' }).click();
-      const paused = await position();
+      const paused = await time();
       await hurry(page);
-      await slider.press('ArrowRight');
-      assert.equal(await position(), paused + 1);
-      assert.equal(page.url(), url);
+      assert.equal(await time(), paused);
 
       await figure.getByRole('button', { name: 'Play' }).click();
       await figure.and(page.locator(':not([data-playback])')).waitFor();
-      assert.equal(await position(), Number(await slider.getAttribute('max')));
       assert.equal(page.url(), url);
-      assert.equal(await figure.locator('.motion i').count(), 0);
+      const played = await figure.evaluate(drawing);
+
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      await startClock(page, slug);
+      assert.equal(await playback(), null);
+      assert.deepEqual(played, await figure.evaluate(drawing));
     },
   );
 }
@@ -200,37 +213,10 @@ for (const [name, leave] of Object.entries({
   'in a hidden tab': () => document.dispatchEvent(new Event('visibilitychange')),
 }))
   test(`the clock pauses ${name}`, site, async ({ page }) => {
-    const { figure, position } = await startClock(page, 'rollout');
+    const { figure, time } = await startClock(page, 'rollout');
     await page.evaluate(leave);
     await figure.getByRole('button', { name: 'Play' }).waitFor();
-    const paused = await position();
+    const paused = await time();
     await hurry(page);
-    assert.equal(await position(), paused);
+    assert.equal(await time(), paused);
   });
-
-test(
-  'with prefers-reduced-motion, the clock goes straight to its end',
-  { ...site, reducedMotion: 'reduce' },
-  async ({ page }) => {
-    const { figure, playback } = await startClock(page, 'rollout');
-    assert.equal(await playback(), null);
-    assert.match(await figure.innerText(), /ProgressDeadlineExceeded/);
-  },
-);
-
-test(
-  'the mouse drags the clock back from its end',
-  { ...site, reducedMotion: 'reduce' },
-  async ({ page }) => {
-    const { figure, slider, position, playback } = await startClock(page, 'slow-vpn');
-    await figure.getByRole('switch').click();
-    assert.equal(await position(), Number(await slider.getAttribute('max')));
-    const { width } = await slider.boundingBox();
-    await slider.dragTo(slider, {
-      sourcePosition: { x: width - 8, y: 14 },
-      targetPosition: { x: 2, y: 14 },
-    });
-    assert.deepEqual([await position(), await playback()], [0, 'paused']);
-    assert.match(await figure.innerText(), /its heartbeats stop/);
-  },
-);

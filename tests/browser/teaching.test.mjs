@@ -36,8 +36,6 @@ test(
         for (const { idea, clicks, texts } of ideas) {
           const figure = await openFigure(page, slug);
           for (const path of clicks) await press(control(figure, ...path.split(' > ').reverse()));
-          for (const details of await figure.locator('details:not([open]) > summary').all())
-            await details.click();
           const shown = (await figure.innerText()).replace(/\s+/g, ' ');
           assert.ok(texts.length > 0, `${idea}: the row has no result`);
           for (const text of texts)

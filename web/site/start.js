@@ -10,8 +10,10 @@ function linkedFigure() {
 }
 
 function showLinkedFigure() {
-  linkedFigure()?.focus({ preventScroll: true });
-  linkedFigure()?.scrollIntoView();
+  const figure = linkedFigure();
+  figure?.closest('.appendix')?.setAttribute('open', '');
+  figure?.focus({ preventScroll: true });
+  figure?.scrollIntoView();
 }
 
 /** Records the input to a prerendered figure, and replaces it when its island has rendered. */

@@ -11,25 +11,9 @@ use alloc::string::{String, ToString};
 use rules::{BlockerText, Reason};
 use tsunagu_i18n::template::{Punctuation, fill};
 use tsunagu_i18n::{Lang, texts};
-use tsunagu_model::cluster::{Blocker, Event, EventKind, ObjectRefs, Resolution, Rule, World};
+use tsunagu_model::cluster::{Blocker, ObjectRefs, Resolution, Rule, World};
 use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::time::Millis;
-
-/// Describes a step in the life of a pod or of an attachment. Returns `None` for other events.
-#[must_use]
-pub fn event(world: &World, event: &Event, lang: Lang) -> Option<String> {
-    let template = match event.kind {
-        EventKind::Scheduled => EventText::Scheduled,
-        EventKind::Attached => EventText::Attached,
-        EventKind::Running => EventText::Running,
-        EventKind::PodTerminating => EventText::PodTerminating,
-        EventKind::Stopped => EventText::Stopped,
-        EventKind::PodDeleted => EventText::PodDeleted,
-        EventKind::Detached => EventText::Detached,
-        _ => return None,
-    };
-    Some(fill_names(world, &event.refs, template.text(lang)))
-}
 
 /// Describes one blocker in the chain from symptom to root cause, and when it resolves.
 #[must_use]
@@ -126,19 +110,6 @@ fn fill_names(world: &World, refs: &ObjectRefs, template: &str) -> String {
             ("count", &refs.count.to_string()),
         ],
     )
-}
-
-texts! {
-    /// The messages of events.
-    enum EventText {
-        Scheduled: "{pod} が {node} にスケジュールされた。", "{pod} was scheduled on {node}.";
-        Attached: "{volume} が {node} にアタッチされた。", "{volume} is attached to {node}.";
-        Running: "{pod} が {node} で起動した。", "{pod} is running on {node}.";
-        PodTerminating: "{pod} が Terminating になった。", "{pod} is Terminating.";
-        Stopped: "{pod} が {node} で停止した。", "{pod} stopped on {node}.";
-        PodDeleted: "{pod} が API から削除された。", "{pod} was removed from the API.";
-        Detached: "{volume} が {node} からデタッチされた。", "{volume} is detached from {node}.";
-    }
 }
 
 texts! {

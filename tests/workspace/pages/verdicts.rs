@@ -264,7 +264,7 @@ fn volumes_states() -> Vec<String> {
     codes
 }
 
-/// Returns a link for each position of the scrubber in each update of `rollout`.
+/// Returns a link for each frame in each update of `rollout`.
 fn rollout_states() -> impl Iterator<Item = String> {
     use rollout::{FigureState, Scenario, Setup, Target};
     let scenarios = Setup::ALL.map(|setup| Target::ALL.map(|target| Scenario::new(setup, target)));

@@ -14,7 +14,6 @@ mod hint;
 pub mod motion;
 mod player;
 mod progress;
-mod scrubber;
 mod settings;
 mod state;
 #[cfg(test)]
@@ -24,7 +23,7 @@ pub(crate) use clock::Clock;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use demo::Demo;
 pub(crate) use drag::NewPod;
-pub(crate) use frame::{failure_view, frame, transcript, verdict_view, verdict_with_fold};
+pub(crate) use frame::{failure_view, frame, transcript, verdict_view};
 pub(crate) use hint::{Hint, Instruction};
 pub(crate) use settings::{SettingChoices, SettingOption};
 #[cfg(test)]

@@ -9,7 +9,7 @@ mod quiz;
 mod settings;
 pub mod unreachable;
 
-use crate::figure::{Clock, Context, Figure, Hint, Instruction, State, View, figure, verdict_view};
+use crate::figure::{Clock, Context, Figure, Hint, State, View, figure, verdict_view};
 use fixes::Fixes;
 use picture::Picture;
 use quiz::Quiz;
@@ -17,8 +17,9 @@ use settings::{DelaySlider, SettingsPanel};
 use std::cell::OnceCell;
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
+use tsunagu_i18n::template::fill;
 use tsunagu_lessons::node_failure::simulation::{FixResult, Risk, Simulation};
-use tsunagu_lessons::node_failure::text::{self as messages, Label, Question};
+use tsunagu_lessons::node_failure::text::{self as messages, Discovery, Label};
 use tsunagu_lessons::node_failure::trace::WaitReason;
 use tsunagu_lessons::node_failure::{END, FigureState, Guess, QUIZ, Scene};
 use tsunagu_lessons::permalink::LinkError;
@@ -83,7 +84,7 @@ impl NodeFailure {
 
 impl State for NodeFailure {
     type Click = Click;
-    type Discovery = Question;
+    type Discovery = Discovery;
 
     fn is_small(&self) -> bool {
         self.scene != Scene::Full
@@ -145,7 +146,7 @@ impl State for NodeFailure {
         };
     }
 
-    /// Returns the outcome at the time on the scrubber, or `ok` while the quiz hides it.
+    /// Returns the outcome at the time on the clock, or `ok` while the quiz hides it.
     fn outcome(&self) -> &'static str {
         match self.simulation().in_progress(self.choices.elapsed) {
             _ if !self.scene.reveals(self.choices) => "ok",
@@ -156,50 +157,49 @@ impl State for NodeFailure {
         }
     }
 
-    fn discoveries(&self) -> Vec<Question> {
+    fn discoveries(&self) -> Vec<Discovery> {
         match self.scene {
-            Scene::Downtime => vec![Question::Guess],
-            Scene::Failover => vec![Question::ForceDelete, Question::Taint, Question::Repair],
-            Scene::Full => vec![Question::TwoWriters, Question::Unaided],
+            Scene::Downtime => vec![Discovery::Guess],
+            Scene::Failover => vec![Discovery::ForceDelete, Discovery::Taint, Discovery::Repair],
+            Scene::Full => vec![Discovery::TwoWriters, Discovery::Unaided],
         }
     }
 
-    fn shows(&self, question: Question) -> bool {
+    fn shows(&self, discovery: Discovery) -> bool {
         let FigureState { outage, guess, .. } = self.choices;
         // Each simulation is guarded by the settings that can lead to its result.
         let result = || FixResult::new(outage);
-        match question {
-            Question::Guess => guess.is_some(),
-            Question::ForceDelete => outage.fix == Fix::ForceDelete,
-            Question::Taint => outage.fix == Fix::Taint,
-            Question::Repair => outage.fix == Fix::Repair,
-            Question::TwoWriters => {
+        match discovery {
+            Discovery::Guess => guess.is_some(),
+            Discovery::ForceDelete => outage.fix == Fix::ForceDelete,
+            Discovery::Taint => outage.fix == Fix::Taint,
+            Discovery::Repair => outage.fix == Fix::Repair,
+            Discovery::TwoWriters => {
                 outage.failure == Failure::Network
                     && result().risk == Risk::Damage(Damage::ConcurrentWriters)
             }
-            Question::Unaided => outage.shared && result().recovers_unaided(),
+            Discovery::Unaided => outage.shared && result().recovers_unaided(),
         }
     }
 
-    fn question(&self, question: Question, lang: Lang) -> &'static str {
-        question.text(lang)
-    }
-
-    fn hint(&self, question: Question, lang: Lang) -> Option<Hint<Click>> {
+    fn hint(&self, discovery: Discovery, lang: Lang) -> Option<Hint<Click>> {
         let outage = self.choices.outage;
         let with_fix = |fix| Outage { fix, ..QUIZ };
-        let goal = match question {
+        let goal = match discovery {
             // The quiz highlights all of its answers, so as not to reveal the right one.
-            Question::Guess => {
-                return Some(Instruction::Guess.hint(Click::Guess(Guess::Never), ""));
+            Discovery::Guess => {
+                return Some(Hint::click(
+                    Click::Guess(Guess::Never),
+                    discovery.text(lang),
+                ));
             }
-            Question::ForceDelete => with_fix(Fix::ForceDelete),
-            Question::Taint => with_fix(Fix::Taint),
-            Question::Repair => with_fix(Fix::Repair),
-            Question::TwoWriters => {
+            Discovery::ForceDelete => with_fix(Fix::ForceDelete),
+            Discovery::Taint => with_fix(Fix::Taint),
+            Discovery::Repair => with_fix(Fix::Repair),
+            Discovery::TwoWriters => {
                 Outage::new(Workload::StatefulSet, Failure::Network, Fix::Taint)
             }
-            Question::Unaided => Outage {
+            Discovery::Unaided => Outage {
                 workload: Workload::Deployment,
                 shared: true,
                 ..QUIZ
@@ -212,7 +212,8 @@ impl State for NodeFailure {
             return None;
         }
         let &(next, label) = ahead.first()?;
-        Some(Instruction::Choose.hint(Click::Select(next), label))
+        let text = fill(discovery.text(lang), &[("control", label)]);
+        Some(Hint::click(Click::Select(next), text))
     }
 
     fn view(&self, context: &Context<Click>) -> View {
@@ -261,7 +262,7 @@ impl State for NodeFailure {
                     </div>
                 </>
             },
-            verdict: verdict_view(verdict, is_over && self.outcome() != "ok", lang),
+            verdict: verdict_view(verdict, is_over && self.outcome() != "ok"),
             takeaway: takeaway.text(lang),
             evidence: messages::command(outage.fix, &simulation.old_pod, lang)
                 .filter(|_| elapsed >= outage.fix_delay),

@@ -133,7 +133,7 @@ impl State for Outage {
     }
 
     fn apply(&mut self, click: UserAction) {
-        // Any click replaces the position of the scrubber, which is at the end by default.
+        // Any click replaces the position of the clock, which is at the end by default.
         self.actions
             .pop_if(|last| matches!(last, UserAction::Seek(_)));
         if click != UserAction::Seek(self.scenario().duration.end()) {
@@ -245,7 +245,7 @@ impl State for Outage {
                     { Diagram { state: self, context }.render() }
                 </>
             },
-            verdict: failure_view(verdict, lang),
+            verdict: failure_view(verdict),
             evidence: failed_write(&self.checkpoint().quorum, has_route)
                 .as_ref()
                 .map(prompted),
@@ -339,7 +339,7 @@ mod tests {
     }
 
     #[test]
-    fn the_scrubber_shows_the_outage_before_the_pods_are_replaced() {
+    fn the_clock_shows_the_outage_before_the_pods_are_replaced() {
         let running = |seek: &[UserAction]| {
             let state = Outage::new(
                 Scene::Full,

@@ -3,14 +3,15 @@
 mod manifests;
 mod volumes;
 
-use crate::figure::{Context, Figure, Hint, Instruction, State, View, figure, verdict_view};
+use crate::figure::{Context, Figure, Hint, State, View, figure, verdict_view};
 use manifests::Manifests;
 use tsunagu_i18n::Lang;
+use tsunagu_i18n::template::fill;
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::pv_binding::static_provisioning::{
     Field, MatchResult, Outcome, Request, VolumeMatch,
 };
-use tsunagu_lessons::pv_binding::text::{self as messages, Label, Question};
+use tsunagu_lessons::pv_binding::text::{self as messages, Discovery, Label};
 use tsunagu_lessons::pv_binding::{Scene, UserAction};
 use tsunagu_model::cluster::Rule;
 use tsunagu_model::volume::AccessMode;
@@ -70,7 +71,7 @@ impl PvBinding {
 
 impl State for PvBinding {
     type Click = UserAction;
-    type Discovery = Question;
+    type Discovery = Discovery;
 
     fn is_small(&self) -> bool {
         self.request.scene != Scene::Full
@@ -109,20 +110,20 @@ impl State for PvBinding {
         }
     }
 
-    fn discoveries(&self) -> Vec<Question> {
+    fn discoveries(&self) -> Vec<Discovery> {
         match self.request.scene {
-            Scene::Size => vec![Question::ExactSize, Question::TooSmall],
-            Scene::Class => vec![Question::Provisioned, Question::NoClass],
-            Scene::Node => vec![Question::WrongNode, Question::RightNode],
+            Scene::Size => vec![Discovery::ExactSize, Discovery::TooSmall],
+            Scene::Class => vec![Discovery::Provisioned, Discovery::NoClass],
+            Scene::Node => vec![Discovery::WrongNode, Discovery::RightNode],
             Scene::Full => vec![
-                Question::Outranked,
-                Question::SizeOnly,
-                Question::Unsupported,
+                Discovery::Outranked,
+                Discovery::SizeOnly,
+                Discovery::Unsupported,
             ],
         }
     }
 
-    fn shows(&self, question: Question) -> bool {
+    fn shows(&self, discovery: Discovery) -> bool {
         let (
             request,
             MatchResult {
@@ -132,28 +133,24 @@ impl State for PvBinding {
             },
         ) = (&self.request, self.result);
         !self.clicks.is_empty()
-            && match question {
-                Question::ExactSize => outcome == Outcome::Bound(0),
-                Question::TooSmall => outcome == Outcome::Bound(3),
-                Question::Provisioned => outcome == Outcome::Provisioned,
-                Question::NoClass => outcome == Outcome::Bound(1),
-                Question::WrongNode => pod == Err(Rule::VolumeNodeAffinityConflict),
-                Question::RightNode => pod.is_ok() && request.value_of(Field::Node) == "node-b",
-                Question::Outranked => {
+            && match discovery {
+                Discovery::ExactSize => outcome == Outcome::Bound(0),
+                Discovery::TooSmall => outcome == Outcome::Bound(3),
+                Discovery::Provisioned => outcome == Outcome::Provisioned,
+                Discovery::NoClass => outcome == Outcome::Bound(1),
+                Discovery::WrongNode => pod == Err(Rule::VolumeNodeAffinityConflict),
+                Discovery::RightNode => pod.is_ok() && request.value_of(Field::Node) == "node-b",
+                Discovery::Outranked => {
                     self.inspected() == Some(2) && matches!(matches[2], VolumeMatch::Outranked(_))
                 }
-                Question::SizeOnly => {
+                Discovery::SizeOnly => {
                     outcome == Outcome::Bound(2) && matches!(matches[3], VolumeMatch::Outranked(_))
                 }
-                Question::Unsupported => outcome == Outcome::Pending(Rule::MultiNodeUnsupported),
+                Discovery::Unsupported => outcome == Outcome::Pending(Rule::MultiNodeUnsupported),
             }
     }
 
-    fn question(&self, question: Question, lang: Lang) -> &'static str {
-        question.text(lang)
-    }
-
-    fn hint(&self, question: Question, lang: Lang) -> Option<Hint<UserAction>> {
+    fn hint(&self, discovery: Discovery, lang: Lang) -> Option<Hint<UserAction>> {
         let size = |size: &str| UserAction::SetSize(size.into());
         let mode = |mode: AccessMode| UserAction::SetAccessMode(mode as usize);
         let set = |field: Field, value| {
@@ -162,20 +159,20 @@ impl State for PvBinding {
         };
         let [now, later] = ["Immediate", "WaitForFirstConsumer"].map(|it| set(Field::Binding, it));
         let (once, manual) = (mode(AccessMode::ReadWriteOnce), set(Field::Class, "manual"));
-        // A question needs some fields to keep their opening values, and then some clicks.
-        let (kept, clicks) = match question {
-            Question::ExactSize => (vec![], vec![size("10G")]),
-            Question::TooSmall => (vec![], vec![size("10Gi")]),
-            Question::Provisioned => (vec![], vec![set(Field::Class, "")]),
-            Question::NoClass => (vec![], vec![set(Field::Class, "\"\"")]),
-            Question::WrongNode => (vec![now], vec![set(Field::Node, "node-b")]),
-            Question::RightNode => (vec![], vec![later, set(Field::Node, "node-b")]),
-            Question::Outranked => (
+        // A discovery needs some fields to keep their opening values, and then some clicks.
+        let (kept, clicks) = match discovery {
+            Discovery::ExactSize => (vec![], vec![size("10G")]),
+            Discovery::TooSmall => (vec![], vec![size("10Gi")]),
+            Discovery::Provisioned => (vec![], vec![set(Field::Class, "")]),
+            Discovery::NoClass => (vec![], vec![set(Field::Class, "\"\"")]),
+            Discovery::WrongNode => (vec![now], vec![set(Field::Node, "node-b")]),
+            Discovery::RightNode => (vec![], vec![later, set(Field::Node, "node-b")]),
+            Discovery::Outranked => (
                 vec![size("10Gi"), once, manual, now],
                 vec![UserAction::CheckVolume(2)],
             ),
-            Question::SizeOnly => (vec![size("10Gi"), once, manual], vec![later]),
-            Question::Unsupported => (
+            Discovery::SizeOnly => (vec![size("10Gi"), once, manual], vec![later]),
+            Discovery::Unsupported => (
                 vec![size("10Gi")],
                 vec![set(Field::Class, ""), mode(AccessMode::ReadWriteMany)],
             ),
@@ -187,11 +184,9 @@ impl State for PvBinding {
             UserAction::CheckVolume(index) => self.inspected() != Some(index),
             _ => !(self.has_selection() && self.request.is_unchanged_by(click)),
         })?;
-        let instruction = match question {
-            Question::NoClass => Instruction::ChooseEmpty,
-            _ => Instruction::Choose,
-        };
-        Some(instruction.hint(click.clone(), &manifests::option(&click, lang).label))
+        let label = manifests::option(&click, lang).label;
+        let text = fill(discovery.text(lang), &[("control", &label)]);
+        Some(Hint::click(click, text))
     }
 
     fn view(&self, context: &Context<UserAction>) -> View {
@@ -220,7 +215,7 @@ impl State for PvBinding {
                     />
                 </div>
             },
-            verdict: verdict_view(verdict, self.outcome() != "ok", lang),
+            verdict: verdict_view(verdict, self.outcome() != "ok"),
             evidence: (self.request.scene == Scene::Class && result.is_some()).then(|| {
                 let class = self.request.storage_class().unwrap_or("\"\"");
                 format!("$ kubectl get pvc data -o yaml\n  storageClassName: {class}")

@@ -121,10 +121,7 @@ impl State for Reclaim {
         View {
             class: "reclaim".into(),
             body: Picture { world, context }.render(),
-            verdict: failure_view(
-                messages::verdict(world, self.clicks.last().copied(), lang),
-                lang,
-            ),
+            verdict: failure_view(messages::verdict(world, self.clicks.last().copied(), lang)),
             evidence: self.evidence(),
             takeaway: Label::Takeaway.text(lang),
             ..View::default()

@@ -8,14 +8,12 @@ pub(crate) use picture::orders;
 
 use crate::figure::motion::Cue;
 use crate::figure::{
-    Clock, Context, Figure, FigureProps, Hint, Instruction, State, View, figure, frame,
-    verdict_view,
+    Clock, Context, Figure, FigureProps, Hint, State, View, figure, frame, verdict_view,
 };
-use crate::terminal::prompted;
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
-use tsunagu_lessons::rollout::text::{self as messages, Label, Question};
+use tsunagu_lessons::rollout::text::{self as messages, Discovery, Label};
 use tsunagu_lessons::rollout::{
     self, FigureState, Frame, Health, ObjectNames, Run, Scenario, Setup, Target,
 };
@@ -104,12 +102,13 @@ impl Rollout {
         }
     }
 
-    /// Returns the new pod's Multi-Attach event, and what the Deployment reports in the end.
+    /// Returns the new pod's Multi-Attach event.
     fn evidence(&self) -> Option<String> {
         let frame = self.frame();
-        let event = multi_attach_message(&frame.world, frame.multi_attach.as_ref()?);
-        let report = deadline_report(frame).as_ref().map(prompted);
-        Some(format!("{event}\n{}", report.unwrap_or_default()))
+        Some(multi_attach_message(
+            &frame.world,
+            frame.multi_attach.as_ref()?,
+        ))
     }
 }
 
@@ -136,7 +135,7 @@ pub(crate) fn deadline_report(frame: &Frame) -> Option<(String, String)> {
 
 impl State for Rollout {
     type Click = Click;
-    type Discovery = Question;
+    type Discovery = Discovery;
 
     fn permalink(&self) -> String {
         self.choices.permalink()
@@ -183,46 +182,42 @@ impl State for Rollout {
     }
 
     /// With the reader's own names, the figure opens on the deadlock, and only its fixes are left.
-    fn discoveries(&self) -> Vec<Question> {
+    fn discoveries(&self) -> Vec<Discovery> {
         let skipped = if self.names.is_some() { 2 } else { 0 };
-        Question::ALL[skipped..].to_vec()
+        Discovery::ALL[skipped..].to_vec()
     }
 
-    fn shows(&self, question: Question) -> bool {
+    fn shows(&self, discovery: Discovery) -> bool {
         let (Scenario { setup, target }, run) = (self.choices.scenario, &self.run);
         let is_on_other_node = target == Some(Target::OtherNode);
-        match question {
-            Question::SameNode => (setup, target) == (Setup::Default, Some(Target::SameNode)),
-            Question::Deadlock => self.frame().is_deadlocked,
-            Question::Downtime => is_on_other_node && run.time_in(Health::Down) > Millis::ZERO,
-            Question::Shared => is_on_other_node && run.time_in(Health::TwoWriters) > Millis::ZERO,
+        match discovery {
+            Discovery::SameNode => (setup, target) == (Setup::Default, Some(Target::SameNode)),
+            Discovery::Deadlock => self.frame().is_deadlocked,
+            Discovery::Downtime => is_on_other_node && run.time_in(Health::Down) > Millis::ZERO,
+            Discovery::Shared => is_on_other_node && run.time_in(Health::TwoWriters) > Millis::ZERO,
         }
     }
 
-    fn question(&self, question: Question, lang: Lang) -> &'static str {
-        question.text(lang)
-    }
-
-    fn hint(&self, question: Question, lang: Lang) -> Option<Hint<Click>> {
+    fn hint(&self, discovery: Discovery, lang: Lang) -> Option<Hint<Click>> {
         let Scenario { setup, target } = self.choices.scenario;
-        let schedule = |target: Target| {
-            let label = Label::Schedule.text(lang);
-            Some(Hint::on(target.name(), Click::Schedule(target), label))
-        };
+        let schedule =
+            |target, text: Discovery| Some(Hint::click(Click::Schedule(target), text.text(lang)));
         // The reader sees what their own choice of fix does before another one is suggested.
         let can_move_on = setup == Setup::Default || target == Some(Target::OtherNode);
-        let choose = |fix| {
-            let label = messages::setup(fix, lang);
-            can_move_on.then(|| Instruction::Choose.hint(Click::Choose(fix), label))
-        };
-        match (question, setup) {
-            (Question::SameNode, Setup::Default) => schedule(Target::SameNode),
-            (Question::Deadlock, Setup::Default)
-            | (Question::Downtime, Setup::Recreate | Setup::NoSurge)
-            | (Question::Shared, Setup::ReadWriteMany) => schedule(Target::OtherNode),
-            (Question::Downtime, _) => choose(Setup::Recreate),
-            (Question::Shared, _) => choose(Setup::ReadWriteMany),
-            (Question::SameNode | Question::Deadlock, _) => None,
+        let choose =
+            |fix| can_move_on.then(|| Hint::click(Click::Choose(fix), discovery.text(lang)));
+        match (discovery, setup) {
+            (Discovery::SameNode, Setup::Default) => {
+                schedule(Target::SameNode, Discovery::SameNode)
+            }
+            (Discovery::Deadlock, Setup::Default)
+            | (Discovery::Downtime, Setup::Recreate | Setup::NoSurge)
+            | (Discovery::Shared, Setup::ReadWriteMany) => {
+                schedule(Target::OtherNode, Discovery::Deadlock)
+            }
+            (Discovery::Downtime, _) => choose(Setup::Recreate),
+            (Discovery::Shared, _) => choose(Setup::ReadWriteMany),
+            (Discovery::SameNode | Discovery::Deadlock, _) => None,
         }
     }
 
@@ -245,7 +240,7 @@ impl State for Rollout {
                     { timeline::view(self, lang) }
                 </>
             },
-            verdict: verdict_view(verdict, frame.is_deadlocked, lang),
+            verdict: verdict_view(verdict, frame.is_deadlocked),
             evidence: self.evidence(),
             takeaway: Label::Takeaway.text(lang),
             ..View::default()
@@ -304,18 +299,19 @@ mod tests {
     }
 
     #[test]
-    fn playback_asks_before_it_answers_and_takes_no_step() {
+    fn playback_takes_no_step_and_holds_back_the_next_hint() {
         let opening = Rollout::new(None, Scenario::default());
         let result = Demo::after(opening, [Click::Schedule(Target::SameNode)]);
-        let hint = |demo: &Demo<Rollout>| demo.hint(Lang::En).expect("a hint").1;
         let playing = result.clone().reduce(Action::Playback(Playback::Start));
-        assert_eq!(playing.state.choices.frame, 1);
-        assert_eq!(hint(&playing), Question::SameNode.text(Lang::En));
+        assert_eq!(
+            (playing.state.choices.frame, playing.suggestion()),
+            (1, None)
+        );
         assert_eq!((&playing.code, playing.steps()), (&result.code, 1));
         let over = playing.reduce(Action::Playback(Playback::Advance(60_000)));
         assert_eq!(
-            (over.state.choices, hint(&over)),
-            (result.state.choices, hint(&result))
+            (over.state.choices, over.suggestion()),
+            (result.state.choices, result.suggestion())
         );
     }
 }

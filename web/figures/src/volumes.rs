@@ -12,12 +12,12 @@ mod tests;
 pub(crate) use picture::orders;
 
 use crate::figure::motion::Cue;
-use crate::figure::{Clock, Context, Figure, Hint, State, View, figure, verdict_with_fold};
+use crate::figure::{Clock, Context, Figure, Hint, State, View, figure, verdict_view};
 use picture::Picture;
 use settings::SettingsPanel;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
-use tsunagu_lessons::volumes::text::{self as messages, Question, Title};
+use tsunagu_lessons::volumes::text::{self as messages, Discovery, Title};
 use tsunagu_lessons::volumes::{Scene, Session, Setting, UserAction};
 use tsunagu_model::names::Name;
 use tsunagu_ui::components::Tools;
@@ -57,7 +57,7 @@ pub(crate) enum Click {
 
 impl State for Session {
     type Click = Click;
-    type Discovery = Question;
+    type Discovery = Discovery;
 
     const TOOLS: Tools = Tools::WithoutRedo;
 
@@ -89,24 +89,20 @@ impl State for Session {
         Session::outcome(self)
     }
 
-    fn discoveries(&self) -> Vec<Question> {
+    fn discoveries(&self) -> Vec<Discovery> {
         discoveries::of(self.scene()).to_vec()
     }
 
-    fn shows(&self, question: Question) -> bool {
-        discoveries::is_settled(self.cluster(), question)
+    fn shows(&self, discovery: Discovery) -> bool {
+        discoveries::is_settled(self.cluster(), discovery)
     }
 
-    fn question(&self, question: Question, lang: Lang) -> &'static str {
-        question.text(lang)
+    fn hint(&self, discovery: Discovery, lang: Lang) -> Option<Hint<Click>> {
+        discoveries::hint(self, discovery, lang)
     }
 
-    fn hint(&self, question: Question, lang: Lang) -> Option<Hint<Click>> {
-        discoveries::hint(self.cluster(), question, lang)
-    }
-
-    fn new_start(&self, question: Question, lang: Lang) -> Hint<Click> {
-        discoveries::new_start(self.cluster(), question, lang)
+    fn new_start(&self, discovery: Discovery, lang: Lang) -> Hint<Click> {
+        discoveries::new_start(self.cluster(), discovery, lang)
     }
 
     fn dropped(&self, _pod: &str, node: &str) -> Option<Click> {
@@ -152,13 +148,12 @@ impl State for Session {
     }
 }
 
-/// Renders the result of the last click in each cluster, with its reason in plain sight.
+/// Renders the result of the last click in each cluster.
 fn verdicts(session: &Session, lang: Lang) -> Html {
     let verdicts = session.clusters().iter().map(|cluster| {
-        verdict_with_fold(
+        verdict_view(
             messages::verdict(cluster, lang),
             cluster.rejection().is_some(),
-            None,
         )
     });
     html! { <div class="side-by-side">{ for verdicts }</div> }

@@ -15,12 +15,10 @@ texts! {
         CopyManually: "ここからコピー", "Copy from here";
         Loading: "読み込み中…", "Loading…";
         Retry: "もう一度試す", "Try again";
-        Time: "時刻", "Time";
         Play: "再生", "Play";
         Pause: "一時停止", "Pause";
         Next: "次へ", "Next";
         Rewind: "最初へ", "Rewind";
-        Details: "詳しく", "Details";
         Takeaway: "まとめ：", "Takeaway: ";
         Pods: "使用中の Pod", "Pods using it";
         Unconfirmed: "未確認", "unconfirmed";

@@ -20,7 +20,7 @@ pub(crate) fn expected(body: &str) -> Result<Expected, LinkError> {
 
     let mut expected = Expected::default();
     expected.one(format!("[data-figure][data-outcome={}]", frame.outcome()));
-    expected.count("[scope=col]", state.frame + 1);
+    expected.count(".timeline small", state.frame + 1);
     // In a deadlock, each of the two pods has an arrow to the other.
     expected.count(".wait", 2 * usize::from(is_deadlocked));
     expected.count(".attachment.blocked", frame.multi_attach.is_some());

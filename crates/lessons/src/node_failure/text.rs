@@ -22,13 +22,13 @@ texts! {
         DowntimeTitle: "何もしないと、何分止まる？", "How long if you do nothing?";
         FailoverTitle: "10 分後に対処する", "You act after 10 minutes";
         Takeaway:
-            "どの設定でも、停止を確かめずに移せば、二重書き込みの危険がある。",
+            "どの設定でも、停止を確かめずに移せば二重書き込みの危険がある。",
             "With any settings, a move without confirmation risks two writers.";
         DowntimeTakeaway:
-            "Pod の停止を確認できるのはそのノードだけ。だから Kubernetes は待ち続ける。",
-            "Only the node can confirm that its pod stopped, so Kubernetes keeps waiting.";
+            "止まったと確かめられない限り、Kubernetes は待ち続ける。",
+            "Without proof that the pod has stopped, Kubernetes keeps waiting.";
         FailoverTakeaway:
-            "強制的な対処は、ノードの確認を省いている。",
+            "強制的な対処が効くのは、ノードの確認を省くからだ。",
             "The forced fixes work by skipping the node's confirmation.";
         Guess: "予想", "Your guess";
         Correct: "（正解）", " (correct)";
@@ -85,21 +85,23 @@ texts! {
 }
 
 texts! {
-    /// Something to discover, as the question that it answers.
+    /// Something to discover, with its hint. `{control}` is the label of the next control to click.
     #[allow(missing_docs, reason = "the texts document the variants")]
-    pub enum Question {
+    pub enum Discovery {
         Guess:
-            "何もしなければ、web-0 はいつ復旧する？",
-            "If you do nothing, when does the pod run again?";
+            "このまま放っておくと、web-0 は何分で戻るだろう。予想を 1 つ選ぼう。",
+            "Left alone, when will web-0 run again? Pick your guess.";
         ForceDelete:
-            "強制削除すれば、すぐに復旧する？",
-            "Does a force delete bring the pod back at once?";
-        Taint: "テイントなら、もっと速い？", "Is the taint any faster?";
-        Repair: "node-a を復帰させると、何が変わる？", "What changes if you bring node-a back instead?";
+            "まず思いつくのは、「{control}」だろう。",
+            "The obvious thing to try is “{control}”.";
+        Taint: "「{control}」なら、もっと速くなるだろうか。", "Is “{control}” any faster?";
+        Repair: "残るは正攻法の「{control}」だ。", "That leaves the plain way: “{control}”.";
         TwoWriters:
-            "通信が切れただけのノードから、強制的に移すと？",
-            "What if you force a move after a network loss?";
-        Unaided: "誰も対処しなくても復旧する設定はある？", "Which settings recover without anyone acting?";
+            "生きているノードから強制的に移してみるには、「{control}」を選ぶ。",
+            "To force the move from a node that still runs, choose “{control}”.";
+        Unaided:
+            "放っておいても復旧する設定がある。「{control}」がその条件の 1 つだ。",
+            "Some settings recover by themselves. “{control}” is one of them.";
     }
 }
 
@@ -147,8 +149,7 @@ texts! {
         ActAfter: "{span}後に対処", "act after {span}";
         ActImmediately: "すぐに対処", "act at once";
         NewPod: "新しい {pod}", "new {pod}";
-        Guessed:
-            "あなたの予想: {guess}", "Your guess: {guess}";
+        Guessed: "あなたの予想：{guess}", "Your guess: {guess}";
     }
 }
 
@@ -170,7 +171,7 @@ texts! {
             "{pod} は{span}で自動的に復旧する。",
             "{pod} recovers on its own in {span}.";
         RecoversAfterFix:
-            "{pod} が {node} で動くまで、対処から {span}。",
+            "対処から {span}で、{pod} は {node} で動き出す。",
             "{pod} runs on {node} {span} after you act.";
         MayRecover: "{pod} は、間に合えば復旧する。", "{pod} may recover.";
         ConcurrentWriters:
@@ -180,7 +181,7 @@ texts! {
             "古い Pod が書き込んでいる間に、代わりの Pod が起動した。",
             "A new pod started while the old one was still writing.";
         DetachedWhileRunning:
-            "実行中の Pod からデタッチされる。",
+            "実行中の Pod が、ボリュームを取り上げられる。",
             "A running pod loses its volume.";
     }
 }
@@ -189,10 +190,10 @@ texts! {
     /// The reason for a verdict.
     enum Reason {
         UniqueIdentity:
-            "{pod} は同時に 1 つだけ。古い Pod の停止を確認できるのは node-a だけだが、応答がない。",
+            "同じ名前の Pod は 2 つ作れず、古い Pod の停止を確認できる node-a は応答しない。",
             "Only one {pod} may exist, and only node-a can confirm that the old one stopped.";
         StillAttached:
-            "新しい Pod はボリューム待ち。古い Pod の停止を確認できる node-a が応答しない。",
+            "古い Pod の停止を確認できないので、新しい Pod はボリュームを待ち続ける。",
             "The new pod waits for the volume, and only node-a can confirm that the old one stopped.";
         DetachTimerNeverStarts:
             "デタッチの 6 分は古い Pod が消えてから数えるが、その確認が来ない。",
@@ -201,7 +202,7 @@ texts! {
             "Deployment にも StatefulSet にも属さない Pod は再作成されない。",
             "A pod without a Deployment or StatefulSet is not recreated.";
         TooEarly:
-            "早すぎた。node-a はまだ Ready で、新しい Pod もそこに配置された。",
+            "node-a がまだ Ready のうちに消したので、新しい Pod もそこに配置された。",
             "Too early: node-a was still Ready, so the new pod was scheduled there.";
         SharedVolume:
             "Kubernetes は node-a の復帰を {grace}待つ。共有ボリュームなら、その後すぐに起動できる。",
@@ -210,22 +211,22 @@ texts! {
             "node-a の古い Pod も止まっていない。共有ボリュームは同時書き込みを防がない。",
             "The old pod has not stopped on node-a, and a shared volume lets both write.";
         ForceDeleted:
-            "古い Pod はすぐ消える。だが node-a からのデタッチは {detach}後。",
+            "古い Pod はすぐに消えるが、node-a からのデタッチまでに {detach}待たされる。",
             "The old pod is removed at once, but the detach from node-a waits {detach}.";
         ForceDeletedShared:
             "新しい Pod がすぐ作成され、共有ボリュームは待たずに使える。",
             "The new pod is created at once, and a shared volume needs no detach.";
         Tainted:
-            "このテイントは「node-a は停止した」という宣言だ。Kubernetes は確かめずに信じる。",
+            "これは node-a が止まったという宣言で、Kubernetes は確かめずに信じる。",
             "The taint declares that node-a is off, and Kubernetes trusts it without checking.";
         NodeDeleted:
-            "古い Pod は GC で削除される。デタッチはその {detach}後。",
+            "古い Pod が GC で消え、その {detach}後にデタッチされる。",
             "The old pod is garbage collected, and the volume is detached {detach} later.";
         NodeDeletedShared:
             "Node を削除すると、その Pod も GC される。",
             "Pods of a deleted Node are garbage collected.";
         Repaired:
-            "node-a 自身が、古い Pod の停止を報告する。",
+            "node-a 自身が古い Pod の停止を報告するので、危険はない。",
             "node-a itself confirms that the old pod stopped.";
         RepairedBeforeEviction:
             "Pod が退避される前に、node-a が復帰した。",
@@ -234,7 +235,7 @@ texts! {
             "Pod の退避前に node-a が復帰すれば、復旧する。",
             "It recovers if node-a returns before the pod is evicted.";
         StillRunning:
-            "node-a は応答しないだけで、古い Pod は実行中。データが破損しうる。",
+            "node-a は応答しないだけで、古い Pod は動いている。データが壊れかねない。",
             "node-a is only unreachable, and its old pod still runs. Data can be corrupted.";
         DetachedWhileRunning:
             "node-a は応答しないだけだった。未保存分は失われ、Pod も再作成されない。",

@@ -164,7 +164,7 @@ texts! {
     pub enum Text {
         Title: "強制してよいのはどちら？", "Which is safe to force?";
         Takeaway:
-            "kubectl では見分けられない。強制する前に、ノードの電源を切る。",
+            "kubectl では見分けがつかないので、強制する前にノードの電源を切る。",
             "kubectl cannot tell the two apart. Power the node off before you force.";
         Off: "電源オフ", "off";
         CutOff: "通信断", "still on";
@@ -175,7 +175,7 @@ texts! {
         ClusterB: "クラスター B", "Cluster B";
         Covered: "ここからマシンは見えない", "You cannot see the machines from here";
         Opening:
-            "どちらも node-a が 10 分前から応答せず、web-0 は移らない。",
+            "どちらも node-a が 10 分前から応答せず、web-0 が移らない。",
             "In both, node-a stopped responding 10 minutes ago, and web-0 is stuck.";
         WasOff:
             "{cluster} の node-a は止まっていて、何も書き込まない。",
@@ -187,22 +187,24 @@ texts! {
             "Kubernetes は node-a に確かめずに、ボリュームを移す。",
             "Kubernetes moves the volume without asking node-a.";
         Intact:
-            "{cluster} は node-a が止まっていたので、ファイルは無事。",
+            "{cluster} では node-a が止まっていたので、ファイルは無事だった。",
             "In {cluster}, node-a was off, so the file is intact.";
         Corrupted:
-            "{cluster} は node-a も書き続け、ファイルが壊れた。",
+            "{cluster} では node-a が書き込みを続けていたため、ファイルが壊れた。",
             "In {cluster}, node-a kept writing, so the file is corrupted.";
     }
 }
 
 texts! {
-    /// Something to discover, as the question that it answers.
+    /// Something to discover, with its hint.
     #[allow(missing_docs, reason = "the texts document the variants")]
-    pub enum Question {
+    pub enum Discovery {
         First:
-            "片方は安全で、もう片方はデータを失う。",
-            "One is safe, and the other loses its data.";
-        Other: "もう片方を選んでいたら？", "What if you had picked the other?";
+            "片方は無事に済み、もう片方はデータを失う。どちらかの Pod を強制的に移してみよう。",
+            "One is safe, and the other loses its data. Force one to find out.";
+        Other:
+            "もう片方を選んでいたらどうなったかも、「強制的に移す」で見られる。",
+            "“Force the move” shows what the other choice would have done.";
     }
 }
 

@@ -20,16 +20,16 @@ texts! {
         ClassTitle: "クラスを書かないと？", "What if you name no class?";
         NodeTitle: "Pod はその PV を使える？", "Can the pod reach its PV?";
         Takeaway:
-            "合う PV の順位はバインドのモードで、作れる PV はクラスで決まる。",
+            "優先順位は volumeBindingMode で、新しく作れるかは StorageClass で決まる。",
             "The binding mode ranks the PVs that match. The class limits what can be provisioned.";
         SizeTakeaway:
-            "PVC は、要求以上の大きさの PV を丸ごと使う。G と Gi は違う。",
+            "PVC は、要求以上の大きさの PV を丸ごと使う。G と Gi は別の単位だ。",
             "A PVC gets one whole PV that is large enough. G is not Gi.";
         ClassTakeaway:
-            "省略はデフォルトのクラス。クラスなしの PV が欲しければ \"\" と書く。",
+            "省略すればデフォルトのクラスになる。クラスのない PV が欲しければ \"\" と書く。",
             "Omitting the class selects the default. Only \"\" asks for none.";
         NodeTakeaway:
-            "Pod のノードを考慮するのは、WaitForFirstConsumer だけ。",
+            "Pod のノードを考えて選ぶのは、WaitForFirstConsumer だけだ。",
             "Only WaitForFirstConsumer takes the pod's node into account.";
         Recreated: "値を変えるたびに、PVC を作り直す。", "Each change starts over with a new PVC.";
         Volumes: "PV", "PVs";
@@ -41,20 +41,32 @@ texts! {
 }
 
 texts! {
-    /// Something to discover, as the question that it answers.
+    /// Something to discover, with its hint. `{control}` is the label of the next control to click.
     #[allow(missing_docs, reason = "the texts document the variants")]
-    pub enum Question {
-        ExactSize: "10G を要求すると、どれが選ばれる？", "Which PV does a request for 10G get?";
-        TooSmall: "pv-1 は 10G。10Gi の要求に足りる？", "Is pv-1, with 10G, large enough for 10Gi?";
-        Provisioned: "クラスを省略すれば、クラスなしの pv-2 になる？", "Does omitting the class select pv-2, which has none?";
-        NoClass: "pv-2 を使うには、何と書く？", "What must you write to get pv-2?";
-        WrongNode: "すぐにバインドした後、Pod が node-b を求めたら？", "What if binding comes first, and the pod needs node-b?";
-        RightNode: "Pod が node-b に決まるまでバインドを待ったら？", "What if binding waits until the pod is on node-b?";
+    pub enum Discovery {
+        ExactSize:
+            "まずは pv-1 と同じ「{control}」を要求してみよう。",
+            "Start by requesting “{control}”, the size of pv-1.";
+        TooSmall:
+            "では「{control}」なら、どちらが選ばれるだろう。",
+            "Now which PV will “{control}” get?";
+        Provisioned:
+            "「{control}」すれば、クラスのない pv-2 になるだろうか。",
+            "Will “{control}” select pv-2, which has no class?";
+        NoClass:
+            "pv-2 を使うには、空文字列の {control} を選ぶ。",
+            "To get pv-2, choose the empty string, {control}.";
+        WrongNode: "Pod の行き先を「{control}」にしてみよう。", "Send the pod to “{control}”.";
+        RightNode:
+            "「{control}」にすると、Pod に合わせて PV が選ばれる。",
+            "With “{control}”, the PV is chosen to suit the pod.";
         Outranked:
-            "pv-3 は pv-4 より要求に近い。Immediate で選ばれる？",
-            "pv-3 is a closer fit than pv-4. Does Immediate choose it?";
-        SizeOnly: "スケジューラーが選んでも、同じ PV になる？", "Does the scheduler choose the same PV?";
-        Unsupported: "ReadWriteMany の PV も作ってもらえる？", "Can a ReadWriteMany PV be provisioned too?";
+            "容量がいちばん近いのは「{control}」だが、選ばれるだろうか。",
+            "“{control}” is the closest in size. Is it the one?";
+        SizeOnly: "「{control}」では、選び方が変わる。", "“{control}” ranks them differently.";
+        Unsupported:
+            "共有できる PV を新しく作ってもらうつもりで、「{control}」を選んでみよう。",
+            "Try to get a new shared PV by choosing “{control}”.";
     }
 }
 
@@ -83,25 +95,25 @@ texts! {
         NoClaim: "PVC はまだない。", "There is no PVC yet.";
         Chosen: "PVC は {volume} にバインドされる。", "Yes, the PVC binds to {volume}.";
         TooSmall:
-            "バインド不可。{size} は {requested} より小さい。",
+            "{size} は {requested} より小さいので、バインドできない。",
             "No: {size} is less than {requested}.";
         WrongClass:
-            "バインド不可。{volume} はクラスが違う。",
+            "{volume} はクラスが違うので、バインドできない。",
             "No: {volume} has a different class.";
         WrongVolumeMode:
-            "バインド不可。{volume} は volumeMode が違う。",
+            "{volume} は volumeMode が違うので、バインドできない。",
             "No: {volume} has the wrong volumeMode.";
         ModeMissing:
-            "バインド不可。{volume} にそのアクセスモードはない。",
+            "{volume} にはそのアクセスモードがないので、バインドできない。",
             "No: {volume} lacks that access mode.";
         LabelMissing:
-            "バインド不可。{volume} は selector に一致しない。",
+            "{volume} は selector に一致しないので、バインドできない。",
             "No: {volume} does not match the selector.";
         Reserved:
-            "バインド不可。{volume} は PVC {owner} 用。",
+            "{volume} は PVC「{owner}」が予約しているので、バインドできない。",
             "No: {volume} is reserved for PVC {owner}.";
         WrongNode:
-            "バインド不可。{volume} は {node} から使えない。",
+            "{volume} は {node} から使えないので、バインドできない。",
             "No: {volume} cannot be used on {node}.";
         Outranked:
             "{volume} も条件に合うが、{chosen} が優先される。",
@@ -128,10 +140,10 @@ texts! {
             "{requested} の PV が新たにプロビジョニングされる。",
             "A new {requested} PV is provisioned.";
         Pending:
-            "合う PV がなく、PVC は Pending のまま。",
+            "合う PV がないので、PVC は Pending のまま待つ。",
             "No PV matches, so the PVC stays Pending.";
         Unsupported:
-            "このクラスは ReadWriteMany の PV を作れず、PVC は Pending のまま。",
+            "このクラスでは作れないので、PVC は Pending のまま待つ。",
             "This class cannot provision ReadWriteMany, so the PVC stays Pending.";
         Invalid: "PVC 自体が拒否される。", "The PVC itself is rejected.";
         InvalidQuantity:
@@ -144,7 +156,7 @@ texts! {
     /// The reason for each outcome.
     enum Reason {
         BoundWhole:
-            "バインドは 1 対 1。余った容量もほかの PVC は使えない。",
+            "バインドは 1 対 1 なので、余った容量もほかの PVC には回らない。",
             "Binding is one-to-one: the PVC gets the entire PV.";
         Fits:
             "サイズ、アクセスモード、クラスがすべて合う。",
@@ -154,7 +166,7 @@ texts! {
             "{size} is {size_bytes} bytes, {requested} is {requested_bytes}.";
         NoClass: "空のクラス名は、クラスなしの PV だけに一致する。", "An empty class name matches only PVs without a class.";
         WrongClass:
-            "サイズが合っても、StorageClass の一致が必要。",
+            "サイズが合っていても、StorageClass が一致しなければ選ばれない。",
             "The StorageClass must match, regardless of size.";
         ReservedForOther:
             "claimRef が指す PVC にしかバインドされない。",
@@ -163,23 +175,27 @@ texts! {
             "claimRef でこの PVC を指す PV が優先される。",
             "A PV whose claimRef names the PVC is preferred.";
         FewerModes:
-            "Immediate はアクセスモードの少なさが優先で、サイズはその次。",
+            "Immediate は、サイズより先にアクセスモードの少なさを比べる。",
             "Immediate ranks PVs by fewest access modes, then by smallest size.";
-        Smaller: "合う PV のうち、最小のものが優先。", "The smallest matching PV is preferred.";
+        Smaller:
+            "合う PV が複数あれば、最も小さいものが選ばれる。",
+            "The smallest matching PV is preferred.";
         SizeOnly:
             "WaitForFirstConsumer では、サイズだけで順位が決まる。",
             "With WaitForFirstConsumer, the scheduler ranks PVs by size only.";
         DelayedBinding:
-            "スケジューラーがノードと一緒に選ぶ。順位はサイズだけで決まる。",
+            "スケジューラーがノードと一緒に PV を選び、サイズだけで順位を付ける。",
             "The scheduler picks the PV along with the node, and ranks by size only.";
         BoundTooEarly:
-            "{volume} は {volume_node} 専用。Pod のノードが決まる前にバインドされた。",
+            "Pod のノードが決まる前に、{volume_node} 専用の {volume} が選ばれたからだ。",
             "{volume} works only on {volume_node}, and was bound before the pod had a node.";
         DefaultClass:
-            "省略するとデフォルトの standard になり、動的に作成される。",
+            "省略するとデフォルトの standard になり、PV がその場で作られる。",
             "The default class, standard, applies and provisions a PV.";
         HasProvisioner: "standard にはプロビジョナーがある。", "The standard class has a provisioner.";
-        InvalidQuantity: "単位は G か Gi。B は付けない。", "Use the suffix G or Gi, without a B.";
+        InvalidQuantity:
+            "単位は G か Gi で、B は付けない。",
+            "Use the suffix G or Gi, without a B.";
     }
 }
 

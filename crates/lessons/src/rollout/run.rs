@@ -138,12 +138,6 @@ impl Frame {
         }
     }
 
-    /// Returns the events that occurred at the time of this frame.
-    pub fn events(&self) -> impl Iterator<Item = &Event> {
-        let now = self.world.now();
-        self.history.iter().filter(move |event| event.at == now)
-    }
-
     /// Returns the name of the PV.
     #[must_use]
     pub fn volume_name(&self) -> &str {

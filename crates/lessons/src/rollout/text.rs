@@ -4,9 +4,8 @@ use crate::Verdict;
 use crate::rollout::{DEADLOCK_WAIT, Frame, Health, PodStatus, Run, Scenario, Setup, Target};
 use alloc::borrow::ToOwned;
 use alloc::string::String;
-use alloc::vec::Vec;
-use tsunagu_cluster_text::{self as cluster, format_duration};
-use tsunagu_i18n::template::{Punctuation, fill};
+use tsunagu_cluster_text::format_duration;
+use tsunagu_i18n::template::fill;
 use tsunagu_i18n::{Lang, Tone, texts};
 use tsunagu_model::time::Millis;
 
@@ -17,20 +16,16 @@ texts! {
         Title: "新しい Pod はどのノードへ？", "Which node gets the new pod?";
         Setup: "設定", "Configuration";
         Default: "デフォルト", "Default";
-        BlockStorage: "ブロック型", "Block storage";
-        FileShare: "共有ストレージ", "File share";
         Schedule: "新 Pod をここへ", "New pod here";
         Old: "旧", "old";
         New: "新", "new";
         WaitsForVolume: "ボリューム待ち", "waits for volume";
         WaitsForReady: "Ready 待ち", "waits for Ready";
         Timeline: "更新の経過", "Timeline of the update";
-        Time: "時刻", "Time";
         Before: "更新前", "Before";
         OldPod: "旧 Pod", "Old pod";
         NewPod: "新 Pod", "New pod";
         App: "アプリ", "App";
-        BothNodes: "両方", "both";
         Serving: "稼働", "Up";
         Down: "停止", "Down";
         TwoWriters: "同時書き込み", "2 writers";
@@ -40,23 +35,27 @@ texts! {
         NoDowntime: "なし", "none";
         Deadlock: "デッドロック", "deadlock";
         Takeaway:
-            "ボリュームが 1 つなら、更新には停止時間か同時書き込みのどちらかが伴う。",
+            "ボリュームが 1 つなら、止めるか、同時に書かせるかの二択になる。",
             "With one volume, an update means either downtime or two writers.";
     }
 }
 
 texts! {
-    /// Something to discover, as the question that it answers.
+    /// Something to discover, with the hint for the click that shows it.
     #[allow(missing_docs, reason = "the texts document the variants")]
-    pub enum Question {
+    pub enum Discovery {
         SameNode:
-            "デフォルトで、新 Pod が同じノードなら？",
-            "By default, what happens on the same node?";
+            "まずはいつもどおり、node-a の「新 Pod をここへ」を押す。",
+            "Start with the usual case: “New pod here” on node-a.";
         Deadlock:
-            "デフォルトで、新 Pod が別のノードなら？",
-            "By default, what happens on the other node?";
-        Downtime: "古い Pod を先に止めれば、node-b に移れる？", "Can it move to node-b if the old pod stops first?";
-        Shared: "両方のノードからボリュームを使えたら？", "What if both nodes can use the volume?";
+            "同じ更新が node-b でも通るか、「新 Pod をここへ」で確かめよう。",
+            "Will the same update work on node-b? Click “New pod here”.";
+        Downtime:
+            "「Recreate」なら、古い Pod が先に止まる。",
+            "“Recreate” stops the old pod first.";
+        Shared:
+            "止めたくなければ、「ReadWriteMany」という手もある。",
+            "To avoid the downtime, there is “ReadWriteMany”.";
     }
 }
 
@@ -65,12 +64,12 @@ texts! {
     enum Summary {
         Before: "古い Pod が node-a で動いている。", "The old pod is running on node-a.";
         Deadlock:
-            "デッドロック：{time}たっても、更新は終わらない。",
+            "{time}たっても更新は終わらない。デッドロックだ。",
             "Deadlock: after {time}, nothing has moved.";
         NoDowntime:
-            "停止せずに更新できたが、{time}間は両方の Pod が書き込んだ。",
+            "止めずに更新できたが、{time}間は両方の Pod が書き込んだ。",
             "Updated with no downtime, but both pods wrote for {time}.";
-        Downtime: "{time}の停止で更新できた。", "Updated after {time} of downtime.";
+        Downtime: "更新できたが、アプリは {time}間止まった。", "Updated after {time} of downtime.";
         Serving:
             "新しい Pod が起動する間も、古い Pod は書き込む。",
             "The old pod keeps writing while the new one starts.";
@@ -100,13 +99,13 @@ texts! {
     /// The explanation below the first line.
     enum Reason {
         Deadlock:
-            "新しい Pod が Ready になるまで、古い Pod は動き続け、ボリュームも使う。",
-            "The old pod keeps serving, and holds the volume, until the new pod is Ready.";
+            "新しい Pod が Ready になるまで、古い Pod はボリュームを手放さない。",
+            "The old pod holds the volume until the new pod is Ready.";
         SameNode:
-            "同じノードの Pod は、ボリュームを共有できる。",
+            "同じノードの Pod なら、ボリュームを共有できるからだ。",
             "Pods on one node share the volume.";
         Shared:
-            "同時書き込みに耐えるアプリと、共有ストレージが要る。",
+            "共有ストレージと、同時に書かれても壊れないアプリが要る。",
             "The app must tolerate that, and the storage must be shared.";
         Recreate:
             "古い Pod が消えてから新しい Pod を作るので、2 つは重ならない。",
@@ -115,8 +114,8 @@ texts! {
             "maxUnavailable: 1 なので古い Pod が先に止まり、ボリュームが移る。",
             "maxUnavailable: 1 lets the old pod stop first, and the volume moves.";
         NoSurgeSameNode:
-            "新しい Pod は古い Pod の終了を待たない。終了が遅ければ、同時書き込みになる。",
-            "The new pod does not wait for the old one to exit. A slow shutdown would mean two writers.";
+            "新しい Pod は終了を待たないので、終了が遅いと同時に書き込む。",
+            "The new pod does not wait, so a slow shutdown would mean two writers.";
     }
 }
 
@@ -192,7 +191,7 @@ fn final_verdict(setup: Setup, target: Target, run: &Run, lang: Lang) -> Verdict
     }
 }
 
-/// Describes an intermediate frame of an update, and the events that led to it.
+/// Describes an intermediate frame of an update.
 fn progress_verdict(frame: &Frame, lang: Lang) -> Verdict {
     let old_pod = frame.old_pod.as_ref().map(|pod| pod.status);
     let (tone, summary) = match frame.health {
@@ -205,13 +204,5 @@ fn progress_verdict(frame: &Frame, lang: Lang) -> Verdict {
         Health::Down => (Tone::Plain, Summary::Starting),
         Health::TwoWriters => (Tone::Danger, Summary::TwoWriters),
     };
-    let sentences: Vec<String> = frame
-        .events()
-        .filter_map(|event| cluster::event(&frame.world, event, lang))
-        .collect();
-    Verdict {
-        tone,
-        summary: summary.text(lang).into(),
-        reason: sentences.join(Punctuation::Space.text(lang)),
-    }
+    Verdict::new(tone, summary.text(lang))
 }

@@ -4,6 +4,7 @@
 //! fills them in. The chapter's demo takes its Japanese from `chapter`.
 
 mod chapter;
+mod hint;
 mod label;
 mod messages;
 mod names;
@@ -11,7 +12,8 @@ mod picture;
 mod rule;
 mod verdict;
 
-pub use label::{Label, Question, Title, button, option, takeaway};
+pub use hint::{Discovery, StepHint};
+pub use label::{Label, Title, button, option, takeaway};
 pub use picture::{Refusal, badge, claim, no_volume, refusal};
 pub use rule::rule;
 pub use verdict::verdict;

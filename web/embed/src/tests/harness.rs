@@ -8,7 +8,7 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Element, Event, HtmlElement, HtmlInputElement};
 
-const SCRUBBER: &str = "[data-action=scrub]";
+const STEP: &str = "[data-action=step]";
 
 /// A figure in English. It is removed from the document when dropped.
 pub(super) struct MountedFigure {
@@ -57,17 +57,19 @@ impl MountedFigure {
 
     /// Pauses the clock on the event with this index.
     pub(super) async fn show_event(&self, event: usize) {
-        self.set_slider(SCRUBBER, "0").await;
-        for _ in 0..event {
-            self.play("[data-action=step]").await;
+        while self.count("[data-playback]") == 1 {
+            self.play(STEP).await;
+        }
+        // At the end, the first click rewinds.
+        for _ in 0..=event {
+            self.play(STEP).await;
         }
     }
 
     /// Moves a running clock to its end.
     async fn skip(&self) {
-        if self.count("[data-playback=playing]") == 1 {
-            self.set_slider(SCRUBBER, &self.attribute(SCRUBBER, "max"))
-                .await;
+        while self.count("[data-playback=playing]") == 1 {
+            self.play(STEP).await;
         }
     }
 
@@ -90,16 +92,12 @@ impl MountedFigure {
 
     /// Moves the only slider that matches a CSS selector, and skips to the result.
     pub(super) async fn slide(&self, selector: &str, value: &str) {
-        self.set_slider(selector, value).await;
-        self.skip().await;
-    }
-
-    async fn set_slider(&self, selector: &str, value: &str) {
         let slider: HtmlInputElement = self.find(selector).unchecked_into();
         slider.set_value(value);
         let event = Event::new("input").expect("a valid event type");
         slider.dispatch_event(&event).expect("a valid event");
         wait_for_render().await;
+        self.skip().await;
     }
 
     /// Returns whether the reader has discovered everything.

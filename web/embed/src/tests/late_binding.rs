@@ -17,10 +17,10 @@ async fn warm_start_is_faster_unless_the_pool_is_empty() {
     let figure = figure_after("cold-start", &["start"]).await;
     assert_eq!(figure.outcome(), "warm-start");
     figure.assert_verdict_contains("About 15.8 s with a new pod, and 155 ms with the pool");
-    figure.slide("[data-action=scrub]", "10").await;
+    figure.show_event(1).await;
     figure.assert_verdict_contains("the new pod is still starting");
     assert_eq!(figure.count("[data-side=warm] rect"), 5);
-    assert_eq!(figure.count("[data-side=cold] rect"), 2);
+    assert_eq!(figure.count("[data-side=cold] rect"), 1);
 
     figure.choose("conditions", "empty-pool").await;
     assert_eq!(figure.outcome(), "cold-start");

@@ -105,7 +105,7 @@ async fn a_fix_shows_its_result_only_once_it_is_tried() {
 }
 
 #[wasm_bindgen_test]
-async fn the_verdict_follows_the_scrubber() {
+async fn the_verdict_follows_the_clock() {
     let figure = MountedFigure::new("node-failure").await;
     figure.choose("failure", "network").await;
     figure.click(&card("out-of-service")).await;

@@ -14,9 +14,9 @@ async fn update(setup: &str, node: &str) -> MountedFigure {
     figure
 }
 
-/// Returns the states of a lane of the timeline, in order.
-fn lane(figure: &MountedFigure, name: &str) -> Vec<String> {
-    figure.attributes(&format!("[data-lane={name}] [data-bar]"), "data-bar")
+/// Returns the health of the app in each period of the timeline.
+fn periods(figure: &MountedFigure) -> Vec<String> {
+    figure.attributes("[data-bar]", "data-bar")
 }
 
 #[wasm_bindgen_test]
@@ -24,7 +24,7 @@ async fn update_on_the_same_node_briefly_has_two_writers() {
     let figure = update("default", "node-a").await;
     figure.assert_verdict_contains("no downtime");
     assert_eq!(figure.attributes("[data-pod]", "data-pod"), ["web-2"]);
-    assert_eq!(lane(&figure, "app"), ["serving", "two-writers", "serving"]);
+    assert_eq!(periods(&figure), ["serving", "two-writers", "serving"]);
 
     figure.show_event(2).await;
     figure.assert_verdict_contains("both pods can write");
@@ -43,12 +43,7 @@ async fn update_on_the_other_node_deadlocks() {
         figure.text(".evidence > :first-child").trim(),
         r#"Multi-Attach error for volume "pv-1" Volume is already used by pod(s) web-1"#
     );
-    assert!(
-        figure
-            .text(".evidence")
-            .contains("ProgressDeadlineExceeded")
-    );
-    assert_eq!(lane(&figure, "app"), ["serving"]);
+    assert_eq!(periods(&figure), ["serving"]);
 }
 
 #[wasm_bindgen_test]
@@ -57,7 +52,7 @@ async fn recreate_replays_the_update_with_downtime_and_can_be_undone() {
     figure.choose("setup", "recreate").await;
     figure.assert_verdict_contains("17 s of downtime");
     assert_eq!(figure.outcome(), "ok");
-    assert_eq!(lane(&figure, "app"), ["serving", "down", "serving"]);
+    assert_eq!(periods(&figure), ["serving", "down", "serving"]);
 
     figure.click_action("undo").await;
     assert_eq!(figure.outcome(), "rollout-waiting");
@@ -67,7 +62,7 @@ async fn recreate_replays_the_update_with_downtime_and_can_be_undone() {
 async fn no_surge_has_a_multi_attach_error_but_no_deadlock() {
     let figure = update("no-surge", "node-b").await;
     assert_eq!(figure.outcome(), "ok");
-    assert_eq!(lane(&figure, "app"), ["serving", "down", "serving"]);
+    assert_eq!(periods(&figure), ["serving", "down", "serving"]);
 
     figure.show_event(1).await;
     assert_eq!(figure.outcome(), "attached-elsewhere");
@@ -77,7 +72,7 @@ async fn no_surge_has_a_multi_attach_error_but_no_deadlock() {
 #[wasm_bindgen_test]
 async fn read_write_many_has_two_writers_on_two_nodes() {
     let figure = update("read-write-many", "node-b").await;
-    assert_eq!(lane(&figure, "app"), ["serving", "two-writers", "serving"]);
+    assert_eq!(periods(&figure), ["serving", "two-writers", "serving"]);
 
     figure.show_event(2).await;
     assert_eq!(figure.count("[data-attached=true]"), 2);
@@ -86,15 +81,8 @@ async fn read_write_many_has_two_writers_on_two_nodes() {
 #[wasm_bindgen_test]
 async fn the_file_shows_the_stall_and_the_handover() {
     let figure = update("recreate", "node-b").await;
-    assert_eq!(
-        figure.attributes(".file span", "data-writer").concat(),
-        "00111"
-    );
-    assert!(
-        figure
-            .text(".file li:nth-child(3)")
-            .starts_with("0:17 web-2")
-    );
+    let writers = || figure.attributes(".file span", "data-writer").concat();
+    assert_eq!(writers(), "111");
     figure.show_event(4).await;
-    assert!(figure.text(".file li:last-child").starts_with("0:00 web-1"));
+    assert_eq!(writers(), "000");
 }

@@ -72,7 +72,7 @@ impl Clock {
         self.position
     }
 
-    pub(super) fn length(&self) -> u32 {
+    fn length(&self) -> u32 {
         self.span(self.last_event()).end
     }
 
@@ -103,10 +103,9 @@ impl Clock {
         self.time_at(self.length())
     }
 
-    /// Returns the event and the time at the start of each [`BEAT`] that has passed.
-    pub(crate) fn past_beats(&self) -> impl Iterator<Item = (usize, Millis)> {
-        (0..self.position / BEAT)
-            .map(|beat| (self.event_at(beat * BEAT), self.time_at(beat * BEAT)))
+    /// Returns the event at the start of each [`BEAT`] that has passed.
+    pub(crate) fn past_beats(&self) -> impl Iterator<Item = usize> {
+        (0..self.position / BEAT).map(|beat| self.event_at(beat * BEAT))
     }
 
     /// Returns the position of each [`BEAT`] from the current event until the next.
@@ -118,16 +117,6 @@ impl Clock {
     pub(super) fn speed(&self) -> u64 {
         let (wait, length) = self.interval(self.event());
         wait / length
-    }
-
-    /// Formats the current time, with tenths of a second if everything takes only a few seconds.
-    pub(super) fn label(&self) -> String {
-        let Millis(now) = self.now();
-        if self.end() < Millis::secs(6) {
-            format!("{}.{} s", now / 1000, now / 100 % 10)
-        } else {
-            timestamp(Millis(now))
-        }
     }
 
     fn last_event(&self) -> usize {
@@ -151,12 +140,6 @@ impl Clock {
     }
 }
 
-/// Formats a time as `m:ss`. It rounds up, as the sentences do.
-pub(crate) fn timestamp(time: Millis) -> String {
-    let seconds = time.0.div_ceil(1000);
-    format!("{}:{:02}", seconds / 60, seconds % 60)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -166,23 +149,14 @@ mod tests {
         let mut clock = Clock::compressed(&[0, 0, 600].map(Millis::secs));
         let seen = [0, 4 * BEAT, 8 * BEAT, u32::MAX].map(|position| {
             clock.seek(position);
-            format!("{} {} ×{}", clock.event(), clock.label(), clock.speed())
+            (clock.event(), clock.now().0 / 1000, clock.speed())
         });
-        assert_eq!(
-            seen,
-            ["0 0:00 ×0", "1 0:00 ×125", "1 5:00 ×125", "2 10:00 ×0"]
-        );
+        assert_eq!(seen, [(0, 0, 0), (1, 0, 125), (1, 300, 125), (2, 600, 0)]);
     }
 
     #[test]
     fn pods_go_on_writing_after_the_last_event() {
         let clock = Clock::compressed(&[0, 8].map(Millis::secs)).with_last_writes();
-        let beats = clock
-            .past_beats()
-            .map(|(event, time)| (event, time.0 / 1000));
-        assert_eq!(
-            Vec::from_iter(beats),
-            [(0, 0), (0, 2), (0, 4), (0, 6), (1, 8), (1, 9), (1, 10)]
-        );
+        assert_eq!(Vec::from_iter(clock.past_beats()), [0, 0, 0, 0, 1, 1, 1]);
     }
 }

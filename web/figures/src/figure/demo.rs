@@ -23,8 +23,8 @@ pub(crate) struct Demo<S: State> {
     pub(super) is_playing: bool,
     /// Whether the clock has moved since the last step.
     pub(super) has_played: bool,
-    /// The discovery that the last step has made, until playback has shown it.
-    answered: Option<S::Discovery>,
+    /// Whether playback has yet to show the result of the last step.
+    is_result_pending: bool,
     /// Whether the last step has made a discovery, or the figure has just opened on one.
     has_discovered: bool,
     /// Changes whenever the motion must start again.
@@ -58,7 +58,7 @@ impl<S: State> Demo<S> {
             code,
             is_playing: false,
             has_played: false,
-            answered: None,
+            is_result_pending: false,
             run: 0,
             last_click: None,
             is_step_open: false,
@@ -101,22 +101,17 @@ impl<S: State> Demo<S> {
     }
 
     /// Returns the next action toward the [`goal`](Demo::goal) and the text of its hint, or `None`
-    /// if there is no goal. While the clock plays toward a result, the hint is only a question.
+    /// if there is no goal, or the reader is still watching the last step.
     pub(crate) fn hint(&self, lang: Lang) -> Option<(Action<S::Click>, String)> {
-        let only_question = |goal| {
-            let question = self.state.question(goal, lang);
-            (Action::Playback(Playback::Next), question.into())
-        };
-        if let Some(answered) = self.answered.filter(|_| self.has_played) {
-            return Some(only_question(answered));
-        }
-        let (goal, hint) = self.goal(lang)?;
-        if self.is_playing && self.clock.as_ref().is_some_and(|it| !it.is_settled()) {
-            return Some(only_question(goal));
-        }
-        let question = self.state.question(goal, lang);
-        let text = [question, &hint.text(lang)].join(Punctuation::Space.text(lang));
-        Some((hint.action, text))
+        let (goal, hint) = self.goal(lang).filter(|_| !self.is_result_pending)?;
+        let text = [self.state.question(goal, lang), &hint.text(lang)];
+        let text = text.join(Punctuation::Space.text(lang));
+        Some((hint.action, text.trim_start().into()))
+    }
+
+    /// Returns whether to sum up the figure. That must not give away a result before it has played.
+    pub(super) fn shows_takeaway(&self) -> bool {
+        self.is_complete() && !self.is_result_pending
     }
 
     /// Returns the cues to play, and how many milliseconds of them have passed.
@@ -132,18 +127,17 @@ impl<S: State> Demo<S> {
         !self.is_playing && self.clock.as_ref().is_some_and(|it| !it.is_over())
     }
 
-    /// Records the discoveries that the state shows, and returns the first new one.
-    fn observe(&mut self) -> Option<S::Discovery> {
-        let mut first = None;
+    /// Records the discoveries that the state shows, and returns whether any of them is new.
+    fn observe(&mut self) -> bool {
+        let found_before = self.found;
         for (bit, discovery) in self.state.discoveries().into_iter().enumerate() {
-            if self.found >> bit & 1 == 0 && self.state.shows(discovery) {
+            if self.state.shows(discovery) {
                 self.found |= 1 << bit;
-                first = first.or(Some(discovery));
-            } else if !S::KEEPS_DISCOVERIES && !self.state.shows(discovery) {
+            } else if !S::KEEPS_DISCOVERIES {
                 self.found &= !(1 << bit);
             }
         }
-        first
+        self.found & !found_before != 0
     }
 
     /// Moves the clock. Returns `None` if there is nothing to play.
@@ -161,13 +155,10 @@ impl<S: State> Demo<S> {
             Playback::Advance(elapsed) => (now + elapsed, self.is_playing),
             Playback::Next if clock.is_over() => (0, false),
             Playback::Next => (clock.span(event).end, self.is_playing),
-            Playback::Seek(position) => (position, false),
         };
         clock.seek(position);
-        let has_seen_result = playback != Playback::Start && !self.has_played;
-        if has_seen_result || clock.is_settled() {
-            self.answered = None;
-        }
+        self.is_result_pending |= playback == Playback::Start;
+        self.is_result_pending &= !clock.is_settled();
         (self.is_playing, self.has_played) = (is_playing && !clock.is_over(), true);
         if !matches!(playback, Playback::Advance(_)) || clock.event() != event || clock.is_over() {
             self.run += 1;
@@ -235,10 +226,9 @@ impl<S: State> Reducible for Demo<S> {
             demo.past.push(self.code.clone());
             demo.future.clear();
         }
-        let answered = demo.observe();
         Rc::new(Demo {
-            answered,
-            has_discovered: answered.is_some(),
+            has_discovered: demo.observe(),
+            is_result_pending: false,
             outcome: demo.state.outcome(),
             clock: demo.state.clock(),
             is_playing: false,

@@ -7,9 +7,9 @@ use super::player::Player;
 use super::state::{Action, Context, Playback, State, Tool};
 use super::{FigureEvent, FigureProps, progress, use_change};
 use std::rc::Rc;
-use tsunagu_i18n::{Lang, Tone};
+use tsunagu_i18n::Tone;
 use tsunagu_ui::components::{HintOrTakeaway, Toolbar, Tools, Verdict};
-use tsunagu_ui::{Label, unbroken};
+use tsunagu_ui::{unbroken, with_word_breaks};
 use yew::prelude::*;
 
 /// Renders an interactive figure. `opening` is called once, for the state before the first click.
@@ -142,7 +142,7 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
             {onpointerdown}
         >
             <header class="figure-header">
-                <h2>{ title }</h2>
+                <h2 aria-label={title}>{ with_word_breaks(title) }</h2>
                 <Toolbar {lang} {tools} {code} {suggest_reset} {onundo} {onredo} {onreset} />
             </header>
             { view.body }
@@ -152,7 +152,7 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
             <div class="feedback">
                 { view.verdict }
                 { view.evidence.as_deref().map(transcript) }
-                <HintOrTakeaway {lang} {hint} takeaway={demo.is_complete().then_some(view.takeaway)} />
+                <HintOrTakeaway {lang} {hint} takeaway={demo.shows_takeaway().then_some(view.takeaway)} />
             </div>
             { view.footer }
             <Motion run={demo.run} {cues} {elapsed} is_paused={is_paused && demo.has_played} />
@@ -179,28 +179,18 @@ pub(crate) fn transcript(text: &str) -> Html {
     }
 }
 
-/// Renders a verdict whose reason is folded. If `rejected` is true, it is styled as a failure
-/// regardless of its tone.
-pub(crate) fn verdict_view(verdict: tsunagu_lessons::Verdict, rejected: bool, lang: Lang) -> Html {
-    verdict_with_fold(verdict, rejected, Some(Label::Details.text(lang)))
-}
-
-/// Like [`verdict_view`], with the label that unfolds the reason. Without one, it is always shown.
-pub(crate) fn verdict_with_fold(
-    verdict: tsunagu_lessons::Verdict,
-    rejected: bool,
-    fold: Option<&'static str>,
-) -> Html {
+/// Renders a verdict. If `rejected` is true, it is styled as a failure regardless of its tone.
+pub(crate) fn verdict_view(verdict: tsunagu_lessons::Verdict, rejected: bool) -> Html {
     let tsunagu_lessons::Verdict {
         tone,
         summary,
         reason,
     } = verdict;
-    html! { <Verdict {rejected} {tone} {summary} {reason} {fold} /> }
+    html! { <Verdict {rejected} {tone} {summary} {reason} /> }
 }
 
 /// Renders a verdict, as a failure if its tone is [`Tone::Danger`].
-pub(crate) fn failure_view(verdict: tsunagu_lessons::Verdict, lang: Lang) -> Html {
+pub(crate) fn failure_view(verdict: tsunagu_lessons::Verdict) -> Html {
     let is_failure = verdict.tone == Tone::Danger;
-    verdict_view(verdict, is_failure, lang)
+    verdict_view(verdict, is_failure)
 }

@@ -8,16 +8,14 @@ use tsunagu_ui::Label;
 texts! {
     /// What a hint asks the reader to do.
     pub(crate) enum Instruction {
+        Own: "{control}", "{control}";
         Click: "「{control}」を押そう。", "Click “{control}”.";
         ClickOn: "{object} の「{control}」を押そう。", "Click “{control}” on {object}.";
         Choose: "「{control}」を選ぼう。", "Choose “{control}”.";
-        ChooseEmpty: "空文字列の {control} を選ぼう。", "Choose the empty string, {control}.";
-        Guess: "時間を選ぼう。", "Pick a time.";
-        Bet: "どちらかを強制しよう。", "Force one to find out.";
         Slide: "「{control}」を右端まで動かそう。", "Drag “{control}” to the end.";
         SwitchOn: "「{control}」をオンにしよう。", "Switch “{control}” on.";
         SwitchOff: "「{control}」をオフにしよう。", "Switch “{control}” off.";
-        Reset: "「{control}」すると、試せる。", "“{control}” lets you try that.";
+        Reset: "「{control}」すれば、別の展開も試せる。", "“{control}” lets you try another way.";
     }
 }
 
@@ -43,6 +41,21 @@ pub(crate) struct Hint<C> {
 }
 
 impl<C> Hint<C> {
+    /// Returns the hint for a click. `text` names the control in quotation marks.
+    pub(crate) fn click(click: C, text: impl Into<String>) -> Hint<C> {
+        Instruction::Own.hint(click, &text.into())
+    }
+
+    /// Returns the offer to start again with Reset, in words that say what to try then.
+    pub(crate) fn reset_to_try(text: &str) -> Hint<C> {
+        Hint {
+            action: Action::Tool(Tool::Reset),
+            instruction: Instruction::Own,
+            control: text.into(),
+            object: "",
+        }
+    }
+
     /// Returns the hint for a button that several objects have.
     pub(crate) fn on(object: &'static str, click: C, control: &str) -> Hint<C> {
         Hint {

@@ -2,20 +2,29 @@
 
 use super::clock::Clock;
 use super::motion::ViewportObserver;
-use super::scrubber::Scrubber;
 use super::state::Playback;
 use gloo::events::EventListener;
 use gloo::render::request_animation_frame;
 use gloo::utils::document;
-use tsunagu_i18n::Lang;
+use tsunagu_cluster_text::format_duration;
+use tsunagu_i18n::template::fill;
+use tsunagu_i18n::{Lang, texts};
+use tsunagu_model::time::Millis;
 use tsunagu_ui::Label;
+use tsunagu_ui::components::{Button, Icon, Shape};
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The playback time of one step of the slider, in milliseconds.
-const SLIDER_STEP: u32 = 100;
 /// The most that one frame advances the playback, so that a busy browser skips no event.
 const MAX_FRAME: u32 = 250;
+
+texts! {
+    /// The simulated time.
+    enum TimeText {
+        Elapsed: "経過時間 {time}", "Elapsed: {time}";
+        Seconds: "{seconds} 秒", "{seconds} s";
+    }
+}
 
 #[derive(PartialEq, Properties)]
 pub(super) struct PlayerProps {
@@ -31,6 +40,8 @@ pub(super) struct PlayerProps {
 
 /// The controls of a clock. It advances the clock on each frame while it plays, and pauses it once
 /// the figure is off screen or its tab is hidden.
+///
+/// It has no slider, which would be a second time axis in the figures that draw one.
 #[component]
 pub(super) fn Player(props: &PlayerProps) -> Html {
     let PlayerProps {
@@ -74,22 +85,47 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
             move || drop(watchers)
         }
     });
-    let toggle = if is_playing {
-        Playback::Pause
+    let (toggle, toggle_label, shape) = if is_playing {
+        (Playback::Pause, Label::Pause.text(lang), Shape::Pause)
     } else {
-        Playback::Play
+        (Playback::Play, Label::Play.text(lang), Shape::Play)
+    };
+    let step_label = if clock.is_over() {
+        Label::Rewind
+    } else {
+        Label::Next
     };
     html! {
-        <Scrubber
-            {lang} {is_playing} {suggested}
-            position={clock.position().div_ceil(SLIDER_STEP) as usize}
-            last={clock.length().div_ceil(SLIDER_STEP) as usize}
-            next={if clock.is_over() { Label::Rewind } else { Label::Next }.text(lang)}
-            time={clock.label()}
-            speed={Some(clock.speed()).filter(|&speed| is_playing && speed > 1)}
-            onplay={dispatch.reform(move |()| toggle)}
-            onnext={dispatch.reform(|()| Playback::Next)}
-            onseek={dispatch.reform(|step| Playback::Seek(step as u32 * SLIDER_STEP))}
-        />
+        <div class="player">
+            <button
+                type="button"
+                class="button"
+                data-action="play"
+                title={toggle_label}
+                aria-label={toggle_label}
+                onclick={dispatch.reform(move |_: MouseEvent| toggle)}
+            >
+                <Icon {shape} />
+            </button>
+            <Button action="step" {suggested} onclick={dispatch.reform(|()| Playback::Next)}>
+                { step_label.text(lang) }
+            </Button>
+            <span data-role="time">{ elapsed(clock, lang) }</span>
+            if is_playing && clock.speed() > 1 {
+                <em aria-hidden="true">{ format!("×{}", clock.speed()) }</em>
+            }
+        </div>
     }
+}
+
+/// Formats the current time, with tenths of a second if everything takes only a few seconds.
+fn elapsed(clock: &Clock, lang: Lang) -> String {
+    let time = if clock.end() < Millis::secs(6) {
+        let Millis(now) = clock.now();
+        let seconds = format!("{}.{}", now / 1000, now / 100 % 10);
+        fill(TimeText::Seconds.text(lang), &[("seconds", &seconds)])
+    } else {
+        format_duration(clock.now(), lang)
+    };
+    fill(TimeText::Elapsed.text(lang), &[("time", &time)])
 }

@@ -29,8 +29,6 @@ pub(crate) enum Playback {
     Advance(u32),
     /// Jumps to the next event or, at the end, to the first.
     Next,
-    /// Pauses at this position.
-    Seek(u32),
 }
 
 /// Something that the reader does in a figure whose controls send clicks of type `C`.
@@ -89,7 +87,9 @@ pub(crate) trait State: Clone + 'static {
     fn shows(&self, discovery: Self::Discovery) -> bool;
 
     /// Returns the question that a discovery answers. It opens every hint on the way there.
-    fn question(&self, discovery: Self::Discovery, lang: Lang) -> &'static str;
+    fn question(&self, _discovery: Self::Discovery, _lang: Lang) -> &'static str {
+        ""
+    }
 
     /// Returns the next action toward a discovery that this state does not show, or `None` if the
     /// reader would have to take something back to get there. Repeating the action must reach the

@@ -51,11 +51,11 @@ fn assert_hints_arrive<S: State>(start: &S) {
         Action::Click(click) => Some(click),
         _ => None,
     };
-    for goal in start.discoveries() {
+    for (index, goal) in start.discoveries().into_iter().enumerate() {
         let Some(first) = next_click(start, goal).filter(|_| !start.shows(goal)) else {
             continue;
         };
-        let route = format!("{} {}", start.question(goal, Lang::En), start.permalink());
+        let route = format!("discovery {index} from {}", start.permalink());
         let body = render(view(start, Some(first), Lang::En).body);
         assert!(body.contains("suggested"), "nothing is outlined: {route}");
 
@@ -77,9 +77,8 @@ pub(crate) fn explore<S: State, K: Hash + Eq>(
     clicks: &[S::Click],
     situation: impl Fn(&S) -> K,
 ) {
-    for goal in opening.discoveries() {
-        let question = opening.question(goal, Lang::En);
-        assert!(opening.hint(goal, Lang::En).is_some(), "{question}");
+    for (index, goal) in opening.discoveries().into_iter().enumerate() {
+        assert!(opening.hint(goal, Lang::En).is_some(), "discovery {index}");
     }
     for state in reachable(opening, clicks, situation) {
         assert_hints_arrive(&state);
@@ -96,34 +95,25 @@ pub(crate) fn view<S: State>(state: &S, next: Option<S::Click>, lang: Lang) -> V
 }
 
 /// Returns a verdict as lines: the tone of its icon in brackets with its sentence, and then its
-/// reason, in parentheses if it is folded.
+/// reason.
 pub(crate) fn verdict_text(verdict: Html) -> String {
     let html = render(verdict);
-    let (open, close) = if html.contains("<details") {
-        ("(", ")")
-    } else {
-        ("", "")
-    };
     let mut text = String::new();
     for (tag, content) in html.split('<').filter_map(|it| it.split_once('>')) {
         if let Some((_, tone)) = tag.split_once("data-tone=\"") {
             text += &format!("[{}] ", tone.split('"').next().unwrap_or_default());
-        } else if tag == "/strong" {
+        } else if tag == "/strong" || tag == "/p" {
             text.push('\n');
-        } else if tag == "/p" {
-            text += &format!("{close}\n");
+        } else if tag == "p" {
+            text += "  ";
         }
-        match tag {
-            "small" => {}
-            "p" => text += &format!("  {open}{content}"),
-            _ => text += content,
-        }
+        text += content;
     }
     text
 }
 
 /// Returns every hint and verdict of a reader who only follows the hints. Asserts that this reader
-/// is asked every question, in order.
+/// is led to every discovery, in order.
 pub(crate) fn script<S: State>(opening: S, lang: Lang) -> String {
     let start = Demo::after(opening, []);
     let (mut script, mut goals) = (String::new(), Vec::new());
@@ -148,7 +138,7 @@ pub(crate) fn script<S: State>(opening: S, lang: Lang) -> String {
     goals.dedup();
     assert!(
         goals == start.state.discoveries(),
-        "a question is skipped:\n{script}"
+        "a discovery is skipped:\n{script}"
     );
     script
 }

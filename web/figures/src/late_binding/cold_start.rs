@@ -28,7 +28,7 @@ impl Drawn for Race {
 
     fn clock(&self) -> Option<Clock> {
         let [cold, warm] = self.totals();
-        let events = [Millis::ZERO, cold.max(warm)];
+        let events = [Millis::ZERO, cold.min(warm), cold.max(warm)];
         self.is_started
             .then(|| Clock::new(&events, |time| time.0 as u32 / SPEED))
     }

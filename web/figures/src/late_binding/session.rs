@@ -139,7 +139,7 @@ impl<S: Drawn> State for Session<S> {
         View {
             class: classes!("sandbox-figure", S::SLUG),
             body: self.scenario.picture(&self.scene, context),
-            verdict: failure_view(verdict, context.lang),
+            verdict: failure_view(verdict),
             evidence: self.scenario.evidence(&self.scene),
             takeaway: self
                 .scene

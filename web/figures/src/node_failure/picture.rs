@@ -29,7 +29,7 @@ pub(super) struct PictureProps {
     pub(super) lang: Lang,
     /// The outage to draw.
     pub(super) simulation: Rc<Simulation>,
-    /// The time on the scrubber, or `None` to hide what happens after the failure.
+    /// The time on the clock, or `None` to hide what happens after the failure.
     pub(super) now: Option<Millis>,
     /// Whether nothing changes after that time, so that the bars go on to the end.
     pub(super) is_over: bool,
@@ -197,7 +197,7 @@ fn fix_marker(outage: Outage, lang: Lang) -> Html {
     }
 }
 
-/// Renders the time on the scrubber, with the disk in the lane of the node that it is attached to.
+/// Renders the time on the clock, with the disk in the lane of the node that it is attached to.
 fn playhead(trace: &OutageTrace, now: Millis) -> Html {
     let (minute, x) = (minutes(now), x_position(minutes(now)));
     let node = state_at(&trace.attached_to, now).flatten();

@@ -1,22 +1,17 @@
 //! The `unreachable` figure: a node that is off and one that is cut off look the same in kubectl.
 //! The reader bets on one before the machines are uncovered.
 
-use crate::figure::clock::{Clock, timestamp};
+use crate::figure::clock::Clock;
 use crate::figure::motion::Cue;
-use crate::figure::{
-    Context, Figure, Hint, Instruction, State, View, failure_view, figure, transcript,
-};
+use crate::figure::{Context, Figure, Hint, State, View, failure_view, figure, transcript};
 use crate::storage::{Column, Line, Orders, Script};
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
-use tsunagu_lessons::node_failure::QUIZ;
-use tsunagu_lessons::node_failure::text::command;
 use tsunagu_lessons::node_failure::unreachable::{
-    self, Click, Cluster, FAILED_NODE, Frame, Question, Text, UserAction,
+    self, Click, Cluster, Discovery, FAILED_NODE, Frame, Text, UserAction,
 };
 use tsunagu_lessons::permalink::LinkError;
-use tsunagu_model::cluster::examples::{Failure, Fix};
-use tsunagu_model::time::Millis;
+use tsunagu_model::cluster::examples::Failure;
 use tsunagu_ui::components::{Button, FileDisk, PodPicture, PodState, Pods, Writer};
 use yew::prelude::*;
 
@@ -47,7 +42,7 @@ impl Unreachable {
 
 impl State for Unreachable {
     type Click = Click;
-    type Discovery = Question;
+    type Discovery = Discovery;
 
     const KEEPS_DISCOVERIES: bool = false;
 
@@ -75,30 +70,20 @@ impl State for Unreachable {
         }
     }
 
-    fn discoveries(&self) -> Vec<Question> {
-        Question::ALL.to_vec()
+    fn discoveries(&self) -> Vec<Discovery> {
+        Discovery::ALL.to_vec()
     }
 
-    fn shows(&self, question: Question) -> bool {
-        self.clusters.iter().filter(|it| it.is_forced()).count() > question as usize
+    fn shows(&self, discovery: Discovery) -> bool {
+        self.clusters.iter().filter(|it| it.is_forced()).count() > discovery as usize
     }
 
-    fn question(&self, question: Question, lang: Lang) -> &'static str {
-        question.text(lang)
-    }
-
-    fn hint(&self, _: Question, lang: Lang) -> Option<Hint<Click>> {
+    fn hint(&self, discovery: Discovery, lang: Lang) -> Option<Hint<Click>> {
         let failure = self.clusters.iter().find(|it| !it.is_forced())?.failure;
-        let click = (failure, UserAction::Force);
-        Some(if self.clicks.is_empty() {
-            Instruction::Bet.hint(click, "")
-        } else {
-            Hint::on(
-                unreachable::name(failure, lang),
-                click,
-                Text::Force.text(lang),
-            )
-        })
+        Some(Hint::click(
+            (failure, UserAction::Force),
+            discovery.text(lang),
+        ))
     }
 
     fn clock(&self) -> Option<Clock> {
@@ -136,8 +121,7 @@ impl State for Unreachable {
         View {
             class: "unreachable".into(),
             body: html! { <div class="clusters">{ for clusters }</div> },
-            verdict: failure_view(unreachable::verdict(self.last(), in_progress, lang), lang),
-            evidence: clock.and(command(Fix::Taint, POD, lang)),
+            verdict: failure_view(unreachable::verdict(self.last(), in_progress, lang)),
             takeaway: Text::Takeaway.text(lang),
             ..View::default()
         }
@@ -162,20 +146,15 @@ fn frame(cluster: &Cluster, playback: Option<&Clock>) -> Frame {
 /// Returns the file of a cluster during `playback`, or in the end. Both pods have the same name, so
 /// they sign with that of their node.
 pub(crate) fn orders(cluster: &Cluster, playback: Option<&Clock>) -> Orders {
-    let signature = |node: usize, time| format!("{} {}", timestamp(time), NODES[node].0);
-    let last_write = match cluster.failure {
-        Failure::Power => Millis::ZERO,
-        Failure::Network => QUIZ.fix_delay,
-    };
+    let [old, new] = [0, 1].map(|node| (Writer(node), NODES[node].0));
     let mut orders = Orders::default();
-    (0..2).for_each(|_| orders.write(Writer(0), &signature(0, last_write)));
+    (0..2).for_each(|_| orders.write(old.0, old.1));
     let clock = playback.cloned().or_else(|| clock(cluster));
-    for (event, time) in clock.iter().flat_map(Clock::past_beats) {
-        let [old, new] = [0, 1].map(|node| signature(node, time));
+    for event in clock.iter().flat_map(Clock::past_beats) {
         match cluster.frames[event].1.running {
-            [true, true] => orders.collide([(Writer(0), &old), (Writer(1), &new)]),
-            [true, false] => orders.write(Writer(0), &old),
-            [false, true] => orders.write(Writer(1), &new),
+            [true, true] => orders.collide([old, new]),
+            [true, false] => orders.write(old.0, old.1),
+            [false, true] => orders.write(new.0, new.1),
             [false, false] => {}
         }
     }

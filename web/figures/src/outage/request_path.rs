@@ -158,7 +158,7 @@ impl State for RequestPath {
                     { path(PATHS[1], Label::Write, status.has_quorum) }
                 </div>
             },
-            verdict: failure_view(messages::verdict(status, lang), lang),
+            verdict: failure_view(messages::verdict(status, lang)),
             takeaway: Label::Takeaway.text(lang),
             ..View::default()
         }

@@ -157,7 +157,7 @@ impl State for Vpn {
                     { parts.steps() }
                 </>
             },
-            verdict: verdict_view(messages::verdict(state, lang), self.outcome() != "ok", lang),
+            verdict: verdict_view(messages::verdict(state, lang), self.outcome() != "ok"),
             takeaway: Label::Takeaway.text(lang),
             ..View::default()
         }

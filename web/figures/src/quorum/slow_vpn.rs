@@ -189,7 +189,6 @@ impl State for SlowVpn {
             verdict: verdict_view(
                 self.verdict(stage, lang),
                 stage == Stage::Result && self.outcome() != "ok",
-                lang,
             ),
             takeaway: Text::Takeaway.text(lang),
             ..View::default()

@@ -76,7 +76,7 @@ impl State for TwoClusters {
         View {
             class: "quorum".into(),
             body: html! { <div class="picture sites">{ for sites }</div> },
-            verdict: verdict_view(self.verdict(lang), self.outcome != "ok", lang),
+            verdict: verdict_view(self.verdict(lang), self.outcome != "ok"),
             takeaway: Label::Takeaway.text(lang),
             ..View::default()
         }

@@ -1,16 +1,13 @@
 //! The diagram of one frame: the volume, the two nodes, their pods, and what the pods wait for.
 
 use super::{Click, Rollout};
-use crate::figure::clock::{Clock, timestamp};
+use crate::figure::clock::Clock;
 use crate::figure::motion::Cue;
 use crate::figure::{Context, NewPod};
 use crate::storage::{Column, Line, Orders, Script, writer_of};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::rollout::text::Label;
-use tsunagu_lessons::rollout::{Frame, Health, PodStatus, PodView, Run, Setup, Target};
-use tsunagu_model::cluster::WorkloadKind;
-use tsunagu_model::time::Millis;
-use tsunagu_model::volume::AccessMode;
+use tsunagu_lessons::rollout::{Frame, Health, PodStatus, PodView, Run, Target};
 use tsunagu_ui::components::{Button, FileDisk, Icon, Shape};
 use yew::prelude::*;
 
@@ -24,9 +21,9 @@ pub(super) fn view(state: &Rollout, context: &Context<Click>) -> Html {
     let file = orders(&state.run, &clock, state.names.is_some()).file(lang);
     html! {
         <div class="stages">
-            { labels(state.choices.scenario.setup, lang) }
+            <p class="access-mode">{ state.choices.scenario.setup.access_mode().as_str() }</p>
             <div class="volume">
-                <FileDisk {lang} volume={state.volume_label().to_owned()} {file} large=true />
+                <FileDisk {lang} volume={state.volume_label().to_owned()} {file} />
             </div>
             <NewPod {lang} />
             <>{ for Target::ALL.map(|target| attachment(frame, target)) }</>
@@ -38,32 +35,6 @@ pub(super) fn view(state: &Rollout, context: &Context<Click>) -> Html {
                 </div>
             }
         </div>
-    }
-}
-
-/// Renders the volume's access mode and the Deployment's strategy.
-fn labels(setup: Setup, lang: Lang) -> Html {
-    let storage = match setup.access_mode() {
-        AccessMode::ReadWriteMany => Label::FileShare,
-        _ => Label::BlockStorage,
-    };
-    let strategy = match setup.strategy() {
-        WorkloadKind::RollingUpdate {
-            max_surge,
-            max_unavailable,
-        } => format!("maxSurge: {max_surge}\nmaxUnavailable: {max_unavailable}"),
-        _ => "type: Recreate".to_owned(),
-    };
-    html! {
-        <>
-            <p class="stage" data-stage="volume">
-                <strong>{ storage.text(lang) }</strong>{ " " }
-                <small>{ setup.access_mode().as_str() }</small>
-            </p>
-            <p class="stage" data-stage="deployment">
-                <strong>{ "Deployment" }</strong>{ " " }<small>{ strategy }</small>
-            </p>
-        </>
     }
 }
 
@@ -116,10 +87,9 @@ fn writers(frame: &Frame) -> impl Iterator<Item = &PodView> {
 pub(crate) fn orders(run: &Run, clock: &Clock, has_own_names: bool) -> Orders {
     let mut orders = Orders::default();
     // The file has three lines from before the update, wherever the clock stands.
-    let update = clock.past_beats().filter(|&(event, _)| event > 0);
-    for (event, time) in [(0, Millis::ZERO); 3].into_iter().chain(update) {
-        let (frame, time) = (&run.frames()[event], timestamp(time));
-        for pod in writers(frame) {
+    let update = clock.past_beats().filter(|&event| event > 0);
+    for event in [0; 3].into_iter().chain(update) {
+        for pod in writers(&run.frames()[event]) {
             // The reader's own names can be too long for the disk.
             let writer = writer_of(pod.name.as_str());
             let short = ["old", "new"][writer.0.min(1)];
@@ -128,7 +98,7 @@ pub(crate) fn orders(run: &Run, clock: &Clock, has_own_names: bool) -> Orders {
             } else {
                 pod.name.as_str()
             };
-            orders.write(writer, &format!("{time} {name}"));
+            orders.write(writer, name);
         }
     }
     orders

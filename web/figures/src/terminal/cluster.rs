@@ -184,7 +184,7 @@ pub fn cluster(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
     }))
 }
 
-/// Shows the time on the scrubber. Until the reader has guessed, that is the moment of the failure,
+/// Shows the time on the clock. Until the reader has guessed, that is the moment of the failure,
 /// because anything later would reveal the answer.
 fn node_failure(scene: node_failure::Scene, state: node_failure::FigureState) -> Terminal {
     let elapsed = Some(state.elapsed).filter(|_| scene.reveals(state));
@@ -228,7 +228,7 @@ fn pv_binding(scene: pv_binding::Scene, clicks: &[pv_binding::UserAction]) -> Te
     terminal(&world, &history, &[claim, class], &[Claims, Volumes, Pods])
 }
 
-/// Shows the moment on the scrubber. Without a leader, `kubectl` gets no response, so only etcd can
+/// Shows the moment on the clock. Without a leader, `kubectl` gets no response, so only etcd can
 /// be queried.
 fn during_outage(scenario: Scenario) -> Terminal {
     let world = scenario.simulate();

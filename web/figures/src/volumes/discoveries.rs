@@ -1,125 +1,163 @@
 //! What there is to discover in each scene, and the way there.
 
 use super::Click;
-use crate::figure::{Hint, Instruction};
+use crate::figure::Hint;
 use tsunagu_i18n::Lang;
-use tsunagu_lessons::volumes::text::{self as messages, Question};
-use tsunagu_lessons::volumes::{Cluster, NODE_A, NODE_B, Scene, Setting, UserAction};
+use tsunagu_i18n::template::fill;
+use tsunagu_lessons::volumes::text::{self as messages, Discovery, StepHint};
+use tsunagu_lessons::volumes::{Cluster, NODE_A, NODE_B, Scene, Session, Setting, UserAction};
 use tsunagu_model::names::NodeId;
 use tsunagu_model::volume::{AccessMode, Event, Rule, VolumeBindingMode};
 
-/// Returns the questions of a scene. Those of the chapter's demo are in the chapter's order, and
+/// Returns the discoveries of a scene. Those of the chapter's demo are in the chapter's order, and
 /// all of them are about ReadWriteOnce.
-pub(super) const fn of(scene: Scene) -> &'static [Question] {
+pub(super) const fn of(scene: Scene) -> &'static [Discovery] {
     match scene {
-        Scene::Provision => &[Question::Provisioned, Question::Deleted],
-        Scene::AttachMount => &[Question::Attached, Question::Mounted],
-        Scene::Sharing => &[Question::SecondPod, Question::SecondNode],
-        Scene::Moving => &[Question::Moved, Question::TwoWriters],
-        Scene::Zones => &[Question::FullZone],
+        Scene::Provision => &[Discovery::Provisioned, Discovery::Deleted],
+        Scene::AttachMount => &[Discovery::Attached, Discovery::Mounted],
+        Scene::Sharing => &[Discovery::SecondPod, Discovery::SecondNode],
+        Scene::Moving => &[Discovery::Moved, Discovery::TwoWriters],
+        Scene::Zones => &[Discovery::FullZone],
         Scene::Full => &[
-            Question::Attached,
-            Question::Mounted,
-            Question::SecondPod,
-            Question::SecondNode,
-            Question::StillMounted,
-            Question::Forced,
-            Question::TwoWriters,
-            Question::WrongZone,
-            Question::RightZone,
+            Discovery::Attached,
+            Discovery::Mounted,
+            Discovery::SecondPod,
+            Discovery::SecondNode,
+            Discovery::StillMounted,
+            Discovery::Forced,
+            Discovery::TwoWriters,
+            Discovery::WrongZone,
+            Discovery::RightZone,
         ],
     }
 }
 
-/// Returns whether a question need not be asked any more. The chapter's three points are sharing, the
+/// Returns whether the hints need not lead to a discovery any more. The chapter's three points are sharing, the
 /// second node and the zones. A reader who has got to the last is not sent back for detaching.
-pub(super) fn is_settled(cluster: &Cluster, question: Question) -> bool {
+pub(super) fn is_settled(cluster: &Cluster, discovery: Discovery) -> bool {
     let is_about_detaching = matches!(
-        question,
-        Question::StillMounted | Question::Forced | Question::TwoWriters
+        discovery,
+        Discovery::StillMounted | Discovery::Forced | Discovery::TwoWriters
     );
-    answers(cluster, question) || (is_about_detaching && answers(cluster, Question::RightZone))
+    shows(cluster, discovery) || (is_about_detaching && shows(cluster, Discovery::RightZone))
 }
 
-/// Returns whether a cluster answers a question.
-fn answers(cluster: &Cluster, question: Question) -> bool {
+/// Returns whether a cluster shows a discovery.
+fn shows(cluster: &Cluster, discovery: Discovery) -> bool {
     let settings = cluster.settings;
     if settings.mode != AccessMode::ReadWriteOnce {
         return false;
     }
     let Some(volume) = cluster.volume() else {
         let mut events = cluster.history.events();
-        return question == Question::Deleted
+        return discovery == Discovery::Deleted
             && events.any(|event| matches!(event, Event::VolumeDeleted { .. }));
     };
     let rule = cluster.rejection().map(|it| it.rule());
-    match question {
-        Question::Provisioned => true,
-        Question::Deleted => false,
-        Question::Attached => !volume.attachments.is_empty(),
-        Question::Mounted => volume.mount_count() > 0,
-        Question::SecondPod => volume.mount_count() > 1 && !cluster.has_two_writers(),
-        Question::SecondNode => rule == Some(Rule::AttachedElsewhere),
-        Question::StillMounted => rule == Some(Rule::StillMounted),
-        Question::Moved => cluster.has_moved_safely(),
-        Question::Forced => !cluster.unconfirmed().is_empty(),
-        Question::TwoWriters => cluster.has_two_writers(),
-        Question::FullZone | Question::WrongZone => rule == Some(Rule::ZoneMismatch),
-        Question::RightZone => {
+    match discovery {
+        Discovery::Provisioned => true,
+        Discovery::Deleted => false,
+        Discovery::Attached => !volume.attachments.is_empty(),
+        Discovery::Mounted => volume.mount_count() > 0,
+        Discovery::SecondPod => volume.mount_count() > 1 && !cluster.has_two_writers(),
+        Discovery::SecondNode => rule == Some(Rule::AttachedElsewhere),
+        Discovery::StillMounted => rule == Some(Rule::StillMounted),
+        Discovery::Moved => cluster.has_moved_safely(),
+        Discovery::Forced => !cluster.unconfirmed().is_empty(),
+        Discovery::TwoWriters => cluster.has_two_writers(),
+        Discovery::FullZone | Discovery::WrongZone => rule == Some(Rule::ZoneMismatch),
+        Discovery::RightZone => {
             settings.zones && settings.binding == VolumeBindingMode::WaitForFirstConsumer
         }
     }
 }
 
-/// Returns the next click toward the answer to a question, if that lies ahead.
-pub(super) fn hint(cluster: &Cluster, question: Question, lang: Lang) -> Option<Hint<Click>> {
-    if !lies_ahead(cluster, question) {
+/// Returns the next click toward a discovery, if that lies ahead.
+pub(super) fn hint(session: &Session, discovery: Discovery, lang: Lang) -> Option<Hint<Click>> {
+    let cluster = session.cluster();
+    if !lies_ahead(cluster, discovery) {
         return None;
     }
-    if let Some(setting) = missing_setting(cluster, question) {
-        return Some(choose(setting, lang));
+    if let Some(setting) = missing_setting(cluster, discovery) {
+        let text = match setting {
+            Setting::Zones(_) => StepHint::Zones,
+            Setting::Mode(_) | Setting::Binding(_) => StepHint::Binding,
+        };
+        return Some(choose(setting, text, lang));
     }
-    let action = next_action(cluster, question);
-    let click = Click::Do(action);
-    let label = messages::button(cluster.scene, action, lang);
-    Some(match cluster.scene.node_with(action) {
-        Some(NODE_A) => Hint::on("node-a", click, label),
-        Some(_) => Hint::on("node-b", click, label),
-        None => Instruction::Click.hint(click, label),
-    })
+    let action = next_action(cluster, discovery);
+    let node = match cluster.scene.node_with(action) {
+        Some(NODE_B) => "node-b",
+        _ => "node-a",
+    };
+    let control = messages::button(cluster.scene, action, lang);
+    let text = fill(
+        wording(session, discovery, action, lang),
+        &[("control", control), ("node", node)],
+    );
+    Some(Hint::click(Click::Do(action), text))
 }
 
-/// Returns the new start for a question that does not lie ahead. Reset keeps the settings, so if one
+/// Returns the template of the hint for an action: the discovery's own if the action shows it, and
+/// otherwise one that says what the action prepares.
+fn wording(
+    session: &Session,
+    discovery: Discovery,
+    action: UserAction,
+    lang: Lang,
+) -> &'static str {
+    let mut after = session.clone();
+    after.apply(action);
+    let step = match action {
+        _ if shows(after.cluster(), discovery) => return discovery.text(lang),
+        UserAction::ForceDetach => return Discovery::Forced.text(lang),
+        UserAction::CreateClaim | UserAction::DeleteClaim => StepHint::CreateClaim,
+        UserAction::Attach(_) if forced_from(session.cluster()).is_some() => {
+            StepHint::AttachAfterForce
+        }
+        UserAction::Attach(_) => StepHint::Attach,
+        UserAction::Mount(_) | UserAction::StartPod(_) => StepHint::StartPod,
+        UserAction::UnmountAll | UserAction::StopPods(_) => StepHint::Unmount,
+        UserAction::Detach => StepHint::Detach,
+    };
+    step.text(lang)
+}
+
+/// Returns the new start for a discovery that does not lie ahead. Reset keeps the settings, so if one
 /// of them is in the way, the new start is to change it.
-pub(super) fn new_start(cluster: &Cluster, question: Question, lang: Lang) -> Hint<Click> {
-    match question {
-        Question::WrongZone => choose(Setting::Binding(VolumeBindingMode::Immediate), lang),
-        _ if cluster.settings.zones => choose(Setting::Zones(false), lang),
+pub(super) fn new_start(cluster: &Cluster, discovery: Discovery, lang: Lang) -> Hint<Click> {
+    let restore = |setting| choose(setting, StepHint::Restore, lang);
+    match discovery {
+        Discovery::WrongZone => restore(Setting::Binding(VolumeBindingMode::Immediate)),
+        _ if cluster.settings.zones => restore(Setting::Zones(false)),
+        Discovery::TwoWriters => Hint::reset_to_try(StepHint::ResetToForce.text(lang)),
         _ => Hint::reset(lang),
     }
 }
 
-fn choose(setting: Setting, lang: Lang) -> Hint<Click> {
-    Instruction::Choose.hint(Click::Choose(setting), messages::option(setting, lang))
+fn choose(setting: Setting, text: StepHint, lang: Lang) -> Hint<Click> {
+    let control = messages::option(setting, lang);
+    let text = fill(text.text(lang), &[("control", control)]);
+    Hint::click(Click::Choose(setting), text)
 }
 
-/// Returns whether a question can be answered without undoing what the reader has done.
-fn lies_ahead(cluster: &Cluster, question: Question) -> bool {
+/// Returns whether a discovery can be made without undoing what the reader has done.
+fn lies_ahead(cluster: &Cluster, discovery: Discovery) -> bool {
     let settings = cluster.settings;
     let is_attached = cluster.is_attached_to(NODE_A) || cluster.is_attached_to(NODE_B);
-    let is_about_pods = matches!(question, Question::Mounted | Question::SecondPod);
-    match question {
+    let is_about_pods = matches!(discovery, Discovery::Mounted | Discovery::SecondPod);
+    match discovery {
         _ if settings.mode != AccessMode::ReadWriteOnce => false,
-        Question::WrongZone => settings.binding == VolumeBindingMode::Immediate,
-        Question::FullZone | Question::RightZone => true,
+        Discovery::WrongZone => settings.binding == VolumeBindingMode::Immediate,
+        Discovery::FullZone | Discovery::RightZone => true,
         // With zones, a second node is refused for another reason. And a reader who has just chosen
         // them wants to see what they do before anything else.
         _ if settings.zones && !(is_about_pods && is_attached) => false,
         // This scene cannot start another pod on node-a.
-        Question::TwoWriters if cluster.scene == Scene::Moving => cluster.may_be_used_on(NODE_A),
-        Question::Moved => cluster.unconfirmed().is_empty(),
+        Discovery::TwoWriters if cluster.scene == Scene::Moving => cluster.may_be_used_on(NODE_A),
+        Discovery::Moved => cluster.unconfirmed().is_empty(),
         _ if has_let_go(cluster) => false,
-        Question::TwoWriters => {
+        Discovery::TwoWriters => {
             forced_from(cluster).is_none_or(|node| !cluster.is_attached_to(node))
         }
         // After a force detach, the story is about the pods that may have outlived it.
@@ -144,11 +182,11 @@ fn forced_from(cluster: &Cluster) -> Option<NodeId> {
     cluster.unconfirmed().first().map(|pod| pod.node)
 }
 
-/// Returns a setting that a question needs, and that has not been chosen yet.
-fn missing_setting(cluster: &Cluster, question: Question) -> Option<Setting> {
-    let needed: &[Setting] = match question {
-        Question::WrongZone => &[Setting::Zones(true)],
-        Question::RightZone => &[
+/// Returns a setting that a discovery needs, and that has not been chosen yet.
+fn missing_setting(cluster: &Cluster, discovery: Discovery) -> Option<Setting> {
+    let needed: &[Setting] = match discovery {
+        Discovery::WrongZone => &[Setting::Zones(true)],
+        Discovery::RightZone => &[
             Setting::Zones(true),
             Setting::Binding(VolumeBindingMode::WaitForFirstConsumer),
         ],
@@ -158,8 +196,8 @@ fn missing_setting(cluster: &Cluster, question: Question) -> Option<Setting> {
     needed.iter().copied().find(is_missing)
 }
 
-/// Returns the button that leads toward an answer, once the settings are right.
-fn next_action(cluster: &Cluster, question: Question) -> UserAction {
+/// Returns the button that leads toward a discovery, once the settings are right.
+fn next_action(cluster: &Cluster, discovery: Discovery) -> UserAction {
     use UserAction::{
         Attach, CreateClaim, DeleteClaim, Detach, ForceDetach, Mount, StartPod, UnmountAll,
     };
@@ -175,20 +213,20 @@ fn next_action(cluster: &Cluster, question: Question) -> UserAction {
         _ => (NODE_B, NODE_A),
     };
     let is_used = cluster.is_used_on(home);
-    match question {
-        Question::Provisioned | Question::Deleted | Question::FullZone
+    match discovery {
+        Discovery::Provisioned | Discovery::Deleted | Discovery::FullZone
             if cluster.volume().is_none() =>
         {
             CreateClaim
         }
-        Question::Deleted => DeleteClaim,
-        Question::SecondNode if cluster.is_attached_to(home) => start_on(other),
-        Question::StillMounted if is_used => Detach,
-        Question::Moved if is_used => UnmountAll,
-        Question::Moved if cluster.is_attached_to(NODE_A) => Detach,
-        Question::Forced | Question::TwoWriters if is_used => ForceDetach,
-        Question::TwoWriters if forced_from.is_some() => start_on(other),
-        Question::Moved | Question::FullZone | Question::WrongZone | Question::RightZone => {
+        Discovery::Deleted => DeleteClaim,
+        Discovery::SecondNode if cluster.is_attached_to(home) => start_on(other),
+        Discovery::StillMounted if is_used => Detach,
+        Discovery::Moved if is_used => UnmountAll,
+        Discovery::Moved if cluster.is_attached_to(NODE_A) => Detach,
+        Discovery::Forced | Discovery::TwoWriters if is_used => ForceDetach,
+        Discovery::TwoWriters if forced_from.is_some() => start_on(other),
+        Discovery::Moved | Discovery::FullZone | Discovery::WrongZone | Discovery::RightZone => {
             start_on(NODE_B)
         }
         _ => start_on(home),

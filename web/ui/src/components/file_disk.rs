@@ -86,7 +86,7 @@ pub struct FileDiskProps {
     pub absent: AttrValue,
     /// The file. Only its last lines are shown, but damage never scrolls out of view.
     pub file: File,
-    /// Whether the disk has room for two more lines, and for a time on each.
+    /// Whether the disk has room for two more lines.
     #[prop_or_default]
     pub large: bool,
 }

@@ -1,4 +1,4 @@
-//! Short labels for the `volumes` lesson: buttons, headings and hints.
+//! Short labels for the `volumes` lesson: buttons and headings.
 
 use super::chapter::wording;
 use super::messages::Message;
@@ -72,17 +72,23 @@ texts! {
 texts! {
     /// The sentence that sums up each [`Scene`].
     enum Takeaway {
-        Provision: "PVC は要求で、PV はそれに応えて作られたディスク。", "A PVC is a request. A PV is the disk that fulfills it.";
-        AttachMount: "アタッチはノードに、マウントは Pod に。", "A volume is attached to a node, and then mounted in a pod.";
-        Sharing: "「Once」はノード 1 台のこと。Pod の数ではない。", "“Once” means one node, not one pod.";
+        Provision:
+            "PVC は要求で、PV はそれに応えて作られたディスクだ。",
+            "A PVC is a request. A PV is the disk that fulfills it.";
+        AttachMount:
+            "アタッチはノードに対して、マウントは Pod に対して行う。",
+            "A volume is attached to a node, and then mounted in a pod.";
+        Sharing:
+            "「Once」が数えるのはノードで、Pod ではない。",
+            "“Once” means one node, not one pod.";
         Moving:
-            "アンマウントを待つのは、二重書き込みを防ぐため。",
+            "アンマウントを待つのは、二重書き込みを防ぐためだ。",
             "Waiting for the unmount is what prevents two writers.";
         Zones:
             "WaitForFirstConsumer は、Pod のいるゾーンに PV を作る。",
             "WaitForFirstConsumer creates the volume in the pod's zone.";
         Full:
-            "実体を作り、ノードに繋ぎ、Pod に見せる。「Once」はノード 1 台のこと。",
+            "作る、ノードに繋ぐ、Pod に見せる。「Once」は、繋ぐ段の制限だ。",
             "Attach per node, mount per pod: “once” means one node.";
     }
 }
@@ -99,25 +105,4 @@ pub fn takeaway(scene: Scene, lang: Lang) -> &'static str {
         Scene::Full => Takeaway::Full,
     };
     takeaway.text(lang)
-}
-
-texts! {
-    /// Something to discover, as the question that it answers. Those of the chapter's demo use its
-    /// Japanese words.
-    #[allow(missing_docs, reason = "the texts document the variants")]
-    pub enum Question {
-        Provisioned: "20 GiB を要求すると、何ができる？", "What appears when you request 20 GiB?";
-        Deleted: "PVC がなくなると、PV はどうなる？", "What happens to the volume without its PVC?";
-        Attached: "Pod で使うには、まず何が要る？", "What comes first, before a pod can use pv-1?";
-        Mounted: "Pod から使えるようにするには？", "How does it get from the node to a pod?";
-        SecondPod: "同じノードなら、2 つの Pod で使える？", "Can two pods on the same node use it?";
-        SecondNode: "2 台のノードで、同時に使える？", "Can two nodes use it at the same time?";
-        Moved: "データを壊さずに node-b へ移すには？", "How does the file get to node-b intact?";
-        StillMounted: "Pod に見せたまま、外せる？", "Can you detach it while a pod uses it?";
-        Forced: "ノードが応答しなくなったら？", "What if its node stops responding?";
-        TwoWriters: "強制的に外した後、別のノードが書くと？", "After a force detach, what if the other node writes?";
-        FullZone: "zone-a に空きがない。Pod は起動できる？", "zone-a is full. Can a pod still start?";
-        WrongZone: "別の区画のノードにも繋げる？", "Can a node in another zone use it?";
-        RightZone: "置き場所が決まってから作ると？", "What if provisioning waits for the pod?";
-    }
 }

@@ -3,9 +3,10 @@
 
 use std::collections::BTreeSet;
 use tsunagu_i18n::Lang;
+use tsunagu_i18n::template::fill;
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::permalink::text::{invalid_link, unknown_figure};
-use tsunagu_lessons::volumes::text::{self as volume, Question};
+use tsunagu_lessons::volumes::text::{self as volume, Discovery, StepHint};
 use tsunagu_model::volume::Rule;
 use tsunagu_tests::text::assert_well_formed;
 
@@ -43,8 +44,11 @@ fn fixed_texts_are_in_the_right_language() {
         for &rule in Rule::ALL {
             assert_well_formed(volume::rule(rule, lang), lang);
         }
-        for question in Question::ALL {
-            assert_well_formed(question.text(lang), lang);
+        let discoveries = Discovery::ALL.iter().map(|hint| hint.text(lang));
+        for hint in discoveries.chain(StepHint::ALL.iter().map(|hint| hint.text(lang))) {
+            let names = [("control", "Attach"), ("node", "node-a")];
+            // A question mark would be taken for a missing name.
+            assert_well_formed(&fill(hint, &names).replace('?', "."), lang);
         }
     }
 }

@@ -1,0 +1,87 @@
+//! The hints of the `volumes` lesson. Those of the chapter's demo use its Japanese words.
+
+use tsunagu_i18n::texts;
+
+texts! {
+    /// Something to discover, with the hint for the click that shows it. `{control}` is the label
+    /// of that control, and `{node}` the node that it is on.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum Discovery {
+        Provisioned:
+            "「{control}」を押して、20 GiB のディスクを要求してみよう。",
+            "Ask for a 20 GiB disk with “{control}”.";
+        Deleted:
+            "「{control}」で要求を取り下げたら、ディスクは残るだろうか。",
+            "Will the disk outlive its request? Try “{control}”.";
+        Attached:
+            "{node} の「{control}」が、最初の一歩になる。",
+            "“{control}” on {node} is the first step.";
+        Mounted:
+            "あとは {node} の「{control}」で、Pod まで届く。",
+            "“{control}” on {node} takes it the rest of the way.";
+        SecondPod:
+            "同じ {node} でもう一度、「{control}」を押してみよう。",
+            "Add a second pod on {node} with “{control}”.";
+        SecondNode:
+            "では、別のノードならどうか。{node} の「{control}」で試せる。",
+            "Now for the other node: try “{control}” on {node}.";
+        Moved:
+            "これで、{node} の「{control}」が通るはずだ。",
+            "“{control}” on {node} should work now.";
+        StillMounted:
+            "Pod が使っている最中に、「{control}」を押してみよう。",
+            "Try “{control}” while it is still in use.";
+        Forced:
+            "ノードが応答しないときの最後の手段が、「{control}」だ。",
+            "If a node stops responding, the last resort is “{control}”.";
+        TwoWriters:
+            "{node} の「{control}」を押して、ファイルを見ていよう。",
+            "Click “{control}” on {node}, and watch the file.";
+        FullZone:
+            "zone-a には空きがない。「{control}」で動くのはどちらだろう。",
+            "zone-a is full. In which cluster will “{control}” work?";
+        WrongZone:
+            "実体とは区画の違う {node} で、「{control}」を押してみよう。",
+            "Try “{control}” on {node}, which is in the other zone.";
+        RightZone:
+            "今度は、{node} の「{control}」が通るだろうか。",
+            "Will “{control}” on {node} work this time?";
+    }
+}
+
+texts! {
+    /// The hint for a click on the way to a [`Discovery`], with the same placeholders.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum StepHint {
+        CreateClaim:
+            "まず「{control}」で、ディスクを要求する。",
+            "Ask for a disk first, with “{control}”.";
+        Attach:
+            "先に {node} の「{control}」を済ませておく。",
+            "“{control}” on {node} has to come first.";
+        StartPod:
+            "{node} の「{control}」で、使う Pod を用意する。",
+            "Give it a pod with “{control}” on {node}.";
+        Unmount:
+            "移すときは来た道を戻るので、「{control}」が先になる。",
+            "A move retraces the stages, starting with “{control}”.";
+        Detach:
+            "次に「{control}」で、node-a から外す。",
+            "Next, “{control}” takes it off node-a.";
+        AttachAfterForce:
+            "古い Pod を残したまま、{node} の「{control}」が通ってしまう。",
+            "Nothing stops “{control}” on {node} now.";
+        Zones:
+            "「{control}」にすると、ノードが 2 つの区画に分かれる。",
+            "“{control}” puts each node in a zone of its own.";
+        Binding:
+            "「{control}」を選ぶと、作る時機が変わる。",
+            "“{control}” changes when the volume is made.";
+        Restore:
+            "「{control}」に戻せば、残りも試せる。",
+            "There is more to see with “{control}”.";
+        ResetToForce:
+            "「リセット」して、今度はアンマウントを待たずに移してみよう。",
+            "“Reset”, and move it without the unmount this time.";
+    }
+}
