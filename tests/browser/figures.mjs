@@ -20,6 +20,7 @@ export const maxHeights = {
   'pv-node': { wide: 520, narrow: 720 },
   'pv-binding': { wide: 640, narrow: 960 },
   reclaim: { wide: 480, narrow: 660 },
+  rebind: { wide: 480, narrow: 660 },
   'sandbox-claim': { wide: 560, narrow: 700 },
   'host-mount': { wide: 640, narrow: 700 },
   'cold-start': { wide: 640, narrow: 710 },

@@ -188,7 +188,7 @@ test(
   'the first Tab reaches a link that skips the header',
   { url: '/page/en/reclaim/' },
   async ({ page }) => {
-    await page.locator('[data-action="claim"]').click();
+    await page.locator('#reclaim [data-action="claim"]').click();
     await page.reload();
     const url = page.url();
     await tabTo(page.getByRole('link', { name: 'Skip to content' }), 1);

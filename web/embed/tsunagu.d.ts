@@ -18,6 +18,7 @@ export type FigureName =
   | 'pv-node'
   | 'pv-binding'
   | 'reclaim'
+  | 'rebind'
   | 'sandbox-claim'
   | 'host-mount'
   | 'cold-start'

@@ -53,7 +53,7 @@ async function start(script, wasm) {
   const playground = document.querySelector('[data-keeps-state]');
   for (const type of ['pointerdown', 'focus', 'click']) {
     playground?.addEventListener(type, () => {
-      const figure = linkedFigure() ?? [...document.querySelectorAll('.figure')].at(-1);
+      const figure = linkedFigure() ?? document.getElementById(playground.dataset.keepsState);
       playground.hash = figure.querySelector('[data-permalink]').dataset.permalink;
     });
   }

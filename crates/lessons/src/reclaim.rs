@@ -16,8 +16,50 @@ use tsunagu_model::names::Name;
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::ReclaimPolicy;
 
-/// The figure's name in permalinks.
-pub const SLUG: &str = "reclaim";
+/// A figure of the lesson. Both have the same controls.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Scene {
+    /// The reader deletes a PVC that is in use, and loses or saves its data.
+    Deletion,
+    /// The data has been saved on a Released PV, which the reader binds to a new PVC.
+    Rebinding,
+}
+
+impl Scene {
+    /// Both scenes, in reading order.
+    pub const ALL: [Scene; 2] = [Scene::Deletion, Scene::Rebinding];
+
+    /// Returns the figure's name in permalinks.
+    #[must_use]
+    pub const fn slug(self) -> &'static str {
+        match self {
+            Scene::Deletion => "reclaim",
+            Scene::Rebinding => "rebind",
+        }
+    }
+
+    /// Returns the scene with this slug.
+    #[must_use]
+    pub fn from_slug(slug: &str) -> Option<Scene> {
+        Scene::ALL.into_iter().find(|scene| scene.slug() == slug)
+    }
+
+    /// Returns the actions that have been taken when the figure opens.
+    #[must_use]
+    pub const fn opening(self) -> &'static [UserAction] {
+        use UserAction::{ToggleClaim, TogglePod, TogglePolicy};
+        match self {
+            Scene::Deletion => &[],
+            Scene::Rebinding => &[ToggleClaim, TogglePolicy, TogglePod],
+        }
+    }
+
+    /// Returns a link to the state after `actions`, which include those of the opening.
+    #[must_use]
+    pub fn permalink(self, actions: &[UserAction]) -> String {
+        permalink::create(self.slug(), &actions)
+    }
+}
 
 /// The name of the PVC.
 pub const CLAIM_NAME: &str = "uploads";
@@ -227,12 +269,6 @@ impl DataLocation {
     }
 }
 
-/// Returns a link to the state after `actions`.
-#[must_use]
-pub fn permalink(actions: &[UserAction]) -> String {
-    permalink::create(SLUG, &actions)
-}
-
 /// Decodes the body of a link.
 ///
 /// # Errors
@@ -297,10 +333,13 @@ mod tests {
 
     #[test]
     fn a_link_round_trips_and_unknown_values_are_rejected() {
-        let link = permalink(&RELEASE);
+        let link = Scene::Deletion.permalink(&RELEASE);
         let (figure, body) = permalink::decode(&link).expect("the permalink is valid");
-        assert_eq!((figure, parse_permalink(body)), (SLUG, Ok(RELEASE.into())));
-        let unknown_action = permalink::create(SLUG, &[4_u8].as_slice());
+        assert_eq!(
+            (figure, parse_permalink(body)),
+            ("reclaim", Ok(RELEASE.into()))
+        );
+        let unknown_action = permalink::create("reclaim", &[4_u8].as_slice());
         assert_eq!(
             parse_permalink(permalink::body(&unknown_action)),
             Err(LinkError::InvalidState)

@@ -91,7 +91,7 @@ fn states_that_no_hint_leads_to_are_diagnosed() {
         reclaim::UserAction::TogglePod,
     ];
     assert_eq!(
-        cause(&reclaim::permalink(&actions)),
+        cause(&reclaim::Scene::Deletion.permalink(&actions)),
         Some(Cause::ClaimMissing)
     );
 }
@@ -211,7 +211,8 @@ fn node_failure_is_diagnosed_as_an_unreachable_node() {
 
 #[test]
 fn reclaim_is_diagnosed_while_it_has_a_pvc_a_pod_or_a_released_pv() {
-    for HintStep { code, outcome } in (figures::reclaim::FIGURE.hints)("") {
+    let figures = [figures::reclaim::FIGURE, figures::reclaim::REBIND];
+    for HintStep { code, outcome } in figures.iter().flat_map(|figure| (figure.hints)("")) {
         let world = reclaim::replay(&reclaim::parse_permalink(body(&code)).unwrap());
         let has_objects =
             reclaim::current_claim(&world).is_some() || reclaim::current_pod(&world).is_some();

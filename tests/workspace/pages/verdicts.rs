@@ -112,7 +112,7 @@ const CLAIMS: &[(&str, &[&str])] = &[
         &["uploads Terminating", "pv-1 Retain Bound"],
     ),
     ("too late", &["! pv-1 RWO"]),
-    ("The data is gone", &["! pv-1 RWO"]),
+    ("The orders are gone", &["! pv-1 RWO"]),
     ("pv-1 is Released", &["pv-1 Retain Released"]),
     (
         "pv-1 is Available",
@@ -122,7 +122,7 @@ const CLAIMS: &[(&str, &[&str])] = &[
         "its volume is empty",
         &["uploads Bound", "! uploads Bound pv-1"],
     ),
-    ("has the original data", &["uploads Bound pv-1"]),
+    ("has the original orders", &["uploads Bound pv-1"]),
     // late-binding
     ("starts warm-3", &["warm-1 Running", "! warm-3 Running"]),
     (
@@ -278,8 +278,9 @@ fn rollout_states() -> impl Iterator<Item = String> {
 fn reclaim_states() -> impl Iterator<Item = String> {
     use reclaim::UserAction::{Reserve, ToggleClaim, TogglePod, TogglePolicy};
     let clicks = [ToggleClaim, TogglePod, TogglePolicy, Reserve];
-    (0..256)
-        .map(move |bits| reclaim::permalink(&[0, 2, 4, 6].map(|shift| clicks[bits >> shift & 3])))
+    (0..256).map(move |bits| {
+        reclaim::Scene::Deletion.permalink(&[0, 2, 4, 6].map(|shift| clicks[bits >> shift & 3]))
+    })
 }
 
 /// Returns a link for each outage and fix in `node-failure`, with the default time of the fix, at

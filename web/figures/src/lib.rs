@@ -60,6 +60,7 @@ pub const CLUSTER: Bundle = Bundle {
         pv_binding::NODE,
         pv_binding::FIGURE,
         reclaim::FIGURE,
+        reclaim::REBIND,
     ],
     style: concat!(
         include_str!("rollout/rollout.css"),

@@ -5,57 +5,136 @@ mod picture;
 
 pub(crate) use picture::orders;
 
-use crate::figure::{Context, Figure, Hint, State, View, failure_view, figure};
+use crate::figure::motion::Cue;
+use crate::figure::{Clock, Context, Figure, Hint, State, View, failure_view, figure};
 use picture::Picture;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
-use tsunagu_lessons::reclaim::text::{self as messages, Label, Question};
-use tsunagu_lessons::reclaim::{self, DataLocation, UserAction};
+use tsunagu_lessons::reclaim::text::{self as messages, HintText, Label};
+use tsunagu_lessons::reclaim::{self, DataLocation, Scene, UserAction};
 use tsunagu_model::cluster::World;
-use tsunagu_printer::manifest::uid;
 
-/// The interactive figure.
-pub const FIGURE: Figure = figure!(reclaim::SLUG, Label::Title, Reclaim::new(Vec::new()));
+/// The reader deletes a PVC, and loses or saves its data.
+pub const FIGURE: Figure = figure!(
+    Scene::Deletion.slug(),
+    Label::Title,
+    Reclaim::opening(Scene::Deletion)
+);
+/// The reader binds the saved data to a new PVC.
+pub const REBIND: Figure = figure!(
+    Scene::Rebinding.slug(),
+    Label::RebindTitle,
+    Reclaim::opening(Scene::Rebinding)
+);
+
+/// What can become of the data.
+#[derive(Clone, Copy, PartialEq)]
+enum Discovery {
+    /// It is deleted with its PV.
+    Lost,
+    /// It stays on a Released PV.
+    Rescued,
+    /// A recreated PVC gets another PV.
+    NotRebound,
+    /// A recreated PVC gets it back.
+    Recovered,
+}
 
 /// The reader's clicks, and the resulting cluster.
 #[derive(Clone)]
 struct Reclaim {
+    scene: Scene,
+    /// All clicks, including those of the opening.
     clicks: Vec<UserAction>,
     world: World,
+    /// Where the data was before the last click.
+    previous: DataLocation,
 }
 
 impl Reclaim {
-    fn new(clicks: Vec<UserAction>) -> Reclaim {
-        let world = reclaim::replay(&clicks);
-        Reclaim { clicks, world }
+    fn opening(scene: Scene) -> Reclaim {
+        Reclaim::new(scene, scene.opening().to_vec())
     }
 
-    /// Returns the UIDs that keep a recreated PVC from the Released PV.
-    fn evidence(&self) -> Option<String> {
-        let old = self.world.volume(reclaim::ORIGINAL_VOLUME)?.claim?;
-        let [old, new] = [old, reclaim::current_claim(&self.world)?].map(uid);
-        self.shows(Question::NotRebound)
-            .then(|| format!("pv/pv-1      claimRef.uid: {old}\npvc/uploads  metadata.uid: {new}"))
+    fn new(scene: Scene, clicks: Vec<UserAction>) -> Reclaim {
+        let world = reclaim::replay(&clicks);
+        Reclaim {
+            scene,
+            clicks,
+            previous: DataLocation::from_world(&world),
+            world,
+        }
+    }
+
+    fn location(&self) -> DataLocation {
+        DataLocation::from_world(&self.world)
+    }
+
+    /// Returns the next click toward losing the data.
+    fn toward_loss(&self) -> Option<(UserAction, HintText)> {
+        match self.location() {
+            _ if reclaim::is_retained(&self.world) => None,
+            DataLocation::Claimed => Some((UserAction::ToggleClaim, HintText::DeleteClaim)),
+            DataLocation::Terminating => Some((UserAction::TogglePod, HintText::DeletePod)),
+            _ => None,
+        }
+    }
+
+    /// Returns the next click toward saving the data. While a pod holds up the deletion, the mistake
+    /// comes first, as it does in practice.
+    fn toward_rescue(&self) -> Option<(UserAction, HintText)> {
+        let has_pod = reclaim::current_pod(&self.world).is_some();
+        Some(match (self.location(), reclaim::is_retained(&self.world)) {
+            (DataLocation::Claimed, is_retained) if has_pod || is_retained => {
+                (UserAction::ToggleClaim, HintText::RepeatMistake)
+            }
+            (DataLocation::Claimed | DataLocation::Terminating, false) => {
+                (UserAction::TogglePolicy, HintText::Retain)
+            }
+            (DataLocation::Terminating, true) => (UserAction::TogglePod, HintText::DeletePodSafely),
+            _ => return None,
+        })
+    }
+
+    /// Returns the next click toward binding the original PV to a new PVC.
+    fn toward_recovery(&self) -> Option<(UserAction, HintText)> {
+        let claim = reclaim::current_claim(&self.world).and_then(|id| self.world.claim(id));
+        Some(match claim {
+            _ if !reclaim::can_reserve(&self.world) => return None,
+            Some(claim) if claim.deletion_requested_at.is_some() => {
+                (UserAction::TogglePod, HintText::ReleaseEmptyClaim)
+            }
+            Some(_) => (UserAction::ToggleClaim, HintText::DeleteEmptyClaim),
+            None if self.location() == DataLocation::Released => {
+                (UserAction::Reserve, HintText::Reserve)
+            }
+            None => (UserAction::ToggleClaim, HintText::RecreateAgain),
+        })
     }
 }
 
 impl State for Reclaim {
     type Click = UserAction;
-    type Discovery = Question;
+    type Discovery = Discovery;
 
     fn is_small(&self) -> bool {
         true
     }
 
     fn permalink(&self) -> String {
-        reclaim::permalink(&self.clicks)
+        self.scene.permalink(&self.clicks)
     }
 
     fn restore(&self, body: &str) -> Result<Reclaim, LinkError> {
-        reclaim::parse_permalink(body).map(Reclaim::new)
+        let clicks = reclaim::parse_permalink(body)?;
+        if !clicks.starts_with(self.scene.opening()) {
+            return Err(LinkError::InvalidState);
+        }
+        Ok(Reclaim::new(self.scene, clicks))
     }
 
     fn apply(&mut self, click: UserAction) {
+        self.previous = self.location();
         self.clicks.push(click);
         click.apply(&mut self.world);
     }
@@ -63,67 +142,61 @@ impl State for Reclaim {
     /// The outcome identifies where the original data is. It is `ok` while the original PV is bound
     /// to the PVC.
     fn outcome(&self) -> &'static str {
-        DataLocation::from_world(&self.world).slug()
+        self.location().slug()
     }
 
-    fn discoveries(&self) -> Vec<Question> {
-        Question::ALL.to_vec()
-    }
-
-    fn shows(&self, question: Question) -> bool {
-        let world = &self.world;
-        let location = DataLocation::from_world(world);
-        match question {
-            Question::Deleted => location == DataLocation::Deleted,
-            Question::NotRebound => {
-                location == DataLocation::Released && reclaim::current_claim(world).is_some()
-            }
-            // `claims` includes deleted PVCs, so more than one means that the PVC was recreated.
-            Question::Recovered => location == DataLocation::Claimed && world.claims().count() > 1,
+    fn discoveries(&self) -> Vec<Discovery> {
+        match self.scene {
+            Scene::Deletion => vec![Discovery::Lost, Discovery::Rescued],
+            Scene::Rebinding => vec![Discovery::NotRebound, Discovery::Recovered],
         }
     }
 
-    fn question(&self, question: Question, lang: Lang) -> &'static str {
-        question.text(lang)
+    fn shows(&self, discovery: Discovery) -> bool {
+        let location = self.location();
+        match discovery {
+            Discovery::Lost => location == DataLocation::Deleted,
+            Discovery::Rescued => location == DataLocation::Released,
+            Discovery::NotRebound => {
+                location == DataLocation::Released && reclaim::current_claim(&self.world).is_some()
+            }
+            Discovery::Recovered => location == DataLocation::Claimed,
+        }
     }
 
-    fn hint(&self, question: Question, lang: Lang) -> Option<Hint<UserAction>> {
-        use DataLocation::{Available, Claimed, Deleted, Released, Terminating};
-        let world = &self.world;
-        let (needs_retain, is_retained) =
-            (question != Question::Deleted, reclaim::is_retained(world));
-        let claim = reclaim::current_claim(world).and_then(|id| world.claim(id));
-        let (object, click) = match (DataLocation::from_world(world), claim) {
-            (Deleted, _) => return None,
-            _ if is_retained && !needs_retain => return None,
-            (Available, _) if question != Question::Recovered => return None,
-            (Claimed | Terminating, _) if needs_retain && !is_retained => {
-                ("pv-1", UserAction::TogglePolicy)
-            }
-            (_, Some(claim)) if claim.deletion_requested_at.is_some() => {
-                ("Pod web", UserAction::TogglePod)
-            }
-            (Claimed, _) if needs_retain && reclaim::current_pod(world).is_some() => {
-                ("Pod web", UserAction::TogglePod)
-            }
-            (Released, None) if question == Question::Recovered => ("pv-1", UserAction::Reserve),
-            _ => ("PVC uploads", UserAction::ToggleClaim),
-        };
-        Some(Hint::on(
-            object,
-            click,
-            picture::label(world, click).text(lang),
-        ))
+    fn hint(&self, discovery: Discovery, lang: Lang) -> Option<Hint<UserAction>> {
+        let (click, text) = match discovery {
+            Discovery::Lost => self.toward_loss(),
+            Discovery::Rescued => self.toward_rescue(),
+            Discovery::NotRebound => (self.location() == DataLocation::Released)
+                .then_some((UserAction::ToggleClaim, HintText::Recreate)),
+            Discovery::Recovered => self.toward_recovery(),
+        }?;
+        Some(Hint::click(click, text.text(lang)))
+    }
+
+    fn new_start(&self, discovery: Discovery, lang: Lang) -> Hint<UserAction> {
+        match discovery {
+            Discovery::Rescued => Hint::reset_to_try(HintText::ResetToRescue.text(lang)),
+            _ => Hint::reset(lang),
+        }
+    }
+
+    fn motion(&self, _: Option<&Clock>) -> Vec<Cue> {
+        picture::cues(self.previous, self.location())
     }
 
     fn view(&self, context: &Context<UserAction>) -> View {
         let (world, lang) = (&self.world, context.lang);
+        let takeaway = match self.scene {
+            Scene::Deletion => Label::Takeaway,
+            Scene::Rebinding => Label::RebindTakeaway,
+        };
         View {
             class: "reclaim".into(),
             body: Picture { world, context }.render(),
             verdict: failure_view(messages::verdict(world, self.clicks.last().copied(), lang)),
-            evidence: self.evidence(),
-            takeaway: Label::Takeaway.text(lang),
+            takeaway: takeaway.text(lang),
             ..View::default()
         }
     }
@@ -137,7 +210,7 @@ mod tests {
     use UserAction::{ToggleClaim, TogglePod, TogglePolicy};
 
     fn suggestion_after(clicks: &[UserAction]) -> Option<Action<UserAction>> {
-        Demo::after(Reclaim::new(Vec::new()), clicks.iter().copied()).suggestion()
+        Demo::after(Reclaim::opening(Scene::Deletion), clicks.iter().copied()).suggestion()
     }
 
     #[test]
@@ -160,7 +233,7 @@ mod tests {
 
     #[test]
     fn the_hints_work_in_every_state() {
-        explore(Reclaim::new(Vec::new()), &UserAction::ALL, |state| {
+        let situation = |state: &Reclaim| {
             let world = &state.world;
             let claim = reclaim::current_claim(world).and_then(|id| world.claim(id));
             (
@@ -168,8 +241,10 @@ mod tests {
                 reclaim::is_retained(world),
                 reclaim::current_pod(world).is_some(),
                 claim.map(|claim| claim.deletion_requested_at.is_some()),
-                world.claims().count() > 1,
             )
-        });
+        };
+        for scene in Scene::ALL {
+            explore(Reclaim::opening(scene), &UserAction::ALL, situation);
+        }
     }
 }

@@ -60,6 +60,17 @@ impl Orders {
     }
 }
 
+/// Returns the cues that strike out the lines on a disk, one after another from `start`.
+pub(crate) fn strike_out(start: u32, disk: &str) -> Vec<Cue> {
+    const INTERVAL: u32 = 400;
+    let intact = r#""color":"var(--tsunagu-pod)","textDecorationColor":"transparent""#;
+    let strike = |line: u32| {
+        let selector = format!("{disk} li:nth-child({}) del", line + 1);
+        Cue::change_from(start + line * INTERVAL, selector, intact)
+    };
+    (0..File::VISIBLE_LINES as u32).map(strike).collect()
+}
+
 /// Returns the color of a pod whose name ends with a number that counts from 1.
 pub(crate) fn writer_of(pod: &str) -> Writer {
     let number = pod.rsplit('-').next().and_then(|it| it.parse().ok());

@@ -158,7 +158,7 @@ mod tests {
         let before_guess = node_failure::Scene::Downtime.permalink(Default::default());
         let rejected =
             pv_binding::Scene::Full.permalink(&[pv_binding::UserAction::SetSize("0".into())]);
-        let deleted = reclaim::permalink(&[
+        let deleted = reclaim::Scene::Deletion.permalink(&[
             reclaim::UserAction::ToggleClaim,
             reclaim::UserAction::TogglePod,
         ]);
@@ -222,7 +222,9 @@ mod tests {
     fn a_recreated_pvc_has_another_uid_than_the_released_pv_refers_to() {
         use reclaim::UserAction::{ToggleClaim, TogglePod, TogglePolicy};
         let uids = |actions: &[_]| {
-            let yaml = terminal(&reclaim::permalink(actions)).manifests.concat();
+            let yaml = terminal(&reclaim::Scene::Deletion.permalink(actions))
+                .manifests
+                .concat();
             Vec::from_iter(
                 yaml.lines()
                     .filter_map(|line| Some(line.split_once("uid: ")?.1.to_owned())),

@@ -66,7 +66,7 @@ fn expected_picture(link: &str) -> Result<Expected, LinkError> {
     }
     match figure {
         "unreachable" => node_failure::unreachable(body),
-        "reclaim" => reclaim::expected(body),
+        "reclaim" | "rebind" => reclaim::expected(body),
         "request-path" => outage::expected_request_path(body),
         "rollout" => rollout::expected(body),
         "quorum" => quorum::quorum(body),

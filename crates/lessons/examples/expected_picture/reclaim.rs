@@ -25,7 +25,8 @@ pub(crate) fn expected(body: &str) -> Result<Expected, LinkError> {
         claim.is_some_and(|claim| claim.deletion_requested_at.is_some()),
     );
     expected.count(".volume.claimed", claim.is_some_and(|claim| claim.bound));
-    expected.count(".file ol", location != DataLocation::Deleted);
+    expected.one(".file ol");
+    expected.count(".file:has(del)", location == DataLocation::Deleted);
     expected.count(
         "[data-action=reserve]",
         matches!(location, DataLocation::Released | DataLocation::Available),

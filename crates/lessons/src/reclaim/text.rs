@@ -10,7 +10,7 @@ texts! {
     /// A label without placeholders.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
-        Title: "PVC を消すと、データも消える？", "Delete the PVC: is the data gone?";
+        Title: "PVC を消すと、注文も消える？", "Delete the PVC: are the orders gone?";
         Volumes: "PV", "PVs";
         Delete: "削除", "Delete";
         Recreate: "再作成", "Recreate";
@@ -19,27 +19,57 @@ texts! {
         Reserve: "PVC 用に予約", "Reserve it";
         Deleted: "削除済み", "deleted";
         Takeaway:
-            "Delete は PVC と一緒にデータを消す。Retain ならデータは残るが、バインドし直すのは手作業だ。",
-            "Delete removes the data with the PVC; Retain keeps it for you to rebind.";
+            "Delete は PVC と一緒にデータを消す。救えるのは、PVC が残っている間だけだ。",
+            "Delete takes the data with the PVC. You can save it only while the PVC exists.";
+        RebindTitle: "残した PV を取り戻す", "Getting the PV back";
+        RebindTakeaway:
+            "Retain が守るのはデータまでで、バインドし直すのは手作業になる。",
+            "Retain keeps the data, but binding it again is up to you.";
     }
 }
 
 texts! {
-    /// Something to discover, as the question that it answers.
+    /// The hint for each click on the way to a discovery.
     #[allow(missing_docs, reason = "the texts document the variants")]
-    pub enum Question {
-        Deleted: "ポリシーが Delete なら、データはいつ消える？", "With the policy Delete, when does the data go?";
-        NotRebound:
-            "Retain で残せば、同じ名前の PVC にデータは戻る？",
-            "With Retain, does a recreated PVC get the data back?";
-        Recovered: "新しい PVC に、pv-1 をバインドさせるには？", "How can a new PVC be bound to pv-1?";
+    pub enum HintText {
+        DeleteClaim:
+            "消す相手を間違えたつもりで、PVC の「削除」を押してみよう。",
+            "Make the mistake: click “Delete” on the PVC.";
+        DeletePod:
+            "注文はまだ読める。Pod も「削除」したら、どうなるだろう。",
+            "The orders are still there. What if you “Delete” the pod too?";
+        ResetToRescue:
+            "「リセット」して、今度は注文を救ってみよう。",
+            "“Reset”, and save the orders this time.";
+        RepeatMistake:
+            "同じ間違いから始めるので、PVC の「削除」を押す。",
+            "Start with the same mistake: “Delete” the PVC.";
+        Retain:
+            "PVC が残っている今なら、「Retain にする」が間に合う。",
+            "While the PVC exists, it is not too late to “Set Retain”.";
+        DeletePodSafely:
+            "これで、Pod を「削除」しても大丈夫なはずだ。",
+            "Now it should be safe to “Delete” the pod.";
+        Recreate:
+            "同じ名前で PVC を「再作成」すれば、注文は戻るだろうか。",
+            "Will the orders come back if you “Recreate” the PVC?";
+        DeleteEmptyClaim:
+            "バインドは後から変えられないので、この PVC は「削除」する。",
+            "A binding cannot change, so “Delete” this PVC again.";
+        ReleaseEmptyClaim:
+            "Pod を「削除」するまで、この PVC は消えない。",
+            "This PVC stays until you “Delete” its pod.";
+        Reserve:
+            "「PVC 用に予約」すると、pv-1 は古い PVC の UID を忘れる。",
+            "“Reserve it” makes pv-1 forget the UID of the old PVC.";
+        RecreateAgain: "あらためて、PVC を「再作成」してみよう。", "Now “Recreate” the PVC.";
     }
 }
 
 texts! {
     /// Messages that describe where the data is.
     enum Summary {
-        Used: "web のデータは pv-1 にある。", "web keeps its data on pv-1.";
+        Used: "web は、受けた注文を pv-1 に保存している。", "web keeps its orders on pv-1.";
         Retained:
             "Retain なら、PVC を削除しても pv-1 は残る。",
             "With Retain, pv-1 stays even if the PVC is deleted.";
@@ -49,39 +79,43 @@ texts! {
         Terminating:
             "web が使用中なので、PVC はまだ削除されない。",
             "The PVC is not deleted yet: web uses it.";
-        Deleted: "データは pv-1 ごと消えた。", "The data is gone: pv-1 was deleted too.";
+        Deleted: "注文は、pv-1 ごと消えてしまった。", "The orders are gone: pv-1 was deleted too.";
         Recreated:
-            "PVC は戻ったが、割り当てられたのは新しい空のボリュームだ。",
+            "PVC は戻ったが、割り当てられたのは空のボリュームだ。",
             "The PVC is back with a new PV, so its volume is empty.";
         Released:
-            "データは Released の pv-1 に残っている。",
-            "pv-1 is Released and keeps the data.";
+            "注文は、Released になった pv-1 に残っている。",
+            "pv-1 is Released and keeps the orders.";
         Available:
             "pv-1 は、データを残したまま Available になった。",
             "pv-1 is Available and keeps the data.";
         Rescued:
-            "間に合ったので、PVC が消えても pv-1 は残る。",
+            "間に合った。これで、PVC が消えても pv-1 は残る。",
             "In time: pv-1 will outlive the PVC.";
         TooLate: "pv-1 はもうなく、データは戻らない。", "pv-1 is gone, and its data cannot come back.";
         PodPending:
-            "PVC がないので、web は Pending のまま。",
+            "PVC がないので、web は Pending のまま待つ。",
             "web stays Pending, because its PVC does not exist.";
-        Recovered: "新しい PVC で、元のデータを使える。", "The new PVC has the original data.";
+        Recovered:
+            "新しい PVC から、元の注文を読めるようになった。",
+            "The new PVC has the original orders.";
     }
 }
 
 texts! {
     /// The reason for each state.
     enum Reason {
-        Used: "PVC uploads が pv-1 にバインドされている。", "PVC uploads is bound to that PV.";
+        Used:
+            "PVC「uploads」が、この PV にバインドされている。",
+            "PVC uploads is bound to that PV.";
         Unused:
-            "PV は Pod ではなく PVC にバインドされる。",
+            "PV のバインド先は、Pod ではなく PVC だからだ。",
             "A PV is bound to a PVC, not to a pod.";
         Terminating:
-            "Pod がなくなるまで Terminating のまま。",
-            "It stays Terminating until the pod is gone.";
+            "削除は取り消せず、Pod がなくなるのを待っているだけだ。",
+            "That cannot be canceled. It only waits for the pod to go.";
         Deleted:
-            "Delete では、PVC がなくなると PV とその中身も削除される。",
+            "ポリシーが Delete の PV は、PVC がなくなると中身ごと削除される。",
             "With Delete, a PV and its storage are removed once its PVC is gone.";
         Lost:
             "同名で再作成しても、データは戻らない。",
@@ -93,10 +127,10 @@ texts! {
             "Retain では、PVC がなくなっても PV は削除されない。",
             "With Retain, a PV outlives its PVC.";
         Recreated:
-            "pv-1 は古い PVC を参照したまま。同名でも UID が違えば別の PVC。",
+            "pv-1 は古い PVC の UID を覚えていて、名前が同じでも別人として扱う。",
             "pv-1 still refers to the old PVC. The new one has a different UID.";
         Available:
-            "claimRef に名前が残っているので、次の PVC uploads のために予約されている。",
+            "claimRef に名前だけが残り、次の PVC「uploads」を待っている。",
             "Its claimRef keeps the name, which reserves it for the next PVC uploads.";
         BoundElsewhere:
             "今の PVC は別の PV にバインド済みで、後から変更できない。",

@@ -203,7 +203,7 @@ fn figure_encodings_are_stable() {
             pv_binding::UserAction::SetSize("20G".into()),
             pv_binding::UserAction::SetAccessMode(2),
         ]),
-        reclaim::permalink(&[
+        reclaim::Scene::Deletion.permalink(&[
             reclaim::UserAction::ToggleClaim,
             reclaim::UserAction::TogglePod,
         ]),

@@ -1,4 +1,4 @@
-//! The behavior of the `reclaim` figure.
+//! The behavior of the figures of the `reclaim` lesson.
 
 use super::harness::MountedFigure;
 use wasm_bindgen_test::wasm_bindgen_test;
@@ -27,6 +27,7 @@ async fn delete_removes_the_data_with_the_pvc() {
     let figure = after_deleting_both().await;
     assert_eq!(figure.outcome(), "deleted");
     assert!(volumes(&figure).is_empty());
+    assert_eq!(figure.count(".file del"), 3);
 }
 
 #[wasm_bindgen_test]
@@ -46,10 +47,8 @@ async fn retain_is_too_late_only_once_the_pv_is_gone() {
 
 #[wasm_bindgen_test]
 async fn retained_pv_binds_only_after_it_is_reserved() {
-    let figure = MountedFigure::new("reclaim").await;
-    for action in ["policy", "claim", "pod", "claim"] {
-        figure.click_action(action).await;
-    }
+    let figure = MountedFigure::new("rebind").await;
+    figure.click_action("claim").await;
     assert_eq!(volumes(&figure), ["pv-1 Released", "pv-2 Bound"]);
     assert_eq!(
         figure.attributes("[data-volume]:has(.file li)", "data-volume"),
@@ -70,15 +69,4 @@ async fn recreated_pvc_is_also_protected_while_in_use() {
         figure.click_action(action).await;
     }
     figure.assert_verdict_contains("not deleted yet");
-}
-
-#[wasm_bindgen_test]
-async fn a_recreated_pvc_is_shown_with_another_uid() {
-    let figure = MountedFigure::new("reclaim").await;
-    for action in ["policy", "pod", "claim", "claim"] {
-        figure.click_action(action).await;
-    }
-    let evidence = figure.text(".evidence");
-    let uids = Vec::from_iter(evidence.lines().filter_map(|it| it.split("uid: ").nth(1)));
-    assert!(matches!(uids[..], [old, new] if old != new), "{evidence}");
 }

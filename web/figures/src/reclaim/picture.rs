@@ -1,9 +1,10 @@
 //! The picture of the pod, the PVC and the PVs.
 
 use crate::figure::Context;
-use crate::storage::Orders;
+use crate::figure::motion::{Cue, Direction, Token};
+use crate::storage::{Orders, strike_out};
 use tsunagu_lessons::reclaim::text::Label;
-use tsunagu_lessons::reclaim::{self, CLAIM_NAME, ORIGINAL_VOLUME, UserAction};
+use tsunagu_lessons::reclaim::{self, CLAIM_NAME, DataLocation, ORIGINAL_VOLUME, UserAction};
 use tsunagu_model::cluster::{PodPhase, Volume, VolumeId, VolumePhase, World};
 use tsunagu_ui::components::{Button, FileDisk, Icon, Shape, Writer};
 use yew::prelude::*;
@@ -100,6 +101,12 @@ impl Picture<'_> {
         };
         let claim = reclaim::current_claim(world).and_then(|claim| world.claim(claim));
         let is_claimed = claim.is_some_and(|claim| claim.bound && claim.volume == Some(id));
+        let is_lost = id == ORIGINAL_VOLUME && phase.is_none();
+        let orders = if is_lost {
+            saved_orders()
+        } else {
+            orders(world, id)
+        };
         html! {
             <div
                 key={name.as_str()}
@@ -109,7 +116,7 @@ impl Picture<'_> {
                 data-volume={&name}
                 data-phase={phase}
             >
-                <FileDisk {lang} volume={phase.map(|_| name.clone())} absent={&name} file={orders(world, id).file(lang)} />
+                <FileDisk {lang} volume={phase.map(|_| name.clone())} absent={&name} file={orders.file(lang)} deleted={is_lost} />
                 <div>
                     <span class="phase">{ phase.unwrap_or(Label::Deleted.text(lang)) }</span>
                     if id == ORIGINAL_VOLUME {
@@ -156,7 +163,7 @@ impl Picture<'_> {
 }
 
 /// Returns the label of an action's button.
-pub(super) fn label(world: &World, action: UserAction) -> Label {
+fn label(world: &World, action: UserAction) -> Label {
     match action {
         UserAction::ToggleClaim if reclaim::current_claim(world).is_some() => Label::Delete,
         UserAction::TogglePod if reclaim::current_pod(world).is_some() => Label::Delete,
@@ -169,9 +176,50 @@ pub(super) fn label(world: &World, action: UserAction) -> Label {
 
 /// Returns the file on a PV.
 pub(crate) fn orders(world: &World, volume: VolumeId) -> Orders {
-    let mut orders = Orders::default();
-    if !world.contents(volume).is_empty() {
-        (0..3).for_each(|_| orders.write(Writer(0), "web"));
+    if world.contents(volume).is_empty() {
+        Orders::default()
+    } else {
+        saved_orders()
     }
+}
+
+/// Returns the file that the pod has written before the figure opens.
+fn saved_orders() -> Orders {
+    let mut orders = Orders::default();
+    (0..3).for_each(|_| orders.write(Writer(0), "web"));
     orders
+}
+
+/// Returns the cues for a click that has taken the data from one location to another. The deletion
+/// of the PVC travels to its PV, and either destroys it or bounces off.
+pub(super) fn cues(before: DataLocation, after: DataLocation) -> Vec<Cue> {
+    const TRIP: u32 = 600;
+    const DISK: &str = "[data-volume=pv-1] .file-disk";
+    let route = ["[data-object=PVC] header", DISK].map(String::from);
+    let had_claim = matches!(before, DataLocation::Claimed | DataLocation::Terminating);
+    let deletion = |direction| Cue::travel(0, TRIP, Token::Rejected, &route, direction);
+    match after {
+        DataLocation::Released if had_claim => vec![deletion(Direction::Bounce)],
+        DataLocation::Deleted if before != after => {
+            let mut cues = strike_out(TRIP, DISK);
+            let gone = TRIP + cues.last().map_or(0, Cue::arrival);
+            cues.extend(had_claim.then(|| deletion(Direction::Forward)));
+            cues.extend([
+                Cue::change_from(gone, DISK, r#""backgroundColor":"var(--tsunagu-accent)""#),
+                Cue::change_from(
+                    gone,
+                    format!("{DISK} > b"),
+                    r#""color":"var(--tsunagu-bg)""#,
+                ),
+                Cue::change_from(
+                    gone,
+                    format!("{DISK} .file"),
+                    r#""backgroundColor":"var(--tsunagu-bg)""#,
+                ),
+                Cue::appear(gone, "[data-volume=pv-1] .phase"),
+            ]);
+            cues
+        }
+        _ => Vec::new(),
+    }
 }

@@ -155,7 +155,7 @@ pub fn cluster(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
                 ..failed_node(&cluster.world, &cluster.events)
             }
         }
-        reclaim::SLUG => {
+        _ if reclaim::Scene::from_slug(slug).is_some() => {
             let mut world = reclaim::world();
             let clicks = reclaim::parse_permalink(body)?.into_iter();
             let history: Vec<Event> = clicks.flat_map(|click| click.apply(&mut world)).collect();

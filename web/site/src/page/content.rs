@@ -89,8 +89,8 @@ pub(super) fn lesson(index: usize, app: Option<App>, challenges: &[Listing], lan
                 </a>
             }
             if is_storage {
-                // `start.js` adds the state of the figure to this link.
-                <p class="start"><a href={playground} data-keeps-state="">{ SiteText::ContinueInPlayground.text(lang) }{ ARROW }</a></p>
+                // `start.js` adds the state of the last figure used, or else of the main one.
+                <p class="start"><a href={playground} data-keeps-state={lesson.slug}>{ SiteText::ContinueInPlayground.text(lang) }{ ARROW }</a></p>
             } else {
                 <p class="start"><a href={playground + &page_file(scenario)}>{ SiteText::TryPlayground.text(lang) }{ ARROW }</a></p>
             }

@@ -89,6 +89,9 @@ pub struct FileDiskProps {
     /// Whether the disk has room for two more lines.
     #[prop_or_default]
     pub large: bool,
+    /// Whether the lines have been deleted. They are struck out, so that the reader sees what is lost.
+    #[prop_or_default]
+    pub deleted: bool,
 }
 
 /// A disk that shows the end of a file, with each line in the color of its writer. Use
@@ -101,12 +104,14 @@ pub fn FileDisk(props: &FileDiskProps) -> Html {
         absent,
         file,
         large,
+        deleted,
     } = props;
     let line = |pieces: &Vec<(Writer, String)>| {
         let is_garbled = pieces.len() > 1;
         let piece = |(writer, text): &(Writer, String)| {
             let hidden = is_garbled.then_some("true");
-            html! { <span data-writer={writer.attribute()} aria-hidden={hidden}>{ text }</span> }
+            let tag = if *deleted { "del" } else { "span" };
+            html! { <@{tag} data-writer={writer.attribute()} aria-hidden={hidden}>{ text }</@> }
         };
         html! {
             <li class={classes!(is_garbled.then_some("garbled"))}>
@@ -138,7 +143,7 @@ pub fn FileDisk(props: &FileDiskProps) -> Html {
             <div class="file">
                 if volume.is_some() && shown.is_empty() {
                     <em>{ Label::Blank.text(*lang) }</em>
-                } else if volume.is_some() {
+                } else if volume.is_some() || *deleted {
                     <small>{ &file.name }</small>
                     <ol>{ for shown.into_iter().map(line) }</ol>
                 }
